@@ -5,18 +5,18 @@ import { resolve } from 'node:path';
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 import { printable, type TestTargetOptions } from '../../sim/view/index.ts';
 import {
-  type Change,
-  changesBetween,
-  changesText,
-  checksumsOf,
-  stampsOf,
+  type SourceFileChange,
+  fileChangesBetween,
+  formatFileChanges,
+  contentChecksumsOf,
+  metadataStampsOf,
 } from '../system/code/checksums.ts';
-import { filesAmong, programsIn } from '../system/code/named-files.ts';
-import type { Host } from '../system/host.ts';
+import { existingFilesAmong, programPathsInCommand } from '../system/code/named-files.ts';
+import type { CommandHost } from '../system/host.ts';
 
 /** Detects changes to the code under test since the command began. */
 export interface CodeChangeDetector {
-  readonly codeChanged: NonNullable<Host['codeChanged']>;
+  readonly codeChanged: NonNullable<CommandHost['codeChanged']>;
   /** Prints a warning if the code has changed. Call it when the command has ended. */
   readonly warnIfChanged: () => void;
 }
@@ -26,13 +26,13 @@ export interface CodeChangeDetector {
  * its code. With `--watch`, or for `view` on a recorded trace, it builds nothing and returns
  * undefined. Throws a `UsageError` if the build fails.
  */
-export async function buildFirst(
+export async function buildAdapterBeforeCommand(
   command: CommandUnknownOpts,
-  host: Host,
+  host: CommandHost,
 ): Promise<CodeChangeDetector | undefined> {
   const options: TestTargetOptions & { readonly watch?: boolean } = command.opts();
   // Do not build for `--watch`, which builds before each of its runs and survives a failed build.
-  if (options.watch === true || (await showsTrace(command, host))) return;
+  if (options.watch === true || (await isViewOfRecordedTrace(command, host))) return;
   return buildAndTrackCode(options, host);
 }
 
@@ -42,18 +42,18 @@ export async function buildFirst(
  */
 export async function buildAndTrackCode(
   tested: TestTargetOptions,
-  host: Host,
+  host: CommandHost,
 ): Promise<CodeChangeDetector> {
   if (tested.adapter !== undefined)
-    (await import('./init/check-kits.ts')).checkKits(tested.adapter, host);
+    (await import('./init/check-kits.ts')).checkInstalledKits(tested.adapter, host);
   const inSources = await buildAndTrackSources(tested, host);
   const inPrograms = trackProgramChanges(tested, host);
-  const codeChanged = (): Change[] | undefined => {
+  const codeChanged = (): SourceFileChange[] | undefined => {
     const changes = [...inSources(), ...inPrograms()];
     return changes.length > 0 ? changes : undefined;
   };
   const warnIfChanged = (): void => {
-    const change = changesText(codeChanged() ?? []);
+    const change = formatFileChanges(codeChanged() ?? []);
     if (change === undefined) return;
     host.err.write(
       `warning: ${printable(change)} since this command began; repeat it to test today’s code\n`,
@@ -64,12 +64,12 @@ export async function buildAndTrackCode(
 
 async function buildAndTrackSources(
   { project }: TestTargetOptions,
-  host: Host,
-): Promise<() => Change[]> {
+  host: CommandHost,
+): Promise<() => SourceFileChange[]> {
   if (project === undefined) return () => [];
-  const { buildProject, sourcesOf } = await import('../system/code/build.ts');
+  const { buildProject, sourceChecksumsOf } = await import('../system/code/build.ts');
   const built = await buildProject(project, host);
-  return () => changesBetween(built, sourcesOf(project, host.folder));
+  return () => fileChangesBetween(built, sourceChecksumsOf(project, host.folder));
 }
 
 /**
@@ -78,20 +78,23 @@ async function buildAndTrackSources(
  */
 function trackProgramChanges(
   { adapter, project }: TestTargetOptions,
-  { folder }: Host,
-): () => Change[] {
+  { folder }: CommandHost,
+): () => SourceFileChange[] {
   if (adapter === undefined || project?.sources !== undefined) return () => [];
-  const programs = filesAmong(programsIn(adapter), folder);
+  const programs = existingFilesAmong(programPathsInCommand(adapter), folder);
   // Comparing file metadata is faster than comparing checksums. But a project with a build needs
   // checksums, because another command's build may rewrite the program with the same content.
-  const describe = project?.build === undefined ? stampsOf : checksumsOf;
+  const describe = project?.build === undefined ? metadataStampsOf : contentChecksumsOf;
   const before = describe(programs, folder);
-  return () => changesBetween(before, describe(programs, folder));
+  return () => fileChangesBetween(before, describe(programs, folder));
 }
 
 /** Whether the command is `view` on a recorded trace, which needs no adapter. */
-async function showsTrace(command: CommandUnknownOpts, { folder }: Host): Promise<boolean> {
+async function isViewOfRecordedTrace(
+  command: CommandUnknownOpts,
+  { folder }: CommandHost,
+): Promise<boolean> {
   if (command.name() !== 'view') return false;
-  const { isTrace } = await import('./page/view.ts');
-  return isTrace(resolve(folder, command.args[0]));
+  const { isRecordedTraceFile } = await import('./page/view.ts');
+  return isRecordedTraceFile(resolve(folder, command.args[0]));
 }

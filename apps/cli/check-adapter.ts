@@ -8,11 +8,16 @@ import {
   type Connection,
   transcript,
 } from '../../sim/protocol/index.ts';
-import { hintFor, openAdapter, TIMEOUT_SECONDS, wordsOf } from '../system/adapter/command.ts';
+import {
+  adapterFailureHint,
+  openAdapter,
+  ADAPTER_TIMEOUT_SECONDS,
+  splitCommandIntoWords,
+} from '../system/adapter/command.ts';
 import { AdapterProcess } from '../system/adapter/process.ts';
-import { beginStderrFile } from '../system/adapter/stderr-file.ts';
-import { EXIT, type ExitStatus, UsageError } from '../system/exit.ts';
-import { yieldToEventLoop, type Host, sentenceWidth, writeJson } from '../system/host.ts';
+import { resetStderrFile } from '../system/adapter/stderr-file.ts';
+import { EXIT_STATUS, type ExitStatus, UsageError } from '../system/exit.ts';
+import { yieldToEventLoop, type CommandHost, proseWrapWidth, writeJson } from '../system/host.ts';
 import {
   checkAdapterLine,
   counted,
@@ -24,18 +29,22 @@ import {
 } from '../../sim/view/index.ts';
 import { nextCommandAdvice, conformanceSummaryOf } from './conformance-summary.ts';
 import { textStylesFor } from './paint.ts';
-import { checkPlantedFault, type CheckResult, PLANTED_FAULT } from './planted-fault.ts';
+import {
+  checkPlantedFault,
+  type AdapterCheckResult,
+  PLANTED_FAULT_CHECK,
+} from './planted-fault.ts';
 import {
   isTopicBeyondStage,
   isNotImplementedMessage,
   type Stage,
   withStageName,
 } from '../../sim/index.ts';
-import { renderFailure, reportLook } from './report/failure.ts';
-import { stageAdvice, stageLines } from './report/suggested-stage.ts';
+import { renderFailure, reportLayoutFor } from './report/failure.ts';
+import { stageAdvice, stageAdviceLines } from './report/suggested-stage.ts';
 
 /** The flags of `check-adapter`, before defaults are applied. */
-export interface TypedCheckOptions {
+export interface CheckAdapterFlags {
   readonly adapterTimeout?: number | undefined;
   readonly stderrOut?: string | undefined;
   readonly grep?: string | undefined;
@@ -45,28 +54,33 @@ export interface TypedCheckOptions {
 
 /** How many lines of the call transcript are shown for the first failed conformance check. */
 const TRANSCRIPT_LINES_MAX = 6;
-const EXIT_HINT =
+const ADAPTER_EXITED_HINT =
   'an adapter must never end by itself; it reports an error of the library as `panic`';
 
 /** Runs the conformance checks, and prints the result of each. */
 export async function checkAdapterCommand(
   tested: TestTargetOptions & { readonly adapter: string },
-  typed: TypedCheckOptions,
-  host: Host,
+  typed: CheckAdapterFlags,
+  host: CommandHost,
 ): Promise<ExitStatus> {
-  const { adapterTimeout = TIMEOUT_SECONDS, grep = '', trace = false, json = false } = typed;
+  const {
+    adapterTimeout = ADAPTER_TIMEOUT_SECONDS,
+    grep = '',
+    trace = false,
+    json = false,
+  } = typed;
   const { out, interrupted } = host;
   const { stage } = tested;
-  const stderrPath = beginStderrFile({ ...tested, stderrOut: typed.stderrOut }, host.folder);
+  const stderrPath = resetStderrFile({ ...tested, stderrOut: typed.stderrOut }, host.folder);
   const adapter = openAdapter({ ...tested, adapterTimeout, stderrPath });
   const { name, version } = adapter.about;
   const hasView = adapter.about.server !== undefined;
   adapter.end();
-  const words = wordsOf(tested.adapter);
+  const words = splitCommandIntoWords(tested.adapter);
   const open = (): Connection =>
     new AdapterProcess(words, adapterTimeout * 1000, undefined, { stderrPath });
   const style = textStylesFor(out);
-  const width = sentenceWidth(out);
+  const width = proseWrapWidth(out);
   if (json) writeJson(out, { type: 'adapter', name, version });
   else out.write(`${style.strong(printable(withStageName(`${name} ${version}`, stage)))}\n\n`);
 
@@ -78,7 +92,7 @@ export async function checkAdapterCommand(
   for (const result of runAdapterChecks(open, grep, stage)) {
     abilities.see(result.exchanges);
     counts[result.outcome] += 1;
-    const isRepeated = !trace && results.some((earlier) => checksFailAlike(earlier, result));
+    const isRepeated = !trace && results.some((earlier) => haveSameFailedAnswer(earlier, result));
     results.push({ ...result, exchanges: [] });
     const isFirstFailure = result.outcome === 'failed' && firstFailure === undefined;
     if (isFirstFailure) firstFailure = result;
@@ -92,16 +106,17 @@ export async function checkAdapterCommand(
       const lines = trace || (isFirstFailure && !hasView) ? transcript(result.exchanges) : [];
       const shown = trace
         ? lines
-        : lines.slice(-TRANSCRIPT_LINES_MAX).map((line) => truncated(line, width - 4));
+        : lines.slice(-TRANSCRIPT_LINES_MAX).map((line) => truncateToWidth(line, width - 4));
       out.write(
-        `${[...checkResultLines(result, hasView, style, width), ...transcriptLines(shown, style)].join('\n')}\n`,
+        `${[...checkResultLines(result, hasView, style, width), ...formatCallTranscript(shown, style)].join('\n')}\n`,
       );
       const report =
-        result.run && renderFailure({ result: result.run, replay: null }, reportLook(out, style));
+        result.run &&
+        renderFailure({ result: result.run, replay: null }, reportLayoutFor(out, style));
       if (report?.length) out.write(`\n${report.join('\n')}\n`);
     }
     await yieldToEventLoop();
-    if (interrupted.aborted) return EXIT.interrupted;
+    if (interrupted.aborted) return EXIT_STATUS.interrupted;
   }
   if (counts.passed + counts.failed + counts.skipped === 0) {
     throw new UsageError(
@@ -112,9 +127,10 @@ export async function checkAdapterCommand(
   if (repeated.length > 0) {
     const more = counted(repeated.length, 'more check');
     out.write(`${style.bad(`✗ ${more} failed with an answer that is shown above`)}\n`);
-    out.write(`    ${truncated(repeated.join('; '), width - 4)}\n`);
+    out.write(`    ${truncateToWidth(repeated.join('; '), width - 4)}\n`);
   }
-  const status = counts.passed === 0 || firstFailure !== undefined ? EXIT.failed : EXIT.ok;
+  const status =
+    counts.passed === 0 || firstFailure !== undefined ? EXIT_STATUS.failed : EXIT_STATUS.ok;
   // Suggest a lower `--stage` only if all conformance checks ran, because only all checks together
   // show which parts of Raft are not implemented.
   const { failure } = results.at(-1) ?? {};
@@ -136,7 +152,7 @@ export async function checkAdapterCommand(
     });
   } else {
     const next = nextCommandAdvice(tested, adapter.about, results, grep === '', style);
-    const advice = stageLines(suggestedStage, style, width);
+    const advice = stageAdviceLines(suggestedStage, style, width);
     out.write(
       `\n${[conformanceSummaryOf(results, adapter.about, style, stage), '', next, ...(advice.length > 0 ? ['', ...advice.slice(0, -1)] : [])].join('\n')}\n`,
     );
@@ -152,9 +168,9 @@ function* runAdapterChecks(
   open: () => Connection,
   grep: string,
   stage: Stage | undefined,
-): Generator<CheckResult> {
+): Generator<AdapterCheckResult> {
   const connection = open();
-  let isSound = PLANTED_FAULT.name.includes(grep);
+  let isSound = PLANTED_FAULT_CHECK.name.includes(grep);
   for (const result of checkConformance(connection, grep, sleepSync, open, stage)) {
     const { outcome, failure } = result;
     if (outcome === 'failed') isSound = false;
@@ -166,10 +182,10 @@ function* runAdapterChecks(
   if (!isSound) return;
   if (stage === undefined || !isTopicBeyondStage({ stage }, 'restarts'))
     yield checkPlantedFault(open);
-  else yield { ...PLANTED_FAULT, outcome: 'skipped', beyond: stage, exchanges: [] };
+  else yield { ...PLANTED_FAULT_CHECK, outcome: 'skipped', beyond: stage, exchanges: [] };
 }
 
-function checksFailAlike(one: ConformanceResult, other: ConformanceResult): boolean {
+function haveSameFailedAnswer(one: ConformanceResult, other: ConformanceResult): boolean {
   const haveFailed = one.outcome === 'failed' && other.outcome === 'failed';
   return haveFailed && one.answered === other.answered && one.advice === other.advice;
 }
@@ -178,13 +194,13 @@ function sleepSync(milliseconds: number): void {
   Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, milliseconds);
 }
 
-function docsPageOf({ section }: ConformanceResult, hasView: boolean): string {
+function docsPageForCheck({ section }: ConformanceResult, hasView: boolean): string {
   return hasView ? 'docs/connecting.md' : `docs/reference/protocol.md#${section}`;
 }
 
-function checkResultJson(result: CheckResult, hasView: boolean): object {
+function checkResultJson(result: AdapterCheckResult, hasView: boolean): object {
   const { failure, exchanges, section: _, correction: __, run: ___, ...rest } = result;
-  const line = { type: 'conversation', ...rest, page: docsPageOf(result, hasView) };
+  const line = { type: 'conversation', ...rest, page: docsPageForCheck(result, hasView) };
   if (result.outcome !== 'failed') return line;
   return { ...line, lastOutput: failure?.lastOutput ?? '', exchanges };
 }
@@ -197,16 +213,23 @@ function checkResultLines(
 ): string[] {
   const { name, outcome, required, answered = '', advice = '', noteReason = '', failure } = result;
   if (outcome === 'passed' && answered === '') return [`${style.good('✓')} ${name}`];
-  const facts = { required, answered, output: '', hint: advice, read: docsPageOf(result, hasView) };
+  const facts = {
+    required,
+    answered,
+    output: '',
+    hint: advice,
+    read: docsPageForCheck(result, hasView),
+  };
   if (failure !== undefined) {
     facts.output = failure.lastOutput;
     // An error from the adapter's own code already says what to change, so it gets no hint.
-    if (!failure.isOfAdapter) facts.hint = failure.kind === 'exited' ? EXIT_HINT : hintFor(failure);
+    if (!failure.isOfAdapter)
+      facts.hint = failure.kind === 'exited' ? ADAPTER_EXITED_HINT : adapterFailureHint(failure);
   }
   const lines = Object.entries(facts).flatMap(([title, text]) =>
     text
       .split('\n')
-      .flatMap((line, at) => labelledLines(at === 0 ? title : '', line, style, width)),
+      .flatMap((line, at) => wrapWithLabel(at === 0 ? title : '', line, style, width)),
   );
   if (outcome === 'passed')
     return [style.remark(`! ${name} (only a note ${noteReason})`), ...lines];
@@ -214,18 +237,18 @@ function checkResultLines(
 }
 
 /** Wraps a text into indented lines, with its title on the first. An empty text has no lines. */
-function labelledLines(title: string, text: string, style: Style, width: number): string[] {
+function wrapWithLabel(title: string, text: string, style: Style, width: number): string[] {
   if (text === '') return [];
   return wrapped(printable(text), width - 14).map(
     (line, at) => `    ${style.faint((at === 0 ? title : '').padEnd(8))}  ${line}`,
   );
 }
 
-function transcriptLines(lines: readonly string[], style: Style): string[] {
+function formatCallTranscript(lines: readonly string[], style: Style): string[] {
   if (lines.length === 0) return [];
   return ['', ...lines.map((line) => `    ${style.faint(printable(line))}`)];
 }
 
-function truncated(line: string, width: number): string {
+function truncateToWidth(line: string, width: number): string {
   return line.length <= width ? line : `${line.slice(0, width - 1)}…`;
 }

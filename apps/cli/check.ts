@@ -1,21 +1,21 @@
 // `whitewater check`: parses and validates `.raft` files, without running their tests.
 
-import { projectEngine } from '../system/engine-loader.ts';
-import { EXIT, type ExitStatus, noTests } from '../system/exit.ts';
-import { filesOrInput } from '../system/files/collect.ts';
-import { yieldToEventLoop, type Host, lineWidth, writeJson } from '../system/host.ts';
+import { loadProjectEngine } from '../system/engine-loader.ts';
+import { EXIT_STATUS, type ExitStatus, noTestsError } from '../system/exit.ts';
+import { collectFilesOrStdin } from '../system/files/collect.ts';
+import { yieldToEventLoop, type CommandHost, maxLineWidth, writeJson } from '../system/host.ts';
 import { counted, wrappedWithHangingIndent } from '../../sim/view/index.ts';
 import { combineWithAnnotations, createNamedReporter } from './report/create.ts';
 import { hasErrors, loadFile } from './run/load.ts';
 
 /** Prints the diagnostics of `.raft` files, and returns the exit status. */
-export async function checkCommand(
+export async function checkFilesCommand(
   paths: readonly string[],
   json: boolean,
-  host: Host,
+  host: CommandHost,
 ): Promise<ExitStatus> {
-  const files = await filesOrInput(paths, host);
-  const engine = await projectEngine(paths, host.folder);
+  const files = await collectFilesOrStdin(paths, host);
+  const engine = await loadProjectEngine(paths, host.folder);
   const reporter = combineWithAnnotations(
     host,
     createNamedReporter(host.out, json ? 'json' : 'text', engine),
@@ -25,7 +25,7 @@ export async function checkCommand(
   let defining = 0;
   for (const file of files) {
     await yieldToEventLoop();
-    if (host.interrupted.aborted) return EXIT.interrupted;
+    if (host.interrupted.aborted) return EXIT_STATUS.interrupted;
     const loaded = loadFile(engine, file, host.folder);
     const good = loaded.ok && !hasErrors(loaded.loaded.parsed);
     if (!good) bad += 1;
@@ -36,14 +36,14 @@ export async function checkCommand(
     if (loaded.ok) reporter.diagnosed(loaded.loaded.parsed, loaded.loaded.refusals);
     else reporter.unreadable(file.shown, loaded.problem);
   }
-  const status = bad > 0 || tests + defining === 0 ? EXIT.usage : EXIT.ok;
+  const status = bad > 0 || tests + defining === 0 ? EXIT_STATUS.usage : EXIT_STATUS.ok;
   if (json) {
     writeJson(host.out, { type: 'summary', files: files.length, tests, badFiles: bad, status });
   } else {
-    if (bad === 0 && status !== EXIT.ok) throw noTests(files.map(({ shown }) => shown));
+    if (bad === 0 && status !== EXIT_STATUS.ok) throw noTestsError(files.map(({ shown }) => shown));
     const verdict = bad > 0 ? `errors in ${counted(bad, 'file')}` : 'no errors';
     const sentence = `${counted(files.length, 'file')}, ${counted(tests, 'test')}, ${verdict}`;
-    host.out.write(`${wrappedWithHangingIndent(sentence, lineWidth(host.out)).join('\n')}\n`);
+    host.out.write(`${wrappedWithHangingIndent(sentence, maxLineWidth(host.out)).join('\n')}\n`);
   }
   return status;
 }

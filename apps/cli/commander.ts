@@ -1,5 +1,5 @@
-// Sets up Commander, the command-line parser, to write to a `Host` and to report usage errors in
-// Whitewater's format.
+// Sets up Commander, the command-line parser, to write to a `CommandHost` and to report usage
+// errors in Whitewater's format.
 
 import {
   Command,
@@ -9,21 +9,21 @@ import {
   Option,
 } from '@commander-js/extra-typings';
 import type { EditionName } from '../../sim/index.ts';
-import { EXIT, type ExitStatus, UsageError } from '../system/exit.ts';
-import { yieldToEventLoop, type Host } from '../system/host.ts';
-import { groupedCommands, groupedFlags } from './help-groups.ts';
+import { EXIT_STATUS, type ExitStatus, UsageError } from '../system/exit.ts';
+import { yieldToEventLoop, type CommandHost } from '../system/host.ts';
+import { groupCommandsForHelp, groupFlagsForHelp } from './help-groups.ts';
 import { printErrorForUser } from './mistakes.ts';
 
 /** The arguments with which each `add…` function in commands/ declares its command. */
 export interface CommandContext {
   readonly program: Command;
-  readonly host: Host;
+  readonly host: CommandHost;
   /** Called with the exit status of the command that ran. */
   readonly onStatus: (status: ExitStatus) => void;
 }
 
 /** Creates a Commander program with our help format and no subcommands yet. */
-export function newProgram(name: string, host: Host): Command {
+export function createCommanderProgram(name: string, host: CommandHost): Command {
   return new Command(name)
     .helpOption('-h, --help', 'print help')
     .configureHelp({
@@ -36,40 +36,43 @@ export function newProgram(name: string, host: Host): Command {
           .replace(/[a-z]$/, '$&.'),
       subcommandTerm: (command) => command.name(),
       groupItems: (_all, items) =>
-        items.at(0) instanceof Option ? groupedFlags(items) : groupedCommands(items),
+        items.at(0) instanceof Option ? groupFlagsForHelp(items) : groupCommandsForHelp(items),
     })
     .configureOutput({
       writeOut: (text) => host.out.write(text),
       writeErr: (text) => host.err.write(text),
       getOutHelpWidth: () => Math.min(host.out.columns, 100),
       getErrHelpWidth: () => Math.min(host.err.columns, 100),
-      // `runProgram` prints usage errors, so Commander must not.
+      // `runCommandCatchingErrors` prints usage errors, so Commander must not.
       outputError: () => undefined,
     })
     .exitOverride();
 }
 
 /** Calls `run`, and returns the exit status. Never throws: an error is explained on stderr. */
-export async function runProgram(
+export async function runCommandCatchingErrors(
   program: Command,
   words: readonly string[],
-  host: Host,
+  host: CommandHost,
   run: () => Promise<ExitStatus>,
 ): Promise<ExitStatus> {
   try {
     return await run();
   } catch (error) {
-    if (error instanceof CommanderError && error.exitCode === 0) return EXIT.ok;
+    if (error instanceof CommanderError && error.exitCode === 0) return EXIT_STATUS.ok;
     // No command was given, and Commander has printed the help.
-    if (error instanceof CommanderError && error.code === 'commander.help') return EXIT.usage;
-    const name = (await adoptInvokedCommandName(host)) ?? program.name();
+    if (error instanceof CommanderError && error.code === 'commander.help')
+      return EXIT_STATUS.usage;
+    const name = (await setCommandNameAsInvoked(host)) ?? program.name();
     // Ctrl-C also kills an adapter that is starting, which looks like a usage error. Yield twice,
     // because the first turn of the event loop may end before signals are delivered.
     await yieldToEventLoop();
     await yieldToEventLoop();
-    if (error instanceof UsageError && host.interrupted.aborted) return EXIT.interrupted;
+    if (error instanceof UsageError && host.interrupted.aborted) return EXIT_STATUS.interrupted;
     const mistake =
-      error instanceof CommanderError ? await usageErrorOf(error, program, name, words) : error;
+      error instanceof CommanderError
+        ? await usageErrorFromCommander(error, program, name, words)
+        : error;
     return await printErrorForUser(mistake, (text) => host.err.write(text));
   }
 }
@@ -79,21 +82,21 @@ export async function runProgram(
  * `node bin/whitewater.js`, and returns that name. The imports are lazy, so that `--help` stays
  * fast.
  */
-export async function adoptInvokedCommandName({
+export async function setCommandNameAsInvoked({
   folder,
   script,
-}: Host): Promise<string | undefined> {
+}: CommandHost): Promise<string | undefined> {
   if (script === undefined) return undefined;
-  const { commandIn, shellOf } = await import('../system/started.ts');
+  const { invocationCommandFor, detectShell } = await import('../system/started.ts');
   const { setCommandName, setCommandShell } = await import('../../sim/view/index.ts');
-  setCommandShell(shellOf());
-  const name = commandIn(folder, script);
+  setCommandShell(detectShell());
+  const name = invocationCommandFor(folder, script);
   setCommandName(name);
   return name;
 }
 
 /** Converts a Commander error into a `UsageError` with a hint. */
-async function usageErrorOf(
+async function usageErrorFromCommander(
   error: CommanderError,
   program: Command,
   name: string,
@@ -107,7 +110,7 @@ async function usageErrorOf(
   if (!isCommand && /\.raft(:\d+)?$/.test(typed)) {
     return new UsageError(`${typed} is not a command`, `to run it: ${name} run ${typed}`);
   }
-  const meant = await translatedCommandLine(error, program, words);
+  const meant = await correctedCommandLine(error, program, words);
   if (meant !== undefined) {
     const { shellQuoted } = await import('../../sim/view/index.ts');
     return new UsageError(sentence, `type ${name} ${meant.map(shellQuoted).join(' ')}`);
@@ -120,13 +123,13 @@ async function usageErrorOf(
  * If the user typed another tool's command or flag, returns the command line with Whitewater's
  * equivalent. Otherwise it returns undefined.
  */
-async function translatedCommandLine(
+async function correctedCommandLine(
   { code, message }: CommanderError,
   program: Command,
   words: readonly string[],
 ): Promise<string[] | undefined> {
-  const { withOurCommand, withOurFlag } = await import('./habits.ts');
-  if (code === 'commander.unknownCommand') return withOurCommand(words);
+  const { translateCommandSynonym, translateFlagSynonym } = await import('./habits.ts');
+  if (code === 'commander.unknownCommand') return translateCommandSynonym(words);
   const command = program.commands.find((one) => one.name() === words[0]);
   if (command === undefined) return undefined;
   // Commander's error names the flag only in its message text. A time with a unit, such as
@@ -135,11 +138,11 @@ async function translatedCommandLine(
     /^error: unknown option '([^']*)'/.exec(message) ??
     /^error: option '(--seconds|--minutes) [^']*' argument '\d+[a-z]+'/.exec(message) ??
     [];
-  return flag === undefined ? undefined : withOurFlag(words, flag, command);
+  return flag === undefined ? undefined : translateFlagSynonym(words, flag, command);
 }
 
 /** Returns an option parser for a whole number from `min` to `max`, inclusive. */
-export function wholeNumber(min: number, max: number): (typed: string) => number {
+export function wholeNumberParser(min: number, max: number): (typed: string) => number {
   return (typed) => {
     const number = /^\d{1,10}$/.test(typed) ? Number(typed) : NaN;
     if (number >= min && number <= max) return number;
@@ -148,14 +151,14 @@ export function wholeNumber(min: number, max: number): (typed: string) => number
 }
 
 /** Parses an option's value as a number above 0, such as 0.5. */
-export function decimal(typed: string): number {
+export function parsePositiveDecimal(typed: string): number {
   const number = /^\d{1,6}(\.\d{1,3})?$/.test(typed) ? Number(typed) : 0;
   if (number > 0) return number;
   throw new InvalidArgumentError('Use a number above 0 and below 1000000.');
 }
 
 /** Parses an option's value as a text or path, which must not be empty. */
-export function nonEmpty(typed: string): string {
+export function parseNonEmpty(typed: string): string {
   if (typed !== '') return typed;
   throw new InvalidArgumentError('It must not be empty.');
 }
@@ -164,7 +167,7 @@ export function nonEmpty(typed: string): string {
 export function adapterOption() {
   const help =
     'test the library behind this adapter (default: the one in whitewater.config.json, or else the built-in Raft)';
-  return new Option('--adapter <command>', help).argParser(nonEmpty);
+  return new Option('--adapter <command>', help).argParser(parseNonEmpty);
 }
 
 export function builtInOption() {
@@ -174,10 +177,10 @@ export function builtInOption() {
 
 export function adapterTimeoutOption() {
   const help = 'timeout for each call to the adapter (default: 30)';
-  return new Option('--adapter-timeout <seconds>', help).argParser(decimal);
+  return new Option('--adapter-timeout <seconds>', help).argParser(parsePositiveDecimal);
 }
 
-/** The `--edition` option. Its value is validated later, by `checkEdition`. */
+/** The `--edition` option. Its value is validated later, by `validateEditionOption`. */
 export function editionOption(
   help = 'the edition of files without an `edition` line (default: the project’s, or else 0.5)',
 ) {
@@ -188,7 +191,7 @@ export function editionOption(
  * Validates and normalizes `--edition` just before a command runs. An option parser cannot do this,
  * because `--help` would then have to wait for the simulator to load.
  */
-export async function checkEdition(command: CommandUnknownOpts): Promise<void> {
+export async function validateEditionOption(command: CommandUnknownOpts): Promise<void> {
   const typed = command.getOptionValue('edition');
   if (typed === undefined) return;
   const { normalizeEditionName, editionProblems, NEWEST_EDITION } =

@@ -6,13 +6,13 @@ import { dirname, resolve } from 'node:path';
 import type { Command } from '@commander-js/extra-typings';
 import type Tab from '@bomb.sh/tab';
 import { RANDOM_PROFILES } from '../../dsl/index.ts';
-import { EXIT, type ExitStatus, UsageError } from '../system/exit.ts';
-import type { Host } from '../system/host.ts';
+import { EXIT_STATUS, type ExitStatus, UsageError } from '../system/exit.ts';
+import type { CommandHost } from '../system/host.ts';
 
-const SHELLS = ['bash', 'zsh', 'fish', 'powershell'] as const;
+const COMPLETION_SHELLS = ['bash', 'zsh', 'fish', 'powershell'] as const;
 
 /** Suggested values for options that have no fixed list of choices. */
-const SUGGESTED_VALUES: Readonly<Record<string, readonly string[]>> = {
+const SUGGESTED_VALUES_BY_FLAG: Readonly<Record<string, readonly string[]>> = {
   '--seed': ['1', 'random'],
   '--profile': RANDOM_PROFILES,
 };
@@ -21,34 +21,39 @@ const SUGGESTED_VALUES: Readonly<Record<string, readonly string[]>> = {
  * `complete SHELL` prints the completion script for a shell. That script calls `complete -- WORDS`,
  * which prints one candidate per line.
  */
-export async function complete(
+export async function shellCompletionCommand(
   words: readonly string[],
   program: Command,
-  host: Host,
+  host: CommandHost,
 ): Promise<ExitStatus> {
   // This package is not bundled, and the bundle cannot `require` it, so it is imported here.
   const { default: tab } = await import('@bomb.sh/tab');
-  describeProgram(tab, program, host, words.at(-1) ?? '');
+  registerCompletions(tab, program, host, words.at(-1) ?? '');
   const [first = ''] = words;
   if (first === '--') {
     tab.parse(words.slice(1));
-    return EXIT.ok;
+    return EXIT_STATUS.ok;
   }
-  const shell = SHELLS.find((name) => name === first);
+  const shell = COMPLETION_SHELLS.find((name) => name === first);
   if (shell === undefined || words.length > 1) {
     const mistake = `${words.join(' ')} is not a shell with completion`;
-    throw new UsageError(mistake, `use one of: ${SHELLS.join(', ')}`);
+    throw new UsageError(mistake, `use one of: ${COMPLETION_SHELLS.join(', ')}`);
   }
   tab.setup(program.name(), program.name(), shell);
-  return EXIT.ok;
+  return EXIT_STATUS.ok;
 }
 
-function describeProgram(tab: typeof Tab, program: Command, host: Host, typed: string): void {
+function registerCompletions(
+  tab: typeof Tab,
+  program: Command,
+  host: CommandHost,
+  typed: string,
+): void {
   for (const command of program.createHelp().visibleCommands(program)) {
     const name = command.name();
     const entry = tab.command(name, command.description());
     for (const option of command.createHelp().visibleOptions(command)) {
-      const values = option.argChoices ?? SUGGESTED_VALUES[option.long ?? ''] ?? [];
+      const values = option.argChoices ?? SUGGESTED_VALUES_BY_FLAG[option.long ?? ''] ?? [];
       const long = option.long?.slice(2) ?? '';
       const short = option.short?.slice(1);
       if (option.required || option.optional) {
@@ -60,7 +65,7 @@ function describeProgram(tab: typeof Tab, program: Command, host: Host, typed: s
       else entry.option(long, option.description, short);
     }
     if (name === 'complete') {
-      entry.argument('shell', (add) => SHELLS.forEach((shell) => add(shell, '')));
+      entry.argument('shell', (add) => COMPLETION_SHELLS.forEach((shell) => add(shell, '')));
     } else if (name === 'help') {
       entry.argument('command', (add) => {
         for (const other of program.commands) add(other.name(), other.description());
@@ -68,7 +73,7 @@ function describeProgram(tab: typeof Tab, program: Command, host: Host, typed: s
     } else if (command.registeredArguments.some((each) => each.name() !== 'seed')) {
       entry.argument(
         'path',
-        (add) => scenarioPaths(typed, host).forEach((path) => add(path, '')),
+        (add) => scenarioPathCompletions(typed, host).forEach((path) => add(path, '')),
         true,
       );
     }
@@ -76,7 +81,7 @@ function describeProgram(tab: typeof Tab, program: Command, host: Host, typed: s
 }
 
 /** The subfolders and `.raft` files in the folder of the partly typed path. */
-function scenarioPaths(typed: string, host: Host): string[] {
+function scenarioPathCompletions(typed: string, host: CommandHost): string[] {
   const folder = typed.endsWith('/') ? typed : typed.includes('/') ? `${dirname(typed)}/` : '';
   try {
     return readdirSync(resolve(host.folder, folder === '' ? '.' : folder), { withFileTypes: true })

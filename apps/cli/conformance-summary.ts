@@ -24,7 +24,7 @@ import {
  * Why a conformance check can be skipped. Each pair has a field of `ConformanceResult`, and the
  * phrase that the summary prints before that field's values.
  */
-const SKIP_REASONS = [
+const SKIP_REASON_PHRASES = [
   ['beyond', 'they come after the stage'],
   ['unreported', '`reports` does not have'],
   ['lacks', '`can` does not have'],
@@ -54,7 +54,7 @@ export function conformanceSummaryOf(
     ({ excluded }) => excluded === 'disk-faults' && unseenSyncs !== undefined,
   );
   const others = usual.filter((result) => !unsynced.includes(result));
-  const reasons = SKIP_REASONS.flatMap(([field, words]) => {
+  const reasons = SKIP_REASON_PHRASES.flatMap(([field, words]) => {
     const names = others.flatMap((result) => result[field] ?? []);
     const list = [...new Set(names)]
       .map((name) => (field === 'waitsFor' ? name : `\`${name}\``))

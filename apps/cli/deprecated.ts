@@ -1,6 +1,6 @@
 // The `--pace` values of release 0.1.0. They still work, but the help does not show them.
 
-const OLD_PACES = new Map([
+const PACE_BY_DEPRECATED_NAME = new Map([
   ['storm', 'steady'],
   ['script', 'stepwise'],
 ]);
@@ -12,6 +12,6 @@ export function withCurrentPaceNames(words: readonly string[]): string[] {
       word.startsWith('--pace=') ? ['--pace', word.slice('--pace='.length)] : word,
     )
     .map((word, offset, all) =>
-      all[offset - 1] === '--pace' ? (OLD_PACES.get(word) ?? word) : word,
+      all[offset - 1] === '--pace' ? (PACE_BY_DEPRECATED_NAME.get(word) ?? word) : word,
     );
 }

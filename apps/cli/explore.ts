@@ -8,18 +8,22 @@ import {
   SCOPE_LIMITS,
   type ScopeRejection,
 } from '../../sim/explore/index.ts';
-import { engineOf, loadModules, type Modules } from '../system/engine-loader.ts';
+import {
+  createEngineFrom,
+  loadEngineModules,
+  type EngineModules,
+} from '../system/engine-loader.ts';
 import { executeTest, withFailureCause } from '../system/execute.ts';
-import { EXIT, type ExitStatus, systemReason, UsageError } from '../system/exit.ts';
-import { fingerprinted } from '../system/files/fingerprint.ts';
-import { freeName } from '../system/files/free-name.ts';
+import { EXIT_STATUS, type ExitStatus, describeSystemError, UsageError } from '../system/exit.ts';
+import { withFingerprintComment } from '../system/files/fingerprint.ts';
+import { freeFileName } from '../system/files/free-name.ts';
 import { plantedBugComments } from '../system/failures/remarks.ts';
 import { makeFolder } from '../system/files/make-folder.ts';
 import { replaceFile } from '../system/files/replace.ts';
-import { followLinks, targetPath } from '../system/files/target.ts';
-import { yieldToEventLoop, type Host, sentenceWidth, writeJson } from '../system/host.ts';
-import { createProgress, type Progress, timeLeftText } from '../system/progress.ts';
-import { inSlices } from '../system/time-slices.ts';
+import { followSymlinks, checkedOutputPath } from '../system/files/target.ts';
+import { yieldToEventLoop, type CommandHost, proseWrapWidth, writeJson } from '../system/host.ts';
+import { createProgressDisplay, type ProgressDisplay, timeLeftText } from '../system/progress.ts';
+import { timeSliced } from '../system/time-slices.ts';
 import {
   commandName,
   counted,
@@ -36,12 +40,12 @@ import {
 import { commandLineWithOptions } from './command-line.ts';
 import { textStylesFor } from './paint.ts';
 import { causeLines } from './report/cause-lines.ts';
-import { renderFailure, reportLook } from './report/failure.ts';
+import { renderFailure, reportLayoutFor } from './report/failure.ts';
 import { scenarioLines } from './report/shrunk.ts';
-import { chosenTests } from './run/load.ts';
+import { loadSelectedTests } from './run/load.ts';
 
 /** The flags of `explore`, before defaults are applied. */
-export interface TypedExploreOptions extends TestTargetOptions {
+export interface ExploreFlags extends TestTargetOptions {
   readonly scope?: string | undefined;
   readonly nodes?: number | undefined;
   readonly minutes?: number | undefined;
@@ -53,18 +57,18 @@ export interface TypedExploreOptions extends TestTargetOptions {
 }
 
 interface ExploreContext {
-  readonly modules: Modules;
-  readonly typed: TypedExploreOptions;
-  readonly host: Host;
-  readonly progress: Progress;
+  readonly modules: EngineModules;
+  readonly typed: ExploreFlags;
+  readonly host: CommandHost;
+  readonly progress: ProgressDisplay;
 }
 
-const OUT_FOLDER = 'whitewater-out';
-const SEARCH_TARGET_TEXT = {
+const DEFAULT_EXPLORE_OUT_FOLDER = 'whitewater-out';
+const SEARCH_MODE_PHRASES = {
   'the core': 'the built-in Raft’s nodes and disks',
   'whole worlds': 'in the full simulator',
 } as const;
-const LIMITS_NOTE =
+const EXPLORE_LIMITATIONS_NOTE =
   '`explore` tries sequences of lines, not every order of messages. Timers, reads and liveness are left to fuzzing';
 
 /**
@@ -73,8 +77,8 @@ const LIMITS_NOTE =
  */
 export async function exploreCommand(
   path: string | undefined,
-  typed: TypedExploreOptions,
-  host: Host,
+  typed: ExploreFlags,
+  host: CommandHost,
 ): Promise<ExitStatus> {
   if (path !== undefined && typed.nodes !== undefined) {
     throw new UsageError(
@@ -82,39 +86,42 @@ export async function exploreCommand(
       'change its `cluster of` line',
     );
   }
-  const modules = await loadModules(typed, host.folder);
+  const modules = await loadEngineModules(typed, host.folder);
   const tests =
     path === undefined
       ? [defaultTestToExplore(modules, typed.nodes)]
-      : (await chosenTests(path, undefined, engineOf(modules), host)).tests;
+      : (await loadSelectedTests(path, undefined, createEngineFrom(modules), host)).tests;
   if (typed.out !== undefined) {
-    const target = targetPath(typed.out, {
+    const target = checkedOutputPath(typed.out, {
       option: '--out',
       folder: host.folder,
       writes: 'scenario',
     });
-    if (target === followLinks(resolve(host.folder, tests[0].file)))
+    if (target === followSymlinks(resolve(host.folder, tests[0].file)))
       throw new UsageError(`--out ${typed.out} is the file to start from`, 'give another file');
   }
-  const job = { modules, typed, host, progress: await createProgress(host) };
+  const job = { modules, typed, host, progress: await createProgressDisplay(host) };
   for (const test of tests) {
-    if (tests.length > 1) printSentences(job, '', `${test.file}:${test.line}  ${test.name}`);
-    const status = await exploreFrom(withScope(test, job), job);
-    if (status !== EXIT.ok) return status;
+    if (tests.length > 1) printUnlessJson(job, '', `${test.file}:${test.line}  ${test.name}`);
+    const status = await exploreFromTest(withExploreScope(test, job), job);
+    if (status !== EXIT_STATUS.ok) return status;
   }
-  printSentences(
+  printUnlessJson(
     job,
     ...(tests.length > 1 ? [''] : []),
-    `${LIMITS_NOTE}: ${commandName()} fuzz${targetFlagsText({ ...typed, edition: undefined })}`,
+    `${EXPLORE_LIMITATIONS_NOTE}: ${commandName()} fuzz${targetFlagsText({ ...typed, edition: undefined })}`,
   );
-  return EXIT.ok;
+  return EXIT_STATUS.ok;
 }
 
 /**
  * Returns the test that `explore` starts from if no file is given. Pre-vote and check-quorum
  * protect a leader until time passes, so the test turns them off if the implementation allows it.
  */
-function defaultTestToExplore({ parseFile, withoutLacks, raft }: Modules, nodes = 3): TestCase {
+function defaultTestToExplore(
+  { parseFile, withoutLacks, raft }: EngineModules,
+  nodes = 3,
+): TestCase {
   const [test] = parseFile(
     'explore',
     `cluster of ${nodes} with preVote off, checkQuorum off`,
@@ -126,7 +133,7 @@ function defaultTestToExplore({ parseFile, withoutLacks, raft }: Modules, nodes 
  * Returns the test with the search bounds from `--scope` in its `explore` statements. A test
  * without an `explore` statement gets one at its end.
  */
-function withScope(test: TestCase, { modules, typed }: ExploreContext): TestCase {
+function withExploreScope(test: TestCase, { modules, typed }: ExploreContext): TestCase {
   const plain = { ...test, convergence: false, expectedViolation: null };
   if (typed.scope === undefined && modules.explores(test)) return plain;
   const scope =
@@ -154,7 +161,7 @@ function withScope(test: TestCase, { modules, typed }: ExploreContext): TestCase
   return { ...plain, statements };
 }
 
-async function exploreFrom(test: TestCase, job: ExploreContext): Promise<ExitStatus> {
+async function exploreFromTest(test: TestCase, job: ExploreContext): Promise<ExitStatus> {
   const { modules, typed, host, progress } = job;
   const now: { search?: Exploration; refusal?: ScopeRejection; since: number } = {
     since: host.now(),
@@ -162,10 +169,10 @@ async function exploreFrom(test: TestCase, job: ExploreContext): Promise<ExitSta
   const onStart = (search: Exploration): void => {
     if (now.search !== undefined) reportExploration(now.search, now.since, job);
     [now.search, now.since] = [search, host.now()];
-    printSentences(
+    printUnlessJson(
       job,
       `explore ${search.scope}`,
-      `Searching ${SEARCH_TARGET_TEXT[search.over]}, with a memory limit of ${grouped(search.megabytes)} MB.`,
+      `Searching ${SEARCH_MODE_PHRASES[search.over]}, with a memory limit of ${grouped(search.megabytes)} MB.`,
     );
   };
   const onRefusal = (refusal: ScopeRejection): void => void (now.refusal = refusal);
@@ -178,7 +185,7 @@ async function exploreFrom(test: TestCase, job: ExploreContext): Promise<ExitSta
     record: true,
     explore,
   });
-  const slice = inSlices((ticks) => run.advance(ticks));
+  const slice = timeSliced((ticks) => run.advance(ticks));
   const leftMs = (): number => (typed.minutes ?? Infinity) * 60_000 - (host.now() - now.since);
   const isLate = (): boolean => now.search?.status === 'running' && leftMs() <= 0;
   const left = (): string => (typed.minutes === undefined ? '' : `${timeLeftText(leftMs())}, `);
@@ -188,7 +195,7 @@ async function exploreFrom(test: TestCase, job: ExploreContext): Promise<ExitSta
       progress.update(
         search.progress,
         () =>
-          `${left()}${counted(search.depth, 'line')} done, ${counted(search.states, 'state')} (${searchCostText(search, host.now() - since)})`,
+          `${left()}${counted(search.depth, 'line')} done, ${counted(search.states, 'state')} (${formatSearchTimeAndMemory(search, host.now() - since)})`,
       );
     }
     await yieldToEventLoop();
@@ -202,7 +209,7 @@ async function exploreFrom(test: TestCase, job: ExploreContext): Promise<ExitSta
       job,
     );
   if (search !== undefined) reportExploration(search, since, job);
-  if (host.interrupted.aborted) return EXIT.interrupted;
+  if (host.interrupted.aborted) return EXIT_STATUS.interrupted;
   if (refusal !== undefined) {
     const typedHint = refusal.hint.replace(/write `explore (.*?)`/, 'type --scope "$1"');
     throw new UsageError(refusal.message, typed.scope === undefined ? refusal.hint : typedHint);
@@ -214,7 +221,7 @@ async function exploreFrom(test: TestCase, job: ExploreContext): Promise<ExitSta
     );
   }
   throwIfSetupFailed(run.result(), typed);
-  return EXIT.ok;
+  return EXIT_STATUS.ok;
 }
 
 /** Throws a `UsageError` if the test was skipped, or if a statement other than `explore` failed. */
@@ -235,7 +242,7 @@ function throwIfSetupFailed(
   );
 }
 
-function searchCostText({ states, bytes }: Exploration, milliseconds: number): string {
+function formatSearchTimeAndMemory({ states, bytes }: Exploration, milliseconds: number): string {
   const rate = grouped(Math.round((1000 * states) / Math.max(1, milliseconds)));
   return `${(milliseconds / 1000).toFixed(1)} s, ${rate} states/s, ${grouped(Math.ceil(bytes / 1e6))} MB`;
 }
@@ -249,9 +256,9 @@ function reportExploration(
   const { scope, over, status, states, depth, abandoned, bytes, megabytes } = search;
   const milliseconds = job.host.now() - since;
   const raft = raftName(job.typed, job.modules.raft?.about);
-  printSentences(
+  printUnlessJson(
     job,
-    `${search.summary} (on ${raft}, ${searchCostText(search, milliseconds)})`,
+    `${search.summary} (on ${raft}, ${formatSearchTimeAndMemory(search, milliseconds)})`,
     ...search.caveats,
   );
   if (job.typed.json !== true) return;
@@ -289,8 +296,12 @@ async function saveAndReportFailure(
   });
   const file =
     typed.out ??
-    freeName(`${OUT_FOLDER}/explore-${run.hash.slice(0, 8)}.raft`, host.folder, 'scenario');
-  const engine = engineOf(modules);
+    freeFileName(
+      `${DEFAULT_EXPLORE_OUT_FOLDER}/explore-${run.hash.slice(0, 8)}.raft`,
+      host.folder,
+      'scenario',
+    );
+  const engine = createEngineFrom(modules);
   const [saved] = engine.parseFile(file, text, { read: () => undefined }).tests;
   const replayed = await executeTest(
     engine,
@@ -306,29 +317,29 @@ async function saveAndReportFailure(
     seed,
     hash,
     file,
-    text: fingerprinted(text),
+    text: withFingerprintComment(text),
   });
   if (typed.json !== true) host.out.write(['', ...scenarioLines(text), '', ''].join('\n'));
   try {
-    if (typed.out === undefined) makeFolder(resolve(host.folder, OUT_FOLDER));
+    if (typed.out === undefined) makeFolder(resolve(host.folder, DEFAULT_EXPLORE_OUT_FOLDER));
   } catch (error) {
     throw new UsageError(
-      `cannot write ${file}: ${systemReason(error, 'write')}`,
+      `cannot write ${file}: ${describeSystemError(error, 'write')}`,
       'give another file by --out',
     );
   }
-  replaceFile(followLinks(resolve(host.folder, file)), fingerprinted(text), file);
-  if (typed.json === true) return EXIT.failed;
+  replaceFile(followSymlinks(resolve(host.folder, file)), withFingerprintComment(text), file);
+  if (typed.json === true) return EXIT_STATUS.failed;
   const result = await withFailureCause(engine, saved, replayed, host.interrupted, progress);
   progress.hide();
   const outcome = { result, replay: replayOf(result, saved, [saved], typed) };
-  const look = { ...reportLook(host.out, textStylesFor(host.out)), detail: 'brief' } as const;
+  const look = { ...reportLayoutFor(host.out, textStylesFor(host.out)), detail: 'brief' } as const;
   const causes = result.failure ? causeLines(result.failure, outcome.replay, look) : [];
   host.out.write(`${[...renderFailure(outcome, look), ...causes].join('\n')}\n`);
-  return EXIT.failed;
+  return EXIT_STATUS.failed;
 }
 
-function printSentences(
+function printUnlessJson(
   { host, typed, progress }: ExploreContext,
   ...sentences: readonly string[]
 ): void {
@@ -336,6 +347,6 @@ function printSentences(
   if (typed.json === true) return;
   for (const sentence of sentences)
     host.out.write(
-      `${wrappedWithHangingIndent(printable(sentence), sentenceWidth(host.out)).join('\n')}\n`,
+      `${wrappedWithHangingIndent(printable(sentence), proseWrapWidth(host.out)).join('\n')}\n`,
     );
 }

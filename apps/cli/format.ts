@@ -1,14 +1,14 @@
 // `whitewater fmt`: formats `.raft` files in place.
 
 import { isAmbiguity } from '../../dsl/index.ts';
-import { type Engine, projectEngine } from '../system/engine-loader.ts';
-import { EXIT, type ExitStatus, UsageError } from '../system/exit.ts';
-import { filesOrInput, type FoundFile } from '../system/files/collect.ts';
-import { fileReaderFor } from '../system/files/port.ts';
+import { type Engine, loadProjectEngine } from '../system/engine-loader.ts';
+import { EXIT_STATUS, type ExitStatus, UsageError } from '../system/exit.ts';
+import { collectFilesOrStdin, type InputFile } from '../system/files/collect.ts';
+import { createConfinedFileReader } from '../system/files/port.ts';
 import { readText } from '../system/files/read.ts';
 import { replaceFile } from '../system/files/replace.ts';
-import { followLinks } from '../system/files/target.ts';
-import { yieldToEventLoop, type Host } from '../system/host.ts';
+import { followSymlinks } from '../system/files/target.ts';
+import { yieldToEventLoop, type CommandHost } from '../system/host.ts';
 import { commandName, counted } from '../../sim/view/index.ts';
 import { createNamedReporter } from './report/create.ts';
 
@@ -19,38 +19,38 @@ import { createNamedReporter } from './report/create.ts';
 export async function formatCommand(
   paths: readonly string[],
   onlyCheck: boolean,
-  host: Host,
+  host: CommandHost,
 ): Promise<ExitStatus> {
-  const files = await filesOrInput(paths, host);
-  const engine = await projectEngine(paths, host.folder);
+  const files = await collectFilesOrStdin(paths, host);
+  const engine = await loadProjectEngine(paths, host.folder);
   let differing = 0;
   let bad = 0;
   for (const file of files) {
     await yieldToEventLoop();
-    if (host.interrupted.aborted) return EXIT.interrupted;
+    if (host.interrupted.aborted) return EXIT_STATUS.interrupted;
     const outcome = formatFile(file, onlyCheck, engine, host);
     if (outcome === 'bad') bad += 1;
     if (outcome === 'differs') differing += 1;
   }
   if (paths.includes('-')) {
-    if (bad > 0) return EXIT.usage;
-    return onlyCheck && differing > 0 ? EXIT.failed : EXIT.ok;
+    if (bad > 0) return EXIT_STATUS.usage;
+    return onlyCheck && differing > 0 ? EXIT_STATUS.failed : EXIT_STATUS.ok;
   }
   const all = counted(files.length, 'file');
   if (bad > 0) host.err.write(`${counted(bad, 'file')} with errors of ${all}\n`);
   else if (onlyCheck && differing > 0) {
     host.err.write(`${differing} of ${all} not formatted; to format: ${commandName()} fmt PATH\n`);
   } else if (differing > 0) host.err.write(`formatted ${differing} of ${all}\n`);
-  if (bad > 0) return EXIT.usage;
-  return onlyCheck && differing > 0 ? EXIT.failed : EXIT.ok;
+  if (bad > 0) return EXIT_STATUS.usage;
+  return onlyCheck && differing > 0 ? EXIT_STATUS.failed : EXIT_STATUS.ok;
 }
 
 /** Formats or checks one file. If the formatted text differs, the path is printed. */
 function formatFile(
-  file: FoundFile,
+  file: InputFile,
   onlyCheck: boolean,
   engine: Engine,
-  host: Host,
+  host: CommandHost,
 ): 'same' | 'differs' | 'bad' {
   const { path, shown, text } = file;
   const read = text === undefined ? readText(path, shown) : { ok: true as const, text };
@@ -67,7 +67,7 @@ function formatFile(
   }
   // A line with an ambiguous meaning cannot be formatted, so report it here. Other errors are left
   // to `whitewater check`.
-  const parsed = engine.parseFile(shown, read.text, fileReaderFor(file, host.folder));
+  const parsed = engine.parseFile(shown, read.text, createConfinedFileReader(file, host.folder));
   const diagnostics = parsed.diagnostics.filter((one) => one.file === shown && isAmbiguity(one));
   if (diagnostics.length > 0)
     createNamedReporter(host.err, 'text', engine).diagnosed({ ...parsed, diagnostics }, []);
@@ -92,11 +92,11 @@ function formatFile(
  * Writes the formatted file. Reports an error and returns false if that fails, so that the other
  * files are still formatted.
  */
-function writeFormattedFile({ path, shown }: FoundFile, text: string, host: Host): boolean {
+function writeFormattedFile({ path, shown }: InputFile, text: string, host: CommandHost): boolean {
   try {
     // Follow symbolic links. Searching a folder skips links, so if this path is a link, the user
     // named it explicitly.
-    replaceFile(followLinks(path), text, shown);
+    replaceFile(followSymlinks(path), text, shown);
     return true;
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;

@@ -2,46 +2,51 @@
 
 import { randomUUID } from 'node:crypto';
 import { mergeStrictness, defaultFailOn } from '../../dsl/index.ts';
-import { codeOf } from '../system/code/code.ts';
-import { engineOf } from '../system/engine-loader.ts';
-import { EXIT, type ExitStatus, UsageError } from '../system/exit.ts';
-import type { Host } from '../system/host.ts';
+import { testedCodeIdentityOf } from '../system/code/code.ts';
+import { createEngineFrom } from '../system/engine-loader.ts';
+import { EXIT_STATUS, type ExitStatus, UsageError } from '../system/exit.ts';
+import type { CommandHost } from '../system/host.ts';
 import { packageVersion } from '../system/version.ts';
 import { counted, grouped, printable, type TestTargetOptions } from '../../sim/view/index.ts';
 import type { QueueAttachment } from './fleet/attach.ts';
-import type { FuzzSession, Progress } from './fuzz/schemas.ts';
+import type { FuzzSession, SessionProgress } from './fuzz/schemas.ts';
 import { FuzzSessionFolder } from './fuzz/session.ts';
 import { runSession } from './fuzz/run-session.ts';
-import { localExaminer } from './fuzz/examiner.ts';
+import { createLocalBugChecker } from './fuzz/examiner.ts';
 import {
   DEFAULT_PROFILE,
   fuzzCommandLine,
   type FuzzOptions,
-  hasTests,
+  fuzzesExistingTests,
   readFuzzOptions,
   runnerSettingsOf,
-  type TypedFuzzOptions,
-  withRunsMax,
+  type RawFuzzOptions,
+  withRunLimit,
 } from './fuzz/options.ts';
-import { fuzzReporter } from './fuzz/reports/reporters.ts';
-import { restartText, whyProgressIsStale } from './fuzz/progress/resume.ts';
-import { isRunSeed, seedReplayLine } from './fuzz/run-seed.ts';
-import { subjectOptionsOf, loadSubject, type Subject } from './fuzz/subject.ts';
+import { createFuzzReporter } from './fuzz/reports/reporters.ts';
+import { sessionRestartMessage, whyProgressIsStale } from './fuzz/progress/resume.ts';
+import { isRunSeed, replayCommandForSeed } from './fuzz/run-seed.ts';
+import { prepareFuzzTargetOptions, loadFuzzTarget, type FuzzTarget } from './fuzz/subject.ts';
 import { ThreadRunner } from './fuzz/threads/thread-runner.ts';
 import { isBriefSession } from './fuzz/threads/useful-jobs.ts';
-import { readTests, surveyTests } from './fuzz/variants/tests.ts';
+import { readTestsToFuzz, planFaultInjectionRuns } from './fuzz/variants/tests.ts';
 import { withKnownBugVerification } from './fuzz/known/verifying.ts';
-import { type FuzzSetup, spareWorker, THREADS, type Workers } from './fuzz/threads/workers.ts';
+import {
+  type FuzzSetup,
+  createLazyWorker,
+  THREADED_FUZZ_SETUP,
+  type Workers,
+} from './fuzz/threads/workers.ts';
 
 /** Runs a fuzz session, or goes on with one that was interrupted. */
 export async function fuzzCommand(
-  typed: TypedFuzzOptions,
-  host: Host,
-  setup: FuzzSetup = THREADS,
+  typed: RawFuzzOptions,
+  host: CommandHost,
+  setup: FuzzSetup = THREADED_FUZZ_SETUP,
 ): Promise<ExitStatus> {
   // `--edition` applies only to the generated runs. Saved failures keep their own edition.
   const { edition, ...options } = readFuzzOptions(typed);
-  const given = subjectOptionsOf(options, host);
+  const given = prepareFuzzTargetOptions(options, host);
   // Start the worker threads early, so that their adapter processes start in parallel with the main
   // thread's adapter. With a list of known bugs, the workers must wait until the list is loaded.
   const isEarly = given.adapter !== undefined && given.known === undefined && !options.queue;
@@ -58,7 +63,7 @@ export async function fuzzCommand(
     // `--shard`, do these reruns up front: other machines cannot run the scenarios, and all shards
     // must agree on which bugs still occur.
     const verifiesLater = !options.queue && options.shard === undefined;
-    const subject = await loadSubject({ ...options, verifiesLater }, host, setup, given);
+    const subject = await loadFuzzTarget({ ...options, verifiesLater }, host, setup, given);
     return await runFuzzSession(subject, { typed, options, edition, host, setup, early });
   } finally {
     await early?.close();
@@ -66,17 +71,17 @@ export async function fuzzCommand(
 }
 
 interface FuzzCommandContext {
-  readonly typed: TypedFuzzOptions;
+  readonly typed: RawFuzzOptions;
   readonly options: Omit<FuzzOptions, 'edition'>;
   readonly edition: FuzzOptions['edition'];
-  readonly host: Host;
+  readonly host: CommandHost;
   readonly setup: FuzzSetup;
   /** The worker threads, if they were started before the implementation was loaded. */
   readonly early: Workers | undefined;
 }
 
 async function runFuzzSession(
-  subject: Subject,
+  subject: FuzzTarget,
   { typed, options: given, edition, host, setup, early }: FuzzCommandContext,
 ): Promise<ExitStatus> {
   let options = given;
@@ -92,11 +97,13 @@ async function runFuzzSession(
   const settings = { seed, profile, overrides, coverage, audit, ...subject.names, ...strictness };
   const share = shard && { ...shard, runs: options.runs };
   const { files = [], suite = false } = options;
-  const tests = hasTests(options) ? await readTests(options, engineOf(modules), host) : undefined;
+  const tests = fuzzesExistingTests(options)
+    ? await readTestsToFuzz(options, createEngineFrom(modules), host)
+    : undefined;
   const named = { ...settings, tests: tests && { files, suite } };
   const folder = new FuzzSessionFolder(options.out, host.folder, named, share);
   const signal = host.interrupted;
-  const code = codeOf(options, host.folder);
+  const code = testedCodeIdentityOf(options, host.folder);
   const stored = await folder.load({ ...options, edition });
   const warnings = options.fresh ? [] : folder.warnings();
   const commandWith = (changed: object): string =>
@@ -115,10 +122,10 @@ async function runFuzzSession(
     ...(profile === DEFAULT_PROFILE && { profile: undefined }),
     ...(options.out === 'whitewater-out' && { out: undefined }),
   };
-  const reporter = fuzzReporter(options, engineOf(modules), host);
+  const reporter = createFuzzReporter(options, createEngineFrom(modules), host);
   const opened =
     queue && tests === undefined
-      ? spareWorker(setup, tested, signal)
+      ? createLazyWorker(setup, tested, signal)
       : (early ??
         setup.openWorkers(jobs, tested, signal, isBriefSession(options) ? 'brief' : 'long'));
   const workers = modules.known ? withKnownBugVerification(opened, modules.known, signal) : opened;
@@ -126,14 +133,14 @@ async function runFuzzSession(
   let fleet: QueueAttachment | undefined;
   try {
     const surveying = { options: { ...options, edition }, edition: stored.edition, workers, host };
-    const repeated = tests && (await surveyTests(tests, surveying));
+    const repeated = tests && (await planFaultInjectionRuns(tests, surveying));
     if (repeated === null) {
       host.err.write(`interrupted before the first run. To try again: ${command}\n`);
-      return EXIT.interrupted;
+      return EXIT_STATUS.interrupted;
     }
     const { variants, skipped: skippedTests } = repeated ?? {};
-    if (variants !== undefined) options = withRunsMax(options, variants.length);
-    const sessionOf = (progress: Progress): FuzzSession => ({
+    if (variants !== undefined) options = withRunLimit(options, variants.length);
+    const sessionOf = (progress: SessionProgress): FuzzSession => ({
       version: packageVersion(),
       edition: progress.edition,
       ...settings,
@@ -141,7 +148,7 @@ async function runFuzzSession(
     });
     // Resuming repeats a sample of the stored runs, to detect changed code. Without a stored
     // sample, all runs may have to be repeated, so reject too low a `--runs` before that slow step.
-    if (stored.samples === undefined) refuseLowerRunLimit(stored, options);
+    if (stored.samples === undefined) throwIfRunLimitExceeded(stored, options);
     const resumption = { progress: stored, session: sessionOf(stored), code, options };
     const { upgradedFrom } = folder;
     const stale = await whyProgressIsStale({
@@ -155,24 +162,24 @@ async function runFuzzSession(
       host.err.write(
         `interrupted before the fuzz session could continue. To continue: ${command}\n`,
       );
-      return EXIT.interrupted;
+      return EXIT_STATUS.interrupted;
     }
     if (stale !== undefined && stored.totals.runs > 0)
-      warnings.push(restartText(stale, stored, folder));
+      warnings.push(sessionRestartMessage(stale, stored, folder));
     const loaded =
       stale === undefined ? stored : await folder.load({ ...options, edition, fresh: true });
     const { instance = randomUUID() } = loaded;
     const before = { ...loaded, code, tests: repeated?.tests.checksum, ...(queue && { instance }) };
     const session = sessionOf(before);
     for (const warning of warnings) host.err.write(`warning: ${printable(warning)}\n`);
-    refuseLowerRunLimit(before, options);
+    throwIfRunLimitExceeded(before, options);
     if (isRunSeed(seed) && tests === undefined) {
-      const replay = seedReplayLine(session, options);
+      const replay = replayCommandForSeed(session, options);
       host.err.write(
         `hint: --seed ${seed} makes new runs, from ${seed}.0 on. To repeat run ${seed}: ${replay}\n`,
       );
     }
-    const examiner = await localExaminer(subject, { session, options, workers, host });
+    const examiner = await createLocalBugChecker(subject, { session, options, workers, host });
     const tools = {
       session,
       options,
@@ -193,7 +200,7 @@ async function runFuzzSession(
       queue &&
       (await (await import('./fleet/attach.ts')).attachToQueue(queue, instance, subject, tools));
     const saveShard =
-      shard && (await (await import('./shards/save.ts')).shardSaver(shard, subject, tools));
+      shard && (await (await import('./shards/save.ts')).prepareShardSaver(shard, subject, tools));
     const threads = {
       workers,
       auditors,
@@ -214,8 +221,8 @@ async function runFuzzSession(
 }
 
 /** Throws a `UsageError` if the resumed fuzz session has already made more runs than `--runs`. */
-function refuseLowerRunLimit(
-  { totals: { runs } }: Progress,
+function throwIfRunLimitExceeded(
+  { totals: { runs } }: SessionProgress,
   { runs: limit, out }: FuzzOptions,
 ): void {
   if (runs <= limit) return;

@@ -38,14 +38,14 @@ const FLAG_SYNONYMS: Readonly<Record<string, string>> = {
   save: 'o out output',
 };
 
-const SECONDS_IN: Readonly<Record<string, number>> = { s: 1, m: 60, h: 3_600 };
-const DURATION = /^(\d{1,6})(?:([smh])(?:ec|in|r)?s?)?$/;
+const SECONDS_PER_UNIT: Readonly<Record<string, number>> = { s: 1, m: 60, h: 3_600 };
+const DURATION_PATTERN = /^(\d{1,6})(?:([smh])(?:ec|in|r)?s?)?$/;
 
 /**
  * Returns the command line with its first word translated into Whitewater's command. Returns
  * undefined if that word is not in `COMMAND_SYNONYMS`.
  */
-export function withOurCommand([typed, ...rest]: readonly string[]): string[] | undefined {
+export function translateCommandSynonym([typed, ...rest]: readonly string[]): string[] | undefined {
   const ours = Object.keys(COMMAND_SYNONYMS).find((name) =>
     COMMAND_SYNONYMS[name].split(' ').includes(typed),
   );
@@ -56,7 +56,7 @@ export function withOurCommand([typed, ...rest]: readonly string[]): string[] | 
  * Returns the command line with `flag` translated into Whitewater's flag. Returns undefined if the
  * command has no equivalent of `flag`.
  */
-export function withOurFlag(
+export function translateFlagSynonym(
   words: readonly string[],
   flag: string,
   command: CommandUnknownOpts,
@@ -77,7 +77,7 @@ export function withOurFlag(
   const value = isJoined ? words[at].slice(name.length + 1) : words.at(at + 1);
   if (value === undefined) return words.with(at, `--${ours}`);
   const isTime = ours === 'seconds' || ours === 'minutes';
-  const meant = isTime ? timeLimit(value, name, command) : [`--${ours}`, value];
+  const meant = isTime ? durationAsTimeLimitFlag(value, name, command) : [`--${ours}`, value];
   return meant && words.toSpliced(at, isJoined ? 1 : 2, ...meant);
 }
 
@@ -85,13 +85,13 @@ export function withOurFlag(
  * Converts a duration such as `30s` or `5m` into `--seconds N` or `--minutes N`. A bare number
  * means seconds, unless `flag` is `--minutes`.
  */
-function timeLimit(
+function durationAsTimeLimitFlag(
   value: string,
   flag: string,
   { options }: CommandUnknownOpts,
 ): string[] | undefined {
-  const [, count, unit = flag === '--minutes' ? 'm' : 's'] = DURATION.exec(value) ?? [];
-  const seconds = Number(count) * SECONDS_IN[unit];
+  const [, count, unit = flag === '--minutes' ? 'm' : 's'] = DURATION_PATTERN.exec(value) ?? [];
+  const seconds = Number(count) * SECONDS_PER_UNIT[unit];
   if (!(seconds > 0)) return undefined;
   const hasSeconds = options.some(({ long }) => long === '--seconds');
   if (hasSeconds && unit === 's') return ['--seconds', String(seconds)];

@@ -6,11 +6,13 @@ import type { Command, Option } from '@commander-js/extra-typings';
 /** The commands that `--help` lists first, because most users need them. */
 const MAIN_COMMANDS = ['init', 'run', 'fuzz', 'replay', 'view', 'suite', 'check-adapter', 'lab'];
 
-/** The heading of the first group, which has all flags that `FLAG_GROUPS` does not list. */
+/**
+ * The heading of the first group, which has all flags that `FLAGS_BY_HELP_HEADING` does not list.
+ */
 const COMMON_OPTIONS_HEADING = 'Common options:';
 /** The most used flags, which come first among the common options, in this order. */
 const MOST_USED_FLAGS = 'adapter part grep runs minutes seed seeds bail watch verbose'.split(' ');
-const FLAG_GROUPS: Readonly<Record<string, string>> = {
+const FLAGS_BY_HELP_HEADING: Readonly<Record<string, string>> = {
   'Shape of a run:': 'profile nodes learners clients keys ticks gap pace unrestricted',
   'What is drawn:': 'from to around margin heartbeats title width',
   'What fails:': 'stage strict fail-on waive known update-known coverage check-determinism',
@@ -23,7 +25,7 @@ const FLAG_GROUPS: Readonly<Record<string, string>> = {
 /** A command with at most this many flags lists them without groups. */
 const UNGROUPED_FLAGS_MAX = 8;
 
-export function groupedCommands<Item extends Command | Option>(
+export function groupCommandsForHelp<Item extends Command | Option>(
   commands: readonly Item[],
 ): Map<string, Item[]> {
   const main = MAIN_COMMANDS.flatMap((name) => commands.filter((one) => one.name() === name));
@@ -38,11 +40,11 @@ export function groupedCommands<Item extends Command | Option>(
  * Groups flags under the headings of the help. A flag that would be alone in its group is listed
  * with the common options.
  */
-export function groupedFlags<Flag extends Command | Option>(
+export function groupFlagsForHelp<Flag extends Command | Option>(
   flags: readonly Flag[],
 ): Map<string, Flag[]> {
   if (flags.length <= UNGROUPED_FLAGS_MAX) return new Map([['Options:', [...flags]]]);
-  const groups = Object.entries(FLAG_GROUPS)
+  const groups = Object.entries(FLAGS_BY_HELP_HEADING)
     .map(([heading, names]) => {
       const members = names.split(' ').flatMap((name) => flags.filter((f) => f.name() === name));
       return [heading, members] as const;

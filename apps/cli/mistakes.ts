@@ -1,15 +1,15 @@
 // Prints errors for users: one sentence, and what to do. Stack traces need WHITEWATER_DEBUG.
 
 import type { TestCase, TestResult } from '../../dsl/index.ts';
-import { EXIT, type ExitStatus, UsageError } from '../system/exit.ts';
-import type { Host } from '../system/host.ts';
+import { EXIT_STATUS, type ExitStatus, UsageError } from '../system/exit.ts';
+import type { CommandHost } from '../system/host.ts';
 
 /** The text that asks the user to report an internal error. */
 const BUG_REPORT_REQUEST =
   'this is a mistake of whitewater itself; please report it with the command, the file, and what\n' +
   'it prints with the environment variable WHITEWATER_DEBUG=1';
 
-function wantsStacks(): boolean {
+function shouldPrintStackTraces(): boolean {
   return (process.env.WHITEWATER_DEBUG ?? '') !== '';
 }
 
@@ -23,23 +23,25 @@ export async function printErrorForUser(
   if (error instanceof UsageError) {
     const hint = error.hint.map((line, at) => (at === 0 ? `hint: ${line}` : line));
     const lines = [`whitewater: ${error.message}`, ...hint].map(printable);
-    write(`${lines.map(withoutPassword).join('\n')}\n`);
-    return EXIT.usage;
+    write(`${lines.map(redactRedisPassword).join('\n')}\n`);
+    return EXIT_STATUS.usage;
   }
-  write(`whitewater: internal error: ${printable(sentenceOf(error))}\n${BUG_REPORT_REQUEST}\n`);
-  if (wantsStacks() && error instanceof Error) write(`${error.stack ?? ''}\n`);
-  return EXIT.internal;
+  write(
+    `whitewater: internal error: ${printable(firstLineOfErrorMessage(error))}\n${BUG_REPORT_REQUEST}\n`,
+  );
+  if (shouldPrintStackTraces() && error instanceof Error) write(`${error.stack ?? ''}\n`);
+  return EXIT_STATUS.internal;
 }
 
 /**
  * Hides the password of a Redis URL, which an error may quote as an unknown argument. The
  * placeholders in our own hints are kept.
  */
-function withoutPassword(line: string): string {
+function redactRedisPassword(line: string): string {
   return line.replace(/(rediss?:\/\/)(?!HOST|\w*:PASSWORD@)\S*@/gi, '$1***@');
 }
 
-function sentenceOf(error: unknown): string {
+function firstLineOfErrorMessage(error: unknown): string {
   const text = error instanceof Error ? error.message : String(error);
   return text.split('\n')[0] ?? '';
 }
@@ -49,10 +51,10 @@ export function internalErrorResult(
   test: TestCase,
   seed: string,
   error: unknown,
-  host: Host,
+  host: CommandHost,
 ): TestResult {
-  if (wantsStacks() && error instanceof Error) host.err.write(`${error.stack ?? ''}\n`);
-  return brokenResult(test, seed, `internal error: ${sentenceOf(error)}`, [
+  if (shouldPrintStackTraces() && error instanceof Error) host.err.write(`${error.stack ?? ''}\n`);
+  return unfinishedTestResult(test, seed, `internal error: ${firstLineOfErrorMessage(error)}`, [
     BUG_REPORT_REQUEST.replaceAll('\n', ' '),
   ]);
 }
@@ -61,7 +63,7 @@ export function internalErrorResult(
  * Builds a result with the verdict `broken` for a test that could not finish, from a message and
  * its explanation.
  */
-export function brokenResult(
+export function unfinishedTestResult(
   test: TestCase,
   seed: string,
   message: string,

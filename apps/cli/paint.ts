@@ -1,11 +1,11 @@
 // Terminal colours, from chalk. Only commands that print a styled report load this file.
 
 import { Chalk, type ChalkInstance } from 'chalk';
-import type { Output } from '../system/host.ts';
+import type { CommandOutput } from '../system/host.ts';
 import { PLAIN, type Style } from '../../sim/view/index.ts';
 
 /** The text styles for an output: coloured if it supports colours, and otherwise plain. */
-export function textStylesFor(output: Output): Style {
+export function textStylesFor(output: CommandOutput): Style {
   if (output.colours === 0) return PLAIN;
   const chalk = new Chalk({ level: output.colours });
   return {

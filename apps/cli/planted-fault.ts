@@ -14,13 +14,13 @@ import {
   votersFor,
 } from '../../sim/protocol/index.ts';
 
-const FILE = 'planted-fault.raft';
+const LOG_LOSS_SCENARIO_FILE = 'planted-fault.raft';
 
 /**
  * The scenario in which restarting nodes are made to lose their logs. `tick 100` lets the messages
  * from before the crash get dropped, since they could give a node its lost entries back.
  */
-const SCENARIO = `
+const LOG_LOSS_SCENARIO = `
 client 1 writes x = 5
 tick until all.stateMachine.x is 5
 crash all
@@ -30,7 +30,7 @@ client 1 writes x = 6
 tick until all.stateMachine.x is 6
 `;
 
-export const PLANTED_FAULT = {
+export const PLANTED_FAULT_CHECK = {
   name: 'a planted fault',
   required: 'if all nodes lose their log in a restart, the checks of Whitewater notice it',
   section: 'status',
@@ -44,7 +44,7 @@ type StartCall = Call<'start'>;
  * a library that stores this configuration in entry 1. The second suits a library that stores it in
  * several entries, which take effect only once they are committed.
  */
-const LOG_LOSSES: readonly ((start: StartCall) => StartCall)[] = [
+const LOG_LOSS_INJECTORS: readonly ((start: StartCall) => StartCall)[] = [
   (start) => ({ ...start, commit: 0, entries: start.entries.filter(isInitialConfiguration) }),
   ({ snapshot: _, ...start }) => {
     const command = start.entries.find(({ kind }) => kind === undefined)?.index ?? Infinity;
@@ -54,9 +54,9 @@ const LOG_LOSSES: readonly ((start: StartCall) => StartCall)[] = [
 ];
 
 /** Drops the node's whole `state`, which holds the log if the adapter does not report writes. */
-const loseState = ({ state: _, ...start }: StartCall): StartCall => start;
+const withoutStoredState = ({ state: _, ...start }: StartCall): StartCall => start;
 
-export interface CheckResult extends ConformanceResult {
+export interface AdapterCheckResult extends ConformanceResult {
   /** The result of the control run, which has no planted fault. Set only if that run failed. */
   readonly run?: TestResult;
 }
@@ -65,32 +65,32 @@ export interface CheckResult extends ConformanceResult {
  * Makes restarting nodes lose their logs, and tests whether Whitewater detects the loss through
  * this adapter. `open` starts the adapter.
  */
-export function checkPlantedFault(open: () => Connection): CheckResult {
+export function checkPlantedFault(open: () => Connection): AdapterCheckResult {
   const exchanges: Exchange[] = [];
-  const failed = { ...PLANTED_FAULT, outcome: 'failed', exchanges } as const;
+  const failed = { ...PLANTED_FAULT_CHECK, outcome: 'failed', exchanges } as const;
   const adapter = new Adapter(() => withLogLoss(open(), (start) => start, exchanges));
   if (adapter.about.model?.excludes?.includes('crashes') === true) {
     adapter.end();
-    return { ...PLANTED_FAULT, outcome: 'skipped', excluded: 'crashes', exchanges: [] };
+    return { ...PLANTED_FAULT_CHECK, outcome: 'skipped', excluded: 'crashes', exchanges: [] };
   }
   const sizes = adapter.about.model?.clusterSizes ?? [3];
   const size = Math.min(votersFor({ voters: 'any' }, adapter.hello), Math.max(...sizes));
-  const scenario = `cluster of ${size}${SCENARIO}`;
-  const sound = runScenario(scenario, adapter);
+  const scenario = `cluster of ${size}${LOG_LOSS_SCENARIO}`;
+  const sound = runScenarioAndEndAdapter(scenario, adapter);
   if (sound.verdict !== 'passed') {
     const why = sound.failure?.message ?? sound.skipped?.reason ?? sound.verdict;
-    const advice = `for a timeline, save these lines as ${FILE}, and give that file to \`run\`:\n${scenario}`;
+    const advice = `for a timeline, save these lines as ${LOG_LOSS_SCENARIO_FILE}, and give that file to \`run\`:\n${scenario}`;
     const answered = `even without the fault, a run failed: ${why}`;
     return { ...failed, answered, advice, run: sound };
   }
   const hasLog = isReported(adapter.about, 'writes') && adapter.about.server === undefined;
-  for (const lose of hasLog ? LOG_LOSSES : [loseState]) {
+  for (const lose of hasLog ? LOG_LOSS_INJECTORS : [withoutStoredState]) {
     exchanges.length = 0;
-    const { verdict } = runScenario(
+    const { verdict } = runScenarioAndEndAdapter(
       scenario,
       new Adapter(() => withLogLoss(open(), lose, exchanges)),
     );
-    if (verdict === 'violated') return { ...PLANTED_FAULT, outcome: 'passed', exchanges };
+    if (verdict === 'violated') return { ...PLANTED_FAULT_CHECK, outcome: 'passed', exchanges };
   }
   const answered = hasLog
     ? 'the checks noticed nothing, so `status`, `write` or `committed` do not say what the library did'
@@ -99,8 +99,8 @@ export function checkPlantedFault(open: () => Connection): CheckResult {
 }
 
 /** Runs a scenario on the adapter, and then ends the adapter. */
-function runScenario(scenario: string, adapter: Adapter): TestResult {
-  const [test] = parseFile(FILE, scenario).tests;
+function runScenarioAndEndAdapter(scenario: string, adapter: Adapter): TestResult {
+  const [test] = parseFile(LOG_LOSS_SCENARIO_FILE, scenario).tests;
   // Turn off the check `confirmed-reads`. It tests the library and not the adapter, and the suite
   // covers it.
   const disabled = ['confirmed-reads'];

@@ -1,12 +1,12 @@
-// The `Host` for the real process: its streams, signals and terminal.
+// The `CommandHost` for the real process: its streams, signals and terminal.
 
 import { once } from 'node:events';
 import { statSync } from 'node:fs';
 import type { WriteStream } from 'node:tty';
-import { EXIT, systemReason } from '../system/exit.ts';
-import { decoded, type Decode, type FileText } from '../system/files/read.ts';
-import type { ColourLevel, Host, Output } from '../system/host.ts';
-import { inert } from '../system/inert.ts';
+import { EXIT_STATUS, describeSystemError } from '../system/exit.ts';
+import { decodeFileText, type FileDecoder, type FileReadResult } from '../system/files/read.ts';
+import type { ColourLevel, CommandHost, CommandOutput } from '../system/host.ts';
+import { defuseCiCommands } from '../system/inert.ts';
 
 /** Options that are needed before the command line is parsed. */
 interface ProcessHostOptions {
@@ -15,8 +15,8 @@ interface ProcessHostOptions {
   readonly isDebugged?: boolean;
 }
 
-/** Connects a `Host` with this process: signals, closed pipes, terminal. */
-export function createProcessHost(options: ProcessHostOptions): Host {
+/** Connects a `CommandHost` with this process: signals, closed pipes, terminal. */
+export function createProcessHost(options: ProcessHostOptions): CommandHost {
   const interruption = new AbortController();
   listenForSignals(interruption, options.isDebugged === true);
   for (const stream of [process.stdout, process.stderr])
@@ -24,18 +24,18 @@ export function createProcessHost(options: ProcessHostOptions): Host {
   return {
     folder: process.cwd(),
     workspace: process.env.GITHUB_ACTIONS === 'true' ? process.env.GITHUB_WORKSPACE : undefined,
-    summaryBytes,
+    summaryBytes: githubStepSummaryBytes,
     startedMs: performance.timeOrigin,
-    out: outputOf(process.stdout, options.colours, interruption.signal),
-    err: outputOf(process.stderr, options.colours, interruption.signal),
+    out: outputForStream(process.stdout, options.colours, interruption.signal),
+    err: outputForStream(process.stderr, options.colours, interruption.signal),
     interrupted: interruption.signal,
     now: () => performance.now(),
-    confirm: (question) => confirm(question, interruption.signal),
-    readInput,
+    confirm: (question) => askYesOrNo(question, interruption.signal),
+    readInput: readStandardInput,
   };
 }
 
-async function confirm(question: string, signal: AbortSignal): Promise<boolean> {
+async function askYesOrNo(question: string, signal: AbortSignal): Promise<boolean> {
   if (!process.stdin.isTTY || !process.stderr.isTTY) return false;
   const { createInterface } = await import('node:readline');
   process.stderr.write(`${question} [y/N] `);
@@ -48,7 +48,7 @@ async function confirm(question: string, signal: AbortSignal): Promise<boolean> 
   return /^y(es)?$/i.test(answer.trim());
 }
 
-function summaryBytes(): number {
+function githubStepSummaryBytes(): number {
   try {
     return statSync(process.env.GITHUB_STEP_SUMMARY ?? '').size;
   } catch {
@@ -67,7 +67,7 @@ function listenForSignals(interruption: AbortController, isDebugged: boolean): v
   // the wait.
   for (const signal of isDebugged ? ['SIGINT'] : ['SIGINT', 'SIGTERM', 'SIGHUP']) {
     process.on(signal, () => {
-      if (interruption.signal.aborted) process.exit(EXIT.interrupted);
+      if (interruption.signal.aborted) process.exit(EXIT_STATUS.interrupted);
       interruption.abort();
     });
   }
@@ -86,15 +86,21 @@ function interruptOnWriteError(stream: NodeJS.WriteStream, interruption: AbortCo
     isLost = true;
     interruption.abort();
     const isClosed = error.code === 'EPIPE';
-    process.exitCode = isClosed ? EXIT.interrupted : EXIT.usage;
+    process.exitCode = isClosed ? EXIT_STATUS.interrupted : EXIT_STATUS.usage;
     if (isClosed || stream === process.stderr) return;
-    process.stderr.write(`whitewater: cannot write the output: ${systemReason(error, 'write')}\n`);
+    process.stderr.write(
+      `whitewater: cannot write the output: ${describeSystemError(error, 'write')}\n`,
+    );
   });
 }
 
-function outputOf(stream: WriteStream, wanted: boolean, interrupted: AbortSignal): Output {
+function outputForStream(
+  stream: WriteStream,
+  wanted: boolean,
+  interrupted: AbortSignal,
+): CommandOutput {
   return {
-    write: (text) => void stream.write(inert(text)),
+    write: (text) => void stream.write(defuseCiCommands(text)),
     writeCommand: (text) => void stream.write(text),
     ready: () => waitForDrain(stream, interrupted),
     // isTTY is undefined on a pipe, whatever its type says.
@@ -125,7 +131,7 @@ export function colourLevel(
   environment: NodeJS.ProcessEnv,
 ): ColourLevel {
   const { FORCE_COLOR: forced, NO_COLOR: refused, TERM: terminal } = environment;
-  if (forced !== undefined) return forcedLevel(forced);
+  if (forced !== undefined) return parseForceColor(forced);
   if (refused !== undefined && refused !== '') return 0;
   if (stream.isTTY !== true || terminal === 'dumb') return 0;
   const depth = stream.getColorDepth?.(environment) ?? 4;
@@ -134,13 +140,16 @@ export function colourLevel(
   return depth >= 4 ? 1 : 0;
 }
 
-function forcedLevel(text: string): ColourLevel {
+function parseForceColor(text: string): ColourLevel {
   if (text === '0' || text === 'false') return 0;
   if (text === '2') return 2;
   return text === '3' ? 3 : 1;
 }
 
-async function readInput(bytesMax: number, decode: Decode = decoded): Promise<FileText> {
+async function readStandardInput(
+  bytesMax: number,
+  decode: FileDecoder = decodeFileText,
+): Promise<FileReadResult> {
   const pieces: Uint8Array[] = [];
   let size = 0;
   for await (const piece of process.stdin) {

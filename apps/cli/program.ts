@@ -2,86 +2,93 @@
 // implementation is loaded only when it is used.
 
 import type { Command } from '@commander-js/extra-typings';
-import { loadPlantedBuiltIn } from '../system/clone.ts';
-import { EXIT, type ExitStatus, UsageError } from '../system/exit.ts';
-import type { Host } from '../system/host.ts';
+import { loadMutationBenchmark } from '../system/clone.ts';
+import { EXIT_STATUS, type ExitStatus, UsageError } from '../system/exit.ts';
+import type { CommandHost } from '../system/host.ts';
 import { packageVersion } from '../system/version.ts';
 import type { CodeChangeDetector } from './build-first.ts';
-import { checkEdition, adoptInvokedCommandName, newProgram, runProgram } from './commander.ts';
-import { checkStage, checkWaivers } from './shared-options.ts';
-import { addCheckAdapter, addInit } from './commands/adapter.ts';
-import { addFuzz, addMerge, addWorker } from './commands/fuzz.ts';
-import { addHistory } from './commands/history.ts';
-import { addLab } from './commands/lab.ts';
-import { addLsp } from './commands/lsp.ts';
-import { addRun, addSuite } from './commands/run.ts';
-import { addExplore, addReplay, addShrink } from './commands/search.ts';
-import { addDiagram, addPlay, addView } from './commands/show.ts';
-import { addCheck, addFmt, addRepl } from './commands/write.ts';
+import {
+  validateEditionOption,
+  setCommandNameAsInvoked,
+  createCommanderProgram,
+  runCommandCatchingErrors,
+} from './commander.ts';
+import { validateStageOption, validateWaiveOption } from './shared-options.ts';
+import { addCheckAdapterCommand, addInitCommand } from './commands/adapter.ts';
+import { addFuzzCommand, addMergeCommand, addWorkerCommand } from './commands/fuzz.ts';
+import { addHistoryCommand } from './commands/history.ts';
+import { addLabCommand } from './commands/lab.ts';
+import { addLspCommand } from './commands/lsp.ts';
+import { addRunCommand, addSuiteCommand } from './commands/run.ts';
+import { addExploreCommand, addReplayCommand, addShrinkCommand } from './commands/search.ts';
+import { addDiagramCommand, addPlayCommand, addViewCommand } from './commands/show.ts';
+import { addCheckCommand, addFmtCommand, addReplCommand } from './commands/write.ts';
 import { withCurrentPaceNames } from './deprecated.ts';
-import { exitHelp } from './exit-help.ts';
+import { exitStatusHelp } from './exit-help.ts';
 
 /** The functions that add each command to the program, in the order of the help. */
-const COMMANDS = [
-  addInit,
-  addRun,
-  addFuzz,
-  addReplay,
-  addView,
-  addSuite,
-  addCheckAdapter,
-  addLab,
-  addShrink,
-  addPlay,
-  addRepl,
-  addCheck,
-  addFmt,
-  addLsp,
-  addExplore,
-  addDiagram,
-  addHistory,
-  addMerge,
-  addWorker,
+const COMMAND_REGISTRARS = [
+  addInitCommand,
+  addRunCommand,
+  addFuzzCommand,
+  addReplayCommand,
+  addViewCommand,
+  addSuiteCommand,
+  addCheckAdapterCommand,
+  addLabCommand,
+  addShrinkCommand,
+  addPlayCommand,
+  addReplCommand,
+  addCheckCommand,
+  addFmtCommand,
+  addLspCommand,
+  addExploreCommand,
+  addDiagramCommand,
+  addHistoryCommand,
+  addMergeCommand,
+  addWorkerCommand,
 ];
 
 /** Runs one command line: the words after `whitewater`. Never throws. Returns the exit status. */
-export async function runCommandLine(words: readonly string[], host: Host): Promise<ExitStatus> {
-  let status: ExitStatus = EXIT.ok;
+export async function runCommandLine(
+  words: readonly string[],
+  host: CommandHost,
+): Promise<ExitStatus> {
+  let status: ExitStatus = EXIT_STATUS.ok;
   const program = createProgram(host, (result) => {
     status = result;
   });
-  return runProgram(program, words, host, async () => {
-    if (words[0] === 'complete' && words.length > 1 && !asksForHelp(words[1])) {
-      const { complete } = await import('./completion.ts');
-      return complete(words.slice(1), program, host);
+  return runCommandCatchingErrors(program, words, host, async () => {
+    if (words[0] === 'complete' && words.length > 1 && !isHelpFlag(words[1])) {
+      const { shellCompletionCommand } = await import('./completion.ts');
+      return shellCompletionCommand(words.slice(1), program, host);
     }
-    if (words[0] === 'help') await refuseUnknownTopic(program, words[1], host);
+    if (words[0] === 'help') await rejectUnknownHelpTopic(program, words[1], host);
     if (words[0] === 'zoo')
-      return (await loadPlantedBuiltIn()).runPlantedBuiltIn(words.slice(1), host);
+      return (await loadMutationBenchmark()).runPlantedBuiltIn(words.slice(1), host);
     await program.parseAsync(withCurrentPaceNames(words), { from: 'user' });
     return status;
   });
 }
 
-function asksForHelp(word: string | undefined): boolean {
+function isHelpFlag(word: string | undefined): boolean {
   return word === '--help' || word === '-h';
 }
 
 /**
  * Throws a `UsageError` for `help` with an unknown command. Commander would print the general help.
  */
-async function refuseUnknownTopic(
+async function rejectUnknownHelpTopic(
   program: Command,
   topic: string | undefined,
-  host: Host,
+  host: CommandHost,
 ): Promise<void> {
   const names = program.commands.map((command) => command.name());
-  if (topic === undefined || topic === 'help' || asksForHelp(topic) || names.includes(topic))
-    return;
+  if (topic === undefined || topic === 'help' || isHelpFlag(topic) || names.includes(topic)) return;
   throw new UsageError(
     `there is no command ${topic}`,
     `the commands are: ${names.join(', ')}`,
-    `statements of a test are explained in the REPL: ${(await adoptInvokedCommandName(host)) ?? program.name()} repl`,
+    `statements of a test are explained in the REPL: ${(await setCommandNameAsInvoked(host)) ?? program.name()} repl`,
   );
 }
 
@@ -93,34 +100,34 @@ Add the line for your shell to its start-up file:
   powershell  whitewater complete powershell | Out-String | Invoke-Expression`;
 
 /** `onStatus` is called with the exit status of the command that ran. */
-export function createProgram(host: Host, onStatus: (status: ExitStatus) => void): Command {
+export function createProgram(host: CommandHost, onStatus: (status: ExitStatus) => void): Command {
   let built: CodeChangeDetector | undefined;
-  const program = newProgram('whitewater', host)
+  const program = createCommanderProgram('whitewater', host)
     .description(
       'Tests Raft implementations in a deterministic simulator: write scenarios as .raft files, fuzz with random faults, and replay any failure from its seed.',
     )
     .version(packageVersion(), '-V, --version', 'print the version')
     .option('--no-color', 'no colours (also: NO_COLOR=1)')
     .helpCommand('help [command]', 'print help for a command')
-    .hook('preAction', async () => void (await adoptInvokedCommandName(host)))
-    .hook('preAction', (_, command) => checkEdition(command))
-    .hook('preAction', (_, command) => checkWaivers(command.getOptionValue('waive')))
-    .hook('preAction', (_, command) => checkStage(command.getOptionValue('stage')))
+    .hook('preAction', async () => void (await setCommandNameAsInvoked(host)))
+    .hook('preAction', (_, command) => validateEditionOption(command))
+    .hook('preAction', (_, command) => validateWaiveOption(command.getOptionValue('waive')))
+    .hook('preAction', (_, command) => validateStageOption(command.getOptionValue('stage')))
     .hook('preAction', async (_, command) => {
       if (!command.options.some(({ long }) => long === '--adapter')) return;
-      const { useProjectFile } = await import('./project-options.ts');
-      const warning = useProjectFile(command, host.folder);
+      const { applyProjectFile } = await import('./project-options.ts');
+      const warning = applyProjectFile(command, host.folder);
       if (warning !== undefined) host.err.write(`warning: ${warning}\n`);
     })
     .hook('preAction', async (_, command) => {
       if (command.getOptionValue('adapter') === undefined) return;
-      built = await (await import('./build-first.ts')).buildFirst(command, host);
+      built = await (await import('./build-first.ts')).buildAdapterBeforeCommand(command, host);
     })
     .hook('postAction', () => built?.warnIfChanged())
     .showSuggestionAfterError(true)
-    .addHelpText('afterAll', ({ command }) => exitHelp(command.name()));
-  const following: Host = { ...host, codeChanged: () => built?.codeChanged() };
-  for (const add of COMMANDS) add({ program, host: following, onStatus });
+    .addHelpText('afterAll', ({ command }) => exitStatusHelp(command.name()));
+  const following: CommandHost = { ...host, codeChanged: () => built?.codeChanged() };
+  for (const add of COMMAND_REGISTRARS) add({ program, host: following, onStatus });
   program
     .command('complete')
     .description('print the completion script for a shell')

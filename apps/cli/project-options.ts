@@ -4,12 +4,12 @@ import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 import { type EditionName, isNewerVersion } from '../../sim/index.ts';
 import { shellQuoted, type TestTargetOptions } from '../../sim/view/index.ts';
 import { UsageError } from '../system/exit.ts';
-import { PROJECT_FILE, readProjectFile } from '../system/project-file.ts';
-import { nearProject, outsideProjectWarning } from '../system/project-search.ts';
+import { PROJECT_FILE_NAME, readProjectFile } from '../system/project-file.ts';
+import { findEnclosingProject, outsideProjectWarning } from '../system/project-search.ts';
 import { looksLikeReplayId } from './replay-id.ts';
-import { useProjectStage } from './project-stage.ts';
+import { applyProjectStage } from './project-stage.ts';
 
-type TypedTargetOptions = TestTargetOptions & {
+type TargetFlags = TestTargetOptions & {
   readonly anyway?: boolean;
   readonly updateKnown?: boolean;
 };
@@ -30,24 +30,29 @@ const SCENARIO_COMMANDS = ['run', 'fuzz', 'repl', 'shrink', 'explore', 'view', '
  * Applies the project file to a command that takes `--adapter`. Returns a warning to print, if any.
  * Throws a `UsageError` if the file is invalid, or the command runs in the wrong folder.
  */
-export function useProjectFile(command: CommandUnknownOpts, folder: string): string | undefined {
-  const typed: TypedTargetOptions = command.opts();
-  const near = nearProject(folder, SCENARIO_COMMANDS.includes(command.name()) ? command.args : []);
-  const isBuiltIn = typed.adapter === undefined && wantsBuiltIn(command, typed);
+export function applyProjectFile(command: CommandUnknownOpts, folder: string): string | undefined {
+  const typed: TargetFlags = command.opts();
+  const near = findEnclosingProject(
+    folder,
+    SCENARIO_COMMANDS.includes(command.name()) ? command.args : [],
+  );
+  const isBuiltIn = typed.adapter === undefined && targetsBuiltInRaft(command, typed);
   const isChosen = isBuiltIn || typed.adapter !== undefined;
   if (!isChosen && near?.folder !== '')
-    return showsTrace(command) ? undefined : outsideProjectWarning(near, folder, 'add --built-in');
+    return isViewOfJsonlFile(command)
+      ? undefined
+      : outsideProjectWarning(near, folder, 'add --built-in');
   if (near === undefined) return undefined;
   if (isBuiltIn) {
     // Set `--built-in`, so that suggested commands do not test the project's library either.
     command.setOptionValue('builtIn', true);
-  } else if (!isChosen) useAdapter(command, typed, folder);
+  } else if (!isChosen) applyProjectAdapter(command, typed, folder);
   // The project's edition applies whichever Raft is tested, so that a scenario keeps its meaning.
-  if (typed.edition === undefined) useEdition(command, near.edition());
+  if (typed.edition === undefined) applyProjectEdition(command, near.edition());
   return undefined;
 }
 
-function useEdition(command: CommandUnknownOpts, edition: EditionName | undefined): void {
+function applyProjectEdition(command: CommandUnknownOpts, edition: EditionName | undefined): void {
   if (command.name() !== 'suite') command.setOptionValue('projectEdition', edition);
   // For `suite`, set the project's edition as if the user had typed `--edition`. The `run` and
   // `view` commands that its report suggests then include the flag, which the suite's files need.
@@ -55,15 +60,19 @@ function useEdition(command: CommandUnknownOpts, edition: EditionName | undefine
     command.setOptionValue('edition', edition);
 }
 
-function useAdapter(command: CommandUnknownOpts, typed: TypedTargetOptions, folder: string): void {
+function applyProjectAdapter(
+  command: CommandUnknownOpts,
+  typed: TargetFlags,
+  folder: string,
+): void {
   const takesKnown = command.options.some(({ long }) => long === '--known');
   const usesKnown = takesKnown && typed.known === undefined;
   const project = readProjectFile(folder, usesKnown && typed.updateKnown !== true);
   command.setOptionValue('adapter', project.adapter).setOptionValue('project', project);
-  useProjectStage(command, project, folder);
+  applyProjectStage(command, project, folder);
   if (!usesKnown) return;
   if (project.known === undefined && typed.updateKnown === true) {
-    const hint = `add "known": "known.json" to ${PROJECT_FILE}`;
+    const hint = `add "known": "known.json" to ${PROJECT_FILE_NAME}`;
     throw new UsageError('--update-known needs the file to write', hint);
   }
   command.setOptionValue('known', project.known);
@@ -73,11 +82,13 @@ function useAdapter(command: CommandUnknownOpts, typed: TypedTargetOptions, fold
  * The project's adapter, for `check-adapter` without an argument. Throws a `UsageError` if the
  * folder has no valid project file.
  */
-export function projectAdapter(folder: string): TestTargetOptions & { readonly adapter: string } {
-  const near = nearProject(folder);
+export function readProjectAdapter(
+  folder: string,
+): TestTargetOptions & { readonly adapter: string } {
+  const near = findEnclosingProject(folder);
   if (near?.folder !== '') {
     throw new UsageError(
-      `no adapter is named, and this folder has no ${PROJECT_FILE}`,
+      `no adapter is named, and this folder has no ${PROJECT_FILE_NAME}`,
       near &&
         `to check the one in ${near.file}, run this in its folder (cd ${shellQuoted(near.folder)})`,
       'add the command that starts the adapter, in quotes, such as "python3 adapter.py"',
@@ -87,13 +98,13 @@ export function projectAdapter(folder: string): TestTargetOptions & { readonly a
   return { adapter: project.adapter, project };
 }
 
-function showsTrace(command: CommandUnknownOpts): boolean {
+function isViewOfJsonlFile(command: CommandUnknownOpts): boolean {
   return command.name() === 'view' && command.args[0].endsWith('.jsonl');
 }
 
-function wantsBuiltIn(
+function targetsBuiltInRaft(
   command: CommandUnknownOpts,
-  { builtIn, bug, anyway }: TypedTargetOptions,
+  { builtIn, bug, anyway }: TargetFlags,
 ): boolean {
   if (builtIn === true || anyway === true || bug !== undefined) return true;
   const word = command.args.at(0)?.trim() ?? '';

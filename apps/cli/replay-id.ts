@@ -3,9 +3,9 @@
 import { basename, resolve } from 'node:path';
 import type { RunSpec } from '../../fuzz/index.ts';
 import { DEFAULT_EDITION, isNewerVersion, nameOf } from '../../sim/index.ts';
-import type { Modules } from '../system/engine-loader.ts';
+import type { EngineModules } from '../system/engine-loader.ts';
 import { UsageError } from '../system/exit.ts';
-import type { Host } from '../system/host.ts';
+import type { CommandHost } from '../system/host.ts';
 import {
   commandName,
   printable,
@@ -25,11 +25,11 @@ export function looksLikeReplayId(text: string): boolean {
  * them to stderr. Throws a `UsageError` if the id is invalid, if this version cannot reproduce its
  * run, or if it needs an adapter and none is given.
  */
-export function openReplayId(
+export function resolveReplayId(
   replayId: string,
   tested: TestTargetOptions & { readonly anyway?: boolean | undefined },
-  { mergeStrictness, readTicket, raft, wordOf }: Modules,
-  { err, folder }: Host,
+  { mergeStrictness, readTicket, raft, wordOf }: EngineModules,
+  { err, folder }: CommandHost,
 ): { readonly spec: RunSpec; readonly warnings: readonly string[] } {
   const read = readTicket(replayId);
   const warnings: string[] = [];

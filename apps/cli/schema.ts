@@ -18,23 +18,23 @@ import { TypeCompiler } from '@sinclair/typebox/compiler';
 type DeepReadonly<T> = T extends object ? { readonly [Key in keyof T]: DeepReadonly<T[Key]> } : T;
 
 /** The type of the values that fit a schema. */
-export type Data<Schema extends TSchema> = DeepReadonly<Static<Schema>>;
+export type DataOfSchema<Schema extends TSchema> = DeepReadonly<Static<Schema>>;
 
 /**
  * An object with one schema for each field of `T`. Use it with `satisfies`, so that the compiler
  * reports a field of `T` that has no schema.
  */
-export type FieldsOf<T> = Record<keyof T, TSchema>;
+export type FieldSchemasOf<T> = Record<keyof T, TSchema>;
 
-export const Count = Type.Integer({ minimum: 0, maximum: Number.MAX_SAFE_INTEGER });
-export const Text = Type.String();
-export const Texts = Type.Array(Text);
+export const CountSchema = Type.Integer({ minimum: 0, maximum: Number.MAX_SAFE_INTEGER });
+export const StringSchema = Type.String();
+export const StringArraySchema = Type.Array(StringSchema);
 
-export function closed<Fields extends TProperties>(fields: Fields): TObject<Fields> {
+export function strictObjectSchema<Fields extends TProperties>(fields: Fields): TObject<Fields> {
   return Type.Object(fields, { additionalProperties: false });
 }
 
-export function oneOf<Word extends string>(words: readonly Word[]): TUnsafe<Word> {
+export function stringEnumSchema<Word extends string>(words: readonly Word[]): TUnsafe<Word> {
   return Type.Unsafe<Word>(Type.Union(words.map((word) => Type.Literal(word))));
 }
 
@@ -50,7 +50,7 @@ export function optional<Schema extends TSchema>(
 }
 
 /** Compiles a schema into a function that says what is wrong with a value, or returns undefined. */
-export function checker(schema: TSchema): (value: unknown) => string | undefined {
+export function compileSchemaValidator(schema: TSchema): (value: unknown) => string | undefined {
   const compiled = TypeCompiler.Compile(schema);
   return (value) => {
     if (compiled.Check(value)) return undefined;

@@ -3,16 +3,16 @@
 import { type Command, InvalidArgumentError, Option } from '@commander-js/extra-typings';
 import type { EvidenceKind, Stage } from '../../sim/index.ts';
 import { UsageError } from '../system/exit.ts';
-import { nonEmpty, wholeNumber } from './commander.ts';
+import { parseNonEmpty, wholeNumberParser } from './commander.ts';
 
 /** The most runs that `fuzz` and `shrink` make. */
-export const RUNS_MAX = 1_000_000_000;
+export const MAX_RUNS_FLAG_VALUE = 1_000_000_000;
 
 /**
  * Adds the options that configure a random run, such as `--nodes`, except for `--profile`. The
  * function is not generic in the command's type, because its type declaration would be huge.
  */
-export function withShapeOptions(command: Command) {
+export function addRandomRunOptions(command: Command) {
   const pace = new Option(
     '--pace <name>',
     'inject faults continuously, or in steps with waits between them',
@@ -28,12 +28,12 @@ export function withShapeOptions(command: Command) {
     .option('--unrestricted', 'allow more data loss than the cluster can recover from');
 }
 
-export function knownOption() {
+export function knownBugsOption() {
   const help = 'do not fail on the known bugs that this file lists';
-  return new Option('--known <file>', help).argParser(nonEmpty);
+  return new Option('--known <file>', help).argParser(parseNonEmpty);
 }
 
-export function updateKnownOption() {
+export function updateKnownBugsOption() {
   const help = 'add new failures to the --known file';
   return new Option('--update-known', help).conflicts('waive');
 }
@@ -48,7 +48,7 @@ export function failOnOption(usual = 'what the adapter asks for, or convention')
   });
 }
 
-/** The `--stage` option. Its value is validated later, by `checkStage`. */
+/** The `--stage` option. Its value is validated later, by `validateStageOption`. */
 export function stageOption() {
   const help =
     'how far the Raft is written: elections, replication (also writes and reads) or persistence (also restarts); default: test everything';
@@ -59,24 +59,24 @@ export function stageOption() {
  * Validates `--stage` just before a command runs. An option parser could do that only if `--help`
  * loaded the scenario language too, which is slow.
  */
-export async function checkStage(typed: unknown): Promise<void> {
+export async function validateStageOption(typed: unknown): Promise<void> {
   if (typed === undefined) return;
   const mistake = (await import('../../dsl/index.ts')).stageMistake(typed);
   if (mistake !== undefined) throw new UsageError(`--stage: ${mistake.message}`, ...mistake.hints);
 }
 
-/** The `--waive` option. Its values are validated later, by `checkWaivers`. */
+/** The `--waive` option. Its values are validated later, by `validateWaiveOption`. */
 export function waiveOption() {
   return new Option('--waive <rule>', 'turn off this rule; can be repeated').argParser(
     (typed, earlier: readonly string[] | undefined): readonly string[] => [
       ...(earlier ?? []),
-      nonEmpty(typed),
+      parseNonEmpty(typed),
     ],
   );
 }
 
 /** Validates `--waive` just before a command runs, so that `--help` need not load the rules. */
-export async function checkWaivers(typed: unknown): Promise<void> {
+export async function validateWaiveOption(typed: unknown): Promise<void> {
   if (!Array.isArray(typed)) return;
   const { waiverMistake } = await import('../../dsl/index.ts');
   for (const rule of typed as readonly string[]) {
@@ -87,17 +87,17 @@ export async function checkWaivers(typed: unknown): Promise<void> {
   }
 }
 
-export function stderrOption() {
+export function stderrOutOption() {
   return new Option('--stderr-out <file>', 'write the adapter’s stderr to this file').argParser(
-    traceFile,
+    parseOutputFilePath,
   );
 }
 
-export function callsOption() {
+export function callsOutOption() {
   return new Option(
     '--calls-out <file>',
     'save the protocol calls of the first failing run, or else of the last run',
-  ).argParser(traceFile);
+  ).argParser(parseOutputFilePath);
 }
 
 export function queueOption(help: string) {
@@ -106,7 +106,7 @@ export function queueOption(help: string) {
 
 export function queueTimeoutOption(help: string) {
   return new Option('--queue-timeout <seconds>', `${help} (default: 60)`).argParser(
-    wholeNumber(1, 1e6),
+    wholeNumberParser(1, 1e6),
   );
 }
 
@@ -114,7 +114,7 @@ export function verboseOption() {
   return new Option('-v, --verbose', 'also print stacks, library logs, waivers and skips');
 }
 
-export function causeOption() {
+export function noCauseOption() {
   return new Option('--no-cause', 'do not search for the lines that cause a failure');
 }
 
@@ -122,18 +122,18 @@ export function htmlOption(
   help = 'write an HTML report with a viewer for each failure to this folder',
 ) {
   return new Option('--html <folder>', help).argParser((typed) => {
-    if (!/\.(raft(:\d+)?|html)$/.test(typed)) return nonEmpty(typed);
+    if (!/\.(raft(:\d+)?|html)$/.test(typed)) return parseNonEmpty(typed);
     throw new InvalidArgumentError('That is a file. Name a folder, as in --html pages');
   });
 }
 
-export function htmlFile(typed: string): string {
+export function parseHtmlFilePath(typed: string): string {
   if (/\.html?$/i.test(typed)) return typed;
   throw new InvalidArgumentError('A browser needs the ending .html, as in --out run.html');
 }
 
 /** Parses the path of an output file. Rejects a `.raft` file, which is probably the file to run. */
-export function traceFile(typed: string): string {
-  if (!/\.raft$/i.test(typed)) return nonEmpty(typed);
+export function parseOutputFilePath(typed: string): string {
+  if (!/\.raft$/i.test(typed)) return parseNonEmpty(typed);
   throw new InvalidArgumentError('That is a scenario. Use another file, such as trace.jsonl.');
 }

@@ -3,12 +3,12 @@
 import { BUDGET_RUNS } from '../../fuzz/index.ts';
 import { counted } from '../../sim/view/index.ts';
 import type { ShrinkWatcher } from '../system/failures/shrinking.ts';
-import type { Host } from '../system/host.ts';
-import type { Progress } from '../system/progress.ts';
+import type { CommandHost } from '../system/host.ts';
+import type { ProgressDisplay } from '../system/progress.ts';
 
-export function shrinkWatcher(
-  host: Host,
-  progress: Progress,
+export function createShrinkWatcher(
+  host: CommandHost,
+  progress: ProgressDisplay,
   budgetRuns = BUDGET_RUNS,
 ): ShrinkWatcher {
   return {

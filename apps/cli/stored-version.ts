@@ -12,11 +12,11 @@ const OLDEST_REPLAYABLE_VERSION = '0.5.0';
  * The releases that fixed bugs in the built-in Raft, its client or its host, and so changed the
  * hash of some earlier runs. docs/reference/upgrading.md lists the changes.
  */
-const BEHAVIOUR_CHANGED_IN = ['0.6.0', '0.7.0', '0.9.0', '1.1.0'];
+const RELEASES_CHANGING_BUILT_IN_RAFT = ['0.6.0', '0.7.0', '0.9.0', '1.1.0'];
 
 /** The releases after `version` in which the built-in Raft's behaviour has changed. */
 export function behaviourChangesSince(version: string): string[] {
-  return BEHAVIOUR_CHANGED_IN.filter((release) => isNewerVersion(release, version));
+  return RELEASES_CHANGING_BUILT_IN_RAFT.filter((release) => isNewerVersion(release, version));
 }
 
 /**

@@ -10,7 +10,7 @@ import { UsageError } from './exit.ts';
 import { packageRoot } from './version.ts';
 
 /** The source file or bundle of the tool that plants bugs. The installed package has neither. */
-const TOOL = pathToFileURL(
+const BUG_PLANTING_TOOL_URL = pathToFileURL(
   join(
     packageRoot(),
     import.meta.url.endsWith('.ts')
@@ -20,29 +20,30 @@ const TOOL = pathToFileURL(
 );
 
 /** The option `--bug`, which the help shows only in a clone of the repository. */
-export function bugOption(): Option<'--bug <folder>'> {
+export function plantedBugOption(): Option<'--bug <folder>'> {
   const option = new Option(
     '--bug <folder>',
     'plant a bug in the built-in Raft and run its code, such as fixtures/bugs/vote-not-persisted',
   );
-  return option.hideHelp(!existsSync(TOOL)).conflicts('adapter');
+  return option.hideHelp(!existsSync(BUG_PLANTING_TOOL_URL)).conflicts('adapter');
 }
 
 /** Loads the tool that plants bugs. Errors: a `UsageError` outside a clone of the repository. */
-export function loadPlanting(): Promise<typeof Planting> {
-  return loadTool('--bug');
+export function loadBugPlantingTool(): Promise<typeof Planting> {
+  return importPlantingToolFor('--bug');
 }
 
 /**
  * Loads the mutation benchmark (`npm run planted-built-in`) for `whitewater zoo`, its command name
  * in version 0.1.0. Errors: a `UsageError` outside a clone of the repository.
  */
-export async function loadPlantedBuiltIn(): ReturnType<typeof Planting.loadPlantedBuiltIn> {
-  return (await loadTool('zoo')).loadPlantedBuiltIn();
+export async function loadMutationBenchmark(): ReturnType<typeof Planting.loadPlantedBuiltIn> {
+  return (await importPlantingToolFor('zoo')).loadPlantedBuiltIn();
 }
 
-async function loadTool(name: string): Promise<typeof Planting> {
-  if (existsSync(TOOL)) return (await import(/* @vite-ignore */ TOOL.href)) as typeof Planting;
+async function importPlantingToolFor(name: string): Promise<typeof Planting> {
+  if (existsSync(BUG_PLANTING_TOOL_URL))
+    return (await import(/* @vite-ignore */ BUG_PLANTING_TOOL_URL.href)) as typeof Planting;
   throw new UsageError(
     `${name} needs the sources of Whitewater, which the installed package does not include`,
     'clone the repository, type npm ci there, and use its command',

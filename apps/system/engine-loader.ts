@@ -22,13 +22,13 @@ import {
 } from '../../sim/index.ts';
 import type { TestTargetOptions } from '../../sim/view/index.ts';
 import type { openAdapter } from './adapter/command.ts';
-import { loadPlanting } from './clone.ts';
+import { loadBugPlantingTool } from './clone.ts';
 import { UsageError } from './exit.ts';
-import { isSealed } from './files/seal.ts';
-import type { KnownFindings } from './known/list.ts';
-import { placeOfTest } from './known/own-tests.ts';
-import { editionFor, nearProject } from './project-search.ts';
-import { withOptions } from './with-options.ts';
+import { hasStatementChecksum } from './files/seal.ts';
+import type { KnownBugList } from './known/list.ts';
+import { describeTestForMatching } from './known/own-tests.ts';
+import { defaultEditionForFile, findEnclosingProject } from './project-search.ts';
+import { withDefaultRunOptions } from './with-options.ts';
 import type * as Language from '../../dsl/index.ts';
 import type * as Storms from '../../fuzz/index.ts';
 
@@ -127,7 +127,7 @@ export interface Engine {
  * The exports of the modules `dsl` and `fuzz`, together with the adapter, planted bug and known
  * bugs that the command has loaded.
  */
-export type Modules = typeof Language &
+export type EngineModules = typeof Language &
   typeof Storms & {
     /** The implementation under test. Absent for the built-in Raft. */
     readonly raft?: RaftFactory;
@@ -144,11 +144,11 @@ export type Modules = typeof Language &
      * the whole list of known bugs, in `known`.
      */
     readonly patterns?: readonly KnownPattern[];
-    readonly known?: KnownFindings;
+    readonly known?: KnownBugList;
   };
 
 /** Starts the program of `--adapter`. Tests replace `open` with an in-process adapter. */
-export const ADAPTERS = {
+export const ADAPTER_LAUNCHER = {
   async open(...given: Parameters<typeof openAdapter>): Promise<RaftFactory> {
     return (await import('./adapter/command.ts')).openAdapter(...given);
   },
@@ -159,19 +159,22 @@ export const ADAPTERS = {
  * `UsageError` if the adapter or the planted bug does not work.
  */
 export async function loadEngine(tested?: TestTargetOptions, folder?: string): Promise<Engine> {
-  return engineOf(await loadModules(tested, folder));
+  return createEngineFrom(await loadEngineModules(tested, folder));
 }
 
 /**
  * Loads an `Engine` for the built-in Raft, with the edition of the project that contains `folder`
  * or one of `paths`. Errors: a `UsageError`.
  */
-export async function projectEngine(paths: readonly string[], folder: string): Promise<Engine> {
-  return loadEngine({ projectEdition: nearProject(folder, paths)?.edition() }, folder);
+export async function loadProjectEngine(paths: readonly string[], folder: string): Promise<Engine> {
+  return loadEngine({ projectEdition: findEnclosingProject(folder, paths)?.edition() }, folder);
 }
 
 /** Wraps loaded modules in the `Engine` interface. */
-export function engineOf(modules: Modules, random = modules.createRandomPort()): Engine {
+export function createEngineFrom(
+  modules: EngineModules,
+  random = modules.createRandomPort(),
+): Engine {
   const { findCause, twin, formatSource, parseFile, renderDiagnostic, TestRun, raft } = modules;
   return {
     implementation: raft?.about,
@@ -195,50 +198,53 @@ export function engineOf(modules: Modules, random = modules.createRandomPort()):
  * late. `signal` aborts the reruns of known bugs. Errors: a `UsageError` if the adapter or the
  * planted bug does not work.
  */
-export async function loadModules(
+export async function loadEngineModules(
   options: EngineOptions = {},
   folder = '.',
   isStopped?: () => boolean,
   signal?: AbortSignal,
-): Promise<Modules> {
+): Promise<EngineModules> {
   const { failOn, waive, stage } = options;
-  let modules = await modulesOf(options, folder, isStopped);
-  if (failOn !== undefined) modules = withOptions(modules, () => ({ failOn }));
-  if (stage !== undefined) modules = withOptions(modules, () => ({ stage }));
+  let modules = await loadModulesForRaft(options, folder, isStopped);
+  if (failOn !== undefined) modules = withDefaultRunOptions(modules, () => ({ failOn }));
+  if (stage !== undefined) modules = withDefaultRunOptions(modules, () => ({ stage }));
   modules = await withKnownBugList(modules, options, folder, signal);
   // Add the waivers only after the scenarios of known bugs have run, because a waiver fixes no bug.
-  if (waive !== undefined) modules = withOptions(modules, () => ({ waive }));
-  const parseFile: Modules['parseFile'] = (path, text, files, limits, above) => {
-    const edition = editionFor(options, resolve(folder, path), text);
+  if (waive !== undefined) modules = withDefaultRunOptions(modules, () => ({ waive }));
+  const parseFile: EngineModules['parseFile'] = (path, text, files, limits, above) => {
+    const edition = defaultEditionForFile(options, resolve(folder, path), text);
     const file = modules.parseFile(path, text, files, limits, above, edition);
     // A saved failure without a `fail on` line was found with `--fail-on convention`, so rerun it
     // with that setting.
     const usual = failOn ?? modules.raft?.about.failOn ?? 'convention';
     const saved =
-      usual !== 'convention' && isSealed(file.text) && ({ failOn: 'convention' } as const);
-    const isSaved = stage !== undefined && isSealed(file.text) && ({ isSaved: true } as const);
+      usual !== 'convention' &&
+      hasStatementChecksum(file.text) &&
+      ({ failOn: 'convention' } as const);
+    const isSaved =
+      stage !== undefined && hasStatementChecksum(file.text) && ({ isSaved: true } as const);
     return { ...file, tests: file.tests.map((test) => ({ ...saved, ...test, ...isSaved })) };
   };
   return { ...modules, parseFile, skipsCause: options.cause === false };
 }
 
 async function withKnownBugList(
-  modules: Modules,
+  modules: EngineModules,
   options: EngineOptions,
   folder: string,
   signal?: AbortSignal,
-): Promise<Modules> {
+): Promise<EngineModules> {
   const { known: file, updateKnown = false, verifiesLater = false, patterns } = options;
-  if (patterns !== undefined) return withKnown(modules, patterns, folder);
+  if (patterns !== undefined) return withKnownBugPatterns(modules, patterns, folder);
   if (file === undefined && !updateKnown) return modules;
   try {
     if (file === undefined)
       throw new UsageError('--update-known needs the file to write', 'add --known known.json');
-    const { KnownFindings } = await import('./known/list.ts');
-    const known = new KnownFindings(file, options, modules, folder);
+    const { KnownBugList } = await import('./known/list.ts');
+    const known = new KnownBugList(file, options, modules, folder);
     if (updateKnown) await known.beginUpdate(signal);
     else if (!verifiesLater) await known.verify(signal);
-    return { ...withKnown(modules, known.patterns, folder), known };
+    return { ...withKnownBugPatterns(modules, known.patterns, folder), known };
   } catch (error) {
     modules.raft?.end();
     throw error;
@@ -246,25 +252,31 @@ async function withKnownBugList(
 }
 
 /** Passes the known bugs to every run. Later changes to `patterns` apply from the next run on. */
-function withKnown(modules: Modules, patterns: readonly KnownPattern[], folder: string): Modules {
-  const shared = (test?: TestCase) => ({ known: knownIn(patterns, folder, test) });
-  return { ...withOptions(modules, shared), patterns };
+function withKnownBugPatterns(
+  modules: EngineModules,
+  patterns: readonly KnownPattern[],
+  folder: string,
+): EngineModules {
+  const shared = (test?: TestCase) => ({ known: knownBugsApplyingTo(patterns, folder, test) });
+  return { ...withDefaultRunOptions(modules, shared), patterns };
 }
 
 /** The known bugs that apply to a run. `test` is absent for a random run. */
-export function knownIn(
+export function knownBugsApplyingTo(
   patterns: readonly KnownPattern[],
   folder: string,
   test?: TestCase,
 ): KnownPattern[] {
-  return patternsWithRules(patternsApplyingIn(patterns, test && placeOfTest(test, folder)));
+  return patternsWithRules(
+    patternsApplyingIn(patterns, test && describeTestForMatching(test, folder)),
+  );
 }
 
-async function modulesOf(
+async function loadModulesForRaft(
   tested: EngineOptions,
   folder: string,
   isStopped?: () => boolean,
-): Promise<Modules> {
+): Promise<EngineModules> {
   const { bug: typedBug, adapter, adapterTimeout, stderrOut, sharesCore = !isMainThread } = tested;
   const stderrPath = stderrOut && resolve(folder, stderrOut);
   if (typedBug === undefined) {
@@ -276,11 +288,11 @@ async function modulesOf(
     const options = { adapter, adapterTimeout, stderrPath, sharesCore, project: tested.project };
     return {
       ...real,
-      raft: await ADAPTERS.open({ ...options, isDebugged: tested.debugger }, isStopped),
+      raft: await ADAPTER_LAUNCHER.open({ ...options, isDebugged: tested.debugger }, isStopped),
     };
   }
   const bug = resolve(folder, typedBug);
-  const { bugHint, loadBug, plantBug } = await loadPlanting();
+  const { bugHint, loadBug, plantBug } = await loadBugPlantingTool();
   try {
     const { TestRun } = await import('../../dsl/index.ts');
     return {

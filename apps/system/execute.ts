@@ -7,8 +7,8 @@ import { grouped, printable } from '../../sim/view/index.ts';
 import type { Engine, RunningTest, RunSettings } from './engine-loader.ts';
 import { yieldToEventLoop } from './host.ts';
 import { withOtherLibraryNote } from './other-library.ts';
-import type { Progress } from './progress.ts';
-import { inSlices } from './time-slices.ts';
+import type { ProgressDisplay } from './progress.ts';
+import { timeSliced } from './time-slices.ts';
 
 /** Callbacks that are called between the slices of a run. */
 export interface RunListener {
@@ -65,7 +65,7 @@ export async function runToEnd(
   signal: AbortSignal,
   listener: RunListener,
 ): Promise<TestResult> {
-  const slice = inSlices((ticks) => run.advance(ticks));
+  const slice = timeSliced((ticks) => run.advance(ticks));
   let hasEnded = false;
   while (!hasEnded && !signal.aborted) {
     hasEnded = slice();
@@ -86,7 +86,7 @@ export async function withFailureCause(
   test: TestCase,
   result: TestResult,
   signal: AbortSignal,
-  progress: Pick<Progress, 'update'>,
+  progress: Pick<ProgressDisplay, 'update'>,
 ): Promise<TestResult> {
   if (result.failure === undefined || engine.findCause === undefined) return result;
   const search = engine.findCause(test, result);
@@ -103,10 +103,10 @@ export async function withFailureCause(
  * A command gives up after this many runs in a row in which the adapter did not answer, because
  * each of them waits for the whole timeout.
  */
-export const SILENT_RUNS_MAX = 3;
-export const SILENT_ADAPTER_MESSAGE = `stopped early, because the adapter did not answer in ${SILENT_RUNS_MAX} runs in a row`;
+export const CONSECUTIVE_TIMEOUTS_MAX = 3;
+export const REPEATED_TIMEOUTS_MESSAGE = `stopped early, because the adapter did not answer in ${CONSECUTIVE_TIMEOUTS_MAX} runs in a row`;
 
 /** Whether a run ended because the implementation did not answer. */
-export function isSilent({ verdict, failure }: TestResult): boolean {
+export function isAdapterTimeout({ verdict, failure }: TestResult): boolean {
   return verdict === 'stalled' && failure !== undefined && failure.property === undefined;
 }

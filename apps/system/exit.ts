@@ -1,7 +1,7 @@
 // Exit statuses, and the one kind of error whose message is for the user.
 
 /** The exit statuses of the command. */
-export const EXIT = {
+export const EXIT_STATUS = {
   /** Everything passed. */
   ok: 0,
   /** A test failed, a property was violated, a cluster stalled, or a file is not formatted. */
@@ -17,7 +17,7 @@ export const EXIT = {
   interrupted: 130,
 } as const;
 
-export type ExitStatus = (typeof EXIT)[keyof typeof EXIT];
+export type ExitStatus = (typeof EXIT_STATUS)[keyof typeof EXIT_STATUS];
 
 /**
  * A mistake by the user. `message` says in one line what is wrong, and the lines of `hint` say what
@@ -34,7 +34,7 @@ export class UsageError extends Error {
 }
 
 /** The error for files that contain no test. */
-export function noTests(files: readonly string[]): UsageError {
+export function noTestsError(files: readonly string[]): UsageError {
   const where = files.length === 1 ? (files[0] ?? '') : 'these files';
   return new UsageError(
     `there are no tests in ${where}`,
@@ -43,13 +43,13 @@ export function noTests(files: readonly string[]): UsageError {
 }
 
 /** Describes a failed system call. Common error codes are replaced with plain words. */
-export function systemReason(error: unknown, doing: 'read' | 'write' = 'read'): string {
+export function describeSystemError(error: unknown, doing: 'read' | 'write' = 'read'): string {
   const code = (error as NodeJS.ErrnoException).code ?? '';
   if (code === 'EACCES') return `this user may not ${doing} it`;
-  return REASONS[code] ?? (error instanceof Error ? error.message : String(error));
+  return SYSTEM_ERROR_TEXTS[code] ?? (error instanceof Error ? error.message : String(error));
 }
 
-const REASONS: Readonly<Record<string, string>> = {
+const SYSTEM_ERROR_TEXTS: Readonly<Record<string, string>> = {
   ENOENT: 'there is no such file or folder',
   EPERM: 'this user may not do that',
   EISDIR: 'it is a folder',

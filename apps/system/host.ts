@@ -1,11 +1,11 @@
 // A command's environment as one object: current folder, outputs, clock and signals. Tests supply
 // their own. It is unrelated to the simulated host around a Raft library.
 
-import type { Change } from './code/checksums.ts';
-import type { Decode, FileText } from './files/read.ts';
+import type { SourceFileChange } from './code/checksums.ts';
+import type { FileDecoder, FileReadResult } from './files/read.ts';
 
 /** Standard output or standard error. */
-export interface Output {
+export interface CommandOutput {
   /** Writes text, after defusing anything that a CI system would obey as a command: see `inert`. */
   write(text: string): void;
   /** Writes a text unchanged: our own commands to a CI system, or the content of a file. */
@@ -21,25 +21,25 @@ export interface Output {
 }
 
 /** Writes an object, or several, one per line. */
-export function writeJson(out: Output, objects: object | readonly object[]): void {
+export function writeJson(out: CommandOutput, objects: object | readonly object[]): void {
   const lines = [objects].flat();
   if (lines.length > 0) out.write(lines.map((object) => `${JSON.stringify(object)}\n`).join(''));
 }
 
 /** The longest line that fits an output: the terminal's width, or no limit in a pipe or a file. */
-export function lineWidth({ terminal, columns }: Output): number {
+export function maxLineWidth({ terminal, columns }: CommandOutput): number {
   return terminal ? columns : Infinity;
 }
 
 /** The column at which prose is wrapped. Pipes and files are wrapped too, to stay readable. */
-export function sentenceWidth({ terminal, columns }: Output): number {
+export function proseWrapWidth({ terminal, columns }: CommandOutput): number {
   return terminal ? columns : 100;
 }
 
 export type ColourLevel = 0 | 1 | 2 | 3;
 
 /** A command's environment: its current folder, outputs, clock and signals. */
-export interface Host {
+export interface CommandHost {
   /** Absolute path of the current folder. */
   readonly folder: string;
   /**
@@ -62,9 +62,9 @@ export interface Host {
    * The files of the code under test that have changed since the command began. Undefined if none
    * has.
    */
-  readonly codeChanged?: (() => readonly Change[] | undefined) | undefined;
-  readonly out: Output;
-  readonly err: Output;
+  readonly codeChanged?: (() => readonly SourceFileChange[] | undefined) | undefined;
+  readonly out: CommandOutput;
+  readonly err: CommandOutput;
   /**
    * Aborted when the user wants the command to end, or when its output can no longer be written.
    */
@@ -77,7 +77,7 @@ export interface Host {
    */
   readonly confirm?: (question: string) => Promise<boolean>;
   /** Reads all of standard input, up to a limit of `bytesMax`. */
-  readInput(bytesMax: number, decode?: Decode): Promise<FileText>;
+  readInput(bytesMax: number, decode?: FileDecoder): Promise<FileReadResult>;
 }
 
 /**

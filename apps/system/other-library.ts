@@ -6,10 +6,10 @@ import { libraryNamedInHeader, wordOf } from '../../fuzz/index.ts';
 import type { Implementation } from '../../sim/index.ts';
 import { raftName } from '../../sim/view/index.ts';
 
-const BUILT_IN = raftName({}, undefined);
+const BUILT_IN_RAFT_NAME = raftName({}, undefined);
 
 /** Matches the comment with a recorded run's replay id, which was called a ticket before 0.7.0. */
-const REPLAY_ID = /^# (?:replay id|ticket) (\d+\.\d+\.\d+\S*:\S+)/m;
+const REPLAY_ID_COMMENT_PATTERN = /^# (?:replay id|ticket) (\d+\.\d+\.\d+\S*:\S+)/m;
 
 /**
  * The note for a test that was saved as a failure of another library. A different version of the
@@ -19,8 +19,8 @@ export function otherLibraryNote(
   { file, sources }: Pick<TestCase, 'file' | 'sources'>,
   about: Implementation | undefined,
 ): string | undefined {
-  const library = libraryIn(sources.get(file) ?? '');
-  if (library === undefined || namesImplementation(library, about)) return undefined;
+  const library = libraryOfSavedFailure(sources.get(file) ?? '');
+  if (library === undefined || isNameOfImplementation(library, about)) return undefined;
   return `this failure was saved from ${library}, but ran on ${raftName({}, about)}`;
 }
 
@@ -35,21 +35,21 @@ export function withOtherLibraryNote(
 
 /** The replay id that a recorded run names. */
 export function replayIdInComments(text: string): string | undefined {
-  return REPLAY_ID.exec(text)?.[1];
+  return REPLAY_ID_COMMENT_PATTERN.exec(text)?.[1];
 }
 
-function libraryIn(text: string): string | undefined {
+function libraryOfSavedFailure(text: string): string | undefined {
   const replayId = replayIdInComments(text);
   if (replayId === undefined) return libraryNamedInHeader(text);
-  return /:on=([^:]+)/.exec(replayId)?.[1] ?? BUILT_IN;
+  return /:on=([^:]+)/.exec(replayId)?.[1] ?? BUILT_IN_RAFT_NAME;
 }
 
 /**
  * Whether `library` names this implementation. `library` has the form `NAME VERSION`, or
  * `NAME-VERSION` if it comes from a replay id.
  */
-function namesImplementation(library: string, about: Implementation | undefined): boolean {
-  if (about === undefined) return library === BUILT_IN;
+function isNameOfImplementation(library: string, about: Implementation | undefined): boolean {
+  if (about === undefined) return library === BUILT_IN_RAFT_NAME;
   if (library.replace(/ \S+$/, '') === about.name) return true;
   const [word, name] = [wordOf(library), `${wordOf(about.name)}-`];
   if (word === wordOf(raftName({}, about))) return true;

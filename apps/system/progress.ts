@@ -3,15 +3,15 @@
 
 import type { SingleBar } from 'cli-progress';
 import { counted, shortened } from '../../sim/view/index.ts';
-import type { Host } from './host.ts';
+import type { CommandHost } from './host.ts';
 
 /** Milliseconds before progress is first shown, and between two updates. */
-const BAR_DELAYS_MS = { first: 500, next: 200 };
-const LINE_DELAYS_MS = { first: 30_000, next: 30_000 };
-const STEPS = 1_000;
+const PROGRESS_BAR_DELAYS_MS = { first: 500, next: 200 };
+const PROGRESS_LINE_DELAYS_MS = { first: 30_000, next: 30_000 };
+const PROGRESS_BAR_STEPS = 1_000;
 
 /** Shows the progress of long work on standard error, as a bar or as occasional lines. */
-export interface Progress {
+export interface ProgressDisplay {
   /**
    * `share` is the fraction of the work that is done, from 0 to 1. `facts` returns the status text,
    * and is called only when the display is redrawn.
@@ -22,9 +22,12 @@ export interface Progress {
 }
 
 /** Creates a progress display that appears only after a delay, so that short work shows nothing. */
-export async function createProgress({ err, now }: Pick<Host, 'err' | 'now'>): Promise<Progress> {
-  const bar = err.terminal ? await createBar() : null;
-  const { first, next } = bar === null ? LINE_DELAYS_MS : BAR_DELAYS_MS;
+export async function createProgressDisplay({
+  err,
+  now,
+}: Pick<CommandHost, 'err' | 'now'>): Promise<ProgressDisplay> {
+  const bar = err.terminal ? await createProgressBar() : null;
+  const { first, next } = bar === null ? PROGRESS_LINE_DELAYS_MS : PROGRESS_BAR_DELAYS_MS;
   let due = now() + first;
   let isShown = false;
   return {
@@ -33,9 +36,9 @@ export async function createProgress({ err, now }: Pick<Host, 'err' | 'now'>): P
       due = now() + next;
       if (bar === null) return err.write(`${facts()}\n`);
       const payload = { facts: shortened(facts(), Math.max(20, err.columns - 24)) };
-      const value = Math.min(STEPS, Math.round(share * STEPS));
+      const value = Math.min(PROGRESS_BAR_STEPS, Math.round(share * PROGRESS_BAR_STEPS));
       if (isShown) bar.update(value, payload);
-      else bar.start(STEPS, value, payload);
+      else bar.start(PROGRESS_BAR_STEPS, value, payload);
       isShown = true;
     },
     hide() {
@@ -45,7 +48,7 @@ export async function createProgress({ err, now }: Pick<Host, 'err' | 'now'>): P
   };
 }
 
-async function createBar(): Promise<SingleBar> {
+async function createProgressBar(): Promise<SingleBar> {
   const { SingleBar: Bar, Presets } = await import('cli-progress');
   const look = { format: ' {bar} {facts}', barsize: 20, clearOnComplete: true, hideCursor: true };
   return new Bar(look, Presets.shades_classic);
@@ -55,13 +58,13 @@ async function createBar(): Promise<SingleBar> {
  * Refreshes the progress display on a timer while `work` runs, for work that reports no progress
  * itself, such as a thread's. Hides the display afterwards.
  */
-export async function whileShowing<Result>(
-  progress: Progress,
+export async function whileShowingProgress<Result>(
+  progress: ProgressDisplay,
   state: () => { readonly share: number; readonly facts: string },
   work: () => Promise<Result>,
 ): Promise<Result> {
   const show = (): void => progress.update(state().share, () => state().facts);
-  const timer = setInterval(show, BAR_DELAYS_MS.next);
+  const timer = setInterval(show, PROGRESS_BAR_DELAYS_MS.next);
   try {
     show();
     return await work();

@@ -19,10 +19,10 @@ import { UsageError } from './exit.ts';
 import { parseJson } from './files/json.ts';
 import { readText } from './files/read.ts';
 
-export const PROJECT_FILE = 'whitewater.config.json';
+export const PROJECT_FILE_NAME = 'whitewater.config.json';
 
 /** Each key of the project file, with an example value that error messages show. */
-const EXAMPLES = {
+const EXAMPLE_VALUES_BY_KEY = {
   adapter: '"./my-adapter --flag"',
   build: '"make adapter"',
   sources: '["src/**/*.c", "Makefile"]',
@@ -30,24 +30,24 @@ const EXAMPLES = {
   stage: `"${STAGES[0]}"`,
   known: '"known.json"',
 };
-type Key = keyof typeof EXAMPLES;
-const KEYS = Object.keys(EXAMPLES) as readonly Key[];
+type ProjectFileKey = keyof typeof EXAMPLE_VALUES_BY_KEY;
+const PROJECT_FILE_KEYS = Object.keys(EXAMPLE_VALUES_BY_KEY) as readonly ProjectFileKey[];
 
-const WHOLE_EXAMPLE = 'the file looks like this: { "adapter": "./my-adapter" }';
+const PROJECT_FILE_EXAMPLE_HINT = 'the file looks like this: { "adapter": "./my-adapter" }';
 
 /**
  * Whether a folder has a project file. A dangling symbolic link counts, because ignoring the link
  * would silently test the built-in Raft.
  */
 export function hasProjectFile(folder: string): boolean {
-  return lstatSync(join(folder, PROJECT_FILE), { throwIfNoEntry: false }) !== undefined;
+  return lstatSync(join(folder, PROJECT_FILE_NAME), { throwIfNoEntry: false }) !== undefined;
 }
 
 /** The text of a project file, with one line for each key. */
 export function projectFileText(
-  values: Readonly<Partial<Record<Key, string | readonly string[] | undefined>>>,
+  values: Readonly<Partial<Record<ProjectFileKey, string | readonly string[] | undefined>>>,
 ): string {
-  const lines = KEYS.flatMap((key) => {
+  const lines = PROJECT_FILE_KEYS.flatMap((key) => {
     const json = JSON.stringify(values[key], null, 1) as string | undefined;
     return json === undefined
       ? []
@@ -61,43 +61,51 @@ export function projectFileText(
  * `UsageError` with the line number.
  */
 export function readProjectFile(folder: string, needsKnown: boolean): Project {
-  const read = readText(join(folder, PROJECT_FILE), PROJECT_FILE);
-  if (!read.ok) throw new UsageError(read.problem, WHOLE_EXAMPLE);
-  const value = objectIn(read.text);
-  const found = new Map<Key, Entry>();
+  const read = readText(join(folder, PROJECT_FILE_NAME), PROJECT_FILE_NAME);
+  if (!read.ok) throw new UsageError(read.problem, PROJECT_FILE_EXAMPLE_HINT);
+  const value = parseProjectJson(read.text);
+  const found = new Map<ProjectFileKey, ProjectFileEntry>();
   for (const { name, line, itemLines } of keyLocationsIn(read.text)) {
-    const key = KEYS.find((one) => one === name);
+    const key = PROJECT_FILE_KEYS.find((one) => one === name);
     if (key === undefined) {
-      const hint = `the keys are ${KEYS.join(', ')}; give other options on the command line`;
-      throw mistakeAt(
+      const hint = `the keys are ${PROJECT_FILE_KEYS.join(', ')}; give other options on the command line`;
+      throw projectFileError(
         line,
         `there is no key ${JSON.stringify(name)}`,
-        ...similarWords(name, KEYS),
+        ...didYouMeanHints(name, PROJECT_FILE_KEYS),
         hint,
       );
     }
-    if (found.has(key)) throw mistakeAt(line, `"${key}" is there twice`, 'delete one of them');
+    if (found.has(key))
+      throw projectFileError(line, `"${key}" is there twice`, 'delete one of them');
     found.set(key, { key, value: value[key], line, itemLines });
   }
-  const optional = <Value>(key: Key, valueOf: (entry: Entry) => Value): Value | undefined => {
+  const optional = <Value>(
+    key: ProjectFileKey,
+    valueOf: (entry: ProjectFileEntry) => Value,
+  ): Value | undefined => {
     const entry = found.get(key);
     return entry && valueOf(entry);
   };
 
-  const [adapter, known] = [optional('adapter', textOf), optional('known', textOf)];
-  if (adapter === undefined) throw mistakeAt(1, '"adapter" is missing', WHOLE_EXAMPLE);
+  const [adapter, known] = [
+    optional('adapter', parseStringEntry),
+    optional('known', parseStringEntry),
+  ];
+  if (adapter === undefined)
+    throw projectFileError(1, '"adapter" is missing', PROJECT_FILE_EXAMPLE_HINT);
   if (needsKnown && known !== undefined && !existsSync(resolve(folder, known.value))) {
     const hint = 'correct the name, or create the list: add --update-known to `suite` or `fuzz`';
-    throw mistakeAt(known.line, `there is no file ${known.value}`, hint);
+    throw projectFileError(known.line, `there is no file ${known.value}`, hint);
   }
   return {
     adapter: adapter.value,
     known: known?.value,
     line: adapter.line,
-    build: optional('build', textOf),
-    sources: optional('sources', patternsOf),
-    edition: optional('edition', editionOf),
-    stage: optional('stage', stageOf),
+    build: optional('build', parseStringEntry),
+    sources: optional('sources', parseSourcesEntry),
+    edition: optional('edition', parseEditionEntry),
+    stage: optional('stage', parseStageEntry),
   };
 }
 
@@ -105,29 +113,34 @@ export function readProjectFile(folder: string, needsKnown: boolean): Project {
  * Reads only the edition of a project file. Mistakes in a file that names no edition are ignored.
  * Errors: a `UsageError` that names the file as `shown`.
  */
-export function readEdition(folder: string, shown: string): EditionName | undefined {
-  const read = readText(join(folder, PROJECT_FILE), shown);
+export function readProjectEdition(folder: string, shown: string): EditionName | undefined {
+  const read = readText(join(folder, PROJECT_FILE_NAME), shown);
   if (!read.ok || !read.text.includes('"edition"')) return undefined;
   try {
-    const { edition: value } = objectIn(read.text);
+    const { edition: value } = parseProjectJson(read.text);
     const place = keyLocationsIn(read.text).findLast(({ name }) => name === 'edition');
-    return place && editionOf({ ...place, key: 'edition', value })?.value;
+    return place && parseEditionEntry({ ...place, key: 'edition', value })?.value;
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
-    throw new UsageError(shown + error.message.slice(PROJECT_FILE.length), ...error.hint);
+    throw new UsageError(shown + error.message.slice(PROJECT_FILE_NAME.length), ...error.hint);
   }
 }
 
-function objectIn(text: string): Readonly<Record<string, unknown>> {
+function parseProjectJson(text: string): Readonly<Record<string, unknown>> {
   const parsed = parseJson(text);
   if (!parsed.ok) {
     const hint =
       'correct that line: JSON takes double quotes, no comments, and \\\\ for a backslash';
-    throw mistakeAt(parsed.line, `this is not JSON: ${parsed.problem}`, hint, WHOLE_EXAMPLE);
+    throw projectFileError(
+      parsed.line,
+      `this is not JSON: ${parsed.problem}`,
+      hint,
+      PROJECT_FILE_EXAMPLE_HINT,
+    );
   }
   const { value } = parsed;
   if (typeof value !== 'object' || value === null || Array.isArray(value))
-    throw mistakeAt(1, 'this is not a JSON object', WHOLE_EXAMPLE);
+    throw projectFileError(1, 'this is not a JSON object', PROJECT_FILE_EXAMPLE_HINT);
   return value as Record<string, unknown>;
 }
 
@@ -141,8 +154,8 @@ interface KeyLocation {
   readonly itemLines: number[];
 }
 
-interface Entry extends Omit<KeyLocation, 'name'> {
-  readonly key: Key;
+interface ProjectFileEntry extends Omit<KeyLocation, 'name'> {
+  readonly key: ProjectFileKey;
   readonly value: unknown;
 }
 
@@ -162,69 +175,81 @@ function keyLocationsIn(json: string): readonly KeyLocation[] {
   return places;
 }
 
-function isText(value: unknown): value is string {
+function isNonBlankString(value: unknown): value is string {
   return typeof value === 'string' && value.trim() !== '' && !value.includes('\0');
 }
 
-function textOf({ key, value, line }: Entry): { readonly value: string; readonly line: number } {
-  if (isText(value)) return { value, line };
+function parseStringEntry({ key, value, line }: ProjectFileEntry): {
+  readonly value: string;
+  readonly line: number;
+} {
+  if (isNonBlankString(value)) return { value, line };
   const isUnset = key !== 'adapter' && (value === null || value === '');
-  const hint = isUnset ? `delete that key, or ${exampleHint(key)}` : exampleHint(key);
-  throw mistakeAt(line, `"${key}" must be one string that is not empty`, hint);
+  const hint = isUnset ? `delete that key, or ${exampleValueHint(key)}` : exampleValueHint(key);
+  throw projectFileError(line, `"${key}" must be one string that is not empty`, hint);
 }
 
-function patternsOf({ key, value, line, itemLines }: Entry): Project['sources'] {
-  if (Array.isArray(value) && value.length > 0 && value.every(isText))
+function parseSourcesEntry({ key, value, line, itemLines }: ProjectFileEntry): Project['sources'] {
+  if (Array.isArray(value) && value.length > 0 && value.every(isNonBlankString))
     return value.map((pattern, at) => ({ value: pattern, line: itemLines[at] }));
-  const hint = exampleHint(key, isText(value) ? JSON.stringify([value]) : undefined);
-  throw mistakeAt(line, `"${key}" must be a list of one or more patterns, each a string`, hint);
+  const hint = exampleValueHint(key, isNonBlankString(value) ? JSON.stringify([value]) : undefined);
+  throw projectFileError(
+    line,
+    `"${key}" must be a list of one or more patterns, each a string`,
+    hint,
+  );
 }
 
-function editionOf(entry: Entry): Project['edition'] {
+function parseEditionEntry(entry: ProjectFileEntry): Project['edition'] {
   const meant = normalizeEditionName(entry.value);
   if (isEdition(meant)) return { value: meant, line: entry.line };
   // An edition must be a string, because JSON reads the number 0.10 as 0.1.
   if (typeof entry.value === 'number') {
     const name = String(entry.value);
-    const hint = exampleHint('edition', isEdition(name) ? `"${name}"` : undefined);
-    throw mistakeAt(entry.line, '"edition" must be a string, not a number', hint);
+    const hint = exampleValueHint('edition', isEdition(name) ? `"${name}"` : undefined);
+    throw projectFileError(entry.line, '"edition" must be a string, not a number', hint);
   }
-  const { value, line } = textOf(entry);
+  const { value, line } = parseStringEntry(entry);
   if (isEdition(value)) return { value, line };
   const [problem] = editionProblems(value);
-  if (problem.includes('needs Whitewater')) throw mistakeAt(line, problem, 'upgrade Whitewater');
+  if (problem.includes('needs Whitewater'))
+    throw projectFileError(line, problem, 'upgrade Whitewater');
   const version = /\d+\.\d+/.exec(value)?.[0];
   const likely = version === undefined ? nearest(value, EDITION_NAMES) : editionOfVersion(version);
-  throw mistakeAt(
+  throw projectFileError(
     line,
     problem,
-    likely === undefined ? exampleHint('edition') : `did you mean "${likely}"?`,
+    likely === undefined ? exampleValueHint('edition') : `did you mean "${likely}"?`,
   );
 }
 
-function stageOf(entry: Entry): Project['stage'] {
-  const { value, line } = textOf(entry);
+function parseStageEntry(entry: ProjectFileEntry): Project['stage'] {
+  const { value, line } = parseStringEntry(entry);
   const stage = STAGES.find((one) => one === value);
   if (stage !== undefined) return { value: stage, line };
   const hint = `the stages are ${STAGES.join(', ')}; for a complete Raft, delete this line`;
-  throw mistakeAt(
+  throw projectFileError(
     line,
     `there is no stage ${JSON.stringify(value)}`,
-    ...similarWords(value, STAGES),
+    ...didYouMeanHints(value, STAGES),
     hint,
   );
 }
 
-function exampleHint(key: Key, example = EXAMPLES[key]): string {
+function exampleValueHint(key: ProjectFileKey, example = EXAMPLE_VALUES_BY_KEY[key]): string {
   return `write it like this: "${key}": ${example}`;
 }
 
-function similarWords(word: string, words: readonly string[]): readonly string[] {
+function didYouMeanHints(word: string, words: readonly string[]): readonly string[] {
   const plain = word.trim().toLowerCase();
   const likely = words.find((one) => one === plain) ?? nearest(plain, words);
   return likely === undefined ? [] : [`did you mean "${likely}"?`];
 }
 
-export function mistakeAt(line: number, message: string, ...hint: readonly string[]): UsageError {
-  return new UsageError(`${PROJECT_FILE}:${line}: ${message}`, ...hint);
+export function projectFileError(
+  line: number,
+  message: string,
+  ...hint: readonly string[]
+): UsageError {
+  return new UsageError(`${PROJECT_FILE_NAME}:${line}: ${message}`, ...hint);
 }

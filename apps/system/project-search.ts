@@ -6,14 +6,14 @@ import { dirname, join, relative, resolve, sep } from 'node:path';
 import type { EditionName } from '../../sim/index.ts';
 import { printable, shellQuoted, type TestTargetOptions } from '../../sim/view/index.ts';
 import { UsageError } from './exit.ts';
-import { withSlashes } from './files/port.ts';
-import { hasProjectFile, PROJECT_FILE, readEdition } from './project-file.ts';
+import { withForwardSlashes } from './files/port.ts';
+import { hasProjectFile, PROJECT_FILE_NAME, readProjectEdition } from './project-file.ts';
 import { packageRoot } from './version.ts';
 
 /** Where `init` writes a project unless it is told otherwise. */
-export const ADAPTER_FOLDER = 'whitewater-adapter';
+export const DEFAULT_ADAPTER_FOLDER = 'whitewater-adapter';
 
-interface NearProject {
+interface EnclosingProject {
   /** The project's folder, relative to the current folder. Empty if they are the same. */
   readonly folder: string;
   /** The project file, relative to the current folder. */
@@ -23,27 +23,27 @@ interface NearProject {
 }
 
 /** The innermost project that contains the current folder, or else one of `paths`. */
-export function nearProject(
+export function findEnclosingProject(
   current: string,
   paths: readonly string[] = [],
-): NearProject | undefined {
+): EnclosingProject | undefined {
   for (const start of [current, ...paths]) {
-    const root = rootAround(resolve(current, start));
+    const root = enclosingProjectRoot(resolve(current, start));
     if (root === undefined) continue;
-    const folder = withSlashes(relative(current, root));
-    const file = withSlashes(join(folder, PROJECT_FILE));
-    return { folder, file, edition: () => readEdition(root, file) };
+    const folder = withForwardSlashes(relative(current, root));
+    const file = withForwardSlashes(join(folder, PROJECT_FILE_NAME));
+    return { folder, file, edition: () => readProjectEdition(root, file) };
   }
   return undefined;
 }
 
-function rootAround(path: string): string | undefined {
+function enclosingProjectRoot(path: string): string | undefined {
   try {
     if (hasProjectFile(path)) return path;
   } catch {
     // The path is a file, or a folder that this user may not enter.
   }
-  return dirname(path) === path ? undefined : rootAround(dirname(path));
+  return dirname(path) === path ? undefined : enclosingProjectRoot(dirname(path));
 }
 
 /**
@@ -52,11 +52,11 @@ function rootAround(path: string): string | undefined {
  * runs inside a project that names an edition.
  */
 export function outsideProjectWarning(
-  near: NearProject | undefined,
+  near: EnclosingProject | undefined,
   current: string,
   howToChoose: string,
 ): string | undefined {
-  const project = near ?? nearProject(current, [ADAPTER_FOLDER]);
+  const project = near ?? findEnclosingProject(current, [DEFAULT_ADAPTER_FOLDER]);
   if (project === undefined) return undefined;
   const go = `run it in the project’s folder (cd ${shellQuoted(project.folder)})`;
   const choose = `to test the built-in Raft, ${howToChoose}`;
@@ -74,33 +74,33 @@ export function outsideProjectWarning(
  * Matches the `plan` line that marks a recorded run. Such a file lacks an `edition` line only if
  * Whitewater 0.1.0 or 0.5.0 saved it.
  */
-const RECORDED_RUN_LINE = /^plan\s*$/m;
+const RECORDED_RUN_LINE_PATTERN = /^plan\s*$/m;
 
 /**
  * The edition for a file's tests that have no `edition` line, or undefined for the default edition.
  * `path` is absolute.
  */
-export function editionFor(
+export function defaultEditionForFile(
   { edition, projectEdition }: Pick<TestTargetOptions, 'edition' | 'projectEdition'>,
   path: string,
   text: string,
 ): EditionName | undefined {
   if (edition !== undefined || projectEdition === undefined) return edition;
-  return isOwnScenario(path, text) ? projectEdition : undefined;
+  return isUserWrittenScenario(path, text) ? projectEdition : undefined;
 }
 
 /**
  * Whether the user wrote a scenario. Bundled scenarios and recorded runs do not take a project's
  * edition, so that they mean the same everywhere.
  */
-export function isOwnScenario(path: string, text: string): boolean {
-  const real = realPathOf(path);
+export function isUserWrittenScenario(path: string, text: string): boolean {
+  const real = realPathOrSame(path);
   const isIn = (folder: string): boolean =>
-    real.startsWith(realPathOf(join(packageRoot(), folder)) + sep);
-  return !RECORDED_RUN_LINE.test(text) && !['scenarios', 'adapters'].some(isIn);
+    real.startsWith(realPathOrSame(join(packageRoot(), folder)) + sep);
+  return !RECORDED_RUN_LINE_PATTERN.test(text) && !['scenarios', 'adapters'].some(isIn);
 }
 
-function realPathOf(path: string): string {
+function realPathOrSame(path: string): string {
   try {
     return realpathSync(path);
   } catch {

@@ -2,10 +2,10 @@
 // get their runs from the returned modules, so no call site can forget an option.
 
 import type { RunOptions, TestCase } from '../../dsl/index.ts';
-import type { Modules } from './engine-loader.ts';
+import type { EngineModules } from './engine-loader.ts';
 
-type Arguments<Name extends 'TestRun' | 'RandomRun' | 'Shrinker' | 'Session'> =
-  ConstructorParameters<Modules[Name]>;
+type ModuleConstructorArguments<Name extends 'TestRun' | 'RandomRun' | 'Shrinker' | 'Session'> =
+  ConstructorParameters<EngineModules[Name]>;
 
 /**
  * Returns a copy of `modules` in which each way to start a run has default options.
@@ -19,10 +19,10 @@ type Arguments<Name extends 'TestRun' | 'RandomRun' | 'Shrinker' | 'Session'> =
  * test if the run comes from a file. An option that the caller passes wins over a default, even if
  * its value is undefined.
  */
-export function withOptions(
-  modules: Modules,
+export function withDefaultRunOptions(
+  modules: EngineModules,
   defaultsFor: (test?: TestCase) => Pick<RunOptions, 'known' | 'failOn' | 'waive' | 'stage'>,
-): Modules {
+): EngineModules {
   const withDefaults = <Options>(
     options: Options,
     test?: TestCase,
@@ -33,22 +33,22 @@ export function withOptions(
   return {
     ...modules,
     TestRun: class extends modules.TestRun {
-      constructor(...[test, options, copied]: Arguments<'TestRun'>) {
+      constructor(...[test, options, copied]: ModuleConstructorArguments<'TestRun'>) {
         super(test, withDefaults(options, test), copied);
       }
     },
     RandomRun: class extends modules.RandomRun {
-      constructor(...[spec, options]: Arguments<'RandomRun'>) {
+      constructor(...[spec, options]: ModuleConstructorArguments<'RandomRun'>) {
         super(spec, withDefaults(options));
       }
     },
     Shrinker: class extends modules.Shrinker {
-      constructor(...[engine, text, options]: Arguments<'Shrinker'>) {
+      constructor(...[engine, text, options]: ModuleConstructorArguments<'Shrinker'>) {
         super(engine, text, withDefaults(options));
       }
     },
     Session: class extends modules.Session {
-      constructor(...[settings]: Arguments<'Session'>) {
+      constructor(...[settings]: ModuleConstructorArguments<'Session'>) {
         super(withDefaults(settings));
       }
     },

@@ -8,7 +8,7 @@ import {
   type ScenarioResult,
 } from '../../api/index.ts';
 import { openAdapter } from '../../apps/system/adapter/command.ts';
-import { fileReaderFor, shownPath } from '../../apps/system/files/port.ts';
+import { createConfinedFileReader, displayPathOf } from '../../apps/system/files/port.ts';
 import { readText } from '../../apps/system/files/read.ts';
 
 export { type PageOptions, writePage } from './page.ts';
@@ -46,10 +46,10 @@ export function runFile(path: string, options: FileOptions = {}): ScenarioResult
   const { folder = '.', ...rest } = options as FileOptions & { readonly adapter?: AdapterOption };
   const root = resolve(folder);
   const file = { path: resolve(path) };
-  const name = shownPath(file.path, root);
+  const name = displayPathOf(file.path, root);
   const read = readText(file.path, name);
   if (!read.ok) throw new Error(read.problem);
-  const files = fileReaderFor(file, root);
+  const files = createConfinedFileReader(file, root);
   const result = runScenario(read.text, { ...rest, name, files });
   if (files.refusals.length === 0) return result;
   return { ...result, report: [...files.refusals, result.report].join('\n') };

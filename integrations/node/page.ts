@@ -2,7 +2,7 @@
 
 import { type Cluster, recordOf, type ScenarioResult } from '../../api/index.ts';
 import type { TestResult } from '../../dsl/index.ts';
-import { writeViewer } from '../../apps/system/page/write.ts';
+import { writeViewerPage } from '../../apps/system/page/write.ts';
 import { packageVersion } from '../../apps/system/version.ts';
 import { EventWindow, recordedOf, scenarioOf } from '../../apps/web/data/index.ts';
 
@@ -27,7 +27,7 @@ export async function writePage(
   const scenario = scenarioOf(test, result.seed);
   const recorded = recordedOf(result, nodes, new EventWindow().add(events));
   const version = packageVersion();
-  await writeViewer(
+  await writeViewerPage(
     { version, implementation, reproduce, scenario, recorded, notices: [] },
     file,
     '.',

@@ -2,7 +2,7 @@
 
 import { resolve } from 'node:path';
 import type { TestCase, TestResult } from '../../dsl/index.ts';
-import { inert } from '../../apps/system/inert.ts';
+import { defuseCiCommands } from '../../apps/system/inert.ts';
 import {
   failureSections,
   grouped,
@@ -29,7 +29,7 @@ export function errorAt(
   places: readonly Place[],
   folder: string,
 ): Error {
-  const message = inert(text);
+  const message = defuseCiCommands(text);
   const error = new Error(message);
   error.name = name;
   const frames = places.map(

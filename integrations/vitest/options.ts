@@ -7,7 +7,7 @@ import {
   editionProblems,
   type Strictness,
 } from '../../sim/index.ts';
-import { PAGES_FOLDER } from '../../apps/system/page/write.ts';
+import { DEFAULT_PAGES_FOLDER } from '../../apps/system/page/write.ts';
 
 /** Options of `whitewater()`. */
 export interface WhitewaterOptions extends Strictness {
@@ -47,7 +47,7 @@ export function checkOptions(options: WhitewaterOptions): CheckedOptions {
     edition: givenEdition,
     include = ['**/*.raft'],
     limits = {},
-    html = PAGES_FOLDER,
+    html = DEFAULT_PAGES_FOLDER,
     failOn,
     waive,
     stage,

@@ -8,12 +8,12 @@ import type { Vite } from 'vitest/node';
 import { parseFile } from '../../dsl/index.ts';
 import { setCommandShell } from '../../sim/view/index.ts';
 import { UsageError } from '../../apps/system/exit.ts';
-import { fileReaderFor, shownPath } from '../../apps/system/files/port.ts';
+import { createConfinedFileReader, displayPathOf } from '../../apps/system/files/port.ts';
 import { readText } from '../../apps/system/files/read.ts';
-import { isSealed } from '../../apps/system/files/seal.ts';
-import { hasProjectFile, PROJECT_FILE } from '../../apps/system/project-file.ts';
-import { editionFor } from '../../apps/system/project-search.ts';
-import { commandIn, shellOf } from '../../apps/system/started.ts';
+import { hasStatementChecksum } from '../../apps/system/files/seal.ts';
+import { hasProjectFile, PROJECT_FILE_NAME } from '../../apps/system/project-file.ts';
+import { defaultEditionForFile } from '../../apps/system/project-search.ts';
+import { invocationCommandFor, detectShell } from '../../apps/system/started.ts';
 import { packageRoot } from '../../apps/system/version.ts';
 import { RUNTIME, STARTED, type TestModule, testModule, unreadableModule, USED } from './module.ts';
 import { type CheckedOptions, checkOptions, type WhitewaterOptions } from './options.ts';
@@ -66,7 +66,7 @@ export function whitewater(options: WhitewaterOptions = {}): Vite.Plugin {
         warned.add(warning);
         console.warn(`whitewater: warning: ${warning}`);
       }
-      const project = hasProjectFile('.') ? [resolve(PROJECT_FILE)] : [];
+      const project = hasProjectFile('.') ? [resolve(PROJECT_FILE_NAME)] : [];
       for (const path of [...asked, ...sources, ...project]) this.addWatchFile(path);
       uses.set(id, asked);
       return module;
@@ -88,7 +88,7 @@ interface Loaded extends Partial<Pick<ProjectUse, 'sources' | 'warning'>> {
 
 function moduleOf(path: string, options: CheckedOptions): Loaded {
   const folder = process.cwd();
-  const shown = shownPath(path, folder);
+  const shown = displayPathOf(path, folder);
   const read = readText(path, shown);
   if (!read.ok) return { module: unreadableModule(path, read.problem) };
   let use: ProjectUse;
@@ -99,13 +99,14 @@ function moduleOf(path: string, options: CheckedOptions): Loaded {
     return { module: unreadableModule(path, error.message, error.hint.join('; ')) };
   }
   const { include: _include, ...given } = options;
-  setCommandShell(shellOf());
-  const command = commandIn(folder, join(packageRoot(), 'bin/whitewater.js'));
+  setCommandShell(detectShell());
+  const command = invocationCommandFor(folder, join(packageRoot(), 'bin/whitewater.js'));
   // A saved failure keeps the stage at which it was found.
-  const stage = given.stage ?? (isSealed(read.text) ? undefined : use.tested.project?.stage?.value);
+  const stage =
+    given.stage ?? (hasStatementChecksum(read.text) ? undefined : use.tested.project?.stage?.value);
   const setup = { ...given, ...use.tested, stage, folder, command };
-  const port = fileReaderFor({ path }, folder);
-  const edition = editionFor(setup, path, read.text);
+  const port = createConfinedFileReader({ path }, folder);
+  const edition = defaultEditionForFile(setup, path, read.text);
   const parsed = parseFile(shown, read.text, port, setup.limits, undefined, edition);
   const { asked, refusals } = port;
   return { ...use, module: testModule({ path, parsed, refusals, setup }), asked };

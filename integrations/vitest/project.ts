@@ -1,10 +1,10 @@
 // What the project file means for the tests of a file. The plugin uses it only if it has an edition, because it was once ignored.
 
 import { resolve } from 'node:path';
-import { BuildRecord } from '../../apps/system/code/build-record.ts';
+import { BuildRecordStore } from '../../apps/system/code/build-record.ts';
 import { sourcePathsOf } from '../../apps/system/code/code.ts';
-import { PROJECT_FILE, readProjectFile } from '../../apps/system/project-file.ts';
-import { nearProject, outsideProjectWarning } from '../../apps/system/project-search.ts';
+import { PROJECT_FILE_NAME, readProjectFile } from '../../apps/system/project-file.ts';
+import { findEnclosingProject, outsideProjectWarning } from '../../apps/system/project-search.ts';
 import { NEWEST_EDITION } from '../../sim/index.ts';
 import type { TestTargetOptions } from '../../sim/view/index.ts';
 import type { CheckedOptions } from './options.ts';
@@ -24,7 +24,7 @@ export interface ProjectUse {
 
 /** Errors: a `UsageError` for a mistake in the project file, or if vitest runs outside its folder. */
 export function projectUse(path: string, folder: string, options: CheckedOptions): ProjectUse {
-  const near = nearProject(folder, [path]);
+  const near = findEnclosingProject(folder, [path]);
   const projectEdition = near?.edition();
   // The printed commands must test the same Raft.
   const ignoring = { tested: { projectEdition, builtIn: near !== undefined }, sources: [] };
@@ -32,14 +32,14 @@ export function projectUse(path: string, folder: string, options: CheckedOptions
   if (near?.folder !== '')
     return { ...ignoring, warning: outsideProjectWarning(near, folder, CHOOSE) };
   if (projectEdition === undefined) {
-    const warning = `this tests the built-in Raft, not the one in ${PROJECT_FILE}, which has no "edition"
+    const warning = `this tests the built-in Raft, not the one in ${PROJECT_FILE_NAME}, which has no "edition"
 hint: add "edition": "${NEWEST_EDITION}" there (see docs/reference/upgrading.md); to test the built-in Raft, ${CHOOSE}`;
     return { ...ignoring, warning };
   }
   const project = readProjectFile(folder, true);
   const { adapter, known } = project;
   // Each run builds, so a file that each build writes would start runs for ever.
-  const generated = new BuildRecord(folder).read()?.generated ?? [];
+  const generated = new BuildRecordStore(folder).read()?.generated ?? [];
   const sources = sourcePathsOf(project, folder).filter((file) => !generated.includes(file));
   return {
     tested: { adapter, known, project, projectEdition },

@@ -14,15 +14,20 @@ import {
 import { createRandomPort } from '../../fuzz/index.ts';
 import type { Gap, Level, RuleWarning } from '../../sim/index.ts';
 import { buildProject } from '../../apps/system/code/build.ts';
-import { engineOf, knownIn, loadModules, type Modules } from '../../apps/system/engine-loader.ts';
+import {
+  createEngineFrom,
+  knownBugsApplyingTo,
+  loadEngineModules,
+  type EngineModules,
+} from '../../apps/system/engine-loader.ts';
 import { UsageError } from '../../apps/system/exit.ts';
-import { isSealed } from '../../apps/system/files/seal.ts';
+import { hasStatementChecksum } from '../../apps/system/files/seal.ts';
 import { withOtherLibraryNote } from '../../apps/system/other-library.ts';
 import type { FinishedTest } from '../../apps/system/page/carry.ts';
-import { pageKeeper } from '../../apps/system/page/keep.ts';
-import { editionFor } from '../../apps/system/project-search.ts';
-import { shellOf } from '../../apps/system/started.ts';
-import { inert } from '../../apps/system/inert.ts';
+import { createFailurePageWriter } from '../../apps/system/page/keep.ts';
+import { defaultEditionForFile } from '../../apps/system/project-search.ts';
+import { detectShell } from '../../apps/system/started.ts';
+import { defuseCiCommands } from '../../apps/system/inert.ts';
 import {
   raftName,
   type Replay,
@@ -167,9 +172,12 @@ async function build(
 }
 
 /** Starts the adapter, if there is one. */
-async function modulesFor(setup: FileSetup): Promise<Modules> {
+async function modulesFor(setup: FileSetup): Promise<EngineModules> {
   try {
-    return await loadModules({ ...pickTargetOptions(setup), verifiesLater: true }, setup.folder);
+    return await loadEngineModules(
+      { ...pickTargetOptions(setup), verifiesLater: true },
+      setup.folder,
+    );
   } catch (error) {
     throw explained(error, setup.folder);
   }
@@ -185,17 +193,17 @@ function testsOf(setup: FileSetup): readonly TestCase[] {
   const { path, sources, limits, folder } = setup;
   const texts = new Map(sources);
   const text = texts.get(path) ?? '';
-  const edition = editionFor(setup, resolve(folder, path), text);
+  const edition = defaultEditionForFile(setup, resolve(folder, path), text);
   const files = { read: (used: string) => texts.get(used) };
   const { tests } = parseFile(path, text, files, limits, undefined, edition);
   // A failure that was saved without `fail on` was found with `convention`.
-  const saved = isSealed(text) && ({ failOn: 'convention' } as const);
+  const saved = hasStatementChecksum(text) && ({ failOn: 'convention' } as const);
   return tests.map((test) => ({ ...saved, ...test }));
 }
 
 interface Play {
   readonly setup: FileSetup;
-  readonly modules: Modules;
+  readonly modules: EngineModules;
   readonly task: Task;
   readonly signal: AbortSignal | undefined;
   readonly skip: Skip | undefined;
@@ -214,7 +222,10 @@ async function play(tests: readonly TestCase[], index: number, from: Play): Prom
   const { failOn, waive, stage } = setup;
   const shared = { seed: setup.seed, random: createRandomPort(), failOn, waive, stage, raft };
   // Which known bugs count can change with a run.
-  const options = () => ({ ...shared, known: patterns && knownIn(patterns, setup.folder, test) });
+  const options = () => ({
+    ...shared,
+    known: patterns && knownBugsApplyingTo(patterns, setup.folder, test),
+  });
   const runOnce = async (): Promise<TestResult> => {
     const run = new TestRun(test, options());
     while (signal?.aborted !== true && !run.advance(PIECE_TICKS)) {
@@ -251,7 +262,7 @@ async function play(tests: readonly TestCase[], index: number, from: Play): Prom
   if (verdict === 'passed' || isAccepted) return;
   if (result.skipped !== undefined && skip !== undefined)
     return skip(withoutControlCharacters(result.skipped.reason));
-  setCommandShell(shellOf());
+  setCommandShell(detectShell());
   const again = replayOf(result, test, tests, pickTargetOptions(setup));
   const replay = await withPage(
     { test, result, replay: { ...again, program: setup.command } },
@@ -267,7 +278,7 @@ async function withPage(finished: FinishedTest, { setup, modules, signal }: Play
   const host = { folder: setup.folder, interrupted: signal ?? new AbortController().signal };
   const hasOwnLimits = Object.keys(setup.limits).length > 0;
   try {
-    const keepPage = await pageKeeper(setup, engineOf(modules), host);
+    const keepPage = await createFailurePageWriter(setup, createEngineFrom(modules), host);
     return (await keepPage?.({ ...finished, hasOwnLimits })) ?? finished.replay;
   } catch (error) {
     console.warn(`no page was written: ${(error as Error).message}`);
@@ -276,5 +287,5 @@ async function withPage(finished: FinishedTest, { setup, modules, signal }: Play
 }
 
 function print(line: string): void {
-  console.log(inert(line));
+  console.log(defuseCiCommands(line));
 }

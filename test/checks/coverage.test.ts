@@ -4,7 +4,7 @@ import { resolve } from 'node:path';
 import { expect, it } from 'vitest';
 import { CORE, EXEMPTIONS, type RuleCoverage, RULES, rulesOff, WAIVERS } from '../../sim/index.ts';
 import { reachableCoverageOf, ruleCoverageIn } from '../../apps/cli/fuzz/coverage.ts';
-import { EMPTY_TOTALS, sumOf } from '../../apps/cli/fuzz/totals.ts';
+import { EMPTY_TOTALS, sumTotals } from '../../apps/cli/fuzz/totals.ts';
 import type { TestOutcome } from '../../apps/cli/report/reporter.ts';
 import { ResultTotals } from '../../apps/cli/run/tally.ts';
 import type { TestResult } from '../../dsl/index.ts';
@@ -125,10 +125,10 @@ it('merged shards of 0.6.0 have no rule coverage, because that release counted n
 it('totals have no rule coverage if some of their runs counted no exemptions', () => {
   const old = { ...EMPTY_TOTALS, runs: 1 };
   const counted = { ...EMPTY_TOTALS, runs: 1, waived: {} };
-  expect(ruleCoverageIn(sumOf(EMPTY_TOTALS, counted), reachableCoverageOf())).toHaveLength(
+  expect(ruleCoverageIn(sumTotals(EMPTY_TOTALS, counted), reachableCoverageOf())).toHaveLength(
     RULES.length,
   );
   expect(
-    ruleCoverageIn(sumOf(sumOf(old, counted), counted), reachableCoverageOf()),
+    ruleCoverageIn(sumTotals(sumTotals(old, counted), counted), reachableCoverageOf()),
   ).toBeUndefined();
 });

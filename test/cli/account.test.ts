@@ -1,8 +1,8 @@
 // Every reporter names the level of a finding, and says what was not tested.
 
 import { expect, test } from 'vitest';
-import { FUZZ_REPORTERS, REPORTERS } from '../../apps/cli/run/options.ts';
-import { loadModules } from '../../apps/system/engine-loader.ts';
+import { FUZZ_REPORTER_NAMES, REPORTER_NAMES } from '../../apps/cli/run/options.ts';
+import { loadEngineModules } from '../../apps/system/engine-loader.ts';
 import { slow } from '../setup/tier.ts';
 import { campaign, localSetup } from './fuzz/local-workers.ts';
 import { folderWith, hostIn, whitewater } from './surroundings.ts';
@@ -16,7 +16,7 @@ for await (const line of createInterface({ input: process.stdin }))
 `;
 const FAILING = 'cluster of 3\ncrash 0 1\ntick 50\ncheck one leader\n';
 
-test.each(REPORTERS)('run as %s has the level, and counts excuses', async (reporter) => {
+test.each(REPORTER_NAMES)('run as %s has the level, and counts excuses', async (reporter) => {
   const lost = 'cluster of 3\ntick 50\nwipe 0 1\n';
   const folder = folderWith({ 'a.raft': lost, 'b.raft': lost, 'c.raft': FAILING });
   const { out } = await whitewater(folder, [
@@ -39,12 +39,12 @@ test('--no-cause leaves out the search', async () => {
   );
 });
 
-slow.test.each(FUZZ_REPORTERS)(
+slow.test.each(FUZZ_REPORTER_NAMES)(
   'a campaign as %s that tested nothing does not pass',
   async (reporter) => {
     const host = hostIn(folderWith({ 'refuses.mjs': REFUSES }));
     const adapter = `"${process.execPath}" "${host.folder}/refuses.mjs"`;
-    const setup = { ...localSetup(undefined, true), loadModules };
+    const setup = { ...localSetup(undefined, true), loadModules: loadEngineModules };
     await expect(
       campaign(host, { adapter, runs: 5, reporter }, setup),
     ).rejects.toThrowErrorMatchingInlineSnapshot(

@@ -1,7 +1,7 @@
 // A stall that may come from what the adapter declares or reports says so, in every command.
 
 import { expect, test } from 'vitest';
-import { bugLines } from '../../apps/cli/fuzz/reports/bug-text.ts';
+import { renderBugReport } from '../../apps/cli/fuzz/reports/bug-text.ts';
 import { parseFile, runTest } from '../../dsl/index.ts';
 import { reportOpeningOf, PLAIN } from '../../sim/view/index.ts';
 import { withoutThreads } from './fuzz/local-workers.ts';
@@ -34,7 +34,7 @@ test('short reports keep the hint about no-ops', () => {
     'cluster of 2\nclient a\ntick until 0 has applied a or 1 has applied a\nisolate 0\ntick 60\n';
   const failure = runTest(parseFile('a.raft', text).tests[0], { raft }).failure!;
   const look = { style: PLAIN, columns: Infinity };
-  const ofFuzz = bugLines({ failure, tags: [], scenario: null, commands: [] }, look);
+  const ofFuzz = renderBugReport({ failure, tags: [], scenario: null, commands: [] }, look);
   expect(ofFuzz.join()).toContain('fixed.noOp');
   // After a search for the cause, `run` and `suite` show only the first reasons.
   const cause = { facts: [] } as unknown as NonNullable<typeof failure.cause>;

@@ -7,7 +7,7 @@ import { ticketOf } from '../../fuzz/index.ts';
 import { runFile, startAdapter } from '../../integrations/node/index.ts';
 import { CORE } from '../../sim/index.ts';
 import { runCommandLine } from '../../apps/cli/program.ts';
-import { wordsOf } from '../../apps/system/adapter/command.ts';
+import { splitCommandIntoWords } from '../../apps/system/adapter/command.ts';
 import { executeTest } from '../../apps/system/execute.ts';
 import { slow } from '../setup/tier.ts';
 import { engineWith, failureOf, folderWith, hostIn, whitewater } from './surroundings.ts';
@@ -147,14 +147,14 @@ slow.test('programs can start adapters, too', () => {
 });
 
 test('a command is quoted as usual, and nothing in it is expanded', () => {
-  expect(wordsOf(`./my\\ adapter --name="a b" '$HOME' $HOME *.js`)).toEqual([
+  expect(splitCommandIntoWords(`./my\\ adapter --name="a b" '$HOME' $HOME *.js`)).toEqual([
     './my adapter',
     '--name=a b',
     '$HOME',
     '$HOME',
     '*.js',
   ]);
-  expect(() => wordsOf('  ')).toThrowErrorMatchingInlineSnapshot(
+  expect(() => splitCommandIntoWords('  ')).toThrowErrorMatchingInlineSnapshot(
     `[UsageError: --adapter needs a command]`,
   );
 });

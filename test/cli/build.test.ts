@@ -4,7 +4,7 @@ import { existsSync, readFileSync, rmSync, statSync, utimesSync, writeFileSync }
 import { join } from 'node:path';
 import { beforeEach, describe, expect, test, vi } from 'vitest';
 import { runCommandLine } from '../../apps/cli/program.ts';
-import { ADAPTERS } from '../../apps/system/engine-loader.ts';
+import { ADAPTER_LAUNCHER } from '../../apps/system/engine-loader.ts';
 import { slow } from '../setup/tier.ts';
 import { buildsIn, builtProject, edit } from './built-project.ts';
 import { objectsOf, oddLibrary, useOddLibrary } from './odd-library.ts';
@@ -156,7 +156,7 @@ describe('a command builds', () => {
 
 test('an edit during a command gets a warning', async () => {
   const folder = builtProject({ build: undefined });
-  vi.spyOn(ADAPTERS, 'open').mockImplementation(async () => {
+  vi.spyOn(ADAPTER_LAUNCHER, 'open').mockImplementation(async () => {
     edit(folder, 'src/raft.txt', 'new');
     return oddLibrary('no-entry');
   });
@@ -172,7 +172,7 @@ slow.test.each([
   ['replay 1.0 --ticks 5 --no-cause', 'src/raft.txt'],
 ])('the JSON of `%s` says that %s has changed meanwhile', async (line, file) => {
   const folder = builtProject({ build: undefined });
-  vi.spyOn(ADAPTERS, 'open').mockImplementation(async () => {
+  vi.spyOn(ADAPTER_LAUNCHER, 'open').mockImplementation(async () => {
     edit(folder, file, 'new');
     return oddLibrary('no-entry');
   });
@@ -190,7 +190,7 @@ describe('a failed build', () => {
     const ended = await whitewater(builtProject({ build: './no-compiler' }), line.split(' '));
     expect(ended).toMatchObject({ status: 2, out: '' });
     expect(ended.err).toContain('there is no program ./no-compiler');
-    expect(vi.spyOn(ADAPTERS, 'open')).not.toHaveBeenCalled();
+    expect(vi.spyOn(ADAPTER_LAUNCHER, 'open')).not.toHaveBeenCalled();
   });
 
   slow.test('shows the compiler’s output each time, and never starts the old program', async () => {
@@ -208,7 +208,7 @@ describe('a failed build', () => {
       "
     `);
     expect(await run(folder)).toEqual(ended);
-    expect(vi.spyOn(ADAPTERS, 'open')).toHaveBeenCalledOnce();
+    expect(vi.spyOn(ADAPTER_LAUNCHER, 'open')).toHaveBeenCalledOnce();
   });
 });
 
@@ -232,6 +232,6 @@ describe('a mistake', () => {
     const ended = await run(folder);
     expect(ended).toMatchObject({ status: 2, out: '' });
     expect(ended.err).toMatchSnapshot();
-    expect(vi.spyOn(ADAPTERS, 'open')).not.toHaveBeenCalled();
+    expect(vi.spyOn(ADAPTER_LAUNCHER, 'open')).not.toHaveBeenCalled();
   });
 });

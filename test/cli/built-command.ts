@@ -4,8 +4,8 @@
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { delimiter, dirname, join, resolve } from 'node:path';
-import { LANGUAGES } from '../../apps/cli/init/languages.ts';
-import { archiveOf } from '../../apps/system/page/archive.ts';
+import { KIT_LANGUAGES } from '../../apps/cli/init/languages.ts';
+import { packPageFiles } from '../../apps/system/page/archive.ts';
 import { buildCommand } from '../../tools/build/index.ts';
 import { playgroundHtml, viewerHtml } from '../../apps/web/build/shell.ts';
 import { TEST_V8_FLAGS } from '../../tools/build/v8-flags.ts';
@@ -43,7 +43,7 @@ function build(folder: string): void {
   // The page without its application, which needs libraries and a browser of its own.
   const empty = { script: '', style: '', licences: '' };
   for (const [form, html] of Object.entries({ viewer: viewerHtml, playground: playgroundHtml })) {
-    const archive = archiveOf(new Map([['index.html', html(empty)]]));
+    const archive = packPageFiles(new Map([['index.html', html(empty)]]));
     writeFileSync(join(folder, `dist/${form}.br`), archive);
   }
   for (const name of ['bin', 'scenarios']) cpSync(name, join(folder, name), { recursive: true });
@@ -51,7 +51,7 @@ function build(folder: string): void {
     symlinkSync(resolve(name), join(folder, name), 'junction');
   mkdirSync(join(folder, 'adapters'));
   cpSync('adapters/first.raft', join(folder, 'adapters/first.raft'));
-  for (const kit of Object.values(LANGUAGES).map((language) => `adapters/${language.folder}`))
+  for (const kit of Object.values(KIT_LANGUAGES).map((language) => `adapters/${language.folder}`))
     symlinkSync(resolve(kit), join(folder, kit), 'junction');
   mkdirSync(join(folder, 'path'));
   if (CAN_LINK) symlinkSync('../bin/whitewater.js', join(folder, 'path/whitewater'));

@@ -2,7 +2,7 @@
 
 import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { PROJECT_FILE } from '../../apps/system/project-file.ts';
+import { PROJECT_FILE_NAME } from '../../apps/system/project-file.ts';
 import { folderWith } from './surroundings.ts';
 
 export const PROJECT = {
@@ -35,7 +35,7 @@ if (source === 'edited meanwhile') {
 /** `over` replaces keys of the project file. */
 export function builtProject(over: object = {}): string {
   return folderWith({
-    [PROJECT_FILE]: JSON.stringify({ ...PROJECT, ...over }, null, 2),
+    [PROJECT_FILE_NAME]: JSON.stringify({ ...PROJECT, ...over }, null, 2),
     'build.mjs': COMPILER,
     'src/raft.txt': 'good',
     'a.raft': 'cluster of 1\ntick 1\n',

@@ -3,14 +3,18 @@
 import { existsSync, readFileSync, statSync, utimesSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, test, vi } from 'vitest';
-import { dropStaleBytecodeOf } from '../../apps/system/adapter/bytecode.ts';
+import { dropStaleBytecodeForCommand } from '../../apps/system/adapter/bytecode.ts';
 import { sourcePathsOf } from '../../apps/system/code/code.ts';
-import { touch } from '../../apps/system/code/dates.ts';
-import { type Footprint, stateOfInputs, stateOfOutputs } from '../../apps/system/code/footprint.ts';
-import { librariesOf } from '../../apps/system/code/libraries.ts';
-import { mavenFootprint } from '../../apps/system/code/maven-footprint.ts';
-import { tscFootprint } from '../../apps/system/code/tsc-footprint.ts';
-import { PROJECT_FILE, readProjectFile } from '../../apps/system/project-file.ts';
+import { touchFiles } from '../../apps/system/code/dates.ts';
+import {
+  type BuildFileSet,
+  checksumOfBuildInputs,
+  checksumOfBuildOutputs,
+} from '../../apps/system/code/footprint.ts';
+import { findExternalLibraries } from '../../apps/system/code/libraries.ts';
+import { mavenBuildFileSet } from '../../apps/system/code/maven-footprint.ts';
+import { tscBuildFileSet } from '../../apps/system/code/tsc-footprint.ts';
+import { PROJECT_FILE_NAME, readProjectFile } from '../../apps/system/project-file.ts';
 import { edit } from './built-project.ts';
 import { folderWith } from './surroundings.ts';
 
@@ -36,13 +40,13 @@ describe('a library outside the folder', () => {
   ])('is found in %s with %j', (manifest, text, file) => {
     const others = { [file.replace('lib', 'other')]: '', 'lib/notes.md': '' };
     const top = folderWith({ [`app/${manifest}`]: text, [file]: '', ...others });
-    expect(librariesOf(undefined, [], join(top, 'app')).files).toEqual([`../${file}`]);
+    expect(findExternalLibraries(undefined, [], join(top, 'app')).files).toEqual([`../${file}`]);
   });
 
   test('may hold the project, name further libraries, and be left out in part', () => {
     const sources = ['main.go', '!../generated'];
     const top = folderWith({
-      [`raft/app/${PROJECT_FILE}`]: JSON.stringify({ adapter: './a', sources }),
+      [`raft/app/${PROJECT_FILE_NAME}`]: JSON.stringify({ adapter: './a', sources }),
       'raft/app/go.mod': 'replace raft => ../',
       'raft/go.mod': 'replace log => ../log',
       ...{ 'raft/app/main.go': '', 'raft/app/other.go': '', 'raft/generated/a.go': '' },
@@ -58,11 +62,11 @@ describe('a library outside the folder', () => {
 function noticed(
   files: string[],
   top: string,
-  footprint: Footprint,
+  footprint: BuildFileSet,
   listed: string[] = [],
 ): string[] {
   const state = (): string =>
-    [stateOfInputs(footprint.inputs(listed)), stateOfOutputs(footprint)].join();
+    [checksumOfBuildInputs(footprint.inputs(listed)), checksumOfBuildOutputs(footprint)].join();
   return files.filter((file) => {
     const [before, path] = [state(), join(top, file)];
     edit(top, file, `${existsSync(path) ? readFileSync(path, 'utf8') : ''} `);
@@ -87,7 +91,7 @@ describe('the footprint of tsc', () => {
       ...['app/node_modules/.package-lock.json', 'app/dist/kit/plain.mjs'],
     ];
     const all = [...files, 'app/a.raft', 'app/report.json'];
-    expect(noticed(all, top, tscFootprint(BUILD, top)!, [join(top, files[0])])).toEqual(files);
+    expect(noticed(all, top, tscBuildFileSet(BUILD, top)!, [join(top, files[0])])).toEqual(files);
   });
 
   test.each([
@@ -97,14 +101,14 @@ describe('the footprint of tsc', () => {
     ['tsconfig.json', '{}'],
     ['tsconfig.json', '{ "extends": "./tsconfig.json" }'],
   ])('is unknown if %s is %s', (file, text) => {
-    expect(tscFootprint(BUILD, project({ [`app/${file}`]: text }))).toBeUndefined();
+    expect(tscBuildFileSet(BUILD, project({ [`app/${file}`]: text }))).toBeUndefined();
   });
 });
 
 describe('the footprint of Maven', () => {
   const dependency = (id: string): string =>
     `<dependency><groupId>my</groupId><artifactId>${id}</artifactId></dependency>`;
-  function project(more: string): [string, Footprint] {
+  function project(more: string): [string, BuildFileSet] {
     const top = folderWith({
       'app/pom.xml': template('java/pom.xml').replace(
         '<dependencies>',
@@ -117,7 +121,7 @@ describe('the footprint of Maven', () => {
       'm2/my/nightly/1-SNAPSHOT/maven-metadata-central.xml': '',
     });
     vi.stubEnv('MAVEN_ARGS', `-Dmaven.repo.local=${join(top, 'm2')}`);
-    return [top, mavenFootprint(['mvn', '-q', '-f', 'app', 'package'], top)!];
+    return [top, mavenBuildFileSet(['mvn', '-q', '-f', 'app', 'package'], top)!];
   }
 
   test('has what Maven reads and writes', () => {
@@ -127,7 +131,9 @@ describe('the footprint of Maven', () => {
       ...['m2/my/raft/1/raft-1.jar', 'm2/my/log/1/log-1.jar', 'app/target/adapter.jar'],
     ];
     expect(noticed([...files, 'app/a.raft', 'm2/my/a/1/a.jar'], top, footprint)).toEqual(files);
-    expect(librariesOf(undefined, [], join(top, 'app')).unplaced).toEqual(['my:raft in pom.xml']);
+    expect(findExternalLibraries(undefined, [], join(top, 'app')).unplaced).toEqual([
+      'my:raft in pom.xml',
+    ]);
   });
 
   test.each([
@@ -147,7 +153,7 @@ test('touching leaves a generated file older than its edited input', () => {
   const folder = folderWith({ 'a.y': '', 'b.c': '' });
   utimesSync(join(folder, 'b.c'), 1, 1);
   edit(folder, 'a.y', 'new');
-  touch(['a.y', 'b.c'], folder);
+  touchFiles(['a.y', 'b.c'], folder);
   const [input, generated] = ['a.y', 'b.c'].map((file) => statSync(join(folder, file)).mtimeMs);
   expect([generated > 1_000, input > generated]).toEqual([true, true]);
 });
@@ -157,6 +163,6 @@ test('bytecode is deleted if its module was written later, whatever date that ha
   const folder = folderWith({ 'src/raft/a.py': '', 'src/raft/b.py': '', [stale]: '', [fresh]: '' });
   utimesSync(join(folder, 'src/raft/a.py'), 1, 1);
   utimesSync(join(folder, fresh), 1, Date.now() / 1000 + 60);
-  dropStaleBytecodeOf(['python3', join(folder, 'adapter.py')]);
+  dropStaleBytecodeForCommand(['python3', join(folder, 'adapter.py')]);
   expect([stale, fresh].filter((file) => existsSync(join(folder, file)))).toEqual([fresh]);
 });

@@ -3,7 +3,7 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { openHistory } from '../../apps/cli/repl/history-file.ts';
-import { brokenSeal, sealed } from '../../apps/system/files/seal.ts';
+import { checksumMismatchWarning, withStatementChecksum } from '../../apps/system/files/seal.ts';
 import { parseFile, runTest } from '../../dsl/index.ts';
 import { editSources } from '../../tools/detection/planting/edits.ts';
 import { folderWith } from './surroundings.ts';
@@ -31,9 +31,9 @@ test('a scenario and what it uses give the same run and the same failure', () =>
 });
 
 test('a saved failure keeps its checksum', () => {
-  const saved = crlf(sealed(SCENARIO));
-  expect(brokenSeal('a.raft', saved)).toBeUndefined();
-  expect(brokenSeal('a.raft', saved.replace('tick 5', ''))?.code).toBe('changed');
+  const saved = crlf(withStatementChecksum(SCENARIO));
+  expect(checksumMismatchWarning('a.raft', saved)).toBeUndefined();
+  expect(checksumMismatchWarning('a.raft', saved.replace('tick 5', ''))?.code).toBe('changed');
 });
 
 test('the edit of a planted bug finds several lines', () => {

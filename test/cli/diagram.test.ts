@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { runCommandLine } from '../../apps/cli/program.ts';
 import { ticketOf } from '../../fuzz/index.ts';
-import type { Output } from '../../apps/system/host.ts';
+import type { CommandOutput } from '../../apps/system/host.ts';
 import { packageVersion } from '../../apps/system/version.ts';
 import { type CapturedHost, folderWith, hostIn } from './surroundings.ts';
 import { linesWith } from '../excerpts.ts';
@@ -26,7 +26,7 @@ interface Drawn {
 async function draw(
   files: Readonly<Record<string, string>>,
   words: readonly string[],
-  over: { readonly out?: Partial<Output>; readonly host?: Partial<CapturedHost> } = {},
+  over: { readonly out?: Partial<CommandOutput>; readonly host?: Partial<CapturedHost> } = {},
 ): Promise<Drawn> {
   const folder = folderWith(files);
   const host = { ...hostIn(folder, over.out), ...over.host };

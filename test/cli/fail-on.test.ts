@@ -3,10 +3,10 @@
 import { resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { createCluster, runScenario } from '../../api/index.ts';
-import { joinedWarnings } from '../../apps/cli/report/warnings.ts';
+import { mergeWarningsByRule } from '../../apps/cli/report/warnings.ts';
 import { loadEngine } from '../../apps/system/engine-loader.ts';
-import { sealed } from '../../apps/system/files/seal.ts';
-import { carriedRun } from '../../apps/system/page/carry.ts';
+import { withStatementChecksum } from '../../apps/system/files/seal.ts';
+import { prepareRunForPage } from '../../apps/system/page/carry.ts';
 import { runTest } from '../../dsl/index.ts';
 import { RandomRun, readTicket, ticketOf } from '../../fuzz/index.ts';
 import { replayOf } from '../../sim/view/index.ts';
@@ -58,7 +58,7 @@ slow.test('a weaker finding warns, and the command of the summary makes it fail'
 
 test('rules that guard safety come first, each with the example that no other rule precedes', () => {
   const base = { property: 'election-safety', evidence: 'act', message: '', runs: 1 } as const;
-  const joined = joinedWarnings([
+  const joined = mergeWarningsByRule([
     { ...base, rule: 'other', guardsSafety: false, index: 0, after: [], runs: 9 },
     { ...base, rule: 'safety', guardsSafety: true, index: 0, after: ['other'] },
     { ...base, rule: 'safety', guardsSafety: true, index: 5, after: [] },
@@ -86,7 +86,7 @@ test('an option overrides a line, and that the adapter; a failure saved without 
   const { ww } = commandsIn({
     'line.raft': `fail on convention\n${ELECTION}`,
     'waived.raft': `fail on convention\nwaive vote-cleared\n${ELECTION}`,
-    'old.raft': sealed(`edition 0.6\n${ELECTION}`),
+    'old.raft': withStatementChecksum(`edition 0.6\n${ELECTION}`),
     'outcome.raft': `waive states-differ\n${ELECTION}`,
   });
   const statuses = [];
@@ -167,7 +167,7 @@ test('a page computes its run from a text that has the options as lines', async 
   const result = runTest(test, {});
   const replay = replayOf(result, test, [test], { failOn: 'outcome', waive: ['two-votes'] });
   expect(
-    await carriedRun({ test, result, replay }, engine, new AbortController().signal),
+    await prepareRunForPage({ test, result, replay }, engine, new AbortController().signal),
   ).toMatchObject({
     recorded: null,
     scenario: { text: `fail on outcome\nwaive two-votes\n${ELECTION}` },

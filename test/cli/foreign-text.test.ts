@@ -2,7 +2,7 @@
 
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { inert } from '../../apps/system/inert.ts';
+import { defuseCiCommands } from '../../apps/system/inert.ts';
 import { start } from './built-command.ts';
 import { folderWith } from './surroundings.ts';
 import { sampleOf, sweep } from '../setup/sweep.ts';
@@ -37,15 +37,15 @@ describe('the filter', () => {
 
   test('leaves no command, and keeps the lines', () => {
     const property = fc.property(texts, (text) => {
-      expect(obeyed(inert(text))).toEqual([]);
-      expect(inert(text).split('\n').length).toBe(text.split('\n').length);
+      expect(obeyed(defuseCiCommands(text))).toEqual([]);
+      expect(defuseCiCommands(text).split('\n').length).toBe(text.split('\n').length);
     });
     fc.assert(property, { seed: 1, numRuns: sweep(500, 100) });
   });
 
   test('keeps the meaning of JSON', () => {
     const property = fc.property(texts, (text) => {
-      const line = inert(`${JSON.stringify({ text })}\n`);
+      const line = defuseCiCommands(`${JSON.stringify({ text })}\n`);
       expect([obeyed(line), JSON.parse(line)]).toEqual([[], { text }]);
     });
     fc.assert(property, { seed: 1, numRuns: sweep(500, 100) });
@@ -53,7 +53,7 @@ describe('the filter', () => {
 
   test('leaves ordinary text alone', () => {
     const text = '## Failures [2]\n  ---\nat raft::log::append\n---\n--- \n# a [b]\n';
-    expect(inert(text)).toBe(text);
+    expect(defuseCiCommands(text)).toBe(text);
   });
 });
 

@@ -1,13 +1,13 @@
 // `run` and `check` in narrow terminals, and in a pipe, where no line is cut.
 
 import { describe, expect, test } from 'vitest';
-import { checkCommand } from '../../apps/cli/check.ts';
+import { checkFilesCommand } from '../../apps/cli/check.ts';
 import { openReporter } from '../../apps/cli/report/create.ts';
 import type { RunOptions } from '../../apps/cli/run/options.ts';
 import { runFiles } from '../../apps/cli/run/run.ts';
 import { loadEngine } from '../../apps/system/engine-loader.ts';
 import { collectFiles } from '../../apps/system/files/collect.ts';
-import type { Output } from '../../apps/system/host.ts';
+import type { CommandOutput } from '../../apps/system/host.ts';
 import { folderWith, hostIn } from './surroundings.ts';
 import { sampleOf } from '../setup/sweep.ts';
 import { slow } from '../setup/tier.ts';
@@ -31,7 +31,7 @@ ${CHECK}
     'seed 1\ncluster of 3\ntick 3\nshow log 0\n> n0 1@1 no-op durable, or so one might think\n',
 };
 
-async function run(out: Partial<Output>, typed: Partial<RunOptions> = {}): Promise<string> {
+async function run(out: Partial<CommandOutput>, typed: Partial<RunOptions> = {}): Promise<string> {
   const host = hostIn(folderWith(FILES), out);
   const options = { seed: '1', ...typed };
   const { reporter } = openReporter(options, engine, host);
@@ -69,7 +69,7 @@ describe.each(sampleOf([20, 30, 40, 60, 80], 2))('a terminal of %i columns', (co
 
   test('shows the errors found by `check`', async () => {
     const host = hostIn(folderWith(FILES), terminal);
-    await checkCommand(['.'], false, host);
+    await checkFilesCommand(['.'], false, host);
     const lines = host.out.text().split('\n');
     for (const line of lines) expect([...line].length, line).toBeLessThanOrEqual(columns);
     expect(lines.join('').replace(/\s+/g, '')).toContain('wrong.raft:2:');

@@ -1,7 +1,7 @@
 // The built-in Raft as a library with a design of its own, and the commands on it, all in this thread.
 
 import { onTestFinished, vi } from 'vitest';
-import { ADAPTERS } from '../../apps/system/engine-loader.ts';
+import { ADAPTER_LAUNCHER } from '../../apps/system/engine-loader.ts';
 import { Adapter, connectionTo, type HelloAnswer } from '../../sim/protocol/index.ts';
 import { answerer } from '../protocol/core-adapter.ts';
 
@@ -33,7 +33,9 @@ function withoutVote(_key: string, value: unknown): unknown {
 
 /** For the rest of this test, every `--adapter` is such a library. */
 export function useOddLibrary(...given: Parameters<typeof oddLibrary>): void {
-  const spy = vi.spyOn(ADAPTERS, 'open').mockImplementation(async () => oddLibrary(...given));
+  const spy = vi
+    .spyOn(ADAPTER_LAUNCHER, 'open')
+    .mockImplementation(async () => oddLibrary(...given));
   onTestFinished(() => spy.mockRestore());
 }
 

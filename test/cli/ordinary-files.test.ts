@@ -3,7 +3,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { decoded } from '../../apps/system/files/read.ts';
+import { decodeFileText } from '../../apps/system/files/read.ts';
 import { readTrace } from '../../apps/web/data/index.ts';
 import { fuzz, newProgress, released, VERSION } from '../stored/samples.ts';
 import { folderWith, whitewater } from './surroundings.ts';
@@ -47,14 +47,14 @@ test.each([
   little(GOOD).subarray(0, 9),
   Buffer.from('# a\n# größer\n', 'latin1'),
 ])('other bytes are refused with their cause: %#', (bytes) => {
-  const read = decoded(bytes, 'a');
+  const read = decodeFileText(bytes, 'a');
   expect(read.ok).toBe(false);
   expect(read).toMatchSnapshot();
 });
 
 test('a foreign byte does not change the characters around it', () => {
   const bytes = Buffer.concat([Buffer.from('ä🌊'), Buffer.from('©\xff', 'latin1')]);
-  expect(decoded(bytes, 'a', 'latin1')).toEqual({ ok: true, text: 'ä🌊©ÿ' });
+  expect(decodeFileText(bytes, 'a', 'latin1')).toEqual({ ok: true, text: 'ä🌊©ÿ' });
 });
 
 test('a search finds endings in capitals', async () => {

@@ -5,8 +5,8 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { loadEngine } from '../../apps/system/engine-loader.ts';
 import { executeTest } from '../../apps/system/execute.ts';
-import { carriedRun } from '../../apps/system/page/carry.ts';
-import { serve } from '../../apps/system/page/server.ts';
+import { prepareRunForPage } from '../../apps/system/page/carry.ts';
+import { servePageFiles } from '../../apps/system/page/server.ts';
 import { replayOf } from '../../sim/view/index.ts';
 import { decodeLink } from '../../apps/web/data/index.ts';
 import { runIn } from '../web/carried.ts';
@@ -62,11 +62,13 @@ slow.test('the page of a planted bug carries the events', async () => {
   const { signal } = new AbortController();
   const result = await executeTest(engine, tests[0], { seed: '1', trace: true }, signal);
   const replay = replayOf(result, tests[0], tests, tested);
-  expect(await carriedRun({ test: tests[0], result, replay }, engine, signal)).toMatchObject({
-    implementation: 'planted bug vote-not-persisted',
-    reproduce: `whitewater run my.raft --seed 1 --bug ${tested.bug}`,
-    recorded: { nodes: 3, events: result.trace, result: { hash: result.hash } },
-  });
+  expect(await prepareRunForPage({ test: tests[0], result, replay }, engine, signal)).toMatchObject(
+    {
+      implementation: 'planted bug vote-not-persisted',
+      reproduce: `whitewater run my.raft --seed 1 --bug ${tested.bug}`,
+      recorded: { nodes: 3, events: result.trace, result: { hash: result.hash } },
+    },
+  );
 });
 
 test.each([
@@ -106,7 +108,7 @@ test('`play` prints a link to the test, and ends on Ctrl-C', async () => {
 });
 
 test('the server gives only its own files, and only to this machine', async () => {
-  const server = await serve(new Map([['index.html', '']]), 0);
+  const server = await servePageFiles(new Map([['index.html', '']]), 0);
   onTestFinished(() => server.close().closeAllConnections());
   const { address, port } = server.address() as AddressInfo;
   const statusOf = (path: string, host = 'localhost', method = 'GET'): Promise<unknown> =>

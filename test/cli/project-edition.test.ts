@@ -3,10 +3,10 @@
 import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { describe, expect, test, vi } from 'vitest';
-import { wordsOf } from '../../apps/system/adapter/command.ts';
-import { ADAPTERS } from '../../apps/system/engine-loader.ts';
-import { PROJECT_FILE } from '../../apps/system/project-file.ts';
-import { editionFor } from '../../apps/system/project-search.ts';
+import { splitCommandIntoWords } from '../../apps/system/adapter/command.ts';
+import { ADAPTER_LAUNCHER } from '../../apps/system/engine-loader.ts';
+import { PROJECT_FILE_NAME } from '../../apps/system/project-file.ts';
+import { defaultEditionForFile } from '../../apps/system/project-search.ts';
 import { ticketOf } from '../../fuzz/index.ts';
 import { slow } from '../setup/tier.ts';
 import { withoutThreads } from './fuzz/local-workers.ts';
@@ -23,10 +23,10 @@ function project(edition?: string, files: Record<string, string> = {}): string {
   useOddLibrary('no-entry', { name: 'odd', version: '1' });
   withoutThreads();
   const config = JSON.stringify({ adapter: './odd', edition });
-  return folderWith({ [PROJECT_FILE]: config, 'tests/a.raft': ONE_FOLLOWER, ...files });
+  return folderWith({ [PROJECT_FILE_NAME]: config, 'tests/a.raft': ONE_FOLLOWER, ...files });
 }
 
-const typed = (folder: string, line: string) => whitewater(folder, wordsOf(line));
+const typed = (folder: string, line: string) => whitewater(folder, splitCommandIntoWords(line));
 
 describe('the edition', () => {
   test.each([
@@ -77,9 +77,11 @@ describe('the edition', () => {
   test('is not that of a shipped file in `run`, or of a run that an early release recorded', () => {
     const tested = { projectEdition: '0.9' } as const;
     const recorded = readFileSync('fixtures/released/0.5.0/random.plan.raft', 'utf8');
-    expect(editionFor(tested, resolve('scenarios/commit/figure-8.raft'), '')).toBeUndefined();
-    expect(editionFor(tested, resolve('a.raft'), recorded)).toBeUndefined();
-    expect(editionFor(tested, resolve('a.raft'), ONE_FOLLOWER)).toBe('0.9');
+    expect(
+      defaultEditionForFile(tested, resolve('scenarios/commit/figure-8.raft'), ''),
+    ).toBeUndefined();
+    expect(defaultEditionForFile(tested, resolve('a.raft'), recorded)).toBeUndefined();
+    expect(defaultEditionForFile(tested, resolve('a.raft'), ONE_FOLLOWER)).toBe('0.9');
   });
 
   slow.test('is that of a fuzz session and of `replay SEED`, but not of a replay id', async () => {
@@ -122,13 +124,16 @@ describe('outside the project’s folder', () => {
       const { status, out, err } = await typed(join(project('0.9'), 'tests'), line);
       expect({ status, out }).toEqual({ status: 2, out: '' });
       expect(err).toMatch(/ \.\.\/whitewater\.config\.json[^]*\(cd \.\.\)/);
-      expect(vi.mocked(ADAPTERS).open.mock.calls).toEqual([]);
+      expect(vi.mocked(ADAPTER_LAUNCHER).open.mock.calls).toEqual([]);
     },
   );
 
   test('a command stops if it is given the project’s scenario', async () => {
     const config = '{ "adapter": "./odd", "edition": "0.9" }';
-    const folder = folderWith({ [`raft/${PROJECT_FILE}`]: config, 'raft/a.raft': ONE_FOLLOWER });
+    const folder = folderWith({
+      [`raft/${PROJECT_FILE_NAME}`]: config,
+      'raft/a.raft': ONE_FOLLOWER,
+    });
     expect((await typed(folder, 'run raft/a.raft:1')).err).toMatchInlineSnapshot(`
       "whitewater: nothing was tested: raft/whitewater.config.json names the Raft to test, but counts only in its own folder
       hint: run it in the project’s folder (cd raft)
@@ -150,9 +155,12 @@ describe('outside the project’s folder', () => {
 
   test('so does the folder in which `init` was typed', async () => {
     const config = '{ "adapter": "./odd", "edition": "0.9" }';
-    const files = { [`whitewater-adapter/${PROJECT_FILE}`]: config, 'b.raft': 'cluster of 1\n' };
+    const files = {
+      [`whitewater-adapter/${PROJECT_FILE_NAME}`]: config,
+      'b.raft': 'cluster of 1\n',
+    };
     const { status, err } = await typed(folderWith(files), 'run b.raft');
-    expect([status, err.includes(`whitewater-adapter/${PROJECT_FILE}`)]).toEqual([0, true]);
+    expect([status, err.includes(`whitewater-adapter/${PROJECT_FILE_NAME}`)]).toEqual([0, true]);
   });
 
   test.each([undefined, '0.9'])('choosing a Raft says nothing, in edition %s', async (edition) => {
@@ -160,7 +168,7 @@ describe('outside the project’s folder', () => {
     for (const flag of ['--built-in', '--adapter ./odd']) {
       const { out, err } = await typed(folder, `run b.raft --no-cause ${flag}`);
       expect(out).toContain('1 file');
-      expect(out + err).not.toContain(PROJECT_FILE);
+      expect(out + err).not.toContain(PROJECT_FILE_NAME);
     }
   });
 });

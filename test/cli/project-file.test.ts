@@ -3,10 +3,10 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test, vi } from 'vitest';
-import { wordsOf } from '../../apps/system/adapter/command.ts';
-import { ADAPTERS } from '../../apps/system/engine-loader.ts';
-import { sealed } from '../../apps/system/files/seal.ts';
-import { PROJECT_FILE, readProjectFile } from '../../apps/system/project-file.ts';
+import { splitCommandIntoWords } from '../../apps/system/adapter/command.ts';
+import { ADAPTER_LAUNCHER } from '../../apps/system/engine-loader.ts';
+import { withStatementChecksum } from '../../apps/system/files/seal.ts';
+import { PROJECT_FILE_NAME, readProjectFile } from '../../apps/system/project-file.ts';
 import { ticketOf } from '../../fuzz/index.ts';
 import { slow } from '../setup/tier.ts';
 import { withoutThreads } from './fuzz/local-workers.ts';
@@ -22,19 +22,19 @@ const TESTS = {
 };
 
 function project(text: string | Uint8Array = '{ "adapter": "./odd" }'): string {
-  return folderWith({ ...TESTS, [PROJECT_FILE]: text });
+  return folderWith({ ...TESTS, [PROJECT_FILE_NAME]: text });
 }
 
 /** What the summary says of a command line. */
 async function ran(folder: string, line: string): Promise<Record<string, unknown>> {
-  const ended = await whitewater(folder, [...wordsOf(line), '--json']);
+  const ended = await whitewater(folder, [...splitCommandIntoWords(line), '--json']);
   expect(ended.out, ended.err).not.toBe('');
   return objectsOf(ended).at(-1)!;
 }
 
 /** The Raft that the end of a report names. */
 async function raftOf(folder: string, line: string): Promise<string | undefined> {
-  const { out } = await whitewater(folder, wordsOf(line));
+  const { out } = await whitewater(folder, splitCommandIntoWords(line));
   return [...out.matchAll(/\b(?:on|tests)\s(odd\s1|the\sbuilt-in\sRaft)/g)]
     .at(-1)?.[1]
     .replaceAll('\n', ' ');
@@ -42,7 +42,7 @@ async function raftOf(folder: string, line: string): Promise<string | undefined>
 
 /** The words after `whitewater` in the line that repeats a failure. */
 async function printed(folder: string, line: string): Promise<string> {
-  const { out } = await whitewater(folder, [...wordsOf(line), '--no-cause']);
+  const { out } = await whitewater(folder, [...splitCommandIntoWords(line), '--no-cause']);
   return /^ *reproduce whitewater (.*)$/m.exec(out)?.[1] ?? out;
 }
 
@@ -109,8 +109,8 @@ describe('the Raft that runs', () => {
   test('is not named by a file beside the scenario, or in a folder above', async () => {
     const file = '{ "adapter": "./odd" }';
     const folder = folderWith({
-      [PROJECT_FILE]: file,
-      [`here/theirs/${PROJECT_FILE}`]: file,
+      [PROJECT_FILE_NAME]: file,
+      [`here/theirs/${PROJECT_FILE_NAME}`]: file,
       'here/theirs/a.raft': TESTS['vote.raft'],
     });
     expect(await ran(join(folder, 'here'), 'run theirs')).toMatchObject({ raft: BUILT_IN });
@@ -131,14 +131,14 @@ describe('the Raft that runs', () => {
     useOddLibrary('hides-vote', ODD);
     const line = `replay ${ticketOf('0.5.0', spec, 'odd 1')} --no-cause`;
     expect(await raftOf(project(), line)).toBe('odd 1');
-    expect(vi.mocked(ADAPTERS).open.mock.calls[0][0].adapter).toBe('./odd');
+    expect(vi.mocked(ADAPTER_LAUNCHER).open.mock.calls[0][0].adapter).toBe('./odd');
   });
 
   test.each(['check', 'fmt . --check', 'lsp --grammar', 'lab missing', 'init'])(
     '`%s` ignores a file without an edition',
     async (line) => {
       const { out, err } = await whitewater(project('not even JSON'), line.split(' '));
-      expect(out + err).not.toContain(PROJECT_FILE);
+      expect(out + err).not.toContain(PROJECT_FILE_NAME);
     },
   );
 });
@@ -182,7 +182,7 @@ slow.test(
 
 test('`fuzz` does not call the saved failure of another library fixed', async () => {
   withoutThreads();
-  const saved = sealed('# Failed on odd 1\nedition 0.8\ncluster of 1\n');
+  const saved = withStatementChecksum('# Failed on odd 1\nedition 0.8\ncluster of 1\n');
   const folder = folderWith({ 'whitewater-out/election-safety-1.0-abcd.raft': saved });
   const { out } = await whitewater(folder, 'fuzz -n 1 -j 1 --ticks 20'.split(' '));
   expect(out.replace(/\s+/g, ' ')).toContain(
@@ -227,7 +227,7 @@ test.each([
   useOddLibrary('no-entry', ODD);
   const folder = project();
   writeFileSync(join(folder, 'a.raft'), `${comment}\ncluster of 1\nno convergence\ntick 1\n`);
-  const ended = await whitewater(folder, wordsOf(`run a.raft --json ${flag}`));
+  const ended = await whitewater(folder, splitCommandIntoWords(`run a.raft --json ${flag}`));
   const { notes } = objectsOf(ended).find(({ type }) => type === 'test')!;
   expect(notes).toEqual(words && [`this failure was saved from ${words}`]);
 });
@@ -260,7 +260,7 @@ describe('a mistake', () => {
   ])('in %j is in line %i', async (text, line) => {
     const { status, out, err } = await whitewater(project(text), ['run']);
     expect({ status, out }).toEqual({ status: 2, out: '' });
-    expect(err).toMatch(new RegExp(`^whitewater: ${PROJECT_FILE}:${line}: .*\\nhint: `));
+    expect(err).toMatch(new RegExp(`^whitewater: ${PROJECT_FILE_NAME}:${line}: .*\\nhint: `));
     expect(err).toMatchSnapshot();
   });
 

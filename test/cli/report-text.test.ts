@@ -4,10 +4,14 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { code, escaped, fenced } from '../../apps/cli/report/markdown-text.ts';
-import { summaryPage } from '../../apps/cli/report/summary-page.ts';
+import {
+  markdownInlineCode,
+  escapeMarkdown,
+  markdownCodeBlock,
+} from '../../apps/cli/report/markdown-text.ts';
+import { renderStepSummary } from '../../apps/cli/report/summary-page.ts';
 import { TapReporter } from '../../apps/cli/report/tap.ts';
-import { inert } from '../../apps/system/inert.ts';
+import { defuseCiCommands } from '../../apps/system/inert.ts';
 import { slow } from '../setup/tier.ts';
 import { folderWith, hostIn, whitewater } from './surroundings.ts';
 
@@ -24,12 +28,12 @@ describe('Markdown', () => {
     ['#12', '<span>\\#</span>12'],
     ['a.raft:4: n0 has 3@2', 'a.raft:4: n0 has 3@2'],
   ])('escapes %s', (text, expected) => {
-    expect(escaped(text)).toBe(expected);
+    expect(escapeMarkdown(text)).toBe(expected);
   });
 
   test('code cannot end its fence', () => {
-    expect(code('a``b`')).toBe('``` a``b` ```');
-    expect(fenced(['```'])).toBe('````text\n```\n````');
+    expect(markdownInlineCode('a``b`')).toBe('``` a``b` ```');
+    expect(markdownCodeBlock(['```'])).toBe('````text\n```\n````');
   });
 
   const seen = Array.from({ length: 200 }, (_, entry) => ({
@@ -38,10 +42,14 @@ describe('Markdown', () => {
     reason: '語'.repeat(300),
   }));
   const account = { gaps: [], knownFindings: { file: 'known.json', seen, stale: [] } };
-  const page = { title: 'title', blocks: ['', code('x'.repeat(40_000)), '- kept'], account };
+  const page = {
+    title: 'title',
+    blocks: ['', markdownInlineCode('x'.repeat(40_000)), '- kept'],
+    account,
+  };
 
   test('says what it has cut', () => {
-    const text = summaryPage(page, hostIn('.'));
+    const text = renderStepSummary(page, hostIn('.'));
     expect(Buffer.byteLength(text)).toBeLessThanOrEqual(32 * 1024);
     expect(text.match(/^- known/gm)).toHaveLength(37);
     expect(text.replace(/^- known.*\n/gm, '')).toMatchInlineSnapshot(`
@@ -62,7 +70,8 @@ describe('Markdown', () => {
   test('leaves room for the next reports of the step', () => {
     let bytes = 1024 * 1024 - 32 * 1024;
     const host = { ...hostIn('.'), summaryBytes: () => bytes };
-    for (let count = 0; count < 10; count += 1) bytes += Buffer.byteLength(summaryPage(page, host));
+    for (let count = 0; count < 10; count += 1)
+      bytes += Buffer.byteLength(renderStepSummary(page, host));
     expect(bytes).toBeLessThan(1024 * 1024);
   });
 });
@@ -92,5 +101,5 @@ slow.test.each([
 
 test('a line separator in a JSON string begins no command', () => {
   const line = JSON.stringify({ text: 'a\u2028::b\u2029--- c' });
-  expect(inert(line)).toBe(line);
+  expect(defuseCiCommands(line)).toBe(line);
 });

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { openReporter } from '../../apps/cli/report/create.ts';
 import type { RunOptions } from '../../apps/cli/run/options.ts';
 import { runFiles } from '../../apps/cli/run/run.ts';
-import type { SecondRun } from '../../apps/cli/run/second-run.ts';
+import type { RunTestInIsolation } from '../../apps/cli/run/second-run.ts';
 import { parseFile, runTest } from '../../dsl/index.ts';
 import type { ExitStatus } from '../../apps/system/exit.ts';
 import { collectFiles } from '../../apps/system/files/collect.ts';
@@ -35,14 +35,15 @@ async function run(
   files: Readonly<Record<string, string | Uint8Array>>,
   story: Story,
   typed: Partial<RunOptions> = {},
-  more: { secondRun?: SecondRun; host?: CapturedHost; advance?: () => boolean } = {},
+  more: { secondRun?: RunTestInIsolation; host?: CapturedHost; advance?: () => boolean } = {},
 ): Promise<Ran> {
   const host = more.host ?? hostIn(folderWith(files));
   const engine = engineWith(story, more.advance);
   const options = { seed: '1', ...typed };
   const { reporter, close } = openReporter(options, engine, host);
   const found = await collectFiles(['.'], host.folder);
-  const secondRun: SecondRun = more.secondRun ?? (() => Promise.reject(new Error('not asked for')));
+  const secondRun: RunTestInIsolation =
+    more.secondRun ?? (() => Promise.reject(new Error('not asked for')));
   const progress = { update: () => undefined, hide: () => undefined };
   const end = await runFiles(found, options, { host, engine, reporter, progress, secondRun });
   close();
@@ -183,7 +184,7 @@ describe('a comparison of two runs', () => {
     ];
     const story: Story = (_item, settings) =>
       settings.trace ? { trace: trace('becomes leader in term 1') } : {};
-    const secondRun: SecondRun = async (_order, settings) => ({
+    const secondRun: RunTestInIsolation = async (_order, settings) => ({
       ...answer,
       trace: settings.trace ? trace('becomes follower in term 1') : [],
     });
@@ -194,7 +195,11 @@ describe('a comparison of two runs', () => {
   });
 
   test('says if both are the same', async () => {
-    const secondRun: SecondRun = async () => ({ ...answer, hash: '0123456789abcdef', trace: [] });
+    const secondRun: RunTestInIsolation = async () => ({
+      ...answer,
+      hash: '0123456789abcdef',
+      trace: [],
+    });
     const typed = { checkDeterminism: true } as const;
     const { status, out } = await run({ 'a.raft': TWO }, passes, typed, { secondRun });
     expect(status).toBe(0);

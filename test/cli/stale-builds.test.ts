@@ -3,7 +3,7 @@
 import { mkdirSync, readFileSync, rmSync, symlinkSync, utimesSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, test } from 'vitest';
-import { PROJECT_FILE } from '../../apps/system/project-file.ts';
+import { PROJECT_FILE_NAME } from '../../apps/system/project-file.ts';
 import { slow } from '../setup/tier.ts';
 import { builtProject, edit } from './built-project.ts';
 import { useOddLibrary } from './odd-library.ts';
@@ -59,7 +59,7 @@ describe('a linked package', () => {
   async function warningsWith(manifest: object, ...files: string[]): Promise<string> {
     const root = folderWith({
       'package.json': JSON.stringify(manifest),
-      [`adapter/${PROJECT_FILE}`]: '{ "adapter": "node main.js" }',
+      [`adapter/${PROJECT_FILE_NAME}`]: '{ "adapter": "node main.js" }',
       'adapter/package.json': '{ "dependencies": { "raft": "file:.." } }',
       'adapter/src/adapter.ts': '',
       'adapter/a.raft': 'cluster of 1\ntick 1\n',

@@ -4,7 +4,7 @@ import { mkdirSync, readFileSync, realpathSync, symlinkSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { globSync } from 'tinyglobby';
 import { expect, test } from 'vitest';
-import { commandIn } from '../../apps/system/started.ts';
+import { invocationCommandFor } from '../../apps/system/started.ts';
 import { folderWith } from './surroundings.ts';
 import { CAN_LINK } from '../platform.ts';
 
@@ -43,7 +43,9 @@ test.runIf(CAN_LINK).each([
     npm === null
       ? { PATH }
       : { PATH: `${root}/${npm}/node_modules/.bin:${PATH}`, npm_execpath: 'npm-cli.js' };
-  expect(commandIn(join(root, folder), join(root, script), env)).toBe(typed.replace('ROOT', root));
+  expect(invocationCommandFor(join(root, folder), join(root, script), env)).toBe(
+    typed.replace('ROOT', root),
+  );
 });
 
 test('no page and no message suggests npx without --no, which would fetch that package', () => {

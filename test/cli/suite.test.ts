@@ -4,7 +4,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { buildSync } from 'esbuild';
 import { expect, test } from 'vitest';
-import { suiteLines } from '../../apps/cli/report/suite.ts';
+import { suiteSummaryLines } from '../../apps/cli/report/suite.ts';
 import { PLAIN } from '../../sim/view/index.ts';
 import { runProcess } from './built-command.ts';
 import { folderWith, whitewater } from './surroundings.ts';
@@ -160,7 +160,7 @@ test.each([[['elektions']], [['read-only']], [['commit', '--grep', 'logs of the 
 
 test('the summary fits a screen even if everything fails', () => {
   const names = Array.from({ length: 16 }, (_, at) => `topic-${at}`);
-  const lines = suiteLines(
+  const lines = suiteSummaryLines(
     {
       topics: names.map((topic) => ({
         topic,

@@ -17,7 +17,7 @@ import {
 } from '../../dsl/index.ts';
 import type { TraceEvent } from '../../sim/index.ts';
 import type { Engine, RunningTest, RunSettings } from '../../apps/system/engine-loader.ts';
-import type { Host, Output } from '../../apps/system/host.ts';
+import type { CommandHost, CommandOutput } from '../../apps/system/host.ts';
 
 /** Waits without a limit until another process or promise makes the condition true. */
 export async function until(isSo: () => boolean): Promise<void> {
@@ -36,11 +36,11 @@ export function folderWith(files: Readonly<Record<string, string | Uint8Array>>)
 }
 
 /** An output that records what is written. */
-export interface Captured extends Output {
+export interface Captured extends CommandOutput {
   readonly text: () => string;
 }
 
-function captured(over: Partial<Output> = {}): Captured {
+function captured(over: Partial<CommandOutput> = {}): Captured {
   let kept = '';
   return {
     write: (text) => {
@@ -56,7 +56,7 @@ function captured(over: Partial<Output> = {}): Captured {
 }
 
 /** A host whose outputs are captured. */
-export interface CapturedHost extends Host {
+export interface CapturedHost extends CommandHost {
   readonly out: Captured;
   readonly err: Captured;
   readonly interrupt: () => void;
@@ -64,8 +64,8 @@ export interface CapturedHost extends Host {
 
 export function hostIn(
   folder: string,
-  out: Partial<Output> = {},
-  err: Partial<Output> = {},
+  out: Partial<CommandOutput> = {},
+  err: Partial<CommandOutput> = {},
 ): CapturedHost {
   const controller = new AbortController();
   return {

@@ -4,7 +4,7 @@ import { resolve } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { expect, test } from 'vitest';
 import { runCommandLine } from '../../apps/cli/program.ts';
-import type { Output } from '../../apps/system/host.ts';
+import type { CommandOutput } from '../../apps/system/host.ts';
 import { campaign } from './fuzz/local-workers.ts';
 import { type CapturedHost, folderWith, hostIn } from './surroundings.ts';
 import { sampleOf, sweep } from '../setup/sweep.ts';
@@ -83,14 +83,14 @@ const WIDTHS = sweep([20, 80, 120, Infinity], [20]);
 /** Everything a command prints, on both outputs. */
 type Say = (host: CapturedHost) => Promise<unknown>;
 
-async function said(say: Say, look: Partial<Output>): Promise<string> {
+async function said(say: Say, look: Partial<CommandOutput>): Promise<string> {
   const host = hostIn(folderWith(FILES), look, look);
   await say(host);
   // JUnit has the real time.
   return `${host.out.text()}${host.err.text()}`.replace(/ time(stamp)?="[^"]*"/g, '');
 }
 
-function look(columns: number, colours: 0 | 1 | 3): Partial<Output> {
+function look(columns: number, colours: 0 | 1 | 3): Partial<CommandOutput> {
   return { terminal: columns < Infinity, columns: Math.min(columns, 100_000), colours };
 }
 

@@ -16,10 +16,10 @@ import { describe, expect, test } from 'vitest';
 import { LabResultsFolder } from '../../apps/cli/lab/results.ts';
 import { createProgram } from '../../apps/cli/program.ts';
 import { FailureFolder } from '../../apps/system/failures/folder.ts';
-import { fingerprinted } from '../../apps/system/files/fingerprint.ts';
+import { withFingerprintComment } from '../../apps/system/files/fingerprint.ts';
 import { replaceFile } from '../../apps/system/files/replace.ts';
-import { sealed } from '../../apps/system/files/seal.ts';
-import { usersWorkAt } from '../../apps/system/files/users-work.ts';
+import { withStatementChecksum } from '../../apps/system/files/seal.ts';
+import { whyFileMustBeKept } from '../../apps/system/files/users-work.ts';
 import { packageRoot, packageVersion } from '../../apps/system/version.ts';
 import { shellQuoted } from '../../sim/view/index.ts';
 import { ticketOf } from '../../fuzz/index.ts';
@@ -71,7 +71,7 @@ const OUTPUTS = createProgram(hostIn('.'), () => undefined).commands.flatMap((co
 
 const USERS_WORK = {
   'mine.raft': MINE,
-  'edited.raft': `# Why this matters.\n${fingerprinted(sealed(SAVED))}`,
+  'edited.raft': `# Why this matters.\n${withFingerprintComment(withStatementChecksum(SAVED))}`,
   'tests/whitewater.config.json': '{ "adapter": "node adapter.js" }\n',
   'known.json': readFileSync(join(packageRoot(), 'fixtures/released/1.1.0/known.json'), 'utf8'),
   'raft.go': 'package raft\n\nfunc main() {}\n',
@@ -152,7 +152,7 @@ describe('an output may replace', () => {
       const folder = folderWith(files);
       await whitewater(folder, [...line.split(' '), '-o', 'out']);
       expect(read(folder, 'out')).not.toBe('');
-      expect(usersWorkAt(join(folder, 'out'), 'report'), read(folder, 'out')).toBeUndefined();
+      expect(whyFileMustBeKept(join(folder, 'out'), 'report'), read(folder, 'out')).toBeUndefined();
     },
   );
 
@@ -160,7 +160,7 @@ describe('an output may replace', () => {
     const folder = folderWith({});
     const words = ['suite', ...ARGUMENTS.suite, '--waive', 'two-leaders', '-o', 'out'];
     expect((await whitewater(folder, words)).status).toBe(0);
-    expect(usersWorkAt(join(folder, 'out'), 'report'), read(folder, 'out')).toBeUndefined();
+    expect(whyFileMustBeKept(join(folder, 'out'), 'report'), read(folder, 'out')).toBeUndefined();
   });
 
   test('a text report that was cut off before its summary', async () => {
@@ -168,7 +168,7 @@ describe('an output may replace', () => {
     for (const file of ['fails.raft', 'passes.raft']) {
       await whitewater(folder, ['run', file, '--no-cause', '-o', 'out']);
       writeFileSync(join(folder, 'out'), read(folder, 'out').replace(/^\d passed[^]*/m, ''));
-      expect(usersWorkAt(join(folder, 'out'), 'report'), read(folder, 'out')).toBeUndefined();
+      expect(whyFileMustBeKept(join(folder, 'out'), 'report'), read(folder, 'out')).toBeUndefined();
     }
   });
 
@@ -176,14 +176,14 @@ describe('an output may replace', () => {
   test.each(Object.entries(JSON.parse(readFileSync(old, 'utf8')) as Record<string, string>))(
     'the output %s',
     (_, text) => {
-      expect(usersWorkAt(join(folderWith({ out: text }), 'out'), 'report')).toBeUndefined();
+      expect(whyFileMustBeKept(join(folderWith({ out: text }), 'out'), 'report')).toBeUndefined();
     },
   );
 
   test('a log, if it is the adapter’s standard error', () => {
     const path = join(folderWith({ 'stderr.log': 'panic: no entry 7\n' }), 'stderr.log');
-    expect(usersWorkAt(path, 'log')).toBeUndefined();
-    expect(usersWorkAt(path, 'report')).toBeDefined();
+    expect(whyFileMustBeKept(path, 'log')).toBeUndefined();
+    expect(whyFileMustBeKept(path, 'report')).toBeDefined();
   });
 
   slow.test.skipIf(IS_WINDOWS)('nothing of a log to which /dev/stdout leads', async () => {
@@ -208,7 +208,10 @@ describe('a scenario that Whitewater wrote', () => {
   });
 
   test('is not replaced by a report, because it may have become a test', async () => {
-    const folder = folderWith({ 'a.raft': fingerprinted(sealed(SAVED)), 'b.raft': MINE });
+    const folder = folderWith({
+      'a.raft': withFingerprintComment(withStatementChecksum(SAVED)),
+      'b.raft': MINE,
+    });
     expect((await whitewater(folder, ['run', '-o', 'a.raft', 'b.raft'])).status).toBe(2);
   });
 });
@@ -233,8 +236,8 @@ describe('a generated name', () => {
   });
 
   test('in a folder of failures passes over an edited one, which is not removed either', () => {
-    const edited = `# Mine.\n${fingerprinted(sealed(SAVED))}`;
-    const path = folderWith({ 'edited.raft': edited, 'older.raft': sealed(SAVED) });
+    const edited = `# Mine.\n${withFingerprintComment(withStatementChecksum(SAVED))}`;
+    const path = folderWith({ 'edited.raft': edited, 'older.raft': withStatementChecksum(SAVED) });
     const folder = new FailureFolder('.', path);
     expect(folder.freeName('older.raft')).toBe('older.raft');
     expect(folder.freeName('edited.raft')).toBe('edited-2.raft');

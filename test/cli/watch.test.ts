@@ -5,9 +5,9 @@ import { join, relative } from 'node:path';
 import { FSWatcher } from 'chokidar';
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { runCommandLine } from '../../apps/cli/program.ts';
-import { ADAPTERS } from '../../apps/system/engine-loader.ts';
-import { withSlashes } from '../../apps/system/files/port.ts';
-import { PROJECT_FILE } from '../../apps/system/project-file.ts';
+import { ADAPTER_LAUNCHER } from '../../apps/system/engine-loader.ts';
+import { withForwardSlashes } from '../../apps/system/files/port.ts';
+import { PROJECT_FILE_NAME } from '../../apps/system/project-file.ts';
 import { slow } from '../setup/tier.ts';
 import { buildsIn, builtProject, edit, PROJECT } from './built-project.ts';
 import { objectsOf, useOddLibrary } from './odd-library.ts';
@@ -37,7 +37,8 @@ function watching(folder: string, ...words: string[]) {
   return { next, host };
 }
 
-const adapters = (): unknown[] => vi.spyOn(ADAPTERS, 'open').mock.calls.map(([one]) => one.adapter);
+const adapters = (): unknown[] =>
+  vi.spyOn(ADAPTER_LAUNCHER, 'open').mock.calls.map(([one]) => one.adapter);
 
 slow.test(
   'it builds and starts the adapter again for an edited, a new and a deleted source',
@@ -61,7 +62,7 @@ slow.test(
 test('it follows a library outside the folder, and names one that it cannot follow', async () => {
   const folder = builtProject({ build: undefined });
   const library = folderWith({ 'raft.c': '' });
-  const path = withSlashes(relative(folder, library));
+  const path = withForwardSlashes(relative(folder, library));
   edit(folder, 'CMakeLists.txt', `add_subdirectory("${path}" raft)\nadd_subdirectory(\${LOG} log)`);
   const { next } = watching(folder, 'run');
   expect(await next()).toContain('cannot notice a change in ${LOG} in CMakeLists.txt');
@@ -120,11 +121,11 @@ slow.test('it follows the project file, and never falls back to the built-in Raf
   const folder = builtProject({ build: undefined });
   const { next } = watching(folder, 'run');
   await next();
-  edit(folder, PROJECT_FILE, '{');
+  edit(folder, PROJECT_FILE_NAME, '{');
   expect(await next()).toContain('this is not JSON');
-  rmSync(join(folder, PROJECT_FILE));
+  rmSync(join(folder, PROJECT_FILE_NAME));
   expect(await next()).toContain('is gone');
-  edit(folder, PROJECT_FILE, JSON.stringify({ adapter: './other', sources: ['lib/*.c'] }));
+  edit(folder, PROJECT_FILE_NAME, JSON.stringify({ adapter: './other', sources: ['lib/*.c'] }));
   expect(await next()).toContain('no file matches');
   edit(folder, 'lib/raft.c', '');
   expect(await next()).toContain('1 passed');

@@ -4,13 +4,17 @@ import { chmodSync, readdirSync, realpathSync } from 'node:fs';
 import { join, win32 } from 'node:path';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { commandLineWithOptions } from '../../apps/cli/command-line.ts';
-import { languageForPlatform, LANGUAGES } from '../../apps/cli/init/languages.ts';
-import { projectFiles } from '../../apps/cli/init/project.ts';
-import { checkTool } from '../../apps/cli/init/toolchain.ts';
-import { commandFor, withInput, wordsOf } from '../../apps/system/adapter/command.ts';
+import { withCommandsForPlatform, KIT_LANGUAGES } from '../../apps/cli/init/languages.ts';
+import { newProjectFiles } from '../../apps/cli/init/project.ts';
+import { checkBuildTool } from '../../apps/cli/init/toolchain.ts';
+import {
+  adapterCommandForPath,
+  commandWithInputFile,
+  splitCommandIntoWords,
+} from '../../apps/system/adapter/command.ts';
 import { AdapterProcess } from '../../apps/system/adapter/process.ts';
-import { withSlashes } from '../../apps/system/files/port.ts';
-import { commandIn, shellOf } from '../../apps/system/started.ts';
+import { withForwardSlashes } from '../../apps/system/files/port.ts';
+import { invocationCommandFor, detectShell } from '../../apps/system/started.ts';
 import { parseFile } from '../../dsl/index.ts';
 import { shellQuoted, setCommandShell } from '../../sim/view/index.ts';
 import { IS_WINDOWS } from '../platform.ts';
@@ -44,21 +48,21 @@ test.each([
 
 function pretendSystem(platform: NodeJS.Platform = 'win32'): void {
   vi.spyOn(process, 'platform', 'get').mockReturnValue(platform);
-  setCommandShell(shellOf(platform, {}));
+  setCommandShell(detectShell(platform, {}));
 }
 
 test('the command of an adapter needs no inner double quote, and no `<`', () => {
   pretendSystem();
   const adapter = 'node "my adapter.js"';
   expect(commandLineWithOptions('run', { adapter })).toBe(`run --adapter "node 'my adapter.js'"`);
-  expect(withInput(adapter, 'calls')).toBe('Get-Content calls | & node "my adapter.js"');
+  expect(commandWithInputFile(adapter, 'calls')).toBe('Get-Content calls | & node "my adapter.js"');
 });
 
 test.each(['out/a.exe', 'C:/My Lab (2)/a.exe', "C:/O'Neil $a^/a.exe", 'C:/$a^b/a.exe'])(
   '--adapter can name the program %s',
   (path) => {
     pretendSystem();
-    expect(wordsOf(commandFor(path))).toEqual([path]);
+    expect(splitCommandIntoWords(adapterCommandForPath(path))).toEqual([path]);
   },
 );
 
@@ -67,8 +71,8 @@ test('the command is `whitewater` if the batch file on the PATH starts this copy
   const batch = `"%_prog%"  "%dp0%\\${win32.normalize(script)}" %*\r\n`;
   const PATH = realpathSync(folderWith({ 'whitewater.cmd': batch, [script]: '', 'a/b.js': '' }));
   pretendSystem();
-  expect(commandIn(PATH, join(PATH, script), { PATH })).toBe('whitewater');
-  expect(commandIn(PATH, join(PATH, 'a/b.js'), { PATH })).toMatch(/^node /);
+  expect(invocationCommandFor(PATH, join(PATH, script), { PATH })).toBe('whitewater');
+  expect(invocationCommandFor(PATH, join(PATH, 'a/b.js'), { PATH })).toMatch(/^node /);
 });
 
 test.each([
@@ -91,12 +95,18 @@ test('`init` prints and writes one command a line', async () => {
   const { out } = await whitewater(folder, ['init', 'ts', 'my raft']);
   expect(out).toContain('\n  cd "my raft"\n  npm install\n  npm run build\n  whitewater ');
   const layout = { below: 'kit', readme: 'README.md' };
-  const guide = projectFiles(LANGUAGES.typescript, 'win32', false, layout).get('kit/WHITEWATER.md');
+  const guide = newProjectFiles(KIT_LANGUAGES.typescript, 'win32', false, layout).get(
+    'kit/WHITEWATER.md',
+  );
   expect(guide).toContain('$ pushd kit\n$ npm install\n$ popd\n');
 });
 
 test('Git Bash gets the quotes of sh', () => {
-  const shells = [shellOf('win32', {}), shellOf('win32', { MSYSTEM: 'x' }), shellOf('linux', {})];
+  const shells = [
+    detectShell('win32', {}),
+    detectShell('win32', { MSYSTEM: 'x' }),
+    detectShell('linux', {}),
+  ];
   expect(shells).toEqual(['windows', 'sh', 'sh']);
 });
 
@@ -104,20 +114,22 @@ test.each([String.raw`C:\work\known`, String.raw`\\server\share\known`])(
   '`use` finds a file beside a scenario in %s',
   (folder) => {
     const read = vi.fn((_path: string) => 'define go\n  tick\nend\n');
-    const name = withSlashes(win32.join(folder, 'a.raft'), win32.sep);
+    const name = withForwardSlashes(win32.join(folder, 'a.raft'), win32.sep);
     expect(parseFile(name, 'use "lib.raft"\ncluster of 1\ngo\n', { read }).diagnostics).toEqual([]);
     expect(win32.resolve('D:\\else', read.mock.calls[0][0])).toBe(win32.join(folder, 'lib.raft'));
   },
 );
 
 test('`init` names the programs of Windows, but not in the workflow', () => {
-  expect(languageForPlatform('win32', LANGUAGES.go).programs).toMatchObject([
+  expect(withCommandsForPlatform('win32', KIT_LANGUAGES.go).programs).toMatchObject([
     { build: 'go build -o bin/adapter.exe', adapter: 'bin/adapter.exe' },
     { build: 'go run ./goroutines/simgo build -o bin/lab.exe ./lab', adapter: 'bin/lab.exe' },
   ]);
-  const { tools, programs } = languageForPlatform('win32', LANGUAGES.python);
+  const { tools, programs } = withCommandsForPlatform('win32', KIT_LANGUAGES.python);
   expect([tools[0].command[0], programs[0].adapter]).toEqual(['python', 'python adapter.py']);
-  const [there, here] = (['win32', 'linux'] as const).map((os) => projectFiles(LANGUAGES.go, os));
+  const [there, here] = (['win32', 'linux'] as const).map((os) =>
+    newProjectFiles(KIT_LANGUAGES.go, os),
+  );
   expect([...here.keys()].filter((path) => there.get(path) !== here.get(path))).toEqual([
     'WHITEWATER.md',
   ]);
@@ -139,8 +151,8 @@ describe.skipIf(IS_WINDOWS)('with a script in the place of cmd.exe', () => {
   test('`init` finds npm.cmd, and notices a tool that is missing', () => {
     pretend(`case "$4" in '"npm '*) echo 10.9.0;; *) exit 1;; esac`);
     vi.spyOn(process, 'platform', 'get').mockReturnValue('win32');
-    const tools = [LANGUAGES.typescript.tools[0], LANGUAGES.java.tools[1]];
-    expect(tools.map((tool) => checkTool(tool).found)).toEqual(['10.9.0', null]);
+    const tools = [KIT_LANGUAGES.typescript.tools[0], KIT_LANGUAGES.java.tools[1]];
+    expect(tools.map((tool) => checkBuildTool(tool).found)).toEqual(['10.9.0', null]);
   });
 
   test.each([

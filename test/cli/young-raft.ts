@@ -2,7 +2,7 @@
 // only if it `replicates`.
 
 import { onTestFinished, vi } from 'vitest';
-import { ADAPTERS } from '../../apps/system/engine-loader.ts';
+import { ADAPTER_LAUNCHER } from '../../apps/system/engine-loader.ts';
 import { Adapter, connectionTo, type HelloAnswer } from '../../sim/protocol/index.ts';
 import type { AdapterOutput, Call } from '../../sim/protocol/messages.ts';
 
@@ -231,6 +231,6 @@ export function youngRaft(youth: Youth = {}): Adapter {
 
 /** From now on in this test, every adapter is such a Raft. */
 export function useYoungRaft(youth: Youth = {}): void {
-  const spy = vi.spyOn(ADAPTERS, 'open').mockImplementation(async () => youngRaft(youth));
+  const spy = vi.spyOn(ADAPTER_LAUNCHER, 'open').mockImplementation(async () => youngRaft(youth));
   onTestFinished(() => spy.mockRestore());
 }

@@ -1,7 +1,7 @@
 // The suite's setup asks for nothing that a slow but correct Raft cannot do.
 
 import { expect, test } from 'vitest';
-import { missedAimsOf } from '../../apps/cli/suite/score.ts';
+import { unreachedStateNotes } from '../../apps/cli/suite/score.ts';
 import { parseFile } from '../../dsl/index.ts';
 import { createDesign } from '../../tools/designs/designs.ts';
 import { failureLine, inSuite, runSuite, suiteTests } from '../../tools/designs/suite.ts';
@@ -38,6 +38,6 @@ test.each([
   const { tests } = parseFile('a.raft', `cluster of 3\n${line}\ntime out 0\ntick 5\n`);
   const [ofUser, ofSuite] = runSuite(() => createDesign('hobby'), [tests[0], inSuite(tests[0])]);
   expect(ofSuite.verdict).toBe('passed');
-  expect(missedAimsOf(ofSuite)).toEqual(aims);
-  expect(missedAimsOf(ofUser)).toEqual([]);
+  expect(unreachedStateNotes(ofSuite)).toEqual(aims);
+  expect(unreachedStateNotes(ofUser)).toEqual([]);
 });

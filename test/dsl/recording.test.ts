@@ -3,8 +3,8 @@
 import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { decoded } from '../../apps/system/files/read.ts';
-import { brokenSeal, sealed } from '../../apps/system/files/seal.ts';
+import { decodeFileText } from '../../apps/system/files/read.ts';
+import { checksumMismatchWarning, withStatementChecksum } from '../../apps/system/files/seal.ts';
 import { formatSource, recordingText, runTest, TestRun } from '../../dsl/index.ts';
 import { quoted } from '../../dsl/syntax/operands.ts';
 import { vocabulary } from '../../dsl/syntax/tokens.ts';
@@ -62,14 +62,14 @@ describe('a recorded run', () => {
       const run = new TestRun(written, { seed: given.seed, record: true });
       while (!run.advance(100));
       const comments = [`assertion: ${given.message}`, given.name];
-      const saved = sealed(recordingText(written, run.recording, { comments }));
-      const file = decoded(Buffer.from(saved), 'saved.raft');
+      const saved = withStatementChecksum(recordingText(written, run.recording, { comments }));
+      const file = decodeFileText(Buffer.from(saved), 'saved.raft');
       expect(file).toEqual({ ok: true, text: saved });
       const { tests, diagnostics } = parse(saved);
       expect(diagnostics.filter(({ severity }) => severity === 'error')).toEqual([]);
       expect(runTest(tests[0]).hash).toBe(run.result().hash);
       expect(saved).toMatch(/\nedition \S+ {2}# saved by .*\nplan\n/);
-      expect(brokenSeal('saved.raft', saved)).toBeUndefined();
+      expect(checksumMismatchWarning('saved.raft', saved)).toBeUndefined();
     });
     fc.assert(property, { seed: 1, numRuns: sweep(1_000, 60) });
   });
@@ -111,7 +111,7 @@ describe.each(['0.6.0', '0.7.0'])(
       const formatted = formatSource('a.raft', saved);
       expect(parse(saved).tests[0].clusterSpan.line).toBe(10);
       expect(formatted.ok && formatted.text).toMatch(/\n# +left: 1\n/);
-      expect(formatted.ok && brokenSeal('a.raft', formatted.text)).toBeUndefined();
+      expect(formatted.ok && checksumMismatchWarning('a.raft', formatted.text)).toBeUndefined();
     });
 
     test('is a syntax error once the file was edited or truncated', () => {

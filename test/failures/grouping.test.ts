@@ -4,9 +4,9 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { FailureFolder } from '../../apps/system/failures/folder.ts';
-import { blocksOf, bySeverity } from '../../apps/system/failures/ranking.ts';
-import { remarksIn, withRemarks } from '../../apps/system/failures/remarks.ts';
-import { resultsAsReady } from '../../apps/system/failures/triage.ts';
+import { groupBugsIntoReportBlocks, bySeverity } from '../../apps/system/failures/ranking.ts';
+import { parseScenarioFooter, withScenarioFooter } from '../../apps/system/failures/remarks.ts';
+import { mapConcurrentlyUnordered } from '../../apps/system/failures/triage.ts';
 import {
   findRule,
   mergeGroupsByName,
@@ -66,7 +66,7 @@ test('a panic after a request that the library should have rejected sorts as lea
   const avoidable = { ...panic, finding: { ...panic.finding!, details: ['no-voters-requested'] } };
   expect(bySeverity(avoidable, symptom('vote-cleared'))).toBeGreaterThan(0);
   expect(
-    blocksOf(
+    groupBugsIntoReportBlocks(
       [avoidable, panic],
       (one) => one,
       () => ({ needed: [], kept: [] }),
@@ -83,7 +83,7 @@ test('bugs are reported together if they violate the same rule and need the same
     { name: 'd', symptom: symptom('stale-read', ['d']), needs: [], kept: ['leaseReads on'] },
     { name: 'e', symptom: symptom('stale-read', ['e']), needs: ['preVote off'] },
   ];
-  const blocks = blocksOf(
+  const blocks = groupBugsIntoReportBlocks(
     bugs,
     (bug) => bug.symptom,
     ({ needs, kept = [] }) => ({ needed: needs, kept }),
@@ -101,7 +101,7 @@ test('`resultsAsReady` yields finished results without waiting for an earlier, s
   const slow = new Promise<void>((resolve) => (release = resolve));
   const order: string[] = [];
   const work = async (item: string) => (item === 'slow' ? slow : undefined);
-  for await (const [item] of resultsAsReady(['slow', 'a', 'b'], work, {
+  for await (const [item] of mapConcurrentlyUnordered(['slow', 'a', 'b'], work, {
     width: 2,
     stop: release,
   })) {
@@ -124,10 +124,10 @@ test('a saved scenario’s metadata comments round-trip, also with CRLF, and oth
     rate: { count: 2, runs: 9, options: 'fuzz' },
     unfinished: 'cut',
   } as const;
-  const text = withRemarks('# Bug: other\ncluster of 1\n', remarks);
-  expect(remarksIn(text.replaceAll('\n', '\r\n'))).toEqual(remarks);
-  expect(remarksIn('# Bug: other\ncluster of 1\n').key).toBeUndefined();
-  expect(withRemarks('', { key: 'a\ntick' }).split('\n')).toHaveLength(2);
+  const text = withScenarioFooter('# Bug: other\ncluster of 1\n', remarks);
+  expect(parseScenarioFooter(text.replaceAll('\n', '\r\n'))).toEqual(remarks);
+  expect(parseScenarioFooter('# Bug: other\ncluster of 1\n').key).toBeUndefined();
+  expect(withScenarioFooter('', { key: 'a\ntick' }).split('\n')).toHaveLength(2);
 });
 
 test('former-words.ts, on which stored failure signatures depend, is unchanged', () => {

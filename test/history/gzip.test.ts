@@ -3,7 +3,7 @@
 import { gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { runCommandLine } from '../../apps/cli/program.ts';
-import type { Host } from '../../apps/system/host.ts';
+import type { CommandHost } from '../../apps/system/host.ts';
 import { folderWith, hostIn, whitewater } from '../cli/surroundings.ts';
 
 const history = (files: Record<string, string | Uint8Array>, ...words: string[]) =>
@@ -18,7 +18,7 @@ const MEGABYTE = gzipSync(Buffer.alloc(1_000_000, ' '));
 
 async function fromInput(bytes: Buffer) {
   const captured = hostIn(folderWith({}));
-  const host: Host = {
+  const host: CommandHost = {
     ...captured,
     readInput: async (_, decode) => decode!(bytes, 'standard input'),
   };

@@ -5,15 +5,15 @@ import { copyFileSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { globSync } from 'tinyglobby';
 import { parse, stringify } from 'yaml';
-import { LANGUAGES } from '../../apps/cli/init/languages.ts';
-import { NIGHTLY_WORKFLOW, PUSH_WORKFLOW } from '../../apps/cli/init/workflows.ts';
-import { PROJECT_FILE, projectFileText } from '../../apps/system/project-file.ts';
+import { KIT_LANGUAGES } from '../../apps/cli/init/languages.ts';
+import { NIGHTLY_WORKFLOW_PATH, PUSH_WORKFLOW_PATH } from '../../apps/cli/init/workflows.ts';
+import { PROJECT_FILE_NAME, projectFileText } from '../../apps/system/project-file.ts';
 import { blocksOf, PAGES } from '../../tools/docs/pages.ts';
 import { withBug } from './commands.ts';
 import { type Action, Job, type WorkflowStep, workflowIn } from './runner.ts';
 import { programsOf, type Shell } from './shell.ts';
 
-const WORKFLOWS = [PUSH_WORKFLOW, NIGHTLY_WORKFLOW];
+const WORKFLOWS = [PUSH_WORKFLOW_PATH, NIGHTLY_WORKFLOW_PATH];
 /** Of the kit for JavaScript. It needs no build. */
 const ADAPTER = 'node main.mjs';
 const RUNS = '3';
@@ -23,7 +23,7 @@ const FAILING = '# Fails in line 4.\ntest "50%, or so: more"\ncluster of 1\nchec
 export async function lintWorkflows(shell: Shell): Promise<void> {
   const workflows = globSync('.github/workflows/*.yml').map((file) => readFileSync(file, 'utf8'));
   assert.notDeepEqual(workflows, []);
-  for (const language of Object.keys(LANGUAGES)) {
+  for (const language of Object.keys(KIT_LANGUAGES)) {
     await shell.run(`whitewater init ${language} projects/${language}`, [0, 1]);
     for (const file of WORKFLOWS)
       workflows.push(readFileSync(shell.path(`projects/${language}/${file}`), 'utf8'));
@@ -60,7 +60,7 @@ export async function lintWorkflows(shell: Shell): Promise<void> {
 export async function checkAction(shell: Shell): Promise<void> {
   const project = shell.in('project');
   const said = await project.run('whitewater init javascript . --config');
-  project.write(PROJECT_FILE, projectFileText({ adapter: ADAPTER }));
+  project.write(PROJECT_FILE_NAME, projectFileText({ adapter: ADAPTER }));
   await project.run(/npm pack .*/.exec(said)?.[0] ?? 'false');
   const [push, nightly] = WORKFLOWS.map((file) =>
     workflowIn(readFileSync(project.path(file), 'utf8')),

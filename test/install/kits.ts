@@ -3,8 +3,8 @@
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { LANGUAGES, type ExampleAdapter } from '../../apps/cli/init/languages.ts';
-import { adapterTestCommands, GUIDE } from '../../apps/cli/init/project.ts';
+import { KIT_LANGUAGES, type ExampleAdapter } from '../../apps/cli/init/languages.ts';
+import { adapterTestCommands, PROJECT_GUIDE_FILE } from '../../apps/cli/init/project.ts';
 import { shellQuoted } from '../../sim/view/index.ts';
 import { ADAPTER_REPORTS } from '../../sim/index.ts';
 import { oldProjects } from '../kits/old-projects.ts';
@@ -36,7 +36,7 @@ export async function checkKit(language: string, shell: Shell): Promise<void> {
   // Other programs may share the small Raft, so this comes last.
   await checkThrow(project, language, first);
   await checkUpToDate(project);
-  if (LANGUAGES[language].server !== undefined) await checkServer(language, shell);
+  if (KIT_LANGUAGES[language].server !== undefined) await checkServer(language, shell);
 }
 
 async function checkServer(language: string, shell: Shell): Promise<void> {
@@ -74,7 +74,7 @@ async function checkUpdates(language: string, shell: Shell): Promise<void> {
     const project = shell.in(`${release}-${kind}`);
     for (const [file, text] of Object.entries(files)) project.write(file, text);
     // The commands of the project's own guide, up to its first test.
-    const commands = files[GUIDE].match(/(?<=^\$ ).*/gm) ?? [];
+    const commands = files[PROJECT_GUIDE_FILE].match(/(?<=^\$ ).*/gm) ?? [];
     const end = commands.findIndex((command) => command.startsWith('whitewater run'));
     const firstTest = commands.slice(0, end + 1).join(' && ');
     await project.run(firstTest);

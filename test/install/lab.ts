@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { chmodSync } from 'node:fs';
 import { dirname } from 'node:path';
-import type { FindingItem, LabReportItem, Summary } from '../../apps/cli/lab/report.ts';
+import type { FindingReportItem, LabReportItem, LabSummary } from '../../apps/cli/lab/report.ts';
 import type { Change } from '../lab/changes.ts';
 import { type Layout, layOut } from '../lab/course.ts';
 import { LOCKING_HABITS } from '../lab/locking-habits.ts';
@@ -71,8 +71,8 @@ async function itemsOf(shell: Shell, options: string, status: number) {
     .trim()
     .split('\n')
     .map((line) => JSON.parse(line) as LabReportItem);
-  const findings = items.filter((item): item is FindingItem => item.type === 'finding');
-  return { items, findings, summary: items.at(-1) as Summary };
+  const findings = items.filter((item): item is FindingReportItem => item.type === 'finding');
+  return { items, findings, summary: items.at(-1) as LabSummary };
 }
 
 /** A student finds a bug, looks at it, and fixes it, in a path with spaces. */

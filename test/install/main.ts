@@ -3,7 +3,7 @@
 // micromamba, prove, redis-server, and the tools of each kit.
 
 import assert from 'node:assert/strict';
-import { LANGUAGES } from '../../apps/cli/init/languages.ts';
+import { KIT_LANGUAGES } from '../../apps/cli/init/languages.ts';
 import { sweep } from '../setup/sweep.ts';
 import { checkAction, checkRecipe, lintWorkflows } from './ci.ts';
 import { checkCommands, checkMainCommands } from './commands.ts';
@@ -76,7 +76,7 @@ const ADAPTERS: Parts = {
   lab: async () => checkLab(await withCommand('lab'), packed.paths),
   recipe: async () => checkRecipe(await withCommand('recipe'), packed.file),
   ...Object.fromEntries(
-    Object.keys(LANGUAGES).map((name) => [
+    Object.keys(KIT_LANGUAGES).map((name) => [
       name,
       async () => checkKit(name, await withCommand(name)),
     ]),
@@ -85,7 +85,7 @@ const ADAPTERS: Parts = {
 
 /** These take minutes, so only `.ci/run full` has them. */
 const STEPS: Parts = Object.fromEntries(
-  Object.keys(LANGUAGES).map((name) => [
+  Object.keys(KIT_LANGUAGES).map((name) => [
     `${name}-steps`,
     async () => checkSteps(name, await withCommand(`${name}-steps`)),
   ]),

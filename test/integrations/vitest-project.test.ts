@@ -4,8 +4,8 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { TaskMeta } from 'vitest';
 import { expect, test, vi } from 'vitest';
-import { ADAPTERS } from '../../apps/system/engine-loader.ts';
-import { PROJECT_FILE } from '../../apps/system/project-file.ts';
+import { ADAPTER_LAUNCHER } from '../../apps/system/engine-loader.ts';
+import { PROJECT_FILE_NAME } from '../../apps/system/project-file.ts';
 import { checkOptions, type WhitewaterOptions } from '../../integrations/vitest/options.ts';
 import { projectUse } from '../../integrations/vitest/project.ts';
 import { raftFile } from '../../integrations/vitest/runtime.ts';
@@ -19,7 +19,7 @@ const VOTE = 'cluster of 3\nelect 0\n';
 function project(keys: object, scenario = VOTE): string {
   useOddLibrary('hides-vote', { name: 'odd', version: '1' });
   const config = JSON.stringify({ adapter: 'odd', ...keys });
-  return folderWith({ [PROJECT_FILE]: config, 'tests/a.raft': scenario, 'raft.js': '' });
+  return folderWith({ [PROJECT_FILE_NAME]: config, 'tests/a.raft': scenario, 'raft.js': '' });
 }
 
 function use(folder: string, options: WhitewaterOptions = {}) {
@@ -50,7 +50,7 @@ test('with an edition, it builds and tests the project’s Raft', async () => {
 test('a failed build fails the test with its output, and starts no adapter', async () => {
   const build = `node -e "console.log(6 * 7), process.exit(1)"`;
   await expect(run(project({ edition: '0.9', build }))).rejects.toThrow(/build failed[^]*\n42$/);
-  expect(vi.mocked(ADAPTERS).open.mock.calls).toEqual([]);
+  expect(vi.mocked(ADAPTER_LAUNCHER).open.mock.calls).toEqual([]);
 });
 
 slow.test('the files of a run share one build', async () => {
@@ -92,12 +92,12 @@ test('a known bug of the project does not fail', async () => {
 
 test('without an edition, it warns and tests the built-in Raft', async () => {
   const folder = project({});
-  expect(use(folder).warning).toContain(PROJECT_FILE);
+  expect(use(folder).warning).toContain(PROJECT_FILE_NAME);
   expect(await run(folder)).toMatchObject({ raft: 'the built-in Raft' });
 });
 
 test('in a subfolder, it stops', () => {
-  expect(() => use(join(project({ edition: '0.9' }), 'tests'))).toThrow(`../${PROJECT_FILE}`);
+  expect(() => use(join(project({ edition: '0.9' }), 'tests'))).toThrow(`../${PROJECT_FILE_NAME}`);
 });
 
 test.each([{ builtIn: true }, { adapter: './other' }])('%j takes only the edition', (options) => {

@@ -9,7 +9,7 @@ import { testModule, type TestModule, unreadableModule } from '../../integration
 import { checkOptions } from '../../integrations/vitest/options.ts';
 import { raftFile, type FileSetup } from '../../integrations/vitest/runtime.ts';
 import { UseGraph } from '../../integrations/vitest/use-graph.ts';
-import { fileReaderFor, shownPath } from '../../apps/system/files/port.ts';
+import { createConfinedFileReader, displayPathOf } from '../../apps/system/files/port.ts';
 import { useOddLibrary } from '../cli/odd-library.ts';
 import { folderWith } from '../cli/surroundings.ts';
 import { CAN_LINK } from '../platform.ts';
@@ -260,10 +260,10 @@ describe('files', () => {
   test.runIf(CAN_LINK)('are called and reached as by the command', () => {
     const folder = folderWith({ 'a/b.raft': 'x', 'c.raft': 'y', 'data.raft': '\0' });
     const outside = folderWith({ 'secret.raft': 'z' });
-    expect(shownPath(join(folder, 'a/b.raft'), folder)).toBe('a/b.raft');
-    expect(shownPath(join(outside, 'secret.raft'), folder)).toBe(join(outside, 'secret.raft'));
+    expect(displayPathOf(join(folder, 'a/b.raft'), folder)).toBe('a/b.raft');
+    expect(displayPathOf(join(outside, 'secret.raft'), folder)).toBe(join(outside, 'secret.raft'));
     symlinkSync(join(outside, 'secret.raft'), join(folder, 'link.raft'));
-    const files = fileReaderFor({ path: join(folder, 'a/b.raft') }, folder);
+    const files = createConfinedFileReader({ path: join(folder, 'a/b.raft') }, folder);
     expect(files.read('c.raft')).toBe('y');
     expect(files.read('none.raft')).toBeUndefined();
     expect(files.read('link.raft')).toBeUndefined();
@@ -276,7 +276,7 @@ describe('files', () => {
     `);
     expect(files.asked.has(join(folder, 'none.raft'))).toBe(true);
     // A file that lies elsewhere may use what lies beside it.
-    const beside = fileReaderFor({ path: join(outside, 'my.raft') }, folder);
+    const beside = createConfinedFileReader({ path: join(outside, 'my.raft') }, folder);
     expect(beside.read(join(outside, 'secret.raft'))).toBe('z');
     expect(beside.read('c.raft')).toBeUndefined();
   });

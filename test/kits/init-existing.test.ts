@@ -12,10 +12,10 @@ import {
 import { dirname, join, resolve } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { LinesToAdd } from '../../apps/cli/init/additions.ts';
-import { LANGUAGES } from '../../apps/cli/init/languages.ts';
-import { wordsOf } from '../../apps/system/adapter/command.ts';
-import { checkSources, sourceFiles } from '../../apps/system/code/sources.ts';
-import { PROJECT_FILE, readProjectFile } from '../../apps/system/project-file.ts';
+import { KIT_LANGUAGES } from '../../apps/cli/init/languages.ts';
+import { splitCommandIntoWords } from '../../apps/system/adapter/command.ts';
+import { checkSourcePatterns, sourceFiles } from '../../apps/system/code/sources.ts';
+import { PROJECT_FILE_NAME, readProjectFile } from '../../apps/system/project-file.ts';
 import { NEWEST_EDITION } from '../../sim/index.ts';
 import { folderWith, whitewater } from '../cli/surroundings.ts';
 import { CAN_LINK } from '../platform.ts';
@@ -47,8 +47,8 @@ const PROJECTS: Readonly<Record<string, readonly [string, string, string]>> = {
 };
 
 slow.test.each(
-  Object.keys(LANGUAGES)
-    .filter((name) => !LANGUAGES[name].lacks?.(process.platform))
+  Object.keys(KIT_LANGUAGES)
+    .filter((name) => !KIT_LANGUAGES[name].lacks?.(process.platform))
     .flatMap((name) => [
       [name, ''],
       [name, 'whitewater-adapter/'],
@@ -64,25 +64,25 @@ slow.test.each(
     const { adapter, build, edition, sources = [] } = readProjectFile(folder, false);
     expect(edition?.value).toBe(NEWEST_EDITION);
     expect(adapter).toContain(below);
-    expect(wordsOf(build?.value ?? adapter).join(' ')).toContain(below.slice(0, -1));
-    checkSources(sources, folder);
+    expect(splitCommandIntoWords(build?.value ?? adapter).join(' ')).toContain(below.slice(0, -1));
+    checkSourcePatterns(sources, folder);
     const isCode = (file: string) =>
       !/\.(md|raft|yml)$|\.gitignore$|(config|kit)\.json$|rustfmt/.test(file);
     const code = [...files.filter(isCode), ...(below === '' ? [] : [source])];
-    expect(code).toContain(below + LANGUAGES[name].kitFile);
+    expect(code).toContain(below + KIT_LANGUAGES[name].kitFile);
     const covered = sourceFiles(sources, folder);
     expect(code.filter((file) => !covered.includes(file))).toEqual([]);
     expect(covered).not.toContain(below + output);
   },
 );
 
-test.each(Object.keys(LANGUAGES))('beside any code, %s adds one folder', async (name) => {
+test.each(Object.keys(KIT_LANGUAGES))('beside any code, %s adds one folder', async (name) => {
   const { folder, files, additions } = await init(name, { [`deep/${PROJECTS[name][1]}`]: 'mine' });
   expect(files.filter((file) => !file.startsWith('whitewater-adapter/'))).toEqual([
     '.github/workflows/whitewater-nightly.yml',
     '.github/workflows/whitewater.yml',
     'scenarios/first.raft',
-    PROJECT_FILE,
+    PROJECT_FILE_NAME,
   ]);
   expect(additions).toEqual([
     { file: '.gitignore', lines: ['whitewater-out/', 'whitewater-pages/'] },
@@ -94,7 +94,7 @@ test.each(Object.keys(LANGUAGES))('beside any code, %s adds one folder', async (
     expect(existsSync(join(below, link)), link).toBe(true);
 
   await whitewater(folder, ['init', name, '.']);
-  expect(existsSync(join(folder, LANGUAGES[name].kitFile))).toBe(false);
+  expect(existsSync(join(folder, KIT_LANGUAGES[name].kitFile))).toBe(false);
   expect(existsSync(`${below}-2`)).toBe(false);
 });
 
@@ -165,8 +165,8 @@ slow.test.each([
   ['bin/adapter', ['build', 'sources', 'edition']],
   ['./another', ['edition']],
 ])('a project file for %s gains nothing by itself', async (adapter, keys) => {
-  const { additions } = await init('go', { [PROJECT_FILE]: JSON.stringify({ adapter }) });
-  expect(additions.map(({ file }) => file)).toEqual([PROJECT_FILE]);
+  const { additions } = await init('go', { [PROJECT_FILE_NAME]: JSON.stringify({ adapter }) });
+  expect(additions.map(({ file }) => file)).toEqual([PROJECT_FILE_NAME]);
   expect(additions[0].lines.map((line) => line.split('"')[1])).toEqual(keys);
   expect(additions[0].note).toContain('`edition 0.5`');
 });

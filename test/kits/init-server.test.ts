@@ -1,11 +1,11 @@
 import { posix } from 'node:path';
 import { expect, test } from 'vitest';
-import { languageForServer, LANGUAGES } from '../../apps/cli/init/languages.ts';
-import { projectFiles } from '../../apps/cli/init/project.ts';
+import { withServerExample, KIT_LANGUAGES } from '../../apps/cli/init/languages.ts';
+import { newProjectFiles } from '../../apps/cli/init/project.ts';
 
 test.each(['go', 'python', 'typescript'])('a server’s project in %s has one example', (name) => {
-  const language = languageForServer(LANGUAGES[name])!;
-  const files = projectFiles(language);
+  const language = withServerExample(KIT_LANGUAGES[name])!;
+  const files = newProjectFiles(language);
   const paths = [...files.keys()];
   expect(paths).toEqual(expect.arrayContaining([language.kitFile, language.programs[0].edit]));
   expect(paths.filter((path) => /^(?!server\/).*(adapter|raft)\./.test(path))).toEqual([]);

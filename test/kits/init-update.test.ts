@@ -15,11 +15,11 @@ import {
 import { join } from 'node:path';
 import { globSync } from 'tinyglobby';
 import { describe, expect, test } from 'vitest';
-import { checkKits } from '../../apps/cli/init/check-kits.ts';
-import { checksumOf, isKitPath, type KitStamp } from '../../apps/cli/init/kit.ts';
-import { languageForServer, LANGUAGES } from '../../apps/cli/init/languages.ts';
-import { projectFiles } from '../../apps/cli/init/project.ts';
-import { PROJECT_FILE } from '../../apps/system/project-file.ts';
+import { checkInstalledKits } from '../../apps/cli/init/check-kits.ts';
+import { shortTextChecksum, isKitPath, type KitManifest } from '../../apps/cli/init/kit.ts';
+import { withServerExample, KIT_LANGUAGES } from '../../apps/cli/init/languages.ts';
+import { newProjectFiles } from '../../apps/cli/init/project.ts';
+import { PROJECT_FILE_NAME } from '../../apps/system/project-file.ts';
 import { packageRoot, packageVersion } from '../../apps/system/version.ts';
 import { start } from '../cli/built-command.ts';
 import { folderWith, hostIn, whitewater } from '../cli/surroundings.ts';
@@ -36,9 +36,9 @@ const STAMP = 'kit/whitewater-kit.json';
 const old = (language: string, release: string, kind = 'library'): Files =>
   OLD.find((one) => one.language === language && one.release === release && one.kind === kind)!
     .files;
-const today = (name: string): Files => Object.fromEntries(projectFiles(LANGUAGES[name]));
+const today = (name: string): Files => Object.fromEntries(newProjectFiles(KIT_LANGUAGES[name]));
 const todayWithConfig = (): Files =>
-  Object.fromEntries(projectFiles(LANGUAGES.typescript, process.platform, true));
+  Object.fromEntries(newProjectFiles(KIT_LANGUAGES.typescript, process.platform, true));
 const update = (folder: string, ...words: string[]) =>
   whitewater(folder, ['init', '--update', ...words]);
 const changed = (files: Files, change: (text: string) => string): Files =>
@@ -53,7 +53,7 @@ function filesIn(cwd: string): Files {
 
 function warningsIn(folder: string, adapter = 'adapter'): string {
   const host = hostIn(folder);
-  checkKits(adapter, host);
+  checkInstalledKits(adapter, host);
   return host.err.text();
 }
 
@@ -76,11 +76,11 @@ slow.test.each(
     expect(await update(folder)).toMatchObject({ status: 0, err: '' });
 
     const language = kind.startsWith('server')
-      ? languageForServer(LANGUAGES[name])!
-      : LANGUAGES[name];
+      ? withServerExample(KIT_LANGUAGES[name])!
+      : KIT_LANGUAGES[name];
     const below = kind.endsWith('subfolder') ? 'whitewater-adapter' : '';
     const readme = kind.endsWith('README') ? 'ADAPTER.md' : 'README.md';
-    const fresh = Object.fromEntries(projectFiles(language, 'linux', true, { below, readme }));
+    const fresh = Object.fromEntries(newProjectFiles(language, 'linux', true, { below, readme }));
     const isKit = (file: string) => isKitPath(language, file.replace('whitewater-adapter/', ''));
     const after = filesIn(folder);
     expect(only(after, (file) => !isKit(file))).toEqual(only(before, (file) => !isKit(file)));
@@ -106,7 +106,7 @@ slow.describe('a built project', () => {
     return folder;
   };
   const projects = [
-    ...OLD.filter(({ language, files }) => language === 'typescript' && PROJECT_FILE in files),
+    ...OLD.filter(({ language, files }) => language === 'typescript' && PROJECT_FILE_NAME in files),
     { release: 'today', kind: 'library', files: todayWithConfig() },
   ].filter(({ kind }) => !kind.startsWith('server') && !kind.endsWith('README'));
 
@@ -118,13 +118,13 @@ slow.describe('a built project', () => {
     expect({ status, err }).toEqual({ status: 0, err: '' });
     expect(JSON.parse(out)).toMatchObject({ kits: [{ folder: join(folder, below) }] });
     expect(filesIn(join(folder, below, 'dist'))).toEqual(output);
-    const { adapter } = JSON.parse(project.files[PROJECT_FILE]) as { adapter: string };
+    const { adapter } = JSON.parse(project.files[PROJECT_FILE_NAME]) as { adapter: string };
     expect(warningsIn(folder, adapter)).toBe('');
   });
 
   slow.test('may have any output folder, and is still refused if its kit was edited', async () => {
     const config = JSON.stringify({ adapter: 'node lib/src/adapter.js' });
-    const folder = built({ ...todayWithConfig(), [PROJECT_FILE]: config }, '', 'lib');
+    const folder = built({ ...todayWithConfig(), [PROJECT_FILE_NAME]: config }, '', 'lib');
     expect((await update(folder)).status).toBe(0);
     appendFileSync(join(folder, 'kit/plain.mjs'), '// mine\n');
     expect((await update(folder)).err).toContain('edited: kit/plain.mjs\n');
@@ -138,7 +138,7 @@ test.skipIf(IS_WINDOWS)('a file of the kit keeps its mode', async () => {
   expect(statSync(join(folder, 'kit/plain.py')).mode & 0o777).toBe(0o750);
 });
 
-test.each(Object.keys(LANGUAGES))(
+test.each(Object.keys(KIT_LANGUAGES))(
   'a new kit for %s carries its release, and needs no update',
   async (name) => {
     const files = today(name);
@@ -153,20 +153,23 @@ test.each(Object.keys(LANGUAGES))(
 );
 
 test('every package that the Go kit imports is part of the kit', () => {
-  const code = only(today('go'), (file) => isKitPath(LANGUAGES.go, file) && file.endsWith('.go'));
+  const code = only(
+    today('go'),
+    (file) => isKitPath(KIT_LANGUAGES.go, file) && file.endsWith('.go'),
+  );
   const imported = Object.values(code)
     .join('')
     .match(/(?<=^\t(\w+ )?"whitewater\/)\w+/gm)!;
-  expect(LANGUAGES.go.kitFolders).toEqual(expect.arrayContaining(imported));
+  expect(KIT_LANGUAGES.go.kitFolders).toEqual(expect.arrayContaining(imported));
 });
 
 test('a stamp vouches for files that no table knows, and the user’s files in the kit stay', async () => {
   const files = { ...today('python'), 'kit/mine.py': 'mine', 'server/kit.py': 'mine' } as Files;
   const theirs = { 'kit/plain.py': 'older', 'kit/gone.py': 'gone' };
-  const stamp: KitStamp = {
+  const stamp: KitManifest = {
     kit: 'python',
     release: '1.0.1',
-    files: changed({ ...theirs, 'raft.py': files['raft.py'] }, checksumOf),
+    files: changed({ ...theirs, 'raft.py': files['raft.py'] }, shortTextChecksum),
   };
   const folder = folderWith({ ...files, ...theirs, [STAMP]: JSON.stringify(stamp) });
   expect((await update(folder)).out.replace(packageVersion(), 'TODAY')).toMatchSnapshot();
@@ -248,7 +251,7 @@ describe('the warning about a server kit', () => {
       expect(warningsIn(folderWith(some))).toMatch(/^warning: .*1\.0\.0.* init --update\n$/);
     for (const some of [old(name, '0.9.0'), today(name)])
       expect(warningsIn(folderWith(some))).toBe('');
-    expect(warningsIn(join(packageRoot(), 'adapters', LANGUAGES[name].folder))).toBe('');
+    expect(warningsIn(join(packageRoot(), 'adapters', KIT_LANGUAGES[name].folder))).toBe('');
   });
 
   test.each(['whitewater-adapter', 'go', 'test/raft'])(

@@ -3,9 +3,13 @@
 import { chmodSync, existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { afterEach, expect, test, vi } from 'vitest';
-import { LANGUAGES } from '../../apps/cli/init/languages.ts';
-import { FIRST_TEST, GUIDE, projectFiles } from '../../apps/cli/init/project.ts';
-import { NIGHTLY_WORKFLOW, PUSH_WORKFLOW } from '../../apps/cli/init/workflows.ts';
+import { KIT_LANGUAGES } from '../../apps/cli/init/languages.ts';
+import {
+  FIRST_TEST_PATH,
+  PROJECT_GUIDE_FILE,
+  newProjectFiles,
+} from '../../apps/cli/init/project.ts';
+import { NIGHTLY_WORKFLOW_PATH, PUSH_WORKFLOW_PATH } from '../../apps/cli/init/workflows.ts';
 import { NEWEST_EDITION, ADAPTER_REPORTS } from '../../sim/index.ts';
 import { folderWith, whitewater } from '../cli/surroundings.ts';
 import { workflowIn } from '../install/runner.ts';
@@ -27,7 +31,9 @@ function install(programs: Readonly<Record<string, string>>): void {
 
 const GO = { go: 'echo go version go1.26.1 linux/amd64' };
 
-const SUPPORTED = Object.entries(LANGUAGES).filter(([, { lacks }]) => !lacks?.(process.platform));
+const SUPPORTED = Object.entries(KIT_LANGUAGES).filter(
+  ([, { lacks }]) => !lacks?.(process.platform),
+);
 
 test.each(SUPPORTED)('the project for %s is whole', async (name, language) => {
   install({});
@@ -51,7 +57,9 @@ test.each(SUPPORTED)('the project for %s is whole', async (name, language) => {
   const reportsWrites = /reports.*writes/i;
   expect([blackBox, full].map((text) => reportsWrites.test(text))).toEqual([false, true]);
   const { adapter } = language.programs[0];
-  const [push, nightly] = [PUSH_WORKFLOW, NIGHTLY_WORKFLOW].map((file) => workflowIn(textOf(file)));
+  const [push, nightly] = [PUSH_WORKFLOW_PATH, NIGHTLY_WORKFLOW_PATH].map((file) =>
+    workflowIn(textOf(file)),
+  );
   expect(push.events).toEqual(['push', 'pull_request']);
   expect(push.action.with).toMatchObject({
     adapter,
@@ -126,7 +134,7 @@ test('only --config writes the project file, which then names the adapter for al
     "
   `);
   expect(textOf('new/WHITEWATER.md')).toContain('$ whitewater suite\n');
-  for (const file of [PUSH_WORKFLOW, NIGHTLY_WORKFLOW])
+  for (const file of [PUSH_WORKFLOW_PATH, NIGHTLY_WORKFLOW_PATH])
     expect(workflowIn(textOf(`new/${file}`)).action.with).not.toHaveProperty('adapter');
 
   // The flag can be added afterwards, but it needs a language.
@@ -171,8 +179,8 @@ test.each(['cobol', 'constructor'])('%s has no kit', async (name) => {
 });
 
 test('without a project file, the first test and the suite name the newest edition', () => {
-  const files = projectFiles(LANGUAGES.python);
-  for (const file of [FIRST_TEST, GUIDE, PUSH_WORKFLOW])
+  const files = newProjectFiles(KIT_LANGUAGES.python);
+  for (const file of [FIRST_TEST_PATH, PROJECT_GUIDE_FILE, PUSH_WORKFLOW_PATH])
     expect(files.get(file), file).toMatch(new RegExp(`edition:? '?${NEWEST_EDITION}`));
 });
 
@@ -185,6 +193,6 @@ test.each([
   install(GO);
   const folder = folderWith(files);
   await whitewater(folder, ['init', 'go', '.', '--config']);
-  for (const file of [PUSH_WORKFLOW, NIGHTLY_WORKFLOW])
+  for (const file of [PUSH_WORKFLOW_PATH, NIGHTLY_WORKFLOW_PATH])
     expect(readFileSync(join(folder, file), 'utf8')).toContain(version);
 });

@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { buildSync } from 'esbuild';
 import { expect, test } from 'vitest';
-import { debuggable, repetitionNotes } from '../../apps/system/adapter/debugger.ts';
+import { withDebuggerFlag, debuggerReplayNotes } from '../../apps/system/adapter/debugger.ts';
 import { stacksOf } from '../../sim/view/index.ts';
 import { folderWith, whitewater } from '../cli/surroundings.ts';
 import { expectPrinting, templateWith } from './printing.ts';
@@ -77,7 +77,7 @@ test('with --debugger, one process gets each call once, and the hash stays', asy
 });
 
 test('Node waits for its debugger, and only calls from a start on count as repeated', () => {
-  expect(debuggable(['/bin/node', 'a.js'])).toEqual(['/bin/node', '--inspect-brk', 'a.js']);
-  expect(debuggable(['python3', 'a.py'])).toEqual(['python3', 'a.py']);
-  expect(repetitionNotes([{ call: 'stop', node: 1 }])).toBeUndefined();
+  expect(withDebuggerFlag(['/bin/node', 'a.js'])).toEqual(['/bin/node', '--inspect-brk', 'a.js']);
+  expect(withDebuggerFlag(['python3', 'a.py'])).toEqual(['python3', 'a.py']);
+  expect(debuggerReplayNotes([{ call: 'stop', node: 1 }])).toBeUndefined();
 });

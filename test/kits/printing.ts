@@ -4,7 +4,7 @@ import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
 import type { TestResult } from '../../dsl/index.ts';
-import { engineOf, loadModules } from '../../apps/system/engine-loader.ts';
+import { createEngineFrom, loadEngineModules } from '../../apps/system/engine-loader.ts';
 import { executeTest } from '../../apps/system/execute.ts';
 import { folderWith } from '../cli/surroundings.ts';
 
@@ -37,8 +37,8 @@ export function templateWith(language: string, files: Record<string, Record<stri
  * must panic at `boom`, and end its process at `exit`. Returns the result of the panic.
  */
 export async function expectPrinting(adapter: string): Promise<TestResult> {
-  const modules = await loadModules({ adapter });
-  const engine = engineOf(modules);
+  const modules = await loadEngineModules({ adapter });
+  const engine = createEngineFrom(modules);
   const [fine, boom, exit] = modules.parseFile('test.raft', TESTS).tests;
   const { signal } = new AbortController();
   const run = (test = fine, trace = false) =>

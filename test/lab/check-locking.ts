@@ -5,7 +5,7 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { readFileSync, rmSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import type { FindingItem, LabReportItem } from '../../apps/cli/lab/report.ts';
+import type { FindingReportItem, LabReportItem } from '../../apps/cli/lab/report.ts';
 import { type Change, CHANGES } from './changes.ts';
 import { layOut } from './course.ts';
 import { LOCKING_BUGS } from './locking-bugs.ts';
@@ -13,7 +13,7 @@ import { LOCKING_BUGS } from './locking-bugs.ts';
 const LINES_MAX = 15;
 const COMMAND = fileURLToPath(new URL('../../bin/whitewater.js', import.meta.url));
 
-function findingsOf(bug: string, folder: string): FindingItem[] {
+function findingsOf(bug: string, folder: string): FindingReportItem[] {
   const isPatch = !(bug in CHANGES);
   const patch = isPatch ? readFileSync(bug) : undefined;
   for (const made of ['src', 'whitewater-out'])
@@ -27,7 +27,7 @@ function findingsOf(bug: string, folder: string): FindingItem[] {
     .trim()
     .split('\n')
     .map((line) => JSON.parse(line) as LabReportItem)
-    .filter((item): item is FindingItem => item.type === 'finding' && item.level === 'bug');
+    .filter((item): item is FindingReportItem => item.type === 'finding' && item.level === 'bug');
 }
 
 /** Whether the first finding, which a student reads first, has a short scenario. */

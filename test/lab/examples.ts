@@ -1,9 +1,9 @@
 // What the tests of findings give to `lab` in place of a search.
 
 import { ShrinkBudget, type SearchTotals } from '../../apps/cli/lab/budget.ts';
-import { type LabFinding, findingOf } from '../../apps/cli/lab/finding.ts';
-import type { ExampleRun, BugGroup } from '../../apps/cli/lab/found.ts';
-import type { LabTools } from '../../apps/cli/lab/search.ts';
+import { type LabFinding, shrinkAndTraceFinding } from '../../apps/cli/lab/finding.ts';
+import type { ExampleRun, FindingExamples } from '../../apps/cli/lab/found.ts';
+import type { LabRunContext } from '../../apps/cli/lab/search.ts';
 import { problemsInRun } from '../../apps/cli/lab/observations.ts';
 import { parseFile, runTest } from '../../dsl/index.ts';
 import type { RaftFactory } from '../../sim/index.ts';
@@ -20,13 +20,13 @@ export function exampleOf(text: string, raft: RaftFactory): ExampleRun {
 }
 
 export function reported(
-  found: BugGroup,
+  found: FindingExamples,
   raft: RaftFactory,
   budget = new ShrinkBudget(NO_SEARCH, [found]),
 ): Promise<LabFinding> {
   const progress = { update: () => undefined };
-  return findingOf(found, {
-    ...({ raft, host: hostIn('/'), progress } as unknown as LabTools),
+  return shrinkAndTraceFinding(found, {
+    ...({ raft, host: hostIn('/'), progress } as unknown as LabRunContext),
     budget,
   });
 }

@@ -2,7 +2,7 @@
 
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import type { BuiltAdapter } from '../../apps/cli/lab/build.ts';
+import type { BuiltLabAdapter } from '../../apps/cli/lab/build.ts';
 import { problemsInRun } from '../../apps/cli/lab/observations.ts';
 import { describeFinding } from '../../apps/cli/lab/story.ts';
 import { parseFile, runTest } from '../../dsl/index.ts';
@@ -11,7 +11,7 @@ import { BUGS } from '../bugs/planted.ts';
 import { coreAdapter } from '../protocol/core-adapter.ts';
 import { reported } from './examples.ts';
 
-const BUILT = { timing: { timeoutMs: 300 } } as BuiltAdapter;
+const BUILT = { timing: { timeoutMs: 300 } } as BuiltLabAdapter;
 /** With that bug, half of the votes are enough, so n0 and n2 both win. */
 const TEXT =
   'edition 0.8\ncluster of 4 with preVote off\npartition 0 1 | 2 3\ncampaign 0 2\nsettle\nno convergence\n';

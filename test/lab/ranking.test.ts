@@ -1,8 +1,12 @@
 // Which runs make one finding of `whitewater lab`, and which finding comes first.
 
 import { expect, test } from 'vitest';
-import { type Bug, bugGroupsOf, withExample } from '../../apps/cli/lab/found.ts';
-import { type FindingItem, LabReport, type Summary } from '../../apps/cli/lab/report.ts';
+import {
+  type LabBug,
+  groupBugsIntoFindings,
+  withExampleRunAdded,
+} from '../../apps/cli/lab/found.ts';
+import { type FindingReportItem, LabReport, type LabSummary } from '../../apps/cli/lab/report.ts';
 import { problemsInRun } from '../../apps/cli/lab/observations.ts';
 import type { TestResult } from '../../dsl/index.ts';
 import { findRule, labTopicOf, levelOf } from '../../sim/index.ts';
@@ -27,13 +31,13 @@ function resultOf(code: string): TestResult {
 
 /** The findings of 100 runs, of which so many have broken each rule. */
 function findingsAfter(counts: Record<string, number>): string[] {
-  let bugs: Bug[] = [];
+  let bugs: LabBug[] = [];
   for (const [index, [code, runs]] of Object.entries(counts).entries()) {
     const result = resultOf(code);
     const [observation] = problemsInRun(result);
-    bugs = withExample(bugs, { index, observation, result, text: 'cluster of 3\n' }, runs);
+    bugs = withExampleRunAdded(bugs, { index, observation, result, text: 'cluster of 3\n' }, runs);
   }
-  return bugGroupsOf(bugs, 100).map(
+  return groupBugsIntoFindings(bugs, 100).map(
     ({ runs, examples }) => `${examples[0].observation.key} ${runs}`,
   );
 }
@@ -82,14 +86,14 @@ test('three bugs get their timeline, and the summary says how to see the others'
   const plain = { type: 'finding', level: 'bug', title: 'Bug', happened: [], commands: {} };
   const add = (texts: readonly string[]): void => {
     const timeline = texts.map((text) => ({ time: '0 ms', text }));
-    report.add({ ...plain, scenario: [], timeline } as unknown as FindingItem);
+    report.add({ ...plain, scenario: [], timeline } as unknown as FindingReportItem);
   };
   // A finding without a timeline does not count toward the three that get one.
   add([]);
   for (const number of [1, 2, 3, 4]) add([`moment ${number}`]);
   const counts = { tests: 0, runs: 0, failed: 0, bugs: 5, warnings: 0, milliseconds: 0, status: 1 };
   const rest = { type: 'summary', part: 'D', notChecked: [], unread: [], results: 'out' };
-  report.add({ ...counts, ...rest } as unknown as Summary);
+  report.add({ ...counts, ...rest } as unknown as LabSummary);
   expect(out.text().match(/moment \d|--verbose/g)).toEqual([
     'moment 1',
     'moment 2',

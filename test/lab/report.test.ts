@@ -2,11 +2,11 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import type { BuiltAdapter } from '../../apps/cli/lab/build.ts';
-import { EXTRA_SCENARIOS } from '../../apps/cli/lab/drills.ts';
-import { GO_VERSIONS } from '../../apps/cli/lab/options.ts';
+import type { BuiltLabAdapter } from '../../apps/cli/lab/build.ts';
+import { EXTRA_LAB_SCENARIOS } from '../../apps/cli/lab/drills.ts';
+import { SUPPORTED_GO_VERSIONS } from '../../apps/cli/lab/options.ts';
 import { LabResultsFolder } from '../../apps/cli/lab/results.ts';
-import { TOPICS } from '../../apps/cli/lab/topics.ts';
+import { COURSE_RULES_BY_TOPIC } from '../../apps/cli/lab/topics.ts';
 import { StudentWording } from '../../apps/cli/lab/wording.ts';
 import { parseFile, runTest } from '../../dsl/index.ts';
 import { findRule, LAB_TOPIC_CODES } from '../../sim/index.ts';
@@ -19,7 +19,7 @@ const BUILT = { rpcs: { 'append-request': 'Replicate' }, timing: { timeoutMs: 30
 
 function wordingFor(cluster: string): StudentWording {
   return new StudentWording(
-    BUILT as unknown as BuiltAdapter,
+    BUILT as unknown as BuiltLabAdapter,
     parseFile('a.raft', cluster).tests[0],
   );
 }
@@ -45,8 +45,8 @@ test('each topic names a figure or the course, and only rules and facts that exi
       .filter((file) => file.endsWith('.ts'))
       .map((file) => readFileSync(`${folder}/${file}`, 'utf8')),
   );
-  expect(Object.keys(TOPICS)).toEqual(Object.keys(LAB_TOPIC_CODES));
-  for (const [id, { rule }] of Object.entries(TOPICS)) {
+  expect(Object.keys(COURSE_RULES_BY_TOPIC)).toEqual(Object.keys(LAB_TOPIC_CODES));
+  for (const [id, { rule }] of Object.entries(COURSE_RULES_BY_TOPIC)) {
     expect(rule).toMatch(/Figures? (2|13)|course/);
     const codes = LAB_TOPIC_CODES[id].filter(
       (code) => code.includes('-') && findRule(code) === undefined,
@@ -56,14 +56,14 @@ test('each topic names a figure or the course, and only rules and facts that exi
 });
 
 test('the built-in Raft passes each drill', () => {
-  for (const text of EXTRA_SCENARIOS)
+  for (const text of EXTRA_LAB_SCENARIOS)
     expect(runTest(parseFile('a.raft', text).tests[0]).verdict, text).toBe('passed');
 });
 
 test('the versions of Go are those of the kit', () => {
   const [line = ''] =
     /^var versions = .*/m.exec(readFileSync('adapters/go/goroutines/simgo/edits.go', 'utf8')) ?? [];
-  expect(line.match(/(?<=\{)\d+/g)?.map((minor) => `1.${minor}`)).toEqual(GO_VERSIONS);
+  expect(line.match(/(?<=\{)\d+/g)?.map((minor) => `1.${minor}`)).toEqual(SUPPORTED_GO_VERSIONS);
 });
 
 test('results are beside src, from wherever the command is typed', () => {

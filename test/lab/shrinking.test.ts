@@ -3,10 +3,10 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { ShrinkBudget } from '../../apps/cli/lab/budget.ts';
-import type { BugGroup } from '../../apps/cli/lab/found.ts';
-import { isShrunk } from '../../apps/cli/lab/search.ts';
-import { type ShrinkStopReason, withRemarks } from '../../apps/system/failures/remarks.ts';
-import { statementsIn } from '../../apps/system/failures/statements.ts';
+import type { FindingExamples } from '../../apps/cli/lab/found.ts';
+import { isShrunkEnough } from '../../apps/cli/lab/search.ts';
+import { type ShrinkStopReason, withScenarioFooter } from '../../apps/system/failures/remarks.ts';
+import { countStatements } from '../../apps/system/failures/statements.ts';
 import { loadBug, plantInCore } from '../../tools/detection/planting/index.ts';
 import { BUGS } from '../bugs/planted.ts';
 import { coreAdapter } from '../protocol/core-adapter.ts';
@@ -16,7 +16,7 @@ import { exampleOf, NO_SEARCH, reported } from './examples.ts';
 const raft = coreAdapter(await plantInCore(loadBug(join(BUGS, 'truncate-on-stale-append'))));
 
 /** A late request removes entries, after many lines that do not matter. */
-function foundAfter(lines: number): BugGroup {
+function foundAfter(lines: number): FindingExamples {
   const filler = Array.from({ length: lines }, (_, at) => (at % 2 ? 'tick 3' : `client v${at}`));
   const late = ['delay next append-request to 1 by 15', 'tick 3', 'client foo', 'tick 20'];
   const text = ['edition 0.8', 'plan', 'cluster of 3', 'elect 0', ...filler, ...late, ''].join(
@@ -27,10 +27,11 @@ function foundAfter(lines: number): BugGroup {
 
 const SEARCH = { runs: 520, failed: 20, ticks: 150_000 };
 const [short, long] = [foundAfter(2), foundAfter(300)];
-const copies = (count: number): BugGroup[] => Array.from({ length: count }, () => ({ ...short }));
+const copies = (count: number): FindingExamples[] =>
+  Array.from({ length: count }, () => ({ ...short }));
 
 /** What each finding spends if it takes all of its part, and the first also what it can get from the others. */
-function spentBy(found: readonly BugGroup[], isGreedy = false, searched = SEARCH): number[] {
+function spentBy(found: readonly FindingExamples[], isGreedy = false, searched = SEARCH): number[] {
   const budget = new ShrinkBudget(searched, found);
   return found.map((one, at) => {
     const part = budget.begin(one);
@@ -70,7 +71,7 @@ test('what a finding does not use goes to the later ones', () => {
 slow.test('a run of 300 lines becomes short, although many findings share the work', async () => {
   const budget = new ShrinkBudget(NO_SEARCH, [long, ...copies(23)]);
   const { scenario } = await reported(long, raft, budget);
-  expect(statementsIn(scenario!.text)).toBeLessThanOrEqual(15);
+  expect(countStatements(scenario!.text)).toBeLessThanOrEqual(15);
 });
 
 test.each<[ShrinkStopReason | undefined, number, boolean]>([
@@ -79,5 +80,5 @@ test.each<[ShrinkStopReason | undefined, number, boolean]>([
   ['cut', 303, false],
   ['interrupted', 5, false],
 ])('a saved scenario that is %s with %i lines stays as it is: %s', (unfinished, lines, stays) => {
-  expect(isShrunk(withRemarks('tick\n'.repeat(lines), { unfinished }))).toBe(stays);
+  expect(isShrunkEnough(withScenarioFooter('tick\n'.repeat(lines), { unfinished }))).toBe(stays);
 });

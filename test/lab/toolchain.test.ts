@@ -3,8 +3,8 @@
 import { chmodSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, test, vi } from 'vitest';
-import { LANGUAGES } from '../../apps/cli/init/languages.ts';
-import { checkTool } from '../../apps/cli/init/toolchain.ts';
+import { KIT_LANGUAGES } from '../../apps/cli/init/languages.ts';
+import { checkBuildTool } from '../../apps/cli/init/toolchain.ts';
 import { runCommandLine } from '../../apps/cli/program.ts';
 import { folderWith, hostIn } from '../cli/surroundings.ts';
 import { IS_WINDOWS } from '../platform.ts';
@@ -76,7 +76,7 @@ describe.skipIf(IS_WINDOWS)('with a Unix shell script as Go', () => {
     const line = `toolchain ${/offered = "(.*)"/.exec(source)![1]}`;
     const offers = ['go1.20.14', 'go1.21.0', 'go1.22.0'].map((version) => {
       install(version);
-      return checkTool(LANGUAGES.go.tools[0]).problem?.includes(line);
+      return checkBuildTool(KIT_LANGUAGES.go.tools[0]).problem?.includes(line);
     });
     expect(offers).toEqual([false, true, undefined]);
   });

@@ -1,17 +1,24 @@
 // What `whitewater lab` says about its own limits, about the machine, and about the lines of a scenario.
 
 import { expect, test } from 'vitest';
-import { type BuiltAdapter, CompileError, buildErrorOf } from '../../apps/cli/lab/build.ts';
-import { isOutsideCourse } from '../../apps/cli/lab/course-lines.ts';
-import { notCheckedIn, notCheckedLine } from '../../apps/cli/lab/not-checked.ts';
-import { timelineOf } from '../../apps/cli/lab/timeline.ts';
-import { trialFindings } from '../../apps/cli/lab/trials.ts';
+import {
+  type BuiltLabAdapter,
+  CompileError,
+  errorForBuildFailure,
+} from '../../apps/cli/lab/build.ts';
+import { hasNoEffectOnCourseRaft } from '../../apps/cli/lab/course-lines.ts';
+import {
+  listUncheckedRaftData,
+  notCheckedSummarySentence,
+} from '../../apps/cli/lab/not-checked.ts';
+import { buildFailureTimeline } from '../../apps/cli/lab/timeline.ts';
+import { findingsFromTrialRuns } from '../../apps/cli/lab/trials.ts';
 import { StudentWording } from '../../apps/cli/lab/wording.ts';
 import { type Action, parseFile, runTest, type TestResult } from '../../dsl/index.ts';
 import { LINES_LEFT_OUT, type TraceEvent, WORLD } from '../../sim/index.ts';
 
-const builtWith = (fields: object): BuiltAdapter =>
-  ({ timing: { timeoutMs: 300 }, ...fields }) as BuiltAdapter;
+const builtWith = (fields: object): BuiltLabAdapter =>
+  ({ timing: { timeoutMs: 300 }, ...fields }) as BuiltLabAdapter;
 const wording = new StudentWording(builtWith({}));
 
 function actionOf(line: string): Action {
@@ -25,14 +32,14 @@ test.each([
   [['status'], ['votedFor'], ['writes', 'messages']],
   [[], [], ['status', 'writes', 'messages']],
 ])('with the reports %j and without %j, %j are not checked', (reports, unread, codes) => {
-  const notChecked = notCheckedIn(builtWith({ part: 'D', reports, unread }));
+  const notChecked = listUncheckedRaftData(builtWith({ part: 'D', reports, unread }));
   expect(notChecked.map(({ code }) => code)).toEqual(codes);
-  expect(notCheckedLine(notChecked, unread) === undefined).toBe(codes.length === 0);
+  expect(notCheckedSummarySentence(notChecked, unread) === undefined).toBe(codes.length === 0);
 });
 
 test('what is not checked belongs to the tested parts', () => {
-  const notChecked = notCheckedIn(builtWith({ part: 'A', reports: ['status'] }));
-  expect(notCheckedLine(notChecked, ['votedFor'])).toMatchInlineSnapshot(
+  const notChecked = listUncheckedRaftData(builtWith({ part: 'A', reports: ['status'] }));
+  expect(notCheckedSummarySentence(notChecked, ['votedFor'])).toMatchInlineSnapshot(
     `"Not checked: votes; what RPCs and replies say. Whitewater cannot read your votedFor."`,
   );
 });
@@ -43,7 +50,7 @@ test('each kind of failure in a trial run is a finding, unless a scenario shows 
     message: 'it fails',
     place: `raft.go:${at}`,
   }));
-  expect(trialFindings({ trialFailures }, ['panic'])).toMatchObject([
+  expect(findingsFromTrialRuns({ trialFailures }, ['panic'])).toMatchObject([
     { id: 'deadlock', level: 'bug', place: 'raft.go:1' },
     { id: 'endless-loop', level: 'bug', place: 'raft.go:3' },
   ]);
@@ -58,7 +65,7 @@ test.each([
   ['builder', 'mkdir /out: read-only file system\nexit status 1'],
   ['trial', 'Your Raft compiles, but it ended: panic: write adapter.json: no space left on device'],
 ])('the student is not blamed for %s: %s', (kind, message) => {
-  const error = buildErrorOf({ kind, message });
+  const error = errorForBuildFailure({ kind, message });
   expect(error).not.toBeInstanceOf(CompileError);
   expect(error.message).toMatch(/^cannot build the adapter: (?!Your)/);
 });
@@ -67,7 +74,7 @@ test.each([
   'election.go:43:11: undefined: one',
   'go: errors parsing go.mod:\ngo.mod:3: usage: go 1.23',
 ])('%s is a mistake in the code', (message) => {
-  expect(buildErrorOf({ kind: 'compile', message })).toEqual(new CompileError(message));
+  expect(errorForBuildFailure({ kind: 'compile', message })).toEqual(new CompileError(message));
 });
 
 test.each([
@@ -107,7 +114,7 @@ test.each([
   ['set snapshot.every to 2', false],
   ['release', false],
 ])('`%s` means nothing in the course: %s', (line, isSo) => {
-  expect(isOutsideCourse(actionOf(line))).toBe(isSo);
+  expect(hasNoEffectOnCourseRaft(actionOf(line))).toBe(isSo);
 });
 
 /** A failure about some servers, after each of three servers has printed five lines. */
@@ -135,11 +142,11 @@ test.each([
   ],
   [[], ['n2 prints: line 4', 'n2 prints: line 5']],
 ])('a timeline about %j has the last lines of those servers, and the recovery', (nodes, lines) => {
-  const texts = timelineOf(failedAbout(nodes), wording, 2).map(({ text }) => text);
+  const texts = buildFailureTimeline(failedAbout(nodes), wording, 2).map(({ text }) => text);
   expect(texts).toEqual([...lines, expect.stringContaining('final recovery begins')]);
 });
 
 test('the note that lines are left out is not quoted as a line of the student', () => {
-  const [{ text }] = timelineOf(failedAbout([0], LINES_LEFT_OUT), wording, 1);
+  const [{ text }] = buildFailureTimeline(failedAbout([0], LINES_LEFT_OUT), wording, 1);
   expect(text).toMatchInlineSnapshot(`"n0 prints so much that lines are left out here"`);
 });

@@ -5,18 +5,18 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
-  checksumOf,
-  progressText,
-  withSortedKeys,
+  jsonChecksumOf,
+  serializeProgress,
+  sortedKeysReplacer,
 } from '../../apps/cli/fuzz/progress/progress-file.ts';
-import { readProgress } from '../../apps/cli/fuzz/progress/read-progress.ts';
-import { readShardFile, shardFileText } from '../../apps/cli/shards/format.ts';
+import { parseProgressFile } from '../../apps/cli/fuzz/progress/read-progress.ts';
+import { parseShardFile, shardFileText } from '../../apps/cli/shards/format.ts';
 import { parseFile, RANDOM_PROFILES, runTest } from '../../dsl/index.ts';
 import { RandomRun, readTicket, ticketOf } from '../../fuzz/index.ts';
 import { AdapterFailure, type Call } from '../../sim/protocol/index.ts';
-import { answerIn, lineOf } from '../../apps/system/adapter/lines.ts';
+import { parseAnswerWithCache, serializeCall } from '../../apps/system/adapter/lines.ts';
 import { UsageError } from '../../apps/system/exit.ts';
-import { FORMAT, readKnownFile } from '../../apps/system/known/format.ts';
+import { KNOWN_BUGS_FILE_FORMAT, readKnownBugList } from '../../apps/system/known/format.ts';
 import { decodeLink, encodeLink } from '../../apps/web/data/index.ts';
 import { filesIn, shards } from '../cli/shards/sharded.ts';
 import { folderWith, whitewater } from '../cli/surroundings.ts';
@@ -129,10 +129,10 @@ test('a list of known bugs round-trips any text, and damage causes at most a usa
   const path = join(folderWith({}), 'known.json');
   const read = (text: string) => {
     writeFileSync(path, text);
-    return readKnownFile(path, 'known.json');
+    return readKnownBugList(path, 'known.json');
   };
   const fileWith = (text: string) => ({
-    ...FORMAT,
+    ...KNOWN_BUGS_FILE_FORMAT,
     implementation: { name: text },
     findings: [
       { reason: text, cases: [{ property: 'statement', facts: [text], scenario: `${text}.raft` }] },
@@ -147,23 +147,23 @@ test('a list of known bugs round-trips any text, and damage causes at most a usa
 
 test('a fuzz progress file round-trips, and a damaged one is never read as different progress', async () => {
   const { text } = await newProgress();
-  const whole = readProgress(text).progress!;
+  const whole = parseProgressFile(text).progress!;
   const kept = fc.property(fc.nat(), fc.array(texts), (elapsedMs, earlier) => {
     const progress = { ...whole, elapsedMs, earlier };
-    expect(readProgress(progressText(progress)).progress).toEqual(progress);
+    expect(parseProgressFile(serializeProgress(progress)).progress).toEqual(progress);
   });
   fc.assert(kept, { ...SEEDED, numRuns: 20 });
   fc.assert(
     fc.property(
       damagedLines(text),
-      (each) => void expect(readProgress(each).progress ?? whole).toEqual(whole),
+      (each) => void expect(parseProgressFile(each).progress ?? whole).toEqual(whole),
     ),
     SEEDED,
   );
   // The first format has no checksum.
   const old = damagedLines(released(`campaign/${OLD_PROGRESS}`));
   fc.assert(
-    fc.property(old, (each) => (readProgress(each).progress?.totals.runs ?? 0) >= 0),
+    fc.property(old, (each) => (parseProgressFile(each).progress?.totals.runs ?? 0) >= 0),
     SEEDED,
   );
 });
@@ -176,7 +176,7 @@ slow.test(
     const [, text] = Object.entries(filesIn(folder, 's1')).find(([name]) =>
       name.endsWith('.shard.json'),
     )!;
-    const read = (each: string) => readShardFile(each, 'a.shard.json');
+    const read = (each: string) => parseShardFile(each, 'a.shard.json');
     const whole = read(text);
     const kept = fc.property(fc.nat(), (elapsedMs) => {
       expect(read(shardFileText({ ...whole, elapsedMs }))).toEqual({ ...whole, elapsedMs });
@@ -187,7 +187,7 @@ slow.test(
       return JSON.stringify({
         format: 'whitewater shard',
         version: 1,
-        checksum: checksumOf(rest, withSortedKeys),
+        checksum: jsonChecksumOf(rest, sortedKeysReplacer),
         ...rest,
       });
     });
@@ -207,7 +207,7 @@ test('a call to an adapter is encoded as one line of JSON that round-trips', () 
     fc.record({ node, call: fc.constantFrom('written', 'stop') }),
   );
   const property = fc.property(calls, (call) => {
-    const [line, ...rest] = lineOf(call).split('\n');
+    const [line, ...rest] = serializeCall(call).split('\n');
     expect([JSON.parse(line), rest]).toEqual([JSON.parse(JSON.stringify(call)), ['']]);
   });
   fc.assert(property, SEEDED);
@@ -233,7 +233,7 @@ test.each<[Call, object]>([
   'a damaged answer to %j is parsed or reported as an adapter failure, without a crash',
   (call, answer) => {
     const line = JSON.stringify(answer);
-    expect(answerIn(line, call)).toEqual(answer);
-    neverCrashes(damagedLines(line), (text) => answerIn(text, call), AdapterFailure);
+    expect(parseAnswerWithCache(line, call)).toEqual(answer);
+    neverCrashes(damagedLines(line), (text) => parseAnswerWithCache(text, call), AdapterFailure);
   },
 );

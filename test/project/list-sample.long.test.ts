@@ -3,7 +3,7 @@
 import { existsSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { expect, test } from 'vitest';
-import { readKnownFile } from '../../apps/system/known/format.ts';
+import { readKnownBugList } from '../../apps/system/known/format.ts';
 import { listOf } from '../../tools/implementations/known.ts';
 import { PROGRAMS } from '../../tools/implementations/programs.ts';
 import { sampleProblems } from '../../tools/implementations/sample.ts';
@@ -12,7 +12,7 @@ import { folderWith } from '../cli/surroundings.ts';
 const [program] = PROGRAMS;
 
 test.runIf(existsSync(program.adapter))('a bug whose scenario passes is named', async () => {
-  const list = readKnownFile(listOf(program), listOf(program));
+  const list = readKnownBugList(listOf(program), listOf(program));
   const cases = [{ property: 'statement', rule: 'check no leader', scenario: 'passes.raft' }];
   const folder = folderWith({
     'list.json': JSON.stringify({ ...list, findings: [{ ...list.findings[0], cases }] }),

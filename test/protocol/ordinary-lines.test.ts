@@ -3,7 +3,7 @@
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
-import { answerIn } from '../../apps/system/adapter/lines.ts';
+import { parseAnswerWithCache } from '../../apps/system/adapter/lines.ts';
 import { folderWith, whitewater } from '../cli/surroundings.ts';
 import { slow } from '../setup/tier.ts';
 
@@ -38,7 +38,8 @@ slow.test(
   },
 );
 
-const read = (answer: object) => answerIn(JSON.stringify(answer), { call: 'stop', node: 1 });
+const read = (answer: object) =>
+  parseAnswerWithCache(JSON.stringify(answer), { call: 'stop', node: 1 });
 
 test('null in an answer is read as -1 for a node id, and as empty for a required list', () => {
   const status = { role: 'follower', term: 1, commit: 0 };
@@ -46,7 +47,10 @@ test('null in an answer is read as -1 for a node id, and as empty for a required
     status: { ...status, vote: -1, leader: -1 },
   });
   const hello = '{"protocol":1,"name":"x","version":"1","can":null,"options":null}';
-  expect(answerIn(hello, { call: 'hello', protocol: 1 })).toMatchObject({ can: [], options: [] });
+  expect(parseAnswerWithCache(hello, { call: 'hello', protocol: 1 })).toMatchObject({
+    can: [],
+    options: [],
+  });
 });
 
 test('the body of a message keeps its nulls', () => {
@@ -63,6 +67,6 @@ test('null is rejected for a required number, and in an unknown field', () => {
 
 test('an answer that was valid for another call is still rejected as the answer to `tick`', () => {
   expect(read({ log: ['x'] })).toEqual({ log: ['x'] });
-  const tick = () => answerIn('{"log":["x"]}', { call: 'tick', nodes: [1], count: 1 });
+  const tick = () => parseAnswerWithCache('{"log":["x"]}', { call: 'tick', nodes: [1], count: 1 });
   expect(tick).toThrow('`tick`');
 });

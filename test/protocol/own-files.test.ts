@@ -2,9 +2,9 @@
 
 import { expect, test } from 'vitest';
 import { conformanceSummaryOf } from '../../apps/cli/conformance-summary.ts';
-import { nextStepLine } from '../../apps/cli/report/account.ts';
+import { adapterNextStepLine } from '../../apps/cli/report/account.ts';
 import type { TestOutcome } from '../../apps/cli/report/reporter.ts';
-import { placeOf, SuiteScore } from '../../apps/cli/suite/score.ts';
+import { suiteTopicAndFileOf, SuiteScore } from '../../apps/cli/suite/score.ts';
 import { parseFile, runTest } from '../../dsl/index.ts';
 import { addableReports, OutsideModel } from '../../sim/common/declared/model.ts';
 import { Adapter, type AdapterOutput, type Call, connectionTo } from '../../sim/protocol/index.ts';
@@ -104,7 +104,7 @@ test('an adapter with `unseenSyncs` is not advised to add `reports` that it cann
   expect(run(server, 'check 0.log is []').skipped?.reason).toMatchInlineSnapshot(
     `"its adapter gives no view of the node"`,
   );
-  expect(nextStepLine({ report: 'messages', rules: 8, tests: 0 })).toMatch(/8 rules$/);
+  expect(adapterNextStepLine({ report: 'messages', rules: 8, tests: 0 })).toMatch(/8 rules$/);
 });
 
 test.each([
@@ -114,7 +114,9 @@ test.each([
   const raft = writer({ ...hello, reports: ['status'] });
   const [one] = parseFile('a.raft', 'cluster of 1\ncheck 0.log is []\n').tests;
   const score = new SuiteScore(raft.about);
-  score.count(one, placeOf(one, '.'), { result: runTest(one, { raft }) } as TestOutcome);
+  score.count(one, suiteTopicAndFileOf(one, '.'), {
+    result: runTest(one, { raft }),
+  } as TestOutcome);
   expect(score.summary().lacks.map(({ code }) => code)).toEqual(codes);
   expect(score.summary().topics).toMatchObject([{ skipped: 1 }]);
 });

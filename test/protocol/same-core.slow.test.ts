@@ -5,8 +5,8 @@ import { readFileSync } from 'node:fs';
 import { expect, onTestFinished, test } from 'vitest';
 
 const file = new URL('../../apps/system/adapter/same-core.js', import.meta.url).href;
-const { SameCore, linux } = (await import(file)) as {
-  linux: (
+const { CorePinner, linuxScheduler } = (await import(file)) as {
+  linuxScheduler: (
     simulator: number,
     thread: string,
     adapter: ChildProcess,
@@ -15,7 +15,7 @@ const { SameCore, linux } = (await import(file)) as {
     bind(core: string, partner: string): void;
     free(): void;
   };
-  SameCore: new (scheduler: object) => { look(): void; release(): void };
+  CorePinner: new (scheduler: object) => { look(): void; release(): void };
 };
 
 /**
@@ -34,7 +34,7 @@ function machine() {
   const used = Object.fromEntries(['own', 'a', 'b'].map((id) => [id, { id, ms: 0, turns: 0 }]));
   let at = 0;
   let idle = 0;
-  const sameCore = new SameCore({
+  const sameCore = new CorePinner({
     observe: () =>
       structuredClone({ at, idle, core: '3', simulator: used.own, adapter: [used.a, used.b] }),
     bind(core: string, partner: string) {
@@ -110,7 +110,7 @@ test.runIf(hasTaskset)(
         ({ pid }) => /allowed_list:\s*(.*)/.exec(readFileSync(`/proc/${pid!}/status`, 'utf8'))?.[1],
       );
     const before = cores();
-    const scheduler = linux(both[0].pid!, `${both[0].pid!}`, both[1]);
+    const scheduler = linuxScheduler(both[0].pid!, `${both[0].pid!}`, both[1]);
     const { core, idle, adapter } = scheduler.observe();
     expect(idle).toBeGreaterThanOrEqual(0);
     expect(adapter.map(({ id }) => id)).toEqual([`${both[1].pid!}`]);

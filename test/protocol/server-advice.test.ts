@@ -1,7 +1,7 @@
 // What reports say about the adapter of a whole server, and about its code.
 
 import { expect, test } from 'vitest';
-import { gapsForSummary } from '../../apps/cli/report/account.ts';
+import { notCheckedForSummary } from '../../apps/cli/report/account.ts';
 import { CAPABILITIES, type Capability } from '../../sim/common/declared/implementation.ts';
 import {
   firstUnmetRequirement,
@@ -77,7 +77,7 @@ test.each([
 test('a summary lists snapshots as not checked only if no run took one', () => {
   const [gap] = serverGaps(viewed(WHOLE), false);
   const linesFor = (runs: number) =>
-    gapsForSummary([
+    notCheckedForSummary([
       { ...gap, code: 'other', runs: 5 },
       { ...gap, runs },
     ])

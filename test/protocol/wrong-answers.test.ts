@@ -2,7 +2,7 @@
 // simulator.
 
 import { expect, test } from 'vitest';
-import { answerIn } from '../../apps/system/adapter/lines.ts';
+import { parseAnswerWithCache } from '../../apps/system/adapter/lines.ts';
 import { parseFile, runTest } from '../../dsl/index.ts';
 import { Adapter, type Call, connectionTo } from '../../sim/protocol/index.ts';
 
@@ -57,7 +57,7 @@ test('an answer whose JSON is nested deeper than 1,000 levels is rejected', () =
   const answerWith = (levels: number) => () => {
     const body = `${'['.repeat(levels - 3)}${']'.repeat(levels - 3)}`;
     const line = `{"messages":[{"kind":"other","to":1,"term":0,"body":${body}}]}`;
-    return answerIn(line, { call: 'written', node: 1 });
+    return parseAnswerWithCache(line, { call: 'written', node: 1 });
   };
   expect(answerWith(1000)().messages).toHaveLength(1);
   for (const levels of [1001, 200_000])

@@ -2,22 +2,22 @@
 
 import { Queue } from 'bullmq';
 import { expect, test } from 'vitest';
-import { Address } from '../../apps/system/queue/address.ts';
-import { PREFIX } from '../../apps/system/queue/connection.ts';
-import { consume } from '../../apps/system/queue/consumer.ts';
+import { RedisAddress } from '../../apps/system/queue/address.ts';
+import { REDIS_KEY_PREFIX } from '../../apps/system/queue/connection.ts';
+import { consumeQueueJobs } from '../../apps/system/queue/consumer.ts';
 import { clientOf, startedRedis } from './fleet.ts';
 
 test('a worker that is stopped returns a job whose work does not end', async () => {
   const redis = await startedRedis();
-  const queue = new Queue('stuck', { connection: clientOf(redis), prefix: PREFIX });
+  const queue = new Queue('stuck', { connection: clientOf(redis), prefix: REDIS_KEY_PREFIX });
   await queue.add('job', {});
   const stop = new AbortController();
   const options = {
-    ...{ address: new Address(redis.url), name: queue.name, patienceMs: 600_000 },
+    ...{ address: new RedisAddress(redis.url), name: queue.name, patienceMs: 600_000 },
     ...{ card: { name: 'a', jobs: 1, tests: 'nothing' }, signal: stop.signal },
     ...{ note: () => undefined, onReady: () => undefined },
   };
-  await consume(options, () => {
+  await consumeQueueJobs(options, () => {
     stop.abort();
     return new Promise(() => undefined);
   });

@@ -3,10 +3,10 @@
 import { setTimeout } from 'node:timers/promises';
 import type { Redis } from 'ioredis';
 import { expect, onTestFinished, test } from 'vitest';
-import { Address } from '../../apps/system/queue/address.ts';
-import { consume } from '../../apps/system/queue/consumer.ts';
-import { Dispatcher } from '../../apps/system/queue/dispatcher.ts';
-import { enrol } from '../../apps/system/queue/roster.ts';
+import { RedisAddress } from '../../apps/system/queue/address.ts';
+import { consumeQueueJobs } from '../../apps/system/queue/consumer.ts';
+import { QueueDispatcher } from '../../apps/system/queue/dispatcher.ts';
+import { registerWorker } from '../../apps/system/queue/roster.ts';
 import { UsageError } from '../../apps/system/exit.ts';
 import { folderWith, whitewater } from '../cli/surroundings.ts';
 import { clientOf, reservedRedis, startedRedis } from './fleet.ts';
@@ -21,10 +21,10 @@ async function waiting() {
   const client = clientOf(redis);
   const notes: string[] = [];
   const options = {
-    ...{ address: new Address(redis.url), name: 'q', patienceMs: 3_000 },
+    ...{ address: new RedisAddress(redis.url), name: 'q', patienceMs: 3_000 },
     note: (text: string) => void notes.push(withoutPort(text)),
   };
-  const dispatcher = await Dispatcher.open({
+  const dispatcher = await QueueDispatcher.open({
     ...options,
     onWorker: () => undefined,
     unserved: () => new UsageError('no worker'),
@@ -32,9 +32,9 @@ async function waiting() {
   onTestFinished(() => dispatcher.close());
   const outcome = dispatcher.ask('job', JOB).catch((error: unknown) => error);
   await untilExists(client, 'wait');
-  const serve = (work: Parameters<typeof consume>[1]): void => {
+  const serve = (work: Parameters<typeof consumeQueueJobs>[1]): void => {
     const stop = new AbortController();
-    const ended = consume(
+    const ended = consumeQueueJobs(
       { ...options, card: CARD, signal: stop.signal, onReady: () => undefined },
       work,
     );
@@ -73,7 +73,7 @@ test('a job that waits and is then refused does not count as lost', async () => 
 
 test('a job that is evicted again and again ends the command', async () => {
   const { client, outcome } = await waiting();
-  await enrol(client, 'idle', { ...CARD, queue: 'q' }, 600_000);
+  await registerWorker(client, 'idle', { ...CARD, queue: 'q' }, 600_000);
   for (let losses = 0; losses < 5; losses += 1) {
     await untilExists(client, 'wait');
     await client.del('whitewater:q:wait');

@@ -6,13 +6,13 @@ import { expect, test } from 'vitest';
 import { resultOf } from '../cli/shards/sharded.ts';
 import { folderWith, until } from '../cli/surroundings.ts';
 import { alone, clientOf, started, startedRedis, worker } from './fleet.ts';
-import type { Progress } from '../../apps/cli/fuzz/schemas.ts';
+import type { SessionProgress } from '../../apps/cli/fuzz/schemas.ts';
 
 /** The runs that a campaign has saved as done. */
 function runsIn(folder: string): number {
   const name = readdirSync(folder).find((one) => one.endsWith('.progress.json'));
   if (name === undefined) return 0;
-  return (JSON.parse(readFileSync(join(folder, name), 'utf8')) as Progress).totals.runs;
+  return (JSON.parse(readFileSync(join(folder, name), 'utf8')) as SessionProgress).totals.runs;
 }
 
 test('a worker, the command and Redis are killed with signal 9, and the hash is the same', async () => {

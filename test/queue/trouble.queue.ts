@@ -4,7 +4,7 @@ import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { Queue, Worker } from 'bullmq';
 import { expect, onTestFinished, test } from 'vitest';
-import type { WorkerCard } from '../../apps/system/queue/roster.ts';
+import type { QueueWorkerInfo } from '../../apps/system/queue/roster.ts';
 import { filesIn } from '../cli/shards/sharded.ts';
 import { folderWith, whitewater } from '../cli/surroundings.ts';
 import { clientOf, coreProgram, reservedRedis, started, startedRedis, worker } from './fleet.ts';
@@ -140,7 +140,7 @@ test('invalid results and jobs are refused', async () => {
   const [id] = await connection.smembers('whitewater:workers');
   const { queue: name } = JSON.parse(
     (await connection.get(`whitewater:workers:${id}`))!,
-  ) as WorkerCard;
+  ) as QueueWorkerInfo;
   const options = { connection, prefix: 'whitewater' };
   const queue = new Queue(name, options);
   await queue.add('foreign', { version: 1, adapter: './program' });

@@ -3,7 +3,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { globSync } from 'tinyglobby';
 import { expect, test } from 'vitest';
-import { readKnownFile } from '../../apps/system/known/format.ts';
+import { readKnownBugList } from '../../apps/system/known/format.ts';
 import { parseFile, runTest } from '../../dsl/index.ts';
 import { createRandomPort } from '../../fuzz/index.ts';
 import { levelOf, NO_OPERATIONS, PROPERTIES } from '../../sim/index.ts';
@@ -51,7 +51,7 @@ test('the lists of known bugs correspond one to one to the tested implementation
 test.each(PROGRAMS.map(listOf))(
   '%s records the failure rates of default fuzz sessions for each expected edition',
   (list) => {
-    const { rates = [] } = readKnownFile(list, list);
+    const { rates = [] } = readKnownBugList(list, list);
     expect(rates.map(({ edition }) => edition)).toEqual(['0.8', '0.9', '1.0', '1.1']);
   },
 );

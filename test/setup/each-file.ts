@@ -4,8 +4,8 @@ import { statSync } from 'node:fs';
 import { relative } from 'node:path';
 import { BroadcastChannel, threadId } from 'node:worker_threads';
 import { afterAll, beforeEach, expect } from 'vitest';
-import { ADAPTERS } from '../../apps/system/engine-loader.ts';
-import { BUDGETS } from '../../apps/system/failures/budget.ts';
+import { ADAPTER_LAUNCHER } from '../../apps/system/engine-loader.ts';
+import { RECHECK_BUDGETS } from '../../apps/system/failures/budget.ts';
 import type { RaftFactory } from '../../sim/index.ts';
 import { setCommandShell } from '../../sim/view/index.ts';
 import { CHANNEL, type Running } from './watchdog.ts';
@@ -15,13 +15,13 @@ import { CHANNEL, type Running } from './watchdog.ts';
 statSync('.');
 
 // Hundreds of runs for each fixed entry of a list would dominate the tests. Those of that search raise its budget.
-BUDGETS.edits.runs = 0;
-BUDGETS.related.runs = 0;
+RECHECK_BUDGETS.edits.runs = 0;
+RECHECK_BUDGETS.related.runs = 0;
 
 // A command may leave its adapter to the end of the process. Here, its guard would keep polling until the last test.
-const real = { ...ADAPTERS };
+const real = { ...ADAPTER_LAUNCHER };
 const opened: RaftFactory[] = [];
-ADAPTERS.open = async (...given) => {
+ADAPTER_LAUNCHER.open = async (...given) => {
   const adapter = await real.open(...given);
   opened.push(adapter);
   return adapter;
@@ -41,7 +41,7 @@ begin(file);
 beforeEach(({ task }) => begin(task.fullName));
 afterAll(() => {
   for (const adapter of opened.splice(0)) adapter.end();
-  Object.assign(ADAPTERS, real);
+  Object.assign(ADAPTER_LAUNCHER, real);
   // On Windows, the plugin for vitest changes the shell.
   setCommandShell('sh');
   begin(null);

@@ -2,7 +2,7 @@
 
 import { setFlagsFromString } from 'node:v8';
 import type { TestProject } from 'vitest/node';
-import { BRIEF_V8_FLAGS, V8_FLAGS } from '../../apps/system/workers/v8-flags.ts';
+import { SHORT_LIVED_THREAD_V8_FLAGS, BASE_V8_FLAGS } from '../../apps/system/workers/v8-flags.ts';
 import { TEST_V8_FLAGS } from '../../tools/build/v8-flags.ts';
 import { watchThreads } from './watchdog.ts';
 
@@ -14,7 +14,12 @@ const HEAP_FLAGS = ['--heap-growing-percent=100', '--no-memory-reducer'];
 
 export default function setup({ config }: TestProject): () => void {
   // The first worker pool would set the product's flags for the whole process anyway.
-  for (const flag of [...V8_FLAGS, ...BRIEF_V8_FLAGS, ...TEST_V8_FLAGS, ...HEAP_FLAGS])
+  for (const flag of [
+    ...BASE_V8_FLAGS,
+    ...SHORT_LIVED_THREAD_V8_FLAGS,
+    ...TEST_V8_FLAGS,
+    ...HEAP_FLAGS,
+  ])
     setFlagsFromString(flag);
   // Reading certificates triples the cost of starting Node, and no test uses the network.
   delete process.env.NODE_EXTRA_CA_CERTS;

@@ -1,7 +1,11 @@
 // What an idle and healthy cluster must do by itself: leave a joint configuration, and replace a hung leader.
 
 import { describe, expect, it } from 'vitest';
-import { countedWarnings, shownWarning, warningLines } from '../../apps/cli/report/warnings.ts';
+import {
+  warningCountsOfRun,
+  warningWithCommand,
+  warningLines,
+} from '../../apps/cli/report/warnings.ts';
 import type { TestResult } from '../../dsl/index.ts';
 import { CORE } from '../../sim/index.ts';
 import { PLAIN } from '../../sim/view/index.ts';
@@ -59,7 +63,7 @@ describe('a leader whose disk hangs, in a library that promises nothing about th
     expect([result.verdict, ...warnedOf(result)]).toEqual(['passed', 'full-disk']);
     expect(result.gaps?.map(({ code }) => code) ?? []).not.toContain('full-disk/not-promised');
     const replay = { file: 'a.raft', seed: '1', line: null, name: null };
-    const shown = shownWarning(countedWarnings(result, 0)[0], replay);
+    const shown = warningWithCommand(warningCountsOfRun(result, 0)[0], replay);
     expect(shown.command).not.toContain('--fail-on');
     expect(warningLines([shown], PLAIN, Infinity).join('\n')).toMatchInlineSnapshot(`
       "warnings that --fail-on does not make fail, each with a command that shows it:

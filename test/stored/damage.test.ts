@@ -4,7 +4,7 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
-import { sealed } from '../../apps/system/files/seal.ts';
+import { withStatementChecksum } from '../../apps/system/files/seal.ts';
 import { ticketOf } from '../../fuzz/index.ts';
 import { drawBetween, saltOf } from '../../sim/index.ts';
 import { decodeLink, encodeLink, packRun, unpackRun } from '../../apps/web/data/index.ts';
@@ -69,7 +69,7 @@ test.each([1, 2])('a damaged campaign of format %d is refused, and kept', async 
 });
 
 slow.test('a damaged saved failure never counts as fixed, and is kept', async () => {
-  const whole = sealed(
+  const whole = withStatementChecksum(
     'edition 0.6\nplan\ncluster of 3\ntick 30\ncrash 0\ncrash 1\ntick 50\ncheck one leader\n',
   );
   for (const { text } of damaged(whole)) {

@@ -3,7 +3,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { sealed } from '../../apps/system/files/seal.ts';
+import { withStatementChecksum } from '../../apps/system/files/seal.ts';
 import { formatSource, parseFile, Session, TestRun } from '../../dsl/index.ts';
 import { readTicket, type RunSpec, ticketOf } from '../../fuzz/index.ts';
 import { createCluster } from '../../index.ts';
@@ -184,7 +184,7 @@ describe('a campaign', () => {
 });
 
 test('a saved failure may be commented and get other line ends, but not lose a line', async () => {
-  const text = sealed('edition 0.6\ncluster of 1\ntick 5\n');
+  const text = withStatementChecksum('edition 0.6\ncluster of 1\ntick 5\n');
   const folder = folderWith({
     'a.raft': `# mine\n${text}`.replaceAll('\n', '\r\n'),
     'b.raft': text.slice(0, -7),

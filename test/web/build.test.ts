@@ -3,7 +3,10 @@ import { readFileSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { runInNewContext } from 'node:vm';
 import { expect, test } from 'vitest';
-import { isCurrent, stampOf } from '../../apps/system/page/stamp.ts';
+import {
+  areModificationTimesUnchanged,
+  modificationTimesJson,
+} from '../../apps/system/page/stamp.ts';
 import { licencesOf } from '../../tools/build/index.ts';
 import { viewerHtml } from '../../apps/web/build/shell.ts';
 import { folderWith } from '../cli/surroundings.ts';
@@ -37,11 +40,11 @@ test('every bundled package needs a licence', () => {
 
 test('a build is stale once a source changes, even to an older one', () => {
   const folder = folderWith({ 'main.ts': '' });
-  expect(isCurrent(folder, 'stamp')).toBe(false);
-  writeFileSync(join(folder, 'stamp'), stampOf(folder, ['main.ts']));
-  expect(isCurrent(folder, 'stamp')).toBe(true);
+  expect(areModificationTimesUnchanged(folder, 'stamp')).toBe(false);
+  writeFileSync(join(folder, 'stamp'), modificationTimesJson(folder, ['main.ts']));
+  expect(areModificationTimesUnchanged(folder, 'stamp')).toBe(true);
   utimesSync(join(folder, 'main.ts'), 1, 1);
-  expect(isCurrent(folder, 'stamp')).toBe(false);
+  expect(areModificationTimesUnchanged(folder, 'stamp')).toBe(false);
 });
 
 test.each(['package-lock.json', 'apps/web/package-lock.json'])(

@@ -9,14 +9,19 @@ import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { parseArgs } from 'node:util';
 import { Redis } from 'ioredis';
-import { type Job, JOB_RUNS_MAX, queueNameOf, VERSION } from '../../apps/cli/fleet/jobs.ts';
-import type { RangeSummary } from '../../apps/cli/fuzz/schemas.ts';
-import { identityOf } from '../../apps/cli/fuzz/subject.ts';
-import { TASKS } from '../../apps/cli/fuzz/threads/tasks.ts';
-import { loadModules } from '../../apps/system/engine-loader.ts';
-import { Address } from '../../apps/system/queue/address.ts';
-import { consume, type JobResult } from '../../apps/system/queue/consumer.ts';
-import { Heartbeat } from '../../apps/system/workers/index.ts';
+import {
+  type Job,
+  JOB_RUNS_MAX,
+  queueNameOf,
+  JOB_FORMAT_VERSION,
+} from '../../apps/cli/fleet/jobs.ts';
+import type { RunRangeSummary } from '../../apps/cli/fuzz/schemas.ts';
+import { raftIdentityOf } from '../../apps/cli/fuzz/subject.ts';
+import { WORKER_TASKS } from '../../apps/cli/fuzz/threads/tasks.ts';
+import { loadEngineModules } from '../../apps/system/engine-loader.ts';
+import { RedisAddress } from '../../apps/system/queue/address.ts';
+import { consumeQueueJobs, type QueueJobResult } from '../../apps/system/queue/consumer.ts';
+import { ThreadHeartbeat } from '../../apps/system/workers/index.ts';
 import { grouped } from '../../sim/view/index.ts';
 import { progress, root, wholeNumber } from './processes.ts';
 import { RedisServer } from './redis.ts';
@@ -101,22 +106,31 @@ async function compareWorkers(runs: number, rounds: number): Promise<void> {
 
 /** Answers every job at once with the summary of real runs, until the signal comes. */
 async function simulateWorkers(signal: AbortSignal): Promise<void> {
-  const modules = await loadModules();
-  const identity = await identityOf({ modules, tested: {}, names: { bug: null } });
-  let sample: RangeSummary['totals'] | undefined;
-  const work = (data: unknown): Promise<JobResult> => {
+  const modules = await loadEngineModules();
+  const identity = await raftIdentityOf({ modules, tested: {}, names: { bug: null } });
+  let sample: RunRangeSummary['totals'] | undefined;
+  const work = (data: unknown): Promise<QueueJobResult> => {
     const job = data as Extract<Job, { range: unknown }>;
-    sample ??= TASKS.batch(modules, { ...job, from: 0, to: JOB_RUNS_MAX }, new Heartbeat())?.totals;
+    sample ??= WORKER_TASKS.batch(
+      modules,
+      { ...job, from: 0, to: JOB_RUNS_MAX },
+      new ThreadHeartbeat(),
+    )?.totals;
     const totals = { ...sample, runs: job.range.to - job.range.from };
-    return Promise.resolve({ answer: { version: VERSION, summary: { totals, different: [] } } });
+    return Promise.resolve({
+      answer: { version: JOB_FORMAT_VERSION, summary: { totals, different: [] } },
+    });
   };
   const card = { name: 'simulated', jobs: SIMULATED_JOBS, tests: identity.name };
   const queue = {
-    address: new Address(server.url),
+    address: new RedisAddress(server.url),
     name: queueNameOf(identity),
     patienceMs: 60_000,
   };
-  await consume({ ...queue, card, signal, note: progress, onReady: () => undefined }, work);
+  await consumeQueueJobs(
+    { ...queue, card, signal, note: progress, onReady: () => undefined },
+    work,
+  );
 }
 
 /** The first size pays for the start, so the rates are those of what the second has more. */

@@ -4,8 +4,8 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { loadModules, type Modules } from '../../apps/system/engine-loader.ts';
-import { statementsIn } from '../../apps/system/failures/statements.ts';
+import { loadEngineModules, type EngineModules } from '../../apps/system/engine-loader.ts';
+import { countStatements } from '../../apps/system/failures/statements.ts';
 import { bugKeyOf } from '../../sim/index.ts';
 import { sumOf } from './measurement.ts';
 import { built, progress, root, UsageError, wholeNumber } from './processes.ts';
@@ -106,21 +106,21 @@ async function scenariosIn(out: string, adapter: string): Promise<Scenario[]> {
   const texts = names
     .filter((name) => !name.endsWith('.plan.raft') || !names.includes(name.replace('.plan', '')))
     .map((name) => readFileSync(join(out, name), 'utf8'));
-  const modules = await loadModules({ adapter }, root);
+  const modules = await loadEngineModules({ adapter }, root);
   try {
     return texts.map((text) => {
       const bug = bugOf(modules, text, '1');
       const seedless = text.replace(/^seed .*\n/m, '');
       const hits = UNSEEN_SEEDS.filter((seed) => bugOf(modules, seedless, seed) === bug);
       const isReliable = bug !== undefined && hits.length >= HITS_MIN;
-      return { statements: statementsIn(text), isReliable, hasSeed: seedless !== text };
+      return { statements: countStatements(text), isReliable, hasSeed: seedless !== text };
     });
   } finally {
     modules.raft?.end();
   }
 }
 
-function bugOf(modules: Modules, text: string, seed: string): string | undefined {
+function bugOf(modules: EngineModules, text: string, seed: string): string | undefined {
   const test = modules.parseFile('scenario.raft', text).tests.at(0);
   if (test === undefined) throw new Error(`a saved scenario does not parse:\n${text}`);
   const run = new modules.TestRun(test, { raft: modules.raft, seed });

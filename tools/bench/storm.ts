@@ -2,7 +2,7 @@
 // faults, or with an earlier commit, in turns.
 
 import { parseArgs } from 'node:util';
-import { V8_FLAGS } from '../../apps/system/workers/v8-flags.ts';
+import { BASE_V8_FLAGS } from '../../apps/system/workers/v8-flags.ts';
 import { type Measurement, sumOf, undisturbed } from './measurement.ts';
 import { compile, inTurns, outputOf, runBench, wholeNumber } from './processes.ts';
 import { ratioText, spreadOf, table, thousands, undisturbedRate } from './report.ts';
@@ -43,7 +43,7 @@ function main(): void {
   ].map(String);
   const commands = [
     [compile('sketch'), '100000', '30000', 'storm', 'checked'],
-    [...V8_FLAGS, compile('storm-runs'), ...sizes],
+    [...BASE_V8_FLAGS, compile('storm-runs'), ...sizes],
     ...(against === undefined
       ? []
       : [[...flagsAt(against), compile('storm-runs', against), ...sizes]]),
@@ -67,7 +67,7 @@ function main(): void {
 /** Each commit is measured as its fuzz sessions run, and the early ones set no flags. */
 function flagsAt(revision: string): readonly string[] {
   const places = ['apps/system', 'system', 'cli'].map((folder) => `${folder}/workers/v8-flags.ts`);
-  return outputOf('git', ['ls-tree', revision, ...places]) === '' ? [] : V8_FLAGS;
+  return outputOf('git', ['ls-tree', revision, ...places]) === '' ? [] : BASE_V8_FLAGS;
 }
 
 /** Runs differ tenfold, so each is compared only with itself in the other rounds. */

@@ -7,8 +7,11 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { relative } from 'node:path';
 import { globSync } from 'tinyglobby';
-import { builtPage } from '../../apps/system/page/built.ts';
-import { isCurrent, stampOf } from '../../apps/system/page/stamp.ts';
+import { loadOrBuildPage } from '../../apps/system/page/built.ts';
+import {
+  areModificationTimesUnchanged,
+  modificationTimesJson,
+} from '../../apps/system/page/stamp.ts';
 
 const CONFIG = 'tsconfig.build.json';
 const flags = process.argv.slice(2);
@@ -16,10 +19,15 @@ const { include } = JSON.parse(readFileSync(CONFIG, 'utf8')) as { include: strin
 
 /** The stamp is written last, so an interrupted build has none. */
 function keepCurrent(product: string, stampFile: string, build: () => void): void {
-  if (!flags.includes('--always') && isCurrent('.', stampFile) && existsSync(product)) return;
+  if (
+    !flags.includes('--always') &&
+    areModificationTimesUnchanged('.', stampFile) &&
+    existsSync(product)
+  )
+    return;
   const sources = globSync([...include, 'apps/web/data'], { ignore: ['**/node_modules'] });
   const settings = globSync(['package{,-lock}.json', 'tsconfig*.json']);
-  const stamp = stampOf('.', [...sources, ...settings]);
+  const stamp = modificationTimesJson('.', [...sources, ...settings]);
   rmSync(stampFile, { force: true });
   build();
   writeFileSync(stampFile, stamp);
@@ -59,6 +67,6 @@ keepCurrent('dist/command/main.js', 'dist/build.stamp', buildCommand);
 if (!flags.includes('--command'))
   keepCurrent('dist/index.d.ts', 'dist/types.stamp', buildDeclarations);
 if (flags.includes('--page') || (flags.length === 0 && isForAnotherProject())) {
-  await builtPage('playground');
-  await builtPage('viewer');
+  await loadOrBuildPage('playground');
+  await loadOrBuildPage('viewer');
 }

@@ -1,8 +1,8 @@
 // The generated part of docs/reference/commands.md, from the definitions that `--help` prints.
 
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
-import { exitHelp } from '../../apps/cli/exit-help.ts';
-import { groupedFlags } from '../../apps/cli/help-groups.ts';
+import { exitStatusHelp } from '../../apps/cli/exit-help.ts';
+import { groupFlagsForHelp } from '../../apps/cli/help-groups.ts';
 import { createProgram } from '../../apps/cli/program.ts';
 import { recordingHost } from './recording-host.ts';
 import { type Cells, code, table } from './table.ts';
@@ -23,7 +23,7 @@ function sectionOf(command: CommandUnknownOpts): string {
     .visibleArguments(command)
     .map((argument): Cells => [code(argument.name()), asProse(help.argumentDescription(argument))]);
   const options = help.visibleOptions(command).filter(({ long }) => long !== '--help');
-  const optionTables = [...groupedFlags(options)]
+  const optionTables = [...groupFlagsForHelp(options)]
     .filter(([, group]) => group.length > 0)
     .map(([heading, group]) =>
       table(
@@ -47,7 +47,7 @@ function notesOf(command: CommandUnknownOpts): string {
   command.configureOutput({ writeOut: (text) => (printed += text) }).outputHelp();
   return printed
     .slice(command.helpInformation().length)
-    .replace(exitHelp(command.name()), '')
+    .replace(exitStatusHelp(command.name()), '')
     .replace(/^\S.*/gm, asProse)
     .replace(/(^ {2}.*\n)+/gm, (lines) => `\n\`\`\`text\n${lines.replace(/^ {2}/gm, '')}\`\`\`\n`);
 }

@@ -14,7 +14,7 @@ import type {
 import type { RandomProfile } from '../../dsl/index.ts';
 import type { Limits } from '../../dsl/index.ts';
 import type { NodeEventKind, PacketKind, World } from '../../sim/index.ts';
-import type { EXIT } from '../../apps/system/exit.ts';
+import type { EXIT_STATUS } from '../../apps/system/exit.ts';
 
 type Glossary<Word extends string> = Readonly<Record<Word, string>>;
 
@@ -179,7 +179,7 @@ export const LIMITS: Glossary<keyof Limits> = {
   diagnostics: 'errors reported for a file',
 };
 
-export const EXITS: Glossary<keyof typeof EXIT> = {
+export const EXITS: Glossary<keyof typeof EXIT_STATUS> = {
   ok: 'Everything passed.',
   failed:
     'A test failed, a history is not linearizable, or `fmt --check` found an unformatted file.',

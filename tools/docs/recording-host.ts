@@ -1,7 +1,7 @@
-import type { Host } from '../../apps/system/host.ts';
+import type { CommandHost } from '../../apps/system/host.ts';
 
 /** A host without a terminal or input, which appends a command's standard output to `written`. */
-export function recordingHost(written: string[]): Host {
+export function recordingHost(written: string[]): CommandHost {
   const plain = {
     ready: () => Promise.resolve(),
     terminal: false,

@@ -27,7 +27,7 @@ import {
 import { FAULT_KINDS } from '../../fuzz/index.ts';
 import { CAPABILITIES } from '../../sim/index.ts';
 import { CAPABILITIES as DECLARED } from '../../sim/protocol/messages.ts';
-import { EXIT } from '../../apps/system/exit.ts';
+import { EXIT_STATUS } from '../../apps/system/exit.ts';
 import { STORIES } from '../../apps/web/content/index.ts';
 import { BEHAVIOUR_TABLES } from './behaviours.ts';
 import { commandReference } from './commands.ts';
@@ -142,7 +142,7 @@ const TABLES: Readonly<Record<string, () => string>> = {
     table(
       ['status', 'meaning'],
       Object.entries(glossary.EXITS).map(([name, meaning]) => [
-        `${EXIT[name as keyof typeof EXIT]}`,
+        `${EXIT_STATUS[name as keyof typeof EXIT_STATUS]}`,
         meaning,
       ]),
     ),

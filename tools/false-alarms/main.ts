@@ -5,7 +5,7 @@ import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { Command, InvalidArgumentError } from '@commander-js/extra-typings';
 import { grouped } from '../../sim/index.ts';
-import { WorkerPool, workerFile } from '../../apps/system/workers/index.ts';
+import { WorkerPool, threadEntryUrl } from '../../apps/system/workers/index.ts';
 import type { OddRun } from './sweep.ts';
 
 /** Runs that a thread makes at a time. */
@@ -22,7 +22,7 @@ const { runs, first, jobs, out } = new Command('npm run false-alarms --')
   .parse()
   .opts();
 
-const worker = workerFile('sweep-worker', import.meta.url);
+const worker = threadEntryUrl('sweep-worker', import.meta.url);
 const pool = new WorkerPool<readonly number[], OddRun[]>({ worker, jobs });
 const uncheckedRuns = new Map<string, number>();
 let next = first;

@@ -1,6 +1,6 @@
 // The guide's examples of membership changes and snapshots, which every library must be able to run.
 
-import { engineOf, loadModules } from '../../apps/system/engine-loader.ts';
+import { createEngineFrom, loadEngineModules } from '../../apps/system/engine-loader.ts';
 import { runToEnd } from '../../apps/system/execute.ts';
 import { parseFile, type TestCase, type TestResult } from '../../dsl/index.ts';
 import { NEWEST_EDITION } from '../../sim/index.ts';
@@ -30,7 +30,7 @@ const SEEDS = ['1', '2', '3', '4', '5'];
 
 /** The examples that neither pass on a library nor meet a bug of its list, with several seeds. */
 export async function guideProblems(program: Program): Promise<string[]> {
-  const modules = await loadModules({
+  const modules = await loadEngineModules({
     adapter: program.adapter,
     known: listOf(program),
     verifiesLater: true,
@@ -45,7 +45,7 @@ export async function guideProblems(program: Program): Promise<string[]> {
 /** The same for a library that is running already. */
 export async function exampleProblems(
   { id }: Program,
-  modules: Awaited<ReturnType<typeof loadModules>>,
+  modules: Awaited<ReturnType<typeof loadEngineModules>>,
   seeds: readonly string[],
 ): Promise<string[]> {
   const { signal } = new AbortController();
@@ -53,7 +53,7 @@ export async function exampleProblems(
   for (const test of guideExamples()) {
     for (const seed of seeds) {
       const result = await runToEnd(
-        engineOf(modules).start(test, { seed, trace: false }),
+        createEngineFrom(modules).start(test, { seed, trace: false }),
         signal,
         {},
       );

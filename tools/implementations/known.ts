@@ -2,14 +2,14 @@
 
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { shownPath } from '../../apps/system/files/port.ts';
+import { displayPathOf } from '../../apps/system/files/port.ts';
 import {
-  type KnownCase,
-  type KnownEntry,
-  readKnownFile,
-  UNEXPLAINED,
+  type KnownBugCase,
+  type KnownBugEntry,
+  readKnownBugList,
+  PLACEHOLDER_REASON_PREFIX,
 } from '../../apps/system/known/format.ts';
-import { scenarioPath } from '../../apps/system/known/scenarios.ts';
+import { scenarioPathOfCase } from '../../apps/system/known/scenarios.ts';
 import type { EditionName } from '../../sim/index.ts';
 import { type Impact, IMPACTS, type Label, labelOf } from './labels/index.ts';
 import type { Program } from './programs.ts';
@@ -18,7 +18,7 @@ import type { Program } from './programs.ts';
 export const LISTS_EDITION: EditionName = '0.8';
 
 /** An entry of a program's list. */
-export interface Listed extends KnownEntry, Label {
+export interface Listed extends KnownBugEntry, Label {
   readonly program: Program;
 }
 
@@ -46,13 +46,13 @@ export function listOf({ id }: Program): string {
 /** The edition of the list's newest rates, and so that of the figures in `measured/`. */
 export function editionOf(program: Program): EditionName {
   const file = listOf(program);
-  return readKnownFile(file, file).rates?.at(-1)?.edition ?? LISTS_EDITION;
+  return readKnownBugList(file, file).rates?.at(-1)?.edition ?? LISTS_EDITION;
 }
 
 /** Throws if an entry has no label. */
 export function entriesOf(program: Program): Listed[] {
   const file = listOf(program);
-  const { findings } = readKnownFile(file, file);
+  const { findings } = readKnownBugList(file, file);
   return findings.map((entry) => {
     const label = labelOf(program, entry.title ?? '');
     if (label === undefined) throw new Error(unlabelled(program).join('\n'));
@@ -63,8 +63,8 @@ export function entriesOf(program: Program): Listed[] {
 /** A problem for each entry that lacks a title or a label. */
 export function unlabelled(program: Program): string[] {
   const file = listOf(program);
-  return readKnownFile(file, file).findings.flatMap(({ title, reason }) => {
-    if (title === undefined || reason.startsWith(UNEXPLAINED))
+  return readKnownBugList(file, file).findings.flatMap(({ title, reason }) => {
+    if (title === undefined || reason.startsWith(PLACEHOLDER_REASON_PREFIX))
       return `${file}: trace this to a defect, and give it a title: ${reason}`;
     if (labelOf(program, title) !== undefined) return [];
     return `${file}: "${title}" has no label; say in tools/implementations/labels/${program.name}.ts how it was found, and whether upstream knows of it`;
@@ -81,8 +81,8 @@ export function impactOf(rule = ''): Impact | undefined {
   return IMPACTS.find((impact) => RULES[impact].includes(rule));
 }
 
-export function scenarioOf({ program }: Listed, one: KnownCase): string {
-  return shownPath(scenarioPath(resolve(listOf(program)), one), process.cwd());
+export function scenarioOf({ program }: Listed, one: KnownBugCase): string {
+  return displayPathOf(scenarioPathOfCase(resolve(listOf(program)), one), process.cwd());
 }
 
 /** The run that ends at an entry's worst user-visible failure, or else at its first violation. */

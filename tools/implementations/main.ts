@@ -14,7 +14,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
 import { setFlagsFromString } from 'node:v8';
-import { FLAGS_BY_WORKLOAD } from '../../apps/system/workers/v8-flags.ts';
+import { V8_FLAGS_BY_WORKLOAD } from '../../apps/system/workers/v8-flags.ts';
 import { DEFAULT_EDITION } from '../../sim/index.ts';
 import { demonstrationProblems } from './demonstrations.ts';
 import { byAdapter } from './findings.ts';
@@ -103,7 +103,7 @@ async function check(): Promise<void> {
 
 /** All libraries share this process, so that V8 compiles the simulator once. */
 async function checkSamples(): Promise<void> {
-  for (const flag of FLAGS_BY_WORKLOAD.varied) setFlagsFromString(flag);
+  for (const flag of V8_FLAGS_BY_WORKLOAD.varied) setFlagsFromString(flag);
   for (const program of PROGRAMS) {
     const found = await sampleProblems(program);
     problems.push(...found);

@@ -5,7 +5,7 @@ import { once } from 'node:events';
 import { closeSync, existsSync, mkdirSync, openSync, readFileSync, rmSync } from 'node:fs';
 import type { ResultCaveats } from '../../apps/cli/report/account.ts';
 import type { SuiteSummary } from '../../apps/cli/report/reporter.ts';
-import type { KnownSummary } from '../../apps/system/known/summary.ts';
+import type { KnownBugSummary } from '../../apps/system/known/summary.ts';
 import { editionOf, listOf, optionsOf } from './known.ts';
 import type { Program } from './programs.ts';
 
@@ -105,7 +105,7 @@ export function problemsOf(
   ];
 }
 
-export function staleLines(list: string, { stale }: KnownSummary): string[] {
+export function staleLines(list: string, { stale }: KnownBugSummary): string[] {
   return stale.map(
     ({ scenario, finding, problem }) =>
       `${list}: ${scenario} no longer shows ${finding}: ${problem}`,

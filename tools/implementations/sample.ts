@@ -1,10 +1,10 @@
 // Checks a part of a list, because `suite --known` runs every scenario of every bug.
 
 import { resolve } from 'node:path';
-import { engineOf, loadModules } from '../../apps/system/engine-loader.ts';
+import { createEngineFrom, loadEngineModules } from '../../apps/system/engine-loader.ts';
 import { runToEnd } from '../../apps/system/execute.ts';
-import type { KnownCase, KnownEntry } from '../../apps/system/known/format.ts';
-import { scenarioPath, shippedName } from '../../apps/system/known/scenarios.ts';
+import type { KnownBugCase, KnownBugEntry } from '../../apps/system/known/format.ts';
+import { scenarioPathOfCase, bundledScenarioOfCase } from '../../apps/system/known/scenarios.ts';
 import { failureLine, suiteTests } from '../designs/suite.ts';
 import { exampleProblems } from './guide.ts';
 import { editionOf, entriesOf, impactOf, listOf } from './known.ts';
@@ -17,8 +17,8 @@ const SUITE_SAMPLE = /\/commit\/(committed-survives-its-leader|figure-8|no-quoru
  * At least one case of a bug: those whose scenarios are in the suite, which changes often, or else the first.
  * A stall comes last, because it takes longest to show.
  */
-function sampledCases({ cases }: KnownEntry): KnownCase[] {
-  const inSuite = cases.filter((one) => shippedName(one) !== undefined);
+function sampledCases({ cases }: KnownBugEntry): KnownBugCase[] {
+  const inSuite = cases.filter((one) => bundledScenarioOfCase(one) !== undefined);
   if (inSuite.length > 0) return inSuite;
   return [cases.find(({ rule }) => impactOf(rule) !== 'stall') ?? cases[0]];
 }
@@ -27,7 +27,7 @@ function sampledCases({ cases }: KnownEntry): KnownCase[] {
 export async function sampleProblems(program: Program): Promise<string[]> {
   const list = listOf(program);
   const { adapter } = program;
-  const modules = await loadModules({ adapter, known: list, verifiesLater: true });
+  const modules = await loadEngineModules({ adapter, known: list, verifiesLater: true });
   const { known } = modules;
   if (known === undefined) throw new Error(`${list} was not loaded`);
   const { signal } = new AbortController();
@@ -35,12 +35,12 @@ export async function sampleProblems(program: Program): Promise<string[]> {
   const ofGuide: string[] = [];
   try {
     for (const one of entriesOf(program).flatMap(sampledCases)) {
-      const file = scenarioPath(resolve(list), one);
+      const file = scenarioPathOfCase(resolve(list), one);
       await known.verifyTest({ file, name: one.test ?? '' }, signal);
     }
     for (const test of suiteTests(SUITE_SAMPLE, editionOf(program))) {
       await known.verifyTest(test, signal);
-      const run = engineOf(modules).start(known.inSuite(test), { seed: '1', trace: false });
+      const run = createEngineFrom(modules).start(known.inSuite(test), { seed: '1', trace: false });
       const result = await runToEnd(run, signal, {});
       if (!['passed', 'skipped'].includes(result.verdict) && !known.match(result).isAccepted)
         unexplained.push(failureLine(result) ?? `why ${test.file} is ${result.verdict}`);

@@ -5,7 +5,7 @@ import { existsSync, renameSync, writeFileSync } from 'node:fs';
 import { globSync } from 'tinyglobby';
 import type * as Fuzz from '../../fuzz/index.ts';
 import type * as Data from '../../apps/web/data/index.ts';
-import type { KnownSummary } from '../../apps/system/known/summary.ts';
+import type { KnownBugSummary } from '../../apps/system/known/summary.ts';
 import { observeAction } from './action.ts';
 import { entriesOf } from './declarations.ts';
 import { contentsOf } from './junit.ts';
@@ -310,7 +310,7 @@ function totals(user: Workspace, name: string, { of, stderr }: Printed): void {
 }
 
 function staleText(summary: Record<string, unknown> | undefined): string | undefined {
-  const list = summary?.knownFindings as KnownSummary | undefined;
+  const list = summary?.knownFindings as KnownBugSummary | undefined;
   return list && `${list.stale.length} stale cases`;
 }
 

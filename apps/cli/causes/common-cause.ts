@@ -66,9 +66,9 @@ export async function findCommonCause<One extends FailureCase>(
   // A server's adapter that misreads the server's state may fail only a few tests, such as those
   // with deletes. So for a server, even one failure starts the search for a common cause.
   if (hasView ? cases.length === 0 : !isMany(cases)) return undefined;
-  const { adapterOf, findServerViewMismatch, tryCorrectedDeclarations } =
+  const { asAdapter, findServerViewMismatch, tryCorrectedDeclarations } =
     await import('./declarations.ts');
-  const adapter = adapterOf(raft);
+  const adapter = asAdapter(raft);
   const [largest] = [...new Set(cases.map(({ group }) => group))]
     .map((name) => cases.filter(({ group }) => group === name))
     .sort((one, other) => totalFailureCount(other) - totalFailureCount(one));
@@ -103,7 +103,7 @@ export async function findCommonCause<One extends FailureCase>(
     suggestedStage && circumstances.commandWith({ ...tested, stage: suggestedStage.stage });
   const remedy = suggestedStage
     ? { suggestedStage, command }
-    : remedyFor(finding, adapter?.hello.protocol, circumstances);
+    : suggestedRemedyFor(finding, adapter?.hello.protocol, circumstances);
   const cause = {
     count: totalFailureCount(largest),
     total,
@@ -125,7 +125,7 @@ function totalFailureCount(cases: readonly FailureCase[]): number {
  * Suggests a waiver of the violated rule or, if no rule can be waived, `check-adapter`. `protocol`
  * is the adapter's protocol version, and undefined for the built-in Raft.
  */
-function remedyFor(
+function suggestedRemedyFor(
   finding: Finding | undefined,
   protocol: number | undefined,
   { tested, commandWith }: CommonCauseSearchOptions,

@@ -15,13 +15,13 @@ import { yieldToEventLoop } from '../../system/host.ts';
 import type { CommonCause } from '../report/common-cause.ts';
 import type { FailureCase } from './common-cause.ts';
 
-const DECLARATION_PARTS = ['fixed', 'contract'] as const;
+const CORRECTABLE_HELLO_FIELDS = ['fixed', 'contract'] as const;
 
 type DeclarationCorrection = NonNullable<ConformanceResult['correction']> & {
   readonly seen: string;
 };
 
-interface CorrectionTrial<One> extends Required<
+interface CorrectedRerunResult<One> extends Required<
   Pick<CommonCause, 'declarations' | 'checked' | 'hello'>
 > {
   /**
@@ -31,7 +31,7 @@ interface CorrectionTrial<One> extends Required<
   readonly resolved: readonly One[];
 }
 
-export function adapterOf(raft: RaftFactory | undefined): Adapter | undefined {
+export function asAdapter(raft: RaftFactory | undefined): Adapter | undefined {
   return raft instanceof Adapter ? raft : undefined;
 }
 
@@ -73,12 +73,12 @@ export async function tryCorrectedDeclarations<One extends FailureCase>(
   adapter: Adapter,
   cases: readonly One[],
   signal: AbortSignal,
-): Promise<CorrectionTrial<One> | undefined> {
+): Promise<CorrectedRerunResult<One> | undefined> {
   try {
-    const all = await correctionsFor(adapter, signal);
+    const all = await findDeclarationCorrections(adapter, signal);
     if (all.length === 0) return undefined;
     const run = (some: readonly One[], corrections: readonly DeclarationCorrection[]) =>
-      runCorrected(adapter, corrections, some, signal);
+      rerunWithCorrections(adapter, corrections, some, signal);
     let ended = await run(cases, all);
     const smallest = ended.passed.at(0) ?? ended.skipped.at(0);
     if (smallest === undefined) return undefined;
@@ -110,13 +110,13 @@ export async function tryCorrectedDeclarations<One extends FailureCase>(
   }
 }
 
-async function runCorrected<One extends FailureCase>(
+async function rerunWithCorrections<One extends FailureCase>(
   adapter: Adapter,
   corrections: readonly DeclarationCorrection[],
   cases: readonly One[],
   signal: AbortSignal,
 ): Promise<{ ran: number; passed: One[]; skipped: One[] }> {
-  const corrected = new Adapter(adapter.open, (hello) => withCorrections(hello, corrections));
+  const corrected = new Adapter(adapter.open, (hello) => helloWithCorrections(hello, corrections));
   const ended = { ran: 0, passed: [] as One[], skipped: [] as One[] };
   try {
     for (const one of cases) {
@@ -132,14 +132,14 @@ async function runCorrected<One extends FailureCase>(
   }
 }
 
-async function correctionsFor(
+async function findDeclarationCorrections(
   adapter: Adapter,
   signal: AbortSignal,
 ): Promise<DeclarationCorrection[]> {
   const corrections: DeclarationCorrection[] = [];
   const connection = adapter.open();
   try {
-    for (const part of DECLARATION_PARTS) {
+    for (const part of CORRECTABLE_HELLO_FIELDS) {
       for (const { correction, answered = '', failure } of checkConformance(
         connection,
         `${part}.`,
@@ -155,7 +155,7 @@ async function correctionsFor(
   }
 }
 
-function withCorrections(
+function helloWithCorrections(
   hello: HelloAnswer,
   corrections: readonly DeclarationCorrection[],
 ): HelloAnswer {
@@ -176,8 +176,8 @@ function correctedHelloJson(
   hello: HelloAnswer,
   corrections: readonly DeclarationCorrection[],
 ): string {
-  const corrected = withCorrections(hello, corrections);
-  return DECLARATION_PARTS.filter((part) => corrections.some((one) => one.part === part))
+  const corrected = helloWithCorrections(hello, corrections);
+  return CORRECTABLE_HELLO_FIELDS.filter((part) => corrections.some((one) => one.part === part))
     .map(
       (part) => `"${part}": ${JSON.stringify(corrected[part], null, 1).replace(/\s*\n\s*/g, ' ')}`,
     )

@@ -3,8 +3,8 @@
 import { type Failure, printStatements, type TestCase, withValues } from '../../../dsl/index.ts';
 import { bugKeyOfSymptom, signatureOf, symptomOf } from '../../../sim/index.ts';
 import type { Engine, RunSettings } from '../../system/engine-loader.ts';
-import { isSilent, runToEnd } from '../../system/execute.ts';
-import { bySize } from '../report/by-cause.ts';
+import { isAdapterTimeout, runToEnd } from '../../system/execute.ts';
+import { compareByTestSize } from '../report/by-cause.ts';
 import { type CommonCause, waivableRuleOf } from '../report/common-cause.ts';
 import { failedOnlyByKnownBug, type TestOutcome } from '../report/reporter.ts';
 import { unrefutedStageSuggestion } from '../report/suggested-stage.ts';
@@ -40,11 +40,11 @@ export class FailuresByCause {
   ): Promise<CommonCause | undefined> {
     const { signal } = circumstances;
     const cases = [...this.tests]
-      .sort(([one], [other]) => bySize(one, other))
+      .sort(([one], [other]) => compareByTestSize(one, other))
       .map(([outcome, test]) => {
         const { failure, unreached, seed } = outcome.result;
         const runOn: FailureCase['runOn'] = async (raft) =>
-          isSilent(outcome.result)
+          isAdapterTimeout(outcome.result)
             ? undefined
             : runToEnd(
                 this.engine.start(test, { ...settings, seed, trace: false, raft }),

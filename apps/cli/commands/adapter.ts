@@ -1,7 +1,7 @@
 // Declares `init` and `check-adapter`, the commands that connect a Raft library.
 
-import { adapterTimeoutOption, nonEmpty, type CommandContext } from '../commander.ts';
-import { stageOption, stderrOption } from '../shared-options.ts';
+import { adapterTimeoutOption, parseNonEmpty, type CommandContext } from '../commander.ts';
+import { stageOption, stderrOutOption } from '../shared-options.ts';
 
 const INIT_HELP = `
 The project includes a small example Raft, so it runs without changes. In a folder
@@ -23,7 +23,7 @@ Examples:
   whitewater init python test/raft-adapter --config
   whitewater init --update`;
 
-export function addInit({ program, host, onStatus }: CommandContext): void {
+export function addInitCommand({ program, host, onStatus }: CommandContext): void {
   program
     .command('init')
     .description(
@@ -32,7 +32,7 @@ export function addInit({ program, host, onStatus }: CommandContext): void {
     )
     .summary('write a first test, or an adapter for your Raft implementation')
     .argument('[language]', 'go, rust, java, python, typescript or c')
-    .argument('[folder]', 'where to write it', nonEmpty, 'whitewater-adapter')
+    .argument('[folder]', 'where to write it', parseNonEmpty, 'whitewater-adapter')
     .option('--server', 'for a Raft that opens its own sockets (go, python or typescript)')
     .option(
       '--config',
@@ -43,14 +43,14 @@ export function addInit({ program, host, onStatus }: CommandContext): void {
     .addHelpText('after', INIT_HELP)
     .action(async (language, folder, typed, { args }) => {
       if (typed.update) {
-        const { updateCommand } = await import('../init/update.ts');
-        onStatus(await updateCommand(args, typed, host));
+        const { updateKitCommand } = await import('../init/update.ts');
+        onStatus(await updateKitCommand(args, typed, host));
         return;
       }
-      const { firstTestCommand, initCommand } = await import('../init/command.ts');
-      const { guideCommand, isGuide } = await import('../init/guides.ts');
-      if (language === undefined) onStatus(firstTestCommand(typed, host));
-      else if (isGuide(language)) onStatus(guideCommand(language, folder, typed, host));
+      const { initFirstTestCommand, initCommand } = await import('../init/command.ts');
+      const { initGuideCommand, isGuideName } = await import('../init/guides.ts');
+      if (language === undefined) onStatus(initFirstTestCommand(typed, host));
+      else if (isGuideName(language)) onStatus(initGuideCommand(language, folder, typed, host));
       else onStatus(initCommand(language, folder, typed, host));
     });
 }
@@ -64,7 +64,7 @@ Examples:
   whitewater check-adapter "python3 my_adapter.py --verbose"
   whitewater check-adapter ./my-adapter --grep "a vote" --trace`;
 
-export function addCheckAdapter({ program, host, onStatus }: CommandContext): void {
+export function addCheckAdapterCommand({ program, host, onStatus }: CommandContext): void {
   program
     .command('check-adapter')
     .description(
@@ -76,17 +76,17 @@ export function addCheckAdapter({ program, host, onStatus }: CommandContext): vo
       '[command]',
       'the adapter with its arguments, in quotes (default: the one in whitewater.config.json)',
     )
-    .option('-g, --grep <text>', 'run only checks whose name contains this text', nonEmpty)
+    .option('-g, --grep <text>', 'run only checks whose name contains this text', parseNonEmpty)
     .option('--trace', 'print every call and answer')
     .addOption(stageOption())
     .addOption(adapterTimeoutOption())
-    .addOption(stderrOption())
+    .addOption(stderrOutOption())
     .option('--json', 'print one JSON object per line')
     .addHelpText('after', CHECK_ADAPTER_HELP)
     .action(async (command, typed) => {
       const { checkAdapterCommand } = await import('../check-adapter.ts');
-      const { projectAdapter } = await import('../project-options.ts');
-      const tested = command === undefined ? projectAdapter(host.folder) : { adapter: command };
+      const { readProjectAdapter } = await import('../project-options.ts');
+      const tested = command === undefined ? readProjectAdapter(host.folder) : { adapter: command };
       const project = 'project' in tested ? tested.project : undefined;
       const stage = typed.stage ?? project?.stage?.value;
       const { buildAndTrackCode } = await import('../build-first.ts');

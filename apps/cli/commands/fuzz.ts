@@ -1,31 +1,31 @@
 // Declares `fuzz`, `merge` and `worker`, the commands of a fuzz session.
 
 import { Option } from '@commander-js/extra-typings';
-import { bugOption } from '../../system/clone.ts';
+import { plantedBugOption } from '../../system/clone.ts';
 import {
   adapterOption,
   adapterTimeoutOption,
   builtInOption,
   editionOption,
-  nonEmpty,
+  parseNonEmpty,
   type CommandContext,
-  wholeNumber,
+  wholeNumberParser,
 } from '../commander.ts';
-import { FUZZ_REPORTERS } from '../run/options.ts';
+import { FUZZ_REPORTER_NAMES } from '../run/options.ts';
 import {
-  causeOption,
+  noCauseOption,
   failOnOption,
   htmlOption,
-  knownOption,
+  knownBugsOption,
   queueOption,
   queueTimeoutOption,
-  RUNS_MAX,
+  MAX_RUNS_FLAG_VALUE,
   stageOption,
-  stderrOption,
-  updateKnownOption,
+  stderrOutOption,
+  updateKnownBugsOption,
   verboseOption,
   waiveOption,
-  withShapeOptions,
+  addRandomRunOptions,
 } from '../shared-options.ts';
 
 const FUZZ_HELP = `
@@ -49,8 +49,8 @@ Examples:
   whitewater fuzz --runs 80000 --shard 2/8 --out shard-2
   whitewater fuzz --runs 1000000 --queue redis://queue.example`;
 
-export function addFuzz({ program, host, onStatus }: CommandContext): void {
-  withShapeOptions(program.command('fuzz'))
+export function addFuzzCommand({ program, host, onStatus }: CommandContext): void {
+  addRandomRunOptions(program.command('fuzz'))
     .description('search for bugs with random faults, and shrink what fails')
     .argument('[file...]', 'repeat these tests with one more fault; files, folders or FILE:LINE')
     .option('--suite', 'repeat the tests of the suite with one more fault')
@@ -59,21 +59,21 @@ export function addFuzz({ program, host, onStatus }: CommandContext): void {
     .option(
       '-n, --runs <count>',
       'number of runs (default: 1000, or as many as fit the time limit)',
-      wholeNumber(1, RUNS_MAX),
+      wholeNumberParser(1, MAX_RUNS_FLAG_VALUE),
     )
-    .option('--minutes <count>', 'time limit, not counting shrinking', wholeNumber(1, 1e6))
+    .option('--minutes <count>', 'time limit, not counting shrinking', wholeNumberParser(1, 1e6))
     .option('-s, --seed <seed>', 'a number, a word, or `random` to generate one', '1')
     .option('--bail', 'stop at the first run that fails')
-    .option('--out <folder>', 'where to save bugs', nonEmpty, 'whitewater-out')
+    .option('--out <folder>', 'where to save bugs', parseNonEmpty, 'whitewater-out')
     .addOption(htmlOption())
     .addOption(verboseOption())
     .option('-p, --profile <name>', 'which faults and operations can occur', 'everything')
     .addOption(
       new Option('--seconds <count>', 'like --minutes, in seconds')
-        .argParser(wholeNumber(1, 6e7))
+        .argParser(wholeNumberParser(1, 6e7))
         .conflicts('minutes'),
     )
-    .option('-j, --jobs <count>', 'threads (default: one for each core)', wholeNumber(1, 256))
+    .option('-j, --jobs <count>', 'threads (default: one for each core)', wholeNumberParser(1, 256))
     .option('--shard <part>', 'run only this shard, such as 2/8; `merge` combines the shards')
     .addOption(
       queueOption('distribute the runs to workers through this Redis server').conflicts('shard'),
@@ -86,7 +86,7 @@ export function addFuzz({ program, host, onStatus }: CommandContext): void {
     .option(
       '--shrink-runs <count>',
       'runs for shrinking each bug (default: about as long as the search)',
-      wholeNumber(1, RUNS_MAX),
+      wholeNumberParser(1, MAX_RUNS_FLAG_VALUE),
     )
     .option(
       '--coverage',
@@ -99,16 +99,16 @@ export function addFuzz({ program, host, onStatus }: CommandContext): void {
       ),
     )
     .addOption(adapterTimeoutOption())
-    .addOption(bugOption())
+    .addOption(plantedBugOption())
     .addOption(new Option('--json', 'print one JSON object per line').conflicts('reporter'))
-    .addOption(new Option('--reporter <name>', 'format of the report').choices(FUZZ_REPORTERS))
-    .addOption(causeOption())
+    .addOption(new Option('--reporter <name>', 'format of the report').choices(FUZZ_REPORTER_NAMES))
+    .addOption(noCauseOption())
     .addOption(stageOption())
     .addOption(failOnOption())
     .addOption(waiveOption())
-    .addOption(knownOption())
-    .addOption(updateKnownOption())
-    .addOption(stderrOption())
+    .addOption(knownBugsOption())
+    .addOption(updateKnownBugsOption())
+    .addOption(stderrOutOption())
     .addHelpText('after', FUZZ_HELP)
     .action(async (files, typed) => {
       const { fuzzCommand } = await import('../fuzz-command.ts');
@@ -126,25 +126,25 @@ Examples:
   whitewater merge shard-1 shard-2 --out merged
   whitewater merge downloads --adapter ./my-adapter --reporter markdown`;
 
-export function addMerge({ program, host, onStatus }: CommandContext): void {
+export function addMergeCommand({ program, host, onStatus }: CommandContext): void {
   program
     .command('merge')
     .description('combine the shards of a fuzz session')
     .argument('<folder...>', 'the --out folders of `fuzz --shard`, or a folder above them')
     .addOption(adapterOption())
     .addOption(builtInOption())
-    .option('--out <folder>', 'where to save bugs', nonEmpty, 'whitewater-out')
+    .option('--out <folder>', 'where to save bugs', parseNonEmpty, 'whitewater-out')
     .addOption(htmlOption())
     .addOption(verboseOption())
     .addOption(adapterTimeoutOption())
-    .addOption(bugOption())
+    .addOption(plantedBugOption())
     .addOption(new Option('--json', 'print one JSON object per line').conflicts('reporter'))
-    .addOption(new Option('--reporter <name>', 'format of the report').choices(FUZZ_REPORTERS))
-    .addOption(causeOption())
+    .addOption(new Option('--reporter <name>', 'format of the report').choices(FUZZ_REPORTER_NAMES))
+    .addOption(noCauseOption())
     .addOption(failOnOption('what the shards used'))
     .addOption(waiveOption())
-    .addOption(knownOption())
-    .addOption(updateKnownOption())
+    .addOption(knownBugsOption())
+    .addOption(updateKnownBugsOption())
     .addHelpText('after', MERGE_HELP)
     .action(async (folders, typed) => {
       const { mergeCommand } = await import('../shards/merge.ts');
@@ -161,19 +161,23 @@ Examples:
   whitewater worker --queue redis://queue.example
   whitewater worker --queue redis://queue.example --adapter ./my-adapter`;
 
-export function addWorker({ program, host, onStatus }: CommandContext): void {
+export function addWorkerCommand({ program, host, onStatus }: CommandContext): void {
   program
     .command('worker')
     .description('take fuzz runs from a Redis queue and execute them')
     .addOption(queueOption('the Redis server'))
     .addOption(queueTimeoutOption('as for `fuzz`; a job’s lock lasts a sixth of this time'))
-    .option('-j, --jobs <count>', 'processes (default: one for each core)', wholeNumber(1, 256))
+    .option(
+      '-j, --jobs <count>',
+      'processes (default: one for each core)',
+      wholeNumberParser(1, 256),
+    )
     .addOption(adapterOption())
     .addOption(builtInOption())
     .addOption(adapterTimeoutOption())
-    .addOption(bugOption())
+    .addOption(plantedBugOption())
     .option('--json', 'print one JSON object per line')
-    .addOption(stderrOption())
+    .addOption(stderrOutOption())
     .addHelpText('after', WORKER_HELP)
     .action(async (typed) => {
       const { workerCommand } = await import('../fleet/worker.ts');

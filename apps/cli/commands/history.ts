@@ -1,6 +1,6 @@
 // Declares `history`, the command that checks client histories from other systems.
 
-import { type CommandContext, wholeNumber } from '../commander.ts';
+import { type CommandContext, wholeNumberParser } from '../commander.ts';
 
 const HISTORY_HELP = `
 PATH is a file, a glob in quotes, - for standard input, or a folder to search
@@ -15,7 +15,7 @@ Examples:
   whitewater history results --json
   whitewater history 'results/**/*.jsonl' --budget 1000000`;
 
-export function addHistory({ program, host, onStatus }: CommandContext): void {
+export function addHistoryCommand({ program, host, onStatus }: CommandContext): void {
   program
     .command('history')
     .description('check client histories for linearizability')
@@ -23,7 +23,7 @@ export function addHistory({ program, host, onStatus }: CommandContext): void {
     .option(
       '--budget <steps>',
       'maximum number of search steps for each history',
-      wholeNumber(1, 1e12),
+      wholeNumberParser(1, 1e12),
     )
     .option('--keyed', 'each value is a pair of a key and a value')
     .option('--initial <value>', 'the value of every key at the start (default: nil)')

@@ -3,7 +3,7 @@
 import { Option } from '@commander-js/extra-typings';
 import type { CommandContext } from '../commander.ts';
 
-const HELP = `
+const LSP_HELP = `
 Your editor starts this command and exchanges JSON with it. It runs tests on the
 built-in Raft, and starts no program. docs/reference/editors.md has the
 setup for VS Code and Neovim.
@@ -12,7 +12,7 @@ Examples:
   whitewater lsp --stdio
   whitewater lsp --grammar > raft.tmLanguage.json`;
 
-export function addLsp({ program, host, onStatus }: CommandContext): void {
+export function addLspCommand({ program, host, onStatus }: CommandContext): void {
   program
     .command('lsp')
     .description('start the language server for your editor')
@@ -20,7 +20,7 @@ export function addLsp({ program, host, onStatus }: CommandContext): void {
     .addOption(new Option('--grammar', 'print the TextMate grammar as JSON').conflicts('stdio'))
     // Some editors pass this flag, and the language server library reads it itself.
     .addOption(new Option('--clientProcessId <id>').hideHelp())
-    .addHelpText('after', HELP)
+    .addHelpText('after', LSP_HELP)
     .action(async (typed) => {
       const { lspCommand } = await import('../lsp/command.ts');
       onStatus(await lspCommand(typed, host));

@@ -1,27 +1,27 @@
 // Declares `run` and `suite`, the commands that run tests.
 
 import { type Command, InvalidArgumentError, Option } from '@commander-js/extra-typings';
-import { bugOption } from '../../system/clone.ts';
+import { plantedBugOption } from '../../system/clone.ts';
 import {
   adapterOption,
   adapterTimeoutOption,
   builtInOption,
   editionOption,
-  nonEmpty,
+  parseNonEmpty,
   type CommandContext,
-  wholeNumber,
+  wholeNumberParser,
 } from '../commander.ts';
-import { REPORTERS, type SeedRange, TRACE_FORMS } from '../run/options.ts';
+import { REPORTER_NAMES, type SeedRange, TRACE_FORMS } from '../run/options.ts';
 import {
-  callsOption,
-  causeOption,
+  callsOutOption,
+  noCauseOption,
   failOnOption,
   htmlOption,
-  knownOption,
+  knownBugsOption,
   stageOption,
-  stderrOption,
-  traceFile,
-  updateKnownOption,
+  stderrOutOption,
+  parseOutputFilePath,
+  updateKnownBugsOption,
   verboseOption,
   waiveOption,
 } from '../shared-options.ts';
@@ -39,7 +39,7 @@ Examples:
   whitewater run my-test.raft:4 --trace
   whitewater run 'scenarios/**/*.raft' --grep "split vote" --trace`;
 
-export function addRun({ program, host, onStatus }: CommandContext): void {
+export function addRunCommand({ program, host, onStatus }: CommandContext): void {
   const run = program
     .command('run')
     .description(
@@ -49,8 +49,8 @@ export function addRun({ program, host, onStatus }: CommandContext): void {
     )
     .summary('run the tests in .raft files')
     .argument('[path...]', '', ['.']);
-  withRunOptions(run, RULE_COVERAGE_HELP)
-    .option('-j, --jobs <count>', 'threads (default: 1)', wholeNumber(1, 256))
+  addRunAndSuiteOptions(run, RULE_COVERAGE_HELP)
+    .option('-j, --jobs <count>', 'threads (default: 1)', wholeNumberParser(1, 256))
     .addHelpText('after', RUN_HELP)
     .action(async (paths, options, command) => {
       const { runCommand } = await import('../run/command.ts');
@@ -68,7 +68,7 @@ Examples:
   whitewater suite --adapter ./my-adapter --grep "Figure 8" --trace
   whitewater suite --adapter ./my-adapter --known known.json --update-known`;
 
-export function addSuite({ program, host, onStatus }: CommandContext): void {
+export function addSuiteCommand({ program, host, onStatus }: CommandContext): void {
   const suite = program
     .command('suite')
     .description(
@@ -76,11 +76,11 @@ export function addSuite({ program, host, onStatus }: CommandContext): void {
     )
     .summary('run the bundled test suite on a library')
     .argument('[topic...]', 'such as elections, or one file: commit/figure-8.raft (default: all)');
-  withRunOptions(
+  addRunAndSuiteOptions(
     suite,
     `${RULE_COVERAGE_HELP}; also list the cases of the protocol that no node reached`,
   )
-    .option('-j, --jobs <count>', 'threads (default: one for each core)', wholeNumber(1, 256))
+    .option('-j, --jobs <count>', 'threads (default: one for each core)', wholeNumberParser(1, 256))
     .addHelpText('after', SUITE_HELP)
     .action(async (topics, options, command) => {
       const { suiteCommand } = await import('../suite/command.ts');
@@ -89,7 +89,7 @@ export function addSuite({ program, host, onStatus }: CommandContext): void {
 }
 
 /** Adds the options that `run` and `suite` share. */
-function withRunOptions(command: Command<[string[]]>, coverageHelp: string) {
+function addRunAndSuiteOptions(command: Command<[string[]]>, coverageHelp: string) {
   return command
     .addOption(adapterOption())
     .addOption(builtInOption())
@@ -103,10 +103,10 @@ function withRunOptions(command: Command<[string[]]>, coverageHelp: string) {
         '--seeds <range>',
         'run each test with many seeds, such as 1..10000, and shrink its first failure',
       )
-        .argParser(seedRange)
+        .argParser(parseSeedRange)
         .conflicts(['seed', 'update', 'trace', 'traceForm', 'traceOut', 'request']),
     )
-    .option('-g, --grep <text>', 'run only tests whose name contains this text', nonEmpty)
+    .option('-g, --grep <text>', 'run only tests whose name contains this text', parseNonEmpty)
     .option('--bail', 'stop at the first failure')
     .addOption(
       new Option('-u, --update', 'rewrite the expected output below `show` statements').conflicts([
@@ -120,10 +120,14 @@ function withRunOptions(command: Command<[string[]]>, coverageHelp: string) {
     .addOption(verboseOption())
     .option('--trace', 'print every event')
     .addOption(new Option('--trace-form <form>', 'how to print events').choices(TRACE_FORMS))
-    .option('--trace-out <file>', 'write every event to this file, as JSON lines', traceFile)
+    .option(
+      '--trace-out <file>',
+      'write every event to this file, as JSON lines',
+      parseOutputFilePath,
+    )
     .option('--request <name>', 'show what happened to a request, such as c1.3')
     .addOption(new Option('--json', 'print one JSON object per line').conflicts('reporter'))
-    .addOption(new Option('--reporter <name>', 'format of the report').choices(REPORTERS))
+    .addOption(new Option('--reporter <name>', 'format of the report').choices(REPORTER_NAMES))
     .option('-o, --output <file>', 'write the report to this file, and text to the terminal')
     .addOption(
       new Option('-w, --watch', 'run again when a test or a source changes').conflicts('output'),
@@ -143,15 +147,17 @@ function withRunOptions(command: Command<[string[]]>, coverageHelp: string) {
     .addOption(debuggerOption())
     .addOption(editionOption())
     .addOption(adapterTimeoutOption())
-    .addOption(bugOption())
-    .addOption(causeOption())
+    .addOption(plantedBugOption())
+    .addOption(noCauseOption())
     .addOption(failOnOption())
     .addOption(waiveOption())
     .addOption(stageOption())
-    .addOption(knownOption())
-    .addOption(updateKnownOption().conflicts(['update', 'watch', 'trace', 'traceForm', 'traceOut']))
-    .addOption(stderrOption())
-    .addOption(callsOption());
+    .addOption(knownBugsOption())
+    .addOption(
+      updateKnownBugsOption().conflicts(['update', 'watch', 'trace', 'traceForm', 'traceOut']),
+    )
+    .addOption(stderrOutOption())
+    .addOption(callsOutOption());
 }
 
 /**
@@ -170,7 +176,7 @@ function debuggerOption() {
     ]);
 }
 
-function seedRange(text: string): SeedRange {
+function parseSeedRange(text: string): SeedRange {
   const [first, last] = /^(\d{1,15})\.\.(\d{1,15})$/.exec(text)?.slice(1).map(Number) ?? [];
   if (first === undefined || last === undefined) {
     const [, from = 1, to = 10_000] =

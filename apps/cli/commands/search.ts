@@ -1,31 +1,31 @@
 // Declares `replay`, `shrink` and `explore`, which repeat a failure or search for a short one.
 
 import { Option } from '@commander-js/extra-typings';
-import { bugOption } from '../../system/clone.ts';
+import { plantedBugOption } from '../../system/clone.ts';
 import {
   adapterOption,
   adapterTimeoutOption,
   builtInOption,
-  decimal,
+  parsePositiveDecimal,
   editionOption,
-  nonEmpty,
+  parseNonEmpty,
   type CommandContext,
-  wholeNumber,
+  wholeNumberParser,
 } from '../commander.ts';
 import { TRACE_FORMS } from '../run/options.ts';
 import {
-  callsOption,
-  causeOption,
+  callsOutOption,
+  noCauseOption,
   failOnOption,
   htmlOption,
-  knownOption,
-  RUNS_MAX,
+  knownBugsOption,
+  MAX_RUNS_FLAG_VALUE,
   stageOption,
-  stderrOption,
-  traceFile,
+  stderrOutOption,
+  parseOutputFilePath,
   verboseOption,
   waiveOption,
-  withShapeOptions,
+  addRandomRunOptions,
 } from '../shared-options.ts';
 
 const REPLAY_HELP = `
@@ -39,8 +39,8 @@ Examples:
   whitewater replay 1.47 --profile disk --nodes 3 --trace
   whitewater replay 0.5.0:everything:1.6:66fc --save found.raft`;
 
-export function addReplay({ program, host, onStatus }: CommandContext): void {
-  withShapeOptions(program.command('replay'))
+export function addReplayCommand({ program, host, onStatus }: CommandContext): void {
+  addRandomRunOptions(program.command('replay'))
     .description('repeat one run of `fuzz`, from its seed or replay id')
     .argument('<seed>', 'the seed of a run, such as 1.47, or its replay id')
     .addOption(adapterOption())
@@ -51,7 +51,11 @@ export function addReplay({ program, host, onStatus }: CommandContext): void {
     .addOption(verboseOption())
     .option('-p, --profile <name>', 'which faults and operations can occur (default: everything)')
     .addOption(new Option('--trace-form <form>', 'how to print events').choices(TRACE_FORMS))
-    .option('--trace-out <file>', 'write every event to this file, as JSON lines', traceFile)
+    .option(
+      '--trace-out <file>',
+      'write every event to this file, as JSON lines',
+      parseOutputFilePath,
+    )
     .option('--request <name>', 'show what happened to a request, such as c1.3')
     .addOption(new Option('--repl-on-failure', 'open the REPL at the failure').conflicts('json'))
     .addOption(
@@ -61,15 +65,15 @@ export function addReplay({ program, host, onStatus }: CommandContext): void {
     )
     .option('--anyway', 'replay a library’s run on the built-in Raft, for comparison')
     .addOption(adapterTimeoutOption())
-    .addOption(bugOption())
+    .addOption(plantedBugOption())
     .option('--json', 'print one JSON object per line')
-    .addOption(causeOption())
+    .addOption(noCauseOption())
     .addOption(failOnOption('as for `fuzz`, or as recorded in the replay id'))
     .addOption(waiveOption())
     .addOption(stageOption())
-    .addOption(knownOption())
-    .addOption(stderrOption())
-    .addOption(callsOption())
+    .addOption(knownBugsOption())
+    .addOption(stderrOutOption())
+    .addOption(callsOutOption())
     .addHelpText('after', REPLAY_HELP)
     .action(async (seed, typed) => {
       const { replayCommand } = await import('../fuzz/replay.ts');
@@ -86,7 +90,7 @@ Examples:
   whitewater shrink found.raft --out small.raft
   whitewater shrink my-tests.raft:12 --runs 500`;
 
-export function addShrink({ program, host, onStatus }: CommandContext): void {
+export function addShrinkCommand({ program, host, onStatus }: CommandContext): void {
   program
     .command('shrink')
     .description('shrink a failing test to a minimal scenario')
@@ -95,19 +99,19 @@ export function addShrink({ program, host, onStatus }: CommandContext): void {
     .option(
       '-n, --runs <count>',
       'maximum number of runs (default: 30000)',
-      wholeNumber(1, RUNS_MAX),
+      wholeNumberParser(1, MAX_RUNS_FLAG_VALUE),
     )
     .option('-s, --seed <seed>', 'the seed, unless the file has a `seed` line', '1')
     .addOption(editionOption())
     .addOption(adapterOption())
     .addOption(builtInOption())
     .addOption(adapterTimeoutOption())
-    .addOption(bugOption())
+    .addOption(plantedBugOption())
     .option('--json', 'print one JSON object per line')
     .addOption(failOnOption())
     .addOption(waiveOption())
     .addOption(stageOption())
-    .addOption(knownOption())
+    .addOption(knownBugsOption())
     .addHelpText('after', SHRINK_HELP)
     .action(async (file, typed) => {
       const { shrinkCommand } = await import('../fuzz/shrink.ts');
@@ -126,15 +130,27 @@ Examples:
   whitewater explore my-test.raft --scope "2 campaigns, 1 change, 1 race"
   whitewater explore --adapter ./my-adapter --minutes 10`;
 
-export function addExplore({ program, host, onStatus }: CommandContext): void {
+export function addExploreCommand({ program, host, onStatus }: CommandContext): void {
   program
     .command('explore')
     .description('search all short scenarios exhaustively for a failure')
     .argument('[file]', 'a .raft file to start from (default: a new cluster)')
-    .option('--scope <limits>', 'the bounds of the search, as in the `explore` statement', nonEmpty)
-    .option('--nodes <count>', 'nodes of the new cluster (default: 3)', wholeNumber(1, 7))
-    .option('--minutes <minutes>', 'stop after this time, and report what was covered', decimal)
-    .option('--memory <megabytes>', 'the memory limit (default: 4000)', wholeNumber(1, 16_000))
+    .option(
+      '--scope <limits>',
+      'the bounds of the search, as in the `explore` statement',
+      parseNonEmpty,
+    )
+    .option('--nodes <count>', 'nodes of the new cluster (default: 3)', wholeNumberParser(1, 7))
+    .option(
+      '--minutes <minutes>',
+      'stop after this time, and report what was covered',
+      parsePositiveDecimal,
+    )
+    .option(
+      '--memory <megabytes>',
+      'the memory limit (default: 4000)',
+      wholeNumberParser(1, 16_000),
+    )
     .option('--worlds', 'run every line in the full simulator, which is much slower')
     .option('--out <file>', 'where to save a failure (default: in whitewater-out)')
     .option('-s, --seed <seed>', 'the seed, unless the file has a `seed` line', '1')
@@ -142,9 +158,9 @@ export function addExplore({ program, host, onStatus }: CommandContext): void {
     .addOption(adapterOption())
     .addOption(builtInOption())
     .addOption(adapterTimeoutOption())
-    .addOption(bugOption())
+    .addOption(plantedBugOption())
     .option('--json', 'print one JSON object per line')
-    .addOption(causeOption())
+    .addOption(noCauseOption())
     .addOption(failOnOption())
     .addOption(waiveOption())
     .addOption(stageOption())

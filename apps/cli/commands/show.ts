@@ -1,28 +1,28 @@
 // Declares `view`, `play` and `diagram`, the commands that show a run.
 
 import { Option } from '@commander-js/extra-typings';
-import { bugOption } from '../../system/clone.ts';
+import { plantedBugOption } from '../../system/clone.ts';
 import {
   adapterOption,
   adapterTimeoutOption,
   builtInOption,
   editionOption,
-  nonEmpty,
+  parseNonEmpty,
   type CommandContext,
-  wholeNumber,
+  wholeNumberParser,
 } from '../commander.ts';
 import { DIAGRAM_FORMATS } from '../diagram/options.ts';
 import {
-  causeOption,
+  noCauseOption,
   failOnOption,
-  htmlFile,
-  knownOption,
+  parseHtmlFilePath,
+  knownBugsOption,
   stageOption,
   waiveOption,
-  withShapeOptions,
+  addRandomRunOptions,
 } from '../shared-options.ts';
 
-const ticks = wholeNumber(0, 999_999_999);
+const parseTickCount = wholeNumberParser(0, 999_999_999);
 
 const VIEW_HELP = `
 FILE is a .raft file, - for standard input, a trace from --trace-out, or the
@@ -36,30 +36,30 @@ Examples:
   whitewater view 1.47
   whitewater view trace.jsonl --out failure.html --no-open`;
 
-export function addView({ program, host, onStatus }: CommandContext): void {
-  withShapeOptions(program.command('view'))
+export function addViewCommand({ program, host, onStatus }: CommandContext): void {
+  addRandomRunOptions(program.command('view'))
     .description('show a run in the browser, as one HTML file')
     .argument('<file>', 'a scenario, FILE:LINE, a trace, or what `replay` takes')
     .option(
       '-o, --out <file>',
       'the file to write (default: one in whitewater-out/pages)',
-      htmlFile,
+      parseHtmlFilePath,
     )
     .option('--no-open', 'do not open a browser')
-    .option('-g, --grep <text>', 'show a test whose name contains this text', nonEmpty)
+    .option('-g, --grep <text>', 'show a test whose name contains this text', parseNonEmpty)
     .option('-s, --seed <seed>', 'a number, a word, or `random`; a `seed` line overrides it', '1')
     .option('--strict', 'fail on statements that have no effect, and on checks that cannot fail')
     .addOption(editionOption())
     .addOption(adapterOption())
     .addOption(builtInOption())
     .addOption(adapterTimeoutOption())
-    .addOption(bugOption())
+    .addOption(plantedBugOption())
     .option('--json', 'print one JSON object per line')
-    .addOption(causeOption())
+    .addOption(noCauseOption())
     .addOption(failOnOption())
     .addOption(waiveOption())
     .addOption(stageOption())
-    .addOption(knownOption())
+    .addOption(knownBugsOption())
     .option('-p, --profile <name>', 'which faults and operations can occur (default: everything)')
     .option('--anyway', 'replay a library’s run on the built-in Raft, for comparison')
     .addHelpText('after', VIEW_HELP)
@@ -77,7 +77,7 @@ Examples:
   whitewater play my-test.raft:12
   whitewater play "#story=figure-8"`;
 
-export function addPlay({ program, host, onStatus }: CommandContext): void {
+export function addPlayCommand({ program, host, onStatus }: CommandContext): void {
   program
     .command('play')
     .description('edit and run scenarios in the browser')
@@ -85,10 +85,10 @@ export function addPlay({ program, host, onStatus }: CommandContext): void {
     .option(
       '--port <number>',
       'the port; 0 for any (default: 7238 if it is free)',
-      wholeNumber(0, 65_535),
+      wholeNumberParser(0, 65_535),
     )
     .option('--no-open', 'do not open a browser')
-    .option('-g, --grep <text>', 'open a test whose name contains this text', nonEmpty)
+    .option('-g, --grep <text>', 'open a test whose name contains this text', parseNonEmpty)
     .option('-s, --seed <seed>', 'a number, a word, or `random`; a `seed` line overrides it', '1')
     .option('--json', 'print one JSON object per line')
     .addHelpText('after', PLAY_HELP)
@@ -115,7 +115,7 @@ Examples:
   whitewater diagram my-test.raft --around failure --margin 60
   whitewater diagram my-test.raft --format mermaid --title 'An election'`;
 
-export function addDiagram({ program, host, onStatus }: CommandContext): void {
+export function addDiagramCommand({ program, host, onStatus }: CommandContext): void {
   program
     .command('diagram')
     .description('draw a sequence diagram of a test')
@@ -127,32 +127,36 @@ export function addDiagram({ program, host, onStatus }: CommandContext): void {
       ).choices(DIAGRAM_FORMATS),
     )
     .option('-o, --out <file>', 'write the diagram to this file')
-    .option('--from <tick>', 'first tick to draw', ticks)
-    .option('--to <tick>', 'last tick to draw', ticks)
+    .option('--from <tick>', 'first tick to draw', parseTickCount)
+    .option('--to <tick>', 'last tick to draw', parseTickCount)
     .addOption(
       new Option('--around <place>', 'draw only what is near this tick, or near the `failure`')
-        .argParser((typed) => (typed === 'failure' ? typed : ticks(typed)))
+        .argParser((typed) => (typed === 'failure' ? typed : parseTickCount(typed)))
         .conflicts(['from', 'to']),
     )
-    .option('--margin <ticks>', 'ticks to draw before and after --around (default: 30)', ticks)
+    .option(
+      '--margin <ticks>',
+      'ticks to draw before and after --around (default: 30)',
+      parseTickCount,
+    )
     .option('--heartbeats', 'draw every heartbeat and repeated loss')
     .option('--title <text>', 'the title (default: the name of the test)')
     .option(
       '--width <columns>',
       'width of a text diagram (default: the terminal’s width)',
-      wholeNumber(10, 10_000),
+      wholeNumberParser(10, 10_000),
     )
-    .option('-g, --grep <text>', 'draw the test whose name contains this text', nonEmpty)
+    .option('-g, --grep <text>', 'draw the test whose name contains this text', parseNonEmpty)
     .option('-s, --seed <seed>', 'a number or a word; a `seed` line in the file overrides it', '1')
     .addOption(editionOption())
     .addOption(adapterOption())
     .addOption(builtInOption())
     .addOption(adapterTimeoutOption())
-    .addOption(bugOption())
+    .addOption(plantedBugOption())
     .addOption(failOnOption())
     .addOption(waiveOption())
     .addOption(stageOption())
-    .addOption(knownOption())
+    .addOption(knownBugsOption())
     .addHelpText('after', DIAGRAM_HELP)
     .action(async (file, options) => {
       const { diagramCommand } = await import('../diagram/diagram.ts');

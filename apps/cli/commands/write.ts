@@ -1,6 +1,6 @@
 // Declares `repl`, `check` and `fmt`, the commands that help to write tests.
 
-import { bugOption } from '../../system/clone.ts';
+import { plantedBugOption } from '../../system/clone.ts';
 import {
   adapterOption,
   adapterTimeoutOption,
@@ -8,7 +8,7 @@ import {
   editionOption,
   type CommandContext,
 } from '../commander.ts';
-import { failOnOption, knownOption, stageOption, waiveOption } from '../shared-options.ts';
+import { failOnOption, knownBugsOption, stageOption, waiveOption } from '../shared-options.ts';
 
 const REPL_HELP = `
 With FILE, it first runs the last test of the file; with FILE:LINE, the test at
@@ -20,7 +20,7 @@ Examples:
   whitewater repl my-test.raft
   cat typed.txt | whitewater repl --seed 7`;
 
-export function addRepl({ program, host, onStatus }: CommandContext): void {
+export function addReplCommand({ program, host, onStatus }: CommandContext): void {
   program
     .command('repl')
     .description('build a scenario line by line, in a REPL')
@@ -32,11 +32,11 @@ export function addRepl({ program, host, onStatus }: CommandContext): void {
     .addOption(adapterOption())
     .addOption(builtInOption())
     .addOption(adapterTimeoutOption())
-    .addOption(bugOption())
+    .addOption(plantedBugOption())
     .addOption(failOnOption())
     .addOption(waiveOption())
     .addOption(stageOption())
-    .addOption(knownOption())
+    .addOption(knownBugsOption())
     .addHelpText('after', REPL_HELP)
     .action(async (file, options) => {
       const { replCommand } = await import('../repl/repl.ts');
@@ -44,19 +44,19 @@ export function addRepl({ program, host, onStatus }: CommandContext): void {
     });
 }
 
-export function addCheck({ program, host, onStatus }: CommandContext): void {
+export function addCheckCommand({ program, host, onStatus }: CommandContext): void {
   program
     .command('check')
     .description('check .raft files for errors without running them')
     .argument('[path...]', 'files, folders, globs, or -', ['.'])
     .option('--json', 'print one JSON object per line')
     .action(async (paths, options) => {
-      const { checkCommand } = await import('../check.ts');
-      onStatus(await checkCommand(paths, options.json ?? false, host));
+      const { checkFilesCommand } = await import('../check.ts');
+      onStatus(await checkFilesCommand(paths, options.json ?? false, host));
     });
 }
 
-export function addFmt({ program, host, onStatus }: CommandContext): void {
+export function addFmtCommand({ program, host, onStatus }: CommandContext): void {
   program
     .command('fmt')
     .description('format .raft files in place')

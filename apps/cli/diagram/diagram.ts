@@ -3,10 +3,10 @@
 
 import { clusterSetup, type TestResult } from '../../../dsl/index.ts';
 import { isClient, type TraceEvent } from '../../../sim/index.ts';
-import { EXIT, type ExitStatus, UsageError } from '../../system/exit.ts';
+import { EXIT_STATUS, type ExitStatus, UsageError } from '../../system/exit.ts';
 import { replaceFile } from '../../system/files/replace.ts';
-import { targetPath } from '../../system/files/target.ts';
-import type { Host, Output } from '../../system/host.ts';
+import { checkedOutputPath } from '../../system/files/target.ts';
+import type { CommandHost, CommandOutput } from '../../system/host.ts';
 import {
   hardWrapped,
   commandName,
@@ -31,30 +31,30 @@ import {
 } from '../../../sim/view/index.ts';
 import { commandLineWithOptions } from '../command-line.ts';
 import { textStylesFor } from '../paint.ts';
-import { type DiagramFormat, type DiagramOptions, formatOf } from './options.ts';
+import { type DiagramFormat, type DiagramOptions, chooseDiagramFormat } from './options.ts';
 import { findTestToDraw, type TestToDraw } from './subject.ts';
 
 /** The default of `--margin`: the ticks drawn before and after `--around`. */
-const MARGIN = 30;
+const DEFAULT_MARGIN_TICKS = 30;
 
 /** The most rows that a diagram can have, for each format that is built in memory. */
-const ROWS_MAX: Readonly<Record<Exclude<DiagramFormat, 'text' | 'shiviz'>, number>> = {
+const MAX_ROWS_BY_FORMAT: Readonly<Record<Exclude<DiagramFormat, 'text' | 'shiviz'>, number>> = {
   svg: 3000,
   mermaid: 1000,
   plantuml: 1000,
 };
 
 /** The most columns, one per node or client, of an SVG, Mermaid or PlantUML diagram. */
-const LANES_MAX = 40;
+const MAX_DIAGRAM_COLUMNS = 40;
 
 /** The width of a text diagram, in characters, if the output is not a terminal. */
-const TEXT_WIDTH = 100;
+const DEFAULT_TEXT_DIAGRAM_WIDTH = 100;
 
 /** Draws the sequence diagram of one test, to standard output or to `--out`. */
 export async function diagramCommand(
   file: string,
   options: DiagramOptions,
-  host: Host,
+  host: CommandHost,
 ): Promise<ExitStatus> {
   const { from = 0, to = Infinity, around, margin, out } = options;
   if (from > to) {
@@ -63,45 +63,45 @@ export async function diagramCommand(
   if (margin !== undefined && around === undefined) {
     throw new UsageError('--margin needs --around', '--around failure --margin 60');
   }
-  const format = formatOf(options);
+  const format = chooseDiagramFormat(options);
   const target =
     out === undefined
       ? undefined
-      : targetPath(out, { option: '--out', folder: host.folder, writes: 'report' });
+      : checkedOutputPath(out, { option: '--out', folder: host.folder, writes: 'report' });
   const subject = await findTestToDraw(file, options, host);
   const survey = new DiagramSurvey();
   const result = await subject.run((events) => {
     for (const event of events) survey.add(event);
     return Promise.resolve();
   });
-  if (result.verdict === 'interrupted') return EXIT.interrupted;
+  if (result.verdict === 'interrupted') return EXIT_STATUS.interrupted;
   const window = tickRangeOf(options, result);
   const drawing = { subject, options, format, host, survey, window, result, file };
   const canvas = new DiagramBuffer(target === undefined ? host.out : null);
-  if (!(await draw(drawing, canvas))) return EXIT.interrupted;
+  if (!(await drawInChosenFormat(drawing, canvas))) return EXIT_STATUS.interrupted;
   const rest = canvas.take();
   if (target === undefined) host.out.write(rest);
   else {
     replaceFile(target, rest, out ?? '');
     host.err.write(`wrote ${out ?? ''}\n`);
   }
-  reportFailure(result, host);
-  return EXIT.ok;
+  printTestFailureToStderr(result, host);
+  return EXIT_STATUS.ok;
 }
 
 /** How many characters of a diagram are buffered before they are written to the output. */
-const CHUNK_LENGTH = 1 << 16;
+const OUTPUT_CHUNK_CHARACTERS = 1 << 16;
 
 /**
- * Buffers the text of a diagram. With an `Output`, the text is written in large chunks. Without
- * one, `take` returns the whole text.
+ * Buffers the text of a diagram. With an `CommandOutput`, the text is written in large chunks.
+ * Without one, `take` returns the whole text.
  */
 class DiagramBuffer {
-  private readonly out: Output | null;
+  private readonly out: CommandOutput | null;
   private pieces: string[] = [];
   private length = 0;
 
-  constructor(out: Output | null) {
+  constructor(out: CommandOutput | null) {
     this.out = out;
   }
 
@@ -112,7 +112,7 @@ class DiagramBuffer {
   write(text: string): void {
     this.pieces.push(text);
     this.length += text.length;
-    if (this.length >= CHUNK_LENGTH) this.out?.write(this.take());
+    if (this.length >= OUTPUT_CHUNK_CHARACTERS) this.out?.write(this.take());
   }
 
   /** Resolves when the output can accept more text. */
@@ -134,7 +134,7 @@ interface DrawingInputs {
   readonly subject: TestToDraw;
   readonly options: DiagramOptions;
   readonly format: DiagramFormat;
-  readonly host: Host;
+  readonly host: CommandHost;
   readonly survey: DiagramSurvey;
   readonly window: DiagramWindow;
   /** The test's result, from the run that precedes drawing and finds the nodes and clients. */
@@ -145,7 +145,7 @@ interface DrawingInputs {
 
 /** The range of ticks to draw. Throws a `UsageError` if the run ends before that range. */
 function tickRangeOf(options: DiagramOptions, result: TestResult): DiagramWindow {
-  const { from = 0, to = Infinity, around, margin = MARGIN } = options;
+  const { from = 0, to = Infinity, around, margin = DEFAULT_MARGIN_TICKS } = options;
   const last = result.ticks;
   if (around === undefined) {
     if (from > last) throw tickPastEndError(`--from ${from}`, last);
@@ -171,17 +171,17 @@ function tickPastEndError(option: string, last: number): UsageError {
   );
 }
 
-function draw(drawing: DrawingInputs, canvas: DiagramBuffer): Promise<boolean> {
+function drawInChosenFormat(drawing: DrawingInputs, canvas: DiagramBuffer): Promise<boolean> {
   switch (drawing.format) {
     case 'text':
-      return drawText(drawing, canvas);
+      return drawTextDiagram(drawing, canvas);
     case 'shiviz':
       return drawShiviz(drawing, canvas);
     case 'svg':
       return drawBufferedFormat(drawing, canvas, 'svg', renderSvg);
     case 'mermaid':
       return drawBufferedFormat(drawing, canvas, 'mermaid', (diagram) =>
-        mermaidOf(diagram, drawing),
+        renderMermaidWithinLimit(diagram, drawing),
       );
     case 'plantuml':
       return drawBufferedFormat(drawing, canvas, 'plantuml', renderPlantuml);
@@ -212,17 +212,19 @@ async function rerunWithEvents(
   return verdict !== 'interrupted';
 }
 
-async function drawText(drawing: DrawingInputs, canvas: DiagramBuffer): Promise<boolean> {
+async function drawTextDiagram(drawing: DrawingInputs, canvas: DiagramBuffer): Promise<boolean> {
   const { host, options, survey, window, result } = drawing;
   const isForFile = options.out !== undefined;
-  const width = options.width ?? (host.out.terminal && !isForFile ? host.out.columns : TEXT_WIDTH);
+  const width =
+    options.width ??
+    (host.out.terminal && !isForFile ? host.out.columns : DEFAULT_TEXT_DIAGRAM_WIDTH);
   const style = isForFile ? {} : { style: textStylesFor(host.out) };
   let text: TextDiagram | undefined;
   const open = (): TextDiagram => {
     if (text !== undefined) return text;
     text = new TextDiagram(survey.lanes(window), reader.start, { width, ...style });
     const standing = window.from === 0 ? [] : text.standing(width);
-    const title = hardWrapped(printable(titleOf(drawing)), width);
+    const title = hardWrapped(printable(diagramTitleOf(drawing)), width);
     const head = [...title, ...textLegend(width), ...standing];
     canvas.writeLines([...head, '', ...text.head()]);
     return text;
@@ -255,28 +257,28 @@ async function drawShiviz(drawing: DrawingInputs, canvas: DiagramBuffer): Promis
 async function drawBufferedFormat(
   drawing: DrawingInputs,
   canvas: DiagramBuffer,
-  format: keyof typeof ROWS_MAX,
+  format: keyof typeof MAX_ROWS_BY_FORMAT,
   render: (diagram: Diagram) => string,
 ): Promise<boolean> {
   const { survey, window, result } = drawing;
   const lanes = survey.lanes(window);
-  if (lanes.length > LANES_MAX) {
+  if (lanes.length > MAX_DIAGRAM_COLUMNS) {
     const nodes = lanes.filter((lane) => !isClient(lane)).length;
     throw new UsageError(
-      `the diagram has ${grouped(lanes.length)} columns; ${format} can show ${LANES_MAX}`,
-      nodes > LANES_MAX
+      `the diagram has ${grouped(lanes.length)} columns; ${format} can show ${MAX_DIAGRAM_COLUMNS}`,
+      nodes > MAX_DIAGRAM_COLUMNS
         ? 'text shows any number: --format text'
         : `the ${nodes} nodes fit: a window, such as --around failure, leaves out clients that do nothing in it; ` +
             'text shows any number: --format text',
     );
   }
-  const collector = new DiagramCollector(traceReaderOptions(drawing), ROWS_MAX[format]);
+  const collector = new DiagramCollector(traceReaderOptions(drawing), MAX_ROWS_BY_FORMAT[format]);
   const isComplete = await rerunWithEvents(drawing, canvas, (event) => collector.add(event));
   if (!isComplete) return false;
-  const diagram = collector.finish(titleOf(drawing), lanes, result.ticks);
+  const diagram = collector.finish(diagramTitleOf(drawing), lanes, result.ticks);
   if ('rows' in diagram) {
     const { rows, fitsTo } = diagram;
-    const most = `${format} can show ${grouped(ROWS_MAX[format])}`;
+    const most = `${format} can show ${grouped(MAX_ROWS_BY_FORMAT[format])}`;
     throw diagramTooLongError(`${grouped(rows)} rows; ${most}`, window.from, fitsTo, drawing);
   }
   canvas.write(render(diagram));
@@ -284,7 +286,7 @@ async function drawBufferedFormat(
 }
 
 /** Renders a diagram as Mermaid. Throws a `UsageError` if the text exceeds Mermaid's limit. */
-function mermaidOf(diagram: Diagram, drawing: DrawingInputs): string {
+function renderMermaidWithinLimit(diagram: Diagram, drawing: DrawingInputs): string {
   const text = renderMermaid(diagram);
   if (text.length <= MERMAID_TEXT_MAX) return text;
   const letters = `${grouped(text.length)} letters; Mermaid draws ${grouped(MERMAID_TEXT_MAX)}`;
@@ -308,12 +310,12 @@ function diagramTooLongError(
   );
 }
 
-function titleOf({ options, result }: DrawingInputs): string {
+function diagramTitleOf({ options, result }: DrawingInputs): string {
   return options.title ?? testTitle(result);
 }
 
 /** Prints the test's failure message to stderr, if it failed. The diagram shows only events. */
-function reportFailure({ verdict, failure, test }: TestResult, host: Host): void {
+function printTestFailureToStderr({ verdict, failure, test }: TestResult, host: CommandHost): void {
   if (verdict === 'passed' || failure === undefined) return;
   const { file, span, message } = failure;
   host.err.write(`${printable(test)} fails at ${file}:${span.line}: ${printable(message)}\n`);

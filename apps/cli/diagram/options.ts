@@ -38,7 +38,7 @@ export interface DiagramOptions extends TestTargetOptions {
  * The format from `--format`, or else from the extension of `--out`. Throws a `UsageError` for an
  * unknown extension.
  */
-export function formatOf({ format, out }: DiagramOptions): DiagramFormat {
+export function chooseDiagramFormat({ format, out }: DiagramOptions): DiagramFormat {
   const found =
     format ?? (out === undefined ? 'text' : FORMAT_BY_EXTENSION[extname(out).toLowerCase()]);
   if (found !== undefined) return found;

@@ -2,12 +2,17 @@
 
 import type { TestCase, TestResult } from '../../../dsl/index.ts';
 import type { TraceEvent } from '../../../sim/index.ts';
-import { type Engine, engineOf, loadModules, type Modules } from '../../system/engine-loader.ts';
+import {
+  type Engine,
+  createEngineFrom,
+  loadEngineModules,
+  type EngineModules,
+} from '../../system/engine-loader.ts';
 import { executeTest } from '../../system/execute.ts';
 import { UsageError } from '../../system/exit.ts';
-import type { Host } from '../../system/host.ts';
-import { chosenTests, testListLines } from '../run/load.ts';
-import { looksLikeReplayId, openReplayId } from '../replay-id.ts';
+import type { CommandHost } from '../../system/host.ts';
+import { loadSelectedTests, testListLines } from '../run/load.ts';
+import { looksLikeReplayId, resolveReplayId } from '../replay-id.ts';
 import type { DiagramOptions } from './options.ts';
 
 /** The test that a diagram draws. Every call of `run` produces the same events. */
@@ -24,12 +29,12 @@ export interface TestToDraw {
 export async function findTestToDraw(
   typed: string,
   options: DiagramOptions,
-  host: Host,
+  host: CommandHost,
 ): Promise<TestToDraw> {
-  const modules = await loadModules(options, host.folder);
+  const modules = await loadEngineModules(options, host.folder);
   const replayed = testToDrawFromReplayId(typed, options, modules, host);
   if (replayed !== undefined) return replayed;
-  return testToDrawFromFile(typed, options, engineOf(modules), host);
+  return testToDrawFromFile(typed, options, createEngineFrom(modules), host);
 }
 
 /**
@@ -39,28 +44,28 @@ export async function findTestToDraw(
 function testToDrawFromReplayId(
   typed: string,
   options: DiagramOptions,
-  modules: Modules,
-  host: Host,
+  modules: EngineModules,
+  host: CommandHost,
 ): TestToDraw | undefined {
   if (!looksLikeReplayId(typed)) return undefined;
-  const { spec } = openReplayId(typed, options, modules, host);
-  const start = (): InstanceType<Modules['RandomRun']> =>
+  const { spec } = resolveReplayId(typed, options, modules, host);
+  const start = (): InstanceType<EngineModules['RandomRun']> =>
     new modules.RandomRun(spec, { trace: true, raft: modules.raft });
   const { test } = start();
-  const engine: Engine = { ...engineOf(modules), start };
-  return testToDrawOf(engine, test, options.seed, host);
+  const engine: Engine = { ...createEngineFrom(modules), start };
+  return createTestToDraw(engine, test, options.seed, host);
 }
 
 async function testToDrawFromFile(
   typed: string,
   options: DiagramOptions,
   engine: Engine,
-  host: Host,
+  host: CommandHost,
 ): Promise<TestToDraw> {
-  const { tests } = await chosenTests(typed, options.grep, engine, host);
+  const { tests } = await loadSelectedTests(typed, options.grep, engine, host);
   const [test, ...others] = tests;
-  if (others.length === 0) return testToDrawOf(engine, test, options.seed, host);
-  if (options.around === 'failure') return firstFailing(tests, options, engine, host);
+  if (others.length === 0) return createTestToDraw(engine, test, options.seed, host);
+  if (options.around === 'failure') return findFirstFailingTest(tests, options, engine, host);
   throw new UsageError(
     `${test.file} has ${tests.length} tests, and a diagram is of one`,
     `name it by its line, or by --grep:`,
@@ -69,14 +74,14 @@ async function testToDrawFromFile(
   );
 }
 
-async function firstFailing(
+async function findFirstFailingTest(
   tests: readonly TestCase[],
   { seed }: DiagramOptions,
   engine: Engine,
-  host: Host,
+  host: CommandHost,
 ): Promise<TestToDraw> {
   for (const test of tests) {
-    const subject = testToDrawOf(engine, test, seed, host);
+    const subject = createTestToDraw(engine, test, seed, host);
     const { verdict } = await subject.run(() => Promise.resolve());
     if (verdict !== 'passed') return subject;
   }
@@ -87,7 +92,12 @@ async function firstFailing(
   );
 }
 
-function testToDrawOf(engine: Engine, test: TestCase, seed: string, host: Host): TestToDraw {
+function createTestToDraw(
+  engine: Engine,
+  test: TestCase,
+  seed: string,
+  host: CommandHost,
+): TestToDraw {
   const settings = { seed, trace: true };
   return {
     test,

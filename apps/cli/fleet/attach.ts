@@ -1,25 +1,25 @@
 // Connects a fuzz session to its queue, and reports the workers that join and leave.
 
 import { UsageError } from '../../system/exit.ts';
-import type { Address } from '../../system/queue/address.ts';
-import { Dispatcher } from '../../system/queue/dispatcher.ts';
+import type { RedisAddress } from '../../system/queue/address.ts';
+import { QueueDispatcher } from '../../system/queue/dispatcher.ts';
 import { commandName, counted, printable } from '../../../sim/view/index.ts';
 import { commandLineWithOptions } from '../command-line.ts';
 import { runnerSettingsOf } from '../fuzz/options.ts';
 import type { SessionContext } from '../fuzz/run-session.ts';
 import {
   codeChecksumOf,
-  identityOf,
-  identityText,
+  raftIdentityOf,
+  formatRaftIdentity,
   portableSession,
-  type Subject,
+  type FuzzTarget,
 } from '../fuzz/subject.ts';
-import { FleetRunner } from './fleet-runner.ts';
-import { portablePatterns, queueNameOf, VERSION } from './jobs.ts';
+import { RedisQueueRunner } from './fleet-runner.ts';
+import { knownBugPatternsForWorkers, queueNameOf, JOB_FORMAT_VERSION } from './jobs.ts';
 import { queueTimeoutMsOf } from '../fuzz/queue-options.ts';
 
 export interface QueueAttachment {
-  readonly runner: FleetRunner;
+  readonly runner: RedisQueueRunner;
   /** Prints which workers serve the queue or, if there are none, how to start a worker. */
   greet(): void;
   close(): Promise<void>;
@@ -30,9 +30,9 @@ export interface QueueAttachment {
  * a `UsageError` if the queue cannot be used.
  */
 export async function attachToQueue(
-  address: Address,
+  address: RedisAddress,
   instance: string,
-  subject: Subject,
+  subject: FuzzTarget,
   {
     session,
     options,
@@ -42,11 +42,11 @@ export async function attachToQueue(
   }: Pick<SessionContext, 'session' | 'options' | 'host' | 'reporter' | 'variants'>,
 ): Promise<QueueAttachment> {
   const { adapter, adapterTimeout, bug, project, builtIn } = options;
-  const identity = await identityOf(subject);
+  const identity = await raftIdentityOf(subject);
   const worker = { queue: address.again, adapter, adapterTimeout, bug, project, builtIn };
   const start = `start one on each machine: ${commandLineWithOptions(`${commandName()} worker`, worker)}`;
   const note = (text: string): void => host.err.write(`${printable(text)}\n`);
-  const dispatcher: Dispatcher = await Dispatcher.open({
+  const dispatcher: QueueDispatcher = await QueueDispatcher.open({
     address,
     name: queueNameOf(identity),
     patienceMs: queueTimeoutMsOf(options),
@@ -60,21 +60,21 @@ export async function attachToQueue(
     },
     unserved: (time, others) =>
       new UsageError(
-        `for ${time}, there was no worker for ${identityText(identity)} at ${address.shown}`,
+        `for ${time}, there was no worker for ${formatRaftIdentity(identity)} at ${address.shown}`,
         start,
         ...new Set(others.map(({ tests }) => `a worker there tests something else: ${tests}`)),
         'to wait longer, add --queue-timeout 600',
       ),
   });
-  const patterns = portablePatterns(subject.modules.patterns);
+  const patterns = knownBugPatternsForWorkers(subject.modules.patterns);
   const head = {
-    version: VERSION,
+    version: JOB_FORMAT_VERSION,
     identity,
     sources: codeChecksumOf(subject),
     ...runnerSettingsOf(portableSession(session), options),
     patterns,
   } as const;
-  const runner = new FleetRunner(dispatcher, head, instance, variants);
+  const runner = new RedisQueueRunner(dispatcher, head, instance, variants);
   host.interrupted.addEventListener('abort', () => runner.stop(), { once: true });
   return {
     runner,

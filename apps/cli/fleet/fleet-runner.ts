@@ -1,18 +1,23 @@
 // `fuzz --queue`: hands a fuzz session's runs and its shrinking to workers, through a Redis queue.
 
 import { UsageError } from '../../system/exit.ts';
-import type { ShrinkAnswer } from '../../system/failures/triage.ts';
-import type { Dispatcher } from '../../system/queue/dispatcher.ts';
-import type { Answered } from '../../system/workers/index.ts';
+import type { ShrinkReply } from '../../system/failures/triage.ts';
+import type { QueueDispatcher } from '../../system/queue/dispatcher.ts';
+import type { TaskOutcome } from '../../system/workers/index.ts';
 import { counted } from '../../../sim/view/index.ts';
-import { checksumOf } from '../fuzz/progress/progress-file.ts';
+import { jsonChecksumOf } from '../fuzz/progress/progress-file.ts';
 import type { RangeRunner } from '../fuzz/runs.ts';
-import type { RunRange, ShrinkOrder, RangeSummary } from '../fuzz/schemas.ts';
-import { shrinkAnswerOf, summaryOf, variantsIn, type VariantSource } from '../fuzz/summary.ts';
+import type { RunRange, ShrinkTaskRequest, RunRangeSummary } from '../fuzz/schemas.ts';
+import {
+  shrinkResultFromWorker,
+  runRangeIsolatingCrashes,
+  faultedTestsInRange,
+  type FaultedTestSource,
+} from '../fuzz/summary.ts';
 import {
   JOB_RUNS_MAX,
-  type JobHead,
-  problemInResult,
+  type SharedJobFields,
+  whyJobResultIsInvalid,
   type WorkerResult,
   type JobWork,
 } from './jobs.ts';
@@ -23,15 +28,15 @@ import {
  */
 const JOBS_IN_FLIGHT = { each: 4, min: 16, max: 4_096 };
 /** The most ticks in one job, if `--ticks` says how long runs are. */
-const JOB_TICKS = 64_000;
+const JOB_TICKS_MAX = 64_000;
 
-type Queue = Pick<Dispatcher, 'ask' | 'withdraw' | 'workers'>;
+type JobDispatcher = Pick<QueueDispatcher, 'ask' | 'withdraw' | 'workers'>;
 
-export class FleetRunner implements RangeRunner {
-  private readonly dispatcher: Queue;
-  private readonly head: JobHead;
+export class RedisQueueRunner implements RangeRunner {
+  private readonly dispatcher: JobDispatcher;
+  private readonly head: SharedJobFields;
   private readonly instance: string;
-  private readonly variants: VariantSource | undefined;
+  private readonly variants: FaultedTestSource | undefined;
   private readonly underWay = new Set<Promise<unknown>>();
   /**
    * Settles when the last waiting retry ends. A run whose worker died is retried with no other job
@@ -41,7 +46,12 @@ export class FleetRunner implements RangeRunner {
   private isWithdrawn = false;
 
   /** `instance` is the fuzz session's random id, with which each job's id begins. */
-  constructor(dispatcher: Queue, head: JobHead, instance: string, variants?: VariantSource) {
+  constructor(
+    dispatcher: JobDispatcher,
+    head: SharedJobFields,
+    instance: string,
+    variants?: FaultedTestSource,
+  ) {
     this.dispatcher = dispatcher;
     this.head = head;
     this.instance = instance;
@@ -64,16 +74,16 @@ export class FleetRunner implements RangeRunner {
    */
   sizeOf({ from, to }: RunRange): number {
     const { ticks = 1 } = this.head.campaign.overrides;
-    return Math.ceil(Math.min(JOB_RUNS_MAX, JOB_TICKS / ticks, 1 + from / 4, (to - from) / 16));
+    return Math.ceil(Math.min(JOB_RUNS_MAX, JOB_TICKS_MAX / ticks, 1 + from / 4, (to - from) / 16));
   }
 
-  make(range: RunRange): Promise<RangeSummary | null> {
-    return summaryOf(range, this.head, (part) => this.attempt(part), this.variants);
+  make(range: RunRange): Promise<RunRangeSummary | null> {
+    return runRangeIsolatingCrashes(range, this.head, (part) => this.attempt(part), this.variants);
   }
 
-  async shrink(shrink: ShrinkOrder, index: number): Promise<ShrinkAnswer> {
-    const answered = await this.ask(`shrink-${index}-${checksumOf(shrink)}`, { shrink });
-    if (answered.kind !== 'answer') return shrinkAnswerOf(answered);
+  async shrink(shrink: ShrinkTaskRequest, index: number): Promise<ShrinkReply> {
+    const answered = await this.ask(`shrink-${index}-${jsonChecksumOf(shrink)}`, { shrink });
+    if (answered.kind !== 'answer') return shrinkResultFromWorker(answered);
     const { answer } = answered;
     return answer !== null && 'text' in answer ? answer : { text: null };
   }
@@ -91,7 +101,7 @@ export class FleetRunner implements RangeRunner {
    * Sends a range of runs to the queue. A worker that dies loses several jobs at once, so a run is
    * blamed for the death only if its retry, with no other job under way, is lost too.
    */
-  private async attempt(range: RunRange): Promise<Answered<RangeSummary | null>> {
+  private async attempt(range: RunRange): Promise<TaskOutcome<RunRangeSummary | null>> {
     while (this.alone !== null) await this.alone;
     const first = this.askForRuns('runs', range);
     this.underWay.add(first);
@@ -107,9 +117,12 @@ export class FleetRunner implements RangeRunner {
     return second;
   }
 
-  private async askForRuns(kind: string, range: RunRange): Promise<Answered<RangeSummary | null>> {
+  private async askForRuns(
+    kind: string,
+    range: RunRange,
+  ): Promise<TaskOutcome<RunRangeSummary | null>> {
     if (this.isWithdrawn) return { kind: 'answer', answer: null };
-    const variants = variantsIn(range, this.variants);
+    const variants = faultedTestsInRange(range, this.variants);
     const work = { range, ...(variants && { variants }) };
     const answered = await this.ask(`${kind}-${range.from}-${range.to}`, work);
     if (answered.kind !== 'answer') return answered;
@@ -125,7 +138,7 @@ export class FleetRunner implements RangeRunner {
    * withdrawn. Errors: a `UsageError` if the queue fails, a worker refuses the job, or the result
    * is invalid.
    */
-  private async ask(name: string, work: JobWork): Promise<Answered<WorkerResult | null>> {
+  private async ask(name: string, work: JobWork): Promise<TaskOutcome<WorkerResult | null>> {
     const job = { ...this.head, ...work };
     const outcome = await this.dispatcher.ask(`${this.instance}-${name}`, job);
     if (outcome.kind === 'withdrawn') return { kind: 'answer', answer: null };
@@ -133,14 +146,14 @@ export class FleetRunner implements RangeRunner {
       return { kind: 'lost', victim: 'worker', error: new Error('none that took it has answered') };
     }
     if (outcome.kind === 'refused')
-      throw invalidDataError(`a worker refused the job ${name}: ${outcome.reason}`);
-    const problem = problemInResult(outcome.answer, job);
+      throw invalidQueueDataError(`a worker refused the job ${name}: ${outcome.reason}`);
+    const problem = whyJobResultIsInvalid(outcome.answer, job);
     if (problem === undefined) return { kind: 'answer', answer: outcome.answer as WorkerResult };
-    throw invalidDataError(`a worker sent an invalid result for the job ${name}: ${problem}`);
+    throw invalidQueueDataError(`a worker sent an invalid result for the job ${name}: ${problem}`);
   }
 }
 
-function invalidDataError(message: string): UsageError {
+function invalidQueueDataError(message: string): UsageError {
   return new UsageError(
     message,
     'give all workers the same build of Whitewater, and let nothing else write to its keys in Redis',

@@ -9,69 +9,82 @@ import {
   RaftIdentitySchema,
   RunRangeSchema,
   RunnerSettingsSchema,
-  ShrinkOrderSchema,
-  type RangeSummary,
-  RangeSummarySchema,
-  VariantSchema,
+  ShrinkTaskRequestSchema,
+  type RunRangeSummary,
+  RunRangeSummarySchema,
+  TestWithAddedFaultSchema,
 } from '../fuzz/schemas.ts';
-import { identityText } from '../fuzz/subject.ts';
-import { contradictionIn } from '../fuzz/summary.ts';
+import { formatRaftIdentity } from '../fuzz/subject.ts';
+import { findSummaryContradiction } from '../fuzz/summary.ts';
 import {
-  checker,
-  closed,
-  Count,
-  type Data,
-  type FieldsOf,
+  compileSchemaValidator,
+  strictObjectSchema,
+  CountSchema,
+  type DataOfSchema,
+  type FieldSchemasOf,
   optional,
   orNull,
-  Text,
-  Texts,
+  StringSchema,
+  StringArraySchema,
 } from '../schema.ts';
 
 /** The version of the format of jobs and results. */
-export const VERSION = 1;
+export const JOB_FORMAT_VERSION = 1;
 /** The most runs in one job: about a second's work on the built-in Raft. */
 export const JOB_RUNS_MAX = 64;
 
-const version = Type.Literal(VERSION);
+const JobVersionSchema = Type.Literal(JOB_FORMAT_VERSION);
 
-const HeadSchema = closed({
-  version,
+const SharedJobFieldsSchema = strictObjectSchema({
+  version: JobVersionSchema,
   identity: RaftIdentitySchema,
   /** A checksum of the project's `sources` and libraries, if the project has any. */
-  sources: optional(Text),
+  sources: optional(StringSchema),
   ...RunnerSettingsSchema.properties,
   /**
    * The signatures by which workers recognize known bugs, without the paths of the bugs' scenarios.
    */
   patterns: Type.Array(
-    closed({
+    strictObjectSchema({
       ...FindingSchema.properties,
-      ignoring: Type.Optional(Texts),
-      entry: Count,
+      ignoring: Type.Optional(StringArraySchema),
+      entry: CountSchema,
       version: Type.Optional(Type.Literal(2)),
-    } satisfies FieldsOf<Omit<KnownPattern, 'path' | 'test' | 'alsoIn' | 'alsoAt' | 'isRated'>>),
+    } satisfies FieldSchemasOf<
+      Omit<KnownPattern, 'path' | 'test' | 'alsoIn' | 'alsoAt' | 'isRated'>
+    >),
   ),
 });
-const RangeWork = closed({
+const RangeWorkSchema = strictObjectSchema({
   range: RunRangeSchema,
   /** For `fuzz FILE`: the test of each run, with its added fault. */
-  variants: optional(Type.Array(VariantSchema)),
+  variants: optional(Type.Array(TestWithAddedFaultSchema)),
 });
-const ShrinkWork = closed({ shrink: ShrinkOrderSchema });
-const RangeResult = closed({ version, summary: RangeSummarySchema });
-const ShrinkResult = closed({ version, text: orNull(Text), problem: optional(Text) });
+const ShrinkWorkSchema = strictObjectSchema({ shrink: ShrinkTaskRequestSchema });
+const RangeResultSchema = strictObjectSchema({
+  version: JobVersionSchema,
+  summary: RunRangeSummarySchema,
+});
+const ShrinkResultSchema = strictObjectSchema({
+  version: JobVersionSchema,
+  text: orNull(StringSchema),
+  problem: optional(StringSchema),
+});
 
 /** What all jobs of a fuzz session have in common. */
-export type JobHead = Data<typeof HeadSchema>;
-export type JobWork = Data<typeof RangeWork | typeof ShrinkWork>;
-export type Job = JobHead & JobWork;
-export type WorkerResult = Data<typeof RangeResult | typeof ShrinkResult>;
+export type SharedJobFields = DataOfSchema<typeof SharedJobFieldsSchema>;
+export type JobWork = DataOfSchema<typeof RangeWorkSchema | typeof ShrinkWorkSchema>;
+export type Job = SharedJobFields & JobWork;
+export type WorkerResult = DataOfSchema<typeof RangeResultSchema | typeof ShrinkResultSchema>;
 
-const checkRangeJob = checker(closed({ ...HeadSchema.properties, ...RangeWork.properties }));
-const checkShrinkJob = checker(closed({ ...HeadSchema.properties, ...ShrinkWork.properties }));
-const checkRangeResult = checker(RangeResult);
-const checkShrinkResult = checker(ShrinkResult);
+const checkRangeJob = compileSchemaValidator(
+  strictObjectSchema({ ...SharedJobFieldsSchema.properties, ...RangeWorkSchema.properties }),
+);
+const checkShrinkJob = compileSchemaValidator(
+  strictObjectSchema({ ...SharedJobFieldsSchema.properties, ...ShrinkWorkSchema.properties }),
+);
+const checkRangeResult = compileSchemaValidator(RangeResultSchema);
+const checkShrinkResult = compileSchemaValidator(ShrinkResultSchema);
 
 /**
  * The queue's name. Each pair of a Whitewater version and a Raft implementation has its own queue,
@@ -85,7 +98,9 @@ export function queueNameOf({ version, checksum }: RaftIdentity): string {
  * The signatures of known bugs to send to workers. A known bug that is accepted only in its own
  * test is left out, because it never matches a random run.
  */
-export function portablePatterns(patterns: readonly KnownPattern[] = []): JobHead['patterns'] {
+export function knownBugPatternsForWorkers(
+  patterns: readonly KnownPattern[] = [],
+): SharedJobFields['patterns'] {
   return patterns
     .filter(isRecognizableInAnyTest)
     .map(
@@ -101,7 +116,7 @@ export function portablePatterns(patterns: readonly KnownPattern[] = []): JobHea
 }
 
 /** Why a worker must refuse a job. Undefined if the job is acceptable. */
-export function problemInJob(
+export function whyJobIsRefused(
   data: unknown,
   own: RaftIdentity,
   sources?: string,
@@ -110,7 +125,7 @@ export function problemInJob(
   const problem = (isShrinking ? checkShrinkJob : checkRangeJob)(data);
   if (problem !== undefined) return problem;
   const job = data as Job;
-  const [theirs, ours] = [job.identity, own].map(identityText);
+  const [theirs, ours] = [job.identity, own].map(formatRaftIdentity);
   if (theirs !== ours) return `it is for ${theirs}, but the worker tests ${ours}`;
   if (sources !== undefined && (job.sources ?? sources) !== sources)
     return 'the worker was started with other sources; give it the same code, and start it again';
@@ -122,10 +137,10 @@ export function problemInJob(
 }
 
 /** Why `data` is not a valid result of a job. Undefined if it is valid. */
-export function problemInResult(data: unknown, job: Job): string | undefined {
+export function whyJobResultIsInvalid(data: unknown, job: Job): string | undefined {
   if ('shrink' in job) return checkShrinkResult(data);
   return (
     checkRangeResult(data) ??
-    contradictionIn((data as { summary: RangeSummary }).summary, job.range, job)
+    findSummaryContradiction((data as { summary: RunRangeSummary }).summary, job.range, job)
   );
 }

@@ -2,36 +2,56 @@
 // session that tests the same Raft implementation as the worker.
 
 import { availableParallelism, hostname } from 'node:os';
-import { type EngineOptions, loadModules } from '../../system/engine-loader.ts';
-import { EXIT, type ExitStatus, UsageError } from '../../system/exit.ts';
-import { type Host, writeJson } from '../../system/host.ts';
-import { Address } from '../../system/queue/address.ts';
-import { consume, type JobResult } from '../../system/queue/consumer.ts';
+import { type EngineOptions, loadEngineModules } from '../../system/engine-loader.ts';
+import { EXIT_STATUS, type ExitStatus, UsageError } from '../../system/exit.ts';
+import { type CommandHost, writeJson } from '../../system/host.ts';
+import { RedisAddress } from '../../system/queue/address.ts';
+import { consumeQueueJobs, type QueueJobResult } from '../../system/queue/consumer.ts';
 import { ProcessPool } from '../../system/workers/index.ts';
 import { counted, printable } from '../../../sim/view/index.ts';
-import { codeChecksumOf, identityOf, identityText, loadSubject } from '../fuzz/subject.ts';
-import type { VariantSource } from '../fuzz/summary.ts';
+import {
+  codeChecksumOf,
+  raftIdentityOf,
+  formatRaftIdentity,
+  loadFuzzTarget,
+} from '../fuzz/subject.ts';
+import type { FaultedTestSource } from '../fuzz/summary.ts';
 import { ThreadRunner } from '../fuzz/threads/thread-runner.ts';
-import { type TaskRequest, threadsFor, workersOn } from '../fuzz/threads/workers.ts';
-import { type Job, problemInJob, queueNameOf, type WorkerResult, VERSION } from './jobs.ts';
-import { queueTimeoutMsOf, type TypedQueueOptions } from '../fuzz/queue-options.ts';
+import {
+  type TaskRequest,
+  threadPoolOptionsFor,
+  workersFromPool,
+} from '../fuzz/threads/workers.ts';
+import {
+  type Job,
+  whyJobIsRefused,
+  queueNameOf,
+  type WorkerResult,
+  JOB_FORMAT_VERSION,
+} from './jobs.ts';
+import { queueTimeoutMsOf, type RawQueueOptions } from '../fuzz/queue-options.ts';
 
-export interface TypedWorkerOptions extends TypedQueueOptions, EngineOptions {
+export interface WorkerCommandOptions extends RawQueueOptions, EngineOptions {
   readonly jobs?: number | undefined;
   readonly json?: boolean | undefined;
 }
 
-export async function workerCommand(typed: TypedWorkerOptions, host: Host): Promise<ExitStatus> {
+export async function workerCommand(
+  typed: WorkerCommandOptions,
+  host: CommandHost,
+): Promise<ExitStatus> {
   const { jobs = availableParallelism(), json = false } = typed;
-  const address = new Address(typed.queue ?? true);
-  const subject = await loadSubject(typed, host, { loadModules });
-  const identity = await identityOf(subject);
+  const address = new RedisAddress(typed.queue ?? true);
+  const subject = await loadFuzzTarget(typed, host, { loadModules: loadEngineModules });
+  const identity = await raftIdentityOf(subject);
   const signal = host.interrupted;
-  const card = { name: `${hostname()}/${process.pid}`, jobs, tests: identityText(identity) };
+  const card = { name: `${hostname()}/${process.pid}`, jobs, tests: formatRaftIdentity(identity) };
   const note = (text: string): void => host.err.write(`${printable(text)}\n`);
   const say = (text: string, object: object): void =>
     json ? writeJson(host.out, object) : host.out.write(`${printable(text)}\n`);
-  const pools = [0, 1].map(() => new ProcessPool<TaskRequest, never>(threadsFor(subject.tested)));
+  const pools = [0, 1].map(
+    () => new ProcessPool<TaskRequest, never>(threadPoolOptionsFor(subject.tested)),
+  );
   const stop = (): void => pools.forEach((pool) => pool.stop());
   signal.addEventListener('abort', stop, { once: true });
   const done = { runs: 0, shrunk: 0 };
@@ -40,25 +60,27 @@ export async function workerCommand(typed: TypedWorkerOptions, host: Host): Prom
   const resultOf = async (job: Job): Promise<WorkerResult | null> => {
     const { campaign: session, bail, plots } = job;
     const patterns = job.patterns.map((pattern) => ({ ...pattern, path: '', test: '' }));
-    const [workers, second] = pools.map((pool) => workersOn(pool, { ...subject.tested, patterns }));
+    const [workers, second] = pools.map((pool) =>
+      workersFromPool(pool, { ...subject.tested, patterns }),
+    );
     const auditors = session.audit ? second : null;
     const runner = new ThreadRunner(
       { campaign: session, bail, plots },
-      { workers, auditors, jobs, signal, variants: variantsOf(job) },
+      { workers, auditors, jobs, signal, variants: faultedTestsOfJob(job) },
     );
     if ('shrink' in job) {
       const answer = await runner.shrink(job.shrink);
       // Return the job to the queue, so that another worker can finish it.
       if (signal.aborted) return null;
       if (answer.text !== null) done.shrunk += 1;
-      return { version: VERSION, ...answer };
+      return { version: JOB_FORMAT_VERSION, ...answer };
     }
     const summary = await runner.make(job.range);
     done.runs += summary?.totals.runs ?? 0;
-    return summary && { version: VERSION, summary };
+    return summary && { version: JOB_FORMAT_VERSION, summary };
   };
-  const work = async (data: unknown): Promise<JobResult> => {
-    const refused = problemInJob(data, identity, codeChecksumOf(subject));
+  const work = async (data: unknown): Promise<QueueJobResult> => {
+    const refused = whyJobIsRefused(data, identity, codeChecksumOf(subject));
     if (refused !== undefined) {
       note(`refused a job: ${refused}`);
       return { refused };
@@ -82,16 +104,16 @@ export async function workerCommand(typed: TypedWorkerOptions, host: Host): Prom
 
   const queue = { address, name: queueNameOf(identity), patienceMs: queueTimeoutMsOf(typed), note };
   try {
-    await consume({ ...queue, card, signal, onReady }, work);
+    await consumeQueueJobs({ ...queue, card, signal, onReady }, work);
   } finally {
     for (const pool of pools) await pool.close();
   }
   const made = `made ${counted(done.runs, 'run')} and shrank ${counted(done.shrunk, 'failure')}`;
   say(made, { type: 'summary', ...done, codeChanged: host.codeChanged?.() });
-  return EXIT.interrupted;
+  return EXIT_STATUS.interrupted;
 }
 
-function variantsOf(job: Job): VariantSource | undefined {
+function faultedTestsOfJob(job: Job): FaultedTestSource | undefined {
   if ('shrink' in job) return undefined;
   const { range, variants } = job;
   return variants && { at: (index) => variants[index - range.from] };

@@ -4,13 +4,13 @@
 import { pickTargetOptions } from '../../../sim/view/index.ts';
 import { runToEnd } from '../../system/execute.ts';
 import type { SessionContext } from './run-session.ts';
-import type { Totals } from './schemas.ts';
+import type { FuzzTotals } from './schemas.ts';
 import { groupKeyOfBug } from './totals.ts';
 import { waivableRuleOf } from '../report/common-cause.ts';
 import { type FailureCase, findCommonCause } from '../causes/common-cause.ts';
 
 /** Searches the session's bugs for a common cause. Each bug is represented by its shortest run. */
-export function commonCauseOfRuns(totals: Totals, context: SessionContext) {
+export function commonCauseOfRuns(totals: FuzzTotals, context: SessionContext) {
   const { options, host, examiner, commandWith } = context;
   const signal = host.interrupted;
   const cases = totals.bugs

@@ -19,11 +19,11 @@ import {
   reachableCoveragePoints,
 } from '../../../sim/index.ts';
 import { grouped } from '../../../sim/view/index.ts';
-import type { FuzzSession, Totals } from './schemas.ts';
-import { countsWaivers } from './totals.ts';
+import type { FuzzSession, FuzzTotals } from './schemas.ts';
+import { hasWaiverCounts } from './totals.ts';
 
 /** A fuzz session with at least this many runs must reach every coverage point and fault. */
-const COVERAGE_RUNS_MIN = 1_000;
+const FULL_COVERAGE_RUNS_MIN = 1_000;
 
 /** The coverage points, faults and operations that a fuzz session never reached. */
 export interface MissingCoverage {
@@ -74,11 +74,11 @@ export function reachableCoverageOf(
  * version of Whitewater that did not count waivers.
  */
 export function ruleCoverageIn(
-  totals: Totals,
+  totals: FuzzTotals,
   { rulesOff: off }: ReachableCoverage,
 ): readonly RuleCoverage[] | undefined {
   const { runs, skipped, waived = {}, gaps } = totals;
-  if (off === undefined || !countsWaivers(totals)) return undefined;
+  if (off === undefined || !hasWaiverCounts(totals)) return undefined;
   return ruleCoverage({ runs: runs - skipped, off, waived, gaps });
 }
 
@@ -89,7 +89,7 @@ export function ruleCoverageIn(
  */
 export function missingCoverageIn(
   session: FuzzSession,
-  totals: Totals,
+  totals: FuzzTotals,
   reach = reachableCoverageOf(),
 ): MissingCoverage {
   const { coverage, faults, runs } = totals;
@@ -120,5 +120,5 @@ function whyCoverageMayBeMissing(
   if (profile !== 'everything') return `with the profile ${profile}`;
   if (option !== undefined) return `with --${option}, which keeps runs from some of it`;
   if (bug !== null) return 'with a planted bug, which may keep runs from some of it';
-  return runs < COVERAGE_RUNS_MIN ? `below ${grouped(COVERAGE_RUNS_MIN)} runs` : null;
+  return runs < FULL_COVERAGE_RUNS_MIN ? `below ${grouped(FULL_COVERAGE_RUNS_MIN)} runs` : null;
 }

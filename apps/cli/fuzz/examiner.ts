@@ -2,93 +2,93 @@
 // and updating the list of known bugs. Other files call the object that does this the `examiner`.
 
 import { atStage, CORE, type RaftFactory, symptomOf } from '../../../sim/index.ts';
-import { type Engine, engineOf, type Modules } from '../../system/engine-loader.ts';
-import type { Host } from '../../system/host.ts';
-import type { Rates } from '../../system/known/format.ts';
-import type { KnownSummary } from '../../system/known/summary.ts';
-import { pageKeeper } from '../../system/page/keep.ts';
+import { type Engine, createEngineFrom, type EngineModules } from '../../system/engine-loader.ts';
+import type { CommandHost } from '../../system/host.ts';
+import type { SignatureRates } from '../../system/known/format.ts';
+import type { KnownBugSummary } from '../../system/known/summary.ts';
+import { createFailurePageWriter } from '../../system/page/keep.ts';
 import { isFailure } from '../report/reporter.ts';
 import { newFailuresOfKnownBugs } from '../run/listed-failures.ts';
 import { type ReachableCoverage, reachableCoverageOf } from './coverage.ts';
 import { rateSettingsOf, signatureCountsOf } from './known/rises.ts';
-import { updateKnown } from './known/update-known.ts';
+import { addFailuresToKnownBugs } from './known/update-known.ts';
 import type { FuzzOptions } from './options.ts';
 import {
-  failingIn,
-  runSaved,
-  type SavedOptions,
-  type SavedOutcome,
-  type SavedRun,
+  failingTestsIn,
+  runSavedFile,
+  type SavedFileRunOptions,
+  type SavedTestOutcome,
+  type SavedFileResult,
 } from './saved/saved.ts';
-import type { FailedRun, FuzzSession, Totals } from './schemas.ts';
-import type { Subject } from './subject.ts';
-import type { AnswerOf, OrderOf, Workers } from './threads/workers.ts';
+import type { FailedRun, FuzzSession, FuzzTotals } from './schemas.ts';
+import type { FuzzTarget } from './subject.ts';
+import type { TaskResultOf, TaskArgumentsOf, Workers } from './threads/workers.ts';
 
-export interface Examiner {
+export interface SavedAndKnownBugChecker {
   readonly reach: ReachableCoverage;
   /** Absent if scenarios cannot run on this machine. */
   readonly engine?: Engine;
   /** The adapter's library, on which scenarios run. Absent for the built-in Raft. */
   readonly raft?: RaftFactory | undefined;
   /** The loaded simulator modules from which `engine` was made. */
-  readonly modules?: Modules;
-  run(file: string, options?: SavedOptions): Promise<SavedRun>;
+  readonly modules?: EngineModules;
+  run(file: string, options?: SavedFileRunOptions): Promise<SavedFileResult>;
   /** Runs the saved scenario of a bug, and returns the outcome and the failure's signature. */
   examine(
     file: string,
     run: FailedRun,
     skipsCause: boolean,
-  ): Promise<{ outcome: SavedOutcome | null; signature: string }>;
+  ): Promise<{ outcome: SavedTestOutcome | null; signature: string }>;
   /** With `--html`, writes the HTML page of a failed test, and adds its path to the outcome. */
-  withPage(outcome: SavedOutcome): Promise<SavedOutcome>;
+  withPage(outcome: SavedTestOutcome): Promise<SavedTestOutcome>;
   /**
    * The outcomes of known bugs' scenarios that now end in a user-visible failure that the list of
    * known bugs does not accept.
    */
-  listed(): Promise<readonly SavedOutcome[]>;
+  listed(): Promise<readonly SavedTestOutcome[]>;
   /**
    * With `--update-known`, adds these failures to the list of known bugs. Returns whether the list
    * now accepts all of them.
    */
-  list(failures: readonly (SavedOutcome | null)[], totals: Totals): boolean;
+  list(failures: readonly (SavedTestOutcome | null)[], totals: FuzzTotals): boolean;
   /** The rates that the list of known bugs has recorded for a fuzz session with these options. */
-  readonly rates?: Rates | undefined;
+  readonly rates?: SignatureRates | undefined;
   /** Whether `--update-known` would refuse the adapter or the `--fail-on` of this fuzz session. */
   readonly refusesUpdate?: boolean | undefined;
   /**
    * Passes the results of the runs to the list of known bugs, which rechecks the entries that no
    * run showed, to see whether they are fixed.
    */
-  searched?(totals: Totals): Promise<void>;
-  example?(order: OrderOf<'example'>): Promise<AnswerOf<'example'>>;
-  knownSummary(totals: Totals): KnownSummary | undefined;
+  searched?(totals: FuzzTotals): Promise<void>;
+  example?(order: TaskArgumentsOf<'example'>): Promise<TaskResultOf<'example'>>;
+  knownSummary(totals: FuzzTotals): KnownBugSummary | undefined;
 }
 
 /**
- * Creates the `Examiner` that runs saved scenarios on this machine. Throws a `UsageError` if the
- * pages of `--html` cannot be written.
+ * Creates the `SavedAndKnownBugChecker` that runs saved scenarios on this machine. Throws a
+ * `UsageError` if the pages of `--html` cannot be written.
  */
-export async function localExaminer(
-  { modules }: Subject,
-  context: { session: FuzzSession; options: FuzzOptions; workers: Workers; host: Host },
-): Promise<Examiner> {
+export async function createLocalBugChecker(
+  { modules }: FuzzTarget,
+  context: { session: FuzzSession; options: FuzzOptions; workers: Workers; host: CommandHost },
+): Promise<SavedAndKnownBugChecker> {
   const { session, options, workers, host } = context;
   const { known, raft } = modules;
   const rated = session.tests === undefined ? known : undefined;
   const rates = rated?.ratesFor(rateSettingsOf(session));
   const whyUnrated = rated?.whyUnrated(rateSettingsOf(session));
-  const keepPage = await pageKeeper(options, engineOf(modules), host);
-  const run = (file: string, more?: SavedOptions): Promise<SavedRun> =>
-    runSaved(file, { modules, workers, host, tested: options, ...more });
+  const keepPage = await createFailurePageWriter(options, createEngineFrom(modules), host);
+  const run = (file: string, more?: SavedFileRunOptions): Promise<SavedFileResult> =>
+    runSavedFile(file, { modules, workers, host, tested: options, ...more });
   return {
     reach: reachableCoverageOf(atStage(raft?.about ?? CORE.about, session.stage), session.edition),
-    engine: engineOf(modules),
+    engine: createEngineFrom(modules),
     raft,
     modules,
     run,
     async examine(file, failed, skipsCause) {
       const ran = await run(file, { skipsCause });
-      const failing = failingIn(ran).at(0);
+      const failing = failingTestsIn(ran).at(0);
       const signature = failing ? symptomOf(failing.result, session).signature : failed.signature;
       return { signature, outcome: ran.kind === 'ran' ? (ran.outcomes[0] ?? null) : null };
     },
@@ -98,12 +98,17 @@ export async function localExaminer(
     },
     listed: async () =>
       known
-        ? newFailuresOfKnownBugs({ known, engine: engineOf(modules), host, tested: options })
+        ? newFailuresOfKnownBugs({
+            known,
+            engine: createEngineFrom(modules),
+            host,
+            tested: options,
+          })
         : [],
     list: (failures, totals) =>
       known !== undefined &&
       options.updateKnown === true &&
-      updateKnown(known, failures, { session, totals }, host),
+      addFailuresToKnownBugs(known, failures, { session, totals }, host),
     rates,
     refusesUpdate: known?.refusesUpdate,
     async searched(totals) {

@@ -6,25 +6,29 @@ import { allotShrinkBudgets, BUDGET_RUNS } from '../../../fuzz/index.ts';
 import { isTimeout, bugKeyOfSymptom, type StageSuggestion, symptomOf } from '../../../sim/index.ts';
 import { shortFormOf, pickTargetOptions } from '../../../sim/view/index.ts';
 import {
-  blocksOf,
-  familiesOf,
+  groupBugsIntoReportBlocks,
+  groupBugsWorstFirst,
   needsInvalidRequest,
-  partitioned,
-  type ClusterOptionNeeds,
+  groupedByName,
+  type NeededClusterOptions,
 } from '../../system/failures/ranking.ts';
-import { optionsIn, statementLines, statementsIn } from '../../system/failures/statements.ts';
-import { resultsAsReady, Triage } from '../../system/failures/triage.ts';
-import { type Progress as Bar, whileShowing } from '../../system/progress.ts';
+import {
+  clusterOptionsIn,
+  statementLines,
+  countStatements,
+} from '../../system/failures/statements.ts';
+import { mapConcurrentlyUnordered, FailureSaver } from '../../system/failures/triage.ts';
+import { type ProgressDisplay, whileShowingProgress } from '../../system/progress.ts';
 import type { CommonCause } from '../report/common-cause.ts';
 import { stageAdvice, unrefutedStageSuggestion } from '../report/suggested-stage.ts';
 import { commonCauseOfRuns } from './common-cause.ts';
 import type { BugReport } from './reports/report.ts';
 import type { SessionContext } from './run-session.ts';
-import type { EarlierScenarios } from './saved/earlier-files.ts';
-import type { SavedOutcome } from './saved/saved.ts';
-import type { Bug, FailedRun, Progress, ShrunkRun, Totals } from './schemas.ts';
-import { filesOf, runOptionsText } from './session.ts';
-import { groupKeyOfSymptom, groupKeyOfBug, indexesOf, lowestIndexes } from './totals.ts';
+import type { PreviouslySavedScenarios } from './saved/earlier-files.ts';
+import type { SavedTestOutcome } from './saved/saved.ts';
+import type { Bug, FailedRun, SessionProgress, ShrunkRun, FuzzTotals } from './schemas.ts';
+import { fileNamesOfFailedRun, runOptionsText } from './session.ts';
+import { groupKeyOfSymptom, groupKeyOfBug, runIndexesOfBug, lowestRunIndexes } from './totals.ts';
 
 /**
  * The fields of a bug's report if a scenario of an earlier fuzz session already shows the bug, so
@@ -32,23 +36,23 @@ import { groupKeyOfSymptom, groupKeyOfBug, indexesOf, lowestIndexes } from './to
  */
 const NO_SAVED_FILES = { plan: null, shrunk: null, text: null, outcome: null } as const;
 
-type FoundCause = NonNullable<Awaited<ReturnType<typeof commonCauseOfRuns>>>;
+type CommonCauseWithRuns = NonNullable<Awaited<ReturnType<typeof commonCauseOfRuns>>>;
 
 export class SessionBugs {
   /** For each new bug, the outcome of running its saved scenario, or null if none was run. */
-  readonly failures: (SavedOutcome | null)[] = [];
+  readonly failures: (SavedTestOutcome | null)[] = [];
   readonly smalls: ShrunkRun[] = [];
   /** The report of each bug, after merging bugs that turned out to be the same. */
   readonly reports: BugReport[] = [];
   commonCause: CommonCause | undefined;
   private readonly context: SessionContext;
-  private readonly bar: Bar;
-  private readonly earlier: EarlierScenarios;
-  private readonly triage: Triage<FailedRun>;
+  private readonly bar: ProgressDisplay;
+  private readonly earlier: PreviouslySavedScenarios;
+  private readonly triage: FailureSaver<FailedRun>;
   /** By run index: how much simulation work may be spent on shrinking that run. */
   private readonly budgets = new Map<number, number>();
 
-  constructor(context: SessionContext, bar: Bar, earlier: EarlierScenarios) {
+  constructor(context: SessionContext, bar: ProgressDisplay, earlier: PreviouslySavedScenarios) {
     const { session, options, folder, host, runner } = context;
     this.context = context;
     this.bar = bar;
@@ -60,10 +64,10 @@ export class SessionBugs {
         runs === undefined ? { runs: BUDGET_RUNS, work: this.budgets.get(index) } : { runs };
       return runner.shrink({ text, ...budget }, index);
     };
-    this.triage = new Triage({
+    this.triage = new FailureSaver({
       folder,
       signal: host.interrupted,
-      filesOf: (run) => filesOf(run, session),
+      filesOf: (run) => fileNamesOfFailedRun(run, session),
       shrink: options.shrink === false ? undefined : shrink,
     });
   }
@@ -84,13 +88,13 @@ export class SessionBugs {
    * Saves, shrinks and reports every bug, keeping the files of earlier sessions. Returns the number
    * of bugs, not counting adapter timeouts.
    */
-  async show(totals: Totals, before: Progress): Promise<number> {
+  async show(totals: FuzzTotals, before: SessionProgress): Promise<number> {
     const { host, options, reporter, runner } = this.context;
     this.record(totals, before);
     let cause = host.interrupted.aborted
       ? undefined
       : await commonCauseOfRuns(totals, this.context);
-    const families = familiesOf(totals.bugs, ({ smallest }) => smallest, bugFamilyKeyOf);
+    const families = groupBugsWorstFirst(totals.bugs, ({ smallest }) => smallest, bugFamilyKeyOf);
     // The report begins with the common cause.
     const order = [...new Set([cause?.cases[0].bug ?? [], families].flat(2))];
     const ready = new Map<Bug, BugReport>();
@@ -101,7 +105,7 @@ export class SessionBugs {
       facts: `${verb} failures: ${ready.size} of ${order.length} done`,
     });
     const showAll = async (): Promise<void> => {
-      for await (const [bug, report] of resultsAsReady(
+      for await (const [bug, report] of mapConcurrentlyUnordered(
         order,
         (one) => this.reportOf(one, totals),
         pool,
@@ -121,7 +125,7 @@ export class SessionBugs {
         if (!isShown) reporter.waiting?.(report);
       }
     };
-    if (order.length > 0) await whileShowing(this.bar, state, showAll);
+    if (order.length > 0) await whileShowingProgress(this.bar, state, showAll);
     this.smalls.sort((one, other) => one.index - other.index);
     this.reports.sort((one, other) => one.smallest.index - other.smallest.index);
     for (const report of this.reports) {
@@ -136,7 +140,7 @@ export class SessionBugs {
   }
 
   /** Saves the shortest run of each new bug before any shrinking, and allots the shrink budgets. */
-  private record({ bugs, ...search }: Totals, before: Progress): void {
+  private record({ bugs, ...search }: FuzzTotals, before: SessionProgress): void {
     const { session } = this.context;
     const fresh = bugs.filter((bug) => this.isNew(bug));
     const budgets = allotShrinkBudgets(
@@ -148,14 +152,14 @@ export class SessionBugs {
       this.budgets.set(bug.smallest.index, budgets[at]);
       this.triage.record(bug.smallest);
       for (const run of [bug.first, resumed.get(groupKeyOfBug(bug)) ?? bug.first]) {
-        if (!before.earlier.includes(filesOf(run, session).plan))
+        if (!before.earlier.includes(fileNamesOfFailedRun(run, session).plan))
           this.triage.replace(run, bug.smallest);
       }
     }
   }
 
   /** Saves and shrinks a bug, and reruns the result to build the bug's report. */
-  private async reportOf(bug: Bug, totals: Totals): Promise<BugReport> {
+  private async reportOf(bug: Bug, totals: FuzzTotals): Promise<BugReport> {
     const { session, examiner, host } = this.context;
     const { runs, smallest } = bug;
     const key = bugKeyOfSymptom(smallest);
@@ -164,7 +168,7 @@ export class SessionBugs {
       key,
       runs,
       firstRun: bug.first.index,
-      indexes: indexesOf(bug),
+      indexes: runIndexesOfBug(bug),
       smallest,
     };
     const known = this.earlier.showing(groupKeyOfBug(bug))?.result.file;
@@ -202,7 +206,11 @@ export class SessionBugs {
     };
   }
 
-  private showCommonCause({ cause }: FoundCause, report: BugReport, totals: Totals): void {
+  private showCommonCause(
+    { cause }: CommonCauseWithRuns,
+    report: BugReport,
+    totals: FuzzTotals,
+  ): void {
     const { folder, reporter } = this.context;
     const { rule, message } = cause;
     const { failure } = report.outcome?.result ?? {};
@@ -230,7 +238,7 @@ export class SessionBugs {
    * The `--stage` to suggest, if a failure looks as if a part of the Raft is not written yet, and
    * no other run shows that part working.
    */
-  suggestedStage(totals: Totals): StageSuggestion | undefined {
+  suggestedStage(totals: FuzzTotals): StageSuggestion | undefined {
     const outcomes = this.reports.map(
       ({ outcome, smallest, signature }) =>
         outcome ??
@@ -250,10 +258,10 @@ export class SessionBugs {
     const nameOf = (report: BugReport): string =>
       groupKeyOfSymptom(session, { ...report.smallest, signature: report.signature });
     // Before edition 0.8, seemingly different bugs can have the same signature once shrunk.
-    const kept = partitioned(
+    const kept = groupedByName(
       all.toSorted((one, other) => sizeOf(one) - sizeOf(other)),
       nameOf,
-    ).map(mergedReport);
+    ).map(mergeBugReports);
     const needed = new Set(kept.filter(({ known }) => known === null).flatMap(savedFilesOf));
     for (const files of all.map(savedFilesOf)) {
       if (files.some((file) => earlier.includes(basename(file)))) continue;
@@ -271,19 +279,22 @@ export class SessionBugs {
       shown.push({ ...report, ...own });
     }
     this.reports.push(...shown);
-    const settingsOf = (report: BugReport): ClusterOptionNeeds => {
+    const settingsOf = (report: BugReport): NeededClusterOptions => {
       const { failure } = (report.outcome ?? this.earlier.showing(nameOf(report)))?.result ?? {};
       const text = folder.textOf(report.known ?? report.shrunk);
-      return { needed: failure ? shortFormOf(failure).needs : [], kept: optionsIn(text ?? '') };
+      return {
+        needed: failure ? shortFormOf(failure).needs : [],
+        kept: clusterOptionsIn(text ?? ''),
+      };
     };
     this.bar.hide();
-    for (const block of blocksOf(shown, ({ smallest }) => smallest, settingsOf))
+    for (const block of groupBugsIntoReportBlocks(shown, ({ smallest }) => smallest, settingsOf))
       reporter.block?.(block);
   }
 
   private sizeOf({ shrunk, plan, known }: BugReport): number {
     const text = this.context.folder.textOf(known ?? shrunk ?? plan);
-    return text === null ? Number.MAX_SAFE_INTEGER : statementsIn(text);
+    return text === null ? Number.MAX_SAFE_INTEGER : countStatements(text);
   }
 }
 
@@ -299,9 +310,9 @@ function bugFamilyKeyOf({ key, smallest }: Bug): string {
 /**
  * Merges several reports of one bug: returns the first report, with the runs of all the reports.
  */
-function mergedReport(reports: readonly BugReport[]): BugReport {
+function mergeBugReports(reports: readonly BugReport[]): BugReport {
   const runs = reports.reduce((sum, report) => sum + report.runs, 0);
-  const indexes = lowestIndexes(reports.flatMap((report) => report.indexes));
+  const indexes = lowestRunIndexes(reports.flatMap((report) => report.indexes));
   return {
     ...reports[0],
     runs,

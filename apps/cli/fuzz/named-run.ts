@@ -2,41 +2,41 @@
 
 import type { RunSpec } from '../../../fuzz/index.ts';
 import type { TestTargetOptions } from '../../../sim/view/index.ts';
-import type { Modules } from '../../system/engine-loader.ts';
+import type { EngineModules } from '../../system/engine-loader.ts';
 import { UsageError } from '../../system/exit.ts';
-import type { Host } from '../../system/host.ts';
-import { openReplayId } from '../replay-id.ts';
-import { parseRunOptions, type TypedRunShapeOptions } from './options.ts';
-import { replayIdOf, specOfSeed } from './run-seed.ts';
+import type { CommandHost } from '../../system/host.ts';
+import { resolveReplayId } from '../replay-id.ts';
+import { parseRandomRunOptions, type RawRandomRunOptions } from './options.ts';
+import { replayIdOf, runSpecOfSeed } from './run-seed.ts';
 
-export interface NamedRunOptions extends TypedRunShapeOptions, TestTargetOptions {
+export interface RunToReplayOptions extends RawRandomRunOptions, TestTargetOptions {
   readonly anyway?: boolean | undefined;
 }
 
-export interface NamedRun {
+export interface RunToReplay {
   readonly spec: RunSpec;
   readonly replayId: string;
-  readonly warnings: ReturnType<typeof openReplayId>['warnings'];
+  readonly warnings: ReturnType<typeof resolveReplayId>['warnings'];
 }
 
 /**
  * The specification of the run whose seed is `word`, such as `1.47`. Undefined if `word` has the
  * form of a replay id. Throws a `UsageError` if `word` is neither a seed nor a replay id.
  */
-export function specIfSeed(word: string, typed: NamedRunOptions): RunSpec | undefined {
-  return /:(?!\d+$)|:.*:/.test(word) ? undefined : specOfSeed(word, typed);
+export function runSpecIfSeed(word: string, typed: RunToReplayOptions): RunSpec | undefined {
+  return /:(?!\d+$)|:.*:/.test(word) ? undefined : runSpecOfSeed(word, typed);
 }
 
 /** Resolves a seed or a replay id to its run. Throws a `UsageError` if it is invalid. */
-export function openNamedRun(
+export function resolveSeedOrReplayId(
   word: string,
-  typed: NamedRunOptions,
-  modules: Modules,
-  host: Host,
-): NamedRun {
-  const ofSeed = specIfSeed(word, typed);
+  typed: RunToReplayOptions,
+  modules: EngineModules,
+  host: CommandHost,
+): RunToReplay {
+  const ofSeed = runSpecIfSeed(word, typed);
   const named = ofSeed === undefined ? word : replayIdOf(ofSeed, typed, modules.raft, host.folder);
-  const { spec, warnings } = openReplayId(named, typed, modules, host);
+  const { spec, warnings } = resolveReplayId(named, typed, modules, host);
   refuseConflictingRunOptions(spec, typed);
   // `--anyway` replays a library's replay id on the built-in Raft, which is a different run. That
   // run gets its own replay id, so that the commands in its report work without `--anyway`.
@@ -53,9 +53,9 @@ export function openNamedRun(
  */
 function refuseConflictingRunOptions(
   { seed, profile, overrides }: RunSpec,
-  typed: TypedRunShapeOptions,
+  typed: RawRandomRunOptions,
 ): void {
-  const wanted = parseRunOptions({ ...typed, profile: typed.profile ?? profile });
+  const wanted = parseRandomRunOptions({ ...typed, profile: typed.profile ?? profile });
   const own = new Map<string, unknown>(Object.entries({ profile, ...overrides }));
   const other = Object.entries({ profile: wanted.profile, ...wanted.overrides }).find(
     ([name, value]) => own.get(name) !== value,

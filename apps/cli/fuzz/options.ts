@@ -16,17 +16,17 @@ import {
 } from '../../../fuzz/index.ts';
 import type { EngineOptions } from '../../system/engine-loader.ts';
 import { UsageError } from '../../system/exit.ts';
-import type { Address } from '../../system/queue/address.ts';
-import { readQueue, type TypedQueueOptions } from './queue-options.ts';
+import type { RedisAddress } from '../../system/queue/address.ts';
+import { parseQueueAddress, type RawQueueOptions } from './queue-options.ts';
 import type { FuzzReporterName } from '../run/options.ts';
 import { resolveSeedOption } from '../run/seed.ts';
-import { rangeOf, readShard, type Shard } from './shard.ts';
+import { runRangeOfShard, parseShardOption, type Shard } from './shard.ts';
 import { commandName, counted, shellQuoted } from '../../../sim/view/index.ts';
 import { commandLineWithOptions } from '../command-line.ts';
 import type { FuzzSession, RunRange, RunnerSettings } from './schemas.ts';
 
 /** The options of `fuzz` as typed on the command line, before defaults and validation. */
-export interface TypedFuzzOptions extends TypedRunShapeOptions, TypedQueueOptions, EngineOptions {
+export interface RawFuzzOptions extends RawRandomRunOptions, RawQueueOptions, EngineOptions {
   readonly profile: string;
   readonly seed: string;
   readonly runs?: number | undefined;
@@ -52,14 +52,14 @@ export interface TypedFuzzOptions extends TypedRunShapeOptions, TypedQueueOption
 }
 
 /** The typed options that decide what a random run does. Both `fuzz` and `replay` take them. */
-export type TypedRunShapeOptions = { readonly [Name in NumberOverride]?: string | undefined } & {
+export type RawRandomRunOptions = { readonly [Name in NumberOverride]?: string | undefined } & {
   readonly profile?: string | undefined;
   readonly pace?: 'steady' | 'stepwise' | undefined;
   readonly unrestricted?: boolean | undefined;
 };
 
 /** The validated options of `fuzz`, with defaults filled in. */
-export interface FuzzOptions extends Omit<TypedFuzzOptions, 'shard' | 'queue'> {
+export interface FuzzOptions extends Omit<RawFuzzOptions, 'shard' | 'queue'> {
   /** Whether `seed` was chosen at random, because of `--seed random`. */
   readonly isDrawn: boolean;
   readonly profile: RandomProfile;
@@ -67,7 +67,7 @@ export interface FuzzOptions extends Omit<TypedFuzzOptions, 'shard' | 'queue'> {
   /** Infinity if only time ends the fuzz session. */
   readonly runs: number;
   readonly shard: Shard | undefined;
-  readonly queue: Address | undefined;
+  readonly queue: RedisAddress | undefined;
   /** The indexes of the runs that this command makes: all, or those of its shard. */
   readonly range: RunRange;
   /** The time limit in milliseconds. Infinity if only the number of runs ends the fuzz session. */
@@ -76,33 +76,36 @@ export interface FuzzOptions extends Omit<TypedFuzzOptions, 'shard' | 'queue'> {
 }
 
 export const DEFAULT_PROFILE = 'everything';
-const RUNS_DEFAULT = 1_000;
+const DEFAULT_RUN_COUNT = 1_000;
 const SEED_LENGTH_MAX = 50;
 
 /**
  * Fills in defaults, and picks a seed for `--seed random`. Throws a `UsageError` for an invalid
  * option.
  */
-export function readFuzzOptions(typed: TypedFuzzOptions): FuzzOptions {
-  if (hasTests(typed)) refuseRandomOptions(typed);
+export function readFuzzOptions(typed: RawFuzzOptions): FuzzOptions {
+  if (fuzzesExistingTests(typed)) rejectRandomOnlyOptions(typed);
   const { minutes = Infinity, seconds = minutes * 60 } = typed;
-  const runs = typed.runs ?? (seconds === Infinity ? RUNS_DEFAULT : Infinity);
-  const shard = readShard(typed, runs);
+  const runs = typed.runs ?? (seconds === Infinity ? DEFAULT_RUN_COUNT : Infinity);
+  const shard = parseShardOption(typed, runs);
   return {
     ...typed,
-    ...sessionSeed(typed.seed),
-    ...parseRunOptions(typed),
+    ...resolveSessionSeed(typed.seed),
+    ...parseRandomRunOptions(typed),
     runs,
     shard,
-    queue: readQueue(typed),
-    range: shard === undefined ? { from: 0, to: runs } : rangeOf(shard, runs),
+    queue: parseQueueAddress(typed),
+    range: shard === undefined ? { from: 0, to: runs } : runRangeOfShard(shard, runs),
     timeMs: seconds * 1_000,
     jobs: typed.jobs ?? availableParallelism(),
   };
 }
 
 /** Whether the session reruns existing tests with added faults, instead of making random runs. */
-export function hasTests({ files = [], suite }: Pick<FuzzOptions, 'files' | 'suite'>): boolean {
+export function fuzzesExistingTests({
+  files = [],
+  suite,
+}: Pick<FuzzOptions, 'files' | 'suite'>): boolean {
   return files.length > 0 || suite === true;
 }
 
@@ -110,11 +113,11 @@ export function hasTests({ files = [], suite }: Pick<FuzzOptions, 'files' | 'sui
  * Returns the options with the number of runs capped at `most`. Throws a `UsageError` if a shard
  * would get no run.
  */
-export function withRunsMax(options: FuzzOptions, most: number): FuzzOptions {
+export function withRunLimit(options: FuzzOptions, most: number): FuzzOptions {
   const { shard } = options;
   const runs = Math.min(options.runs, most);
   if (shard === undefined) return { ...options, runs, range: { from: 0, to: runs } };
-  if (shard.count <= runs) return { ...options, runs, range: rangeOf(shard, runs) };
+  if (shard.count <= runs) return { ...options, runs, range: runRangeOfShard(shard, runs) };
   throw new UsageError(
     `these tests give ${counted(runs, 'run')}, which cannot be divided into ${counted(shard.count, 'shard')}`,
     'leave out --shard',
@@ -128,7 +131,7 @@ export function fuzzCommandLine(given: object): string {
   return commandLineWithOptions([`${commandName()} fuzz`, ...words].join(' '), options);
 }
 
-function refuseRandomOptions(typed: TypedFuzzOptions): void {
+function rejectRandomOnlyOptions(typed: RawFuzzOptions): void {
   const names = [...NUMBER_OVERRIDES.keys(), 'pace', 'unrestricted', 'coverage'] as const;
   const given = names.find((name) => typed[name] !== undefined);
   const name = typed.profile === DEFAULT_PROFILE ? given : 'profile';
@@ -152,17 +155,20 @@ export function runnerSettingsOf(
 }
 
 /** Parses `--profile` and the options that override it. Throws a `UsageError` for a bad value. */
-export function parseRunOptions(
-  typed: TypedRunShapeOptions,
+export function parseRandomRunOptions(
+  typed: RawRandomRunOptions,
 ): Pick<FuzzOptions, 'profile' | 'overrides'> {
-  return { profile: profileOf(typed.profile ?? DEFAULT_PROFILE), overrides: overridesOf(typed) };
+  return {
+    profile: parseProfileOption(typed.profile ?? DEFAULT_PROFILE),
+    overrides: parseProfileOverrides(typed),
+  };
 }
 
 export function isSessionSeed(seed: string): boolean {
   return isTicketSeed(seed) && seed.length <= SEED_LENGTH_MAX;
 }
 
-function sessionSeed(typed: string): { readonly seed: string; readonly isDrawn: boolean } {
+function resolveSessionSeed(typed: string): { readonly seed: string; readonly isDrawn: boolean } {
   const drawn = resolveSeedOption(typed);
   if (isSessionSeed(drawn.seed)) return drawn;
   throw new UsageError(
@@ -171,14 +177,14 @@ function sessionSeed(typed: string): { readonly seed: string; readonly isDrawn: 
   );
 }
 
-function profileOf(typed: string): RandomProfile {
+function parseProfileOption(typed: string): RandomProfile {
   const word = currentName(typed.toLowerCase());
   if (isProfile(word)) return word;
   const hint = suggestion(word, [...RANDOM_PROFILES]);
   throw new UsageError(`there is no profile ${JSON.stringify(typed)}`, hint);
 }
 
-function overridesOf(typed: TypedRunShapeOptions): Overrides {
+function parseProfileOverrides(typed: RawRandomRunOptions): Overrides {
   const overrides: { -readonly [Name in keyof Overrides]: Overrides[Name] } = {};
   for (const [name, { min, max }] of NUMBER_OVERRIDES) {
     const given = typed[name];

@@ -1,11 +1,11 @@
 // The options that `fuzz --queue` and `worker` share.
 
 import { UsageError } from '../../system/exit.ts';
-import { Address } from '../../system/queue/address.ts';
+import { RedisAddress } from '../../system/queue/address.ts';
 import { commandName } from '../../../sim/view/index.ts';
-import type { TypedFuzzOptions } from './options.ts';
+import type { RawFuzzOptions } from './options.ts';
 
-export interface TypedQueueOptions {
+export interface RawQueueOptions {
   /** True for `--queue` without a URL. */
   readonly queue?: string | true | undefined;
   /** The value of `--queue-timeout`, in seconds. */
@@ -14,12 +14,16 @@ export interface TypedQueueOptions {
 
 export function queueTimeoutMsOf({
   queueTimeout = 60,
-}: Pick<TypedQueueOptions, 'queueTimeout'>): number {
+}: Pick<RawQueueOptions, 'queueTimeout'>): number {
   return queueTimeout * 1_000;
 }
 
 /** The address given with `--queue`, if any. Throws a `UsageError` for conflicting options. */
-export function readQueue({ queue, queueTimeout, jobs }: TypedFuzzOptions): Address | undefined {
+export function parseQueueAddress({
+  queue,
+  queueTimeout,
+  jobs,
+}: RawFuzzOptions): RedisAddress | undefined {
   if (queue === undefined) {
     if (queueTimeout === undefined) return undefined;
     throw new UsageError(
@@ -27,7 +31,7 @@ export function readQueue({ queue, queueTimeout, jobs }: TypedFuzzOptions): Addr
       'add --queue redis://HOST',
     );
   }
-  if (jobs === undefined) return new Address(queue);
+  if (jobs === undefined) return new RedisAddress(queue);
   throw new UsageError(
     'with --queue, the workers make the runs, so --jobs has no effect here',
     `leave it out, and type ${commandName()} worker --jobs ${jobs} on each machine`,

@@ -3,23 +3,23 @@
 
 import { resolve } from 'node:path';
 import type { TestCase, TestResult } from '../../../dsl/index.ts';
-import { callSaver } from '../../system/adapter/calls.ts';
-import { beginStderrFile } from '../../system/adapter/stderr-file.ts';
+import { createAdapterCallSaver } from '../../system/adapter/calls.ts';
+import { resetStderrFile } from '../../system/adapter/stderr-file.ts';
 import {
   type Engine,
   type EngineOptions,
-  engineOf,
-  loadModules,
+  createEngineFrom,
+  loadEngineModules,
 } from '../../system/engine-loader.ts';
 import { executeTest, withFailureCause, runToEnd } from '../../system/execute.ts';
-import { EXIT, type ExitStatus, UsageError } from '../../system/exit.ts';
-import { fingerprinted } from '../../system/files/fingerprint.ts';
+import { EXIT_STATUS, type ExitStatus, UsageError } from '../../system/exit.ts';
+import { withFingerprintComment } from '../../system/files/fingerprint.ts';
 import { replaceFile } from '../../system/files/replace.ts';
-import { targetPath } from '../../system/files/target.ts';
-import { type Host, writeJson } from '../../system/host.ts';
-import { asScenario } from '../../system/page/carry.ts';
-import { pageKeeper } from '../../system/page/keep.ts';
-import { createProgress } from '../../system/progress.ts';
+import { checkedOutputPath } from '../../system/files/target.ts';
+import { type CommandHost, writeJson } from '../../system/host.ts';
+import { rerunAsScenario } from '../../system/page/carry.ts';
+import { createFailurePageWriter } from '../../system/page/keep.ts';
+import { createProgressDisplay } from '../../system/progress.ts';
 import {
   commandName,
   grouped,
@@ -32,19 +32,19 @@ import {
 } from '../../../sim/view/index.ts';
 import { caveatLines } from '../report/account.ts';
 import { findCauseWithAnnouncement, reportsBeforeCauseSearch } from '../report/announce.ts';
-import { openFile, createNamedReporter } from '../report/create.ts';
+import { openOutputFile, createNamedReporter } from '../report/create.ts';
 import type { TestOutcome } from '../report/reporter.ts';
 import type { TraceOptions } from '../run/options.ts';
 import { ResultTotals } from '../run/tally.ts';
-import { Tracing } from '../run/tracing.ts';
-import { openNamedRun, specIfSeed } from './named-run.ts';
-import type { TypedRunShapeOptions } from './options.ts';
-import { seedOptionsText } from './run-seed.ts';
-import { savedRun } from './saved/saved-run.ts';
-import { statementsIn } from '../../system/failures/statements.ts';
+import { TraceDispatcher } from '../run/tracing.ts';
+import { resolveSeedOrReplayId, runSpecIfSeed } from './named-run.ts';
+import type { RawRandomRunOptions } from './options.ts';
+import { replayFlagsText } from './run-seed.ts';
+import { saveRunAsScenario } from './saved/saved-run.ts';
+import { countStatements } from '../../system/failures/statements.ts';
 
 /** The options of `replay` as typed on the command line. */
-export interface TypedReplayOptions extends TraceOptions, EngineOptions, TypedRunShapeOptions {
+export interface RawReplayOptions extends TraceOptions, EngineOptions, RawRandomRunOptions {
   readonly verbose?: boolean | undefined;
   readonly anyway?: boolean | undefined;
   readonly html?: string | undefined;
@@ -56,19 +56,23 @@ export interface TypedReplayOptions extends TraceOptions, EngineOptions, TypedRu
 /** Runs `whitewater replay`: repeats the random run whose seed or replay id is `word`. */
 export async function replayCommand(
   word: string,
-  typed: TypedReplayOptions,
-  host: Host,
+  typed: RawReplayOptions,
+  host: CommandHost,
 ): Promise<ExitStatus> {
   const given = word.trim();
-  const ofSeed = specIfSeed(given, typed);
+  const ofSeed = runSpecIfSeed(given, typed);
   const target =
     typed.save === undefined
       ? null
-      : targetPath(typed.save, { option: '--save', folder: host.folder, writes: 'scenario' });
-  const saveCalls = callSaver(typed, host);
-  beginStderrFile(typed, host.folder);
-  const modules = await loadModules({ ...typed, verifiesLater: true }, host.folder);
-  const { spec, replayId, warnings } = openNamedRun(given, typed, modules, host);
+      : checkedOutputPath(typed.save, {
+          option: '--save',
+          folder: host.folder,
+          writes: 'scenario',
+        });
+  const saveCalls = createAdapterCallSaver(typed, host);
+  resetStderrFile(typed, host.folder);
+  const modules = await loadEngineModules({ ...typed, verifiesLater: true }, host.folder);
+  const { spec, replayId, warnings } = resolveSeedOrReplayId(given, typed, modules, host);
   // A printed trace cannot be taken back. So first make the run without a trace, and check whether
   // the known bugs that the run matches are fixed, because that would change where the run ends.
   await modules.known?.settled(
@@ -78,15 +82,15 @@ export async function replayCommand(
   const run = new modules.RandomRun(spec, { trace: true, raft: modules.raft });
   const { test } = run;
   const random = modules.createRandomPort(spec.overrides);
-  const engine: Engine = { ...engineOf(modules, random), start: () => run };
-  const keepPage = await pageKeeper(typed, engineOf(modules), host);
+  const engine: Engine = { ...createEngineFrom(modules, random), start: () => run };
+  const keepPage = await createFailurePageWriter(typed, createEngineFrom(modules), host);
   const reporterName = typed.json === true ? 'json' : 'text';
   const reporter = createNamedReporter(host.out, reporterName, engine, typed);
   const { implementation } = engine;
   reporter.begin({ files: 1, seed: spec.seed, drawn: false, implementation });
   const traced =
-    typed.traceOut === undefined ? undefined : openFile(typed.traceOut, '--trace-out', host);
-  const tracing = new Tracing(test, typed, reporter, traced?.output);
+    typed.traceOut === undefined ? undefined : openOutputFile(typed.traceOut, '--trace-out', host);
+  const tracing = new TraceDispatcher(test, typed, reporter, traced?.output);
   const settings = { seed: spec.seed, trace: true };
   const result = await executeTest(
     engine,
@@ -103,7 +107,7 @@ export async function replayCommand(
     ticket: replayId,
     tested: typed,
   };
-  const progress = await createProgress(host);
+  const progress = await createProgressDisplay(host);
   const known = modules.known?.match(result);
   const { interrupted } = host;
   const plan = (): string => run.planText([`replay id ${replayId}`]);
@@ -112,7 +116,7 @@ export async function replayCommand(
   const shown =
     ofSeed === undefined || typed.json === true || typed.verbose === true || typed.anyway === true
       ? replay
-      : { ...replay, seedOptions: seedOptionsText(spec, typed), ticket: spec.seed };
+      : { ...replay, seedOptions: replayFlagsText(spec, typed), ticket: spec.seed };
   const outcomeOf = (ended: TestResult, { sources }: TestCase): TestOutcome => ({
     warnings,
     codeChanged: host.codeChanged?.(),
@@ -123,13 +127,23 @@ export async function replayCommand(
     replay: shown,
   });
   const isReported = reportsBeforeCauseSearch(typed);
-  const explain: Parameters<typeof savedRun>[3] = (on, failed, ended, reported = ended) => {
+  const explain: Parameters<typeof saveRunAsScenario>[3] = (
+    on,
+    failed,
+    ended,
+    reported = ended,
+  ) => {
     if (typed.json === true) return withFailureCause(on, failed, ended, interrupted, progress);
     if (isReported) reporter.failing?.(outcomeOf(reported, failed));
     return findCauseWithAnnouncement(on, failed, ended, { host, progress, isReported });
   };
   const saved = isNews
-    ? await savedRun({ plan: plan(), result, file: typed.save }, engineOf(modules), host, explain)
+    ? await saveRunAsScenario(
+        { plan: plan(), result, file: typed.save },
+        createEngineFrom(modules),
+        host,
+        explain,
+      )
     : undefined;
   // The saved scenario has different line numbers from the random run's own text. The file of
   // `--trace-out` holds the run's own text, so that file needs a result with the run's line
@@ -146,7 +160,8 @@ export async function replayCommand(
   tally.count(outcome);
   if (keepPage === undefined || result.failure === undefined) reporter.tested(outcome);
   else {
-    const finished = saved ?? (await asScenario(run, replay, engineOf(modules), interrupted));
+    const finished =
+      saved ?? (await rerunAsScenario(run, replay, createEngineFrom(modules), interrupted));
     reporter.tested({ ...outcome, replay: await keepPage({ ...finished, replay }) });
   }
   if (typed.json !== true && (result.failure === undefined || typed.verbose === true)) {
@@ -157,9 +172,9 @@ export async function replayCommand(
   }
   if (typed.save !== undefined && target !== null && !interrupted.aborted) {
     const text = plan();
-    replaceFile(target, fingerprinted(text), typed.save);
+    replaceFile(target, withFingerprintComment(text), typed.save);
     if (typed.json === true) {
-      writeJson(host.out, { type: 'saved', file: typed.save, statements: statementsIn(text) });
+      writeJson(host.out, { type: 'saved', file: typed.save, statements: countStatements(text) });
     } else host.out.write(`${savedScenarioNotice(typed.save, text, typed)}\n`);
   }
   await saveCalls?.((raft) => new modules.RandomRun(spec, { raft }));
@@ -168,18 +183,18 @@ export async function replayCommand(
   if (result.skipped !== undefined)
     throw new UsageError(`the run was skipped, so nothing was tested: ${result.skipped.reason}`);
   const { status } = tally.summary(1, interrupted.aborted);
-  if (typed.replOnFailure !== true || status !== EXIT.failed) return status;
+  if (typed.replOnFailure !== true || status !== EXIT_STATUS.failed) return status;
   const { runRepl } = await import('../repl/repl.ts');
   const text = plan();
   const file = { path: resolve(host.folder, 'replay.raft'), shown: 'replay.raft' };
   const opening = { file, text, test: 0, isKnown: true };
   const opened = await runRepl(opening, { ...pickTargetOptions(typed), seed: spec.seed }, host);
-  return opened === EXIT.interrupted ? opened : status;
+  return opened === EXIT_STATUS.interrupted ? opened : status;
 }
 
 function savedScenarioNotice(file: string, plan: string, tested: TestTargetOptions): string {
   return [
-    `saved ${file}: ${grouped(statementsIn(plan))} statements; to run it, and to shrink it:`,
+    `saved ${file}: ${grouped(countStatements(plan))} statements; to run it, and to shrink it:`,
     `  ${commandName()} run ${shellQuoted(file)}${targetFlagsText(tested)}`,
     `  ${commandName()} shrink ${shellQuoted(file)}${targetFlagsText(tested)}`,
   ].join('\n');

@@ -16,12 +16,12 @@ import {
 import { UsageError } from '../../system/exit.ts';
 import { packageVersion } from '../../system/version.ts';
 import { commandLineWithOptions } from '../command-line.ts';
-import { RUNS_MAX } from '../shared-options.ts';
+import { MAX_RUNS_FLAG_VALUE } from '../shared-options.ts';
 import {
   DEFAULT_PROFILE,
   isSessionSeed,
-  parseRunOptions,
-  type TypedRunShapeOptions,
+  parseRandomRunOptions,
+  type RawRandomRunOptions,
 } from './options.ts';
 
 const SEED_FORMAT_HINT = 'type the seed as `fuzz` prints it: 1.47 is run 47 of --seed 1';
@@ -35,11 +35,14 @@ export function isRunSeed(text: string): boolean {
  * The specification of the run that `fuzz` makes with this seed and these options. It leaves out
  * `--fail-on`, `--waive` and `--stage`. Throws a `UsageError` for an invalid seed or option.
  */
-export function specOfSeed(seed: string, typed: TypedRunShapeOptions & TestTargetOptions): RunSpec {
+export function runSpecOfSeed(
+  seed: string,
+  typed: RawRandomRunOptions & TestTargetOptions,
+): RunSpec {
   const mistake = invalidSeedError(seed);
   if (mistake !== undefined) throw mistake;
   const edition = typed.edition ?? typed.projectEdition ?? NEWEST_EDITION;
-  return { seed, ...parseRunOptions(typed), edition };
+  return { seed, ...parseRandomRunOptions(typed), edition };
 }
 
 /** The replay id of a run on the implementation under test. */
@@ -63,12 +66,12 @@ export function replayIdOf(
 }
 
 /** The shortest command that repeats a run. `tested` has the options of its fuzz session. */
-export function seedReplayLine(spec: RunSpec, tested: TestTargetOptions): string {
-  return `${commandName()} replay ${spec.seed}${seedOptionsText(spec, tested)}`;
+export function replayCommandForSeed(spec: RunSpec, tested: TestTargetOptions): string {
+  return `${commandName()} replay ${spec.seed}${replayFlagsText(spec, tested)}`;
 }
 
 /** The options that `replay` needs besides a run's seed, each with a leading space. */
-export function seedOptionsText(
+export function replayFlagsText(
   { profile, overrides, edition }: RunSpec,
   tested: TestTargetOptions,
 ): string {
@@ -112,8 +115,8 @@ function invalidSeedError(text: string): UsageError | undefined {
     const hint = 'replace `random` by the seed that `fuzz` drew and printed';
     return new UsageError(`no run has the seed ${shown}`, hint);
   }
-  if (Number(run) >= RUNS_MAX) {
-    const range = `runs have the numbers 0 to ${grouped(RUNS_MAX - 1)}`;
+  if (Number(run) >= MAX_RUNS_FLAG_VALUE) {
+    const range = `runs have the numbers 0 to ${grouped(MAX_RUNS_FLAG_VALUE - 1)}`;
     return new UsageError(`the seed ${shown} is out of range: ${range}`, SEED_FORMAT_HINT);
   }
   if (run === String(Number(run))) return undefined;

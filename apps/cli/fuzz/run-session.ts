@@ -1,13 +1,13 @@
 // The steps of a fuzz session, wherever its runs are made: run the saved scenarios, make the runs,
 // and then shrink and report the bugs.
 
-import { SILENT_ADAPTER_MESSAGE } from '../../system/execute.ts';
-import { EXIT, type ExitStatus, UsageError } from '../../system/exit.ts';
+import { REPEATED_TIMEOUTS_MESSAGE } from '../../system/execute.ts';
+import { EXIT_STATUS, type ExitStatus, UsageError } from '../../system/exit.ts';
 import { FailureFolder } from '../../system/failures/folder.ts';
-import type { Host } from '../../system/host.ts';
+import type { CommandHost } from '../../system/host.ts';
 import {
-  createProgress,
-  type Progress as Bar,
+  createProgressDisplay,
+  type ProgressDisplay,
   speedText,
   timeLeftText,
 } from '../../system/progress.ts';
@@ -20,32 +20,38 @@ import {
   usedWaivers,
 } from '../../../sim/view/index.ts';
 import { unusedWaiverNotes } from '../report/option-notes.ts';
-import { type ShownWarning, shownWarning } from '../report/warnings.ts';
-import type { SessionResults, FuzzSession, Progress, RangeSummary, Totals } from './schemas.ts';
-import { type FuzzSessionFolder, replayIdIn } from './session.ts';
+import { type WarningWithCommand, warningWithCommand } from '../report/warnings.ts';
+import type {
+  SessionResults,
+  FuzzSession,
+  SessionProgress,
+  RunRangeSummary,
+  FuzzTotals,
+} from './schemas.ts';
+import { type FuzzSessionFolder, replayIdAt } from './session.ts';
 import { isCoverageMissing, missingCoverageIn, ruleCoverageIn } from './coverage.ts';
-import { EarlierScenarios } from './saved/earlier-files.ts';
-import type { Examiner } from './examiner.ts';
+import { PreviouslySavedScenarios } from './saved/earlier-files.ts';
+import type { SavedAndKnownBugChecker } from './examiner.ts';
 import { SessionBugs } from './findings.ts';
 import type { FuzzOptions } from './options.ts';
 import type { FuzzReporter, FuzzSessionSummary } from './reports/report.ts';
-import { withSample } from './progress/resume.ts';
-import { rateRisesOf, missingRatesNote } from './known/rises.ts';
+import { withSampledRuns } from './progress/resume.ts';
+import { findRateIncreases, missingRatesAdvice } from './known/rises.ts';
 import { makeRuns, type RangeRunner } from './runs.ts';
-import { endsSession, joinedSummaries, type VariantSource } from './summary.ts';
+import { endsSession, joinedSummaries, type FaultedTestSource } from './summary.ts';
 import { groupKeyOfBug } from './totals.ts';
-import { momentsIn } from './variants/moments.ts';
+import { countInjectionPoints } from './variants/moments.ts';
 import { stageAdvice } from '../report/suggested-stage.ts';
 
 /** The settings and services that every step of a fuzz session uses. */
 export interface SessionContext {
   readonly session: FuzzSession;
   readonly options: FuzzOptions;
-  readonly host: Host;
+  readonly host: CommandHost;
   readonly folder: FuzzSessionFolder;
   readonly reporter: FuzzReporter;
   readonly runner: RangeRunner;
-  readonly examiner: Examiner;
+  readonly examiner: SavedAndKnownBugChecker;
   /** Saves the fuzz session's progress for resuming, and deletes it at the end. */
   readonly progressStore: Pick<FuzzSessionFolder, 'saveProgress' | 'forgetProgress'>;
   /** The command that resumes the session. */
@@ -55,7 +61,7 @@ export interface SessionContext {
   /**
    * For `fuzz FILE`: gives each run's test with its added fault. Absent if shards made the runs.
    */
-  readonly variants?: VariantSource | undefined;
+  readonly variants?: FaultedTestSource | undefined;
   readonly commandForAll?: string | undefined;
   /** For a shard: saves its results, and returns the name of the file. */
   readonly saveShard?: ((ending: SessionResults) => string) | undefined;
@@ -64,11 +70,14 @@ export interface SessionContext {
 /**
  * Runs or resumes a fuzz session. Each step skips the work that was done before an interruption.
  */
-export async function runSession(context: SessionContext, before: Progress): Promise<ExitStatus> {
+export async function runSession(
+  context: SessionContext,
+  before: SessionProgress,
+): Promise<ExitStatus> {
   const { session, command, examiner, host, progressStore, options, reporter, runner } = context;
-  const bar = await createProgress(host);
+  const bar = await createProgressDisplay(host);
   const begun = host.now();
-  const earlier = new EarlierScenarios(context, bar);
+  const earlier = new PreviouslySavedScenarios(context, bar);
   const findings = new SessionBugs(context, bar, earlier);
   const isShard = options.shard !== undefined;
   progressStore.saveProgress(before);
@@ -84,7 +93,7 @@ export async function runSession(context: SessionContext, before: Progress): Pro
   const { failing: savedFailing } = earlier;
   const { smalls } = findings;
   await examiner.searched?.(totals);
-  const risen = isShard ? [] : await rateRisesOf(totals, context);
+  const risen = isShard ? [] : await findRateIncreases(totals, context);
   const missing = missingCoverageIn(session, totals, examiner.reach);
   const uncovered = isShard ? { ...missing, reason: 'in a shard' } : missing;
   const isUncovered = session.coverage && uncovered.reason === null && isCoverageMissing(uncovered);
@@ -119,7 +128,7 @@ export async function runSession(context: SessionContext, before: Progress): Pro
     runsHere: totals.runs - before.totals.runs,
     moments:
       session.tests &&
-      momentsIn(session.tests, totals, isShard ? undefined : context.commandForAll),
+      countInjectionPoints(session.tests, totals, isShard ? undefined : context.commandForAll),
     gaps: totals.gaps,
     rules: ruleCoverageIn(totals, examiner.reach),
     failOn: session.failOn ?? 'convention',
@@ -129,14 +138,14 @@ export async function runSession(context: SessionContext, before: Progress): Pro
       pickTargetOptions(context.options),
       context.commandWith,
     ),
-    ruleWarnings: warningsIn(totals, context),
+    ruleWarnings: ruleWarningsWithCommands(totals, context),
     waivers,
     ...(optionNotes.length > 0 && { optionNotes }),
     nextStep: examiner.reach.nextStep,
     commonCause: findings.commonCause,
     knownFindings: known && {
       ...known,
-      ...missingRatesNote(known, totals, context),
+      ...missingRatesAdvice(known, totals, context),
       ...(risen.length > 0 && { risen }),
     },
     shardFile: interrupted
@@ -158,15 +167,16 @@ export async function runSession(context: SessionContext, before: Progress): Pro
     reporter.end({ ...ending, overview });
   }
   if (!interrupted) progressStore.forgetProgress();
-  if (status === EXIT.usage && hasTestedNothing(totals)) throw nothingTested(totals, options);
+  if (status === EXIT_STATUS.usage && hasTestedNothing(totals))
+    throw nothingTestedError(totals, options);
   return status;
 }
 
 /** Makes the remaining runs, and announces each new bug. */
 async function makeRemainingRuns(
   context: SessionContext,
-  before: Progress,
-  bar: Bar,
+  before: SessionProgress,
+  bar: ProgressDisplay,
   findings: SessionBugs,
 ): Promise<Omit<SessionResults, 'smalls'>> {
   const { session, options, host, progressStore, reporter, runner } = context;
@@ -174,7 +184,7 @@ async function makeRemainingRuns(
   const wanted = range.to - range.from;
   const started = host.now();
   const elapsed = (): number => before.elapsedMs + host.now() - started;
-  let summary: RangeSummary = { totals: before.totals, different: before.different };
+  let summary: RunRangeSummary = { totals: before.totals, different: before.different };
   let { samples = [] } = before;
   const from = range.from + before.totals.runs;
   const order = {
@@ -185,15 +195,15 @@ async function makeRemainingRuns(
     isOver: () => elapsed() >= timeMs,
     signal: host.interrupted,
   };
-  const count = (made: RangeSummary): void => {
+  const count = (made: RunRangeSummary): void => {
     const old = new Set(summary.totals.bugs.map(groupKeyOfBug));
     const found = made.totals.bugs.filter((bug) => !old.has(groupKeyOfBug(bug)));
     if (found.length + made.different.length > 0) bar.hide();
     for (const bug of found) findings.announce(bug);
-    samples = withSample(samples, range.from + summary.totals.runs, made);
-    summary = joinedSummaries(summary, withoutFirstPlans(made));
+    samples = withSampledRuns(samples, range.from + summary.totals.runs, made);
+    summary = joinedSummaries(summary, withoutFirstRecordedRuns(made));
     const { totals, different } = summary;
-    for (const run of made.different) reporter.differed(replayIdIn(session, run.index), run);
+    for (const run of made.different) reporter.differed(replayIdAt(session, run.index), run);
     progressStore.saveProgress({ ...before, totals, different, samples, elapsedMs: elapsed() });
     show();
   };
@@ -217,7 +227,7 @@ async function makeRemainingRuns(
     clearInterval(timer);
     bar.hide();
   });
-  if (summary.isSilent) host.err.write(`${SILENT_ADAPTER_MESSAGE}\n`);
+  if (summary.isSilent) host.err.write(`${REPEATED_TIMEOUTS_MESSAGE}\n`);
   return { summary, elapsedMs: elapsed() };
 }
 
@@ -225,32 +235,35 @@ async function makeRemainingRuns(
  * Returns the rule warnings, each with a command that reproduces it. A run of `fuzz FILE` has no
  * replay id, so its scenario is saved in the `warnings` subfolder, which later sessions do not run.
  */
-function warningsIn({ warnings = [] }: Totals, context: SessionContext): ShownWarning[] {
+function ruleWarningsWithCommands(
+  { warnings = [] }: FuzzTotals,
+  context: SessionContext,
+): WarningWithCommand[] {
   const { session, options, variants, folder, host } = context;
   const replay = { file: '', seed: null, line: null, name: null, tested: options };
   const examples = new FailureFolder(folder.shownFile('warnings'), host.folder);
   return warnings.map((one) => {
     if (session.tests === undefined)
-      return shownWarning(one, { ...replay, ticket: replayIdIn(session, one.index) });
+      return warningWithCommand(one, { ...replay, ticket: replayIdAt(session, one.index) });
     const name = examples.freeName(`${session.seed}.${one.index}-${session.tests.checksum}.raft`);
     const text = variants?.at(one.index).text;
     if (text !== undefined) examples.save(name, text);
-    return shownWarning(one, { ...replay, file: examples.shownFile(name) });
+    return warningWithCommand(one, { ...replay, file: examples.shownFile(name) });
   });
 }
 
 /** The exit status for the most severe of the conditions that are true. */
-function exitStatusOf(facts: Record<Exclude<keyof typeof EXIT, 'ok'>, boolean>): ExitStatus {
+function exitStatusOf(facts: Record<Exclude<keyof typeof EXIT_STATUS, 'ok'>, boolean>): ExitStatus {
   const order = ['interrupted', 'internal', 'failed', 'usage'] as const;
-  return EXIT[order.find((name) => facts[name]) ?? 'ok'];
+  return EXIT_STATUS[order.find((name) => facts[name]) ?? 'ok'];
 }
 
 /** Whether nothing was tested: every run was skipped, or ended in a known panic at its start. */
-function hasTestedNothing({ runs, skipped, accepted, ticks }: Totals): boolean {
+function hasTestedNothing({ runs, skipped, accepted, ticks }: FuzzTotals): boolean {
   return skipped === runs || (skipped + accepted === runs && ticks === 0);
 }
 
-function nothingTested({ runs }: Totals, options: FuzzOptions): UsageError {
+function nothingTestedError({ runs }: FuzzTotals, options: FuzzOptions): UsageError {
   if (runs === 0) {
     return new UsageError(
       'the time was over before a run had ended, so nothing was tested',
@@ -267,7 +280,7 @@ function nothingTested({ runs }: Totals, options: FuzzOptions): UsageError {
  * Drops the recorded scenario of each bug's first run from a summary. That scenario is already
  * saved, and would otherwise be rewritten into the progress file after each range of runs.
  */
-function withoutFirstPlans(summary: RangeSummary): RangeSummary {
+function withoutFirstRecordedRuns(summary: RunRangeSummary): RunRangeSummary {
   const bugs = summary.totals.bugs.map((bug) => ({ ...bug, first: { ...bug.first, plan: null } }));
   return { ...summary, totals: { ...summary.totals, bugs } };
 }

@@ -2,23 +2,23 @@
 // the order of their indexes. The saved progress therefore always covers runs 0 to N, and an
 // interruption loses only the ranges that were not counted yet.
 
-import type { ShrinkAnswer } from '../../system/failures/triage.ts';
-import type { RunRange, ShrinkOrder, RangeSummary, Totals } from './schemas.ts';
+import type { ShrinkReply } from '../../system/failures/triage.ts';
+import type { RunRange, ShrinkTaskRequest, RunRangeSummary, FuzzTotals } from './schemas.ts';
 import { endsSession } from './summary.ts';
 
 /** Milliseconds between two checks of the time limit, for a runner that may be slow to answer. */
-const POLL_MS = 100;
+const TIME_LIMIT_POLL_MS = 100;
 
 /** Makes ranges of a fuzz session's runs: on threads, from shards, or on a queue's workers. */
 export interface RangeRunner {
   /** How many ranges of runs may be in progress at the same time. */
   readonly width: number;
   /** How many of the remaining runs to put into the next range, at least 1. */
-  sizeOf(left: RunRange, counted: Totals): number;
+  sizeOf(left: RunRange, counted: FuzzTotals): number;
   /** Makes the runs of a range. Returns null if the range was interrupted or withdrawn. */
-  make(range: RunRange): Promise<RangeSummary | null>;
+  make(range: RunRange): Promise<RunRangeSummary | null>;
   /** Shrinks the recorded run in `order`. `index` is that run's number in the session. */
-  shrink(order: ShrinkOrder, index: number): Promise<ShrinkAnswer>;
+  shrink(order: ShrinkTaskRequest, index: number): Promise<ShrinkReply>;
   /** Stops all runs and shrinking in progress, because the fuzz session cannot go on. */
   stop(): void;
   /** Cancels the ranges of runs in progress. Without this method, the session waits for them. */
@@ -29,13 +29,13 @@ export interface RangeRunner {
   readonly milliseconds?: number;
 }
 
-export interface RunsOptions {
+export interface MakeRunsOptions {
   readonly runner: RangeRunner;
   /** The runs that are left. */
   readonly range: RunRange;
   readonly bail: boolean;
   /** The totals of the runs that are counted so far. */
-  readonly totals: () => Totals;
+  readonly totals: () => FuzzTotals;
   /** Whether the time limit has passed, so that no further range of runs may begin. */
   readonly isOver: () => boolean;
   readonly signal: AbortSignal;
@@ -46,11 +46,11 @@ export interface RunsOptions {
  * `count` or the runner throws, the error is rethrown after all started work has ended.
  */
 export async function makeRuns(
-  { runner, range, bail, totals, isOver, signal }: RunsOptions,
-  count: (summary: RangeSummary) => void,
+  { runner, range, bail, totals, isOver, signal }: MakeRunsOptions,
+  count: (summary: RunRangeSummary) => void,
 ): Promise<void> {
   const failure = new AbortController();
-  const waiting = new Map<number, RangeSummary>();
+  const waiting = new Map<number, RunRangeSummary>();
   let [next, given, limit] = [range.from, range.from, range.to];
   let underWay = 0;
   let wake = (): void => undefined;
@@ -86,7 +86,8 @@ export async function makeRuns(
   const mayBegin = (): boolean =>
     underWay < runner.width && given < limit && !signal.aborted && !failure.signal.aborted;
 
-  const timer = runner.withdraw && setInterval(() => isOver() && runner.withdraw?.(), POLL_MS);
+  const timer =
+    runner.withdraw && setInterval(() => isOver() && runner.withdraw?.(), TIME_LIMIT_POLL_MS);
   for (;;) {
     while (mayBegin() && !isOver()) begin();
     if (underWay === 0) break;

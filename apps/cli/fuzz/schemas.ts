@@ -23,96 +23,99 @@ import {
   STAGES,
   waiverProblem,
 } from '../../../sim/index.ts';
-import type { Code } from '../../system/code/code.ts';
-import type { CountedGap } from '../report/account.ts';
+import type { TestedCodeIdentity } from '../../system/code/code.ts';
+import type { NotCheckedCount } from '../report/account.ts';
 import type { RunDivergence } from '../report/reporter.ts';
-import type { CountedWarning } from '../report/warnings.ts';
+import type { RuleWarningCount } from '../report/warnings.ts';
 import {
-  closed,
-  Count,
-  type Data,
-  type FieldsOf,
-  oneOf,
+  strictObjectSchema,
+  CountSchema,
+  type DataOfSchema,
+  type FieldSchemasOf,
+  stringEnumSchema,
   optional,
   orNull,
-  Text,
-  Texts,
+  StringSchema,
+  StringArraySchema,
 } from '../schema.ts';
 
-const Checksum = Type.String({ pattern: '^[0-9a-f]{8}$' });
-const Version = Type.String({ pattern: '^[\\w.+-]{1,40}$' });
+const ChecksumSchema = Type.String({ pattern: '^[0-9a-f]{8}$' });
+const VersionSchema = Type.String({ pattern: '^[\\w.+-]{1,40}$' });
 const Uint32 = Type.Integer({ minimum: 0, maximum: 2 ** 32 - 1 });
-const Counts = Type.Record(Text, Count);
-const WAIVABLE = RULES.map(({ code }): string => code).filter(
+const CountsByNameSchema = Type.Record(StringSchema, CountSchema);
+const WAIVABLE_RULE_CODES = RULES.map(({ code }): string => code).filter(
   (code) => waiverProblem(code) === undefined,
 );
-const AdapterRule = Type.String({ pattern: ADAPTER_RULE_PATTERN.source });
-const Waivable = Type.Union([oneOf(WAIVABLE), AdapterRule]);
+const AdapterRuleCodeSchema = Type.String({ pattern: ADAPTER_RULE_PATTERN.source });
+const WaivableRuleSchema = Type.Union([
+  stringEnumSchema(WAIVABLE_RULE_CODES),
+  AdapterRuleCodeSchema,
+]);
 
-export const RaftIdentitySchema = closed({
+export const RaftIdentitySchema = strictObjectSchema({
   /** The version of Whitewater. */
-  version: Version,
+  version: VersionSchema,
   /** The implementation's name, for display. */
-  name: Text,
+  name: StringSchema,
   /** A checksum of everything that the adapter declares, or of a planted bug's source changes. */
-  checksum: Checksum,
+  checksum: ChecksumSchema,
 });
 
 /**
  * Identifies the Whitewater version and the Raft under test, which must match for two machines to
  * make the same runs. It contains no path and no command.
  */
-export type RaftIdentity = Data<typeof RaftIdentitySchema>;
+export type RaftIdentity = DataOfSchema<typeof RaftIdentitySchema>;
 
-const RepeatedTestsInfoSchema = closed({
+const FuzzedTestsInfoSchema = strictObjectSchema({
   /** The files as the user typed them. They are only shown, and never opened. */
-  files: Texts,
+  files: StringArraySchema,
   suite: Type.Boolean(),
   /**
    * The value of `--edition`, if given. It applies to the tests that name no edition themselves.
    */
-  edition: optional(oneOf(EDITION_NAMES)),
+  edition: optional(stringEnumSchema(EDITION_NAMES)),
   /** The number of tests that are rerun with added faults, and the number that are skipped. */
-  repeated: Count,
-  skipped: Count,
+  repeated: CountSchema,
+  skipped: CountSchema,
   /**
    * `moments` is the number of distinct points in the tests at which a fault can be injected.
    * `runs` is the number of runs needed to try every fault at all of those points.
    */
-  moments: Count,
-  runs: Count,
+  moments: CountSchema,
+  runs: CountSchema,
   /**
    * A checksum of what the tests do without an added fault, which determines the session's runs.
    */
-  checksum: Checksum,
+  checksum: ChecksumSchema,
 });
 
 /** Describes the tests that `fuzz FILE` reruns, each time with one added fault. */
-export type RepeatedTestsInfo = Data<typeof RepeatedTestsInfoSchema>;
+export type FuzzedTestsInfo = DataOfSchema<typeof FuzzedTestsInfoSchema>;
 
-export const VariantSchema = closed({
-  origin: Text,
-  fault: orNull(Text),
-  text: Text,
+export const TestWithAddedFaultSchema = strictObjectSchema({
+  origin: StringSchema,
+  fault: orNull(StringSchema),
+  text: StringSchema,
   staysInModel: Type.Boolean(),
   endsMoment: Type.Boolean(),
-} satisfies FieldsOf<Variant>);
+} satisfies FieldSchemasOf<Variant>);
 
-const FuzzSessionSchema = closed({
+const FuzzSessionSchema = strictObjectSchema({
   /** The version of the package, which is part of every replay id. */
-  version: Version,
-  edition: oneOf(EDITION_NAMES),
+  version: VersionSchema,
+  edition: stringEnumSchema(EDITION_NAMES),
   seed: Type.String({ pattern: '^[\\w.-]{1,50}$' }),
-  profile: oneOf(RANDOM_PROFILES),
+  profile: stringEnumSchema(RANDOM_PROFILES),
   overrides: Type.Unsafe<Overrides>(
-    closed({
+    strictObjectSchema({
       ...Object.fromEntries(
         [...NUMBER_OVERRIDES].map(([name, { min, max }]) => [
           name,
           optional(Type.Integer({ minimum: min, maximum: max })),
         ]),
       ),
-      pace: optional(oneOf(['steady', 'stepwise'])),
+      pace: optional(stringEnumSchema(['steady', 'stepwise'])),
       unrestricted: optional(Type.Literal(true)),
     }),
   ),
@@ -125,26 +128,26 @@ const FuzzSessionSchema = closed({
    */
   bug: orNull(Type.String({ pattern: '^[\\w-]+$' })),
   /** Name and version of the implementation, unless it is the built-in Raft. */
-  implementation: Type.Optional(Text),
+  implementation: Type.Optional(StringSchema),
   /** A checksum of the known bugs that the session accepts. Absent without `--known`. */
-  known: Type.Optional(Checksum),
+  known: Type.Optional(ChecksumSchema),
   /** The effective `--fail-on`, including the adapter's default. Absent for `convention`. */
-  failOn: optional(oneOf(EVIDENCE_KINDS)),
+  failOn: optional(stringEnumSchema(EVIDENCE_KINDS)),
   /** The rules of `--waive`, sorted. */
-  waive: optional(Type.Array(Waivable)),
+  waive: optional(Type.Array(WaivableRuleSchema)),
   /** The stage of `--stage`. Absent if everything is tested. */
-  stage: optional(oneOf(STAGES)),
+  stage: optional(stringEnumSchema(STAGES)),
   /** For `fuzz FILE`: the tests that are rerun with added faults. Absent if the runs are random. */
-  tests: optional(RepeatedTestsInfoSchema),
+  tests: optional(FuzzedTestsInfoSchema),
 });
 
 /**
  * The settings that determine a fuzz session's runs and how they are judged. The number of runs is
  * not among them.
  */
-export type FuzzSession = Data<typeof FuzzSessionSchema>;
+export type FuzzSession = DataOfSchema<typeof FuzzSessionSchema>;
 
-export const RunnerSettingsSchema = closed({
+export const RunnerSettingsSchema = strictObjectSchema({
   /**
    * The fuzz session. The field keeps its old name, because shard files and queue jobs store it.
    */
@@ -160,83 +163,83 @@ export const RunnerSettingsSchema = closed({
 /**
  * A fuzz session with the options that its runners need. With `bail`, the first failure ends it.
  */
-export type RunnerSettings = Data<typeof RunnerSettingsSchema>;
+export type RunnerSettings = DataOfSchema<typeof RunnerSettingsSchema>;
 
-export const RunRangeSchema = closed({ from: Count, to: Count });
+export const RunRangeSchema = strictObjectSchema({ from: CountSchema, to: CountSchema });
 
 /** The runs with indexes from `from` up to, but not including, `to`. */
-export type RunRange = Data<typeof RunRangeSchema>;
+export type RunRange = DataOfSchema<typeof RunRangeSchema>;
 
-export const ShrinkOrderSchema = closed({
+export const ShrinkTaskRequestSchema = strictObjectSchema({
   /** A failing scenario with one test. */
-  text: Text,
+  text: StringSchema,
   /** Roughly how many candidate runs shrinking may use. */
-  runs: Count,
+  runs: CountSchema,
   /**
    * Roughly how much simulation work shrinking may use, in the units of `Meter`. Absent if only
    * `runs` limits shrinking.
    */
-  work: optional(Count),
+  work: optional(CountSchema),
 });
 
 /** A request to shrink a scenario. */
-export type ShrinkOrder = Data<typeof ShrinkOrderSchema>;
+export type ShrinkTaskRequest = DataOfSchema<typeof ShrinkTaskRequestSchema>;
 
-export const FindingSchema = closed({
-  property: Text,
-  rule: Text,
-  facts: Texts,
-  details: Type.Optional(Texts),
-  site: Type.Optional(Text),
-  line: Type.Optional(Count),
-  after: Texts,
-} satisfies FieldsOf<Finding>);
+export const FindingSchema = strictObjectSchema({
+  property: StringSchema,
+  rule: StringSchema,
+  facts: StringArraySchema,
+  details: Type.Optional(StringArraySchema),
+  site: Type.Optional(StringSchema),
+  line: Type.Optional(CountSchema),
+  after: StringArraySchema,
+} satisfies FieldSchemasOf<Finding>);
 
-const FailedRunSchema = closed({
-  index: Count,
+const FailedRunSchema = strictObjectSchema({
+  index: CountSchema,
   /** The run's replay id. */
-  ticket: Text,
+  ticket: StringSchema,
   /** For `fuzz FILE`: a phrase that names the test and the added fault. Absent for a random run. */
-  origin: optional(Text),
-  verdict: oneOf<Verdict>(['failed', 'violated', 'stalled', 'broken']),
+  origin: optional(StringSchema),
+  verdict: stringEnumSchema<Verdict>(['failed', 'violated', 'stalled', 'broken']),
   /** Id of the property that was violated, or the verdict when none was. */
   property: Type.String({ pattern: '^[\\w -]{1,80}$' }),
   /** The kind of failure, as in `Failure.level`. Absent in progress that version 0.5.0 saved. */
-  level: optional(oneOf<Level>(['harm', 'rule', 'expectation'])),
+  level: optional(stringEnumSchema<Level>(['harm', 'rule', 'expectation'])),
   /** How directly the violation shows. Absent if no rule was violated, and before version 0.7.0. */
-  evidence: optional(oneOf(EVIDENCE_KINDS)),
+  evidence: optional(stringEnumSchema(EVIDENCE_KINDS)),
   finding: optional(FindingSchema),
   /** What went wrong, in one sentence. */
-  message: Text,
+  message: StringSchema,
   /** What went wrong, in a few words. Absent before version 0.8.0. */
-  headline: optional(Text),
+  headline: optional(StringSchema),
   /** The failure's signature, as `symptomOf` computes it. */
-  signature: Text,
-  ticks: Count,
+  signature: StringSchema,
+  ticks: CountSchema,
   hash: Type.String({ pattern: '^[0-9a-f-]{16}$' }),
   /** The number of statements in the recorded run (`plan`). */
-  statements: Count,
+  statements: CountSchema,
   /**
    * The recorded run: everything that the run did, as a scenario. Null if the run's thread died.
    */
-  plan: orNull(Text),
+  plan: orNull(StringSchema),
 });
 
-export type FailedRun = Data<typeof FailedRunSchema>;
+export type FailedRun = DataOfSchema<typeof FailedRunSchema>;
 
-const BugSchema = closed({
+const BugSchema = strictObjectSchema({
   /** The signature of the bug's first run. */
-  signature: Text,
+  signature: StringSchema,
   /**
    * The key by which the bug's runs are grouped. Absent before edition 0.8, which groups by
    * signature.
    */
-  key: optional(Text),
-  runs: Count,
+  key: optional(StringSchema),
+  runs: CountSchema,
   /**
    * The lowest indexes of the bug's runs. Absent if there is only one run, and before version 1.0.
    */
-  indexes: optional(Type.Array(Count)),
+  indexes: optional(Type.Array(CountSchema)),
   /**
    * The bug's earliest run. Its recorded scenario (`plan`) is dropped once it is saved to a file.
    */
@@ -246,64 +249,73 @@ const BugSchema = closed({
 });
 
 /** A group of failed runs that seem to have the same bug. */
-export type Bug = Data<typeof BugSchema>;
+export type Bug = DataOfSchema<typeof BugSchema>;
 
-const WarningSchema = closed({
-  property: oneOf<RuleWarning['property']>(PROPERTIES.map(({ id }) => id)),
-  rule: Type.Union([oneOf(RULES.map(({ code }): string => code)), AdapterRule]),
-  evidence: oneOf(EVIDENCE_KINDS),
+const WarningSchema = strictObjectSchema({
+  property: stringEnumSchema<RuleWarning['property']>(PROPERTIES.map(({ id }) => id)),
+  rule: Type.Union([
+    stringEnumSchema(RULES.map(({ code }): string => code)),
+    AdapterRuleCodeSchema,
+  ]),
+  evidence: stringEnumSchema(EVIDENCE_KINDS),
   guardsSafety: Type.Boolean(),
-  message: Text,
-  runs: Count,
-  index: Count,
-  after: Type.Array(Waivable),
+  message: StringSchema,
+  runs: CountSchema,
+  index: CountSchema,
+  after: Type.Array(WaivableRuleSchema),
   onlyWarns: Type.Optional(Type.Literal(true)),
-} satisfies FieldsOf<CountedWarning>);
+} satisfies FieldSchemasOf<RuleWarningCount>);
 
-const TotalsSchema = closed({
-  runs: Count,
-  ticks: Count,
-  failed: Count,
+const FuzzTotalsSchema = strictObjectSchema({
+  runs: CountSchema,
+  ticks: CountSchema,
+  failed: CountSchema,
   /** Runs that were skipped, because the implementation does not support them. */
-  skipped: Count,
+  skipped: CountSchema,
   /** Runs that ended with a known bug. They do not count as failed. */
-  accepted: Count,
+  accepted: CountSchema,
   /** Runs that continued past a known bug and had no other failure. They do not count as passed. */
-  continued: Count,
+  continued: CountSchema,
   /** Present if a library applied a write in any run. */
   appliedWrite: optional(Type.Literal(true)),
   /**
    * For `fuzz FILE`: the number of fault injection points that these runs completed, by trying the
    * last of each point's possible faults.
    */
-  moments: optional(Count),
+  moments: optional(CountSchema),
   /** For each entry in the list of known bugs, by its index: how many runs showed that bug. */
   seen: Type.Unsafe<Record<string, number>>(
-    Type.Record(Type.Integer(), Count, { additionalProperties: false }),
+    Type.Record(Type.Integer(), CountSchema, { additionalProperties: false }),
   ),
   /**
    * For each signature in the list of known bugs: how many runs showed it, and the index of the
    * first such run. Absent without `--known`, and before version 0.8.0.
    */
-  signatures: optional(Type.Record(Text, closed({ runs: Count, first: Count }))),
+  signatures: optional(
+    Type.Record(StringSchema, strictObjectSchema({ runs: CountSchema, first: CountSchema })),
+  ),
   /**
    * Panics that were accepted as a known bug, although their message or panicking function differs
    * from the one in the list of known bugs. Absent if there are none.
    */
-  inexact: optional(Type.Array(closed({ entry: Count, message: Text, index: Count }))),
+  inexact: optional(
+    Type.Array(
+      strictObjectSchema({ entry: CountSchema, message: StringSchema, index: CountSchema }),
+    ),
+  ),
   gaps: Type.Array(
-    closed({
-      kind: oneOf<CountedGap['kind']>(['skipped', 'excused', 'unchecked']),
-      code: Text,
-      text: Text,
-      runs: Count,
-    } satisfies FieldsOf<CountedGap>),
+    strictObjectSchema({
+      kind: stringEnumSchema<NotCheckedCount['kind']>(['skipped', 'excused', 'unchecked']),
+      code: StringSchema,
+      text: StringSchema,
+      runs: CountSchema,
+    } satisfies FieldSchemasOf<NotCheckedCount>),
   ),
   /**
    * By `rule/waiver`: how many runs used that waiver. Absent if a version before 0.7.0 made some of
    * the runs.
    */
-  waived: optional(Counts),
+  waived: optional(CountsByNameSchema),
   /** The rules whose violations were warnings and failed no run. Absent if there are none. */
   warnings: optional(Type.Array(WarningSchema)),
   /** A hash over the hashes of all runs. */
@@ -312,22 +324,24 @@ const TotalsSchema = closed({
   /** The coverage counts. Null unless the session counts coverage. */
   coverage: orNull(
     Type.Unsafe<CoverageData>(
-      closed({
-        runs: Count,
-        situations: Counts,
-        messages: Type.Record(Text, Counts),
-        cases: Type.Optional(Counts),
-      } satisfies FieldsOf<CoverageData>),
+      strictObjectSchema({
+        runs: CountSchema,
+        situations: CountsByNameSchema,
+        messages: Type.Record(StringSchema, CountsByNameSchema),
+        cases: Type.Optional(CountsByNameSchema),
+      } satisfies FieldSchemasOf<CoverageData>),
     ),
   ),
   /**
    * By coverage point: the index of the first run that reached it. Absent unless every run recorded
    * its coverage points.
    */
-  firstReached: optional(Counts),
+  firstReached: optional(CountsByNameSchema),
   /** In how many runs each fault and operation was carried out. */
   faults: Type.Unsafe<Partial<Record<RandomFault, number>>>(
-    closed(Object.fromEntries(RANDOM_FAULTS.map((name) => [name, optional(Count)]))),
+    strictObjectSchema(
+      Object.fromEntries(RANDOM_FAULTS.map((name) => [name, optional(CountSchema)])),
+    ),
   ),
 });
 
@@ -335,23 +349,23 @@ const TotalsSchema = closed({
  * The aggregated results of some runs. A field that an older progress file lacks takes its value
  * from `EMPTY_TOTALS`.
  */
-export type Totals = Data<typeof TotalsSchema>;
+export type FuzzTotals = DataOfSchema<typeof FuzzTotalsSchema>;
 
-const DifferentRunSchema = closed({
-  index: Count,
-  difference: closed({
-    message: Text,
-    first: Text,
-    second: Text,
-  } satisfies FieldsOf<RunDivergence>),
+const NondeterministicRunSchema = strictObjectSchema({
+  index: CountSchema,
+  difference: strictObjectSchema({
+    message: StringSchema,
+    first: StringSchema,
+    second: StringSchema,
+  } satisfies FieldSchemasOf<RunDivergence>),
 });
 
 /** A run that had another hash when it was repeated, and so is not deterministic. */
-export type DifferentRun = Data<typeof DifferentRunSchema>;
+export type NondeterministicRun = DataOfSchema<typeof NondeterministicRunSchema>;
 
-export const RangeSummarySchema = closed({
-  totals: TotalsSchema,
-  different: Type.Array(DifferentRunSchema),
+export const RunRangeSummarySchema = strictObjectSchema({
+  totals: FuzzTotalsSchema,
+  different: Type.Array(NondeterministicRunSchema),
   /** Whether the range was abandoned because the adapter did not answer. */
   isSilent: optional(Type.Boolean()),
 });
@@ -360,63 +374,63 @@ export const RangeSummarySchema = closed({
  * The results of a range of runs. They cover the whole range, unless the fuzz session ends within
  * it, because of `--bail` or an adapter that does not answer.
  */
-export type RangeSummary = Data<typeof RangeSummarySchema>;
+export type RunRangeSummary = DataOfSchema<typeof RunRangeSummarySchema>;
 
-const ShrunkRunSchema = closed({
-  index: Count,
+const ShrunkRunSchema = strictObjectSchema({
+  index: CountSchema,
   /** The signature of the scenario's failure. */
-  signature: Text,
+  signature: StringSchema,
   /** The shrunk scenario. Null if the run was not shrunk. */
-  text: orNull(Text),
+  text: orNull(StringSchema),
 });
 
 /** The result of shrinking one failed run, which `index` identifies. */
-export type ShrunkRun = Data<typeof ShrunkRunSchema>;
+export type ShrunkRun = DataOfSchema<typeof ShrunkRunSchema>;
 
-export const SessionResultsSchema = closed({
-  summary: RangeSummarySchema,
+export const SessionResultsSchema = strictObjectSchema({
+  summary: RunRangeSummarySchema,
   smalls: Type.Array(ShrunkRunSchema),
-  elapsedMs: Count,
+  elapsedMs: CountSchema,
 });
 
 /** The final results of a fuzz session, as a shard stores them. */
-export type SessionResults = Data<typeof SessionResultsSchema>;
+export type SessionResults = DataOfSchema<typeof SessionResultsSchema>;
 
-const HashedRunsSchema = closed({
+const HashedRunRangeSchema = strictObjectSchema({
   ...RunRangeSchema.properties,
-  digest: TotalsSchema.properties.digest,
+  digest: FuzzTotalsSchema.properties.digest,
 });
 
 /** Finished runs, with the hash that they must have when they are repeated. */
-export type HashedRuns = Data<typeof HashedRunsSchema>;
+export type HashedRunRange = DataOfSchema<typeof HashedRunRangeSchema>;
 
-export const ProgressSchema = Type.Object({
+export const SessionProgressSchema = Type.Object({
   /** The edition in which the session began. */
-  edition: oneOf(EDITION_NAMES),
+  edition: stringEnumSchema(EDITION_NAMES),
   /** The results of the first `totals.runs` runs. */
-  totals: TotalsSchema,
-  different: Type.Array(DifferentRunSchema),
+  totals: FuzzTotalsSchema,
+  different: Type.Array(NondeterministicRunSchema),
   /** Milliseconds that were spent on those runs. */
   elapsedMs: Type.Number({ minimum: 0 }),
   /** Scenarios that were in the folder before the fuzz session began. */
-  earlier: Texts,
+  earlier: StringArraySchema,
   /**
    * A random id, chosen when the session first uses a queue. A resumed session uses the id to find
    * its own jobs, and never those of a session that was started afresh.
    */
-  instance: Type.Optional(Text),
+  instance: Type.Optional(StringSchema),
   /** Checksums of the code under test that made the runs. Absent before 0.9.0, as is `samples`. */
   code: optional(
-    closed({
-      commands: Text,
-      files: Type.Record(Text, Text),
-      libraries: optional(Type.Record(Text, Text)),
-    } satisfies FieldsOf<Code>),
+    strictObjectSchema({
+      commands: StringSchema,
+      files: Type.Record(StringSchema, StringSchema),
+      libraries: optional(Type.Record(StringSchema, StringSchema)),
+    } satisfies FieldSchemasOf<TestedCodeIdentity>),
   ),
-  samples: optional(Type.Array(HashedRunsSchema)),
+  samples: optional(Type.Array(HashedRunRangeSchema)),
   /** For `fuzz FILE`: the checksum of the tests that are rerun with added faults. */
-  tests: optional(Checksum),
+  tests: optional(ChecksumSchema),
 });
 
 /** The saved state from which a fuzz session resumes. */
-export type Progress = Data<typeof ProgressSchema>;
+export type SessionProgress = DataOfSchema<typeof SessionProgressSchema>;

@@ -6,29 +6,30 @@ import { basename } from 'node:path';
 import { type RunSpec, ticketOf, variantIdOf } from '../../../fuzz/index.ts';
 import { NEWEST_EDITION } from '../../../sim/index.ts';
 import { UsageError } from '../../system/exit.ts';
-import { type BugFiles, FailureFolder, filesNamed } from '../../system/failures/folder.ts';
+import { type BugFiles, FailureFolder, bugFileNamesFor } from '../../system/failures/folder.ts';
 import { packageVersion } from '../../system/version.ts';
 import { commandLineWithOptions } from '../command-line.ts';
 import type { Shard } from './shard.ts';
 import { rejectUnreplayableVersion } from '../stored-version.ts';
 import type { FuzzOptions } from './options.ts';
-import { checksumOf, progressText } from './progress/progress-file.ts';
-import type { FailedRun, FuzzSession, Progress, RepeatedTestsInfo } from './schemas.ts';
+import { jsonChecksumOf, serializeProgress } from './progress/progress-file.ts';
+import type { FailedRun, FuzzSession, SessionProgress, FuzzedTestsInfo } from './schemas.ts';
 import { EMPTY_TOTALS } from './totals.ts';
 
 /** The seed and options of a session's run number `index`, which counts from 0. */
-export function specOf(session: FuzzSession, index: number): RunSpec {
+export function runSpecAt(session: FuzzSession, index: number): RunSpec {
   const { seed, profile, overrides, edition, failOn = 'convention', waive, stage } = session;
   return { seed: `${seed}.${index}`, profile, overrides, edition, failOn, waive, stage };
 }
 
 /** The replay id of a session's run number `index`. */
-export function replayIdIn(session: FuzzSession, index: number): string {
+export function replayIdAt(session: FuzzSession, index: number): string {
   const { version, implementation, bug, tests } = session;
-  if (tests !== undefined) return variantIdOf(version, specOf(session, index).seed, tests.checksum);
+  if (tests !== undefined)
+    return variantIdOf(version, runSpecAt(session, index).seed, tests.checksum);
   return ticketOf(
     version,
-    specOf(session, index),
+    runSpecAt(session, index),
     implementation,
     bug === null ? undefined : basename(bug),
   );
@@ -60,13 +61,13 @@ export function runOptionsText({
  * session keeps its progress file when Whitewater is upgraded.
  */
 type SessionSettings = Omit<FuzzSession, 'version' | 'edition' | 'tests'> & {
-  readonly tests?: Pick<RepeatedTestsInfo, 'files' | 'suite'> | undefined;
+  readonly tests?: Pick<FuzzedTestsInfo, 'files' | 'suite'> | undefined;
 };
 
 /** A shard, with the number of runs in the whole fuzz session. */
 type ShardOfSession = Shard & { readonly runs: number };
 
-const PROGRESS_EXTENSION = '.progress.json';
+const PROGRESS_FILE_SUFFIX = '.progress.json';
 /** Where version 0.1.0 kept its progress. */
 const OLD_PROGRESS_FILE = 'campaign.jsonl';
 const START_AFRESH_HINT =
@@ -98,9 +99,9 @@ export class FuzzSessionFolder extends FailureFolder {
     };
     const part = share === undefined ? '' : `-shard-${share.index}-of-${share.count}`;
     const [stem, oldStem] = [key, { version: '0.5.0', ...key }].map(
-      (each) => `${tests ? 'tests' : profile}-${seed}${part}-${checksumOf(each)}`,
+      (each) => `${tests ? 'tests' : profile}-${seed}${part}-${jsonChecksumOf(each)}`,
     );
-    const [name, older] = [`${stem}${PROGRESS_EXTENSION}`, `${oldStem}${PROGRESS_EXTENSION}`];
+    const [name, older] = [`${stem}${PROGRESS_FILE_SUFFIX}`, `${oldStem}${PROGRESS_FILE_SUFFIX}`];
     this.stem = stem;
     this.progressFile = this.has(older) && !this.has(name) ? older : name;
     this.make();
@@ -115,7 +116,7 @@ export class FuzzSessionFolder extends FailureFolder {
     edition,
     projectEdition = NEWEST_EDITION,
     fresh = false,
-  }: Pick<FuzzOptions, 'edition' | 'projectEdition' | 'fresh'>): Promise<Progress> {
+  }: Pick<FuzzOptions, 'edition' | 'projectEdition' | 'fresh'>): Promise<SessionProgress> {
     if (fresh || !this.has(this.progressFile)) {
       if (!fresh) this.refuseJournal();
       const earlier = this.scenarios();
@@ -129,8 +130,8 @@ export class FuzzSessionFolder extends FailureFolder {
     }
     const shown = this.shownFile(this.progressFile);
     // Import the reader late, because it loads TypeBox.
-    const { readProgress } = await import('./progress/read-progress.ts');
-    const { version, progress } = readProgress(this.textOf(this.progressFile) ?? '');
+    const { parseProgressFile } = await import('./progress/read-progress.ts');
+    const { version, progress } = parseProgressFile(this.textOf(this.progressFile) ?? '');
     if (version !== undefined)
       rejectUnreplayableVersion(`the fuzz session in ${shown}`, version, `or ${START_AFRESH_HINT}`);
     if (progress === undefined)
@@ -153,15 +154,17 @@ export class FuzzSessionFolder extends FailureFolder {
     if (this.has(this.progressFile)) return [];
     const stem = (name: string): string => name.slice(0, name.lastIndexOf('-'));
     return this.names()
-      .filter((name) => name.endsWith(PROGRESS_EXTENSION) && stem(name) === stem(this.progressFile))
+      .filter(
+        (name) => name.endsWith(PROGRESS_FILE_SUFFIX) && stem(name) === stem(this.progressFile),
+      )
       .map(
         (name) =>
           `this fuzz session starts at run 0, because ${this.shownFile(name)} is for other options, another implementation or a version before 0.5.0`,
       );
   }
 
-  saveProgress(progress: Progress): void {
-    this.write(this.progressFile, progressText(progress));
+  saveProgress(progress: SessionProgress): void {
+    this.write(this.progressFile, serializeProgress(progress));
   }
 
   /** Deletes the progress file, once the fuzz session is finished. */
@@ -182,9 +185,9 @@ export class FuzzSessionFolder extends FailureFolder {
 }
 
 /** The file names for a failed run, made from the violated property and the run's seed. */
-export function filesOf(run: FailedRun, { seed, known }: FuzzSession): BugFiles {
+export function fileNamesOfFailedRun(run: FailedRun, { seed, known }: FuzzSession): BugFiles {
   const check = run.ticket.slice(run.ticket.lastIndexOf(':') + 1);
   // With another list of known bugs, the same run ends in another failure.
   const list = known === undefined ? '' : `-${known.slice(0, 4)}`;
-  return filesNamed(`${run.property}-${seed}.${run.index}-${check}${list}`);
+  return bugFileNamesFor(`${run.property}-${seed}.${run.index}-${check}${list}`);
 }

@@ -2,7 +2,7 @@
 
 import { UsageError } from '../../system/exit.ts';
 import { commandName, counted } from '../../../sim/view/index.ts';
-import type { TypedFuzzOptions } from './options.ts';
+import type { RawFuzzOptions } from './options.ts';
 import type { RunRange } from './schemas.ts';
 
 export const SHARDS_MAX = 10_000;
@@ -17,7 +17,7 @@ export interface Shard {
  * The range of runs that a shard makes. Shards are consecutive ranges, so that with `--bail`,
  * `merge` stops at the same run as a session on one machine would.
  */
-export function rangeOf({ index, count }: Shard, runs: number): RunRange {
+export function runRangeOfShard({ index, count }: Shard, runs: number): RunRange {
   const endOf = (shard: number): number => Math.floor((shard * runs) / count);
   return { from: endOf(index - 1), to: endOf(index) };
 }
@@ -30,9 +30,9 @@ export function shardText({ index, count }: Shard): string {
  * Parses `--shard`, if it was given. Throws a `UsageError` for an invalid value, and for options
  * with which the shards could not be merged.
  */
-export function readShard(typed: TypedFuzzOptions, runs: number): Shard | undefined {
+export function parseShardOption(typed: RawFuzzOptions, runs: number): Shard | undefined {
   if (typed.shard === undefined) return undefined;
-  const shard = shardOf(typed.shard);
+  const shard = parseShardFraction(typed.shard);
   if (typed.minutes !== undefined || typed.seconds !== undefined) {
     throw new UsageError(
       'a shard cannot have a time limit, because it must make all of its runs',
@@ -58,7 +58,7 @@ export function readShard(typed: TypedFuzzOptions, runs: number): Shard | undefi
   );
 }
 
-function shardOf(typed: string): Shard {
+function parseShardFraction(typed: string): Shard {
   const [index, count] = /^(\d{1,9})\/(\d{1,9})$/.exec(typed.trim())?.slice(1).map(Number) ?? [];
   if (index === undefined || count === undefined || count < 1 || count > SHARDS_MAX) {
     throw new UsageError(

@@ -3,18 +3,22 @@
 import { resolve } from 'node:path';
 import type { Failure, TestCase } from '../../../dsl/index.ts';
 import { BUDGET_RUNS } from '../../../fuzz/index.ts';
-import { engineOf, loadModules, type Modules } from '../../system/engine-loader.ts';
+import {
+  createEngineFrom,
+  loadEngineModules,
+  type EngineModules,
+} from '../../system/engine-loader.ts';
 import { executeTest } from '../../system/execute.ts';
-import { EXIT, type ExitStatus, UsageError } from '../../system/exit.ts';
-import { shrinkTest, type Shrunk } from '../../system/failures/shrinking.ts';
-import { statementsIn } from '../../system/failures/statements.ts';
-import { theFile } from '../../system/files/collect.ts';
-import { fingerprinted } from '../../system/files/fingerprint.ts';
-import { freeName } from '../../system/files/free-name.ts';
+import { EXIT_STATUS, type ExitStatus, UsageError } from '../../system/exit.ts';
+import { shrinkTest, type ShrunkScenario } from '../../system/failures/shrinking.ts';
+import { countStatements } from '../../system/failures/statements.ts';
+import { findExactlyOneFile } from '../../system/files/collect.ts';
+import { withFingerprintComment } from '../../system/files/fingerprint.ts';
+import { freeFileName } from '../../system/files/free-name.ts';
 import { replaceFile } from '../../system/files/replace.ts';
-import { followLinks, targetPath } from '../../system/files/target.ts';
-import { type Host, writeJson } from '../../system/host.ts';
-import { createProgress, secondsText } from '../../system/progress.ts';
+import { followSymlinks, checkedOutputPath } from '../../system/files/target.ts';
+import { type CommandHost, writeJson } from '../../system/host.ts';
+import { createProgressDisplay, secondsText } from '../../system/progress.ts';
 import {
   commandName,
   counted,
@@ -28,70 +32,74 @@ import {
 } from '../../../sim/view/index.ts';
 import { commandLineWithOptions } from '../command-line.ts';
 import { textStylesFor } from '../paint.ts';
-import { reportLook } from '../report/failure.ts';
+import { reportLayoutFor } from '../report/failure.ts';
 import { scenarioLines } from '../report/shrunk.ts';
 import { type LoadedFile, loadTests, pickTests } from '../run/load.ts';
 import { resolveSeedOption } from '../run/seed.ts';
-import { shrinkWatcher } from '../shrink-watcher.ts';
-import { bugLines } from './reports/bug-text.ts';
+import { createShrinkWatcher } from '../shrink-watcher.ts';
+import { renderBugReport } from './reports/bug-text.ts';
 
 /** The options of `shrink` as typed on the command line. */
-export interface TypedShrinkOptions extends TestTargetOptions {
+export interface RawShrinkOptions extends TestTargetOptions {
   readonly out?: string | undefined;
   readonly runs?: number | undefined;
   readonly seed: string;
   readonly json?: boolean | undefined;
 }
 
-const RUNS_MAX = 1_000_000_000;
+const SHRINK_RUNS_MAX = 1_000_000_000;
 
 /** Shrinks the test that the path names. If interrupted, it saves the smallest scenario so far. */
 export async function shrinkCommand(
   path: string,
-  typed: TypedShrinkOptions,
-  host: Host,
+  typed: RawShrinkOptions,
+  host: CommandHost,
 ): Promise<ExitStatus> {
   const started = host.now();
   const budgetRuns = typed.runs ?? BUDGET_RUNS;
   const { seed } = resolveSeedOption(typed.seed);
-  const modules = await loadModules({ ...typed, sharesCore: true }, host.folder);
+  const modules = await loadEngineModules({ ...typed, sharesCore: true }, host.folder);
   const raft = raftName(typed, modules.raft?.about);
-  const file = await theFile(path, host.folder);
+  const file = await findExactlyOneFile(path, host.folder);
   const usual = `${file.shown.replace(/(\.plan)?\.raft$/i, '')}.shrunk.raft`;
-  const out = typed.out ?? freeName(usual, host.folder, 'scenario');
-  if (followLinks(resolve(host.folder, out)) === followLinks(file.path)) {
+  const out = typed.out ?? freeFileName(usual, host.folder, 'scenario');
+  if (followSymlinks(resolve(host.folder, out)) === followSymlinks(file.path)) {
     throw new UsageError(
       `--out ${out} is the file that is to be shrunk`,
       'give another file, so that what it says is not lost',
     );
   }
-  const target = targetPath(out, { option: '--out', folder: host.folder, writes: 'scenario' });
-  const loaded = loadTests(engineOf(modules), file, host);
-  const test = onlyTestOf(loaded);
+  const target = checkedOutputPath(out, {
+    option: '--out',
+    folder: host.folder,
+    writes: 'scenario',
+  });
+  const loaded = loadTests(createEngineFrom(modules), file, host);
+  const test = requireSingleTest(loaded);
   const circumstances = { modules, seed, host };
-  const progress = await createProgress(host);
+  const progress = await createProgressDisplay(host);
   const shrunk = await shrinkTest(
     modules,
     test,
     { seed, budgetRuns },
-    shrinkWatcher(host, progress, budgetRuns),
+    createShrinkWatcher(host, progress, budgetRuns),
   );
   progress.hide();
   if (shrunk === undefined) {
-    if (host.interrupted.aborted) return EXIT.interrupted;
-    throw nothingToShrink(file.shown, raft, typed);
+    if (host.interrupted.aborted) return EXIT_STATUS.interrupted;
+    throw nothingToShrinkError(file.shown, raft, typed);
   }
   const { text, problem } = shrunk;
   if (problem !== undefined) host.err.write(`warning: ${printable(problem)}\n`);
-  replaceFile(target, fingerprinted(text), out);
-  const failure = typed.json === true ? undefined : await failureOf(out, text, circumstances);
+  replaceFile(target, withFingerprintComment(text), out);
+  const failure = typed.json === true ? undefined : await rerunShrunkTest(out, text, circumstances);
   const milliseconds = host.now() - started;
   const ending = { file: file.shown, out, ...shrunk, budgetRuns };
   printShrinkReport({ ...ending, failure, milliseconds }, raft, typed, host);
-  return host.interrupted.aborted ? EXIT.interrupted : EXIT.ok;
+  return host.interrupted.aborted ? EXIT_STATUS.interrupted : EXIT_STATUS.ok;
 }
 
-function onlyTestOf(loaded: LoadedFile): TestCase {
+function requireSingleTest(loaded: LoadedFile): TestCase {
   const tests = pickTests(loaded);
   const [test] = tests;
   if (test !== undefined && tests.length === 1) return test;
@@ -106,12 +114,12 @@ function onlyTestOf(loaded: LoadedFile): TestCase {
 
 /** What is needed to rerun the shrunk test. */
 interface RerunContext {
-  readonly modules: Modules;
+  readonly modules: EngineModules;
   readonly seed: string;
-  readonly host: Host;
+  readonly host: CommandHost;
 }
 
-function nothingToShrink(file: string, raft: string, typed: TestTargetOptions): UsageError {
+function nothingToShrinkError(file: string, raft: string, typed: TestTargetOptions): UsageError {
   return new UsageError(
     `${file} does not fail on ${raft}: there is nothing to shrink`,
     `see what it does: ${commandName()} run ${shellQuoted(file)}${targetFlagsText(typed)} --trace`,
@@ -122,19 +130,19 @@ function nothingToShrink(file: string, raft: string, typed: TestTargetOptions): 
  * Runs the shrunk test, and returns its failure. Undefined if the test expects its violation, or
  * after an interruption.
  */
-async function failureOf(
+async function rerunShrunkTest(
   file: string,
   text: string,
   { modules, seed, host }: RerunContext,
 ): Promise<Failure | undefined> {
-  const engine = engineOf(modules);
+  const engine = createEngineFrom(modules);
   const test = engine.parseFile(file, text, { read: () => undefined }).tests.at(0);
   if (test === undefined || host.interrupted.aborted) return undefined;
   return (await executeTest(engine, test, { seed, trace: false }, host.interrupted)).failure;
 }
 
 /** The result of `whitewater shrink`, with all that its report shows. */
-interface ShrinkReport extends Shrunk {
+interface ShrinkReport extends ShrunkScenario {
   readonly file: string;
   readonly out: string;
   /** How many statements the original test carried out. */
@@ -148,22 +156,22 @@ interface ShrinkReport extends Shrunk {
 function printShrinkReport(
   { file, out, before, text, runs, unfinished, budgetRuns, failure, milliseconds }: ShrinkReport,
   raft: string,
-  typed: TypedShrinkOptions,
-  host: Host,
+  typed: RawShrinkOptions,
+  host: CommandHost,
 ): void {
   const isCut = unfinished === 'cut';
-  const after = statementsIn(text);
+  const after = countStatements(text);
   const interrupted = host.interrupted.aborted;
   if (typed.json === true) {
     const object = { type: 'shrunk', file, out, before, after, runs, interrupted, isCut };
     return writeJson(host.out, {
       ...object,
-      text: fingerprinted(text),
+      text: withFingerprintComment(text),
       raft,
       codeChanged: host.codeChanged?.(),
     });
   }
-  const options = { seed: seedOf(typed), ...pickTargetOptions(typed) };
+  const options = { seed: nonDefaultSeedOf(typed), ...pickTargetOptions(typed) };
   const commands = ['view', 'run'].map(
     (name) =>
       [
@@ -171,7 +179,7 @@ function printShrinkReport(
         commandLineWithOptions(`${commandName()} ${name} ${shellQuoted(out)}`, options),
       ] as const,
   );
-  const look = reportLook(host.out, textStylesFor(host.out));
+  const look = reportLayoutFor(host.out, textStylesFor(host.out));
   const change =
     after < before
       ? `shrunk from ${counted(before, 'statement')} to ${grouped(after)}`
@@ -180,23 +188,28 @@ function printShrinkReport(
   const lines = [
     ...(failure === undefined
       ? [...scenarioLines(text), '', ...commands.map(([, command]) => `  ${command}`)]
-      : bugLines({ failure, tags: [], scenario: text, commands }, look)),
+      : renderBugReport({ failure, tags: [], scenario: text, commands }, look)),
     '',
     `${printable(file)}: ${change}${interrupted ? ', interrupted' : ''}  ${look.style.faint(spent)}`,
-    ...(isCut ? [budgetLine(file, budgetRuns, typed)] : []),
+    ...(isCut ? [largerBudgetHint(file, budgetRuns, typed)] : []),
   ];
   host.out.write(`${lines.join('\n')}\n`);
 }
 
 /** The report line that suggests running `shrink` again with a larger `--runs` budget. */
-function budgetLine(file: string, budgetRuns: number, typed: TypedShrinkOptions): string {
-  const runs = Math.min(RUNS_MAX, Math.max(BUDGET_RUNS, 4 * budgetRuns));
-  const options = { runs, seed: seedOf(typed), out: typed.out, ...pickTargetOptions(typed) };
+function largerBudgetHint(file: string, budgetRuns: number, typed: RawShrinkOptions): string {
+  const runs = Math.min(SHRINK_RUNS_MAX, Math.max(BUDGET_RUNS, 4 * budgetRuns));
+  const options = {
+    runs,
+    seed: nonDefaultSeedOf(typed),
+    out: typed.out,
+    ...pickTargetOptions(typed),
+  };
   const more = commandLineWithOptions(`${commandName()} shrink ${shellQuoted(file)}`, options);
   return `The budget ran out, so the scenario may shrink further: ${more}`;
 }
 
 /** The seed for a suggested command. Undefined for the default seed. */
-function seedOf({ seed }: TypedShrinkOptions): string | undefined {
+function nonDefaultSeedOf({ seed }: RawShrinkOptions): string | undefined {
   return seed === '1' ? undefined : seed;
 }

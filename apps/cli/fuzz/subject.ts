@@ -9,19 +9,19 @@ import {
   nameOf,
   ADAPTER_REPORTS,
 } from '../../../sim/index.ts';
-import { beginStderrFile } from '../../system/adapter/stderr-file.ts';
-import { loadPlanting } from '../../system/clone.ts';
-import { checksumOfLibraries, codeOf } from '../../system/code/code.ts';
-import type { EngineOptions, Modules } from '../../system/engine-loader.ts';
-import type { Host } from '../../system/host.ts';
+import { resetStderrFile } from '../../system/adapter/stderr-file.ts';
+import { loadBugPlantingTool } from '../../system/clone.ts';
+import { checksumOfLibraries, testedCodeIdentityOf } from '../../system/code/code.ts';
+import type { EngineOptions, EngineModules } from '../../system/engine-loader.ts';
+import type { CommandHost } from '../../system/host.ts';
 import { packageVersion } from '../../system/version.ts';
 import { printable, pickTargetOptions } from '../../../sim/view/index.ts';
-import { checksumOf } from './progress/progress-file.ts';
+import { jsonChecksumOf } from './progress/progress-file.ts';
 import type { FuzzSession, RaftIdentity } from './schemas.ts';
 import type { FuzzSetup } from './threads/workers.ts';
 
-export interface Subject {
-  readonly modules: Modules;
+export interface FuzzTarget {
+  readonly modules: EngineModules;
   /** The options from which worker threads load the same Raft and the same known bugs. */
   readonly tested: EngineOptions;
   /** The fields of `FuzzSession` that identify the Raft under test and its known bugs. */
@@ -33,17 +33,20 @@ export interface Subject {
 }
 
 /** One checksum for the project's source files and the libraries outside its folder. */
-export function codeChecksumOf({ sources, libraries }: Subject): string | undefined {
-  return libraries === undefined ? sources : checksumOf([sources, libraries]);
+export function codeChecksumOf({ sources, libraries }: FuzzTarget): string | undefined {
+  return libraries === undefined ? sources : jsonChecksumOf([sources, libraries]);
 }
 
 /**
  * Returns the options from which threads load the Raft under test, without the known bugs. Also
  * empties the file of `--stderr-out`.
  */
-export function subjectOptionsOf(options: EngineOptions, { folder }: Host): EngineOptions {
+export function prepareFuzzTargetOptions(
+  options: EngineOptions,
+  { folder }: CommandHost,
+): EngineOptions {
   const bug = options.bug === undefined ? undefined : resolve(folder, options.bug);
-  const stderrOut = beginStderrFile(options, folder);
+  const stderrOut = resetStderrFile(options, folder);
   return { stderrOut, ...pickTargetOptions(options), bug, cause: options.cause };
 }
 
@@ -51,15 +54,15 @@ export function subjectOptionsOf(options: EngineOptions, { folder }: Host): Engi
  * Loads the Raft under test and its list of known bugs. Errors: a `UsageError` if the adapter, the
  * planted bug or the list does not work.
  */
-export async function loadSubject(
+export async function loadFuzzTarget(
   options: EngineOptions,
-  host: Host,
+  host: CommandHost,
   setup: Pick<FuzzSetup, 'loadModules'>,
-  given = subjectOptionsOf(options, host),
-): Promise<Subject> {
+  given = prepareFuzzTargetOptions(options, host),
+): Promise<FuzzTarget> {
   const { bug = null, project } = given;
-  const code = project && codeOf(given, host.folder);
-  const sources = project?.sources && checksumOf(code?.files);
+  const code = project && testedCodeIdentityOf(given, host.folder);
+  const sources = project?.sources && jsonChecksumOf(code?.files);
   const libraries = code?.libraries && checksumOfLibraries(code.libraries);
   if (bug !== null) host.err.write(`planting ${printable(basename(bug))} …\n`);
   const modules = await setup.loadModules(
@@ -75,7 +78,7 @@ export async function loadSubject(
   if (known?.version === 1) await known.verify(host.interrupted);
   const listed =
     patterns &&
-    checksumOf(
+    jsonChecksumOf(
       patterns.map(({ path: _path, alsoAt: _alsoAt, site: _site, line: _line, ...rest }) => rest),
     );
   if (options.verifiesLater !== true) await known?.verify(host.interrupted);
@@ -93,15 +96,15 @@ export async function loadSubject(
  * The name and checksum of the Raft under test, as Whitewater `version` computes them. Shards and
  * queue workers compare them, to make sure that they test the same thing.
  */
-export async function identityOf(
-  { modules, names }: Subject,
+export async function raftIdentityOf(
+  { modules, names }: FuzzTarget,
   version = packageVersion(),
 ): Promise<RaftIdentity> {
   const { bug, implementation } = names;
   const about = modules.raft?.about;
-  const edits = bug === null ? null : (await loadPlanting()).loadBug(bug).edits;
+  const edits = bug === null ? null : (await loadBugPlantingTool()).loadBug(bug).edits;
   const name = bug === null ? (implementation ?? 'the core') : `the bug ${basename(bug)}`;
-  const checksum = checksumOf(
+  const checksum = jsonChecksumOf(
     [name, about === undefined ? null : declarationsForChecksum(about, version), edits],
     (_key, value) => (value instanceof Set ? [...(value as Set<string>)].sort() : value),
   );
@@ -112,7 +115,7 @@ export async function identityOf(
  * Capabilities that Whitewater infers without the adapter declaring them, each with the first
  * version that inferred it.
  */
-const DERIVED_SINCE: Readonly<Partial<Record<Capability, string>>> = {
+const CAPABILITY_INFERRED_SINCE: Readonly<Partial<Record<Capability, string>>> = {
   'first-election': '0.9.0',
   'any-values': '1.2.0',
 };
@@ -128,7 +131,9 @@ function declarationsForChecksum(
   return {
     ...older,
     can: new Set(
-      [...older.can].filter((one) => !isNewerVersion(DERIVED_SINCE[one] ?? version, version)),
+      [...older.can].filter(
+        (one) => !isNewerVersion(CAPABILITY_INFERRED_SINCE[one] ?? version, version),
+      ),
     ),
     warnsOfRejectedWrites: undefined,
     // Leave these fields out, because they follow from other declarations.
@@ -143,7 +148,7 @@ function declarationsForChecksum(
 }
 
 /** Formats a Raft's identity, such as `etcd raft 3.7.0 (5b2e01aa) with Whitewater 0.6.0`. */
-export function identityText({ version, name, checksum }: RaftIdentity): string {
+export function formatRaftIdentity({ version, name, checksum }: RaftIdentity): string {
   return `${name} (${checksum}) with Whitewater ${version}`;
 }
 

@@ -13,16 +13,16 @@ import {
   mergeGroupsByName,
   type Symptom,
 } from '../../../sim/index.ts';
-import { distinctInexactMatches } from '../../system/known/inexact.ts';
-import { joinedTallies } from '../../system/known/rates.ts';
-import { joinedGaps, joinedWaivers } from '../report/account.ts';
-import { joinedWarnings } from '../report/warnings.ts';
-import type { Bug, FailedRun, FuzzSession, Totals } from './schemas.ts';
+import { distinctInexactPanics } from '../../system/known/inexact.ts';
+import { mergeSignatureTallies } from '../../system/known/rates.ts';
+import { mergeNotCheckedCounts, sumWaiverCounts } from '../report/account.ts';
+import { mergeWarningsByRule } from '../report/warnings.ts';
+import type { Bug, FailedRun, FuzzSession, FuzzTotals } from './schemas.ts';
 
 /** The most run indexes that are kept for a bug. */
-const INDEXES_MAX = 20;
+const RUN_INDEXES_PER_BUG_MAX = 20;
 
-export const EMPTY_TOTALS: Totals = {
+export const EMPTY_TOTALS: FuzzTotals = {
   runs: 0,
   ticks: 0,
   failed: 0,
@@ -41,28 +41,28 @@ export const EMPTY_TOTALS: Totals = {
  * One run's contribution to the hash of all runs. The run's index is hashed too, so that two runs
  * cannot swap their hashes unnoticed.
  */
-export function digestOf(index: number, hash: string): Totals['digest'] {
+export function digestOfRun(index: number, hash: string): FuzzTotals['digest'] {
   const text = `${index} ${hash}`;
   return [foldText(0x243f6a88, text) >>> 0, foldText(0x13198a2e, text) >>> 0];
 }
 
 /** The hash of all runs together, as 16 hexadecimal digits. */
-export function hashText({ digest }: Totals): string {
+export function sessionHashText({ digest }: FuzzTotals): string {
   return digest.map((half) => half.toString(16).padStart(8, '0')).join('');
 }
 
 /** How many runs passed without any violation, known or not. */
-export function passedIn({ runs, failed, skipped, accepted, continued }: Totals): number {
+export function passedRunCount({ runs, failed, skipped, accepted, continued }: FuzzTotals): number {
   return runs - failed - skipped - accepted - continued;
 }
 
 /** Whether the totals have waiver counts for all their runs. Versions before 0.7.0 counted none. */
-export function countsWaivers({ runs, waived }: Totals): boolean {
+export function hasWaiverCounts({ runs, waived }: FuzzTotals): boolean {
   return runs === 0 || waived !== undefined;
 }
 
 /** Makes a `Bug`, a group of failed runs, that holds only this run. */
-export function bugOf({ edition }: FuzzSession, run: FailedRun): Bug {
+export function bugFromFailedRun({ edition }: FuzzSession, run: FailedRun): Bug {
   const key = EDITIONS[edition].groupsByRule && { key: bugIdOfSymptom(run) };
   return { signature: run.signature, ...key, runs: 1, first: run, smallest: run };
 }
@@ -78,12 +78,12 @@ export function groupKeyOfSymptom({ edition }: FuzzSession, symptom: Symptom): s
 }
 
 /** Adds up the totals of two groups of runs. */
-export function sumOf(one: Totals, other: Totals): Totals {
+export function sumTotals(one: FuzzTotals, other: FuzzTotals): FuzzTotals {
   const [a, b] = one.digest;
   const [c, d] = other.digest;
   const seen = { ...one.seen };
   for (const [entry, runs] of Object.entries(other.seen)) seen[entry] = (seen[entry] ?? 0) + runs;
-  const warnings = joinedWarnings([...(one.warnings ?? []), ...(other.warnings ?? [])]);
+  const warnings = mergeWarningsByRule([...(one.warnings ?? []), ...(other.warnings ?? [])]);
   return {
     runs: one.runs + other.runs,
     ticks: one.ticks + other.ticks,
@@ -97,55 +97,58 @@ export function sumOf(one: Totals, other: Totals): Totals {
     }),
     seen,
     ...((one.inexact ?? other.inexact) && {
-      inexact: distinctInexactMatches([...(one.inexact ?? []), ...(other.inexact ?? [])]),
+      inexact: distinctInexactPanics([...(one.inexact ?? []), ...(other.inexact ?? [])]),
     }),
     ...([one, other].every(({ runs, signatures }) => runs === 0 || signatures) &&
       (one.signatures ?? other.signatures) && {
-        signatures: joinedTallies(one.signatures ?? {}, other.signatures ?? {}),
+        signatures: mergeSignatureTallies(one.signatures ?? {}, other.signatures ?? {}),
       }),
-    gaps: joinedGaps(one.gaps, other.gaps),
-    ...([one, other].every(countsWaivers) && {
-      waived: joinedWaivers(one.waived ?? {}, other.waived ?? {}),
+    gaps: mergeNotCheckedCounts(one.gaps, other.gaps),
+    ...([one, other].every(hasWaiverCounts) && {
+      waived: sumWaiverCounts(one.waived ?? {}, other.waived ?? {}),
     }),
     ...(warnings.length > 0 && { warnings }),
     digest: [(a + c) >>> 0, (b + d) >>> 0],
-    bugs: joinedBugs([...one.bugs, ...other.bugs]),
-    coverage: joinedCoverage(one.coverage, other.coverage),
+    bugs: mergeDuplicateBugs([...one.bugs, ...other.bugs]),
+    coverage: mergeCoverageData(one.coverage, other.coverage),
     ...([one, other].every(({ runs, firstReached }) => runs === 0 || firstReached) && {
-      firstReached: joinedFirstReached(one.firstReached, other.firstReached),
+      firstReached: earliestRunPerCoveragePoint(one.firstReached, other.firstReached),
     }),
-    faults: joinedFaults(one.faults, other.faults),
+    faults: sumFaultCounts(one.faults, other.faults),
   };
 }
 
-function joinedBugs(bugs: readonly Bug[]): Bug[] {
+function mergeDuplicateBugs(bugs: readonly Bug[]): Bug[] {
   const indexes = new Map<string, number[]>();
   for (const bug of bugs)
     indexes.set(groupKeyOfBug(bug), [
       ...(indexes.get(groupKeyOfBug(bug)) ?? []),
-      ...indexesOf(bug),
+      ...runIndexesOfBug(bug),
     ]);
   return mergeGroupsByName(bugs, groupKeyOfBug, (run) => run.statements).map((bug) =>
     bug.runs === 1
       ? bug
-      : { ...bug, indexes: lowestIndexes(indexes.get(groupKeyOfBug(bug)) ?? []) },
+      : { ...bug, indexes: lowestRunIndexes(indexes.get(groupKeyOfBug(bug)) ?? []) },
   );
 }
 
 /** The indexes of a bug's runs. For a bug with many runs, only the lowest indexes are kept. */
-export function indexesOf({ indexes, first, smallest }: Bug): readonly number[] {
-  return indexes ?? lowestIndexes([first.index, smallest.index]);
+export function runIndexesOfBug({ indexes, first, smallest }: Bug): readonly number[] {
+  return indexes ?? lowestRunIndexes([first.index, smallest.index]);
 }
 
-export function lowestIndexes(indexes: readonly number[]): number[] {
-  return [...new Set(indexes)].sort((one, other) => one - other).slice(0, INDEXES_MAX);
+export function lowestRunIndexes(indexes: readonly number[]): number[] {
+  return [...new Set(indexes)].sort((one, other) => one - other).slice(0, RUN_INDEXES_PER_BUG_MAX);
 }
 
 /**
  * Adds up two sets of fault counts. The keys follow the order of `RANDOM_FAULTS`, so that a report
  * does not depend on the order in which ranges of runs were added.
  */
-function joinedFaults(one: Totals['faults'], other: Totals['faults']): Totals['faults'] {
+function sumFaultCounts(
+  one: FuzzTotals['faults'],
+  other: FuzzTotals['faults'],
+): FuzzTotals['faults'] {
   const sum: Record<string, number> = {};
   for (const fault of RANDOM_FAULTS) {
     const runs = (one[fault] ?? 0) + (other[fault] ?? 0);
@@ -157,9 +160,9 @@ function joinedFaults(one: Totals['faults'], other: Totals['faults']): Totals['f
 /**
  * Merges two records of the first run that reached each coverage point, keeping the earlier run.
  */
-function joinedFirstReached(
-  one: Totals['firstReached'] = {},
-  other: Totals['firstReached'] = {},
+function earliestRunPerCoveragePoint(
+  one: FuzzTotals['firstReached'] = {},
+  other: FuzzTotals['firstReached'] = {},
 ): Record<string, number> {
   const first = { ...one };
   for (const [point, run] of Object.entries(other))
@@ -167,7 +170,10 @@ function joinedFirstReached(
   return first;
 }
 
-function joinedCoverage(one: CoverageData | null, other: CoverageData | null): CoverageData | null {
+function mergeCoverageData(
+  one: CoverageData | null,
+  other: CoverageData | null,
+): CoverageData | null {
   if (one === null || other === null) return one ?? other;
   const sum = Coverage.fromJSON(one);
   sum.merge(Coverage.fromJSON(other));
@@ -175,7 +181,7 @@ function joinedCoverage(one: CoverageData | null, other: CoverageData | null): C
 }
 
 /** How many runs failed because the adapter timed out. They do not count as bugs. */
-export function timedOutIn({ bugs }: Totals): number {
+export function timedOutRunCount({ bugs }: FuzzTotals): number {
   return bugs.reduce((sum, { first, runs }) => sum + (isTimeout(first) ? runs : 0), 0);
 }
 

@@ -7,15 +7,15 @@ import {
   windowLines,
   windowSentence,
 } from '../../../sim/linearizability/index.ts';
-import { EXIT, type ExitStatus, UsageError } from '../../system/exit.ts';
-import { yieldToEventLoop, type Host, writeJson } from '../../system/host.ts';
+import { EXIT_STATUS, type ExitStatus, UsageError } from '../../system/exit.ts';
+import { yieldToEventLoop, type CommandHost, writeJson } from '../../system/host.ts';
 import { counted, grouped, printable, shellQuoted, type Style } from '../../../sim/view/index.ts';
 import { textStylesFor } from '../paint.ts';
-import { findHistories, type FoundHistory } from './find.ts';
-import { checkFoundHistory, type HistoryOutcome } from './judge.ts';
+import { findHistories, type HistoryInputFiles } from './find.ts';
+import { readAndCheckHistory, type HistoryOutcome } from './judge.ts';
 
 /** The flags of `history`, before defaults are applied. */
-export interface TypedHistoryOptions {
+export interface HistoryFlags {
   readonly budget?: number | undefined;
   readonly keyed?: true | undefined;
   readonly initial?: string | undefined;
@@ -35,8 +35,8 @@ interface VerdictCounts {
 /** Checks each history for linearizability, and prints its verdict. */
 export async function historyCommand(
   paths: readonly string[],
-  typed: TypedHistoryOptions,
-  host: Host,
+  typed: HistoryFlags,
+  host: CommandHost,
 ): Promise<ExitStatus> {
   const { budget = HISTORY_STEPS_MAX, keyed = false, initial, anyInitial, ignoreNilReads } = typed;
   if (anyInitial && initial !== undefined)
@@ -50,8 +50,8 @@ export async function historyCommand(
   const style = textStylesFor(host.out);
   for (const history of histories) {
     await yieldToEventLoop();
-    if (host.interrupted.aborted) return EXIT.interrupted;
-    const outcome = checkFoundHistory(
+    if (host.interrupted.aborted) return EXIT_STATUS.interrupted;
+    const outcome = readAndCheckHistory(
       history,
       { keyed, initial, anyInitial, ignoreNilReads },
       budget,
@@ -60,9 +60,9 @@ export async function historyCommand(
     if (typed.json) writeHistoryJson(history, outcome, typed, host);
     else writeHistoryReport(history, outcome, typed, style, host);
   }
-  const status = exitStatusOf(tally);
+  const status = exitStatusForVerdicts(tally);
   if (typed.json) writeJson(host.out, { type: 'summary', files: files.length, ...tally, status });
-  else host.out.write(`${summaryLine(tally, files.length, style)}\n`);
+  else host.out.write(`${formatVerdictCounts(tally, files.length, style)}\n`);
   return status;
 }
 
@@ -70,17 +70,17 @@ export async function historyCommand(
  * Returns the exit status of `history`. Unreadable input takes priority, and an unknown verdict
  * counts as a failure.
  */
-function exitStatusOf({ unreadable, violated, unknown }: VerdictCounts): ExitStatus {
-  if (unreadable > 0) return EXIT.usage;
-  return violated > 0 || unknown > 0 ? EXIT.failed : EXIT.ok;
+function exitStatusForVerdicts({ unreadable, violated, unknown }: VerdictCounts): ExitStatus {
+  if (unreadable > 0) return EXIT_STATUS.usage;
+  return violated > 0 || unknown > 0 ? EXIT_STATUS.failed : EXIT_STATUS.ok;
 }
 
 function writeHistoryReport(
-  history: FoundHistory,
+  history: HistoryInputFiles,
   outcome: HistoryOutcome,
-  { budget = HISTORY_STEPS_MAX, initial, anyInitial, ignoreNilReads }: TypedHistoryOptions,
+  { budget = HISTORY_STEPS_MAX, initial, anyInitial, ignoreNilReads }: HistoryFlags,
   style: Style,
-  host: Host,
+  host: CommandHost,
 ): void {
   if (outcome.kind === 'unreadable') {
     host.out.write(`${style.bad('error:')} ${printable(outcome.message)}\n`);
@@ -113,7 +113,10 @@ function writeHistoryReport(
   host.out.write(
     `${mark} ${printable(history.shown)}: ${said}  ${style.faint(`(${facts.join(', ')})`)}\n`,
   );
-  for (const line of [...remarkLines('not checked', unchecked), ...remarkLines('ignored', ignored)])
+  for (const line of [
+    ...formatSkippedInput('not checked', unchecked),
+    ...formatSkippedInput('ignored', ignored),
+  ])
     host.out.write(`    ${printable(line)}\n`);
   if (window === undefined) return;
   const lines = [`${windowSentence(window, unit)}.`, '', ...windowLines(window, unit)];
@@ -126,10 +129,10 @@ function writeHistoryReport(
  * The most "not checked" or "ignored" lines that are printed for one history. Without a limit, a
  * history in which every event has a different unknown field would fill the screen.
  */
-const REMARKS_MAX = 12;
+const MAX_SKIPPED_INPUT_LINES = 12;
 
-function remarkLines(label: string, remarks: readonly Unchecked[]): readonly string[] {
-  const lines = remarks.slice(0, REMARKS_MAX).map(({ what, count, line, file }) => {
+function formatSkippedInput(label: string, remarks: readonly Unchecked[]): readonly string[] {
+  const lines = remarks.slice(0, MAX_SKIPPED_INPUT_LINES).map(({ what, count, line, file }) => {
     const first = file === undefined ? `line ${line}` : `${file}:${line}`;
     return `${label}: ${what} (${count === 1 ? first : `${first} and ${grouped(count - 1)} more`})`;
   });
@@ -137,7 +140,7 @@ function remarkLines(label: string, remarks: readonly Unchecked[]): readonly str
   return more === 0 ? lines : [...lines, `${label}: ${grouped(more)} more, which --json lists`];
 }
 
-function summaryLine(tally: VerdictCounts, files: number, style: Style): string {
+function formatVerdictCounts(tally: VerdictCounts, files: number, style: Style): string {
   const parts = [style.good(`${grouped(tally.linearizable)} linearizable`)];
   if (tally.violated > 0) parts.push(style.bad(`${grouped(tally.violated)} not linearizable`));
   if (tally.unknown > 0) parts.push(style.remark(`${grouped(tally.unknown)} unknown`));
@@ -147,10 +150,10 @@ function summaryLine(tally: VerdictCounts, files: number, style: Style): string 
 }
 
 function writeHistoryJson(
-  history: FoundHistory,
+  history: HistoryInputFiles,
   outcome: HistoryOutcome,
-  { initial, anyInitial, ignoreNilReads }: TypedHistoryOptions,
-  host: Host,
+  { initial, anyInitial, ignoreNilReads }: HistoryFlags,
+  host: CommandHost,
 ): void {
   if (outcome.kind === 'unreadable') {
     const { message, place } = outcome;
@@ -158,7 +161,7 @@ function writeHistoryJson(
     return;
   }
   const { window, ...rest } = outcome.check;
-  const shown = window === undefined ? {} : { window: violationWindowJson(window, outcome.unit) };
+  const shown = window === undefined ? {} : { window: counterexampleJson(window, outcome.unit) };
   const { verdict, unchecked, ignored, unknownResults, readsLeftOut, hint } = outcome;
   const skipped = unchecked.length === 0 ? {} : { unchecked };
   writeJson(host.out, {
@@ -177,7 +180,7 @@ function writeHistoryJson(
  * Converts the part of a history that is not linearizable into an object for `--json`. The
  * offending operation becomes its offset in `operations`, and infinite times become null in JSON.
  */
-function violationWindowJson(window: ViolationWindow, unit: string): object {
+function counterexampleJson(window: ViolationWindow, unit: string): object {
   const { culprit, sources: _sources, ...rest } = window;
   const sentence = windowSentence(window, unit);
   return { ...rest, unit, culprit: window.operations.indexOf(culprit), sentence };

@@ -5,10 +5,10 @@ import { basename, dirname, join, posix, resolve, sep } from 'node:path';
 import { clientsIn } from '../../../sim/linearizability/index.ts';
 import { STANDARD_INPUT } from '../../../sim/view/index.ts';
 import { UsageError } from '../../system/exit.ts';
-import { collectFiles, type FoundFile } from '../../system/files/collect.ts';
-import type { FileText } from '../../system/files/read.ts';
-import type { Host } from '../../system/host.ts';
-import { GZIP, textOfFile, textOfInput } from './text.ts';
+import { collectFiles, type InputFile } from '../../system/files/collect.ts';
+import type { FileReadResult } from '../../system/files/read.ts';
+import type { CommandHost } from '../../system/host.ts';
+import { GZIP_EXTENSION, readHistoryFileText, readHistoryFromStdin } from './text.ts';
 
 /** The file extensions that a folder is searched for. */
 const HISTORY_EXTENSIONS = ['.edn', '.json', '.jsonl', '.log', '.txt'].flatMap((ending) => [
@@ -19,37 +19,40 @@ const HISTORY_EXTENSIONS = ['.edn', '.json', '.jsonl', '.log', '.txt'].flatMap((
  * The files in which Jepsen stores a run's history, in order of preference. They are copies of one
  * history, so only the first that exists is read.
  */
-const JEPSEN_HISTORIES = ['history.edn', 'history.txt', 'jepsen.log'];
+const JEPSEN_HISTORY_FILE_NAMES = ['history.edn', 'history.txt', 'jepsen.log'];
 /** Matches a file or folder name that belongs to one client, such as `client-3`. */
 const CLIENT_NAME_PATTERN = /client[-_ ]?\d+/i;
 
 /** The files of one history. */
-export interface FoundHistory {
+export interface HistoryInputFiles {
   /** The path to print: the file, or the folder if the history has several files. */
   readonly shown: string;
-  readonly files: readonly FoundFile[];
+  readonly files: readonly InputFile[];
   /** The text of standard input, if the history comes from there. */
-  readonly input?: FileText;
+  readonly input?: FileReadResult;
   /**
    * The files of an etcd robustness report that hold the responses to etcd's watch requests. They
    * are not checked.
    */
-  readonly watches?: readonly FoundFile[];
+  readonly watches?: readonly InputFile[];
 }
 
 /**
  * Finds the histories in files, folders and globs. Throws a `UsageError` if a path matches none.
  */
-export async function findHistories(paths: readonly string[], host: Host): Promise<FoundHistory[]> {
+export async function findHistories(
+  paths: readonly string[],
+  host: CommandHost,
+): Promise<HistoryInputFiles[]> {
   const { folder } = host;
   if (paths.includes('-')) {
     if (paths.length > 1)
       throw new UsageError('`-` cannot be combined with other paths', 'it means standard input');
     const files = [{ path: STANDARD_INPUT, shown: STANDARD_INPUT }];
-    return [{ shown: STANDARD_INPUT, files, input: await textOfInput(host) }];
+    return [{ shown: STANDARD_INPUT, files, input: await readHistoryFromStdin(host) }];
   }
-  const found = new Map<string, FoundFile>();
-  const watches = new Map<string, FoundFile>();
+  const found = new Map<string, InputFile>();
+  const watches = new Map<string, InputFile>();
   for (const typed of paths) {
     const files = await collectFiles([typed], folder, { endings: HISTORY_EXTENSIONS });
     const isFolder = files.every(({ path }) => path.startsWith(join(resolve(folder, typed), sep)));
@@ -58,7 +61,7 @@ export async function findHistories(paths: readonly string[], host: Host): Promi
       if (isEtcdClientFile(file, 'watch.json')) watches.set(file.path, file);
   }
   return groupIntoHistories(withoutGzipCopies([...found.values()])).map((history) => {
-    const reportOf = ({ path }: FoundFile): string => dirname(dirname(path));
+    const reportOf = ({ path }: InputFile): string => dirname(dirname(path));
     const [first] = history.files;
     if (!isEtcdClientFile(first, 'operations.json')) return history;
     const own = [...watches.values()].filter((file) => reportOf(file) === reportOf(first));
@@ -67,30 +70,35 @@ export async function findHistories(paths: readonly string[], host: Host): Promi
 }
 
 /** The file's path without `.gz`. */
-function pathWithoutGz({ path }: FoundFile): string {
-  return path.replace(GZIP, '');
+function pathWithoutGz({ path }: InputFile): string {
+  return path.replace(GZIP_EXTENSION, '');
 }
 
 /**
  * Drops a client's gzipped file if the plain file is there too, as after `gzip -k`. Otherwise its
  * operations would count twice.
  */
-function withoutGzipCopies(files: readonly FoundFile[]): readonly FoundFile[] {
+function withoutGzipCopies(files: readonly InputFile[]): readonly InputFile[] {
   const paths = new Set(files.map(({ path }) => path));
   return files.filter(
-    (file) => !(GZIP.test(file.path) && isSingleClientFile(file) && paths.has(pathWithoutGz(file))),
+    (file) =>
+      !(
+        GZIP_EXTENSION.test(file.path) &&
+        isSingleClientFile(file) &&
+        paths.has(pathWithoutGz(file))
+      ),
   );
 }
 
 /** Whether the file is called `name` and is in a client's folder, as in an etcd report. */
-function isEtcdClientFile(file: FoundFile, name: string): boolean {
+function isEtcdClientFile(file: InputFile, name: string): boolean {
   return (
     basename(pathWithoutGz(file)) === name && CLIENT_NAME_PATTERN.test(basename(dirname(file.path)))
   );
 }
 
 /** Whether the name of a file says that it has the operations of one client. */
-export function isSingleClientFile({ path }: FoundFile): boolean {
+export function isSingleClientFile({ path }: InputFile): boolean {
   return (
     CLIENT_NAME_PATTERN.test(basename(path)) || CLIENT_NAME_PATTERN.test(basename(dirname(path)))
   );
@@ -100,7 +108,7 @@ export function isSingleClientFile({ path }: FoundFile): boolean {
  * Keeps only the history files of Jepsen runs and etcd robustness reports, without their results
  * and logs. Files outside such folders are all kept.
  */
-function withoutResultsAndLogs(files: readonly FoundFile[]): readonly FoundFile[] {
+function withoutResultsAndLogs(files: readonly InputFile[]): readonly InputFile[] {
   const paths = new Set(files.map(pathWithoutGz));
   const histories = new Set<string>();
   const runs = new Set<string>();
@@ -109,7 +117,7 @@ function withoutResultsAndLogs(files: readonly FoundFile[]): readonly FoundFile[
     const [folder, name] = [dirname(path), basename(path)];
     const isEtcd = isEtcdClientFile(file, 'operations.json');
     const isJepsen =
-      name === JEPSEN_HISTORIES.find((each) => paths.has(join(folder, each))) &&
+      name === JEPSEN_HISTORY_FILE_NAMES.find((each) => paths.has(join(folder, each))) &&
       ['results.edn', 'jepsen.log'].some((mark) => mark !== name && paths.has(join(folder, mark)));
     if (isEtcd || isJepsen) histories.add(path);
     if (isEtcd || isJepsen) runs.add(join(isEtcd ? dirname(folder) : folder, sep));
@@ -127,8 +135,8 @@ function withoutResultsAndLogs(files: readonly FoundFile[]): readonly FoundFile[
  * Groups files into histories. Files in one folder form one history if their operations have
  * timestamps, and their names or contents show that they come from different clients.
  */
-function groupIntoHistories(files: readonly FoundFile[]): FoundHistory[] {
-  const neighbours = new Map<string, FoundFile[]>();
+function groupIntoHistories(files: readonly InputFile[]): HistoryInputFiles[] {
+  const neighbours = new Map<string, InputFile[]>();
   for (const file of files) {
     const folder = posix.dirname(file.shown);
     const home = CLIENT_NAME_PATTERN.test(basename(dirname(file.path)))
@@ -136,9 +144,9 @@ function groupIntoHistories(files: readonly FoundFile[]): FoundHistory[] {
       : folder;
     neighbours.set(home, [...(neighbours.get(home) ?? []), file]);
   }
-  const wholes = new Map<FoundFile, FoundHistory>();
+  const wholes = new Map<InputFile, HistoryInputFiles>();
   for (const [shown, group] of neighbours) {
-    const parts = group.length > 1 ? clientFilesAmong(group) : [];
+    const parts = group.length > 1 ? perClientFilesOfOneHistory(group) : [];
     if (parts.length > 1) for (const part of parts) wholes.set(part, { shown, files: parts });
   }
   return files.flatMap((file) => {
@@ -147,13 +155,13 @@ function groupIntoHistories(files: readonly FoundFile[]): FoundHistory[] {
   });
 }
 
-function clientFilesAmong(files: readonly FoundFile[]): readonly FoundFile[] {
-  const patternOf = (file: FoundFile): string => pathWithoutGz(file).replace(/\d+/g, '0');
+function perClientFilesOfOneHistory(files: readonly InputFile[]): readonly InputFile[] {
+  const patternOf = (file: InputFile): string => pathWithoutGz(file).replace(/\d+/g, '0');
   const patterns = new Set<string>();
-  const timed = new Map<FoundFile, ReadonlySet<string>>();
+  const timed = new Map<InputFile, ReadonlySet<string>>();
   for (const file of files) {
     if (patterns.has(patternOf(file))) continue;
-    const read = textOfFile(file.path, file.shown);
+    const read = readHistoryFileText(file.path, file.shown);
     const clients = read.ok ? clientsIn(read.text) : undefined;
     if (clients !== undefined) timed.set(file, clients);
     if (clients !== undefined && isSingleClientFile(file)) patterns.add(patternOf(file));

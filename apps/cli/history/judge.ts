@@ -13,13 +13,13 @@ import {
   type ViolationWindow,
 } from '../../../sim/linearizability/index.ts';
 import { shellQuoted } from '../../../sim/view/index.ts';
-import { type FoundHistory, isSingleClientFile } from './find.ts';
-import { GZIP, TOO_LARGE_HINT, textOfFile } from './text.ts';
+import { type HistoryInputFiles, isSingleClientFile } from './find.ts';
+import { GZIP_EXTENSION, HISTORY_TOO_LARGE_HINT, readHistoryFileText } from './text.ts';
 
 /**
  * The limit on the total size of one history's gzipped files after decompression, in characters.
  */
-const DECOMPRESSED_LENGTH_MAX = 100_000_000;
+const MAX_DECOMPRESSED_CHARACTERS = 100_000_000;
 
 /** The result of the linearizability check, for a history that could be read and parsed. */
 export interface CheckedHistory {
@@ -47,27 +47,28 @@ export type HistoryOutcome =
   | CheckedHistory
   | { readonly kind: 'unreadable'; readonly message: string; readonly place: object };
 
-export function checkFoundHistory(
-  history: FoundHistory,
+export function readAndCheckHistory(
+  history: HistoryInputFiles,
   options: HistoryReadOptions,
   budget: number,
 ): HistoryOutcome {
   const files: HistoryFile[] = [];
   let expanded = 0;
   for (const file of history.files) {
-    const read = history.input ?? textOfFile(file.path, file.shown);
+    const read = history.input ?? readHistoryFileText(file.path, file.shown);
     if (!read.ok) return { kind: 'unreadable', message: read.problem, place: {} };
-    if (GZIP.test(file.path)) expanded += read.text.length;
-    if (expanded > DECOMPRESSED_LENGTH_MAX) {
-      const message = `the files in ${history.shown} expand to more than ${DECOMPRESSED_LENGTH_MAX / 1_000_000} MB; ${TOO_LARGE_HINT}`;
+    if (GZIP_EXTENSION.test(file.path)) expanded += read.text.length;
+    if (expanded > MAX_DECOMPRESSED_CHARACTERS) {
+      const message = `the files in ${history.shown} expand to more than ${MAX_DECOMPRESSED_CHARACTERS / 1_000_000} MB; ${HISTORY_TOO_LARGE_HINT}`;
       return { kind: 'unreadable', message, place: {} };
     }
     files.push({ name: file.shown, text: read.text });
   }
-  const attempt = (tried: HistoryReadOptions): HistoryOutcome => checkFiles(files, tried, budget);
+  const attempt = (tried: HistoryReadOptions): HistoryOutcome =>
+    checkHistoryFiles(files, tried, budget);
   const first = attempt(options);
   if (first.kind === 'unreadable') return first;
-  const outcome = { ...first, ignored: [...first.ignored, ...uncheckedWatchFilesOf(history)] };
+  const outcome = { ...first, ignored: [...first.ignored, ...ignoredEtcdWatchFiles(history)] };
   if (outcome.check.window === undefined) return outcome;
   const isPart =
     files.length === 1 && outcome.unit === 'events' && isSingleClientFile(history.files[0]);
@@ -78,12 +79,12 @@ export function checkFoundHistory(
   return { ...outcome, hint };
 }
 
-function uncheckedWatchFilesOf({ watches = [] }: FoundHistory): readonly Unchecked[] {
+function ignoredEtcdWatchFiles({ watches = [] }: HistoryInputFiles): readonly Unchecked[] {
   if (watches.length === 0) return [];
   return [{ what: 'files with watches', count: watches.length, line: 1, file: watches[0].shown }];
 }
 
-function checkFiles(
+function checkHistoryFiles(
   files: readonly HistoryFile[],
   options: HistoryReadOptions,
   budget: number,

@@ -5,10 +5,10 @@ import { join } from 'node:path';
 import { globSync } from 'tinyglobby';
 import { DEFAULT_EDITION, NEWEST_EDITION } from '../../../sim/index.ts';
 import { shellQuoted } from '../../../sim/view/index.ts';
-import { PROJECT_FILE } from '../../system/project-file.ts';
-import type { Language } from './languages.ts';
-import { IGNORED_OUTPUT, type KitLayout } from './project.ts';
-import { hasText, textAt } from './write.ts';
+import { PROJECT_FILE_NAME } from '../../system/project-file.ts';
+import type { KitLanguage } from './languages.ts';
+import { GITIGNORE_OUTPUT_LINES, type KitLayout } from './project.ts';
+import { fileHasExactText, readTextIfPossible } from './write.ts';
 
 export interface LinesToAdd {
   readonly file: string;
@@ -17,34 +17,34 @@ export interface LinesToAdd {
   readonly note?: string;
 }
 
-type Json = Readonly<Record<string, unknown>>;
+type ParsedJsonObject = Readonly<Record<string, unknown>>;
 
 /**
  * Lists the lines that the user must add to existing files. `files` is what `init` would write into
  * an empty folder.
  */
-export function additionsFor(
+export function linesToAddToExistingFiles(
   folder: string,
   files: ReadonlyMap<string, string>,
-  language: Language,
+  language: KitLanguage,
   { below }: KitLayout,
 ): LinesToAdd[] {
-  const compared = Object.entries(MISSING_LINES_BY_FILE).flatMap(([file, compare]) => {
-    const [theirs, ours] = [textAt(join(folder, file)), files.get(file)];
+  const compared = Object.entries(MISSING_LINE_FINDERS).flatMap(([file, compare]) => {
+    const [theirs, ours] = [readTextIfPossible(join(folder, file)), files.get(file)];
     return theirs === undefined || ours === undefined ? [] : { file, ...compare(theirs, ours) };
   });
-  const beside = below === '' ? [] : buildAdditions(folder, language, below);
+  const beside = below === '' ? [] : linesToAddToBuildFiles(folder, language, below);
   // With the kit in a subfolder, `init` writes no .gitignore at the top.
-  const output = MISSING_LINES_BY_FILE['.gitignore'](
-    textAt(join(folder, '.gitignore')) ?? '',
-    below && IGNORED_OUTPUT,
+  const output = MISSING_LINE_FINDERS['.gitignore'](
+    readTextIfPossible(join(folder, '.gitignore')) ?? '',
+    below && GITIGNORE_OUTPUT_LINES,
   );
   return [{ file: '.gitignore', ...output }, ...compared, ...beside].filter(
     ({ lines }) => lines.length > 0,
   );
 }
 
-const MISSING_LINES_BY_FILE: Record<
+const MISSING_LINE_FINDERS: Record<
   string,
   (theirs: string, ours: string) => Omit<LinesToAdd, 'file'>
 > = {
@@ -55,12 +55,12 @@ const MISSING_LINES_BY_FILE: Record<
   },
   'package.json': (theirs, ours) => {
     const [has, needs] = [parseJsonObject(theirs), parseJsonObject(ours)];
-    const present = (key: string): Json => ({
-      ...(has[key] as Json),
-      ...(key === 'devDependencies' && (has.dependencies as Json)),
+    const present = (key: string): ParsedJsonObject => ({
+      ...(has[key] as ParsedJsonObject),
+      ...(key === 'devDependencies' && (has.dependencies as ParsedJsonObject)),
     });
     const groups = ['scripts', 'devDependencies'].flatMap((key) => {
-      const lacking = Object.entries(needs[key] as Json).filter(
+      const lacking = Object.entries(needs[key] as ParsedJsonObject).filter(
         ([name]) => !(name in present(key)),
       );
       return lacking.length === 0 ? [] : { key, lacking };
@@ -77,7 +77,7 @@ const MISSING_LINES_BY_FILE: Record<
       note: `This does it: npm pkg set ${[...(isModule ? [] : ['type=module']), ...settings].join(' ')}`,
     };
   },
-  [PROJECT_FILE]: (theirs, ours) => {
+  [PROJECT_FILE_NAME]: (theirs, ours) => {
     const [has, needs] = [parseJsonObject(theirs), parseJsonObject(ours)];
     // If the existing project file names another adapter, the `build` and `sources` of the new
     // example adapter do not apply, so only `edition` is suggested.
@@ -85,33 +85,33 @@ const MISSING_LINES_BY_FILE: Record<
     const lacking = keys.filter((key) => !(key in has));
     return {
       lines: lacking.map((key) => jsonFieldLine(key, needs[key])),
-      ...(lacking.includes('edition') && { note: `${EDITION_NOTE}\n${OLDER_TESTS}` }),
+      ...(lacking.includes('edition') && { note: `${EDITION_NOTE}\n${EDITION_CHANGE_NOTE}` }),
     };
   },
 };
 
 export const EDITION_NOTE =
   'The project file’s "edition" keeps the meaning of your tests and the runs of `fuzz` after an upgrade.';
-const OLDER_TESTS = `A test without an \`edition\` line then has edition ${NEWEST_EDITION}; \`edition ${DEFAULT_EDITION}\` in its first line keeps its meaning.`;
+const EDITION_CHANGE_NOTE = `A test without an \`edition\` line then has edition ${NEWEST_EDITION}; \`edition ${DEFAULT_EDITION}\` in its first line keeps its meaning.`;
 
 /**
  * Returns a note that the new project file changes the edition of the user's existing tests.
  * Returns no lines if every existing test names its own edition.
  */
-export function olderTestsNote(cwd: string, files: ReadonlyMap<string, string>): string[] {
+export function editionChangeNoteLines(cwd: string, files: ReadonlyMap<string, string>): string[] {
   const older = globSync('**/*.raft', { cwd, ignore: ['**/node_modules', '**/whitewater-out'] })
-    .filter((file) => !hasText(join(cwd, file), files.get(file) ?? ''))
-    .find((file) => !/^\s*(edition|plan)\b/im.test(textAt(join(cwd, file)) ?? 'plan'));
-  return older === undefined ? [] : [OLDER_TESTS, `That concerns ${older}, for example.`];
+    .filter((file) => !fileHasExactText(join(cwd, file), files.get(file) ?? ''))
+    .find((file) => !/^\s*(edition|plan)\b/im.test(readTextIfPossible(join(cwd, file)) ?? 'plan'));
+  return older === undefined ? [] : [EDITION_CHANGE_NOTE, `That concerns ${older}, for example.`];
 }
 
 /**
  * Returns the lines that the user must add to existing build files if the kit is in a subfolder: a
  * workspace entry for Go, or an exclusion of the subfolder for Rust and TypeScript.
  */
-function buildAdditions(
+function linesToAddToBuildFiles(
   folder: string,
-  { folder: language }: Language,
+  { folder: language }: KitLanguage,
   below: string,
 ): LinesToAdd[] {
   const unless = (
@@ -119,7 +119,7 @@ function buildAdditions(
     needless: (text: string) => boolean,
     line: string,
   ): LinesToAdd[] => {
-    const text = textAt(join(folder, file));
+    const text = readTextIfPossible(join(folder, file));
     const isDone = text === undefined || text.includes(below) || needless(text);
     return isDone ? [] : [{ file, lines: [line] }];
   };
@@ -137,9 +137,13 @@ function buildAdditions(
  * Returns the lines that the user must add so that an adapter in a subfolder can import the user's
  * Raft library. `init` does not write these lines, because its example needs no library.
  */
-export function linkToLibrary(folder: string, language: Language, below: string): LinesToAdd {
+export function linesToImportUserLibrary(
+  folder: string,
+  language: KitLanguage,
+  below: string,
+): LinesToAdd {
   const nameIn = (file: string, pattern: RegExp, otherwise: string): string =>
-    pattern.exec(textAt(join(folder, file)) ?? '')?.[1] ?? otherwise;
+    pattern.exec(readTextIfPossible(join(folder, file)) ?? '')?.[1] ?? otherwise;
   const add = (file: string, lines: string[], note?: string): LinesToAdd => ({
     file: `${below}/${file}`,
     lines,
@@ -186,9 +190,9 @@ function jsonFieldLine(key: string, value: unknown): string {
     .replace(/\n */g, ' ')}`;
 }
 
-function parseJsonObject(text: string): Json {
+function parseJsonObject(text: string): ParsedJsonObject {
   try {
-    return { ...(JSON.parse(text) as Json) };
+    return { ...(JSON.parse(text) as ParsedJsonObject) };
   } catch {
     return {};
   }

@@ -2,41 +2,41 @@
 
 import { existsSync } from 'node:fs';
 import { join, posix, resolve } from 'node:path';
-import { EXIT, type ExitStatus, UsageError } from '../../system/exit.ts';
-import { type Host, writeJson } from '../../system/host.ts';
-import { PROJECT_FILE } from '../../system/project-file.ts';
-import { ADAPTER_FOLDER } from '../../system/project-search.ts';
-import { commandIn } from '../../system/started.ts';
+import { EXIT_STATUS, type ExitStatus, UsageError } from '../../system/exit.ts';
+import { type CommandHost, writeJson } from '../../system/host.ts';
+import { PROJECT_FILE_NAME } from '../../system/project-file.ts';
+import { DEFAULT_ADAPTER_FOLDER } from '../../system/project-search.ts';
+import { invocationCommandFor } from '../../system/started.ts';
 import { packageRoot } from '../../system/version.ts';
 import { commandName, commandShell, printable, shellQuoted } from '../../../sim/view/index.ts';
 import { textStylesFor } from '../paint.ts';
 import {
   type LinesToAdd,
-  additionsFor,
+  linesToAddToExistingFiles,
   EDITION_NOTE,
-  linkToLibrary,
-  olderTestsNote,
+  linesToImportUserLibrary,
+  editionChangeNoteLines,
 } from './additions.ts';
 import {
   LANGUAGE_ALIASES,
-  type Language,
-  languageInSubfolder,
-  languageForServer,
-  languageForPlatform,
-  LANGUAGES,
+  type KitLanguage,
+  withKitInSubfolder,
+  withServerExample,
+  withCommandsForPlatform,
+  KIT_LANGUAGES,
 } from './languages.ts';
-import { layoutIn } from './layout.ts';
+import { chooseKitLayout } from './layout.ts';
 import {
   adapterTestCommands,
-  FIRST_TEST,
+  FIRST_TEST_PATH,
   firstTestFiles,
-  GUIDE,
-  projectFiles,
-  SERVER_GUIDE,
+  PROJECT_GUIDE_FILE,
+  newProjectFiles,
+  SERVER_GUIDE_PATH,
   buildStepsBeforeTests,
 } from './project.ts';
-import { checkTool } from './toolchain.ts';
-import { hasText, isPathTaken, writeProject } from './write.ts';
+import { checkBuildTool } from './toolchain.ts';
+import { fileHasExactText, isPathTaken, writeProject } from './write.ts';
 
 export interface InitOptions {
   readonly config?: true | undefined;
@@ -45,19 +45,22 @@ export interface InitOptions {
 }
 
 /** Runs `init` without a language, which writes a first test for the built-in Raft. */
-export function firstTestCommand({ config, server, json }: InitOptions, host: Host): ExitStatus {
+export function initFirstTestCommand(
+  { config, server, json }: InitOptions,
+  host: CommandHost,
+): ExitStatus {
   if (server) throw serverUnsupportedError('--server needs a language');
   if (config) {
     throw new UsageError(
       '--config needs a language, because the file names an adapter',
-      `type ${commandName()} init LANGUAGE --config, with one of: ${Object.keys(LANGUAGES).join(', ')}`,
-      `if you have an adapter, save this as ${PROJECT_FILE}: { "adapter": "./my-adapter" }`,
+      `type ${commandName()} init LANGUAGE --config, with one of: ${Object.keys(KIT_LANGUAGES).join(', ')}`,
+      `if you have an adapter, save this as ${PROJECT_FILE_NAME}: { "adapter": "./my-adapter" }`,
     );
   }
   const files = firstTestFiles();
-  const next = `${commandName()} run ${FIRST_TEST}`;
+  const next = `${commandName()} run ${FIRST_TEST_PATH}`;
   writeProject({ path: host.folder, shown: 'this folder' }, files, `to run it: ${next}`);
-  const status = EXIT.ok;
+  const status = EXIT_STATUS.ok;
   if (json) {
     const project = { language: null, folder: host.folder, files: [...files.keys()] };
     writeJson(host.out, { type: 'project', ...project, programs: [], tools: [], next, status });
@@ -65,11 +68,11 @@ export function firstTestCommand({ config, server, json }: InitOptions, host: Ho
   }
   const { strong } = textStylesFor(host.out);
   const lines = [
-    `Wrote ${FIRST_TEST}. To run it, and to watch it in a browser:`,
+    `Wrote ${FIRST_TEST_PATH}. To run it, and to watch it in a browser:`,
     `  ${strong(next)}`,
-    `  ${strong(`${commandName()} view ${FIRST_TEST}`)}`,
+    `  ${strong(`${commandName()} view ${FIRST_TEST_PATH}`)}`,
     '',
-    `To test your own Raft, name its language (${Object.keys(LANGUAGES).join(', ')}):`,
+    `To test your own Raft, name its language (${Object.keys(KIT_LANGUAGES).join(', ')}):`,
     `  ${strong(`${commandName()} init LANGUAGE --config`)}`,
   ];
   host.out.write(`${lines.join('\n')}\n`);
@@ -84,38 +87,38 @@ export function initCommand(
   typed: string,
   folder: string,
   { config, server, json }: InitOptions,
-  host: Host,
+  host: CommandHost,
 ): ExitStatus {
-  const name = nameOf(typed);
+  const name = resolveLanguageName(typed);
   const path = resolve(host.folder, folder);
-  const chosen = server ? serverOf(name) : LANGUAGES[name];
+  const chosen = server ? requireServerKit(name) : KIT_LANGUAGES[name];
   warnOfUnsupportedOs(chosen, server ? `${name} with --server` : name, host);
-  const layout = layoutIn(path, chosen, config === true);
+  const layout = chooseKitLayout(path, chosen, config === true);
   const { below } = layout;
-  const language = languageInSubfolder(below, languageForPlatform(process.platform, chosen));
+  const language = withKitInSubfolder(below, withCommandsForPlatform(process.platform, chosen));
   const setUp = chosen.ownSetUp?.(path) ?? chosen.setUp;
-  const all = projectFiles({ ...chosen, setUp }, process.platform, config, layout);
+  const all = newProjectFiles({ ...chosen, setUp }, process.platform, config, layout);
   const isKept = (file: string): boolean =>
-    existsSync(join(path, file)) && !hasText(join(path, file), all.get(file) ?? '');
+    existsSync(join(path, file)) && !fileHasExactText(join(path, file), all.get(file) ?? '');
   const kept = [...new Set([...all.keys(), '.gitignore'])].filter(isKept);
   const files = new Map([...all].filter(([file]) => !kept.includes(file)));
-  const additions = additionsFor(path, all, language, layout);
-  const isNewConfig = config === true && !isPathTaken(join(path, PROJECT_FILE));
-  const notes = isNewConfig ? olderTestsNote(path, all) : [];
+  const additions = linesToAddToExistingFiles(path, all, language, layout);
+  const isNewConfig = config === true && !isPathTaken(join(path, PROJECT_FILE_NAME));
+  const notes = isNewConfig ? editionChangeNoteLines(path, all) : [];
   const hint = `name a new folder: ${commandName()} init ${name} ${freeAdapterFolderName(host.folder)}${server ? ' --server' : ''}${config ? ' --config' : ''}`;
   writeProject({ path, shown: path === host.folder ? 'this folder' : folder }, files, hint);
 
-  const tools = language.tools.map(checkTool);
+  const tools = language.tools.map(checkBuildTool);
   const problems = tools.flatMap(({ problem }) => problem ?? []);
-  const status = problems.length === 0 ? EXIT.ok : EXIT.failed;
+  const status = problems.length === 0 ? EXIT_STATUS.ok : EXIT_STATUS.failed;
   const { programs } = language;
-  const isBuilt = files.has(PROJECT_FILE);
+  const isBuilt = files.has(PROJECT_FILE_NAME);
   const steps = [
     path === host.folder
       ? []
       : `cd ${shellQuoted(folder.startsWith('-') ? `./${folder}` : folder)}`,
     buildStepsBeforeTests(language, 0, isBuilt, below),
-    `${host.script === undefined ? commandName() : commandIn(path, host.script)} ${adapterTestCommands(programs[0], isBuilt)[0]}`,
+    `${host.script === undefined ? commandName() : invocationCommandFor(path, host.script)} ${adapterTestCommands(programs[0], isBuilt)[0]}`,
   ].flat();
   const next = steps.join(' && ');
   const pack = `npm pack --silent ${shellQuoted(packageRoot())}`;
@@ -133,10 +136,12 @@ export function initCommand(
   const style = textStylesFor(host.out);
   const rows = [
     ...programs.map((program) => [program.edit, `the adapter for ${program.for}`]),
-    ...(config ? [[PROJECT_FILE, 'the adapter that commands in this folder build and test']] : []),
-    [FIRST_TEST, 'a first test'],
+    ...(config
+      ? [[PROJECT_FILE_NAME, 'the adapter that commands in this folder build and test']]
+      : []),
+    [FIRST_TEST_PATH, 'a first test'],
     [posix.join(below, layout.readme), 'how to replace the example with your library'],
-    [posix.join(below, GUIDE), 'the commands to run, and the CI workflows'],
+    [posix.join(below, PROJECT_GUIDE_FILE), 'the commands to run, and the CI workflows'],
   ];
   const width = Math.max(...rows.map(([file]) => file.length));
   const where = printable(folder === '.' ? 'this folder' : folder);
@@ -163,20 +168,20 @@ export function initCommand(
     ...(server
       ? [
           'To connect your own Raft, read:',
-          `  ${style.strong(printable(join(packageRoot(), SERVER_GUIDE)))}`,
+          `  ${style.strong(printable(join(packageRoot(), SERVER_GUIDE_PATH)))}`,
           '',
         ]
       : []),
     ...(below === '' || server
       ? []
-      : addition(linkToLibrary(path, language, below), 'To use your library, add')),
+      : addition(linesToImportUserLibrary(path, language, below), 'To use your library, add')),
     'The CI workflows install Whitewater from a file. Create it in the project’s folder, and commit it:',
     `  ${style.strong(pack)}`,
     ...(config
       ? []
       : [
           '',
-          `With --config, init also writes ${PROJECT_FILE}, so that commands need no --adapter and no build.`,
+          `With --config, init also writes ${PROJECT_FILE_NAME}, so that commands need no --adapter and no build.`,
         ]),
   ];
   host.out.write(`${lines.join('\n')}\n`);
@@ -184,13 +189,13 @@ export function initCommand(
   return status;
 }
 
-export function nameOf(typed: string): string {
+export function resolveLanguageName(typed: string): string {
   const word = typed.toLowerCase();
   const name = Object.hasOwn(LANGUAGE_ALIASES, word) ? LANGUAGE_ALIASES[word] : word;
-  if (Object.hasOwn(LANGUAGES, name)) return name;
+  if (Object.hasOwn(KIT_LANGUAGES, name)) return name;
   throw new UsageError(
     `there is no kit for ${shellQuoted(typed)}`,
-    `the languages are: ${Object.keys(LANGUAGES).join(', ')}`,
+    `the languages are: ${Object.keys(KIT_LANGUAGES).join(', ')}`,
     'an adapter in any other language reads and writes lines of JSON: see docs/reference/protocol.md',
   );
 }
@@ -199,32 +204,34 @@ export function nameOf(typed: string): string {
  * Warns if the kit does not work on this operating system. The project is still written, because it
  * may be meant for a container or for CI.
  */
-function warnOfUnsupportedOs({ lacks }: Language, kit: string, host: Host): void {
+function warnOfUnsupportedOs({ lacks }: KitLanguage, kit: string, host: CommandHost): void {
   const needed = lacks?.(process.platform);
   if (needed === undefined) return;
   const place = process.platform === 'win32' ? 'WSL' : 'a Linux container';
   host.err.write(`warning: the kit for ${kit} needs ${needed}; build and run it in ${place}\n`);
 }
 
-function serverOf(name: string): Language {
-  const language = languageForServer(LANGUAGES[name]);
+function requireServerKit(name: string): KitLanguage {
+  const language = withServerExample(KIT_LANGUAGES[name]);
   if (language === undefined)
     throw serverUnsupportedError(`the kit for ${name} does not carry a Raft’s own sockets`);
   return language;
 }
 
 function serverUnsupportedError(message: string): UsageError {
-  const names = Object.keys(LANGUAGES).filter((name) => LANGUAGES[name].server !== undefined);
+  const names = Object.keys(KIT_LANGUAGES).filter(
+    (name) => KIT_LANGUAGES[name].server !== undefined,
+  );
   return new UsageError(
     message,
     `type ${commandName()} init LANGUAGE --server, with one of: ${names.join(', ')}`,
-    `in other languages, leave out --server, and give the Raft a transport: see ${SERVER_GUIDE}`,
+    `in other languages, leave out --server, and give the Raft a transport: see ${SERVER_GUIDE_PATH}`,
   );
 }
 
 function freeAdapterFolderName(parent: string): string {
   for (let count = 1; ; count++) {
-    const name = count === 1 ? ADAPTER_FOLDER : `${ADAPTER_FOLDER}-${count}`;
+    const name = count === 1 ? DEFAULT_ADAPTER_FOLDER : `${DEFAULT_ADAPTER_FOLDER}-${count}`;
     if (!existsSync(join(parent, name))) return name;
   }
 }

@@ -3,22 +3,22 @@
 
 import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { EXIT, type ExitStatus, UsageError } from '../../system/exit.ts';
-import { type Host, writeJson } from '../../system/host.ts';
-import { PROJECT_FILE, projectFileText } from '../../system/project-file.ts';
+import { EXIT_STATUS, type ExitStatus, UsageError } from '../../system/exit.ts';
+import { type CommandHost, writeJson } from '../../system/host.ts';
+import { PROJECT_FILE_NAME, projectFileText } from '../../system/project-file.ts';
 import { packageRoot } from '../../system/version.ts';
 import { NEWEST_EDITION } from '../../../sim/index.ts';
 import { commandName, printable, shellQuoted } from '../../../sim/view/index.ts';
 import { textStylesFor } from '../paint.ts';
 import type { InitOptions } from './command.ts';
-import { withStamp } from './kit.ts';
-import { LANGUAGES } from './languages.ts';
-import { packagedKit } from './packaged.ts';
-import { firstTestFiles, IGNORED_OUTPUT } from './project.ts';
-import { checkTool } from './toolchain.ts';
+import { withKitManifest } from './kit.ts';
+import { KIT_LANGUAGES } from './languages.ts';
+import { readPackagedKit } from './packaged.ts';
+import { firstTestFiles, GITIGNORE_OUTPUT_LINES } from './project.ts';
+import { checkBuildTool } from './toolchain.ts';
 import { writeProject } from './write.ts';
 
-interface Guide {
+interface GuideProject {
   readonly page: string;
   /**
    * The source file that is copied to the new project's `src/raft.ts`, as a path relative to
@@ -30,7 +30,7 @@ interface Guide {
   readonly stage?: string;
 }
 
-const GUIDES = {
+const GUIDE_PROJECTS = {
   tutorial: { page: 'docs/tutorial.md', raft: 'src/raft.ts', about: 'a small example Raft' },
   skeleton: {
     page: 'docs/writing-a-raft.md',
@@ -38,22 +38,22 @@ const GUIDES = {
     about: 'your Raft, which is still empty',
     stage: 'elections',
   },
-} satisfies Record<string, Guide>;
+} satisfies Record<string, GuideProject>;
 
-type GuideName = keyof typeof GUIDES;
+type GuideName = keyof typeof GUIDE_PROJECTS;
 
-const LANGUAGE = LANGUAGES.typescript;
+const GUIDE_LANGUAGE = KIT_LANGUAGES.typescript;
 
-export function isGuide(word: string): word is GuideName {
-  return Object.hasOwn(GUIDES, word);
+export function isGuideName(word: string): word is GuideName {
+  return Object.hasOwn(GUIDE_PROJECTS, word);
 }
 
 /** Writes a guide's project, with a project file. Exits with 1 if npm is missing or too old. */
-export function guideCommand(
+export function initGuideCommand(
   name: GuideName,
   folder: string,
   { server, json }: InitOptions,
-  host: Host,
+  host: CommandHost,
 ): ExitStatus {
   if (server) {
     const hint = `type ${commandName()} init typescript --server`;
@@ -64,14 +64,14 @@ export function guideCommand(
   const files = guideProjectFiles(name);
   writeProject({ path, shown }, files, `name a new folder: ${commandName()} init ${name} FOLDER`);
 
-  const tools = LANGUAGE.tools.map(checkTool);
+  const tools = GUIDE_LANGUAGE.tools.map(checkBuildTool);
   const problems = tools.flatMap(({ problem }) => problem ?? []);
-  const status = problems.length === 0 ? EXIT.ok : EXIT.failed;
+  const status = problems.length === 0 ? EXIT_STATUS.ok : EXIT_STATUS.failed;
   const enter = `cd ${shellQuoted(folder.startsWith('-') ? `./${folder}` : folder)}`;
   const steps = [...(path === host.folder ? [] : [enter]), 'npm install'];
   if (json) {
     const project = { language: 'typescript', folder: path, files: [...files.keys()].sort() };
-    const [programs, next] = [LANGUAGE.programs.slice(0, 1), steps.join(' && ')];
+    const [programs, next] = [GUIDE_LANGUAGE.programs.slice(0, 1), steps.join(' && ')];
     writeJson(host.out, { type: 'project', ...project, programs, tools, next, status });
     return status;
   }
@@ -79,13 +79,13 @@ export function guideCommand(
   const lines = [
     `Wrote ${files.size} files to ${printable(shown)}.`,
     '',
-    `  src/raft.ts     ${faint(GUIDES[name].about)}`,
+    `  src/raft.ts     ${faint(GUIDE_PROJECTS[name].about)}`,
     `  src/adapter.ts  ${faint('connects it to Whitewater')}`,
     '',
     'To begin:',
     ...steps.map((step) => `  ${strong(printable(step))}`),
     '',
-    `Then follow ${printable(join(packageRoot(), GUIDES[name].page))}`,
+    `Then follow ${printable(join(packageRoot(), GUIDE_PROJECTS[name].page))}`,
   ];
   host.out.write(`${lines.join('\n')}\n`);
   for (const problem of problems) host.err.write(`whitewater: ${problem}\n`);
@@ -93,26 +93,34 @@ export function guideCommand(
 }
 
 function guideProjectFiles(name: GuideName): Map<string, string> {
-  const { raft, stage }: Guide = GUIDES[name];
-  const { build, adapter } = LANGUAGE.commands('');
-  const config = { adapter, build, sources: LANGUAGE.sources, stage, edition: NEWEST_EDITION };
-  const kit = [...packagedKit(LANGUAGE)].filter(([file]) => !LANGUAGE.shims?.includes(file));
+  const { raft, stage }: GuideProject = GUIDE_PROJECTS[name];
+  const { build, adapter } = GUIDE_LANGUAGE.commands('');
+  const config = {
+    adapter,
+    build,
+    sources: GUIDE_LANGUAGE.sources,
+    stage,
+    edition: NEWEST_EDITION,
+  };
+  const kit = [...readPackagedKit(GUIDE_LANGUAGE)].filter(
+    ([file]) => !GUIDE_LANGUAGE.shims?.includes(file),
+  );
   return new Map([
-    ...withStamp(LANGUAGE, kit),
+    ...withKitManifest(GUIDE_LANGUAGE, kit),
     ['package.json', readPackagedFile('package.json')],
     ['tsconfig.json', readPackagedFile('tsconfig.json')],
-    ['src/raft.ts', withImportsFromSrc(readPackagedFile(raft))],
-    ['src/adapter.ts', withImportsFromSrc(readPackagedFile(`guides/${name}/adapter.ts`))],
-    ['.gitignore', `${LANGUAGE.ignored.join('\n')}\n${IGNORED_OUTPUT}`],
-    [PROJECT_FILE, projectFileText(config)],
+    ['src/raft.ts', rewriteImportsForSrcFolder(readPackagedFile(raft))],
+    ['src/adapter.ts', rewriteImportsForSrcFolder(readPackagedFile(`guides/${name}/adapter.ts`))],
+    ['.gitignore', `${GUIDE_LANGUAGE.ignored.join('\n')}\n${GITIGNORE_OUTPUT_LINES}`],
+    [PROJECT_FILE_NAME, projectFileText(config)],
     ...(stage === undefined ? firstTestFiles() : []),
   ]);
 }
 
 function readPackagedFile(file: string): string {
-  return readFileSync(join(packageRoot(), 'adapters', LANGUAGE.folder, file), 'utf8');
+  return readFileSync(join(packageRoot(), 'adapters', GUIDE_LANGUAGE.folder, file), 'utf8');
 }
 
-function withImportsFromSrc(source: string): string {
+function rewriteImportsForSrcFolder(source: string): string {
   return source.replaceAll("'../../src/", "'./").replaceAll("'../../kit/", "'../kit/");
 }

@@ -36,7 +36,7 @@ interface AdapterCommands {
   readonly adapter: string;
 }
 
-export interface Language {
+export interface KitLanguage {
   /** The name of the kit's folder in adapters/. */
   readonly folder: string;
   readonly tools: readonly BuildTool[];
@@ -81,23 +81,23 @@ export interface Language {
    */
   readonly ownSetUp?: (folder: string) => string | undefined;
   /**
-   * The example server that `init --server` writes into `SERVER_FOLDER`. Its fields override the
-   * language's fields of the same name.
+   * The example server that `init --server` writes into `EXAMPLE_SERVER_FOLDER`. Its fields
+   * override the language's fields of the same name.
    */
   readonly server?: Pick<ExampleAdapter, 'edit'> &
-    Pick<Language, 'commands'> &
-    Partial<Pick<Language, 'lacks'>> & {
+    Pick<KitLanguage, 'commands'> &
+    Partial<Pick<KitLanguage, 'lacks'>> & {
       /** A path that exists only in kits that can run servers. */
       readonly kitPart: string;
     };
 }
 
 /** The subfolder of a kit with the example server, which uses real sockets, and its adapter. */
-export const SERVER_FOLDER = 'server/';
+export const EXAMPLE_SERVER_FOLDER = 'server/';
 
-const TICK_DRIVEN_LIBRARY = 'a library that is driven by ticks and messages';
-const ASYNC_WRITE_LIBRARY = 'a library with asynchronous writes, like etcd’s raft';
-const GO: BuildTool = {
+const TICK_DRIVEN_LIBRARY_TEXT = 'a library that is driven by ticks and messages';
+const ASYNC_WRITE_LIBRARY_TEXT = 'a library with asynchronous writes, like etcd’s raft';
+const GO_BUILD_TOOL: BuildTool = {
   name: 'Go',
   command: ['go', 'version'],
   needed: '1.22',
@@ -109,13 +109,13 @@ const GO: BuildTool = {
   },
 };
 
-export const LANGUAGES: Readonly<Record<string, Language>> = {
+export const KIT_LANGUAGES: Readonly<Record<string, KitLanguage>> = {
   go: {
     folder: 'go',
-    tools: [GO],
+    tools: [GO_BUILD_TOOL],
     programs: [
       {
-        for: TICK_DRIVEN_LIBRARY,
+        for: TICK_DRIVEN_LIBRARY_TEXT,
         edit: 'main.go',
         build: 'go build -o bin/adapter',
         adapter: 'bin/adapter',
@@ -157,7 +157,7 @@ export const LANGUAGES: Readonly<Record<string, Language>> = {
     ],
     programs: [
       {
-        for: `${TICK_DRIVEN_LIBRARY}, or one on tokio`,
+        for: `${TICK_DRIVEN_LIBRARY_TEXT}, or one on tokio`,
         edit: 'src/main.rs',
         build: 'cargo build --release',
         adapter: 'target/release/whitewater-adapter',
@@ -214,7 +214,11 @@ export const LANGUAGES: Readonly<Record<string, Language>> = {
         edit: 'adapter.py',
         adapter: 'python3 adapter.py',
       },
-      { for: ASYNC_WRITE_LIBRARY, edit: 'plain_adapter.py', adapter: 'python3 plain_adapter.py' },
+      {
+        for: ASYNC_WRITE_LIBRARY_TEXT,
+        edit: 'plain_adapter.py',
+        adapter: 'python3 plain_adapter.py',
+      },
       {
         for: 'a library that uses asyncio',
         edit: 'asyncio_adapter.py',
@@ -247,7 +251,7 @@ export const LANGUAGES: Readonly<Record<string, Language>> = {
         build: 'npm install && npm run build',
         adapter: 'node dist/src/adapter.js',
       },
-      { for: ASYNC_WRITE_LIBRARY, edit: 'adapter.mjs', adapter: 'node main.mjs' },
+      { for: ASYNC_WRITE_LIBRARY_TEXT, edit: 'adapter.mjs', adapter: 'node main.mjs' },
     ],
     commands: (below) => {
       const npm = `npm${below && ` --prefix ${below}`}`;
@@ -302,7 +306,7 @@ export const LANGUAGES: Readonly<Record<string, Language>> = {
  * Returns the language's settings for `init --server`, in which the example server's adapter is the
  * only example. Returns undefined if the kit does not support servers.
  */
-export function languageForServer(language: Language): Language | undefined {
+export function withServerExample(language: KitLanguage): KitLanguage | undefined {
   if (language.server === undefined) return undefined;
   const { edit, ...replaced } = language.server;
   const program = { for: 'a Raft that opens its own sockets', edit };
@@ -313,7 +317,7 @@ export function languageForServer(language: Language): Language | undefined {
   };
 }
 
-export function isForServer({ programs, server }: Language): boolean {
+export function usesServerExample({ programs, server }: KitLanguage): boolean {
   return server !== undefined && programs[0].edit.endsWith(server.edit);
 }
 
@@ -327,7 +331,7 @@ function buildAndStartCommands({
 }
 
 /** Splits commands at `&&` into one per line, because Windows PowerShell has no `&&`. */
-export function splitCommands(commands: string): string[] {
+export function splitChainedCommands(commands: string): string[] {
   return commands.split(' && ');
 }
 
@@ -335,7 +339,10 @@ export function splitCommands(commands: string): string[] {
  * Adapts the language's commands to a platform. Windows starts only programs that end in `.exe`,
  * and has `python` instead of `python3`.
  */
-export function languageForPlatform(platform: NodeJS.Platform, language: Language): Language {
+export function withCommandsForPlatform(
+  platform: NodeJS.Platform,
+  language: KitLanguage,
+): KitLanguage {
   if (platform !== 'win32') return language;
   const fitted = (command: string): string =>
     command.replace(/\bbin\/\w+/, '$&.exe').replace(/^python3\b/, 'python');
@@ -367,7 +374,7 @@ export function languageForPlatform(platform: NodeJS.Platform, language: Languag
  * Returns the language's settings with paths and commands rewritten for a kit in the subfolder
  * `below`. Only the first example adapter is kept, because only its commands can be rewritten.
  */
-export function languageInSubfolder(below: string, language: Language): Language {
+export function withKitInSubfolder(below: string, language: KitLanguage): KitLanguage {
   if (below === '') return language;
   const [first] = language.programs;
   const steps = buildAndStartCommands(language.commands(below));

@@ -1,7 +1,7 @@
 // Builds the CI workflow step that installs the Go version in the project's go.work or go.mod.
 
 import { join } from 'node:path';
-import { textAt } from './write.ts';
+import { readTextIfPossible } from './write.ts';
 
 /**
  * The oldest Go 1.x whose runtime the kit's tool `simgo` can patch to be deterministic. A project
@@ -28,6 +28,6 @@ export function setupGoStepFor(folder: string): string | undefined {
  * Like actions/setup-go, it prefers a `toolchain` line.
  */
 function goMinorVersionIn(path: string): number {
-  const text = textAt(path) ?? '';
+  const text = readTextIfPossible(path) ?? '';
   return Number((/^toolchain go1\.(\d+)/m.exec(text) ?? /^go 1\.(\d+)/m.exec(text))?.[1] ?? 0);
 }

@@ -4,8 +4,8 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { packageRoot } from '../../system/version.ts';
 import { isKitPath } from './kit.ts';
-import type { Language } from './languages.ts';
-import { kitPages } from './pages.ts';
+import type { KitLanguage } from './languages.ts';
+import { readKitDocPages } from './pages.ts';
 
 /**
  * Matches the names that are not copied into a project: build outputs, the kits' tests and linter
@@ -16,32 +16,36 @@ const NAMES_NOT_COPIED =
   /^(\.(?!cargo$).*|target|bin|build|dist|node_modules|__pycache__|tests?|course|guides|.*_test\.go|ruff\.toml|lint-requirements\.txt|protocol\.mjs)$/;
 
 /** The kit's files and documentation pages, by path, without the examples. */
-export function packagedKit(language: Language): Map<string, string> {
+export function readPackagedKit(language: KitLanguage): Map<string, string> {
   const { folder, kitFolders, shims = [] } = language;
   const root = join(packageRoot(), 'adapters', folder);
   return new Map([
-    ...kitFolders.flatMap((one) => readTree(root, one)),
-    ...kitPages(folder).filter(([file]) => isKitPath(language, file)),
+    ...kitFolders.flatMap((one) => readFilesRecursively(root, one)),
+    ...readKitDocPages(folder).filter(([file]) => isKitPath(language, file)),
     ...shims.map((file) => [file, readFileSync(join(root, file), 'utf8')] as const),
   ]);
 }
 
 /** Reads the kit's code, examples and documentation, except for the paths that match `omitted`. */
-export function packagedProject(
-  { folder }: Language,
+export function readKitWithExamples(
+  { folder }: KitLanguage,
   omitted?: RegExp,
 ): [path: string, text: string][] {
   const root = join(packageRoot(), 'adapters', folder);
-  return [...kitPages(folder, omitted), ...readTree(root, '', omitted)];
+  return [...readKitDocPages(folder, omitted), ...readFilesRecursively(root, '', omitted)];
 }
 
-function readTree(root: string, folder: string, omitted?: RegExp): [path: string, text: string][] {
+function readFilesRecursively(
+  root: string,
+  folder: string,
+  omitted?: RegExp,
+): [path: string, text: string][] {
   return readdirSync(join(root, folder), { withFileTypes: true })
     .filter(({ name }) => !NAMES_NOT_COPIED.test(name))
     .flatMap((entry) => {
       const path = posix.join(folder, entry.name);
       if (omitted?.test(path)) return [];
-      if (entry.isDirectory()) return readTree(root, path, omitted);
+      if (entry.isDirectory()) return readFilesRecursively(root, path, omitted);
       return [[path, readFileSync(join(root, path), 'utf8')]];
     });
 }

@@ -2,34 +2,39 @@
 
 import { readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
-import { PROJECT_FILE, projectFileText } from '../../system/project-file.ts';
+import { PROJECT_FILE_NAME, projectFileText } from '../../system/project-file.ts';
 import { packageRoot } from '../../system/version.ts';
 import { NEWEST_EDITION } from '../../../sim/index.ts';
 import { shellQuoted } from '../../../sim/view/index.ts';
-import { withStamp } from './kit.ts';
+import { withKitManifest } from './kit.ts';
 import {
-  isForServer,
-  type Language,
-  languageInSubfolder,
-  languageForPlatform,
-  splitCommands,
+  usesServerExample,
+  type KitLanguage,
+  withKitInSubfolder,
+  withCommandsForPlatform,
+  splitChainedCommands,
   type ExampleAdapter,
-  SERVER_FOLDER,
+  EXAMPLE_SERVER_FOLDER,
 } from './languages.ts';
-import { packagedProject } from './packaged.ts';
-import { NIGHTLY_WORKFLOW, packageFile, PUSH_WORKFLOW, workflows } from './workflows.ts';
+import { readKitWithExamples } from './packaged.ts';
+import {
+  NIGHTLY_WORKFLOW_PATH,
+  packageTarballName,
+  PUSH_WORKFLOW_PATH,
+  githubWorkflowFiles,
+} from './workflows.ts';
 
 /** Matches the example Rafts and adapters for libraries, which a server's project does not need. */
 const LIBRARY_EXAMPLE_PATHS = /^([^/]+\.(go|py|mjs)$|(raft|lab|src)(\/|$)|README\.md)/;
 
-export const FIRST_TEST = 'scenarios/first.raft';
+export const FIRST_TEST_PATH = 'scenarios/first.raft';
 
-export const GUIDE = 'WHITEWATER.md';
+export const PROJECT_GUIDE_FILE = 'WHITEWATER.md';
 
 /** The lines of .gitignore for the folders that Whitewater's commands write. */
-export const IGNORED_OUTPUT = 'whitewater-out/\nwhitewater-pages/\n';
+export const GITIGNORE_OUTPUT_LINES = 'whitewater-out/\nwhitewater-pages/\n';
 
-export const SERVER_GUIDE = 'docs/connecting.md';
+export const SERVER_GUIDE_PATH = 'docs/connecting.md';
 
 /** Where in a project the kit and its example adapter are. */
 export interface KitLayout {
@@ -47,73 +52,80 @@ export const TOP_LEVEL_LAYOUT: KitLayout = { below: '', readme: 'README.md' };
  * Returns the text of each file of a new project, by path. The commands in the files suit
  * `platform`, except in the CI workflows, which always run on Linux.
  */
-export function projectFiles(
-  language: Language,
+export function newProjectFiles(
+  language: KitLanguage,
   platform = process.platform,
   hasConfig = false,
   layout = TOP_LEVEL_LAYOUT,
 ): Map<string, string> {
   const { below } = layout;
-  const here = languageForPlatform(platform, language);
+  const here = withCommandsForPlatform(platform, language);
   const { build, adapter } = here.commands(below);
   const { install } = language.commands(below);
-  const [onLinux] = languageInSubfolder(below, language).programs;
+  const [onLinux] = withKitInSubfolder(below, language).programs;
   const config = { adapter, build, sources: language.sources, edition: NEWEST_EDITION };
   return new Map([
     // If the kit is already installed, keep its files. Add only the example server, and the script
     // that the project file's `build` command runs, which an older kit may lack.
-    ...placedInLayout(
-      isForServer(language) ? serverFiles(language) : kitFiles(language),
+    ...applyKitLayout(
+      usesServerExample(language)
+        ? kitAndServerExampleFiles(language)
+        : kitAndExampleFiles(language),
       language,
       layout,
     ).filter(
       ([file]) =>
         layout.isEdited !== true ||
-        file.startsWith(posix.join(below, SERVER_FOLDER)) ||
+        file.startsWith(posix.join(below, EXAMPLE_SERVER_FOLDER)) ||
         build?.endsWith(` ${file}`),
     ),
     ...(below === ''
-      ? [['.gitignore', `${language.ignored.join('\n')}\n${IGNORED_OUTPUT}`] as const]
+      ? [['.gitignore', `${language.ignored.join('\n')}\n${GITIGNORE_OUTPUT_LINES}`] as const]
       : []),
-    ...workflows(language, {
+    ...githubWorkflowFiles(language, {
       ...(hasConfig && adapter === onLinux.adapter ? { build: install } : onLinux),
       ...(!hasConfig && { suiteEdition: NEWEST_EDITION }),
     }),
     ...firstTestFiles(),
-    [posix.join(below, GUIDE), guide(languageInSubfolder(below, here), hasConfig, layout)],
-    ...(hasConfig ? [[PROJECT_FILE, projectFileText(config)] as const] : []),
+    [
+      posix.join(below, PROJECT_GUIDE_FILE),
+      renderProjectGuide(withKitInSubfolder(below, here), hasConfig, layout),
+    ],
+    ...(hasConfig ? [[PROJECT_FILE_NAME, projectFileText(config)] as const] : []),
   ]);
 }
 
 /** The files of the kit and its example, by their paths relative to the kit's own folder. */
-export function kitFiles(language: Language): Map<string, string> {
-  const all = packagedProject(language);
-  return new Map(all.filter(([file]) => isForServer(language) || !file.startsWith(SERVER_FOLDER)));
+export function kitAndExampleFiles(language: KitLanguage): Map<string, string> {
+  const all = readKitWithExamples(language);
+  return new Map(
+    all.filter(([file]) => usesServerExample(language) || !file.startsWith(EXAMPLE_SERVER_FOLDER)),
+  );
 }
 
-function serverFiles(language: Language): Map<string, string> {
-  const all = packagedProject(language, LIBRARY_EXAMPLE_PATHS);
+function kitAndServerExampleFiles(language: KitLanguage): Map<string, string> {
+  const all = readKitWithExamples(language, LIBRARY_EXAMPLE_PATHS);
   const readme = `# Connect your Raft server
 
-\`${SERVER_FOLDER}\` has a small example server. Edit its adapter, \`${language.programs[0].edit}\`, so that it starts your server.
-The steps are in \`${SERVER_GUIDE}\` in Whitewater's package, which is usually in \`node_modules/whitewater\`.
+\`${EXAMPLE_SERVER_FOLDER}\` has a small example server. Edit its adapter, \`${language.programs[0].edit}\`, so that it starts your server.
+The steps are in \`${SERVER_GUIDE_PATH}\` in Whitewater's package, which is usually in \`node_modules/whitewater\`.
 `;
   return new Map([...all, ['README.md', readme]]);
 }
 
-function placedInLayout(
+function applyKitLayout(
   kit: Map<string, string>,
-  language: Language,
+  language: KitLanguage,
   { below, readme }: KitLayout,
 ): [path: string, text: string][] {
   if (below !== '') kit.set('.gitignore', `${language.ignored.join('\n')}\n`);
   const fitted = [...kit].map(([file, text]): [string, string] => [
     file === 'README.md' ? readme : file,
     file === 'tsconfig.json' && below !== ''
-      ? withParentSources(text)
+      ? tsconfigWithParentSources(text)
       : text.replaceAll('](../README.md', `](../${readme}`),
   ]);
-  return withStamp(language, fitted).map(([file, text]) => [posix.join(below, file), text]);
+  return withKitManifest(language, fitted).map(([file, text]) => [posix.join(below, file), text]);
 }
 
 /**
@@ -121,7 +133,7 @@ function placedInLayout(
  * package.json files are copied to `dist`, so that each compiled file keeps its module type. They
  * are in `include`, not `files`, because the parent's may be missing.
  */
-function withParentSources(tsconfig: string): string {
+function tsconfigWithParentSources(tsconfig: string): string {
   return tsconfig
     .replace('"rootDir": "."', '"rootDir": ".."')
     .replace('"include": [', '$&"package.json", "../package.json", ');
@@ -129,7 +141,9 @@ function withParentSources(tsconfig: string): string {
 
 /** The files that `init` writes if no language is named: only the example scenarios/first.raft. */
 export function firstTestFiles(): Map<string, string> {
-  return new Map([[FIRST_TEST, readFileSync(join(packageRoot(), 'adapters/first.raft'), 'utf8')]]);
+  return new Map([
+    [FIRST_TEST_PATH, readFileSync(join(packageRoot(), 'adapters/first.raft'), 'utf8')],
+  ]);
 }
 
 /** The arguments of the `whitewater` commands that test an adapter, in the recommended order. */
@@ -150,25 +164,25 @@ export function adapterTestCommands({ adapter }: ExampleAdapter, hasConfig = fal
  * left.
  */
 export function buildStepsBeforeTests(
-  language: Language,
+  language: KitLanguage,
   at: number,
   hasConfig: boolean,
   below: string,
 ): string[] {
   const step =
     hasConfig && at === 0 ? language.commands(below).install : language.programs[at].build;
-  return step === undefined ? [] : splitCommands(step);
+  return step === undefined ? [] : splitChainedCommands(step);
 }
 
-function guide(language: Language, hasConfig: boolean, layout: KitLayout): string {
+function renderProjectGuide(language: KitLanguage, hasConfig: boolean, layout: KitLayout): string {
   const { programs } = language;
   const { readme } = layout;
   const [up, where] =
     layout.below === '' ? ['', ''] : ['../', ' Type all commands in the folder above this one.'];
   const [named, accept] = hasConfig
     ? [
-        `[${PROJECT_FILE}](${up}${PROJECT_FILE}) names the first adapter below, so commands in its\nfolder need no \`--adapter\`. They first run its \`build\`, if it has one, and \`--watch\` follows its \`sources\`.\nIts \`edition\` keeps the meaning of your tests and the runs of \`fuzz\` when you upgrade Whitewater.\nTo use another adapter, put its commands there.\n\n`,
-        `add \`"known": "known.json"\` to \`${PROJECT_FILE}\`.\nThen add \`--update-known\``,
+        `[${PROJECT_FILE_NAME}](${up}${PROJECT_FILE_NAME}) names the first adapter below, so commands in its\nfolder need no \`--adapter\`. They first run its \`build\`, if it has one, and \`--watch\` follows its \`sources\`.\nIts \`edition\` keeps the meaning of your tests and the runs of \`fuzz\` when you upgrade Whitewater.\nTo use another adapter, put its commands there.\n\n`,
+        `add \`"known": "known.json"\` to \`${PROJECT_FILE_NAME}\`.\nThen add \`--update-known\``,
       ]
     : ['', 'add `--known known.json --update-known`'];
   const sections = programs.map((program, at) => {
@@ -183,12 +197,12 @@ function guide(language: Language, hasConfig: boolean, layout: KitLayout): strin
   return `# Test your Raft with Whitewater
 
 This project works as it is, on a small example Raft. [${readme}](${readme}) explains how to replace
-that Raft with yours. The guide is \`${isForServer(language) ? SERVER_GUIDE : 'docs/testing-your-library.md'}\` in Whitewater's package, which is
+that Raft with yours. The guide is \`${usesServerExample(language) ? SERVER_GUIDE_PATH : 'docs/testing-your-library.md'}\` in Whitewater's package, which is
 usually in \`node_modules/whitewater\`.
 
 Run \`check-adapter\` first, because a faulty adapter looks like a faulty library. A bug in your Raft
 can fail that check too. \`run\` runs your
-own tests, such as [${FIRST_TEST}](${up}${FIRST_TEST}). \`suite\` runs Whitewater's tests, and
+own tests, such as [${FIRST_TEST_PATH}](${up}${FIRST_TEST_PATH}). \`suite\` runs Whitewater's tests, and
 \`fuzz\` searches for bugs with random faults. If Whitewater is not on your PATH, put \`npx --no-install\`
 before \`whitewater\`.${where}
 
@@ -200,12 +214,12 @@ ${named}${sections.join('\n')}
 
 The project has two workflows for GitHub Actions. Both use the adapter in \`${programs[0].edit}\`.
 
-- [The workflow for pushes and pull requests](${up}${PUSH_WORKFLOW}) has a fixed seed and a fixed
+- [The workflow for pushes and pull requests](${up}${PUSH_WORKFLOW_PATH}) has a fixed seed and a fixed
   number of runs, so a commit always gets the same result.
-- [The nightly workflow](${up}${NIGHTLY_WORKFLOW}) searches with a new seed. It fails if it finds a
+- [The nightly workflow](${up}${NIGHTLY_WORKFLOW_PATH}) searches with a new seed. It fails if it finds a
   bug, which is then in its summary and artifacts. It blocks no push.
 
-Both install Whitewater from \`${packageFile()}\`, so commit that file. To create it, run
+Both install Whitewater from \`${packageTarballName()}\`, so commit that file. To create it, run
 \`npm pack FOLDER\`, where FOLDER is Whitewater's package.
 
 If your library has bugs that you cannot fix yet, ${accept} to \`suite\` and

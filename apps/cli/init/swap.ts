@@ -6,23 +6,29 @@
 import { existsSync, lstatSync, mkdirSync, renameSync, rmSync } from 'node:fs';
 import { dirname, join, posix } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
-import { statsOf } from '../../system/code/checksums.ts';
-import { systemReason, UsageError } from '../../system/exit.ts';
+import { tryStat } from '../../system/code/checksums.ts';
+import { describeSystemError, UsageError } from '../../system/exit.ts';
 import { makeFolder } from '../../system/files/make-folder.ts';
 import { writeText } from '../../system/files/write.ts';
-import { areChecksums, checksumAt, checksumsOf, isKitPath, readJsonObject } from './kit.ts';
-import { LANGUAGES } from './languages.ts';
-import { isPathTaken, textAt } from './write.ts';
+import {
+  isChecksumMap,
+  readFileChecksum,
+  checksumsOfTexts,
+  isKitPath,
+  readJsonObject,
+} from './kit.ts';
+import { KIT_LANGUAGES } from './languages.ts';
+import { isPathTaken, readTextIfPossible } from './write.ts';
 
 /**
  * The folder that holds the old and new files during a kit's update. It exists only during an
  * update, so it also serves as a lock.
  */
-const WORK_FOLDER = '.whitewater-update';
-const PID_FILE = `${WORK_FOLDER}/pid`;
-const UNDO_LIST_FILE = `${WORK_FOLDER}/journal.json`;
-const OLD_FILES_FOLDER = `${WORK_FOLDER}/old`;
-const NEW_FILES_FOLDER = `${WORK_FOLDER}/new`;
+const KIT_UPDATE_FOLDER = '.whitewater-update';
+const UPDATER_PID_FILE = `${KIT_UPDATE_FOLDER}/pid`;
+const UNDO_LIST_FILE = `${KIT_UPDATE_FOLDER}/journal.json`;
+const OLD_FILES_FOLDER = `${KIT_UPDATE_FOLDER}/old`;
+const NEW_FILES_FOLDER = `${KIT_UPDATE_FOLDER}/new`;
 
 export interface KitFileChanges {
   readonly written: ReadonlyMap<string, string>;
@@ -33,42 +39,44 @@ export interface KitFileChanges {
  * Writes and removes a kit's files, and returns true. Returns false if interrupted, and throws a
  * `UsageError` on failure; in both cases, the old files are restored.
  */
-export async function swapFiles(
+export async function replaceKitFilesAtomically(
   root: string,
   { written, removed }: KitFileChanges,
   interrupted: AbortSignal,
 ): Promise<boolean> {
   if (written.size + removed.length === 0) return true;
   const journal = {
-    ...checksumsOf(written),
+    ...checksumsOfTexts(written),
     ...Object.fromEntries(removed.map((file) => [file, 'removed'])),
   };
   let isOurs = false;
   try {
-    mkdirSync(join(root, WORK_FOLDER));
+    mkdirSync(join(root, KIT_UPDATE_FOLDER));
     isOurs = true;
-    write(join(root, PID_FILE), String(process.pid));
+    createSyncedFile(join(root, UPDATER_PID_FILE), String(process.pid));
     for (const [file, text] of written)
-      write(join(root, NEW_FILES_FOLDER, file), text, join(root, file));
-    write(join(root, UNDO_LIST_FILE), JSON.stringify(journal));
+      createSyncedFile(join(root, NEW_FILES_FOLDER, file), text, join(root, file));
+    createSyncedFile(join(root, UNDO_LIST_FILE), JSON.stringify(journal));
     for (const file of Object.keys(journal))
-      if (existsSync(join(root, file))) move(join(root, file), join(root, OLD_FILES_FOLDER, file));
-    for (const file of written.keys()) move(join(root, NEW_FILES_FOLDER, file), join(root, file));
+      if (existsSync(join(root, file)))
+        moveCreatingFolders(join(root, file), join(root, OLD_FILES_FOLDER, file));
+    for (const file of written.keys())
+      moveCreatingFolders(join(root, NEW_FILES_FOLDER, file), join(root, file));
     // Yield for one whole turn of the event loop, so that a pending Ctrl-C is delivered.
     await setImmediate();
     await setImmediate();
     if (interrupted.aborted) return false;
-    // Deleting the undo journal commits the update. Without the journal, `rollBackSwap` restores
-    // nothing, and only removes the work folder.
+    // Deleting the undo journal commits the update. Without the journal, `rollBackKitUpdate`
+    // restores nothing, and only removes the work folder.
     rmSync(join(root, UNDO_LIST_FILE));
     return true;
   } catch (error) {
     throw new UsageError(
-      `cannot replace the kit in ${root}: ${systemReason(error, 'write')}`,
+      `cannot replace the kit in ${root}: ${describeSystemError(error, 'write')}`,
       'the old kit is unchanged; remove the cause, and repeat the command',
     );
   } finally {
-    if (isOurs) rollBackSwap(root);
+    if (isOurs) rollBackKitUpdate(root);
   }
 }
 
@@ -76,60 +84,66 @@ export async function swapFiles(
  * Undoes an update whose process was killed, and returns whether there was one. Throws a
  * `UsageError` if the update is still running, or cannot be undone.
  */
-export function undoKilledSwap(root: string): boolean {
-  if (!existsSync(join(root, WORK_FOLDER)) || linkOnPath(root, WORK_FOLDER) !== undefined)
+export function rollBackKilledKitUpdate(root: string): boolean {
+  if (
+    !existsSync(join(root, KIT_UPDATE_FOLDER)) ||
+    findSymlinkOnPath(root, KIT_UPDATE_FOLDER) !== undefined
+  )
     return false;
-  const owner = Number(textAt(join(root, PID_FILE)));
-  if (owner > 0 && owner !== process.pid && isRunning(owner)) {
+  const owner = Number(readTextIfPossible(join(root, UPDATER_PID_FILE)));
+  if (owner > 0 && owner !== process.pid && isPidRunning(owner)) {
     throw new UsageError(
       `process ${owner} seems to be updating the kit in ${root}`,
-      `wait for it; if it is another program, delete the file ${join(root, PID_FILE)} and repeat the command`,
+      `wait for it; if it is another program, delete the file ${join(root, UPDATER_PID_FILE)} and repeat the command`,
     );
   }
-  return rollBackSwap(root);
+  return rollBackKitUpdate(root);
 }
 
 /**
  * Rolls back a kit's update: restores the files listed in `UNDO_LIST_FILE`, and removes the work
  * folder. Returns whether any file was listed. It is safe to repeat if it is killed.
  */
-function rollBackSwap(root: string): boolean {
+function rollBackKitUpdate(root: string): boolean {
   const journal = readJsonObject(join(root, UNDO_LIST_FILE));
-  const files = areChecksums(journal) ? Object.entries(journal) : [];
+  const files = isChecksumMap(journal) ? Object.entries(journal) : [];
   try {
     for (const [file, sum] of files) {
       // Restore only a kit's files, and follow no links. The undo journal is untrusted input,
       // because it may have come with a cloned repository.
-      if (!Object.values(LANGUAGES).some((language) => isKitPath(language, file))) continue;
-      if ((linkOnPath(root, file) ?? linkOnPath(root, `${OLD_FILES_FOLDER}/${file}`)) !== undefined)
+      if (!Object.values(KIT_LANGUAGES).some((language) => isKitPath(language, file))) continue;
+      if (
+        (findSymlinkOnPath(root, file) ??
+          findSymlinkOnPath(root, `${OLD_FILES_FOLDER}/${file}`)) !== undefined
+      )
         continue;
       const [path, old] = [join(root, file), join(root, OLD_FILES_FOLDER, file)];
       // Remove the new file only if nobody has edited it since the update.
-      if (checksumAt(path) === sum) rmSync(path);
-      if (existsSync(old) && !isPathTaken(path)) move(old, path);
+      if (readFileChecksum(path) === sum) rmSync(path);
+      if (existsSync(old) && !isPathTaken(path)) moveCreatingFolders(old, path);
     }
-    rmSync(join(root, WORK_FOLDER), { recursive: true, force: true });
+    rmSync(join(root, KIT_UPDATE_FOLDER), { recursive: true, force: true });
   } catch (error) {
     throw new UsageError(
-      `cannot clean up after the update of the kit in ${root}: ${systemReason(error, 'write')}`,
-      `keep ${WORK_FOLDER}, which may hold old files; remove the cause, and repeat the command`,
+      `cannot clean up after the update of the kit in ${root}: ${describeSystemError(error, 'write')}`,
+      `keep ${KIT_UPDATE_FOLDER}, which may hold old files; remove the cause, and repeat the command`,
     );
   }
   return files.length > 0;
 }
 
 /** The first symbolic link among `file` and its parent folders below `root`, if any. */
-export function linkOnPath(root: string, file: string): string | undefined {
+export function findSymlinkOnPath(root: string, file: string): string | undefined {
   if (file === '.') return undefined;
   try {
     if (lstatSync(join(root, file)).isSymbolicLink()) return file;
   } catch {
     // The file is missing, but one of its parent folders can still be a link.
   }
-  return linkOnPath(root, posix.dirname(file));
+  return findSymlinkOnPath(root, posix.dirname(file));
 }
 
-function isRunning(pid: number): boolean {
+function isPidRunning(pid: number): boolean {
   try {
     return process.kill(pid, 0);
   } catch (error) {
@@ -137,12 +151,12 @@ function isRunning(pid: number): boolean {
   }
 }
 
-function write(path: string, text: string, replaced = path): void {
+function createSyncedFile(path: string, text: string, replaced = path): void {
   makeFolder(dirname(path));
-  writeText(path, text, { existing: 'create', syncs: true, accessOf: statsOf(replaced) });
+  writeText(path, text, { existing: 'create', syncs: true, accessOf: tryStat(replaced) });
 }
 
-function move(from: string, to: string): void {
+function moveCreatingFolders(from: string, to: string): void {
   makeFolder(dirname(to));
   renameSync(from, to);
 }

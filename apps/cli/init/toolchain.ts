@@ -5,7 +5,7 @@ import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import type { BuildTool } from './languages.ts';
 
-export interface ToolResult {
+export interface BuildToolStatus {
   readonly tool: string;
   readonly needed: string;
   readonly found: string | null;
@@ -13,7 +13,13 @@ export interface ToolResult {
   readonly problem?: string;
 }
 
-export function checkTool({ name, command, needed, from, download }: BuildTool): ToolResult {
+export function checkBuildTool({
+  name,
+  command,
+  needed,
+  from,
+  download,
+}: BuildTool): BuildToolStatus {
   const [program, ...words] = command;
   // Run outside the user's folder, where a project's files can make a tool download another
   // version.

@@ -2,29 +2,31 @@
 
 import { existsSync } from 'node:fs';
 import { join, posix } from 'node:path';
-import { statsOf } from '../../system/code/checksums.ts';
+import { tryStat } from '../../system/code/checksums.ts';
 import { UsageError } from '../../system/exit.ts';
-import { shownPath } from '../../system/files/port.ts';
+import { displayPathOf } from '../../system/files/port.ts';
 import { packageVersion } from '../../system/version.ts';
-import { holdsFiles, type InstalledKit } from './installed.ts';
-import { checksumAt, checksumOf, withStamp, stampPath } from './kit.ts';
-import { languageForServer, SERVER_FOLDER } from './languages.ts';
+import { hasVisibleFiles, type InstalledKit } from './installed.ts';
+import { readFileChecksum, shortTextChecksum, withKitManifest, kitManifestPath } from './kit.ts';
+import { withServerExample, EXAMPLE_SERVER_FOLDER } from './languages.ts';
 import { FALLBACK_README_NAME } from './layout.ts';
-import { packagedKit } from './packaged.ts';
-import { TOP_LEVEL_LAYOUT, projectFiles } from './project.ts';
-import { type KitFileChanges, linkOnPath } from './swap.ts';
+import { readPackagedKit } from './packaged.ts';
+import { TOP_LEVEL_LAYOUT, newProjectFiles } from './project.ts';
+import { type KitFileChanges, findSymlinkOnPath } from './swap.ts';
 import { isPathTaken } from './write.ts';
 
 /**
  * Lists the files to write and to remove in order to update a kit. Throws a `UsageError` if the
  * update is unsafe, with paths in its message relative to the folder `current`.
  */
-export function planUpdate(kit: InstalledKit, current: string): KitFileChanges {
+export function planKitUpdate(kit: InstalledKit, current: string): KitFileChanges {
   const { root, language, known } = kit;
-  const stamp = stampPath(language);
+  const stamp = kitManifestPath(language);
   const has = (file: string): boolean => isPathTaken(join(root, file));
   const refuse = (files: readonly string[], problem: string, ...hint: string[]): void => {
-    const names = [...new Set(files)].sort().map((file) => shownPath(join(root, file), current));
+    const names = [...new Set(files)]
+      .sort()
+      .map((file) => displayPathOf(join(root, file), current));
     if (names.length > 0)
       throw new UsageError(`nothing was updated, because ${problem}: ${names.join(', ')}`, ...hint);
   };
@@ -37,23 +39,24 @@ export function planUpdate(kit: InstalledKit, current: string): KitFileChanges {
       `install Whitewater ${kit.release} or newer`,
     );
 
-  const fresh = currentKitFiles(kit);
+  const fresh = kitFilesOfThisRelease(kit);
   const present = [...known.keys()].filter(
     (file) => has(file) && (fresh.has(file) || language.shims?.includes(file) !== true),
   );
   const isFresh = (file: string): boolean =>
-    fresh.has(file) && checksumAt(join(root, file)) === checksumOf(fresh.get(file) ?? '');
+    fresh.has(file) &&
+    readFileChecksum(join(root, file)) === shortTextChecksum(fresh.get(file) ?? '');
   refuse(
-    [...present, ...fresh.keys()].flatMap((file) => linkOnPath(root, file) ?? []),
+    [...present, ...fresh.keys()].flatMap((file) => findSymlinkOnPath(root, file) ?? []),
     'the kit has a symbolic link',
     'update the kit in the folder that the link leads to, or replace the link with a copy',
   );
   refuse(
     [
-      ...language.kitFolders.filter((folder) => isUsersFolder(kit, folder, present)),
+      ...language.kitFolders.filter((folder) => holdsUsersOwnCode(kit, folder, present)),
       ...[...fresh.keys()]
         .map((file) => posix.dirname(file))
-        .filter((folder) => statsOf(join(root, folder))?.isFile()),
+        .filter((folder) => tryStat(join(root, folder))?.isFile()),
     ],
     'the new kit needs a name that your own code has',
     'rename yours, and repeat the command',
@@ -77,15 +80,16 @@ export function planUpdate(kit: InstalledKit, current: string): KitFileChanges {
  * Returns the files of this release's kit, including its manifest whitewater-kit.json, as `init`
  * would write them into this project.
  */
-function currentKitFiles(kit: InstalledKit): Map<string, string> {
+function kitFilesOfThisRelease(kit: InstalledKit): Map<string, string> {
   const { root, language } = kit;
   const has = (file: string): boolean => existsSync(join(root, file));
-  const isForServer = has(SERVER_FOLDER) && !language.programs.every(({ edit }) => has(edit));
-  const variant = (isForServer ? languageForServer(language) : undefined) ?? language;
+  const isForServer =
+    has(EXAMPLE_SERVER_FOLDER) && !language.programs.every(({ edit }) => has(edit));
+  const variant = (isForServer ? withServerExample(language) : undefined) ?? language;
   const layout = has(FALLBACK_README_NAME)
     ? { ...TOP_LEVEL_LAYOUT, readme: FALLBACK_README_NAME }
     : TOP_LEVEL_LAYOUT;
-  const project = projectFiles(variant, process.platform, false, layout);
+  const project = newProjectFiles(variant, process.platform, false, layout);
   // A shim is a file outside the kit's folders that only re-exports the kit. A user's file could
   // have the same name, so write a shim only if the installed kit evidently includes it.
   const isWanted = (file: string): boolean =>
@@ -93,9 +97,9 @@ function currentKitFiles(kit: InstalledKit): Map<string, string> {
     matchesReleasedFile(kit, file) ||
     kit.stamp?.files[file] !== undefined ||
     !has(language.kitFolders[0]);
-  const files = [...packagedKit(language)].filter(([file]) => isWanted(file));
+  const files = [...readPackagedKit(language)].filter(([file]) => isWanted(file));
   return new Map(
-    withStamp(
+    withKitManifest(
       language,
       files.map(([file, text]) => [file, project.get(file) ?? text]),
     ),
@@ -103,19 +107,19 @@ function currentKitFiles(kit: InstalledKit): Map<string, string> {
 }
 
 function matchesReleasedFile({ root, known }: InstalledKit, file: string): boolean {
-  return known.get(file)?.includes(checksumAt(join(root, file))) === true;
+  return known.get(file)?.includes(readFileChecksum(join(root, file))) === true;
 }
 
 /**
  * Whether a folder with the name of a kit folder holds the user's own code. An example is a package
  * `sockets` in a project whose kit predates our `sockets`.
  */
-function isUsersFolder(
+function holdsUsersOwnCode(
   { root, stamp }: InstalledKit,
   folder: string,
   present: readonly string[],
 ): boolean {
   const ours = [...present, ...Object.keys(stamp?.files ?? {})];
   if (ours.some((file) => file.startsWith(`${folder}/`))) return false;
-  return holdsFiles(join(root, folder));
+  return hasVisibleFiles(join(root, folder));
 }

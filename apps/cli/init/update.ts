@@ -2,26 +2,32 @@
 
 import { join, resolve } from 'node:path';
 import { commandName, printable } from '../../../sim/view/index.ts';
-import { EXIT, type ExitStatus, UsageError } from '../../system/exit.ts';
-import { shownPath } from '../../system/files/port.ts';
-import { type Host, writeJson } from '../../system/host.ts';
-import { PROJECT_FILE } from '../../system/project-file.ts';
+import { EXIT_STATUS, type ExitStatus, UsageError } from '../../system/exit.ts';
+import { displayPathOf } from '../../system/files/port.ts';
+import { type CommandHost, writeJson } from '../../system/host.ts';
+import { PROJECT_FILE_NAME } from '../../system/project-file.ts';
 import { packageVersion } from '../../system/version.ts';
-import { type InitOptions, nameOf } from './command.ts';
-import { type InstalledKit, isBuildOutput, isWithin, kitIn, kitRoots } from './installed.ts';
+import { type InitOptions, resolveLanguageName } from './command.ts';
+import {
+  type InstalledKit,
+  isCompiledCopyOfKit,
+  isPathInFolder,
+  findInstalledKit,
+  candidateKitRoots,
+} from './installed.ts';
 import { readJsonObject } from './kit.ts';
-import { LANGUAGE_ALIASES, LANGUAGES } from './languages.ts';
-import { type KitFileChanges, swapFiles, undoKilledSwap } from './swap.ts';
-import { planUpdate } from './update-plan.ts';
-import { textAt } from './write.ts';
+import { LANGUAGE_ALIASES, KIT_LANGUAGES } from './languages.ts';
+import { type KitFileChanges, replaceKitFilesAtomically, rollBackKilledKitUpdate } from './swap.ts';
+import { planKitUpdate } from './update-plan.ts';
+import { readTextIfPossible } from './write.ts';
 
-type NamedKit = InstalledKit & { readonly name: string };
+type KitWithLanguageName = InstalledKit & { readonly name: string };
 
 /** Runs `init --update`. `words` are a language and a folder, and either can be left out. */
-export async function updateCommand(
+export async function updateKitCommand(
   words: readonly string[],
   { config, server, json }: InitOptions,
-  host: Host,
+  host: CommandHost,
 ): Promise<ExitStatus> {
   if (config ?? server) {
     const flag = config ? '--config' : '--server';
@@ -32,18 +38,22 @@ export async function updateCommand(
   }
   const hasLanguage =
     words.length > 1 ||
-    Object.hasOwn({ ...LANGUAGES, ...LANGUAGE_ALIASES }, words.at(0)?.toLowerCase() ?? '');
+    Object.hasOwn({ ...KIT_LANGUAGES, ...LANGUAGE_ALIASES }, words.at(0)?.toLowerCase() ?? '');
   const folder = resolve(host.folder, words.at(hasLanguage ? 1 : 0) ?? '.');
-  const kits = kitsIn(folder, hasLanguage ? nameOf(words[0]) : undefined, host);
-  const plans = kits.map((kit) => ({ kit, changes: planUpdate(kit, host.folder) }));
+  const kits = findKitsToUpdate(
+    folder,
+    hasLanguage ? resolveLanguageName(words[0]) : undefined,
+    host,
+  );
+  const plans = kits.map((kit) => ({ kit, changes: planKitUpdate(kit, host.folder) }));
   for (const { kit, changes } of plans) {
-    if (!(await swapFiles(kit.root, changes, host.interrupted))) {
+    if (!(await replaceKitFilesAtomically(kit.root, changes, host.interrupted))) {
       host.err.write(
-        `whitewater: interrupted; the kit in ${placeOf(kit.root, host)} is unchanged\n`,
+        `whitewater: interrupted; the kit in ${folderNameForMessage(kit.root, host)} is unchanged\n`,
       );
-      return EXIT.interrupted;
+      return EXIT_STATUS.interrupted;
     }
-    if (!json) host.out.write(updateSummary(kit, changes, host));
+    if (!json) host.out.write(formatKitUpdateSummary(kit, changes, host));
   }
   const updated = plans.map(({ kit, changes }) => ({
     language: kit.name,
@@ -56,43 +66,51 @@ export async function updateCommand(
       type: 'update',
       release: packageVersion(),
       kits: updated,
-      status: EXIT.ok,
+      status: EXIT_STATUS.ok,
     });
-  return EXIT.ok;
+  return EXIT_STATUS.ok;
 }
 
-function kitsIn(folder: string, named: string | undefined, host: Host): NamedKit[] {
-  const { adapter } = readJsonObject(join(folder, PROJECT_FILE));
-  const roots = kitRoots(folder, typeof adapter === 'string' ? adapter : undefined).filter((root) =>
-    isWithin(root, folder),
+function findKitsToUpdate(
+  folder: string,
+  named: string | undefined,
+  host: CommandHost,
+): KitWithLanguageName[] {
+  const { adapter } = readJsonObject(join(folder, PROJECT_FILE_NAME));
+  const roots = candidateKitRoots(folder, typeof adapter === 'string' ? adapter : undefined).filter(
+    (root) => isPathInFolder(root, folder),
   );
-  for (const root of roots) undoKilledSwap(root);
+  for (const root of roots) rollBackKilledKitUpdate(root);
   const kits = roots.flatMap((root) =>
-    (named === undefined ? Object.keys(LANGUAGES) : [named]).flatMap((name) => {
-      const kit = kitIn(root, LANGUAGES[name], named !== undefined);
-      return kit === undefined || isBuildOutput(kit, roots, folder) ? [] : { ...kit, name };
+    (named === undefined ? Object.keys(KIT_LANGUAGES) : [named]).flatMap((name) => {
+      const kit = findInstalledKit(root, KIT_LANGUAGES[name], named !== undefined);
+      return kit === undefined || isCompiledCopyOfKit(kit, roots, folder) ? [] : { ...kit, name };
     }),
   );
   if (kits.length > 0) return kits;
-  if (/pub trait Node\b[^]*pub struct Hello\b/.test(textAt(join(folder, 'src/lib.rs')) ?? '')) {
+  if (
+    /pub trait Node\b[^]*pub struct Hello\b/.test(
+      readTextIfPossible(join(folder, 'src/lib.rs')) ?? '',
+    )
+  ) {
     throw new UsageError(
       'nothing was updated, because src/lib.rs looks like the Rust skeleton of 0.5.0, whose trait `Node` differs from the kit’s',
       `your adapter still works as it is; to use the kit, type ${commandName()} init rust, and move your code there`,
     );
   }
   throw new UsageError(
-    `found no kit${named === undefined ? '' : ` for ${named}`} in ${placeOf(folder, host)}`,
+    `found no kit${named === undefined ? '' : ` for ${named}`} in ${folderNameForMessage(folder, host)}`,
     `name the folder that init wrote: ${commandName()} init --update LANGUAGE FOLDER`,
     `to start a project: ${commandName()} init LANGUAGE --config`,
   );
 }
 
-function updateSummary(
-  { name, root }: NamedKit,
+function formatKitUpdateSummary(
+  { name, root }: KitWithLanguageName,
   { written, removed }: KitFileChanges,
-  host: Host,
+  host: CommandHost,
 ): string {
-  const kit = `kit for ${name} in ${placeOf(root, host)}`;
+  const kit = `kit for ${name} in ${folderNameForMessage(root, host)}`;
   const count = written.size + removed.length;
   if (count === 0) return `The ${kit} is already that of ${packageVersion()}.\n`;
   return (
@@ -101,6 +119,6 @@ function updateSummary(
   );
 }
 
-function placeOf(path: string, { folder }: Host): string {
-  return path === folder ? 'this folder' : printable(shownPath(path, folder));
+function folderNameForMessage(path: string, { folder }: CommandHost): string {
+  return path === folder ? 'this folder' : printable(displayPathOf(path, folder));
 }

@@ -1,21 +1,24 @@
 // The GitHub workflows of a new project: a repeatable check for pushes, and a nightly search.
 
 import { packageVersion } from '../../system/version.ts';
-import type { Language } from './languages.ts';
+import type { KitLanguage } from './languages.ts';
 
-export const PUSH_WORKFLOW = '.github/workflows/whitewater.yml';
-export const NIGHTLY_WORKFLOW = '.github/workflows/whitewater-nightly.yml';
+export const PUSH_WORKFLOW_PATH = '.github/workflows/whitewater.yml';
+export const NIGHTLY_WORKFLOW_PATH = '.github/workflows/whitewater-nightly.yml';
 
 /**
  * The inputs that a workflow must pass to Whitewater's GitHub action if there is no project file.
  */
-interface ActionInputs {
+interface GitHubActionInputs {
   readonly build?: string | undefined;
   readonly adapter?: string;
   readonly suiteEdition?: string;
 }
 
-export function workflows(language: Language, named: ActionInputs): [path: string, text: string][] {
+export function githubWorkflowFiles(
+  language: KitLanguage,
+  named: GitHubActionInputs,
+): [path: string, text: string][] {
   const push = `# A commit always gets the same result. The nightly workflow searches for rarer bugs.
 name: Whitewater
 on: { push: {}, pull_request: {} }
@@ -23,7 +26,7 @@ jobs:
   raft:
     runs-on: ubuntu-latest
     steps:
-${steps(language, named, [
+${workflowStepsYaml(language, named, [
   'seed: 1',
   'runs: 200',
   'minutes: 360 # as long as a job can take, so that a slow machine makes all runs too',
@@ -38,15 +41,15 @@ jobs:
   search:
     runs-on: ubuntu-latest
     steps:
-${steps(language, named, ['minutes: 30', 'one-more-fault: 15 # minutes for the suite and your tests, each with one more fault'])}
+${workflowStepsYaml(language, named, ['minutes: 30', 'one-more-fault: 15 # minutes for the suite and your tests, each with one more fault'])}
 `;
   return [
-    [PUSH_WORKFLOW, push],
-    [NIGHTLY_WORKFLOW, nightly],
+    [PUSH_WORKFLOW_PATH, push],
+    [NIGHTLY_WORKFLOW_PATH, nightly],
   ];
 }
 
-export function packageFile(): string {
+export function packageTarballName(): string {
   return `whitewater-${packageVersion()}.tgz`;
 }
 
@@ -54,9 +57,9 @@ export function packageFile(): string {
  * Returns the steps of a GitHub workflow, as YAML. The steps use the GitHub action from the
  * installed Whitewater package, so that the action and the CLI have the same version.
  */
-function steps(
-  { setUp }: Language,
-  { build, adapter, suiteEdition }: ActionInputs,
+function workflowStepsYaml(
+  { setUp }: KitLanguage,
+  { build, adapter, suiteEdition }: GitHubActionInputs,
   search: string[],
 ): string {
   const inputs = [
@@ -76,7 +79,7 @@ function steps(
     `name: Install Whitewater
   env:
     # Commit this package, or set the repository variable to its URL.
-    WHITEWATER: \${{ vars.WHITEWATER || './${packageFile()}' }}
+    WHITEWATER: \${{ vars.WHITEWATER || './${packageTarballName()}' }}
   run: npm install --prefix .whitewater --allow-remote=all "$WHITEWATER"`,
     ['uses: ./.whitewater/node_modules/whitewater\n  with:', ...inputs].join('\n    '),
   ]

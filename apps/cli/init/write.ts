@@ -2,7 +2,7 @@
 
 import { lstatSync, readFileSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { systemReason, UsageError } from '../../system/exit.ts';
+import { describeSystemError, UsageError } from '../../system/exit.ts';
 import { makeFolder } from '../../system/files/make-folder.ts';
 import { readText } from '../../system/files/read.ts';
 import { writeText } from '../../system/files/write.ts';
@@ -21,7 +21,9 @@ export function writeProject(
     const present = [...files.keys()].filter((name) =>
       lstatSync(join(folder.path, name), { throwIfNoEntry: false }),
     );
-    const inTheWay = present.filter((name) => textOf(join(folder.path, name)) !== files.get(name));
+    const inTheWay = present.filter(
+      (name) => readIfRegularFile(join(folder.path, name)) !== files.get(name),
+    );
     if (inTheWay.length > 0) {
       const more = inTheWay.length > 5 ? ` and ${inTheWay.length - 5} more` : '';
       const names = inTheWay.slice(0, 5).join(', ') + more;
@@ -37,12 +39,15 @@ export function writeProject(
   } catch (error) {
     for (const path of written) rmSync(path);
     if (error instanceof UsageError) throw error;
-    throw new UsageError(`cannot write to ${folder.shown}: ${systemReason(error, 'write')}`, hint);
+    throw new UsageError(
+      `cannot write to ${folder.shown}: ${describeSystemError(error, 'write')}`,
+      hint,
+    );
   }
 }
 
 /** The text of a file, or undefined if it cannot be read. */
-export function textAt(path: string): string | undefined {
+export function readTextIfPossible(path: string): string | undefined {
   const read = readText(path, path);
   return read.ok ? read.text : undefined;
 }
@@ -61,14 +66,14 @@ export function isPathTaken(path: string): boolean {
 }
 
 /** Whether a file is there with this text. Never throws. */
-export function hasText(path: string, text: string): boolean {
+export function fileHasExactText(path: string, text: string): boolean {
   try {
-    return textOf(path) === text;
+    return readIfRegularFile(path) === text;
   } catch {
     return false;
   }
 }
 
-function textOf(path: string): string | undefined {
+function readIfRegularFile(path: string): string | undefined {
   return lstatSync(path).isFile() ? readFileSync(path, 'utf8') : undefined;
 }

@@ -3,8 +3,8 @@
 // because one mistake of a student can show as many bugs.
 
 import { allotShrinkBudgets } from '../../../fuzz/index.ts';
-import { statementsIn } from '../../system/failures/statements.ts';
-import type { BugGroup } from './found.ts';
+import { countStatements } from '../../system/failures/statements.ts';
+import type { FindingExamples } from './found.ts';
 
 /** The runs and ticks that `lab` spent searching for bugs, and how many of the runs failed. */
 export type SearchTotals = Parameters<typeof allotShrinkBudgets>[0];
@@ -13,7 +13,7 @@ export type SearchTotals = Parameters<typeof allotShrinkBudgets>[0];
  * Each bug is guaranteed this fraction of its share of the shrinking budget, even if shrinking the
  * earlier bugs has used up the rest.
  */
-const RESERVED_FRACTION = 1 / 4;
+const GUARANTEED_BUDGET_FRACTION = 1 / 4;
 
 /**
  * The work that `lab` may spend on shrinking. Bugs are shrunk in the order of the report, and each
@@ -21,14 +21,14 @@ const RESERVED_FRACTION = 1 / 4;
  */
 export class ShrinkBudget {
   /** The share of the budget for each bug whose shrinking has not begun. */
-  private readonly shares: Map<BugGroup, number>;
+  private readonly shares: Map<FindingExamples, number>;
   private share = 0;
   private left: number;
 
-  constructor(searched: SearchTotals, found: readonly BugGroup[]) {
+  constructor(searched: SearchTotals, found: readonly FindingExamples[]) {
     const runs = found.map(({ examples: [{ text, result, observation }] }) => ({
       ticks: result.ticks,
-      statements: statementsIn(text),
+      statements: countStatements(text),
       finding: observation.symptom.finding,
     }));
     const shares = allotShrinkBudgets(searched, runs);
@@ -38,7 +38,7 @@ export class ShrinkBudget {
   }
 
   /** Starts the shrinking of the bug `found`, and returns its share of the remaining budget. */
-  begin(found: BugGroup): number {
+  begin(found: FindingExamples): number {
     this.share = this.shares.get(found) ?? 0;
     this.shares.delete(found);
     if (this.share === 0) return 0;
@@ -48,7 +48,7 @@ export class ShrinkBudget {
 
   /** The shrinking work that the current bug gets even if the budget is used up. */
   get reserve(): number {
-    return Math.floor(this.share * RESERVED_FRACTION);
+    return Math.floor(this.share * GUARANTEED_BUDGET_FRACTION);
   }
 
   /**
@@ -56,7 +56,7 @@ export class ShrinkBudget {
    * minimum of each later bug.
    */
   get availableWork(): number {
-    return Math.max(0, Math.floor(this.left - this.laterShares * RESERVED_FRACTION));
+    return Math.max(0, Math.floor(this.left - this.laterShares * GUARANTEED_BUDGET_FRACTION));
   }
 
   spend(work: number): void {

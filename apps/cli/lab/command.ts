@@ -4,37 +4,37 @@
 import { join, resolve } from 'node:path';
 import { bugKeyOfSymptom, NEWEST_EDITION } from '../../../sim/index.ts';
 import { commandName, printable, shellQuoted } from '../../../sim/view/index.ts';
-import { commandFor, openAdapter } from '../../system/adapter/command.ts';
+import { adapterCommandForPath, openAdapter } from '../../system/adapter/command.ts';
 import { loadEngine } from '../../system/engine-loader.ts';
-import { EXIT, type ExitStatus } from '../../system/exit.ts';
-import type { Recheck } from '../../system/failures/recheck.ts';
-import { remarksIn, type SearchRate } from '../../system/failures/remarks.ts';
-import type { Host } from '../../system/host.ts';
-import { createProgress } from '../../system/progress.ts';
+import { EXIT_STATUS, type ExitStatus } from '../../system/exit.ts';
+import type { RecheckVerdict } from '../../system/failures/recheck.ts';
+import { parseScenarioFooter, type FuzzSessionBugRate } from '../../system/failures/remarks.ts';
+import type { CommandHost } from '../../system/host.ts';
+import { createProgressDisplay } from '../../system/progress.ts';
 import { commandLineWithOptions } from '../command-line.ts';
 import { loadFile } from '../run/load.ts';
 import { ShrinkBudget } from './budget.ts';
-import { buildAdapter, type BuiltAdapter, CompileError } from './build.ts';
-import { type LabFinding, findingOf, isShrinkable } from './finding.ts';
-import { notCheckedIn } from './not-checked.ts';
+import { buildLabAdapter, type BuiltLabAdapter, CompileError } from './build.ts';
+import { type LabFinding, shrinkAndTraceFinding, isShrinkable } from './finding.ts';
+import { listUncheckedRaftData } from './not-checked.ts';
 import type { LabOptions } from './options.ts';
-import { type FindingItem, LabReport, SCENARIO_LINES_MAX } from './report.ts';
+import { type FindingReportItem, LabReport, MAX_LAB_SCENARIO_LINES_SHOWN } from './report.ts';
 import { LabResultsFolder } from './results.ts';
-import { LabSearch, rateSearchLabel, type LabTools } from './search.ts';
-import { topicIn } from './observations.ts';
-import { describeFinding, titleOf } from './story.ts';
-import { chooseGo } from './toolchain.ts';
-import { trialFindings } from './trials.ts';
+import { LabSearch, searchLabelForFailureRate, type LabRunContext } from './search.ts';
+import { topicOfProblemKey } from './observations.ts';
+import { describeFinding, findingTitleOf } from './story.ts';
+import { chooseGoToolchain } from './toolchain.ts';
+import { findingsFromTrialRuns } from './trials.ts';
 
 /**
  * The most events in a failure's timeline, without and with `--verbose`. The same limit applies to
  * the lines that the student's code printed.
  */
-const TIMELINE_LENGTH = { usual: 5, verbose: 60 };
+const MAX_TIMELINE_EVENTS = { usual: 5, verbose: 60 };
 
-interface LabContext extends LabTools {
+interface LabContext extends LabRunContext {
   readonly options: LabOptions;
-  readonly built: BuiltAdapter;
+  readonly built: BuiltLabAdapter;
   readonly results: LabResultsFolder;
   readonly report: LabReport;
 }
@@ -42,7 +42,7 @@ interface LabContext extends LabTools {
 export async function labCommand(
   folder: string,
   options: LabOptions,
-  host: Host,
+  host: CommandHost,
 ): Promise<ExitStatus> {
   const started = host.now();
   const results = new LabResultsFolder(folder, options.out, host.folder);
@@ -57,7 +57,7 @@ export async function labCommand(
     results: shown,
   });
   const raft = openAdapter({ adapter: [built.adapter], sharesCore: true });
-  const [engine, progress] = [await loadEngine(), await createProgress(host)];
+  const [engine, progress] = [await loadEngine(), await createProgressDisplay(host)];
   try {
     const totals = await testStudentRaft({
       engine,
@@ -71,7 +71,7 @@ export async function labCommand(
     });
     const milliseconds = Math.round(host.now() - started);
     const { part, unread = [] } = built;
-    const coverage = { part, notChecked: notCheckedIn(built), unread };
+    const coverage = { part, notChecked: listUncheckedRaftData(built), unread };
     report.add({ type: 'summary', ...coverage, ...totals, milliseconds, results: shown });
     return totals.status;
   } finally {
@@ -84,21 +84,21 @@ async function buildStudentRaft(
   folder: string,
   results: LabResultsFolder,
   options: LabOptions,
-  host: Host,
-): Promise<BuiltAdapter | ExitStatus> {
+  host: CommandHost,
+): Promise<BuiltLabAdapter | ExitStatus> {
   const slow = setTimeout(
     () => host.err.write('Building. The first time, this can take a minute.\n'),
     8_000,
   );
   try {
-    const go = await chooseGo(options.downloadGo === true, host, () => clearTimeout(slow));
-    return await buildAdapter(go, folder, results.path, options, host.interrupted);
+    const go = await chooseGoToolchain(options.downloadGo === true, host, () => clearTimeout(slow));
+    return await buildLabAdapter(go, folder, results.path, options, host.interrupted);
   } catch (error) {
-    if (host.interrupted.aborted) return EXIT.interrupted;
+    if (host.interrupted.aborted) return EXIT_STATUS.interrupted;
     if (!(error instanceof CompileError)) throw error;
     const lines = ['whitewater: your Raft does not compile:', ...error.message.trim().split('\n')];
     host.err.write(`${lines.map((line) => printable(line.replaceAll('\t', '  '))).join('\n')}\n`);
-    return EXIT.usage;
+    return EXIT_STATUS.usage;
   } finally {
     clearTimeout(slow);
     results.hideFromGit();
@@ -116,16 +116,16 @@ async function testStudentRaft(lab: LabContext) {
   const isInterrupted = (): boolean => host.interrupted.aborted;
   const { found } = search;
   const met = new Set(found.map(({ examples }) => examples[0].observation.key));
-  const inTrials = trialFindings(lab.built, [...met].map(topicIn));
+  const inTrials = findingsFromTrialRuns(lab.built, [...met].map(topicOfProblemKey));
   const isBack = (key: string): boolean =>
-    met.has(key) || inTrials.some(({ id }) => id === topicIn(key));
+    met.has(key) || inTrials.some(({ id }) => id === topicOfProblemKey(key));
   const gone = [...saved].filter(([key]) => !isBack(key) && !isInterrupted());
   // A saved bug is marked as fixed only if the search did not hang: a search that stopped early may
   // have missed the same bug in another run.
   const fixed = gone.flatMap(([key, answer]) => (answer === 'fixed' && !search.isStuck ? key : []));
   for (const key of fixed) {
     results.markFixed(key);
-    report.add({ type: 'fixed', id: key, title: titleOf(key) });
+    report.add({ type: 'fixed', id: key, title: findingTitleOf(key) });
   }
   // These saved scenarios still fail, but the student's changes moved the failure to another line
   // of code. Each is saved again under a key with the new line, so remove the old file.
@@ -136,22 +136,22 @@ async function testStudentRaft(lab: LabContext) {
   for (const item of inTrials) report.add(item);
   const budget = new ShrinkBudget(search.searched, found.filter(isShrinkable));
   for (const one of found) {
-    const finding = await findingOf(one, { ...lab, budget });
+    const finding = await shrinkAndTraceFinding(one, { ...lab, budget });
     progress.hide();
     const { tests, runs } = search.counts;
     const rate = {
       count: finding.runs,
       runs: tests + runs,
-      options: rateSearchLabel(lab.raft.about),
+      options: searchLabelForFailureRate(lab.raft.about),
     };
-    report.add(saveFinding(finding, saved.has(finding.key), rate, lab));
+    report.add(saveAndDescribeFinding(finding, saved.has(finding.key), rate, lab));
   }
   const warnings = levels.filter((level) => level === 'warning').length;
   const worst = levels.includes('bug')
-    ? EXIT.failed
+    ? EXIT_STATUS.failed
     : levels.includes('error')
-      ? EXIT.internal
-      : EXIT.ok;
+      ? EXIT_STATUS.internal
+      : EXIT_STATUS.ok;
   return {
     ...search.counts,
     bugs: levels.length - warnings,
@@ -162,7 +162,7 @@ async function testStudentRaft(lab: LabContext) {
       : search.isStuck
         ? ('stuck' as const)
         : undefined,
-    status: isInterrupted() ? EXIT.interrupted : worst,
+    status: isInterrupted() ? EXIT_STATUS.interrupted : worst,
   };
 }
 
@@ -174,7 +174,7 @@ async function rerunSavedFailures(
   search: LabSearch,
   { engine, host, options, report, results }: LabContext,
 ) {
-  const states = new Map<string, Recheck<unknown>['answer']>();
+  const states = new Map<string, RecheckVerdict<unknown>['answer']>();
   const undecided: { id: string; file: string; reason: string }[] = [];
   for (const key of results.keys()) {
     const path = results.fileOf(key);
@@ -186,7 +186,7 @@ async function rerunSavedFailures(
       tests.length === 1 &&
       diagnostics.every(({ severity, code }) => severity !== 'error' && code !== 'changed');
     const recheck = isWhole
-      ? await search.repeat(tests[0], text, topicIn(key), options.runs)
+      ? await search.repeat(tests[0], text, topicOfProblemKey(key), options.runs)
       : ({ answer: 'cannot-tell', reason: 'it was changed or damaged' } as const);
     states.set(key, recheck.answer);
     if (recheck.answer === 'cannot-tell')
@@ -200,37 +200,37 @@ async function rerunSavedFailures(
   return states;
 }
 
-function saveFinding(
+function saveAndDescribeFinding(
   finding: LabFinding,
   wasSaved: boolean,
-  rate: SearchRate,
+  rate: FuzzSessionBugRate,
   { built, host, options, results }: LabContext,
-): FindingItem {
+): FindingReportItem {
   const { key, level, place, rule, runs, scenario, symptom, inSuite } = finding;
   const story = describeFinding(
     finding,
     built,
-    options.verbose ? TIMELINE_LENGTH.verbose : TIMELINE_LENGTH.usual,
+    options.verbose ? MAX_TIMELINE_EVENTS.verbose : MAX_TIMELINE_EVENTS.usual,
   );
   const bug = symptom.finding && bugKeyOfSymptom(symptom);
-  const remarks = { ...remarksIn(scenario?.text ?? ''), key: bug, rate };
+  const remarks = { ...parseScenarioFooter(scenario?.text ?? ''), key: bug, rate };
   const problem = scenario && results.save(key, story.title, scenario.text, remarks);
   if (problem !== undefined) host.err.write(`warning: ${printable(problem)}\n`);
   const file =
     problem === undefined ? scenario && results.shown(results.savedFileOf(key)) : undefined;
-  const adapter = commandFor(results.shown(built.adapter));
+  const adapter = adapterCommandForPath(results.shown(built.adapter));
   const line = (command: string, what: string, more = {}): string =>
     commandLineWithOptions(`${commandName()} ${command} ${shellQuoted(what)}`, {
       ...more,
       adapter,
     });
   const seed = options.seed === '1' ? undefined : options.seed;
-  const commands: FindingItem['commands'] =
+  const commands: FindingReportItem['commands'] =
     file !== undefined
       ? {
           view: line('view', file),
           trace: line('run', file, { trace: true }),
-          ...((story.scenario.length > SCENARIO_LINES_MAX ||
+          ...((story.scenario.length > MAX_LAB_SCENARIO_LINES_SHOWN ||
             remarks.unfinished === 'interrupted') && {
             shrink: line('shrink', file, { out: results.shown(join(results.path, 'shrunk.raft')) }),
           }),

@@ -42,7 +42,7 @@ const LATE_REPLY_SCENARIO = [
   'nominate 0; settle; cut 0 -> {3 4}; client 4 sends y to 0; tick until 2 has y; release; tick 3',
 ].join('; ');
 
-export const EXTRA_SCENARIOS = [
+export const EXTRA_LAB_SCENARIOS = [
   ...LOG_CONFLICT_SCENARIOS,
   ...SNAPSHOT_AHEAD_SCENARIOS,
   LATE_REPLY_SCENARIO,

@@ -4,14 +4,14 @@
 import * as language from '../../../dsl/index.ts';
 import { createRandomPort, Shrinker } from '../../../fuzz/index.ts';
 import { bugIdOfSymptom, type Implementation } from '../../../sim/index.ts';
-import { withRemarks } from '../../system/failures/remarks.ts';
-import { shrinkText } from '../../system/failures/shrinking.ts';
-import { statementsIn } from '../../system/failures/statements.ts';
+import { withScenarioFooter } from '../../system/failures/remarks.ts';
+import { shrinkScenarioText } from '../../system/failures/shrinking.ts';
+import { countStatements } from '../../system/failures/statements.ts';
 import type { ShrinkBudget } from './budget.ts';
-import { isOutsideCourse } from './course-lines.ts';
-import type { ExampleRun, BugGroup } from './found.ts';
-import { withLateMessages } from './late-messages.ts';
-import type { LabTools } from './search.ts';
+import { hasNoEffectOnCourseRaft } from './course-lines.ts';
+import type { ExampleRun, FindingExamples } from './found.ts';
+import { replacePausesWithMessageDelays } from './late-messages.ts';
+import type { LabRunContext } from './search.ts';
 import { SUITE_ASSERTION_TOPIC, type RunProblem, problemsInRun } from './observations.ts';
 
 export interface LabFinding extends RunProblem {
@@ -36,7 +36,7 @@ export interface LabFinding extends RunProblem {
   readonly inSuite?: string | undefined;
 }
 
-interface ShrinkTools extends LabTools {
+interface LabShrinkContext extends LabRunContext {
   readonly budget: ShrinkBudget;
 }
 
@@ -44,46 +44,51 @@ interface ShrinkTools extends LabTools {
  * If a scenario still has more statements than this when its shrinking budget ends, shrinking
  * continues with the budget of later bugs.
  */
-const SHORT_SCENARIO_LINES = 15;
+const TARGET_SHRUNK_STATEMENTS = 15;
 /**
  * The most statements of a scenario in which `lab` tries to replace goroutine pauses with message
  * delays. A longer scenario can have too many pauses to try each.
  */
-const LATE_MESSAGE_LINES_MAX = 40;
+const MAX_STATEMENTS_FOR_PAUSE_REMOVAL = 40;
 
 /**
  * Whether `lab` shrinks a scenario for this finding. It does so only for bugs, and not for a failed
  * assertion of the suite.
  */
-export function isShrinkable({ examples: [{ observation }] }: BugGroup): boolean {
+export function isShrinkable({ examples: [{ observation }] }: FindingExamples): boolean {
   return observation.level === 'bug' && observation.topic !== SUITE_ASSERTION_TOPIC;
 }
 
-export async function findingOf(found: BugGroup, tools: ShrinkTools): Promise<LabFinding> {
+export async function shrinkAndTraceFinding(
+  found: FindingExamples,
+  tools: LabShrinkContext,
+): Promise<LabFinding> {
   const { runs, examples } = found;
   const isInterrupted = (): boolean => tools.host.interrupted.aborted;
   const work = tools.budget.begin(found);
   for (const example of examples) {
     const { observation, result } = example;
     if (observation.level === 'warning' || observation.topic === SUITE_ASSERTION_TOPIC) break;
-    const whole = scenarioEndingAtRule(example);
+    const whole = scenarioFailingAtViolatedRule(example);
     const simpler = example.isSmall ? [] : simplerScenarioTexts(whole, tools.raft.about);
     const text = simpler.find((one) => showsSameBug(one, example, tools)) ?? whole;
     const small =
       isShrinkable(found) && !isInterrupted()
-        ? await simplestScenario(text, example, work, tools)
+        ? await shrinkAndReplacePauses(text, example, work, tools)
         : text;
-    const finding = tracedFinding(small, example, tools) ?? tracedFinding(text, example, tools);
-    if (finding !== undefined) return { ...finding, runs, needsPause: needsPause(finding, tools) };
+    const finding =
+      reproduceWithTrace(small, example, tools) ?? reproduceWithTrace(text, example, tools);
+    if (finding !== undefined)
+      return { ...finding, runs, needsPause: passesWithoutGoroutinePauses(finding, tools) };
     if (!isInterrupted()) continue;
     // Ctrl-C has killed the adapter, so keep the scenario without running it again.
     const isWhole = small === text && !example.isSmall;
-    const kept = isWhole ? withRemarks(text, { unfinished: 'interrupted' }) : small;
+    const kept = isWhole ? withScenarioFooter(text, { unfinished: 'interrupted' }) : small;
     const [test] = language.parseFile('scenario.raft', kept).tests;
     return { ...observation, runs, result, scenario: { text: kept, test } };
   }
   const [{ observation, result, inSuite }] = examples;
-  return { ...observation, runs, result, inSuite, ...hidingFindingOf(examples[0], tools) };
+  return { ...observation, runs, result, inSuite, ...findMaskingFinding(examples[0], tools) };
 }
 
 /**
@@ -91,11 +96,11 @@ export async function findingOf(found: BugGroup, tools: ShrinkTools): Promise<La
  * During the search, a run can continue after two rules break in one step, but a saved scenario
  * stops at the first. Both findings then show the same timeline.
  */
-function hidingFindingOf(example: ExampleRun, tools: LabTools): Partial<LabFinding> {
+function findMaskingFinding(example: ExampleRun, tools: LabRunContext): Partial<LabFinding> {
   const { level, wasTolerated, key } = example.observation;
   const ran =
     level === 'bug' && wasTolerated
-      ? runScenarioText(scenarioEndingAtRule(example), true, tools)
+      ? runScenarioText(scenarioFailingAtViolatedRule(example), true, tools)
       : undefined;
   const hider =
     ran && problemsInRun(ran.result).find((one) => !one.wasTolerated && one.key !== key);
@@ -106,7 +111,7 @@ function hidingFindingOf(example: ExampleRun, tools: LabTools): Partial<LabFindi
  * Returns the scenario text of an example run. If that run continued after the rule violation,
  * `fail on` and `waive` lines are added, so that the scenario fails at the violated rule.
  */
-function scenarioEndingAtRule({ text, observation, result, isSmall }: ExampleRun): string {
+function scenarioFailingAtViolatedRule({ text, observation, result, isSmall }: ExampleRun): string {
   if (!observation.wasTolerated || (isSmall && text.includes('fail on convention'))) return text;
   const { warnings = [] } = result;
   const before = warnings.slice(
@@ -132,16 +137,17 @@ function simplerScenarioTexts(text: string, about: Implementation): string[] {
     (one) => one.kind !== 'setting' || /timeout/i.test(one.name.text),
   );
   const header = text.slice(0, text.search(/^cluster of/m));
-  const texts = [statements.filter(({ action }) => !isOutsideCourse(action)), statements].flatMap(
-    (kept) => {
-      const lines = language.printStatements([
-        { action: { ...cluster, options }, span: test.clusterSpan },
-        ...kept,
-      ]);
-      const plain = `${header}${lines.join('\n')}\n${test.convergence ? '' : 'no convergence\n'}`;
-      return [plain.replace(/^check .* recover alone\n/m, ''), plain];
-    },
-  );
+  const texts = [
+    statements.filter(({ action }) => !hasNoEffectOnCourseRaft(action)),
+    statements,
+  ].flatMap((kept) => {
+    const lines = language.printStatements([
+      { action: { ...cluster, options }, span: test.clusterSpan },
+      ...kept,
+    ]);
+    const plain = `${header}${lines.join('\n')}\n${test.convergence ? '' : 'no convergence\n'}`;
+    return [plain.replace(/^check .* recover alone\n/m, ''), plain];
+  });
   return [...new Set(texts)];
 }
 
@@ -149,16 +155,16 @@ function simplerScenarioTexts(text: string, about: Implementation): string[] {
  * Shrinks a scenario, and replaces goroutine pauses with message delays where the bug still shows.
  * After Ctrl-C, it returns the smallest scenario so far.
  */
-async function simplestScenario(
+async function shrinkAndReplacePauses(
   text: string,
   example: ExampleRun,
   work: number,
-  tools: ShrinkTools,
+  tools: LabShrinkContext,
 ): Promise<string> {
   const { budget, host } = tools;
   const small = example.isSmall ? text : await shrinkScenario(text, work, tools);
-  if (statementsIn(small) > LATE_MESSAGE_LINES_MAX) return small;
-  const late = withLateMessages(small, {
+  if (countStatements(small) > MAX_STATEMENTS_FOR_PAUSE_REMOVAL) return small;
+  const late = replacePausesWithMessageDelays(small, {
     traceOf: (one) => runScenarioText(one, true, tools)?.result.trace ?? [],
     shows: (one) => showsSameBug(one, example, tools),
   });
@@ -175,11 +181,11 @@ async function simplestScenario(
 async function shrinkScenario(
   text: string,
   budgetWork: number,
-  tools: ShrinkTools,
+  tools: LabShrinkContext,
 ): Promise<string> {
   const { raft, host, progress, budget } = tools;
   let spent = 0;
-  const small = await shrinkText(
+  const small = await shrinkScenarioText(
     { ...language, Shrinker, raft },
     text,
     { budgetWork },
@@ -193,17 +199,21 @@ async function shrinkScenario(
   );
   budget.spend(spent);
   if (small === undefined) return text;
-  const best = withRemarks(small.text, small);
-  const isLong = small.unfinished === 'cut' && statementsIn(best) > SHORT_SCENARIO_LINES;
+  const best = withScenarioFooter(small.text, small);
+  const isLong = small.unfinished === 'cut' && countStatements(best) > TARGET_SHRUNK_STATEMENTS;
   return isLong && spent > 0 && budget.availableWork > budget.reserve
     ? shrinkScenario(best, budget.availableWork, tools)
     : best;
 }
 
-function needsPause({ scenario }: Pick<LabFinding, 'scenario'>, { raft, host }: LabTools): boolean {
+function passesWithoutGoroutinePauses(
+  { scenario }: Pick<LabFinding, 'scenario'>,
+  { raft, host }: LabRunContext,
+): boolean {
   // For a long scenario, never claim that the bug needs a goroutine pause: only in short scenarios
   // has `lab` tried to replace the pauses with message delays.
-  if (scenario === undefined || statementsIn(scenario.text) > LATE_MESSAGE_LINES_MAX) return false;
+  if (scenario === undefined || countStatements(scenario.text) > MAX_STATEMENTS_FOR_PAUSE_REMOVAL)
+    return false;
   const { test } = scenario;
   const statements = test.statements.filter(({ action }) => action.kind !== 'pauseGoroutines');
   if (statements.length === test.statements.length || host.interrupted.aborted) return false;
@@ -212,22 +222,22 @@ function needsPause({ scenario }: Pick<LabFinding, 'scenario'>, { raft, host }: 
   return without.result().verdict === 'passed';
 }
 
-function showsSameBug(text: string, example: ExampleRun, tools: LabTools): boolean {
+function showsSameBug(text: string, example: ExampleRun, tools: LabRunContext): boolean {
   const ran = runScenarioText(text, false, tools);
-  return ran !== undefined && sameBugIn(ran.result, example) !== undefined;
+  return ran !== undefined && findSameBugInResult(ran.result, example) !== undefined;
 }
 
 /**
  * Runs a scenario with a trace, and returns the finding that it shows. Returns undefined if the run
  * does not show the example's bug.
  */
-function tracedFinding(
+function reproduceWithTrace(
   text: string,
   example: ExampleRun,
-  tools: LabTools,
+  tools: LabRunContext,
 ): Omit<LabFinding, 'runs'> | undefined {
   const ran = runScenarioText(text, true, tools);
-  const same = ran && sameBugIn(ran.result, example);
+  const same = ran && findSameBugInResult(ran.result, example);
   if (ran === undefined || same === undefined) return undefined;
   const { key, level } = example.observation;
   return { ...same, key, level, result: ran.result, scenario: { text, test: ran.test } };
@@ -237,7 +247,7 @@ function tracedFinding(
  * Finds the bug of an example run in another run's result. Shrinking can move the failure to
  * another line of the student's code, which changes its key, so an equal bug id also matches.
  */
-function sameBugIn(
+function findSameBugInResult(
   result: language.TestResult,
   { observation }: ExampleRun,
 ): RunProblem | undefined {
@@ -249,7 +259,7 @@ function sameBugIn(
 }
 
 /** Runs a scenario to its end. Undefined if the text has no test, or after an interruption. */
-function runScenarioText(text: string, trace: boolean, { raft, host }: LabTools) {
+function runScenarioText(text: string, trace: boolean, { raft, host }: LabRunContext) {
   const test = language.parseFile('scenario.raft', text).tests.at(0);
   if (test === undefined || host.interrupted.aborted) return undefined;
   const running = new language.TestRun(test, { raft, trace, random: createRandomPort() });

@@ -3,8 +3,8 @@
 
 import type { TestResult } from '../../../dsl/index.ts';
 import { type RunsOfOneBug, bugIdOfSymptom, mergeGroupsByName } from '../../../sim/index.ts';
-import { familiesOf, isCommonCause } from '../../system/failures/ranking.ts';
-import { statementsIn } from '../../system/failures/statements.ts';
+import { groupBugsWorstFirst, isCommonCause } from '../../system/failures/ranking.ts';
+import { countStatements } from '../../system/failures/statements.ts';
 import type { RunProblem } from './observations.ts';
 
 /** A run that shows a bug or a warning. */
@@ -21,9 +21,9 @@ export interface ExampleRun {
   readonly inSuite?: string | undefined;
 }
 
-export type Bug = RunsOfOneBug<ExampleRun>;
+export type LabBug = RunsOfOneBug<ExampleRun>;
 
-export interface BugGroup {
+export interface FindingExamples {
   readonly runs: number;
   /** The example runs, with the cheapest to shrink first. */
   readonly examples: readonly ExampleRun[];
@@ -33,16 +33,20 @@ export interface BugGroup {
  * How many failing runs are kept for each reported bug. More than one is needed, because a test of
  * the suite may fail differently when it is replayed as a plain scenario.
  */
-const EXAMPLES_MAX = 3;
+const MAX_EXAMPLES_PER_FINDING = 3;
 
 /**
  * Returns `bugs` with the example added to the bug that it shows. `runs` is how many runs to count
  * for it: 1, or 0 for a failure that an earlier command saved.
  */
-export function withExample(bugs: readonly Bug[], example: ExampleRun, runs: number): Bug[] {
+export function withExampleRunAdded(
+  bugs: readonly LabBug[],
+  example: ExampleRun,
+  runs: number,
+): LabBug[] {
   return mergeGroupsByName(
     [...bugs, { runs, first: example, smallest: example }],
-    mergeKeyOf,
+    bugDeduplicationKey,
     shrinkCostOf,
   );
 }
@@ -51,13 +55,13 @@ export function withExample(bugs: readonly Bug[], example: ExampleRun, runs: num
  * Groups bugs into the findings that `lab` reports, in report order: first the findings that fail a
  * large share of the `total` runs, then the other failures by severity, then the warnings.
  */
-export function bugGroupsOf(bugs: readonly Bug[], total: number): BugGroup[] {
+export function groupBugsIntoFindings(bugs: readonly LabBug[], total: number): FindingExamples[] {
   const failing = bugs.filter(({ smallest }) => smallest.observation.level !== 'warning');
   const keys = new Set(failing.map(findingKeyOf));
   const [failures, warnings] = [failing, bugs.filter((bug) => !keys.has(findingKeyOf(bug)))].map(
     (some) =>
-      familiesOf(some, ({ smallest }) => smallest.observation.symptom, findingKeyOf).map(
-        mergedGroup,
+      groupBugsWorstFirst(some, ({ smallest }) => smallest.observation.symptom, findingKeyOf).map(
+        mergeBugsIntoFinding,
       ),
   );
   const common = failures
@@ -66,15 +70,15 @@ export function bugGroupsOf(bugs: readonly Bug[], total: number): BugGroup[] {
   return [...new Set([...common, ...failures, ...warnings])];
 }
 
-function mergedGroup(bugs: readonly Bug[]): BugGroup {
+function mergeBugsIntoFinding(bugs: readonly LabBug[]): FindingExamples {
   const examples = bugs
     .map(({ smallest }) => smallest)
     .sort((one, other) => shrinkCostOf(one) - shrinkCostOf(other))
-    .slice(0, EXAMPLES_MAX);
+    .slice(0, MAX_EXAMPLES_PER_FINDING);
   return { runs: bugs.reduce((sum, bug) => sum + bug.runs, 0), examples };
 }
 
-function findingKeyOf({ smallest }: Bug): string {
+function findingKeyOf({ smallest }: LabBug): string {
   return smallest.observation.key;
 }
 
@@ -82,7 +86,7 @@ function findingKeyOf({ smallest }: Bug): string {
  * Returns a key that is equal for examples of the same bug. Examples from the suite get a key of
  * their own, so that a bug also keeps an example from outside the suite.
  */
-function mergeKeyOf({ first: { observation, inSuite } }: Bug): string {
+function bugDeduplicationKey({ first: { observation, inSuite } }: LabBug): string {
   return JSON.stringify([
     bugIdOfSymptom(observation.symptom),
     observation.level,
@@ -92,5 +96,5 @@ function mergeKeyOf({ first: { observation, inSuite } }: Bug): string {
 
 /** Estimates the cost of shrinking an example. */
 function shrinkCostOf({ text, result, isSmall }: ExampleRun): number {
-  return isSmall ? 0 : statementsIn(text) * (result.ticks + 20);
+  return isSmall ? 0 : countStatements(text) * (result.ticks + 20);
 }

@@ -10,7 +10,7 @@ export interface GoCommand {
   readonly settings?: Readonly<Record<string, string>>;
 }
 
-export const NO_GO = 'there is no `go` on the PATH';
+export const GO_NOT_FOUND_MESSAGE = 'there is no `go` on the PATH';
 
 /**
  * Environment variables that shield the build from the user's Go settings, and that keep a go.mod
@@ -30,7 +30,7 @@ export function runGo(
       if (error === null) return resolve({ stdout });
       resolve({
         stdout,
-        problem: error.code === 'ENOENT' ? NO_GO : stderr.trim() || error.message,
+        problem: error.code === 'ENOENT' ? GO_NOT_FOUND_MESSAGE : stderr.trim() || error.message,
       });
     });
   });

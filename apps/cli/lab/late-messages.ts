@@ -15,12 +15,13 @@ export interface ScenarioRunner {
  * Matches a statement that pauses goroutines, as the shrinker writes it. The groups capture the
  * code location and the duration.
  */
-const PAUSE = /pause (?:next goroutine|goroutines) at "([^"]+)" on .*?( for .*)?$/;
+const GOROUTINE_PAUSE_PATTERN =
+  /pause (?:next goroutine|goroutines) at "([^"]+)" on .*?( for .*)?$/;
 /**
  * Of the messages that one goroutine pause held back, at most this many are tried as the message to
  * delay instead of pausing.
  */
-const HELD_MESSAGES_MAX = 3;
+const MAX_DELAY_CANDIDATES_PER_PAUSE = 3;
 
 /** A message that a pause has delayed, and the tick in which it was sent or would have been. */
 interface DelayedMessage {
@@ -32,11 +33,11 @@ interface DelayedMessage {
  * Replaces each goroutine pause in a scenario with a message delay, if the bug still shows then.
  * Returns the same text if no pause can be replaced.
  */
-export function withLateMessages(text: string, runner: ScenarioRunner): string {
+export function replacePausesWithMessageDelays(text: string, runner: ScenarioRunner): string {
   let lines = text.split('\n');
   // A replacement keeps the array's length, so the offsets of later lines stay valid.
   for (const [at, line] of [...lines.entries()]) {
-    if (line.startsWith('#') || !PAUSE.test(line)) continue;
+    if (line.startsWith('#') || !GOROUTINE_PAUSE_PATTERN.test(line)) continue;
     lines =
       scenariosReplacingPause(lines, at, runner).find((one) => runner.shows(one.join('\n'))) ??
       lines;
@@ -53,7 +54,7 @@ function scenariosReplacingPause(
   at: number,
   runner: ScenarioRunner,
 ): string[][] {
-  const [pause, place, duration = ''] = PAUSE.exec(lines[at]) ?? [''];
+  const [pause, place, duration = ''] = GOROUTINE_PAUSE_PATTERN.exec(lines[at]) ?? [''];
   const without = lines.with(at, '');
   const events = runner.traceOf(lines.join('\n'));
   const own = events.filter(({ change }) => change?.kind === 'goroutine' && change.place === place);
@@ -112,7 +113,7 @@ function messagesHeldByPause(
     messages.filter((one) => messageFilterOf(one) === messageFilterOf(like)).length;
   return usual
     .filter((message) => countIn(usual, message) > countIn(sent, message))
-    .slice(0, HELD_MESSAGES_MAX)
+    .slice(0, MAX_DELAY_CANDIDATES_PER_PAUSE)
     .map((message) => ({ message, tick }));
 }
 

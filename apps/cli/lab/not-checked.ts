@@ -1,8 +1,8 @@
 // Lists what `lab` could not check, because the student's fields or RPCs could not be read.
 
-import type { BuiltAdapter } from './build.ts';
+import type { BuiltLabAdapter } from './build.ts';
 
-export interface NotChecked {
+export interface UncheckedRaftData {
   /**
    * What could not be read from the student's Raft: a node's status, its writes to disk, the
    * contents of its messages, or only its `commitIndex`.
@@ -11,14 +11,18 @@ export interface NotChecked {
   readonly what: string;
 }
 
-export function notCheckedIn({ part, reports, unread = [] }: BuiltAdapter): NotChecked[] {
+export function listUncheckedRaftData({
+  part,
+  reports,
+  unread = [],
+}: BuiltLabAdapter): UncheckedRaftData[] {
   const stored = {
     A: 'votes',
     B: 'votes and the log',
     C: 'votes, the log and what persist() saves',
     D: 'votes, the log, what persist() saves and how snapshots trim the log',
   }[part];
-  const all: readonly NotChecked[] = [
+  const all: readonly UncheckedRaftData[] = [
     { code: 'status', what: 'terms and roles' },
     { code: 'writes', what: stored },
     { code: 'messages', what: 'what RPCs and replies say' },
@@ -30,8 +34,8 @@ export function notCheckedIn({ part, reports, unread = [] }: BuiltAdapter): NotC
 }
 
 /** The summary's "Not checked" sentence. Undefined if everything was checked. */
-export function notCheckedLine(
-  notChecked: readonly NotChecked[],
+export function notCheckedSummarySentence(
+  notChecked: readonly UncheckedRaftData[],
   unread: readonly string[],
 ): string | undefined {
   if (notChecked.length === 0) return undefined;

@@ -21,7 +21,8 @@ export interface RunProblem {
   /** The problem's level, evidence and signature, by which problems are grouped and ranked. */
   readonly symptom: Symptom;
   /**
-   * The broken rule as the course words it: a key of `TOPICS`, or else the simulator's rule code.
+   * The broken rule as the course words it: a key of `COURSE_RULES_BY_TOPIC`, or else the
+   * simulator's rule code.
    */
   readonly topic: string;
   /**
@@ -39,7 +40,7 @@ export interface RunProblem {
 }
 
 /** The `RunProblem.topic` for a run in which the adapter did not answer in time. */
-export const NO_ANSWER_TOPIC = 'no-answer';
+export const ADAPTER_TIMEOUT_TOPIC = 'no-answer';
 /** The `RunProblem.topic` for a failed assertion in a test of the suite. */
 export const SUITE_ASSERTION_TOPIC = 'suite-test';
 
@@ -62,7 +63,7 @@ export function failedSuiteAssertion(result: TestResult, { message }: Failure): 
  * The rule that fails if the statement `settle` never ends. `settle` delivers messages without
  * letting time pass, so it loops if a leader retries at once while its follower waits for a timer.
  */
-export const NEVER_SETTLES = 'endless-exchange';
+export const MESSAGE_LIVELOCK_RULE = 'endless-exchange';
 
 /** Marks a failure in which a server sends a leader's messages although it is not the leader. */
 const SENDER_NOT_LEADER_FACT = 'sender-does-not-lead';
@@ -75,7 +76,7 @@ function problemsOfFailure(result: TestResult, failure: Failure): RunProblem[] {
   const { finding, message, property, panic } = failure;
   const plain = { symptom: symptomOf(result), rule: undefined, message, wasTolerated: false };
   if (property === undefined || finding === undefined) {
-    const topic = verdict === 'stalled' ? NO_ANSWER_TOPIC : 'not-run';
+    const topic = verdict === 'stalled' ? ADAPTER_TIMEOUT_TOPIC : 'not-run';
     return [{ ...plain, key: topic, topic, level: 'error' }];
   }
   const { rule, facts } = finding;
@@ -86,9 +87,10 @@ function problemsOfFailure(result: TestResult, failure: Failure): RunProblem[] {
       ...(verdict === 'stalled' || facts.includes(SENDER_NOT_LEADER_FACT) ? facts : []),
       kind,
     ]) ?? rule;
-  const key = place === undefined ? topic : `${topic}_${slug(place.replace('.go', ''))}`;
+  const key = place === undefined ? topic : `${topic}_${slugify(place.replace('.go', ''))}`;
   const isMild =
-    rule === NEVER_SETTLES || (failure.evidence === 'convention' && !guardsSafety(rule));
+    rule === MESSAGE_LIVELOCK_RULE ||
+    (failure.evidence === 'convention' && !ruleGuardsSafety(rule));
   const level = isMild ? 'warning' : 'bug';
   return [{ ...plain, key, topic, level, rule, message: said, place }];
 }
@@ -121,12 +123,12 @@ function symptomOfWarning({ property, rule, evidence, message }: RuleWarning): S
   };
 }
 
-function guardsSafety(code: string): boolean {
+function ruleGuardsSafety(code: string): boolean {
   const rule = findRule(code);
   return rule?.evidence !== 'convention' || rule.guardsSafety === true;
 }
 
-function slug(text: string): string {
+function slugify(text: string): string {
   return (text.toLowerCase().match(/[a-z\d]+/g) ?? []).join('-').slice(0, 80);
 }
 
@@ -134,6 +136,6 @@ function slug(text: string): string {
  * Returns the part of a `RunProblem.key` that names the broken rule, without the location in the
  * student's code.
  */
-export function topicIn(key: string): string {
+export function topicOfProblemKey(key: string): string {
   return key.split('_')[0];
 }

@@ -16,34 +16,42 @@ interface GoroutinePause {
   isCut?: boolean;
 }
 
-const PAUSES_MAX = 2;
+const MAX_PAUSES_DESCRIBED = 2;
 
 /** The kinds of change to a server's state, in the order in which one usually leads to the next. */
-const CHANGE_KINDS = ['term', 'vote', 'truncate', 'append', 'commit', 'apply', 'snapshot'] as const;
-type ChangeKind = (typeof CHANGE_KINDS)[number];
+const STATE_CHANGE_KINDS = [
+  'term',
+  'vote',
+  'truncate',
+  'append',
+  'commit',
+  'apply',
+  'snapshot',
+] as const;
+type StateChangeKind = (typeof STATE_CHANGE_KINDS)[number];
 
-export const LOCKING_RULE =
+export const LOCKING_BUG_EXPLANATION =
   'Without the pause, this scenario passes. A real machine can pause a goroutine there too: state can change whenever ' +
   'the lock is free, and goroutines can overtake each other. That is no data race, so `go test -race` cannot report it.';
 
-/** Describes each of a run's last `PAUSES_MAX` goroutine pauses in one paragraph. */
+/** Describes each of a run's last `MAX_PAUSES_DESCRIBED` goroutine pauses in one paragraph. */
 export function pauseDescriptions(
   events: readonly TraceEvent[],
   wording: StudentWording,
 ): string[] {
-  return lastPauses(events).map((pause) => describePause(pause, events, wording));
+  return pausesToDescribe(events).map((pause) => describePause(pause, events, wording));
 }
 
 /** Returns the trace events that begin and end the goroutine pauses that the report describes. */
-export function pauseEvents(events: readonly TraceEvent[]): TraceEvent[] {
-  return lastPauses(events).flatMap(({ first, end }) => (end ? [first, end] : [first]));
+export function pauseStartAndEndEvents(events: readonly TraceEvent[]): TraceEvent[] {
+  return pausesToDescribe(events).flatMap(({ first, end }) => (end ? [first, end] : [first]));
 }
 
 /**
  * The timeline text for the start or end of a pause, after the server's name. Undefined for any
  * other event.
  */
-export function pauseText({ change }: TraceEvent): string | undefined {
+export function pauseTimelineText({ change }: TraceEvent): string | undefined {
   if (change?.kind === 'goroutine' && change.waits) return `pauses a goroutine at ${change.where}`;
   const isEnd =
     change?.kind === 'goroutine' ||
@@ -51,15 +59,15 @@ export function pauseText({ change }: TraceEvent): string | undefined {
   return isEnd ? 'ends the pause' : undefined;
 }
 
-function lastPauses(events: readonly TraceEvent[]): GoroutinePause[] {
-  const all = pausesIn(events).filter(({ isCut }) => isCut !== true);
+function pausesToDescribe(events: readonly TraceEvent[]): GoroutinePause[] {
+  const all = goroutinePausesIn(events).filter(({ isCut }) => isCut !== true);
   const telling = all.filter((pause) => changesDuringPause(pause, events).length > 0);
   return (telling.length > 0 ? telling : all)
     .sort((one, other) => (one.end?.i ?? events.length) - (other.end?.i ?? events.length))
-    .slice(-PAUSES_MAX);
+    .slice(-MAX_PAUSES_DESCRIBED);
 }
 
-function pausesIn(events: readonly TraceEvent[]): GoroutinePause[] {
+function goroutinePausesIn(events: readonly TraceEvent[]): GoroutinePause[] {
   const pauses: GoroutinePause[] = [];
   for (const event of events) {
     const { change, node } = event;
@@ -97,13 +105,13 @@ function describePause(
       ? `, for ${count === 1 ? '' : 'up to '}${wording.ms(end.tick - first.tick)}`
       : '';
   const changes = changesDuringPause(pause, events);
-  const deeds = end === undefined ? [] : actionsAfterPause(end, events, wording);
+  const deeds = end === undefined ? [] : describeActionsAfterPause(end, events, wording);
   return [
     `${who} of ${server} waited at ${where}${time}.`,
-    changes.length > 0 && `Meanwhile ${server} ${listed(changes)}.`,
+    changes.length > 0 && `Meanwhile ${server} ${joinPhrasesWithAnd(changes)}.`,
     end === undefined
       ? `At the failure, ${it} had not gone on yet.`
-      : `Then ${it} went on${deeds.length > 0 ? `, and ${server} ${listed(deeds)}` : ''}.`,
+      : `Then ${it} went on${deeds.length > 0 ? `, and ${server} ${joinPhrasesWithAnd(deeds)}` : ''}.`,
   ]
     .filter(Boolean)
     .join(' ');
@@ -118,7 +126,11 @@ function changesDuringPause(
   events: readonly TraceEvent[],
 ): string[] {
   const from = endOfAdapterCall(first, events);
-  return changesIn(events, first.node, ({ i }) => i >= from && i < (end?.i ?? Infinity));
+  return describeLastStateChanges(
+    events,
+    first.node,
+    ({ i }) => i >= from && i < (end?.i ?? Infinity),
+  );
 }
 
 /**
@@ -147,7 +159,7 @@ function beginsNextAdapterCall(
   return node === event.node && (isInput || tick !== event.tick);
 }
 
-function actionsAfterPause(
+function describeActionsAfterPause(
   end: TraceEvent,
   events: readonly TraceEvent[],
   wording: StudentWording,
@@ -161,29 +173,32 @@ function actionsAfterPause(
         ? `sent ${wording.sentence(message.kind)} with term ${message.term}`
         : [],
     );
-  return [...changesIn(events, end.node, isInside), ...sent.slice(0, 1)];
+  return [...describeLastStateChanges(events, end.node, isInside), ...sent.slice(0, 1)];
 }
 
 /** Describes a server's last change of each kind, among the events that `isInside` accepts. */
-function changesIn(
+function describeLastStateChanges(
   events: readonly TraceEvent[],
   server: number,
   isInside: (event: TraceEvent) => boolean,
 ): string[] {
-  const last = new Map<ChangeKind, string>();
+  const last = new Map<StateChangeKind, string>();
   let role = 'follower';
   for (const event of events) {
     if (event.node !== server) continue;
     const { change } = event;
     if (change?.kind === 'start') role = change.role;
     if (change?.kind === 'role') role = change.to;
-    const told = isInside(event) ? changeOf(event, role) : undefined;
+    const told = isInside(event) ? describeStateChange(event, role) : undefined;
     if (told !== undefined) last.set(...told);
   }
-  return CHANGE_KINDS.flatMap((sort) => last.get(sort) ?? []);
+  return STATE_CHANGE_KINDS.flatMap((sort) => last.get(sort) ?? []);
 }
 
-function changeOf({ change }: TraceEvent, role: string): readonly [ChangeKind, string] | undefined {
+function describeStateChange(
+  { change }: TraceEvent,
+  role: string,
+): readonly [StateChangeKind, string] | undefined {
   switch (change?.kind) {
     case 'term':
       return [
@@ -213,7 +228,7 @@ function changeOf({ change }: TraceEvent, role: string): readonly [ChangeKind, s
   }
 }
 
-function listed(items: readonly string[]): string {
+function joinPhrasesWithAnd(items: readonly string[]): string {
   return items.length < 2
     ? items.join('')
     : `${items.slice(0, -1).join(', ')} and ${items[items.length - 1]}`;

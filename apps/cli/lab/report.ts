@@ -1,6 +1,6 @@
 // The report of `whitewater lab`. The text is rendered from the same objects that `--json` prints.
 
-import { type Output, sentenceWidth, writeJson } from '../../system/host.ts';
+import { type CommandOutput, proseWrapWidth, writeJson } from '../../system/host.ts';
 import {
   counted,
   indented,
@@ -11,14 +11,14 @@ import {
   wrapped,
 } from '../../../sim/view/index.ts';
 import { textStylesFor } from '../paint.ts';
-import type { BuiltAdapter } from './build.ts';
-import { type NotChecked, notCheckedLine } from './not-checked.ts';
-import { type LabOptions, type Part, PARTS } from './options.ts';
+import type { BuiltLabAdapter } from './build.ts';
+import { type UncheckedRaftData, notCheckedSummarySentence } from './not-checked.ts';
+import { type LabOptions, type CoursePart, COURSE_PARTS } from './options.ts';
 import type { RunProblem } from './observations.ts';
 import type { FindingDescription } from './story.ts';
 
 export type LabReportItem =
-  | ({ readonly type: 'build'; readonly results: string } & BuiltAdapter)
+  | ({ readonly type: 'build'; readonly results: string } & BuiltLabAdapter)
   | {
       readonly type: 'saved';
       readonly fails: number;
@@ -31,10 +31,10 @@ export type LabReportItem =
       readonly undecided: readonly Readonly<Record<'id' | 'file' | 'reason', string>>[];
     }
   | { readonly type: 'fixed'; readonly id: string; readonly title: string }
-  | FindingItem
-  | Summary;
+  | FindingReportItem
+  | LabSummary;
 
-export interface FindingItem extends FindingDescription, Pick<RunProblem, 'level' | 'place'> {
+export interface FindingReportItem extends FindingDescription, Pick<RunProblem, 'level' | 'place'> {
   readonly type: 'finding';
   readonly id: string;
   /** The code of the simulator's rule that was violated. */
@@ -46,11 +46,11 @@ export interface FindingItem extends FindingDescription, Pick<RunProblem, 'level
   readonly commands: Readonly<Record<string, string>>;
 }
 
-export interface Summary {
+export interface LabSummary {
   readonly type: 'summary';
-  readonly part: Part;
+  readonly part: CoursePart;
   /** What could not be checked. Empty if all rules of the tested parts were checked. */
-  readonly notChecked: readonly NotChecked[];
+  readonly notChecked: readonly UncheckedRaftData[];
   /**
    * The variables of the Raft paper's Figures 2 and 13 that match no field of the student's Raft.
    */
@@ -68,20 +68,20 @@ export interface Summary {
   readonly status: number;
 }
 
-const PART_NAMES = { A: 'elections', B: 'log', C: 'persistence', D: 'snapshots' };
+const COURSE_PART_NAMES = { A: 'elections', B: 'log', C: 'persistence', D: 'snapshots' };
 /** How many bugs are reported in full. Without `--verbose`, the rest get a title and a command. */
-const FULL_REPORTS_MAX = 3;
-export const SCENARIO_LINES_MAX = 20;
+const MAX_BUGS_REPORTED_IN_FULL = 3;
+export const MAX_LAB_SCENARIO_LINES_SHOWN = 20;
 /** The longest line of the student's own log output that is shown, in characters. */
 const LOG_LINE_LENGTH_MAX = 160;
 
 export class LabReport {
-  private readonly out: Output;
+  private readonly out: CommandOutput;
   private readonly options: LabOptions;
   private readonly style: Style;
   private stories = 0;
 
-  constructor(out: Output, options: LabOptions) {
+  constructor(out: CommandOutput, options: LabOptions) {
     this.out = out;
     this.options = options;
     this.style = textStylesFor(out);
@@ -112,14 +112,14 @@ export class LabReport {
     }
   }
 
-  private buildLines(built: BuiltAdapter): string[] {
+  private buildLines(built: BuiltLabAdapter): string[] {
     const { raftFolder, part, parts, missing, notes, reports } = built;
     const unwritten =
       this.options.part === undefined ? parts.filter(({ written }) => !written) : [];
     const why = unwritten[0]?.why ? `, because ${unwritten[0].why}` : '';
-    const names = unwritten.map((one) => `${one.part} (${PART_NAMES[one.part]})`).join(', ');
+    const names = unwritten.map((one) => `${one.part} (${COURSE_PART_NAMES[one.part]})`).join(', ');
     const sentences = [
-      `Testing ${partsText(part)} in ${raftFolder === '.' ? 'this folder' : raftFolder}.`,
+      `Testing ${formatCoursePartRange(part)} in ${raftFolder === '.' ? 'this folder' : raftFolder}.`,
       ...(unwritten.length === 0
         ? []
         : [`Not tested yet: part${unwritten.length > 1 ? 's' : ''} ${names}${why}.`]),
@@ -138,7 +138,7 @@ export class LabReport {
     ];
   }
 
-  private findingLines(item: FindingItem): string[] {
+  private findingLines(item: FindingReportItem): string[] {
     const { style } = this;
     const { level, title, runs, wasSaved, happened, rule, commands } = item;
     const tags = [runs > 0 && counted(runs, 'run'), wasSaved && 'not fixed yet']
@@ -149,9 +149,9 @@ export class LabReport {
     const hasStory = !isMild && item.scenario.length + item.timeline.length > 0;
     if (hasStory) this.stories += 1;
     const isShort =
-      !this.options.verbose && (isMild || (hasStory && this.stories > FULL_REPORTS_MAX));
+      !this.options.verbose && (isMild || (hasStory && this.stories > MAX_BUGS_REPORTED_IN_FULL));
     const next = Object.entries(commands).map(([name, command]) => `${name.padEnd(6)} ${command}`);
-    const said = [...happened.map(sentenceOf), ...(rule === undefined ? [] : [rule])];
+    const said = [...happened.map(asCapitalizedSentence), ...(rule === undefined ? [] : [rule])];
     const stacks = (item.stacks ?? []).flatMap((stack) => [stack.title, ...indented(stack.frames)]);
     const blocks = isShort ? [] : [this.scenarioLines(item), this.timelineLines(item), stacks];
     return [
@@ -165,7 +165,7 @@ export class LabReport {
   }
 
   private scenarioLines({ scenario }: FindingDescription): string[] {
-    const shown = this.options.verbose ? scenario : scenario.slice(0, SCENARIO_LINES_MAX);
+    const shown = this.options.verbose ? scenario : scenario.slice(0, MAX_LAB_SCENARIO_LINES_SHOWN);
     const width = Math.min(44, Math.max(0, ...shown.map(({ line }) => line.length)));
     const more = scenario.length - shown.length;
     return [
@@ -189,18 +189,18 @@ export class LabReport {
     );
   }
 
-  private summaryLines(summary: Summary): string[] {
+  private summaryLines(summary: LabSummary): string[] {
     const { part, tests, runs, failed, bugs, warnings, stopped, milliseconds, results, status } =
       summary;
     const all = `${counted(tests, 'test')} and ${counted(runs, 'random run')}`;
     const mild = warnings === 0 ? '' : `, with ${counted(warnings, 'warning')}`;
     const time = `(${Math.round(milliseconds / 1000)} s)`;
-    const limits = notCheckedLine(summary.notChecked, summary.unread);
+    const limits = notCheckedSummarySentence(summary.notChecked, summary.unread);
     const passed =
       limits === undefined
-        ? this.style.good(`✓ Passed ${partsText(part)}: ${all}${mild} ${time}.`)
+        ? this.style.good(`✓ Passed ${formatCoursePartRange(part)}: ${all}${mild} ${time}.`)
         : this.style.remark(
-            `Passed what could be checked of ${partsText(part)}: ${all}${mild} ${time}.`,
+            `Passed what could be checked of ${formatCoursePartRange(part)}: ${all}${mild} ${time}.`,
           );
     const verdict =
       status === 0
@@ -210,7 +210,7 @@ export class LabReport {
           );
     const next =
       bugs > 0 && stopped !== 'interrupted' ? ' After a fix, type the same command again.' : '';
-    const isAbridged = !this.options.verbose && this.stories > FULL_REPORTS_MAX;
+    const isAbridged = !this.options.verbose && this.stories > MAX_BUGS_REPORTED_IN_FULL;
     return [
       ...(bugs + warnings > 0 || status !== 0 ? [''] : []),
       ...(stopped === 'interrupted' ? ['Interrupted.'] : []),
@@ -225,7 +225,7 @@ export class LabReport {
   private wrap(text: string, indent = 0): string[] {
     return text
       .split('\n')
-      .flatMap((line) => wrapped(printable(line), sentenceWidth(this.out) - indent));
+      .flatMap((line) => wrapped(printable(line), proseWrapWidth(this.out) - indent));
   }
 }
 
@@ -242,7 +242,7 @@ function savedFailuresLine({
   return `Repeated ${counted(fails + passes + unknown, 'saved failure')}: ${counts.filter(Boolean).join(', ')}.`;
 }
 
-function inferredFieldLines({ layout, timing, rpcs, inferred }: BuiltAdapter): string[] {
+function inferredFieldLines({ layout, timing, rpcs, inferred }: BuiltLabAdapter): string[] {
   const rows = [
     ['layout', layout],
     ['election timeout', `${timing.electionMinMs} to ${timing.electionMaxMs} ms`],
@@ -254,13 +254,15 @@ function inferredFieldLines({ layout, timing, rpcs, inferred }: BuiltAdapter): s
   return rows.map(([name, value]) => printable(`${name.padEnd(width)}  ${value}`));
 }
 
-function partsText(last: Part): string {
-  return last === 'A' ? 'part A' : `parts A ${PARTS.indexOf(last) === 1 ? 'and' : 'to'} ${last}`;
+function formatCoursePartRange(last: CoursePart): string {
+  return last === 'A'
+    ? 'part A'
+    : `parts A ${COURSE_PARTS.indexOf(last) === 1 ? 'and' : 'to'} ${last}`;
 }
 
 /**
  * Capitalizes a text, and ends it with a full stop. Names such as n0 and applyCh keep their case.
  */
-function sentenceOf(text: string): string {
+function asCapitalizedSentence(text: string): string {
   return `${text.replace(/^[a-z](?=[a-z]* )/, (letter) => letter.toUpperCase()).replace(/\.$/, '')}.`;
 }

@@ -6,9 +6,9 @@ import { dirname, join, relative, resolve } from 'node:path';
 import { quoted } from '../../../dsl/index.ts';
 import { commandName } from '../../../sim/view/index.ts';
 import { UsageError } from '../../system/exit.ts';
-import { FailureFolder, stemOf } from '../../system/failures/folder.ts';
-import { type Remarks, withRemarks } from '../../system/failures/remarks.ts';
-import { withSlashes } from '../../system/files/port.ts';
+import { FailureFolder, bugFileStemOf } from '../../system/failures/folder.ts';
+import { type ScenarioFooter, withScenarioFooter } from '../../system/failures/remarks.ts';
+import { withForwardSlashes } from '../../system/files/port.ts';
 
 export class LabResultsFolder {
   readonly path: string;
@@ -35,7 +35,7 @@ export class LabResultsFolder {
   /** A path for reports: relative to the current folder, if that is shorter. */
   shown(path: string): string {
     const short = relative(this.current, path) || '.';
-    return withSlashes(short.length < path.length ? short : path);
+    return withForwardSlashes(short.length < path.length ? short : path);
   }
 
   /**
@@ -48,7 +48,7 @@ export class LabResultsFolder {
 
   /** The ids of the saved failures. */
   keys(): string[] {
-    return this.failures.scenarios().map(stemOf);
+    return this.failures.scenarios().map(bugFileStemOf);
   }
 
   fileOf(key: string): string {
@@ -59,12 +59,12 @@ export class LabResultsFolder {
    * Saves a failure's scenario with `title` as its test name, replacing the simulator's test name
    * and most comments. Returns the reason if the file could not be saved.
    */
-  save(key: string, title: string, text: string, remarks: Remarks): string | undefined {
+  save(key: string, title: string, text: string, remarks: ScenarioFooter): string | undefined {
     const lines = text
       .replace(/^(#(?! Failed on | It (may )?needs? this seed)|test ").*\n/gm, '')
       .replace(/^(edition \S+).*/m, (_, edition: string) => `${edition}\ntest ${quoted(title)}`);
     const { folder, name } = this.placeFor(key);
-    return folder.save(name, withRemarks(lines, remarks));
+    return folder.save(name, withScenarioFooter(lines, remarks));
   }
 
   /** The file that `save` writes. */

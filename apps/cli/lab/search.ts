@@ -25,34 +25,40 @@ import {
 import { type Engine, loadEngine, type RunningTest } from '../../system/engine-loader.ts';
 import { runToEnd } from '../../system/execute.ts';
 import { withPauseMoved } from '../../system/failures/places.ts';
-import { type RuleId, whyOff } from '../../system/failures/recheck-run.ts';
-import { type Recheck, recheck } from '../../system/failures/recheck.ts';
-import { needsSeed, remarksIn, ruleIn } from '../../system/failures/remarks.ts';
-import { statementsIn } from '../../system/failures/statements.ts';
+import { type RuleId, whyRuleCannotFail } from '../../system/failures/recheck-run.ts';
+import { type RecheckVerdict, recheckBug } from '../../system/failures/recheck.ts';
+import { hasSeedLine, parseScenarioFooter, ruleOfBugKey } from '../../system/failures/remarks.ts';
+import { countStatements } from '../../system/failures/statements.ts';
 import { collectFiles } from '../../system/files/collect.ts';
-import { yieldToEventLoop, type Host } from '../../system/host.ts';
-import type { Progress } from '../../system/progress.ts';
+import { yieldToEventLoop, type CommandHost } from '../../system/host.ts';
+import type { ProgressDisplay } from '../../system/progress.ts';
 import { packageRoot } from '../../system/version.ts';
 import { loadFile } from '../run/load.ts';
-import { isInSuite, placeOf } from '../suite/score.ts';
-import { EXTRA_SCENARIOS } from './drills.ts';
-import { type Bug, type ExampleRun, type BugGroup, bugGroupsOf, withExample } from './found.ts';
-import { SCENARIO_LINES_MAX } from './report.ts';
+import { isInSuite, suiteTopicAndFileOf } from '../suite/score.ts';
+import { EXTRA_LAB_SCENARIOS } from './drills.ts';
+import {
+  type LabBug,
+  type ExampleRun,
+  type FindingExamples,
+  groupBugsIntoFindings,
+  withExampleRunAdded,
+} from './found.ts';
+import { MAX_LAB_SCENARIO_LINES_SHOWN } from './report.ts';
 import {
   failedSuiteAssertion,
-  NEVER_SETTLES,
+  MESSAGE_LIVELOCK_RULE,
   problemsInRun,
-  NO_ANSWER_TOPIC,
+  ADAPTER_TIMEOUT_TOPIC,
 } from './observations.ts';
 
-export interface LabTools {
+export interface LabRunContext {
   readonly engine: Engine;
   readonly raft: RaftFactory;
-  readonly host: Host;
-  readonly progress: Progress;
+  readonly host: CommandHost;
+  readonly progress: ProgressDisplay;
 }
 
-interface RecordedRun {
+interface RunWithScenarioText {
   readonly run: RunningTest;
   /** Returns a scenario that reproduces the run. Call it after the run has ended. */
   readonly text: () => string;
@@ -62,30 +68,30 @@ interface RecordedRun {
  * The kinds of statement that only assert. They are dropped when a run is saved as a scenario: they
  * do not affect the run, and outside the suite a failed assertion would end the run early.
  */
-const CHECK_STATEMENTS = ['check', 'always', 'never', 'show'];
+const ASSERTION_STATEMENT_KINDS = ['check', 'always', 'never', 'show'];
 
 export class LabSearch {
   /** The numbers of tests and of random runs so far, and how many of both showed a bug. */
   readonly counts = { tests: 0, runs: 0, failed: 0 };
   /** Totals over all runs, from which the budget for shrinking is computed. */
   readonly searched = { runs: 0, failed: 0, ticks: 0 };
-  private readonly tools: LabTools;
-  private bugs: Bug[] = [];
+  private readonly tools: LabRunContext;
+  private bugs: LabBug[] = [];
   private examples = 0;
 
-  constructor(tools: LabTools) {
+  constructor(tools: LabRunContext) {
     this.tools = tools;
   }
 
   /** The findings so far, in report order. */
-  get found(): BugGroup[] {
-    return bugGroupsOf(this.bugs, this.counts.tests + this.counts.runs);
+  get found(): FindingExamples[] {
+    return groupBugsIntoFindings(this.bugs, this.counts.tests + this.counts.runs);
   }
 
   /** Whether a run has hung. The search then stops, because every further run could hang too. */
   get isStuck(): boolean {
     return this.bugs.some(({ first }) =>
-      [NO_ANSWER_TOPIC, 'endless-loop'].includes(first.observation.topic),
+      [ADAPTER_TIMEOUT_TOPIC, 'endless-loop'].includes(first.observation.topic),
     );
   }
 
@@ -102,17 +108,17 @@ export class LabSearch {
     text: string,
     topic: string,
     runs: number,
-  ): Promise<Recheck<TestCase>> {
+  ): Promise<RecheckVerdict<TestCase>> {
     const { raft, host } = this.tools;
-    const { key, rate } = remarksIn(text);
+    const { key, rate } = parseScenarioFooter(text);
     const sameIn = (result: TestResult) => problemsInRun(result).find((one) => one.topic === topic);
-    let scenario = { text, isSmall: isShrunk(text) };
-    const answer = await recheck({
-      rule: key === undefined ? ruleOfTopic(topic, raft.about) : ruleIn(key),
+    let scenario = { text, isSmall: isShrunkEnough(text) };
+    const answer = await recheckBug({
+      rule: key === undefined ? ruleToRecheckForTopic(topic, raft.about) : ruleOfBugKey(key),
       // `lab` also reports rules that only warn, so all rules count here.
       checks: { implementation: raft.about, failOn: 'convention', waive: saved.waive },
       scenarios: [saved],
-      needsSeed: () => needsSeed(text),
+      needsSeed: () => hasSeedLine(text),
       textOf: () => text,
       run: async (_, seed, move) => {
         const own = move ? parseFile(saved.file, withPauseMoved(text, move)).tests[0] : saved;
@@ -120,12 +126,16 @@ export class LabSearch {
         const test = seed === undefined ? own : { ...own, seed: null };
         const run = this.start(test, seed ?? '1', true);
         const result = await this.finish(run);
-        if (seed !== undefined || move) scenario = { text: planOf(test, run), isSmall: false };
+        if (seed !== undefined || move)
+          scenario = { text: recordedScenarioText(test, run), isSmall: false };
         return result ?? 'the command was interrupted';
       },
       shows: (result) => sameIn(result) !== undefined,
       isMetElsewhere: false,
-      search: { runs, rate: rate?.options === rateSearchLabel(raft.about) ? rate : undefined },
+      search: {
+        runs,
+        rate: rate?.options === searchLabelForFailureRate(raft.about) ? rate : undefined,
+      },
       signal: host.interrupted,
     });
     const result = answer.answer === 'still-fails' ? answer.shown?.result : undefined;
@@ -160,11 +170,11 @@ export class LabSearch {
    * is rerun without the failed statement, to see whether the cluster recovers.
    */
   private async countTest(test: TestCase, run: TestRun, result: TestResult): Promise<void> {
-    const inSuite = `${placeOf(test, this.tools.host.folder).scenario}:${test.line}`;
+    const inSuite = `${suiteTopicAndFileOf(test, this.tools.host.folder).scenario}:${test.line}`;
     const { failure, verdict } = result;
     if (verdict !== 'failed' || failure === undefined)
-      return this.count(result, () => planOf(test, run), inSuite);
-    const text = planOf(test, run, failure.span.line);
+      return this.count(result, () => recordedScenarioText(test, run), inSuite);
+    const text = recordedScenarioText(test, run, failure.span.line);
     const before = this.counts.failed;
     await this.countPlan(text, inSuite);
     const isForOneDesign = test.cluster.options.some(
@@ -182,14 +192,14 @@ export class LabSearch {
   }
 
   async runExtraScenarios(seed: string): Promise<void> {
-    const tests = EXTRA_SCENARIOS.flatMap((text) => parseFile('drill.raft', text).tests);
+    const tests = EXTRA_LAB_SCENARIOS.flatMap((text) => parseFile('drill.raft', text).tests);
     for (const test of tests.filter((one) => this.canRun(one))) {
       if (this.hasStopped) return;
       const run = this.start(test, seed, true);
       const result = await this.finish(run);
       if (result === undefined || result.verdict === 'skipped') continue;
       this.counts.tests += 1;
-      await this.count(result, () => planOf(test, run));
+      await this.count(result, () => recordedScenarioText(test, run));
     }
   }
 
@@ -212,20 +222,20 @@ export class LabSearch {
     }
   }
 
-  private fuzzRun(seed: string, index: number): RecordedRun {
+  private fuzzRun(seed: string, index: number): RunWithScenarioText {
     const { raft } = this.tools;
     const spec = { seed: `${seed}.${index}`, overrides: {}, edition: NEWEST_EDITION };
     const run = new RandomRun({ ...spec, profile: 'everything' }, { raft, failOn: 'act' });
     return { run, text: () => run.planText() };
   }
 
-  private pauseRun(seed: string, index: number): RecordedRun {
+  private pauseRun(seed: string, index: number): RunWithScenarioText {
     const [test] = parseFile(
       'pauses.raft',
       pauseScenario(seed, index, this.tools.raft.about),
     ).tests;
     const run = this.start(test, seed);
-    return { run, text: () => planOf(test, run) };
+    return { run, text: () => recordedScenarioText(test, run) };
   }
 
   /** Whether a test needs only the course's fault model and the parts that are tested. */
@@ -266,12 +276,15 @@ export class LabSearch {
     const text = textOf();
     for (const observation of observations) this.keep({ observation, result, text, inSuite }, 1);
     if (observations.some(({ level }) => level === 'bug')) this.counts.failed += 1;
-    else if (observations.some(({ rule }) => rule === NEVER_SETTLES) && /^settle\b/m.test(text))
+    else if (
+      observations.some(({ rule }) => rule === MESSAGE_LIVELOCK_RULE) &&
+      /^settle\b/m.test(text)
+    )
       await this.countPlan(text.replace(/^settle\b.*/gm, 'tick 4'), inSuite);
   }
 
   private keep(given: Omit<ExampleRun, 'index'>, runs: number): void {
-    this.bugs = withExample(this.bugs, { ...given, index: (this.examples += 1) }, runs);
+    this.bugs = withExampleRunAdded(this.bugs, { ...given, index: (this.examples += 1) }, runs);
   }
 }
 
@@ -279,7 +292,7 @@ export class LabSearch {
  * Returns a label for the search settings under which a bug's failure rate was measured. Rates are
  * comparable only if their labels are equal. The adapter's version names the tested course parts.
  */
-export function rateSearchLabel({ version }: Implementation): string {
+export function searchLabelForFailureRate({ version }: Implementation): string {
   return `lab, ${version}, edition ${NEWEST_EDITION}`;
 }
 
@@ -287,9 +300,11 @@ export function rateSearchLabel({ version }: Implementation): string {
  * Whether a saved scenario is shrunk enough to stay as it is. Otherwise it is shrunk further, or
  * replaced by a shorter run of the search.
  */
-export function isShrunk(text: string): boolean {
-  const { unfinished } = remarksIn(text);
-  return unfinished === 'cut' ? statementsIn(text) <= SCENARIO_LINES_MAX : unfinished === undefined;
+export function isShrunkEnough(text: string): boolean {
+  const { unfinished } = parseScenarioFooter(text);
+  return unfinished === 'cut'
+    ? countStatements(text) <= MAX_LAB_SCENARIO_LINES_SHOWN
+    : unfinished === undefined;
 }
 
 /**
@@ -297,21 +312,26 @@ export function isShrunk(text: string): boolean {
  * the course's rule (`topic`). If the adapter reports too little to check one of the matching
  * rules, that rule is returned, so that a passing run is not mistaken for a fix.
  */
-function ruleOfTopic(topic: string, implementation: Implementation): RuleId {
+function ruleToRecheckForTopic(topic: string, implementation: Implementation): RuleId {
   const codes = topic in LAB_TOPIC_CODES ? LAB_TOPIC_CODES[topic] : [topic];
   const rules = codes
     .flatMap((code) => findRule(code) ?? [])
     .map(({ property, code }) => ({ property, rule: code }));
   const isBlind = ADAPTER_REPORTS.some((report) => implementation.reports?.has(report) === false);
   const off = isBlind
-    ? rules.find((rule) => whyOff(rule, { implementation, failOn: 'convention' }))
+    ? rules.find((rule) => whyRuleCannotFail(rule, { implementation, failOn: 'convention' }))
     : undefined;
   return off ?? { property: rules.at(0)?.property ?? 'convergence', rule: '' };
 }
 
-function planOf(test: TestCase, { recording }: TestRun, withoutLine?: number): string {
+function recordedScenarioText(
+  test: TestCase,
+  { recording }: TestRun,
+  withoutLine?: number,
+): string {
   const statements = recording.statements.filter(
-    ({ action, span }) => !CHECK_STATEMENTS.includes(action.kind) && span.line !== withoutLine,
+    ({ action, span }) =>
+      !ASSERTION_STATEMENT_KINDS.includes(action.kind) && span.line !== withoutLine,
   );
   return recordingText(test, { ...recording, statements });
 }

@@ -4,12 +4,12 @@
 import { printStatements, type TestCase } from '../../../dsl/index.ts';
 import { findRule, labTopicOf } from '../../../sim/index.ts';
 import { stacksOf } from '../../../sim/view/index.ts';
-import type { BuiltAdapter } from './build.ts';
+import type { BuiltLabAdapter } from './build.ts';
 import type { LabFinding } from './finding.ts';
-import { LOCKING_RULE, pauseDescriptions } from './pauses.ts';
-import { SUITE_ASSERTION_TOPIC, NO_ANSWER_TOPIC, topicIn } from './observations.ts';
-import { type TimelineEntry, timelineOf } from './timeline.ts';
-import { TOPICS } from './topics.ts';
+import { LOCKING_BUG_EXPLANATION, pauseDescriptions } from './pauses.ts';
+import { SUITE_ASSERTION_TOPIC, ADAPTER_TIMEOUT_TOPIC, topicOfProblemKey } from './observations.ts';
+import { type TimelineEntry, buildFailureTimeline } from './timeline.ts';
+import { COURSE_RULES_BY_TOPIC } from './topics.ts';
 import { StudentWording } from './wording.ts';
 
 export interface FindingDescription {
@@ -26,16 +26,16 @@ export interface FindingDescription {
   readonly stacks?: readonly { readonly title: string; readonly frames: readonly string[] }[];
 }
 
-const OTHER_TITLES: Readonly<Record<string, string>> = {
-  [NO_ANSWER_TOPIC]: 'The adapter did not answer in time',
+const NON_RULE_FINDING_TITLES: Readonly<Record<string, string>> = {
+  [ADAPTER_TIMEOUT_TOPIC]: 'The adapter did not answer in time',
   'not-run': 'Whitewater could not run a scenario',
   [SUITE_ASSERTION_TOPIC]: 'A test of the suite fails',
 };
 
-export function titleOf(key: string): string {
-  const topic = topicIn(key);
-  if (topic in TOPICS) return TOPICS[topic].title;
-  return OTHER_TITLES[topic] ?? `The rule ${topic} is broken`;
+export function findingTitleOf(key: string): string {
+  const topic = topicOfProblemKey(key);
+  if (topic in COURSE_RULES_BY_TOPIC) return COURSE_RULES_BY_TOPIC[topic].title;
+  return NON_RULE_FINDING_TITLES[topic] ?? `The rule ${topic} is broken`;
 }
 
 /**
@@ -44,7 +44,7 @@ export function titleOf(key: string): string {
  */
 export function describeFinding(
   finding: LabFinding,
-  built: BuiltAdapter,
+  built: BuiltLabAdapter,
   most: number,
 ): FindingDescription {
   const { key, topic, place, scenario, result, hiddenBy } = finding;
@@ -59,26 +59,28 @@ export function describeFinding(
     }),
   );
   return {
-    title: `${titleOf(key)}${place === undefined ? '' : ` (${place})`}`,
+    title: `${findingTitleOf(key)}${place === undefined ? '' : ` (${place})`}`,
     happened: [
-      ...whatHappened(finding, wording),
+      ...describeWhatHappened(finding, wording),
       ...pauseDescriptions(result.failure?.events ?? [], wording),
-      ...(finding.needsPause === true ? [LOCKING_RULE] : []),
+      ...(finding.needsPause === true ? [LOCKING_BUG_EXPLANATION] : []),
       ...(hiddenBy === undefined
         ? []
-        : [`It has no scenario, because “${titleOf(hiddenBy)}” comes first in the same run`]),
+        : [
+            `It has no scenario, because “${findingTitleOf(hiddenBy)}” comes first in the same run`,
+          ]),
     ],
     rule:
-      topic in TOPICS
-        ? TOPICS[topic].rule
+      topic in COURSE_RULES_BY_TOPIC
+        ? COURSE_RULES_BY_TOPIC[topic].rule
         : general && wording.sentence(`${general.says} (${general.source})`),
-    scenario: scenario === undefined ? [] : linesOf(scenario.test, wording),
-    timeline: timelineOf(result, wording, most),
+    scenario: scenario === undefined ? [] : annotatedScenarioLines(scenario.test, wording),
+    timeline: buildFailureTimeline(result, wording, most),
     ...(stacks.length > 0 && { stacks }),
   };
 }
 
-function whatHappened(
+function describeWhatHappened(
   { message, result, rule, topic, wasTolerated }: LabFinding,
   wording: StudentWording,
 ): string[] {
@@ -96,10 +98,10 @@ function whatHappened(
   return [`${message}: ${observed}`, ...details].map((text) => wording.sentence(text));
 }
 
-const LOGS_REMARK = 'the terms of the entries that each server has saved';
-const REPEAT_REMARK = 'the bug needs luck, so this tries again until it shows';
+const INITIAL_LOGS_COMMENT = 'the terms of the entries that each server has saved';
+const REPEAT_BLOCK_COMMENT = 'the bug needs luck, so this tries again until it shows';
 
-function linesOf(
+function annotatedScenarioLines(
   { cluster, clusterSpan, statements }: TestCase,
   wording: StudentWording,
 ): FindingDescription['scenario'] {
@@ -110,12 +112,13 @@ function linesOf(
     if (action !== cluster && lines.length > 1)
       return lines.map((line, at) => ({
         line,
-        remark: at === 0 && action.kind === 'repeat' ? REPEAT_REMARK : '',
+        remark: at === 0 && action.kind === 'repeat' ? REPEAT_BLOCK_COMMENT : '',
       }));
     const line = lines.join('; ');
     return {
       line,
-      remark: action === cluster ? (hasLogs ? LOGS_REMARK : '') : wording.remarkOn(action, line),
+      remark:
+        action === cluster ? (hasLogs ? INITIAL_LOGS_COMMENT : '') : wording.remarkOn(action, line),
     };
   });
 }

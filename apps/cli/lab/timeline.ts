@@ -10,7 +10,7 @@ import {
   type TraceEvent,
   WORLD,
 } from '../../../sim/index.ts';
-import { pauseEvents, pauseText } from './pauses.ts';
+import { pauseStartAndEndEvents, pauseTimelineText } from './pauses.ts';
 import type { StudentWording } from './wording.ts';
 
 export interface TimelineEntry {
@@ -20,13 +20,13 @@ export interface TimelineEntry {
   readonly isPrinted: boolean;
 }
 
-const RECOVERY = '— faults end, and the final recovery begins —';
+const FINAL_RECOVERY_LABEL = '— faults end, and the final recovery begins —';
 
 /**
  * Builds the timeline of a failed run. It has about `most` key events, such as elections and
  * crashes, and as many lines that the student's code printed.
  */
-export function timelineOf(
+export function buildFailureTimeline(
   { failure, verdict, ticks }: TestResult,
   wording: StudentWording,
   most: number,
@@ -38,7 +38,9 @@ export function timelineOf(
   const milestones = firstEventPerKey(events, (event) => {
     const { change } = event;
     // Followers repeat each commit of their leader, so only the first commit of an index is kept.
-    return change?.kind === 'commit' ? `commit ${change.to}` : milestoneText(event) && `${event.i}`;
+    return change?.kind === 'commit'
+      ? `commit ${change.to}`
+      : describeKeyEvent(event) && `${event.i}`;
   });
   // Drop repeated lines, because a stalled cluster prints the same ones again and again while its
   // clients keep trying.
@@ -48,23 +50,25 @@ export function timelineOf(
   );
   const rpcs = isStall ? repeatedRpcExchange(events) : lastRpcExchange(events, end);
   const shown = [
-    ...withoutRetries(milestones).slice(-most),
-    ...lastLogLinesPerServer(printed, serversOf(failure, rpcs), most),
+    ...withoutConsecutiveAppends(milestones).slice(-most),
+    ...lastLogLinesPerServer(printed, serversInvolvedInFailure(failure, rpcs), most),
     ...rpcs,
     ...events.filter(({ kind }) => kind === 'phase').slice(-1),
-    ...pauseEvents(events),
+    ...pauseStartAndEndEvents(events),
   ];
   const moments = shown
     .sort((one, other) => one.i - other.i)
     .map((event) => {
       const time = wording.ms(event.tick);
-      if (event.kind === 'phase') return { time, text: RECOVERY, isPrinted: false };
+      if (event.kind === 'phase') return { time, text: FINAL_RECOVERY_LABEL, isPrinted: false };
       const isPrinted = event.said === 'log';
       const deed = isPrinted
-        ? printedText(event)
-        : isRecoverAloneCrash(event, events)
+        ? describeStudentLogLine(event)
+        : isCrashFromMajorityCheck(event, events)
           ? 'is cut off for good'
-          : (pauseText(event) ?? milestoneText(event) ?? rpcText(event, wording));
+          : (pauseTimelineText(event) ??
+            describeKeyEvent(event) ??
+            describeRpcEvent(event, wording));
       const again = isStall && event === rpcs.at(-1) ? ' (as before, again and again)' : '';
       return {
         time,
@@ -77,14 +81,17 @@ export function timelineOf(
   return [...moments, { time: wording.ms(end), text, isPrinted: false }];
 }
 
-function printedText({ text }: TraceEvent): string {
+function describeStudentLogLine({ text }: TraceEvent): string {
   return text === LINES_LEFT_OUT
     ? 'prints so much that lines are left out here'
     : `prints: ${text}`;
 }
 
 /** The servers that a failure is about. Empty if it is about the whole cluster. */
-function serversOf({ panic, about, events }: Failure, rpcs: readonly TraceEvent[]): number[] {
+function serversInvolvedInFailure(
+  { panic, about, events }: Failure,
+  rpcs: readonly TraceEvent[],
+): number[] {
   if (panic !== undefined) return [panic.node];
   const violations = events.filter(({ kind }) => kind === 'violation');
   const named = [...violations.map(({ node }) => node), ...(about?.nodes ?? [])].filter(
@@ -119,13 +126,13 @@ function firstEventPerKey(
 }
 
 /** Keeps only the first of consecutive appends, which come from repeated calls of Start(). */
-function withoutRetries(milestones: readonly TraceEvent[]): TraceEvent[] {
+function withoutConsecutiveAppends(milestones: readonly TraceEvent[]): TraceEvent[] {
   return milestones.filter(
     ({ kind }, at) => kind !== 'append' || milestones[at - 1]?.kind !== 'append',
   );
 }
 
-function milestoneText({ change, tick }: TraceEvent): string | undefined {
+function describeKeyEvent({ change, tick }: TraceEvent): string | undefined {
   switch (change?.kind) {
     case 'role':
       return change.to === 'leader' ? `becomes leader of term ${change.term}` : undefined;
@@ -157,7 +164,7 @@ function milestoneText({ change, tick }: TraceEvent): string | undefined {
  * Whether a crash event comes from `check … recover alone`, which tests that a majority recovers
  * without the other servers. The check crashes those servers, but the timeline calls them cut off.
  */
-function isRecoverAloneCrash(
+function isCrashFromMajorityCheck(
   { change, line, tick }: TraceEvent,
   events: readonly TraceEvent[],
 ): boolean {
@@ -202,7 +209,7 @@ function isRejectionOrSnapshotReply(packet: Packet): boolean {
   return packet.kind === 'vote-response' ? !packet.granted : packet.kind === 'snapshot-response';
 }
 
-function rpcText({ kind, message }: TraceEvent, wording: StudentWording): string {
+function describeRpcEvent({ kind, message }: TraceEvent, wording: StudentWording): string {
   if (message === null || !('term' in message)) return '';
   const what = wording.sentence(message.kind);
   const how =

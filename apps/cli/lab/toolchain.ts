@@ -3,29 +3,29 @@
 
 import { printable } from '../../../sim/view/index.ts';
 import { UsageError } from '../../system/exit.ts';
-import type { Host } from '../../system/host.ts';
-import { buildErrorOf } from './build.ts';
-import { type GoCommand, NO_GO, runGo } from './go.ts';
-import { GO_MINOR_MIN, GO_RANGE } from './options.ts';
+import type { CommandHost } from '../../system/host.ts';
+import { errorForBuildFailure } from './build.ts';
+import { type GoCommand, GO_NOT_FOUND_MESSAGE, runGo } from './go.ts';
+import { MIN_INSTALLED_GO_MINOR, SUPPORTED_GO_RANGE_TEXT } from './options.ts';
 
 /** The output of `simgo toolchain -json`; see adapters/go/goroutines/simgo/offer.go. */
 type SimgoToolchainAnswer =
   | { readonly program: string; readonly root: string; readonly note: string }
   | { readonly problem: string; readonly offer?: string };
 
-const INSTALL_GO_HINT = `get Go ${GO_RANGE} from https://go.dev/dl, and put its bin folder first on your PATH; your go.mod can stay as it is`;
+const INSTALL_GO_HINT = `get Go ${SUPPORTED_GO_RANGE_TEXT} from https://go.dev/dl, and put its bin folder first on your PATH; your go.mod can stay as it is`;
 
 /**
  * Finds a supported Go. Calls `onOffer` before it asks or downloads, and throws a `UsageError` if
  * no Go works.
  */
-export async function chooseGo(
+export async function chooseGoToolchain(
   mayDownload: boolean,
-  host: Host,
+  host: CommandHost,
   onOffer: () => void,
 ): Promise<GoCommand> {
-  const installed = await installedGo(host.interrupted);
-  let answer = await askSimgo(installed, [], host.interrupted);
+  const installed = await findInstalledGo(host.interrupted);
+  let answer = await runSimgoToolchain(installed, [], host.interrupted);
   if ('problem' in answer && answer.offer !== undefined) {
     const { problem, offer } = answer;
     const download = `download ${offer} into your cache folder`;
@@ -36,7 +36,7 @@ export async function chooseGo(
       throw new UsageError(`lab needs another Go: ${problem}`, ...hints);
     }
     host.err.write(`Downloading ${offer}. With the first build, this can take a few minutes.\n`);
-    answer = await askSimgo(installed, ['-download'], host.interrupted);
+    answer = await runSimgoToolchain(installed, ['-download'], host.interrupted);
   }
   if ('problem' in answer) {
     const [first, ...more] = answer.problem.split(/\s*\n\s*/);
@@ -48,25 +48,30 @@ export async function chooseGo(
   return { program: answer.program, settings: { GOROOT: answer.root } };
 }
 
-async function installedGo(signal: AbortSignal): Promise<GoCommand> {
+async function findInstalledGo(signal: AbortSignal): Promise<GoCommand> {
   const { stdout, problem } = await runGo({ program: 'go' }, ['version'], signal);
   const version = /\bgo1\.(\d+)\S*/.exec(stdout);
   const minor = Number(version?.[1]);
-  if (minor > GO_MINOR_MIN) return { program: 'go' };
+  if (minor > MIN_INSTALLED_GO_MINOR) return { program: 'go' };
   // Go 1.21 rejects the kit's go.mod, so turn modules off; simgo needs none.
-  if (minor === GO_MINOR_MIN) return { program: 'go', settings: { GO111MODULE: 'off' } };
+  if (minor === MIN_INSTALLED_GO_MINOR) return { program: 'go', settings: { GO111MODULE: 'off' } };
   const but =
-    problem === NO_GO ? problem : `\`go version\` says ${version?.[0] ?? 'no version number'}`;
-  throw new UsageError(`lab needs Go 1.${GO_MINOR_MIN} or newer, but ${but}`, INSTALL_GO_HINT);
+    problem === GO_NOT_FOUND_MESSAGE
+      ? problem
+      : `\`go version\` says ${version?.[0] ?? 'no version number'}`;
+  throw new UsageError(
+    `lab needs Go 1.${MIN_INSTALLED_GO_MINOR} or newer, but ${but}`,
+    INSTALL_GO_HINT,
+  );
 }
 
-async function askSimgo(
+async function runSimgoToolchain(
   go: GoCommand,
   flags: readonly string[],
   signal: AbortSignal,
 ): Promise<SimgoToolchainAnswer> {
   const words = ['run', '-trimpath', './goroutines/simgo', 'toolchain', '-json', ...flags];
   const { stdout, problem } = await runGo(go, words, signal);
-  if (problem !== undefined) throw buildErrorOf({ kind: 'builder', message: problem });
+  if (problem !== undefined) throw errorForBuildFailure({ kind: 'builder', message: problem });
   return JSON.parse(stdout) as SimgoToolchainAnswer;
 }

@@ -1,15 +1,15 @@
 // The topics under which `lab` reports bugs. A topic is a rule of Raft in the words of the paper's
 // Figures 2 and 13, with a title. Its text says what must be true, and never how to implement it.
 
-export interface Topic {
+export interface CourseRuleText {
   readonly title: string;
   /** The rule that is broken, with its place in the paper or the course. */
   readonly rule: string;
 }
 
-const AFTER_FAULTS = 'After all faults have ended';
+const AFTER_FAULTS_PHRASE = 'After all faults have ended';
 
-export const TOPICS: Readonly<Record<string, Topic>> = {
+export const COURSE_RULES_BY_TOPIC: Readonly<Record<string, CourseRuleText>> = {
   'different-commands': {
     title: 'Servers apply different commands',
     rule: 'Figure 3, State Machine Safety: no two servers apply different commands at one index. Figure 2, All Servers: a server applies only entries up to its commitIndex.',
@@ -72,15 +72,15 @@ export const TOPICS: Readonly<Record<string, Topic>> = {
   },
   'no-leader': {
     title: 'No leader is elected, or none lasts',
-    rule: `Figure 2, Followers and Candidates: a server that hears no leader for its random election timeout starts an election. ${AFTER_FAULTS}, one must win and stay leader.`,
+    rule: `Figure 2, Followers and Candidates: a server that hears no leader for its random election timeout starts an election. ${AFTER_FAULTS_PHRASE}, one must win and stay leader.`,
   },
   'no-commit': {
     title: 'A new command is never committed',
-    rule: `Figure 2, Leaders: an entry of the current term is committed once a majority has it. ${AFTER_FAULTS}, that must happen to a new command.`,
+    rule: `Figure 2, Leaders: an entry of the current term is committed once a majority has it. ${AFTER_FAULTS_PHRASE}, that must happen to a new command.`,
   },
   'follower-behind': {
     title: 'A follower never catches up',
-    rule: `Figure 2, Leaders: a follower is sent all entries from its nextIndex on. AppendEntries, step 5: it learns the commitIndex. ${AFTER_FAULTS}, every server must apply what is committed, and then a new command.`,
+    rule: `Figure 2, Leaders: a follower is sent all entries from its nextIndex on. AppendEntries, step 5: it learns the commitIndex. ${AFTER_FAULTS_PHRASE}, every server must apply what is committed, and then a new command.`,
   },
   'logs-differ': {
     title: 'Logs differ before an entry that they share',

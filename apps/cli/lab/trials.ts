@@ -2,11 +2,11 @@
 // the meaning of a student's fields. Only trial runs call GetState, PersistBytes and Kill.
 
 import { labTopicOf } from '../../../sim/index.ts';
-import type { BuiltAdapter, TrialFailure } from './build.ts';
-import type { FindingItem } from './report.ts';
-import { TOPICS } from './topics.ts';
+import type { BuiltLabAdapter, TrialRunFailure } from './build.ts';
+import type { FindingReportItem } from './report.ts';
+import { COURSE_RULES_BY_TOPIC } from './topics.ts';
 
-const NO_SCENARIO =
+const NO_SCENARIO_EXPLANATION =
   'This happened in a trial run, before the tests, so there is no scenario. The same command repeats it';
 
 /**
@@ -14,17 +14,17 @@ const NO_SCENARIO =
  * build makes of the student's Raft. Kinds in `shownTopics` are left out, because a scenario shows
  * them.
  */
-export function trialFindings(
-  { trialFailures = [] }: Pick<BuiltAdapter, 'trialFailures'>,
+export function findingsFromTrialRuns(
+  { trialFailures = [] }: Pick<BuiltLabAdapter, 'trialFailures'>,
   shownTopics: readonly string[],
-): FindingItem[] {
+): FindingReportItem[] {
   return trialFailures
-    .map(findingOf)
+    .map(findingFromTrialRun)
     .filter(({ id }, at, all) => all.findIndex((other) => other.id === id) === at)
     .filter(({ id }) => !shownTopics.includes(id));
 }
 
-function findingOf({ kind, message, place }: TrialFailure): FindingItem {
+function findingFromTrialRun({ kind, message, place }: TrialRunFailure): FindingReportItem {
   const topic = labTopicOf([kind]) ?? 'panic';
   return {
     type: 'finding',
@@ -34,8 +34,8 @@ function findingOf({ kind, message, place }: TrialFailure): FindingItem {
     place,
     runs: 0,
     wasSaved: false,
-    title: `${TOPICS[topic].title}${place === undefined ? '' : ` (${place})`}`,
-    happened: [message, NO_SCENARIO],
+    title: `${COURSE_RULES_BY_TOPIC[topic].title}${place === undefined ? '' : ` (${place})`}`,
+    happened: [message, NO_SCENARIO_EXPLANATION],
     rule: undefined,
     scenario: [],
     timeline: [],

@@ -4,12 +4,16 @@
 import { type Action, clusterSetup, type TestCase } from '../../../dsl/index.ts';
 import { DEFAULT_OPTIONS } from '../../../core/index.ts';
 import { grouped } from '../../../sim/view/index.ts';
-import type { BuiltAdapter } from './build.ts';
-import { isOutsideCourse, settingOf } from './course-lines.ts';
+import type { BuiltLabAdapter } from './build.ts';
+import { hasNoEffectOnCourseRaft, settingChangedBy } from './course-lines.ts';
 
-const RPCS = { vote: 'RequestVote', append: 'AppendEntries', snapshot: 'InstallSnapshot' };
+const PAPER_RPC_NAMES = {
+  vote: 'RequestVote',
+  append: 'AppendEntries',
+  snapshot: 'InstallSnapshot',
+};
 
-const WORDS: readonly (readonly [RegExp, string])[] = [
+const STUDENT_WORDING_REPLACEMENTS: readonly (readonly [RegExp, string])[] = [
   [/\b(?:entry )?(\d+)@(\d+)\b/g, 'entry $1 (term $2)'],
   [/\b(is|are) frozen\b/g, '$1 cut off'],
   [/\b(is|are) not on its disk\b/g, '$1 not saved'],
@@ -29,14 +33,14 @@ const WORDS: readonly (readonly [RegExp, string])[] = [
 ];
 
 export class StudentWording {
-  private readonly rpcs: NonNullable<BuiltAdapter['rpcs']>;
+  private readonly rpcs: NonNullable<BuiltLabAdapter['rpcs']>;
   private readonly tickMs: number;
 
   /**
    * Computes the milliseconds per tick from the student's election timeout and the scenario's.
    * `test` is needed if the scenario sets its own election timeout.
    */
-  constructor({ rpcs, timing }: BuiltAdapter, test?: TestCase) {
+  constructor({ rpcs, timing }: BuiltLabAdapter, test?: TestCase) {
     const { electionTimeoutTicksMin } = {
       ...DEFAULT_OPTIONS,
       ...(test && clusterSetup(test).options),
@@ -57,14 +61,18 @@ export class StudentWording {
         (_, at: string | undefined, ticks: string) => (at ? 'at ' : '') + ms(ticks),
       )
       .replace(/\b(\d+(?:,\d{3})*) ticks?\b/g, (_, ticks: string) => ms(ticks));
-    return WORDS.reduce((said, [ours, theirs]) => said.replace(ours, theirs), timed);
+    return STUDENT_WORDING_REPLACEMENTS.reduce(
+      (said, [ours, theirs]) => said.replace(ours, theirs),
+      timed,
+    );
   }
 
   /** A comment on what a scenario line means for the student's code. Empty if none is needed. */
   remarkOn(action: Action, line: string): string {
     if ('statement' in action) return this.remarkOn(action.statement.action, line);
-    if (isOutsideCourse(action)) return 'does nothing in the course, but shifts random choices';
-    if (action.kind === 'set') return this.remarkOnSetting(settingOf(action), line);
+    if (hasNoEffectOnCourseRaft(action))
+      return 'does nothing in the course, but shifts random choices';
+    if (action.kind === 'set') return this.remarkOnSetting(settingChangedBy(action), line);
     const times =
       /\b(?:tick(?: to)?|(?<!aim |entries )for|after|delay|every|within) (\d+)(?:\.\.(\d+))?(?! time)\b/.exec(
         line,
@@ -72,7 +80,7 @@ export class StudentWording {
     const range = times?.slice(1).filter(Boolean) ?? [];
     const kind = /\b\w+-(request|response)\b/.exec(line)?.[0];
     return [
-      REMARKS[action.kind],
+      COMMENT_BY_STATEMENT_KIND[action.kind],
       kind && this.withRpcs(kind),
       range.map((ticks) => this.ms(Number(ticks))).join(' to '),
     ]
@@ -105,21 +113,21 @@ export class StudentWording {
   private withRpcs(text: string): string {
     return text.replace(
       /\b(vote|append|snapshot)-(request|response)(s?)/g,
-      (_, kind: keyof typeof RPCS, side: string, plural: string) => {
-        const name = this.rpcs[`${kind}-request`] ?? RPCS[kind];
+      (_, kind: keyof typeof PAPER_RPC_NAMES, side: string, plural: string) => {
+        const name = this.rpcs[`${kind}-request`] ?? PAPER_RPC_NAMES[kind];
         return side === 'request' ? name : `${name} ${plural ? 'replies' : 'reply'}`;
       },
     );
   }
 }
 
-const START = 'Start() on the leader';
+const CLIENT_COMMAND_COMMENT = 'Start() on the leader';
 
-const REMARKS: Partial<Record<Action['kind'], string>> = {
-  client: START,
-  clientSends: START,
-  clientWrites: START,
-  clientCas: START,
+const COMMENT_BY_STATEMENT_KIND: Partial<Record<Action['kind'], string>> = {
+  client: CLIENT_COMMAND_COMMENT,
+  clientSends: CLIENT_COMMAND_COMMENT,
+  clientWrites: CLIENT_COMMAND_COMMENT,
+  clientCas: CLIENT_COMMAND_COMMENT,
   compact: 'Snapshot() with all that it has applied',
   snapshot: 'Snapshot() with all that it has applied',
   restart: 'Make() with the saved state',

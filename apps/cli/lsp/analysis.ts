@@ -16,9 +16,9 @@ import {
 import { createRandomPort } from '../../../fuzz/index.ts';
 import type { EditionName } from '../../../sim/index.ts';
 import { UsageError } from '../../system/exit.ts';
-import { fileReaderFor } from '../../system/files/port.ts';
-import { brokenSeal } from '../../system/files/seal.ts';
-import { editionFor, nearProject } from '../../system/project-search.ts';
+import { createConfinedFileReader } from '../../system/files/port.ts';
+import { checksumMismatchWarning } from '../../system/files/seal.ts';
+import { defaultEditionForFile, findEnclosingProject } from '../../system/project-search.ts';
 import type { AnalysisJob, ParsedDocument } from './messages.ts';
 import type { FileDiagnostics } from './diagnostics.ts';
 
@@ -26,14 +26,14 @@ import type { FileDiagnostics } from './diagnostics.ts';
  * The most simulation steps that the language server runs for one test, and for all tests of a
  * file. `runLive` counts the steps.
  */
-const TEST_STEPS = 100_000;
-const FILE_STEPS = 1_000_000;
+const MAX_STEPS_PER_TEST = 100_000;
+const MAX_STEPS_PER_FILE = 1_000_000;
 /** The most failures in one file for which a cause is searched. */
-const CAUSES_MAX = 5;
+const MAX_CAUSE_SEARCHES_PER_FILE = 5;
 
 /**
- * What `analyse` yields: the parsed document, `show` if the diagnostics should be sent to the
- * editor now, or undefined. The analysis can be cancelled at each yield.
+ * What `analyseDocument` yields: the parsed document, `show` if the diagnostics should be sent to
+ * the editor now, or undefined. The analysis can be cancelled at each yield.
  */
 type AnalysisStep = ParsedDocument | 'show' | undefined;
 
@@ -41,14 +41,14 @@ type AnalysisStep = ParsedDocument | 'show' | undefined;
  * Parses a document, runs its tests, and adds the results to `diagnostics`. Tests run only on the
  * built-in Raft, so opening a document can never start a program.
  */
-export function* analyse(
+export function* analyseDocument(
   job: AnalysisJob,
   diagnostics: FileDiagnostics,
 ): Generator<AnalysisStep, void, void> {
   const { text } = job;
   const { path } = diagnostics;
-  const files = filesFor(job);
-  const { edition, problem } = editionOf(job);
+  const files = createImportedFileReader(job);
+  const { edition, problem } = projectEditionForDocument(job);
   const parsed = parseFile(path, text, files, undefined, undefined, edition);
   const structure = structureOf(path, text, files);
   const targets = new Set(structure.references.map(({ target }) => target.file));
@@ -57,7 +57,7 @@ export function* analyse(
   yield { ...structure, uses: files.asked, files: new Map([...targets].map(described)) };
 
   const mistakes = parsed.diagnostics.concat(
-    brokenSeal(path, text) ?? [],
+    checksumMismatchWarning(path, text) ?? [],
     problem === undefined ? [] : { ...problem, file: path },
   );
   diagnostics.addMistakes(mistakes, [...files.refusals], structure.references);
@@ -66,12 +66,12 @@ export function* analyse(
   const edited = tests.findLast(({ line }) => line <= job.editedLine + 1)?.line;
   const random = createRandomPort();
   const failed = new Map<number, { readonly test: TestCase; readonly run: LiveRun }>();
-  let left = FILE_STEPS;
+  let left = MAX_STEPS_PER_FILE;
   diagnostics.expect(tests);
   for (const test of tests.toSorted((a, b) => +(b.line === edited) - +(a.line === edited))) {
     if (left <= 0) break;
     const isIncomplete = hasErrors && test.line === tests.at(-1)?.line;
-    const run = yield* runLive(test, { random, isIncomplete, budget: TEST_STEPS });
+    const run = yield* runLive(test, { random, isIncomplete, budget: MAX_STEPS_PER_TEST });
     left -= run.spent;
     diagnostics.addRun(test, run);
     if (run.result?.failure !== undefined && !failed.has(test.line))
@@ -79,7 +79,7 @@ export function* analyse(
   }
   diagnostics.close();
 
-  for (const { test, run } of [...failed.values()].slice(0, CAUSES_MAX)) {
+  for (const { test, run } of [...failed.values()].slice(0, MAX_CAUSE_SEARCHES_PER_FILE)) {
     if (run.result === undefined) continue;
     yield 'show';
     const search = findCause(test, run.result, { random });
@@ -90,14 +90,14 @@ export function* analyse(
 }
 
 /** The edition that the enclosing project gives a file, or a diagnostic if that cannot be read. */
-function editionOf({ path, text }: AnalysisJob): {
+function projectEditionForDocument({ path, text }: AnalysisJob): {
   readonly edition?: EditionName | undefined;
   readonly problem?: Omit<Diagnostic, 'file'>;
 } {
   if (path === undefined) return {};
   try {
-    const projectEdition = nearProject(dirname(path))?.edition();
-    return { edition: editionFor({ projectEdition }, path, text) };
+    const projectEdition = findEnclosingProject(dirname(path))?.edition();
+    return { edition: defaultEditionForFile({ projectEdition }, path, text) };
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
     const span = { line: 1, column: 1, endLine: 1, endColumn: 2 };
@@ -106,7 +106,7 @@ function editionOf({ path, text }: AnalysisJob): {
   }
 }
 
-interface Files extends FilePort {
+interface ImportedFileReader extends FilePort {
   readonly asked: ReadonlySet<string>;
   /**
    * For each file that exists but that a `use` line may not read: the reason, by the file's path.
@@ -118,10 +118,10 @@ interface Files extends FilePort {
  * Returns the file reader for a document's `use` lines. It allows the same folders as
  * `whitewater run`, but returns the editor's unsaved text for a file that is open.
  */
-function filesFor({ path, folder, open }: AnalysisJob): Files {
+function createImportedFileReader({ path, folder, open }: AnalysisJob): ImportedFileReader {
   const refusals = new Map<string, string>();
   if (path === undefined) return { asked: new Set(), refusals, read: () => undefined };
-  const disk = fileReaderFor({ path }, folder);
+  const disk = createConfinedFileReader({ path }, folder);
   const texts = new Map<string, string | undefined>();
   const read = (file: string): string | undefined => {
     if (texts.has(file)) return texts.get(file);

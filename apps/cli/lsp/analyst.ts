@@ -2,16 +2,16 @@
 // is limited in time and memory.
 
 import { Worker } from 'node:worker_threads';
-import type { AnalysisJob, AnalysisMessage, ThreadData } from './messages.ts';
+import type { AnalysisJob, AnalysisMessage, AnalysisThreadData } from './messages.ts';
 
-const MEGABYTES_MAX = 512;
+const MAX_ANALYSIS_HEAP_MB = 512;
 /**
  * The time limit for analysing one document. Runs have a limit on steps, but one step can be slow,
  * such as a tick of a thousand nodes.
  */
-const JOB_SECONDS_MAX = 30;
+const ANALYSIS_TIMEOUT_SECONDS = 30;
 /** A thread that does not stop within this time after a cancellation is replaced. */
-const CANCEL_MS = 500;
+const CANCEL_TIMEOUT_MS = 500;
 
 /**
  * The callbacks for the analysis of one document. The analysis ends either with a message that has
@@ -41,8 +41,8 @@ export class AnalysisThread {
     this.cancelled = new Int32Array(new SharedArrayBuffer(4));
     const worker = new Worker(process.argv[1], {
       argv: ['lsp'],
-      workerData: { cancelled: this.cancelled } satisfies ThreadData,
-      resourceLimits: { maxOldGenerationSizeMb: MEGABYTES_MAX },
+      workerData: { cancelled: this.cancelled } satisfies AnalysisThreadData,
+      resourceLimits: { maxOldGenerationSizeMb: MAX_ANALYSIS_HEAP_MB },
       // Keep the thread's output away from the process's stdout, which carries the LSP messages.
       stdout: true,
     });
@@ -56,7 +56,7 @@ export class AnalysisThread {
     worker.on('error', ({ code, message }: NodeJS.ErrnoException) =>
       fail(
         code === 'ERR_WORKER_OUT_OF_MEMORY'
-          ? `it needs more than ${MEGABYTES_MAX} MB`
+          ? `it needs more than ${MAX_ANALYSIS_HEAP_MB} MB`
           : `Whitewater failed: ${message}`,
       ),
     );
@@ -70,14 +70,20 @@ export class AnalysisThread {
     const worker = this.prepare();
     Atomics.store(this.cancelled, 0, 0);
     this.listener = listener;
-    this.setDeadline(JOB_SECONDS_MAX * 1_000, `it takes more than ${JOB_SECONDS_MAX} seconds`);
+    this.setDeadline(
+      ANALYSIS_TIMEOUT_SECONDS * 1_000,
+      `it takes more than ${ANALYSIS_TIMEOUT_SECONDS} seconds`,
+    );
     worker.postMessage(job);
   }
 
-  /** Asks the thread to stop its job, and replaces the thread if it does not within `CANCEL_MS`. */
+  /**
+   * Asks the thread to stop its job, and replaces the thread if it does not within
+   * `CANCEL_TIMEOUT_MS`.
+   */
   cancel(): void {
     if (this.isBusy && Atomics.exchange(this.cancelled, 0, 1) === 0)
-      this.setDeadline(CANCEL_MS, 'it was cancelled');
+      this.setDeadline(CANCEL_TIMEOUT_MS, 'it was cancelled');
   }
 
   private setDeadline(milliseconds: number, reason: string): void {

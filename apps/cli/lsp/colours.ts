@@ -3,11 +3,11 @@
 import { type SemanticTokens, SemanticTokensBuilder } from 'vscode-languageserver/node';
 import type { TextDocument } from 'vscode-languageserver-textdocument';
 import { type Highlight, highlightPattern, kindOfMatch } from '../../../dsl/index.ts';
-import { LINE_MAX } from './editing.ts';
-import { linesIn } from './messages.ts';
-import { TEXT_MAX } from './workspace.ts';
+import { MAX_ANALYSED_LINE_LENGTH } from './editing.ts';
+import { splitDocumentLines } from './messages.ts';
+import { MAX_DOCUMENT_CHARACTERS } from './workspace.ts';
 
-const TYPES: Readonly<Record<Highlight['kind'], string>> = {
+const TOKEN_TYPE_BY_HIGHLIGHT: Readonly<Record<Highlight['kind'], string>> = {
   comment: 'comment',
   output: 'string',
   string: 'string',
@@ -20,16 +20,25 @@ const TYPES: Readonly<Record<Highlight['kind'], string>> = {
   word: 'operator',
 };
 
-export const LEGEND = { tokenTypes: [...new Set(Object.values(TYPES))], tokenModifiers: [] };
+export const SEMANTIC_TOKENS_LEGEND = {
+  tokenTypes: [...new Set(Object.values(TOKEN_TYPE_BY_HIGHLIGHT))],
+  tokenModifiers: [],
+};
 
-const PATTERN = highlightPattern();
+const SYNTAX_HIGHLIGHT_PATTERN = highlightPattern();
 
 export function semanticTokensOf(document: TextDocument): SemanticTokens {
   const text = document.getText();
   const tokens = new SemanticTokensBuilder();
-  for (const [at, line] of text.length > TEXT_MAX ? [] : linesIn(text).entries()) {
-    for (const match of line.slice(0, LINE_MAX).matchAll(PATTERN)) {
-      const type = LEGEND.tokenTypes.indexOf(TYPES[kindOfMatch(match)]);
+  for (const [at, line] of text.length > MAX_DOCUMENT_CHARACTERS
+    ? []
+    : splitDocumentLines(text).entries()) {
+    for (const match of line
+      .slice(0, MAX_ANALYSED_LINE_LENGTH)
+      .matchAll(SYNTAX_HIGHLIGHT_PATTERN)) {
+      const type = SEMANTIC_TOKENS_LEGEND.tokenTypes.indexOf(
+        TOKEN_TYPE_BY_HIGHLIGHT[kindOfMatch(match)],
+      );
       tokens.push(at, match.index, match[0].length, type, 0);
     }
   }

@@ -1,18 +1,18 @@
 // `whitewater lsp`: starts the language server or its analysis thread, or prints the grammar.
 
 import { parentPort, workerData } from 'node:worker_threads';
-import { EXIT, type ExitStatus, UsageError } from '../../system/exit.ts';
-import type { Host } from '../../system/host.ts';
+import { EXIT_STATUS, type ExitStatus, UsageError } from '../../system/exit.ts';
+import type { CommandHost } from '../../system/host.ts';
 import { commandName } from '../../../sim/view/index.ts';
-import type { ThreadData } from './messages.ts';
+import type { AnalysisThreadData } from './messages.ts';
 
 export async function lspCommand(
   { stdio, grammar }: { readonly stdio?: true | undefined; readonly grammar?: true | undefined },
-  host: Host,
+  host: CommandHost,
 ): Promise<ExitStatus> {
   // The analysis thread runs this same command, so the package needs no second bundle of the
   // simulator.
-  const cancelled = (workerData as Partial<ThreadData> | null)?.cancelled;
+  const cancelled = (workerData as Partial<AnalysisThreadData> | null)?.cancelled;
   if (parentPort !== null && cancelled !== undefined) {
     const { serveAnalysisJobs } = await import('./thread.ts');
     serveAnalysisJobs(parentPort, cancelled);
@@ -20,14 +20,14 @@ export async function lspCommand(
     const { textMateGrammar } = await import('./grammar.ts');
     host.out.write(`${JSON.stringify(textMateGrammar(), null, 2)}\n`);
   } else if (stdio) {
-    const { serve } = await import('./server.ts');
-    host.interrupted.addEventListener('abort', () => process.exit(EXIT.interrupted));
-    serve();
+    const { startLanguageServer } = await import('./server.ts');
+    host.interrupted.addEventListener('abort', () => process.exit(EXIT_STATUS.interrupted));
+    startLanguageServer();
   } else {
     throw new UsageError(
       'lsp is for editors, and needs --stdio',
       `let your editor start \`${commandName()} lsp --stdio\`, as docs/reference/editors.md shows`,
     );
   }
-  return EXIT.ok;
+  return EXIT_STATUS.ok;
 }

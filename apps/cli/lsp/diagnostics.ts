@@ -14,21 +14,27 @@ import {
   type TestCase,
   type TestResult,
 } from '../../../dsl/index.ts';
-import { shownPath } from '../../system/files/port.ts';
+import { displayPathOf } from '../../system/files/port.ts';
 import { commandName, shellQuoted } from '../../../sim/view/index.ts';
 import {
   lineEndingOf,
   type DiagnosticsAndHints,
   type AnalysisJob,
-  linesIn,
+  splitDocumentLines,
   type DiagnosticWithFixes,
   type QuickFix,
-  rangeOf,
+  lspRangeOfSpan,
 } from './messages.ts';
-import { failureText, stateText, type TestRunCounts, verdictText, withHint } from './words.ts';
+import {
+  failureDiagnosticText,
+  clusterStateHintText,
+  type TestRunCounts,
+  verdictHintText,
+  appendHintLine,
+} from './words.ts';
 
 /** LSP's `DiagnosticSeverity` values. The LSP library is not loaded in this thread. */
-const SEVERITY = { error: 1, warning: 2, note: 3 } as const;
+const LSP_SEVERITY = { error: 1, warning: 2, note: 3 } as const;
 
 /** The results of one test. A test with `for` lines has one run per combination of values. */
 interface TestRunResults extends TestRunCounts {
@@ -51,8 +57,8 @@ export class FileDiagnostics {
 
   constructor(job: AnalysisJob) {
     this.job = job;
-    this.path = job.path === undefined ? 'untitled.raft' : shownPath(job.path, job.folder);
-    this.lines = linesIn(job.text);
+    this.path = job.path === undefined ? 'untitled.raft' : displayPathOf(job.path, job.folder);
+    this.lines = splitDocumentLines(job.text);
   }
 
   uriOf(file: string): string {
@@ -71,15 +77,15 @@ export class FileDiagnostics {
     const uses = references.filter(({ kind }) => kind === 'use');
     this.mistakes = mistakes.map((mistake): DiagnosticWithFixes => {
       const { file, span, code, message, hint } = mistake;
-      const severity = SEVERITY[mistake.severity];
+      const severity = LSP_SEVERITY[mistake.severity];
       if (file !== this.path) {
         const use = uses.find(({ target }) => target.file === file) ?? uses.at(0);
-        const text = withHint(`${file}:${span.line}: ${message}`, hint);
+        const text = appendHintLine(`${file}:${span.line}: ${message}`, hint);
         const related = [this.related(file, span, message)];
         return this.mark(use?.span ?? this.spanOfLine(1), severity, code, text, [], related);
       }
       const refused = refusals.find(([path]) => code === 'use-missing' && message.includes(path));
-      const text = refused?.[1] ?? withHint(message, hint);
+      const text = refused?.[1] ?? appendHintLine(message, hint);
       return this.mark(span, severity, code, text, this.fixes(mistake));
     });
   }
@@ -98,7 +104,10 @@ export class FileDiagnostics {
     entry.ran += 1;
     if (run.result?.verdict === 'passed') entry.passed += 1;
     if (run.result?.failure !== undefined) entry.failed += 1;
-    if (entry.shown === undefined || rankOf(run) > rankOf(entry.shown.run))
+    if (
+      entry.shown === undefined ||
+      displayPriorityOfRun(run) > displayPriorityOfRun(entry.shown.run)
+    )
       entry.shown = { test, run };
   }
 
@@ -127,10 +136,10 @@ export class FileDiagnostics {
         continue;
       }
       const { test, run } = shown;
-      for (const [at, state] of run.states) label(at, stateText(state));
+      for (const [at, state] of run.states) label(at, clusterStateHintText(state));
       if (run.isOverBudget) marks.push(this.stopped(run.line));
       if (run.result !== undefined) marks.push(...this.marksOf(test, run.result, run.line));
-      const verdict = verdictText(entry, run);
+      const verdict = verdictHintText(entry, run);
       if (verdict !== undefined) label(line, verdict);
     }
     const hints = [...labels]
@@ -145,11 +154,11 @@ export class FileDiagnostics {
 
   private stopped(line: number): DiagnosticWithFixes {
     const message = 'the test is too long to run while you type, so it was stopped here';
-    const text = withHint(
+    const text = appendHintLine(
       message,
       `${commandName()} run ${shellQuoted(`${this.path}:${line}`)} --built-in`,
     );
-    return this.mark(this.spanOfLine(line), SEVERITY.note, 'stopped', text);
+    return this.mark(this.spanOfLine(line), LSP_SEVERITY.note, 'stopped', text);
   }
 
   /**
@@ -162,7 +171,12 @@ export class FileDiagnostics {
       return doubts
         .filter(({ file }) => file === this.path)
         .map(({ span, kind, statement, message, hint }) =>
-          this.mark(span, SEVERITY.note, kind, withHint(`\`${statement}\` ${message}`, hint)),
+          this.mark(
+            span,
+            LSP_SEVERITY.note,
+            kind,
+            appendHintLine(`\`${statement}\` ${message}`, hint),
+          ),
         );
     }
     const isHere = failure.file === this.path;
@@ -175,16 +189,16 @@ export class FileDiagnostics {
         return this.related(file, whole, `the cause: ${text}`);
       }),
     ];
-    const text = failureText(failure, test);
+    const text = failureDiagnosticText(failure, test);
     const fixes = isHere ? this.fixesOfFailure(failure, result.golden) : [];
     const causes = blamed
       .filter(({ file, line: at }) => file === this.path && at !== span.line)
       .map(({ line: at }) => {
         const message = `this causes the failure in line ${span.line}`;
         const failing = [this.related(this.path, span, 'the failure')];
-        return this.mark(this.spanOfLine(at), SEVERITY.warning, 'cause', message, [], failing);
+        return this.mark(this.spanOfLine(at), LSP_SEVERITY.warning, 'cause', message, [], failing);
       });
-    return [this.mark(span, SEVERITY.error, result.verdict, text, fixes, related), ...causes];
+    return [this.mark(span, LSP_SEVERITY.error, result.verdict, text, fixes, related), ...causes];
   }
 
   private fixesOfFailure({ span, cause }: Failure, golden: readonly GoldenUpdate[]): QuickFix[] {
@@ -207,7 +221,10 @@ export class FileDiagnostics {
     return fixesOf(mistake, this.lines[line - 1] ?? '').map(
       ({ title, span, text, isExample }, at) => ({
         title,
-        edit: { range: rangeOf(span), newText: text.replaceAll('\n', lineEndingOf(this.job.text)) },
+        edit: {
+          range: lspRangeOfSpan(span),
+          newText: text.replaceAll('\n', lineEndingOf(this.job.text)),
+        },
         isPreferred: at === 0 && !isExample,
       }),
     );
@@ -215,7 +232,7 @@ export class FileDiagnostics {
 
   private replacing(from: number, to: number, lines: readonly string[]): Lsp.TextEdit {
     const span = { line: from, column: 1, endLine: to, endColumn: this.lines[to - 1].length + 1 };
-    return { range: rangeOf(span), newText: lines.join(lineEndingOf(this.job.text)) };
+    return { range: lspRangeOfSpan(span), newText: lines.join(lineEndingOf(this.job.text)) };
   }
 
   private mark(
@@ -226,7 +243,7 @@ export class FileDiagnostics {
     fixes: readonly QuickFix[] = [],
     relatedInformation: Lsp.DiagnosticRelatedInformation[] = [],
   ): DiagnosticWithFixes {
-    const range = rangeOf(span);
+    const range = lspRangeOfSpan(span);
     // An error about a missing word points past the end of its line, so mark the last character.
     const { length } = this.lines[span.line - 1] ?? '';
     if (span.line === span.endLine && range.end.character > length) {
@@ -238,7 +255,7 @@ export class FileDiagnostics {
   }
 
   private related(file: string, span: Span, message: string): Lsp.DiagnosticRelatedInformation {
-    return { location: { uri: this.uriOf(file), range: rangeOf(span) }, message };
+    return { location: { uri: this.uriOf(file), range: lspRangeOfSpan(span) }, message };
   }
 
   private spanOfLine(line: number): Span {
@@ -248,6 +265,6 @@ export class FileDiagnostics {
   }
 }
 
-function rankOf({ result, isOverBudget }: LiveRun): number {
+function displayPriorityOfRun({ result, isOverBudget }: LiveRun): number {
   return result?.failure !== undefined ? 2 : isOverBudget ? 1 : 0;
 }

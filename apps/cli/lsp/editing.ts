@@ -23,29 +23,29 @@ import {
   propertyAt,
 } from '../../../dsl/index.ts';
 import { definitionTextAt } from './navigation.ts';
-import { TEXT_MAX, type DocumentVersion } from './workspace.ts';
+import { MAX_DOCUMENT_CHARACTERS, type DocumentVersion } from './workspace.ts';
 
 /** Longer lines get no completion or hover, and are highlighted only up to this many characters. */
-export const LINE_MAX = 2_000;
+export const MAX_ANALYSED_LINE_LENGTH = 2_000;
 /**
  * The most node ids that completion offers, and how many it offers if the test names no cluster
  * size.
  */
-const NODES_MAX = 20;
+const MAX_NODE_ID_COMPLETIONS = 20;
 const DEFAULT_NODE_COUNT = 3;
 
 export function completionsAt(
   { document, lastReading }: DocumentVersion,
   position: Position,
 ): CompletionList {
-  const before = lineOf(document, position.line).slice(0, position.character);
+  const before = documentLineText(document, position.line).slice(0, position.character);
   if (!endsInCode(before)) return { isIncomplete: false, items: [] };
   const test = lastReading?.sections.findLast(
     ({ kind, line }) => kind === 'test' && line <= position.line + 1,
   );
-  const { names, keys } = completionNamesIn(document.getText().slice(0, TEXT_MAX));
+  const { names, keys } = completionNamesIn(document.getText().slice(0, MAX_DOCUMENT_CHARACTERS));
   const defined = [...names, ...(lastReading?.names ?? [])];
-  const length = Math.min(test?.nodes ?? DEFAULT_NODE_COUNT, NODES_MAX);
+  const length = Math.min(test?.nodes ?? DEFAULT_NODE_COUNT, MAX_NODE_ID_COMPLETIONS);
   const nodes = Array.from({ length }, (_, id) => id);
   const { word, candidates } = complete(before, { nodes, names: defined, keys });
   const start = { line: position.line, character: before.length - word.length };
@@ -75,27 +75,33 @@ export function completionsAt(
 }
 
 export function hoverAt({ document, reading }: DocumentVersion, position: Position): Hover | null {
-  const line = lineOf(document, position.line);
+  const line = documentLineText(document, position.line);
   const definition = definitionTextAt(reading, position);
-  if (definition !== undefined) return { contents: markdown(fenced(definition)) };
+  if (definition !== undefined) return { contents: markdownContent(fencedRaftCode(definition)) };
   const property = propertyAt(line, position.character);
   if (property !== undefined)
-    return { contents: markdown(`\`${property.name}\`: ${property.help}`) };
+    return { contents: markdownContent(`\`${property.name}\`: ${property.help}`) };
   const command = helpAt(line, position.character);
-  return command === undefined ? null : { contents: helpOf(command) };
+  return command === undefined ? null : { contents: statementHelpMarkdown(command) };
 }
 
-function helpOf({ usage, help, options, example, forms }: CommandHelp): MarkupContent {
+function statementHelpMarkdown({
+  usage,
+  help,
+  options,
+  example,
+  forms,
+}: CommandHelp): MarkupContent {
   const listed = (table: Readonly<Record<string, string>>): string =>
     Object.entries(table)
       .map(([words, meaning]) => `- \`${words}\`: ${meaning}`)
       .join('\n');
   const hasCondition = usage.some((form) => form.includes('CONDITION'));
-  return markdown(
-    fenced(usage.join('\n')),
+  return markdownContent(
+    fencedRaftCode(usage.join('\n')),
     help,
     listed(options),
-    forms.includes(example) ? '' : `For example:\n\n${fenced(example)}`,
+    forms.includes(example) ? '' : `For example:\n\n${fencedRaftCode(example)}`,
     hasCondition ? `Conditions:\n\n${listed(CONDITION_HELP)}` : '',
   );
 }
@@ -128,20 +134,20 @@ export function quickFixesIn(
  * Returns a line of the document, without its line ending. An overlong line is returned as `#`, an
  * empty comment, so that it gets no completion or hover.
  */
-function lineOf(document: TextDocument, line: number): string {
+function documentLineText(document: TextDocument, line: number): string {
   const text = document.getText({
     start: { line, character: 0 },
     end: { line: line + 1, character: 0 },
   });
-  return text.length > LINE_MAX ? '#' : text.replace(/[\r\n]+$/, '');
+  return text.length > MAX_ANALYSED_LINE_LENGTH ? '#' : text.replace(/[\r\n]+$/, '');
 }
 
-function markdown(...paragraphs: readonly string[]): MarkupContent {
+function markdownContent(...paragraphs: readonly string[]): MarkupContent {
   return { kind: 'markdown', value: paragraphs.filter((text) => text !== '').join('\n\n') };
 }
 
 /** Wraps code in a Markdown fence that is longer than any run of backticks in the code. */
-function fenced(code: string): string {
+function fencedRaftCode(code: string): string {
   const fence = '`'.repeat(
     Math.max(2, ...(code.match(/`+/g) ?? []).map(({ length }) => length)) + 1,
   );

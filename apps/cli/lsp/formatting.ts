@@ -5,13 +5,13 @@ import type { Range, TextEdit } from 'vscode-languageserver';
 import type { TextDocument } from 'vscode-languageserver-textdocument';
 import { formatSource } from '../../../dsl/index.ts';
 import { lineEndingOf } from './messages.ts';
-import { TEXT_MAX } from './workspace.ts';
+import { MAX_DOCUMENT_CHARACTERS } from './workspace.ts';
 
 /** Formats a text, or only the lines of a range. */
-export function formattingOf(document: TextDocument, range?: Range): TextEdit[] {
+export function formattingEditsFor(document: TextDocument, range?: Range): TextEdit[] {
   const text = document.getText();
-  const [from, to] = range === undefined ? [0, text.length] : wholeLines(document, range);
-  if (text.length > TEXT_MAX || from >= to) return [];
+  const [from, to] = range === undefined ? [0, text.length] : wholeLineOffsets(document, range);
+  if (text.length > MAX_DOCUMENT_CHARACTERS || from >= to) return [];
   const [before, lines, after] = [text.slice(0, from), text.slice(from, to), text.slice(to)];
   // A line's format depends on the other lines. So format the whole text, with a marker comment at
   // each end of the range, and then cut the range out.
@@ -27,7 +27,7 @@ export function formattingOf(document: TextDocument, range?: Range): TextEdit[] 
 }
 
 /** The start and end offsets of the whole lines that a range touches. */
-function wholeLines(document: TextDocument, { start, end }: Range): [number, number] {
+function wholeLineOffsets(document: TextDocument, { start, end }: Range): [number, number] {
   const next = end.character === 0 && end.line > start.line ? end.line : end.line + 1;
   const offsetOf = (line: number): number => document.offsetAt({ line, character: 0 });
   return [offsetOf(start.line), offsetOf(next)];

@@ -3,7 +3,7 @@
 
 import { type Highlight, highlights } from '../../../dsl/index.ts';
 
-const SCOPES: Readonly<Record<Highlight['kind'], string>> = {
+const TEXTMATE_SCOPE_BY_HIGHLIGHT: Readonly<Record<Highlight['kind'], string>> = {
   comment: 'comment.line.number-sign',
   output: 'string.unquoted.output',
   string: 'string.quoted.double',
@@ -18,7 +18,7 @@ const SCOPES: Readonly<Record<Highlight['kind'], string>> = {
 
 export function textMateGrammar(): object {
   const patterns = highlights().map(({ kind, after, pattern }) => {
-    const name = `${SCOPES[kind]}.raft`;
+    const name = `${TEXTMATE_SCOPE_BY_HIGHLIGHT[kind]}.raft`;
     return after === undefined
       ? { name, match: `(?i)${pattern}` }
       : { match: `(?i)(?:${after})(${pattern})`, captures: { 1: { name } } };

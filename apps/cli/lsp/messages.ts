@@ -4,7 +4,7 @@
 import type { Diagnostic, InlayHint, Range, TextEdit } from 'vscode-languageserver';
 import type { Span, FileOutline } from '../../../dsl/index.ts';
 
-export interface ThreadData {
+export interface AnalysisThreadData {
   /** A flag in shared memory: its only element is nonzero if the thread should cancel its job. */
   readonly cancelled: Int32Array;
 }
@@ -61,14 +61,14 @@ export interface AnalysisMessage {
   readonly isDone?: true;
 }
 
-export function rangeOf({ line, column, endLine, endColumn }: Span): Range {
+export function lspRangeOfSpan({ line, column, endLine, endColumn }: Span): Range {
   return {
     start: { line: line - 1, character: column - 1 },
     end: { line: endLine - 1, character: endColumn - 1 },
   };
 }
 
-export function linesIn(text: string): string[] {
+export function splitDocumentLines(text: string): string[] {
   return text.split(/\r\n|\n|\r/);
 }
 

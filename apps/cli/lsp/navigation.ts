@@ -7,13 +7,13 @@ import {
   SymbolKind,
 } from 'vscode-languageserver/node';
 import type { Reference } from '../../../dsl/index.ts';
-import { linesIn, rangeOf, type ParsedDocument } from './messages.ts';
+import { splitDocumentLines, lspRangeOfSpan, type ParsedDocument } from './messages.ts';
 import type { DocumentVersion } from './workspace.ts';
 
 /** The most lines of a definition, and of the comment above it, that hovering shows. */
 const HOVER_LINES_MAX = 20;
 
-export function outlineOf({ document, reading }: DocumentVersion): DocumentSymbol[] {
+export function documentSymbolsOf({ document, reading }: DocumentVersion): DocumentSymbol[] {
   const endOf = (line: number): Position =>
     document.positionAt(document.offsetAt({ line: line - 1, character: Number.MAX_SAFE_INTEGER }));
   return (reading?.sections ?? []).map(({ kind, name, detail, line, endLine }) => {
@@ -34,7 +34,7 @@ export function definitionAt(
 ): Location | null {
   const target = referenceAt(reading, position)?.target;
   const file = target && reading?.files.get(target.file);
-  return target && file ? { uri: file.uri, range: rangeOf(target.span) } : null;
+  return target && file ? { uri: file.uri, range: lspRangeOfSpan(target.span) } : null;
 }
 
 /**
@@ -47,7 +47,7 @@ export function definitionTextAt(
   const reference = referenceAt(reading, position);
   if (reference?.kind !== 'call') return undefined;
   const { file, span } = reference.target;
-  const lines = linesIn(reading?.files.get(file)?.text ?? '');
+  const lines = splitDocumentLines(reading?.files.get(file)?.text ?? '');
   const above = lines.slice(Math.max(0, span.line - 1 - HOVER_LINES_MAX), span.line - 1);
   const comment = above.slice(above.findLastIndex((line) => !/^\s*#/.test(line)) + 1);
   const below = lines.slice(span.line - 1, span.line - 1 + HOVER_LINES_MAX);

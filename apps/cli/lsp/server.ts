@@ -12,15 +12,15 @@ import {
   TextDocumentSyncKind,
 } from 'vscode-languageserver/node';
 import { TextDocument } from 'vscode-languageserver-textdocument';
-import { PROJECT_FILE } from '../../system/project-file.ts';
+import { PROJECT_FILE_NAME } from '../../system/project-file.ts';
 import { packageVersion } from '../../system/version.ts';
-import { LEGEND, semanticTokensOf } from './colours.ts';
+import { SEMANTIC_TOKENS_LEGEND, semanticTokensOf } from './colours.ts';
 import { completionsAt, hoverAt, quickFixesIn } from './editing.ts';
-import { formattingOf } from './formatting.ts';
-import { definitionAt, outlineOf } from './navigation.ts';
+import { formattingEditsFor } from './formatting.ts';
+import { definitionAt, documentSymbolsOf } from './navigation.ts';
 import { type DocumentVersion, Workspace } from './workspace.ts';
 
-const CAPABILITIES: ServerCapabilities = {
+const LSP_SERVER_CAPABILITIES: ServerCapabilities = {
   textDocumentSync: { openClose: true, change: TextDocumentSyncKind.Incremental },
   completionProvider: { triggerCharacters: ['.'] },
   hoverProvider: true,
@@ -31,15 +31,15 @@ const CAPABILITIES: ServerCapabilities = {
   documentSymbolProvider: true,
   definitionProvider: true,
   inlayHintProvider: true,
-  semanticTokensProvider: { legend: LEGEND, full: true },
+  semanticTokensProvider: { legend: SEMANTIC_TOKENS_LEGEND, full: true },
   workspace: { workspaceFolders: { supported: true, changeNotifications: true } },
 };
 
 const isParsed = ({ reading }: DocumentVersion): boolean => reading !== undefined;
-const hasFindings = ({ findings }: DocumentVersion): boolean => findings !== undefined;
+const hasDiagnosticResults = ({ findings }: DocumentVersion): boolean => findings !== undefined;
 
 /** Serves one editor on stdin and stdout. The process ends when the editor asks, or disconnects. */
-export function serve(): void {
+export function startLanguageServer(): void {
   const connection = createConnection(process.stdin, process.stdout);
   let client: ClientCapabilities = {};
   let folders: readonly string[] = [];
@@ -81,11 +81,11 @@ export function serve(): void {
     folders = workspaceFolders?.map(({ uri }) => uri) ?? (rootUri ? [rootUri] : []);
     workspace.setFolders(folders);
     const serverInfo = { name: 'whitewater', version: packageVersion() };
-    return { capabilities: CAPABILITIES, serverInfo };
+    return { capabilities: LSP_SERVER_CAPABILITIES, serverInfo };
   });
   connection.onInitialized(() => {
     if (client.workspace?.didChangeWatchedFiles?.dynamicRegistration) {
-      const watchers = [{ globPattern: '**/*.raft' }, { globPattern: `**/${PROJECT_FILE}` }];
+      const watchers = [{ globPattern: '**/*.raft' }, { globPattern: `**/${PROJECT_FILE_NAME}` }];
       connection.client
         .register(DidChangeWatchedFilesNotification.type, { watchers })
         .catch(ignore);
@@ -126,13 +126,13 @@ export function serve(): void {
   connection.onDefinition(
     answering(({ reading }, { position }) => definitionAt(reading, position), isParsed),
   );
-  connection.onDocumentSymbol(answering(outlineOf, isParsed));
-  connection.onDocumentFormatting(answering(({ document }) => formattingOf(document)));
+  connection.onDocumentSymbol(answering(documentSymbolsOf, isParsed));
+  connection.onDocumentFormatting(answering(({ document }) => formattingEditsFor(document)));
   connection.onDocumentRangeFormatting(
-    answering(({ document }, { range }) => formattingOf(document, range)),
+    answering(({ document }, { range }) => formattingEditsFor(document, range)),
   );
   connection.onCodeAction(
-    answering((version, { range }) => quickFixesIn(version, range, client), hasFindings),
+    answering((version, { range }) => quickFixesIn(version, range, client), hasDiagnosticResults),
   );
   connection.languages.semanticTokens.on(answering(({ document }) => semanticTokensOf(document)));
   connection.languages.inlayHint.on(
@@ -140,7 +140,7 @@ export function serve(): void {
       ({ findings }, { range: { start, end } }) =>
         findings?.hints.filter(({ position: { line } }) => start.line <= line && line <= end.line),
       // An editor that cannot be asked to refresh its hints must wait for the final results.
-      (version) => canRefresh() && hasFindings(version),
+      (version) => canRefresh() && hasDiagnosticResults(version),
     ),
   );
   connection.listen();

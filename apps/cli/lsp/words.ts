@@ -11,7 +11,12 @@ export interface TestRunCounts {
   failed: number;
 }
 
-export function stateText({ tick, leader, term, commitIndex }: ClusterStateAfterLine): string {
+export function clusterStateHintText({
+  tick,
+  leader,
+  term,
+  commitIndex,
+}: ClusterStateAfterLine): string {
   const leads = leader === null ? 'no leader' : `n${leader} leads`;
   // Begin with an arrow, or the inlay hint would look like part of the statement.
   return `→ tick ${grouped(tick)} · ${leads} · term ${term} · commit ${commitIndex}`;
@@ -21,7 +26,7 @@ export function stateText({ tick, leader, term, commitIndex }: ClusterStateAfter
  * Returns the verdict that the editor shows beside a test's first line, such as "✗ fails". Returns
  * undefined while the test has no verdict yet.
  */
-export function verdictText(
+export function verdictHintText(
   { all, passed, failed }: TestRunCounts,
   shown: LiveRun,
 ): string | undefined {
@@ -38,7 +43,7 @@ export function verdictText(
  * Returns the editor's diagnostic message for a failure: its headline, then the labelled detail
  * lines of its report.
  */
-export function failureText(failure: Failure, test: TestCase): string {
+export function failureDiagnosticText(failure: Failure, test: TestCase): string {
   const { cause, symptom, message, difference, property } = failure;
   // If no Raft property was violated, the first detail line only quotes the failing statement,
   // which the editor already underlines. Skip that detail line.
@@ -51,6 +56,6 @@ export function failureText(failure: Failure, test: TestCase): string {
   return lines.map(printable).join('\n');
 }
 
-export function withHint(message: string, hint: string | undefined): string {
+export function appendHintLine(message: string, hint: string | undefined): string {
   return hint === undefined ? message : `${message}\nhint: ${hint}`;
 }

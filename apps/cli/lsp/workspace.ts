@@ -5,7 +5,7 @@ import { basename, dirname, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { TextDocument } from 'vscode-languageserver-textdocument';
 import { commandName } from '../../../sim/view/index.ts';
-import { PROJECT_FILE } from '../../system/project-file.ts';
+import { PROJECT_FILE_NAME } from '../../system/project-file.ts';
 import { AnalysisThread } from './analyst.ts';
 import type {
   DiagnosticsAndHints,
@@ -14,14 +14,14 @@ import type {
   ParsedDocument,
   AnalysisMessage,
 } from './messages.ts';
-import { withHint } from './words.ts';
+import { appendHintLine } from './words.ts';
 
 /** The largest document that is analysed while it is edited, in characters. */
-export const TEXT_MAX = 1_000_000;
+export const MAX_DOCUMENT_CHARACTERS = 1_000_000;
 /** How long the old diagnostics stay visible after an edit. Clearing them at once would flicker. */
-const STALE_MS = 150;
+const KEEP_STALE_DIAGNOSTICS_MS = 150;
 
-const NO_FINDINGS: DiagnosticsAndHints = { marks: [], hints: [] };
+const NO_DIAGNOSTICS_OR_HINTS: DiagnosticsAndHints = { marks: [], hints: [] };
 
 /** The analysis results for one version of a document. Each edit creates a new instance. */
 export class DocumentVersion {
@@ -99,7 +99,7 @@ export class Workspace {
   close(document: TextDocument): void {
     this.versions.get(document.uri)?.outdate();
     this.versions.delete(document.uri);
-    this.show(document, NO_FINDINGS);
+    this.show(document, NO_DIAGNOSTICS_OR_HINTS);
     this.touch(document.uri);
   }
 
@@ -110,15 +110,15 @@ export class Workspace {
   }
 
   setFolders(uris: readonly string[]): void {
-    this.folders = uris.flatMap((uri) => pathOf(uri) ?? []);
+    this.folders = uris.flatMap((uri) => localPathOfUri(uri) ?? []);
     for (const { document, editedLine } of [...this.versions.values()])
       this.renew(document, editedLine);
     this.schedule();
   }
 
   private renewUsersOf(uri: string): void {
-    const path = pathOf(uri);
-    const isProject = basename(path ?? '') === PROJECT_FILE;
+    const path = localPathOfUri(uri);
+    const isProject = basename(path ?? '') === PROJECT_FILE_NAME;
     for (const version of path === undefined ? [] : [...this.versions.values()]) {
       const { document, editedLine, reading } = version;
       // The imports of the document that is being parsed are not known yet, so assume that it
@@ -134,13 +134,16 @@ export class Workspace {
     old?.outdate();
     this.versions.delete(document.uri);
     this.versions.set(document.uri, version);
-    if (document.getText().length > TEXT_MAX)
+    if (document.getText().length > MAX_DOCUMENT_CHARACTERS)
       return this.giveUp(version, 'it has more than a million characters');
     if (old === undefined) return;
-    // Clear the outdated diagnostics after `STALE_MS`. If the previous version got no results
-    // either, clear them at once, or steady typing would restart the delay for ever.
-    const delay = old.findings === undefined ? 0 : STALE_MS;
-    version.timer = setTimeout(() => this.take(version, { findings: NO_FINDINGS }), delay);
+    // Clear the outdated diagnostics after `KEEP_STALE_DIAGNOSTICS_MS`. If the previous version got
+    // no results either, clear them at once, or steady typing would restart the delay for ever.
+    const delay = old.findings === undefined ? 0 : KEEP_STALE_DIAGNOSTICS_MS;
+    version.timer = setTimeout(
+      () => this.take(version, { findings: NO_DIAGNOSTICS_OR_HINTS }),
+      delay,
+    );
   }
 
   /**
@@ -177,8 +180,8 @@ export class Workspace {
    * the reason.
    */
   private giveUp(version: DocumentVersion, reason: string): void {
-    const { marks, hints } = version.findings ?? NO_FINDINGS;
-    const message = withHint(
+    const { marks, hints } = version.findings ?? NO_DIAGNOSTICS_OR_HINTS;
+    const message = appendHintLine(
       `this file is not checked and run completely while you type, because ${reason}`,
       `\`${commandName()} run\` checks and runs it`,
     );
@@ -192,13 +195,13 @@ export class Workspace {
 
   private jobOf({ document, editedLine }: DocumentVersion): AnalysisJob {
     const [{ uri }, text] = [document, document.getText()];
-    const path = pathOf(uri);
+    const path = localPathOfUri(uri);
     const around = this.folders.filter((folder) => path?.startsWith(folder + sep));
     const folder = around.sort((a, b) => a.length - b.length).at(0) ?? dirname(path ?? '.');
     const open = new Map<string, string>();
     for (const { document: other } of /\buse\b/i.test(text) ? this.versions.values() : []) {
-      const place = pathOf(other.uri);
-      if (place !== undefined && other.getText().length <= TEXT_MAX)
+      const place = localPathOfUri(other.uri);
+      if (place !== undefined && other.getText().length <= MAX_DOCUMENT_CHARACTERS)
         open.set(place, other.getText());
     }
     return { uri, text, path, folder, open, editedLine };
@@ -208,7 +211,7 @@ export class Workspace {
 /**
  * The absolute path of a URI, without a trailing separator; undefined if it is not a local file.
  */
-function pathOf(uri: string): string | undefined {
+function localPathOfUri(uri: string): string | undefined {
   try {
     return resolve(fileURLToPath(uri));
   } catch {

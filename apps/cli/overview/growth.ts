@@ -2,12 +2,12 @@
 // still rising shows that more runs may find more.
 
 import { counted, grouped, shortCount } from '../../../sim/view/index.ts';
-import { bugId } from './bugs.ts';
-import { type Markup, markup, type MarkupPart, prose } from './markup.ts';
-import type { Bug, DiscoveryProgress } from './model.ts';
+import { bugCardId } from './bugs.ts';
+import { type Markup, markup, type MarkupPart, renderWithInlineCode } from './markup.ts';
+import type { BugCard, DiscoveryProgress } from './model.ts';
 
 /** With more bugs than this, the plot of bugs over runs gets no numbered marker for each bug. */
-const MARKERS_MAX = 12;
+const BUG_MARKERS_MAX = 12;
 
 interface DiscoveryCurve {
   readonly title: string;
@@ -20,13 +20,13 @@ interface DiscoveryCurve {
   readonly possible?: number;
 }
 
-export function discoveryPlots(growth: DiscoveryProgress, bugs: readonly Bug[]): Markup {
+export function discoveryPlots(growth: DiscoveryProgress, bugs: readonly BugCard[]): Markup {
   const { from, runs, points, firstReached } = growth;
   const took = (run: number | undefined): number[] => (run === undefined ? [] : [run - from + 1]);
   const finds = bugs.flatMap(({ firstRun }) => took(firstRun));
-  const found = plot({ title: 'Distinct bugs', noun: 'bug', finds }, runs, true);
+  const found = renderDiscoveryPlot({ title: 'Distinct bugs', noun: 'bug', finds }, runs, true);
   if (firstReached === undefined) {
-    const advice = prose(
+    const advice = renderWithInlineCode(
       'Some of these runs did not record coverage points: they were made without `--html`, or by an older Whitewater.',
     );
     return markup`
@@ -48,14 +48,14 @@ export function discoveryPlots(growth: DiscoveryProgress, bugs: readonly Bug[]):
       <summary><h3>${counted(missing.length, 'coverage point')} that no run reached</h3></summary>
       <ul class="pairs">${missing}</ul>
     </details>`;
-  return markup`<div class="plots">${found}${plot(reached, runs)}</div>${missing.length > 0 && list}`;
+  return markup`<div class="plots">${found}${renderDiscoveryPlot(reached, runs)}</div>${missing.length > 0 && list}`;
 }
 
 /**
  * Plots the number of bugs or coverage points found against the number of runs. The labels are HTML
  * outside the stretched SVG, so that they keep their size on a phone.
  */
-function plot(curve: DiscoveryCurve, runs: number, isOfBugs = false): Markup {
+function renderDiscoveryPlot(curve: DiscoveryCurve, runs: number, isOfBugs = false): Markup {
   const { title, finds, possible } = curve;
   const top = possible ?? Math.max(1, finds.length);
   const x = (run: number): string => ((100 * run) / runs).toFixed(2);
@@ -66,7 +66,7 @@ function plot(curve: DiscoveryCurve, runs: number, isOfBugs = false): Markup {
     const where = `left:${x(run)}%;top:${y(at + 1)}%`;
     const hint = `Bug ${place + 1}, found after ${counted(run, 'run')}`;
     return markup`
-      <a class="number" href="#${bugId(place)}" style="${where}" title="${hint}">${place + 1}</a>`;
+      <a class="number" href="#${bugCardId(place)}" style="${where}" title="${hint}">${place + 1}</a>`;
   });
   const level = (count: number): Markup =>
     markup`<hr style="top:${y(count)}%"><small class="y" style="top:${y(count)}%">${count}</small>`;
@@ -80,17 +80,17 @@ function plot(curve: DiscoveryCurve, runs: number, isOfBugs = false): Markup {
         <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">
           <path class="fill" d="${{ html: line }}V100Z"/><path d="${{ html: line }}"/>
         </svg>
-        ${axis(top, level)}
-        ${axis(runs, tick)}
-        ${isOfBugs && finds.length <= MARKERS_MAX && markers}
+        ${renderAxisLabels(top, level)}
+        ${renderAxisLabels(runs, tick)}
+        ${isOfBugs && finds.length <= BUG_MARKERS_MAX && markers}
         <small class="unit">runs</small>
       </div>
-      <figcaption>${trendOf(curve, runs)}</figcaption>
+      <figcaption>${trendCaptionOf(curve, runs)}</figcaption>
     </figure>`;
 }
 
 /** Renders an axis's labels: at 0, at `end`, and at up to three round numbers in between. */
-function axis(end: number, label: (value: number) => Markup): MarkupPart {
+function renderAxisLabels(end: number, label: (value: number) => Markup): MarkupPart {
   const power = 10 ** Math.max(0, Math.floor(Math.log10(end / 4)));
   const step = power * ([1, 2, 5].find((factor) => factor * power * 4 >= end) ?? 10);
   const between = [1, 2, 3].map((count) => count * step).filter((value) => value <= end * 0.8);
@@ -98,7 +98,7 @@ function axis(end: number, label: (value: number) => Markup): MarkupPart {
 }
 
 /** The caption of a curve: whether it is complete, flat or still rising. */
-function trendOf({ noun, finds, possible }: DiscoveryCurve, runs: number): MarkupPart {
+function trendCaptionOf({ noun, finds, possible }: DiscoveryCurve, runs: number): MarkupPart {
   if (finds.length === 0) return `No ${noun} in ${counted(runs, 'run')}.`;
   const last = Math.max(...finds);
   if (finds.length === possible)

@@ -5,7 +5,7 @@ import { basename } from 'node:path';
 import { printable, shortened } from '../../../sim/view/index.ts';
 
 /** Inserted texts are cut to this length, because a library can put megabytes into one message. */
-const TEXT_MAX = 4_000;
+const INSERTED_TEXT_LENGTH_MAX = 4_000;
 
 export interface Markup {
   readonly html: string;
@@ -28,12 +28,13 @@ function htmlOf(part: MarkupPart): string {
   if (part === undefined || part === false) return '';
   if (typeof part === 'object') return 'html' in part ? part.html : part.map(htmlOf).join('');
   const text = String(part);
-  const short = text.length > TEXT_MAX ? shortened(text, TEXT_MAX) : text;
+  const short =
+    text.length > INSERTED_TEXT_LENGTH_MAX ? shortened(text, INSERTED_TEXT_LENGTH_MAX) : text;
   return printable(short).replace(/[&<>"]/g, (sign) => `&#${sign.charCodeAt(0)};`);
 }
 
 /** Renders a sentence, with the parts in backticks as `<code>`. */
-export function prose(text: string): MarkupPart {
+export function renderWithInlineCode(text: string): MarkupPart {
   return text.split(/`([^`]+)`/).map((part, at) => (at % 2 ? markup`<code>${part}</code>` : part));
 }
 
@@ -43,7 +44,7 @@ export function relativeUrlOf(file: string): string {
 }
 
 /** Renders a command line, with a button that copies it. */
-export function command(line: string): Markup {
+export function renderCopyableCommand(line: string): Markup {
   // Each word gets a span, or a browser would also break the line after the dashes of a flag.
   const words = line
     .split(/( +)/)
@@ -52,7 +53,7 @@ export function command(line: string): Markup {
 }
 
 /** A section of the overview, which gets a link in the navigation bar. */
-export interface Section {
+export interface OverviewSection {
   readonly title: string;
   readonly count?: number;
   readonly body: MarkupPart;

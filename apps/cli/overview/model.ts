@@ -17,7 +17,7 @@ export interface Overview {
   readonly counts: readonly StatusCount[];
   /** What went wrong besides the bugs, such as a file with errors. */
   readonly problems: readonly string[];
-  readonly bugs: readonly Bug[];
+  readonly bugs: readonly BugCard[];
   readonly tests: readonly TestRow[];
   /** Warnings about scenario lines. Rule warnings are in `account.ruleWarnings`. */
   readonly warnings: readonly string[];
@@ -25,7 +25,7 @@ export interface Overview {
   readonly growth?: DiscoveryProgress;
 }
 
-export const STATUSES = [
+export const TEST_STATUSES = [
   'failed',
   'passed',
   'known',
@@ -33,18 +33,18 @@ export const STATUSES = [
   'skipped',
   'interrupted',
 ] as const;
-export type Status = (typeof STATUSES)[number];
+export type TestStatus = (typeof TEST_STATUSES)[number];
 
 export interface StatusCount {
-  readonly status: Status;
+  readonly status: TestStatus;
   readonly count: number;
   readonly label: string;
 }
 
-export type Labelled = readonly [label: string, text: string];
+export type LabelAndText = readonly [label: string, text: string];
 
 /** A distinct failure, which several runs or tests may share. */
-export interface Bug {
+export interface BugCard {
   readonly title: string;
   /** The name of the failed test. */
   readonly subtitle?: string;
@@ -57,11 +57,11 @@ export interface Bug {
   readonly caption: string;
   readonly scenario: readonly ScenarioLine[];
   /** With `--seeds`: the shrunk test. The other fields describe the test before shrinking. */
-  readonly shrunk?: Pick<Bug, 'caption' | 'scenario'>;
-  readonly steps: readonly Labelled[];
+  readonly shrunk?: Pick<BugCard, 'caption' | 'scenario'>;
+  readonly steps: readonly LabelAndText[];
   /** Details that are collapsed under "More". */
-  readonly facts: readonly Labelled[];
-  readonly commands: readonly Labelled[];
+  readonly facts: readonly LabelAndText[];
+  readonly commands: readonly LabelAndText[];
   /** The HTML file of the bug's viewer. */
   readonly page?: string | undefined;
   /** The code of the violated rule. */
@@ -83,7 +83,7 @@ export interface TestRow {
   readonly name: string;
   /** The test's location, as `FILE:LINE`. */
   readonly place: string;
-  readonly status: Status;
+  readonly status: TestStatus;
   /** Why the test failed, was skipped, or passed with warnings or known bugs. */
   readonly note?: string | undefined;
   /** The offset of the test's bug in `Overview.bugs`. */

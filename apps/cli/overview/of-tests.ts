@@ -3,10 +3,10 @@
 import { dirname } from 'node:path';
 import { counted, grouped, shellQuoted, testedName } from '../../../sim/view/index.ts';
 import type { Engine } from '../../system/engine-loader.ts';
-import { EXIT } from '../../system/exit.ts';
-import type { Host } from '../../system/host.ts';
-import { bySize } from '../report/by-cause.ts';
-import { tooManyInconclusive } from '../report/inconclusive.ts';
+import { EXIT_STATUS } from '../../system/exit.ts';
+import type { CommandHost } from '../../system/host.ts';
+import { compareByTestSize } from '../report/by-cause.ts';
+import { tooManyInconclusiveMessage } from '../report/inconclusive.ts';
 import {
   type FileWithDiagnostics,
   isFailure,
@@ -15,28 +15,42 @@ import {
   type TestOutcome,
 } from '../report/reporter.ts';
 import type { RunOptions } from '../run/options.ts';
-import { capitalized, PHRASES } from '../report/phrases.ts';
-import type { Bug, StatusCount, Labelled, ScenarioLine, Overview, TestRow } from './model.ts';
-import { bugOf, isComment, linesOf, rowOf, shrunkCaption, statementsOf } from './outcome.ts';
+import { capitalized, REPORT_PHRASES } from '../report/phrases.ts';
+import type {
+  BugCard,
+  StatusCount,
+  LabelAndText,
+  ScenarioLine,
+  Overview,
+  TestRow,
+} from './model.ts';
+import {
+  bugCardOf,
+  isComment,
+  nonBlankLinesOf,
+  testRowOf,
+  shrunkCaption,
+  statementLinesOf,
+} from './outcome.ts';
 import { writeOverview } from './page.ts';
-import { countsOf, groupedBy } from './tests.ts';
+import { testCountsByStatus, groupedBy } from './tests.ts';
 
 /** The most failures that get a card. The others appear only as rows in the list of tests. */
-const CARDS_MAX = 300;
+const FAILURE_CARDS_MAX = 300;
 /** The most other tests with the same failure that a card names. */
 const SIMILAR_TESTS_NAMED_MAX = 5;
 
-interface OverviewTools {
+interface OverviewReporterContext {
   readonly options: RunOptions;
   readonly engine: Engine;
-  readonly host: Host;
+  readonly host: CommandHost;
   /** The command that runs the same tests. */
   readonly command: string;
 }
 
 export class OverviewReporter implements Reporter {
   private readonly pages: string;
-  private readonly tools: OverviewTools;
+  private readonly tools: OverviewReporterContext;
   /**
    * One row per test. A failed test also keeps its outcome, because it is grouped with similar
    * failures only after the last test.
@@ -48,7 +62,7 @@ export class OverviewReporter implements Reporter {
   private readonly files = new Map<string, { lines: ScenarioLine[]; starts: number[] }>();
 
   /** `pages` is the folder given with `--html`. */
-  constructor(pages: string, tools: OverviewTools) {
+  constructor(pages: string, tools: OverviewReporterContext) {
     this.pages = pages;
     this.tools = tools;
   }
@@ -70,7 +84,7 @@ export class OverviewReporter implements Reporter {
 
   tested(outcome: TestOutcome): void {
     const { file, doubts = [], verdict } = outcome.result;
-    const row = rowOf(outcome, outcome.suite?.topic ?? dirname(file));
+    const row = testRowOf(outcome, outcome.suite?.topic ?? dirname(file));
     const isFailed = isFailure(outcome) && verdict !== 'interrupted';
     this.rows.push({ row, file, ...(isFailed && { failed: outcome }) });
     // Skip warnings about the suite's lines, because the user cannot change them.
@@ -91,7 +105,7 @@ export class OverviewReporter implements Reporter {
     const { options, engine, command } = this.tools;
     const failed = this.rows.flatMap((one) => one.failed ?? []);
     const all = [...groupedBy(failed, (outcome) => outcome.group ?? outcome).values()];
-    const groups = all.sort((one, other) => other.length - one.length).slice(0, CARDS_MAX);
+    const groups = all.sort((one, other) => other.length - one.length).slice(0, FAILURE_CARDS_MAX);
     const cards = new Map(groups.flatMap((group, at) => group.map((outcome) => [outcome, at])));
     // Topics are folders. If all tests are in one folder, each file is a topic instead.
     const isByFile = !options.isSuite && new Set(this.rows.map(({ row }) => row.topic)).size === 1;
@@ -100,31 +114,33 @@ export class OverviewReporter implements Reporter {
       topic: isByFile ? file : row.topic,
       bug: outcome && cards.get(outcome),
     }));
-    const counts = countsOf(tests);
+    const counts = testCountsByStatus(tests);
     const { seeds, notRun, filesNotReached, failOn = 'convention' } = summary;
     return {
       kind: options.isSuite ? 'suite' : 'run',
-      isPassed: summary.status === EXIT.ok,
-      title: titleOf(counts, summary),
+      isPassed: summary.status === EXIT_STATUS.ok,
+      title: testOverviewTitle(counts, summary),
       facts: [
         testedName(options, engine.implementation) ?? 'the built-in Raft',
         ...(summary.stage ? [`stage ${summary.stage}`] : []),
         counted(summary.files, 'file'),
-        seeds ? `seeds ${seeds.first}..${seeds.last}` : `${PHRASES.defaultSeed} ${options.seed}`,
+        seeds
+          ? `seeds ${seeds.first}..${seeds.last}`
+          : `${REPORT_PHRASES.defaultSeed} ${options.seed}`,
         ...(failOn === 'convention' ? [] : [`--fail-on ${failOn}`]),
         `${(summary.milliseconds / 1000).toFixed(1)} s`,
       ],
       command,
       counts,
       problems: [
-        tooManyInconclusive(summary.suite),
+        tooManyInconclusiveMessage(summary.suite),
         notRun > 0 && `${counted(notRun, 'test')} not run`,
-        filesNotReached > 0 && `${counted(filesNotReached, 'file')} ${PHRASES.notReached}`,
-        all.length > CARDS_MAX &&
-          `Failures shows ${CARDS_MAX} of ${grouped(all.length)}; Tests lists every test`,
+        filesNotReached > 0 && `${counted(filesNotReached, 'file')} ${REPORT_PHRASES.notReached}`,
+        all.length > FAILURE_CARDS_MAX &&
+          `Failures shows ${FAILURE_CARDS_MAX} of ${grouped(all.length)}; Tests lists every test`,
         ...this.problems,
       ].filter((text) => typeof text === 'string'),
-      bugs: groups.map((group) => this.cardOf(group.toSorted(bySize))),
+      bugs: groups.map((group) => this.cardOf(group.toSorted(compareByTestSize))),
       tests,
       warnings: [...this.warnings],
       account: summary,
@@ -134,9 +150,9 @@ export class OverviewReporter implements Reporter {
   /**
    * The card for a group of tests that fail alike. It shows the first test, and names the others.
    */
-  private cardOf([first, ...others]: readonly TestOutcome[]): Bug {
+  private cardOf([first, ...others]: readonly TestOutcome[]): BugCard {
     const { result, shrunk, seeds } = first;
-    const bug = bugOf(first, this.linesOfTest(first));
+    const bug = bugCardOf(first, this.linesOfTest(first));
     const names = others.slice(0, SIMILAR_TESTS_NAMED_MAX).map((other) => other.result.test);
     const rest = others.length - names.length;
     const also = [...names, ...(rest > 0 ? [`… and ${grouped(rest)} more`] : [])].join('\n');
@@ -145,16 +161,16 @@ export class OverviewReporter implements Reporter {
       count: counted(others.length + 1, 'test'),
       tags: [...(seeds ? [`seed ${result.seed}`] : []), ...bug.tags],
       subtitle: result.test,
-      caption: rowOf(first, '').place,
+      caption: testRowOf(first, '').place,
       facts: [...bug.facts, ...(also === '' ? [] : [['also fails', also] as const])],
     };
     if (shrunk === undefined) return card;
-    const run: Labelled[] = shrunk.command
-      ? [[capitalized(PHRASES.runShrunkTest), shrunk.command]]
+    const run: LabelAndText[] = shrunk.command
+      ? [[capitalized(REPORT_PHRASES.runShrunkTest), shrunk.command]]
       : [];
     return {
       ...card,
-      shrunk: { caption: shrunkCaption(shrunk.text), scenario: statementsOf(shrunk.text) },
+      shrunk: { caption: shrunkCaption(shrunk.text), scenario: statementLinesOf(shrunk.text) },
       commands: [...bug.commands, ...run],
     };
   }
@@ -165,7 +181,7 @@ export class OverviewReporter implements Reporter {
     if (known === undefined) {
       const text = sources.get(file) ?? '';
       const { tests } = this.tools.engine.parseFile(file, text, { read: (at) => sources.get(at) });
-      known = { lines: linesOf(text), starts: tests.map((test) => test.line) };
+      known = { lines: nonBlankLinesOf(text), starts: tests.map((test) => test.line) };
       this.files.set(file, known);
     }
     const next = known.starts.find((start) => start > line) ?? Infinity;
@@ -174,7 +190,7 @@ export class OverviewReporter implements Reporter {
   }
 }
 
-function titleOf(counts: readonly StatusCount[], summary: RunSummary): string {
+function testOverviewTitle(counts: readonly StatusCount[], summary: RunSummary): string {
   const { badFiles, interrupted, status } = summary;
   const all = counts.reduce((sum, { count }) => sum + count, 0);
   const failed = counts.find((one) => one.status === 'failed')?.count ?? 0;
@@ -183,11 +199,11 @@ function titleOf(counts: readonly StatusCount[], summary: RunSummary): string {
     ({ count, label }, at) => `${at === 0 ? counted(count, 'test') : grouped(count)} ${label}`,
   );
   const result = failed > 0 ? `${share} failed` : each.join(', ');
-  const isInconclusive = status === EXIT.failed && failed === 0;
+  const isInconclusive = status === EXIT_STATUS.failed && failed === 0;
   return [
     all === 0 ? 'No test ran' : result,
     ...(isInconclusive ? ['too many inconclusive'] : []),
-    ...(badFiles > 0 ? [`${counted(badFiles, 'file')} ${PHRASES.withErrors}`] : []),
+    ...(badFiles > 0 ? [`${counted(badFiles, 'file')} ${REPORT_PHRASES.withErrors}`] : []),
     ...(interrupted && !result.endsWith('interrupted') ? ['interrupted'] : []),
   ].join(', ');
 }

@@ -1,7 +1,7 @@
 // Converts a finished test into the overview's data: a row in the list of tests and, if the test
 // failed, a bug card.
 
-import { partlyShrunk } from '../../system/failures/remarks.ts';
+import { partlyShrunkLabel } from '../../system/failures/remarks.ts';
 import type { Failure } from '../../../dsl/index.ts';
 import {
   reportFactsOf,
@@ -12,10 +12,10 @@ import {
 } from '../../../sim/view/index.ts';
 import { inconclusiveText, countsAsInconclusive } from '../report/inconclusive.ts';
 import { failedOnlyByKnownBug, isFailure, type TestOutcome } from '../report/reporter.ts';
-import { capitalized, PHRASES } from '../report/phrases.ts';
-import type { Bug, Labelled, ScenarioLine, TestRow } from './model.ts';
+import { capitalized, REPORT_PHRASES } from '../report/phrases.ts';
+import type { BugCard, LabelAndText, ScenarioLine, TestRow } from './model.ts';
 
-export function rowOf(outcome: TestOutcome, topic: string): TestRow {
+export function testRowOf(outcome: TestOutcome, topic: string): TestRow {
   const { result, suite, replay } = outcome;
   const place = `${suite?.scenario ?? result.file}:${result.line}`;
   return { topic, name: result.test, place, page: replay.page, ...statusAndNoteOf(outcome) };
@@ -24,7 +24,7 @@ export function rowOf(outcome: TestOutcome, topic: string): TestRow {
 function statusAndNoteOf(outcome: TestOutcome): Pick<TestRow, 'status' | 'note'> {
   const { result, known } = outcome;
   if (result.verdict === 'interrupted') return { status: 'interrupted' };
-  if (isFailure(outcome)) return { status: 'failed', note: titleOf(outcome) };
+  if (isFailure(outcome)) return { status: 'failed', note: failureTitleOf(outcome) };
   if (failedOnlyByKnownBug(outcome))
     return { status: 'known', note: `Known bug: ${known?.reasons.at(-1) ?? ''}` };
   if (countsAsInconclusive(outcome))
@@ -32,37 +32,42 @@ function statusAndNoteOf(outcome: TestOutcome): Pick<TestRow, 'status' | 'note'>
   if (result.skipped !== undefined)
     return { status: 'skipped', note: `Skipped: ${result.skipped.reason}` };
   const notes = [
-    ...(known?.reasons ?? []).map((reason) => `${capitalized(PHRASES.pastKnownBug)}: ${reason}`),
+    ...(known?.reasons ?? []).map(
+      (reason) => `${capitalized(REPORT_PHRASES.pastKnownBug)}: ${reason}`,
+    ),
     ...(result.warnings ?? []).map(({ rule }) => `Warning: ${rule}`),
   ];
   return { status: 'passed', note: notes.length === 0 ? undefined : notes.join(' · ') };
 }
 
-function titleOf({ result: { failure, verdict }, difference }: TestOutcome): string {
-  if (difference !== undefined) return capitalized(PHRASES.notDeterministic);
+function failureTitleOf({ result: { failure, verdict }, difference }: TestOutcome): string {
+  if (difference !== undefined) return capitalized(REPORT_PHRASES.notDeterministic);
   return failure === undefined ? verdict : shortFormOf(failure).headline;
 }
 
 /** The card data of a failed test. `lines` are the source lines to show. */
-export function bugOf(
+export function bugCardOf(
   outcome: TestOutcome,
   lines: readonly ScenarioLine[],
-): Omit<Bug, 'count' | 'caption'> {
+): Omit<BugCard, 'count' | 'caption'> {
   const { result, replay, difference } = outcome;
   const { failure } = result;
   const canRepeat = replay.file !== STANDARD_INPUT;
-  const commands: Labelled[] = canRepeat
-    ? [[capitalized(PHRASES.runScenario), reproduceCommandLine(replay)]]
+  const commands: LabelAndText[] = canRepeat
+    ? [[capitalized(REPORT_PHRASES.runScenario), reproduceCommandLine(replay)]]
     : [];
   const bug = {
-    title: titleOf(outcome),
+    title: failureTitleOf(outcome),
     commands,
     page: replay.page,
     rule: failure?.finding?.rule,
   };
   if (failure === undefined || difference !== undefined) {
     const { message = '', first = '', second = '' } = difference ?? {};
-    const steps = Object.entries({ [PHRASES.firstRun]: first, [PHRASES.secondRun]: second });
+    const steps = Object.entries({
+      [REPORT_PHRASES.firstRun]: first,
+      [REPORT_PHRASES.secondRun]: second,
+    });
     return { ...bug, tags: [], story: [message], scenario: lines, steps, facts: [] };
   }
   const { story, needs, comparison, passesWithout } = shortFormOf(failure);
@@ -84,20 +89,20 @@ export function bugOf(
     facts: [
       ...reportFactsOf(failure),
       ...Object.entries({ rule: bug.rule, source: outcome.suite?.source }).flatMap(
-        ([label, text]): Labelled[] => (text ? [[label, text]] : []),
+        ([label, text]): LabelAndText[] => (text ? [[label, text]] : []),
       ),
       ['seed', result.seed],
     ],
   };
 }
 
-function timelineSteps(failure: Failure): Labelled[] {
+function timelineSteps(failure: Failure): LabelAndText[] {
   if (failure.difference !== undefined) return [['difference', failure.difference.join('\n')]];
   return reportTimelineOf(failure).map(({ tick, text }) => [`tick ${tick}`, text]);
 }
 
 /** The lines of a text that are not blank. */
-export function linesOf(text: string): ScenarioLine[] {
+export function nonBlankLinesOf(text: string): ScenarioLine[] {
   return text
     .split(/\r\n|\n|\r/)
     .map((line, at) => ({ number: at + 1, text: line }))
@@ -105,8 +110,10 @@ export function linesOf(text: string): ScenarioLine[] {
 }
 
 /** The lines of a scenario that Whitewater wrote, without its comments and its checksum. */
-export function statementsOf(text: string): ScenarioLine[] {
-  return linesOf(text.replace(/^(edition \S+) +#.*/m, '$1')).filter((line) => !isComment(line));
+export function statementLinesOf(text: string): ScenarioLine[] {
+  return nonBlankLinesOf(text.replace(/^(edition \S+) +#.*/m, '$1')).filter(
+    (line) => !isComment(line),
+  );
 }
 
 export function isComment({ text }: ScenarioLine): boolean {
@@ -115,5 +122,5 @@ export function isComment({ text }: ScenarioLine): boolean {
 
 /** The caption of a shrunk scenario, which says if shrinking ended early. */
 export function shrunkCaption(text: string): string {
-  return capitalized(partlyShrunk(text) ?? 'shrunk');
+  return capitalized(partlyShrunkLabel(text) ?? 'shrunk');
 }

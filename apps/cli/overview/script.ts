@@ -1,6 +1,6 @@
 // The overview's browser script. It is a string, because the command is compiled without DOM types.
 
-export const SCRIPT = `
+export const OVERVIEW_SCRIPT = `
 const all = (selector, within = document) => [...within.querySelectorAll(selector)];
 const search = document.querySelector('[type=search]');
 let topics;

@@ -1,7 +1,7 @@
 // The overview's CSS, in the viewer's colours. Each status is a class that sets `--tone` and
 // `--sign`.
 
-export const STYLE = `
+export const OVERVIEW_CSS = `
 :root {
   color-scheme: light dark;
   --ground: #f6f7f9; --paper: #fff; --wash: #f0f2f5; --hair: #dfe3e8; --ink: #15181c;

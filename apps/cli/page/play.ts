@@ -7,24 +7,24 @@ import type { Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { resolve } from 'node:path';
 import { parseFile, type TestCase } from '../../../dsl/index.ts';
-import { projectEngine } from '../../system/engine-loader.ts';
-import { EXIT, type ExitStatus, UsageError } from '../../system/exit.ts';
-import { type Host, writeJson } from '../../system/host.ts';
+import { loadProjectEngine } from '../../system/engine-loader.ts';
+import { EXIT_STATUS, type ExitStatus, UsageError } from '../../system/exit.ts';
+import { type CommandHost, writeJson } from '../../system/host.ts';
 import type { PageFiles } from '../../system/page/archive.ts';
 import { openBrowser } from '../../system/page/browser.ts';
-import { builtPage } from '../../system/page/built.ts';
-import { LOOPBACK, serve } from '../../system/page/server.ts';
+import { loadOrBuildPage } from '../../system/page/built.ts';
+import { LOOPBACK_ADDRESS, servePageFiles } from '../../system/page/server.ts';
 import { packageVersion } from '../../system/version.ts';
 import { commandName, shellQuoted } from '../../../sim/view/index.ts';
 import { decodeLink, encodeLink, scenarioOf } from '../../web/data/index.ts';
-import { chosenTests } from '../run/load.ts';
+import { loadSelectedTests } from '../run/load.ts';
 import { resolveSeedOption } from '../run/seed.ts';
 
 /**
  * The default port: RAFT on a phone's keypad. It is fixed, because a browser keeps the playground's
  * settings per port.
  */
-const PORT = 7238;
+const DEFAULT_PLAYGROUND_PORT = 7238;
 
 export interface PlayOptions {
   readonly seed: string;
@@ -38,15 +38,15 @@ export interface PlayOptions {
 export async function playCommand(
   typed: string | undefined,
   options: PlayOptions,
-  host: Host,
+  host: CommandHost,
 ): Promise<ExitStatus> {
-  const fragment = typed === undefined ? '' : await fragmentOf(typed, options, host);
+  const fragment = typed === undefined ? '' : await playgroundUrlFragment(typed, options, host);
   const { problem } = await decodeLink(fragment, packageVersion());
   if (problem?.kind === 'newer') throw new UsageError(problem.sentence);
   const warnings = problem === null ? [] : [problem.sentence];
   for (const warning of warnings) host.err.write(`warning: ${warning}\n`);
-  const server = await listen(await builtPage('playground'), options.port);
-  const url = new URL(`http://${LOOPBACK}:${(server.address() as AddressInfo).port}/`);
+  const server = await startPlaygroundServer(await loadOrBuildPage('playground'), options.port);
+  const url = new URL(`http://${LOOPBACK_ADDRESS}:${(server.address() as AddressInfo).port}/`);
   url.hash = fragment;
   if (options.json) writeJson(host.out, { type: 'playground', url, ...(problem && { warnings }) });
   else host.out.write(`${url.href}\n`);
@@ -54,16 +54,20 @@ export async function playCommand(
   if (options.open) openBrowser(url.href);
   if (!host.interrupted.aborted) await once(host.interrupted, 'abort');
   server.close().closeAllConnections();
-  return EXIT.interrupted;
+  return EXIT_STATUS.interrupted;
 }
 
-async function fragmentOf(typed: string, { seed, grep }: PlayOptions, host: Host): Promise<string> {
+async function playgroundUrlFragment(
+  typed: string,
+  { seed, grep }: PlayOptions,
+  host: CommandHost,
+): Promise<string> {
   const isLink = /^(#|[a-z]+:\/\/|[a-z]+=)/.test(typed) && !existsSync(resolve(host.folder, typed));
   if (isLink) return typed.slice(typed.indexOf('#') + 1);
   const instead = `type ${commandName()} view ${shellQuoted(typed)}`;
   if (typed.endsWith('.jsonl')) throw new UsageError('a recorded trace cannot be changed', instead);
-  const engine = await projectEngine([typed], host.folder);
-  const { tests, all } = await chosenTests(typed, grep, engine, host);
+  const engine = await loadProjectEngine([typed], host.folder);
+  const { tests, all } = await loadSelectedTests(typed, grep, engine, host);
   const given = scenarioOf(tests[0], resolveSeedOption(seed).seed);
   const scenario = { ...given, text: withEditionLine(given.text, all[0]) };
   return encodeLink({ scenario }, packageVersion()).catch((error: Error) => {
@@ -80,11 +84,11 @@ function withEditionLine(text: string, { file, sources, edition }: TestCase): st
   return edition === undefined || alone?.edition === edition ? text : `edition ${edition}\n${text}`;
 }
 
-async function listen(page: PageFiles, port: number | undefined): Promise<Server> {
+async function startPlaygroundServer(page: PageFiles, port: number | undefined): Promise<Server> {
   try {
-    return await serve(page, port ?? PORT);
+    return await servePageFiles(page, port ?? DEFAULT_PLAYGROUND_PORT);
   } catch (error) {
-    if (port === undefined) return listen(page, 0);
+    if (port === undefined) return startPlaygroundServer(page, 0);
     const isTaken = (error as NodeJS.ErrnoException).code === 'EADDRINUSE';
     const reason = isTaken ? 'another program uses it' : (error as Error).message;
     throw new UsageError(`cannot listen on port ${port}: ${reason}`, 'leave out --port');

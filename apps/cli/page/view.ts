@@ -6,16 +6,26 @@ import { Readable } from 'node:stream';
 import { pathToFileURL } from 'node:url';
 import type { TestResult } from '../../../dsl/index.ts';
 import type { RunSpec } from '../../../fuzz/index.ts';
-import { type Engine, engineOf, loadModules, type Modules } from '../../system/engine-loader.ts';
+import {
+  type Engine,
+  createEngineFrom,
+  loadEngineModules,
+  type EngineModules,
+} from '../../system/engine-loader.ts';
 import { executeTest, withFailureCause } from '../../system/execute.ts';
-import { EXIT, type ExitStatus, systemReason, UsageError } from '../../system/exit.ts';
+import {
+  EXIT_STATUS,
+  type ExitStatus,
+  describeSystemError,
+  UsageError,
+} from '../../system/exit.ts';
 import { readText } from '../../system/files/read.ts';
-import { refuseUsersWork } from '../../system/files/target.ts';
-import { type Host, writeJson } from '../../system/host.ts';
+import { refuseToOverwriteUserFile } from '../../system/files/target.ts';
+import { type CommandHost, writeJson } from '../../system/host.ts';
 import { openBrowser } from '../../system/page/browser.ts';
-import { asScenario, carriedRun, type FinishedTest } from '../../system/page/carry.ts';
-import { freePage, PAGES_FOLDER, writeViewer } from '../../system/page/write.ts';
-import { createProgress } from '../../system/progress.ts';
+import { rerunAsScenario, prepareRunForPage, type FinishedTest } from '../../system/page/carry.ts';
+import { freePagePath, DEFAULT_PAGES_FOLDER, writeViewerPage } from '../../system/page/write.ts';
+import { createProgressDisplay } from '../../system/progress.ts';
 import { packageVersion } from '../../system/version.ts';
 import {
   commandName,
@@ -28,15 +38,15 @@ import {
   testTitle,
 } from '../../../sim/view/index.ts';
 import { type CarriedRun, readTrace } from '../../web/data/index.ts';
-import { chosenTests } from '../run/load.ts';
+import { loadSelectedTests } from '../run/load.ts';
 import { resolveSeedOption } from '../run/seed.ts';
 import { runStrictReruns } from '../run/strict.ts';
-import { openNamedRun, type NamedRunOptions } from '../fuzz/named-run.ts';
-import { DEFAULT_PROFILE, parseRunOptions } from '../fuzz/options.ts';
+import { resolveSeedOrReplayId, type RunToReplayOptions } from '../fuzz/named-run.ts';
+import { DEFAULT_PROFILE, parseRandomRunOptions } from '../fuzz/options.ts';
 import { isRunSeed } from '../fuzz/run-seed.ts';
 import { looksLikeReplayId } from '../replay-id.ts';
 
-export interface ViewOptions extends NamedRunOptions {
+export interface ViewOptions extends RunToReplayOptions {
   readonly seed: string;
   readonly grep?: string | undefined;
   readonly strict?: true | undefined;
@@ -58,16 +68,22 @@ interface ViewedRun {
 export async function viewCommand(
   typed: string,
   options: ViewOptions,
-  host: Host,
+  host: CommandHost,
 ): Promise<ExitStatus> {
   if (options.out !== undefined)
-    refuseUsersWork(options.out, { option: '--out', folder: host.folder, writes: 'report' });
-  if (!isRandomRun(typed, host)) rejectRandomRunOptions(typed, options);
-  const view = isTrace(resolve(host.folder, typed)) ? viewTrace : viewTest;
+    refuseToOverwriteUserFile(options.out, {
+      option: '--out',
+      folder: host.folder,
+      writes: 'report',
+    });
+  if (!isSeedOrReplayId(typed, host)) rejectRandomRunOptions(typed, options);
+  const view = isRecordedTraceFile(resolve(host.folder, typed))
+    ? loadTraceForViewer
+    : runTestForViewer;
   const { run, result, warnings = [] } = await view(typed, options, host);
-  if (host.interrupted.aborted) return EXIT.interrupted;
-  const page = options.out ?? freePage(run, PAGES_FOLDER, host.folder);
-  await writeViewer(run, page, host.folder);
+  if (host.interrupted.aborted) return EXIT_STATUS.interrupted;
+  const page = options.out ?? freePagePath(run, DEFAULT_PAGES_FOLDER, host.folder);
+  await writeViewerPage(run, page, host.folder);
   for (const notice of run.notices) host.err.write(`note: ${notice}\n`);
   const { file, test, seed, verdict, ticks, hash } = result;
   const raft = run.implementation ?? 'the built-in Raft';
@@ -90,19 +106,19 @@ export async function viewCommand(
       `${printable(`wrote ${page}: ${testTitle(result)} (${verdict} on ${raft}, seed ${seed})`)}\n`,
     );
   if (options.open) openBrowser(pathToFileURL(resolve(host.folder, page)).href);
-  return EXIT.ok;
+  return EXIT_STATUS.ok;
 }
 
 /**
  * Whether the argument is a replay id, or a fuzz run's seed such as `1.47`. If a file has the same
  * name as the seed, the argument means the file.
  */
-function isRandomRun(typed: string, { folder }: Host): boolean {
+function isSeedOrReplayId(typed: string, { folder }: CommandHost): boolean {
   return looksLikeReplayId(typed) || (isRunSeed(typed) && !existsSync(resolve(folder, typed)));
 }
 
 function rejectRandomRunOptions(typed: string, options: ViewOptions): void {
-  const { profile, overrides } = parseRunOptions(options);
+  const { profile, overrides } = parseRandomRunOptions(options);
   const [option] = [
     ...(profile === DEFAULT_PROFILE ? [] : ['profile']),
     ...Object.keys(overrides),
@@ -118,13 +134,17 @@ function rejectRandomRunOptions(typed: string, options: ViewOptions): void {
 /**
  * Whether a file is a recorded trace. A scenario can have any extension, so the content decides.
  */
-export function isTrace(path: string): boolean {
+export function isRecordedTraceFile(path: string): boolean {
   if (/\.raft$/i.test(path) || !existsSync(path) || !statSync(path).isFile()) return false;
   const read = readText(path, path);
   return !read.ok || !/^[ \t]*cluster\s+of\b/im.test(read.text);
 }
 
-async function viewTrace(typed: string, options: ViewOptions, host: Host): Promise<ViewedRun> {
+async function loadTraceForViewer(
+  typed: string,
+  options: ViewOptions,
+  host: CommandHost,
+): Promise<ViewedRun> {
   if (targetFlagsText(options) !== '' || options.strict || options.seed !== '1') {
     throw new UsageError(
       `${typed} is read as a recorded trace, so no option can change its run`,
@@ -140,20 +160,24 @@ async function viewTrace(typed: string, options: ViewOptions, host: Host): Promi
     );
     return { run, result: run.recorded.result };
   } catch (error) {
-    throw new UsageError(`cannot view ${typed}: ${systemReason(error)}`);
+    throw new UsageError(`cannot view ${typed}: ${describeSystemError(error)}`);
   }
 }
 
-async function viewTest(typed: string, options: ViewOptions, host: Host): Promise<ViewedRun> {
-  const modules = await loadModules(options, host.folder);
-  const engine = engineOf(modules);
+async function runTestForViewer(
+  typed: string,
+  options: ViewOptions,
+  host: CommandHost,
+): Promise<ViewedRun> {
+  const modules = await loadEngineModules(options, host.folder);
+  const engine = createEngineFrom(modules);
   try {
-    const opened = isRandomRun(typed, host)
-      ? openNamedRun(typed, options, modules, host)
+    const opened = isSeedOrReplayId(typed, host)
+      ? resolveSeedOrReplayId(typed, options, modules, host)
       : undefined;
     const finished = opened
       ? await runReplayId(opened.replayId, opened.spec, options, modules, host)
-      : await runFile(typed, options, engine, host);
+      : await runTestsUntilFirstFailure(typed, options, engine, host);
     const { result } = finished;
     if (result.skipped !== undefined) {
       const { line, reason } = result.skipped;
@@ -163,7 +187,7 @@ async function viewTest(typed: string, options: ViewOptions, host: Host): Promis
       );
     }
     return {
-      run: await carriedRun(finished, engine, host.interrupted),
+      run: await prepareRunForPage(finished, engine, host.interrupted),
       result,
       warnings: opened?.warnings,
     };
@@ -176,28 +200,28 @@ async function runReplayId(
   replayId: string,
   spec: RunSpec,
   tested: TestTargetOptions,
-  modules: Modules,
-  host: Host,
+  modules: EngineModules,
+  host: CommandHost,
 ): Promise<FinishedTest> {
   const run = new modules.RandomRun(spec, { raft: modules.raft });
   const { test, seed } = run;
-  const engine = engineOf(modules);
+  const engine = createEngineFrom(modules);
   await executeTest({ ...engine, start: () => run }, test, { seed, trace: true }, host.interrupted);
   const replay = { file: test.file, seed: null, line: null, name: null, ticket: replayId, tested };
-  return asScenario(run, replay, engine, host.interrupted);
+  return rerunAsScenario(run, replay, engine, host.interrupted);
 }
 
 /** Runs the chosen tests of a file. Returns the first that fails, or else the first that passes. */
-async function runFile(
+async function runTestsUntilFirstFailure(
   typed: string,
   options: ViewOptions,
   engine: Engine,
-  host: Host,
+  host: CommandHost,
 ): Promise<FinishedTest> {
-  const { tests, all } = await chosenTests(typed, options.grep, engine, host);
+  const { tests, all } = await loadSelectedTests(typed, options.grep, engine, host);
   const settings = { seed: resolveSeedOption(options.seed).seed, trace: false };
   const signal = host.interrupted;
-  const bar = await createProgress(host);
+  const bar = await createProgressDisplay(host);
   const others: FinishedTest[] = [];
   for (const test of tests) {
     const progress = (ticks: number): void =>

@@ -5,30 +5,39 @@ import { type Style, wrapped } from '../../../sim/view/index.ts';
 import { REPL_COMMANDS } from './words-of-prompt.ts';
 
 /** The lines of `help`, or of `help COMMAND`. */
-export function helpLines(topic: string, columns: number, style: Style): readonly string[] {
-  return topic === '' ? overview(columns, style) : topicHelp(topic, columns, style);
+export function replHelpLines(topic: string, columns: number, style: Style): readonly string[] {
+  return topic === ''
+    ? commandOverviewLines(columns, style)
+    : helpLinesForTopic(topic, columns, style);
 }
 
-function overview(columns: number, style: Style): readonly string[] {
+function commandOverviewLines(columns: number, style: Style): readonly string[] {
   const families = new Map<string, string[]>();
   for (const { family, name } of commands) {
     families.set(family, [...(families.get(family) ?? []), name]);
   }
   const room = Math.max(16, columns - 2);
-  const lines = [...families].flatMap(([family, names]) => listed(family, names, room, style));
+  const lines = [...families].flatMap(([family, names]) =>
+    formatCommandGroup(family, names, room, style),
+  );
   const own = REPL_COMMANDS.map(({ name }) => name);
   const hint = 'Type `help COMMAND` to learn about one, for example `help tick until`.';
-  return [...lines, ...listed('REPL', own, room, style), ...wrapped(hint, room)];
+  return [...lines, ...formatCommandGroup('REPL', own, room, style), ...wrapped(hint, room)];
 }
 
-function listed(head: string, names: readonly string[], room: number, style: Style): string[] {
+function formatCommandGroup(
+  head: string,
+  names: readonly string[],
+  room: number,
+  style: Style,
+): string[] {
   return [style.strong(head), ...wrapped(names.join(', '), room).map((line) => `  ${line}`)];
 }
 
-function topicHelp(topic: string, columns: number, style: Style): readonly string[] {
+function helpLinesForTopic(topic: string, columns: number, style: Style): readonly string[] {
   const wanted = topic.toLowerCase().replace(/\s+/g, ' ');
   const room = Math.max(16, columns - 2);
-  if (/^conditions?$/.test(wanted)) return optionLines(CONDITION_HELP, 'conditions:', room);
+  if (/^conditions?$/.test(wanted)) return formatOptionTable(CONDITION_HELP, 'conditions:', room);
   const own = REPL_COMMANDS.filter(({ forms, name }) => [name, ...forms].includes(wanted));
   const found = [
     ...own.map(({ forms, help }) => ({ forms, help, usage: forms, options: {}, example: '' })),
@@ -44,7 +53,7 @@ function topicHelp(topic: string, columns: number, style: Style): readonly strin
     ...(at === 0 ? [] : ['']),
     ...wrapped(help, room).map((line, first) => (first === 0 ? style.strong(line) : line)),
     ...usage.map((form) => `  ${form}`),
-    ...optionLines(
+    ...formatOptionTable(
       options,
       forms.includes(usage[0] ?? '') ? 'you can add:' : 'continue with:',
       room,
@@ -60,7 +69,7 @@ function topicHelp(topic: string, columns: number, style: Style): readonly strin
 }
 
 /** Formats options as a two-column table: the option, and its effect. */
-function optionLines(options: CommandHelp['options'], title: string, room: number): string[] {
+function formatOptionTable(options: CommandHelp['options'], title: string, room: number): string[] {
   const entries = Object.entries(options);
   if (entries.length === 0) return [];
   const width = Math.max(...entries.map(([option]) => option.length)) + 4;

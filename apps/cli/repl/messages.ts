@@ -2,8 +2,8 @@
 
 import type { Diagnostic, SessionEvent, TestResult } from '../../../dsl/index.ts';
 import { counted, printable, ruleNotes, wrapped } from '../../../sim/view/index.ts';
-import { renderFailure, reportLook } from '../report/failure.ts';
-import type { PromptTools } from './prompt.ts';
+import { renderFailure, reportLayoutFor } from '../report/failure.ts';
+import type { ReplContext } from './prompt.ts';
 import type { ReplCommandName } from './words-of-prompt.ts';
 
 type FailedStatementEvent = Extract<SessionEvent, { readonly kind: 'failed' }>;
@@ -11,13 +11,13 @@ type FailedStatementEvent = Extract<SessionEvent, { readonly kind: 'failed' }>;
 /** The report of a failed statement, and a sentence on how the session continues. */
 export function failedStatementReport(
   { result, standsIn, left }: FailedStatementEvent,
-  tools: PromptTools,
+  tools: ReplContext,
   columns: number,
 ): string[] {
   const next = howToContinueSentence(result, standsIn);
   const rest = left === 0 ? '' : `; ${counted(left, 'later statement')} skipped`;
   return [
-    ...reportLines(result, tools, columns),
+    ...failureAndNoteLines(result, tools, columns),
     ...(next === ''
       ? []
       : wrapped(`${next}${rest}`, columns).map((line) => tools.style.remark(line))),
@@ -25,22 +25,22 @@ export function failedStatementReport(
 }
 
 /** The output of the REPL command `verdict`, which runs a copy of the test to its end. */
-export function verdictLines(result: TestResult, tools: PromptTools, columns: number): string[] {
+export function verdictLines(result: TestResult, tools: ReplContext, columns: number): string[] {
   const { style } = tools;
   const { verdict, ticks, hash, failure } = result;
   const mark = failure === undefined ? style.good('✓') : style.bad('✗');
   const line = `${mark} ${verdict} at tick ${ticks}, hash ${hash}`;
-  return [line, ...reportLines(result, tools, columns)];
+  return [line, ...failureAndNoteLines(result, tools, columns)];
 }
 
 /** Formats a test result's failure report, followed by its notes. */
-function reportLines(result: TestResult, tools: PromptTools, columns: number): string[] {
+function failureAndNoteLines(result: TestResult, tools: ReplContext, columns: number): string[] {
   const { style, host } = tools;
   const notes = [
     ...result.notes.map((note) => `note: ${note}`),
     ...ruleNotes(result, tools.session.settings.raft?.about.waivers),
   ].flatMap((note) => wrapped(printable(note), columns));
-  const look = reportLook(host.out, style);
+  const look = reportLayoutFor(host.out, style);
   const lines = renderFailure({ result, replay: null }, look);
   return [...lines, ...notes.map((line) => style.remark(line))];
 }
@@ -64,7 +64,7 @@ export function withReplHint(diagnostic: Diagnostic): Diagnostic {
 }
 
 /** Rewords the diagnostic for a REPL command that was typed inside a block of statements. */
-export function asCommandInBlock(diagnostic: Diagnostic, word: ReplCommandName): Diagnostic {
+export function rewordForCommandInBlock(diagnostic: Diagnostic, word: ReplCommandName): Diagnostic {
   const message = `\`${word}\` cannot be part of a block`;
   const hint = 'type `end` to finish the block, or press Ctrl-C to discard it';
   return diagnostic.code === 'unknown-command' ? { ...diagnostic, message, hint } : diagnostic;

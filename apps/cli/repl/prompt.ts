@@ -12,10 +12,15 @@ import {
   type SessionEvent,
 } from '../../../dsl/index.ts';
 import { defaultScope } from '../../../sim/explore/index.ts';
-import { EXIT, type ExitStatus, UsageError } from '../../system/exit.ts';
+import { EXIT_STATUS, type ExitStatus, UsageError } from '../../system/exit.ts';
 import { readText } from '../../system/files/read.ts';
-import { yieldToEventLoop, type Host, lineWidth, sentenceWidth } from '../../system/host.ts';
-import { inSlices } from '../../system/time-slices.ts';
+import {
+  yieldToEventLoop,
+  type CommandHost,
+  maxLineWidth,
+  proseWrapWidth,
+} from '../../system/host.ts';
+import { timeSliced } from '../../system/time-slices.ts';
 import {
   counted,
   fitDiagnostic,
@@ -26,24 +31,29 @@ import {
   wrapped,
 } from '../../../sim/view/index.ts';
 import { printErrorForUser } from '../mistakes.ts';
-import { helpLines } from './help.ts';
-import { withReplHint, failedStatementReport, asCommandInBlock, verdictLines } from './messages.ts';
+import { replHelpLines } from './help.ts';
+import {
+  withReplHint,
+  failedStatementReport,
+  rewordForCommandInBlock,
+  verdictLines,
+} from './messages.ts';
 import { saveScenario } from './save.ts';
 import { REPL_COMMANDS, type ReplCommandName, replCommandIn } from './words-of-prompt.ts';
 
 /** On a terminal with fewer columns than this, the prompt text is shortened. */
-const NARROW_COLUMNS = 50;
+const MIN_COLUMNS_FOR_FULL_PROMPT = 50;
 
 /**
  * Once an unfinished block has more lines than this, the REPL checks a new line together with only
  * the opening lines of the enclosing blocks. That is faster than checking the whole block.
  */
-const LONG_BLOCK_LINES = 50;
+const MAX_BLOCK_LINES_FULLY_CHECKED = 50;
 
 /** The session and the I/O that the REPL uses. */
-export interface PromptTools {
+export interface ReplContext {
   readonly session: Session;
-  readonly host: Host;
+  readonly host: CommandHost;
   readonly style: Style;
   /** The options that select the implementation, which suggested commands must repeat. */
   readonly tested?: TestTargetOptions | undefined;
@@ -53,12 +63,12 @@ export interface PromptTools {
 }
 
 /** Interprets the lines that the user types: statements of the language, and REPL commands. */
-export class Prompt {
+export class ReplInterpreter {
   /** Whether the user has quit. */
   hasEnded = false;
   /** The exit status so far: 2 if a line was invalid, or else 1 if a statement or test failed. */
-  status: ExitStatus = EXIT.ok;
-  private readonly tools: PromptTools;
+  status: ExitStatus = EXIT_STATUS.ok;
+  private readonly tools: ReplContext;
   private readonly session: Session;
   /** The lines typed so far in a block that has no `end` yet. */
   private block: string[] = [];
@@ -67,7 +77,7 @@ export class Prompt {
   private isBusy = false;
   private isStopped = false;
 
-  constructor(tools: PromptTools) {
+  constructor(tools: ReplContext) {
     this.tools = tools;
     this.session = tools.session;
   }
@@ -75,7 +85,7 @@ export class Prompt {
   /** The prompt text to print before the next line. */
   get text(): string {
     const { columns } = this.tools.host.out;
-    const isNarrow = columns < NARROW_COLUMNS;
+    const isNarrow = columns < MIN_COLUMNS_FOR_FULL_PROMPT;
     const missing = this.openBlockCount;
     if (missing > 0) return `${'... '.padStart(isNarrow ? 4 : 8)}${'  '.repeat(missing)}`;
     const { tick, leader, hasEnded } = this.session.status;
@@ -140,7 +150,7 @@ export class Prompt {
     if (this.block.length === 0 || this.hasEnded) return;
     const [first = ''] = this.block;
     this.say(`\`${printable(first.trim())}\` has no \`end\`, so its block did not run`);
-    this.raiseStatus(EXIT.usage);
+    this.raiseStatus(EXIT_STATUS.usage);
   }
 
   /** Completions for the last word of a line. */
@@ -174,7 +184,7 @@ export class Prompt {
       case undefined:
         return this.addToBlock(this.withScope(line));
       case 'help':
-        return this.print(helpLines(rest, this.columns, this.tools.style));
+        return this.print(replHelpLines(rest, this.columns, this.tools.style));
       case 'undo':
         return this.undo(rest);
       case 'watch':
@@ -222,12 +232,14 @@ export class Prompt {
     // Checking the whole block for each new line would take quadratic time. `offer` checks the
     // whole block once it is complete.
     const isFine =
-      this.block.length > LONG_BLOCK_LINES &&
+      this.block.length > MAX_BLOCK_LINES_FULLY_CHECKED &&
       this.session.mistakesIn(outline.join('\n')).length === 0;
     const diagnostics = isFine ? [] : this.session.mistakesIn([...this.block, line].join('\n'));
     if (diagnostics.length > 0) {
       this.refuse(
-        word === undefined ? diagnostics : diagnostics.map((each) => asCommandInBlock(each, word)),
+        word === undefined
+          ? diagnostics
+          : diagnostics.map((each) => rewordForCommandInBlock(each, word)),
       );
       if (this.block.length > 0) this.say('this line was not added; the block is still open');
       return;
@@ -285,7 +297,7 @@ export class Prompt {
   /** Calls `work` in slices until it returns true. Resolves to false if it was interrupted. */
   private async runInterruptibly(work: (ticks: number) => boolean): Promise<boolean> {
     const { interrupted } = this.tools.host;
-    const slice = inSlices(work);
+    const slice = timeSliced(work);
     this.isBusy = true;
     this.isStopped = false;
     try {
@@ -315,13 +327,15 @@ export class Prompt {
     );
     if (shown.length < taken.length) this.print([`… ${taken.length - shown.length} more`]);
     const changed = this.session.watched().filter(({ holds }, at) => holds !== before[at]?.holds);
-    this.print(changed.map((each) => `${watchText(each)} (${each.observed})`));
+    this.print(changed.map((each) => `${formatWatchedCondition(each)} (${each.observed})`));
   }
 
   private watch(rest: string): void {
     if (rest === '') {
       const none = 'no conditions are watched; for example, type `watch leader.commitIndex >= 5`';
-      const watched = this.session.watched().map((each) => `${watchText(each)} (${each.observed})`);
+      const watched = this.session
+        .watched()
+        .map((each) => `${formatWatchedCondition(each)} (${each.observed})`);
       return this.print(watched.length === 0 ? [none] : watched);
     }
     if (this.session.status.tick === null) {
@@ -329,7 +343,7 @@ export class Prompt {
     }
     const watched = this.session.watch(rest);
     if (!('holds' in watched)) return this.refuse(watched);
-    this.say(`watching ${watchText({ text: rest, ...watched })}`);
+    this.say(`watching ${formatWatchedCondition({ text: rest, ...watched })}`);
   }
 
   /** Runs a copy of the current test to its end, so that the session itself stays where it is. */
@@ -339,13 +353,13 @@ export class Prompt {
     if (!(await this.runInterruptibly((ticks) => run.advance(ticks))))
       return this.print(['interrupted']);
     const result = run.result();
-    if (result.failure !== undefined) this.raiseStatus(EXIT.failed);
+    if (result.failure !== undefined) this.raiseStatus(EXIT_STATUS.failed);
     this.print(verdictLines(result, this.tools, this.columns));
   }
 
   private async load(typed: string): Promise<void> {
     const { host } = this.tools;
-    const file = unquoted(typed);
+    const file = unquoteFileName(typed);
     if (file === '') throw new UsageError('`load` needs a file', 'load my-test.raft');
     const read = readText(resolve(host.folder, file), file);
     if (!read.ok) throw new UsageError(read.problem);
@@ -376,13 +390,13 @@ export class Prompt {
         return this.print(lines.map((line) => line.replace(what, (words) => paint(words))));
       }
       case 'failed':
-        if (event.result.failure !== undefined) this.raiseStatus(EXIT.failed);
+        if (event.result.failure !== undefined) this.raiseStatus(EXIT_STATUS.failed);
         return this.print(failedStatementReport(event, this.tools, this.columns));
     }
   }
 
   private refuse(diagnostics: readonly Diagnostic[]): void {
-    this.raiseStatus(EXIT.usage);
+    this.raiseStatus(EXIT_STATUS.usage);
     this.diagnose(diagnostics);
   }
 
@@ -392,7 +406,7 @@ export class Prompt {
     for (const diagnostic of diagnostics) {
       const known = withReplHint(diagnostic);
       const text = renderDiagnostic(known, sources.get(known.file) ?? '');
-      const { place, rest } = fitDiagnostic(text, lineWidth(this.tools.host.out));
+      const { place, rest } = fitDiagnostic(text, maxLineWidth(this.tools.host.out));
       const paint = known.severity === 'error' ? style.bad : style.remark;
       this.print([...place.map(paint), ...rest]);
     }
@@ -404,12 +418,12 @@ export class Prompt {
   }
 
   private get columns(): number {
-    return sentenceWidth(this.tools.host.out);
+    return proseWrapWidth(this.tools.host.out);
   }
 
   /** A line wrapped to the width of the terminal, with a hanging indent. */
   private wrapLine(line: string): string[] {
-    return wrappedWithHangingIndent(line, lineWidth(this.tools.host.out));
+    return wrappedWithHangingIndent(line, maxLineWidth(this.tools.host.out));
   }
 
   private say(sentence: string): void {
@@ -422,11 +436,17 @@ export class Prompt {
 }
 
 /** Formats a condition that the REPL's `watch` command follows, with its current value. */
-function watchText({ text, holds }: { readonly text: string; readonly holds: boolean }): string {
+function formatWatchedCondition({
+  text,
+  holds,
+}: {
+  readonly text: string;
+  readonly holds: boolean;
+}): string {
   return `${text}: ${holds ? 'true' : 'false'}`;
 }
 
 /** Removes the double quotes around a typed file name, if it has any. */
-function unquoted(typed: string): string {
+function unquoteFileName(typed: string): string {
   return /^"(.*)"$/.exec(typed.trim())?.[1] ?? typed.trim();
 }

@@ -1,33 +1,33 @@
-// `whitewater repl` and `run --repl-on-failure`: connects a `Session` and a `Prompt` to a terminal
-// or a pipe.
+// `whitewater repl` and `run --repl-on-failure`: connects a `Session` and a `ReplInterpreter` to a
+// terminal or a pipe.
 
 import { resolve } from 'node:path';
 import { DEFAULT_EDITION } from '../../../sim/index.ts';
 import { nameOf } from '../../../sim/index.ts';
-import { loadEngine, loadModules } from '../../system/engine-loader.ts';
-import { EXIT, type ExitStatus, UsageError } from '../../system/exit.ts';
-import { type FoundFile, theFile } from '../../system/files/collect.ts';
-import { fileReaderFor } from '../../system/files/port.ts';
-import { refuseUsersWork } from '../../system/files/target.ts';
-import type { Host } from '../../system/host.ts';
-import { editionFor } from '../../system/project-search.ts';
+import { loadEngine, loadEngineModules } from '../../system/engine-loader.ts';
+import { EXIT_STATUS, type ExitStatus, UsageError } from '../../system/exit.ts';
+import { type InputFile, findExactlyOneFile } from '../../system/files/collect.ts';
+import { createConfinedFileReader } from '../../system/files/port.ts';
+import { refuseToOverwriteUserFile } from '../../system/files/target.ts';
+import type { CommandHost } from '../../system/host.ts';
+import { defaultEditionForFile } from '../../system/project-search.ts';
 import type { TestTargetOptions } from '../../../sim/view/index.ts';
 import { textStylesFor } from '../paint.ts';
 import { loadFile, pickTests } from '../run/load.ts';
 import { resolveSeedOption } from '../run/seed.ts';
-import { type HistoryFile, historyPath, openHistory } from './history-file.ts';
-import { Prompt } from './prompt.ts';
-import { feedLines, type Streams } from './terminal.ts';
+import { type HistoryFile, defaultHistoryPath, openHistory } from './history-file.ts';
+import { ReplInterpreter } from './prompt.ts';
+import { feedLinesToRepl, type ReplStreams } from './terminal.ts';
 
-export interface TypedReplOptions extends TestTargetOptions {
+export interface ReplFlags extends TestTargetOptions {
   readonly seed: string;
   /** The path of the history file; false for `--no-history`. */
   readonly history?: string | boolean | undefined;
 }
 
 /** The test that the REPL runs before it reads the first line. */
-export interface InitialTest {
-  readonly file: FoundFile;
+export interface ReplStartupTest {
+  readonly file: InputFile;
   readonly text: string;
   /** The test's offset among the tests of the file; null for the last test. */
   readonly test: number | null;
@@ -38,36 +38,40 @@ export interface InitialTest {
 /** Starts the REPL. At a terminal, the exit status is 0; with piped input, it is as for `run`. */
 export async function replCommand(
   typedFile: string | undefined,
-  typed: TypedReplOptions,
-  host: Host,
-  streams: Streams = standardStreams(),
+  typed: ReplFlags,
+  host: CommandHost,
+  streams: ReplStreams = standardStreams(),
 ): Promise<ExitStatus> {
   if (typeof typed.history === 'string')
-    refuseUsersWork(typed.history, { option: '--history', folder: host.folder, writes: 'history' });
-  const opening = typedFile === undefined ? null : await initialTestOf(typedFile, host);
+    refuseToOverwriteUserFile(typed.history, {
+      option: '--history',
+      folder: host.folder,
+      writes: 'history',
+    });
+  const opening = typedFile === undefined ? null : await loadStartupTest(typedFile, host);
   return runRepl(opening, typed, host, streams);
 }
 
 /** Runs the REPL until its input ends, starting with the `opening` test if there is one. */
 export async function runRepl(
-  opening: InitialTest | null,
-  typed: TypedReplOptions,
-  host: Host,
-  streams: Streams = standardStreams(),
+  opening: ReplStartupTest | null,
+  typed: ReplFlags,
+  host: CommandHost,
+  streams: ReplStreams = standardStreams(),
 ): Promise<ExitStatus> {
   const { seed } = resolveSeedOption(typed.seed);
-  const modules = await loadModules(typed, host.folder);
+  const modules = await loadEngineModules(typed, host.folder);
   const file = opening?.file ?? { path: resolve(host.folder, 'prompt'), shown: 'prompt' };
   const session = new modules.Session({
     name: file.shown,
     seed,
-    edition: editionFor(typed, file.path, opening?.text ?? '') ?? DEFAULT_EDITION,
+    edition: defaultEditionForFile(typed, file.path, opening?.text ?? '') ?? DEFAULT_EDITION,
     random: modules.createRandomPort(),
-    files: fileReaderFor(file, host.folder),
+    files: createConfinedFileReader(file, host.folder),
     isInteractive: true,
     raft: modules.raft,
   });
-  const prompt = new Prompt({
+  const prompt = new ReplInterpreter({
     session,
     host,
     style: textStylesFor(host.out),
@@ -75,21 +79,21 @@ export async function runRepl(
     opensBrowser: streams.isTerminal,
     renderDiagnostic: modules.renderDiagnostic,
   });
-  const history = historyFor(typed.history, host, streams);
+  const history = openHistoryIfEnabled(typed.history, host, streams);
   const on = modules.raft === undefined ? '' : `, ${nameOf(modules.raft.about)}`;
-  greet(history, `${seed}${on}`, opening === null, host, streams);
+  printReplGreeting(history, `${seed}${on}`, opening === null, host, streams);
   if (opening !== null) {
     const { text, test, isKnown } = opening;
-    if (!(await prompt.open(text, test, isKnown))) return EXIT.usage;
+    if (!(await prompt.open(text, test, isKnown))) return EXIT_STATUS.usage;
   }
-  if (!host.interrupted.aborted) await feedLines(prompt, streams, history, host);
-  if (host.interrupted.aborted) return EXIT.interrupted;
-  return streams.isTerminal ? EXIT.ok : prompt.status;
+  if (!host.interrupted.aborted) await feedLinesToRepl(prompt, streams, history, host);
+  if (host.interrupted.aborted) return EXIT_STATUS.interrupted;
+  return streams.isTerminal ? EXIT_STATUS.ok : prompt.status;
 }
 
 /** The test that `FILE` or `FILE:LINE` names. */
-async function initialTestOf(typedFile: string, host: Host): Promise<InitialTest> {
-  const file = await theFile(typedFile, host.folder);
+async function loadStartupTest(typedFile: string, host: CommandHost): Promise<ReplStartupTest> {
+  const file = await findExactlyOneFile(typedFile, host.folder);
   const read = loadFile(await loadEngine(), file, host.folder);
   if (!read.ok) throw new UsageError(read.problem);
   const { text, tests } = read.loaded.parsed;
@@ -99,26 +103,27 @@ async function initialTestOf(typedFile: string, host: Host): Promise<InitialTest
   return { file, text, test: picked?.index ?? null };
 }
 
-function historyFor(
+function openHistoryIfEnabled(
   wanted: string | boolean | undefined,
-  host: Host,
-  { isTerminal }: Streams,
+  host: CommandHost,
+  { isTerminal }: ReplStreams,
 ): HistoryFile {
   if (!isTerminal || wanted === false) {
     return { lines: [], remarks: [], add: () => undefined };
   }
-  const path = typeof wanted === 'string' ? resolve(host.folder, wanted) : historyPath(process.env);
+  const path =
+    typeof wanted === 'string' ? resolve(host.folder, wanted) : defaultHistoryPath(process.env);
   if (path !== null) return openHistory(path);
   const remark = 'no history, because there is no home folder; choose a file with --history FILE';
   return { lines: [], remarks: [remark], add: () => undefined };
 }
 
-function greet(
+function printReplGreeting(
   history: HistoryFile,
   seed: string,
   isEmpty: boolean,
-  host: Host,
-  { isTerminal }: Streams,
+  host: CommandHost,
+  { isTerminal }: ReplStreams,
 ): void {
   for (const remark of history.remarks) host.out.write(`${remark}\n`);
   if (!isTerminal) return;
@@ -127,7 +132,7 @@ function greet(
   host.out.write(`Whitewater, seed ${seed}.${more}\n`);
 }
 
-function standardStreams(): Streams {
+function standardStreams(): ReplStreams {
   // For a pipe, isTTY is undefined, although its type is boolean.
   const isTerminal = Boolean(process.stdin.isTTY) && Boolean(process.stdout.isTTY);
   return { input: process.stdin, output: process.stdout, isTerminal };

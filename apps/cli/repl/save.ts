@@ -3,28 +3,28 @@
 
 import { parseFile } from '../../../dsl/index.ts';
 import { UsageError } from '../../system/exit.ts';
-import { fingerprinted } from '../../system/files/fingerprint.ts';
-import { fileReaderFor, shownPath } from '../../system/files/port.ts';
+import { withFingerprintComment } from '../../system/files/fingerprint.ts';
+import { createConfinedFileReader, displayPathOf } from '../../system/files/port.ts';
 import { replaceFile } from '../../system/files/replace.ts';
-import { targetPath } from '../../system/files/target.ts';
+import { checkedOutputPath } from '../../system/files/target.ts';
 import { commandName, shellQuoted, targetFlagsText } from '../../../sim/view/index.ts';
-import type { PromptTools } from './prompt.ts';
+import type { ReplContext } from './prompt.ts';
 
 /** Saves a scenario, and returns the lines to print. Throws a `UsageError` if writing fails. */
 export function saveScenario(
   typed: string,
   scenario: string | null,
-  { session, host, tested }: PromptTools,
+  { session, host, tested }: ReplContext,
 ): readonly string[] {
   const file = /^"(.*)"$/.exec(typed)?.[1] ?? typed;
   if (file === '') throw new UsageError('`save` needs a file', 'save my-test.raft');
   const { hash } = session.status;
-  const path = targetPath(file, { option: 'save', folder: host.folder, writes: 'scenario' });
-  const text = fingerprinted(`# typed in the REPL; hash ${hash}\n${scenario ?? ''}`);
+  const path = checkedOutputPath(file, { option: 'save', folder: host.folder, writes: 'scenario' });
+  const text = withFingerprintComment(`# typed in the REPL; hash ${hash}\n${scenario ?? ''}`);
   replaceFile(path, text, file);
-  const shown = shownPath(path, host.folder);
+  const shown = displayPathOf(path, host.folder);
   const found = { path, shown };
-  const { diagnostics } = parseFile(shown, text, fileReaderFor(found, host.folder));
+  const { diagnostics } = parseFile(shown, text, createConfinedFileReader(found, host.folder));
   const [wrong] = diagnostics.filter(({ severity }) => severity === 'error');
   const lines = text.split('\n').length - 1;
   if (wrong !== undefined) {

@@ -2,13 +2,13 @@
 
 import { createInterface } from 'node:readline';
 import type { Readable, Writable } from 'node:stream';
-import { yieldToEventLoop, type Host, lineWidth } from '../../system/host.ts';
+import { yieldToEventLoop, type CommandHost, maxLineWidth } from '../../system/host.ts';
 import { wrappedWithHangingIndent } from '../../../sim/view/index.ts';
 import type { HistoryFile } from './history-file.ts';
-import type { Prompt } from './prompt.ts';
+import type { ReplInterpreter } from './prompt.ts';
 
 /** The streams from which the REPL reads lines, and on which it echoes them. */
-export interface Streams {
+export interface ReplStreams {
   readonly input: Readable;
   readonly output: Writable;
   /** Whether both streams are terminals. */
@@ -16,21 +16,25 @@ export interface Streams {
 }
 
 /** The most lines that readline keeps in its history. */
-const HISTORY_SIZE = 1_000;
+const READLINE_HISTORY_LINES = 1_000;
 
 /** Passes lines to the REPL until the input ends, the user quits, or the command is interrupted. */
-export function feedLines(
-  prompt: Prompt,
-  streams: Streams,
+export function feedLinesToRepl(
+  prompt: ReplInterpreter,
+  streams: ReplStreams,
   history: HistoryFile,
-  host: Host,
+  host: CommandHost,
 ): Promise<void> {
   return streams.isTerminal
-    ? atTerminal(prompt, streams, history, host)
-    : fromPipe(prompt, streams, host);
+    ? feedLinesFromTerminal(prompt, streams, history, host)
+    : feedLinesFromPipe(prompt, streams, host);
 }
 
-async function fromPipe(prompt: Prompt, { input }: Streams, host: Host): Promise<void> {
+async function feedLinesFromPipe(
+  prompt: ReplInterpreter,
+  { input }: ReplStreams,
+  host: CommandHost,
+): Promise<void> {
   const reader = createInterface({ input, crlfDelay: Infinity });
   const end = (): void => reader.close();
   host.interrupted.addEventListener('abort', end, { once: true });
@@ -46,17 +50,17 @@ async function fromPipe(prompt: Prompt, { input }: Streams, host: Host): Promise
   if (!host.interrupted.aborted) prompt.end();
 }
 
-function atTerminal(
-  prompt: Prompt,
-  { input, output }: Streams,
+function feedLinesFromTerminal(
+  prompt: ReplInterpreter,
+  { input, output }: ReplStreams,
   history: HistoryFile,
-  host: Host,
+  host: CommandHost,
 ): Promise<void> {
   const reader = createInterface({
     input,
     output,
     terminal: true,
-    historySize: HISTORY_SIZE,
+    historySize: READLINE_HISTORY_LINES,
     removeHistoryDuplicates: true,
     history: [...history.lines].reverse(),
     completer: (line: string): [string[], string] => {
@@ -105,7 +109,7 @@ function atTerminal(
     if (!stopped && !hadText) {
       const how = wrappedWithHangingIndent(
         '(to leave, type quit or press Ctrl-D)',
-        lineWidth(host.out),
+        maxLineWidth(host.out),
       );
       output.write(`${how.join('\n')}\n`);
     }

@@ -11,30 +11,30 @@ import {
   type Stage,
   withDeclarationHint,
 } from '../../../sim/index.ts';
-import type { KnownSummary } from '../../system/known/summary.ts';
+import type { KnownBugSummary } from '../../system/known/summary.ts';
 import { counted, type UsedWaiver, waiverText } from '../../../sim/view/index.ts';
 import { type CommonCause, commonCauseSentences } from './common-cause.ts';
 import { knownBugLines } from './known-lines.ts';
-import { type ShownWarning, warningSentences } from './warnings.ts';
-import { type StageAdvice, stageSentences } from './suggested-stage.ts';
+import { type WarningWithCommand, warningSentences } from './warnings.ts';
+import { type StageAdvice, stageAdviceSentences } from './suggested-stage.ts';
 
-export const GAP_LABELS = {
+export const NOT_CHECKED_LABELS = {
   skipped: 'skipped',
   excused: 'did not apply',
   unchecked: 'not checked',
 } as const;
 
 /** The most items that the brief "not checked" line names. */
-const NAMED_GAPS_MAX = 2;
+const NOT_CHECKED_NAMED_MAX = 2;
 
 /**
  * A gap, which is something that was skipped or not checked, and the number of runs that had it.
  */
-export type CountedGap = Pick<Gap, 'kind' | 'code' | 'text'> & { readonly runs: number };
+export type NotCheckedCount = Pick<Gap, 'kind' | 'code' | 'text'> & { readonly runs: number };
 
 /** The caveats of a result, which the summaries of `run` and `fuzz` share. */
 export interface ResultCaveats {
-  readonly gaps: readonly CountedGap[];
+  readonly gaps: readonly NotCheckedCount[];
   /**
    * Whether each rule was checked, waived or off. Undefined if some runs were made by an older
    * Whitewater, which counted no waivers.
@@ -50,7 +50,7 @@ export interface ResultCaveats {
    */
   readonly stage?: Stage | undefined;
   readonly suggestedStage?: StageAdvice | undefined;
-  readonly ruleWarnings?: readonly ShownWarning[];
+  readonly ruleWarnings?: readonly WarningWithCommand[];
   readonly waivers?: readonly UsedWaiver[];
   readonly commonCause?: CommonCause | undefined;
   /**
@@ -61,7 +61,7 @@ export interface ResultCaveats {
   /** Sentences about options that had no effect, or that may help. Absent if there are none. */
   readonly optionNotes?: readonly string[] | undefined;
   /** The results for the list of known bugs. Present only with `--known`. */
-  readonly knownFindings?: KnownSummary | undefined;
+  readonly knownFindings?: KnownBugSummary | undefined;
 }
 
 /** Whether a gap (something that was not checked) says that a whole test was skipped. */
@@ -78,21 +78,21 @@ function isStageGap({ code }: Pick<Gap, 'code'>): boolean {
  * Selects the gaps (what was not checked) that the summary of a whole command reports. Those that a
  * change to the adapter can close come first.
  */
-export function gapsForSummary(gaps: readonly CountedGap[]): readonly CountedGap[] {
-  const isOfSyncs = ({ code }: CountedGap): boolean => code === 'durability/unseen-syncs';
+export function notCheckedForSummary(gaps: readonly NotCheckedCount[]): readonly NotCheckedCount[] {
+  const isOfSyncs = ({ code }: NotCheckedCount): boolean => code === 'durability/unseen-syncs';
   if (!gaps.some(isServerGap))
     return [...gaps.filter(isOfSyncs), ...gaps.filter((gap) => !isOfSyncs(gap))];
   // Derive the total number of runs from the most frequent gap (something not checked). Some gap
   // occurs in every run on a server, because no server can do all that the built-in Raft can.
   const total = Math.max(...gaps.filter((gap) => !isSkippedTestGap(gap)).map(({ runs }) => runs));
-  const isLasting = (gap: CountedGap): boolean =>
+  const isLasting = (gap: NotCheckedCount): boolean =>
     !isOfSyncs(gap) && (gap.code !== 'server/no-snapshot' || gap.runs === total);
   return [...gaps.filter(isServerGap), ...gaps.filter((gap) => !isServerGap(gap))].filter(
     isLasting,
   );
 }
 
-function isServerGap({ code }: CountedGap): boolean {
+function isServerGap({ code }: NotCheckedCount): boolean {
   return code.startsWith('server/');
 }
 
@@ -100,7 +100,7 @@ function isServerGap({ code }: CountedGap): boolean {
  * What one run skipped or did not check, each item with a count of 1. A skipped run has only the
  * reason for its skip.
  */
-export function countedGaps({ gaps = [], skipped }: TestResult): CountedGap[] {
+export function notCheckedCountsOfRun({ gaps = [], skipped }: TestResult): NotCheckedCount[] {
   return (skipped === undefined ? gaps : gaps.filter(isSkippedTestGap)).map(
     ({ kind, code, text }) => ({
       kind,
@@ -115,10 +115,10 @@ export function countedGaps({ gaps = [], skipped }: TestResult): CountedGap[] {
  * Merges two lists of what was not checked, adding the counts of equal codes. The most frequent
  * item comes first.
  */
-export function joinedGaps(
-  one: readonly CountedGap[],
-  other: readonly CountedGap[],
-): readonly CountedGap[] {
+export function mergeNotCheckedCounts(
+  one: readonly NotCheckedCount[],
+  other: readonly NotCheckedCount[],
+): readonly NotCheckedCount[] {
   if (other.length === 0) return one;
   const joined = new Map(one.map((gap) => [gap.code, gap]));
   for (const gap of other) {
@@ -129,13 +129,13 @@ export function joinedGaps(
 }
 
 /** The waivers that one run used, each with a count of 1. A skipped run has none. */
-export function countedWaivers({ waived = [], skipped }: TestResult): RuleCounts['waived'] {
+export function waiverCountsOfRun({ waived = [], skipped }: TestResult): RuleCounts['waived'] {
   return Object.fromEntries(
     (skipped === undefined ? waived : []).toSorted().map((name) => [name, 1]),
   );
 }
 
-export function joinedWaivers(
+export function sumWaiverCounts(
   one: RuleCounts['waived'],
   other: RuleCounts['waived'],
 ): RuleCounts['waived'] {
@@ -146,7 +146,7 @@ export function joinedWaivers(
 /** Returns all caveats of a result as sentences, for reports that have no sections. */
 export function caveatSentences(account: ResultCaveats): string[] {
   return [
-    ...stageSentences(account.suggestedStage),
+    ...stageAdviceSentences(account.suggestedStage),
     ...commonCauseSentences(account.commonCause),
     ...warningSentences(account.ruleWarnings),
     ...caveatLines(account),
@@ -160,11 +160,11 @@ export function caveatLines(account: ResultCaveats): string[] {
     ...waivers.map((one) => `waived in ${counted(one.runs, 'run')}: ${waiverText(one)}`),
     ...gaps.map(
       ({ kind, code, runs, text }) =>
-        `${GAP_LABELS[kind]} in ${counted(runs, 'run')}: ${kind === 'skipped' ? withDeclarationHint(text, code) : text}`,
+        `${NOT_CHECKED_LABELS[kind]} in ${counted(runs, 'run')}: ${kind === 'skipped' ? withDeclarationHint(text, code) : text}`,
     ),
     ...(knownFindings === undefined ? [] : knownBugLines(knownFindings)),
     ...optionNotes.map((note) => `note: ${note}`),
-    ...(nextStep === undefined ? [] : [nextStepLine(nextStep)]),
+    ...(nextStep === undefined ? [] : [adapterNextStepLine(nextStep)]),
   ];
 }
 
@@ -187,8 +187,8 @@ export function exemptionLines({ rules = [] }: ResultCaveats): string[] {
  */
 export function briefCaveatLines(account: ResultCaveats, areUsual = false): string[] {
   const { waivers = [] } = account;
-  const gaps = gapsForSummary(account.gaps).filter(
-    (gap) => !isMissedAim(gap) && !isSkippedTestGap(gap),
+  const gaps = notCheckedForSummary(account.gaps).filter(
+    (gap) => !isUnreachedStateGap(gap) && !isSkippedTestGap(gap),
   );
   const subjects = new Set([
     ...gaps.filter(isStageGap).map(({ text }) => text.replace(/.*: /, '')),
@@ -196,17 +196,18 @@ export function briefCaveatLines(account: ResultCaveats, areUsual = false): stri
     ...gaps.filter((gap) => !isStageGap(gap)).map(({ text }) => text.split(':', 1)[0]),
   ]);
   const isUsual = areUsual && waivers.length === 0 && !gaps.some(isStageGap);
-  const named = [...subjects].slice(0, NAMED_GAPS_MAX).join('; ');
-  const more = subjects.size > NAMED_GAPS_MAX ? `; ${subjects.size - NAMED_GAPS_MAX} more` : '';
+  const named = [...subjects].slice(0, NOT_CHECKED_NAMED_MAX).join('; ');
+  const more =
+    subjects.size > NOT_CHECKED_NAMED_MAX ? `; ${subjects.size - NOT_CHECKED_NAMED_MAX} more` : '';
   return [
     ...(isUsual || subjects.size === 0
       ? []
       : [`not checked: ${named}${more} (--verbose says why)`]),
-    ...caveatLines({ ...account, gaps: account.gaps.filter(isMissedAim), waivers: [] }),
+    ...caveatLines({ ...account, gaps: account.gaps.filter(isUnreachedStateGap), waivers: [] }),
   ];
 }
 
-export function nextStepLine({ report, rules, tests = 0 }: SuggestedReport): string {
+export function adapterNextStepLine({ report, rules, tests = 0 }: SuggestedReport): string {
   const more = tests === 0 ? '' : ` and ${counted(tests, 'test')}`;
   return `next step: \`${report}\` in the adapter’s \`reports\` would add ${counted(rules, 'rule')}${more}`;
 }
@@ -215,6 +216,6 @@ export function nextStepLine({ report, rules, tests = 0 }: SuggestedReport): str
  * Whether a "not checked" item says that a test did not reach its intended state, as when an
  * `aim for` line timed out.
  */
-export function isMissedAim({ code }: Pick<CountedGap, 'code'>): boolean {
+export function isUnreachedStateGap({ code }: Pick<NotCheckedCount, 'code'>): boolean {
   return code.startsWith('state/');
 }

@@ -3,18 +3,22 @@
 // Source: GitHub's manual, "Workflow commands for GitHub Actions".
 
 import { isAbsolute, relative, resolve, sep } from 'node:path';
-import type { Host } from '../../system/host.ts';
+import type { CommandHost } from '../../system/host.ts';
 import { printable, traceCommandLine } from '../../../sim/view/index.ts';
 import type { ResultCaveats } from './account.ts';
 import { commonCauseSentences } from './common-cause.ts';
-import { inconclusiveText, countsAsInconclusive, tooManyInconclusive } from './inconclusive.ts';
+import {
+  inconclusiveText,
+  countsAsInconclusive,
+  tooManyInconclusiveMessage,
+} from './inconclusive.ts';
 import {
   type FileWithDiagnostics,
   isFailure,
   type Reporter,
   type TestOutcome,
 } from './reporter.ts';
-import { commandLabel, warningLabel, warningText } from './warnings.ts';
+import { warningCommandLabel, warningLabel, warningText } from './warnings.ts';
 
 /** A GitHub Actions annotation. Lines and columns count from 1. */
 interface Annotation {
@@ -27,51 +31,68 @@ interface Annotation {
 }
 
 /** A reporter that writes annotations. It does nothing outside GitHub Actions. */
-export function createAnnotationReporter(host: Host): Reporter {
+export function createAnnotationReporter(host: CommandHost): Reporter {
   const nothing = (): void => undefined;
   return {
     begin: nothing,
-    unreadable: (file, problem) => annotate(host, { title: 'unreadable', lines: [problem], file }),
+    unreadable: (file, problem) =>
+      writeGitHubAnnotation(host, { title: 'unreadable', lines: [problem], file }),
     diagnosed: (parsed) => annotateDiagnostics(host, parsed),
     traced: nothing,
     tested: (outcome) => annotateFailure(host, outcome),
     end: (summary) => {
       annotateCauseAndWarnings(host, summary);
-      const tooMany = tooManyInconclusive(summary.suite);
-      if (tooMany !== undefined) annotate(host, { title: 'the suite', lines: [tooMany] });
+      const tooMany = tooManyInconclusiveMessage(summary.suite);
+      if (tooMany !== undefined)
+        writeGitHubAnnotation(host, { title: 'the suite', lines: [tooMany] });
     },
   };
 }
 
 /** Annotates the common cause of many failures, and each rule that warned. */
 export function annotateCauseAndWarnings(
-  host: Host,
+  host: CommandHost,
   { commonCause, ruleWarnings = [] }: ResultCaveats,
 ): void {
   // Annotate these as warnings, because GitHub keeps only the first ten error annotations.
   const severity = 'warning';
   if (commonCause !== undefined)
-    annotate(host, { severity, title: 'one cause', lines: commonCauseSentences(commonCause) });
+    writeGitHubAnnotation(host, {
+      severity,
+      title: 'one cause',
+      lines: commonCauseSentences(commonCause),
+    });
   for (const warning of ruleWarnings) {
-    const lines = [warningText(warning), `${commandLabel(warning)}: ${warning.command}`];
-    annotate(host, { severity, title: `${warningLabel(warning)}: ${warning.rule}`, lines });
+    const lines = [warningText(warning), `${warningCommandLabel(warning)}: ${warning.command}`];
+    writeGitHubAnnotation(host, {
+      severity,
+      title: `${warningLabel(warning)}: ${warning.rule}`,
+      lines,
+    });
   }
 }
 
-function annotateDiagnostics(host: Host, { diagnostics }: FileWithDiagnostics): void {
+function annotateDiagnostics(host: CommandHost, { diagnostics }: FileWithDiagnostics): void {
   for (const { severity, code, message, hint, file, span } of diagnostics) {
     const lines = [message, ...(hint === undefined ? [] : [`hint: ${hint}`])];
-    annotate(host, { severity, title: code, lines, file, line: span.line, column: span.column });
+    writeGitHubAnnotation(host, {
+      severity,
+      title: code,
+      lines,
+      file,
+      line: span.line,
+      column: span.column,
+    });
   }
 }
 
-function annotateFailure(host: Host, outcome: TestOutcome): void {
+function annotateFailure(host: CommandHost, outcome: TestOutcome): void {
   const { result, difference, replay } = outcome;
   const inconclusive = inconclusiveText(outcome);
   if (inconclusive !== undefined && countsAsInconclusive(outcome)) {
     const { file, line } = result.unreached ?? result;
     const lines = [inconclusive, traceCommandLine(replay)];
-    annotate(host, {
+    writeGitHubAnnotation(host, {
       severity: 'warning',
       title: `${result.test}: inconclusive`,
       lines,
@@ -82,7 +103,7 @@ function annotateFailure(host: Host, outcome: TestOutcome): void {
   if (!isFailure(outcome) || result.verdict === 'interrupted') return;
   const { failure, verdict } = result;
   const { property, cause, message = difference?.message ?? verdict, why = [] } = failure ?? {};
-  annotate(host, {
+  writeGitHubAnnotation(host, {
     title: property === undefined ? result.test : `${result.test}: ${property.name}`,
     lines: [cause?.sentence ?? message, ...why, traceCommandLine(replay)],
     file: failure?.file ?? result.file,
@@ -94,10 +115,13 @@ function annotateFailure(host: Host, outcome: TestOutcome): void {
  * Writes one annotation. A file outside the repository, such as a scenario of the suite, is named
  * in the message instead of the `file` property.
  */
-export function annotate({ workspace, folder, err }: Host, annotation: Annotation): void {
+export function writeGitHubAnnotation(
+  { workspace, folder, err }: CommandHost,
+  annotation: Annotation,
+): void {
   if (workspace === undefined) return;
   const { severity = 'error', title, lines, file, line, column } = annotation;
-  const path = file === undefined ? null : pathIn(workspace, resolve(folder, file));
+  const path = file === undefined ? null : pathInWorkspace(workspace, resolve(folder, file));
   const place = path === null && file !== undefined ? [line ? `${file}:${line}` : file] : [];
   const properties = Object.entries({
     ...(path !== null && { file: path, line, col: column }),
@@ -105,13 +129,14 @@ export function annotate({ workspace, folder, err }: Host, annotation: Annotatio
   })
     .filter(([, value]) => value !== undefined)
     .map(
-      ([name, value]) => `${name}=${escaped(String(value)).replace(/[:,]/g, encodeURIComponent)}`,
+      ([name, value]) =>
+        `${name}=${escapeForWorkflowCommand(String(value)).replace(/[:,]/g, encodeURIComponent)}`,
     );
-  const text = [...place, ...lines].map(escaped).join('%0A');
+  const text = [...place, ...lines].map(escapeForWorkflowCommand).join('%0A');
   (err.writeCommand ?? err.write)(`::${severity} ${properties.join(',')}::${text}\n`);
 }
 
-function pathIn(workspace: string, file: string): string | null {
+function pathInWorkspace(workspace: string, file: string): string | null {
   const path = relative(workspace, file);
   const names = path.split(sep);
   const isOutside = isAbsolute(path) || names[0] === '..' || names.includes('node_modules');
@@ -122,6 +147,6 @@ function pathIn(workspace: string, file: string): string | null {
  * Escapes a text for a GitHub workflow command. Only `%` needs escaping, because `printable` has
  * already replaced the newlines.
  */
-function escaped(text: string): string {
+function escapeForWorkflowCommand(text: string): string {
   return printable(text).replaceAll('%', '%25');
 }

@@ -5,10 +5,10 @@ import type { Failure, TestCase, TestResult } from '../../../dsl/index.ts';
 import { wrappedWithHangingIndent, reportOpeningOf, printable } from '../../../sim/view/index.ts';
 import type { Engine } from '../../system/engine-loader.ts';
 import { withFailureCause } from '../../system/execute.ts';
-import { type Host, lineWidth } from '../../system/host.ts';
-import type { Progress } from '../../system/progress.ts';
+import { type CommandHost, maxLineWidth } from '../../system/host.ts';
+import type { ProgressDisplay } from '../../system/progress.ts';
 import { textStylesFor } from '../paint.ts';
-import { reportLook } from './failure.ts';
+import { reportLayoutFor } from './failure.ts';
 
 /**
  * How long the search for a failure's cause runs before the user is told about it. On the built-in
@@ -16,7 +16,7 @@ import { reportLook } from './failure.ts';
  */
 const ANNOUNCE_DELAY_MS = 1_000;
 
-const SEARCHING = '  searching for the cause (--no-cause skips this)';
+const CAUSE_SEARCH_NOTICE = '  searching for the cause (--no-cause skips this)';
 
 /**
  * With any of these options, a failure is reported only after the search for its cause, because the
@@ -50,7 +50,11 @@ export function findCauseWithAnnouncement(
   engine: Engine,
   test: TestCase,
   result: TestResult,
-  { host, progress, isReported }: { host: Host; progress: Progress; isReported: boolean },
+  {
+    host,
+    progress,
+    isReported,
+  }: { host: CommandHost; progress: ProgressDisplay; isReported: boolean },
 ): Promise<TestResult> {
   const { failure } = result;
   const { interrupted } = host;
@@ -64,9 +68,11 @@ export function findCauseWithAnnouncement(
   const announceIfDue = (): void => {
     if (host.now() < due) return;
     due = Infinity;
-    if (!isReported) return announce(failure, host, progress, SEARCHING);
+    if (!isReported) return printFailureHeadline(failure, host, progress, CAUSE_SEARCH_NOTICE);
     progress.hide();
-    host.err.write(`${wrappedWithHangingIndent(SEARCHING, lineWidth(host.err)).join('\n')}\n`);
+    host.err.write(
+      `${wrappedWithHangingIndent(CAUSE_SEARCH_NOTICE, maxLineWidth(host.err)).join('\n')}\n`,
+    );
   };
   announceIfDue();
   return withFailureCause(engine, test, result, interrupted, {
@@ -78,19 +84,22 @@ export function findCauseWithAnnouncement(
 }
 
 /** Writes the headline and the place of a failure to standard error. */
-export function announce(
+export function printFailureHeadline(
   failure: Failure,
-  { err }: Host,
-  progress: Progress,
+  { err }: CommandHost,
+  progress: ProgressDisplay,
   ...more: readonly string[]
 ): void {
   const style = textStylesFor(err);
-  const { title, facts } = reportOpeningOf(failure, { ...reportLook(err, style), detail: 'brief' });
+  const { title, facts } = reportOpeningOf(failure, {
+    ...reportLayoutFor(err, style),
+    detail: 'brief',
+  });
   const place = facts.flatMap(([label, text]) =>
     label === 'where' ? `  where  ${printable(text)}` : [],
   );
   const lines = [...place, ...more];
-  const width = lineWidth(err);
+  const width = maxLineWidth(err);
   progress.hide();
   const all = [
     ...wrappedWithHangingIndent(`✗ ${title}`, width).map(style.bad),

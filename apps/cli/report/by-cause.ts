@@ -13,12 +13,12 @@ import {
 } from './reporter.ts';
 import type { TextReporter } from './text.ts';
 
-export function bySize(one: TestOutcome, other: TestOutcome): number {
+export function compareByTestSize(one: TestOutcome, other: TestOutcome): number {
   const [a, b] = [one, other].map(({ statements = [] }) => statements.length);
   return a - b || one.result.ticks - other.result.ticks;
 }
 
-export class ByCauseReporter implements Reporter {
+export class FailureGroupingReporter implements Reporter {
   private readonly text: TextReporter;
   private readonly kinds = new Map<string, { first: TestOutcome; repeats: TestOutcome[] }>();
   /**
@@ -66,7 +66,7 @@ export class ByCauseReporter implements Reporter {
   end(summary: RunSummary): void {
     const kinds = [...this.kinds.values()].filter(({ repeats }) => repeats.length > 0);
     for (const { first, repeats } of kinds.sort((a, b) => b.repeats.length - a.repeats.length))
-      this.text.repeated(first, repeats.toSorted(bySize));
+      this.text.repeated(first, repeats.toSorted(compareByTestSize));
     this.text.end(summary);
   }
 

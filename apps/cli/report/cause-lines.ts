@@ -8,28 +8,31 @@ import {
   type Replay,
   reproduceCommandLine,
 } from '../../../sim/view/index.ts';
-import type { ReportLook } from './failure.ts';
+import type { ReportLayout } from './failure.ts';
 
 /** How many alternative causes are shown, the likeliest first. */
-const CAUSES_MAX = 2;
+const SHOWN_CAUSES_MAX = 2;
 /** The most lines of one cause that are shown. */
-const LINES_MAX = 4;
+const LINES_PER_CAUSE_MAX = 4;
 
 /** The marker printed after a scenario line or an option without which the failed test passes. */
 export const CAUSE_MARK = '← cause';
 
-type Fact = readonly [label: string, text: string];
+type LabelledReportLine = readonly [label: string, text: string];
 
 /** The report lines about a failure's cause. Empty if the search found nothing, or did not run. */
-export function causeLines(failure: Failure, replay: Replay | null, look: ReportLook): string[] {
+export function causeLines(failure: Failure, replay: Replay | null, look: ReportLayout): string[] {
   const { cause } = failure;
   if (cause === undefined) return [];
   const { style, columns, width = Infinity } = look;
-  const causes = causeFacts(failure, replay?.ticket === undefined ? CAUSES_MAX : 1);
+  const causes = linesAndOptionsAtFault(
+    failure,
+    replay?.ticket === undefined ? SHOWN_CAUSES_MAX : 1,
+  );
   // `cause.blame` is the search's sentence about the cause. Show it only if no line or option is
   // named as the cause. If the test passes with a longer wait (`cause.later`), the hint says more.
   const blame = causes.length > 0 || cause.later !== null ? undefined : cause.blame;
-  const facts: Fact[] = [
+  const facts: LabelledReportLine[] = [
     ...causes,
     ...(blame === undefined ? [] : [['tried', blame] as const]),
     ...cause.facts.filter(([label]) => label === 'compare' || label === 'hint'),
@@ -45,16 +48,16 @@ export function causeLines(failure: Failure, replay: Replay | null, look: Report
 }
 
 /** Lists the scenario lines and options without which a failed test passes. */
-function causeFacts({ cause, file }: Failure, most: number): Fact[] {
+function linesAndOptionsAtFault({ cause, file }: Failure, most: number): LabelledReportLine[] {
   const facts = (cause?.edits ?? [])
     .slice(0, most)
-    .flatMap(({ lines, options, dependent }): Fact[] => {
+    .flatMap(({ lines, options, dependent }): LabelledReportLine[] => {
       const isWhole = lines.length + options.length + dependent.length === 1;
       const mark = isWhole ? CAUSE_MARK : `${CAUSE_MARK}, in part`;
-      const more = lines.length - LINES_MAX;
+      const more = lines.length - LINES_PER_CAUSE_MAX;
       return [
-        ...options.map(({ text }): Fact => ['option', `${text}  ${mark}`]),
-        ...lines.slice(0, LINES_MAX).map((one): Fact => {
+        ...options.map(({ text }): LabelledReportLine => ['option', `${text}  ${mark}`]),
+        ...lines.slice(0, LINES_PER_CAUSE_MAX).map((one): LabelledReportLine => {
           const text = `${one.text}  ${mark}`;
           return one.file === file
             ? [`line ${one.line}`, text]

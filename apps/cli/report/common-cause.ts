@@ -16,13 +16,13 @@ import {
   printable,
   type Style,
 } from '../../../sim/view/index.ts';
-import { stageSentence } from './suggested-stage.ts';
+import { stageSuggestionSentence } from './suggested-stage.ts';
 
 /**
  * The most statements of the smallest failing test that are printed, so that the report fits one
  * screen.
  */
-const STATEMENTS_MAX = 8;
+const SHOWN_STATEMENTS_MAX = 8;
 
 export interface CommonCause {
   /**
@@ -91,13 +91,13 @@ export function commonCauseLines(
 ): string[] {
   const { message, smallest, declarations = [], checked } = cause;
   const sentence = (text: string): string[] => wrappedWithHangingIndent(printable(text), width - 2);
-  const rest = smallest.statements.length - STATEMENTS_MAX;
+  const rest = smallest.statements.length - SHOWN_STATEMENTS_MAX;
   const statements = [
-    ...smallest.statements.slice(0, STATEMENTS_MAX).map(printable),
+    ...smallest.statements.slice(0, SHOWN_STATEMENTS_MAX).map(printable),
     ...(rest > 0 ? [`… ${counted(rest, 'more line')}`] : []),
   ];
   return [
-    ...wrappedWithHangingIndent(`✗ ${headlineOf(cause)}`, width).map(style.bad),
+    ...wrappedWithHangingIndent(`✗ ${commonCauseHeadline(cause)}`, width).map(style.bad),
     ...indented([
       ...declarations.flatMap(({ name, seen }) => sentence(`\`${name}\`: ${seen}.`)),
       ...sentence(`The smallest case is ${smallest.place}: ${inStandardRaftTerms(message)}`),
@@ -120,7 +120,7 @@ export function briefCommonCauseLines(
   width: number,
 ): string[] {
   if (cause === undefined) return [];
-  const headline = wrappedWithHangingIndent(`${headlineOf(cause)}.`, width).map(style.bad);
+  const headline = wrappedWithHangingIndent(`${commonCauseHeadline(cause)}.`, width).map(style.bad);
   return [...headline, ...indented(remedyLines(cause, style, width - 2)), ''];
 }
 
@@ -128,12 +128,12 @@ export function briefCommonCauseLines(
 export function commonCauseSentences(cause: CommonCause | undefined): string[] {
   if (cause === undefined) return [];
   return [
-    `${headlineOf(cause)}; the smallest case is ${cause.smallest.place}: ${cause.message}`,
+    `${commonCauseHeadline(cause)}; the smallest case is ${cause.smallest.place}: ${cause.message}`,
     ...remediesOf(cause).map((remedy) => remedy.join(' ').trim()),
   ];
 }
 
-export function headlineOf({
+export function commonCauseHeadline({
   count,
   total,
   unit,
@@ -177,7 +177,7 @@ export function remediesOf(cause: CommonCause): (readonly [advice: string, line:
       ),
     ];
   }
-  if (cause.suggestedStage) return offer(stageSentence(cause.suggestedStage), command);
+  if (cause.suggestedStage) return offer(stageSuggestionSentence(cause.suggestedStage), command);
   if (declarations !== undefined) {
     const bugs = declarations.flatMap(({ lookalike }) =>
       lookalike === undefined

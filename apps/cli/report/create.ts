@@ -1,13 +1,13 @@
 // Creates the reporters that the command's options select, and opens their outputs.
 
 import type { Engine } from '../../system/engine-loader.ts';
-import { openStream } from '../../system/files/stream.ts';
-import type { Host, Output } from '../../system/host.ts';
-import { inert } from '../../system/inert.ts';
+import { openOutputStream } from '../../system/files/stream.ts';
+import type { CommandHost, CommandOutput } from '../../system/host.ts';
+import { defuseCiCommands } from '../../system/inert.ts';
 import { textStylesFor } from '../paint.ts';
 import type { ReporterName, RunOptions } from '../run/options.ts';
 import { createAnnotationReporter } from './annotations.ts';
-import { ByCauseReporter } from './by-cause.ts';
+import { FailureGroupingReporter } from './by-cause.ts';
 import { createJsonReporter } from './json.ts';
 import { JunitReporter } from './junit.ts';
 import { createMarkdownReporter } from './markdown.ts';
@@ -17,7 +17,7 @@ import { TapReporter } from './tap.ts';
 import { TextReporter, type TextReporterOptions } from './text.ts';
 
 /** A reporter, and a function that closes its output file. */
-export interface OpenReporter {
+export interface ClosableReporter {
   readonly reporter: Reporter;
   readonly close: () => void;
 }
@@ -29,32 +29,32 @@ export interface OpenReporter {
 export function openReporter(
   options: RunOptions,
   engine: Engine,
-  host: Host,
+  host: CommandHost,
   ...others: readonly Reporter[]
-): OpenReporter {
+): ClosableReporter {
   const { output, json, reporter = json ? 'json' : 'text' } = options;
-  const onOutput = (out: Output, name: ReporterName): Reporter => {
+  const onOutput = (out: CommandOutput, name: ReporterName): Reporter => {
     if (name === 'markdown') return createMarkdownReporter(out, host);
     const made = createNamedReporter(out, name, engine, {
       ...options,
       codeChanged: host.codeChanged,
     });
     if (!(made instanceof TextReporter)) return made;
-    const byCause = new ByCauseReporter(made);
+    const byCause = new FailureGroupingReporter(made);
     return host.isNpmStart === true ? new StartScreenReporter(out, byCause) : byCause;
   };
   if (output === undefined) {
     const all = combineWithAnnotations(host, onOutput(host.out, reporter), ...others);
     return { reporter: all, close: () => undefined };
   }
-  const file = openFile(output, '--output', host);
+  const file = openOutputFile(output, '--output', host);
   const reporters = [onOutput(file.output, reporter), onOutput(host.out, 'text')];
   return { reporter: combineWithAnnotations(host, ...reporters, ...others), close: file.close };
 }
 
 /** Creates the reporter with the given name, writing to `out`. */
 export function createNamedReporter(
-  out: Output,
+  out: CommandOutput,
   name: Exclude<ReporterName, 'markdown'>,
   engine: Engine,
   {
@@ -63,7 +63,7 @@ export function createNamedReporter(
     verbose,
     codeChanged,
   }: Pick<TextReporterOptions, 'traceForm' | 'coverage' | 'verbose'> &
-    Pick<Host, 'codeChanged'> = {},
+    Pick<CommandHost, 'codeChanged'> = {},
 ): Reporter {
   switch (name) {
     case 'text':
@@ -85,23 +85,26 @@ export function createNamedReporter(
 }
 
 /**
- * Opens a file as an `Output`. Text that a CI runner would obey as a command is made harmless,
- * because a job may print the file into its log. Throws a `UsageError` if the file cannot be
- * written.
+ * Opens a file as an `CommandOutput`. Text that a CI runner would obey as a command is made
+ * harmless, because a job may print the file into its log. Throws a `UsageError` if the file cannot
+ * be written.
  */
-export function openFile(
+export function openOutputFile(
   typed: string,
   option: string,
-  { folder }: Host,
-): { output: Output; close: () => void } {
-  const file = openStream(typed, option, folder);
+  { folder }: CommandHost,
+): { output: CommandOutput; close: () => void } {
+  const file = openOutputStream(typed, option, folder);
   const ready = (): Promise<void> => Promise.resolve();
-  const write = (text: string): void => file.write(inert(text));
+  const write = (text: string): void => file.write(defuseCiCommands(text));
   return { output: { write, ready, terminal: false, columns: 100, colours: 0 }, close: file.close };
 }
 
 /** Combines several reporters into one, and adds the reporter for GitHub Actions annotations. */
-export function combineWithAnnotations(host: Host, ...others: readonly Reporter[]): Reporter {
+export function combineWithAnnotations(
+  host: CommandHost,
+  ...others: readonly Reporter[]
+): Reporter {
   const reporters = [...others, createAnnotationReporter(host)];
   return {
     begin: (header) => reporters.forEach((reporter) => reporter.begin(header)),

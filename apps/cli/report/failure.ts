@@ -1,7 +1,7 @@
 // The text report of a test that did not pass: what happened, why, and the commands to type next.
 
 import { isInconclusive, type TestResult } from '../../../dsl/index.ts';
-import { type Output, sentenceWidth } from '../../system/host.ts';
+import { type CommandOutput, proseWrapWidth } from '../../system/host.ts';
 import {
   counted,
   type FailureRenderOptions,
@@ -23,22 +23,22 @@ import {
   wrapped,
 } from '../../../sim/view/index.ts';
 import { waivableRuleOf } from './common-cause.ts';
-import { PHRASES } from './phrases.ts';
+import { REPORT_PHRASES } from './phrases.ts';
 import type { TestOutcome } from './reporter.ts';
 
 /** The most locations that are listed for the other tests with the same cause. */
-const PLACES_MAX = 5;
-const INCONCLUSIVE =
+const LISTED_LOCATIONS_MAX = 5;
+const INCONCLUSIVE_EXPLANATION =
   'This line only prepares the claims of the test, which is inconclusive. That fails with --fail-on convention.';
 
 /** The colours, width and level of detail of a report. */
-export interface ReportLook extends FailureRenderOptions {
+export interface ReportLayout extends FailureRenderOptions {
   readonly style: Style;
 }
 
 /** Chooses the line widths of a report for an output, and combines them with the colours. */
-export function reportLook(out: Output, style: Style): ReportLook {
-  const columns = sentenceWidth(out);
+export function reportLayoutFor(out: CommandOutput, style: Style): ReportLayout {
+  const columns = proseWrapWidth(out);
   return { style, columns, width: out.terminal ? columns - 2 : Infinity };
 }
 
@@ -48,7 +48,7 @@ export type ReportedOutcome = Pick<TestOutcome, 'result' | 'difference' | 'suite
 };
 
 /** The report of an inconclusive test that does not count as a failure. */
-export function renderInconclusive(outcome: TestOutcome, look: ReportLook): string[] {
+export function renderInconclusive(outcome: TestOutcome, look: ReportLayout): string[] {
   const { result, replay } = outcome;
   const { style, columns, width = Infinity } = look;
   if (result.unreached === undefined) return [];
@@ -66,14 +66,14 @@ export function renderInconclusive(outcome: TestOutcome, look: ReportLook): stri
     ...indented([
       ...renderFacts(facts, columns, style, width),
       ...(look.detail === 'brief'
-        ? briefCommands(replay, result, style)
+        ? briefReportCommandLines(replay, result, style)
         : nextCommands(replay, undefined, style)),
     ]),
   ];
 }
 
 /** Renders a failure in a few lines, with the command that prints the full report. */
-export function renderBrief(outcome: TestOutcome, look: ReportLook): string[] {
+export function renderBriefFailure(outcome: TestOutcome, look: ReportLayout): string[] {
   const { result, replay } = outcome;
   const { style, columns, width = Infinity } = look;
   if (result.failure === undefined) return [];
@@ -93,7 +93,7 @@ export function renderBrief(outcome: TestOutcome, look: ReportLook): string[] {
  */
 export function renderFailure(
   outcome: ReportedOutcome,
-  look: ReportLook,
+  look: ReportLayout,
   details: readonly string[] = [],
 ): string[] {
   const { result, difference, replay } = outcome;
@@ -103,11 +103,11 @@ export function renderFailure(
   const headline = difference?.message ?? opening?.title;
   if (headline === undefined) return [];
   const mark = difference !== undefined || verdict === 'broken' ? '!' : '✗';
-  const run = `${test} (seed ${seed}, ${ticksText(result)}, hash ${hash})`;
+  const run = `${test} (seed ${seed}, ${runLengthText(result)}, hash ${hash})`;
   const source = outcome.suite?.source;
   const runs = difference && [
-    `${PHRASES.firstRun}   ${difference.first}`,
-    `${PHRASES.secondRun}  ${difference.second}`,
+    `${REPORT_PHRASES.firstRun}   ${difference.first}`,
+    `${REPORT_PHRASES.secondRun}  ${difference.second}`,
   ];
   const sentence = opening?.sentence === undefined ? [] : wrapped(opening.sentence, columns - 2);
   const isBrief = look.detail === 'brief';
@@ -115,7 +115,7 @@ export function renderFailure(
     ? []
     : [
         ...(source === undefined ? [] : [['source', source] as const]),
-        ...ruleFacts(outcome),
+        ...waiverHintLines(outcome),
         [verdict, run],
       ];
   // A brief report shows the test's name, unless that is only the default name, "test at line N".
@@ -129,13 +129,13 @@ export function renderFailure(
     runs?.flatMap((line) => wrappedWithHangingIndent(line, width)) ?? [],
     ...(failure === undefined ? [] : failureSections(failure, look, opened)),
     details,
-    isInconclusive(result) ? wrappedWithHangingIndent(INCONCLUSIVE, columns - 2) : [],
+    isInconclusive(result) ? wrappedWithHangingIndent(INCONCLUSIVE_EXPLANATION, columns - 2) : [],
     replay === null
       ? []
       : [
           ...renderFacts(facts, columns, style, width),
           ...(isBrief
-            ? briefCommands(replay, result, style)
+            ? briefReportCommandLines(replay, result, style)
             : nextCommands(replay, failure, style)),
         ],
   ];
@@ -152,7 +152,7 @@ export function renderFailure(
  * The commands under a brief report: to view the failure, to reproduce it and, if the output of a
  * `show` statement differed, to accept the new output.
  */
-function briefCommands(replay: Replay, { failure }: TestResult, style: Style): string[] {
+function briefReportCommandLines(replay: Replay, { failure }: TestResult, style: Style): string[] {
   const { file, suite, page } = replay;
   const canView = file !== STANDARD_INPUT && suite === undefined;
   const commands = {
@@ -169,7 +169,7 @@ function briefCommands(replay: Replay, { failure }: TestResult, style: Style): s
  * The length of a run in ticks. The final check's reads and `recover alone` run in a copy of the
  * cluster, so their events can come after the run's last tick.
  */
-function ticksText({ ticks, failure }: TestResult): string {
+function runLengthText({ ticks, failure }: TestResult): string {
   const more = (failure?.events.at(-1)?.tick ?? 0) - ticks;
   if (more <= 0) return counted(ticks, 'tick');
   return `${counted(ticks + more, 'tick')}, the last ${grouped(more)} in a copy of the cluster`;
@@ -179,7 +179,7 @@ function ticksText({ ticks, failure }: TestResult): string {
  * If an adapter is tested, returns a line that names the violated rule and how to waive it, because
  * the rule may not fit the library's design.
  */
-function ruleFacts({
+function waiverHintLines({
   result: { failure },
   replay,
 }: ReportedOutcome): (readonly [string, string])[] {
@@ -189,9 +189,9 @@ function ruleFacts({
 }
 
 /** Lists the tests that failed in the same way as one that was already reported. */
-export function renderRepeats(
+export function renderSimilarFailures(
   { sameCause = [], ...first }: TestOutcome,
-  { style, width = Infinity, columns }: ReportLook,
+  { style, width = Infinity, columns }: ReportLayout,
 ): string[] {
   const placeOf = ({ result, suite }: TestOutcome): string =>
     printable(`${suite?.scenario ?? result.file}:${result.line}`);
@@ -203,7 +203,7 @@ export function renderRepeats(
       : `✗ ${count} failed like ${placeOf(first)}: ${shortFormOf(failure).headline}`;
   // The tests that a `for` line generates share one location, so remove duplicates.
   const all = [...new Set(sameCause.map(placeOf))];
-  const places = all.slice(0, PLACES_MAX);
+  const places = all.slice(0, LISTED_LOCATIONS_MAX);
   const rest = all.length - places.length;
   const more = rest === 0 ? '' : ` and ${grouped(rest)} more, which --reporter tap lists`;
   return [

@@ -24,7 +24,7 @@ export function inconclusiveText({ result }: Pick<TestOutcome, 'result'>): strin
  * Returns the failure message if over a tenth of the suite's tests that ran are inconclusive, and
  * otherwise undefined.
  */
-export function tooManyInconclusive(suite: SuiteSummary | undefined): string | undefined {
+export function tooManyInconclusiveMessage(suite: SuiteSummary | undefined): string | undefined {
   const count = suite?.inconclusive.length ?? 0;
   const ran = (suite?.topics ?? []).reduce(
     (sum, { passed, failed, known, inconclusive }) => sum + passed + failed + known + inconclusive,

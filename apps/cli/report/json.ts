@@ -10,7 +10,7 @@ import {
   uncheckedProperties,
   withStageName,
 } from '../../../sim/index.ts';
-import { type Host, type Output, writeJson } from '../../system/host.ts';
+import { type CommandHost, type CommandOutput, writeJson } from '../../system/host.ts';
 import {
   eventObject,
   raftName,
@@ -31,7 +31,10 @@ import {
  * A reporter that writes JSON lines. Their `type` is `implementation`, `test`, `diagnostic`,
  * `unreadable` or `summary`. With a trace, `trace` and `event` lines come before their test.
  */
-export function createJsonReporter(out: Output, codeChanged?: Host['codeChanged']): Reporter {
+export function createJsonReporter(
+  out: CommandOutput,
+  codeChanged?: CommandHost['codeChanged'],
+): Reporter {
   let traced: TraceStart | undefined;
   let raft = '';
   const line = (value: object): void => writeJson(out, value);
@@ -44,13 +47,13 @@ export function createJsonReporter(out: Output, codeChanged?: Host['codeChanged'
       line({ type: 'implementation', name, version, unchecked });
     },
     unreadable: (file, message) => line({ type: 'unreadable', file, message }),
-    diagnosed: (parsed, refusals) => writeJson(out, diagnosticObjects(parsed, refusals)),
+    diagnosed: (parsed, refusals) => writeJson(out, diagnosticsToJson(parsed, refusals)),
     traced: (start, events) => {
       if (start !== traced) line(traceHeader(start));
       traced = start;
       writeJson(out, events.map(eventObject));
     },
-    tested: (outcome) => line(testObject(outcome)),
+    tested: (outcome) => line(testOutcomeToJson(outcome)),
     end: ({ verdicts, ...rest }) =>
       line({
         type: 'summary',
@@ -63,7 +66,7 @@ export function createJsonReporter(out: Output, codeChanged?: Host['codeChanged'
 }
 
 /** A file's diagnostics as objects. Lines and columns are from 1, ends exclusive. */
-export function diagnosticObjects(
+export function diagnosticsToJson(
   parsed: FileWithDiagnostics,
   refusals: readonly string[],
 ): object[] {
@@ -76,7 +79,7 @@ export function diagnosticObjects(
   return [...found, ...notes];
 }
 
-function testObject(outcome: TestOutcome): object {
+function testOutcomeToJson(outcome: TestOutcome): object {
   const { result, replay, difference, path, seeds, shrunk, known, warnings = [] } = outcome;
   const { file, test, line, seed, verdict, ticks, hash, failure, skipped } = result;
   const property = failure?.property && (findProperty(failure.property.name)?.id ?? 'assertion');
@@ -106,12 +109,12 @@ function testObject(outcome: TestOutcome): object {
     codeChanged: outcome.codeChanged,
     ...(replay.page === undefined ? {} : { page: replay.page }),
     ...(failure?.cause === undefined ? {} : { cause: failure.cause }),
-    ...(failure === undefined ? {} : { failure: failureObject(failure) }),
+    ...(failure === undefined ? {} : { failure: failureToJson(failure) }),
     ...(seeds === undefined ? {} : { seeds }),
     ...(shrunk === undefined ? {} : { shrunk }),
     ...(skipped === undefined ? {} : { skipped }),
     ...(difference === undefined ? {} : { difference }),
-    ...(path === undefined ? {} : { request: pathObject(path) }),
+    ...(path === undefined ? {} : { request: requestPathToJson(path) }),
     ...(result.output.length === 0 ? {} : { output: result.output }),
     ...(result.unshown.length === 0 ? {} : { unshown: result.unshown }),
     ...(result.golden.length === 0 ? {} : { golden: result.golden }),
@@ -126,7 +129,7 @@ function testObject(outcome: TestOutcome): object {
  * The steps that a client request went through, as JSON for `--request`. There are no steps if the
  * request was never made.
  */
-function pathObject(path: RequestPath): object {
+function requestPathToJson(path: RequestPath): object {
   const steps = path.steps.map(({ tick, node, text }) => ({
     tick,
     node: endpointName(node),
@@ -137,18 +140,18 @@ function pathObject(path: RequestPath): object {
 }
 
 /** A failure as JSON. Its events are reduced to those in the report's timeline. */
-function failureObject(failure: Failure): object {
+function failureToJson(failure: Failure): object {
   const { span, events, state, cause: _cause, ...facts } = failure;
   const steps = new Set(reportTimelineOf(failure).map(({ event }) => event));
   const led = events.filter(({ i }) => steps.has(i)).map(eventObject);
-  return { ...facts, ...span, state: state.map(stateObject), events: led };
+  return { ...facts, ...span, state: state.map(stateRowToJson), events: led };
 }
 
 /**
  * One node's row of a failure's state table, as JSON: numeric cells become numbers, and `-` becomes
  * null.
  */
-function stateObject(row: StateRow): object {
+function stateRowToJson(row: StateRow): object {
   const numbers = { term: row.term, commit: row.commit, applied: row.applied };
   const entries = Object.entries(row).map(([name, text]: [string, string]) => {
     const value = text === '-' ? null : name in numbers ? Number(text) : text;

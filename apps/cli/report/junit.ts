@@ -4,11 +4,11 @@
 
 import type { TestResult } from '../../../dsl/index.ts';
 import { nameOf, pathLines } from '../../../sim/index.ts';
-import type { Output } from '../../system/host.ts';
+import type { CommandOutput } from '../../system/host.ts';
 import { PLAIN, printable, ruleNotes } from '../../../sim/view/index.ts';
-import { caveatSentences, GAP_LABELS } from './account.ts';
+import { caveatSentences, NOT_CHECKED_LABELS } from './account.ts';
 import { renderFailure } from './failure.ts';
-import { inconclusiveText, tooManyInconclusive } from './inconclusive.ts';
+import { inconclusiveText, tooManyInconclusiveMessage } from './inconclusive.ts';
 import {
   knownBugText,
   type FileWithDiagnostics,
@@ -30,16 +30,16 @@ interface JunitCase {
   readonly facts: string;
 }
 
-type TimedCase = JunitCase & { readonly milliseconds: number };
+type TimedJunitCase = JunitCase & { readonly milliseconds: number };
 
 export class JunitReporter implements Reporter {
-  private readonly out: Output;
+  private readonly out: CommandOutput;
   private implementation = 'whitewater';
-  private readonly suites = new Map<string, { began: Date; cases: TimedCase[] }>();
+  private readonly suites = new Map<string, { began: Date; cases: TimedJunitCase[] }>();
   /** The time at which the previous test case ended. */
   private lastCaseEndedAt = performance.now();
 
-  constructor(out: Output) {
+  constructor(out: CommandOutput) {
     this.out = out;
   }
 
@@ -48,14 +48,14 @@ export class JunitReporter implements Reporter {
   }
 
   unreadable(file: string, problem: string): void {
-    this.add(file, errorCase('unreadable', problem, 1));
+    this.add(file, junitErrorCase('unreadable', problem, 1));
   }
 
   diagnosed(parsed: FileWithDiagnostics): void {
     for (const { severity, file, span, message, code } of parsed.diagnostics) {
       if (severity !== 'error') continue;
       const place = `${file}:${span.line}:${span.column}`;
-      this.add(parsed.path, errorCase(code, `${place}: ${message}`, span.line));
+      this.add(parsed.path, junitErrorCase(code, `${place}: ${message}`, span.line));
     }
   }
 
@@ -68,7 +68,7 @@ export class JunitReporter implements Reporter {
     const { failure, verdict, test, line, seed, ticks, hash, skipped } = result;
     const followed = path === undefined ? [] : ['', ...pathLines(path)];
     const gaps = (result.gaps ?? []).map(({ kind, text }) =>
-      printable(`${GAP_LABELS[kind]}: ${text}`),
+      printable(`${NOT_CHECKED_LABELS[kind]}: ${text}`),
     );
     const inconclusive = [inconclusiveText(outcome) ?? []]
       .flat()
@@ -76,13 +76,13 @@ export class JunitReporter implements Reporter {
     const look = { style: PLAIN, columns: 100 };
     this.add(result.file, {
       name: test,
-      outcome: caseOutcome(outcome),
+      outcome: junitOutcomeOf(outcome),
       message:
         (failedOnlyByKnownBug(outcome) ? knownBugText(outcome) : undefined) ??
         failure?.cause?.sentence ??
         failure?.message ??
         difference?.message ??
-        skipText(skipped) ??
+        skipReasonText(skipped) ??
         inconclusive.at(0) ??
         verdict,
       type: failure?.property?.name ?? verdict,
@@ -99,20 +99,20 @@ export class JunitReporter implements Reporter {
   }
 
   end(summary: RunSummary): void {
-    const tooMany = tooManyInconclusive(summary.suite);
+    const tooMany = tooManyInconclusiveMessage(summary.suite);
     if (tooMany !== undefined)
-      this.add('the suite', { ...errorCase('inconclusive', tooMany, 1), outcome: 'failure' });
+      this.add('the suite', { ...junitErrorCase('inconclusive', tooMany, 1), outcome: 'failure' });
     const all = [...this.suites.values()].flatMap(({ cases }) => cases);
     const lines = [
       '<?xml version="1.0" encoding="UTF-8"?>',
-      `<testsuites name="whitewater" ${countsOf(all)} time="${secondsOf(summary.milliseconds)}">`,
+      `<testsuites name="whitewater" ${junitCountAttributes(all)} time="${formatJunitSeconds(summary.milliseconds)}">`,
     ];
     const account = caveatSentences(summary).map(printable);
     const stage = summary.stage ? `<property name="stage" value="${summary.stage}"/>` : '';
     for (const [id, [file, { began, cases }]] of [...this.suites].entries()) {
       const time = cases.reduce((sum, { milliseconds }) => sum + milliseconds, 0);
-      const names = `name="${attribute(file)}" package="whitewater" id="${id}" hostname="localhost"`;
-      const times = `timestamp="${began.toISOString().slice(0, 19)}" time="${secondsOf(time)}"`;
+      const names = `name="${escapeXmlAttribute(file)}" package="whitewater" id="${id}" hostname="localhost"`;
+      const times = `timestamp="${began.toISOString().slice(0, 19)}" time="${formatJunitSeconds(time)}"`;
       // Some programs that read JUnit XML show only the `<system-out>` of a `<testsuite>`, so that
       // element repeats the output of its tests.
       const said = cases.flatMap(({ name, line, facts }) =>
@@ -121,10 +121,10 @@ export class JunitReporter implements Reporter {
       if (id === this.suites.size - 1 && account.length > 0)
         said.push(['in all files:', ...account].join('\n'));
       lines.push(
-        `  <testsuite ${names} ${countsOf(cases)} ${times}>`,
-        `    <properties><property name="implementation" value="${attribute(this.implementation)}"/>${stage}</properties>`,
-        ...cases.flatMap((item) => caseLines(file, item)),
-        `    <system-out>${escaped(said.join('\n\n'))}</system-out>`,
+        `  <testsuite ${names} ${junitCountAttributes(cases)} ${times}>`,
+        `    <properties><property name="implementation" value="${escapeXmlAttribute(this.implementation)}"/>${stage}</properties>`,
+        ...cases.flatMap((item) => testCaseXmlLines(file, item)),
+        `    <system-out>${escapeXmlText(said.join('\n\n'))}</system-out>`,
         '    <system-err/>',
         '  </testsuite>',
       );
@@ -145,15 +145,15 @@ export class JunitReporter implements Reporter {
   }
 }
 
-function errorCase(type: string, message: string, line: number): JunitCase {
+function junitErrorCase(type: string, message: string, line: number): JunitCase {
   return { name: message, outcome: 'error', message, type, details: message, line, facts: '' };
 }
 
-function skipText(skipped: TestResult['skipped']): string | undefined {
+function skipReasonText(skipped: TestResult['skipped']): string | undefined {
   return skipped === undefined ? undefined : `line ${skipped.line}: ${skipped.reason}`;
 }
 
-function caseOutcome(outcome: TestOutcome): JunitCase['outcome'] {
+function junitOutcomeOf(outcome: TestOutcome): JunitCase['outcome'] {
   const { verdict } = outcome.result;
   if (verdict === 'interrupted' || verdict === 'skipped' || failedOnlyByKnownBug(outcome))
     return 'skipped';
@@ -161,35 +161,35 @@ function caseOutcome(outcome: TestOutcome): JunitCase['outcome'] {
   return verdict === 'broken' || outcome.difference !== undefined ? 'error' : 'failure';
 }
 
-function countsOf(cases: readonly JunitCase[]): string {
+function junitCountAttributes(cases: readonly JunitCase[]): string {
   const count = (outcome: JunitCase['outcome']): number =>
     cases.filter((item) => item.outcome === outcome).length;
   return `tests="${cases.length}" failures="${count('failure')}" errors="${count('error')}" skipped="${count('skipped')}"`;
 }
 
-function secondsOf(milliseconds: number): string {
+function formatJunitSeconds(milliseconds: number): string {
   return (milliseconds / 1000).toFixed(3);
 }
 
-function caseLines(file: string, item: TimedCase): string[] {
+function testCaseXmlLines(file: string, item: TimedJunitCase): string[] {
   const { name, outcome, message, type, details, line, facts, milliseconds } = item;
-  const names = `name="${attribute(name)}" classname="${attribute(file)}"`;
-  const place = `file="${attribute(file)}" line="${line}"`;
+  const names = `name="${escapeXmlAttribute(name)}" classname="${escapeXmlAttribute(file)}"`;
+  const place = `file="${escapeXmlAttribute(file)}" line="${line}"`;
   const body: string[] = [];
-  if (outcome === 'skipped') body.push(`<skipped message="${attribute(message)}"/>`);
+  if (outcome === 'skipped') body.push(`<skipped message="${escapeXmlAttribute(message)}"/>`);
   else if (outcome !== 'passed') {
-    const attributes = `message="${attribute(message)}" type="${attribute(type)}"`;
-    body.push(`<${outcome} ${attributes}>${escaped(details)}</${outcome}>`);
+    const attributes = `message="${escapeXmlAttribute(message)}" type="${escapeXmlAttribute(type)}"`;
+    body.push(`<${outcome} ${attributes}>${escapeXmlText(details)}</${outcome}>`);
   }
-  if (facts !== '') body.push(`<system-out>${escaped(facts)}</system-out>`);
+  if (facts !== '') body.push(`<system-out>${escapeXmlText(facts)}</system-out>`);
   return [
-    `    <testcase ${names} ${place} time="${secondsOf(milliseconds)}">`,
+    `    <testcase ${names} ${place} time="${formatJunitSeconds(milliseconds)}">`,
     ...body.map((element) => `      ${element}`),
     '    </testcase>',
   ];
 }
 
-function escaped(text: string): string {
+function escapeXmlText(text: string): string {
   return withValidXmlCharacters(text)
     .replace(/&/g, '&amp;')
     .replace(/</g, '&lt;')
@@ -197,8 +197,8 @@ function escaped(text: string): string {
     .replace(/[\u007f-\u009f]/g, (control) => `&#${control.charCodeAt(0)};`);
 }
 
-function attribute(text: string): string {
-  return escaped(text)
+function escapeXmlAttribute(text: string): string {
+  return escapeXmlText(text)
     .replace(/"/g, '&quot;')
     .replace(/[\r\n\t]/g, ' ');
 }

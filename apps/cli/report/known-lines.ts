@@ -8,14 +8,14 @@ import {
   printable,
   shellQuoted,
 } from '../../../sim/view/index.ts';
-import { checkedText } from '../../system/failures/verdict-words.ts';
-import type { RateRise } from '../../system/known/rates.ts';
-import type { KnownSummary, StaleCase } from '../../system/known/summary.ts';
+import { formatRecheckCounts } from '../../system/failures/verdict-words.ts';
+import type { SignatureRateRise } from '../../system/known/rates.ts';
+import type { KnownBugSummary, UnreproducedKnownCase } from '../../system/known/summary.ts';
 
-const BEFORE_COMMAND = 'to find out, type ';
-const BEFORE_REPLAY = 'to see that run, type ';
+const RECHECK_COMMAND_PREFIX = 'to find out, type ';
+const REPLAY_COMMAND_PREFIX = 'to see that run, type ';
 
-export function knownBugLines(summary: KnownSummary): string[] {
+export function knownBugLines(summary: KnownBugSummary): string[] {
   const { seen, inexact = [], unfixed = [], undecided = [], named = [], recorded } = summary;
   return [
     ...seen.map(({ runs, reason }) => `known in ${counted(runs, 'run')}: ${reason}`),
@@ -23,15 +23,16 @@ export function knownBugLines(summary: KnownSummary): string[] {
       ({ message, reason }) => `not an exact match: ${message} (accepted as: ${reason})`,
     ),
     ...fixedBugsIn(summary).map(
-      ({ reason, checked }) => `fixed: ${reason}${checked ? ` (${checkedText(checked)})` : ''}`,
+      ({ reason, checked }) =>
+        `fixed: ${reason}${checked ? ` (${formatRecheckCounts(checked)})` : ''}`,
     ),
     ...unfixed.flatMap(({ reason, why, command }) => [
       `not fixed: ${reason} (${why})`,
-      ...(command === undefined ? [] : [`${BEFORE_REPLAY}${command}`]),
+      ...(command === undefined ? [] : [`${REPLAY_COMMAND_PREFIX}${command}`]),
     ]),
     ...undecided.flatMap(({ reason, why, command }) => [
       `cannot tell: ${reason} (${why})`,
-      ...(command === undefined ? [] : [`${BEFORE_COMMAND}${command}`]),
+      ...(command === undefined ? [] : [`${RECHECK_COMMAND_PREFIX}${command}`]),
     ]),
     ...staleCasesIn(summary).map(
       ({ scenario, finding, problem, reason }) =>
@@ -39,7 +40,7 @@ export function knownBugLines(summary: KnownSummary): string[] {
     ),
     ...named.map(({ tests, reason }) => `named ${counted(tests, 'more test')} for: ${reason}`),
     ...(recorded?.raised ?? []).map((rise) => `raised a rate: ${rateIncreaseText(rise)}`),
-    ...nextSteps(summary),
+    ...knownBugAdviceLines(summary),
   ];
 }
 
@@ -47,8 +48,10 @@ export function knownBugLines(summary: KnownSummary): string[] {
  * Wraps a summary line for a terminal. A line with a command is not wrapped, so that it can be
  * copied.
  */
-export function wrappedLine(line: string, width: number): string[] {
-  const isCommand = [BEFORE_COMMAND, BEFORE_REPLAY].some((words) => line.startsWith(words));
+export function wrapUnlessCommand(line: string, width: number): string[] {
+  const isCommand = [RECHECK_COMMAND_PREFIX, REPLAY_COMMAND_PREFIX].some((words) =>
+    line.startsWith(words),
+  );
   return isCommand ? [printable(line)] : wrappedWithHangingIndent(printable(line), width);
 }
 
@@ -56,7 +59,7 @@ export function wrappedLine(line: string, width: number): string[] {
  * Returns the stale cases of the list of known bugs. A stale case accepts no failure, because its
  * scenario cannot be read, although its bug is not fixed.
  */
-export function staleCasesIn(summary: KnownSummary): StaleCase[] {
+export function staleCasesIn(summary: KnownBugSummary): UnreproducedKnownCase[] {
   const fixed = fixedBugsIn(summary);
   return summary.stale.filter(
     ({ entry, passes, counts }) => !passes && !counts && !fixed.some((one) => one.entry === entry),
@@ -64,7 +67,7 @@ export function staleCasesIn(summary: KnownSummary): StaleCase[] {
 }
 
 /** A block of lines for each known signature that is far more frequent than its recorded rate. */
-export function tooFrequentBugBlocks({ risen = [] }: Partial<KnownSummary> = {}): string[][] {
+export function tooFrequentBugBlocks({ risen = [] }: Partial<KnownBugSummary> = {}): string[][] {
   return risen.map(({ example, command, ...rise }) =>
     [
       'A known signature has become more frequent, so a new bug may hide behind it',
@@ -80,7 +83,7 @@ export function tooFrequentBugBlocks({ risen = [] }: Partial<KnownSummary> = {})
  * Returns the part of the summary line that counts the known signatures that are far more frequent
  * than their recorded rates. Returns undefined if none makes the command fail.
  */
-export function tooFrequentCountText({ risen, recorded }: Partial<KnownSummary> = {}):
+export function tooFrequentCountText({ risen, recorded }: Partial<KnownBugSummary> = {}):
   string | undefined {
   return risen && !recorded
     ? `${counted(risen.length, 'known signature')} too frequent`
@@ -93,16 +96,16 @@ function rateIncreaseText({
   runs,
   recordedCount,
   recordedRuns,
-}: RateRise): string {
+}: SignatureRateRise): string {
   const before = `${grouped(recordedCount)} of ${grouped(recordedRuns)}`;
   return `${signature} in ${grouped(count)} of ${counted(runs, 'run')}, up from ${before}`;
 }
 
-function fixedBugsIn({ fixed = [] }: KnownSummary): NonNullable<KnownSummary['fixed']> {
+function fixedBugsIn({ fixed = [] }: KnownBugSummary): NonNullable<KnownBugSummary['fixed']> {
   return fixed.filter(({ remaining }) => remaining === 0);
 }
 
-function nextSteps(summary: KnownSummary): string[] {
+function knownBugAdviceLines(summary: KnownBugSummary): string[] {
   const { version, undecided, risen, added, needsSuite, whyUnrecorded, whyUnchanged } = summary;
   const file = shellQuoted(summary.file);
   const update = `run ${commandName()} suite with --update-known`;
@@ -117,7 +120,7 @@ function nextSteps(summary: KnownSummary): string[] {
     undecided?.length && `if you know that such a bug is fixed, delete its entry from ${file}`,
     isRemovable && `to remove what is fixed from ${file}, add --update-known`,
     risen && added === undefined && accept,
-    added !== undefined && listWrittenLine(summary, added),
+    added !== undefined && knownListWrittenLine(summary, added),
     missingRatesNote(summary),
     whyUnrecorded && `note: ${file} got no new rates, because ${whyUnrecorded}`,
     whyUnchanged && `warning: ${file} was not updated, because ${whyUnchanged}`,
@@ -137,13 +140,13 @@ function missingRatesNote({
   whyUnrated,
   ratesCommand,
   added,
-}: KnownSummary): string | undefined {
+}: KnownBugSummary): string | undefined {
   if (whyUnrated === undefined || ratesCommand === undefined || added !== undefined)
     return undefined;
   return `note: ${shellQuoted(file)} cannot show whether a known bug has become more frequent, because ${whyUnrated}; to record rates for such runs, type ${ratesCommand}`;
 }
 
-function listWrittenLine(summary: KnownSummary, added: number): string {
+function knownListWrittenLine(summary: KnownBugSummary, added: number): string {
   const { file, named = [], recorded } = summary;
   const rates = recorded === undefined ? '' : ` and the rates of ${counted(recorded.runs, 'run')}`;
   const gone = fixedBugsIn(summary).length === 0 ? '' : ', and without what is fixed';

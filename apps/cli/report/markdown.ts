@@ -2,8 +2,8 @@
 // describes the first failed test, for a reader who does not know that test.
 
 import { type Step, withStageName } from '../../../sim/index.ts';
-import { EXIT } from '../../system/exit.ts';
-import type { Host, Output } from '../../system/host.ts';
+import { EXIT_STATUS } from '../../system/exit.ts';
+import type { CommandHost, CommandOutput } from '../../system/host.ts';
 import {
   counted,
   stackLines,
@@ -16,21 +16,21 @@ import {
   traceCommandLine,
   shortened,
 } from '../../../sim/view/index.ts';
-import { code, escaped, fenced } from './markdown-text.ts';
-import { PHRASES } from './phrases.ts';
+import { markdownInlineCode, escapeMarkdown, markdownCodeBlock } from './markdown-text.ts';
+import { REPORT_PHRASES } from './phrases.ts';
 import { isFailure, type Reporter, type RunSummary, type TestOutcome } from './reporter.ts';
-import { suiteLines } from './suite.ts';
-import { missedAimsText } from './summary-line.ts';
-import { summaryPage } from './summary-page.ts';
+import { suiteSummaryLines } from './suite.ts';
+import { unreachedStatesSuffix } from './summary-line.ts';
+import { renderStepSummary } from './summary-page.ts';
 
 /** A reporter that writes Markdown when the run ends. */
-export function createMarkdownReporter(out: Output, host: Host): Reporter {
+export function createMarkdownReporter(out: CommandOutput, host: CommandHost): Reporter {
   const problems: string[] = [];
   const failed: TestOutcome[] = [];
   let tested = '';
   return {
     begin: (header) => {
-      tested = ` on ${escaped(raftName({ bug: header.bug }, header.implementation))}`;
+      tested = ` on ${escapeMarkdown(raftName({ bug: header.bug }, header.implementation))}`;
     },
     unreadable: (file, problem) => problems.push(`${file}: ${problem}`),
     diagnosed: ({ diagnostics }) => {
@@ -45,47 +45,56 @@ export function createMarkdownReporter(out: Output, host: Host): Reporter {
     end: (summary) => {
       const [first, ...others] = failed;
       const [problem] = problems;
-      const title = withStageName(`${titleOf(summary, failed.length)}${tested}`, summary.stage);
+      const title = withStageName(
+        `${markdownReportTitle(summary, failed.length)}${tested}`,
+        summary.stage,
+      );
       const blocks = [
-        ...(problem === undefined ? [] : ['', escaped(problem)]),
-        ...(first === undefined ? [] : failureDescriptionOf(first)),
+        ...(problem === undefined ? [] : ['', escapeMarkdown(problem)]),
+        ...(first === undefined ? [] : failureMarkdownLines(first)),
         ...alsoFailedLine(others.map(({ result }) => `${result.file}:${result.line}`)),
         ...suiteSection(summary),
       ];
-      out.write(summaryPage({ title, blocks, account: summary }, host));
+      out.write(renderStepSummary({ title, blocks, account: summary }, host));
     },
   };
 }
 
 function suiteSection({ suite }: RunSummary): string[] {
-  return suite === undefined ? [] : ['', fenced(suiteLines(suite, PLAIN, 120).slice(0, -1))];
+  return suite === undefined
+    ? []
+    : ['', markdownCodeBlock(suiteSummaryLines(suite, PLAIN, 120).slice(0, -1))];
 }
 
-function titleOf(summary: RunSummary, failed: number): string {
+function markdownReportTitle(summary: RunSummary, failed: number): string {
   const { verdicts, accepted, inconclusive = 0, badFiles, interrupted, status } = summary;
   const { passed, skipped } = verdicts;
-  const aims = missedAimsText(summary);
+  const aims = unreachedStatesSuffix(summary);
   const parts = [
     failed === 0 ? `${counted(passed, 'test')} passed${aims}` : `${counted(failed, 'test')} failed`,
     ...(failed > 0 ? [`${grouped(passed)} passed${aims}`] : []),
-    ...(accepted > 0 ? [`${grouped(accepted)} ${PHRASES.knownToFail}`] : []),
+    ...(accepted > 0 ? [`${grouped(accepted)} ${REPORT_PHRASES.knownToFail}`] : []),
     ...(inconclusive > 0 ? [`${grouped(inconclusive)} inconclusive`] : []),
     ...(skipped > 0 ? [`${grouped(skipped)} skipped`] : []),
-    ...(badFiles > 0 ? [`${counted(badFiles, 'file')} ${PHRASES.withErrors}`] : []),
+    ...(badFiles > 0 ? [`${counted(badFiles, 'file')} ${REPORT_PHRASES.withErrors}`] : []),
     ...(interrupted ? ['interrupted'] : []),
   ];
-  return `${status === EXIT.ok ? '✓' : '✗'} ${parts.join(', ')}`;
+  return `${status === EXIT_STATUS.ok ? '✓' : '✗'} ${parts.join(', ')}`;
 }
 
 /** What happened in a test that failed, in at most 13 lines. */
-export function failureDescriptionOf({ result, replay, difference }: TestOutcome): string[] {
+export function failureMarkdownLines({ result, replay, difference }: TestOutcome): string[] {
   const { failure, test, verdict } = result;
-  const again = `- see it again: ${code(traceCommandLine(replay))}`;
+  const again = `- see it again: ${markdownInlineCode(traceCommandLine(replay))}`;
   if (failure === undefined) {
-    return ['', `**${escaped(test)}**: ${escaped(difference?.message ?? verdict)}`, again];
+    return [
+      '',
+      `**${escapeMarkdown(test)}**: ${escapeMarkdown(difference?.message ?? verdict)}`,
+      again,
+    ];
   }
   const { property, message, observed, why, file, span, cause } = failure;
-  const place = code(`${file}:${span.line}`);
+  const place = markdownInlineCode(`${file}:${span.line}`);
   const title = property === undefined ? test : `${property.name}: ${property.statement}`;
   const level = failure.level === undefined ? '' : `${failure.level}, `;
   const after = failure.after?.map((known) => known.message).join('; ');
@@ -96,11 +105,11 @@ export function failureDescriptionOf({ result, replay, difference }: TestOutcome
   ];
   return [
     '',
-    `**${escaped(title)}** ${escaped(cause?.sentence ?? message)} (${level}${place})`,
+    `**${escapeMarkdown(title)}** ${escapeMarkdown(cause?.sentence ?? message)} (${level}${place})`,
     ...Object.entries(facts).flatMap(([name, text = '']) =>
-      text === '' ? [] : [`- ${name}: ${escaped(text)}`],
+      text === '' ? [] : [`- ${name}: ${escapeMarkdown(text)}`],
     ),
-    ...(told.length === 0 ? [] : [fenced(told)]),
+    ...(told.length === 0 ? [] : [markdownCodeBlock(told)]),
     again,
   ];
 }
@@ -113,5 +122,5 @@ function timelineStepLine({ tick, text }: Step): string {
 export function alsoFailedLine(names: readonly string[]): string[] {
   if (names.length === 0) return [];
   const more = names.length > 3 ? [`${grouped(names.length - 3)} more`] : [];
-  return [`- also failed: ${[...names.slice(0, 3).map(code), ...more].join(', ')}`];
+  return [`- also failed: ${[...names.slice(0, 3).map(markdownInlineCode), ...more].join(', ')}`];
 }

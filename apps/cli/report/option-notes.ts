@@ -2,8 +2,8 @@
 
 import { ADAPTER_RULE_PATTERN, type Implementation } from '../../../sim/index.ts';
 import { shellQuoted, type UsedWaiver } from '../../../sim/view/index.ts';
-import { shownPath } from '../../system/files/port.ts';
-import { shippedListFor } from '../../system/known/shipped-lists.ts';
+import { displayPathOf } from '../../system/files/port.ts';
+import { bundledKnownBugListFor } from '../../system/known/shipped-lists.ts';
 
 /**
  * A note for each `--waive` of an adapter's own rule that was never used. Adapters do not declare
@@ -24,16 +24,16 @@ export function unusedWaiverNotes(waive: readonly string[], used: readonly UsedW
  * For a command that failed without `--known`, suggests the list of this library's known bugs that
  * ships with Whitewater. The suggested path is relative to `folder`.
  */
-export function shippedListNotes(about: Implementation | undefined, folder: string): string[] {
-  const path = about && shippedListFor(about);
+export function bundledKnownBugsNotes(about: Implementation | undefined, folder: string): string[] {
+  const path = about && bundledKnownBugListFor(about);
   if (about === undefined || path === undefined) return [];
-  const option = `--known ${shellQuoted(shownPath(path, folder))}`;
+  const option = `--known ${shellQuoted(displayPathOf(path, folder))}`;
   return [
     `Whitewater ships a list of the known bugs of ${about.name} ${about.version}; to fail only on other bugs, add ${option}`,
   ];
 }
 
-export function isShippedListNote(note: string): boolean {
+export function isBundledKnownBugsNote(note: string): boolean {
   return note.startsWith('Whitewater ships a list');
 }
 

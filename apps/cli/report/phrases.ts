@@ -1,6 +1,6 @@
 // The phrases that the text report, the Markdown summary and the HTML overview share.
 
-export const PHRASES = {
+export const REPORT_PHRASES = {
   knownToFail: 'known to fail',
   endedByKnownBugs: 'ended by known bugs',
   pastKnownBugs: 'went on past known bugs',

@@ -10,9 +10,9 @@ import type {
   Stage,
   TraceEvent,
 } from '../../../sim/index.ts';
-import type { Change } from '../../system/code/checksums.ts';
+import type { SourceFileChange } from '../../system/code/checksums.ts';
 import type { ExitStatus } from '../../system/exit.ts';
-import type { KnownMatch } from '../../system/known/list.ts';
+import type { KnownBugMatchWithTitles } from '../../system/known/list.ts';
 import { SEVERITY_NAMES, type Replay, type TraceStart } from '../../../sim/view/index.ts';
 import type { SeedRange } from '../run/options.ts';
 import type { ResultCaveats } from './account.ts';
@@ -50,7 +50,7 @@ export interface TestOutcome {
    * The files of the code under test that changed during the command. Only `replay` sets this
    * field, because the other commands report such changes in their summaries.
    */
-  readonly codeChanged?: readonly Change[] | undefined;
+  readonly codeChanged?: readonly SourceFileChange[] | undefined;
   /** The text of the test's file and of all files that it imports with `use`, by path. */
   readonly sources: ReadonlyMap<string, string>;
   readonly difference?: RunDivergence | undefined;
@@ -63,8 +63,8 @@ export interface TestOutcome {
   readonly seeds?: SeedRange & { readonly passed: number };
   readonly shrunk?: ShrunkFailure | undefined;
   /** With `--known`: how the result matches the list of known bugs. */
-  readonly known?: KnownMatch | undefined;
-  readonly suite?: SuitePlace | undefined;
+  readonly known?: KnownBugMatchWithTitles | undefined;
+  readonly suite?: SuiteTestLocation | undefined;
   /** For a test that did not pass: a key that is equal for all tests with the same cause. */
   readonly group?: string | undefined;
   /** For a test that did not pass: its statements up to the failure. */
@@ -81,7 +81,7 @@ export interface TestOutcome {
 }
 
 /** The location of a test in the suite, independent of where the package is installed. */
-export interface SuitePlace {
+export interface SuiteTestLocation {
   readonly topic: string;
   /** The file's path below `scenarios`, such as `commit/figure-8.raft`. */
   readonly scenario: string;
@@ -89,20 +89,20 @@ export interface SuitePlace {
   readonly source: string | undefined;
 }
 
-export type TopicScore = { readonly topic: string } & Readonly<
+export type TopicResultCounts = { readonly topic: string } & Readonly<
   Record<'passed' | 'failed' | 'known' | 'inconclusive' | 'skipped', number>
 >;
 
 export interface SuiteSummary {
-  readonly topics: readonly TopicScore[];
-  readonly failures: readonly (SuitePlace & {
+  readonly topics: readonly TopicResultCounts[];
+  readonly failures: readonly (SuiteTestLocation & {
     readonly test: string;
     readonly level: Level | undefined;
     /** Whether the test failed only because a setup statement failed. */
     readonly inconclusive?: true;
   })[];
   /** The inconclusive tests that do not count as failures, each with its failed setup statement. */
-  readonly inconclusive: readonly (SuitePlace & {
+  readonly inconclusive: readonly (SuiteTestLocation & {
     readonly test: string;
     readonly line: number;
     readonly statement: string;
@@ -111,12 +111,12 @@ export interface SuiteSummary {
    * The tests that count as passed although an `aim for` line timed out before its state was
    * reached, with a remark on each such line.
    */
-  readonly missedAims: readonly (SuitePlace & {
+  readonly missedAims: readonly (SuiteTestLocation & {
     readonly test: string;
     readonly remarks: readonly string[];
   })[];
   /** The protocol cases that the suite reached. Present only with `--coverage`. */
-  readonly cases?: CaseCoverage;
+  readonly cases?: ProtocolCaseCoverage;
   /**
    * For each feature that the adapter lacks: how many skipped `tests` need it, and how many would
    * run if only this feature were added (`unlocks`). Sorted by `unlocks`, largest first.
@@ -130,7 +130,7 @@ export interface SuiteSummary {
 }
 
 /** Which cases of the protocol the nodes reached during the suite, and which they missed. */
-export interface CaseCoverage {
+export interface ProtocolCaseCoverage {
   readonly reached: number;
   readonly missed: readonly {
     readonly id: string;

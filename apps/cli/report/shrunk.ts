@@ -7,12 +7,12 @@ import {
   printable,
   withoutControlCharacters,
 } from '../../../sim/view/index.ts';
-import { partlyShrunk } from '../../system/failures/remarks.ts';
-import { PHRASES } from './phrases.ts';
+import { partlyShrunkLabel } from '../../system/failures/remarks.ts';
+import { REPORT_PHRASES } from './phrases.ts';
 import type { TestOutcome } from './reporter.ts';
 
 /** The most lines of a scenario that are printed. */
-const SHOWN_LINES = 30;
+const SHOWN_SCENARIO_LINES_MAX = 30;
 
 /** The lines that `--seeds` adds below a failure: the first failing seed, and the shrunk test. */
 export function seedRangeFailureLines(
@@ -23,7 +23,7 @@ export function seedRangeFailureLines(
   const passed = `seed ${result.seed} failed${seeds.passed === 0 ? '' : ` after ${counted(seeds.passed, 'seed')} had passed`}`;
   if (shrunk === undefined) return [...wrappedWithHangingIndent(passed, width), ''];
   const { before, after, text, command, problem = '' } = shrunk;
-  const verb = partlyShrunk(text) ?? 'shrunk';
+  const verb = partlyShrunkLabel(text) ?? 'shrunk';
   const size =
     after < before ? `${verb} from ${grouped(before)} to` : 'the smallest test found has';
   return [
@@ -33,15 +33,18 @@ export function seedRangeFailureLines(
     '',
     ...(command === undefined
       ? wrappedWithHangingIndent(`not saved: ${printable(problem)}`, width)
-      : [`${PHRASES.runShrunkTest}:`, `  ${command}`]),
+      : [`${REPORT_PHRASES.runShrunkTest}:`, `  ${command}`]),
     '',
   ];
 }
 
-/** The indented lines of a scenario, cut after `SHOWN_LINES`. */
+/** The indented lines of a scenario, cut after `SHOWN_SCENARIO_LINES_MAX`. */
 export function scenarioLines(text: string): readonly string[] {
   const lines = withoutControlCharacters(text).trimEnd().split('\n');
-  const first = lines.slice(0, lines.length > SHOWN_LINES ? SHOWN_LINES : undefined);
+  const first = lines.slice(
+    0,
+    lines.length > SHOWN_SCENARIO_LINES_MAX ? SHOWN_SCENARIO_LINES_MAX : undefined,
+  );
   const more = lines.length - first.length;
   return [
     ...first.map((line) => `  ${line}`.trimEnd()),

@@ -4,8 +4,8 @@
 import { basename, dirname } from 'node:path';
 import { NEWEST_EDITION } from '../../../sim/index.ts';
 import { commandName, raftName } from '../../../sim/view/index.ts';
-import { EXIT } from '../../system/exit.ts';
-import { lineWidth, type Output } from '../../system/host.ts';
+import { EXIT_STATUS } from '../../system/exit.ts';
+import { maxLineWidth, type CommandOutput } from '../../system/host.ts';
 import { textStylesFor } from '../paint.ts';
 import {
   type FileWithDiagnostics,
@@ -18,25 +18,25 @@ import {
 import { summaryLines } from './summary-line.ts';
 
 /** The results so far of the scenarios in one folder. */
-interface Topic {
+interface TopicResults {
   readonly name: string;
   readonly counts: Record<'passed' | 'failed' | 'skipped' | 'invalid', number>;
 }
 
-const NAME_WIDTH = 16;
-const PLANTED_BUG = 'fixtures/bugs/joint-commit-single-config';
+const TOPIC_NAME_WIDTH = 16;
+const DEMO_PLANTED_BUG_PATH = 'fixtures/bugs/joint-commit-single-config';
 
 export class StartScreenReporter implements Reporter {
-  private readonly out: Output;
+  private readonly out: CommandOutput;
   private readonly usual: Reporter;
   private subject = { seed: '', raft: '' };
   /**
    * The topic (folder) whose scenarios are running. Files run in the order of their paths, so a
    * topic is complete when the next topic begins.
    */
-  private topic: Topic | undefined;
+  private topic: TopicResults | undefined;
 
-  constructor(out: Output, usual: Reporter) {
+  constructor(out: CommandOutput, usual: Reporter) {
     this.out = out;
     this.usual = usual;
   }
@@ -74,20 +74,20 @@ export class StartScreenReporter implements Reporter {
 
   end(summary: RunSummary): void {
     if (!summary.interrupted) this.printTopic();
-    if (summary.status !== EXIT.ok || summary.verdicts.skipped + summary.accepted > 0)
+    if (summary.status !== EXIT_STATUS.ok || summary.verdicts.skipped + summary.accepted > 0)
       return this.usual.end(summary);
     const lines = [
-      ...summaryLines(summary, this.subject, textStylesFor(this.out), lineWidth(this.out)),
+      ...summaryLines(summary, this.subject, textStylesFor(this.out), maxLineWidth(this.out)),
       '',
       'Next, list the tests of a topic, find a planted bug, or open the playground:',
       `  ${commandName()} run scenarios/reconfiguration --edition ${NEWEST_EDITION}`,
-      `  ${commandName()} fuzz --bail --bug ${PLANTED_BUG}`,
+      `  ${commandName()} fuzz --bail --bug ${DEMO_PLANTED_BUG_PATH}`,
       `  ${commandName()} play`,
     ];
     this.out.write(`${lines.join('\n')}\n`);
   }
 
-  private count(file: string, result: keyof Topic['counts']): void {
+  private count(file: string, result: keyof TopicResults['counts']): void {
     const name = basename(dirname(file));
     if (this.topic?.name !== name) {
       this.printTopic();
@@ -105,6 +105,6 @@ export class StartScreenReporter implements Reporter {
     for (const [result, count] of Object.entries(others)) {
       if (count > 0) counts.push(`${count} ${result}`);
     }
-    this.out.write(`${mark} ${this.topic.name.padEnd(NAME_WIDTH)}${counts.join(', ')}\n`);
+    this.out.write(`${mark} ${this.topic.name.padEnd(TOPIC_NAME_WIDTH)}${counts.join(', ')}\n`);
   }
 }

@@ -6,7 +6,7 @@ import {
   type Style,
   type TestTargetOptions,
 } from '../../../sim/view/index.ts';
-import { PROJECT_FILE } from '../../system/project-file.ts';
+import { PROJECT_FILE_NAME } from '../../system/project-file.ts';
 
 export interface StageAdvice extends StageSuggestion {
   /** The current command line with the suggested `--stage`. */
@@ -37,18 +37,22 @@ export function stageAdvice(
 }
 
 /** The sentence that suggests an earlier `--stage`, printed above the command to type. */
-export function stageSentence(suggested: StageSuggestion): string {
+export function stageSuggestionSentence(suggested: StageSuggestion): string {
   return suggestionText(suggested).replace(/^./, (letter) => letter.toUpperCase());
 }
 
 /**
  * Formats the advice to use an earlier `--stage` for the text summary, ending with an empty line.
  */
-export function stageLines(advice: StageAdvice | undefined, style: Style, width: number): string[] {
+export function stageAdviceLines(
+  advice: StageAdvice | undefined,
+  style: Style,
+  width: number,
+): string[] {
   if (advice === undefined) return [];
-  const keep = `To stay at that stage, set "stage": "${advice.stage}" in ${PROJECT_FILE}.`;
+  const keep = `To stay at that stage, set "stage": "${advice.stage}" in ${PROJECT_FILE_NAME}.`;
   return [
-    ...wrappedWithHangingIndent(stageSentence(advice), width),
+    ...wrappedWithHangingIndent(stageSuggestionSentence(advice), width),
     `  ${style.strong(advice.command)}`,
     ...(advice.hasProject ? wrappedWithHangingIndent(keep, width) : []),
     '',
@@ -56,6 +60,6 @@ export function stageLines(advice: StageAdvice | undefined, style: Style, width:
 }
 
 /** The advice to use an earlier `--stage` as plain sentences, for reports that have no sections. */
-export function stageSentences(advice: StageAdvice | undefined): string[] {
+export function stageAdviceSentences(advice: StageAdvice | undefined): string[] {
   return advice === undefined ? [] : [`${suggestionText(advice)} ${advice.command}`];
 }

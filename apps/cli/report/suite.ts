@@ -12,31 +12,31 @@ import {
   renderTable,
   type Style,
 } from '../../../sim/view/index.ts';
-import { tooManyInconclusive } from './inconclusive.ts';
-import type { CaseCoverage, SuiteSummary, TopicScore } from './reporter.ts';
+import { tooManyInconclusiveMessage } from './inconclusive.ts';
+import type { ProtocolCaseCoverage, SuiteSummary, TopicResultCounts } from './reporter.ts';
 
-const FAILURES_MAX = 10;
-const STATEMENTS_MAX = 3;
-const COUNTS = ['passed', 'failed', 'known', 'inconclusive', 'skipped'] as const;
+const LISTED_FAILURES_MAX = 10;
+const LISTED_SETUP_STATEMENTS_MAX = 3;
+const TOPIC_COUNT_COLUMNS = ['passed', 'failed', 'known', 'inconclusive', 'skipped'] as const;
 /** Columns that are shown only if some topic has a nonzero count in them. */
 const OPTIONAL_COLUMNS: readonly string[] = ['known', 'inconclusive'];
 
-export function suiteLines(
+export function suiteSummaryLines(
   suite: SuiteSummary,
   style: Style,
   width: number,
   verbose = false,
 ): string[] {
-  const counts = COUNTS.filter(
+  const counts = TOPIC_COUNT_COLUMNS.filter(
     (name) => !OPTIONAL_COLUMNS.includes(name) || suite.topics.some((score) => score[name] > 0),
   );
-  const columns = counts.map((name): Column<TopicScore> => ({
+  const columns = counts.map((name): Column<TopicResultCounts> => ({
     title: name,
     align: 'right',
     cell: (score) => (score[name] === 0 ? '-' : `${score[name]}`),
     mark: ({ failed }) => (name === 'failed' && failed > 0 ? style.bad : String),
   }));
-  const tooMany = tooManyInconclusive(suite);
+  const tooMany = tooManyInconclusiveMessage(suite);
   const section = (title: string, lines: readonly string[]): string[] =>
     lines.length === 0
       ? []
@@ -57,7 +57,7 @@ export function suiteLines(
       'cases of the protocol that no node was in:',
       cases?.missed.map(({ sentence, source }) => `${sentence} (${source})`) ?? [],
     ),
-    ...(cases === undefined ? [] : paragraph(casesText(cases))),
+    ...(cases === undefined ? [] : paragraph(protocolCaseCoverageText(cases))),
     ...renderTable(
       [{ title: 'topic', cell: ({ topic }) => topic }, ...columns],
       suite.topics.toSorted((one, other) => (one.topic < other.topic ? -1 : 1)),
@@ -73,10 +73,10 @@ export function suiteLines(
             ({ scenario, test, remarks }) => `${scenario}: ${test} (${remarks.join('; ')})`,
           ),
         )
-      : missedAimsLine(suite).flatMap(paragraph)),
+      : unreachedStatesLine(suite).flatMap(paragraph)),
     ...(verbose
       ? section('would unlock the most skipped tests:', suite.lacks.map(missingFeatureText))
-      : skipLine(suite).flatMap(paragraph)),
+      : topSkipReasonLine(suite).flatMap(paragraph)),
     ...(tooMany === undefined
       ? []
       : [...wrappedWithHangingIndent(tooMany, width).map(style.bad), '']),
@@ -85,7 +85,7 @@ export function suiteLines(
 
 /** A line for each failed test or, if there are many, for each topic with failures. */
 function failureLines({ failures, topics }: SuiteSummary): string[] {
-  if (failures.length <= FAILURES_MAX) {
+  if (failures.length <= LISTED_FAILURES_MAX) {
     return failures.map(
       ({ topic, test, source, level, inconclusive }) =>
         `${topic}: ${test} (${[source, inconclusive ? 'inconclusive' : level && SEVERITY_NAMES[level]].filter(Boolean).join('; ')})`,
@@ -104,11 +104,13 @@ function failureLines({ failures, topics }: SuiteSummary): string[] {
  * often.
  */
 function inconclusiveLines({ inconclusive }: SuiteSummary): string[] {
-  if (inconclusive.length <= FAILURES_MAX)
+  if (inconclusive.length <= LISTED_FAILURES_MAX)
     return inconclusive.map(({ topic, test, statement }) => `${topic}: ${test} (${statement})`);
   const counts = new Map<string, number>();
   for (const { statement } of inconclusive) counts.set(statement, (counts.get(statement) ?? 0) + 1);
-  const most = [...counts].sort(([, one], [, other]) => other - one).slice(0, STATEMENTS_MAX);
+  const most = [...counts]
+    .sort(([, one], [, other]) => other - one)
+    .slice(0, LISTED_SETUP_STATEMENTS_MAX);
   const rest = most.reduce((left, [, count]) => left - count, inconclusive.length);
   return [
     ...most.map(([statement, count]) => `${statement}: ${counted(count, 'test')}`),
@@ -116,19 +118,19 @@ function inconclusiveLines({ inconclusive }: SuiteSummary): string[] {
   ];
 }
 
-function casesText({ reached, missed, unsupported }: CaseCoverage): string {
+function protocolCaseCoverageText({ reached, missed, unsupported }: ProtocolCaseCoverage): string {
   const more = `; ${unsupported} more need a feature or a report that is missing`;
   return `${reached} of ${reached + missed.length} cases of the protocol reached${unsupported === 0 ? '' : more}`;
 }
 
-function missedAimsLine({ missedAims: { length } }: SuiteSummary): string[] {
+function unreachedStatesLine({ missedAims: { length } }: SuiteSummary): string[] {
   if (length === 0) return [];
   return [
     `missed aims: ${counted(length, 'test')} passed without reaching the intended state; --verbose names each`,
   ];
 }
 
-function skipLine({ lacks }: SuiteSummary): string[] {
+function topSkipReasonLine({ lacks }: SuiteSummary): string[] {
   const more = lacks.length > 1 ? `; --verbose has all ${lacks.length} reasons` : '';
   return lacks
     .slice(0, 1)

@@ -1,7 +1,7 @@
 // The last line of the text report: the number of tests with each verdict, and the Raft tested.
 
 import { counted, grouped, wrappedWithHangingIndent, type Style } from '../../../sim/view/index.ts';
-import { PHRASES } from './phrases.ts';
+import { REPORT_PHRASES } from './phrases.ts';
 import type { RunSummary } from './reporter.ts';
 
 /** A part of the summary line, with the function that colours it. */
@@ -25,11 +25,11 @@ export function summaryLines(
   const { seeds, defaultEdition } = summary;
   const which =
     seeds === undefined
-      ? `${PHRASES.defaultSeed} ${seed}`
+      ? `${REPORT_PHRASES.defaultSeed} ${seed}`
       : `seeds ${seeds.first}..${seeds.last}, ${counted(seeds.runs, 'run')}`;
   const edition = defaultEdition === undefined ? '' : `, default edition ${defaultEdition}`;
   const tail = `(${files}, ${which}${edition}, ${seconds} s)`;
-  const parts = partsOf(summary, style);
+  const parts = summaryLineParts(summary, style);
   const head = parts.map(({ text }) => text).join(', ');
   const on = `on ${raft}`;
   const marked = `${parts.map(({ text, mark }) => mark(text)).join(', ')} ${on}`;
@@ -46,14 +46,14 @@ export function summaryLines(
  * Returns the suffix that counts the passed tests that did not reach their intended state, such as
  * " (2 with a missed aim)". Empty if there are none.
  */
-export function missedAimsText({ suite }: RunSummary): string {
+export function unreachedStatesSuffix({ suite }: RunSummary): string {
   const missed = suite?.missedAims.length ?? 0;
   return missed === 0 ? '' : ` (${grouped(missed)} with a missed aim)`;
 }
 
-function partsOf(summary: RunSummary, style: Style): SummaryPart[] {
+function summaryLineParts(summary: RunSummary, style: Style): SummaryPart[] {
   const { verdicts, badFiles, different, notRun, filesNotReached } = summary;
-  const aims = missedAimsText(summary);
+  const aims = unreachedStatesSuffix(summary);
   const parts: SummaryPart[] = [
     { text: `${grouped(verdicts.passed)} passed${aims}`, mark: style.good },
   ];
@@ -63,18 +63,22 @@ function partsOf(summary: RunSummary, style: Style): SummaryPart[] {
   for (const verdict of ['failed', 'violated', 'stalled', 'broken'] as const) {
     add(verdicts[verdict], `${grouped(verdicts[verdict])} ${verdict}`, style.bad);
   }
-  add(summary.accepted, `${grouped(summary.accepted)} ${PHRASES.knownToFail}`, style.remark);
+  add(summary.accepted, `${grouped(summary.accepted)} ${REPORT_PHRASES.knownToFail}`, style.remark);
   const { inconclusive = 0 } = summary;
   add(inconclusive, `${grouped(inconclusive)} inconclusive`, style.remark);
   add(verdicts.skipped, `${grouped(verdicts.skipped)} skipped`, style.remark);
   const warned = summary.ruleWarnings?.length ?? 0;
   add(warned, `${counted(warned, 'rule')} warned`, style.remark);
-  add(different, `${counted(different, 'test')} ${PHRASES.notDeterministic}`, style.bad);
-  add(badFiles, `${counted(badFiles, 'file')} ${PHRASES.withErrors}`, style.bad);
+  add(different, `${counted(different, 'test')} ${REPORT_PHRASES.notDeterministic}`, style.bad);
+  add(badFiles, `${counted(badFiles, 'file')} ${REPORT_PHRASES.withErrors}`, style.bad);
   const pinned = summary.seeds?.pinned ?? 0;
   add(pinned, `${counted(pinned, 'test')} with a \`seed\` line ran once`, style.remark);
   add(notRun, `${grouped(notRun)} not run`, style.remark);
-  add(filesNotReached, `${counted(filesNotReached, 'file')} ${PHRASES.notReached}`, style.remark);
+  add(
+    filesNotReached,
+    `${counted(filesNotReached, 'file')} ${REPORT_PHRASES.notReached}`,
+    style.remark,
+  );
   if (summary.interrupted) parts.push({ text: 'interrupted', mark: style.remark });
   const isSame = different === 0 && verdicts.broken === 0 && !summary.interrupted;
   if (summary.runTwice && isSame) {

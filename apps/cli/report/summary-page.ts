@@ -1,13 +1,13 @@
 // Fits a Markdown report into a GitHub step summary. GitHub drops a summary that exceeds 1 MiB.
 
 import { counted, PLAIN } from '../../../sim/view/index.ts';
-import type { Host } from '../../system/host.ts';
-import { inert } from '../../system/inert.ts';
+import type { CommandHost } from '../../system/host.ts';
+import { defuseCiCommands } from '../../system/inert.ts';
 import { type ResultCaveats, caveatLines } from './account.ts';
 import { commonCauseLines } from './common-cause.ts';
 import { tooFrequentBugBlocks, staleCasesIn } from './known-lines.ts';
-import { code, escaped, fenced } from './markdown-text.ts';
-import { commandLabel, warningGroups, warningText } from './warnings.ts';
+import { markdownInlineCode, escapeMarkdown, markdownCodeBlock } from './markdown-text.ts';
+import { warningCommandLabel, warningGroups, warningText } from './warnings.ts';
 
 const SUMMARY_BYTES_MAX = 1024 * 1024;
 /** The fraction of the remaining space that one report may use, because a step may append many. */
@@ -15,7 +15,7 @@ const SPACE_FRACTION_PER_REPORT = 1 / 32;
 /**
  * Bytes reserved for the `<details>` markup around the caveats, and for the note on what was cut.
  */
-const FRAME_BYTES = 400;
+const RESERVED_MARKUP_BYTES = 400;
 
 /**
  * The content of a GitHub step summary. `title` and `blocks` are Markdown, and a block is kept or
@@ -31,39 +31,47 @@ interface StepSummaryContent {
  * Renders a GitHub step summary, and drops the blocks that do not fit. The title and the counts are
  * never cut.
  */
-export function summaryPage(
+export function renderStepSummary(
   { title, blocks: own, account }: StepSummaryContent,
-  host: Host,
+  host: CommandHost,
 ): string {
   const blocks = [
-    ...causeBlocks(account),
+    ...commonCauseBlocks(account),
     ...own,
-    ...tooFrequentBugBlocks(account.knownFindings).flatMap((lines) => ['', fenced(lines)]),
+    ...tooFrequentBugBlocks(account.knownFindings).flatMap((lines) => [
+      '',
+      markdownCodeBlock(lines),
+    ]),
     ...warningBlocks(account),
   ];
   const heading = `### ${title}`;
   const left = SUMMARY_BYTES_MAX - (host.summaryBytes?.() ?? 0);
-  let room = left * SPACE_FRACTION_PER_REPORT - FRAME_BYTES - bytesOf(heading);
+  let room = left * SPACE_FRACTION_PER_REPORT - RESERVED_MARKUP_BYTES - writtenByteLength(heading);
   const fits = (block: string): boolean => {
-    const bytes = bytesOf(block);
+    const bytes = writtenByteLength(block);
     if (bytes > room) return false;
     room -= bytes;
     return true;
   };
-  const items = caveatLines(account).map((line) => `- ${escaped(line)}`);
+  const items = caveatLines(account).map((line) => `- ${escapeMarkdown(line)}`);
   const keptBlocks = blocks.filter(fits);
   const keptItems = items.filter(fits);
   const lines = [
     heading,
     ...keptBlocks,
-    ...cutNote(linesIn(blocks) - linesIn(keptBlocks), items.length - keptItems.length),
+    ...truncationNote(
+      countNonEmptyLines(blocks) - countNonEmptyLines(keptBlocks),
+      items.length - keptItems.length,
+    ),
     ...(items.length === 0 ? [] : collapsedCaveats(account, keptItems)),
   ];
   return `${lines.join('\n')}\n`;
 }
 
-function causeBlocks({ commonCause }: ResultCaveats): string[] {
-  return commonCause === undefined ? [] : ['', fenced(commonCauseLines(commonCause, PLAIN, 120))];
+function commonCauseBlocks({ commonCause }: ResultCaveats): string[] {
+  return commonCause === undefined
+    ? []
+    : ['', markdownCodeBlock(commonCauseLines(commonCause, PLAIN, 120))];
 }
 
 /**
@@ -74,10 +82,11 @@ function warningBlocks({ ruleWarnings }: ResultCaveats): string[] {
   return warningGroups(ruleWarnings).map(({ title, warnings }) =>
     [
       '',
-      `<details><summary>⚠ ${title}: ${escaped(warnings.map(({ rule }) => rule).join(', '))}</summary>`,
+      `<details><summary>⚠ ${title}: ${escapeMarkdown(warnings.map(({ rule }) => rule).join(', '))}</summary>`,
       '',
       ...warnings.map(
-        (one) => `- ${escaped(warningText(one))}; ${commandLabel(one)}: ${code(one.command)}`,
+        (one) =>
+          `- ${escapeMarkdown(warningText(one))}; ${warningCommandLabel(one)}: ${markdownInlineCode(one.command)}`,
       ),
       '',
       '</details>',
@@ -85,7 +94,7 @@ function warningBlocks({ ruleWarnings }: ResultCaveats): string[] {
   );
 }
 
-function cutNote(results: number, items: number): string[] {
+function truncationNote(results: number, items: number): string[] {
   const parts = [
     ...(results > 0 ? [`${counted(results, 'line')} of results`] : []),
     ...(items > 0 ? [`${counted(items, 'line')} of the list below`] : []),
@@ -116,10 +125,10 @@ function collapsedCaveats(account: ResultCaveats, items: readonly string[]): str
 }
 
 /** The size of a block as it will be written, including its line ending. */
-function bytesOf(block: string): number {
-  return Buffer.byteLength(inert(block)) + 1;
+function writtenByteLength(block: string): number {
+  return Buffer.byteLength(defuseCiCommands(block)) + 1;
 }
 
-function linesIn(blocks: readonly string[]): number {
+function countNonEmptyLines(blocks: readonly string[]): number {
   return blocks.flatMap((block) => block.split('\n')).filter((line) => line !== '').length;
 }

@@ -3,12 +3,16 @@
 // testanything.org.
 
 import { pathLines } from '../../../sim/index.ts';
-import { EXIT } from '../../system/exit.ts';
-import type { Output } from '../../system/host.ts';
-import { jsonEscape } from '../../system/inert.ts';
+import { EXIT_STATUS } from '../../system/exit.ts';
+import type { CommandOutput } from '../../system/host.ts';
+import { escapeJsonCodeUnit } from '../../system/inert.ts';
 import { printable, raftName, traceCommandLine } from '../../../sim/view/index.ts';
 import { caveatSentences } from './account.ts';
-import { inconclusiveText, countsAsInconclusive, tooManyInconclusive } from './inconclusive.ts';
+import {
+  inconclusiveText,
+  countsAsInconclusive,
+  tooManyInconclusiveMessage,
+} from './inconclusive.ts';
 import {
   knownBugText,
   type FileWithDiagnostics,
@@ -21,20 +25,20 @@ import {
 } from './reporter.ts';
 
 /** A value in a test point's YAML block. An array becomes a YAML list. */
-type Fact = string | number | readonly string[];
+type TapYamlValue = string | number | readonly string[];
 
 export class TapReporter implements Reporter {
-  private readonly out: Output;
+  private readonly out: CommandOutput;
   private count = 0;
   private hasFailed = false;
 
-  constructor(out: Output) {
+  constructor(out: CommandOutput) {
     this.out = out;
   }
 
   begin({ implementation, bug, stage }: RunHeader): void {
     this.write('TAP version 13');
-    this.write(`# implementation: ${escaped(raftName({ bug, stage }, implementation))}`);
+    this.write(`# implementation: ${escapeForTap(raftName({ bug, stage }, implementation))}`);
   }
 
   unreadable(file: string, problem: string): void {
@@ -50,7 +54,7 @@ export class TapReporter implements Reporter {
           verdict: 'error',
         });
       } else {
-        this.write(`# warning: ${escaped(`${file}:${span.line}:${span.column}: ${message}`)}`);
+        this.write(`# warning: ${escapeForTap(`${file}:${span.line}:${span.column}: ${message}`)}`);
       }
     }
   }
@@ -65,26 +69,28 @@ export class TapReporter implements Reporter {
     if (result.skipped !== undefined) {
       const { reason, line } = result.skipped;
       this.count += 1;
-      this.write(`ok ${this.count} - ${escaped(name)} # SKIP line ${line}: ${escaped(reason)}`);
+      this.write(
+        `ok ${this.count} - ${escapeForTap(name)} # SKIP line ${line}: ${escapeForTap(reason)}`,
+      );
       return;
     }
     const inconclusive = inconclusiveText(outcome);
     if (inconclusive !== undefined && countsAsInconclusive(outcome)) {
       this.count += 1;
       this.write(
-        `ok ${this.count} - ${escaped(name)} # SKIP inconclusive: ${escaped(inconclusive)}`,
+        `ok ${this.count} - ${escapeForTap(name)} # SKIP inconclusive: ${escapeForTap(inconclusive)}`,
       );
       return;
     }
     if (failedOnlyByKnownBug(outcome)) {
       this.count += 1;
       this.write(
-        `not ok ${this.count} - ${escaped(name)} # TODO ${escaped(knownBugText(outcome))}`,
+        `not ok ${this.count} - ${escapeForTap(name)} # TODO ${escapeForTap(knownBugText(outcome))}`,
       );
       return;
     }
     const { failure, verdict, seed, ticks, hash } = result;
-    const facts: Record<string, Fact> = { seed, ticks, hash };
+    const facts: Record<string, TapYamlValue> = { seed, ticks, hash };
     if (isFailure(outcome)) {
       Object.assign(facts, {
         verdict,
@@ -114,26 +120,26 @@ export class TapReporter implements Reporter {
   }
 
   end(summary: RunSummary): void {
-    const tooMany = tooManyInconclusive(summary.suite);
+    const tooMany = tooManyInconclusiveMessage(summary.suite);
     if (tooMany !== undefined) this.point(false, 'the suite', { message: tooMany });
-    for (const line of caveatSentences(summary)) this.write(`# ${escaped(line)}`);
+    for (const line of caveatSentences(summary)) this.write(`# ${escapeForTap(line)}`);
     // Write `Bail out!` instead of the TAP plan (`1..N`), which would mark the run as complete.
     if (summary.interrupted) this.write('Bail out! interrupted');
-    else if (summary.status !== EXIT.ok && !this.hasFailed) {
+    else if (summary.status !== EXIT_STATUS.ok && !this.hasFailed) {
       this.write('Bail out! the command could not do its job; standard error says why');
     } else this.write(`1..${this.count}`);
   }
 
-  private point(ok: boolean, name: string, facts: Readonly<Record<string, Fact>>): void {
+  private point(ok: boolean, name: string, facts: Readonly<Record<string, TapYamlValue>>): void {
     this.count += 1;
     this.hasFailed ||= !ok;
-    this.write(`${ok ? 'ok' : 'not ok'} ${this.count} - ${escaped(name)}`);
+    this.write(`${ok ? 'ok' : 'not ok'} ${this.count} - ${escapeForTap(name)}`);
     this.write('  ---');
     for (const [key, value] of Object.entries(facts)) {
-      if (typeof value !== 'object') this.write(`  ${key}: ${scalar(value)}`);
+      if (typeof value !== 'object') this.write(`  ${key}: ${formatYamlScalar(value)}`);
       else {
         this.write(`  ${key}:`);
-        for (const line of value) this.write(`    - ${item(line)}`);
+        for (const line of value) this.write(`    - ${formatYamlListItem(line)}`);
       }
     }
     this.write('  ...');
@@ -145,9 +151,9 @@ export class TapReporter implements Reporter {
 }
 
 /** Formats a YAML scalar as JSON, and escapes the control characters that JSON leaves alone. */
-function scalar(value: string | number): string {
+function formatYamlScalar(value: string | number): string {
   return JSON.stringify(value).replace(/[^ -~]/gu, (character) =>
-    printable(character) === character ? character : jsonEscape(character),
+    printable(character) === character ? character : escapeJsonCodeUnit(character),
   );
 }
 
@@ -155,13 +161,13 @@ function scalar(value: string | number): string {
  * Formats a YAML list item. `prove` reads an item as a mapping if a colon follows its first or
  * second word, so that colon is escaped.
  */
-function item(text: string): string {
-  return scalar(text).replace(/^(\S*\s*):(?=\s)/, '$1\\u003a');
+function formatYamlListItem(text: string): string {
+  return formatYamlScalar(text).replace(/^(\S*\s*):(?=\s)/, '$1\\u003a');
 }
 
 /**
  * Escapes a text for a TAP line, in which `#` would start a directive and a newline would end it.
  */
-function escaped(text: string): string {
+function escapeForTap(text: string): string {
   return printable(text.replace(/[\r\n]+/g, ' ')).replace(/[\\#]/g, '\\$&');
 }

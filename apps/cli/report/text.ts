@@ -12,8 +12,8 @@ import {
   withStageName,
 } from '../../../sim/index.ts';
 import type { Engine } from '../../system/engine-loader.ts';
-import { EXIT } from '../../system/exit.ts';
-import { lineWidth, type Output, sentenceWidth } from '../../system/host.ts';
+import { EXIT_STATUS } from '../../system/exit.ts';
+import { maxLineWidth, type CommandOutput, proseWrapWidth } from '../../system/host.ts';
 import {
   counted,
   fitDiagnostic,
@@ -34,23 +34,23 @@ import {
   caveatLines,
   briefCaveatLines,
   exemptionLines,
-  isMissedAim,
+  isUnreachedStateGap,
   isSkippedTestGap,
-  gapsForSummary,
-  nextStepLine,
+  notCheckedForSummary,
+  adapterNextStepLine,
 } from './account.ts';
-import { wrappedLine } from './known-lines.ts';
+import { wrapUnlessCommand } from './known-lines.ts';
 import { causeLines } from './cause-lines.ts';
 import { commonCauseLines } from './common-cause.ts';
 import {
-  renderBrief,
+  renderBriefFailure,
   renderFailure,
   renderInconclusive,
-  renderRepeats,
-  reportLook,
+  renderSimilarFailures,
+  reportLayoutFor,
 } from './failure.ts';
 import { countsAsInconclusive } from './inconclusive.ts';
-import { PHRASES } from './phrases.ts';
+import { REPORT_PHRASES } from './phrases.ts';
 import {
   knownBugText,
   type FileWithDiagnostics,
@@ -61,16 +61,16 @@ import {
   type RunSummary,
   type TestOutcome,
 } from './reporter.ts';
-import { isShippedListNote } from './option-notes.ts';
+import { isBundledKnownBugsNote } from './option-notes.ts';
 import { seedRangeFailureLines } from './shrunk.ts';
-import { suiteLines } from './suite.ts';
+import { suiteSummaryLines } from './suite.ts';
 import { summaryLines } from './summary-line.ts';
-import { testLines } from './test-line.ts';
+import { testResultLines } from './test-line.ts';
 import { warningLines } from './warnings.ts';
-import { stageLines } from './suggested-stage.ts';
+import { stageAdviceLines } from './suggested-stage.ts';
 
 export interface TextReporterOptions {
-  readonly out: Output;
+  readonly out: CommandOutput;
   readonly style: Style;
   readonly engine: Engine;
   /** How traces are drawn. The default is columns on a terminal, and otherwise lines. */
@@ -81,7 +81,7 @@ export interface TextReporterOptions {
   readonly verbose?: boolean | undefined;
 }
 
-const LATER_FAILURES =
+const FIX_FIRST_FAILURE_ADVICE =
   'One bug often breaks several rules, so fix the failure above before those below. --verbose has their whole reports.';
 
 /** Matches the notes that only `--verbose` shows, because they do not help to find a bug. */
@@ -96,7 +96,7 @@ const INEXACT_MATCH_NOTE = /^only the signature matched/;
 /**
  * If more properties than this are not checked, the report gives their number and not their names.
  */
-const UNCHECKED_NAMED_MAX = 5;
+const UNCHECKED_PROPERTIES_NAMED_MAX = 5;
 
 export class TextReporter implements Reporter {
   private readonly options: TextReporterOptions;
@@ -124,7 +124,7 @@ export class TextReporter implements Reporter {
   private raft = '';
   /** The test whose trace is being drawn. `drawing` is its renderer. */
   private drawn: TraceStart | undefined;
-  private drawing: TraceDrawing | undefined;
+  private drawing: TraceRenderer | undefined;
 
   constructor(options: TextReporterOptions) {
     this.options = options;
@@ -137,7 +137,7 @@ export class TextReporter implements Reporter {
     if (header.implementation !== undefined) {
       const unchecked = uncheckedProperties(header.implementation).map(({ name }) => name);
       const names =
-        unchecked.length > UNCHECKED_NAMED_MAX
+        unchecked.length > UNCHECKED_PROPERTIES_NAMED_MAX
           ? `${unchecked.length} of ${PROPERTIES.length} properties`
           : unchecked.join(', ');
       const rest =
@@ -163,7 +163,7 @@ export class TextReporter implements Reporter {
     const { style, out, traceForm } = this.options;
     if (start !== this.drawn) {
       this.drawn = start;
-      this.drawing = traceDrawing(start, traceForm, out, style);
+      this.drawing = createTraceRenderer(start, traceForm, out, style);
       this.print(
         wrappedWithHangingIndent(
           `trace of ${printable(start.file)}  ${printable(start.test)}`,
@@ -197,7 +197,7 @@ export class TextReporter implements Reporter {
       this.matchedLoosely += 1;
     if (!isReported) return;
     if (!failedOnlyByKnownBug(outcome)) this.failed.push(outcome);
-    const look = reportLook(out, style);
+    const look = reportLayoutFor(out, style);
     const found = verbose || !result.failure ? [] : causeLines(result.failure, replay, look);
     if (found.length > 0) {
       const isApart = printedAt !== undefined && printedAt !== this.printed;
@@ -220,7 +220,7 @@ export class TextReporter implements Reporter {
     this.tests += sameCause.length;
     const at = this.failed.findIndex((one) => runKeyOf(one) === runKeyOf(first));
     if (at >= 0) this.failed[at] = { ...first, sameCause };
-    const lines = renderRepeats({ ...first, sameCause }, reportLook(out, style));
+    const lines = renderSimilarFailures({ ...first, sameCause }, reportLayoutFor(out, style));
     this.print([...(this.endsInBlankLine ? [] : ['']), ...lines, '']);
   }
 
@@ -228,7 +228,7 @@ export class TextReporter implements Reporter {
   private report(outcome: TestOutcome): boolean {
     const { style, out, verbose = false } = this.options;
     const isFirst = this.tests === 0;
-    const look = { ...reportLook(out, style), detail: verbose ? 'all' : 'brief' } as const;
+    const look = { ...reportLayoutFor(out, style), detail: verbose ? 'all' : 'brief' } as const;
     this.print(this.drawing?.flush() ?? []);
     const isTraced = this.drawing !== undefined;
     this.drawing = undefined;
@@ -237,8 +237,8 @@ export class TextReporter implements Reporter {
       this.print([...(this.endsInBlankLine || isFirst ? [] : ['']), ...lines, '']);
       return false;
     }
-    const columns = sentenceWidth(out);
-    const details = outputLines(outcome.result, this.width - 4);
+    const columns = proseWrapWidth(out);
+    const details = testOutputLines(outcome.result, this.width - 4);
     const random = randomRunSummaryLine(outcome);
     if (random !== undefined) details.push(...wrappedWithHangingIndent(random, columns - 4));
     for (const note of outcome.result.notes) {
@@ -249,12 +249,13 @@ export class TextReporter implements Reporter {
     }
     for (const note of ruleNotesOf(outcome, this.implementation, verbose))
       details.push(...wrappedWithHangingIndent(printable(note), columns - 4).map(style.remark));
-    if (outcome.path !== undefined) details.push(...requestLines(outcome.path, columns - 6, style));
+    if (outcome.path !== undefined)
+      details.push(...requestPathLines(outcome.path, columns - 6, style));
     const isKnown = failedOnlyByKnownBug(outcome);
     const known = isKnown
       ? [knownBugText(outcome)]
       : ((verbose || outcome.result.failure ? outcome.known?.reasons : undefined) ?? []).map(
-          (reason) => `${PHRASES.pastKnownBug}: ${reason}`,
+          (reason) => `${REPORT_PHRASES.pastKnownBug}: ${reason}`,
         );
     details.push(
       ...known.flatMap((text) => wrappedWithHangingIndent(printable(text), columns - 4)),
@@ -266,7 +267,7 @@ export class TextReporter implements Reporter {
     } else if (outcome.suite === undefined || isTraced || outcome.path !== undefined) {
       // `suite` prints no line for a test without a failure report, because its summary counts
       // them.
-      this.print([...testLines(outcome, style, this.width), ...indented(details, '    ')]);
+      this.print([...testResultLines(outcome, style, this.width), ...indented(details, '    ')]);
     }
     return report.length > 0;
   }
@@ -278,14 +279,14 @@ export class TextReporter implements Reporter {
     const { style, out, verbose = false } = this.options;
     if (verbose) return this.tested(outcome);
     if (!this.hasLater)
-      this.print([...wrappedWithHangingIndent(LATER_FAILURES, sentenceWidth(out)), '']);
+      this.print([...wrappedWithHangingIndent(FIX_FIRST_FAILURE_ADVICE, proseWrapWidth(out)), '']);
     this.hasLater = true;
-    this.print([...renderBrief(outcome, reportLook(out, style)), '']);
+    this.print([...renderBriefFailure(outcome, reportLayoutFor(out, style)), '']);
   }
 
   end(summary: RunSummary): void {
     // After a usage error with no test run, print no summary: the error message says it all.
-    if (this.tests + summary.badFiles === 0 && summary.status === EXIT.usage) return;
+    if (this.tests + summary.badFiles === 0 && summary.status === EXIT_STATUS.usage) return;
     const { style, verbose = false } = this.options;
     const lines: string[] = this.endsInBlankLine ? [] : [''];
     const { suite, rules } = summary;
@@ -294,10 +295,10 @@ export class TextReporter implements Reporter {
     if (suite === undefined || verbose) lines.push(...this.skipLines());
     // Leave out skipped tests, and suite tests that did not reach their intended state, because
     // both have lists of their own.
-    const gaps = gapsForSummary(summary.gaps).filter(
-      (gap) => !isSkippedTestGap(gap) && (suite === undefined || !isMissedAim(gap)),
+    const gaps = notCheckedForSummary(summary.gaps).filter(
+      (gap) => !isSkippedTestGap(gap) && (suite === undefined || !isUnreachedStateGap(gap)),
     );
-    const listed = summary.commonCause?.rule && summary.optionNotes?.find(isShippedListNote);
+    const listed = summary.commonCause?.rule && summary.optionNotes?.find(isBundledKnownBugsNote);
     const optionNotes = [
       ...(summary.optionNotes ?? []).filter((note) => note !== listed),
       ...(this.matchedLoosely === 0
@@ -311,8 +312,8 @@ export class TextReporter implements Reporter {
       ? [...exemptionLines(summary), ...caveatLines(told)]
       : briefCaveatLines(told);
     if (account.length > 0)
-      lines.push(...account.flatMap((line) => wrappedLine(line, this.width)), '');
-    if (suite !== undefined) lines.push(...suiteLines(suite, style, this.width, verbose));
+      lines.push(...account.flatMap((line) => wrapUnlessCommand(line, this.width)), '');
+    if (suite !== undefined) lines.push(...suiteSummaryLines(suite, style, this.width, verbose));
     else if (this.failed.length > 0 && this.tests > 1) {
       const names = this.failed.map(({ result: { file, line, test }, sameCause }) => {
         const more = sameCause === undefined ? '' : `, and ${sameCause.length} more like it`;
@@ -332,9 +333,9 @@ export class TextReporter implements Reporter {
         ...wrappedWithHangingIndent(`rewrote the golden lines of ${printable(file)}`, this.width),
       );
     }
-    lines.push(...stageLines(summary.suggestedStage, style, this.width));
+    lines.push(...stageAdviceLines(summary.suggestedStage, style, this.width));
     if (summary.nextStep !== undefined)
-      lines.push(...wrappedWithHangingIndent(nextStepLine(summary.nextStep), this.width));
+      lines.push(...wrappedWithHangingIndent(adapterNextStepLine(summary.nextStep), this.width));
     lines.push(
       ...summaryLines(
         summary,
@@ -382,7 +383,7 @@ export class TextReporter implements Reporter {
 
   /** The maximum line width, in characters. */
   private get width(): number {
-    return lineWidth(this.options.out);
+    return maxLineWidth(this.options.out);
   }
 
   private print(lines: readonly string[]): void {
@@ -421,14 +422,14 @@ function ruleNotesOf(
 }
 
 /** The lines that show what happened to the request named by `--request`. */
-function requestLines(path: RequestPath, room: number, style: Style): string[] {
+function requestPathLines(path: RequestPath, room: number, style: Style): string[] {
   const lines = renderPath(path, room, style);
   return lines.length > 0
     ? lines
     : wrappedWithHangingIndent(`${requestName(path.request)} was never made`, room);
 }
 
-function outputLines(result: TestResult, width: number): string[] {
+function testOutputLines(result: TestResult, width: number): string[] {
   return result.output.flatMap(({ text }) =>
     text.flatMap((line) => wrappedWithHangingIndent(`> ${printable(line)}`, width)),
   );
@@ -454,7 +455,7 @@ export function diagnosticLines(
 }
 
 /** Renders the trace events of one test as text, while the test runs. */
-interface TraceDrawing {
+interface TraceRenderer {
   /** Adds events, and returns the lines that are now complete. */
   take(events: readonly TraceEvent[]): string[];
   /** Returns the remaining lines when the test has ended. */
@@ -462,25 +463,27 @@ interface TraceDrawing {
 }
 
 /** The smallest output width at which trace lines are indented. */
-const INDENT_WIDTH_MIN = 60;
+const WIDTH_TO_INDENT_TRACE = 60;
 
 /**
  * Chooses how to draw a trace: as `form` says, or else as columns on a terminal and lines
  * elsewhere.
  */
-function traceDrawing(
+function createTraceRenderer(
   { nodes, learners }: TraceStart,
   form: TraceForm | undefined,
-  out: Output,
+  out: CommandOutput,
   style: Style,
-): TraceDrawing {
-  const width = lineWidth(out);
+): TraceRenderer {
+  const width = maxLineWidth(out);
   const isDiagram = form === undefined ? out.terminal : form === 'columns';
-  return isDiagram ? new TraceDiagram(nodes, { width, style }, learners) : linesOf(width, style);
+  return isDiagram
+    ? new TraceDiagram(nodes, { width, style }, learners)
+    : createLineTraceRenderer(width, style);
 }
 
-function linesOf(width: number, style: Style): TraceDrawing {
-  const indent = width < INDENT_WIDTH_MIN ? '' : '    ';
+function createLineTraceRenderer(width: number, style: Style): TraceRenderer {
+  const indent = width < WIDTH_TO_INDENT_TRACE ? '' : '    ';
   const stream = new EventStream(style, width - indent.length);
   return {
     take: (events) =>

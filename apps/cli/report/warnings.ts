@@ -14,7 +14,7 @@ import {
 } from '../../../sim/view/index.ts';
 
 /** A rule whose violations were only warnings, with the number of such runs and one example run. */
-export interface CountedWarning extends Omit<RuleWarning, 'tick'> {
+export interface RuleWarningCount extends Omit<RuleWarning, 'tick'> {
   readonly runs: number;
   /** The number of the example run. */
   readonly index: number;
@@ -26,7 +26,7 @@ export interface CountedWarning extends Omit<RuleWarning, 'tick'> {
 }
 
 /** A rule's warning for a command's summary, with a command line that reproduces it. */
-export interface ShownWarning extends Omit<CountedWarning, 'index' | 'after'> {
+export interface WarningWithCommand extends Omit<RuleWarningCount, 'index' | 'after'> {
   /**
    * A command that makes the example run fail by this rule. If the rule can never fail a run
    * (`onlyWarns`), the command just repeats the run.
@@ -35,7 +35,7 @@ export interface ShownWarning extends Omit<CountedWarning, 'index' | 'after'> {
 }
 
 /** The warnings of run number `index`, each with a count of 1. A skipped run has none. */
-export function countedWarnings(result: TestResult, index: number): CountedWarning[] {
+export function warningCountsOfRun(result: TestResult, index: number): RuleWarningCount[] {
   const warnings = result.skipped === undefined ? (result.warnings ?? []) : [];
   return warnings.map(({ tick: _tick, ...warning }, at) => {
     const earlier = warnings
@@ -52,7 +52,9 @@ export function countedWarnings(result: TestResult, index: number): CountedWarni
  * Merges warnings by rule, keeping the example that needs the fewest waivers. The result does not
  * depend on how the runs were batched.
  */
-export function joinedWarnings<Counted extends CountedWarning>(all: readonly Counted[]): Counted[] {
+export function mergeWarningsByRule<Counted extends RuleWarningCount>(
+  all: readonly Counted[],
+): Counted[] {
   const joined = new Map<string, Counted>();
   for (const warning of all.toSorted(
     (a, b) => a.after.length - b.after.length || a.index - b.index,
@@ -69,7 +71,7 @@ export function joinedWarnings<Counted extends CountedWarning>(all: readonly Cou
 }
 
 /** Adds the command that reproduces a warning. `replay` identifies the example run. */
-export function shownWarning(warning: CountedWarning, replay: Replay): ShownWarning {
+export function warningWithCommand(warning: RuleWarningCount, replay: Replay): WarningWithCommand {
   const { property, rule, evidence, guardsSafety, message, runs, after, onlyWarns } = warning;
   const shown = { property, rule, evidence, guardsSafety, message, runs };
   if (onlyWarns) return { ...shown, command: reproduceCommandLine(replay), onlyWarns };
@@ -85,7 +87,7 @@ export function shownWarning(warning: CountedWarning, replay: Replay): ShownWarn
  * Splits warnings into titled groups: rules that guard safety, other rules that can fail a run, and
  * rules that only warn. Empty groups are left out.
  */
-export function warningGroups(all: readonly ShownWarning[] = []) {
+export function warningGroups(all: readonly WarningWithCommand[] = []) {
   const safety = all.filter(({ guardsSafety }) => guardsSafety);
   const others = all.filter(({ guardsSafety, onlyWarns }) => !guardsSafety && !onlyWarns);
   const rest = all.filter(({ guardsSafety, onlyWarns }) => !guardsSafety && onlyWarns);
@@ -96,13 +98,13 @@ export function warningGroups(all: readonly ShownWarning[] = []) {
   ].filter(({ warnings }) => warnings.length > 0);
 }
 
-export function warningText({ rule, evidence, runs, message }: ShownWarning): string {
+export function warningText({ rule, evidence, runs, message }: WarningWithCommand): string {
   return `${rule} (${evidence}) in ${counted(runs, 'run')}: ${message}`;
 }
 
 /** The warnings for the text report, with an empty line after each group. */
 export function warningLines(
-  all: readonly ShownWarning[] | undefined,
+  all: readonly WarningWithCommand[] | undefined,
   style: Style,
   width: number,
 ): string[] {
@@ -122,18 +124,18 @@ export function warningLines(
 }
 
 /** One sentence per warning, for reports that have no sections. */
-export function warningSentences(all: readonly ShownWarning[] = []): string[] {
+export function warningSentences(all: readonly WarningWithCommand[] = []): string[] {
   return all.map(
     (warning) =>
-      `${warningLabel(warning)}: ${warningText(warning)}; ${commandLabel(warning)}: ${warning.command}`,
+      `${warningLabel(warning)}: ${warningText(warning)}; ${warningCommandLabel(warning)}: ${warning.command}`,
   );
 }
 
 /** The label before the command line that reproduces a warning. */
-export function commandLabel({ onlyWarns }: ShownWarning): string {
+export function warningCommandLabel({ onlyWarns }: WarningWithCommand): string {
   return onlyWarns ? 'to see it' : 'to make it fail';
 }
 
-export function warningLabel({ guardsSafety }: ShownWarning): string {
+export function warningLabel({ guardsSafety }: WarningWithCommand): string {
   return guardsSafety ? 'safety warning' : 'warning';
 }

@@ -5,16 +5,25 @@
 import { dirname, resolve, sep } from 'node:path';
 import { isDynamicPattern } from 'tinyglobby';
 import type { TestTargetOptions } from '../../../sim/view/index.ts';
-import { changesBetween, type Checksums, stampsOf, statsOf } from '../../system/code/checksums.ts';
-import { librariesIn, sourcePathsOf } from '../../system/code/code.ts';
-import { filesAmong, programsIn } from '../../system/code/named-files.ts';
-import { exclusionsIn, inclusionsIn, SKIPPED_FOLDERS } from '../../system/code/sources.ts';
-import { isWithin } from '../../system/code/tree.ts';
-import { PROJECT_FILE } from '../../system/project-file.ts';
-import { nearestExisting, PathWatcher, type WatchListener } from './place-watcher.ts';
+import {
+  fileChangesBetween,
+  type FileChecksums,
+  metadataStampsOf,
+  tryStat,
+} from '../../system/code/checksums.ts';
+import { librariesOfTestedRaft, sourcePathsOf } from '../../system/code/code.ts';
+import { existingFilesAmong, programPathsInCommand } from '../../system/code/named-files.ts';
+import {
+  excludePatternsIn,
+  includePatternsIn,
+  NON_SOURCE_FOLDERS,
+} from '../../system/code/sources.ts';
+import { isWithinFolder } from '../../system/code/tree.ts';
+import { PROJECT_FILE_NAME } from '../../system/project-file.ts';
+import { nearestExistingPath, PathWatcher, type WatchListener } from './place-watcher.ts';
 
 /** The directory tree in which the files of a glob pattern can be. */
-interface PatternTree {
+interface GlobDirectoryTree {
   /** The absolute path of the pattern's fixed prefix, up to its first wildcard. */
   readonly root: string;
   /** How many levels below `root` the pattern reaches. */
@@ -40,12 +49,12 @@ export class CodeWatcher {
    * The size and time of each watched file at the last comparison. Undefined while a run is being
    * prepared.
    */
-  private stamps: Checksums | undefined;
-  private projectStamp: Checksums = {};
+  private stamps: FileChecksums | undefined;
+  private projectStamp: FileChecksums = {};
 
   constructor(folder: string, readsProjectFile: boolean, { onChange, onFailure }: WatchListener) {
     this.folder = folder;
-    this.projectFile = readsProjectFile ? [PROJECT_FILE] : [];
+    this.projectFile = readsProjectFile ? [PROJECT_FILE_NAME] : [];
     this.onChange = onChange;
     this.watcher = new PathWatcher(() => this.compare(), onFailure);
   }
@@ -53,7 +62,7 @@ export class CodeWatcher {
   /** Stops reporting changes until `resume`. Call this before the project file is read. */
   pause(): void {
     this.stamps = undefined;
-    this.projectStamp = stampsOf(this.projectFile, this.folder);
+    this.projectStamp = metadataStampsOf(this.projectFile, this.folder);
   }
 
   /**
@@ -62,29 +71,32 @@ export class CodeWatcher {
    */
   async follow(tested: TestTargetOptions): Promise<void> {
     const { adapter, project } = tested;
-    this.programs = adapter === undefined || project?.build ? [] : programsIn(adapter);
+    this.programs = adapter === undefined || project?.build ? [] : programPathsInCommand(adapter);
     this.tested = tested;
-    const patterns = inclusionsIn(project?.sources ?? []).map(({ value }) => value);
+    const patterns = includePatternsIn(project?.sources ?? []).map(({ value }) => value);
     const files = [...this.projectFile, ...this.programs, ...this.programFiles()];
     // Do not watch excluded folders, as in `!**/target`: they may hold thousands of files.
-    const skipped = exclusionsIn(project?.sources ?? []).flatMap(
+    const skipped = excludePatternsIn(project?.sources ?? []).flatMap(
       (pattern) => /^\*\*\/([\w.-]+)(?:\/\*\*)?$/.exec(pattern)?.[1] ?? [],
     );
     const libraryFolders = [
       ...new Set(
-        librariesIn(tested, this.folder).files.map((file) => dirname(resolve(this.folder, file))),
+        librariesOfTestedRaft(tested, this.folder).files.map((file) =>
+          dirname(resolve(this.folder, file)),
+        ),
       ),
     ];
     const places = [
-      ...patterns.map((pattern) => ({ ...treeOf(pattern, this.folder), skipped })),
+      ...patterns.map((pattern) => ({ ...directoryTreeOfGlob(pattern, this.folder), skipped })),
       ...libraryFolders.map((root) => ({ root, depth: 1, entersAll: false })),
       ...files.map((file) => ({ root: resolve(this.folder, file), depth: 0, entersAll: true })),
     ];
     // Watch from the parent folder, so that a path that is deleted and recreated stays watched.
     const tops = places.map(({ root }) =>
-      isWithin(this.folder, root) ? this.folder : nearestExisting(dirname(root)),
+      isWithinFolder(this.folder, root) ? this.folder : nearestExistingPath(dirname(root)),
     );
-    const ignored = (path: string): boolean => !places.some((one) => mayMatch(one, resolve(path)));
+    const ignored = (path: string): boolean =>
+      !places.some((one) => mayAffectGlob(one, resolve(path)));
     await this.watcher.watch(tops, ignored, places);
   }
 
@@ -95,7 +107,7 @@ export class CodeWatcher {
   }
 
   programFiles(): string[] {
-    return filesAmong(this.programs, this.folder);
+    return existingFilesAmong(this.programs, this.folder);
   }
 
   close(): Promise<void> {
@@ -105,25 +117,27 @@ export class CodeWatcher {
   private compare(): void {
     if (this.stamps === undefined) return;
     const before = this.stamps;
-    this.stamps = { ...this.codeStamps(), ...stampsOf(this.projectFile, this.folder) };
-    for (const { file } of changesBetween(before, this.stamps)) this.onChange(file);
+    this.stamps = { ...this.codeStamps(), ...metadataStampsOf(this.projectFile, this.folder) };
+    for (const { file } of fileChangesBetween(before, this.stamps)) this.onChange(file);
   }
 
-  private codeStamps(): Checksums {
+  private codeStamps(): FileChecksums {
     const { project } = this.tested;
     const sources = project === undefined ? [] : sourcePathsOf(project, this.folder);
-    return stampsOf([...sources, ...this.programFiles()], this.folder);
+    return metadataStampsOf([...sources, ...this.programFiles()], this.folder);
   }
 }
 
-function treeOf(pattern: string, folder: string): PatternTree {
+function directoryTreeOfGlob(pattern: string, folder: string): GlobDirectoryTree {
   const parts = pattern.split('/');
   const first = parts.findIndex((part) => isDynamicPattern(part));
   const rest = first < 0 ? [] : parts.slice(first);
   const root = resolve(folder, first < 0 ? pattern : [...parts.slice(0, first), ''].join('/'));
   // A pattern without a file extension names a folder, and so matches everything in it.
   const isDeep = pattern.includes('**') || !/\.(\w+|\{[\w,]+\})$/.test(rest.at(-1) ?? '');
-  const entersAll = rest.some((part) => /(^|[{,])\./.test(part) || SKIPPED_FOLDERS.includes(part));
+  const entersAll = rest.some(
+    (part) => /(^|[{,])\./.test(part) || NON_SOURCE_FOLDERS.includes(part),
+  );
   return { root, depth: isDeep ? Infinity : rest.length, entersAll };
 }
 
@@ -131,12 +145,17 @@ function treeOf(pattern: string, folder: string): PatternTree {
  * Whether a path must be watched for a glob pattern: the path leads to the pattern's root, or may
  * be or contain a file that the pattern matches.
  */
-function mayMatch({ root, depth, entersAll, skipped = [] }: PatternTree, path: string): boolean {
-  if (isWithin(path, root)) return true;
-  if (!isWithin(root, path)) return false;
+function mayAffectGlob(
+  { root, depth, entersAll, skipped = [] }: GlobDirectoryTree,
+  path: string,
+): boolean {
+  if (isWithinFolder(path, root)) return true;
+  if (!isWithinFolder(root, path)) return false;
   const below = path.slice(root.length).split(sep).filter(Boolean);
-  if (below.length > depth || (below.length === depth && statsOf(path)?.isDirectory() === true))
+  if (below.length > depth || (below.length === depth && tryStat(path)?.isDirectory() === true))
     return false;
   if (below.some((name) => skipped.includes(name))) return false;
-  return entersAll || !below.some((name) => name.startsWith('.') || SKIPPED_FOLDERS.includes(name));
+  return (
+    entersAll || !below.some((name) => name.startsWith('.') || NON_SOURCE_FOLDERS.includes(name))
+  );
 }

@@ -2,15 +2,15 @@
 // a file changes.
 
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
-import { callSaver } from '../../system/adapter/calls.ts';
-import { beginStderrFile } from '../../system/adapter/stderr-file.ts';
-import { engineOf, loadModules } from '../../system/engine-loader.ts';
-import { EXIT, type ExitStatus, UsageError } from '../../system/exit.ts';
-import { collectFiles, filesOrInput } from '../../system/files/collect.ts';
-import { refuseUsersWork } from '../../system/files/target.ts';
-import type { Host } from '../../system/host.ts';
-import { pageKeeper } from '../../system/page/keep.ts';
-import { createProgress } from '../../system/progress.ts';
+import { createAdapterCallSaver } from '../../system/adapter/calls.ts';
+import { resetStderrFile } from '../../system/adapter/stderr-file.ts';
+import { createEngineFrom, loadEngineModules } from '../../system/engine-loader.ts';
+import { EXIT_STATUS, type ExitStatus, UsageError } from '../../system/exit.ts';
+import { collectFiles, collectFilesOrStdin } from '../../system/files/collect.ts';
+import { refuseToOverwriteUserFile } from '../../system/files/target.ts';
+import type { CommandHost } from '../../system/host.ts';
+import { createFailurePageWriter } from '../../system/page/keep.ts';
+import { createProgressDisplay } from '../../system/progress.ts';
 import {
   commandName,
   shellQuoted,
@@ -19,17 +19,17 @@ import {
 } from '../../../sim/view/index.ts';
 import { commandLineWithOptions } from '../command-line.ts';
 import { printErrorForUser } from '../mistakes.ts';
-import { openFile, openReporter } from '../report/create.ts';
-import { cheapFirst } from '../suite/cheap-first.ts';
+import { openOutputFile, openReporter } from '../report/create.ts';
+import { sortCheapestFilesFirst } from '../suite/cheap-first.ts';
 import { explainsOnlyFirstFailure } from '../suite/first-failure.ts';
-import { remembersFailures, withRememberedFailures } from '../suite/remembered-failures.ts';
+import { runsLastFailuresFirst, withRememberedFailures } from '../suite/remembered-failures.ts';
 import { LastFailures } from './last-failures.ts';
 import type { RunOptions } from './options.ts';
 import { type RunFilesResult, runFiles } from './run.ts';
 import { runInFreshThread } from './second-run.ts';
 import { resolveSeedOption } from './seed.ts';
-import type { RunTools } from './tools.ts';
-import { requestOf } from './tracing.ts';
+import type { RunDependencies } from './tools.ts';
+import { parseRequestOption } from './tracing.ts';
 import type { WatchedCommand } from './watch.ts';
 
 /**
@@ -39,7 +39,7 @@ import type { WatchedCommand } from './watch.ts';
 export async function runCommand(
   paths: readonly string[],
   typed: RunOptions,
-  host: Host,
+  host: CommandHost,
   command?: CommandUnknownOpts,
 ): Promise<ExitStatus> {
   const options = {
@@ -58,14 +58,14 @@ export async function runCommand(
   }
   if (options.debugger && options.adapter === undefined)
     throw new UsageError('--debugger is for an adapter', 'name it with --adapter');
-  requestOf(options);
+  parseRequestOption(options);
   const outputs = { '--output': options.output, '--trace-out': options.traceOut };
   for (const [option, typed] of Object.entries(outputs))
     if (typed !== undefined)
-      refuseUsersWork(typed, { option, folder: host.folder, writes: 'report' });
+      refuseToOverwriteUserFile(typed, { option, folder: host.folder, writes: 'report' });
   // This call only validates `--calls-out`, so that a mistake is reported before watching begins.
-  callSaver(options, host);
-  beginStderrFile(options, host.folder);
+  createAdapterCallSaver(options, host);
+  resetStderrFile(options, host.folder);
   if (watch) {
     // Reject a missing path now, because it is probably a typo. Once watching has begun, a missing
     // path may only have been renamed or deleted briefly.
@@ -76,13 +76,15 @@ export async function runCommand(
     const fixed = { seed, isDrawn, ...(topics && { isSuite, topics }) };
     const lastFailures = new LastFailures();
     const run: WatchedCommand['run'] = (today, ownHost) =>
-      runOnce(paths, { ...today, ...fixed }, ownHost, lastFailures);
+      runTestFilesOnce(paths, { ...today, ...fixed }, ownHost, lastFailures);
     const reread = command && createProjectRereader(command, host);
     return watchFiles({ paths: isSuite ? [] : paths, options, reread, run }, host);
   }
-  const { status, failed } = remembersFailures(options)
-    ? await withRememberedFailures(host.folder, (last) => runOnce(paths, options, host, last))
-    : await runOnce(paths, options, host);
+  const { status, failed } = runsLastFailuresFirst(options)
+    ? await withRememberedFailures(host.folder, (last) =>
+        runTestFilesOnce(paths, options, host, last),
+      )
+    : await runTestFilesOnce(paths, options, host);
   if (!replOnFailure || failed === undefined) return status;
   const { runRepl } = await import('../repl/repl.ts');
   const opened = await runRepl(
@@ -90,41 +92,42 @@ export async function runCommand(
     { ...options, seed: failed.seed },
     host,
   );
-  return opened === EXIT.interrupted ? opened : status;
+  return opened === EXIT_STATUS.interrupted ? opened : status;
 }
 
-async function runOnce(
+async function runTestFilesOnce(
   paths: readonly string[],
   options: RunOptions,
-  host: Host,
+  host: CommandHost,
   lastFailures?: LastFailures,
 ): Promise<RunFilesResult> {
-  const saveCalls = callSaver(options, host);
+  const saveCalls = createAdapterCallSaver(options, host);
   const found = paths.includes('-')
-    ? await filesOrInput(paths, host)
+    ? await collectFilesOrStdin(paths, host)
     : await collectFiles(paths, host.folder, { picksTests: true });
-  const modules = await loadModules(
+  const modules = await loadEngineModules(
     { ...options, verifiesLater: true },
     host.folder,
     undefined,
     host.interrupted,
   );
-  const engine = engineOf(modules);
+  const engine = createEngineFrom(modules);
   const awaitsFirst =
     options.bail ?? options.watch ?? explainsOnlyFirstFailure(options, engine.implementation);
-  const files = options.isSuite && awaitsFirst ? cheapFirst(found, engine.implementation) : found;
-  const shrink: RunTools['shrink'] = async (test, seed) => {
+  const files =
+    options.isSuite && awaitsFirst ? sortCheapestFilesFirst(found, engine.implementation) : found;
+  const shrink: RunDependencies['shrink'] = async (test, seed) => {
     const { shrinkFailure } = await import('./shrink-failure.ts');
     return shrinkFailure(test, seed, { modules, host, tested: options });
   };
-  const keepPage = await pageKeeper(options, engine, host);
+  const keepPage = await createFailurePageWriter(options, engine, host);
   // With `--debugger`, freeze the clock, so that time at a breakpoint brings up no progress bar.
-  const progress = await createProgress(options.debugger ? { ...host, now: () => 0 } : host);
+  const progress = await createProgressDisplay(options.debugger ? { ...host, now: () => 0 } : host);
   const overviews = [];
   if (options.html !== undefined) {
     const { OverviewReporter } = await import('../overview/of-tests.ts');
     const command = commandLineWithOptions(
-      commandLine(paths, options, pickTargetOptions(options)),
+      commandLineForSameTests(paths, options, pickTargetOptions(options)),
       {
         strict: options.strict,
         checkDeterminism: options.checkDeterminism,
@@ -134,7 +137,7 @@ async function runOnce(
   }
   const { reporter, close } = openReporter(options, engine, host, ...overviews);
   const traced =
-    options.traceOut === undefined ? null : openFile(options.traceOut, '--trace-out', host);
+    options.traceOut === undefined ? null : openOutputFile(options.traceOut, '--trace-out', host);
   const tools = {
     host,
     engine,
@@ -147,7 +150,7 @@ async function runOnce(
     // those runs would hit the breakpoints too.
     known: options.debugger ? undefined : modules.known,
     raft: modules.raft,
-    commandWith: (tested: TestTargetOptions) => commandLine(paths, options, tested),
+    commandWith: (tested: TestTargetOptions) => commandLineForSameTests(paths, options, tested),
     secondRun: runInFreshThread,
   };
   try {
@@ -158,7 +161,7 @@ async function runOnce(
     if (notable !== undefined) {
       const { test, seed } = notable;
       await saveCalls?.((raft) =>
-        engineOf({ ...modules, raft }).start(test, { seed, trace: false }),
+        createEngineFrom({ ...modules, raft }).start(test, { seed, trace: false }),
       );
     }
     return end;
@@ -170,7 +173,7 @@ async function runOnce(
 }
 
 /** The command line that runs the same tests, with the options in `tested`. */
-function commandLine(
+function commandLineForSameTests(
   paths: readonly string[],
   options: RunOptions,
   tested: TestTargetOptions,

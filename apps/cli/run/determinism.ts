@@ -5,11 +5,11 @@ import { endpointName, type TraceEvent } from '../../../sim/index.ts';
 import type { Engine, RunSettings } from '../../system/engine-loader.ts';
 import { executeTest } from '../../system/execute.ts';
 import type { RunDivergence } from '../report/reporter.ts';
-import type { ComparedRun, SecondRun } from './second-run.ts';
+import type { ComparableRunResult, RunTestInIsolation } from './second-run.ts';
 
 export interface DeterminismCheck {
   readonly engine: Engine;
-  readonly secondRun: SecondRun;
+  readonly secondRun: RunTestInIsolation;
   readonly settings: RunSettings;
   readonly signal: AbortSignal;
 }
@@ -26,35 +26,38 @@ export async function checkDeterminism(
   const { secondRun, settings, signal } = check;
   const order = { path: test.file, sources: test.sources, index: test.index, suite: test.suite };
   const second = await secondRun(order, { ...settings, trace: false }, signal);
-  if (second === undefined || isSame(first, second)) return undefined;
+  if (second === undefined || haveSameResult(first, second)) return undefined;
   const traced = { ...settings, trace: true };
   const firstTraced = await executeTest(check.engine, test, traced, signal);
   const secondTraced = await secondRun(order, traced, signal);
-  return describeDifference(
-    { ...first, trace: eventsOf(firstTraced) },
-    { ...second, trace: eventsOf(secondTraced ?? second) },
+  return describeRunDivergence(
+    { ...first, trace: comparableEventsOf(firstTraced) },
+    { ...second, trace: comparableEventsOf(secondTraced ?? second) },
   );
 }
 
-function eventsOf({ trace, failure }: ComparedRun): readonly TraceEvent[] {
+function comparableEventsOf({ trace, failure }: ComparableRunResult): readonly TraceEvent[] {
   // Ignore the library's log lines: they may hold real times and addresses, and do not affect the
   // run.
   return (trace ?? failure?.events ?? []).filter(({ said }) => said === undefined);
 }
 
-function isSame(first: ComparedRun, second: ComparedRun): boolean {
+function haveSameResult(first: ComparableRunResult, second: ComparableRunResult): boolean {
   return (
     first.hash === second.hash && first.verdict === second.verdict && first.ticks === second.ticks
   );
 }
 
 /** Describes how two runs differ: by their first different events, or else by their results. */
-export function describeDifference(first: ComparedRun, second: ComparedRun): RunDivergence {
-  const [events, others] = [eventsOf(first), eventsOf(second)];
+export function describeRunDivergence(
+  first: ComparableRunResult,
+  second: ComparableRunResult,
+): RunDivergence {
+  const [events, others] = [comparableEventsOf(first), comparableEventsOf(second)];
   const longer = events.length > others.length ? events : others;
   const event = longer.find((_, at) => eventText(events[at]) !== eventText(others[at]));
   if (event === undefined) {
-    const summary = (run: ComparedRun): string =>
+    const summary = (run: ComparableRunResult): string =>
       `${run.verdict} after ${run.ticks} ticks, hash ${run.hash}`;
     return {
       message: 'two runs with one seed differ, though their traces are alike',

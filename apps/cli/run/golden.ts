@@ -9,17 +9,21 @@ import { UsageError } from '../../system/exit.ts';
  * line endings. Throws a `UsageError` if one `show` prints different lines in two runs, as it may
  * for the values of a `for`.
  */
-export function applyGolden(file: string, text: string, updates: readonly GoldenUpdate[]): string {
+export function applyGoldenUpdates(
+  file: string,
+  text: string,
+  updates: readonly GoldenUpdate[],
+): string {
   const ending = text.includes('\r\n') ? '\r\n' : '\n';
   const lines = text.split(/\r\n|\n/);
-  for (const update of lastLineFirst(file, updates)) {
+  for (const update of distinctUpdatesBottomUp(file, updates)) {
     lines.splice(update.from - 1, Math.max(0, update.to - update.from + 1), ...update.lines);
   }
   const joined = lines.join(ending);
   return joined.endsWith(ending) ? joined : joined + ending;
 }
 
-function lastLineFirst(file: string, updates: readonly GoldenUpdate[]): GoldenUpdate[] {
+function distinctUpdatesBottomUp(file: string, updates: readonly GoldenUpdate[]): GoldenUpdate[] {
   const places = new Map<number, GoldenUpdate>();
   for (const update of updates) {
     const other = places.get(update.from);

@@ -4,24 +4,24 @@
 import type { TestCase, TestResult } from '../../../dsl/index.ts';
 import { grouped } from '../../../sim/view/index.ts';
 import { withFailureCause } from '../../system/execute.ts';
-import { announce } from '../report/announce.ts';
+import { printFailureHeadline } from '../report/announce.ts';
 import type { TestOutcome } from '../report/reporter.ts';
 import { testForCauseSearch } from '../suite/test-task.ts';
 import type { RunOptions } from './options.ts';
-import type { RunTools } from './tools.ts';
+import type { RunDependencies } from './tools.ts';
 
 /**
  * The most failures whose headlines are printed as they occur. Further failures are only counted
  * until their reports come.
  */
-const ANNOUNCED_MAX = 10;
+const ANNOUNCED_FAILURES_MAX = 10;
 
 /**
  * Whether the searches for the failures' causes wait until all tests have run. They do with
  * `--watch`, unless a trace, `--html`, `--seeds` or `--update` needs each test's whole report
  * before the next test runs.
  */
-export function defersCauses(options: RunOptions): boolean {
+export function defersCauseSearches(options: RunOptions): boolean {
   const { watch, cause, trace, traceForm, traceOut, request, html, seeds, update } = options;
   const needsOrder = [trace, traceForm, traceOut, request, html, seeds, update].some(
     (option) => option !== undefined,
@@ -29,15 +29,15 @@ export function defersCauses(options: RunOptions): boolean {
   return watch === true && cause !== false && !needsOrder;
 }
 
-export class DeferredCauses {
-  private readonly tools: RunTools;
+export class DeferredCauseSearches {
+  private readonly tools: RunDependencies;
   private readonly isReported: boolean;
   private readonly announced = new Set<TestCase>();
   private readonly deferred = new WeakSet<TestResult>();
   private readonly held: (readonly [TestOutcome, TestCase])[] = [];
 
   /** `isReported` is true if each failure is reported at once, and so needs no announcement. */
-  constructor(tools: RunTools, isReported: boolean) {
+  constructor(tools: RunDependencies, isReported: boolean) {
     this.tools = tools;
     this.isReported = isReported;
   }
@@ -46,8 +46,8 @@ export class DeferredCauses {
   announce(test: TestCase, { failure }: TestResult): void {
     if (failure === undefined || this.isReported || this.announced.has(test)) return;
     this.announced.add(test);
-    if (this.announced.size <= ANNOUNCED_MAX)
-      announce(failure, this.tools.host, this.tools.progress);
+    if (this.announced.size <= ANNOUNCED_FAILURES_MAX)
+      printFailureHeadline(failure, this.tools.host, this.tools.progress);
   }
 
   /** Announces a failure, and marks its cause search for later. Returns `result` unchanged. */

@@ -6,17 +6,17 @@ import type { TestCase, TestResult } from '../../../dsl/index.ts';
 import { replayOf, type TestTargetOptions } from '../../../sim/view/index.ts';
 import type { Engine } from '../../system/engine-loader.ts';
 import { executeTest } from '../../system/execute.ts';
-import { shownPath } from '../../system/files/port.ts';
-import type { Host } from '../../system/host.ts';
-import type { KnownFindings } from '../../system/known/list.ts';
-import { shippedNameOf } from '../../system/known/suite-tests.ts';
+import { displayPathOf } from '../../system/files/port.ts';
+import type { CommandHost } from '../../system/host.ts';
+import type { KnownBugList } from '../../system/known/list.ts';
+import { bundledScenarioNameOf } from '../../system/known/suite-tests.ts';
 import { isFailure, type TestOutcome } from '../report/reporter.ts';
 import { loadFile } from './load.ts';
 
 interface KnownBugRerunContext {
-  readonly known: KnownFindings;
+  readonly known: KnownBugList;
   readonly engine: Engine;
-  readonly host: Host;
+  readonly host: CommandHost;
   readonly tested: TestTargetOptions;
 }
 
@@ -32,12 +32,12 @@ export async function newFailuresOfKnownBugs(
   for (const { path, test: name, index, seed, edition, title } of known.failing()) {
     if (reported.some(({ file, test }) => resolve(host.folder, file) === path && test === name))
       continue;
-    const read = loadFile(engine, { path, shown: shownPath(path, host.folder) }, host.folder);
+    const read = loadFile(engine, { path, shown: displayPathOf(path, host.folder) }, host.folder);
     const { tests = [], sources } = read.ok ? read.loaded.parsed : {};
     const found = tests.at(index);
     if (found === undefined || sources === undefined) continue;
     const own = { ...found, edition };
-    const test = shippedNameOf(path) === undefined ? own : known.inSuite(own);
+    const test = bundledScenarioNameOf(path) === undefined ? own : known.inSuite(own);
     const ran = await executeTest(engine, test, { seed, trace: false }, host.interrupted);
     if (ran.verdict === 'interrupted') break;
     const note = `the list does not have this failure; it names this scenario for: ${title}`;

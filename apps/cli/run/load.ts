@@ -2,18 +2,22 @@
 
 import type { ParsedFile, TestCase } from '../../../dsl/index.ts';
 import type { Engine } from '../../system/engine-loader.ts';
-import { noTests, UsageError } from '../../system/exit.ts';
-import { filesOrInput, type FoundFile, theFile } from '../../system/files/collect.ts';
-import { fileReaderFor } from '../../system/files/port.ts';
-import { type FileText, readText } from '../../system/files/read.ts';
-import { brokenSeal } from '../../system/files/seal.ts';
-import type { Host } from '../../system/host.ts';
+import { noTestsError, UsageError } from '../../system/exit.ts';
+import {
+  collectFilesOrStdin,
+  type InputFile,
+  findExactlyOneFile,
+} from '../../system/files/collect.ts';
+import { createConfinedFileReader } from '../../system/files/port.ts';
+import { type FileReadResult, readText } from '../../system/files/read.ts';
+import { checksumMismatchWarning } from '../../system/files/seal.ts';
+import type { CommandHost } from '../../system/host.ts';
 import { shellQuoted } from '../../../sim/view/index.ts';
 import { createNamedReporter } from '../report/create.ts';
 
 /** A file that was read and parsed; it may still have errors. */
 export interface LoadedFile {
-  readonly file: FoundFile;
+  readonly file: InputFile;
   readonly parsed: ParsedFile;
   /** A sentence for each `use` line that was not allowed to read its file. */
   readonly refusals: readonly string[];
@@ -27,21 +31,21 @@ export type FileLoadResult =
 /**
  * Reads and parses a file. A missing or invalid file is returned as a problem, and never thrown.
  */
-export function loadFile(engine: Engine, file: FoundFile, folder: string): FileLoadResult {
-  const read: FileText =
+export function loadFile(engine: Engine, file: InputFile, folder: string): FileLoadResult {
+  const read: FileReadResult =
     file.text === undefined ? readText(file.path, file.shown) : { ok: true, text: file.text };
   if (!read.ok) return read;
-  const port = fileReaderFor(file, folder);
+  const port = createConfinedFileReader(file, folder);
   const plain = engine.parseFile(file.shown, read.text, port);
   const parsed = {
     ...plain,
-    diagnostics: plain.diagnostics.concat(brokenSeal(file.shown, read.text) ?? []),
+    diagnostics: plain.diagnostics.concat(checksumMismatchWarning(file.shown, read.text) ?? []),
   };
   return { ok: true, loaded: { file, parsed, refusals: port.refusals } };
 }
 
 /** Loads a file, and prints its diagnostics. Throws a `UsageError` if it has errors or no tests. */
-export function loadTests(engine: Engine, file: FoundFile, host: Host): LoadedFile {
+export function loadTests(engine: Engine, file: InputFile, host: CommandHost): LoadedFile {
   const read = loadFile(engine, file, host.folder);
   if (!read.ok) throw new UsageError(read.problem);
   const { parsed, refusals } = read.loaded;
@@ -49,7 +53,7 @@ export function loadTests(engine: Engine, file: FoundFile, host: Host): LoadedFi
     createNamedReporter(host.err, 'text', engine).diagnosed(parsed, refusals);
   }
   if (hasErrors(parsed)) throw new UsageError(`${file.shown} has errors, so its tests cannot run`);
-  if (parsed.tests.length === 0) throw noTests([file.shown]);
+  if (parsed.tests.length === 0) throw noTestsError([file.shown]);
   return read.loaded;
 }
 
@@ -63,7 +67,7 @@ export function hasErrors(parsed: ParsedFile): boolean {
  */
 export function pickTests({ file, parsed }: LoadedFile, grep = ''): TestCase[] {
   const { tests } = parsed;
-  const called = file.lines?.flatMap((line) => testsAt(parsed, line)) ?? tests;
+  const called = file.lines?.flatMap((line) => testsAtLine(parsed, line)) ?? tests;
   // `--grep` ignores case, and also matches the file's path, so that unnamed tests can be selected.
   const wanted = grep.toLowerCase();
   const isWanted = (test: TestCase): boolean =>
@@ -72,12 +76,12 @@ export function pickTests({ file, parsed }: LoadedFile, grep = ''): TestCase[] {
 }
 
 /** The test that contains a line, or all the tests that its `for` lines generate. */
-function testsAt({ path, tests, text }: ParsedFile, line: number): readonly TestCase[] {
+function testsAtLine({ path, tests, text }: ParsedFile, line: number): readonly TestCase[] {
   const begin = tests.findLast((test) => test.line <= line)?.line;
   if (begin !== undefined && line <= text.split('\n').length) {
     return tests.filter((test) => test.line === begin);
   }
-  if (tests.length === 0) throw noTests([path]);
+  if (tests.length === 0) throw noTestsError([path]);
   throw new UsageError(
     `${path} has no test at line ${line}`,
     'the tests are:',
@@ -86,12 +90,12 @@ function testsAt({ path, tests, text }: ParsedFile, line: number): readonly Test
 }
 
 /** The most tests that an error message lists. */
-const LISTED_MAX = 12;
+const LISTED_TESTS_MAX = 12;
 
 /** Lists tests for a hint, each with the `FILE:LINE` that selects it. */
 export function testListLines(tests: readonly TestCase[]): string[] {
   const lines = tests
-    .slice(0, LISTED_MAX)
+    .slice(0, LISTED_TESTS_MAX)
     .map(({ file, line, name }) => `  ${shellQuoted(`${file}:${line}`)}  ${name}`);
   const more = tests.length - lines.length;
   return more > 0 ? [...lines, `  … and ${more} more`] : lines;
@@ -101,14 +105,14 @@ export function testListLines(tests: readonly TestCase[]): string[] {
  * The tests that FILE, FILE:LINE or `-` selects, and all tests of that file. Throws a `UsageError`
  * if none is selected.
  */
-export async function chosenTests(
+export async function loadSelectedTests(
   typed: string,
   grep: string | undefined,
   engine: Engine,
-  host: Host,
+  host: CommandHost,
 ): Promise<{ readonly tests: readonly TestCase[]; readonly all: readonly TestCase[] }> {
-  const [input] = typed === '-' ? await filesOrInput([typed], host) : [];
-  const loaded = loadTests(engine, input ?? (await theFile(typed, host.folder)), host);
+  const [input] = typed === '-' ? await collectFilesOrStdin([typed], host) : [];
+  const loaded = loadTests(engine, input ?? (await findExactlyOneFile(typed, host.folder)), host);
   const [tests, all] = [pickTests(loaded, grep), loaded.parsed.tests];
   if (tests.length > 0) return { tests, all };
   const mistake = `no test's name contains ${JSON.stringify(grep)}`;

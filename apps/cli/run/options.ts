@@ -3,12 +3,12 @@
 import type { EngineOptions } from '../../system/engine-loader.ts';
 
 /** The values of `--reporter` for `run` and `suite`. */
-export const REPORTERS = ['text', 'json', 'junit', 'tap', 'markdown'] as const;
-export type ReporterName = (typeof REPORTERS)[number];
+export const REPORTER_NAMES = ['text', 'json', 'junit', 'tap', 'markdown'] as const;
+export type ReporterName = (typeof REPORTER_NAMES)[number];
 
 /** The values of `--reporter` for `fuzz`. */
-export const FUZZ_REPORTERS = ['text', 'json', 'markdown'] as const;
-export type FuzzReporterName = (typeof FUZZ_REPORTERS)[number];
+export const FUZZ_REPORTER_NAMES = ['text', 'json', 'markdown'] as const;
+export type FuzzReporterName = (typeof FUZZ_REPORTER_NAMES)[number];
 
 /** The values of `--trace-form`. */
 export const TRACE_FORMS = ['columns', 'lines'] as const;

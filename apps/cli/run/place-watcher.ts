@@ -4,7 +4,7 @@
 
 import { dirname } from 'node:path';
 import { type FSWatcher, watch } from 'chokidar';
-import { statsOf } from '../../system/code/checksums.ts';
+import { tryStat } from '../../system/code/checksums.ts';
 import { UsageError } from '../../system/exit.ts';
 
 /**
@@ -110,13 +110,13 @@ export class PathWatcher {
 }
 
 /** The path itself if it exists, or else its nearest existing ancestor, as for a glob. */
-export function nearestExisting(path: string): string {
+export function nearestExistingPath(path: string): string {
   let place = path;
-  while (statsOf(place) === undefined && dirname(place) !== place) place = dirname(place);
+  while (tryStat(place) === undefined && dirname(place) !== place) place = dirname(place);
   return place;
 }
 
 /** The inode number of a path, which changes when the file or folder is deleted or replaced. */
 export function inodeOf(path: string): number | undefined {
-  return statsOf(path)?.ino;
+  return tryStat(path)?.ino;
 }

@@ -2,9 +2,9 @@
 
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 import { UsageError } from '../../system/exit.ts';
-import type { Host } from '../../system/host.ts';
-import { hasProjectFile, PROJECT_FILE } from '../../system/project-file.ts';
-import { useProjectFile } from '../project-options.ts';
+import type { CommandHost } from '../../system/host.ts';
+import { hasProjectFile, PROJECT_FILE_NAME } from '../../system/project-file.ts';
+import { applyProjectFile } from '../project-options.ts';
 import type { RunOptions } from './options.ts';
 
 /**
@@ -13,21 +13,24 @@ import type { RunOptions } from './options.ts';
  */
 export type ProjectRereader = () => RunOptions;
 
-export function createProjectRereader(command: CommandUnknownOpts, host: Host): ProjectRereader {
+export function createProjectRereader(
+  command: CommandUnknownOpts,
+  host: CommandHost,
+): ProjectRereader {
   const isTyped = (name: string): boolean => command.getOptionValueSource(name) === 'cli';
   const isChosen = ['adapter', 'builtIn', 'bug'].some(isTyped);
   let hadFile = hasProjectFile(host.folder);
   return () => {
     if (!isChosen && hadFile && !hasProjectFile(host.folder)) {
       const hint = 'put it back; to test the built-in Raft, start again with --built-in';
-      throw new UsageError(`${PROJECT_FILE} is gone`, hint);
+      throw new UsageError(`${PROJECT_FILE_NAME} is gone`, hint);
     }
     hadFile = hasProjectFile(host.folder);
     for (const name of Object.keys(command.opts())) {
       if (!isTyped(name) && command.getOptionValueSource(name) !== 'default')
         command.setOptionValue(name, undefined);
     }
-    useProjectFile(command, host.folder);
+    applyProjectFile(command, host.folder);
     return { ...command.opts() } as unknown as RunOptions;
   };
 }

@@ -2,19 +2,32 @@
 
 import { resolve } from 'node:path';
 import type { TestCase, TestResult } from '../../../dsl/index.ts';
-import { isSilent, SILENT_ADAPTER_MESSAGE, SILENT_RUNS_MAX } from '../../system/execute.ts';
-import { EXIT, type ExitStatus, noTests, UsageError } from '../../system/exit.ts';
-import type { FoundFile } from '../../system/files/collect.ts';
+import {
+  isAdapterTimeout,
+  REPEATED_TIMEOUTS_MESSAGE,
+  CONSECUTIVE_TIMEOUTS_MAX,
+} from '../../system/execute.ts';
+import { EXIT_STATUS, type ExitStatus, noTestsError, UsageError } from '../../system/exit.ts';
+import type { InputFile } from '../../system/files/collect.ts';
 import { yieldToEventLoop } from '../../system/host.ts';
-import { whileShowing } from '../../system/progress.ts';
+import { whileShowingProgress } from '../../system/progress.ts';
 import { commandName, grouped, pickTargetOptions } from '../../../sim/view/index.ts';
 import { FailuresByCause } from '../causes/tests.ts';
 import type { CommonCause } from '../report/common-cause.ts';
-import { tooManyInconclusive } from '../report/inconclusive.ts';
-import { unusedWaiverNotes, nonSuiteFileNotes, shippedListNotes } from '../report/option-notes.ts';
+import { tooManyInconclusiveMessage } from '../report/inconclusive.ts';
+import {
+  unusedWaiverNotes,
+  nonSuiteFileNotes,
+  bundledKnownBugsNotes,
+} from '../report/option-notes.ts';
 import { failedOnlyByKnownBug, isFailure, type TestOutcome } from '../report/reporter.ts';
 import { TestRunsInThreads } from '../suite/lookahead.ts';
-import { isInSuite, placeOf, SuiteScore, suiteGaps } from '../suite/score.ts';
+import {
+  isInSuite,
+  suiteTopicAndFileOf,
+  SuiteScore,
+  withoutBuiltInOnlyLines,
+} from '../suite/score.ts';
 import { newFailuresOfKnownBugs } from './listed-failures.ts';
 import {
   hasErrors,
@@ -27,7 +40,7 @@ import {
 import type { RunOptions } from './options.ts';
 import { ResultTotals } from './tally.ts';
 import { TestRunner } from './test-runner.ts';
-import type { RunTools } from './tools.ts';
+import type { RunDependencies } from './tools.ts';
 import { rewriteGolden, withNotRewrittenNote } from './update.ts';
 import { atStage, CORE, DEFAULT_EDITION } from '../../../sim/index.ts';
 import { stageAdvice } from '../report/suggested-stage.ts';
@@ -58,7 +71,7 @@ export interface RunFilesResult {
 
 /** A test that did not pass. */
 export interface FailedTest {
-  readonly file: FoundFile;
+  readonly file: InputFile;
   readonly text: string;
   /** The test's offset among the tests of the file. */
   readonly test: number;
@@ -70,29 +83,29 @@ export interface FailedTest {
  * Runs the tests of the files. The reporter's `end` is always called, so its document is complete.
  */
 export async function runFiles(
-  files: readonly FoundFile[],
+  files: readonly InputFile[],
   options: RunOptions,
-  tools: RunTools,
+  tools: RunDependencies,
 ): Promise<RunFilesResult> {
-  return new RunOfFiles(files, options, tools).go();
+  return new TestFilesRunner(files, options, tools).go();
 }
 
-class RunOfFiles {
-  private readonly files: readonly FoundFile[];
+class TestFilesRunner {
+  private readonly files: readonly InputFile[];
   private readonly options: RunOptions;
-  private readonly tools: RunTools;
+  private readonly tools: RunDependencies;
   private readonly tally: ResultTotals;
   private readonly runner: TestRunner;
   private readonly lookahead: TestRunsInThreads;
   /**
    * Files that were read early so that worker threads could run their tests, kept until their turn.
    */
-  private readonly readAhead = new Map<FoundFile, FileLoadResult>();
+  private readonly readAhead = new Map<InputFile, FileLoadResult>();
   /**
    * `early` has the tests that failed last time, which run before all others. `begun` has the files
    * that were loaded to find those tests; a file that cannot run maps to undefined.
    */
-  private readonly begun = new Map<FoundFile, LoadedFile | undefined>();
+  private readonly begun = new Map<InputFile, LoadedFile | undefined>();
   private readonly early = new Set<TestCase>();
   private readonly score: SuiteScore;
   private readonly causes: FailuresByCause;
@@ -111,7 +124,7 @@ class RunOfFiles {
   private notable: RunFilesResult['notable'];
   private failed: FailedTest | undefined;
 
-  constructor(files: readonly FoundFile[], options: RunOptions, tools: RunTools) {
+  constructor(files: readonly InputFile[], options: RunOptions, tools: RunDependencies) {
     this.files = files;
     this.options = options;
     this.tools = tools;
@@ -136,14 +149,14 @@ class RunOfFiles {
     });
     let mistake: UsageError | undefined;
     let commonCause: CommonCause | undefined;
-    let status: ExitStatus = EXIT.usage;
+    let status: ExitStatus = EXIT_STATUS.usage;
     try {
       await this.runAll().finally(() => this.reportLaterCauses());
       mistake = this.nothingRan();
       const state = () => ({ share: 1, facts: 'looking for a common cause of the failures' });
       const isSlow = implementation !== undefined && this.tally.failures > 0;
       commonCause = await (isSlow
-        ? whileShowing(progress, state, () => this.commonCause())
+        ? whileShowingProgress(progress, state, () => this.commonCause())
         : this.commonCause());
       if (mistake === undefined || this.tally.tests > 0) await this.finishKnownList();
     } catch (error) {
@@ -152,12 +165,13 @@ class RunOfFiles {
     } finally {
       await this.lookahead.close();
       progress.hide();
-      if (this.unansweredInARow >= SILENT_RUNS_MAX)
-        this.tools.host.err.write(`${SILENT_ADAPTER_MESSAGE}\n`);
+      if (this.unansweredInARow >= CONSECUTIVE_TIMEOUTS_MAX)
+        this.tools.host.err.write(`${REPEATED_TIMEOUTS_MESSAGE}\n`);
       const counts = this.tally.summary(this.files.length, this.interrupted);
       const suite = this.options.isSuite && this.score.summary();
       if (mistake === undefined) ({ status } = counts);
-      if (status === EXIT.ok && tooManyInconclusive(suite) !== undefined) status = EXIT.failed;
+      if (status === EXIT_STATUS.ok && tooManyInconclusiveMessage(suite) !== undefined)
+        status = EXIT_STATUS.failed;
       const runTwice = this.options.checkDeterminism ?? false;
       const { seeds } = this.options;
       const stage = this.tally.stage ?? this.options.stage;
@@ -169,7 +183,7 @@ class RunOfFiles {
       const optionNotes = [
         ...(this.tally.tests > 0 ? nonSuiteFileNotes([...this.leftOut]) : []),
         ...(hasRun ? unusedWaiverNotes(this.options.waive ?? [], tolerated.waivers ?? []) : []),
-        ...(mayBeListed ? shippedListNotes(implementation, this.tools.host.folder) : []),
+        ...(mayBeListed ? bundledKnownBugsNotes(implementation, this.tools.host.folder) : []),
       ];
       reporter.end({
         ...counts,
@@ -187,7 +201,7 @@ class RunOfFiles {
         ...(suite && {
           suite: { ...suite, ...(this.options.coverage && { cases: this.tally.casesOn(staged) }) },
           inconclusive: this.tally.inconclusive,
-          gaps: suiteGaps(counts.gaps),
+          gaps: withoutBuiltInOnlyLines(counts.gaps),
         }),
         status,
         runTwice,
@@ -297,7 +311,7 @@ class RunOfFiles {
 
   private get stopped(): boolean {
     const { bail, replOnFailure } = this.options;
-    if (this.unansweredInARow >= SILENT_RUNS_MAX) return true;
+    if (this.unansweredInARow >= CONSECUTIVE_TIMEOUTS_MAX) return true;
     return this.interrupted || ((bail ?? replOnFailure ?? false) && this.tally.failures > 0);
   }
 
@@ -327,7 +341,7 @@ class RunOfFiles {
     }
   }
 
-  private async runFile(file: FoundFile): Promise<void> {
+  private async runFile(file: InputFile): Promise<void> {
     const loaded = this.begun.has(file) ? this.begun.get(file) : this.load(file);
     if (loaded === undefined) return;
     if (this.options.update) return this.updateFile(loaded);
@@ -336,7 +350,7 @@ class RunOfFiles {
   }
 
   /** Reads a file, and reports it if it cannot be run. */
-  private load(file: FoundFile): LoadedFile | undefined {
+  private load(file: InputFile): LoadedFile | undefined {
     const { engine, host, reporter, progress } = this.tools;
     const read = this.readAhead.get(file) ?? loadFile(engine, file, host.folder);
     this.readAhead.delete(file);
@@ -363,7 +377,7 @@ class RunOfFiles {
     const picked = pickTests(loaded, grep);
     const tests = picked.filter(isOffered);
     if (tests.length === 0 && picked.length > 0) {
-      const { scenario } = placeOf(picked[0], this.tools.host.folder);
+      const { scenario } = suiteTopicAndFileOf(picked[0], this.tools.host.folder);
       for (const named of topics) if (named.split(':')[0] === scenario) this.leftOut.add(named);
     }
     if (tests.length === 0) this.unmatchedByGrep.push(...loaded.parsed.tests.filter(isOffered));
@@ -385,7 +399,7 @@ class RunOfFiles {
         const { file, parsed } = loaded;
         const { seed, skipped } = outcome.result;
         if (skipped === undefined) {
-          this.unansweredInARow = isSilent(outcome.result) ? this.unansweredInARow + 1 : 0;
+          this.unansweredInARow = isAdapterTimeout(outcome.result) ? this.unansweredInARow + 1 : 0;
           if (this.failed === undefined) this.notable = { test, seed };
         }
         if (isFailure(outcome))
@@ -400,7 +414,7 @@ class RunOfFiles {
           if (!failedOnlyByKnownBug(outcome))
             replay = (await this.tools.keepPage?.({ ...outcome, test })) ?? replay;
         } finally {
-          const suite = isSuite && placeOf(test, this.tools.host.folder);
+          const suite = isSuite && suiteTopicAndFileOf(test, this.tools.host.folder);
           if (suite !== undefined) this.score.count(test, suite, outcome);
           done({ ...outcome, replay, suite }, test);
         }
@@ -466,6 +480,6 @@ class RunOfFiles {
       const hint = `name other topics, or run these with ${commandName()} run`;
       return new UsageError('these scenarios are only for the built-in Raft', hint);
     }
-    return noTests(this.files.map(({ shown }) => shown));
+    return noTestsError(this.files.map(({ shown }) => shown));
   }
 }

@@ -2,13 +2,18 @@
 
 import { relative, resolve } from 'node:path';
 import { globSync, isDynamicPattern } from 'tinyglobby';
-import { changesBetween, type Checksums, stampsOf, statsOf } from '../../system/code/checksums.ts';
+import {
+  fileChangesBetween,
+  type FileChecksums,
+  metadataStampsOf,
+  tryStat,
+} from '../../system/code/checksums.ts';
 import { UsageError } from '../../system/exit.ts';
-import { pickedLine } from '../../system/files/collect.ts';
-import { shownPath } from '../../system/files/port.ts';
-import { inodeOf, nearestExisting, PathWatcher, type WatchListener } from './place-watcher.ts';
+import { parsePathWithLine } from '../../system/files/collect.ts';
+import { displayPathOf } from '../../system/files/port.ts';
+import { inodeOf, nearestExistingPath, PathWatcher, type WatchListener } from './place-watcher.ts';
 
-const SCENARIO = /\.raft$/i;
+const SCENARIO_FILE_PATTERN = /\.raft$/i;
 
 export class ScenarioWatcher {
   private readonly folder: string;
@@ -18,17 +23,17 @@ export class ScenarioWatcher {
   /** Absolute paths of files and folders, which may be gone for a while. */
   private readonly roots: readonly string[];
   private readonly used = new Set<string>();
-  private stamps: Checksums;
+  private stamps: FileChecksums;
 
   constructor(paths: readonly string[], folder: string, { onChange, onFailure }: WatchListener) {
     this.folder = folder;
     this.folderIdentity = inodeOf(folder);
     this.onChange = onChange;
     this.roots = paths.map((typed) => {
-      const path = resolve(folder, pickedLine(typed, folder)?.path ?? typed);
-      return isDynamicPattern(typed) ? nearestExisting(path) : path;
+      const path = resolve(folder, parsePathWithLine(typed, folder)?.path ?? typed);
+      return isDynamicPattern(typed) ? nearestExistingPath(path) : path;
     });
-    this.stamps = stampsOf(this.files(), folder);
+    this.stamps = metadataStampsOf(this.files(), folder);
     this.watcher = new PathWatcher(() => this.compare(), onFailure);
   }
 
@@ -36,9 +41,11 @@ export class ScenarioWatcher {
   async follow(used: readonly string[] = []): Promise<void> {
     const fresh = used.filter((path) => !this.used.has(path));
     for (const path of fresh) this.used.add(path);
-    this.stamps = { ...stampsOf(fresh, this.folder), ...this.stamps };
-    const places = [...this.roots, ...this.used].filter((path) => statsOf(path) !== undefined);
-    await this.watcher.watch(places, (path) => isIgnored(path, [this.folder, ...this.roots]));
+    this.stamps = { ...metadataStampsOf(fresh, this.folder), ...this.stamps };
+    const places = [...this.roots, ...this.used].filter((path) => tryStat(path) !== undefined);
+    await this.watcher.watch(places, (path) =>
+      isIgnoredByWatcher(path, [this.folder, ...this.roots]),
+    );
   }
 
   /**
@@ -51,9 +58,9 @@ export class ScenarioWatcher {
       const problem = `cannot watch for changes: ${folder} was deleted or replaced`;
       throw new UsageError(problem, 'enter the folder again, and repeat the command');
     }
-    this.stamps = stampsOf(this.files(), folder);
-    for (const { file } of changesBetween(before, this.stamps))
-      this.onChange(shownPath(file, folder));
+    this.stamps = metadataStampsOf(this.files(), folder);
+    for (const { file } of fileChangesBetween(before, this.stamps))
+      this.onChange(displayPathOf(file, folder));
   }
 
   close(): Promise<void> {
@@ -63,7 +70,7 @@ export class ScenarioWatcher {
   private files(): string[] {
     const options = { ignore: '**/node_modules', caseSensitiveMatch: false };
     const found = this.roots.flatMap((cwd) =>
-      statsOf(cwd)?.isDirectory() === true
+      tryStat(cwd)?.isDirectory() === true
         ? globSync('**/*.raft', { ...options, cwd }).map((file) => resolve(cwd, file))
         : cwd,
     );
@@ -75,9 +82,9 @@ export class ScenarioWatcher {
  * Whether the watcher ignores a path: a file that is no scenario, or a path in node_modules or a
  * hidden folder. Paths are judged relative to `places`, which may be in a hidden folder themselves.
  */
-function isIgnored(path: string, places: readonly string[]): boolean {
+function isIgnoredByWatcher(path: string, places: readonly string[]): boolean {
   const isSkippedIn = (place: string): boolean =>
     /(^|[\\/])(node_modules|\.[^\\/.][^\\/]*)([\\/]|$)/.test(relative(place, path));
   if (places.every(isSkippedIn)) return true;
-  return statsOf(path)?.isFile() === true && !SCENARIO.test(path);
+  return tryStat(path)?.isFile() === true && !SCENARIO_FILE_PATTERN.test(path);
 }

@@ -3,23 +3,30 @@
 
 import type { TestResult } from '../../../dsl/index.ts';
 import type { RunSettings } from '../../system/engine-loader.ts';
-import type { TestOrder } from '../fuzz/threads/tasks.ts';
+import type { RunTestRequest } from '../fuzz/threads/tasks.ts';
 
 /** The fields of a result by which two runs are compared. */
-export type ComparedRun = Pick<TestResult, 'hash' | 'verdict' | 'ticks' | 'trace' | 'failure'>;
+export type ComparableRunResult = Pick<
+  TestResult,
+  'hash' | 'verdict' | 'ticks' | 'trace' | 'failure'
+>;
 
 /** Runs a test in isolation from its first run. Resolves to undefined if it is interrupted. */
-export type SecondRun = (
-  order: Pick<TestOrder, 'path' | 'sources' | 'index' | 'suite'>,
+export type RunTestInIsolation = (
+  order: Pick<RunTestRequest, 'path' | 'sources' | 'index' | 'suite'>,
   settings: RunSettings,
   signal: AbortSignal,
-) => Promise<ComparedRun | undefined>;
+) => Promise<ComparableRunResult | undefined>;
 
 /** Runs a test in a new worker thread. Rejects if the thread fails or hangs. */
-export const runInFreshThread: SecondRun = async (order, { seed, trace, tested = {} }, signal) => {
-  const { THREADS } = await import('../fuzz/threads/workers.ts');
+export const runInFreshThread: RunTestInIsolation = async (
+  order,
+  { seed, trace, tested = {} },
+  signal,
+) => {
+  const { THREADED_FUZZ_SETUP } = await import('../fuzz/threads/workers.ts');
   if (signal.aborted) return undefined;
-  const workers = THREADS.openWorkers(1, tested, signal);
+  const workers = THREADED_FUZZ_SETUP.openWorkers(1, tested, signal);
   try {
     const answered = await workers.ask('test', { ...order, seed, trace });
     if (answered.kind === 'answer') return answered.answer ?? undefined;

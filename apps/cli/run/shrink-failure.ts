@@ -3,14 +3,14 @@
 import { createHash } from 'node:crypto';
 import { parse } from 'node:path';
 import type { TestCase } from '../../../dsl/index.ts';
-import type { Modules } from '../../system/engine-loader.ts';
+import type { EngineModules } from '../../system/engine-loader.ts';
 import { UsageError } from '../../system/exit.ts';
 import { FailureFolder } from '../../system/failures/folder.ts';
-import { withRemarks } from '../../system/failures/remarks.ts';
+import { withScenarioFooter } from '../../system/failures/remarks.ts';
 import { shrinkTest } from '../../system/failures/shrinking.ts';
-import { statementsIn } from '../../system/failures/statements.ts';
-import type { Host } from '../../system/host.ts';
-import { createProgress } from '../../system/progress.ts';
+import { countStatements } from '../../system/failures/statements.ts';
+import type { CommandHost } from '../../system/host.ts';
+import { createProgressDisplay } from '../../system/progress.ts';
 import {
   commandName,
   shellQuoted,
@@ -19,13 +19,13 @@ import {
 } from '../../../sim/view/index.ts';
 import { commandLineWithOptions } from '../command-line.ts';
 import type { ShrunkFailure } from '../report/reporter.ts';
-import { shrinkWatcher } from '../shrink-watcher.ts';
+import { createShrinkWatcher } from '../shrink-watcher.ts';
 
 /**
  * The folder for the tests that `run --seeds` has shrunk. The folder is hidden, so that `run` does
  * not find those tests and shrink them again.
  */
-const FOLDER = 'whitewater-out/.seeds';
+const SHRUNK_TESTS_FOLDER = 'whitewater-out/.seeds';
 
 /**
  * Shrinks a test that fails with `seed`, and saves the result. Undefined if there is nothing to
@@ -38,22 +38,26 @@ export async function shrinkFailure(
     modules,
     host,
     tested,
-  }: { readonly modules: Modules; readonly host: Host; readonly tested: TestTargetOptions },
+  }: {
+    readonly modules: EngineModules;
+    readonly host: CommandHost;
+    readonly tested: TestTargetOptions;
+  },
 ): Promise<ShrunkFailure | undefined> {
-  const progress = await createProgress(host);
-  const shrunk = await shrinkTest(modules, test, { seed }, shrinkWatcher(host, progress));
+  const progress = await createProgressDisplay(host);
+  const shrunk = await shrinkTest(modules, test, { seed }, createShrinkWatcher(host, progress));
   progress.hide();
   if (shrunk === undefined) return undefined;
   const { before } = shrunk;
-  const text = withRemarks(shrunk.text, shrunk);
-  const found = { before, after: statementsIn(text), text };
+  const text = withScenarioFooter(shrunk.text, shrunk);
+  const found = { before, after: countStatements(text), text };
   // The file name includes a hash of the text, so that different tests never overwrite each other.
   const mark = createHash('sha256').update(text).digest('hex').slice(0, 8);
-  const folder = new FailureFolder(FOLDER, host.folder);
+  const folder = new FailureFolder(SHRUNK_TESTS_FOLDER, host.folder);
   const name = folder.freeName(`${parse(test.file).name.replace(/[^\w-]/g, '')}-${mark}.raft`);
-  const problem = save(folder, name, text);
+  const problem = trySaveFile(folder, name, text);
   if (problem !== undefined) return { ...found, problem };
-  const file = `${FOLDER}/${name}`;
+  const file = `${SHRUNK_TESTS_FOLDER}/${name}`;
   const command = commandLineWithOptions(`${commandName()} run ${shellQuoted(file)}`, {
     ...pickTargetOptions(tested),
   });
@@ -63,7 +67,7 @@ export async function shrinkFailure(
 /**
  * Saves a file, and returns the problem instead of throwing, so that the report is still printed.
  */
-function save(folder: FailureFolder, name: string, text: string): string | undefined {
+function trySaveFile(folder: FailureFolder, name: string, text: string): string | undefined {
   try {
     return folder.save(name, text);
   } catch (error) {

@@ -3,7 +3,7 @@
 
 import type { TestResult } from '../../../dsl/index.ts';
 import { yieldToEventLoop } from '../../system/host.ts';
-import { inSlices } from '../../system/time-slices.ts';
+import { timeSliced } from '../../system/time-slices.ts';
 
 /**
  * Reruns a test with lines left out, as `--strict` asks, and returns the result. Returns undefined
@@ -15,7 +15,7 @@ export async function runStrictReruns(
   progress: () => void,
 ): Promise<TestResult | undefined> {
   let result: TestResult | undefined;
-  const slice = inSlices((steps) => {
+  const slice = timeSliced((steps) => {
     for (let step = 0; step < steps && result === undefined; step += 1)
       result = reruns.next().value;
     return result !== undefined;

@@ -7,7 +7,7 @@ import { failedOnlyByKnownBug, isFailure, type TestOutcome } from '../report/rep
 import type { SeedRange } from './options.ts';
 
 /** The most distinct notes that are kept for one test. */
-const NOTES_MAX = 20;
+const NOTES_PER_TEST_MAX = 20;
 
 /**
  * The notes from a test's runs with several seeds, grouped if they differ only in numbers. Each
@@ -32,7 +32,7 @@ export async function runSeedRange(
   for (let seed = first; ; seed += 1) {
     const outcome = await runWith(seed);
     const { result } = outcome;
-    if (isFailure(outcome) || isSkippedAsWhole(result))
+    if (isFailure(outcome) || wasSkippedBeforeStart(result))
       return { ...outcome, seeds: { first, last: seed, passed } };
     if (failedOnlyByKnownBug(outcome)) accepted ??= outcome;
     else if (result.verdict === 'passed') {
@@ -60,7 +60,7 @@ export async function runSeedRange(
  * Whether a test was skipped before it began. A run that was skipped midway says nothing about
  * other seeds.
  */
-export function isSkippedAsWhole({ skipped }: TestResult): boolean {
+export function wasSkippedBeforeStart({ skipped }: TestResult): boolean {
   return skipped !== undefined && skipped.tick === undefined;
 }
 
@@ -70,6 +70,6 @@ function addNotes(notes: NoteGroups, { notes: own, seed, skipped }: TestResult):
   for (const [kind, text] of kinds) {
     const known = notes.get(kind);
     if (known !== undefined) known.count += 1;
-    else if (notes.size < NOTES_MAX) notes.set(kind, { text, seed, count: 1 });
+    else if (notes.size < NOTES_PER_TEST_MAX) notes.set(kind, { text, seed, count: 1 });
   }
 }

@@ -15,29 +15,29 @@ import {
   type StageSuggestion,
 } from '../../../sim/index.ts';
 import { type Replay, usedWaivers } from '../../../sim/view/index.ts';
-import { EXIT, type ExitStatus } from '../../system/exit.ts';
-import type { Host } from '../../system/host.ts';
+import { EXIT_STATUS, type ExitStatus } from '../../system/exit.ts';
+import type { CommandHost } from '../../system/host.ts';
 import {
   type ResultCaveats,
-  type CountedGap,
-  countedGaps,
-  countedWaivers,
-  joinedGaps,
-  joinedWaivers,
+  type NotCheckedCount,
+  notCheckedCountsOfRun,
+  waiverCountsOfRun,
+  mergeNotCheckedCounts,
+  sumWaiverCounts,
 } from '../report/account.ts';
 import { countsAsInconclusive } from '../report/inconclusive.ts';
 import {
   failedOnlyByKnownBug,
   type RunSummary,
-  type CaseCoverage,
+  type ProtocolCaseCoverage,
   type TestOutcome,
 } from '../report/reporter.ts';
 import { unrefutedStageSuggestion } from '../report/suggested-stage.ts';
 import {
-  type CountedWarning,
-  countedWarnings,
-  joinedWarnings,
-  shownWarning,
+  type RuleWarningCount,
+  warningCountsOfRun,
+  mergeWarningsByRule,
+  warningWithCommand,
 } from '../report/warnings.ts';
 
 /** The running totals of one `run` or `suite` command. */
@@ -54,9 +54,9 @@ export class ResultTotals {
   readonly updated = new Set<string>();
   /** The number of runs that showed each known bug, by the bug's entry in the list. */
   readonly seen: Record<number, number> = {};
-  private gaps: readonly CountedGap[] = [];
+  private gaps: readonly NotCheckedCount[] = [];
   private waived: RuleCounts['waived'] = {};
-  private warnings: readonly (CountedWarning & { readonly replay: Replay })[] = [];
+  private warnings: readonly (RuleWarningCount & { readonly replay: Replay })[] = [];
   /** The number of runs that were not skipped. */
   private runs = 0;
   private accepted = 0;
@@ -84,7 +84,7 @@ export class ResultTotals {
   private readonly started: number;
 
   /** `now` is a clock in milliseconds, which times the command. */
-  constructor({ now }: Pick<Host, 'now'>) {
+  constructor({ now }: Pick<CommandHost, 'now'>) {
     this.now = now;
     this.started = now();
   }
@@ -94,10 +94,10 @@ export class ResultTotals {
    * has several runs.
    */
   countRun({ result, known, replay }: TestOutcome): void {
-    const warnings = countedWarnings(result, this.runs).map((one) => ({ ...one, replay }));
-    if (warnings.length > 0) this.warnings = joinedWarnings([...this.warnings, ...warnings]);
-    this.gaps = joinedGaps(this.gaps, countedGaps(result));
-    this.waived = joinedWaivers(this.waived, countedWaivers(result));
+    const warnings = warningCountsOfRun(result, this.runs).map((one) => ({ ...one, replay }));
+    if (warnings.length > 0) this.warnings = mergeWarningsByRule([...this.warnings, ...warnings]);
+    this.gaps = mergeNotCheckedCounts(this.gaps, notCheckedCountsOfRun(result));
+    this.waived = sumWaiverCounts(this.waived, waiverCountsOfRun(result));
     if (result.skipped === undefined) this.runs += 1;
     this.stages.add(result.stage);
     for (const id of Object.keys(result.coverage?.cases ?? {})) this.cases.add(id);
@@ -148,7 +148,7 @@ export class ResultTotals {
     return ruleCoverage({ runs, waived, gaps, off: rulesOff(about) });
   }
 
-  casesOn(about = CORE.about): CaseCoverage {
+  casesOn(about = CORE.about): ProtocolCaseCoverage {
     const offered = reachableCasesOn(about);
     const possible = allCases().filter(({ impossible }) => impossible === undefined);
     const missed = offered.filter(({ id }) => !this.cases.has(id));
@@ -166,7 +166,7 @@ export class ResultTotals {
   /** The violations that failed no run: rule warnings and used waivers. */
   toleratedOn(about = CORE.about): Pick<ResultCaveats, 'ruleWarnings' | 'waivers'> {
     return {
-      ruleWarnings: this.warnings.map((one) => shownWarning(one, one.replay)),
+      ruleWarnings: this.warnings.map((one) => warningWithCommand(one, one.replay)),
       waivers: usedWaivers(this.waived, about.waivers),
     };
   }
@@ -195,10 +195,10 @@ export class ResultTotals {
    */
   private status(interrupted: boolean): ExitStatus {
     const { verdicts, different, badFiles } = this;
-    if (interrupted) return EXIT.interrupted;
-    if (this.hasInternalError || different > 0) return EXIT.internal;
-    if (badFiles > 0 || verdicts.broken > 0) return EXIT.usage;
+    if (interrupted) return EXIT_STATUS.interrupted;
+    if (this.hasInternalError || different > 0) return EXIT_STATUS.internal;
+    if (badFiles > 0 || verdicts.broken > 0) return EXIT_STATUS.usage;
     const failures = verdicts.failed + verdicts.violated + verdicts.stalled;
-    return failures > 0 ? EXIT.failed : EXIT.ok;
+    return failures > 0 ? EXIT_STATUS.failed : EXIT_STATUS.ok;
   }
 }

@@ -8,7 +8,7 @@ import type { RunSettings } from '../../system/engine-loader.ts';
 import {
   executeTest,
   withFailureCause,
-  isSilent,
+  isAdapterTimeout,
   type RunListener,
   runToEnd,
 } from '../../system/execute.ts';
@@ -17,19 +17,19 @@ import { internalErrorResult } from '../mistakes.ts';
 import { failureGroupKeyOf } from '../causes/tests.ts';
 import { findCauseWithAnnouncement, reportsBeforeCauseSearch } from '../report/announce.ts';
 import { failedOnlyByKnownBug, type TestOutcome } from '../report/reporter.ts';
-import { explainsOnlyFirstFailure, withServerViewMismatch } from '../suite/first-failure.ts';
+import { explainsOnlyFirstFailure, withConformanceFailureReason } from '../suite/first-failure.ts';
 import type { TestRunsInThreads } from '../suite/lookahead.ts';
-import { placeOf } from '../suite/score.ts';
+import { suiteTopicAndFileOf } from '../suite/score.ts';
 import { testForCauseSearch } from '../suite/test-task.ts';
 import { checkDeterminism } from './determinism.ts';
-import { defersCauses, DeferredCauses } from './later-causes.ts';
+import { defersCauseSearches, DeferredCauseSearches } from './later-causes.ts';
 import type { LoadedFile } from './load.ts';
 import type { RunOptions } from './options.ts';
 import { runStrictReruns } from './strict.ts';
 import { runSeedRange } from './sweep.ts';
 import type { ResultTotals } from './tally.ts';
-import type { RunTools } from './tools.ts';
-import { Tracing } from './tracing.ts';
+import type { RunDependencies } from './tools.ts';
+import { TraceDispatcher } from './tracing.ts';
 
 const PROGRESS_INTERVAL_MS = 1_000;
 
@@ -42,19 +42,19 @@ export class TestRunner {
    */
   readonly swept = { runs: 0, pinned: 0 };
   /** With `--watch`: the failures whose cause is searched for after the last test. */
-  readonly later: DeferredCauses | undefined;
+  readonly later: DeferredCauseSearches | undefined;
   /** The number of finished files, for the progress bar. */
   filesDone = 0;
   private hasFailed = false;
   private readonly files: number;
   private readonly options: RunOptions;
-  private readonly tools: RunTools;
+  private readonly tools: RunDependencies;
   private readonly tally: ResultTotals;
   private readonly lookahead: TestRunsInThreads;
 
   constructor(
     options: RunOptions,
-    tools: RunTools,
+    tools: RunDependencies,
     tally: ResultTotals,
     lookahead: TestRunsInThreads,
     files: number,
@@ -64,8 +64,8 @@ export class TestRunner {
     this.tools = tools;
     this.tally = tally;
     this.files = files;
-    this.later = defersCauses(options)
-      ? new DeferredCauses(tools, reportsBeforeCauseSearch(options))
+    this.later = defersCauseSearches(options)
+      ? new DeferredCauseSearches(tools, reportsBeforeCauseSearch(options))
       : undefined;
     const { seed, trace, traceForm, traceOut, request, bug, adapter, adapterTimeout } = options;
     const isTraced = [trace, traceForm, traceOut, request].some((option) => option !== undefined);
@@ -111,7 +111,7 @@ export class TestRunner {
     const { failure, seed } = outcome.result;
     if (failure === undefined || failure.doubt !== undefined || this.tools.host.interrupted.aborted)
       return outcome;
-    if (failedOnlyByKnownBug(outcome) || isSilent(outcome.result)) return outcome;
+    if (failedOnlyByKnownBug(outcome) || isAdapterTimeout(outcome.result)) return outcome;
     // Do not shrink a run that relied on the suite's leniency. The saved scenario would run outside
     // the suite, and fail at an earlier line.
     if (dependsOnSuiteLeniency(outcome.result)) return outcome;
@@ -123,7 +123,7 @@ export class TestRunner {
     const { engine, host, secondRun, known } = this.tools;
     const signal = host.interrupted;
     const { reporter, traceFile } = this.tools;
-    const tracing = new Tracing(test, this.options, reporter, traceFile);
+    const tracing = new TraceDispatcher(test, this.options, reporter, traceFile);
     let result: TestResult;
     let difference: TestOutcome['difference'];
     let turn: TestOutcome['turn'];
@@ -131,7 +131,9 @@ export class TestRunner {
       result: ended,
       replay: {
         ...replayOf(ended, test, parsed.tests, this.options),
-        ...(dependsOnSuiteLeniency(ended) && { suite: placeOf(test, host.folder).scenario }),
+        ...(dependsOnSuiteLeniency(ended) && {
+          suite: suiteTopicAndFileOf(test, host.folder).scenario,
+        }),
       },
       sources: parsed.sources,
       path: tracing.path,
@@ -149,7 +151,7 @@ export class TestRunner {
       if (known?.match(result, test).isAccepted !== true) {
         turn = this.turnOf(result);
         if (turn === 'first')
-          result = await withServerViewMismatch(result, this.options, this.tools);
+          result = await withConformanceFailureReason(result, this.options, this.tools);
         if (turn !== 'later') {
           this.reportFailure(outcomeOf(result), test);
           result = await this.withCause(test, result, turn === 'first');
@@ -173,7 +175,7 @@ export class TestRunner {
     reporter.failing?.({
       ...outcome,
       group: failureGroupKeyOf(outcome, engine.implementation !== undefined),
-      suite: this.options.isSuite && placeOf(test, host.folder),
+      suite: this.options.isSuite && suiteTopicAndFileOf(test, host.folder),
     });
   }
 
@@ -285,7 +287,7 @@ export class TestRunner {
    * The listener for a running test: it forwards events if a trace is wanted, or else shows
    * progress.
    */
-  private listenerOf(test: TestCase, tracing: Tracing): RunListener {
+  private listenerOf(test: TestCase, tracing: TraceDispatcher): RunListener {
     const { host, progress } = this.tools;
     const { seeds } = this.options;
     if (seeds !== undefined && test.seed === null) {

@@ -4,20 +4,20 @@ import type { TestCase } from '../../../dsl/index.ts';
 import type { RaftFactory } from '../../../sim/index.ts';
 import type { TestTargetOptions } from '../../../sim/view/index.ts';
 import type { Engine } from '../../system/engine-loader.ts';
-import type { Host, Output } from '../../system/host.ts';
-import type { KnownFindings } from '../../system/known/list.ts';
-import type { KeepPage } from '../../system/page/keep.ts';
-import type { Progress } from '../../system/progress.ts';
+import type { CommandHost, CommandOutput } from '../../system/host.ts';
+import type { KnownBugList } from '../../system/known/list.ts';
+import type { FailurePageWriter } from '../../system/page/keep.ts';
+import type { ProgressDisplay } from '../../system/progress.ts';
 import type { Reporter, ShrunkFailure } from '../report/reporter.ts';
 import type { LastFailures } from './last-failures.ts';
-import type { SecondRun } from './second-run.ts';
+import type { RunTestInIsolation } from './second-run.ts';
 
-export interface RunTools {
-  readonly host: Host;
+export interface RunDependencies {
+  readonly host: CommandHost;
   readonly engine: Engine;
   readonly reporter: Reporter;
-  readonly progress: Progress;
-  readonly secondRun: SecondRun;
+  readonly progress: ProgressDisplay;
+  readonly secondRun: RunTestInIsolation;
   /** Shrinks and saves a test that failed with one of the seeds of `--seeds`. */
   readonly shrink?: (test: TestCase, seed: string) => Promise<ShrunkFailure | undefined>;
   /** The implementation behind `--adapter`; undefined for the built-in Raft. */
@@ -28,11 +28,11 @@ export interface RunTools {
    */
   readonly commandWith?: (tested: TestTargetOptions) => string;
   /** The list of known bugs from `--known`. */
-  readonly known?: KnownFindings | undefined;
+  readonly known?: KnownBugList | undefined;
   /** With `--html`: writes the viewer for a failed test. */
-  readonly keepPage?: KeepPage | undefined;
+  readonly keepPage?: FailurePageWriter | undefined;
   /** With `--watch` or `suite --bail`: the tests that failed last time, which run first. */
   readonly lastFailures?: LastFailures | undefined;
   /** The open file of `--trace-out`. */
-  readonly traceFile?: Output | undefined;
+  readonly traceFile?: CommandOutput | undefined;
 }

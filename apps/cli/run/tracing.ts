@@ -6,7 +6,7 @@ import { RequestPath, requestNamed, type TraceEvent } from '../../../sim/index.t
 import type { Engine, RunningTest } from '../../system/engine-loader.ts';
 import type { RunListener } from '../../system/execute.ts';
 import { UsageError } from '../../system/exit.ts';
-import { type Host, type Output, writeJson } from '../../system/host.ts';
+import { type CommandHost, type CommandOutput, writeJson } from '../../system/host.ts';
 import { packageVersion } from '../../system/version.ts';
 import {
   eventObject,
@@ -20,28 +20,28 @@ import type { Reporter } from '../report/reporter.ts';
 import type { TraceOptions } from './options.ts';
 
 /** Distributes the trace events of one test. */
-export class Tracing {
+export class TraceDispatcher {
   /** Collects the steps of the client request that `--request` names, if any. */
   readonly path: RequestPath | undefined;
   private readonly test: TestCase;
   private readonly isPrinted: boolean;
   private readonly reporter: Reporter;
-  private readonly file: Output | undefined;
+  private readonly file: CommandOutput | undefined;
   private start: TraceStart | undefined;
   private events = 0;
 
   /** `file` is the output of `--trace-out`. */
-  constructor(test: TestCase, options: TraceOptions, reporter: Reporter, file?: Output) {
+  constructor(test: TestCase, options: TraceOptions, reporter: Reporter, file?: CommandOutput) {
     this.test = test;
     this.isPrinted = options.trace === true || options.traceForm !== undefined;
     this.reporter = reporter;
     this.file = file;
-    const request = requestOf(options);
+    const request = parseRequestOption(options);
     this.path = request && new RequestPath(request);
   }
 
   /** A listener for the running test's events. The test waits while the report's output is full. */
-  listener({ out }: Pick<Host, 'out'>): RunListener {
+  listener({ out }: Pick<CommandHost, 'out'>): RunListener {
     return {
       events: (events, run) => {
         this.take(events, run);
@@ -92,7 +92,9 @@ export class Tracing {
 }
 
 /** Parses the name given with `--request`. Throws a `UsageError` if it is not a valid name. */
-export function requestOf({ request: name }: TraceOptions): ReturnType<typeof requestNamed> {
+export function parseRequestOption({
+  request: name,
+}: TraceOptions): ReturnType<typeof requestNamed> {
   if (name === undefined) return undefined;
   const request = requestNamed(name);
   if (request !== undefined) return request;

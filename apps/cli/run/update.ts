@@ -3,9 +3,9 @@
 import { resolve } from 'node:path';
 import type { GoldenUpdate } from '../../../dsl/index.ts';
 import { replaceFile } from '../../system/files/replace.ts';
-import { followLinks } from '../../system/files/target.ts';
+import { followSymlinks } from '../../system/files/target.ts';
 import type { TestOutcome } from '../report/reporter.ts';
-import { applyGolden } from './golden.ts';
+import { applyGoldenUpdates } from './golden.ts';
 import type { LoadedFile } from './load.ts';
 
 /**
@@ -23,7 +23,11 @@ export function* rewriteGolden(
     const own = updates.filter((update) => update.file === file);
     const path = resolve(folder, file);
     // Follow a symbolic link only for the file that the user named, not for the files that it uses.
-    replaceFile(path === named.path ? followLinks(path) : path, applyGolden(file, text, own), file);
+    replaceFile(
+      path === named.path ? followSymlinks(path) : path,
+      applyGoldenUpdates(file, text, own),
+      file,
+    );
     yield file;
   }
 }

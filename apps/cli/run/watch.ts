@@ -5,9 +5,9 @@ import { EventEmitter, once } from 'node:events';
 import { setTimeout } from 'node:timers/promises';
 import { printable } from '../../../sim/view/index.ts';
 import { untrackedLibraryNote } from '../../system/code/code.ts';
-import { EXIT, type ExitStatus, UsageError } from '../../system/exit.ts';
-import type { Host, Output } from '../../system/host.ts';
-import { PROJECT_FILE } from '../../system/project-file.ts';
+import { EXIT_STATUS, type ExitStatus, UsageError } from '../../system/exit.ts';
+import type { CommandHost, CommandOutput } from '../../system/host.ts';
+import { PROJECT_FILE_NAME } from '../../system/project-file.ts';
 import { buildAndTrackCode } from '../build-first.ts';
 import { printErrorForUser } from '../mistakes.ts';
 import { CodeWatcher } from './code-watcher.ts';
@@ -25,20 +25,23 @@ export interface WatchedCommand {
   /** Reads the project file again. Undefined if the caller has passed no parsed command line. */
   readonly reread: ProjectRereader | undefined;
   /** Runs the tests once, and returns the files that `use` lines read. */
-  readonly run: (options: RunOptions, host: Host) => Promise<{ readonly used: readonly string[] }>;
+  readonly run: (
+    options: RunOptions,
+    host: CommandHost,
+  ) => Promise<{ readonly used: readonly string[] }>;
 }
 
 /**
  * Runs the tests, and runs them again after each change, until the user interrupts. A change
  * cancels the current run.
  */
-export function watchFiles(watched: WatchedCommand, host: Host): Promise<ExitStatus> {
+export function watchFiles(watched: WatchedCommand, host: CommandHost): Promise<ExitStatus> {
   return new WatchLoop(watched, host).go();
 }
 
 class WatchLoop {
   private readonly watched: WatchedCommand;
-  private readonly host: Host;
+  private readonly host: CommandHost;
   private readonly code: CodeWatcher;
   private readonly changed = new Set<string>();
   private readonly events = new EventEmitter();
@@ -48,7 +51,7 @@ class WatchLoop {
   private note: string | undefined;
   private isFirst = true;
 
-  constructor(watched: WatchedCommand, host: Host) {
+  constructor(watched: WatchedCommand, host: CommandHost) {
     this.watched = watched;
     const interrupted = AbortSignal.any([host.interrupted, this.failed.signal]);
     // Clear `startedMs`, so that every run builds, however long ago the command began.
@@ -90,7 +93,7 @@ class WatchLoop {
       await Promise.all([scenarios.close(), this.code.close()]);
     }
     this.failed.signal.throwIfAborted();
-    return EXIT.interrupted;
+    return EXIT_STATUS.interrupted;
   }
 
   private noteChange(file: string, cancels = true): void {
@@ -108,7 +111,7 @@ class WatchLoop {
     try {
       const { options, codeChanged } = await this.prepare();
       if (this.outdated.signal.aborted || host.interrupted.aborted) return [];
-      const ownHost = hostUntil(this.outdated.signal, options, { ...host, codeChanged });
+      const ownHost = hostInterruptedBy(this.outdated.signal, options, { ...host, codeChanged });
       return (await this.watched.run(options, ownHost)).used;
     } catch (error) {
       if (!(error instanceof UsageError)) throw error;
@@ -121,7 +124,10 @@ class WatchLoop {
    * Rereads the project file, and builds the adapter. A file change does not cancel the build,
    * which would then have to start from scratch.
    */
-  private async prepare(): Promise<{ options: RunOptions; codeChanged: Host['codeChanged'] }> {
+  private async prepare(): Promise<{
+    options: RunOptions;
+    codeChanged: CommandHost['codeChanged'];
+  }> {
     const { code, host, watched } = this;
     code.pause();
     let options, built;
@@ -150,16 +156,21 @@ class WatchLoop {
       return untrackedLibraryNote('--watch', options, this.host.folder);
     const files = this.code.programFiles().join(', ');
     const watched = files === '' ? 'none' : `only ${files}`;
-    return `note: of the adapter’s code, ${watched} is watched; list it as "sources" in ${PROJECT_FILE}`;
+    return `note: of the adapter’s code, ${watched} is watched; list it as "sources" in ${PROJECT_FILE_NAME}`;
   }
 }
 
 /**
- * Returns the `Host` for one run of the tests, which is interrupted when the signal `outdated`
- * aborts. From then on, text output is muted, but a machine-readable report is still completed.
+ * Returns the `CommandHost` for one run of the tests, which is interrupted when the signal
+ * `outdated` aborts. From then on, text output is muted, but a machine-readable report is still
+ * completed.
  */
-function hostUntil(outdated: AbortSignal, { json, reporter }: RunOptions, host: Host): Host {
-  const muted = (output: Output): Output => ({
+function hostInterruptedBy(
+  outdated: AbortSignal,
+  { json, reporter }: RunOptions,
+  host: CommandHost,
+): CommandHost {
+  const muted = (output: CommandOutput): CommandOutput => ({
     ...output,
     write: (text) => void (outdated.aborted || output.write(text)),
   });
@@ -173,7 +184,7 @@ function hostUntil(outdated: AbortSignal, { json, reporter }: RunOptions, host: 
 }
 
 /** The separator line between two runs, with the time and the changed files. */
-function separatorLine([first = '', ...others]: readonly string[], host: Host): string {
+function separatorLine([first = '', ...others]: readonly string[], host: CommandHost): string {
   const time = new Date().toTimeString().slice(0, 8);
   const more = others.length > 0 ? ` and ${others.length} more` : '';
   const text = `── ${time}  ${printable(first)}${more} changed `;

@@ -5,152 +5,171 @@ import { Type } from '@sinclair/typebox';
 import { RANDOM_FAULTS } from '../../../dsl/index.ts';
 import { isNewerVersion, ADAPTER_REPORTS, SITUATIONS } from '../../../sim/index.ts';
 import { UsageError } from '../../system/exit.ts';
-import { RatesSchema } from '../../system/known/format.ts';
+import { SignatureRatesSchema } from '../../system/known/format.ts';
 import type {
-  FixedEntry,
-  KnownSummary,
-  StaleCase,
-  UnresolvedEntry,
+  FixedKnownBug,
+  KnownBugSummary,
+  UnreproducedKnownCase,
+  UnresolvedKnownBug,
   KnownListUpdate,
 } from '../../system/known/summary.ts';
 import { packageVersion } from '../../system/version.ts';
 import type { ReachableCoverage } from '../fuzz/coverage.ts';
-import { checksumOf, withSortedKeys } from '../fuzz/progress/progress-file.ts';
+import { jsonChecksumOf, sortedKeysReplacer } from '../fuzz/progress/progress-file.ts';
 import { SessionResultsSchema, RaftIdentitySchema, RunnerSettingsSchema } from '../fuzz/schemas.ts';
-import { contradictionIn } from '../fuzz/summary.ts';
+import { findSummaryContradiction } from '../fuzz/summary.ts';
 import {
-  checker,
-  closed,
-  Count,
-  type Data,
-  type FieldsOf,
-  oneOf,
+  compileSchemaValidator,
+  strictObjectSchema,
+  CountSchema,
+  type DataOfSchema,
+  type FieldSchemasOf,
+  stringEnumSchema,
   optional,
-  Text,
+  StringSchema,
 } from '../schema.ts';
-import { rangeOf, SHARDS_MAX } from '../fuzz/shard.ts';
+import { runRangeOfShard, SHARDS_MAX } from '../fuzz/shard.ts';
 
-const FORMAT = { format: 'whitewater shard', version: 1 } as const;
+const SHARD_FILE_FORMAT = { format: 'whitewater shard', version: 1 } as const;
 
-const ShardNumber = Type.Integer({ minimum: 1, maximum: SHARDS_MAX });
+const ShardNumberSchema = Type.Integer({ minimum: 1, maximum: SHARDS_MAX });
 
-const ShardedSessionSchema = closed({
+const ShardedSessionSchema = strictObjectSchema({
   ...RunnerSettingsSchema.properties,
   identity: RaftIdentitySchema,
-  runs: Count,
-  shards: ShardNumber,
+  runs: CountSchema,
+  shards: ShardNumberSchema,
   /** How many candidates shrinking may try for each bug. 0 for `--no-shrink`. */
-  shrinkRuns: Count,
+  shrinkRuns: CountSchema,
 });
 
 /** What all shards of a fuzz session have in common. */
-export type ShardedSession = Data<typeof ShardedSessionSchema>;
+export type ShardedSession = DataOfSchema<typeof ShardedSessionSchema>;
 
-const OpenEntries = Type.Optional(
+const UnresolvedKnownBugsSchema = Type.Optional(
   Type.Array(
-    closed({ entry: Count, reason: Text, why: Text } satisfies FieldsOf<
-      Omit<UnresolvedEntry, 'command'>
-    >),
+    strictObjectSchema({
+      entry: CountSchema,
+      reason: StringSchema,
+      why: StringSchema,
+    } satisfies FieldSchemasOf<Omit<UnresolvedKnownBug, 'command'>>),
   ),
 );
 
-const ShardFileSchema = closed({
+const ShardFileSchema = strictObjectSchema({
   whole: ShardedSessionSchema,
-  index: ShardNumber,
+  index: ShardNumberSchema,
   /** A checksum of the project's `sources`, if the project file lists any. */
-  sources: optional(Text),
+  sources: optional(StringSchema),
   /**
    * A checksum of the libraries outside the project's folder. Absent in files from before
    * Whitewater 1.0.0.
    */
-  libraries: optional(Text),
+  libraries: optional(StringSchema),
   ...SessionResultsSchema.properties,
-  reach: closed({
-    situations: Type.Array(oneOf(SITUATIONS.map(({ id }) => id))),
-    faults: Type.Array(oneOf(RANDOM_FAULTS)),
-    rulesOff: optional(Type.Record(Text, Text)),
+  reach: strictObjectSchema({
+    situations: Type.Array(stringEnumSchema(SITUATIONS.map(({ id }) => id))),
+    faults: Type.Array(stringEnumSchema(RANDOM_FAULTS)),
+    rulesOff: optional(Type.Record(StringSchema, StringSchema)),
     waivers: optional(
-      Type.Array(closed({ rule: Text, reason: Text, timeouts: optional(Type.Integer()) })),
+      Type.Array(
+        strictObjectSchema({
+          rule: StringSchema,
+          reason: StringSchema,
+          timeouts: optional(Type.Integer()),
+        }),
+      ),
     ),
     nextStep: optional(
-      closed({ report: oneOf(ADAPTER_REPORTS), rules: Type.Integer({ minimum: 0 }) }),
+      strictObjectSchema({
+        report: stringEnumSchema(ADAPTER_REPORTS),
+        rules: Type.Integer({ minimum: 0 }),
+      }),
     ),
-  } satisfies FieldsOf<ReachableCoverage>),
+  } satisfies FieldSchemasOf<ReachableCoverage>),
   known: optional(
-    closed({
-      file: Text,
-      version: Type.Optional(Count),
-      seen: Type.Array(closed({ entry: Count, reason: Text, runs: Count })),
-      inexact: Type.Optional(Type.Array(closed({ entry: Count, reason: Text, message: Text }))),
+    strictObjectSchema({
+      file: StringSchema,
+      version: Type.Optional(CountSchema),
+      seen: Type.Array(
+        strictObjectSchema({ entry: CountSchema, reason: StringSchema, runs: CountSchema }),
+      ),
+      inexact: Type.Optional(
+        Type.Array(
+          strictObjectSchema({ entry: CountSchema, reason: StringSchema, message: StringSchema }),
+        ),
+      ),
       stale: Type.Array(
-        closed({
-          entry: Type.Optional(Count),
-          reason: Text,
-          finding: Text,
-          scenario: Text,
-          problem: Text,
+        strictObjectSchema({
+          entry: Type.Optional(CountSchema),
+          reason: StringSchema,
+          finding: StringSchema,
+          scenario: StringSchema,
+          problem: StringSchema,
           passes: Type.Optional(Type.Boolean()),
           removed: Type.Boolean(),
           counts: Type.Optional(Type.Literal(true)),
-        } satisfies FieldsOf<StaleCase>),
+        } satisfies FieldSchemasOf<UnreproducedKnownCase>),
       ),
       fixed: Type.Optional(
         Type.Array(
-          closed({
-            entry: Count,
-            reason: Text,
-            cases: Count,
-            remaining: Count,
+          strictObjectSchema({
+            entry: CountSchema,
+            reason: StringSchema,
+            cases: CountSchema,
+            remaining: CountSchema,
             checked: Type.Optional(
-              closed({
-                scenarios: Count,
-                seeds: Count,
-                faults: Type.Optional(Count),
-                edits: Type.Optional(Count),
-                related: Type.Optional(Count),
-                runs: Type.Optional(Count),
+              strictObjectSchema({
+                scenarios: CountSchema,
+                seeds: CountSchema,
+                faults: Type.Optional(CountSchema),
+                edits: Type.Optional(CountSchema),
+                related: Type.Optional(CountSchema),
+                runs: Type.Optional(CountSchema),
               }),
             ),
-          } satisfies FieldsOf<FixedEntry>),
+          } satisfies FieldSchemasOf<FixedKnownBug>),
         ),
       ),
-      unfixed: OpenEntries,
-      undecided: OpenEntries,
-      rates: Type.Optional(RatesSchema),
-      whyUnrated: Type.Optional(Text),
-    } satisfies FieldsOf<Omit<KnownSummary, keyof KnownListUpdate | 'risen' | 'ratesCommand'>>),
+      unfixed: UnresolvedKnownBugsSchema,
+      undecided: UnresolvedKnownBugsSchema,
+      rates: Type.Optional(SignatureRatesSchema),
+      whyUnrated: Type.Optional(StringSchema),
+    } satisfies FieldSchemasOf<
+      Omit<KnownBugSummary, keyof KnownListUpdate | 'risen' | 'ratesCommand'>
+    >),
   ),
 });
 
-export type ShardFile = Data<typeof ShardFileSchema>;
+export type ShardFile = DataOfSchema<typeof ShardFileSchema>;
 
-const problemIn = checker(ShardFileSchema);
+const checkShardFileSchema = compileSchemaValidator(ShardFileSchema);
 
 export function shardFileText(file: ShardFile): string {
-  return `${JSON.stringify({ ...FORMAT, checksum: checksumOf(file, withSortedKeys), ...file })}\n`;
+  return `${JSON.stringify({ ...SHARD_FILE_FORMAT, checksum: jsonChecksumOf(file, sortedKeysReplacer), ...file })}\n`;
 }
 
 /** Parses and validates a shard's file. Errors: a `UsageError` that says what is wrong. */
-export function readShardFile(text: string, shown: string): ShardFile {
+export function parseShardFile(text: string, shown: string): ShardFile {
   const damaged = (why: string): UsageError =>
     new UsageError(`${shown} is cut off or damaged: ${why}`, 'copy it again, or repeat its shard');
   const data = parseJsonObject(text);
   if (data === undefined) throw damaged('it is not complete JSON');
   const { format, version, checksum, ...rest } = data;
-  if (format !== FORMAT.format) {
+  if (format !== SHARD_FILE_FORMAT.format) {
     throw new UsageError(`${shown} is not a shard`, 'name the --out folders of fuzz --shard');
   }
-  if (typeof version === 'number' && version > FORMAT.version) {
+  if (typeof version === 'number' && version > SHARD_FILE_FORMAT.version) {
     throw new UsageError(
-      `${shown} has version ${version} of the format, but this Whitewater reads version ${FORMAT.version}`,
+      `${shown} has version ${version} of the format, but this Whitewater reads version ${SHARD_FILE_FORMAT.version}`,
       'install a newer Whitewater',
     );
   }
-  if (version !== FORMAT.version) throw damaged('it has no version');
-  if (checksum !== checksumOf(rest, withSortedKeys)) throw damaged('its checksum is wrong');
+  if (version !== SHARD_FILE_FORMAT.version) throw damaged('it has no version');
+  if (checksum !== jsonChecksumOf(rest, sortedKeysReplacer)) throw damaged('its checksum is wrong');
   const file = rest as unknown as ShardFile;
   refuseNewerRelease(file, shown);
-  const problem = problemIn(file) ?? contradictionOf(file);
+  const problem = checkShardFileSchema(file) ?? contradictionInShard(file);
   if (problem !== undefined) throw damaged(problem);
   return file;
 }
@@ -176,8 +195,8 @@ function refuseNewerRelease(file: { whole?: Partial<ShardedSession> }, shown: st
   );
 }
 
-function contradictionOf({ whole, index, summary }: ShardFile): string | undefined {
+function contradictionInShard({ whole, index, summary }: ShardFile): string | undefined {
   const { shards: count, runs } = whole;
   if (index > count) return `there is no shard ${index} of ${count}`;
-  return contradictionIn(summary, rangeOf({ index, count }, runs), whole);
+  return findSummaryContradiction(summary, runRangeOfShard({ index, count }, runs), whole);
 }

@@ -4,15 +4,15 @@
 import { BUDGET_RUNS } from '../../../fuzz/index.ts';
 import { UsageError } from '../../system/exit.ts';
 import { readText } from '../../system/files/read.ts';
-import type { Host } from '../../system/host.ts';
+import type { CommandHost } from '../../system/host.ts';
 import { findShards, type FoundShards } from '../../system/shards/find.ts';
 import { counted, grouped, printable, type TestTargetOptions } from '../../../sim/view/index.ts';
 import { commandLineWithOptions } from '../command-line.ts';
 import { fuzzCommandLine } from '../fuzz/options.ts';
-import { identityText } from '../fuzz/subject.ts';
+import { formatRaftIdentity } from '../fuzz/subject.ts';
 import { endsSession } from '../fuzz/summary.ts';
-import { hashText } from '../fuzz/totals.ts';
-import { readShardFile, type ShardFile, type ShardedSession } from './format.ts';
+import { sessionHashText } from '../fuzz/totals.ts';
+import { parseShardFile, type ShardFile, type ShardedSession } from './format.ts';
 
 /** The most missing shards that an error lists. */
 const LISTED_SHARDS_MAX = 30;
@@ -34,14 +34,14 @@ export interface GatheredShards {
  */
 export async function gatherShards(
   paths: readonly string[],
-  host: Host,
+  host: CommandHost,
   tested: TestTargetOptions,
 ): Promise<GatheredShards> {
   const found = await findShards(paths, host.folder);
   const all = found.finished.map(({ path, shown }): LoadedShard => {
     const read = readText(path, shown);
     if (!read.ok) throw new UsageError(read.problem, 'copy it again, or repeat its shard');
-    return { ...readShardFile(read.text, shown), shown };
+    return { ...parseShardFile(read.text, shown), shown };
   });
   const first = all.at(0);
   if (first === undefined) throw new UsageError('no shard has ended', ...missingShardHints(found));
@@ -49,13 +49,13 @@ export async function gatherShards(
   const byIndex = new Map<number, LoadedShard>();
   const warnings = [...found.problems];
   for (const shard of all) {
-    refuseOtherSession(first, shard);
+    refuseShardOfOtherSession(first, shard);
     const same = byIndex.get(shard.index);
     if (same === undefined) byIndex.set(shard.index, shard);
-    else warnings.push(duplicateShardText(same, shard));
+    else warnings.push(duplicateShardWarning(same, shard));
   }
-  refuseOtherCode(all, 'sources');
-  refuseOtherCode(all, 'libraries');
+  refuseShardsOfMixedCode(all, 'sources');
+  refuseShardsOfMixedCode(all, 'libraries');
   const shards: ShardFile[] = [];
   const missing: number[] = [];
   for (let index = 1; index <= whole.shards; index += 1) {
@@ -63,13 +63,13 @@ export async function gatherShards(
     if (shard === undefined) missing.push(index);
     else if (shards.push(shard) > 0 && endsSession(shard.summary, whole.bail)) break;
   }
-  if (missing.length > 0) throw missingShards(missing, whole, found, tested);
+  if (missing.length > 0) throw missingShardsError(missing, whole, found, tested);
   for (const warning of warnings) host.err.write(`warning: ${printable(warning)}\n`);
   return { whole, shards, all, warnings };
 }
 
 /** The options of `fuzz` that made a fuzz session, except those that name programs and files. */
-export function optionsOf({ campaign: session, runs, bail, shrinkRuns }: ShardedSession) {
+export function fuzzOptionsOfShards({ campaign: session, runs, bail, shrinkRuns }: ShardedSession) {
   const { profile, seed, overrides, edition, coverage, audit, failOn, waive, stage } = session;
   const { pace, unrestricted, branches: _branches, ...numbers } = overrides;
   const { tests } = session;
@@ -92,7 +92,7 @@ export function optionsOf({ campaign: session, runs, bail, shrinkRuns }: Sharded
  * Placeholders for a suggested command, such as `--adapter COMMAND`, since a shard's file stores no
  * values for these options.
  */
-export function placeholdersOf({ campaign: { implementation, bug, known } }: ShardedSession) {
+export function placeholderOptionsOf({ campaign: { implementation, bug, known } }: ShardedSession) {
   return {
     ...(implementation !== undefined && { adapter: 'COMMAND' }),
     ...(bug !== null && { bug: 'FOLDER' }),
@@ -100,7 +100,7 @@ export function placeholdersOf({ campaign: { implementation, bug, known } }: Sha
   };
 }
 
-function refuseOtherSession(first: LoadedShard, other: LoadedShard): void {
+function refuseShardOfOtherSession(first: LoadedShard, other: LoadedShard): void {
   const [ours, theirs] = [first, other].map(({ whole }) => comparableSettingsOf(whole));
   const name = [...ours.keys(), ...theirs.keys()].find((key) => ours.get(key) !== theirs.get(key));
   if (name === undefined) return;
@@ -114,20 +114,20 @@ function refuseOtherSession(first: LoadedShard, other: LoadedShard): void {
 /**
  * The words with which an error says that a shard tested other code, by the checksum that differs.
  */
-export const CODE_MISMATCH_WORDS = {
+export const CODE_MISMATCH_TEXTS = {
   sources: 'other sources',
   libraries: 'other sources of a library outside the folder',
 };
 
-function refuseOtherCode(
+function refuseShardsOfMixedCode(
   all: readonly LoadedShard[],
-  part: keyof typeof CODE_MISMATCH_WORDS,
+  part: keyof typeof CODE_MISMATCH_TEXTS,
 ): void {
   const [first, ...others] = all.filter((shard) => shard[part] !== undefined);
   const other = others.find((shard) => shard[part] !== first[part]);
   if (other === undefined) return;
   throw new UsageError(
-    `${other.shown} was made from ${CODE_MISMATCH_WORDS[part]} than ${first.shown}`,
+    `${other.shown} was made from ${CODE_MISMATCH_TEXTS[part]} than ${first.shown}`,
     'repeat the older shard with today’s code',
   );
 }
@@ -135,12 +135,12 @@ function refuseOtherCode(
 /** The session's settings as text, by name, for comparing shards. */
 function comparableSettingsOf(whole: ShardedSession): Map<string, string> {
   const { known, tests, failOn = 'convention' } = whole.campaign;
-  const options = Object.entries({ ...optionsOf(whole), files: undefined, failOn })
+  const options = Object.entries({ ...fuzzOptionsOfShards(whole), files: undefined, failOn })
     .map(([name, value]) => commandLineWithOptions('', { [name]: value }).trim())
     .filter((words) => words !== '')
     .map((words) => [words.split(' ')[0], words] as const);
   return new Map([
-    ['implementation', identityText(whole.identity)],
+    ['implementation', formatRaftIdentity(whole.identity)],
     ['shards', counted(whole.shards, 'shard')],
     ['tests', tests === undefined ? 'random runs' : `the tests ${tests.checksum}`],
     ...options,
@@ -148,9 +148,9 @@ function comparableSettingsOf(whole: ShardedSession): Map<string, string> {
   ]);
 }
 
-function duplicateShardText(one: LoadedShard, other: LoadedShard): string {
+function duplicateShardWarning(one: LoadedShard, other: LoadedShard): string {
   const shard = `shard ${one.index}/${one.whole.shards}`;
-  const [first, second] = [one, other].map(({ summary }) => hashText(summary.totals));
+  const [first, second] = [one, other].map(({ summary }) => sessionHashText(summary.totals));
   const isSame = first === second && one.summary.different.length >= other.summary.different.length;
   if (isSame) return `${shard} counts once, although it is in ${one.shown} and ${other.shown}`;
   throw new UsageError(
@@ -160,7 +160,7 @@ function duplicateShardText(one: LoadedShard, other: LoadedShard): string {
   );
 }
 
-function missingShards(
+function missingShardsError(
   missing: readonly number[],
   whole: ShardedSession,
   found: FoundShards,
@@ -171,12 +171,12 @@ function missingShards(
     missing.length > LISTED_SHARDS_MAX
       ? ` and ${grouped(missing.length - LISTED_SHARDS_MAX)} more`
       : '';
-  const needed = placeholdersOf(whole);
+  const needed = placeholderOptionsOf(whole);
   const isOfProject = project !== undefined && needed.adapter !== undefined;
   const tested = isOfProject
     ? { known: project.known === undefined ? needed.known : undefined }
     : { ...needed, builtIn: builtIn ?? project !== undefined };
-  const options = { shard: named[0], ...optionsOf(whole), ...tested };
+  const options = { shard: named[0], ...fuzzOptionsOfShards(whole), ...tested };
   return new UsageError(
     missing.length === 1
       ? `shard ${named[0]} is missing`

@@ -3,11 +3,11 @@
 
 import { mergeStrictness } from '../../../dsl/index.ts';
 import { untrackedLibraryNote } from '../../system/code/code.ts';
-import { engineOf, type EngineOptions } from '../../system/engine-loader.ts';
+import { createEngineFrom, type EngineOptions } from '../../system/engine-loader.ts';
 import { type ExitStatus, UsageError } from '../../system/exit.ts';
-import { distinctInexactMatches } from '../../system/known/inexact.ts';
-import { entryVerdictsOfShards } from '../../system/known/standing.ts';
-import type { Host } from '../../system/host.ts';
+import { distinctInexactPanics } from '../../system/known/inexact.ts';
+import { knownBugVerdictsOfShards } from '../../system/known/standing.ts';
+import type { CommandHost } from '../../system/host.ts';
 import {
   commandName,
   printable,
@@ -17,41 +17,46 @@ import {
 } from '../../../sim/view/index.ts';
 import { commandLineWithOptions } from '../command-line.ts';
 import type { ShrunkRun } from '../fuzz/schemas.ts';
-import { FuzzSessionFolder, filesOf } from '../fuzz/session.ts';
+import { FuzzSessionFolder, fileNamesOfFailedRun } from '../fuzz/session.ts';
 import { runSession } from '../fuzz/run-session.ts';
-import { type Examiner, localExaminer } from '../fuzz/examiner.ts';
-import { fuzzCommandLine, readFuzzOptions, type TypedFuzzOptions } from '../fuzz/options.ts';
-import { fuzzReporter } from '../fuzz/reports/reporters.ts';
+import { type SavedAndKnownBugChecker, createLocalBugChecker } from '../fuzz/examiner.ts';
+import { fuzzCommandLine, readFuzzOptions, type RawFuzzOptions } from '../fuzz/options.ts';
+import { createFuzzReporter } from '../fuzz/reports/reporters.ts';
 import type { RangeRunner } from '../fuzz/runs.ts';
-import { identityOf, identityText, loadSubject, type Subject } from '../fuzz/subject.ts';
-import { type FuzzSetup, spareWorker, THREADS } from '../fuzz/threads/workers.ts';
+import {
+  raftIdentityOf,
+  formatRaftIdentity,
+  loadFuzzTarget,
+  type FuzzTarget,
+} from '../fuzz/subject.ts';
+import { type FuzzSetup, createLazyWorker, THREADED_FUZZ_SETUP } from '../fuzz/threads/workers.ts';
 import type { ShardFile, ShardedSession } from './format.ts';
 import {
   type GatheredShards,
   gatherShards,
-  CODE_MISMATCH_WORDS,
-  optionsOf,
-  placeholdersOf,
+  CODE_MISMATCH_TEXTS,
+  fuzzOptionsOfShards,
+  placeholderOptionsOf,
 } from './gather.ts';
-import { rangeOf } from '../fuzz/shard.ts';
+import { runRangeOfShard } from '../fuzz/shard.ts';
 
-export type TypedMergeOptions = EngineOptions &
-  Pick<TypedFuzzOptions, 'out' | 'html' | 'json' | 'reporter' | 'verbose'>;
+export type MergeCommandOptions = EngineOptions &
+  Pick<RawFuzzOptions, 'out' | 'html' | 'json' | 'reporter' | 'verbose'>;
 
 const NO_PROGRESS_STORE = { saveProgress: () => undefined, forgetProgress: () => undefined };
 
 export async function mergeCommand(
   paths: readonly string[],
-  typed: TypedMergeOptions,
-  host: Host,
-  setup: FuzzSetup = THREADS,
+  typed: MergeCommandOptions,
+  host: CommandHost,
+  setup: FuzzSetup = THREADED_FUZZ_SETUP,
 ): Promise<ExitStatus> {
   const gathered = await gatherShards(paths, host, typed);
   const { whole, shards, all, warnings } = gathered;
-  refuseOtherStrictness(whole, typed);
-  const subject = await loadSubject({ ...typed, stage: whole.campaign.stage }, host, setup);
-  refuseOtherCode(all, subject, 'sources');
-  refuseOtherCode(all, subject, 'libraries');
+  refuseOtherFailOnOrWaive(whole, typed);
+  const subject = await loadFuzzTarget({ ...typed, stage: whole.campaign.stage }, host, setup);
+  refuseShardsOfChangedCode(all, subject, 'sources');
+  refuseShardsOfChangedCode(all, subject, 'libraries');
   const note =
     subject.libraries !== undefined && all.some(({ libraries }) => libraries === undefined)
       ? 'note: some shards have no checksum of the libraries outside this folder, so `merge` cannot notice a change there'
@@ -60,8 +65,8 @@ export async function mergeCommand(
   const lacking = await missingOptionsFor(whole, subject, typed);
   const { edition, ...options } = readFuzzOptions({
     ...typed,
-    ...optionsOf(whole),
-    ...(lacking !== null && placeholdersOf(whole)),
+    ...fuzzOptionsOfShards(whole),
+    ...(lacking !== null && placeholderOptionsOf(whole)),
   });
   const session = { ...whole.campaign, bug: subject.names.bug ?? whole.campaign.bug };
   const folder = new FuzzSessionFolder(options.out, host.folder, session);
@@ -71,14 +76,14 @@ export async function mergeCommand(
   const own = all
     .flatMap(({ summary }) => summary.totals.bugs)
     .flatMap(({ smallest }) => {
-      const { plan, shrunk } = filesOf(smallest, session);
+      const { plan, shrunk } = fileNamesOfFailedRun(smallest, session);
       return [plan, shrunk];
     });
   const before = { ...start, earlier: start.earlier.filter((name) => !own.includes(name)) };
-  const reporter = fuzzReporter(options, engineOf(subject.modules), host);
-  const workers = spareWorker(setup, subject.tested, host.interrupted);
+  const reporter = createFuzzReporter(options, createEngineFrom(subject.modules), host);
+  const workers = createLazyWorker(setup, subject.tested, host.interrupted);
   try {
-    const mergeLine = (given: TypedMergeOptions): string =>
+    const mergeLine = (given: MergeCommandOptions): string =>
       commandLineWithOptions(`${commandName()} merge ${paths.map(shellQuoted).join(' ')}`, {
         ...given,
         cause: typed.cause === false ? false : undefined,
@@ -89,14 +94,18 @@ export async function mergeCommand(
     const withoutChoice = mergeLine({ ...typed, builtIn: undefined });
     const examiner =
       lacking === null
-        ? await localExaminer(subject, { session, options, workers, host })
-        : recordedExaminer(shards, { lacking, fullMerge: `${withoutChoice} ${lacking}` }, host);
+        ? await createLocalBugChecker(subject, { session, options, workers, host })
+        : examinerFromShardResults(
+            shards,
+            { lacking, fullMerge: `${withoutChoice} ${lacking}` },
+            host,
+          );
     const commandWith = (tested: TestTargetOptions): string =>
-      fuzzCommandLine({ ...optionsOf(whole), ...tested, edition });
+      fuzzCommandLine({ ...fuzzOptionsOfShards(whole), ...tested, edition });
     const commandForAll =
       session.tests &&
       fuzzCommandLine({
-        ...optionsOf(whole),
+        ...fuzzOptionsOfShards(whole),
         ...pickTargetOptions(options),
         runs: session.tests.runs,
       });
@@ -106,7 +115,7 @@ export async function mergeCommand(
       {
         ...context,
         commandForAll,
-        runner: shardRunner(gathered),
+        runner: runnerFromShardResults(gathered),
         progressStore: NO_PROGRESS_STORE,
       },
       before,
@@ -123,17 +132,18 @@ export async function mergeCommand(
  */
 async function missingOptionsFor(
   whole: ShardedSession,
-  subject: Subject,
-  { adapter, bug, known, project }: TypedMergeOptions,
+  subject: FuzzTarget,
+  { adapter, bug, known, project }: MergeCommandOptions,
 ): Promise<string | null> {
-  const own = await identityOf(subject);
-  const [ours, theirs] = [own, whole.identity].map(identityText);
+  const own = await raftIdentityOf(subject);
+  const [ours, theirs] = [own, whole.identity].map(formatRaftIdentity);
   // Ignore a difference in the Whitewater version: shards record their edition, so their scenarios
   // run the same in this version.
-  const isSame = identityText(await identityOf(subject, whole.identity.version)) === theirs;
+  const isSame =
+    formatRaftIdentity(await raftIdentityOf(subject, whole.identity.version)) === theirs;
   if (isSame && subject.names.known === whole.campaign.known) return null;
   const needed = commandLineWithOptions('', {
-    ...placeholdersOf(whole),
+    ...placeholderOptionsOf(whole),
     builtIn: project !== undefined,
   }).trim();
   if ((adapter ?? bug ?? known) === undefined) return needed;
@@ -143,23 +153,23 @@ async function missingOptionsFor(
   throw new UsageError('the shards had other known bugs than this command', hint);
 }
 
-function refuseOtherCode(
+function refuseShardsOfChangedCode(
   shards: readonly ShardFile[],
-  subject: Subject,
-  part: keyof typeof CODE_MISMATCH_WORDS,
+  subject: FuzzTarget,
+  part: keyof typeof CODE_MISMATCH_TEXTS,
 ): void {
   const own = subject[part];
   if (own === undefined || shards.every((shard) => (shard[part] ?? own) === own)) return;
   throw new UsageError(
-    `the shards were made from ${CODE_MISMATCH_WORDS[part]} than this project has now`,
+    `the shards were made from ${CODE_MISMATCH_TEXTS[part]} than this project has now`,
     'repeat them, or add --built-in to see what they recorded',
   );
 }
 
 /** The runs are already made, so `--fail-on` and `--waive` must agree with the shards. */
-function refuseOtherStrictness(
+function refuseOtherFailOnOrWaive(
   { campaign: session }: ShardedSession,
-  typed: TypedMergeOptions,
+  typed: MergeCommandOptions,
 ): void {
   const { failOn = 'convention', waive } = session;
   const given = mergeStrictness({ failOn: typed.failOn ?? failOn, waive: typed.waive ?? waive });
@@ -182,8 +192,10 @@ function shrunkRunOf(shards: readonly ShardFile[], run: number): ShrunkRun | und
  * A bug's shortest run overall is also the shortest in its own shard, so that shard has already
  * shrunk the run.
  */
-function shardRunner({ whole, shards }: GatheredShards): RangeRunner {
-  const ranges = shards.map(({ index }) => rangeOf({ index, count: whole.shards }, whole.runs));
+function runnerFromShardResults({ whole, shards }: GatheredShards): RangeRunner {
+  const ranges = shards.map(({ index }) =>
+    runRangeOfShard({ index, count: whole.shards }, whole.runs),
+  );
   const places = new Map(ranges.map(({ from }, place) => [from, place]));
   const placeOf = (from: number): number => places.get(from) ?? -1;
   return {
@@ -202,15 +214,15 @@ function shardRunner({ whole, shards }: GatheredShards): RangeRunner {
  * `merge` command with those options, which is suggested if the shards cannot tell whether a known
  * bug is fixed.
  */
-function recordedExaminer(
+function examinerFromShardResults(
   shards: readonly ShardFile[],
   { lacking, fullMerge }: Readonly<Record<'lacking' | 'fullMerge', string>>,
-  { err }: Host,
-): Examiner {
+  { err }: CommandHost,
+): SavedAndKnownBugChecker {
   const [{ reach, known }] = shards;
   const seen = shards.flatMap((shard) => shard.known?.seen ?? []);
   const reasons = new Map(seen.map(({ entry, reason }) => [entry, reason]));
-  const inexact = distinctInexactMatches(shards.flatMap((shard) => shard.known?.inexact ?? []));
+  const inexact = distinctInexactPanics(shards.flatMap((shard) => shard.known?.inexact ?? []));
   let isNoted = false;
   return {
     reach,
@@ -235,7 +247,7 @@ function recordedExaminer(
       known && {
         ...known,
         ...(inexact.length > 0 && { inexact }),
-        ...entryVerdictsOfShards(
+        ...knownBugVerdictsOfShards(
           shards.flatMap((shard) => shard.known ?? []),
           totals.seen,
           fullMerge,

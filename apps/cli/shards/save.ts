@@ -3,10 +3,10 @@
 import { BUDGET_RUNS } from '../../../fuzz/index.ts';
 import { printable } from '../../../sim/view/index.ts';
 import { untrackedLibraryNote } from '../../system/code/code.ts';
-import { SHARD_ENDING } from '../../system/shards/find.ts';
+import { SHARD_FILE_EXTENSION } from '../../system/shards/find.ts';
 import type { SessionContext } from '../fuzz/run-session.ts';
 import type { SessionResults } from '../fuzz/schemas.ts';
-import { identityOf, portableSession, type Subject } from '../fuzz/subject.ts';
+import { raftIdentityOf, portableSession, type FuzzTarget } from '../fuzz/subject.ts';
 import { shardFileText } from './format.ts';
 import type { Shard } from '../fuzz/shard.ts';
 
@@ -14,17 +14,17 @@ import type { Shard } from '../fuzz/shard.ts';
  * Returns the function that saves a shard. It first removes the shard's older file, which could
  * otherwise be mistaken for the result of this command.
  */
-export async function shardSaver(
+export async function prepareShardSaver(
   { index, count }: Shard,
-  subject: Subject,
+  subject: FuzzTarget,
   { session, options, folder, examiner, host }: Omit<SessionContext, 'progressStore' | 'runner'>,
 ): Promise<(ending: SessionResults) => string> {
   const { bail = false, runs, shrink, shrinkRuns = BUDGET_RUNS } = options;
   const whole = {
-    ...{ campaign: portableSession(session), bail, identity: await identityOf(subject) },
+    ...{ campaign: portableSession(session), bail, identity: await raftIdentityOf(subject) },
     ...{ runs, shards: count, shrinkRuns: shrink === false ? 0 : shrinkRuns },
   };
-  const name = `${folder.stem}${SHARD_ENDING}`;
+  const name = `${folder.stem}${SHARD_FILE_EXTENSION}`;
   folder.remove(name);
   const note = untrackedLibraryNote('`merge`', options, host.folder);
   if (note !== undefined) host.err.write(`${printable(note)}\n`);

@@ -3,22 +3,25 @@
 
 import { readFileSync } from 'node:fs';
 import { type Implementation, isServer } from '../../../sim/index.ts';
-import type { FoundFile } from '../../system/files/collect.ts';
+import type { InputFile } from '../../system/files/collect.ts';
 
-const TICKS_PER_LINE = 4;
-const TICKS_PER_TIMEOUT = 20;
+const ESTIMATED_TICKS_PER_STATEMENT = 4;
+const ESTIMATED_TICKS_PER_TIMEOUT = 20;
 /**
  * A tick with random faults and client requests takes about this many times as long as an idle
  * tick.
  */
-const RANDOM_TICK_COST = 5;
+const RANDOM_TICK_COST_FACTOR = 5;
 /**
  * Matches single-node scenarios, which run last on a server. Many servers never elect a leader in a
  * cluster of one, and that minor problem should not be the first failure that the user sees.
  */
 const SINGLE_NODE_CLUSTER = /^cluster of 1\b/m;
 
-export function cheapFirst(files: readonly FoundFile[], about?: Implementation): FoundFile[] {
+export function sortCheapestFilesFirst(
+  files: readonly InputFile[],
+  about?: Implementation,
+): InputFile[] {
   const isOfServer = about !== undefined && isServer(about);
   return files
     .map((file) => {
@@ -45,10 +48,10 @@ export function estimatedTicksOf(text: string): number {
     const count = Number(second) || 0;
     if (verb === 'repeat') rounds = count;
     else if (verb === 'end') rounds = 1;
-    else if (verb === 'run') cost += RANDOM_TICK_COST * (Number(third) || 0);
+    else if (verb === 'run') cost += RANDOM_TICK_COST_FACTOR * (Number(third) || 0);
     else if (verb === 'tick' && count > 0)
-      cost += rounds * count * (third === 'timeouts' ? TICKS_PER_TIMEOUT : 1);
-    else if (verb !== '' && verb !== '#') cost += rounds * TICKS_PER_LINE;
+      cost += rounds * count * (third === 'timeouts' ? ESTIMATED_TICKS_PER_TIMEOUT : 1);
+    else if (verb !== '' && verb !== '#') cost += rounds * ESTIMATED_TICKS_PER_STATEMENT;
   }
   return cost;
 }

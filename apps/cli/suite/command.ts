@@ -5,13 +5,13 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 import { type ExitStatus, UsageError } from '../../system/exit.ts';
-import type { Host } from '../../system/host.ts';
+import type { CommandHost } from '../../system/host.ts';
 import { packageRoot } from '../../system/version.ts';
 import { commandName } from '../../../sim/view/index.ts';
 import { runCommand } from '../run/command.ts';
 import type { RunOptions } from '../run/options.ts';
 
-const SCENARIO = /\/[\w-]+\.raft(:\d+)?$/;
+const SCENARIO_FILE_SUFFIX = /\/[\w-]+\.raft(:\d+)?$/;
 
 /**
  * Runs the given topics, or all. A topic can also be a file or a test, as in
@@ -20,14 +20,14 @@ const SCENARIO = /\/[\w-]+\.raft(:\d+)?$/;
 export async function suiteCommand(
   topics: readonly string[],
   options: RunOptions,
-  host: Host,
+  host: CommandHost,
   command?: CommandUnknownOpts,
 ): Promise<ExitStatus> {
   const folder = join(packageRoot(), 'scenarios');
   const all = readdirSync(folder, { withFileTypes: true })
     .flatMap((entry) => (entry.isDirectory() ? entry.name : []))
     .sort();
-  const unknown = topics.find((topic) => !all.includes(topic.replace(SCENARIO, '')));
+  const unknown = topics.find((topic) => !all.includes(topic.replace(SCENARIO_FILE_SUFFIX, '')));
   if (unknown !== undefined) {
     throw new UsageError(
       `the suite has no topic ${unknown}`,

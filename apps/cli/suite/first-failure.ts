@@ -5,7 +5,7 @@
 import type { TestResult } from '../../../dsl/index.ts';
 import { type Implementation, isServer } from '../../../sim/index.ts';
 import type { RunOptions } from '../run/options.ts';
-import type { RunTools } from '../run/tools.ts';
+import type { RunDependencies } from '../run/tools.ts';
 
 /**
  * Whether the suite searches only for the first failure's cause, as it does on a server. With a
@@ -24,15 +24,15 @@ export function explainsOnlyFirstFailure(
  * Given a failed test on a server, runs conformance checks on its adapter. If a check fails, the
  * returned result's explanation starts with advice to check the adapter first.
  */
-export async function withServerViewMismatch(
+export async function withConformanceFailureReason(
   result: TestResult,
   { stage }: RunOptions,
-  { raft, engine, host }: RunTools,
+  { raft, engine, host }: RunDependencies,
 ): Promise<TestResult> {
   const { failure } = result;
   if (failure === undefined || raft?.about.server === undefined || !engine.findCause) return result;
-  const { adapterOf, findServerViewMismatch } = await import('../causes/declarations.ts');
-  const adapter = adapterOf(raft);
+  const { asAdapter, findServerViewMismatch } = await import('../causes/declarations.ts');
+  const adapter = asAdapter(raft);
   // After a durability failure, skip the conformance check of the adapter's `fixed.noOp`
   // declaration. That check looks for a new leader's no-op entry on disk, so it would blame the
   // adapter for a server that persists too little.

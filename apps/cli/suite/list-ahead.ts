@@ -3,11 +3,11 @@
 // Worker threads are faster here than the main thread, because their JIT is already warm.
 
 import type { TestResult } from '../../../dsl/index.ts';
-import type { KnownFindings } from '../../system/known/list.ts';
-import type { ScenarioRun } from '../../system/known/scenarios.ts';
+import type { KnownBugList } from '../../system/known/list.ts';
+import type { KnownScenarioRunSpec } from '../../system/known/scenarios.ts';
 import type { Workers } from '../fuzz/threads/workers.ts';
 import { awaitThreadAnswer } from './answer.ts';
-import { toPlain } from './plain-test.ts';
+import { toCloneableTest } from './plain-test.ts';
 
 export class KnownBugRunsInThreads {
   private readonly workers: Workers;
@@ -16,14 +16,16 @@ export class KnownBugRunsInThreads {
    * Lists the known bugs' scenarios that have not been rerun yet. `askRest` sends them to the
    * worker threads, and then sets this field to undefined.
    */
-  private openRuns: (() => readonly ScenarioRun[]) | undefined;
+  private openRuns: (() => readonly KnownScenarioRunSpec[]) | undefined;
 
-  constructor(known: KnownFindings, workers: Workers, signal: AbortSignal) {
+  constructor(known: KnownBugList, workers: Workers, signal: AbortSignal) {
     this.workers = workers;
     this.openRuns = known.runAhead((run) =>
       // Forget the result once it is used, because the same run may be requested again to see
       // whether a crash recurs.
-      awaitThreadAnswer(this.ask(run), signal).finally(() => this.asked.delete(keyOf(run))),
+      awaitThreadAnswer(this.ask(run), signal).finally(() =>
+        this.asked.delete(scenarioRunCacheKey(run)),
+      ),
     );
   }
 
@@ -35,19 +37,25 @@ export class KnownBugRunsInThreads {
     this.openRuns = undefined;
   }
 
-  private ask(run: ScenarioRun): Promise<TestResult | undefined> {
-    const key = keyOf(run);
+  private ask(run: KnownScenarioRunSpec): Promise<TestResult | undefined> {
+    const key = scenarioRunCacheKey(run);
     const answer = this.asked.get(key) ?? this.order(run);
     this.asked.set(key, answer);
     return answer;
   }
 
-  private async order({ test, options }: ScenarioRun): Promise<TestResult | undefined> {
-    const answered = await this.workers.ask('listedScenario', { test: toPlain(test), options });
+  private async order({ test, options }: KnownScenarioRunSpec): Promise<TestResult | undefined> {
+    const answered = await this.workers.ask('listedScenario', {
+      test: toCloneableTest(test),
+      options,
+    });
     return answered.kind === 'answer' ? (answered.answer ?? undefined) : undefined;
   }
 }
 
-function keyOf({ test: { file, index, suite, seed, failOn }, options }: ScenarioRun): string {
+function scenarioRunCacheKey({
+  test: { file, index, suite, seed, failOn },
+  options,
+}: KnownScenarioRunSpec): string {
   return JSON.stringify([file, index, suite, seed, failOn, options]);
 }

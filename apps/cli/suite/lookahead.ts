@@ -7,16 +7,16 @@ import { availableParallelism } from 'node:os';
 import { resolve } from 'node:path';
 import type { TestCase, TestResult } from '../../../dsl/index.ts';
 import { pickTargetOptions } from '../../../sim/view/index.ts';
-import { knownIn } from '../../system/engine-loader.ts';
+import { knownBugsApplyingTo } from '../../system/engine-loader.ts';
 import type { Workers } from '../fuzz/threads/workers.ts';
-import { defersCauses } from '../run/later-causes.ts';
+import { defersCauseSearches } from '../run/later-causes.ts';
 import type { RunOptions } from '../run/options.ts';
-import type { RunTools } from '../run/tools.ts';
-import { isSkippedAsWhole } from '../run/sweep.ts';
+import type { RunDependencies } from '../run/tools.ts';
+import { wasSkippedBeforeStart } from '../run/sweep.ts';
 import { awaitThreadAnswer } from './answer.ts';
 import { explainsOnlyFirstFailure } from './first-failure.ts';
 import { KnownBugRunsInThreads } from './list-ahead.ts';
-import { toPlain } from './plain-test.ts';
+import { toCloneableTest } from './plain-test.ts';
 import type { TestRunResponse, TestRunRequest } from './test-task.ts';
 
 /**
@@ -45,7 +45,7 @@ interface RequestedRun extends RunPosition {
 
 export class TestRunsInThreads {
   private readonly options: RunOptions;
-  private readonly tools: RunTools;
+  private readonly tools: RunDependencies;
   private readonly jobs: number;
   private readonly startsAt: number;
   private readonly allTests: () => AsyncIterable<readonly TestCase[]>;
@@ -60,7 +60,11 @@ export class TestRunsInThreads {
   private list: KnownBugRunsInThreads | undefined;
   private isClosed = false;
 
-  constructor(options: RunOptions, tools: RunTools, allTests: TestRunsInThreads['allTests']) {
+  constructor(
+    options: RunOptions,
+    tools: RunDependencies,
+    allTests: TestRunsInThreads['allTests'],
+  ) {
     this.options = options;
     this.tools = tools;
     this.allTests = allTests;
@@ -114,10 +118,10 @@ export class TestRunsInThreads {
       round: this.options.seeds === undefined ? 0 : Number(seed) - this.options.seeds.first,
     };
     if (place.test < 0) return undefined;
-    this.asked = this.asked.filter((one) => compare(one, place) >= 0);
-    if (compare(this.next, place) < 0) this.next = place;
+    this.asked = this.asked.filter((one) => compareRunPositions(one, place) >= 0);
+    if (compareRunPositions(this.next, place) < 0) this.next = place;
     this.askMore();
-    return this.asked.find((one) => compare(one, place) === 0);
+    return this.asked.find((one) => compareRunPositions(one, place) === 0);
   }
 
   /**
@@ -125,7 +129,7 @@ export class TestRunsInThreads {
    * the later files.
    */
   private async start(test: TestCase, seed: string): Promise<void> {
-    const { THREADS } = await import('../fuzz/threads/workers.ts');
+    const { THREADED_FUZZ_SETUP } = await import('../fuzz/threads/workers.ts');
     const { host, known } = this.tools;
     const { bug, cause, seeds } = this.options;
     // The threads get no list of known bugs here, because each request to run a test carries its
@@ -137,7 +141,7 @@ export class TestRunsInThreads {
       cause,
     };
     const workload = seeds === undefined ? 'varied' : 'long';
-    this.workers = THREADS.openWorkers(this.jobs, tested, host.interrupted, workload);
+    this.workers = THREADED_FUZZ_SETUP.openWorkers(this.jobs, tested, host.interrupted, workload);
     for await (const tests of this.allTests()) {
       this.tests.push(...tests);
       this.advanceTo(test, seed);
@@ -168,7 +172,7 @@ export class TestRunsInThreads {
       this.asked.push({
         ...place,
         inputs: runInputsKey(order),
-        answer: this.ask(workers, { ...order, test: toPlain(test) }, place),
+        answer: this.ask(workers, { ...order, test: toCloneableTest(test) }, place),
       });
     }
     if (this.next.test >= tests.length) this.list?.askRest();
@@ -186,7 +190,7 @@ export class TestRunsInThreads {
     // With `--seeds`, request no more seeds of a test once it is skipped or shows a new failure.
     const endsSeries =
       answer !== undefined &&
-      (isSkippedAsWhole(answer.result) || answer.examined?.failure !== undefined);
+      (wasSkippedBeforeStart(answer.result) || answer.examined?.failure !== undefined);
     if (endsSeries && this.next.test === test) this.next = { test: test + 1, round: 0 };
     this.askMore();
     return answer;
@@ -201,12 +205,13 @@ export class TestRunsInThreads {
       // Clear the `test` field of each known bug. Rerunning a known bug's scenario fills in that
       // field, and this change must not invalidate a result that a thread computed in advance.
       known:
-        known && knownIn(known.patterns, host.folder, test).map((one) => ({ ...one, test: '' })),
+        known &&
+        knownBugsApplyingTo(known.patterns, host.folder, test).map((one) => ({ ...one, test: '' })),
       // Skip the cause search for a failure that the list of known bugs is about to accept.
       explains:
         !updateKnown &&
         !explainsOnlyFirstFailure(this.options, this.tools.engine.implementation) &&
-        !defersCauses(this.options) &&
+        !defersCauseSearches(this.options) &&
         known?.isScenario(test) !== true,
       isStrict: strict && !updateKnown && round === 0,
       coverage: isSuite === true && this.options.coverage === true,
@@ -227,7 +232,7 @@ function threadCountFor(options: RunOptions): number {
   return options.jobs ?? (options.isSuite ? availableParallelism() : 1);
 }
 
-function compare(one: RunPosition, other: RunPosition): number {
+function compareRunPositions(one: RunPosition, other: RunPosition): number {
   return one.test - other.test || one.round - other.round;
 }
 

@@ -3,18 +3,18 @@
 
 import { reachableStatements, type TestCase } from '../../../dsl/index.ts';
 
-export interface PlainTest extends Omit<TestCase, 'define'> {
+export interface CloneableTest extends Omit<TestCase, 'define'> {
   /** The `define` blocks that the test calls, by name. */
   readonly definitions: ReadonlyMap<string, ReturnType<TestCase['define']>>;
 }
 
-export function toPlain({ define, ...test }: TestCase): PlainTest {
+export function toCloneableTest({ define, ...test }: TestCase): CloneableTest {
   const called = reachableStatements(test.statements, define).flatMap(({ action }) =>
     action.kind === 'call' ? action.name.text : [],
   );
   return { ...test, definitions: new Map(called.map((name) => [name, define(name)])) };
 }
 
-export function fromPlain({ definitions, ...test }: PlainTest): TestCase {
+export function fromCloneableTest({ definitions, ...test }: CloneableTest): TestCase {
   return { ...test, define: (name) => definitions.get(name) };
 }

@@ -8,14 +8,14 @@ import { replaceFile } from '../../system/files/replace.ts';
 import { LastFailures, type TestName } from '../run/last-failures.ts';
 import type { RunOptions } from '../run/options.ts';
 
-const FILE = join('whitewater-out', '.last-failures.json');
-const TYPE = 'last-failures';
+const LAST_FAILURES_PATH = join('whitewater-out', '.last-failures.json');
+const LAST_FAILURES_JSON_TYPE = 'last-failures';
 
 /**
  * Whether the last failures are stored and run first. Not for machine-readable reports or
  * `--update-known`, whose output must not depend on earlier commands.
  */
-export function remembersFailures(options: RunOptions): boolean {
+export function runsLastFailuresFirst(options: RunOptions): boolean {
   const { isSuite, bail, updateKnown, json, reporter = json ? 'json' : 'text' } = options;
   return isSuite === true && bail === true && updateKnown !== true && reporter === 'text';
 }
@@ -27,11 +27,11 @@ export async function withRememberedFailures<Result>(
   folder: string,
   run: (failures: LastFailures) => Promise<Result>,
 ): Promise<Result> {
-  const path = join(folder, FILE);
+  const path = join(folder, LAST_FAILURES_PATH);
   const stored = existsSync(path) ? readStoredFailures(path) : [];
   const failures = new LastFailures(stored);
   const result = await run(failures);
-  if (stored !== undefined) store(path, failures.all);
+  if (stored !== undefined) writeStoredFailures(path, failures.all);
   return result;
 }
 
@@ -45,17 +45,23 @@ function readStoredFailures(path: string): TestName[] | undefined {
       type: unknown;
       tests: TestName[];
     };
-    return type === TYPE ? tests.map(({ file, name }) => ({ file, name })) : undefined;
+    return type === LAST_FAILURES_JSON_TYPE
+      ? tests.map(({ file, name }) => ({ file, name }))
+      : undefined;
   } catch {
     return undefined;
   }
 }
 
-function store(path: string, tests: readonly TestName[]): void {
+function writeStoredFailures(path: string, tests: readonly TestName[]): void {
   try {
     if (tests.length === 0) return rmSync(path, { force: true });
     makeFolder(dirname(path));
-    replaceFile(path, `${JSON.stringify({ type: TYPE, tests })}\n`, FILE);
+    replaceFile(
+      path,
+      `${JSON.stringify({ type: LAST_FAILURES_JSON_TYPE, tests })}\n`,
+      LAST_FAILURES_PATH,
+    );
   } catch {
     // If the file cannot be written, the next command just uses the usual order.
   }

@@ -16,17 +16,17 @@ import {
   type Lack,
   ADAPTER_REPORTS,
 } from '../../../sim/index.ts';
-import { type CountedGap, isMissedAim, isSkippedTestGap } from '../report/account.ts';
+import { type NotCheckedCount, isUnreachedStateGap, isSkippedTestGap } from '../report/account.ts';
 import {
   failedOnlyByKnownBug,
   isFailure,
-  type SuitePlace,
+  type SuiteTestLocation,
   type SuiteSummary,
   type TestOutcome,
-  type TopicScore,
+  type TopicResultCounts,
 } from '../report/reporter.ts';
 
-const NO_TESTS = { passed: 0, failed: 0, known: 0, skipped: 0, inconclusive: 0 };
+const ZERO_TEST_COUNTS = { passed: 0, failed: 0, known: 0, skipped: 0, inconclusive: 0 };
 
 /** Whether a bundled test applies to every implementation, and not only to the built-in Raft. */
 export function isInSuite({ needs }: TestCase): boolean {
@@ -37,7 +37,7 @@ export function isInSuite({ needs }: TestCase): boolean {
  * Filters the report's "not checked" list: drops the scenario lines marked `for core`, which apply
  * only to the built-in Raft and so are not part of the suite.
  */
-export function suiteGaps(gaps: readonly CountedGap[]): CountedGap[] {
+export function withoutBuiltInOnlyLines(gaps: readonly NotCheckedCount[]): NotCheckedCount[] {
   return gaps.filter(({ code }) => !code.endsWith('/for-core'));
 }
 
@@ -45,12 +45,12 @@ export function suiteGaps(gaps: readonly CountedGap[]): CountedGap[] {
  * Returns the notes that say that a test did not reach its intended state: an `aim for` statement
  * timed out, or a fault affected nothing.
  */
-export function missedAimsOf({ gaps = [] }: TestResult): string[] {
-  return gaps.filter(isMissedAim).map(({ text }) => text);
+export function unreachedStateNotes({ gaps = [] }: TestResult): string[] {
+  return gaps.filter(isUnreachedStateGap).map(({ text }) => text);
 }
 
 /** A test's topic and file in the suite. The test's path is relative to `folder`. */
-export function placeOf({ file, source }: TestCase, folder: string): SuitePlace {
+export function suiteTopicAndFileOf({ file, source }: TestCase, folder: string): SuiteTestLocation {
   const [topic = '', name = ''] = resolve(folder, file).split(sep).slice(-2);
   return { topic, scenario: `${topic}/${name}`, source };
 }
@@ -58,7 +58,7 @@ export function placeOf({ file, source }: TestCase, folder: string): SuitePlace 
 /** Counts the suite's results by topic, and the features that skipped tests need. */
 export class SuiteScore {
   private readonly about: Implementation | undefined;
-  private readonly topics = new Map<string, TopicScore>();
+  private readonly topics = new Map<string, TopicResultCounts>();
   private readonly failures: SuiteSummary['failures'][number][] = [];
   private readonly inconclusive: SuiteSummary['inconclusive'][number][] = [];
   private readonly missedAims: SuiteSummary['missedAims'][number][] = [];
@@ -68,12 +68,12 @@ export class SuiteScore {
     this.about = about;
   }
 
-  count(test: TestCase, place: SuitePlace, outcome: TestOutcome): void {
+  count(test: TestCase, place: SuiteTestLocation, outcome: TestOutcome): void {
     const { verdict, failure, unreached } = outcome.result;
     if (verdict === 'interrupted') return;
     const { topic } = place;
-    const score = this.topics.get(topic) ?? { topic, ...NO_TESTS };
-    const column = columnOf(outcome);
+    const score = this.topics.get(topic) ?? { topic, ...ZERO_TEST_COUNTS };
+    const column = scoreColumnOf(outcome);
     this.topics.set(topic, { ...score, [column]: score[column] + 1 });
     const named = { ...place, test: test.name };
     if (column === 'failed') {
@@ -86,12 +86,12 @@ export class SuiteScore {
     }
     if (column === 'inconclusive' && unreached !== undefined)
       this.inconclusive.push({ ...named, line: unreached.line, statement: unreached.statement });
-    const remarks = missedAimsOf(outcome.result);
+    const remarks = unreachedStateNotes(outcome.result);
     if (column === 'passed' && remarks.length > 0) this.missedAims.push({ ...named, remarks });
     if (column !== 'skipped') return;
     const lacks = new Map(this.lacksOf(test, outcome).map((lack) => [lack.code, lack]));
     const { about } = this;
-    if (about && ![...lacks.keys()].every((code) => canUnlock(code, about))) return;
+    if (about && ![...lacks.keys()].every((code) => canAdapterProvideFeature(code, about))) return;
     for (const { code, reason, general = reason } of lacks.values()) {
       const { tests = 0, unlocks = 0 } = this.lacks.get(code) ?? {};
       this.lacks.set(code, {
@@ -126,7 +126,7 @@ export class SuiteScore {
 }
 
 /** Whether a change to the adapter could provide the feature that `code` names. */
-function canUnlock(code: string, about: Implementation): boolean {
+function canAdapterProvideFeature(code: string, about: Implementation): boolean {
   if (
     about.server === undefined &&
     ADAPTER_REPORTS.some((one) => code === `needs-${one}` && !canReport(about, one))
@@ -135,7 +135,7 @@ function canUnlock(code: string, about: Implementation): boolean {
   return !isServer(about) || code.startsWith('stage-') || canAdapterFixSkip(code, about);
 }
 
-function columnOf(outcome: TestOutcome): Exclude<keyof TopicScore, 'topic'> {
+function scoreColumnOf(outcome: TestOutcome): Exclude<keyof TopicResultCounts, 'topic'> {
   if (failedOnlyByKnownBug(outcome)) return 'known';
   if (isFailure(outcome)) return 'failed';
   if (isInconclusive(outcome.result)) return 'inconclusive';

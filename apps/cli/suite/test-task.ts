@@ -3,20 +3,20 @@
 
 import { dependsOnSuiteLeniency, type TestCase, type TestResult } from '../../../dsl/index.ts';
 import { acceptingPatternsOf, type FindingPattern, findingsOf } from '../../../sim/index.ts';
-import { engineOf, type Modules } from '../../system/engine-loader.ts';
+import { createEngineFrom, type EngineModules } from '../../system/engine-loader.ts';
 import { executeTest, withFailureCause } from '../../system/execute.ts';
-import { runScenario, type ScenarioRun } from '../../system/known/scenarios.ts';
-import { withOptions } from '../../system/with-options.ts';
-import type { Heartbeat } from '../../system/workers/index.ts';
+import { runKnownBugScenario, type KnownScenarioRunSpec } from '../../system/known/scenarios.ts';
+import { withDefaultRunOptions } from '../../system/with-options.ts';
+import type { ThreadHeartbeat } from '../../system/workers/index.ts';
 import { runStrictReruns } from '../run/strict.ts';
-import { fromPlain, type PlainTest } from './plain-test.ts';
+import { fromCloneableTest, type CloneableTest } from './plain-test.ts';
 
 /**
  * A request to run one test in a thread, as plain data. The thread already knows the
  * implementation.
  */
 export interface TestRunRequest extends Pick<TestCase, 'suite'> {
-  readonly test: PlainTest;
+  readonly test: CloneableTest;
   readonly seed: string;
   /** The known bugs that apply to this test. */
   readonly known: readonly FindingPattern[] | undefined;
@@ -37,14 +37,16 @@ export interface TestRunResponse {
 
 /** Runs one test in a worker thread. Resolves to null if the thread was stopped. */
 export async function suiteTest(
-  modules: Modules,
+  modules: EngineModules,
   order: TestRunRequest,
-  heartbeat: Heartbeat,
+  heartbeat: ThreadHeartbeat,
 ): Promise<TestRunResponse | null> {
   const { seed, known, explains, isStrict, coverage } = order;
-  const test = { ...fromPlain(order.test), suite: order.suite };
-  const engine = engineOf(known === undefined ? modules : withOptions(modules, () => ({ known })));
-  const { signal, progress } = listenerForThread(heartbeat);
+  const test = { ...fromCloneableTest(order.test), suite: order.suite };
+  const engine = createEngineFrom(
+    known === undefined ? modules : withDefaultRunOptions(modules, () => ({ known })),
+  );
+  const { signal, progress } = signalAndProgressFromHeartbeat(heartbeat);
   const settings = { seed, trace: false, staysInModel: order.suite !== undefined, coverage };
   const result = await executeTest(engine, test, settings, signal, { progress });
   let examined: TestResult | undefined;
@@ -59,27 +61,32 @@ export async function suiteTest(
   return signal.aborted ? null : { result, examined };
 }
 
-/** A `ScenarioRun` as plain data. */
+/** A `KnownScenarioRunSpec` as plain data. */
 export interface ScenarioRunRequest {
-  readonly test: PlainTest;
-  readonly options: ScenarioRun['options'];
+  readonly test: CloneableTest;
+  readonly options: KnownScenarioRunSpec['options'];
 }
 
 /**
  * Runs the scenario of a known bug in a worker thread. Resolves to null if the thread was stopped.
  */
 export async function listedScenario(
-  modules: Modules,
+  modules: EngineModules,
   order: ScenarioRunRequest,
-  heartbeat: Heartbeat,
+  heartbeat: ThreadHeartbeat,
 ): Promise<TestResult | null> {
-  const test = fromPlain(order.test);
-  const { signal, progress } = listenerForThread(heartbeat);
-  const result = await runScenario(modules, { test, options: order.options }, signal, { progress });
+  const test = fromCloneableTest(order.test);
+  const { signal, progress } = signalAndProgressFromHeartbeat(heartbeat);
+  const result = await runKnownBugScenario(modules, { test, options: order.options }, signal, {
+    progress,
+  });
   return signal.aborted ? null : result;
 }
 
-function listenerForThread(heartbeat: Heartbeat): { signal: AbortSignal; progress: () => void } {
+function signalAndProgressFromHeartbeat(heartbeat: ThreadHeartbeat): {
+  signal: AbortSignal;
+  progress: () => void;
+} {
   const stopping = new AbortController();
   const progress = (): void => {
     heartbeat.beat();
@@ -103,7 +110,7 @@ function isNewFailure(result: TestResult, known: TestRunRequest['known'] = []): 
   return acceptingPatternsOf(known, findingsOf(result)).at(-1)?.length === 0;
 }
 
-function testsInSameFile(modules: Modules, { file, sources }: TestCase): readonly TestCase[] {
+function testsInSameFile(modules: EngineModules, { file, sources }: TestCase): readonly TestCase[] {
   const files = { read: (path: string) => sources.get(path) };
   return modules.parseFile(file, sources.get(file) ?? '', files).tests;
 }

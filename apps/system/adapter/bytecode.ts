@@ -8,18 +8,18 @@ import { basename, delimiter, dirname, join, parse, resolve } from 'node:path';
  * How many nested folders without a bytecode cache the search for such caches passes through, such
  * as `src` in `src/raft`.
  */
-const UNCACHED_LEVELS_MAX = 2;
+const BYTECODE_SEARCH_DEPTH = 2;
 
 /**
  * If the command runs Python, deletes stale bytecode below the current folder, the script's folder
  * and the folders of PYTHONPATH.
  */
-export function dropStaleBytecodeOf(command: readonly string[]): void {
+export function dropStaleBytecodeForCommand(command: readonly string[]): void {
   const scripts = command.filter((word) => word.endsWith('.py'));
   if (scripts.length === 0 && !command.some((word) => /^py(thon|py)/.test(basename(word)))) return;
   const paths = (process.env.PYTHONPATH ?? '').split(delimiter);
   const roots = ['.', ...scripts.map(dirname), ...paths].map((path) => resolve(path));
-  for (const root of new Set(roots)) dropStaleBytecodeBelow(root, UNCACHED_LEVELS_MAX);
+  for (const root of new Set(roots)) dropStaleBytecodeBelow(root, BYTECODE_SEARCH_DEPTH);
 }
 
 /**
@@ -42,7 +42,7 @@ export function dropStaleBytecode(folder: string): boolean {
 }
 
 function dropStaleBytecodeBelow(folder: string, levels: number): void {
-  const left = dropStaleBytecode(folder) ? UNCACHED_LEVELS_MAX : levels;
+  const left = dropStaleBytecode(folder) ? BYTECODE_SEARCH_DEPTH : levels;
   if (left === 0) return;
   for (const entry of ignoringErrors(() => readdirSync(folder, { withFileTypes: true })) ?? []) {
     if (entry.isDirectory() && !/^(\.|node_modules$|site-packages$|__pycache__$)/.test(entry.name))

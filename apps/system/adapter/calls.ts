@@ -7,32 +7,36 @@ import type { RaftFactory } from '../../../sim/index.ts';
 import { printable } from '../../../sim/view/index.ts';
 import type { EngineOptions, RunningTest } from '../engine-loader.ts';
 import { runToEnd } from '../execute.ts';
-import { systemReason, UsageError } from '../exit.ts';
-import { targetPath } from '../files/target.ts';
+import { describeSystemError, UsageError } from '../exit.ts';
+import { checkedOutputPath } from '../files/target.ts';
 import { openToWrite } from '../files/write.ts';
-import type { Host } from '../host.ts';
+import type { CommandHost } from '../host.ts';
 
 /**
  * Makes a run, and saves its calls to the adapter in a file. Errors: a `UsageError` if the file
  * cannot be written.
  */
-export type SaveCalls = (start: (raft: RaftFactory) => RunningTest) => Promise<void>;
+export type AdapterCallSaver = (start: (raft: RaftFactory) => RunningTest) => Promise<void>;
 
 /**
  * Returns the function that saves a run's calls to the file of `--calls-out`, or undefined without
  * that option. Errors: a `UsageError` for unusable options, thrown now and not after a long run.
  */
-export function callSaver(
+export function createAdapterCallSaver(
   { callsOut: file, adapter, adapterTimeout }: EngineOptions,
-  host: Host,
-): SaveCalls | undefined {
+  host: CommandHost,
+): AdapterCallSaver | undefined {
   if (file === undefined) return undefined;
   if (adapter === undefined)
     throw new UsageError('--calls-out saves the calls of an adapter', 'name it with --adapter');
-  const path = targetPath(file, { option: '--calls-out', folder: host.folder, writes: 'report' });
+  const path = checkedOutputPath(file, {
+    option: '--calls-out',
+    folder: host.folder,
+    writes: 'report',
+  });
   return async (start) => {
     if (host.interrupted.aborted) return;
-    const { openAdapter, withInput } = await import('./command.ts');
+    const { openAdapter, commandWithInputFile } = await import('./command.ts');
     const opened = openToWrite(path, { existing: 'append' });
     let problem: string | undefined;
     const onCalls = (bytes: Uint8Array, areFirst: boolean): void => {
@@ -44,7 +48,7 @@ export function callSaver(
       } catch (error) {
         // Report a write error after the run, because throwing here would count as a failure of the
         // run.
-        problem ??= systemReason(error, 'write');
+        problem ??= describeSystemError(error, 'write');
       }
     };
     const raft = openAdapter({ adapter, adapterTimeout, onCalls });
@@ -55,7 +59,7 @@ export function callSaver(
     if (problem !== undefined) throw new UsageError(`cannot write ${file}: ${problem}`);
     if (host.interrupted.aborted) return;
     host.err.write(
-      `saved the calls of ${printable(`"${test}" with seed ${seed}`)}; to repeat them:\n  ${printable(withInput(adapter, file))}\n`,
+      `saved the calls of ${printable(`"${test}" with seed ${seed}`)}; to repeat them:\n  ${printable(commandWithInputFile(adapter, file))}\n`,
     );
   };
 }

@@ -8,19 +8,19 @@ import { parse } from 'shell-quote';
 import { Adapter, AdapterFailure } from '../../../sim/protocol/index.ts';
 import { commandShell, type Project, shellQuoted } from '../../../sim/view/index.ts';
 import { UsageError } from '../exit.ts';
-import { mistakeAt } from '../project-file.ts';
-import { dropStaleBytecodeOf } from './bytecode.ts';
-import { debuggable } from './debugger.ts';
-import { AdapterProcess, type ProcessOptions } from './process.ts';
+import { projectFileError } from '../project-file.ts';
+import { dropStaleBytecodeForCommand } from './bytecode.ts';
+import { withDebuggerFlag } from './debugger.ts';
+import { AdapterProcess, type AdapterProcessOptions } from './process.ts';
 
 /** Seconds that an adapter may take for an answer. */
-export const TIMEOUT_SECONDS = 30;
+export const ADAPTER_TIMEOUT_SECONDS = 30;
 
 /**
  * Every adapter opened so far. They share one exit listener, because Node warns if there are many
  * listeners.
  */
-const adapters: Adapter[] = [];
+const openedAdapters: Adapter[] = [];
 
 /** How an adapter is started. */
 export interface AdapterOptions {
@@ -37,7 +37,7 @@ export interface AdapterOptions {
  * not answer `hello` properly.
  */
 export function openAdapter(
-  options: AdapterOptions & ProcessOptions,
+  options: AdapterOptions & AdapterProcessOptions,
   isStopped?: () => boolean,
 ): Adapter {
   try {
@@ -45,24 +45,24 @@ export function openAdapter(
   } catch (error) {
     const { project } = options;
     if (project === undefined || !(error instanceof UsageError)) throw error;
-    throw mistakeAt(project.line, error.message, ...error.hint);
+    throw projectFileError(project.line, error.message, ...error.hint);
   }
 }
 
 function startAdapter(
   {
     adapter,
-    adapterTimeout = TIMEOUT_SECONDS,
+    adapterTimeout = ADAPTER_TIMEOUT_SECONDS,
     project,
     ...processOptions
-  }: AdapterOptions & ProcessOptions,
+  }: AdapterOptions & AdapterProcessOptions,
   isStopped?: () => boolean,
 ): Adapter {
-  const words = typeof adapter === 'string' ? wordsOf(adapter) : adapter;
+  const words = typeof adapter === 'string' ? splitCommandIntoWords(adapter) : adapter;
   const { isDebugged = false } = processOptions;
-  const command = isDebugged ? debuggable(words) : words;
+  const command = isDebugged ? withDebuggerFlag(words) : words;
   const silenceMs = isDebugged ? Infinity : adapterTimeout * 1000;
-  dropStaleBytecodeOf(words);
+  dropStaleBytecodeForCommand(words);
   try {
     const opened = new Adapter(
       () =>
@@ -72,8 +72,9 @@ function startAdapter(
         }),
     );
     opened.budget.allowsGuesses = !isDebugged;
-    if (adapters.length === 0) process.once('exit', () => adapters.forEach((one) => one.end()));
-    adapters.push(opened);
+    if (openedAdapters.length === 0)
+      process.once('exit', () => openedAdapters.forEach((one) => one.end()));
+    openedAdapters.push(opened);
     return opened;
   } catch (error) {
     if (!(error instanceof AdapterFailure)) throw error;
@@ -87,7 +88,7 @@ function startAdapter(
     throw new UsageError(
       `cannot test this adapter: ${error.message}`,
       ...(error.lastOutput === '' ? [] : ['its last output was:', ...said]),
-      hintFor(error),
+      adapterFailureHint(error),
     );
   }
 }
@@ -116,7 +117,7 @@ function warnOnce(warning: string): void {
   printedWarnings.add(warning);
 }
 
-const HINTS = {
+const ADAPTER_FAILURE_HINTS = {
   exited: 'start it by hand to see why; it must wait for calls on standard input',
   panicked: 'docs/reference/protocol.md says what an adapter does',
   silent:
@@ -126,15 +127,20 @@ const HINTS = {
 };
 
 /** What to do about an adapter that has failed. */
-export function hintFor({ kind, message }: AdapterFailure): string {
+export function adapterFailureHint({ kind, message }: AdapterFailure): string {
   if (/`(rpcs|inMemory|server)\b/.test(message))
     return 'docs/reference/servers.md has the declarations of a server';
   const isJson = kind === 'unclear' && message.includes('the adapter’s answer to');
-  return isJson ? 'docs/reference/protocol.md has the fields of each answer' : HINTS[kind];
+  return isJson
+    ? 'docs/reference/protocol.md has the fields of each answer'
+    : ADAPTER_FAILURE_HINTS[kind];
 }
 
-/** Quotes a program's path as an adapter command for `wordsOf`. `path` uses forward slashes. */
-export function commandFor(path: string): string {
+/**
+ * Quotes a program's path as an adapter command for `splitCommandIntoWords`. `path` uses forward
+ * slashes.
+ */
+export function adapterCommandForPath(path: string): string {
   // Prefix a bare file name with `./`, or it would be looked up on the PATH.
   const program = path.includes('/') ? path : `./${path}`;
   if (process.platform !== 'win32') return shellQuoted(program);
@@ -143,16 +149,16 @@ export function commandFor(path: string): string {
 }
 
 /** The shell command that starts an adapter with a file as its input. PowerShell has no `<`. */
-export function withInput(adapter: string, file: string): string {
+export function commandWithInputFile(adapter: string, file: string): string {
   if (commandShell() === 'sh') return `${adapter} < ${shellQuoted(file)}`;
-  return `Get-Content ${shellQuoted(file)} | & ${wordsOf(adapter).map(shellQuoted).join(' ')}`;
+  return `Get-Content ${shellQuoted(file)} | & ${splitCommandIntoWords(adapter).map(shellQuoted).join(' ')}`;
 }
 
 /**
  * Splits a command into its program and arguments. Errors: a `UsageError` for syntax that needs a
  * shell, such as a pipe.
  */
-export function wordsOf(command: string, subject = 'an adapter'): readonly string[] {
+export function splitCommandIntoWords(command: string, subject = 'an adapter'): readonly string[] {
   // On Windows, a backslash separates folders, so `^` is the escape character.
   const escape = process.platform === 'win32' ? '^' : '\\';
   const words = parse(command, (name) => `$${name}`, { escape }).map((word) => {

@@ -9,7 +9,7 @@ import { counted } from '../../../sim/view/index.ts';
  * Adds `--inspect-brk` to a Node.js command, so that it waits for a debugger. Other commands, and
  * those with an `--inspect` flag, stay as they are.
  */
-export function debuggable(command: readonly string[]): readonly string[] {
+export function withDebuggerFlag(command: readonly string[]): readonly string[] {
   const [program = '', ...words] = command;
   const isNode = /^node(?:js|\.exe)?$/i.test(basename(program));
   if (!isNode || words.some((word) => word.startsWith('--inspect'))) return command;
@@ -20,7 +20,7 @@ export function debuggable(command: readonly string[]): readonly string[] {
  * The notes to print before and after a node's earlier calls are replayed, because the replay hits
  * the user's breakpoints again.
  */
-export function repetitionNotes(calls: readonly Call[]): readonly [string, string] | undefined {
+export function debuggerReplayNotes(calls: readonly Call[]): readonly [string, string] | undefined {
   const start = calls.find((call) => call.call === 'start');
   if (start === undefined) return undefined;
   return [

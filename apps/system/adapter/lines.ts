@@ -9,28 +9,31 @@ import {
   type TickAnswer,
 } from '../../../sim/protocol/index.ts';
 
-const BASE64 = /^[\w+/=]*$/;
+const BASE64_PATTERN = /^[\w+/=]*$/;
 /**
  * The deepest nesting of JSON that an adapter's answer may have. Serialising the answer again takes
  * a stack frame per level.
  */
-const DEPTH_MAX = 1000;
-const QUIET_TICK: TickAnswer = { ticks: 1 };
+const ANSWER_NESTING_MAX = 1000;
+const EMPTY_TICK_ANSWER: TickAnswer = { ticks: 1 };
 
 /**
  * Caches of validated answers, keyed by their line of JSON. The answers for Raft's heartbeats and
  * their responses repeat exactly, and answers are never mutated.
  */
-const [recentTicks, recentOutputs] = [new Map<string, unknown>(), new Map<string, unknown>()];
-const RECENT_MAX = 256;
-const RECENT_LENGTH_MAX = 1000;
+const [tickAnswerCache, outputAnswerCache] = [
+  new Map<string, unknown>(),
+  new Map<string, unknown>(),
+];
+const CACHED_ANSWERS_MAX = 256;
+const CACHED_ANSWER_CHARS_MAX = 1000;
 
 /**
  * Serialises a call. Nine calls in ten are `step`, `tick` or `written`, which are faster to format
  * without `JSON.stringify`.
  */
-export function lineOf(call: Call): string {
-  if (call.call === 'step' && typeof call.body === 'string' && BASE64.test(call.body)) {
+export function serializeCall(call: Call): string {
+  if (call.call === 'step' && typeof call.body === 'string' && BASE64_PATTERN.test(call.body)) {
     return `{"node":${call.node},"call":"step","body":"${call.body}"}\n`;
   }
   if (call.call === 'tick') {
@@ -44,25 +47,25 @@ export function lineOf(call: Call): string {
  * Parses a line of JSON as the adapter's answer to `call`. Errors: an `AdapterFailure` if the line
  * is no valid answer to that call.
  */
-export function answerIn<C extends Call>(line: string, call: C): AnswerTo<C['call']> {
+export function parseAnswerWithCache<C extends Call>(line: string, call: C): AnswerTo<C['call']> {
   const name = call.call;
   if (name === 'tick') {
-    if (line === '{"ticks":1}') return QUIET_TICK as AnswerTo<C['call']>;
+    if (line === '{"ticks":1}') return EMPTY_TICK_ANSWER as AnswerTo<C['call']>;
   } else if (line === '{}' && name !== 'hello') return EMPTY_OUTPUT as AnswerTo<C['call']>;
-  if (name === 'hello' || line.length > RECENT_LENGTH_MAX) return parseAnswer(line, call);
-  const recent = name === 'tick' ? recentTicks : recentOutputs;
+  if (name === 'hello' || line.length > CACHED_ANSWER_CHARS_MAX) return parseAnswer(line, call);
+  const recent = name === 'tick' ? tickAnswerCache : outputAnswerCache;
   const known = recent.get(line);
   if (known !== undefined) return known as AnswerTo<C['call']>;
   const answer = parseAnswer(line, call);
-  if (recent.size === RECENT_MAX) recent.clear();
+  if (recent.size === CACHED_ANSWERS_MAX) recent.clear();
   recent.set(line, answer);
   return answer;
 }
 
 function parseAnswer<C extends Call>(line: string, call: C): AnswerTo<C['call']> {
-  const answer = parse(line);
-  if (line.length > 2 * DEPTH_MAX && isNestedDeeperThan(answer, DEPTH_MAX)) {
-    const message = `the adapter’s answer to \`${call.call}\` nests lists and objects more than ${DEPTH_MAX} levels deep: send such a \`body\` as a string`;
+  const answer = parseJsonLine(line);
+  if (line.length > 2 * ANSWER_NESTING_MAX && isNestedDeeperThan(answer, ANSWER_NESTING_MAX)) {
+    const message = `the adapter’s answer to \`${call.call}\` nests lists and objects more than ${ANSWER_NESTING_MAX} levels deep: send such a \`body\` as a string`;
     throw new AdapterFailure('unclear', message);
   }
   return checkAnswer(call, answer);
@@ -73,7 +76,7 @@ function isNestedDeeperThan(value: unknown, levels: number): boolean {
   return levels === 0 || Object.values(value).some((part) => isNestedDeeperThan(part, levels - 1));
 }
 
-function parse(line: string): unknown {
+function parseJsonLine(line: string): unknown {
   try {
     // Trim the start, because some runtimes, such as .NET, begin their output with a byte order
     // mark.

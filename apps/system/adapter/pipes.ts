@@ -14,16 +14,16 @@ import { MessageChannel, receiveMessageOnPort, Worker } from 'node:worker_thread
  * The relay thread counts as dead after this many milliseconds without output. The adapter's
  * supervisor (guard.js) writes a status line several times a second.
  */
-const RELAY_SILENCE_MS = 60_000;
+const RELAY_TIMEOUT_MS = 60_000;
 /**
  * The relay thread (relay.js) pauses once it has read this many bytes of the adapter's output that
  * the simulator has not taken yet.
  */
-const UNREAD_MAX = 2 ** 20;
+const RELAY_UNREAD_BYTES_MAX = 2 ** 20;
 /** Offsets in the array shared with relay.js: the counts of posted messages and unread bytes. */
-const [POSTED, UNREAD] = [0, 1];
+const [POSTED_COUNT_INDEX, UNREAD_BYTES_INDEX] = [0, 1];
 
-export interface Pipes {
+export interface AdapterPipes {
   /**
    * Writes to the adapter's input, and returns the count of bytes written. Errors: EAGAIN if the
    * pipe is full, and other codes if it is closed.
@@ -39,14 +39,17 @@ export interface Pipes {
 }
 
 /** Starts guard.js on named pipes. Returns null if this system has no suitable named pipes. */
-export function namedPipes(guardWords: readonly string[], isDebugged: boolean): Pipes | null {
+export function startGuardOnNamedPipes(
+  guardWords: readonly string[],
+  isDebugged: boolean,
+): AdapterPipes | null {
   if (process.platform !== 'linux') return null;
   const folder = mkdtempSync(join(tmpdir(), 'whitewater-'));
   try {
     const [input, output] = [join(folder, 'in'), join(folder, 'out')];
     if (spawnSync('mkfifo', [input, output], { stdio: 'ignore' }).status !== 0) return null;
-    const [stdin, to] = openPipe(input, constants.O_NONBLOCK);
-    const [from, stdout] = openPipe(output);
+    const [stdin, to] = openNamedPipe(input, constants.O_NONBLOCK);
+    const [from, stdout] = openNamedPipe(output);
     const guard = spawn(process.execPath, guardWords, {
       stdio: ['pipe', stdout, isDebugged ? 'inherit' : 'ignore', stdin],
       env: guardEnvironment(isDebugged),
@@ -82,7 +85,7 @@ function guardEnvironment(isDebugged: boolean): NodeJS.ProcessEnv {
 }
 
 /** Both ends of a named pipe: the one to read from, and the one to write to. */
-function openPipe(path: string, flags = 0): [number, number] {
+function openNamedPipe(path: string, flags = 0): [number, number] {
   // Opening one end blocks until the other is open, so first open the pipe for both directions.
   const both = openSync(path, constants.O_RDWR);
   const ends: [number, number] = [
@@ -94,11 +97,14 @@ function openPipe(path: string, flags = 0): [number, number] {
 }
 
 /** Starts guard.js on ordinary pipes, from a thread that runs relay.js. */
-export function relayedPipes(guardWords: readonly string[], isDebugged: boolean): Pipes {
+export function startGuardOnRelayedPipes(
+  guardWords: readonly string[],
+  isDebugged: boolean,
+): AdapterPipes {
   const cells = new Int32Array(new SharedArrayBuffer(8));
   const { port1: port, port2: theirs } = new MessageChannel();
   new Worker(new URL('./relay.js', import.meta.url), {
-    workerData: { guardWords, cells, port: theirs, unreadMax: UNREAD_MAX },
+    workerData: { guardWords, cells, port: theirs, unreadMax: RELAY_UNREAD_BYTES_MAX },
     env: guardEnvironment(isDebugged),
     transferList: [theirs],
     execArgv: [],
@@ -108,14 +114,16 @@ export function relayedPipes(guardWords: readonly string[], isDebugged: boolean)
   let rest: Uint8Array | null = new Uint8Array();
   const nextPiece = (): Uint8Array | null => {
     for (;;) {
-      const posted = Atomics.load(cells, POSTED);
+      const posted = Atomics.load(cells, POSTED_COUNT_INDEX);
       const piece = receiveMessageOnPort(port)?.message as Uint8Array | null | undefined;
       if (piece === null) return null;
       if (piece !== undefined) {
-        if (Atomics.sub(cells, UNREAD, piece.length) > UNREAD_MAX) port.postMessage('resume');
+        if (Atomics.sub(cells, UNREAD_BYTES_INDEX, piece.length) > RELAY_UNREAD_BYTES_MAX)
+          port.postMessage('resume');
         return piece;
       }
-      if (Atomics.wait(cells, POSTED, posted, RELAY_SILENCE_MS) === 'timed-out') return null;
+      if (Atomics.wait(cells, POSTED_COUNT_INDEX, posted, RELAY_TIMEOUT_MS) === 'timed-out')
+        return null;
     }
   };
   return {

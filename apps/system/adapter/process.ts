@@ -12,42 +12,42 @@ import {
   forEachOutput,
 } from '../../../sim/protocol/index.ts';
 import { counted, printable } from '../../../sim/view/index.ts';
-import { repetitionNotes } from './debugger.ts';
-import { GRACE_MS } from './grace.ts';
-import { answerIn, lineOf } from './lines.ts';
-import { namedPipes, type Pipes, relayedPipes } from './pipes.ts';
-import { crashMessageIn, excerptOf } from './standard-error.ts';
+import { debuggerReplayNotes } from './debugger.ts';
+import { CHILD_EXIT_GRACE_MS } from './grace.ts';
+import { parseAnswerWithCache, serializeCall } from './lines.ts';
+import { startGuardOnNamedPipes, type AdapterPipes, startGuardOnRelayedPipes } from './pipes.ts';
+import { crashMessageIn, stderrExcerptOf } from './standard-error.ts';
 
 /** The size limit of one answer from the adapter, in bytes. */
-const ANSWER_MAX = 16 * 2 ** 20;
+const ANSWER_BYTES_MAX = 16 * 2 ** 20;
 /** The size of an answer, in bytes, above which the user is warned. */
-const ANSWER_LARGE = 2 ** 20;
+const ANSWER_WARNING_BYTES = 2 ** 20;
 const LARGE_ANSWER_WARNING =
   'an answer of the adapter has more than 1 MB; if it carries a log, lower the log level';
-const KILLED_HINT =
+const KILLED_ADAPTER_HINT =
   'a killed adapter’s run is repeated, twice at most. If memory ran out, lower --jobs';
 /**
  * The most characters of calls in one batch. A batch must fit into the pipe, or both processes
  * could block on their writes for ever.
  */
-const BATCH_LENGTH_MAX = 4096;
+const CALL_BATCH_CHARS_MAX = 4096;
 /** Milliseconds between two status lines of the process that supervises the adapter (guard.js). */
 const GUARD_LINE_INTERVAL_MS = 250;
 /** The shortest timeout for the first answer, in milliseconds: the program must start first. */
-const FIRST_ANSWER_MS = 5000;
+const FIRST_ANSWER_TIMEOUT_MIN_MS = 5000;
 /**
  * Milliseconds to wait for an answer after SIGTERM. The signal may have been meant only for the
  * supervising process (guard.js), so an adapter that answers goes on.
  */
-const ANSWER_AFTER_SIGTERM_MS = 1000;
+const TIMEOUT_AFTER_SIGTERM_MS = 1000;
 /** The signals, with their numbers, that mean that the adapter was killed and did not crash. */
 const EXTERNAL_SIGNALS = { SIGHUP: 1, SIGINT: 2, SIGKILL: 9, SIGTERM: 15 };
-const NEWLINE = 10;
-const NUL = 0;
+const NEWLINE_BYTE = 10;
+const NUL_BYTE = 0;
 /** The suffix that marks a line of the supervising process (guard.js) in the adapter's output. */
-const GUARD_END = '\0\n';
+const GUARD_LINE_SUFFIX = '\0\n';
 /** A reusable buffer for encoding calls. One character takes up to three bytes. */
-const SEND_BUFFER = Buffer.allocUnsafe(3 * BATCH_LENGTH_MAX);
+const SEND_BUFFER = Buffer.allocUnsafe(3 * CALL_BATCH_CHARS_MAX);
 
 /** How an adapter ended. */
 interface AdapterExit {
@@ -62,13 +62,13 @@ interface AdapterExit {
 }
 
 /** The content of a status line from the process that supervises the adapter (guard.js). */
-interface GuardNotice extends Partial<AdapterExit> {
+interface GuardStatusLine extends Partial<AdapterExit> {
   readonly warning?: string;
   readonly interruption?: string;
 }
 
 /** Optional listeners, logs and settings for an adapter's process. */
-export interface ProcessOptions {
+export interface AdapterProcessOptions {
   /** The path of a file to which the adapter's standard error is appended. */
   readonly stderrPath?: string | undefined;
   /**
@@ -92,8 +92,8 @@ export class AdapterProcess implements Connection {
   private readonly program: string;
   private readonly silenceMs: number;
   private readonly isStopped: () => boolean;
-  private readonly processOptions: ProcessOptions;
-  private readonly pipes: Pipes;
+  private readonly processOptions: AdapterProcessOptions;
+  private readonly pipes: AdapterPipes;
   private buffer = Buffer.allocUnsafe(2 ** 16);
   /** How many bytes of the buffer are in use. They are the start of an incomplete line. */
   private filled = 0;
@@ -122,7 +122,7 @@ export class AdapterProcess implements Connection {
     command: readonly string[],
     silenceMs: number,
     isStopped: () => boolean = () => false,
-    processOptions: ProcessOptions = {},
+    processOptions: AdapterProcessOptions = {},
   ) {
     const [program = ''] = command;
     this.program = program;
@@ -131,13 +131,18 @@ export class AdapterProcess implements Connection {
     this.processOptions = processOptions;
     const file = fileURLToPath(new URL('./guard.js', import.meta.url));
     const intervalMs = Math.min(GUARD_LINE_INTERVAL_MS, silenceMs / 4);
-    const guard = [file, String(intervalMs), String(GRACE_MS), processOptions.stderrPath ?? ''];
+    const guard = [
+      file,
+      String(intervalMs),
+      String(CHILD_EXIT_GRACE_MS),
+      processOptions.stderrPath ?? '',
+    ];
     const { isDebugged = false } = processOptions;
     this.pipes =
-      namedPipes(
-        [...guard, processOptions.sharesCore ? thisThread() : '', ...command],
+      startGuardOnNamedPipes(
+        [...guard, processOptions.sharesCore ? currentThreadId() : '', ...command],
         isDebugged,
-      ) ?? relayedPipes([...guard, '', ...command], isDebugged);
+      ) ?? startGuardOnRelayedPipes([...guard, '', ...command], isDebugged);
   }
 
   call<C extends Call>(call: C): AnswerTo<C['call']> {
@@ -152,17 +157,17 @@ export class AdapterProcess implements Connection {
     const answers: AnswerTo<C['call']>[] = [];
     for (let at = 0; at < calls.length; at++) {
       this.received += lines[at].length;
-      answers.push(answerIn(lines[at], calls[at]));
+      answers.push(parseAnswerWithCache(lines[at], calls[at]));
       forEachOutput(answers[at], this.warnIfSlow);
     }
     if (this.unanswered < 0 || (this.filled > 0 && this.hasBegunLine())) {
-      throw unclearAnswerFailure('the adapter wrote more than one line for one call');
+      throw malformedAnswerFailure('the adapter wrote more than one line for one call');
     }
     return answers;
   }
 
   repeat(calls: readonly Call[]): void {
-    const notes = this.processOptions.isDebugged === true ? repetitionNotes(calls) : undefined;
+    const notes = this.processOptions.isDebugged === true ? debuggerReplayNotes(calls) : undefined;
     if (notes !== undefined) process.stderr.write(notes[0]);
     this.ignored += calls.length;
     for (const call of calls) this.queue(call);
@@ -175,7 +180,7 @@ export class AdapterProcess implements Connection {
     this.pipes.endInput();
     const { said, isCut = false } = this.waitForEnd();
     this.pipes.close();
-    return excerptOf(said, isCut);
+    return stderrExcerptOf(said, isCut);
   }
 
   private readonly warnIfSlow = ({ slow }: { readonly slow?: string }): void => {
@@ -192,8 +197,8 @@ export class AdapterProcess implements Connection {
   }
 
   private queue(call: Call): void {
-    const line = lineOf(call);
-    if (this.unsent.length + line.length > BATCH_LENGTH_MAX) this.exchange();
+    const line = serializeCall(call);
+    if (this.unsent.length + line.length > CALL_BATCH_CHARS_MAX) this.exchange();
     this.unsent += line;
     this.unanswered += 1;
   }
@@ -209,15 +214,15 @@ export class AdapterProcess implements Connection {
     for (this.read(); this.unanswered > 0; this.read()) {
       if (this.ending !== null) throw this.failure();
       this.throwIfTimedOut();
-      if (this.filled < ANSWER_MAX) continue;
+      if (this.filled < ANSWER_BYTES_MAX) continue;
       const start = this.buffer.toString('latin1', 0, this.filled);
       this.filled = 0;
-      throw oversized(start);
+      throw oversizedAnswerFailure(start);
     }
   }
 
   private send(text: string): void {
-    const bytes = text.length > BATCH_LENGTH_MAX ? Buffer.from(text) : SEND_BUFFER;
+    const bytes = text.length > CALL_BATCH_CHARS_MAX ? Buffer.from(text) : SEND_BUFFER;
     const length = bytes === SEND_BUFFER ? SEND_BUFFER.write(text) : bytes.length;
     this.processOptions.onCalls?.(bytes.subarray(0, length), !this.hasAnswered);
     this.since = performance.now();
@@ -246,10 +251,10 @@ export class AdapterProcess implements Connection {
   /** Moves complete lines out of the buffer. Its first `searched` bytes hold no newline. */
   private takeLines(searched: number): void {
     let end = this.filled;
-    while (end > searched && this.buffer[end - 1] !== NEWLINE) end -= 1;
+    while (end > searched && this.buffer[end - 1] !== NEWLINE_BYTE) end -= 1;
     if (end <= searched) return;
     const text = this.buffer.toString('utf8', 0, end);
-    if (text.includes(GUARD_END)) {
+    if (text.includes(GUARD_LINE_SUFFIX)) {
       this.takeLinesOfGuard();
       return this.takeLines(0);
     }
@@ -261,7 +266,7 @@ export class AdapterProcess implements Connection {
       this.hasAnswered = true;
       // A large answer gets a warning that suggests a lower log level. Skip the warning if the
       // answer has `killStates`, which are copies of a server's files and would not shrink.
-      if (line.length > ANSWER_LARGE && !line.includes('"killStates":'))
+      if (line.length > ANSWER_WARNING_BYTES && !line.includes('"killStates":'))
         this.processOptions.onWarning?.(LARGE_ANSWER_WARNING);
       if (this.ignored > 0) this.ignored -= 1;
       else if (this.unanswered > 0) this.lines.push(line);
@@ -275,18 +280,18 @@ export class AdapterProcess implements Connection {
    */
   private takeLinesOfGuard(): void {
     for (;;) {
-      const end = this.buffer.subarray(0, this.filled).indexOf(GUARD_END);
+      const end = this.buffer.subarray(0, this.filled).indexOf(GUARD_LINE_SUFFIX);
       if (end < 0) return;
-      const begin = this.buffer.subarray(0, end).lastIndexOf(NUL);
+      const begin = this.buffer.subarray(0, end).lastIndexOf(NUL_BYTE);
       if (begin >= 0 && begin + 1 < end)
         this.handleGuardLine(this.buffer.toString('utf8', begin + 1, end));
-      if (begin >= 0) this.cut(begin, end + GUARD_END.length);
+      if (begin >= 0) this.cut(begin, end + GUARD_LINE_SUFFIX.length);
       else this.cut(end, end + 1);
     }
   }
 
   private handleGuardLine(text: string): void {
-    const { warning, interruption, said, ...how } = JSON.parse(text) as GuardNotice;
+    const { warning, interruption, said, ...how } = JSON.parse(text) as GuardStatusLine;
     this.interruption = interruption ?? this.interruption;
     if (warning !== undefined) this.processOptions.onWarning?.(warning);
     if (said !== undefined) this.ending = { ...how, said };
@@ -299,15 +304,17 @@ export class AdapterProcess implements Connection {
 
   private throwIfStopped(): void {
     const isInterrupted = this.interruption !== undefined && this.interruption !== 'SIGTERM';
-    if (isInterrupted || this.isStopped()) throw stoppedFailure();
+    if (isInterrupted || this.isStopped()) throw adapterStoppedFailure();
   }
 
   private throwIfTimedOut(): void {
     this.throwIfStopped();
-    const patience = this.hasAnswered ? this.silenceMs : Math.max(this.silenceMs, FIRST_ANSWER_MS);
+    const patience = this.hasAnswered
+      ? this.silenceMs
+      : Math.max(this.silenceMs, FIRST_ANSWER_TIMEOUT_MIN_MS);
     const waited = performance.now() - this.since;
-    if (this.interruption !== undefined && waited >= ANSWER_AFTER_SIGTERM_MS)
-      throw stoppedFailure();
+    if (this.interruption !== undefined && waited >= TIMEOUT_AFTER_SIGTERM_MS)
+      throw adapterStoppedFailure();
     if (waited < patience) return;
     const time = counted(patience / 1000, 'second');
     throw new AdapterFailure('silent', `the adapter did not answer within ${time}`);
@@ -316,13 +323,13 @@ export class AdapterProcess implements Connection {
   /** Waits for an adapter that has ended or is about to end, and describes how it ended. */
   private failure(): AdapterFailure {
     const ending = this.waitForEnd();
-    if (this.interruption === 'SIGINT') return stoppedFailure();
-    const how = howItEnded(this.program, ending);
+    if (this.interruption === 'SIGINT') return adapterStoppedFailure();
+    const how = describeAdapterExit(this.program, ending);
     const failure = new AdapterFailure('exited', how, crashMessageIn(ending.said));
-    failure.isKilled = !this.isGivenUp && wasKilled(ending);
+    failure.isKilled = !this.isGivenUp && wasKilledFromOutside(ending);
     // A user who kills the adapter from a debugger does not want it restarted.
     if (failure.isKilled && this.processOptions.isDebugged === true) failure.isStopped = true;
-    else if (failure.isKilled) this.processOptions.onWarning?.(`${how}; ${KILLED_HINT}`);
+    else if (failure.isKilled) this.processOptions.onWarning?.(`${how}; ${KILLED_ADAPTER_HINT}`);
     return failure;
   }
 
@@ -330,7 +337,8 @@ export class AdapterProcess implements Connection {
   private waitForEnd(): AdapterExit {
     const since = performance.now();
     while (this.ending === null) {
-      const isLate = performance.now() - since >= GRACE_MS || this.filled >= ANSWER_MAX;
+      const isLate =
+        performance.now() - since >= CHILD_EXIT_GRACE_MS || this.filled >= ANSWER_BYTES_MAX;
       if (isLate) this.pipes.kill();
       this.isGivenUp ||= isLate;
       this.read();
@@ -339,7 +347,7 @@ export class AdapterProcess implements Connection {
   }
 }
 
-function howItEnded(program: string, { code, signal, error }: AdapterExit): string {
+function describeAdapterExit(program: string, { code, signal, error }: AdapterExit): string {
   if (error === 'ENOENT') return `there is no program ${program}`;
   if (error !== undefined) return `${program} cannot be started: ${error}`;
   if (typeof signal === 'string') return `the adapter was ended by ${signal}`;
@@ -350,7 +358,7 @@ function howItEnded(program: string, { code, signal, error }: AdapterExit): stri
  * Whether a signal from outside ended the adapter. A shell reports a signal as 128 plus its number.
  * If there is neither a status nor a signal, the supervising process (guard.js) was killed too.
  */
-function wasKilled({ code, signal, error }: AdapterExit): boolean {
+function wasKilledFromOutside({ code, signal, error }: AdapterExit): boolean {
   if (typeof signal === 'string') return signal in EXTERNAL_SIGNALS;
   return typeof code === 'number'
     ? Object.values(EXTERNAL_SIGNALS).includes(code - 128)
@@ -358,7 +366,7 @@ function wasKilled({ code, signal, error }: AdapterExit): boolean {
 }
 
 /** This thread's id on Linux, or an empty string if it is not available. */
-function thisThread(): string {
+function currentThreadId(): string {
   try {
     const [owner, , thread] = readlinkSync('/proc/thread-self').split('/');
     return Number(owner) === process.pid ? thread : '';
@@ -367,7 +375,7 @@ function thisThread(): string {
   }
 }
 
-function stoppedFailure(): AdapterFailure {
+function adapterStoppedFailure(): AdapterFailure {
   const failure = new AdapterFailure('exited', 'the adapter was stopped');
   return Object.assign(failure, { isKilled: true, isStopped: true });
 }
@@ -376,19 +384,19 @@ function stoppedFailure(): AdapterFailure {
  * The failure for an answer that is too large and begins with `start`. If the excess is in a field
  * that is only for display, the adapter is blamed and not its library.
  */
-function oversized(start: string): AdapterFailure {
-  const problem = `the adapter’s answer has more than ${ANSWER_MAX / 2 ** 20} MB`;
+function oversizedAnswerFailure(start: string): AdapterFailure {
+  const problem = `the adapter’s answer has more than ${ANSWER_BYTES_MAX / 2 ** 20} MB`;
   let field = '';
   for (const [, key] of start.matchAll(/[{,] ?"(?!name"|value")(\w{1,20})":/g)) field = key;
   if (!['own', 'view', 'log'].includes(field))
-    return unclearAnswerFailure(`${problem}; if it carries a log, lower the log level`);
+    return malformedAnswerFailure(`${problem}; if it carries a log, lower the log level`);
   const advice = field === 'log' ? 'lower the log level' : 'report a length or a hash instead';
-  const failure = unclearAnswerFailure(
+  const failure = malformedAnswerFailure(
     `${problem}, and passes that limit in \`${field}\`; ${advice}`,
   );
   return Object.assign(failure, { isOfAdapter: true });
 }
 
-function unclearAnswerFailure(problem: string): AdapterFailure {
+function malformedAnswerFailure(problem: string): AdapterFailure {
   return new AdapterFailure('unclear', problem);
 }

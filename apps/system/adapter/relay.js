@@ -4,22 +4,27 @@
 import { spawn } from 'node:child_process';
 import { workerData } from 'node:worker_threads';
 
-const [POSTED, UNREAD] = [0, 1];
+const [POSTED_COUNT_INDEX, UNREAD_BYTES_INDEX] = [0, 1];
 
 /** @type {{ guardWords: string[], cells: Int32Array, port: import('node:worker_threads').MessagePort, unreadMax: number }} */
 const { guardWords, cells, port, unreadMax } = workerData;
 
-const errors = process.env.WHITEWATER_DEBUGGER === '1' ? 2 : 'ignore';
-const guard = spawn(process.execPath, guardWords, { stdio: ['pipe', 'pipe', errors, 'pipe'] });
-const [lifeline, output, , input] = /** @type {import('node:stream').Duplex[]} */ (guard.stdio);
+const guardStderrTarget = process.env.WHITEWATER_DEBUGGER === '1' ? 2 : 'ignore';
+const guardProcess = spawn(process.execPath, guardWords, {
+  stdio: ['pipe', 'pipe', guardStderrTarget, 'pipe'],
+});
+const [lifeline, output, , input] = /** @type {import('node:stream').Duplex[]} */ (
+  guardProcess.stdio
+);
 
 // Ignore errors of the pipes, because the last line from guard.js says why a pipe broke.
 for (const stream of [lifeline, output, input]) stream.on('error', () => undefined);
-guard.on('error', () => post(null));
-output.on('close', () => post(null));
+guardProcess.on('error', () => postOutputToSimulator(null));
+output.on('close', () => postOutputToSimulator(null));
 output.on('data', (/** @type {Uint8Array} */ piece) => {
-  if (Atomics.add(cells, UNREAD, piece.length) + piece.length > unreadMax) output.pause();
-  post(piece);
+  if (Atomics.add(cells, UNREAD_BYTES_INDEX, piece.length) + piece.length > unreadMax)
+    output.pause();
+  postOutputToSimulator(piece);
 });
 
 port.on('message', (/** @type {Uint8Array | 'resume' | 'end' | 'kill'} */ order) => {
@@ -31,8 +36,8 @@ port.on('message', (/** @type {Uint8Array | 'resume' | 'end' | 'kill'} */ order)
 port.on('close', () => [lifeline, output, input].forEach((stream) => stream.destroy()));
 
 /** @param {Uint8Array | null} piece */
-function post(piece) {
+function postOutputToSimulator(piece) {
   port.postMessage(piece);
-  Atomics.add(cells, POSTED, 1);
-  Atomics.notify(cells, POSTED);
+  Atomics.add(cells, POSTED_COUNT_INDEX, 1);
+  Atomics.notify(cells, POSTED_COUNT_INDEX);
 }

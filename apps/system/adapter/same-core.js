@@ -11,22 +11,22 @@ import { performance } from 'node:perf_hooks';
  * The simulator's and the adapter's threads are pinned to one core only if each was scheduled this
  * often since the last check, which shows that they exchange calls.
  */
-const TURNS_MIN = 100;
+const TIMESLICES_TO_PIN_MIN = 100;
 /**
  * The simulator's and the adapter's threads stay pinned to one core only while together they run
  * for this share of the time.
  */
-const SHARE_MIN = 0.75;
+const BUSY_SHARE_MIN = 0.75;
 /**
  * The share of one core that must be idle before the simulator and its adapter are pinned to one
  * core.
  */
-const IDLE_MIN = 0.25;
+const IDLE_CORE_SHARE_MIN = 0.25;
 /**
  * The limit of the backoff after the simulator and its adapter were unpinned from their core: the
  * most periodic checks to skip before pinning them again.
  */
-const PAUSE_MAX = 16;
+const SKIPPED_PINNING_CHECKS_MAX = 16;
 
 /** @typedef {{ readonly id: string, readonly ms: number, readonly turns: number }} Usage */
 
@@ -39,7 +39,7 @@ const PAUSE_MAX = 16;
  * @property {() => void} free
  */
 
-export class SameCore {
+export class CorePinner {
   /**
    * The id of the adapter's pinned thread, or empty. Other threads, such as a JVM's compilers, are
    * not pinned.
@@ -84,21 +84,21 @@ export class SameCore {
     this.#last = now;
     if (last === undefined) return;
     const time = now.at - last.at;
-    const own = since([last.simulator], now.simulator);
+    const own = threadUsageSince([last.simulator], now.simulator);
     const [partner] = now.adapter
-      .map((thread) => since(last.adapter, thread))
+      .map((thread) => threadUsageSince(last.adapter, thread))
       .sort((a, b) => b.turns - a.turns);
     if (this.#partner === '') {
-      if (Math.min(own.turns, partner.turns) < TURNS_MIN) return;
-      if (now.idle - last.idle < IDLE_MIN * time) return;
+      if (Math.min(own.turns, partner.turns) < TIMESLICES_TO_PIN_MIN) return;
+      if (now.idle - last.idle < IDLE_CORE_SHARE_MIN * time) return;
       this.#partner = partner.id;
       this.#scheduler.bind(now.core, partner.id);
-    } else if (partner.id === this.#partner && own.ms + partner.ms >= SHARE_MIN * time) {
+    } else if (partner.id === this.#partner && own.ms + partner.ms >= BUSY_SHARE_MIN * time) {
       this.#nextPause = 0;
     } else {
       this.release();
       this.#pause = this.#nextPause;
-      this.#nextPause = Math.min(2 * this.#nextPause + 1, PAUSE_MAX);
+      this.#nextPause = Math.min(2 * this.#nextPause + 1, SKIPPED_PINNING_CHECKS_MAX);
     }
   }
 }
@@ -108,7 +108,7 @@ export class SameCore {
  * @param {Usage} usage
  * @returns {Usage}
  */
-function since(earlier, { id, ms, turns }) {
+function threadUsageSince(earlier, { id, ms, turns }) {
   const before = earlier.find((each) => each.id === id);
   return { id, ms: ms - (before?.ms ?? 0), turns: turns - (before?.turns ?? 0) };
 }
@@ -120,7 +120,7 @@ function since(earlier, { id, ms, turns }) {
  * @param {import('node:child_process').ChildProcess} adapter
  * @returns {Scheduler}
  */
-export function linux(simulator, thread, adapter) {
+export function linuxScheduler(simulator, thread, adapter) {
   const [own, theirs] = [`/proc/${simulator}/task`, `/proc/${adapter.pid}/task`];
   const read = (/** @type {string} */ path) => readFileSync(path, 'latin1');
   const taskset = (/** @type {string[]} */ ...words) =>

@@ -2,24 +2,24 @@
 
 import type { EngineOptions } from '../engine-loader.ts';
 import { UsageError } from '../exit.ts';
-import { isNameOfLog, STDERR_HEADING } from '../files/own-output.ts';
+import { isLogFileName, STDERR_FILE_HEADING } from '../files/own-output.ts';
 import { replaceFile } from '../files/replace.ts';
-import { targetPath } from '../files/target.ts';
+import { checkedOutputPath } from '../files/target.ts';
 
 /**
  * Empties the file of `--stderr-out` and returns its absolute path. Returns undefined without that
  * option. Errors: a `UsageError`.
  */
-export function beginStderrFile(
+export function resetStderrFile(
   { stderrOut, adapter }: EngineOptions,
   folder: string,
 ): string | undefined {
   if (stderrOut === undefined) return undefined;
   if (adapter === undefined)
     throw new UsageError('--stderr-out keeps the output of an adapter', 'name it with --adapter');
-  const path = targetPath(stderrOut, { option: '--stderr-out', folder, writes: 'log' });
+  const path = checkedOutputPath(stderrOut, { option: '--stderr-out', folder, writes: 'log' });
   // An adapter can print anything, so only the file's name or a heading can later show that
   // Whitewater wrote the file.
-  replaceFile(path, isNameOfLog(path) ? '' : STDERR_HEADING, stderrOut);
+  replaceFile(path, isLogFileName(path) ? '' : STDERR_FILE_HEADING, stderrOut);
   return path;
 }

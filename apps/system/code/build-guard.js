@@ -6,16 +6,16 @@
 import { readFileSync, rmSync } from 'node:fs';
 import { setTimeout } from 'node:timers/promises';
 
-const POLL_MS = 50;
+const BUILD_EXIT_POLL_MS = 50;
 
 const [graceMs, lock] = process.argv.slice(2);
-const group = Number(readFileSync(0, 'utf8'));
+const buildProcessGroup = Number(readFileSync(0, 'utf8'));
 
 // SIGTERM comes first, so that the build tool can delete a half-written file.
-signal('SIGTERM');
-for (let waited = 0; waited < Number(graceMs) && signal(0); waited += POLL_MS)
-  await setTimeout(POLL_MS);
-signal('SIGKILL');
+signalBuild('SIGTERM');
+for (let waited = 0; waited < Number(graceMs) && signalBuild(0); waited += BUILD_EXIT_POLL_MS)
+  await setTimeout(BUILD_EXIT_POLL_MS);
+signalBuild('SIGKILL');
 rmSync(lock, { force: true });
 
 /**
@@ -23,9 +23,9 @@ rmSync(lock, { force: true });
  *
  * @param {string | number} name
  */
-function signal(name) {
+function signalBuild(name) {
   try {
-    return group !== 0 && process.kill(group, name);
+    return buildProcessGroup !== 0 && process.kill(buildProcessGroup, name);
   } catch {
     return false;
   }

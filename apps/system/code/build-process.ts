@@ -8,23 +8,23 @@ import { isAbsolute } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { stripVTControlCharacters } from 'node:util';
 import { printable } from '../../../sim/view/index.ts';
-import { GRACE_MS } from '../adapter/grace.ts';
-import type { Host } from '../host.ts';
+import { CHILD_EXIT_GRACE_MS } from '../adapter/grace.ts';
+import type { CommandHost } from '../host.ts';
 
 /** Milliseconds after which a terminal shows a slow build's command, and then its output. */
-const SLOW_MS = { named: 1_000, shown: 10_000 };
+const SLOW_BUILD_DELAYS_MS = { named: 1_000, shown: 10_000 };
 /** A build's output is buffered up to this many characters, and printed from then on. */
-const HELD_OUTPUT_MAX = 2 ** 24;
+const BUFFERED_OUTPUT_CHARS_MAX = 2 ** 24;
 /**
  * Milliseconds to wait for more output after the build has exited. A daemon that the build has
  * started may keep the pipes open.
  */
-const LAST_OUTPUT_MS = 200;
+const LAST_OUTPUT_WAIT_MS = 200;
 
 const isWindows = process.platform === 'win32';
 
-export interface BuildHost extends Pick<Host, 'folder' | 'interrupted' | 'startedMs'> {
-  readonly err: Pick<Host['err'], 'write'> & { readonly terminal?: boolean };
+export interface BuildHost extends Pick<CommandHost, 'folder' | 'interrupted' | 'startedMs'> {
+  readonly err: Pick<CommandHost['err'], 'write'> & { readonly terminal?: boolean };
   /** Called with each warning, which otherwise goes to `err`. */
   readonly onWarning?: (line: string) => void;
 }
@@ -67,9 +67,9 @@ export async function runBuild(
   { folder, err, interrupted }: BuildHost,
 ): Promise<BuildOutcome> {
   const [program, ...words] = [...order.words, ...order.listFlags];
-  const output = new HeldOutput(order, err);
+  const output = new BufferedBuildOutput(order, err);
   if (order.hasWork) output.announce();
-  const guard = startGuard(order.lock);
+  const guard = startBuildGuard(order.lock);
   // Give the build its own process group, except on Windows, which has no process groups.
   const options = { cwd: folder, detached: !isWindows };
   const child = spawnForPlatform()(program, words, {
@@ -83,24 +83,26 @@ export async function runBuild(
   if (order.listFlags.length > 0) child.stdout.on('data', (text: string) => (listing += text));
   const timers = err.terminal
     ? [
-        setTimeout(() => output.announce(), SLOW_MS.named),
-        setTimeout(() => output.release(), SLOW_MS.shown),
+        setTimeout(() => output.announce(), SLOW_BUILD_DELAYS_MS.named),
+        setTimeout(() => output.release(), SLOW_BUILD_DELAYS_MS.shown),
       ]
     : [];
   const kill = (): void => {
-    signalAll(child, 'SIGKILL');
+    signalProcessGroup(child, 'SIGKILL');
     guard.kill('SIGKILL');
   };
   // SIGTERM comes first, so that the build tool can delete a half-written file.
   const stop = (): void => {
-    signalAll(child, 'SIGTERM');
-    timers.push(setTimeout(kill, GRACE_MS));
+    signalProcessGroup(child, 'SIGTERM');
+    timers.push(setTimeout(kill, CHILD_EXIT_GRACE_MS));
   };
   interrupted.addEventListener('abort', stop, { once: true });
   process.once('exit', kill);
   const error = await new Promise<NodeJS.ErrnoException | undefined>((resolve) => {
     child.once('error', resolve).once('close', () => resolve(undefined));
-    child.once('exit', () => timers.push(setTimeout(() => resolve(undefined), LAST_OUTPUT_MS)));
+    child.once('exit', () =>
+      timers.push(setTimeout(() => resolve(undefined), LAST_OUTPUT_WAIT_MS)),
+    );
   });
   if (interrupted.aborted) kill();
   guard.kill('SIGKILL');
@@ -114,7 +116,7 @@ export async function runBuild(
     if (order.isPreliminary !== true) output.showNotes();
     return { listed };
   }
-  const how = howItEnded(program, child, error);
+  const how = describeBuildExit(program, child, error);
   const failure = { how, hasStarted: error === undefined, showOutput: () => output.release() };
   return { failure, listed };
 }
@@ -123,9 +125,9 @@ export async function runBuild(
  * Starts build-guard.js, which ends the build if this process is killed. It is detached, so that
  * Ctrl-C does not reach it.
  */
-function startGuard(lock: string): ChildProcess {
+function startBuildGuard(lock: string): ChildProcess {
   const file = fileURLToPath(new URL('./build-guard.js', import.meta.url));
-  const guard = spawn(process.execPath, [file, String(GRACE_MS), lock], {
+  const guard = spawn(process.execPath, [file, String(CHILD_EXIT_GRACE_MS), lock], {
     stdio: ['pipe', 'ignore', 'ignore'],
     detached: true,
     windowsHide: true,
@@ -137,14 +139,18 @@ function startGuard(lock: string): ChildProcess {
   return guard;
 }
 
-function howItEnded(program: string, child: ChildProcess, error?: NodeJS.ErrnoException): string {
+function describeBuildExit(
+  program: string,
+  child: ChildProcess,
+  error?: NodeJS.ErrnoException,
+): string {
   if (error?.code === 'ENOENT') return `there is no program ${program}`;
   if (error !== undefined) return `${program} cannot be started: ${error.code ?? error.message}`;
   if (child.signalCode !== null) return `${program} was ended by ${child.signalCode}`;
   return `${program} exited with status ${child.exitCode ?? '?'}`;
 }
 
-function signalAll({ pid }: ChildProcess, signal: NodeJS.Signals): void {
+function signalProcessGroup({ pid }: ChildProcess, signal: NodeJS.Signals): void {
   try {
     if (pid !== undefined) process.kill(isWindows ? pid : -pid, signal);
   } catch {
@@ -158,7 +164,7 @@ function spawnForPlatform(): typeof spawn {
 }
 
 /** Holds back a build's output until `release`, and from then on forwards whole lines. */
-class HeldOutput {
+class BufferedBuildOutput {
   private readonly order: BuildRequest;
   private readonly err: BuildHost['err'];
   private text = '';
@@ -178,7 +184,7 @@ class HeldOutput {
 
   add(text: string): void {
     this.text += text;
-    if (this.isReleased || this.text.length > HELD_OUTPUT_MAX) this.release();
+    if (this.isReleased || this.text.length > BUFFERED_OUTPUT_CHARS_MAX) this.release();
   }
 
   /** Prints the Go kit's notes: that its Go version is untested, or differs from the user's. */
@@ -190,7 +196,7 @@ class HeldOutput {
   release(): void {
     this.announce();
     this.isReleased = true;
-    const isEndless = this.text.length > HELD_OUTPUT_MAX;
+    const isEndless = this.text.length > BUFFERED_OUTPUT_CHARS_MAX;
     const end = this.text.lastIndexOf('\n') + 1 || (isEndless ? this.text.length : 0);
     const lines = stripVTControlCharacters(this.text.slice(0, end)).trimEnd();
     this.text = this.text.slice(end);

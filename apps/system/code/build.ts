@@ -4,116 +4,120 @@
 import { dirname, resolve } from 'node:path';
 import { printable, type Project } from '../../../sim/view/index.ts';
 import { dropStaleBytecode } from '../adapter/bytecode.ts';
-import { wordsOf } from '../adapter/command.ts';
+import { splitCommandIntoWords } from '../adapter/command.ts';
 import { UsageError } from '../exit.ts';
-import { shownPath } from '../files/port.ts';
-import { mistakeAt } from '../project-file.ts';
+import { displayPathOf } from '../files/port.ts';
+import { projectFileError } from '../project-file.ts';
 import { type BuildFailure, type BuildHost, runBuild } from './build-process.ts';
-import { BuildRecord, type LastBuild } from './build-record.ts';
+import { BuildRecordStore, type LastBuildInfo } from './build-record.ts';
 import {
-  type Change,
-  changesBetween,
+  type SourceFileChange,
+  fileChangesBetween,
   checksumOfData,
-  type Checksums,
-  checksumsOf,
-  stampsOf,
-  statsOf,
+  type FileChecksums,
+  contentChecksumsOf,
+  metadataStampsOf,
+  tryStat,
 } from './checksums.ts';
 import { sourcePathsOf } from './code.ts';
 import {
-  dateByArrival,
-  hasArrivedSince,
+  setDatesToCtime,
+  hasChangedSinceBuild,
   sourcesWithMisleadingDates,
-  touch,
-  whileTouched,
+  touchFiles,
+  whileFilesAreTouched,
 } from './dates.ts';
-import { type Footprint, stateOfInputs, stateOfOutputs } from './footprint.ts';
-import { leftoversOf } from './leftovers.ts';
-import { mavenFootprint } from './maven-footprint.ts';
-import { checkSources, sourceFiles } from './sources.ts';
-import { tscFootprint } from './tsc-footprint.ts';
-import { unbuiltPackages } from './unbuilt-packages.ts';
+import { type BuildFileSet, checksumOfBuildInputs, checksumOfBuildOutputs } from './footprint.ts';
+import { findOrphanedBuildOutputs } from './leftovers.ts';
+import { mavenBuildFileSet } from './maven-footprint.ts';
+import { checkSourcePatterns, sourceFiles } from './sources.ts';
+import { tscBuildFileSet } from './tsc-footprint.ts';
+import { unbuiltPackageWarnings } from './unbuilt-packages.ts';
 
 /** How many builds in a row are tried if the sources keep changing during the build. */
-const BUILDS_MAX = 3;
+const BUILD_ATTEMPTS_MAX = 3;
 /**
  * These build tools never compare the date of a generated source with the date of its input, so a
  * source can safely get a new date before they run.
  */
-const SAFE_TO_TOUCH = ['go', 'cargo', 'tsc'];
-const SCRIPT_HINT = 'put the commands into a script or a Makefile, and name that';
+const TOOLS_SAFE_FOR_TOUCHED_SOURCES = ['go', 'cargo', 'tsc'];
+const USE_BUILD_SCRIPT_HINT = 'put the commands into a script or a Makefile, and name that';
 
 /**
  * Brings the adapter up to date. Returns the checksums of its sources, including those of its
  * libraries. Errors: a `UsageError`, after which the adapter must not be started.
  */
-export async function buildProject(project: Project, host: BuildHost): Promise<Checksums> {
+export async function buildProject(project: Project, host: BuildHost): Promise<FileChecksums> {
   const { build, sources } = project;
   const { folder } = host;
-  withErrorAtLine(project.line, () => wordsOf(project.adapter));
-  if (sources !== undefined) checkSources(sources, folder);
-  const built = await (build && new Builder(project, build, host).update());
-  const files = built ?? sourcesOf(project, folder);
-  for (const text of unbuiltPackages(folder)) warn(host, text);
+  withProjectFileLineInErrors(project.line, () => splitCommandIntoWords(project.adapter));
+  if (sources !== undefined) checkSourcePatterns(sources, folder);
+  const built = await (build && new AdapterBuilder(project, build, host).update());
+  const files = built ?? sourceChecksumsOf(project, folder);
+  for (const text of unbuiltPackageWarnings(folder)) printBuildWarning(host, text);
   const modules = Object.keys(files).filter((file) => file.endsWith('.py'));
   for (const one of new Set(modules.map(dirname))) dropStaleBytecode(resolve(folder, one));
   return files;
 }
 
-export function sourcesOf(project: Project, folder: string): Checksums {
-  return checksumsOf(sourcePathsOf(project, folder), folder);
+export function sourceChecksumsOf(project: Project, folder: string): FileChecksums {
+  return contentChecksumsOf(sourcePathsOf(project, folder), folder);
 }
 
 /**
  * The state of the source files at one time: checksums of their contents (`files`), and their
  * sizes, dates and inodes (`stamps`).
  */
-interface Sources {
-  readonly files: Checksums;
-  readonly stamps: Checksums;
+interface SourcesSnapshot {
+  readonly files: FileChecksums;
+  readonly stamps: FileChecksums;
 }
 
 /** One run of the build tool. */
 interface BuildAttempt {
   readonly failure: BuildFailure | undefined;
-  readonly record: LastBuild;
-  readonly after: Sources;
+  readonly record: LastBuildInfo;
+  readonly after: SourcesSnapshot;
   /** A checksum of all of the build's inputs, which only tsc and Maven builds can list. */
   readonly inputs: string | undefined;
   /** The inputs that changed during the build. */
-  readonly changes: readonly Change[];
+  readonly changes: readonly SourceFileChange[];
   /** The sources that were written during the build, but have the same content as before. */
   readonly rewritten: readonly string[];
 }
 
-class Builder {
+class AdapterBuilder {
   private readonly project: Project;
   private readonly build: NonNullable<Project['build']>;
   private readonly words: readonly string[];
   private readonly host: BuildHost;
-  private readonly record: BuildRecord;
+  private readonly record: BuildRecordStore;
   private readonly startedMs: number;
 
   constructor(project: Project, build: NonNullable<Project['build']>, host: BuildHost) {
     this.project = project;
     this.build = build;
-    this.words = withErrorAtLine(build.line, () => wordsOf(build.value, 'a build'), SCRIPT_HINT);
+    this.words = withProjectFileLineInErrors(
+      build.line,
+      () => splitCommandIntoWords(build.value, 'a build'),
+      USE_BUILD_SCRIPT_HINT,
+    );
     if ((this.words.at(0) ?? '') === '')
-      throw mistakeAt(build.line, '"build" names no program', 'correct or delete that line');
+      throw projectFileError(build.line, '"build" names no program', 'correct or delete that line');
     this.host = host;
-    this.record = new BuildRecord(host.folder);
+    this.record = new BuildRecordStore(host.folder);
     this.startedMs = host.startedMs ?? Date.now();
   }
 
-  async update(): Promise<Checksums> {
+  async update(): Promise<FileChecksums> {
     const { folder, err, interrupted } = this.host;
     const onWait = (): void => err.write('waiting for the build of another command\n');
-    const work = async (): Promise<Checksums> =>
+    const work = async (): Promise<FileChecksums> =>
       this.sourcesIfUpToDate() ?? this.buildUntilStable();
     const files = this.sourcesIfUpToDate() ?? (await this.record.locked(work, interrupted, onWait));
     for (const { source, product } of this.record.read()?.leftovers ?? []) {
-      if (statsOf(resolve(folder, product)) !== undefined)
-        warn(
+      if (tryStat(resolve(folder, product)) !== undefined)
+        printBuildWarning(
           this.host,
           `${source} was removed, but ${product} is still there; delete it if it was built from that source`,
         );
@@ -124,7 +128,7 @@ class Builder {
   /**
    * Returns the sources' checksums if the last build is certainly up to date, or else undefined.
    */
-  private sourcesIfUpToDate(): Checksums | undefined {
+  private sourcesIfUpToDate(): FileChecksums | undefined {
     const last = this.record.read();
     if (last?.succeeded !== checksumOfData(this.words)) return undefined;
     // Reuse a build that began after this command did. Shards, and the test files of vitest, start
@@ -132,18 +136,19 @@ class Builder {
     const isShared = this.startedMs < last.beganMs && last.beganMs <= Date.now();
     if (!isShared && !this.isFootprintUnchanged(last)) return undefined;
     const { files, stamps } = this.sources();
-    return changesBetween(last.stamps, stamps).length === 0 ? files : undefined;
+    return fileChangesBetween(last.stamps, stamps).length === 0 ? files : undefined;
   }
 
-  private isFootprintUnchanged({ inputs, outputs, listed }: LastBuild): boolean {
+  private isFootprintUnchanged({ inputs, outputs, listed }: LastBuildInfo): boolean {
     if (inputs === undefined) return false;
     const footprint = this.footprint();
     return (
-      inputs === stateOfInputs(footprint?.inputs(listed)) && outputs === stateOfOutputs(footprint)
+      inputs === checksumOfBuildInputs(footprint?.inputs(listed)) &&
+      outputs === checksumOfBuildOutputs(footprint)
     );
   }
 
-  private async buildUntilStable(): Promise<Checksums> {
+  private async buildUntilStable(): Promise<FileChecksums> {
     // A source that the user changed and changed back looks like a generated source. Only a
     // generated source is rewritten in two builds in a row.
     let generated = this.record.read()?.generated ?? [];
@@ -152,7 +157,7 @@ class Builder {
       const { changes, rewritten, failure } = attempt;
       const saved = rewritten.filter((file) => !generated.includes(file));
       const change = [...changes, ...saved.map((file) => ({ file, how: 'was written' }))].at(0);
-      if (change !== undefined && count < BUILDS_MAX) {
+      if (change !== undefined && count < BUILD_ATTEMPTS_MAX) {
         this.host.err.write(`${printable(change.file)} ${change.how} during the build\n`);
         generated = [...rewritten, ...changes.map(({ file }) => file)];
         continue;
@@ -161,9 +166,9 @@ class Builder {
       if (failure !== undefined) throw this.explain(failure);
       if (change === undefined) this.keep(attempt);
       else
-        warn(
+        printBuildWarning(
           this.host,
-          `${change.file} ${change.how} during the last of ${BUILDS_MAX} builds, so the adapter may have older code`,
+          `${change.file} ${change.how} during the last of ${BUILD_ATTEMPTS_MAX} builds, so the adapter may have older code`,
         );
       return attempt.after.files;
     }
@@ -192,25 +197,30 @@ class Builder {
       },
       host,
     );
-    const leftovers = leftoversOf(begun.removed, Object.keys(before.files), host.folder, writtenMs);
+    const leftovers = findOrphanedBuildOutputs(
+      begun.removed,
+      Object.keys(before.files),
+      host.folder,
+      writtenMs,
+    );
     const record = {
       ...begun,
       listed,
       leftovers,
       endedMs: Date.now(),
-      outputs: stateOfOutputs(footprint),
+      outputs: checksumOfBuildOutputs(footprint),
     };
     this.record.write(record);
     this.throwIfInterrupted();
     const [after, read] = [this.sources(), footprint?.inputs(listed)];
-    const inputs = stateOfInputs(read);
+    const inputs = checksumOfBuildInputs(read);
     const others = (read?.files ?? [])
-      .filter((path) => (statsOf(path)?.ctimeMs ?? 0) > writtenMs)
-      .map((path) => ({ file: shownPath(path, host.folder), how: 'has changed' as const }));
-    const rewritten = changesBetween(before.stamps, after.stamps).flatMap(({ file }) =>
+      .filter((path) => (tryStat(path)?.ctimeMs ?? 0) > writtenMs)
+      .map((path) => ({ file: displayPathOf(path, host.folder), how: 'has changed' as const }));
+    const rewritten = fileChangesBetween(before.stamps, after.stamps).flatMap(({ file }) =>
       before.files[file] === after.files[file] ? file : [],
     );
-    const changes = [...changesBetween(before.files, after.files), ...others];
+    const changes = [...fileChangesBetween(before.files, after.files), ...others];
     return { failure, record, after, inputs, changes, rewritten };
   }
 
@@ -219,31 +229,32 @@ class Builder {
    * changes to the sources.
    */
   private async revealEdits(
-    last: LastBuild | undefined,
-    footprint: Footprint | undefined,
+    last: LastBuildInfo | undefined,
+    footprint: BuildFileSet | undefined,
     isFirst: boolean,
-  ): Promise<{ edits: Change[]; isAnnounced: boolean }> {
+  ): Promise<{ edits: SourceFileChange[]; isAnnounced: boolean }> {
     const { folder } = this.host;
     const stamps = this.stamps();
-    const edits = changesBetween(last?.stamps ?? stamps, stamps);
-    if (last?.outputs !== stateOfOutputs(footprint)) footprint?.distrustOutputs?.();
+    const edits = fileChangesBetween(last?.stamps ?? stamps, stamps);
+    if (last?.outputs !== checksumOfBuildOutputs(footprint)) footprint?.distrustOutputs?.();
     // `go build` compares the contents of files, so their dates need no correction.
     if (this.words[0] === 'go' && this.words[1] === 'build') return { edits, isAnnounced: false };
     const files = sourcesWithMisleadingDates(stamps, last, folder);
     const haveArrived =
       edits.every(({ how }) => how !== 'was removed') &&
-      files.every((file) => hasArrivedSince(last, resolve(folder, file)));
-    const mayGenerate = footprint === undefined && !SAFE_TO_TOUCH.includes(this.words[0]);
+      files.every((file) => hasChangedSinceBuild(last, resolve(folder, file)));
+    const mayGenerate =
+      footprint === undefined && !TOOLS_SAFE_FOR_TOUCHED_SOURCES.includes(this.words[0]);
     const generatesFirst = isFirst && mayGenerate && !haveArrived;
     if (generatesFirst) await this.generateSources(files, last);
     // Find the sources that were saved during the preliminary build, which need a new date too.
-    const written = generatesFirst ? changesBetween(stamps, this.stamps()) : [];
+    const written = generatesFirst ? fileChangesBetween(stamps, this.stamps()) : [];
     const refused = haveArrived
-      ? dateByArrival(files, folder)
-      : touch([...new Set([...files, ...written.map(({ file }) => file)])], folder);
+      ? setDatesToCtime(files, folder)
+      : touchFiles([...new Set([...files, ...written.map(({ file }) => file)])], folder);
     const hidden = edits.find(({ file }) => refused.includes(file));
     if (hidden !== undefined)
-      warn(
+      printBuildWarning(
         this.host,
         `${hidden.file} has changed, but its old date cannot be corrected; if the build goes by dates, delete its output`,
       );
@@ -257,7 +268,7 @@ class Builder {
    */
   private async generateSources(
     files: readonly string[],
-    last: LastBuild | undefined,
+    last: LastBuildInfo | undefined,
   ): Promise<void> {
     // Keep the sources' old metadata in the build record, so that the next command gives new dates
     // to the same files if this command ends early.
@@ -281,19 +292,20 @@ class Builder {
     // The build may have failed on an outdated compiled file, so retry with new dates on the
     // sources.
     const failure =
-      (await whileTouched(files, this.host.folder, () => build(true))) ?? (await build(true));
+      (await whileFilesAreTouched(files, this.host.folder, () => build(true))) ??
+      (await build(true));
     if (failure !== undefined) throw this.explain(failure);
   }
 
-  private stamps(): Checksums {
+  private stamps(): FileChecksums {
     const { folder } = this.host;
-    return stampsOf(sourcePathsOf(this.project, folder), folder);
+    return metadataStampsOf(sourcePathsOf(this.project, folder), folder);
   }
 
   private keep({ record, after, inputs, rewritten }: BuildAttempt): void {
     const fresh = rewritten.find((file) => !record.generated.includes(file));
     if (fresh !== undefined)
-      warn(
+      printBuildWarning(
         this.host,
         `${fresh} was written during two builds in a row, so it counts as generated; if you edited it, save it again`,
       );
@@ -307,15 +319,15 @@ class Builder {
     });
   }
 
-  private sources(): Sources {
+  private sources(): SourcesSnapshot {
     const { folder } = this.host;
     const paths = sourcePathsOf(this.project, folder);
-    return { files: checksumsOf(paths, folder), stamps: stampsOf(paths, folder) };
+    return { files: contentChecksumsOf(paths, folder), stamps: metadataStampsOf(paths, folder) };
   }
 
-  private footprint(): Footprint | undefined {
+  private footprint(): BuildFileSet | undefined {
     const { words, host } = this;
-    return tscFootprint(words, host.folder) ?? mavenFootprint(words, host.folder);
+    return tscBuildFileSet(words, host.folder) ?? mavenBuildFileSet(words, host.folder);
   }
 
   private throwIfInterrupted(): void {
@@ -327,37 +339,45 @@ class Builder {
     const hint = hasStarted
       ? `correct what it reports; to build by hand, type ${this.build.value}`
       : 'install it, or correct the command in that line';
-    return mistakeAt(this.build.line, `the build failed, so nothing was tested: ${how}`, hint);
+    return projectFileError(
+      this.build.line,
+      `the build failed, so nothing was tested: ${how}`,
+      hint,
+    );
   }
 
   /**
    * Throws if a file listed in `sources` has changed during the build. Other changes are allowed,
    * because a build may well write into a library's folder.
    */
-  private throwIfSourcesChanged(changes: readonly Change[]): void {
+  private throwIfSourcesChanged(changes: readonly SourceFileChange[]): void {
     const { sources } = this.project;
     if (sources === undefined || changes.length === 0) return;
     const listed = sourceFiles(sources, this.host.folder);
     const file = changes.find((change) => listed.includes(change.file))?.file;
     if (file === undefined) return;
-    throw mistakeAt(
+    throw projectFileError(
       sources[0].line,
-      `the sources changed during each of ${BUILDS_MAX} builds, so nothing was tested`,
+      `the sources changed during each of ${BUILD_ATTEMPTS_MAX} builds, so nothing was tested`,
       `if the build writes ${file}, add ${JSON.stringify(`!${file}`)} to "sources"; otherwise try again`,
     );
   }
 }
 
-function warn(host: BuildHost, text: string): void {
+function printBuildWarning(host: BuildHost, text: string): void {
   const { err, onWarning = (line) => err.write(`${line}\n`) } = host;
   onWarning(`warning: ${printable(text)}`);
 }
 
-function withErrorAtLine<Result>(line: number, read: () => Result, hint?: string): Result {
+function withProjectFileLineInErrors<Result>(
+  line: number,
+  read: () => Result,
+  hint?: string,
+): Result {
   try {
     return read();
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
-    throw mistakeAt(line, error.message, ...(hint === undefined ? error.hint : [hint]));
+    throw projectFileError(line, error.message, ...(hint === undefined ? error.hint : [hint]));
   }
 }

@@ -5,15 +5,15 @@ import { closeSync, openSync, readSync, type Stats, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 
 /** Maps each file's path, as messages show it, to a string that changes when the file does. */
-export type Checksums = Readonly<Record<string, string>>;
+export type FileChecksums = Readonly<Record<string, string>>;
 
-export interface Change {
+export interface SourceFileChange {
   readonly file: string;
   readonly how: 'has changed' | 'was added' | 'was removed';
 }
 
 /** Two writes within this many milliseconds can get the same timestamp from a file system. */
-const CLOCK_STEP_MS = 2_000;
+const TIMESTAMP_RESOLUTION_MS = 2_000;
 
 /**
  * A cache of checksums by path. One command needs them several times, and a library can have
@@ -22,12 +22,12 @@ const CLOCK_STEP_MS = 2_000;
 const checksumCache = new Map<string, { readonly stamp: string; readonly checksum: string }>();
 
 /** Checksums of the files' contents. Omits paths that are missing or are not regular files. */
-export function checksumsOf(files: readonly string[], folder: string): Checksums {
-  return eachFile(files, folder, (path, stats) => {
-    const [stamp, known] = [fullStampOf(stats), checksumCache.get(path)];
+export function contentChecksumsOf(files: readonly string[], folder: string): FileChecksums {
+  return mapRegularFiles(files, folder, (path, stats) => {
+    const [stamp, known] = [metadataStampWithCtimeOf(stats), checksumCache.get(path)];
     if (known?.stamp === stamp) return known.checksum;
-    const isSettled = Date.now() - stats.ctimeMs > CLOCK_STEP_MS;
-    const checksum = contentOf(path, stats);
+    const isSettled = Date.now() - stats.ctimeMs > TIMESTAMP_RESOLUTION_MS;
+    const checksum = checksumOfFile(path, stats);
     if (isSettled) checksumCache.set(path, { stamp, checksum });
     return checksum;
   });
@@ -37,12 +37,15 @@ export function checksumsOf(files: readonly string[], folder: string): Checksums
  * Each file's size, dates and inode as one string, by path. Unlike a checksum of the content, the
  * string also changes if the file is saved unchanged, whatever date it is given.
  */
-export function stampsOf(files: readonly string[], folder: string): Checksums {
-  return eachFile(files, folder, (_path, stats) => fullStampOf(stats));
+export function metadataStampsOf(files: readonly string[], folder: string): FileChecksums {
+  return mapRegularFiles(files, folder, (_path, stats) => metadataStampWithCtimeOf(stats));
 }
 
 /** The files that were added, changed or removed, sorted by path. */
-export function changesBetween(before: Checksums, after: Checksums): Change[] {
+export function fileChangesBetween(
+  before: FileChecksums,
+  after: FileChecksums,
+): SourceFileChange[] {
   const files = [...new Set([...Object.keys(before), ...Object.keys(after)])].sort();
   return files
     .filter((file) => before[file] !== after[file])
@@ -53,7 +56,7 @@ export function changesBetween(before: Checksums, after: Checksums): Change[] {
 }
 
 /** Formats changed files as `src/raft.ts has changed (and 2 more)`. Undefined without changes. */
-export function changesText(changes: readonly Change[]): string | undefined {
+export function formatFileChanges(changes: readonly SourceFileChange[]): string | undefined {
   const first = changes.at(0);
   const more = changes.length > 1 ? ` (and ${changes.length - 1} more)` : '';
   return first && `${first.file} ${first.how}${more}`;
@@ -64,7 +67,7 @@ export function checksumOfData(data: unknown): string {
 }
 
 /** Like `statSync`, but returns undefined on any error. */
-export function statsOf(path: string): Stats | undefined {
+export function tryStat(path: string): Stats | undefined {
   try {
     return statSync(path, { throwIfNoEntry: false });
   } catch {
@@ -72,30 +75,30 @@ export function statsOf(path: string): Stats | undefined {
   }
 }
 
-function eachFile(
+function mapRegularFiles(
   files: readonly string[],
   folder: string,
   describe: (path: string, stats: Stats) => string,
-): Checksums {
+): FileChecksums {
   return Object.fromEntries(
     files.toSorted().flatMap((file) => {
       const path = resolve(folder, file);
-      const stats = statsOf(path);
+      const stats = tryStat(path);
       return stats?.isFile() === true ? [[file, describe(path, stats)]] : [];
     }),
   );
 }
 
-function stampOf({ size, mtimeMs, ino }: Stats): string {
+function metadataStampOf({ size, mtimeMs, ino }: Stats): string {
   return `${size} ${mtimeMs} ${ino}`;
 }
 
 /** A file's metadata as a string, including its ctime, which no program can set back. */
-function fullStampOf(stats: Stats): string {
-  return `${stampOf(stats)} ${stats.ctimeMs}`;
+function metadataStampWithCtimeOf(stats: Stats): string {
+  return `${metadataStampOf(stats)} ${stats.ctimeMs}`;
 }
 
-function contentOf(path: string, stats: Stats): string {
+function checksumOfFile(path: string, stats: Stats): string {
   const hash = createHash('sha256');
   const piece = Buffer.allocUnsafe(Math.min(stats.size + 1, 2 ** 20));
   let descriptor: number | undefined;
@@ -106,7 +109,7 @@ function contentOf(path: string, stats: Stats): string {
     return hash.digest('hex').slice(0, 16);
   } catch {
     // Fall back on the file's metadata, because a program may be executable without being readable.
-    return stampOf(stats);
+    return metadataStampOf(stats);
   } finally {
     if (descriptor !== undefined) closeSync(descriptor);
   }

@@ -2,62 +2,68 @@
 
 import { join, posix } from 'node:path';
 import type { Project, TestTargetOptions } from '../../../sim/view/index.ts';
-import { wordsOf } from '../adapter/command.ts';
-import { PROJECT_FILE } from '../project-file.ts';
+import { splitCommandIntoWords } from '../adapter/command.ts';
+import { PROJECT_FILE_NAME } from '../project-file.ts';
 import {
-  changesBetween,
-  changesText,
+  fileChangesBetween,
+  formatFileChanges,
   checksumOfData,
-  type Checksums,
-  checksumsOf,
+  type FileChecksums,
+  contentChecksumsOf,
 } from './checksums.ts';
-import { type Libraries, librariesOf } from './libraries.ts';
-import { namedFiles } from './named-files.ts';
+import { type ExternalLibraries, findExternalLibraries } from './libraries.ts';
+import { filesNamedInCommand } from './named-files.ts';
 import { sourceFiles } from './sources.ts';
 
 /**
  * Checksums that identify the code under test. They are saved in files, which are not trusted, so
  * no command is stored, and the paths are only compared and shown.
  */
-export interface Code {
+export interface TestedCodeIdentity {
   /** A checksum of the commands that build and start the adapter. */
   readonly commands: string;
-  readonly files: Checksums;
+  readonly files: FileChecksums;
   /**
    * The files of libraries outside the project's folder. Absent if there are none, and in data
    * saved before Whitewater 1.0.0.
    */
-  readonly libraries?: Checksums | undefined;
+  readonly libraries?: FileChecksums | undefined;
 }
 
 /** The paths of the project's `sources` and of its libraries' files, relative to `folder`. */
 export function sourcePathsOf(project: Project, folder: string): string[] {
   const sources = sourceFiles(project.sources ?? [], folder);
-  return [...new Set([...sources, ...librariesOf(project, sources, folder).files])];
+  return [...new Set([...sources, ...findExternalLibraries(project, sources, folder).files])];
 }
 
-export function librariesIn({ project }: TestTargetOptions, folder: string): Libraries {
+export function librariesOfTestedRaft(
+  { project }: TestTargetOptions,
+  folder: string,
+): ExternalLibraries {
   if (project === undefined) return { roots: [], files: [], unplaced: [] };
-  return librariesOf(project, sourceFiles(project.sources ?? [], folder), folder);
+  return findExternalLibraries(project, sourceFiles(project.sources ?? [], folder), folder);
 }
 
 /**
  * The project's sources, or else the files that the adapter's command names. The built-in Raft has
  * none, except the file of a planted bug.
  */
-function codeFiles({ adapter, project, bug }: TestTargetOptions, folder: string): string[] {
+function testedCodeFiles({ adapter, project, bug }: TestTargetOptions, folder: string): string[] {
   if (project?.sources !== undefined) return sourceFiles(project.sources, folder);
-  if (adapter !== undefined) return namedFiles(adapter, folder);
+  if (adapter !== undefined) return filesNamedInCommand(adapter, folder);
   return bug === undefined ? [] : [join(bug, 'bug.json')];
 }
 
-export function codeOf(tested: TestTargetOptions, folder: string): Code {
+export function testedCodeIdentityOf(
+  tested: TestTargetOptions,
+  folder: string,
+): TestedCodeIdentity {
   const { adapter, project } = tested;
-  const { files } = librariesIn(tested, folder);
+  const { files } = librariesOfTestedRaft(tested, folder);
   return {
-    commands: checksumOfData([adapter && wordsOf(adapter), project?.build?.value]),
-    files: checksumsOf(codeFiles(tested, folder), folder),
-    ...(files.length > 0 && { libraries: checksumsOf(files, folder) }),
+    commands: checksumOfData([adapter && splitCommandIntoWords(adapter), project?.build?.value]),
+    files: contentChecksumsOf(testedCodeFiles(tested, folder), folder),
+    ...(files.length > 0 && { libraries: contentChecksumsOf(files, folder) }),
   };
 }
 
@@ -65,12 +71,15 @@ export function codeOf(tested: TestTargetOptions, folder: string): Code {
  * Describes how the code under test has changed, such as `src/raft.ts has changed`. Undefined for
  * the same code.
  */
-export function differenceOf(before: Code, after: Code): string | undefined {
+export function describeCodeChange(
+  before: TestedCodeIdentity,
+  after: TestedCodeIdentity,
+): string | undefined {
   if (before.commands !== after.commands)
     return 'the command that builds or starts the adapter has changed';
   const libraries = before.libraries && after.libraries;
-  return changesText(
-    changesBetween({ ...before.files, ...before.libraries }, { ...after.files, ...libraries }),
+  return formatFileChanges(
+    fileChangesBetween({ ...before.files, ...before.libraries }, { ...after.files, ...libraries }),
   );
 }
 
@@ -78,7 +87,7 @@ export function differenceOf(before: Code, after: Code): string | undefined {
  * One checksum for all files of the libraries. It ignores their folders, because a library may be
  * elsewhere on another machine.
  */
-export function checksumOfLibraries(libraries: Checksums): string {
+export function checksumOfLibraries(libraries: FileChecksums): string {
   const named = Object.entries(libraries).map(([file, sum]) => `${posix.basename(file)} ${sum}`);
   return checksumOfData(named.sort());
 }
@@ -95,9 +104,9 @@ export function untrackedLibraryNote(
   const { adapter, project } = tested;
   if (adapter === undefined) return undefined;
   const sources = sourceFiles(project?.sources ?? [], folder);
-  const { roots, unplaced } = librariesOf(project, sources, folder);
+  const { roots, unplaced } = findExternalLibraries(project, sources, folder);
   const [first, ...others] = [...(project === undefined ? roots.slice(0, 1) : []), ...unplaced];
   if (first === undefined) return undefined;
   const more = others.length > 0 ? ` (and ${others.length} more)` : '';
-  return `note: ${subject} cannot notice a change in ${first}${more}, unless "sources" in ${PROJECT_FILE} lists its files`;
+  return `note: ${subject} cannot notice a change in ${first}${more}, unless "sources" in ${PROJECT_FILE_NAME} lists its files`;
 }

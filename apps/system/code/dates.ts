@@ -3,17 +3,17 @@
 
 import { utimesSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { changesBetween, type Checksums, statsOf } from './checksums.ts';
+import { fileChangesBetween, type FileChecksums, tryStat } from './checksums.ts';
 
 /** The step between the dates of two touched files. Node sets file times in whole microseconds. */
-const STEP_SECONDS = 2e-6;
+const FILE_TIME_STEP_SECONDS = 2e-6;
 
 export interface LastBuildDates {
   /**
    * The size, dates and inode of each source file when the last build began, as one string per
    * file.
    */
-  readonly stamps: Checksums;
+  readonly stamps: FileChecksums;
   /** When the last build ended. Absent if the command was killed. */
   readonly endedMs?: number | undefined;
 }
@@ -23,11 +23,11 @@ export interface LastBuildDates {
  * since the last build. `stamps` has the current metadata of all source files.
  */
 export function sourcesWithMisleadingDates(
-  stamps: Checksums,
+  stamps: FileChecksums,
   last: LastBuildDates | undefined,
   folder: string,
 ): string[] {
-  const changes = last && changesBetween(last.stamps, stamps);
+  const changes = last && fileChangesBetween(last.stamps, stamps);
   // Return all sources if the last build is unknown, since any may have changed, or if a source was
   // removed, since no file's date shows a removal.
   if (changes === undefined || changes.some(({ how }) => how === 'was removed'))
@@ -35,15 +35,15 @@ export function sourcesWithMisleadingDates(
   return changes
     .map(({ file }) => file)
     .filter((file) => {
-      const { mtimeMs = 0, ctimeMs = 0 } = statsOf(resolve(folder, file)) ?? {};
+      const { mtimeMs = 0, ctimeMs = 0 } = tryStat(resolve(folder, file)) ?? {};
       // The file was saved during the last build, or was moved or copied here with its old date.
       return mtimeMs <= (last?.endedMs ?? Infinity) || mtimeMs < ctimeMs;
     });
 }
 
 /** Whether a file was written, moved or copied here after the last build. */
-export function hasArrivedSince(last: LastBuildDates | undefined, path: string): boolean {
-  return (statsOf(path)?.ctimeMs ?? 0) > (last?.endedMs ?? Infinity);
+export function hasChangedSinceBuild(last: LastBuildDates | undefined, path: string): boolean {
+  return (tryStat(path)?.ctimeMs ?? 0) > (last?.endedMs ?? Infinity);
 }
 
 /**
@@ -51,10 +51,10 @@ export function hasArrivedSince(last: LastBuildDates | undefined, path: string):
  * Unlike the current time, that date cannot hide a later edit of an input from which the file is
  * generated. Returns the files whose date could not be set.
  */
-export function dateByArrival(files: readonly string[], folder: string): string[] {
-  return inWrittenOrder(files, folder).filter((file) => {
+export function setDatesToCtime(files: readonly string[], folder: string): string[] {
+  return sortedByWriteTime(files, folder).filter((file) => {
     const path = resolve(folder, file);
-    return !setDate(path, (statsOf(path)?.ctimeMs ?? 0) / 1000 + STEP_SECONDS);
+    return !trySetFileDate(path, (tryStat(path)?.ctimeMs ?? 0) / 1000 + FILE_TIME_STEP_SECONDS);
   });
 }
 
@@ -62,21 +62,21 @@ export function dateByArrival(files: readonly string[], folder: string): string[
  * Touches files, runs `work`, and restores their dates. A file that is written meanwhile keeps its
  * new date.
  */
-export async function whileTouched<Result>(
+export async function whileFilesAreTouched<Result>(
   files: readonly string[],
   folder: string,
   work: () => Promise<Result>,
 ): Promise<Result> {
-  const dateOf = (path: string): number => statsOf(path)?.mtimeMs ?? 0;
-  const paths = inWrittenOrder(files, folder).map((file) => resolve(folder, file));
+  const dateOf = (path: string): number => tryStat(path)?.mtimeMs ?? 0;
+  const paths = sortedByWriteTime(files, folder).map((file) => resolve(folder, file));
   const before = paths.map(dateOf);
-  touch(paths);
+  touchFiles(paths);
   const touched = paths.map(dateOf);
   try {
     return await work();
   } finally {
     for (const [at, path] of paths.entries())
-      if (dateOf(path) === touched[at]) setDate(path, before[at] / 1000);
+      if (dateOf(path) === touched[at]) trySetFileDate(path, before[at] / 1000);
   }
 }
 
@@ -84,22 +84,22 @@ export async function whileTouched<Result>(
  * Gives files the current time, keeping the order in which they were written, so that an outdated
  * generated file does not seem up to date. Returns the files whose date could not be set.
  */
-export function touch(files: readonly string[], folder = ''): string[] {
+export function touchFiles(files: readonly string[], folder = ''): string[] {
   const nowSeconds = Date.now() / 1000;
-  return inWrittenOrder(files, folder).filter(
-    (file, at) => !setDate(resolve(folder, file), nowSeconds + at * STEP_SECONDS),
+  return sortedByWriteTime(files, folder).filter(
+    (file, at) => !trySetFileDate(resolve(folder, file), nowSeconds + at * FILE_TIME_STEP_SECONDS),
   );
 }
 
-function inWrittenOrder(files: readonly string[], folder: string): string[] {
+function sortedByWriteTime(files: readonly string[], folder: string): string[] {
   return files
-    .map((file) => ({ file, ctimeMs: 0, mtimeMs: 0, ...statsOf(resolve(folder, file)) }))
+    .map((file) => ({ file, ctimeMs: 0, mtimeMs: 0, ...tryStat(resolve(folder, file)) }))
     .sort((one, other) => one.ctimeMs - other.ctimeMs || one.mtimeMs - other.mtimeMs)
     .map(({ file }) => file);
 }
 
 /** Returns false if the file exists but its date cannot be set. */
-function setDate(path: string, seconds: number): boolean {
+function trySetFileDate(path: string, seconds: number): boolean {
   try {
     utimesSync(path, seconds, seconds);
     return true;

@@ -1,9 +1,9 @@
 // Describes all inputs and outputs of a build (its "footprint"), so that the build can be skipped
 // if none has changed. That saves time with tsc and Maven, which need seconds to find that out.
 
-import { checksumOfData, stampsOf } from './checksums.ts';
+import { checksumOfData, metadataStampsOf } from './checksums.ts';
 
-export interface Footprint {
+export interface BuildFileSet {
   /**
    * Flags to add to the build command, so that the build tool prints the path of each file that it
    * reads.
@@ -33,13 +33,13 @@ export interface BuildInputs {
 }
 
 /** A checksum that changes with any input file or environment variable. */
-export function stateOfInputs(inputs: BuildInputs | undefined): string | undefined {
+export function checksumOfBuildInputs(inputs: BuildInputs | undefined): string | undefined {
   if (inputs === undefined) return undefined;
   const { files, fetched = [], variables } = inputs;
   const values = variables.map((name) => process.env[name]);
-  return checksumOfData([stampsOf([...files, ...fetched], ''), values]);
+  return checksumOfData([metadataStampsOf([...files, ...fetched], ''), values]);
 }
 
-export function stateOfOutputs(footprint: Footprint | undefined): string | undefined {
-  return footprint && checksumOfData(stampsOf(footprint.outputs(), ''));
+export function checksumOfBuildOutputs(footprint: BuildFileSet | undefined): string | undefined {
+  return footprint && checksumOfData(metadataStampsOf(footprint.outputs(), ''));
 }

@@ -3,13 +3,16 @@
 
 import { posix, resolve } from 'node:path';
 import { escapePath, globSync } from 'tinyglobby';
-import { statsOf } from './checksums.ts';
-import { SKIPPED_FOLDERS } from './sources.ts';
+import { tryStat } from './checksums.ts';
+import { NON_SOURCE_FOLDERS } from './sources.ts';
 
 /** Maps a source's extension to the extension of its compiled file. */
-const ENDINGS: Readonly<Partial<Record<string, string>>> = { '.java': 'class', '.py': 'py' };
+const COMPILED_EXTENSIONS: Readonly<Partial<Record<string, string>>> = {
+  '.java': 'class',
+  '.py': 'py',
+};
 
-export interface Leftover {
+export interface OrphanedBuildOutput {
   readonly source: string;
   readonly product: string;
 }
@@ -18,22 +21,22 @@ export interface Leftover {
  * The compiled files that are named after a removed source, and are older than the build that began
  * at `beganMs`.
  */
-export function leftoversOf(
+export function findOrphanedBuildOutputs(
   removed: readonly string[],
   sources: readonly string[],
   folder: string,
   beganMs: number,
-): Leftover[] {
-  const gone = removed.filter((file) => statsOf(resolve(folder, file)) === undefined);
+): OrphanedBuildOutput[] {
+  const gone = removed.filter((file) => tryStat(resolve(folder, file)) === undefined);
   const patterns = gone.flatMap((file) => {
     const { name, ext } = posix.parse(file);
-    const ending = /^\.[cm]?[jt]sx?$/.test(ext) ? '{js,mjs,cjs}' : ENDINGS[ext];
+    const ending = /^\.[cm]?[jt]sx?$/.test(ext) ? '{js,mjs,cjs}' : COMPILED_EXTENSIONS[ext];
     return ending === undefined ? [] : `**/${escapePath(name)}.${ending}`;
   });
   if (patterns.length === 0) return [];
-  const ignore = [...SKIPPED_FOLDERS, 'site-packages'].map((name) => `**/${name}`);
+  const ignore = [...NON_SOURCE_FOLDERS, 'site-packages'].map((name) => `**/${name}`);
   return globSync(patterns, { cwd: folder, ignore })
-    .filter((product) => (statsOf(resolve(folder, product))?.ctimeMs ?? 0) <= beganMs)
+    .filter((product) => (tryStat(resolve(folder, product))?.ctimeMs ?? 0) <= beganMs)
     .sort()
     .flatMap((product) => {
       const source = [...sources, ...gone].reduce((best, one) =>

@@ -1,9 +1,15 @@
 // How each language's manifest, such as go.mod or Cargo.toml, refers to a library by its path.
 
-import { artifactsIn, elementsOf, localRepository, pomAt, SOURCE_ROOTS } from './pom.ts';
-import { capturesOf, textOf } from './tree.ts';
+import {
+  dependenciesInPom,
+  xmlElementContents,
+  localMavenRepository,
+  readPom,
+  POM_SOURCE_ROOT_TAGS,
+} from './pom.ts';
+import { firstCapturesOf, readTextOrEmpty } from './tree.ts';
 
-export interface Manifest {
+export interface ManifestKind {
   readonly names: readonly string[];
   /** A glob for the names of a library's source files. */
   readonly code: string;
@@ -18,19 +24,21 @@ export interface Manifest {
   unplaced?(file: string): string[];
 }
 
-const C_CODE = '*.{c,h,cc,hh,cpp,hpp,cxx,hxx,inc,cmake,mk}';
+const C_SOURCES_GLOB = '*.{c,h,cc,hh,cpp,hpp,cxx,hxx,inc,cmake,mk}';
 /** Matches a path like `../lib`, also in quotes, as `-I../lib`, or after `./`. */
-const PARENT_PATH = /"((?:\.\/)?\.\.(?:\/[^"]*)?)"|(?:^|[\s(="]|-[IL])((?:\.\/)?\.\.[^\s()";:]*)/g;
-const SUBDIRECTORY = /(?:add_subdirectory\s*\(|\sSOURCE_DIR\s)\s*(?:"([^"]+)"|([^\s)]+))/gi;
+const PARENT_PATH_PATTERN =
+  /"((?:\.\/)?\.\.(?:\/[^"]*)?)"|(?:^|[\s(="]|-[IL])((?:\.\/)?\.\.[^\s()";:]*)/g;
+const CMAKE_SUBDIRECTORY_PATTERN =
+  /(?:add_subdirectory\s*\(|\sSOURCE_DIR\s)\s*(?:"([^"]+)"|([^\s)]+))/gi;
 
-export const MANIFESTS: readonly Manifest[] = [
+export const MANIFEST_KINDS: readonly ManifestKind[] = [
   {
     names: ['go.mod', 'go.work'],
     code: '*.{go,s,c,h}',
     skipped: ['**/*_test.go', '**/testdata'],
     paths: (file) =>
-      capturesOf(
-        textOf(file).replace(/\/\/.*/g, ''),
+      firstCapturesOf(
+        readTextOrEmpty(file).replace(/\/\/.*/g, ''),
         /(?:=>|^use|^)[ \t]*(?:"([^"]+)"|((?:[./]|\w:)\S*))\s*$/gm,
       ),
   },
@@ -38,26 +46,26 @@ export const MANIFESTS: readonly Manifest[] = [
     names: ['Cargo.toml'],
     code: '*.{rs,proto}',
     skipped: ['**/target'],
-    paths: (file) => capturesOf(uncommented(file), /\bpath\s*=\s*["']([^"']+)/g),
+    paths: (file) => firstCapturesOf(readWithoutHashComments(file), /\bpath\s*=\s*["']([^"']+)/g),
   },
   {
     names: ['package.json', 'tsconfig.json'],
     code: '*.{ts,mts,cts,tsx,js,mjs,cjs}',
     skipped: ['**/coverage'],
     paths: (file) =>
-      capturesOf(
-        textOf(file).replace(/"(outDir|exclude)"\s*:\s*("[^"]*"|\[[^\]]*\])/g, ''),
+      firstCapturesOf(
+        readTextOrEmpty(file).replace(/"(outDir|exclude)"\s*:\s*("[^"]*"|\[[^\]]*\])/g, ''),
         /"(?:file|link|portal):([^"]+)"|"(\.\.(?:\/[^"]*)?)"/g,
       ),
-    unplaced: (file) => capturesOf(textOf(file), /"([^"]+)"\s*:\s*"workspace:/g),
+    unplaced: (file) => firstCapturesOf(readTextOrEmpty(file), /"([^"]+)"\s*:\s*"workspace:/g),
   },
   {
     names: ['pyproject.toml', 'requirements.txt'],
     code: '*.py',
     skipped: ['**/site-packages'],
     paths: (file) =>
-      capturesOf(
-        uncommented(file),
+      firstCapturesOf(
+        readWithoutHashComments(file),
         /\bpath\s*=\s*["']([^"']+)|(?:^|^-e\s+|^--editable\s+|file:(?:\/\/)?)([./][^\s"'[]*)/gm,
       ),
   },
@@ -65,34 +73,45 @@ export const MANIFESTS: readonly Manifest[] = [
     names: ['pom.xml'],
     code: '*.{java,kt,scala,proto}',
     skipped: ['**/target'],
-    paths: (file) => elementsOf(pomAt(file), `${SOURCE_ROOTS}|source|module|systemPath`),
+    paths: (file) =>
+      xmlElementContents(readPom(file), `${POM_SOURCE_ROOT_TAGS}|source|module|systemPath`),
     unplaced: (file) =>
-      artifactsIn(pomAt(file), localRepository()).flatMap((one) =>
+      dependenciesInPom(readPom(file), localMavenRepository()).flatMap((one) =>
         one.isInstalled ? one.name : [],
       ),
   },
   {
     names: ['CMakeLists.txt'],
-    code: C_CODE,
+    code: C_SOURCES_GLOB,
     skipped: ['**/build', '**/CMakeFiles'],
     paths: (file) =>
-      [PARENT_PATH, SUBDIRECTORY, /[\s("](\/[^\s()"]+\.c\w{0,2})\b/g].flatMap((pattern) =>
-        capturesOf(cmakeAt(file), pattern),
+      [PARENT_PATH_PATTERN, CMAKE_SUBDIRECTORY_PATTERN, /[\s("](\/[^\s()"]+\.c\w{0,2})\b/g].flatMap(
+        (pattern) => firstCapturesOf(readCmakeFile(file), pattern),
       ),
-    unplaced: (file) => capturesOf(cmakeAt(file), SUBDIRECTORY).filter((one) => one.includes('$')),
+    unplaced: (file) =>
+      firstCapturesOf(readCmakeFile(file), CMAKE_SUBDIRECTORY_PATTERN).filter((one) =>
+        one.includes('$'),
+      ),
   },
   {
     names: ['Makefile'],
-    code: `{${C_CODE},*.{go,rs,java,py,ts,js,mjs}}`,
+    code: `{${C_SOURCES_GLOB},*.{go,rs,java,py,ts,js,mjs}}`,
     skipped: ['**/build', '**/target', '**/dist'],
-    paths: (file) => capturesOf(uncommented(file).replace(/\bcd \.\.(?!\/\w)/g, ''), PARENT_PATH),
+    paths: (file) =>
+      firstCapturesOf(
+        readWithoutHashComments(file).replace(/\bcd \.\.(?!\/\w)/g, ''),
+        PARENT_PATH_PATTERN,
+      ),
   },
 ];
 
-function uncommented(file: string): string {
-  return textOf(file).replace(/(^|\s)#.*/g, '');
+function readWithoutHashComments(file: string): string {
+  return readTextOrEmpty(file).replace(/(^|\s)#.*/g, '');
 }
 
-function cmakeAt(file: string): string {
-  return uncommented(file).replace(/\$\{(CMAKE|CMAKE_CURRENT|PROJECT)_(SOURCE|LIST)_DIR\}/g, '.');
+function readCmakeFile(file: string): string {
+  return readWithoutHashComments(file).replace(
+    /\$\{(CMAKE|CMAKE_CURRENT|PROJECT)_(SOURCE|LIST)_DIR\}/g,
+    '.',
+  );
 }

@@ -4,21 +4,21 @@
 import { existsSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { dirname, isAbsolute, join, resolve } from 'node:path';
-import type { Footprint, BuildInputs } from './footprint.ts';
+import type { BuildFileSet, BuildInputs } from './footprint.ts';
 import { programOnPath } from './named-files.ts';
 import {
-  artifactsIn,
-  elementsOf,
-  localRepository,
-  pathsIn,
-  pomAt,
-  settingsFiles,
-  SOURCE_ROOTS,
+  dependenciesInPom,
+  xmlElementContents,
+  localMavenRepository,
+  possiblePathsInPom,
+  readPom,
+  mavenSettingsFiles,
+  POM_SOURCE_ROOT_TAGS,
 } from './pom.ts';
-import { filesAt, foldersUp, isWithin, textOf } from './tree.ts';
+import { allFilesUnder, folderAndAncestors, isWithinFolder, readTextOrEmpty } from './tree.ts';
 
-const COMMAND = /^mvn(?: -[qBo]| -DskipTests| -P ?[\w,-]+| -f \S+)* package$/;
-const PLUGIN = /^maven-(resources|compiler|surefire|jar|shade)-plugin$/;
+const MAVEN_PACKAGE_COMMAND_PATTERN = /^mvn(?: -[qBo]| -DskipTests| -P ?[\w,-]+| -f \S+)* package$/;
+const PREDICTABLE_PLUGIN_PATTERN = /^maven-(resources|compiler|surefire|jar|shade)-plugin$/;
 /**
  * If a pom matches any of these patterns, the pom alone does not say what the build reads or
  * writes.
@@ -29,53 +29,68 @@ const UNPREDICTABLE_POM_PATTERNS = [
   /\$\{/,
 ];
 /** Matches the metadata of a remote snapshot, which Maven checks for updates every day. */
-const REMOTE_SNAPSHOT = /-SNAPSHOT[\\/]maven-metadata-(?!local\.)/;
+const REMOTE_SNAPSHOT_PATTERN = /-SNAPSHOT[\\/]maven-metadata-(?!local\.)/;
 /** Matches the options that may move Maven's local repository, such as another settings file. */
-const OTHER_SETTINGS = /(^|[\s,"'])(-g?s\b|--\S*settings|-Duser\.home)|MAVEN_.*repo\.local/;
-const VARIABLES = ['JAVA_HOME', 'JAVA_TOOL_OPTIONS', 'MAVEN_ARGS', 'MAVEN_OPTS'];
+const CUSTOM_SETTINGS_PATTERN =
+  /(^|[\s,"'])(-g?s\b|--\S*settings|-Duser\.home)|MAVEN_.*repo\.local/;
+const MAVEN_ENVIRONMENT_VARIABLES = ['JAVA_HOME', 'JAVA_TOOL_OPTIONS', 'MAVEN_ARGS', 'MAVEN_OPTS'];
 
 /**
  * Describes the inputs and outputs of a Maven build, so that it can be skipped if none has changed.
  * Undefined unless the build command is a plain `mvn package`.
  */
-export function mavenFootprint(words: readonly string[], folder: string): Footprint | undefined {
-  if (!COMMAND.test(words.join(' '))) return undefined;
+export function mavenBuildFileSet(
+  words: readonly string[],
+  folder: string,
+): BuildFileSet | undefined {
+  if (!MAVEN_PACKAGE_COMMAND_PATTERN.test(words.join(' '))) return undefined;
   const named = words.includes('-f') ? words[words.indexOf('-f') + 1] : '.';
   const path = resolve(folder, named, named.endsWith('.xml') ? '' : 'pom.xml');
   const target = join(dirname(path), 'target');
-  return { listFlags: [], inputs: () => inputsOf(path, target), outputs: () => filesAt(target) };
+  return {
+    listFlags: [],
+    inputs: () => mavenInputsOf(path, target),
+    outputs: () => allFilesUnder(target),
+  };
 }
 
-function inputsOf(path: string, target: string): BuildInputs | undefined {
-  const [pom, root] = [pomAt(path), dirname(path)];
-  const artifacts = isSelfContained(pom, root) ? artifactFiles(pom) : undefined;
+function mavenInputsOf(path: string, target: string): BuildInputs | undefined {
+  const [pom, root] = [readPom(path), dirname(path)];
+  const artifacts = isSelfContainedPom(pom, root) ? mavenDependencyFiles(pom) : undefined;
   if (artifacts === undefined) return undefined;
-  const named = ['src', ...pathsIn(pom)].flatMap((word) => filesAt(resolve(root, word)));
+  const named = ['src', ...possiblePathsInPom(pom)].flatMap((word) =>
+    allFilesUnder(resolve(root, word)),
+  );
   const files = [
     path,
-    ...named.filter((file) => !isWithin(target, resolve(file))),
+    ...named.filter((file) => !isWithinFolder(target, resolve(file))),
     ...artifacts.installed,
-    ...settingsFiles(),
+    ...mavenSettingsFiles(),
     ...['mvn', 'java'].flatMap((program) => programOnPath(program)),
   ];
-  return { files, fetched: artifacts.fetched, variables: VARIABLES };
+  return { files, fetched: artifacts.fetched, variables: MAVEN_ENVIRONMENT_VARIABLES };
 }
 
-function isSelfContained(pom: string, root: string): boolean {
-  const plugins = elementsOf(pom, 'plugin').flatMap((one) => elementsOf(one, 'artifactId'));
-  const roots = elementsOf(pom, SOURCE_ROOTS);
+function isSelfContainedPom(pom: string, root: string): boolean {
+  const plugins = xmlElementContents(pom, 'plugin').flatMap((one) =>
+    xmlElementContents(one, 'artifactId'),
+  );
+  const roots = xmlElementContents(pom, POM_SOURCE_ROOT_TAGS);
   const movesTarget = pom.replace(/<(\w*esources)>[^]*?<\/\1>/g, '').includes('<directory>');
-  const options = [VARIABLES.map((name) => process.env[name]), textOf(join(homedir(), '.mavenrc'))];
+  const options = [
+    MAVEN_ENVIRONMENT_VARIABLES.map((name) => process.env[name]),
+    readTextOrEmpty(join(homedir(), '.mavenrc')),
+  ];
   return (
     !movesTarget &&
-    plugins.every((name) => PLUGIN.test(name)) &&
+    plugins.every((name) => PREDICTABLE_PLUGIN_PATTERN.test(name)) &&
     !UNPREDICTABLE_POM_PATTERNS.some((pattern) => pattern.test(pom)) &&
     // A folder that is absolute, or that contains the module, also holds files that are not inputs.
-    ![...roots, ...pathsIn(pom)].some(
-      (one) => isAbsolute(one) || isWithin(resolve(root, one), root),
+    ![...roots, ...possiblePathsInPom(pom)].some(
+      (one) => isAbsolute(one) || isWithinFolder(resolve(root, one), root),
     ) &&
-    !OTHER_SETTINGS.test(options.join()) &&
-    !foldersUp(root).some((folder) => existsSync(join(folder, '.mvn')))
+    !CUSTOM_SETTINGS_PATTERN.test(options.join()) &&
+    !folderAndAncestors(root).some((folder) => existsSync(join(folder, '.mvn')))
   );
 }
 
@@ -83,21 +98,22 @@ function isSelfContained(pom: string, root: string): boolean {
  * The files of every version of every dependency, direct or indirect, since only Maven knows which
  * version it takes.
  */
-function artifactFiles(pom: string): { installed: string[]; fetched: string[] } | undefined {
-  const repository = localRepository();
-  const always = artifactsIn(pom.replace(/<profiles>[^]*<\/profiles>/, ''), repository);
+function mavenDependencyFiles(pom: string): { installed: string[]; fetched: string[] } | undefined {
+  const repository = localMavenRepository();
+  const always = dependenciesInPom(pom.replace(/<profiles>[^]*<\/profiles>/, ''), repository);
   if (!always.every(({ folder }) => existsSync(folder))) return undefined;
   const found = { installed: [] as string[], fetched: [] as string[] };
-  const artifacts = new Map(artifactsIn(pom, repository).map((one) => [one.name, one]));
+  const artifacts = new Map(dependenciesInPom(pom, repository).map((one) => [one.name, one]));
   for (const { name, folder, isInstalled } of artifacts.values()) {
-    const files = filesAt(folder);
-    if (name.includes('${') || files.some((file) => REMOTE_SNAPSHOT.test(file))) return undefined;
+    const files = allFilesUnder(folder);
+    if (name.includes('${') || files.some((file) => REMOTE_SNAPSHOT_PATTERN.test(file)))
+      return undefined;
     found[isInstalled ? 'installed' : 'fetched'].push(
       ...files.filter((file) => /\.(jar|pom)$/.test(file)),
     );
     const needed = files
       .filter((file) => file.endsWith('.pom'))
-      .flatMap((file) => artifactsIn(pomAt(file), repository, name.split(':')[0]));
+      .flatMap((file) => dependenciesInPom(readPom(file), repository, name.split(':')[0]));
     for (const one of needed) artifacts.set(one.name, one);
   }
   return found;

@@ -4,15 +4,15 @@ import { posix } from 'node:path';
 import { globSync, isDynamicPattern } from 'tinyglobby';
 import { nearest } from '../../../dsl/index.ts';
 import type { Project } from '../../../sim/view/index.ts';
-import { mistakeAt, PROJECT_FILE } from '../project-file.ts';
+import { projectFileError, PROJECT_FILE_NAME } from '../project-file.ts';
 
-type Sources = NonNullable<Project['sources']>;
+type SourcePatterns = NonNullable<Project['sources']>;
 
 /**
  * Folders that the search for source files skips, unless a glob in `sources` names them. Hidden
  * folders are skipped likewise.
  */
-export const SKIPPED_FOLDERS = [
+export const NON_SOURCE_FOLDERS = [
   'node_modules',
   '__pycache__',
   'whitewater-out',
@@ -23,11 +23,11 @@ export const SKIPPED_FOLDERS = [
  * The files that the globs of `sources` match, relative to `folder`. A glob that begins with `!`
  * excludes files.
  */
-export function sourceFiles(sources: Sources, folder: string): string[] {
-  const excluded = exclusionsIn(sources);
+export function sourceFiles(sources: SourcePatterns, folder: string): string[] {
+  const excluded = excludePatternsIn(sources);
   return [
     ...new Set(
-      inclusionsIn(sources).flatMap(({ value }) => filesMatching(value, folder, excluded)),
+      includePatternsIn(sources).flatMap(({ value }) => filesMatching(value, folder, excluded)),
     ),
   ];
 }
@@ -36,39 +36,39 @@ export function sourceFiles(sources: Sources, folder: string): string[] {
  * Checks the globs of `sources`. Errors: a `UsageError` for a glob that matches nothing, because
  * changes to the intended files would go unnoticed.
  */
-export function checkSources(sources: Sources, folder: string): void {
-  const [included, excluded] = [inclusionsIn(sources), exclusionsIn(sources)];
+export function checkSourcePatterns(sources: SourcePatterns, folder: string): void {
+  const [included, excluded] = [includePatternsIn(sources), excludePatternsIn(sources)];
   if (included.length === 0) {
     const hint = 'add a pattern without !, such as "src/**"';
-    throw mistakeAt(sources[0].line, '"sources" only leaves files out', hint);
+    throw projectFileError(sources[0].line, '"sources" only leaves files out', hint);
   }
   const empty = included.find(({ value }) => filesMatching(value, folder, excluded).length === 0);
   if (empty === undefined) return;
   const problem = `no file matches ${JSON.stringify(empty.value)} in "sources"`;
-  throw mistakeAt(empty.line, problem, hintFor(empty.value, folder));
+  throw projectFileError(empty.line, problem, unmatchedPatternHint(empty.value, folder));
 }
 
-export function inclusionsIn(sources: Sources): Sources {
+export function includePatternsIn(sources: SourcePatterns): SourcePatterns {
   return sources.filter(({ value }) => !value.startsWith('!'));
 }
 
-export function exclusionsIn(sources: Sources): string[] {
+export function excludePatternsIn(sources: SourcePatterns): string[] {
   return sources.flatMap(({ value }) => (/^!./.test(value) ? value.slice(1) : []));
 }
 
 function filesMatching(pattern: string, cwd: string, excluded: readonly string[] = []): string[] {
-  const skipped = SKIPPED_FOLDERS.filter((name) => !pattern.includes(name));
+  const skipped = NON_SOURCE_FOLDERS.filter((name) => !pattern.includes(name));
   return globSync(pattern, { cwd, ignore: [...skipped.map((name) => `**/${name}`), ...excluded] });
 }
 
-function hintFor(pattern: string, folder: string): string {
+function unmatchedPatternHint(pattern: string, folder: string): string {
   if (filesMatching(pattern, folder).length > 0)
     return 'a pattern with ! leaves out all of its files; delete one of the two';
   const meant = patternCorrectionsOf(pattern, folder).find(
     (one) => filesMatching(one, folder).length > 0,
   );
   return meant === undefined
-    ? `correct or delete it; patterns start in the folder of ${PROJECT_FILE}, as in "src/**/*.c"`
+    ? `correct or delete it; patterns start in the folder of ${PROJECT_FILE_NAME}, as in "src/**/*.c"`
     : `did you mean ${JSON.stringify(meant)}?`;
 }
 

@@ -1,7 +1,7 @@
 // Before a bug is called fixed, three searches try to reproduce it: with an added fault, with
 // changed scenarios, and with random runs. Each search ends at its limit of runs or of ticks.
 
-export interface Budget {
+export interface RecheckBudget {
   runs: number;
   ticks: number;
 }
@@ -10,7 +10,7 @@ export interface Budget {
  * The limits of the searches that try to reproduce a bug before it is called fixed. They are
  * mutable, so that tests can lower them.
  */
-export const BUDGETS: Record<'faults' | 'edits' | 'related', Budget> = {
+export const RECHECK_BUDGETS: Record<'faults' | 'edits' | 'related', RecheckBudget> = {
   faults: { runs: 300, ticks: 100_000 },
   edits: { runs: 400, ticks: 100_000 },
   related: { runs: 200, ticks: 60_000 },

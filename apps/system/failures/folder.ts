@@ -4,16 +4,24 @@
 import { existsSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { parseFile } from '../../../dsl/index.ts';
-import { systemReason, UsageError } from '../exit.ts';
-import { fingerprinted, hasFingerprint, isUnedited } from '../files/fingerprint.ts';
-import { freeName } from '../files/free-name.ts';
+import { describeSystemError, UsageError } from '../exit.ts';
+import {
+  withFingerprintComment,
+  hasFingerprint,
+  matchesItsFingerprint,
+} from '../files/fingerprint.ts';
+import { freeFileName } from '../files/free-name.ts';
 import { makeFolder } from '../files/make-folder.ts';
-import { decoded, readText } from '../files/read.ts';
+import { decodeFileText, readText } from '../files/read.ts';
 import { replaceFile } from '../files/replace.ts';
-import { brokenSeal, isSealed, sealed } from '../files/seal.ts';
+import {
+  checksumMismatchWarning,
+  hasStatementChecksum,
+  withStatementChecksum,
+} from '../files/seal.ts';
 
-const RECORDED_RUN = '.plan.raft';
-const SCENARIO = '.raft';
+const RECORDED_RUN_EXTENSION = '.plan.raft';
+const SCENARIO_EXTENSION = '.raft';
 
 /** The names of the two files in which a bug is saved: its recorded run and its shrunk scenario. */
 export interface BugFiles {
@@ -22,18 +30,21 @@ export interface BugFiles {
   readonly shrunk: string;
 }
 
-export function filesNamed(stem: string): BugFiles {
-  return { plan: `${stem}${RECORDED_RUN}`, shrunk: `${stem}${SCENARIO}` };
+export function bugFileNamesFor(stem: string): BugFiles {
+  return { plan: `${stem}${RECORDED_RUN_EXTENSION}`, shrunk: `${stem}${SCENARIO_EXTENSION}` };
 }
 
 /** The name that a bug's two files share: either file's name without its extension. */
-export function stemOf(file: string): string {
-  return basename(file).slice(0, -(isRecordedRun(file) ? RECORDED_RUN : SCENARIO).length);
+export function bugFileStemOf(file: string): string {
+  return basename(file).slice(
+    0,
+    -(isRecordedRunFile(file) ? RECORDED_RUN_EXTENSION : SCENARIO_EXTENSION).length,
+  );
 }
 
 /** Whether a file holds a whole recorded run, and not a shrunk scenario. */
-export function isRecordedRun(file: string): boolean {
-  return file.endsWith(RECORDED_RUN);
+export function isRecordedRunFile(file: string): boolean {
+  return file.endsWith(RECORDED_RUN_EXTENSION);
 }
 
 /**
@@ -44,8 +55,10 @@ function isUneditedFailure(path: string): boolean {
   const read = readText(path, path);
   if (!read.ok) return false;
   const { text } = read;
-  if (hasFingerprint(text)) return isUnedited(text);
-  return text === '' || (isSealed(text) && brokenSeal(path, text) === undefined);
+  if (hasFingerprint(text)) return matchesItsFingerprint(text);
+  return (
+    text === '' || (hasStatementChecksum(text) && checksumMismatchWarning(path, text) === undefined)
+  );
 }
 
 /**
@@ -73,14 +86,14 @@ export class FailureFolder {
       makeFolder(this.path);
     } catch (error) {
       const isFile = (error as NodeJS.ErrnoException).code === 'EEXIST';
-      const why = isFile ? 'it is a file' : systemReason(error, 'write');
+      const why = isFile ? 'it is a file' : describeSystemError(error, 'write');
       throw new UsageError(`cannot save to ${this.shown}: ${why}`, this.hint);
     }
   }
 
   /** Returns `wanted`, or a numbered name if the user has written or edited a file of that name. */
   freeName(wanted: string): string {
-    return freeName(wanted, this.path, isUneditedFailure);
+    return freeFileName(wanted, this.path, isUneditedFailure);
   }
 
   /** Whether a scenario of this name may be replaced or removed. */
@@ -101,7 +114,7 @@ export class FailureFolder {
       return `${this.shownFile(name)} was not saved, because it would not run (${why}); that is an error in Whitewater`;
     }
     this.make();
-    this.write(name, fingerprinted(sealed(text)));
+    this.write(name, withFingerprintComment(withStatementChecksum(text)));
     return undefined;
   }
 
@@ -109,9 +122,9 @@ export class FailureFolder {
    * The names of the saved scenarios, sorted. A recorded run is listed only if it was not shrunk.
    */
   scenarios(): string[] {
-    const names = this.names().filter((name) => name.endsWith(SCENARIO));
+    const names = this.names().filter((name) => name.endsWith(SCENARIO_EXTENSION));
     const isShrunk = (name: string): boolean =>
-      isRecordedRun(name) && names.includes(filesNamed(stemOf(name)).shrunk);
+      isRecordedRunFile(name) && names.includes(bugFileNamesFor(bugFileStemOf(name)).shrunk);
     return names.filter((name) => !isShrunk(name)).sort();
   }
 
@@ -127,10 +140,10 @@ export class FailureFolder {
     if (file === null || !this.has(basename(file))) return null;
     const name = basename(file);
     try {
-      const read = decoded(readFileSync(join(this.path, name)), name, 'latin1');
+      const read = decodeFileText(readFileSync(join(this.path, name)), name, 'latin1');
       return read.ok ? read.text : '';
     } catch (error) {
-      const problem = `cannot read ${this.shownFile(name)}: ${systemReason(error)}`;
+      const problem = `cannot read ${this.shownFile(name)}: ${describeSystemError(error)}`;
       throw new UsageError(problem, this.hint);
     }
   }
@@ -141,7 +154,7 @@ export class FailureFolder {
 
   /** Removes a file, unless it is a scenario that the user has edited. */
   remove(name: string): void {
-    if (name.endsWith(SCENARIO) && !this.isFree(name)) return;
+    if (name.endsWith(SCENARIO_EXTENSION) && !this.isFree(name)) return;
     rmSync(join(this.path, name), { force: true });
   }
 

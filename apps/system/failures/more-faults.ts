@@ -5,28 +5,28 @@
 import type { RunOptions, TestCase, TestResult } from '../../../dsl/index.ts';
 import type { FaultSurvey, Variants } from '../../../fuzz/index.ts';
 import type { BugReproduction, Variation } from '../../../sim/index.ts';
-import type { Modules } from '../engine-loader.ts';
+import type { EngineModules } from '../engine-loader.ts';
 import { runToEnd } from '../execute.ts';
 import { yieldToEventLoop } from '../host.ts';
-import { inSlices } from '../time-slices.ts';
-import { BUDGETS } from './budget.ts';
-import { whyNoAnswer } from './recheck-run.ts';
-import { type RecheckCounts, INTERRUPTED, type Recheck } from './recheck.ts';
+import { timeSliced } from '../time-slices.ts';
+import { RECHECK_BUDGETS } from './budget.ts';
+import { whyRunGivesNoVerdict } from './recheck-run.ts';
+import { type RecheckCounts, RECHECK_INTERRUPTED, type RecheckVerdict } from './recheck.ts';
 
-export interface FaultSearch<Scenario> {
-  readonly modules: Modules;
-  readonly scenarios: readonly ScenarioTest<Scenario>[];
+export interface BugReproductionSearch<Scenario> {
+  readonly modules: EngineModules;
+  readonly scenarios: readonly ParsedBugScenario<Scenario>[];
   reproductionOf(scenario: Scenario, result: TestResult, variation: Variation): BugReproduction;
   readonly signal: AbortSignal;
 }
 
-export interface ScenarioTest<Scenario> {
+export interface ParsedBugScenario<Scenario> {
   readonly scenario: Scenario;
   readonly test: TestCase;
   readonly options: Pick<RunOptions, 'seed' | 'edition' | 'known'>;
 }
 
-type CompletedSurvey = Exclude<FaultSurvey, { outcome: 'skipped' }>;
+type CompletedFaultSurvey = Exclude<FaultSurvey, { outcome: 'skipped' }>;
 
 /**
  * Statements to append to a scenario, so that faults can hit the cluster while it recovers. A
@@ -38,35 +38,36 @@ const RECOVERY_STATEMENTS = 'calm\ntick 3 timeouts\n';
  * An added fault is tried at the rarest points of a test first. At roughly this many of those
  * points, every kind of fault is tried.
  */
-const FULLY_TRIED_MOMENTS = 10;
+const FULLY_TRIED_FAULT_POINTS = 10;
 
 /**
  * Reruns a bug's scenarios with one added fault per run, to see whether the bug is really fixed.
  * `checked` counts the runs that earlier rechecks have passed. An inconclusive run does not end the
  * search, because a later run may reproduce the bug.
  */
-export async function withOneMoreFault<Scenario>(
-  search: FaultSearch<Scenario>,
+export async function recheckWithAddedFaults<Scenario>(
+  search: BugReproductionSearch<Scenario>,
   checked: RecheckCounts,
-): Promise<Recheck<Scenario>> {
+): Promise<RecheckVerdict<Scenario>> {
   const { modules, scenarios, signal } = search;
-  const surveys: CompletedSurvey[] = [];
-  const origins = new Map<CompletedSurvey['script'], ScenarioTest<Scenario>>();
+  const surveys: CompletedFaultSurvey[] = [];
+  const origins = new Map<CompletedFaultSurvey['script'], ParsedBugScenario<Scenario>>();
   for (const one of scenarios) {
-    for (const survey of await surveysOf(one, search)) {
+    for (const survey of await surveyTestAndRecovery(one, search)) {
       surveys.push(survey);
       origins.set(survey.script, one);
     }
   }
   const variants = new modules.Variants(surveys, '1');
-  let doubt: Recheck<Scenario> | undefined;
+  let doubt: RecheckVerdict<Scenario> | undefined;
   let [silent, ticks] = [0, 0];
-  for (const at of variantsWithinBudget(variants)) {
+  for (const at of faultedRunsWithinBudget(variants)) {
     const { text, fault, staysInModel } = variants.at(at);
     const { scenario, options } = origins.get(variants.scriptAt(at)) ?? scenarios[0];
     const variant = { text, fault: fault ?? '' };
     const run = async (impatient: boolean) =>
-      (await runText(text, { known: options.known, staysInModel, impatient }, search)).result;
+      (await runChangedScenario(text, { known: options.known, staysInModel, impatient }, search))
+        .result;
     // Stalls from other bugs would use up the budget, so the cluster first gets little time to
     // recover. The run is repeated with the full time, unless it passes or fails by another bug.
     const quick = await run(true);
@@ -74,7 +75,7 @@ export async function withOneMoreFault<Scenario>(
       quick.failure !== undefined &&
       search.reproductionOf(scenario, quick, 'faults') !== 'other-bug';
     const result = counts ? await run(false) : quick;
-    if (signal.aborted || ticks > BUDGETS.faults.ticks) break;
+    if (signal.aborted || ticks > RECHECK_BUDGETS.faults.ticks) break;
     ticks += result.ticks;
     // Ignore a skipped run: the added fault has taken it out of the library's fault model.
     if (result.skipped !== undefined) continue;
@@ -82,17 +83,17 @@ export async function withOneMoreFault<Scenario>(
     if (reproduction === 'shows')
       return { answer: 'still-fails', shown: { scenario, result, variant } };
     if (reproduction === 'silent') silent += 1;
-    const cannotTell = (what: string): Recheck<Scenario> => ({
+    const cannotTell = (what: string): RecheckVerdict<Scenario> => ({
       answer: 'cannot-tell',
       reason: `with ${variant.fault}, ${what}`,
       next: { kind: 'more-faults', scenario },
     });
-    const noAnswer = whyNoAnswer(result);
+    const noAnswer = whyRunGivesNoVerdict(result);
     // Stop here, because each further run might wait for the adapter's whole timeout too.
     if (noAnswer !== undefined && result.failure !== undefined) return cannotTell(noAnswer);
     if (typeof reproduction === 'object') doubt ??= cannotTell(reproduction.doubt);
   }
-  if (signal.aborted) return { answer: 'cannot-tell', reason: INTERRUPTED.reason };
+  if (signal.aborted) return { answer: 'cannot-tell', reason: RECHECK_INTERRUPTED.reason };
   return doubt ?? { answer: 'fixed', checked: { ...checked, faults: silent } };
 }
 
@@ -101,8 +102,8 @@ export async function withOneMoreFault<Scenario>(
  * runs are grouped by the point in the test where the fault hits, rarest point first. Later points
  * get fewer faults, because trying all faults at the first points would use up the budget.
  */
-function variantsWithinBudget(variants: Variants): number[] {
-  const { runs } = BUDGETS.faults;
+function faultedRunsWithinBudget(variants: Variants): number[] {
+  const { runs } = RECHECK_BUDGETS.faults;
   const ranked: { readonly at: number; readonly rank: number }[] = [];
   for (let [moment, first] = [0, 0]; first < variants.length && moment < runs; moment += 1) {
     let count = 1;
@@ -111,7 +112,7 @@ function variantsWithinBudget(variants: Variants): number[] {
     for (let turn = 0; turn < count; turn += 1)
       ranked.push({
         at: first + ((moment + turn) % count),
-        rank: (moment + FULLY_TRIED_MOMENTS) * (turn + 1),
+        rank: (moment + FULLY_TRIED_FAULT_POINTS) * (turn + 1),
       });
     first += count;
   }
@@ -125,19 +126,22 @@ function variantsWithinBudget(variants: Variants): number[] {
  * Finds the points at which a fault can be added: during the test, and while the cluster recovers
  * after it.
  */
-async function surveysOf<Scenario>(
-  { test, options }: ScenarioTest<Scenario>,
-  search: FaultSearch<Scenario>,
-): Promise<CompletedSurvey[]> {
-  const own = await surveyOf(test, options, search);
+async function surveyTestAndRecovery<Scenario>(
+  { test, options }: ParsedBugScenario<Scenario>,
+  search: BugReproductionSearch<Scenario>,
+): Promise<CompletedFaultSurvey[]> {
+  const own = await surveyFaultPoints(test, options, search);
   if (own.outcome === 'skipped') return [];
   const { head, statements } = own.script;
   const text = [head, ...statements.flatMap(({ lines }) => lines), RECOVERY_STATEMENTS].join('\n');
-  const longer = await surveyOf(testIn(text, search.modules), options, search);
-  return [...momentsFrom(own, 0), ...momentsFrom(longer, statements.at(-1)?.tick ?? 0)];
+  const longer = await surveyFaultPoints(parseFirstTest(text, search.modules), options, search);
+  return [
+    ...faultPointsFromTick(own, 0),
+    ...faultPointsFromTick(longer, statements.at(-1)?.tick ?? 0),
+  ];
 }
 
-function momentsFrom(survey: FaultSurvey, tick: number): CompletedSurvey[] {
+function faultPointsFromTick(survey: FaultSurvey, tick: number): CompletedFaultSurvey[] {
   if (survey.outcome === 'skipped') return [];
   const moments = survey.moments.filter(({ faults }) => faults[0][0].point.tick >= tick);
   // Mark the test as passed even if another bug fails it, since faults are still worth adding to
@@ -145,23 +149,23 @@ function momentsFrom(survey: FaultSurvey, tick: number): CompletedSurvey[] {
   return [{ ...survey, outcome: 'passed', moments }];
 }
 
-export async function surveyOf(
+export async function surveyFaultPoints(
   test: TestCase,
   options: RunOptions,
-  { modules, signal }: Pick<FaultSearch<unknown>, 'modules' | 'signal'>,
+  { modules, signal }: Pick<BugReproductionSearch<unknown>, 'modules' | 'signal'>,
 ): Promise<FaultSurvey> {
   const run = new modules.FaultSurveyRun(modules, test, { ...options, raft: modules.raft });
-  const slice = inSlices((ticks) => run.advance(ticks));
+  const slice = timeSliced((ticks) => run.advance(ticks));
   while (!signal.aborted && !slice()) await yieldToEventLoop();
-  return signal.aborted ? { outcome: 'skipped', reason: INTERRUPTED.reason } : run.survey();
+  return signal.aborted ? { outcome: 'skipped', reason: RECHECK_INTERRUPTED.reason } : run.survey();
 }
 
-export async function runText<Scenario>(
+export async function runChangedScenario<Scenario>(
   text: string,
   options: RunOptions,
-  { modules, signal }: FaultSearch<Scenario>,
+  { modules, signal }: BugReproductionSearch<Scenario>,
 ) {
-  const test = testIn(text, modules);
+  const test = parseFirstTest(text, modules);
   const run = new modules.TestRun(test, { ...options, raft: modules.raft });
   const result = await runToEnd(run, signal, {});
   // Ctrl-C also ends the adapter, which must not count as a failure. Yield twice, because the first
@@ -171,6 +175,6 @@ export async function runText<Scenario>(
   return { test, run, result };
 }
 
-function testIn(text: string, modules: Modules): TestCase {
+function parseFirstTest(text: string, modules: EngineModules): TestCase {
   return modules.parseFile('variant', text, { read: () => undefined }).tests[0];
 }

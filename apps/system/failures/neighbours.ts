@@ -4,11 +4,16 @@
 
 import type { NeighbourScenario } from '../../../fuzz/index.ts';
 import type { Variation } from '../../../sim/index.ts';
-import { isSilent } from '../execute.ts';
-import { BUDGETS } from './budget.ts';
-import { type FaultSearch, runText, type ScenarioTest, surveyOf } from './more-faults.ts';
-import { isKilled, whyNoAnswer } from './recheck-run.ts';
-import { type RecheckCounts, INTERRUPTED, type Recheck } from './recheck.ts';
+import { isAdapterTimeout } from '../execute.ts';
+import { RECHECK_BUDGETS } from './budget.ts';
+import {
+  type BugReproductionSearch,
+  runChangedScenario,
+  type ParsedBugScenario,
+  surveyFaultPoints,
+} from './more-faults.ts';
+import { wasAdapterKilled, whyRunGivesNoVerdict } from './recheck-run.ts';
+import { type RecheckCounts, RECHECK_INTERRUPTED, type RecheckVerdict } from './recheck.ts';
 
 /**
  * Tries to reproduce a bug with mutations of its scenarios, and then with random runs that have
@@ -16,20 +21,20 @@ import { type RecheckCounts, INTERRUPTED, type Recheck } from './recheck.ts';
  * does not end the search, because a later run may reproduce the bug.
  */
 export async function recheckWithSimilarScenarios<Scenario>(
-  search: FaultSearch<Scenario>,
+  search: BugReproductionSearch<Scenario>,
   checked: RecheckCounts,
-): Promise<Recheck<Scenario>> {
+): Promise<RecheckVerdict<Scenario>> {
   const { modules, scenarios, signal } = search;
-  const origins = new Map<NeighbourScenario['script'], ScenarioTest<Scenario>>();
+  const origins = new Map<NeighbourScenario['script'], ParsedBugScenario<Scenario>>();
   for (const one of scenarios) {
-    const survey = await surveyOf(one.test, one.options, search);
+    const survey = await surveyFaultPoints(one.test, one.options, search);
     if (survey.outcome !== 'skipped') origins.set(survey.script, one);
   }
   const sequences = { edits: modules.editedScenarios, related: modules.relatedRuns };
   const silent: Partial<Record<Variation, number>> = {};
-  let doubt: Recheck<Scenario> | undefined;
+  let doubt: RecheckVerdict<Scenario> | undefined;
   for (const step of ['edits', 'related'] as const) {
-    const left = { ...BUDGETS[step] };
+    const left = { ...RECHECK_BUDGETS[step] };
     for (const neighbour of sequences[step]([...origins.keys()], modules.raft?.about)) {
       if (left.runs <= 0 || left.ticks <= 0) break;
       const origin = origins.get(neighbour.script) ?? scenarios[0];
@@ -39,17 +44,18 @@ export async function recheckWithSimilarScenarios<Scenario>(
         step,
         search,
       );
-      if (signal.aborted) return { answer: 'cannot-tell', reason: INTERRUPTED.reason };
+      if (signal.aborted) return { answer: 'cannot-tell', reason: RECHECK_INTERRUPTED.reason };
       left.runs -= 1;
       left.ticks -= ticks;
       const { scenario } = origin;
-      const cannotTell = (what: string): Recheck<Scenario> => ({
+      const cannotTell = (what: string): RecheckVerdict<Scenario> => ({
         answer: 'cannot-tell',
         reason: `with ${neighbour.what}, ${what}`,
         next: { kind: 'saved', scenario, text: recorded(), result },
       });
       // Stop here, because each further run might wait for the adapter's whole timeout too.
-      if (isSilent(result) || isKilled(result)) return cannotTell(whyNoAnswer(result) ?? '');
+      if (isAdapterTimeout(result) || wasAdapterKilled(result))
+        return cannotTell(whyRunGivesNoVerdict(result) ?? '');
       if (reproduction === 'shows') {
         const variant = { fault: neighbour.what, text: recorded() };
         return { answer: 'still-fails', shown: { scenario, result, variant } };
@@ -69,15 +75,15 @@ export async function recheckWithSimilarScenarios<Scenario>(
  */
 async function runSimilarScenario<Scenario>(
   { script: { place, staysInModel }, what, text }: NeighbourScenario,
-  { scenario, options: { known } }: ScenarioTest<Scenario>,
+  { scenario, options: { known } }: ParsedBugScenario<Scenario>,
   step: Variation,
-  search: FaultSearch<Scenario>,
+  search: BugReproductionSearch<Scenario>,
 ) {
   const { createRandomPort, recordingText } = search.modules;
   const judge = async (impatient: boolean) => {
     const random = createRandomPort();
     const options = { known, impatient, random, record: true, skipsLacks: true, staysInModel };
-    const { test, run, result } = await runText(text, options, search);
+    const { test, run, result } = await runChangedScenario(text, options, search);
     const comments = [`${place} with ${what}`];
     const recorded = (): string => recordingText(test, run.recording, { comments });
     return { result, recorded, reproduction: search.reproductionOf(scenario, result, step) };

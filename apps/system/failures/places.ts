@@ -5,22 +5,25 @@
 import { functionOfPausePoint, type PausePoint } from '../../../sim/index.ts';
 
 /** A change to a scenario: it pauses goroutines at the code location `to` instead of `from`. */
-export interface PauseMove {
+export interface GoroutinePauseMove {
   readonly from: string;
   readonly to: string;
 }
 
-const PAUSE = /(\bgoroutines? at ")([^"]+)/g;
+const GOROUTINE_PAUSE_PATTERN = /(\bgoroutines? at ")([^"]+)/g;
 
 /** The names of the code locations at which a scenario pauses goroutines. */
 export function pausePointsIn(text: string): string[] {
-  return [...new Set([...text.matchAll(PAUSE)].map(([, , place]) => place))];
+  return [...new Set([...text.matchAll(GOROUTINE_PAUSE_PATTERN)].map(([, , place]) => place))];
 }
 
 /**
  * Every way to move one of a scenario's goroutine pauses to another location in the same function.
  */
-export function pauseMovesIn(text: string, places: readonly PausePoint[]): PauseMove[] {
+export function possiblePauseMovesIn(
+  text: string,
+  places: readonly PausePoint[],
+): GoroutinePauseMove[] {
   return pausePointsIn(text).flatMap((from) =>
     places
       .filter(
@@ -30,6 +33,8 @@ export function pauseMovesIn(text: string, places: readonly PausePoint[]): Pause
   );
 }
 
-export function withPauseMoved(text: string, { from, to }: PauseMove): string {
-  return text.replace(PAUSE, (all, start: string, place) => (place === from ? start + to : all));
+export function withPauseMoved(text: string, { from, to }: GoroutinePauseMove): string {
+  return text.replace(GOROUTINE_PAUSE_PATTERN, (all, start: string, place) =>
+    place === from ? start + to : all,
+  );
 }

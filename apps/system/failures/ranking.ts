@@ -8,46 +8,54 @@ import {
   type Symptom,
 } from '../../../sim/index.ts';
 
-const LEVELS: readonly (Level | undefined)[] = ['harm', 'rule', 'expectation', undefined];
+const LEVELS_WORST_FIRST: readonly (Level | undefined)[] = [
+  'harm',
+  'rule',
+  'expectation',
+  undefined,
+];
 /** Among user-visible failures, wrong data comes first, then a crash, and then a stall. */
 const MILDER_PROPERTIES = ['assertion', 'convergence'];
 
 /** A cause needs at least this many failures to count as common. */
-const COMMON_MIN = 3;
+const COMMON_CAUSE_FAILURES_MIN = 3;
 
 /**
  * Whether a cause behind `count` of `total` runs should lead the report. A newly tested library
  * fails for several causes, so a fifth of its runs is enough.
  */
 export function isCommonCause(count: number, total: number, raft: 'built-in' | 'library'): boolean {
-  return count >= COMMON_MIN && (raft === 'built-in' ? count * 2 > total : count * 5 >= total);
+  return (
+    count >= COMMON_CAUSE_FAILURES_MIN &&
+    (raft === 'built-in' ? count * 2 > total : count * 5 >= total)
+  );
 }
 
 /**
  * Groups the bugs for which `nameOf` returns the same name. Each group is sorted worst first, and
  * the groups are sorted by their worst bugs.
  */
-export function familiesOf<Bug>(
+export function groupBugsWorstFirst<Bug>(
   bugs: readonly Bug[],
   symptomOf: (bug: Bug) => Symptom,
   nameOf: (bug: Bug) => string,
 ): Bug[][] {
   const worstFirst = bugs.toSorted((one, other) => bySeverity(symptomOf(one), symptomOf(other)));
-  return partitioned(worstFirst, nameOf);
+  return groupedByName(worstFirst, nameOf);
 }
 
 /** A comparator that sorts the most severe failure first. */
 export function bySeverity(one: Symptom, other: Symptom): number {
-  const [ours, theirs] = [one, other].map(ranksOf);
+  const [ours, theirs] = [one, other].map(severityRanksOf);
   return ours.map((rank, at) => rank - theirs[at]).find((difference) => difference !== 0) ?? 0;
 }
 
-function ranksOf(symptom: Symptom): readonly number[] {
+function severityRanksOf(symptom: Symptom): readonly number[] {
   const { level, evidence = 'outcome', finding } = symptom;
   const property = finding?.property ?? 'convergence';
   return [
     Number(needsInvalidRequest(symptom)),
-    LEVELS.indexOf(level),
+    LEVELS_WORST_FIRST.indexOf(level),
     EVIDENCE_KINDS.indexOf(evidence),
     MILDER_PROPERTIES.indexOf(property),
   ];
@@ -62,7 +70,7 @@ export function needsInvalidRequest({ finding }: Symptom): boolean {
 }
 
 /** The options of `cluster of`, such as `leaseReads on`, that a shrunk scenario needs to fail. */
-export interface ClusterOptionNeeds {
+export interface NeededClusterOptions {
   /** The test passes if any one of these options is removed. */
   readonly needed: readonly string[];
   /** All options that shrinking kept. Without one of them, the test may fail in another way. */
@@ -75,10 +83,10 @@ export interface ClusterOptionNeeds {
  * the smallest subset of its settings that some bug of the same rule needs. The blocks come worst
  * first, and the bugs of each block keep their order.
  */
-export function blocksOf<Bug>(
+export function groupBugsIntoReportBlocks<Bug>(
   bugs: readonly Bug[],
   symptomOf: (bug: Bug) => Symptom,
-  settingsOf: (bug: Bug) => ClusterOptionNeeds,
+  settingsOf: (bug: Bug) => NeededClusterOptions,
 ): Bug[][] {
   const ruleOf = (bug: Bug): string => {
     const symptom = symptomOf(bug);
@@ -97,13 +105,13 @@ export function blocksOf<Bug>(
     );
     return JSON.stringify([own, shared?.settings]);
   };
-  return partitioned(bugs, nameOf).sort(([one], [other]) =>
+  return groupedByName(bugs, nameOf).sort(([one], [other]) =>
     bySeverity(symptomOf(one), symptomOf(other)),
   );
 }
 
 /** Groups items by name, in the order in which the names first occur. */
-export function partitioned<Item>(
+export function groupedByName<Item>(
   items: readonly Item[],
   nameOf: (item: Item) => string,
 ): Item[][] {

@@ -36,10 +36,10 @@ export interface RecheckObstacle {
 }
 
 /** The final check ends with these properties, in this order, after all other rules have run. */
-const LAST_CHECKS: readonly string[] = ['convergence', 'linearizability'];
+const LAST_CHECKED_PROPERTIES: readonly string[] = ['convergence', 'linearizability'];
 
 /** Why a rule cannot fail a run; undefined if it can. */
-export function whyOff(id: RuleId, checks: RuleSettings): string | undefined {
+export function whyRuleCannotFail(id: RuleId, checks: RuleSettings): string | undefined {
   const [{ rule: code }, { implementation, waive = [] }] = [id, checks];
   const rule = findRule(code);
   if (rule === undefined) return undefined;
@@ -47,30 +47,30 @@ export function whyOff(id: RuleId, checks: RuleSettings): string | undefined {
   if (lack !== undefined) return `the rule \`${code}\` is off: ${lack}`;
   if (waive.includes(code) || implementation?.waivers?.some((one) => one.rule === code))
     return `the rule \`${code}\` is waived`;
-  if (!onlyWarns(id, checks)) return undefined;
-  return `the rule \`${code}\` only warns with --fail-on ${failOnOf(checks)}`;
+  if (!ruleOnlyWarns(id, checks)) return undefined;
+  return `the rule \`${code}\` only warns with --fail-on ${effectiveFailOn(checks)}`;
 }
 
-export function onlyWarns({ rule }: RuleId, checks: RuleSettings): boolean {
-  return !isFailingEvidence(findRule(rule)?.evidence ?? 'outcome', failOnOf(checks));
+export function ruleOnlyWarns({ rule }: RuleId, checks: RuleSettings): boolean {
+  return !isFailingEvidence(findRule(rule)?.evidence ?? 'outcome', effectiveFailOn(checks));
 }
 
-function failOnOf({ failOn, implementation }: RuleSettings): EvidenceKind {
+function effectiveFailOn({ failOn, implementation }: RuleSettings): EvidenceKind {
   return failOn ?? implementation?.failOn ?? 'convention';
 }
 
 /** Why a run is no evidence of a fix. Undefined if it got far enough without violating the rule. */
-export function obstacleIn(result: TestResult, id: RuleId): RecheckObstacle | undefined {
-  const noAnswer = whyNoAnswer(result);
+export function whyRunProvesNoFix(result: TestResult, id: RuleId): RecheckObstacle | undefined {
+  const noAnswer = whyRunGivesNoVerdict(result);
   if (noAnswer !== undefined) return { kind: 'no-answer', reason: noAnswer };
   const noise = howRuleIsStillViolated(result, id);
   if (noise !== undefined) return { kind: 'not-silent', reason: noise };
-  const early = whyUnfinished(result, id);
+  const early = whyRunEndedTooEarly(result, id);
   return early === undefined ? undefined : { kind: 'ended-early', reason: early };
 }
 
 /** Whether the adapter was killed from outside, which shows as a violation that names no rule. */
-export function isKilled({ verdict, failure }: TestResult): boolean {
+export function wasAdapterKilled({ verdict, failure }: TestResult): boolean {
   return verdict === 'violated' && failure?.finding === undefined;
 }
 
@@ -79,7 +79,7 @@ function isCrashWithoutMessage({ failure }: TestResult): boolean {
   return failure?.finding?.rule === 'crash' && failure.finding.facts.length === 0;
 }
 
-export function whyNoAnswer(result: TestResult): string | undefined {
+export function whyRunGivesNoVerdict(result: TestResult): string | undefined {
   const { verdict, failure, skipped, gaps = [] } = result;
   if (verdict === 'interrupted') return 'the command was interrupted';
   if (skipped !== undefined) return `it is skipped: ${skipped.reason}`;
@@ -113,10 +113,12 @@ function howRuleIsStillViolated(
   return alike && `it now shows ${findingNameWithDetails(alike)}`;
 }
 
-function whyUnfinished(result: TestResult, { property }: RuleId): string | undefined {
+function whyRunEndedTooEarly(result: TestResult, { property }: RuleId): string | undefined {
   const { failure, unreached, gaps = [] } = result;
   if (failure?.finding !== undefined) {
-    const isLater = LAST_CHECKS.indexOf(failure.finding.property) > LAST_CHECKS.indexOf(property);
+    const isLater =
+      LAST_CHECKED_PROPERTIES.indexOf(failure.finding.property) >
+      LAST_CHECKED_PROPERTIES.indexOf(property);
     const isPast = failure.inFinalCheck === true && (isLater || property === 'statement');
     if (!isPast) return `it now fails by ${findingNameWithDetails(failure.finding)}`;
   }

@@ -4,23 +4,23 @@
 
 import type { TestResult } from '../../../dsl/index.ts';
 import { grouped } from '../../../sim/index.ts';
-import { type PauseMove, pauseMovesIn, pausePointsIn } from './places.ts';
+import { type GoroutinePauseMove, possiblePauseMovesIn, pausePointsIn } from './places.ts';
 import {
   type RuleSettings,
   type RecheckObstacle,
-  obstacleIn,
+  whyRunProvesNoFix,
   type RuleId,
-  whyOff,
+  whyRuleCannotFail,
 } from './recheck-run.ts';
 
-export type Recheck<Scenario> =
+export type RecheckVerdict<Scenario> =
   | {
       readonly answer: 'still-fails';
       /** The run that showed the bug. Absent if another run of the command showed it. */
       readonly shown?: ReproducingRun<Scenario>;
     }
   | { readonly answer: 'fixed'; readonly checked: RecheckCounts }
-  | ({ readonly answer: 'cannot-tell' } & Inconclusive<Scenario>);
+  | ({ readonly answer: 'cannot-tell' } & InconclusiveRecheck<Scenario>);
 
 export interface ReproducingRun<Scenario> {
   readonly scenario: Scenario;
@@ -31,13 +31,13 @@ export interface ReproducingRun<Scenario> {
    * The changed scenario, if the bug showed only after a fault was added or the scenario was
    * mutated.
    */
-  readonly variant?: FaultedRun;
+  readonly variant?: ModifiedScenario;
 }
 
 /**
  * A scenario that was changed to reproduce a bug: by an added fault, a mutation or random faults.
  */
-export interface FaultedRun {
+export interface ModifiedScenario {
   /** What was changed, such as "`crash 2 for 3` in tick 83". */
   readonly fault: string;
   /** The changed scenario, as the text of a `.raft` file. */
@@ -64,11 +64,11 @@ export interface RecheckCounts {
   readonly runs?: number;
 }
 
-interface Inconclusive<Scenario> {
+interface InconclusiveRecheck<Scenario> {
   /** Why there is no verdict, as a clause that can follow "cannot tell, because". */
   readonly reason: string;
   /** What the user can run to learn more. Absent if no scenario can be run. */
-  readonly next?: NextStep<Scenario> | undefined;
+  readonly next?: RecheckNextStep<Scenario> | undefined;
   /** Set if only a longer fuzz session is still needed to decide whether the bug is fixed. */
   readonly needsSearch?: true;
 }
@@ -78,15 +78,15 @@ interface Inconclusive<Scenario> {
  * that has yet to be saved, or the bug's scenario with all checks on, with added faults, or with
  * its trace.
  */
-export type NextStep<Scenario> =
+export type RecheckNextStep<Scenario> =
   | { readonly kind: 'search'; readonly search: string; readonly runs: number }
-  | SavedRun<Scenario>
+  | DerivedRunToSave<Scenario>
   | { readonly kind: 'all-checks'; readonly scenario: Scenario }
   | { readonly kind: 'more-faults'; readonly scenario: Scenario }
   | { readonly kind: 'trace'; readonly scenario: Scenario; readonly seed?: string };
 
 /** A run that was derived from a scenario. `text` is a scenario file that repeats the run. */
-export interface SavedRun<Scenario> {
+export interface DerivedRunToSave<Scenario> {
   readonly kind: 'saved';
   readonly scenario: Scenario;
   readonly text: string;
@@ -94,7 +94,7 @@ export interface SavedRun<Scenario> {
 }
 
 /** A bug showed in `count` of `runs` random runs. */
-export interface Rate {
+export interface BugRate {
   readonly count: number;
   readonly runs: number;
 }
@@ -106,7 +106,7 @@ export interface Rate {
  */
 export interface RandomRunEvidence {
   readonly runs: number;
-  readonly rate?: Rate | undefined;
+  readonly rate?: BugRate | undefined;
   readonly words?: string | undefined;
 }
 
@@ -129,7 +129,7 @@ export interface BugToRecheck<Scenario> {
    * the reason if the scenario cannot be run. `move` relocates a goroutine pause, and is passed
    * only if this object has the method that returns a scenario's text.
    */
-  run(scenario: Scenario, seed?: string, move?: PauseMove): Promise<TestResult | string>;
+  run(scenario: Scenario, seed?: string, move?: GoroutinePauseMove): Promise<TestResult | string>;
   /**
    * A scenario's text. If this method exists, a scenario that pauses a goroutine is also rerun with
    * the pause at each other location in the same function.
@@ -143,13 +143,13 @@ export interface BugToRecheck<Scenario> {
 }
 
 /** On how many seeds, besides its own, each scenario must pass before its bug counts as fixed. */
-const MORE_SEEDS = 10;
+const EXTRA_SEEDS_TO_PASS = 10;
 /** If another bug ends a run early, the next seed is tried instead, up to this seed. */
-const SEED_MAX = 30;
+const RECHECK_SEED_MAX = 30;
 /** The accepted chance that a fuzz session misses a bug that is still there. */
-const MISS_CHANCE = 0.01;
+const ACCEPTED_MISS_CHANCE = 0.01;
 
-export const INTERRUPTED: RecheckObstacle = {
+export const RECHECK_INTERRUPTED: RecheckObstacle = {
   reason: 'the command was interrupted',
   kind: 'no-answer',
 };
@@ -158,17 +158,19 @@ export const INTERRUPTED: RecheckObstacle = {
  * Reruns a bug's scenarios, and stops at the first run that shows the bug. A bug that its first
  * scenario still shows therefore costs one run.
  */
-export async function recheck<Scenario>(bug: BugToRecheck<Scenario>): Promise<Recheck<Scenario>> {
+export async function recheckBug<Scenario>(
+  bug: BugToRecheck<Scenario>,
+): Promise<RecheckVerdict<Scenario>> {
   if (bug.isMetElsewhere) return { answer: 'still-fails' };
   const { scenarios, recordedRun } = bug;
   const all = recordedRun === undefined ? scenarios : [...scenarios, recordedRun];
-  const doubts: Inconclusive<Scenario>[] = [];
-  const off = whyOff(bug.rule, bug.checks);
+  const doubts: InconclusiveRecheck<Scenario>[] = [];
+  const off = whyRuleCannotFail(bug.rule, bug.checks);
   if (off !== undefined)
     doubts.push({ reason: off, next: { kind: 'all-checks', scenario: all[0] } });
   const ownSeeds = new Map<Scenario, string>();
   for (const scenario of all) {
-    const { result, isShown, obstacle } = await attempt(bug, scenario);
+    const { result, isShown, obstacle } = await tryToReproduceBug(bug, scenario);
     if (isShown) return { answer: 'still-fails', shown: { scenario, result } };
     if (obstacle)
       doubts.push({ reason: obstacle.reason, next: result && { kind: 'trace', scenario } });
@@ -176,7 +178,7 @@ export async function recheck<Scenario>(bug: BugToRecheck<Scenario>): Promise<Re
   }
   for (const [scenario, own] of ownSeeds) {
     const outcome =
-      scenario === recordedRun ? undefined : await onMoreSeedsAndPauses(bug, scenario, own);
+      scenario === recordedRun ? undefined : await rerunOnMoreSeedsAndPauses(bug, scenario, own);
     if (outcome === undefined) continue;
     const { seed } = outcome;
     if (!('reason' in outcome))
@@ -189,13 +191,14 @@ export async function recheck<Scenario>(bug: BugToRecheck<Scenario>): Promise<Re
   }
   if (all.length === 0) doubts.push({ reason: 'it has no scenario' });
   const needsSearch = scenarios.every((scenario) => bug.needsSeed(scenario));
-  const doubt = doubts.at(0) ?? (needsSearch ? whyTooShort(bug.search, all[0]) : undefined);
-  if (bug.signal?.aborted) return { answer: 'cannot-tell', reason: INTERRUPTED.reason };
+  const doubt =
+    doubts.at(0) ?? (needsSearch ? whyRandomRunsAreTooFew(bug.search, all[0]) : undefined);
+  if (bug.signal?.aborted) return { answer: 'cannot-tell', reason: RECHECK_INTERRUPTED.reason };
   if (doubt !== undefined) return { answer: 'cannot-tell', ...doubt };
   const searched = needsSearch && { runs: bug.search?.runs ?? 0 };
   return {
     answer: 'fixed',
-    checked: { scenarios: scenarios.length, seeds: 1 + MORE_SEEDS, ...searched },
+    checked: { scenarios: scenarios.length, seeds: 1 + EXTRA_SEEDS_TO_PASS, ...searched },
   };
 }
 
@@ -203,8 +206,8 @@ export async function recheck<Scenario>(bug: BugToRecheck<Scenario>): Promise<Re
  * How many random runs must miss a bug to show that it is gone. A count of k in N runs is itself
  * noisy: with a flat prior, n further runs all miss with a chance of about (N / (N + n)) ^ (k + 1).
  */
-export function runsToRuleOut({ count, runs }: Rate): number {
-  return Math.ceil(runs * (MISS_CHANCE ** (-1 / (count + 1)) - 1));
+export function runsNeededToRuleOutBug({ count, runs }: BugRate): number {
+  return Math.ceil(runs * (ACCEPTED_MISS_CHANCE ** (-1 / (count + 1)) - 1));
 }
 
 type RecheckAttempt =
@@ -215,46 +218,48 @@ type RecheckAttempt =
       readonly obstacle: RecheckObstacle | undefined;
     };
 
-async function attempt<Scenario>(
+async function tryToReproduceBug<Scenario>(
   bug: BugToRecheck<Scenario>,
   scenario: Scenario,
   seed?: string,
 ): Promise<RecheckAttempt> {
   const result = bug.signal?.aborted ? undefined : await bug.run(scenario, seed);
   // Ctrl-C also ends the adapter, which looks like a crash.
-  if (result === undefined || bug.signal?.aborted) return { isShown: false, obstacle: INTERRUPTED };
+  if (result === undefined || bug.signal?.aborted)
+    return { isShown: false, obstacle: RECHECK_INTERRUPTED };
   if (typeof result === 'string')
     return { isShown: false, obstacle: { reason: result, kind: 'no-answer' } };
   if (bug.shows(result)) return { isShown: true, result };
-  return { isShown: false, result, obstacle: obstacleIn(result, bug.rule) };
+  return { isShown: false, result, obstacle: whyRunProvesNoFix(result, bug.rule) };
 }
 
 /**
  * The result of rerunning a scenario on more seeds: the run that reproduces the bug, or why the
  * runs prove nothing. Undefined if they passed.
  */
-type SeedsOutcome = TestResult | { readonly reason: string; readonly seed?: string } | undefined;
+type ExtraSeedsOutcome =
+  TestResult | { readonly reason: string; readonly seed?: string } | undefined;
 
 /**
  * Reruns a scenario on more seeds. If the scenario pauses a goroutine, it is also run with the
  * pause at each other location in the same function.
  */
-async function onMoreSeedsAndPauses<Scenario>(
+async function rerunOnMoreSeedsAndPauses<Scenario>(
   bug: BugToRecheck<Scenario>,
   scenario: Scenario,
   own: string,
-): Promise<SeedsOutcome> {
+): Promise<ExtraSeedsOutcome> {
   const [text, places] = [bug.textOf?.(scenario) ?? '', bug.checks.implementation?.places ?? []];
   if (places.length === 0 && pausePointsIn(text).length > 0)
     return { reason: 'no goroutine can be paused now' };
-  let outcome = await onMoreSeeds(bug, scenario, own);
-  for (const move of pauseMovesIn(text, places)) {
+  let outcome = await rerunOnMoreSeeds(bug, scenario, own);
+  for (const move of possiblePauseMovesIn(text, places)) {
     if (outcome !== undefined && !('reason' in outcome)) break;
     const moved = { ...bug, run: (one: Scenario, seed?: string) => bug.run(one, seed, move) };
-    const first = await attempt(moved, scenario);
+    const first = await tryToReproduceBug(moved, scenario);
     const there = first.isShown
       ? first.result
-      : ((await onMoreSeeds(moved, scenario, own)) ?? first.obstacle);
+      : ((await rerunOnMoreSeeds(moved, scenario, own)) ?? first.obstacle);
     if (there === undefined) continue;
     if (!('reason' in there)) outcome = there;
     else outcome ??= { reason: `with the pause at "${move.to}", ${there.reason}` };
@@ -262,17 +267,17 @@ async function onMoreSeedsAndPauses<Scenario>(
   return outcome;
 }
 
-async function onMoreSeeds<Scenario>(
+async function rerunOnMoreSeeds<Scenario>(
   bug: BugToRecheck<Scenario>,
   scenario: Scenario,
   own: string,
-): Promise<SeedsOutcome> {
+): Promise<ExtraSeedsOutcome> {
   let counted = 0;
-  let [doubt, ended]: SeedsOutcome[] = [];
-  for (let number = 1; number <= SEED_MAX && counted < MORE_SEEDS; number += 1) {
+  let [doubt, ended]: ExtraSeedsOutcome[] = [];
+  for (let number = 1; number <= RECHECK_SEED_MAX && counted < EXTRA_SEEDS_TO_PASS; number += 1) {
     const seed = String(number);
     if (seed === own) continue;
-    const { result, isShown, obstacle } = await attempt(bug, scenario, seed);
+    const { result, isShown, obstacle } = await tryToReproduceBug(bug, scenario, seed);
     if (isShown) return result;
     const why = obstacle && { reason: `with seed ${seed}, ${obstacle.reason}`, seed };
     if (obstacle?.kind === 'no-answer') return why;
@@ -280,13 +285,13 @@ async function onMoreSeeds<Scenario>(
     else counted += 1;
     if (obstacle?.kind === 'not-silent') doubt ??= why;
   }
-  return doubt ?? (counted < MORE_SEEDS ? ended : undefined);
+  return doubt ?? (counted < EXTRA_SEEDS_TO_PASS ? ended : undefined);
 }
 
-function whyTooShort<Scenario>(
+function whyRandomRunsAreTooFew<Scenario>(
   search: RandomRunEvidence | undefined,
   scenario: Scenario,
-): Inconclusive<Scenario> | undefined {
+): InconclusiveRecheck<Scenario> | undefined {
   const { runs = 0, rate, words } = search ?? {};
   const why = 'it may show only with some seeds';
   const further = { kind: 'more-faults', scenario } as const;
@@ -296,7 +301,7 @@ function whyTooShort<Scenario>(
       next: further,
       needsSearch: true,
     };
-  const needed = runsToRuleOut(rate);
+  const needed = runsNeededToRuleOutBug(rate);
   if (runs >= needed) return undefined;
   const before = `${grouped(rate.count)} of ${grouped(rate.runs)} random runs`;
   return {

@@ -2,13 +2,13 @@
 
 import { reachableStatements, type TestCase } from '../../../dsl/index.ts';
 import type { ShrinkOptions, ShrinkProgress } from '../../../fuzz/index.ts';
-import type { Modules } from '../engine-loader.ts';
+import type { EngineModules } from '../engine-loader.ts';
 import { yieldToEventLoop } from '../host.ts';
 import type { ShrinkStopReason } from './remarks.ts';
-import { statementsIn } from './statements.ts';
+import { countStatements } from './statements.ts';
 
 /** Ticks between two checks for signals while the original test runs. */
-const SLICE_TICKS = 2_000;
+const TICKS_PER_SIGNAL_CHECK = 2_000;
 
 export interface ShrinkWatcher {
   isStopped(): boolean;
@@ -17,7 +17,7 @@ export interface ShrinkWatcher {
 }
 
 /** The smallest scenario that was found. */
-export interface Shrunk {
+export interface ShrunkScenario {
   readonly text: string;
   /** How many candidate scenarios were run. */
   readonly runs: number;
@@ -27,15 +27,15 @@ export interface Shrunk {
 }
 
 /** Shrinks a scenario that uses no other file. Undefined if the scenario does not fail. */
-export async function shrinkText(
+export async function shrinkScenarioText(
   modules: Pick<
-    Modules,
+    EngineModules,
     'Shrinker' | 'parseFile' | 'printStatements' | 'TestRun' | 'raft' | 'plantedBug'
   >,
   text: string,
   options: ShrinkOptions,
   watcher: ShrinkWatcher,
-): Promise<Shrunk | undefined> {
+): Promise<ShrunkScenario | undefined> {
   const { raft, plantedBug } = modules;
   const shrinker = new modules.Shrinker(modules, text, { raft, plantedBug, ...options });
   if (!shrinker.fails) return undefined;
@@ -62,16 +62,16 @@ export async function shrinkText(
  * the test does not fail, or was stopped before its failure.
  */
 export async function shrinkTest(
-  modules: Modules,
+  modules: EngineModules,
   test: TestCase,
   options: ShrinkOptions & { readonly seed: string },
   watcher: ShrinkWatcher,
-): Promise<(Shrunk & { readonly before: number }) | undefined> {
+): Promise<(ShrunkScenario & { readonly before: number }) | undefined> {
   const { raft } = modules;
   const random = modules.createRandomPort();
   const recorded = { seed: options.seed, random, raft, record: true };
   const run = new modules.TestRun(test, { ...recorded, ignoreExpectedViolation: true });
-  while (!run.advance(SLICE_TICKS)) {
+  while (!run.advance(TICKS_PER_SIGNAL_CHECK)) {
     await yieldToEventLoop();
     if (watcher.isStopped()) return undefined;
   }
@@ -79,7 +79,7 @@ export async function shrinkTest(
   const recording = modules.recordingText(test, run.recording, { withoutExpectation: true });
   // Count the statements as `replay --save` does, but without a `seed` line that only the recording
   // has.
-  const before = statementsIn(recording) - (test.seed === null ? 1 : 0);
+  const before = countStatements(recording) - (test.seed === null ? 1 : 0);
   // If a test uses another file or generates random steps, shrink its recorded run and not its
   // text.
   const own = test.sources.get(test.file) ?? '';
@@ -91,6 +91,11 @@ export async function shrinkTest(
   // The shrinker's candidate scenarios have no test name that a list of known bugs could match, so
   // pass them the known bugs that apply to this test.
   const { known } = run.scope.world.setup;
-  const shrunk = await shrinkText(modules, text, { known, ...options, test: place }, watcher);
+  const shrunk = await shrinkScenarioText(
+    modules,
+    text,
+    { known, ...options, test: place },
+    watcher,
+  );
   return shrunk && { ...shrunk, before };
 }

@@ -1,32 +1,32 @@
 // Turns the bugs of a fuzz session into files: saves each recorded run, and shrinks it.
 
 import { bugKeyOfSymptom, type Symptom } from '../../../sim/index.ts';
-import { fingerprinted, hasFingerprint } from '../files/fingerprint.ts';
+import { withFingerprintComment, hasFingerprint } from '../files/fingerprint.ts';
 import type { BugFiles, FailureFolder } from './folder.ts';
-import { remarksIn, type SearchRate, withRemarks } from './remarks.ts';
-import { statementsIn } from './statements.ts';
+import { parseScenarioFooter, type FuzzSessionBugRate, withScenarioFooter } from './remarks.ts';
+import { countStatements } from './statements.ts';
 
 /** A failed run of a fuzz session, with its number in the session and its recording. */
-export interface RecordedRun extends Symptom {
+export interface FailedRunRecord extends Symptom {
   readonly index: number;
   /** Everything that the run did, as a scenario. Null if its worker returned no result. */
   readonly plan: string | null;
 }
 
 /** The result of shrinking. `text` is null if there is no shrunk scenario. */
-export interface ShrinkAnswer {
+export interface ShrinkReply {
   readonly text: string | null;
   /** What ended shrinking early, other than an interruption or the budget. */
   readonly problem?: string | undefined;
 }
 
-/** What the class `Triage` needs from a command to save and shrink its failed runs. */
-export interface TriageContext<Run> {
+/** What the class `FailureSaver` needs from a command to save and shrink its failed runs. */
+export interface FailureSaverContext<Run> {
   readonly folder: FailureFolder;
   readonly signal: AbortSignal;
   filesOf(run: Run): BugFiles;
   /** Shrinks a run, given its recording (`plan`). Absent with `--no-shrink`. */
-  readonly shrink?: ((run: Run, plan: string) => Promise<ShrinkAnswer>) | undefined;
+  readonly shrink?: ((run: Run, plan: string) => Promise<ShrinkReply>) | undefined;
 }
 
 /** The files of a bug, with paths as the user would type them. */
@@ -44,10 +44,10 @@ export interface SavedBug {
  * Saves and shrinks failed runs. A fully shrunk scenario is never shrunk again, so it is safe to
  * repeat the work after an interruption.
  */
-export class Triage<Run extends RecordedRun> {
-  private readonly ports: TriageContext<Run>;
+export class FailureSaver<Run extends FailedRunRecord> {
+  private readonly ports: FailureSaverContext<Run>;
 
-  constructor(ports: TriageContext<Run>) {
+  constructor(ports: FailureSaverContext<Run>) {
     this.ports = ports;
   }
 
@@ -56,7 +56,7 @@ export class Triage<Run extends RecordedRun> {
     const { folder } = this.ports;
     const { plan } = this.ports.filesOf(run);
     if (run.plan === null || folder.has(plan)) return undefined;
-    return folder.save(plan, withRemarks(run.plan, { key: bugKeyOfSymptom(run) }));
+    return folder.save(plan, withScenarioFooter(run.plan, { key: bugKeyOfSymptom(run) }));
   }
 
   /**
@@ -74,7 +74,7 @@ export class Triage<Run extends RecordedRun> {
    * Saves and shrinks a run, skipping what is already done. If interrupted, it saves the smallest
    * scenario so far.
    */
-  async save(run: Run, rate?: SearchRate): Promise<SavedBug> {
+  async save(run: Run, rate?: FuzzSessionBugRate): Promise<SavedBug> {
     const { folder } = this.ports;
     const names = this.ports.filesOf(run);
     const problem = this.record(run) ?? (await this.shrink(run, names.shrunk, rate));
@@ -84,16 +84,20 @@ export class Triage<Run extends RecordedRun> {
     return { plan, shrunk, text: folder.textOf(shrunk), problem };
   }
 
-  private async shrink(run: Run, name: string, rate?: SearchRate): Promise<string | undefined> {
+  private async shrink(
+    run: Run,
+    name: string,
+    rate?: FuzzSessionBugRate,
+  ): Promise<string | undefined> {
     const { folder, shrink, signal } = this.ports;
     const saved = folder.textOf(name);
     if (!folder.isFree(name)) return undefined;
-    if (saved !== null && remarksIn(saved).unfinished !== 'interrupted') {
+    if (saved !== null && parseScenarioFooter(saved).unfinished !== 'interrupted') {
       // Update the bug's rate in the saved scenario if a shard or a shorter fuzz session has
       // recorded it from fewer runs.
-      const isOlder = (remarksIn(saved).rate?.runs ?? Infinity) < (rate?.runs ?? 0);
-      const text = withRemarks(saved, { rate });
-      if (isOlder) folder.write(name, hasFingerprint(saved) ? fingerprinted(text) : text);
+      const isOlder = (parseScenarioFooter(saved).rate?.runs ?? Infinity) < (rate?.runs ?? 0);
+      const text = withScenarioFooter(saved, { rate });
+      if (isOlder) folder.write(name, hasFingerprint(saved) ? withFingerprintComment(text) : text);
       return undefined;
     }
     // A stall that violates no rule means that the adapter did not answer. Do not shrink such a
@@ -104,11 +108,13 @@ export class Triage<Run extends RecordedRun> {
     if (text === null) return problem;
     // Keep the saved scenario if this attempt was interrupted sooner, and so is larger.
     const isWorse =
-      remarksIn(text).unfinished === 'interrupted' &&
+      parseScenarioFooter(text).unfinished === 'interrupted' &&
       saved !== null &&
-      statementsIn(text) > statementsIn(saved);
+      countStatements(text) > countStatements(saved);
     if (isWorse) return problem;
-    return folder.save(name, withRemarks(text, { key: bugKeyOfSymptom(run), rate })) ?? problem;
+    return (
+      folder.save(name, withScenarioFooter(text, { key: bugKeyOfSymptom(run), rate })) ?? problem
+    );
   }
 }
 
@@ -116,7 +122,7 @@ export class Triage<Run extends RecordedRun> {
  * Starts `work` on the items in order, at most `width` at a time, and yields each result as soon as
  * it is ready. If the work or the caller throws, it calls `stop` and waits for all started work.
  */
-export async function* resultsAsReady<Item, Result>(
+export async function* mapConcurrentlyUnordered<Item, Result>(
   items: readonly Item[],
   work: (item: Item) => Promise<Result>,
   { width, stop }: { readonly width: number; readonly stop: () => void },

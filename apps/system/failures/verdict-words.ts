@@ -10,13 +10,13 @@ import {
   type TestTargetOptions,
   targetFlagsText,
 } from '../../../sim/view/index.ts';
-import type { RecheckCounts, NextStep } from './recheck.ts';
+import type { RecheckCounts, RecheckNextStep } from './recheck.ts';
 
 /**
  * Formats the runs that did not reproduce a bug, such as `not seen in its scenario on 11 seeds, or
  * in 180 runs with one more fault`.
  */
-export function checkedText(checked: RecheckCounts): string {
+export function formatRecheckCounts(checked: RecheckCounts): string {
   const { scenarios, seeds, faults, edits, related, runs } = checked;
   const own = scenarios === 1 ? 'its scenario' : `its ${scenarios} scenarios`;
   const places = [
@@ -38,8 +38,8 @@ export function checkedText(checked: RecheckCounts): string {
  * The command that a report suggests to learn whether a bug is fixed. `replayOf` gives the file,
  * test and seed with which a scenario is run.
  */
-export function commandFor<Scenario>(
-  next: NextStep<Scenario>,
+export function commandForNextStep<Scenario>(
+  next: RecheckNextStep<Scenario>,
   tested: TestTargetOptions,
   replayOf: (scenario: Scenario) => Omit<Replay, 'tested'>,
 ): string {

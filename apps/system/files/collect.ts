@@ -4,13 +4,13 @@ import { type Dirent, existsSync, lstatSync, readdir, statSync } from 'node:fs';
 import { dirname, resolve, sep } from 'node:path';
 import type { GlobOptions } from 'tinyglobby';
 import { STANDARD_INPUT } from '../../../sim/view/index.ts';
-import { systemReason, UsageError } from '../exit.ts';
-import type { Host } from '../host.ts';
-import { shownPath } from './port.ts';
+import { describeSystemError, UsageError } from '../exit.ts';
+import type { CommandHost } from '../host.ts';
+import { displayPathOf } from './port.ts';
 import { FILE_BYTES_MAX, readText } from './read.ts';
 
 /** An input file that a path, folder or glob on the command line has selected. */
-export interface FoundFile {
+export interface InputFile {
   /** The absolute path. */
   readonly path: string;
   /** The path as reports write it: `/`-separated, and relative if it is in the current folder. */
@@ -25,16 +25,16 @@ export interface FoundFile {
 const SCENARIO_EXTENSION = '.raft';
 
 /** Folders that a search for scenario files skips, unless the user names them. */
-const SKIPPED_FOLDERS = ['**/node_modules/**', '**/.*/**'];
+const SKIPPED_FOLDER_GLOBS = ['**/node_modules/**', '**/.*/**'];
 
 /**
  * A file of this name lists paths or globs, one per line, that a search of its folder or of a
  * parent folder skips. A file or folder that the user names directly is never skipped.
  */
-const IGNORE_FILE = '.whitewaterignore';
+const IGNORE_FILE_NAME = '.whitewaterignore';
 
 /** Options for expanding the paths on a command line into files. */
-export interface SearchOptions {
+export interface FileSearchOptions {
   /** Whether a path may end in a line number that selects one test, as in `my-test.raft:4`. */
   readonly picksTests?: boolean;
   /** The extensions of the files to collect from a folder. */
@@ -49,14 +49,14 @@ export interface SearchOptions {
 export async function collectFiles(
   paths: readonly string[],
   folder: string,
-  { picksTests = false, endings = [SCENARIO_EXTENSION] }: SearchOptions = {},
-): Promise<FoundFile[]> {
-  const found = new Map<string, FoundFile>();
+  { picksTests = false, endings = [SCENARIO_EXTENSION] }: FileSearchOptions = {},
+): Promise<InputFile[]> {
+  const found = new Map<string, InputFile>();
   for (const typed of paths) {
-    const picked = picksTests ? pickedLine(typed, folder) : undefined;
-    for (const path of await filesOf(picked?.path ?? typed, folder, endings)) {
+    const picked = picksTests ? parsePathWithLine(typed, folder) : undefined;
+    for (const path of await expandPathArgument(picked?.path ?? typed, folder, endings)) {
       const lines = withRequestedLine(found.get(path), picked?.line);
-      found.set(path, { path, shown: shownPath(path, folder), lines });
+      found.set(path, { path, shown: displayPathOf(path, folder), lines });
     }
   }
   return [...found.values()];
@@ -66,7 +66,7 @@ export async function collectFiles(
  * The one file that a path names, perhaps with the line of a test. Errors: a `UsageError` unless
  * the path matches exactly one file.
  */
-export async function theFile(typed: string, folder: string): Promise<FoundFile> {
+export async function findExactlyOneFile(typed: string, folder: string): Promise<InputFile> {
   const [file, ...others] = await collectFiles([typed], folder, { picksTests: true });
   if (file !== undefined && others.length === 0) return file;
   throw new UsageError(`${typed} matches ${others.length + 1} files`, 'name one of them');
@@ -76,7 +76,10 @@ export async function theFile(typed: string, folder: string): Promise<FoundFile>
  * The files that paths name, or standard input for `-`. Errors: a `UsageError` if they cannot be
  * read.
  */
-export async function filesOrInput(paths: readonly string[], host: Host): Promise<FoundFile[]> {
+export async function collectFilesOrStdin(
+  paths: readonly string[],
+  host: CommandHost,
+): Promise<InputFile[]> {
   if (!paths.includes('-')) return collectFiles(paths, host.folder);
   if (paths.length > 1) {
     throw new UsageError('`-` cannot be combined with other paths', 'it means standard input');
@@ -91,7 +94,7 @@ export async function filesOrInput(paths: readonly string[], host: Host): Promis
  * Splits `my-test.raft:4` into path and line. Undefined for anything else, including a file that
  * really has such a name.
  */
-export function pickedLine(
+export function parsePathWithLine(
   typed: string,
   folder: string,
 ): { readonly path: string; readonly line: number } | undefined {
@@ -106,14 +109,14 @@ export function pickedLine(
  * all tests of the file, and overrides any line numbers.
  */
 function withRequestedLine(
-  known: FoundFile | undefined,
+  known: InputFile | undefined,
   line: number | undefined,
 ): readonly number[] | undefined {
   if (line === undefined || (known !== undefined && known.lines === undefined)) return undefined;
   return [...(known?.lines ?? []), line];
 }
 
-async function filesOf(
+async function expandPathArgument(
   typed: string,
   folder: string,
   endings: readonly string[],
@@ -132,7 +135,7 @@ function pathKindOf(path: string, typed: string): 'file' | 'folder' | 'none' {
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     if (code !== 'ENOENT' && code !== 'ENOTDIR' && code !== 'ENAMETOOLONG') {
-      throw new UsageError(`cannot read ${typed}: ${systemReason(error)}`);
+      throw new UsageError(`cannot read ${typed}: ${describeSystemError(error)}`);
     }
     return 'none';
   }
@@ -147,26 +150,28 @@ async function filesInFolder(
   // Without `expandDirectories: false`, a folder such as `My.Raft` would match all files in it.
   const ofFiles = { caseSensitiveMatch: false, expandDirectories: false };
   const { found, refused } = await searchFolder(patterns, path, ofFiles);
-  const { found: ignoreFiles } = await searchFolder([`**/${IGNORE_FILE}`], path, { dot: true });
+  const { found: ignoreFiles } = await searchFolder([`**/${IGNORE_FILE_NAME}`], path, {
+    dot: true,
+  });
   const ignored = new Set<string>();
-  for (const file of ignoreFiles) for (const each of await ignoredBy(file)) ignored.add(each);
+  for (const file of ignoreFiles) for (const each of await filesIgnoredBy(file)) ignored.add(each);
   const left = [...found.filter((file) => !ignored.has(file)), ...refused];
   if (left.length === 0) {
-    const ignores = found.length === 0 ? '' : ` that ${IGNORE_FILE} does not leave out`;
+    const ignores = found.length === 0 ? '' : ` that ${IGNORE_FILE_NAME} does not leave out`;
     throw new UsageError(
       `no ${endings.join(', ')} files in ${typed} or below it${ignores}`,
       'name a folder that has some, or a file',
     );
   }
-  return byPath(left);
+  return sortedAbsolutePaths(left);
 }
 
 /**
  * The files that an ignore file leaves out. A line is a path or a glob from its folder; `#` begins
  * a comment.
  */
-async function ignoredBy(ignoreFile: string): Promise<readonly string[]> {
-  const read = readText(ignoreFile, IGNORE_FILE);
+async function filesIgnoredBy(ignoreFile: string): Promise<readonly string[]> {
+  const read = readText(ignoreFile, IGNORE_FILE_NAME);
   if (!read.ok) throw new UsageError(read.problem);
   const lines = read.text.split(/\r?\n/).map((line) => line.trim());
   const patterns = lines.filter((line) => line !== '' && !line.startsWith('#'));
@@ -186,7 +191,7 @@ async function filesOfGlob(typed: string, folder: string): Promise<string[]> {
     resolve(folder, [...parts.slice(0, length), ''].join('/'));
   const named = parts.findLastIndex((_, length) => existsSync(startOf(length)));
   const pattern = parts.slice(named).join('/');
-  if (!isDynamicPattern(pattern)) throw unknownPath(typed, folder);
+  if (!isDynamicPattern(pattern)) throw missingPathError(typed, folder);
   const matches = async (glob: string): Promise<string[]> => {
     const { found, refused } = await searchFolder([glob], startOf(named), {
       ignore: ['**/node_modules/**'],
@@ -203,7 +208,7 @@ async function filesOfGlob(typed: string, folder: string): Promise<string[]> {
       `a glob such as 'scenarios/**/*${SCENARIO_EXTENSION}' goes in quotes, so that the shell leaves it alone`,
     );
   }
-  return byPath(files);
+  return sortedAbsolutePaths(files);
 }
 
 /** Escapes the brackets and parentheses of a glob, so that it matches a name like `copy (1)`. */
@@ -212,7 +217,7 @@ function escapeGlobBrackets(glob: string): string {
 }
 
 /** The error for a missing path. It names the missing part, or suggests the extension. */
-function unknownPath(typed: string, folder: string): UsageError {
+function missingPathError(typed: string, folder: string): UsageError {
   if (
     !typed.endsWith(SCENARIO_EXTENSION) &&
     existsSync(resolve(folder, typed + SCENARIO_EXTENSION))
@@ -222,7 +227,7 @@ function unknownPath(typed: string, folder: string): UsageError {
       `did you mean ${typed}${SCENARIO_EXTENSION}?`,
     );
   }
-  if (isDangling(resolve(folder, typed))) {
+  if (isDanglingSymlink(resolve(folder, typed))) {
     return new UsageError(`${typed} is a symbolic link that leads nowhere`);
   }
   const parts = typed.split(/[\\/]/);
@@ -244,12 +249,12 @@ function isFile(path: string): boolean {
   return statSync(path, { throwIfNoEntry: false })?.isFile() === true;
 }
 
-function isDangling(path: string): boolean {
+function isDanglingSymlink(path: string): boolean {
   return lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink() === true;
 }
 
 /** Sorts by code units, because the order must not depend on the machine's locale. */
-function byPath(files: readonly string[]): string[] {
+function sortedAbsolutePaths(files: readonly string[]): string[] {
   return files.map((file) => resolve(file)).sort((a, b) => (a < b ? -1 : a > b ? 1 : 0));
 }
 
@@ -268,7 +273,13 @@ async function searchFolder(
     });
   // `readdir` has many overloads, but tinyglobby uses only this one.
   const fs = { readdir: list as typeof readdir };
-  const usual = { cwd, fs, absolute: true, followSymbolicLinks: false, ignore: SKIPPED_FOLDERS };
+  const usual = {
+    cwd,
+    fs,
+    absolute: true,
+    followSymbolicLinks: false,
+    ignore: SKIPPED_FOLDER_GLOBS,
+  };
   return { found: await glob(patterns, { ...usual, ...options }), refused };
 }
 

@@ -4,32 +4,38 @@
 
 import { createHash } from 'node:crypto';
 
-const OWN_LINE = '# Whitewater may replace this file until you edit it; fingerprint';
-const FINGERPRINT = new RegExp(`(?:^${OWN_LINE} (\\w+)\\r?\\n?|, fingerprint (\\w+))`, 'm');
-const END_OF_SEAL = /^edition .*# saved by Whitewater \S+, checksum \w+/m;
+const FINGERPRINT_LINE_PREFIX = '# Whitewater may replace this file until you edit it; fingerprint';
+const FINGERPRINT_PATTERN = new RegExp(
+  `(?:^${FINGERPRINT_LINE_PREFIX} (\\w+)\\r?\\n?|, fingerprint (\\w+))`,
+  'm',
+);
+const SEAL_COMMENT_PATTERN = /^edition .*# saved by Whitewater \S+, checksum \w+/m;
 
 /**
  * Adds or renews the checksum comment that marks a scenario as unedited. The comment joins the
  * `saved by Whitewater` comment on the `edition` line, or else goes after the last line, so that no
  * line changes its number.
  */
-export function fingerprinted(scenario: string): string {
-  const text = scenario.replace(FINGERPRINT, '');
-  const sum = sumOf(text);
-  if (END_OF_SEAL.test(text)) return text.replace(END_OF_SEAL, `$&, fingerprint ${sum}`);
-  return `${text}${text.endsWith('\n') ? '' : '\n'}${OWN_LINE} ${sum}\n`;
+export function withFingerprintComment(scenario: string): string {
+  const text = scenario.replace(FINGERPRINT_PATTERN, '');
+  const sum = fingerprintOfText(text);
+  if (SEAL_COMMENT_PATTERN.test(text))
+    return text.replace(SEAL_COMMENT_PATTERN, `$&, fingerprint ${sum}`);
+  return `${text}${text.endsWith('\n') ? '' : '\n'}${FINGERPRINT_LINE_PREFIX} ${sum}\n`;
 }
 
 export function hasFingerprint(text: string): boolean {
-  return FINGERPRINT.test(text);
+  return FINGERPRINT_PATTERN.test(text);
 }
 
-export function isUnedited(text: string): boolean {
-  const found = FINGERPRINT.exec(text);
-  return found?.slice(1).includes(sumOf(text.replace(FINGERPRINT, ''))) === true;
+export function matchesItsFingerprint(text: string): boolean {
+  const found = FINGERPRINT_PATTERN.exec(text);
+  return (
+    found?.slice(1).includes(fingerprintOfText(text.replace(FINGERPRINT_PATTERN, ''))) === true
+  );
 }
 
 /** A checksum of a scenario's text. It ignores white space, which Git and `fmt` both change. */
-function sumOf(text: string): string {
+function fingerprintOfText(text: string): string {
   return createHash('sha256').update(text.trim().replace(/\s+/g, ' ')).digest('hex').slice(0, 8);
 }

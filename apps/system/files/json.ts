@@ -16,13 +16,13 @@ export function parseJson(
   try {
     return { ok: true, value: JSON.parse(text) };
   } catch {
-    const { offset, problem } = mistakeAt(text, validLengthOf(text));
+    const { offset, problem } = describeJsonMistakeAt(text, validJsonPrefixLength(text));
     const lines = text.slice(0, offset).split(/\r\n|\n|\r/);
     return { ok: false, line: lines.length, column: lines[lines.length - 1].length + 1, problem };
   }
 }
 
-function mistakeAt(text: string, offset: number): { offset: number; problem: string } {
+function describeJsonMistakeAt(text: string, offset: number): { offset: number; problem: string } {
   const end = text.slice(0, offset).trimEnd().length;
   if (offset === text.length)
     return { offset: end, problem: end === 0 ? 'the file is empty' : 'the file ends too early' };
@@ -38,7 +38,7 @@ function mistakeAt(text: string, offset: number): { offset: number; problem: str
 }
 
 /** The length of the longest prefix of a text that could still become valid JSON. */
-function validLengthOf(text: string): number {
+function validJsonPrefixLength(text: string): number {
   let [low, high] = [0, text.length];
   while (low < high) {
     const middle = Math.ceil((low + high) / 2);

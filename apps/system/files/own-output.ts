@@ -3,15 +3,15 @@
 // When a format changes, keep its old expression too.
 
 /** The first and the last few thousand characters of a file. */
-export interface FileEnds {
+export interface FileHeadAndTail {
   readonly head: string;
   readonly tail: string;
 }
 
 /** The first line of the file of `--stderr-out`, unless the file's name shows that it is a log. */
-export const STDERR_HEADING = '# Whitewater: the standard error of the adapter\n';
+export const STDERR_FILE_HEADING = '# Whitewater: the standard error of the adapter\n';
 
-const BEGINNINGS = [
+const OUTPUT_START_PATTERNS = [
   // Reports in JSON, JUnit, TAP and Markdown.
   /^\{"type":"(implementation|test|summary|diagnostic|unreadable|note|trace|event)",/,
   /^<\?xml [^>]*>\s*<testsuites( name="whitewater"|>\s*<testsuite |>\s*<\/testsuites>)/,
@@ -36,20 +36,21 @@ const BEGINNINGS = [
 ];
 
 /**
- * A text report must match both `FIRST_LINE` and `SUMMARY`. The report of `suite` begins with an
- * empty line if no test has failed. A user's notes that only quote a report begin differently.
+ * A text report must match both `TEXT_REPORT_START_PATTERN` and `TEXT_REPORT_SUMMARY_PATTERN`. The
+ * report of `suite` begins with an empty line if no test has failed. A user's notes that only quote
+ * a report begin differently.
  */
-const FIRST_LINE =
+const TEXT_REPORT_START_PATTERN =
   /^(\r?\n|[✓✗?] |- +[\d,]+ ticks? |tests \S|seed \S+, drawn|trace of |error: |.+:\d+:\d+: (error|warning)|not checked|skipped|\d[\d,]* (passed|skipped|tests?)\b)/;
-const SUMMARY = /^\d[\d,]* passed\b[^]*?\(\d[\d,]* files?,\s[^)]*\d\ss\)\r?$/m;
+const TEXT_REPORT_SUMMARY_PATTERN = /^\d[\d,]* passed\b[^]*?\(\d[\d,]* files?,\s[^)]*\d\ss\)\r?$/m;
 
-export function isOwnOutput({ head, tail }: FileEnds): boolean {
-  if (head.startsWith(STDERR_HEADING)) return true;
-  if (BEGINNINGS.some((beginning) => beginning.test(head))) return true;
-  return FIRST_LINE.test(head) && SUMMARY.test(tail);
+export function isWhitewaterOutput({ head, tail }: FileHeadAndTail): boolean {
+  if (head.startsWith(STDERR_FILE_HEADING)) return true;
+  if (OUTPUT_START_PATTERNS.some((beginning) => beginning.test(head))) return true;
+  return TEXT_REPORT_START_PATTERN.test(head) && TEXT_REPORT_SUMMARY_PATTERN.test(tail);
 }
 
 /** Whether a file's name marks it as a log, such as `adapter.log` or `stderr.txt`. */
-export function isNameOfLog(path: string): boolean {
+export function isLogFileName(path: string): boolean {
   return /(^|[\\/._-])(log|err|stderr|out)(\.txt)?$/i.test(path);
 }

@@ -11,7 +11,7 @@ import { readText } from './read.ts';
  * Reads the files of a scenario's `use` statements, and records which files were requested and
  * which were refused.
  */
-export interface GuardedFileReader extends FilePort {
+export interface ConfinedFileReader extends FilePort {
   /** Absolute paths of all files that were asked for, existing or not. */
   readonly asked: ReadonlySet<string>;
   /** A message for each file that exists but may not or cannot be read. */
@@ -22,16 +22,19 @@ export interface GuardedFileReader extends FilePort {
  * The folder below which a scenario's `use` statements may read: the current folder if the scenario
  * is inside it, or else the scenario's own folder.
  */
-export function runFolder({ path }: { readonly path: string }, folder: string): string {
-  return isInside(folder, path) ? folder : dirname(path);
+export function readableRootFor({ path }: { readonly path: string }, folder: string): string {
+  return isBelowFolder(folder, path) ? folder : dirname(path);
 }
 
 /**
  * Makes the reader for the `use` statements of one scenario file. Relative paths are resolved from
  * the current folder.
  */
-export function fileReaderFor(file: { readonly path: string }, folder: string): GuardedFileReader {
-  const root = runFolder(file, folder);
+export function createConfinedFileReader(
+  file: { readonly path: string },
+  folder: string,
+): ConfinedFileReader {
+  const root = readableRootFor(file, folder);
   const asked = new Set<string>();
   const refusals: string[] = [];
   return {
@@ -40,10 +43,10 @@ export function fileReaderFor(file: { readonly path: string }, folder: string): 
     read(path) {
       const target = resolve(folder, path);
       asked.add(target);
-      const real = realPath(target);
+      const real = tryRealPath(target);
       // A missing file needs no message here, because the parser reports it at the `use` line.
       if (real === undefined) return undefined;
-      if (!isInside(realPath(root) ?? root, real)) {
+      if (!isBelowFolder(tryRealPath(root) ?? root, real)) {
         refusals.push(`${path} is outside the folder of the run, ${root}, so it is not read`);
         return undefined;
       }
@@ -56,16 +59,16 @@ export function fileReaderFor(file: { readonly path: string }, folder: string): 
 }
 
 /** A path as reports print it: with forward slashes, and relative to `folder` if it is inside. */
-export function shownPath(path: string, folder: string): string {
-  return withSlashes(isInside(folder, path) ? relative(folder, path) : path);
+export function displayPathOf(path: string, folder: string): string {
+  return withForwardSlashes(isBelowFolder(folder, path) ? relative(folder, path) : path);
 }
 
 /** Converts a path to forward slashes, which the scenario parser needs to find a file's folder. */
-export function withSlashes(path: string, separator = sep): string {
+export function withForwardSlashes(path: string, separator = sep): string {
   return path.replaceAll(separator, '/');
 }
 
-function realPath(path: string): string | undefined {
+function tryRealPath(path: string): string | undefined {
   try {
     return realpathSync(path);
   } catch {
@@ -73,7 +76,7 @@ function realPath(path: string): string | undefined {
   }
 }
 
-function isInside(folder: string, path: string): boolean {
+function isBelowFolder(folder: string, path: string): boolean {
   const inside = relative(folder, path);
   return inside !== '' && !/^\.\.([\\/]|$)/.test(inside) && !isAbsolute(inside);
 }

@@ -6,24 +6,24 @@ import type { Diagnostic } from '../../../dsl/index.ts';
 import { foldText } from '../../../sim/index.ts';
 import { packageVersion } from '../version.ts';
 
-const SEAL = /^(edition [\d.]+\s+)# saved by Whitewater \S+, checksum (\w+)/m;
+const SEAL_COMMENT_PATTERN = /^(edition [\d.]+\s+)# saved by Whitewater \S+, checksum (\w+)/m;
 
 /** Adds a comment with a checksum of the statements to a scenario's `edition` line. */
-export function sealed(text: string): string {
-  const comment = `# saved by Whitewater ${packageVersion()}, checksum ${checksumOf(text)}`;
+export function withStatementChecksum(text: string): string {
+  const comment = `# saved by Whitewater ${packageVersion()}, checksum ${checksumOfStatements(text)}`;
   return text.replace(/^edition [\d.]+$/m, `$&  ${comment}`);
 }
 
-export function isSealed(text: string): boolean {
-  return SEAL.test(text);
+export function hasStatementChecksum(text: string): boolean {
+  return SEAL_COMMENT_PATTERN.test(text);
 }
 
 /**
  * A warning if a saved scenario's statements no longer match the checksum on its `edition` line.
  */
-export function brokenSeal(file: string, text: string): Diagnostic | undefined {
-  const found = SEAL.exec(text);
-  if (found === null || found[2] === checksumOf(text)) return undefined;
+export function checksumMismatchWarning(file: string, text: string): Diagnostic | undefined {
+  const found = SEAL_COMMENT_PATTERN.exec(text);
+  if (found === null || found[2] === checksumOfStatements(text)) return undefined;
   const line = text.slice(0, found.index).split(/\r\n|\n|\r/).length;
   return {
     code: 'changed',
@@ -35,7 +35,7 @@ export function brokenSeal(file: string, text: string): Diagnostic | undefined {
   };
 }
 
-function checksumOf(text: string): string {
+function checksumOfStatements(text: string): string {
   const statements = text.replace(/#.*|\s/g, '').toLowerCase();
   return (foldText(0, statements) >>> 0).toString(16).padStart(8, '0');
 }

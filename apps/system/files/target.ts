@@ -3,9 +3,9 @@
 import { accessSync, constants, readlinkSync, realpathSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { printable, shellQuoted } from '../../../sim/view/index.ts';
-import { systemReason, UsageError } from '../exit.ts';
-import { freeName, unusedName } from './free-name.ts';
-import { type OutputKind, usersWorkAt } from './users-work.ts';
+import { describeSystemError, UsageError } from '../exit.ts';
+import { freeFileName, unusedNumberedName } from './free-name.ts';
+import { type OutputKind, whyFileMustBeKept } from './users-work.ts';
 import { requireRegularFile } from './write.ts';
 
 interface OutputOption {
@@ -14,31 +14,31 @@ interface OutputOption {
   readonly folder: string;
 }
 
-interface TargetOptions extends OutputOption {
+interface OutputCheckOptions extends OutputOption {
   readonly writes: OutputKind;
 }
 
 /** The most symbolic links that are followed in a row, as on Linux. */
-const LINKS_MAX = 40;
+const SYMLINK_HOPS_MAX = 40;
 
 /**
  * Checks an output file that the user has named, and returns its absolute path. Errors: a
  * `UsageError` if it cannot be written, or if it holds the user's own work.
  */
-export function targetPath(typed: string, options: TargetOptions): string {
-  refuseUsersWork(typed, options);
-  return writablePath(typed, options);
+export function checkedOutputPath(typed: string, options: OutputCheckOptions): string {
+  refuseToOverwriteUserFile(typed, options);
+  return checkedWritablePath(typed, options);
 }
 
 /**
- * Checks that a file can be written, and returns its absolute path. Unlike `targetPath`, it accepts
- * a file that the user wrote, so it suits files that are edited in place.
+ * Checks that a file can be written, and returns its absolute path. Unlike `checkedOutputPath`, it
+ * accepts a file that the user wrote, so it suits files that are edited in place.
  */
-export function writablePath(typed: string, { option, folder }: OutputOption): string {
+export function checkedWritablePath(typed: string, { option, folder }: OutputOption): string {
   if (typed === '') {
     throw new UsageError(`${option} needs the name of a file`, `such as ${option} found.raft`);
   }
-  const path = followLinks(resolve(folder, typed));
+  const path = followSymlinks(resolve(folder, typed));
   try {
     const found = requireRegularFile(path, typed);
     accessSync(dirname(path), constants.W_OK);
@@ -46,7 +46,7 @@ export function writablePath(typed: string, { option, folder }: OutputOption): s
   } catch (error) {
     if (error instanceof UsageError) throw error;
     throw new UsageError(
-      `cannot write ${typed}: ${systemReason(error, 'write')}`,
+      `cannot write ${typed}: ${describeSystemError(error, 'write')}`,
       `give another file by ${option}`,
     );
   }
@@ -54,16 +54,19 @@ export function writablePath(typed: string, { option, folder }: OutputOption): s
 }
 
 /** Throws a `UsageError` if an output would replace a file that the user wrote or edited. */
-export function refuseUsersWork(typed: string, { option, folder, writes }: TargetOptions): void {
+export function refuseToOverwriteUserFile(
+  typed: string,
+  { option, folder, writes }: OutputCheckOptions,
+): void {
   const path = resolve(folder, typed);
-  const work = isStream(path) ? undefined : usersWorkAt(followLinks(path), writes);
+  const work = isStreamPath(path) ? undefined : whyFileMustBeKept(followSymlinks(path), writes);
   if (work === undefined) return;
   // With `-o tests/*.raft`, the user forgot the report's name and the shell put a test in its
   // place. So do not suggest another .raft name.
   const isMisplaced = writes !== 'scenario' && /\.raft$/i.test(typed);
   const other = isMisplaced
-    ? freeName(`${writes}.txt`, folder, () => false)
-    : unusedName(typed, folder);
+    ? freeFileName(`${writes}.txt`, folder, () => false)
+    : unusedNumberedName(typed, folder);
   throw new UsageError(
     `${printable(typed)} ${work}, so ${option} does not write to it`,
     `name another file, as in ${option} ${printable(shellQuoted(other))}`,
@@ -74,16 +77,16 @@ export function refuseUsersWork(typed: string, { option, folder, writes }: Targe
  * Whether a path is a stream such as `/dev/stdout`, even if the shell has redirected it to a file,
  * or a named pipe of Windows.
  */
-export function isStream(path: string): boolean {
+export function isStreamPath(path: string): boolean {
   return /^(\/dev\/std(out|err)|\/(dev|proc\/self)\/fd\/\d+)$|^\\\\(\.|\?(?=\\pipe\\))\\/.test(
     path,
   );
 }
 
 /** Follows the symbolic links of a path that the user has named, even if the target is missing. */
-export function followLinks(named: string): string {
+export function followSymlinks(named: string): string {
   let path = named;
-  for (let links = 0; links < LINKS_MAX && !isStream(path); links++) {
+  for (let links = 0; links < SYMLINK_HOPS_MAX && !isStreamPath(path); links++) {
     try {
       const target = readlinkSync(path);
       path = resolve(realpathSync(dirname(path)), target);

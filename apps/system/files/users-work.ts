@@ -2,38 +2,39 @@
 
 import { closeSync, fstatSync, openSync, readSync, statSync } from 'node:fs';
 import { basename } from 'node:path';
-import { systemReason } from '../exit.ts';
-import { PROJECT_FILE } from '../project-file.ts';
-import { hasFingerprint, isUnedited } from './fingerprint.ts';
-import { type FileEnds, isNameOfLog, isOwnOutput } from './own-output.ts';
-import { decoded, readText } from './read.ts';
+import { describeSystemError } from '../exit.ts';
+import { PROJECT_FILE_NAME } from '../project-file.ts';
+import { hasFingerprint, matchesItsFingerprint } from './fingerprint.ts';
+import { type FileHeadAndTail, isLogFileName, isWhitewaterOutput } from './own-output.ts';
+import { decodeFileText, readText } from './read.ts';
 
 /**
  * The kind of file that a command is about to write. `report` includes traces, diagrams and pages.
  */
 export type OutputKind = 'report' | 'scenario' | 'log' | 'history';
 
-const END_BYTES = 16_384;
+const HEAD_AND_TAIL_BYTES = 16_384;
 
 /**
  * Why an output of this kind must not overwrite a file, such as "is a list of known bugs".
  * Undefined if it may, as for a device, a pipe or a folder. Follows symbolic links.
  */
-export function usersWorkAt(path: string, kind: OutputKind): string | undefined {
-  if (basename(path).toLowerCase() === PROJECT_FILE) return 'is the name of a project file';
+export function whyFileMustBeKept(path: string, kind: OutputKind): string | undefined {
+  if (basename(path).toLowerCase() === PROJECT_FILE_NAME) return 'is the name of a project file';
   const size = sizeOfFile(path);
   if (size === 0) return undefined;
-  let ends: FileEnds;
+  let ends: FileHeadAndTail;
   try {
-    ends = endsOf(path);
+    ends = readHeadAndTail(path);
   } catch (error) {
-    return `exists, and cannot be checked (${systemReason(error)})`;
+    return `exists, and cannot be checked (${describeSystemError(error)})`;
   }
-  if (size <= END_BYTES && ends.head.trim() === '') return undefined;
-  if (isOwnOutput(ends)) return undefined;
+  if (size <= HEAD_AND_TAIL_BYTES && ends.head.trim() === '') return undefined;
+  if (isWhitewaterOutput(ends)) return undefined;
   if (/^\s*\{[^]*"findings"\s*:/.test(ends.head)) return 'is a list of known bugs';
-  if (/\.raft$/i.test(path) || hasFingerprint(ends.head + ends.tail)) return scenarioAt(path, kind);
-  if (kind === 'log' && isNameOfLog(path)) return undefined;
+  if (/\.raft$/i.test(path) || hasFingerprint(ends.head + ends.tail))
+    return whyScenarioMustBeKept(path, kind);
+  if (kind === 'log' && isLogFileName(path)) return undefined;
   // The REPL's history holds only typed lines, none of them empty.
   if (kind === 'history' && !/^\s*[{<#/]|\n\r?\n/.test(ends.head)) return undefined;
   return 'exists, and is not an output of Whitewater';
@@ -43,10 +44,10 @@ export function usersWorkAt(path: string, kind: OutputKind): string | undefined 
  * Why a scenario must not be replaced. A saved failure may have become one of the user's tests, so
  * only another scenario may replace it, and only if it is unedited.
  */
-function scenarioAt(path: string, kind: OutputKind): string | undefined {
+function whyScenarioMustBeKept(path: string, kind: OutputKind): string | undefined {
   if (kind !== 'scenario') return 'is a scenario';
   const read = readText(path, path);
-  if (read.ok && isUnedited(read.text)) return undefined;
+  if (read.ok && matchesItsFingerprint(read.text)) return undefined;
   return read.ok && hasFingerprint(read.text)
     ? 'is a scenario that was edited after Whitewater wrote it'
     : 'is a scenario that may be your own work';
@@ -63,18 +64,18 @@ function sizeOfFile(path: string): number {
 }
 
 /** Reads only the start and the end of a file, because a trace can have gigabytes. */
-function endsOf(path: string): FileEnds {
+function readHeadAndTail(path: string): FileHeadAndTail {
   const descriptor = openSync(path, 'r');
   try {
     const bytesAt = (position: number): Buffer => {
-      const bytes = Buffer.alloc(END_BYTES);
-      return bytes.subarray(0, readSync(descriptor, bytes, 0, END_BYTES, position));
+      const bytes = Buffer.alloc(HEAD_AND_TAIL_BYTES);
+      return bytes.subarray(0, readSync(descriptor, bytes, 0, HEAD_AND_TAIL_BYTES, position));
     };
     const first = bytesAt(0);
     // PowerShell redirects a report into a file as UTF-16.
-    const read = decoded(first, path);
+    const read = decodeFileText(first, path);
     const head = read.ok ? read.text : first.toString();
-    const rest = fstatSync(descriptor).size - END_BYTES;
+    const rest = fstatSync(descriptor).size - HEAD_AND_TAIL_BYTES;
     return { head, tail: rest > 0 ? bytesAt(rest).toString() : head };
   } finally {
     closeSync(descriptor);

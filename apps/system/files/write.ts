@@ -36,27 +36,31 @@ interface WriteOptions {
   readonly syncs?: boolean;
 }
 
-interface OpenFile {
+interface WritableFile {
   write(data: string | Uint8Array): void;
   close(): void;
   /** Closes the file after an error, and removes it if it is new. */
   abandon(): void;
 }
 
-const FLAGS = { create: 'wx', replace: 'wx', truncate: 'w', append: 'a' } as const;
+const OPEN_FLAGS_BY_POLICY = { create: 'wx', replace: 'wx', truncate: 'w', append: 'a' } as const;
 
 /**
  * Opens a file for writing. Errors: the system's, or a `UsageError` if the path to replace is not a
  * regular file.
  */
-export function openToWrite(path: string, options: WriteOptions): OpenFile {
+export function openToWrite(path: string, options: WriteOptions): WritableFile {
   const { existing, shown = path, mode, syncs = false } = options;
   const isDraft = existing === 'replace';
   const old = isDraft ? requireRegularFile(path, shown) : options.accessOf;
   const opened = isDraft ? `${path}.${process.pid}.tmp` : path;
   // A killed process with the same pid may have left this temporary file behind.
   if (isDraft) rmSync(opened, { force: true });
-  const descriptor = openSync(opened, FLAGS[existing], old === undefined ? mode : 0o600);
+  const descriptor = openSync(
+    opened,
+    OPEN_FLAGS_BY_POLICY[existing],
+    old === undefined ? mode : 0o600,
+  );
   let isOpen = true;
   const release = (): void => {
     if (!isOpen) return;
@@ -66,14 +70,14 @@ export function openToWrite(path: string, options: WriteOptions): OpenFile {
   return {
     write: (data) => writeFileSync(descriptor, data),
     close() {
-      if (old !== undefined) copyAccess(old, descriptor);
+      if (old !== undefined) copyOwnerAndMode(old, descriptor);
       if (syncs) fsyncSync(descriptor);
       release();
       if (isDraft) renameSync(opened, path);
     },
     abandon() {
       release();
-      if (FLAGS[existing] === 'wx') rmSync(opened, { force: true });
+      if (OPEN_FLAGS_BY_POLICY[existing] === 'wx') rmSync(opened, { force: true });
     },
   };
 }
@@ -110,7 +114,7 @@ function fileKindText(found: Stats): string {
  * Copies a file's owner and mode where possible. Only root may change the owner, and some file
  * systems have no modes. Neither should make the write fail.
  */
-function copyAccess({ uid, gid, mode }: Stats, descriptor: number): void {
+function copyOwnerAndMode({ uid, gid, mode }: Stats, descriptor: number): void {
   const steps = [
     () => fchownSync(descriptor, -1, gid),
     () => fchownSync(descriptor, uid, -1),

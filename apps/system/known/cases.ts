@@ -8,26 +8,26 @@ import {
   type FindingPattern,
   isRecognizableInAnyTest,
 } from '../../../sim/index.ts';
-import type { KnownCase, KnownEntry, KnownFile } from './format.ts';
-import { currentPatternsOfLine } from './former-lines.ts';
-import { type TestReference, shippedName } from './scenarios.ts';
+import type { KnownBugCase, KnownBugEntry, KnownBugListFile } from './format.ts';
+import { patternsOfRewordedStatement } from './former-lines.ts';
+import { type KnownCaseTestReference, bundledScenarioOfCase } from './scenarios.ts';
 
 /** One case of a known bug, with the index of that bug's entry in the list of known bugs. */
-export interface ListedCase {
-  readonly one: KnownCase;
+export interface KnownCaseWithEntry {
+  readonly one: KnownBugCase;
   readonly entry: number;
 }
 
-export function casesOf({ findings }: KnownFile): ListedCase[] {
+export function allKnownCasesOf({ findings }: KnownBugListFile): KnownCaseWithEntry[] {
   return findings.flatMap(({ cases }, entry) => cases.map((one) => ({ one, entry })));
 }
 
 /** The name of a known bug in reports: its title, or else the reason why it is accepted. */
-export function titleOf({ title, reason }: KnownEntry): string {
+export function knownBugTitleOf({ title, reason }: KnownBugEntry): string {
   return title ?? reason;
 }
 
-export function patternOf(one: KnownCase): FindingPattern {
+export function failurePatternOfCase(one: KnownBugCase): FindingPattern {
   const { property, rule = '', facts = [], site, line, details, after = [], ignoring = [] } = one;
   const more = { ...(details && { details }), ...(site && { site }), ...(line && { line }) };
   return { property, rule, facts, after, ignoring, ...more };
@@ -38,23 +38,26 @@ export function patternOf(one: KnownCase): FindingPattern {
  * any newer wording of its failed statement. From format 2 of the list, a failed statement needs no
  * earlier violations to match, so that it stays known when an unrelated bug is fixed.
  */
-export function patternsOfCase(one: KnownCase, version: KnownFile['version']): FindingPattern[] {
-  const [pattern, scenario] = [patternOf(one), shippedName(one)];
+export function currentPatternsOfCase(
+  one: KnownBugCase,
+  version: KnownBugListFile['version'],
+): FindingPattern[] {
+  const [pattern, scenario] = [failurePatternOfCase(one), bundledScenarioOfCase(one)];
   if (!isFailedStatement(pattern)) return [pattern];
-  if (scenario !== undefined) return currentPatternsOfLine(scenario, pattern);
+  if (scenario !== undefined) return patternsOfRewordedStatement(scenario, pattern);
   return [version === 1 ? pattern : { ...pattern, after: [] }];
 }
 
 /** The signatures of a known bug that a random run can show. */
-export function signaturesOf({ cases }: KnownEntry): string[] {
-  return cases.map(patternOf).filter(isRecognizableInAnyTest).map(findingName);
+export function signaturesOfKnownBug({ cases }: KnownBugEntry): string[] {
+  return cases.map(failurePatternOfCase).filter(isRecognizableInAnyTest).map(findingName);
 }
 
 export function isFailedStatement({ property }: Pick<Finding, 'property'>): boolean {
   return property === 'statement';
 }
 
-export function fieldsOf(finding: Finding): Omit<KnownCase, 'scenario'> {
+export function caseFieldsOfFinding(finding: Finding): Omit<KnownBugCase, 'scenario'> {
   const { property, rule, facts, site, line, details, after } = finding;
   return {
     property,
@@ -68,13 +71,21 @@ export function fieldsOf(finding: Finding): Omit<KnownCase, 'scenario'> {
 }
 
 /** Rewrites a case of a known bug in place, to describe another failure. Its `details` stay. */
-export function rewriteCase(one: KnownCase, { property, rule, facts, after }: Finding): void {
+export function rewriteKnownCase(
+  one: KnownBugCase,
+  { property, rule, facts, after }: Finding,
+): void {
   delete one.facts;
   delete one.after;
-  Object.assign(one, fieldsOf({ property, rule, facts, after }));
+  Object.assign(one, caseFieldsOfFinding({ property, rule, facts, after }));
 }
 
-export function referenceOf({ scenario, test, seed, edition }: KnownCase): TestReference {
+export function testReferenceOf({
+  scenario,
+  test,
+  seed,
+  edition,
+}: KnownBugCase): KnownCaseTestReference {
   return { scenario, ...(test && { test }), ...(seed && { seed }), ...(edition && { edition }) };
 }
 
@@ -82,6 +93,11 @@ export function referenceOf({ scenario, test, seed, edition }: KnownCase): TestR
  * A key that is equal for cases with the same test, seed and edition. One run checks all cases with
  * the same key.
  */
-export function runKeyOf({ scenario, test, seed, edition }: TestReference): string {
+export function scenarioRunKeyOf({
+  scenario,
+  test,
+  seed,
+  edition,
+}: KnownCaseTestReference): string {
   return JSON.stringify([scenario, test, seed, edition]);
 }

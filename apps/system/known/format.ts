@@ -16,14 +16,16 @@ import { parseJson } from '../files/json.ts';
 import { readText } from '../files/read.ts';
 import { packageVersion } from '../version.ts';
 
-export const FORMAT = { format: 'whitewater known findings', version: 3 } as const;
+export const KNOWN_BUGS_FILE_FORMAT = { format: 'whitewater known findings', version: 3 } as const;
 
-const RUNS_MAX = 2 ** 32;
-const CLOSED_OBJECT = { additionalProperties: false, description: 'an object' };
-const Text = Type.String({ pattern: '\\S', description: 'a text that is not empty' });
-const Codes = Type.Optional(Type.Array(Text, { description: 'a list of texts' }));
+const RECORDED_RUNS_MAX = 2 ** 32;
+const CLOSED_OBJECT_OPTIONS = { additionalProperties: false, description: 'an object' };
+const NonBlankTextSchema = Type.String({ pattern: '\\S', description: 'a text that is not empty' });
+const OptionalCodesSchema = Type.Optional(
+  Type.Array(NonBlankTextSchema, { description: 'a list of texts' }),
+);
 
-function oneOf<Word extends string>(words: readonly Word[], description: string) {
+function wordUnionSchema<Word extends string>(words: readonly Word[], description: string) {
   return Type.Unsafe<Word>(
     Type.Union(
       words.map((word) => Type.Literal(word)),
@@ -32,27 +34,27 @@ function oneOf<Word extends string>(words: readonly Word[], description: string)
   );
 }
 
-const Edition = oneOf(EDITION_NAMES, `"${EDITION_NAMES.join('" or "')}"`);
+const EditionNameSchema = wordUnionSchema(EDITION_NAMES, `"${EDITION_NAMES.join('" or "')}"`);
 
-const Case = Type.Object(
+const KnownCaseSchema = Type.Object(
   {
-    property: oneOf<string>(
+    property: wordUnionSchema<string>(
       ['statement', ...PROPERTIES.map(({ id }) => id)],
       'the id of a property, or "statement"',
     ),
-    rule: Type.Optional(Text),
-    facts: Codes,
-    site: Type.Optional(Text),
-    details: Codes,
-    ignoring: Codes,
-    after: Codes,
+    rule: Type.Optional(NonBlankTextSchema),
+    facts: OptionalCodesSchema,
+    site: Type.Optional(NonBlankTextSchema),
+    details: OptionalCodesSchema,
+    ignoring: OptionalCodesSchema,
+    after: OptionalCodesSchema,
     scenario: Type.String({
       pattern: '\\.[rR][aA][fF][tT]$',
       description: 'the path of a .raft file',
     }),
-    test: Type.Optional(Text),
-    seed: Type.Optional(Text),
-    edition: Type.Optional(Edition),
+    test: Type.Optional(NonBlankTextSchema),
+    seed: Type.Optional(NonBlankTextSchema),
+    edition: Type.Optional(EditionNameSchema),
     alsoIn: Type.Optional(
       Type.Array(
         Type.String({
@@ -64,89 +66,101 @@ const Case = Type.Object(
       ),
     ),
   },
-  CLOSED_OBJECT,
+  CLOSED_OBJECT_OPTIONS,
 );
 
-const Entry = Type.Object(
+const KnownBugEntrySchema = Type.Object(
   {
-    title: Type.Optional(Text),
-    reason: Text,
-    upstream: Type.Optional(Text),
-    certainty: Type.Optional(Text),
-    cases: Type.Array(Case, { minItems: 1, description: 'a list of at least one case' }),
+    title: Type.Optional(NonBlankTextSchema),
+    reason: NonBlankTextSchema,
+    upstream: Type.Optional(NonBlankTextSchema),
+    certainty: Type.Optional(NonBlankTextSchema),
+    cases: Type.Array(KnownCaseSchema, { minItems: 1, description: 'a list of at least one case' }),
   },
-  CLOSED_OBJECT,
+  CLOSED_OBJECT_OPTIONS,
 );
 
-export const RatesSchema = Type.Object(
+export const SignatureRatesSchema = Type.Object(
   {
-    edition: Edition,
-    options: Text,
-    runs: Type.Integer({ minimum: 1, maximum: RUNS_MAX, description: 'a whole number from 1' }),
+    edition: EditionNameSchema,
+    options: NonBlankTextSchema,
+    runs: Type.Integer({
+      minimum: 1,
+      maximum: RECORDED_RUNS_MAX,
+      description: 'a whole number from 1',
+    }),
     signatures: Type.Record(
       Type.String(),
       Type.Integer({ minimum: 0, description: 'a whole number from 0' }),
       { description: 'an object' },
     ),
   },
-  CLOSED_OBJECT,
+  CLOSED_OBJECT_OPTIONS,
 );
 
-const KnownFileSchema = Type.Object(
+const KnownBugListSchema = Type.Object(
   {
-    format: Type.Literal(FORMAT.format),
-    version: Type.Union([Type.Literal(1), Type.Literal(2), Type.Literal(FORMAT.version)], {
-      description: '1, 2 or 3',
-    }),
-    implementation: Type.Object({ name: Text, version: Type.Optional(Text) }, CLOSED_OBJECT),
+    format: Type.Literal(KNOWN_BUGS_FILE_FORMAT.format),
+    version: Type.Union(
+      [Type.Literal(1), Type.Literal(2), Type.Literal(KNOWN_BUGS_FILE_FORMAT.version)],
+      {
+        description: '1, 2 or 3',
+      },
+    ),
+    implementation: Type.Object(
+      { name: NonBlankTextSchema, version: Type.Optional(NonBlankTextSchema) },
+      CLOSED_OBJECT_OPTIONS,
+    ),
     reports: Type.Optional(
-      Type.Array(oneOf(ADAPTER_REPORTS, `"${ADAPTER_REPORTS.join('" or "')}"`), {
+      Type.Array(wordUnionSchema(ADAPTER_REPORTS, `"${ADAPTER_REPORTS.join('" or "')}"`), {
         description: 'a list',
       }),
     ),
-    findings: Type.Array(Entry, { description: 'a list' }),
-    rates: Type.Optional(Type.Array(RatesSchema, { description: 'a list' })),
+    findings: Type.Array(KnownBugEntrySchema, { description: 'a list' }),
+    rates: Type.Optional(Type.Array(SignatureRatesSchema, { description: 'a list' })),
   },
-  CLOSED_OBJECT,
+  CLOSED_OBJECT_OPTIONS,
 );
 
 /**
  * One way in which a known bug shows, with a test that shows it. For a panic, `line` is its current
  * line in the library's code, which is not saved in the file.
  */
-export type KnownCase = Static<typeof Case> & { line?: number };
+export type KnownBugCase = Static<typeof KnownCaseSchema> & { line?: number };
 /** One known bug that a team has accepted, with its cases. */
-export type KnownEntry = Static<typeof Entry>;
+export type KnownBugEntry = Static<typeof KnownBugEntrySchema>;
 /** In how many of the runs of one fuzz session each signature occurred. */
-export type Rates = Static<typeof RatesSchema>;
-export type KnownFile = Static<typeof KnownFileSchema>;
+export type SignatureRates = Static<typeof SignatureRatesSchema>;
+export type KnownBugListFile = Static<typeof KnownBugListSchema>;
 
 /** The prefix of the placeholder reasons that `--update-known` writes. */
-export const UNEXPLAINED = 'Not explained yet';
+export const PLACEHOLDER_REASON_PREFIX = 'Not explained yet';
 
-const REPAIR_HINT = 'correct it or restore it; docs/reference/files.md describes the file';
-const CREATE_HINT = 'to start a list, name a file that does not exist, and add --update-known';
+const REPAIR_LIST_HINT = 'correct it or restore it; docs/reference/files.md describes the file';
+const CREATE_LIST_HINT = 'to start a list, name a file that does not exist, and add --update-known';
 
 /** Reads a list of known bugs. Errors: a `UsageError` that names the first mistake. */
-export function readKnownFile(path: string, shown: string): KnownFile {
+export function readKnownBugList(path: string, shown: string): KnownBugListFile {
   const read = readText(path, shown);
-  if (!read.ok) throw new UsageError(read.problem, CREATE_HINT);
+  if (!read.ok) throw new UsageError(read.problem, CREATE_LIST_HINT);
   const data = parseListJson(read.text, shown);
   const { format, version } = (data ?? {}) as Record<string, unknown>;
-  if (format !== FORMAT.format)
-    throw new UsageError(`${shown} is not a list of known bugs`, CREATE_HINT);
-  if (typeof version === 'number' && version > FORMAT.version) {
+  if (format !== KNOWN_BUGS_FILE_FORMAT.format)
+    throw new UsageError(`${shown} is not a list of known bugs`, CREATE_LIST_HINT);
+  if (typeof version === 'number' && version > KNOWN_BUGS_FILE_FORMAT.version) {
     throw new UsageError(
-      `${shown} has version ${version} of the format, but this Whitewater reads version ${FORMAT.version}`,
+      `${shown} has version ${version} of the format, but this Whitewater reads version ${KNOWN_BUGS_FILE_FORMAT.version}`,
       'install a newer Whitewater',
     );
   }
   refuseNewerEdition(data, shown);
-  const error = Errors(KnownFileSchema, data).First();
-  const file = data as KnownFile;
-  const problem = error ? problemOf(error) : (newerFieldIn(file) ?? impossibleRateIn(file));
+  const error = Errors(KnownBugListSchema, data).First();
+  const file = data as KnownBugListFile;
+  const problem = error
+    ? describeSchemaError(error)
+    : (describeTooNewField(file) ?? describeImpossibleRate(file));
   if (problem === undefined) return file;
-  throw new UsageError(`${shown} is damaged: ${problem}`, REPAIR_HINT);
+  throw new UsageError(`${shown} is damaged: ${problem}`, REPAIR_LIST_HINT);
 }
 
 /**
@@ -155,7 +169,7 @@ export function readKnownFile(path: string, shown: string): KnownFile {
  * lacks.
  */
 function refuseNewerEdition(data: unknown, shown: string): void {
-  const edition = editionsIn(data).reduce(
+  const edition = editionsNamedInJson(data).reduce(
     (newest, one) => (isNewerVersion(one, newest) ? one : newest),
     NEWEST_EDITION,
   );
@@ -166,19 +180,19 @@ function refuseNewerEdition(data: unknown, shown: string): void {
   );
 }
 
-function editionsIn(data: unknown): string[] {
+function editionsNamedInJson(data: unknown): string[] {
   if (typeof data !== 'object' || data === null) return [];
   return Object.entries(data).flatMap(([field, value]) =>
     field === 'edition' && typeof value === 'string' && /^\d+\.\d+$/.test(value)
       ? value
-      : editionsIn(value),
+      : editionsNamedInJson(value),
   );
 }
 
 /** The version of the format that introduced each newer field. */
 export const FIELD_SINCE_VERSION = { details: 2, alsoIn: 2, site: 3, reports: 3, rates: 3 };
 
-function newerFieldIn(file: KnownFile): string | undefined {
+function describeTooNewField(file: KnownBugListFile): string | undefined {
   const objects = [file, ...file.findings.flatMap((entry) => entry.cases)];
   const newer = Object.entries(FIELD_SINCE_VERSION).find(
     ([name, since]) => since > file.version && objects.some((one) => name in one),
@@ -189,7 +203,7 @@ function newerFieldIn(file: KnownFile): string | undefined {
   );
 }
 
-function impossibleRateIn({ rates = [] }: KnownFile): string | undefined {
+function describeImpossibleRate({ rates = [] }: KnownBugListFile): string | undefined {
   for (const [at, { edition, options, runs, signatures }] of rates.entries()) {
     const high = Object.keys(signatures).find((name) => signatures[name] > runs);
     if (high !== undefined) return `rates[${at}] counts ${high} more often than it has runs`;
@@ -203,14 +217,14 @@ function parseListJson(text: string, shown: string): unknown {
   const read = parseJson(text);
   if (read.ok) return JSON.parse(JSON.stringify(read.value, withNormalizedEdition));
   const why = `line ${read.line}, column ${read.column}: ${read.problem}`;
-  throw new UsageError(`${shown} is damaged: it is not JSON (${why})`, REPAIR_HINT);
+  throw new UsageError(`${shown} is damaged: it is not JSON (${why})`, REPAIR_LIST_HINT);
 }
 
 function withNormalizedEdition(field: string, value: unknown): unknown {
   return field === 'edition' ? normalizeEditionName(value) : value;
 }
 
-function problemOf({ type, path, schema }: ValueError): string {
+function describeSchemaError({ type, path, schema }: ValueError): string {
   const field = path
     .slice(1)
     .replace(/\/(\d+)/g, '[$1]')

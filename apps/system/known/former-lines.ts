@@ -11,13 +11,17 @@ import { packageRoot } from '../version.ts';
  * For each bundled scenario, the reworded statements as pairs of old and new text. If a test has
  * two equal statements, the second has the suffix ` #2`.
  */
-export type FormerLines = Readonly<Partial<Record<string, readonly (readonly [string, string])[]>>>;
+export type RewordedStatements = Readonly<
+  Partial<Record<string, readonly (readonly [string, string])[]>>
+>;
 
-let cachedFormerLines: FormerLines | undefined;
+let cachedRewordedStatements: RewordedStatements | undefined;
 
-export function formerLines(): FormerLines {
+export function loadRewordedStatements(): RewordedStatements {
   const path = join(packageRoot(), 'scenarios', 'former-lines.json');
-  return (cachedFormerLines ??= JSON.parse(readFileSync(path, 'utf8')) as FormerLines);
+  return (cachedRewordedStatements ??= JSON.parse(
+    readFileSync(path, 'utf8'),
+  ) as RewordedStatements);
 }
 
 /**
@@ -25,11 +29,14 @@ export function formerLines(): FormerLines {
  * statement as listed, and its later rewordings, since a list does not say which release wrote it.
  * Earlier violations are ignored, because a newer release may report a rule later.
  */
-export function currentPatternsOfLine(scenario: string, listed: FindingPattern): FindingPattern[] {
+export function patternsOfRewordedStatement(
+  scenario: string,
+  listed: FindingPattern,
+): FindingPattern[] {
   const isOccurrence = (fact: string): boolean => fact.startsWith('occurrence-');
   const number = listed.facts.find(isOccurrence)?.replace('occurrence-', ' #') ?? '';
   const others = listed.facts.filter((fact) => !isOccurrence(fact));
-  const successors = (formerLines()[scenario] ?? [])
+  const successors = (loadRewordedStatements()[scenario] ?? [])
     .filter(([former]) => former === `${listed.rule}${number}`)
     .map(([, line]) => {
       const [rule, ...occurrence] = line.split(' #');

@@ -17,46 +17,56 @@ import {
   type AdapterReport,
   type TestName,
 } from '../../../sim/index.ts';
-import type { EngineOptions, Modules } from '../engine-loader.ts';
+import type { EngineOptions, EngineModules } from '../engine-loader.ts';
 import { UsageError } from '../exit.ts';
-import { type NextStep, runsToRuleOut } from '../failures/recheck.ts';
-import { commandFor } from '../failures/verdict-words.ts';
-import { shownPath } from '../files/port.ts';
-import { writablePath } from '../files/target.ts';
+import { type RecheckNextStep, runsNeededToRuleOutBug } from '../failures/recheck.ts';
+import { commandForNextStep } from '../failures/verdict-words.ts';
+import { displayPathOf } from '../files/port.ts';
+import { checkedWritablePath } from '../files/target.ts';
 import {
-  casesOf,
+  allKnownCasesOf,
   isFailedStatement,
-  patternOf,
-  referenceOf,
-  signaturesOf,
-  titleOf,
+  failurePatternOfCase,
+  testReferenceOf,
+  signaturesOfKnownBug,
+  knownBugTitleOf,
 } from './cases.ts';
-import { rateOf, fuzzArgumentsOf } from './entry-recheck.ts';
-import { FORMAT, type KnownCase, type KnownFile, type Rates, readKnownFile } from './format.ts';
-import { distinctInexactMatches } from './inexact.ts';
+import { rateOfKnownBug, fuzzArgumentsForRates } from './entry-recheck.ts';
 import {
-  finalCheckNotes,
-  runFinalCheck,
-  signatureNotes,
+  KNOWN_BUGS_FILE_FORMAT,
+  type KnownBugCase,
+  type KnownBugListFile,
+  type SignatureRates,
+  readKnownBugList,
+} from './format.ts';
+import { distinctInexactPanics } from './inexact.ts';
+import {
+  finalCheckKnownBugNotes,
+  rerunWithFinalCheck,
+  signatureOnlyMatchNotes,
   unlistedSuiteTestNote,
 } from './own-test-notes.ts';
-import { placeOfTest } from './own-tests.ts';
-import { ratesFor, type SignatureCounts, whyNoRatesApply } from './rates.ts';
-import { type NewFailure, type RateRecordingResult, recordRates } from './record-rates.ts';
-import { missingAdapterReports, listNeedsAdapterReports, reportsField } from './reports.ts';
-import { saveList } from './save.ts';
-import { type ScenarioRun, Scenarios } from './scenarios.ts';
-import { type EntryVerdicts, entryVerdictsOf } from './standing.ts';
-import { shippedNameOf, testAt } from './suite-tests.ts';
-import type { KnownSummary } from './summary.ts';
-import { Updater } from './updater.ts';
-import { Verifier } from './verifier.ts';
+import { describeTestForMatching } from './own-tests.ts';
+import { recordedRatesFor, type SessionSignatureCounts, whyNoRatesApply } from './rates.ts';
+import {
+  type UnlistedFailureGroup,
+  type RateRecordingResult,
+  recordSignatureRates,
+} from './record-rates.ts';
+import { missingAdapterReports, listNeedsAdapterReports, adapterReportsField } from './reports.ts';
+import { saveKnownBugList } from './save.ts';
+import { type KnownScenarioRunSpec, KnownBugScenarios } from './scenarios.ts';
+import { type KnownBugVerdicts, knownBugVerdictsOf } from './standing.ts';
+import { bundledScenarioNameOf, testToMatchAt } from './suite-tests.ts';
+import type { KnownBugSummary } from './summary.ts';
+import { KnownBugListUpdater } from './updater.ts';
+import { KnownBugVerifier } from './verifier.ts';
 
 /** The known bugs that a test's result matches, with each bug's title, or else its reason. */
-export type KnownMatch = KnownBugMatch & { readonly reasons: readonly string[] };
+export type KnownBugMatchWithTitles = KnownBugMatch & { readonly reasons: readonly string[] };
 
 /** A known bug's scenario that now ends in a user-visible failure that the list does not accept. */
-export interface FailingScenario extends TestName {
+export interface NewlyFailingKnownScenario extends TestName {
   readonly title: string;
   /** The test's index among the tests of its file. */
   readonly index: number;
@@ -64,7 +74,7 @@ export interface FailingScenario extends TestName {
   readonly edition: TestCase['edition'];
 }
 
-export class KnownFindings {
+export class KnownBugList {
   /**
    * The signatures that accept failures: those of all known bugs that have not been found fixed.
    * The array is updated in place.
@@ -74,12 +84,12 @@ export class KnownFindings {
   private readonly tested: EngineOptions;
   private readonly path: string;
   private readonly folder: string;
-  private readonly file: KnownFile;
-  private readonly scenarios: Scenarios;
-  private readonly verifier: Verifier;
-  private readonly updater: Updater;
+  private readonly file: KnownBugListFile;
+  private readonly scenarios: KnownBugScenarios;
+  private readonly verifier: KnownBugVerifier;
+  private readonly updater: KnownBugListUpdater;
   /** The list as it was read at the start. Undefined if the file did not exist. */
-  private readonly read: KnownFile | undefined;
+  private readonly read: KnownBugListFile | undefined;
   private readonly versionRead: number;
   /**
    * The kinds of optional node data that the current adapter omits, but that the adapter which
@@ -95,19 +105,19 @@ export class KnownFindings {
   private readonly met = new Map<string, Finding>();
   private inexact: InexactPanicMatch[] = [];
   private recording: RateRecordingResult | undefined;
-  private saved: (Pick<KnownSummary, 'needsSuite'> & RateRecordingResult) | undefined;
+  private saved: (Pick<KnownBugSummary, 'needsSuite'> & RateRecordingResult) | undefined;
 
   /**
    * Reads a list of known bugs. Errors: a `UsageError` if the list is damaged, or is for another
    * implementation.
    */
-  constructor(shown: string, options: EngineOptions, modules: Modules, folder: string) {
+  constructor(shown: string, options: EngineOptions, modules: EngineModules, folder: string) {
     const { updateKnown: isUpdated = false, failOn, stage } = options;
     const about = modules.raft?.about;
     this.shown = shown;
     this.tested = options;
     this.folder = resolve(folder);
-    if (isUpdated) writablePath(shown, { option: '--known', folder });
+    if (isUpdated) checkedWritablePath(shown, { option: '--known', folder });
     this.path = resolve(folder, shown);
     const { name = 'whitewater', version = '' } = about ?? {};
     // What follows a plus, as in `3.7.0+local`, marks a working copy of that version.
@@ -115,23 +125,28 @@ export class KnownFindings {
     const tested = { name, ...(release !== '' && { version: release }) };
     const isNew = isUpdated && !existsSync(this.path);
     this.file = isNew
-      ? { ...FORMAT, implementation: tested, ...reportsField(about), findings: [] }
-      : readKnownFile(this.path, shown);
+      ? {
+          ...KNOWN_BUGS_FILE_FORMAT,
+          implementation: tested,
+          ...adapterReportsField(about),
+          findings: [],
+        }
+      : readKnownBugList(this.path, shown);
     this.read = isNew ? undefined : structuredClone(this.file);
     const listed = this.file.implementation;
     if (listed.name !== name || ![version, release].includes(listed.version ?? version)) {
-      if (listed.name !== name || !isUpdated) throw otherImplementation(shown, listed, tested);
+      if (listed.name !== name || !isUpdated) throw listForOtherRaftError(shown, listed, tested);
       this.file.implementation = tested;
     }
     this.versionRead = this.file.version;
     this.lost = missingAdapterReports(this.file, about);
     const lack = `the adapter does not report ${this.lost.map((one) => `\`${one}\``).join(', ')}`;
     const doubt = this.lost.length === 0 ? undefined : `${lack}, which the list may rely on`;
-    this.scenarios = new Scenarios(this.path, this.folder, modules);
+    this.scenarios = new KnownBugScenarios(this.path, this.folder, modules);
     const staged = stage && `the stage \`${stage}\` leaves checks out`;
     this.isStaged = stage !== undefined;
     const checks = { implementation: about, ...(failOn && { failOn }) };
-    this.verifier = new Verifier(this.file, this.scenarios, checks, staged ?? doubt);
+    this.verifier = new KnownBugVerifier(this.file, this.scenarios, checks, staged ?? doubt);
     const looser = `--fail-on ${failOn ?? ''} lets some of its rules only warn; leave that option out`;
     const less = `${doubt ?? lack}; use the adapter that wrote it, or start a new list`;
     const other = listNeedsAdapterReports(this.file, this.lost)
@@ -143,13 +158,13 @@ export class KnownFindings {
     this.whyUnchanged = isUpdated ? why : undefined;
     if (isUpdated && why === undefined) {
       delete this.file.reports;
-      Object.assign(this.file, reportsField(about));
+      Object.assign(this.file, adapterReportsField(about));
     }
-    this.updater = new Updater(this.file, this.scenarios, this.verifier);
+    this.updater = new KnownBugListUpdater(this.file, this.scenarios, this.verifier);
     this.patterns = this.verifier.patterns;
   }
 
-  get version(): KnownFile['version'] {
+  get version(): KnownBugListFile['version'] {
     return this.file.version;
   }
 
@@ -177,7 +192,7 @@ export class KnownFindings {
     );
     const sites = findings.flatMap(({ site }) => site ?? []);
     return this.verifier.verify(({ one }) => {
-      const pattern = patternOf(one);
+      const pattern = failurePatternOfCase(one);
       if (isPanic(pattern) && sites.some((site) => hasNewPanic || site === (one.site ?? site)))
         return true;
       return (
@@ -194,7 +209,7 @@ export class KnownFindings {
    */
   verifyTest({ file, name }: Pick<TestCase, 'file' | 'name'>, signal: AbortSignal): Promise<void> {
     const path = resolve(this.folder, file);
-    const isOwn = shippedNameOf(path) === undefined;
+    const isOwn = bundledScenarioNameOf(path) === undefined;
     return this.verifier.verify(
       ({ one }) => this.scenarios.pathOf(one) === path && (isOwn || (one.test ?? name) === name),
       signal,
@@ -205,7 +220,7 @@ export class KnownFindings {
    * Lets worker threads run the scenarios of known bugs in advance: `verify` asks `madeAhead` for a
    * result before it runs a scenario itself. Returns a function that lists the runs still needed.
    */
-  runAhead(madeAhead: Scenarios['madeAhead']): () => ScenarioRun[] {
+  runAhead(madeAhead: KnownBugScenarios['madeAhead']): () => KnownScenarioRunSpec[] {
     this.scenarios.madeAhead = madeAhead;
     return () => this.verifier.openRuns();
   }
@@ -216,7 +231,7 @@ export class KnownFindings {
   isScenario({ file, name, namesakeLine }: TestCase): boolean {
     if (namesakeLine !== undefined) return false;
     const path = resolve(this.folder, file);
-    return casesOf(this.file).some(
+    return allKnownCasesOf(this.file).some(
       ({ one }) => (one.test ?? name) === name && this.scenarios.pathOf(one) === path,
     );
   }
@@ -245,9 +260,9 @@ export class KnownFindings {
    * The scenarios of known bugs that have run so far, and ended in a user-visible failure that the
    * list does not accept.
    */
-  failing(): FailingScenario[] {
+  failing(): NewlyFailingKnownScenario[] {
     return this.verifier.unlistedOutcomes().map(({ one, entry, test, result }) => ({
-      title: titleOf(this.file.findings[entry]),
+      title: knownBugTitleOf(this.file.findings[entry]),
       path: this.scenarios.pathOf(one),
       test: test.name,
       index: test.index,
@@ -269,14 +284,17 @@ export class KnownFindings {
    * Matches a test's result against the list of known bugs. `test` is required for a test that the
    * user wrote.
    */
-  match(result: TestResult, test?: TestCase): KnownMatch {
+  match(result: TestResult, test?: TestCase): KnownBugMatchWithTitles {
     const where = test
-      ? placeOfTest(test, this.folder)
-      : testAt(resolve(this.folder, result.file), result.test);
+      ? describeTestForMatching(test, this.folder)
+      : testToMatchAt(resolve(this.folder, result.file), result.test);
     const match = matchKnownBugs(this.patterns, result, where);
     if (!match.isAccepted && result.failure?.finding) this.meet([result.failure.finding]);
-    if (match.inexact) this.inexact = distinctInexactMatches([...this.inexact, match.inexact]);
-    return { ...match, reasons: match.entries.map((entry) => titleOf(this.file.findings[entry])) };
+    if (match.inexact) this.inexact = distinctInexactPanics([...this.inexact, match.inexact]);
+    return {
+      ...match,
+      reasons: match.entries.map((entry) => knownBugTitleOf(this.file.findings[entry])),
+    };
   }
 
   /**
@@ -285,21 +303,21 @@ export class KnownFindings {
    */
   async noted(test: TestCase, result: TestResult, signal: AbortSignal): Promise<TestResult> {
     const { patterns, shown, file, scenarios } = this;
-    const place = placeOfTest(test, this.folder);
-    const list = { patterns, shown, titles: file.findings.map(titleOf) };
+    const place = describeTestForMatching(test, this.folder);
+    const list = { patterns, shown, titles: file.findings.map(knownBugTitleOf) };
     if (place.needs === undefined) {
       const note = this.tested.updateKnown ? undefined : unlistedSuiteTestNote(list, result, place);
       return note === undefined ? result : { ...result, notes: [...result.notes, note] };
     }
-    const notes = signatureNotes(list, result, place, test.namesakeLine);
+    const notes = signatureOnlyMatchNotes(list, result, place, test.namesakeLine);
     const isOpen =
       result.verdict === 'failed' && !matchKnownBugs(patterns, result, place).isAccepted;
     if (isOpen && patterns.length > 0 && this.tested.debugger !== true) {
-      const run = () => runFinalCheck(scenarios.modules, test, result.seed, patterns, signal);
+      const run = () => rerunWithFinalCheck(scenarios.modules, test, result.seed, patterns, signal);
       const ended = await this.settled(run, signal);
       const { stranded } = ended;
       if (stranded) await this.verifyFindings([...stranded.tolerated, stranded.finding], signal);
-      notes.push(...finalCheckNotes(list, ended));
+      notes.push(...finalCheckKnownBugNotes(list, ended));
     }
     return { ...result, notes: [...result.notes, ...notes] };
   }
@@ -313,7 +331,7 @@ export class KnownFindings {
     if (signal?.aborted === true || this.whyUnchanged !== undefined) return;
     this.updater.convert();
     for (const { one, result } of this.verifier.unlistedOutcomes()) {
-      if (result.failure?.finding !== undefined) this.updater.add(referenceOf(one), result);
+      if (result.failure?.finding !== undefined) this.updater.add(testReferenceOf(one), result);
     }
   }
 
@@ -333,7 +351,7 @@ export class KnownFindings {
       text === undefined
         ? this.scenarios.referTo(test, result.seed)
         : this.scenarios.copy(text, finding.property);
-    this.updater.add(reference, result, staying && placeOfTest(staying, this.folder));
+    this.updater.add(reference, result, staying && describeTestForMatching(staying, this.folder));
     return this.match(result, staying).isAccepted;
   }
 
@@ -342,7 +360,7 @@ export class KnownFindings {
    * from those lists if the test, run with the default seed, no longer shows the case.
    */
   prune(test: TestCase, result: TestResult): void {
-    const place = placeOfTest(test, this.folder);
+    const place = describeTestForMatching(test, this.folder);
     // Ignore a bundled test outside `suite`. The command `run` is stricter, and may end it early.
     if (test.suite === undefined && place.needs !== 'name') return;
     const hasEnded = result.verdict === 'passed' || this.match(result, test).isAccepted;
@@ -363,17 +381,19 @@ export class KnownFindings {
    * The rates of known bugs that were recorded for a fuzz session's edition and options, as the
    * list had them before any update.
    */
-  ratesFor(runs: Pick<SignatureCounts, 'edition' | 'options'>): Rates | undefined {
-    return this.lost.length > 0 || this.isStaged ? undefined : ratesFor(this.read?.rates, runs);
+  ratesFor(runs: Pick<SessionSignatureCounts, 'edition' | 'options'>): SignatureRates | undefined {
+    return this.lost.length > 0 || this.isStaged
+      ? undefined
+      : recordedRatesFor(this.read?.rates, runs);
   }
 
   /**
    * Why the list of known bugs has no rates for a fuzz session. Undefined if it has rates or needs
    * none.
    */
-  whyUnrated(runs: Pick<SignatureCounts, 'edition' | 'options'>): string | undefined {
+  whyUnrated(runs: Pick<SessionSignatureCounts, 'edition' | 'options'>): string | undefined {
     const { findings = [], rates } = this.read ?? {};
-    if (this.isStaged || this.ratesFor(runs) || findings.flatMap(signaturesOf).length === 0)
+    if (this.isStaged || this.ratesFor(runs) || findings.flatMap(signaturesOfKnownBug).length === 0)
       return undefined;
     if (this.lost.length > 0) return 'it may rely on reports that this adapter lacks';
     return whyNoRatesApply(rates, runs);
@@ -388,21 +408,21 @@ export class KnownFindings {
    * Checks whether known bugs are fixed if a fuzz session has never hit them, although their
    * recorded rates say that it should have.
    */
-  async searched(sample: SignatureCounts, signal: AbortSignal): Promise<void> {
+  async searched(sample: SessionSignatureCounts, signal: AbortSignal): Promise<void> {
     const rates = this.ratesFor(sample);
     if (rates === undefined) return;
     for (const [entry, listed] of this.file.findings.entries()) {
-      const names = signaturesOf(listed);
-      const rate = rateOf(listed, rates);
+      const names = signaturesOfKnownBug(listed);
+      const rate = rateOfKnownBug(listed, rates);
       if (rate.count === 0 || names.some((name) => name in sample.signatures)) continue;
-      if (sample.runs >= runsToRuleOut(rate))
+      if (sample.runs >= runsNeededToRuleOutBug(rate))
         await this.verifier.verify((one) => one.entry === entry, signal);
       const found = this.verifier.answers.get(entry);
       // The random runs can show that the bug is fixed only if all its other reruns have passed.
       if (found?.answer !== 'cannot-tell' || !found.needsSearch) continue;
       await this.verifier.searched(
         entry,
-        { runs: sample.runs, rate, words: fuzzArgumentsOf(sample) },
+        { runs: sample.runs, rate, words: fuzzArgumentsForRates(sample) },
         signal,
       );
     }
@@ -412,13 +432,13 @@ export class KnownFindings {
    * Puts a fuzz session's counts of known bugs into the list as its rates, unless the list has
    * better rates. Nothing is written until `save`.
    */
-  record(sample: SignatureCounts, failures: readonly NewFailure[]): void {
+  record(sample: SessionSignatureCounts, failures: readonly UnlistedFailureGroup[]): void {
     if (this.isStaged) return;
     const undecided = [...this.verifier.answers]
       .filter(([, { answer }]) => answer === 'cannot-tell')
-      .map(([entry]) => signaturesOf(this.file.findings[entry]))
+      .map(([entry]) => signaturesOfKnownBug(this.file.findings[entry]))
       .filter((names) => names.every((name) => !(name in sample.signatures)));
-    this.recording = recordRates(this.file, sample, failures, undecided.flat());
+    this.recording = recordSignatureRates(this.file, sample, failures, undecided.flat());
   }
 
   /** Writes the list of known bugs, without the bugs that are fixed. Errors: a `UsageError`. */
@@ -426,7 +446,7 @@ export class KnownFindings {
     if (this.whyUnchanged !== undefined) return;
     this.updater.addVariants();
     const { fixed } = this.standing({});
-    saveList(
+    saveKnownBugList(
       this.path,
       this.shown,
       this.read,
@@ -444,19 +464,17 @@ export class KnownFindings {
   summary(
     runs: Readonly<Record<string, number>>,
     ofThreads: readonly InexactPanicMatch[] = [],
-  ): KnownSummary {
+  ): KnownBugSummary {
     const { saved, file, updater, verifier, whyUnchanged } = this;
-    const reasonOf = (entry: number): string => titleOf(file.findings[entry]);
+    const reasonOf = (entry: number): string => knownBugTitleOf(file.findings[entry]);
     const named = [...updater.named].map(([entry, { size }]) => ({
       reason: reasonOf(entry),
       tests: size,
     }));
     const { fixed, unfixed, undecided } = this.standing(runs);
-    const inexact = distinctInexactMatches([
-      ...this.inexact,
-      ...verifier.inexact,
-      ...ofThreads,
-    ]).map(({ entry, message }) => ({ entry, reason: reasonOf(entry), message }));
+    const inexact = distinctInexactPanics([...this.inexact, ...verifier.inexact, ...ofThreads]).map(
+      ({ entry, message }) => ({ entry, reason: reasonOf(entry), message }),
+    );
     return {
       file: this.shown,
       version: saved === undefined ? this.versionRead : file.version,
@@ -464,13 +482,13 @@ export class KnownFindings {
         .map(Number)
         .map((entry) => ({ entry, reason: reasonOf(entry), runs: runs[entry] })),
       ...(inexact.length > 0 && { inexact }),
-      stale: casesOf(file).flatMap(({ one, entry }) => {
+      stale: allKnownCasesOf(file).flatMap(({ one, entry }) => {
         const { problem, passes = false } = verifier.stale.get(one) ?? {};
         if (problem === undefined || verifier.isPending(entry)) return [];
-        const scenario = shownPath(this.scenarios.pathOf(one), this.folder);
+        const scenario = displayPathOf(this.scenarios.pathOf(one), this.folder);
         const [{ reason }, finding] = [
           file.findings[entry],
-          findingNameWithDetails(patternOf(one)),
+          findingNameWithDetails(failurePatternOfCase(one)),
         ];
         const removed = saved !== undefined && fixed.some((it) => it.entry === entry);
         const counts = verifier.counts({ one, entry }) && { counts: true as const };
@@ -484,21 +502,30 @@ export class KnownFindings {
     };
   }
 
-  private standing(runs: Readonly<Record<string, number>>): EntryVerdicts {
-    const commandOf = (next: NextStep<KnownCase>): string | undefined => {
+  private standing(runs: Readonly<Record<string, number>>): KnownBugVerdicts {
+    const commandOf = (next: RecheckNextStep<KnownBugCase>): string | undefined => {
       if (next.kind !== 'saved')
-        return commandFor(next, this.tested, (one) => this.scenarios.replayOf(one));
+        return commandForNextStep(next, this.tested, (one) => this.scenarios.replayOf(one));
       const file = this.scenarios.keep(next.text, next.scenario);
       if (file === undefined) return undefined;
-      return commandFor(next, this.tested, () => ({ file, seed: null, line: null, name: null }));
+      return commandForNextStep(next, this.tested, () => ({
+        file,
+        seed: null,
+        line: null,
+        name: null,
+      }));
     };
-    return entryVerdictsOf(this.file, this.verifier, { met: this.met.values(), runs, commandOf });
+    return knownBugVerdictsOf(this.file, this.verifier, {
+      met: this.met.values(),
+      runs,
+      commandOf,
+    });
   }
 }
 
-type ListedImplementation = KnownFile['implementation'];
+type ListedImplementation = KnownBugListFile['implementation'];
 
-function otherImplementation(
+function listForOtherRaftError(
   shown: string,
   listed: ListedImplementation,
   tested: ListedImplementation,

@@ -8,7 +8,7 @@ import { type Finding, type FindingPattern, matchesFinding } from '../../../sim/
  * Maps a rule to the rules that a newer release may report in its place. Since 0.7.0, if a node
  * acknowledges or applies entries and truncates them in the same step, the truncation is blamed.
  */
-const SUCCESSORS: Readonly<Partial<Record<string, readonly string[]>>> = {
+const SUCCESSOR_RULES: Readonly<Partial<Record<string, readonly string[]>>> = {
   'acknowledges-other-entries': ['acknowledged-entry-removed', 'entry-removed'],
   'entries-not-durable': ['acknowledged-entry-removed', 'entry-removed'],
   'uncommitted-entry-applied': ['entry-removed'],
@@ -18,13 +18,13 @@ const SUCCESSORS: Readonly<Partial<Record<string, readonly string[]>>> = {
  * For a known bug's violation that its scenario no longer shows, the violation among `found` that
  * has taken its place. Undefined if there is none.
  */
-export function movedFinding(
+export function findReplacementViolation(
   listed: FindingPattern,
   found: readonly Finding[],
 ): Finding | undefined {
   const moved =
     found.find((one) => matchesFinding({ ...listed, after: [] }, one)) ??
-    found.find(({ rule }) => SUCCESSORS[listed.rule]?.includes(rule));
+    found.find(({ rule }) => SUCCESSOR_RULES[listed.rule]?.includes(rule));
   if (moved === undefined) return undefined;
   const { property, rule, facts } = moved;
   // Of the earlier violations that the known bug requires (`after`), keep only those that occurred

@@ -12,9 +12,9 @@ import {
   type TestBeingMatched,
 } from '../../../sim/index.ts';
 import { shellQuoted } from '../../../sim/view/index.ts';
-import type { Modules } from '../engine-loader.ts';
+import type { EngineModules } from '../engine-loader.ts';
 import { runToEnd } from '../execute.ts';
-import { type StalledMajority, stalledMajorityIn } from './stranded.ts';
+import { type StalledMajority, findStalledMajority } from './stranded.ts';
 
 interface KnownListInfo {
   readonly patterns: readonly KnownPattern[];
@@ -28,7 +28,7 @@ interface KnownListInfo {
  * A note for each known bug that has the signature of one of a test's violations, but does not list
  * that test.
  */
-export function signatureNotes(
+export function signatureOnlyMatchNotes(
   list: KnownListInfo,
   result: TestResult,
   place: TestBeingMatched,
@@ -51,7 +51,7 @@ export function signatureNotes(
       ...notes,
       `${shellQuoted(shown)} cannot name this test, because the test in line ${namesakeLine} has the same name; to list this failure, rename this test, and \`run\` it with --update-known`,
     ];
-  const alike = isAccepted ? undefined : titleBySignature(list, result);
+  const alike = isAccepted ? undefined : knownBugTitleBySignature(list, result);
   if (alike === undefined) return notes;
   const next = 'if this is that bug, `run` the test with --update-known';
   return [
@@ -73,7 +73,7 @@ export function unlistedSuiteTestNote(
   if (place.suiteName === undefined || result.failure?.finding === undefined) return undefined;
   if (patterns.length === 0 || matchKnownBugs(patterns, result, place).isAccepted) return undefined;
   const unnamed = `${shellQuoted(shown)} does not name this test`;
-  const alike = titleBySignature(list, result);
+  const alike = knownBugTitleBySignature(list, result);
   if (alike !== undefined)
     return `this failure has the signature of “${alike}”, but ${unnamed} for it; if this is that bug, run \`suite\` with --update-known`;
   // A failed statement has no signature to compare, so it could be any known bug.
@@ -83,7 +83,7 @@ export function unlistedSuiteTestNote(
     : undefined;
 }
 
-interface FinalCheck extends TestResult {
+interface FinalCheckResult extends TestResult {
   readonly stranded?: StalledMajority | undefined;
 }
 
@@ -91,18 +91,18 @@ interface FinalCheck extends TestResult {
  * Repeats a test up to its failed statement, and then runs the final check that the failure had
  * skipped.
  */
-export async function runFinalCheck(
-  { TestRun, createRandomPort, raft }: Modules,
+export async function rerunWithFinalCheck(
+  { TestRun, createRandomPort, raft }: EngineModules,
   test: TestCase,
   seed: string,
   patterns: readonly KnownPattern[],
   signal: AbortSignal,
-): Promise<FinalCheck> {
+): Promise<FinalCheckResult> {
   const known = patternsWithRules(patternsApplyingIn(patterns));
   const run = new TestRun(test, { seed, raft, known, random: createRandomPort(), open: true });
   const failed = await runToEnd(run, signal, {});
   if (failed.verdict !== 'failed' || !run.reopen()) return failed;
-  const stranded = stalledMajorityIn(run.scope.world);
+  const stranded = findStalledMajority(run.scope.world);
   run.close();
   return { ...(await runToEnd(run, signal, {})), stranded };
 }
@@ -111,27 +111,28 @@ export async function runFinalCheck(
  * A note that names the known bug, if any, that the final check hit when it ran after a failed
  * statement.
  */
-export function finalCheckNotes(list: KnownListInfo, result: FinalCheck): string[] {
-  const title = titleBySignature(list, result);
-  if (title === undefined) return result.stranded ? strandedNotes(list, result.stranded) : [];
+export function finalCheckKnownBugNotes(list: KnownListInfo, result: FinalCheckResult): string[] {
+  const title = knownBugTitleBySignature(list, result);
+  if (title === undefined)
+    return result.stranded ? stalledMajorityNotes(list, result.stranded) : [];
   return [
     `after this line, the final check fails too, with the signature of the listed bug “${title}”`,
   ];
 }
 
-function strandedNotes(
+function stalledMajorityNotes(
   list: KnownListInfo,
   { nodes, tolerated, finding }: StalledMajority,
 ): string[] {
   const stall = { verdict: 'stalled', tolerated, failure: { message: '', finding } };
-  const title = titleBySignature(list, stall);
+  const title = knownBugTitleBySignature(list, stall);
   if (title === undefined) return [];
   return [
     `after this line, ${endpointNames(nodes)} cannot recover without the other nodes, and that stall has the signature of the listed bug “${title}”`,
   ];
 }
 
-function titleBySignature(
+function knownBugTitleBySignature(
   { patterns, titles }: KnownListInfo,
   result: Parameters<typeof matchKnownBugs>[1],
 ): string | undefined {

@@ -10,27 +10,33 @@ import {
   type TestBeingMatched,
 } from '../../../sim/index.ts';
 import { STANDARD_INPUT } from '../../../sim/view/index.ts';
-import { withSlashes } from '../files/port.ts';
-import { isSealed } from '../files/seal.ts';
-import { isOwnScenario } from '../project-search.ts';
-import { testAt } from './suite-tests.ts';
+import { withForwardSlashes } from '../files/port.ts';
+import { hasStatementChecksum } from '../files/seal.ts';
+import { isUserWrittenScenario } from '../project-search.ts';
+import { testToMatchAt } from './suite-tests.ts';
 
-const OWN_NAME = /^(\.\.?\/.+?\.raft): (.+)$/is;
+const USER_TEST_NAME_PATTERN = /^(\.\.?\/.+?\.raft): (.+)$/is;
 
 /**
  * Describes a test for matching against known bugs. `folder` is the current folder. A test with an
  * added fault, a recorded run and a saved failure are matched as random runs are.
  */
-export function placeOfTest(test: TestCase, folder: string): TestBeingMatched {
+export function describeTestForMatching(test: TestCase, folder: string): TestBeingMatched {
   const { file, sources, edition = DEFAULT_EDITION } = test;
   // If tests share a name, a list of known bugs refers to the first. The later tests get a line
   // break in their names here, so that they match no name in the list.
   const name = test.namesakeLine === undefined ? test.name : `${test.name}\n${test.line}`;
-  const place = testAt(resolve(folder, file), name);
+  const place = testToMatchAt(resolve(folder, file), name);
   if (place.suiteName !== undefined) return place;
   const text = sources.get(file) ?? '';
   const isFile = /\.raft$/i.test(file) || file === STANDARD_INPUT;
-  if (!isFile || test.plan || isSealed(text) || !isOwnScenario(place.path, text)) return place;
+  if (
+    !isFile ||
+    test.plan ||
+    hasStatementChecksum(text) ||
+    !isUserWrittenScenario(place.path, text)
+  )
+    return place;
   return { ...place, needs: EDITIONS[edition].listsNameOwnTests === true ? 'name' : 'signature' };
 }
 
@@ -38,8 +44,8 @@ export function placeOfTest(test: TestCase, folder: string): TestBeingMatched {
  * How a list of known bugs names a user's test: `./tests/reads.raft: NAME`. The leading dot
  * distinguishes it from a test of the suite. `list` is the list's absolute path.
  */
-export function ownNameOf({ path, test }: TestBeingMatched, list: string): string {
-  const file = withSlashes(relative(dirname(list), path));
+export function formatUserTestName({ path, test }: TestBeingMatched, list: string): string {
+  const file = withForwardSlashes(relative(dirname(list), path));
   return `${file.startsWith('../') ? '' : './'}${file}: ${test}`;
 }
 
@@ -47,7 +53,7 @@ export function ownNameOf({ path, test }: TestBeingMatched, list: string): strin
  * Parses a listed name such as `./tests/reads.raft: NAME` into an absolute path and a test's name.
  * Undefined for a test of the suite.
  */
-export function ownPlaceOf(name: string, list: string): TestName | undefined {
-  const found = OWN_NAME.exec(name);
+export function parseUserTestName(name: string, list: string): TestName | undefined {
+  const found = USER_TEST_NAME_PATTERN.exec(name);
   return found === null ? undefined : { path: resolve(dirname(list), found[1]), test: found[2] };
 }

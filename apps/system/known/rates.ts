@@ -10,7 +10,7 @@ import {
   type KnownPattern,
   patternsApplyingIn,
 } from '../../../sim/index.ts';
-import type { Rates } from './format.ts';
+import type { SignatureRates } from './format.ts';
 
 /**
  * How many runs of a fuzz session showed a known signature, and the index of the first such run.
@@ -24,7 +24,10 @@ interface SignatureTally {
  * How often each known signature occurred in a fuzz session. The counts are compared with the rates
  * that were recorded for the same `edition` and `options`.
  */
-export interface SignatureCounts extends Pick<Rates, 'edition' | 'options' | 'runs'> {
+export interface SessionSignatureCounts extends Pick<
+  SignatureRates,
+  'edition' | 'options' | 'runs'
+> {
   readonly signatures: Readonly<Record<string, SignatureTally>>;
 }
 
@@ -32,7 +35,7 @@ export interface SignatureCounts extends Pick<Rates, 'edition' | 'options' | 'ru
  * A signature that is more frequent in this session than in the session that the list of known bugs
  * has recorded.
  */
-export interface RateRise {
+export interface SignatureRateRise {
   readonly signature: string;
   readonly count: number;
   readonly runs: number;
@@ -44,16 +47,19 @@ export interface RateRise {
  * The highest allowed chance that a fuzz session fails only because some known bug happened to be
  * more frequent than its recorded rate.
  */
-const FALSE_ALARM_CHANCE = 0.001;
+const FALSE_ALARM_CHANCE_MAX = 0.001;
 /**
  * A known bug's higher rate fails a fuzz session only if the odds of hitting the bug have grown by
  * at least this factor. A harmless change can move a rate a little, and a long session would find
  * even that significant.
  */
-const ODDS_FACTOR_MIN = 2;
+const RISE_ODDS_RATIO_MIN = 2;
 
 /** The distinct signatures of the known bugs that a random run has shown. */
-export function signaturesIn(patterns: readonly KnownPattern[], result: TestResult): string[] {
+export function knownSignaturesInRun(
+  patterns: readonly KnownPattern[],
+  result: TestResult,
+): string[] {
   return [
     ...new Set(
       acceptingPatternsOf(patternsApplyingIn(patterns), findingsOf(result)).flat().map(findingName),
@@ -76,10 +82,10 @@ export function patternsWithoutSignature(
   return counting.filter((one) => !own.includes(one) && findingName(one) !== signature);
 }
 
-export function joinedTallies(
-  one: SignatureCounts['signatures'],
-  other: SignatureCounts['signatures'],
-): SignatureCounts['signatures'] {
+export function mergeSignatureTallies(
+  one: SessionSignatureCounts['signatures'],
+  other: SessionSignatureCounts['signatures'],
+): SessionSignatureCounts['signatures'] {
   const names = [...new Set([...Object.keys(one), ...Object.keys(other)])].sort();
   return Object.fromEntries(
     names.map((name) => {
@@ -90,10 +96,10 @@ export function joinedTallies(
   );
 }
 
-export function ratesFor(
-  all: readonly Rates[] | undefined,
-  { edition, options }: Pick<Rates, 'edition' | 'options'>,
-): Rates | undefined {
+export function recordedRatesFor(
+  all: readonly SignatureRates[] | undefined,
+  { edition, options }: Pick<SignatureRates, 'edition' | 'options'>,
+): SignatureRates | undefined {
   return all?.find((rates) => rates.edition === edition && rates.options === options);
 }
 
@@ -102,8 +108,8 @@ export function ratesFor(
  * as `it has no rates`.
  */
 export function whyNoRatesApply(
-  all: readonly Rates[] | undefined,
-  { options }: Pick<Rates, 'options'>,
+  all: readonly SignatureRates[] | undefined,
+  { options }: Pick<SignatureRates, 'options'>,
 ): string {
   const nearest = all?.findLast((rates) => rates.options === options) ?? all?.at(-1);
   if (nearest === undefined) return 'it has no rates';
@@ -115,7 +121,10 @@ export function whyNoRatesApply(
  * Every signature that is more frequent in a fuzz session than its recorded rate, however slightly.
  * Signatures without a recorded rate are ignored.
  */
-export function risesIn({ runs, signatures }: SignatureCounts, recorded: Rates): RateRise[] {
+export function rateRisesIn(
+  { runs, signatures }: SessionSignatureCounts,
+  recorded: SignatureRates,
+): SignatureRateRise[] {
   return Object.entries(recorded.signatures)
     .map(([signature, recordedCount]) => {
       const count = signature in signatures ? signatures[signature].runs : 0;
@@ -128,16 +137,26 @@ export function risesIn({ runs, signatures }: SignatureCounts, recorded: Rates):
  * The signatures that are so much more frequent than their recorded rates that the fuzz session
  * fails. The chance of a false alarm is split evenly among the signatures (Bonferroni).
  */
-export function largeRisesIn(sample: SignatureCounts, recorded: Rates | undefined): RateRise[] {
+export function significantRateRisesIn(
+  sample: SessionSignatureCounts,
+  recorded: SignatureRates | undefined,
+): SignatureRateRise[] {
   if (recorded === undefined) return [];
-  const share = FALSE_ALARM_CHANCE / Object.keys(recorded.signatures).length;
-  return risesIn(sample, recorded).filter(
-    (rise) => multipliesOdds(rise) && pValueOfRise(rise) < share,
+  const share = FALSE_ALARM_CHANCE_MAX / Object.keys(recorded.signatures).length;
+  return rateRisesIn(sample, recorded).filter(
+    (rise) => reachesMinOddsRatio(rise) && pValueOfRise(rise) < share,
   );
 }
 
-function multipliesOdds({ count, runs, recordedCount, recordedRuns }: RateRise): boolean {
-  return count * (recordedRuns - recordedCount) >= ODDS_FACTOR_MIN * recordedCount * (runs - count);
+function reachesMinOddsRatio({
+  count,
+  runs,
+  recordedCount,
+  recordedRuns,
+}: SignatureRateRise): boolean {
+  return (
+    count * (recordedRuns - recordedCount) >= RISE_ODDS_RATIO_MIN * recordedCount * (runs - count)
+  );
 }
 
 /**
@@ -145,12 +164,12 @@ function multipliesOdds({ count, runs, recordedCount, recordedRuns }: RateRise):
  * least `count` of all hits fall into the new session if both sessions have the same true rate.
  * This allows for noise in the recorded count too.
  */
-function pValueOfRise({ count, runs, recordedCount, recordedRuns }: RateRise): number {
+function pValueOfRise({ count, runs, recordedCount, recordedRuns }: SignatureRateRise): number {
   const hits = count + recordedCount;
   let term = Math.exp(
-    logChoose(runs, count) +
-      logChoose(recordedRuns, recordedCount) -
-      logChoose(runs + recordedRuns, hits),
+    logBinomialCoefficient(runs, count) +
+      logBinomialCoefficient(recordedRuns, recordedCount) -
+      logBinomialCoefficient(runs + recordedRuns, hits),
   );
   let sum = 0;
   for (let here = count; here <= Math.min(hits, runs); here += 1) {
@@ -160,7 +179,7 @@ function pValueOfRise({ count, runs, recordedCount, recordedRuns }: RateRise): n
   return sum;
 }
 
-function logChoose(all: number, chosen: number): number {
+function logBinomialCoefficient(all: number, chosen: number): number {
   let sum = 0;
   for (let i = 0; i < Math.min(chosen, all - chosen); i += 1) sum += Math.log((all - i) / (i + 1));
   return sum;

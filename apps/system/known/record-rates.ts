@@ -3,9 +3,9 @@
 
 import { type Finding, findingName, type Level, matchesFinding } from '../../../sim/index.ts';
 import { counted } from '../../../sim/view/index.ts';
-import { casesOf, patternOf, signaturesOf } from './cases.ts';
-import type { KnownFile } from './format.ts';
-import { ratesFor, risesIn, type SignatureCounts } from './rates.ts';
+import { allKnownCasesOf, failurePatternOfCase, signaturesOfKnownBug } from './cases.ts';
+import type { KnownBugListFile } from './format.ts';
+import { recordedRatesFor, rateRisesIn, type SessionSignatureCounts } from './rates.ts';
 import type { KnownListUpdate } from './summary.ts';
 
 export type RateRecordingResult = Pick<KnownListUpdate, 'recorded' | 'whyUnrecorded'>;
@@ -13,7 +13,7 @@ export type RateRecordingResult = Pick<KnownListUpdate, 'recorded' | 'whyUnrecor
 /**
  * Runs that failed in the same way, by a bug that was not in the list of known bugs while they ran.
  */
-export interface NewFailure {
+export interface UnlistedFailureGroup {
   readonly runs: number;
   readonly level?: Level | undefined;
   readonly finding?: Finding | undefined;
@@ -24,15 +24,15 @@ export interface NewFailure {
  * failures were added to the list. `undecided` are the signatures of the bugs that no run has
  * shown, but that are not known to be fixed.
  */
-export function recordRates(
-  file: KnownFile,
-  sample: SignatureCounts,
-  failures: readonly NewFailure[],
+export function recordSignatureRates(
+  file: KnownBugListFile,
+  sample: SessionSignatureCounts,
+  failures: readonly UnlistedFailureGroup[],
   undecided: readonly string[],
 ): RateRecordingResult {
   const { edition, options, runs } = sample;
-  const old = ratesFor(file.rates, sample);
-  const names = [...new Set(file.findings.flatMap(signaturesOf))].sort();
+  const old = recordedRatesFor(file.rates, sample);
+  const names = [...new Set(file.findings.flatMap(signaturesOfKnownBug))].sort();
   if (names.length === 0 || runs === 0) return {};
   const whyUnrecorded = whyCountsAreTooLow(failures) ?? whyRunsAreTooFew(runs, old?.runs);
   if (whyUnrecorded !== undefined) return { whyUnrecorded };
@@ -42,13 +42,13 @@ export function recordRates(
     return { whyUnrecorded: 'an undecided entry needs the old ones; settle that entry first' };
   const counts = names.map((name) => {
     const known = name in sample.signatures ? sample.signatures[name].runs : 0;
-    return [name, Math.min(runs, known + newRunsOf(file, name, failures))] as const;
+    return [name, Math.min(runs, known + countNewlyListedRuns(file, name, failures))] as const;
   });
   const rates = { edition, options, runs, signatures: Object.fromEntries(counts) };
   const all = file.rates ?? [];
   file.rates = old === undefined ? [...all, rates] : all.with(all.indexOf(old), rates);
   const tallies = counts.map(([name, count]) => [name, { runs: count, first: 0 }] as const);
-  const raised = old && risesIn({ ...sample, signatures: Object.fromEntries(tallies) }, old);
+  const raised = old && rateRisesIn({ ...sample, signatures: Object.fromEntries(tallies) }, old);
   return { recorded: { runs, raised: raised ?? [] } };
 }
 
@@ -57,7 +57,7 @@ export function recordRates(
  * user-visible failure ends its run whether it is known or not, but any other new failure has cut
  * short a run that will go on once it is listed.
  */
-function whyCountsAreTooLow(failures: readonly NewFailure[]): string | undefined {
+function whyCountsAreTooLow(failures: readonly UnlistedFailureGroup[]): string | undefined {
   if (failures.some(({ finding }) => finding === undefined)) return 'some runs did not finish';
   if (failures.some(({ level }) => level !== 'harm'))
     return 'some runs ended at a rule that was not known yet; repeat this command';
@@ -73,11 +73,15 @@ function whyRunsAreTooFew(runs: number, before = 0): string | undefined {
   return `it has those of ${counted(before, 'run')}; to replace them, use --runs ${before}`;
 }
 
-function newRunsOf(file: KnownFile, name: string, failures: readonly NewFailure[]): number {
+function countNewlyListedRuns(
+  file: KnownBugListFile,
+  name: string,
+  failures: readonly UnlistedFailureGroup[],
+): number {
   // Match by signature alone, because further circumstances (`details`) and earlier violations
   // (`after`) can differ between the runs of one bug.
-  const patterns = casesOf(file)
-    .map(({ one }) => ({ ...patternOf(one), details: [], after: [] }))
+  const patterns = allKnownCasesOf(file)
+    .map(({ one }) => ({ ...failurePatternOfCase(one), details: [], after: [] }))
     .filter((pattern) => findingName(pattern) === name);
   return failures
     .filter(({ finding }) => finding && patterns.some((one) => matchesFinding(one, finding)))

@@ -11,14 +11,16 @@ import {
   omitsSomeReport,
   reportsNeededBy,
 } from '../../../sim/index.ts';
-import { casesOf } from './cases.ts';
-import type { KnownFile } from './format.ts';
+import { allKnownCasesOf } from './cases.ts';
+import type { KnownBugListFile } from './format.ts';
 
 /**
  * The field of a list of known bugs that says which optional data its adapter reports. It is left
  * out if the adapter reports everything.
  */
-export function reportsField(about: Implementation | undefined): Pick<KnownFile, 'reports'> {
+export function adapterReportsField(
+  about: Implementation | undefined,
+): Pick<KnownBugListFile, 'reports'> {
   if (about === undefined || !omitsSomeReport(about)) return {};
   return { reports: ADAPTER_REPORTS.filter((report) => isReported(about, report)) };
 }
@@ -28,7 +30,7 @@ export function reportsField(about: Implementation | undefined): Pick<KnownFile,
  * the list of known bugs may have reported.
  */
 export function missingAdapterReports(
-  file: KnownFile,
+  file: KnownBugListFile,
   about: Implementation | undefined,
 ): AdapterReport[] {
   return about
@@ -42,11 +44,11 @@ export function missingAdapterReports(
  * its bugs decide.
  */
 export function listNeedsAdapterReports(
-  file: KnownFile,
+  file: KnownBugListFile,
   reports: readonly AdapterReport[],
 ): boolean {
   if (file.version >= 3) return reports.length > 0;
-  return casesOf(file).some(({ one }) => {
+  return allKnownCasesOf(file).some(({ one }) => {
     const rule = findRule(one.rule);
     return rule !== undefined && reportsNeededBy(rule).some((report) => reports.includes(report));
   });

@@ -4,48 +4,48 @@
 import { createHash } from 'node:crypto';
 import { existsSync, rmSync } from 'node:fs';
 import { shellQuoted } from '../../../sim/view/index.ts';
-import { systemReason, UsageError } from '../exit.ts';
-import { freeName, hasSameText } from '../files/free-name.ts';
+import { describeSystemError, UsageError } from '../exit.ts';
+import { freeFileName, fileHasText } from '../files/free-name.ts';
 import { replaceFile } from '../files/replace.ts';
-import { followLinks } from '../files/target.ts';
+import { followSymlinks } from '../files/target.ts';
 import { writeText } from '../files/write.ts';
-import { type KnownFile, readKnownFile } from './format.ts';
-import { Conflict, mergedList } from './merge.ts';
+import { type KnownBugListFile, readKnownBugList } from './format.ts';
+import { ListMergeConflict, mergeKnownBugLists } from './merge.ts';
 
 /**
  * How long to wait for the lock on the list of known bugs. Other commands hold the lock only while
  * they read and replace the file.
  */
-const LOCK_WAIT_MS = 3000;
-const LOCK_POLL_MS = 20;
+const LIST_LOCK_TIMEOUT_MS = 3000;
+const LIST_LOCK_POLL_MS = 20;
 
 /**
  * Merges the updated list of known bugs, `ours`, into its file. `read` is the list as it was when
  * the update began. Errors: a `UsageError`, which names the file in which `ours` was saved instead.
  */
-export function saveList(
+export function saveKnownBugList(
   path: string,
   shown: string,
-  read: KnownFile | undefined,
-  ours: KnownFile,
+  read: KnownBugListFile | undefined,
+  ours: KnownBugListFile,
 ): void {
   try {
-    const file = followLinks(path);
-    whileLocked(file, shown, () => {
+    const file = followSymlinks(path);
+    whileHoldingFileLock(file, shown, () => {
       const isNew = read === undefined && !existsSync(path);
-      const list = isNew ? ours : mergedList(read, ours, readKnownFile(path, shown));
-      replaceFile(file, textOf(list), shown);
+      const list = isNew ? ours : mergeKnownBugLists(read, ours, readKnownBugList(path, shown));
+      replaceFile(file, serializeKnownBugList(list), shown);
     });
   } catch (error) {
-    if (!(error instanceof Conflict || error instanceof UsageError)) throw error;
+    if (!(error instanceof ListMergeConflict || error instanceof UsageError)) throw error;
     const why =
-      error instanceof Conflict
+      error instanceof ListMergeConflict
         ? `${error.message} has changed meanwhile, in conflict with this update`
         : error.message;
     // Save beside the list, so that the relative paths of its scenarios stay valid.
-    const text = textOf(ours);
+    const text = serializeKnownBugList(ours);
     const wanted = `${path}.${createHash('sha256').update(text).digest('hex').slice(0, 8)}.unmerged`;
-    const ending = freeName(wanted, '.', hasSameText(text)).slice(path.length);
+    const ending = freeFileName(wanted, '.', fileHasText(text)).slice(path.length);
     replaceFile(path + ending, text, shown + ending);
     throw new UsageError(
       `${shown} was not updated: ${why}`,
@@ -54,16 +54,16 @@ export function saveList(
   }
 }
 
-function textOf(list: KnownFile): string {
+function serializeKnownBugList(list: KnownBugListFile): string {
   return `${JSON.stringify(list, null, 2)}\n`;
 }
 
-function whileLocked(path: string, shown: string, work: () => void): void {
+function whileHoldingFileLock(path: string, shown: string, work: () => void): void {
   const lock = `${path}.lock`;
-  for (let waited = 0; !tryLock(lock, `${shown}.lock`); waited += LOCK_POLL_MS) {
-    if (waited >= LOCK_WAIT_MS)
+  for (let waited = 0; !tryCreateLockFile(lock, `${shown}.lock`); waited += LIST_LOCK_POLL_MS) {
+    if (waited >= LIST_LOCK_TIMEOUT_MS)
       throw new UsageError(`it is locked; if no other update is running, delete ${shown}.lock`);
-    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, LOCK_POLL_MS);
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, LIST_LOCK_POLL_MS);
   }
   try {
     work();
@@ -72,12 +72,12 @@ function whileLocked(path: string, shown: string, work: () => void): void {
   }
 }
 
-function tryLock(lock: string, shown: string): boolean {
+function tryCreateLockFile(lock: string, shown: string): boolean {
   try {
     writeText(lock, '', { existing: 'create' });
     return true;
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'EEXIST') return false;
-    throw new UsageError(`cannot write ${shown}: ${systemReason(error, 'write')}`);
+    throw new UsageError(`cannot write ${shown}: ${describeSystemError(error, 'write')}`);
   }
 }

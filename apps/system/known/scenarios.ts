@@ -5,57 +5,59 @@ import { dirname, isAbsolute, join, parse, relative, resolve } from 'node:path';
 import type { RunOptions, TestCase, TestResult } from '../../../dsl/index.ts';
 import type { FindingPattern, KnownPattern, TestBeingMatched } from '../../../sim/index.ts';
 import { type Replay, replayOf } from '../../../sim/view/index.ts';
-import type { Modules } from '../engine-loader.ts';
+import type { EngineModules } from '../engine-loader.ts';
 import { type RunListener, runToEnd } from '../execute.ts';
-import { systemReason, UsageError } from '../exit.ts';
+import { describeSystemError, UsageError } from '../exit.ts';
 import { FailureFolder } from '../failures/folder.ts';
-import { freeName, hasSameText } from '../files/free-name.ts';
+import { freeFileName, fileHasText } from '../files/free-name.ts';
 import { makeFolder } from '../files/make-folder.ts';
-import { fileReaderFor, shownPath, withSlashes } from '../files/port.ts';
+import { createConfinedFileReader, displayPathOf, withForwardSlashes } from '../files/port.ts';
 import { readText } from '../files/read.ts';
 import { replaceFile } from '../files/replace.ts';
 import { yieldToEventLoop } from '../host.ts';
-import type { KnownCase } from './format.ts';
-import { ownNameOf, ownPlaceOf } from './own-tests.ts';
-import { shippedFolder, shippedNameOf } from './suite-tests.ts';
+import type { KnownBugCase } from './format.ts';
+import { formatUserTestName, parseUserTestName } from './own-tests.ts';
+import { bundledScenariosFolder, bundledScenarioNameOf } from './suite-tests.ts';
 
 /** The path prefix that stands for the bundled scenarios, wherever the package is installed. */
-const BUNDLED_PREFIX = 'whitewater:scenarios/';
+const BUNDLED_SCENARIO_PREFIX = 'whitewater:scenarios/';
 
 /** The folder for runs that show that a bug is not fixed. Fuzz sessions do not rerun its files. */
-const NOT_FIXED_FOLDER = join('whitewater-out', 'not-fixed');
+const UNFIXED_BUG_RUNS_FOLDER = join('whitewater-out', 'not-fixed');
 
 /**
  * The name of the bundled scenario that reproduces a case of a known bug, such as
  * `commit/figure-8.raft`. Undefined if the case's scenario is not bundled.
  */
-export function shippedName({ scenario }: KnownCase): string | undefined {
-  return scenario.startsWith(BUNDLED_PREFIX) ? scenario.slice(BUNDLED_PREFIX.length) : undefined;
+export function bundledScenarioOfCase({ scenario }: KnownBugCase): string | undefined {
+  return scenario.startsWith(BUNDLED_SCENARIO_PREFIX)
+    ? scenario.slice(BUNDLED_SCENARIO_PREFIX.length)
+    : undefined;
 }
 
 /** How a case of a known bug refers to the test that reproduces it. */
-export type TestReference = Pick<KnownCase, 'scenario' | 'test' | 'seed' | 'edition'>;
+export type KnownCaseTestReference = Pick<KnownBugCase, 'scenario' | 'test' | 'seed' | 'edition'>;
 
 /**
  * The absolute path of a known bug's scenario. `list` is the absolute path of the list of known
  * bugs.
  */
-export function scenarioPath(list: string, { scenario }: TestReference): string {
-  if (scenario.startsWith(BUNDLED_PREFIX))
-    return join(shippedFolder(), scenario.slice(BUNDLED_PREFIX.length));
+export function scenarioPathOfCase(list: string, { scenario }: KnownCaseTestReference): string {
+  if (scenario.startsWith(BUNDLED_SCENARIO_PREFIX))
+    return join(bundledScenariosFolder(), scenario.slice(BUNDLED_SCENARIO_PREFIX.length));
   return resolve(dirname(list), scenario);
 }
 
 /** The test and the options with which a known bug's scenario is to be run. */
-export interface ScenarioRun {
+export interface KnownScenarioRunSpec {
   readonly test: TestCase;
   readonly options: Pick<RunOptions, 'seed' | 'edition' | 'known'>;
 }
 
 /** Runs a known bug's scenario without the command's waivers, because a waiver fixes no bug. */
-export function runScenario(
-  { raft, TestRun, createRandomPort }: Modules,
-  { test, options }: ScenarioRun,
+export function runKnownBugScenario(
+  { raft, TestRun, createRandomPort }: EngineModules,
+  { test, options }: KnownScenarioRunSpec,
   signal: AbortSignal,
   listener: RunListener = {},
 ): Promise<TestResult> {
@@ -63,24 +65,24 @@ export function runScenario(
   return runToEnd(run, signal, listener);
 }
 
-export class Scenarios {
+export class KnownBugScenarios {
   /** Returns a run's result if a worker thread has made that run in advance. */
-  madeAhead: ((run: ScenarioRun) => Promise<TestResult | undefined>) | undefined;
-  readonly modules: Modules;
+  madeAhead: ((run: KnownScenarioRunSpec) => Promise<TestResult | undefined>) | undefined;
+  readonly modules: EngineModules;
   private readonly list: string;
   private readonly folder: string;
   /** A cache by scenario file: the file's parsed tests, or why the file cannot be run. */
   private readonly files = new Map<string, readonly TestCase[] | string>();
 
   /** Takes the absolute paths of the list of known bugs and of the current folder. */
-  constructor(list: string, folder: string, modules: Modules) {
+  constructor(list: string, folder: string, modules: EngineModules) {
     this.list = list;
     this.folder = folder;
     this.modules = modules;
   }
 
-  pathOf(reference: TestReference): string {
-    return scenarioPath(this.list, reference);
+  pathOf(reference: KnownCaseTestReference): string {
+    return scenarioPathOfCase(this.list, reference);
   }
 
   /**
@@ -88,28 +90,28 @@ export class Scenarios {
    * accepted. Undefined if known bugs apply to the test without naming it.
    */
   nameOf(place: TestBeingMatched): string | undefined {
-    return place.needs === 'name' ? ownNameOf(place, this.list) : place.suiteName;
+    return place.needs === 'name' ? formatUserTestName(place, this.list) : place.suiteName;
   }
 
   /**
    * The further tests in which a case of a known bug is accepted, split into tests of the suite
    * (`alsoIn`) and the user's own tests (`alsoAt`).
    */
-  namedBy({ alsoIn }: KnownCase): Pick<KnownPattern, 'alsoIn' | 'alsoAt'> {
+  namedBy({ alsoIn }: KnownBugCase): Pick<KnownPattern, 'alsoIn' | 'alsoAt'> {
     if (alsoIn === undefined) return {};
-    const places = alsoIn.map((name) => ownPlaceOf(name, this.list));
+    const places = alsoIn.map((name) => parseUserTestName(name, this.list));
     const alsoAt = places.filter((place) => place !== undefined);
     return { alsoIn: alsoIn.filter((_, at) => !places[at]), ...(alsoAt.length > 0 && { alsoAt }) };
   }
 
   /** How the list of known bugs refers to a test that stays in its own file and is not copied. */
-  referTo({ file, name, edition, seed: own }: TestCase, seed: string): TestReference {
+  referTo({ file, name, edition, seed: own }: TestCase, seed: string): KnownCaseTestReference {
     const path = resolve(this.folder, file);
-    const inside = shippedNameOf(path);
+    const inside = bundledScenarioNameOf(path);
     const scenario =
       inside === undefined
-        ? withSlashes(relative(dirname(this.list), path))
-        : `${BUNDLED_PREFIX}${inside}`;
+        ? withForwardSlashes(relative(dirname(this.list), path))
+        : `${BUNDLED_SCENARIO_PREFIX}${inside}`;
     return {
       scenario,
       test: name,
@@ -122,16 +124,16 @@ export class Scenarios {
    * Saves a scenario in a folder that is named after the list of known bugs. Errors: a
    * `UsageError`.
    */
-  copy(text: string, property: string): TestReference {
+  copy(text: string, property: string): KnownCaseTestReference {
     const { dir, name, ext } = parse(this.list);
-    const wanted = `${name}${ext === '' ? '-scenarios' : ''}/${property}-${hashOf(text)}.raft`;
-    const scenario = freeName(wanted, dir, hasSameText(text));
+    const wanted = `${name}${ext === '' ? '-scenarios' : ''}/${property}-${shortHashOf(text)}.raft`;
+    const scenario = freeFileName(wanted, dir, fileHasText(text));
     const path = join(dir, scenario);
-    const shown = shownPath(path, this.folder);
+    const shown = displayPathOf(path, this.folder);
     try {
       makeFolder(dirname(path));
     } catch (error) {
-      throw new UsageError(`cannot write ${shown}: ${systemReason(error, 'write')}`);
+      throw new UsageError(`cannot write ${shown}: ${describeSystemError(error, 'write')}`);
     }
     replaceFile(path, text, shown);
     return { scenario };
@@ -141,10 +143,10 @@ export class Scenarios {
    * Saves a changed scenario that shows that a known bug is not fixed, and returns its path.
    * Returns undefined if it cannot be saved, because a read-only folder must not fail a test.
    */
-  keep(text: string, origin: TestReference): string | undefined {
-    const folder = new FailureFolder(NOT_FIXED_FOLDER, this.folder);
+  keep(text: string, origin: KnownCaseTestReference): string | undefined {
+    const folder = new FailureFolder(UNFIXED_BUG_RUNS_FOLDER, this.folder);
     const name = folder.freeName(
-      `${parse(origin.scenario.replace(BUNDLED_PREFIX, '')).name}-${hashOf(text)}.raft`,
+      `${parse(origin.scenario.replace(BUNDLED_SCENARIO_PREFIX, '')).name}-${shortHashOf(text)}.raft`,
     );
     try {
       return folder.save(name, text) === undefined ? folder.shownFile(name) : undefined;
@@ -159,14 +161,15 @@ export class Scenarios {
    * `otherSeed` also overrides a `seed` line.
    */
   async run(
-    one: KnownCase,
+    one: KnownBugCase,
     found: TestCase,
     known: Record<'rules' | 'lines', readonly FindingPattern[]>,
     signal: AbortSignal = new AbortController().signal,
     otherSeed?: string,
   ): Promise<TestResult> {
     const run = this.runOf(one, found, known, otherSeed);
-    const result = (await this.madeAhead?.(run)) ?? (await runScenario(this.modules, run, signal));
+    const result =
+      (await this.madeAhead?.(run)) ?? (await runKnownBugScenario(this.modules, run, signal));
     // Ctrl-C also ends the adapter, which is not a failure. Yield twice, because the first turn of
     // the event loop may end before signals are read.
     await yieldToEventLoop();
@@ -175,12 +178,13 @@ export class Scenarios {
   }
 
   runOf(
-    one: KnownCase,
+    one: KnownBugCase,
     found: TestCase,
     known: Record<'rules' | 'lines', readonly FindingPattern[]>,
     otherSeed?: string,
-  ): ScenarioRun {
-    const suite = shippedName(one) === undefined ? undefined : { knownLines: known.lines };
+  ): KnownScenarioRunSpec {
+    const suite =
+      bundledScenarioOfCase(one) === undefined ? undefined : { knownLines: known.lines };
     const test = { ...found, suite, ...(otherSeed !== undefined && { seed: null }) };
     return {
       test,
@@ -189,7 +193,7 @@ export class Scenarios {
   }
 
   /** The test that reproduces a case of a known bug, or the reason why that test cannot be run. */
-  testOf(one: KnownCase): TestCase | string {
+  testOf(one: KnownBugCase): TestCase | string {
     const tests = this.files.get(one.scenario) ?? this.read(one);
     this.files.set(one.scenario, tests);
     if (typeof tests === 'string') return tests;
@@ -204,8 +208,8 @@ export class Scenarios {
   /**
    * The file, test and seed with which a suggested command runs the scenario of a known bug's case.
    */
-  replayOf(one: KnownCase): Replay {
-    const [test, file] = [this.testOf(one), shownPath(this.pathOf(one), this.folder)];
+  replayOf(one: KnownBugCase): Replay {
+    const [test, file] = [this.testOf(one), displayPathOf(this.pathOf(one), this.folder)];
     const seed = one.seed ?? null;
     const tests = this.files.get(one.scenario);
     if (typeof test === 'string' || typeof tests !== 'object')
@@ -219,20 +223,24 @@ export class Scenarios {
     return formatted.ok ? formatted.text.trim() : line;
   }
 
-  private read(one: KnownCase): readonly TestCase[] | string {
+  private read(one: KnownBugCase): readonly TestCase[] | string {
     const path = this.pathOf(one);
-    const read = readText(path, shownPath(path, this.folder));
+    const read = readText(path, displayPathOf(path, this.folder));
     if (!read.ok) return read.problem;
     // A `use` statement may read files below the current folder, as with the command `run`. If the
     // scenario is outside that folder, it may read below the folder of the list of known bugs.
-    const root = isAbsolute(shownPath(path, this.folder)) ? dirname(this.list) : this.folder;
-    const files = fileReaderFor({ path }, root);
-    const { tests, diagnostics } = this.modules.parseFile(shownPath(path, root), read.text, files);
+    const root = isAbsolute(displayPathOf(path, this.folder)) ? dirname(this.list) : this.folder;
+    const files = createConfinedFileReader({ path }, root);
+    const { tests, diagnostics } = this.modules.parseFile(
+      displayPathOf(path, root),
+      read.text,
+      files,
+    );
     const mistake = diagnostics.find(({ severity }) => severity === 'error');
     return mistake === undefined ? tests : `line ${mistake.span.line}: ${mistake.message}`;
   }
 }
 
-function hashOf(text: string): string {
+function shortHashOf(text: string): string {
   return createHash('sha256').update(text).digest('hex').slice(0, 8);
 }

@@ -4,7 +4,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { packageRoot } from '../version.ts';
 
-interface Library {
+interface LibraryRelease {
   readonly name: string;
   readonly version: string;
 }
@@ -13,14 +13,14 @@ interface Library {
  * The absolute path of the bundled list of known bugs for exactly this library and version.
  * Undefined if there is none.
  */
-export function shippedListFor({ name, version }: Library): string | undefined {
+export function bundledKnownBugListFor({ name, version }: LibraryRelease): string | undefined {
   const folder = join(packageRoot(), 'adapters', 'known');
   if (!existsSync(folder)) return undefined;
   const files = readdirSync(folder).filter((file) => file.endsWith('.json'));
   return files
     .map((file) => join(folder, file))
     .find((path) => {
-      const library = libraryIn(path);
+      const library = readLibraryOfList(path);
       return library?.name === name && library.version === version;
     });
 }
@@ -29,9 +29,10 @@ export function shippedListFor({ name, version }: Library): string | undefined {
  * The library that a list of known bugs is for. Undefined if the list is damaged, which must not
  * hide the result of a run that does not use it.
  */
-function libraryIn(path: string): Library | undefined {
+function readLibraryOfList(path: string): LibraryRelease | undefined {
   try {
-    return (JSON.parse(readFileSync(path, 'utf8')) as { implementation?: Library }).implementation;
+    return (JSON.parse(readFileSync(path, 'utf8')) as { implementation?: LibraryRelease })
+      .implementation;
   } catch {
     return undefined;
   }

@@ -7,18 +7,18 @@ import {
   isRecognizableInAnyTest,
   matchesFinding,
 } from '../../../sim/index.ts';
-import type { NextStep } from '../failures/recheck.ts';
-import { patternOf, titleOf } from './cases.ts';
-import type { KnownCase, KnownEntry, KnownFile } from './format.ts';
-import type { FixedEntry, KnownSummary, UnresolvedEntry } from './summary.ts';
-import type { Verifier } from './verifier.ts';
+import type { RecheckNextStep } from '../failures/recheck.ts';
+import { failurePatternOfCase, knownBugTitleOf } from './cases.ts';
+import type { KnownBugCase, KnownBugEntry, KnownBugListFile } from './format.ts';
+import type { FixedKnownBug, KnownBugSummary, UnresolvedKnownBug } from './summary.ts';
+import type { KnownBugVerifier } from './verifier.ts';
 
-export type EntryVerdicts = Required<Pick<KnownSummary, 'fixed' | 'unfixed' | 'undecided'>>;
+export type KnownBugVerdicts = Required<Pick<KnownBugSummary, 'fixed' | 'unfixed' | 'undecided'>>;
 
 /**
  * What the command's own runs say about the known bugs, apart from the reruns of their scenarios.
  */
-interface CommandEvidence {
+interface KnownBugVerdictInputs {
   /** The failures of this command that no known bug has accepted. */
   readonly met: Iterable<Finding>;
   /** How many runs each known bug has accepted, by the bug's index in the list. */
@@ -27,7 +27,7 @@ interface CommandEvidence {
    * The command to suggest for a bug that is not shown to be fixed. Undefined if the command needs
    * a scenario file that cannot be saved.
    */
-  readonly commandOf: (next: NextStep<KnownCase>) => string | undefined;
+  readonly commandOf: (next: RecheckNextStep<KnownBugCase>) => string | undefined;
 }
 
 /**
@@ -35,21 +35,18 @@ interface CommandEvidence {
  * undecided if a new failure has its signature: the fix is incomplete, or another bug looks alike.
  * Either way, that failure is still reported as new.
  */
-export function entryVerdictsOf(
-  { findings }: KnownFile,
-  { answers, metWithFaults }: Verifier,
-  { met, runs, commandOf }: CommandEvidence,
-): EntryVerdicts {
+export function knownBugVerdictsOf(
+  { findings }: KnownBugListFile,
+  { answers, metWithFaults }: KnownBugVerifier,
+  { met, runs, commandOf }: KnownBugVerdictInputs,
+): KnownBugVerdicts {
   const counting = findings.filter((_, entry) => answers.get(entry)?.answer !== 'fixed');
   const failures = [...met];
-  const [fixed, unfixed, undecided]: [FixedEntry[], UnresolvedEntry[], UnresolvedEntry[]] = [
-    [],
-    [],
-    [],
-  ];
+  const [fixed, unfixed, undecided]: [FixedKnownBug[], UnresolvedKnownBug[], UnresolvedKnownBug[]] =
+    [[], [], []];
   for (const [entry, listed] of findings.entries()) {
-    const [found, reason] = [answers.get(entry), titleOf(listed)];
-    const open = (why: string, next?: NextStep<KnownCase>): UnresolvedEntry => {
+    const [found, reason] = [answers.get(entry), knownBugTitleOf(listed)];
+    const open = (why: string, next?: RecheckNextStep<KnownBugCase>): UnresolvedKnownBug => {
       const command = next && commandOf(next);
       return { entry, reason, why, ...(command !== undefined && { command }) };
     };
@@ -63,8 +60,11 @@ export function entryVerdictsOf(
     }
     if (found?.answer !== 'fixed') continue;
     const faulted = metWithFaults.get(entry);
-    const isOwn = faulted && !counting.some((other) => hasSignatureOf(other, faulted.finding));
-    const alike = isOwn ? faulted.finding : failures.find((one) => hasSignatureOf(listed, one));
+    const isOwn =
+      faulted && !counting.some((other) => knownBugHasSignatureOf(other, faulted.finding));
+    const alike = isOwn
+      ? faulted.finding
+      : failures.find((one) => knownBugHasSignatureOf(listed, one));
     const { checked } = found;
     if (alike === undefined)
       fixed.push({ entry, reason, cases: listed.cases.length, remaining: 0, checked });
@@ -82,11 +82,11 @@ export function entryVerdictsOf(
  * The fixed and the undecided known bugs over all shards of a fuzz session, since each shard has
  * seen only its own runs. `command` is suggested for the undecided bugs.
  */
-export function entryVerdictsOfShards(
-  parts: readonly KnownSummary[],
+export function knownBugVerdictsOfShards(
+  parts: readonly KnownBugSummary[],
   runs: Readonly<Record<string, number>>,
   command: string,
-): Pick<KnownSummary, 'fixed' | 'undecided'> {
+): Pick<KnownBugSummary, 'fixed' | 'undecided'> {
   const doubts = new Map(
     parts.flatMap((part) => part.undecided ?? []).map((one) => [one.entry, { ...one, command }]),
   );
@@ -98,7 +98,7 @@ export function entryVerdictsOfShards(
   };
 }
 
-function hasSignatureOf({ cases }: KnownEntry, failure: Finding): boolean {
-  const patterns = cases.map(patternOf).filter(isRecognizableInAnyTest);
+function knownBugHasSignatureOf({ cases }: KnownBugEntry, failure: Finding): boolean {
+  const patterns = cases.map(failurePatternOfCase).filter(isRecognizableInAnyTest);
   return patterns.some((pattern) => matchesFinding({ ...pattern, after: [] }, failure));
 }

@@ -23,12 +23,12 @@ export interface StalledMajority {
  * Finds connected running nodes that are a majority, and still do not recover on their own. The
  * search runs on copies of the simulated cluster.
  */
-export function stalledMajorityIn(world: World): StalledMajority | undefined {
+export function findStalledMajority(world: World): StalledMajority | undefined {
   if (!world.checker.checks('convergence')) return undefined;
   try {
-    return connectedGroups(world)
+    return connectedLiveNodeGroups(world)
       .filter(({ length }) => length < world.nodes.length)
-      .flatMap((nodes) => stallOf(world.copy(), nodes) ?? [])
+      .flatMap((nodes) => findStallOfNodes(world.copy(), nodes) ?? [])
       .at(0);
   } catch (error) {
     // A crash in the copied cluster says nothing about the statement that failed in the real run.
@@ -37,7 +37,7 @@ export function stalledMajorityIn(world: World): StalledMajority | undefined {
   }
 }
 
-function stallOf(copy: World, nodes: readonly NodeId[]): StalledMajority | undefined {
+function findStallOfNodes(copy: World, nodes: readonly NodeId[]): StalledMajority | undefined {
   const check = Convergence.alone(copy, nodes);
   // Most exemptions cover stalls that any Raft has. The exemption `no-known-majority` covers a
   // choice in a library's design, which may be listed as a known bug, so it counts as a stall here.
@@ -48,7 +48,7 @@ function stallOf(copy: World, nodes: readonly NodeId[]): StalledMajority | undef
   return { nodes, tolerated, finding };
 }
 
-function connectedGroups({ nodes, network }: World): NodeId[][] {
+function connectedLiveNodeGroups({ nodes, network }: World): NodeId[][] {
   const left = new Set(nodes.filter(({ isLive }) => isLive).map(({ id }) => id));
   const groups: NodeId[][] = [];
   for (const first of left) {

@@ -2,23 +2,23 @@
 
 import { isAbsolute, join } from 'node:path';
 import type { TestBeingMatched } from '../../../sim/index.ts';
-import { shownPath } from '../files/port.ts';
+import { displayPathOf } from '../files/port.ts';
 import { packageRoot } from '../version.ts';
 
-let folder: string | undefined;
+let cachedBundledFolder: string | undefined;
 
-export function shippedFolder(): string {
-  return (folder ??= join(packageRoot(), 'scenarios'));
+export function bundledScenariosFolder(): string {
+  return (cachedBundledFolder ??= join(packageRoot(), 'scenarios'));
 }
 
 /** The name of a bundled scenario, such as `commit/figure-8.raft`. Undefined for other paths. */
-export function shippedNameOf(path: string): string | undefined {
-  const inside = shownPath(path, shippedFolder());
+export function bundledScenarioNameOf(path: string): string | undefined {
+  const inside = displayPathOf(path, bundledScenariosFolder());
   return isAbsolute(inside) ? undefined : inside;
 }
 
 /** Describes a test for matching against known bugs. `path` is the absolute path of its file. */
-export function testAt(path: string, test: string): TestBeingMatched {
-  const scenario = shippedNameOf(path);
+export function testToMatchAt(path: string, test: string): TestBeingMatched {
+  const scenario = bundledScenarioNameOf(path);
   return { path, test, suiteName: scenario && `${scenario}: ${test}` };
 }

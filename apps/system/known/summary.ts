@@ -2,10 +2,10 @@
 
 import type { InexactPanicMatch } from '../../../sim/index.ts';
 import type { RecheckCounts } from '../failures/recheck.ts';
-import type { Rates } from './format.ts';
-import type { RateRise } from './rates.ts';
+import type { SignatureRates } from './format.ts';
+import type { SignatureRateRise } from './rates.ts';
 
-export interface KnownSummary extends KnownListUpdate {
+export interface KnownBugSummary extends KnownListUpdate {
   readonly file: string;
   /** The format version of the list of known bugs. Absent in shard files from Whitewater 0.6.0. */
   readonly version?: number;
@@ -21,20 +21,20 @@ export interface KnownSummary extends KnownListUpdate {
    */
   readonly inexact?: readonly (InexactPanicMatch & { readonly reason: string })[];
   /** The cases of known bugs that their scenarios no longer reproduce. */
-  readonly stale: readonly StaleCase[];
-  readonly fixed?: readonly FixedEntry[];
+  readonly stale: readonly UnreproducedKnownCase[];
+  readonly fixed?: readonly FixedKnownBug[];
   /**
    * The known bugs that their scenarios reproduce only after a change: another seed, an added
    * fault, a mutation or random faults. Absent if there are none.
    */
-  readonly unfixed?: readonly UnresolvedEntry[];
+  readonly unfixed?: readonly UnresolvedKnownBug[];
   /**
    * The known bugs that no run has shown, and that are not known to be fixed. Absent if there are
    * none.
    */
-  readonly undecided?: readonly UnresolvedEntry[];
+  readonly undecided?: readonly UnresolvedKnownBug[];
   /** For a fuzz session: the rates of known bugs that were recorded for its edition and options. */
-  readonly rates?: Rates;
+  readonly rates?: SignatureRates;
   /**
    * Why no recorded rates apply to a fuzz session. `ratesCommand` is the command that records them.
    */
@@ -44,7 +44,7 @@ export interface KnownSummary extends KnownListUpdate {
    * The signatures of known bugs that were far more frequent than their recorded rates. That fails
    * the fuzz session, unless the session has recorded new rates. Absent if there are none.
    */
-  readonly risen?: readonly ShownRise[];
+  readonly risen?: readonly RateRiseWithExample[];
 }
 
 /** What `--update-known` has done. */
@@ -64,13 +64,13 @@ export interface KnownListUpdate {
    * For a fuzz session: from how many runs it recorded rates, and which rates rose. Otherwise
    * `whyUnrecorded` says why it recorded none.
    */
-  readonly recorded?: { readonly runs: number; readonly raised: readonly RateRise[] };
+  readonly recorded?: { readonly runs: number; readonly raised: readonly SignatureRateRise[] };
   readonly whyUnrecorded?: string;
   /** Why `--update-known` has left the list as it was. */
   readonly whyUnchanged?: string;
 }
 
-export interface ShownRise extends RateRise {
+export interface RateRiseWithExample extends SignatureRateRise {
   /** The replay id of the first run with that signature. */
   readonly ticket: string;
   /**
@@ -88,7 +88,7 @@ export interface ShownRise extends RateRise {
   };
 }
 
-export interface StaleCase {
+export interface UnreproducedKnownCase {
   readonly entry?: number;
   readonly reason: string;
   readonly finding: string;
@@ -104,7 +104,7 @@ export interface StaleCase {
   readonly counts?: true;
 }
 
-export interface UnresolvedEntry {
+export interface UnresolvedKnownBug {
   readonly entry: number;
   /** The entry's title, or else its reason. */
   readonly reason: string;
@@ -117,7 +117,7 @@ export interface UnresolvedEntry {
   readonly command?: string;
 }
 
-export interface FixedEntry {
+export interface FixedKnownBug {
   readonly entry: number;
   /** The entry's title, or else its reason. */
   readonly reason: string;

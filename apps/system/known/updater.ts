@@ -15,25 +15,30 @@ import {
   type TestBeingMatched,
 } from '../../../sim/index.ts';
 import {
-  casesOf,
-  fieldsOf,
+  allKnownCasesOf,
+  caseFieldsOfFinding,
   isFailedStatement,
-  patternOf,
-  referenceOf,
-  runKeyOf,
-  signaturesOf,
+  failurePatternOfCase,
+  testReferenceOf,
+  scenarioRunKeyOf,
+  signaturesOfKnownBug,
 } from './cases.ts';
-import { FORMAT, type KnownCase, type KnownFile, UNEXPLAINED } from './format.ts';
-import type { TestReference, Scenarios } from './scenarios.ts';
-import { testAt } from './suite-tests.ts';
-import type { Verifier } from './verifier.ts';
+import {
+  KNOWN_BUGS_FILE_FORMAT,
+  type KnownBugCase,
+  type KnownBugListFile,
+  PLACEHOLDER_REASON_PREFIX,
+} from './format.ts';
+import type { KnownCaseTestReference, KnownBugScenarios } from './scenarios.ts';
+import { testToMatchAt } from './suite-tests.ts';
+import type { KnownBugVerifier } from './verifier.ts';
 
 /**
  * The violations that one run of a test has shown, and how a list of known bugs refers to that
  * test.
  */
 interface TestRunFindings {
-  readonly reference: TestReference;
+  readonly reference: KnownCaseTestReference;
   readonly place: TestBeingMatched;
   readonly findings: readonly Finding[];
 }
@@ -42,29 +47,29 @@ interface TestRunFindings {
  * The fields of a known bug's new case that may be taken from an existing case, and not from the
  * failure itself.
  */
-type InheritedFields = Pick<KnownPattern, 'after' | 'ignoring'>;
+type InheritedCaseFields = Pick<KnownPattern, 'after' | 'ignoring'>;
 
-const FIELD_ORDER = [
+const CASE_FIELD_ORDER = [
   ...['property', 'rule', 'facts', 'site', 'details', 'ignoring', 'after'],
   ...['scenario', 'test', 'seed', 'edition', 'alsoIn'],
 ];
 
 /** Edits a list of known bugs in memory. The scenarios of all its cases must have run first. */
-export class Updater {
+export class KnownBugListUpdater {
   /** How many cases of known bugs the update has added to the list. */
   added = 0;
   /** For each known bug, by its index: the tests in which the update has newly accepted the bug. */
   readonly named = new Map<number, Set<string>>();
-  private readonly file: KnownFile;
-  private readonly scenarios: Scenarios;
-  private readonly verifier: Verifier;
+  private readonly file: KnownBugListFile;
+  private readonly scenarios: KnownBugScenarios;
+  private readonly verifier: KnownBugVerifier;
   /**
    * The cases that the conversion from format 1 of the list has made more specific, by requiring
    * further circumstances of the failure (`details`).
    */
-  private readonly narrowed = new Set<KnownCase>();
+  private readonly narrowed = new Set<KnownBugCase>();
 
-  constructor(file: KnownFile, scenarios: Scenarios, verifier: Verifier) {
+  constructor(file: KnownBugListFile, scenarios: KnownBugScenarios, verifier: KnownBugVerifier) {
     this.file = file;
     this.scenarios = scenarios;
     this.verifier = verifier;
@@ -74,7 +79,7 @@ export class Updater {
   convert(): void {
     const { file, verifier } = this;
     if (file.version === 1) this.narrow();
-    file.version = FORMAT.version;
+    file.version = KNOWN_BUGS_FILE_FORMAT.version;
     verifier.refresh();
   }
 
@@ -86,13 +91,14 @@ export class Updater {
   private narrow(): void {
     const { file, verifier } = this;
     const before = [...verifier.patterns];
-    const trials = casesOf(file).flatMap((listed) => {
+    const trials = allKnownCasesOf(file).flatMap((listed) => {
       const trial = verifier.shown.has(listed.one) && verifier.trialOf(listed.one);
       return trial ? { ...listed, result: trial.result } : [];
     });
-    file.version = FORMAT.version;
+    file.version = KNOWN_BUGS_FILE_FORMAT.version;
     for (const { one, result } of trials) {
-      const { details } = findingsOf(result).find((it) => matchesFinding(patternOf(one), it)) ?? {};
+      const { details } =
+        findingsOf(result).find((it) => matchesFinding(failurePatternOfCase(one), it)) ?? {};
       // A case that requires an earlier violation (`after`) is specific enough without `details`.
       if (details !== undefined && one.after === undefined) {
         one.details = [...details];
@@ -102,7 +108,7 @@ export class Updater {
     }
     verifier.refresh();
     for (const { one, entry, result } of trials) {
-      const observation = this.observationOf(referenceOf(one), result);
+      const observation = this.observationOf(testReferenceOf(one), result);
       const acceptors = acceptingPatternsOf(
         patternsApplyingIn(before, observation.place),
         observation.findings,
@@ -124,7 +130,7 @@ export class Updater {
    * Makes the list of known bugs accept a test's failure, by extending an entry or adding a new
    * one.
    */
-  add(reference: TestReference, result: TestResult, place?: TestBeingMatched): void {
+  add(reference: KnownCaseTestReference, result: TestResult, place?: TestBeingMatched): void {
     const observation = { ...this.observationOf(reference, result), ...(place && { place }) };
     const last = observation.findings.length - 1;
     const finding = observation.findings[last];
@@ -149,7 +155,8 @@ export class Updater {
         ({ entries }) => entries.length === 1 && entries[0] === entry,
       )?.finding;
       const { cases } = file.findings[entry];
-      const like = finding && cases.find((one) => matchesFinding(patternOf(one), finding));
+      const like =
+        finding && cases.find((one) => matchesFinding(failurePatternOfCase(one), finding));
       if (like === undefined) continue;
       const { test: _test, seed: _seed, edition: _edition, alsoIn: _alsoIn, ...signature } = like;
       const one = { ...signature, ...this.scenarios.copy(shown.variant.text, like.property) };
@@ -165,9 +172,10 @@ export class Updater {
    */
   prune(place: TestBeingMatched, result: TestResult): void {
     const name = this.scenarios.nameOf(place);
-    for (const { one } of casesOf(this.file)) {
+    for (const { one } of allKnownCasesOf(this.file)) {
       if (name === undefined || one.alsoIn?.includes(name) !== true) continue;
-      if (findingsOf(result).some((finding) => matchesFinding(patternOf(one), finding))) continue;
+      if (findingsOf(result).some((finding) => matchesFinding(failurePatternOfCase(one), finding)))
+        continue;
       one.alsoIn = one.alsoIn.filter((other) => other !== name);
       if (one.alsoIn.length === 0) delete one.alsoIn;
     }
@@ -175,11 +183,11 @@ export class Updater {
   }
 
   /** The list to save: without the `removed` entries, and without rates for unlisted signatures. */
-  result(removed: readonly number[]): KnownFile {
+  result(removed: readonly number[]): KnownBugListFile {
     const { format, version, implementation, reports } = this.file;
     const kept = this.file.findings.filter((_, entry) => !removed.includes(entry));
     const findings = kept.map((entry) => ({ ...entry, cases: entry.cases.map(caseForSaving) }));
-    const names = kept.flatMap(signaturesOf);
+    const names = kept.flatMap(signaturesOfKnownBug);
     const rates = this.file.rates?.map((one) => {
       const counts = Object.entries(one.signatures).filter(([name]) => names.includes(name));
       return { ...one, signatures: Object.fromEntries(counts) };
@@ -199,12 +207,13 @@ export class Updater {
    * more specific. The case stops requiring the circumstances (`details`) that the violation lacks.
    */
   private widen(finding: Finding, ofEntry?: number): void {
-    const alike = casesOf(this.file)
+    const alike = allKnownCasesOf(this.file)
       .filter(({ one, entry }) => this.narrowed.has(one) && entry === (ofEntry ?? entry))
       .map(({ one }) => one)
-      .filter((one) => matchesFinding({ ...patternOf(one), details: [] }, finding));
+      .filter((one) => matchesFinding({ ...failurePatternOfCase(one), details: [] }, finding));
     const one = alike.at(0);
-    if (one === undefined || alike.some((it) => matchesFinding(patternOf(it), finding))) return;
+    if (one === undefined || alike.some((it) => matchesFinding(failurePatternOfCase(it), finding)))
+      return;
     one.details = one.details?.filter((detail) => finding.details?.includes(detail)) ?? [];
     if (one.details.length === 0) delete one.details;
     this.verifier.refresh();
@@ -218,7 +227,7 @@ export class Updater {
     entry: number,
     observation: TestRunFindings,
     at: number,
-    given: InheritedFields,
+    given: InheritedCaseFields,
   ): void {
     const { findings, reference, place } = observation;
     const ofEntry = (index: number, isAnywhere = false): KnownPattern | undefined =>
@@ -244,7 +253,7 @@ export class Updater {
       unnamed.alsoIn = [...(unnamed.alsoIn ?? []), name].sort();
       this.named.set(entry, (this.named.get(entry) ?? new Set<string>()).add(name));
     } else {
-      const fields = fieldsOf({ ...findings[at], after });
+      const fields = caseFieldsOfFinding({ ...findings[at], after });
       const one = {
         ...fields,
         ...(ignoring.length > 0 && { ignoring: [...ignoring] }),
@@ -279,13 +288,13 @@ export class Updater {
    * The case in the list of known bugs that a `KnownPattern` was made from. Once all scenarios have
    * run, each case that accepts failures has exactly one `KnownPattern`, in the order of the list.
    */
-  private caseOf(pattern: KnownPattern | undefined): KnownCase | undefined {
-    const counting = casesOf(this.file).filter((listed) => this.verifier.counts(listed));
+  private caseOf(pattern: KnownPattern | undefined): KnownBugCase | undefined {
+    const counting = allKnownCasesOf(this.file).filter((listed) => this.verifier.counts(listed));
     return pattern && counting[this.verifier.patterns.indexOf(pattern)].one;
   }
 
-  private observationOf(reference: TestReference, result: TestResult): TestRunFindings {
-    const place = testAt(this.scenarios.pathOf(reference), result.test);
+  private observationOf(reference: KnownCaseTestReference, result: TestResult): TestRunFindings {
+    const place = testToMatchAt(this.scenarios.pathOf(reference), result.test);
     return { reference, place, findings: findingsOf(result) };
   }
 
@@ -293,12 +302,12 @@ export class Updater {
    * Removes and returns an expired case: one that matches this violation, but no longer accepts
    * failures. The caller adds the new case to the same entry, so that the bug keeps its reason.
    */
-  private takeStale(finding: Finding, { scenario }: TestReference) {
+  private takeStale(finding: Finding, { scenario }: KnownCaseTestReference) {
     const { stale } = this.verifier;
-    const old = casesOf(this.file).find(
+    const old = allKnownCasesOf(this.file).find(
       ({ one, entry }) =>
         !this.verifier.counts({ one, entry }) &&
-        matchesFinding({ ...patternOf(one), after: [] }, finding) &&
+        matchesFinding({ ...failurePatternOfCase(one), after: [] }, finding) &&
         (isRecognizableInAnyTest(finding) || one.scenario === scenario),
     );
     if (old === undefined) return undefined;
@@ -313,7 +322,7 @@ export class Updater {
    * reason that an earlier violation of the same test has created.
    */
   private entryFor(
-    reference: TestReference,
+    reference: KnownCaseTestReference,
     { failure, tolerated }: TestResult,
     finding: Finding,
   ): number {
@@ -321,19 +330,22 @@ export class Updater {
     const begun = findings.findLastIndex(
       ({ title, reason, cases }) =>
         title === undefined &&
-        reason.startsWith(UNEXPLAINED) &&
-        cases.every((one) => runKeyOf(one) === runKeyOf(reference) && this.verifier.shown.has(one)),
+        reason.startsWith(PLACEHOLDER_REASON_PREFIX) &&
+        cases.every(
+          (one) =>
+            scenarioRunKeyOf(one) === scenarioRunKeyOf(reference) && this.verifier.shown.has(one),
+        ),
     );
     if (begun >= 0 && tolerated !== undefined) return begun;
     const isLine = failure?.property === undefined;
     const what = isLine ? `\`${finding.rule}\` fails` : failure.message;
-    return findings.push({ reason: `${UNEXPLAINED}: ${what}`, cases: [] }) - 1;
+    return findings.push({ reason: `${PLACEHOLDER_REASON_PREFIX}: ${what}`, cases: [] }) - 1;
   }
 }
 
-function caseForSaving({ line: _line, ...one }: KnownCase): KnownCase {
+function caseForSaving({ line: _line, ...one }: KnownBugCase): KnownBugCase {
   const fields = Object.entries(one).sort(
-    ([a], [b]) => FIELD_ORDER.indexOf(a) - FIELD_ORDER.indexOf(b),
+    ([a], [b]) => CASE_FIELD_ORDER.indexOf(a) - CASE_FIELD_ORDER.indexOf(b),
   );
   // The first spread sets the order of the fields.
   return { ...Object.fromEntries(fields), ...one };

@@ -23,37 +23,37 @@ import {
   patternsWithRules,
   type Variation,
 } from '../../../sim/index.ts';
-import type { FaultSearch } from '../failures/more-faults.ts';
-import { type RuleSettings, isKilled, onlyWarns } from '../failures/recheck-run.ts';
-import type { Recheck, RandomRunEvidence } from '../failures/recheck.ts';
+import type { BugReproductionSearch } from '../failures/more-faults.ts';
+import { type RuleSettings, wasAdapterKilled, ruleOnlyWarns } from '../failures/recheck-run.ts';
+import type { RecheckVerdict, RandomRunEvidence } from '../failures/recheck.ts';
 import {
-  casesOf,
-  patternsOfCase,
+  allKnownCasesOf,
+  currentPatternsOfCase,
   isFailedStatement,
-  type ListedCase,
-  patternOf,
-  rewriteCase,
-  runKeyOf,
+  type KnownCaseWithEntry,
+  failurePatternOfCase,
+  rewriteKnownCase,
+  scenarioRunKeyOf,
 } from './cases.ts';
-import { recheckEntry, shortestSessionToRuleOut } from './entry-recheck.ts';
-import type { KnownCase, KnownFile } from './format.ts';
-import { movedFinding } from './moved.ts';
-import type { ScenarioRun, Scenarios } from './scenarios.ts';
-import { testAt } from './suite-tests.ts';
+import { recheckKnownBug, shortestSessionToRuleOut } from './entry-recheck.ts';
+import type { KnownBugCase, KnownBugListFile } from './format.ts';
+import { findReplacementViolation } from './moved.ts';
+import type { KnownScenarioRunSpec, KnownBugScenarios } from './scenarios.ts';
+import { testToMatchAt } from './suite-tests.ts';
 
 /** What a known bug's scenario does, on its own seed, instead of reproducing the bug. */
-export interface StaleReason {
+export interface UnreproducedCaseReason {
   readonly problem: string;
   readonly passes?: true;
 }
 
 /** A finished run of the scenario that should reproduce a case of a known bug. */
-export interface CaseRun extends ListedCase {
+export interface KnownCaseRun extends KnownCaseWithEntry {
   readonly test: TestCase;
   readonly result: TestResult;
 }
 
-export class Verifier {
+export class KnownBugVerifier {
   /**
    * The signatures that accept failures: those of all known bugs that have not been found fixed.
    * The array is updated in place.
@@ -66,13 +66,13 @@ export class Verifier {
   /**
    * The cases of known bugs that their scenarios have reproduced, each with the name of its test.
    */
-  readonly shown = new Map<KnownCase, string>();
-  readonly stale = new Map<KnownCase, StaleReason>();
+  readonly shown = new Map<KnownBugCase, string>();
+  readonly stale = new Map<KnownBugCase, UnreproducedCaseReason>();
   /**
    * Whether a known bug is fixed, by the bug's index in the list. Only bugs that none of their own
    * scenarios has reproduced get a verdict.
    */
-  readonly answers = new Map<number, Recheck<KnownCase>>();
+  readonly answers = new Map<number, RecheckVerdict<KnownBugCase>>();
   /**
    * The known bugs that are panics, and whose scenarios now panic with another message than the
    * list has.
@@ -82,23 +82,28 @@ export class Verifier {
    * For each known bug, by its index: a failure that matched the bug in a rerun with an added
    * fault, and the scenario that was rerun.
    */
-  readonly metWithFaults = new Map<number, { finding: Finding; scenario: KnownCase }>();
-  private readonly file: KnownFile;
-  private readonly scenarios: Scenarios;
+  readonly metWithFaults = new Map<number, { finding: Finding; scenario: KnownBugCase }>();
+  private readonly file: KnownBugListFile;
+  private readonly scenarios: KnownBugScenarios;
   private readonly checks: RuleSettings;
   /**
    * Why no run of this command can show that a known bug is fixed, such as `--stage` leaving checks
    * out.
    */
   private readonly doubt: string | undefined;
-  private readonly trials = new Map<string, CaseRun>();
+  private readonly trials = new Map<string, KnownCaseRun>();
   /**
    * Cached results by scenario and seed, because the cases of a known bug often share a scenario.
    */
   private readonly reruns = new Map<string, TestResult>();
   private queue: Promise<unknown> = Promise.resolve();
 
-  constructor(file: KnownFile, scenarios: Scenarios, checks: RuleSettings, doubt?: string) {
+  constructor(
+    file: KnownBugListFile,
+    scenarios: KnownBugScenarios,
+    checks: RuleSettings,
+    doubt?: string,
+  ) {
     this.file = file;
     this.scenarios = scenarios;
     this.checks = checks;
@@ -110,7 +115,7 @@ export class Verifier {
    * Runs the scenarios of the cases that `isWanted` selects, unless they have run already.
    * Concurrent calls wait for each other, because they share the adapter.
    */
-  verify(isWanted: (listed: ListedCase) => boolean, signal?: AbortSignal): Promise<void> {
+  verify(isWanted: (listed: KnownCaseWithEntry) => boolean, signal?: AbortSignal): Promise<void> {
     return this.inTurn(() => this.verifyNow(isWanted, signal));
   }
 
@@ -123,7 +128,7 @@ export class Verifier {
    * Whether a case of a known bug still accepts failures. It stops once the bug is fixed, or if its
    * scenario cannot be run, because nothing could then ever show a fix.
    */
-  counts({ one, entry }: ListedCase): boolean {
+  counts({ one, entry }: KnownCaseWithEntry): boolean {
     if (this.answers.get(entry)?.answer === 'fixed') return false;
     return !this.stale.has(one) || this.trialOf(one) !== undefined;
   }
@@ -138,8 +143,8 @@ export class Verifier {
     return cases.some((one) => this.stale.has(one));
   }
 
-  trialOf(one: KnownCase): CaseRun | undefined {
-    return this.trials.get(runKeyOf(one));
+  trialOf(one: KnownBugCase): KnownCaseRun | undefined {
+    return this.trials.get(scenarioRunKeyOf(one));
   }
 
   /**
@@ -149,22 +154,24 @@ export class Verifier {
   get isLooser(): boolean {
     const { file, checks } = this;
     if (checks.failOn === undefined) return false;
-    return casesOf(file).some(({ one }) => onlyWarns(patternOf(one), checks));
+    return allKnownCasesOf(file).some(({ one }) =>
+      ruleOnlyWarns(failurePatternOfCase(one), checks),
+    );
   }
 
   /**
    * The runs of known bugs' scenarios that ended in a user-visible failure that the list does not
    * accept.
    */
-  unlistedOutcomes(): CaseRun[] {
+  unlistedOutcomes(): KnownCaseRun[] {
     if (this.file.version === 1 || this.isLooser) return [];
-    const firsts = casesOf(this.file).filter(({ one }) => this.trialOf(one)?.one === one);
+    const firsts = allKnownCasesOf(this.file).filter(({ one }) => this.trialOf(one)?.one === one);
     return firsts
       .flatMap(({ one }) => this.trialOf(one) ?? [])
       .filter(({ one, result }) => {
         const { level, evidence } = result.failure ?? {};
         if (level !== 'harm' && evidence !== 'outcome') return false;
-        const place = testAt(this.scenarios.pathOf(one), result.test);
+        const place = testToMatchAt(this.scenarios.pathOf(one), result.test);
         return !matchKnownBugs(this.listedFor(one), result, place).isAccepted;
       });
   }
@@ -175,7 +182,7 @@ export class Verifier {
    * the test's name known.
    */
   refresh(): void {
-    const counting = casesOf(this.file).flatMap((listed) => {
+    const counting = allKnownCasesOf(this.file).flatMap((listed) => {
       if (!this.counts(listed)) return [];
       const { one } = listed;
       const test = this.stale.has(one) ? this.trialOf(one)?.test.name : this.shown.get(one);
@@ -185,12 +192,17 @@ export class Verifier {
     this.patterns.splice(0, Infinity, ...counting);
   }
 
-  patternsOf({ one, entry }: ListedCase, test: string): KnownPattern[] {
+  patternsOf({ one, entry }: KnownCaseWithEntry, test: string): KnownPattern[] {
     const { version } = this.file;
     const own = { entry, test, path: this.scenarios.pathOf(one) };
     const newer = version === 1 ? {} : { version: 2 as const, ...this.scenarios.namedBy(one) };
     const rated = (this.file.rates?.length ?? 0) > 0 && { isRated: true };
-    return patternsOfCase(one, version).map((form) => ({ ...form, ...own, ...newer, ...rated }));
+    return currentPatternsOfCase(one, version).map((form) => ({
+      ...form,
+      ...own,
+      ...newer,
+      ...rated,
+    }));
   }
 
   private inTurn(work: () => Promise<void>): Promise<void> {
@@ -199,16 +211,16 @@ export class Verifier {
     return done;
   }
 
-  private async verifyNow(isWanted: (listed: ListedCase) => boolean, signal?: AbortSignal) {
+  private async verifyNow(isWanted: (listed: KnownCaseWithEntry) => boolean, signal?: AbortSignal) {
     // In a list of format 1, a rerun can rewrite a case, which can change what other scenarios
     // show. So once any case is rewritten or not reproduced, run the scenarios of all cases.
     const isDoubted = (entry: number): boolean =>
       this.file.version === 1 ? this.revision + this.stale.size > 0 : this.isPending(entry);
-    const isOpen = (listed: ListedCase): boolean =>
+    const isOpen = (listed: KnownCaseWithEntry): boolean =>
       !this.shown.has(listed.one) &&
       !this.stale.has(listed.one) &&
       (isWanted(listed) || isDoubted(listed.entry));
-    for (let next; (next = casesOf(this.file).find(isOpen)) !== undefined; this.refresh()) {
+    for (let next; (next = allKnownCasesOf(this.file).find(isOpen)) !== undefined; this.refresh()) {
       const trial = this.trialOf(next.one) ?? (await this.attempt(next, signal));
       if (signal?.aborted === true) return;
       if (typeof trial === 'string') {
@@ -226,13 +238,13 @@ export class Verifier {
       const next = { kind: 'all-checks', scenario: cases[0] } as const;
       return void this.answers.set(entry, { answer: 'cannot-tell', reason: this.doubt, next });
     }
-    const found = await recheckEntry({
+    const found = await recheckKnownBug({
       cases,
       checks: this.checks,
       search: search ?? shortestSessionToRuleOut(this.file, entry),
       signal,
       // A similar failure in another run does not prove that this known bug remains.
-      // `entryVerdictsOf` weighs such failures at the end of the command.
+      // `knownBugVerdictsOf` weighs such failures at the end of the command.
       isMetElsewhere: false,
       testOf: (one) => this.scenarios.testOf(one),
       run: (one, seed) => this.rerun(one, seed, signal),
@@ -254,9 +266,9 @@ export class Verifier {
 
   private faultSearch(
     entry: number,
-    cases: readonly KnownCase[],
+    cases: readonly KnownBugCase[],
     signal = new AbortController().signal,
-  ): FaultSearch<KnownCase> {
+  ): BugReproductionSearch<KnownBugCase> {
     const scenarios = cases.flatMap((scenario) => {
       const test = this.scenarios.testOf(scenario);
       const known = { rules: patternsWithRules(this.rulesFor(scenario)), lines: [] };
@@ -266,7 +278,7 @@ export class Verifier {
     });
     const specific = this.rulesFor(cases[0]).filter(isRecognizableInAnyTest);
     const reproductionOf = (
-      one: KnownCase,
+      one: KnownBugCase,
       result: TestResult,
       variation: Variation,
     ): BugReproduction => {
@@ -283,7 +295,7 @@ export class Verifier {
    * The known bugs to accept when a case's scenario is rerun with an added fault or a mutation: the
    * bugs that apply in any test, and that scenario's own. Failed statements are left out.
    */
-  rulesFor(one: KnownCase): KnownPattern[] {
+  rulesFor(one: KnownBugCase): KnownPattern[] {
     const path = this.scenarios.pathOf(one);
     return this.listedFor(one).filter(
       (pattern) =>
@@ -291,10 +303,10 @@ export class Verifier {
     );
   }
 
-  private async rerun(one: KnownCase, seed?: string, signal?: AbortSignal) {
+  private async rerun(one: KnownBugCase, seed?: string, signal?: AbortSignal) {
     const test = this.scenarios.testOf(one);
     if (typeof test === 'string') return test;
-    const key = `${runKeyOf(one)} ${seed ?? ''}`;
+    const key = `${scenarioRunKeyOf(one)} ${seed ?? ''}`;
     const earlier = seed === undefined ? this.trialOf(one)?.result : this.reruns.get(key);
     const result = earlier ?? (await this.run(one, test, signal, seed));
     if (signal?.aborted !== true) this.reruns.set(key, result);
@@ -302,12 +314,15 @@ export class Verifier {
   }
 
   /** Runs a case's scenario. Returns the reason if it cannot be run. */
-  private async attempt(listed: ListedCase, signal?: AbortSignal): Promise<CaseRun | string> {
+  private async attempt(
+    listed: KnownCaseWithEntry,
+    signal?: AbortSignal,
+  ): Promise<KnownCaseRun | string> {
     const { one } = listed;
     const test = this.scenarios.testOf(one);
     if (typeof test === 'string') return test;
     const trial = { ...listed, test, result: await this.run(one, test, signal) };
-    if (signal?.aborted !== true) this.trials.set(runKeyOf(one), trial);
+    if (signal?.aborted !== true) this.trials.set(scenarioRunKeyOf(one), trial);
     return trial;
   }
 
@@ -315,17 +330,17 @@ export class Verifier {
    * Runs a case's scenario. If the adapter crashes and no known bug explains it, the run is
    * repeated once, because an adapter can die for reasons outside its code.
    */
-  private async run(one: KnownCase, test: TestCase, signal?: AbortSignal, seed?: string) {
+  private async run(one: KnownBugCase, test: TestCase, signal?: AbortSignal, seed?: string) {
     const { place, patterns, known } = this.knownFor(one, test);
     const result = await this.scenarios.run(one, test, known, signal, seed);
-    const hasCrashed = isKilled(result) || result.failure?.finding?.rule === 'crash';
+    const hasCrashed = wasAdapterKilled(result) || result.failure?.finding?.rule === 'crash';
     if (!hasCrashed || matchKnownBugs(patterns, result, place).isAccepted) return result;
     return this.scenarios.run(one, test, known, signal, seed);
   }
 
   /** The runs that are still needed: one for each case whose scenario has not run yet. */
-  openRuns(): ScenarioRun[] {
-    return casesOf(this.file).flatMap(({ one }) => {
+  openRuns(): KnownScenarioRunSpec[] {
+    return allKnownCasesOf(this.file).flatMap(({ one }) => {
       const test = this.trialOf(one) === undefined ? this.scenarios.testOf(one) : '';
       return typeof test === 'string'
         ? []
@@ -333,8 +348,8 @@ export class Verifier {
     });
   }
 
-  private knownFor(one: KnownCase, test: TestCase) {
-    const place = testAt(this.scenarios.pathOf(one), test.name);
+  private knownFor(one: KnownBugCase, test: TestCase) {
+    const place = testToMatchAt(this.scenarios.pathOf(one), test.name);
     const patterns = patternsApplyingIn(this.listedFor(one), place);
     const known = { rules: patternsWithRules(patterns), lines: patterns.filter(isFailedStatement) };
     return { place, patterns, known };
@@ -344,27 +359,29 @@ export class Verifier {
    * The signatures of all cases in the list, even those that their scenarios no longer reproduce,
    * so that a scenario's result does not depend on which other scenarios have run.
    */
-  private listedFor({ scenario }: KnownCase): KnownPattern[] {
-    return casesOf(this.file).flatMap((listed) => {
+  private listedFor({ scenario }: KnownBugCase): KnownPattern[] {
+    return allKnownCasesOf(this.file).flatMap((listed) => {
       const test = listed.one.scenario === scenario ? this.scenarios.testOf(listed.one) : '';
       return this.patternsOf(listed, typeof test === 'string' ? '' : test.name);
     });
   }
 
-  private judge(listed: ListedCase, { result }: CaseRun): void {
+  private judge(listed: KnownCaseWithEntry, { result }: KnownCaseRun): void {
     const { one } = listed;
     this.locate(listed, result);
     const found = this.shownBy(listed, result);
     if (found !== undefined) {
       // If the statement was reworded, the case takes its current text.
-      if (!matchesFinding(patternOf(one), found))
-        rewriteCase(one, this.file.version === 1 ? found : { ...found, after: [] });
+      if (!matchesFinding(failurePatternOfCase(one), found))
+        rewriteKnownCase(one, this.file.version === 1 ? found : { ...found, after: [] });
       this.shown.set(one, result.test);
       return;
     }
-    const moved = this.file.version === 1 && movedFinding(patternOf(one), findingsOf(result));
-    if (!moved) return void this.stale.set(one, staleReasonOf(result));
-    rewriteCase(one, moved);
+    const moved =
+      this.file.version === 1 &&
+      findReplacementViolation(failurePatternOfCase(one), findingsOf(result));
+    if (!moved) return void this.stale.set(one, whyCaseIsNotReproduced(result));
+    rewriteKnownCase(one, moved);
     // The rewritten case accepts another violation, so other scenarios may now run further. Discard
     // all their results.
     for (const known of [this.trials, this.reruns, this.shown, this.stale, this.answers])
@@ -376,8 +393,8 @@ export class Verifier {
    * If a known bug is a panic, records the function and line at which its scenario panics now. That
    * location distinguishes the panic from the library's other assertions, however old the list is.
    */
-  private locate({ one, entry }: ListedCase, result: TestResult): void {
-    const [listed, { finding }] = [patternOf(one), result.failure ?? {}];
+  private locate({ one, entry }: KnownCaseWithEntry, result: TestResult): void {
+    const [listed, { finding }] = [failurePatternOfCase(one), result.failure ?? {}];
     if (finding?.site === undefined || !isStillListedPanic(listed, finding)) return;
     const place = { site: finding.site, ...(finding.line && { line: finding.line }) };
     if (!matchesFinding({ ...listed, ...place, after: [] }, finding)) return;
@@ -386,7 +403,7 @@ export class Verifier {
     if (message !== undefined) this.inexact.push({ entry, message });
   }
 
-  private shownBy(listed: ListedCase, result: TestResult): Finding | undefined {
+  private shownBy(listed: KnownCaseWithEntry, result: TestResult): Finding | undefined {
     const { one } = listed;
     const findings = findingsOf(result);
     const own = this.patternsOf(listed, result.test);
@@ -403,7 +420,11 @@ export class Verifier {
   }
 }
 
-function staleReasonOf({ failure, skipped, unreached }: TestResult): StaleReason {
+function whyCaseIsNotReproduced({
+  failure,
+  skipped,
+  unreached,
+}: TestResult): UnreproducedCaseReason {
   if (skipped !== undefined) return { problem: `it is skipped: ${skipped.reason}` };
   if (failure === undefined && unreached !== undefined)
     return { problem: `it is inconclusive: ${unreachedText(unreached)}` };

@@ -7,7 +7,7 @@ import { brotliCompressSync, brotliDecompressSync, constants } from 'node:zlib';
 /** The text of each file, by its path. */
 export type PageFiles = ReadonlyMap<string, string>;
 
-export function archiveOf(files: PageFiles): Buffer {
+export function packPageFiles(files: PageFiles): Buffer {
   const params = {
     [constants.BROTLI_PARAM_QUALITY]: 5,
     [constants.BROTLI_PARAM_LGWIN]: constants.BROTLI_MAX_WINDOW_BITS,
@@ -16,6 +16,6 @@ export function archiveOf(files: PageFiles): Buffer {
 }
 
 /** Unpacks an archive. Errors: throws if the archive is damaged. */
-export function filesIn(archive: Uint8Array): PageFiles {
+export function unpackPageFiles(archive: Uint8Array): PageFiles {
   return new Map(JSON.parse(brotliDecompressSync(archive).toString()) as [string, string][]);
 }

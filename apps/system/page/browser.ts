@@ -2,7 +2,7 @@
 
 import { spawn } from 'node:child_process';
 
-const OPENERS: Partial<Record<NodeJS.Platform, readonly string[]>> = {
+const BROWSER_COMMANDS_BY_PLATFORM: Partial<Record<NodeJS.Platform, readonly string[]>> = {
   darwin: ['open'],
   win32: ['rundll32', 'url.dll,FileProtocolHandler'],
 };
@@ -13,7 +13,9 @@ const OPENERS: Partial<Record<NodeJS.Platform, readonly string[]>> = {
  */
 export function openBrowser(address: string): void {
   const { BROWSER } = process.env;
-  const [program, ...words] = BROWSER ? [BROWSER] : (OPENERS[process.platform] ?? ['xdg-open']);
+  const [program, ...words] = BROWSER
+    ? [BROWSER]
+    : (BROWSER_COMMANDS_BY_PLATFORM[process.platform] ?? ['xdg-open']);
   spawn(program, [...words, address], { stdio: 'ignore', detached: true })
     .on('error', () => undefined)
     .unref();

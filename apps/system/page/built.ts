@@ -7,10 +7,10 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { UsageError } from '../exit.ts';
 import { packageRoot } from '../version.ts';
-import { filesIn, type PageFiles } from './archive.ts';
-import { isCurrent } from './stamp.ts';
+import { unpackPageFiles, type PageFiles } from './archive.ts';
+import { areModificationTimesUnchanged } from './stamp.ts';
 
-const BUILDER = 'apps/web/build/main.ts';
+const PAGE_BUILD_SCRIPT = 'apps/web/build/main.ts';
 
 type PageKind = 'viewer' | 'playground';
 
@@ -18,14 +18,14 @@ type PageKind = 'viewer' | 'playground';
  * The built files of the viewer or the playground. The viewer has only `index.html`, which is a
  * template. Errors: a `UsageError` if the files cannot be built or read.
  */
-export async function builtPage(form: PageKind, root = packageRoot()): Promise<PageFiles> {
+export async function loadOrBuildPage(form: PageKind, root = packageRoot()): Promise<PageFiles> {
   const file = `dist/${form}.br`;
-  const isClone = existsSync(join(root, BUILDER));
+  const isClone = existsSync(join(root, PAGE_BUILD_SCRIPT));
   const isBuilt = (): boolean =>
-    existsSync(join(root, file)) && isCurrent(root, `dist/${form}.stamp`);
-  if (isClone && !isBuilt()) await build(form, root);
+    existsSync(join(root, file)) && areModificationTimesUnchanged(root, `dist/${form}.stamp`);
+  if (isClone && !isBuilt()) await buildPageFiles(form, root);
   try {
-    return filesIn(readFileSync(join(root, file)));
+    return unpackPageFiles(readFileSync(join(root, file)));
   } catch {
     throw new UsageError(
       `${file} is missing or damaged in this copy of Whitewater`,
@@ -34,9 +34,9 @@ export async function builtPage(form: PageKind, root = packageRoot()): Promise<P
   }
 }
 
-async function build(form: PageKind, root: string): Promise<void> {
+async function buildPageFiles(form: PageKind, root: string): Promise<void> {
   process.stderr.write('building the viewer …\n');
-  const builder = spawn(process.execPath, ['--import', 'tsx', BUILDER, form], {
+  const builder = spawn(process.execPath, ['--import', 'tsx', PAGE_BUILD_SCRIPT, form], {
     cwd: root,
     stdio: ['ignore', 2, 2],
   });

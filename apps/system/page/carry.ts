@@ -26,7 +26,7 @@ import { packageVersion } from '../version.ts';
  * Above this many events, an HTML page embeds the recorded events, because reading them is
  * noticeably faster than simulating the run again in the browser.
  */
-const PREVIEW_EVENTS = 50_000;
+const EMBED_EVENTS_THRESHOLD = 50_000;
 
 /** A test with its result, and with what a command needs to replay it. */
 export interface FinishedTest {
@@ -38,7 +38,7 @@ export interface FinishedTest {
 }
 
 /** The data that a test's page embeds. Runs the test again if the result lacks its events. */
-export async function carriedRun(
+export async function prepareRunForPage(
   finished: FinishedTest,
   engine: Engine,
   signal: AbortSignal,
@@ -78,8 +78,10 @@ export async function carriedRun(
   const scenario = scenarioOf(test, seed);
   // Recorded events refer to line numbers, so the scenario's text must not change if events are
   // embedded.
-  const text = isComputable ? withStrictness(scenario.text, test, replay.tested) : scenario.text;
-  const isPreview = isComputable && text === scenario.text && window.count > PREVIEW_EVENTS;
+  const text = isComputable
+    ? withStrictnessLines(scenario.text, test, replay.tested)
+    : scenario.text;
+  const isPreview = isComputable && text === scenario.text && window.count > EMBED_EVENTS_THRESHOLD;
   return {
     version: packageVersion(),
     implementation,
@@ -92,7 +94,7 @@ export async function carriedRun(
 }
 
 /** Inserts the lines that give a file's test the effect of `--fail-on`, `--waive` and `--stage`. */
-function withStrictness(
+function withStrictnessLines(
   text: string,
   test: TestCase,
   { failOn, waive = [], stage }: TestTargetOptions = {},
@@ -116,7 +118,7 @@ function withStrictness(
 /**
  * Converts a finished random run to a scenario, so that the viewer can show a line for each fault.
  */
-export async function asScenario(
+export async function rerunAsScenario(
   run: RandomRun,
   replay: Replay,
   engine: Engine,

@@ -2,37 +2,37 @@
 
 import type { Replay } from '../../../sim/view/index.ts';
 import type { Engine } from '../engine-loader.ts';
-import type { Host } from '../host.ts';
+import type { CommandHost } from '../host.ts';
 import type { FinishedTest } from './carry.ts';
 
 /**
  * Writes the HTML page of a test if it failed. Returns the test's `replay` with the page's path.
  */
-export type KeepPage = (finished: FinishedTest) => Promise<Replay>;
+export type FailurePageWriter = (finished: FinishedTest) => Promise<Replay>;
 
 /**
  * Returns the function that writes a page for each failure, or undefined without `--html`. It first
  * creates the folder and builds the viewer, so that a problem with either shows before a long run.
  * Errors: a `UsageError`.
  */
-export async function pageKeeper(
+export async function createFailurePageWriter(
   { html: pages }: { readonly html?: string | undefined },
   engine: Engine,
-  { folder, interrupted }: Pick<Host, 'folder' | 'interrupted'>,
-): Promise<KeepPage | undefined> {
+  { folder, interrupted }: Pick<CommandHost, 'folder' | 'interrupted'>,
+): Promise<FailurePageWriter | undefined> {
   if (pages === undefined) return undefined;
   // Import these modules late, so that commands without `--html` start faster.
-  const { builtPage } = await import('./built.ts');
-  const { carriedRun } = await import('./carry.ts');
-  const { freePage, makePagesFolder, writeViewer } = await import('./write.ts');
+  const { loadOrBuildPage } = await import('./built.ts');
+  const { prepareRunForPage } = await import('./carry.ts');
+  const { freePagePath, makePagesFolder, writeViewerPage } = await import('./write.ts');
   makePagesFolder(pages, folder);
-  await builtPage('viewer');
+  await loadOrBuildPage('viewer');
   return async (finished) => {
     if (finished.result.failure === undefined) return finished.replay;
-    const run = await carriedRun(finished, engine, interrupted);
+    const run = await prepareRunForPage(finished, engine, interrupted);
     if (interrupted.aborted) return finished.replay;
-    const page = freePage(run, pages, folder);
-    await writeViewer(run, page, folder);
+    const page = freePagePath(run, pages, folder);
+    await writeViewerPage(run, page, folder);
     return { ...finished.replay, page };
   };
 }

@@ -8,64 +8,64 @@ import { lstatSync, readFileSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { printable } from '../../../sim/view/index.ts';
 import { replaceFile } from '../files/replace.ts';
-import type { Host } from '../host.ts';
+import type { CommandHost } from '../host.ts';
 import { makePagesFolder } from './write.ts';
 
-const INDEX = 'index.html';
-const KINDS = ['suite', 'run', 'fuzz'] as const;
-/** How the HTML of every overview page starts. The page's `OverviewLabel` follows, as JSON. */
-const OVERVIEW_PREFIX = '<!doctype html><!-- Whitewater overview ';
+const INDEX_FILE_NAME = 'index.html';
+const OVERVIEW_COMMANDS = ['suite', 'run', 'fuzz'] as const;
+/** How the HTML of every overview page starts. The page's `OverviewMetadata` follows, as JSON. */
+const OVERVIEW_HTML_PREFIX = '<!doctype html><!-- Whitewater overview ';
 
 /** The metadata in the first line of an overview, the HTML page with a command's results. */
-interface OverviewLabel {
-  readonly kind: (typeof KINDS)[number];
+interface OverviewMetadata {
+  readonly kind: (typeof OVERVIEW_COMMANDS)[number];
   readonly title: string;
   readonly isPassed: boolean;
   readonly time: string;
 }
 
 /** An overview page that another command has written into the same folder. */
-export type OtherOverview = OverviewLabel & { readonly file: string };
+export type OtherCommandOverview = OverviewMetadata & { readonly file: string };
 
 /**
  * Writes the HTML overview of a command's results. Returns its path from the current folder, or
  * undefined if no name is free. Errors: a `UsageError`.
  */
 export function writeOverviewFile(
-  label: OverviewLabel,
+  label: OverviewMetadata,
   pages: string,
-  { folder, err }: Host,
-  htmlWith: (neighbours: readonly OtherOverview[]) => string,
+  { folder, err }: CommandHost,
+  htmlWith: (neighbours: readonly OtherCommandOverview[]) => string,
 ): string | undefined {
   makePagesFolder(pages, folder);
   const pathOf = (file: string): string => resolve(folder, pages, file);
   const write = (file: string, text: string): void =>
     replaceFile(pathOf(file), text, join(pages, file));
-  const own = fileNameForKind(label.kind);
-  const [index, side] = [INDEX, own].map((file) => overviewAt(pathOf(file)));
-  const file = index === 'foreign' ? own : INDEX;
+  const own = overviewFileNameFor(label.kind);
+  const [index, side] = [INDEX_FILE_NAME, own].map((file) => readOverviewAt(pathOf(file)));
+  const file = index === 'foreign' ? own : INDEX_FILE_NAME;
   if (index === 'foreign') {
     const way = side === 'foreign' ? 'name another folder with --html' : `see ${join(pages, own)}`;
-    const text = `${join(pages, INDEX)} is not an overview of Whitewater, so it was left as it is; ${way}`;
+    const text = `${join(pages, INDEX_FILE_NAME)} is not an overview of Whitewater, so it was left as it is; ${way}`;
     err.write(`warning: ${printable(text)}\n`);
     if (side === 'foreign') return undefined;
   }
   if (typeof index === 'object' && index.label.kind !== label.kind) {
-    const aside = fileNameForKind(index.label.kind);
-    if (overviewAt(pathOf(aside)) !== 'foreign')
+    const aside = overviewFileNameFor(index.label.kind);
+    if (readOverviewAt(pathOf(aside)) !== 'foreign')
       write(aside, index.text.replace(/<aside>.*<\/aside>/, ''));
   }
-  const neighbours = KINDS.filter((kind) => kind !== label.kind).flatMap((kind) => {
-    const other = overviewAt(pathOf(fileNameForKind(kind)));
-    return typeof other === 'object' ? { ...other.label, file: fileNameForKind(kind) } : [];
+  const neighbours = OVERVIEW_COMMANDS.filter((kind) => kind !== label.kind).flatMap((kind) => {
+    const other = readOverviewAt(pathOf(overviewFileNameFor(kind)));
+    return typeof other === 'object' ? { ...other.label, file: overviewFileNameFor(kind) } : [];
   });
   const json = JSON.stringify(label).replaceAll('>', '\\u003e');
-  write(file, `${OVERVIEW_PREFIX}${json} -->\n${htmlWith(neighbours)}\n`);
-  if (file === INDEX && typeof side === 'object') rmSync(pathOf(own), { force: true });
+  write(file, `${OVERVIEW_HTML_PREFIX}${json} -->\n${htmlWith(neighbours)}\n`);
+  if (file === INDEX_FILE_NAME && typeof side === 'object') rmSync(pathOf(own), { force: true });
   return join(pages, file);
 }
 
-function fileNameForKind(kind: OverviewLabel['kind']): string {
+function overviewFileNameFor(kind: OverviewMetadata['kind']): string {
   return `index-${kind}.html`;
 }
 
@@ -73,22 +73,25 @@ function fileNameForKind(kind: OverviewLabel['kind']): string {
  * Reads the overview page at a path. Returns `nothing` if the path is unused, and `foreign` if it
  * holds anything else.
  */
-function overviewAt(path: string): 'nothing' | 'foreign' | { label: OverviewLabel; text: string } {
+function readOverviewAt(
+  path: string,
+): 'nothing' | 'foreign' | { label: OverviewMetadata; text: string } {
   const stats = lstatSync(path, { throwIfNoEntry: false });
   if (stats === undefined) return 'nothing';
   try {
     const text = stats.isFile() ? readFileSync(path, 'utf8') : '';
-    if (!text.startsWith(OVERVIEW_PREFIX)) return 'foreign';
+    if (!text.startsWith(OVERVIEW_HTML_PREFIX)) return 'foreign';
     const label = JSON.parse(
-      text.slice(OVERVIEW_PREFIX.length, text.indexOf(' -->')),
-    ) as OverviewLabel;
-    const isLabel = KINDS.includes(label.kind) && [label.title, label.time].every(isText);
+      text.slice(OVERVIEW_HTML_PREFIX.length, text.indexOf(' -->')),
+    ) as OverviewMetadata;
+    const isLabel =
+      OVERVIEW_COMMANDS.includes(label.kind) && [label.title, label.time].every(isStringValue);
     return isLabel ? { label, text } : 'foreign';
   } catch {
     return 'foreign';
   }
 }
 
-function isText(value: unknown): boolean {
+function isStringValue(value: unknown): boolean {
   return typeof value === 'string';
 }

@@ -6,9 +6,9 @@ import { extname } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import type { PageFiles } from './archive.ts';
 
-export const LOOPBACK = '127.0.0.1';
+export const LOOPBACK_ADDRESS = '127.0.0.1';
 
-const TYPES: Readonly<Record<string, string>> = {
+const MIME_TYPES_BY_EXTENSION: Readonly<Record<string, string>> = {
   '.html': 'text/html',
   '.js': 'text/javascript',
   '.txt': 'text/plain',
@@ -18,7 +18,7 @@ const TYPES: Readonly<Record<string, string>> = {
  * Serves the page's files on `port`, or on any free port if it is 0. Errors: rejects with the
  * system's error if it cannot listen.
  */
-export async function serve(page: PageFiles, port: number): Promise<Server> {
+export async function servePageFiles(page: PageFiles, port: number): Promise<Server> {
   const files = new Map([['/', 'index.html']]);
   for (const file of page.keys()) files.set(encodeURI(`/${file}`), file);
   const server = createServer(({ method, url = '', headers }, response) => {
@@ -32,13 +32,13 @@ export async function serve(page: PageFiles, port: number): Promise<Server> {
     const isCompressed = headers['accept-encoding']?.includes('gzip') === true;
     const text = page.get(file) ?? '';
     response.writeHead(200, {
-      'content-type': `${TYPES[extname(file)]}; charset=utf-8`,
+      'content-type': `${MIME_TYPES_BY_EXTENSION[extname(file)]}; charset=utf-8`,
       'cache-control': 'no-cache',
       'x-content-type-options': 'nosniff',
       ...(isCompressed && { 'content-encoding': 'gzip' }),
     });
     response.end(isCompressed ? gzipSync(text) : text);
   });
-  await once(server.listen(port, LOOPBACK), 'listening');
+  await once(server.listen(port, LOOPBACK_ADDRESS), 'listening');
   return server;
 }

@@ -7,7 +7,7 @@ import { join } from 'node:path';
  * JSON with the modification time of each path below `root`. Files in node_modules are left out,
  * because the lock files cover them.
  */
-export function stampOf(root: string, paths: readonly string[]): string {
+export function modificationTimesJson(root: string, paths: readonly string[]): string {
   const own = [...new Set(paths)].filter((path) => !path.includes('node_modules/'));
   const changed = (path: string): number =>
     statSync(join(root, path), { throwIfNoEntry: false })?.mtimeMs ?? 0;
@@ -15,13 +15,13 @@ export function stampOf(root: string, paths: readonly string[]): string {
 }
 
 /**
- * Whether the paths in `file`, which holds a result of `stampOf`, still have the same modification
- * times. False if `file` is missing or damaged.
+ * Whether the paths in `file`, which holds a result of `modificationTimesJson`, still have the same
+ * modification times. False if `file` is missing or damaged.
  */
-export function isCurrent(root: string, file: string): boolean {
+export function areModificationTimesUnchanged(root: string, file: string): boolean {
   try {
     const stamp = readFileSync(join(root, file), 'utf8');
-    return stamp === stampOf(root, Object.keys(JSON.parse(stamp) as object));
+    return stamp === modificationTimesJson(root, Object.keys(JSON.parse(stamp) as object));
   } catch {
     return false;
   }

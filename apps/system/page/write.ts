@@ -3,21 +3,21 @@
 import { createHash } from 'node:crypto';
 import { basename, dirname, join, resolve } from 'node:path';
 import { type CarriedRun, packRun, RUN_SLOT } from '../../web/data/index.ts';
-import { systemReason, UsageError } from '../exit.ts';
-import { freeName } from '../files/free-name.ts';
+import { describeSystemError, UsageError } from '../exit.ts';
+import { freeFileName } from '../files/free-name.ts';
 import { makeFolder } from '../files/make-folder.ts';
 import { replaceFile } from '../files/replace.ts';
-import { followLinks } from '../files/target.ts';
-import { builtPage } from './built.ts';
+import { followSymlinks } from '../files/target.ts';
+import { loadOrBuildPage } from './built.ts';
 
 /** The folder for HTML pages, unless the user names another. */
-export const PAGES_FOLDER = 'whitewater-out/pages';
+export const DEFAULT_PAGES_FOLDER = 'whitewater-out/pages';
 
 /**
  * A file name that differs between files, tests, seeds and implementations, and is safe on every
  * system.
  */
-function pageName({ scenario, reproduce }: CarriedRun): string {
+function pageFileNameOf({ scenario, reproduce }: CarriedRun): string {
   const { file, test, seed } = scenario;
   const words = basename(file, '.raft').match(/\w+/g) ?? ['test'];
   const hash = createHash('sha256').update(JSON.stringify([file, test, seed, reproduce]));
@@ -28,8 +28,8 @@ function pageName({ scenario, reproduce }: CarriedRun): string {
  * A path for a run's HTML page in the folder `pages` that overwrites none of the user's files. Both
  * paths are relative to `folder`.
  */
-export function freePage(run: CarriedRun, pages: string, folder: string): string {
-  return freeName(join(pages, pageName(run)), folder, 'report');
+export function freePagePath(run: CarriedRun, pages: string, folder: string): string {
+  return freeFileName(join(pages, pageFileNameOf(run)), folder, 'report');
 }
 
 /** Creates the folder for HTML pages. `pages` is relative to `folder`. Errors: a `UsageError`. */
@@ -38,7 +38,7 @@ export function makePagesFolder(pages: string, folder: string): void {
     makeFolder(resolve(folder, pages));
   } catch (error) {
     const isFile = (error as NodeJS.ErrnoException).code === 'EEXIST';
-    const reason = isFile ? 'a file is in the way' : systemReason(error, 'write');
+    const reason = isFile ? 'a file is in the way' : describeSystemError(error, 'write');
     throw new UsageError(`cannot create the folder ${pages}: ${reason}`, 'choose another folder');
   }
 }
@@ -47,11 +47,15 @@ export function makePagesFolder(pages: string, folder: string): void {
  * Writes the viewer with an embedded run to `file`, and creates missing folders. `file` is relative
  * to `folder`, and is overwritten without a check. Errors: a `UsageError`.
  */
-export async function writeViewer(run: CarriedRun, file: string, folder: string): Promise<void> {
-  const template = (await builtPage('viewer')).get('index.html') ?? '';
+export async function writeViewerPage(
+  run: CarriedRun,
+  file: string,
+  folder: string,
+): Promise<void> {
+  const template = (await loadOrBuildPage('viewer')).get('index.html') ?? '';
   makePagesFolder(dirname(file), folder);
   replaceFile(
-    followLinks(resolve(folder, file)),
+    followSymlinks(resolve(folder, file)),
     template.replace(RUN_SLOT, await packRun(run)),
     file,
   );

@@ -1,18 +1,18 @@
-// The address of the Redis server. The password stays inside an `Address`, so it cannot be printed
-// or saved by accident.
+// The address of the Redis server. The password stays inside an `RedisAddress`, so it cannot be
+// printed or saved by accident.
 
 import { isIP } from 'node:net';
 import type { RedisOptions } from 'ioredis';
 import { UsageError } from '../exit.ts';
 
-export const QUEUE_VARIABLE = 'WHITEWATER_QUEUE';
+export const QUEUE_ENV_VARIABLE = 'WHITEWATER_QUEUE';
 
 const URL_FORMAT_HINT =
   'it looks like redis://HOST or rediss://USER:PASSWORD@HOST:PORT/DATABASE; in a password, write / as %2F, and likewise # ? and %';
 
 type RedisEndpoint = Pick<RedisOptions, 'host' | 'port' | 'db' | 'username' | 'password' | 'tls'>;
 
-export class Address {
+export class RedisAddress {
   /** The URL without user and password. */
   readonly shown: string;
   /** The value of `--queue` in a printed command. True means that the URL is in the environment. */
@@ -24,23 +24,23 @@ export class Address {
    * does not quote the URL.
    */
   constructor(typed: string | true) {
-    const text = typed === true ? (process.env[QUEUE_VARIABLE] ?? '') : typed;
+    const text = typed === true ? (process.env[QUEUE_ENV_VARIABLE] ?? '') : typed;
     // Remove the URL, with its password, from the environment. Adapters inherit the environment,
     // and what they print can end up in a report.
-    Reflect.deleteProperty(process.env, QUEUE_VARIABLE);
+    Reflect.deleteProperty(process.env, QUEUE_ENV_VARIABLE);
     if (text.trim() === '') {
       throw new UsageError(
         'the URL of Redis is missing',
-        `type --queue redis://HOST, or put the URL into the variable ${QUEUE_VARIABLE}`,
+        `type --queue redis://HOST, or put the URL into the variable ${QUEUE_ENV_VARIABLE}`,
       );
     }
     try {
       const url = new URL(text);
-      this.#options = optionsOf(url);
+      this.#options = parseRedisUrl(url);
       this.shown = `${url.protocol}//${url.host}${url.pathname}`;
       this.again = typed === true || url.username + url.password !== '' ? true : this.shown;
     } catch {
-      const where = typed === true ? `the variable ${QUEUE_VARIABLE}` : 'the value of --queue';
+      const where = typed === true ? `the variable ${QUEUE_ENV_VARIABLE}` : 'the value of --queue';
       throw new UsageError(`${where} is not the URL of a Redis server`, URL_FORMAT_HINT);
     }
   }
@@ -56,7 +56,7 @@ export class Address {
   }
 }
 
-function optionsOf(url: URL): RedisEndpoint {
+function parseRedisUrl(url: URL): RedisEndpoint {
   const { protocol, hostname, port, pathname, username, password, search, hash } = url;
   const isValid = /^rediss?:$/.test(protocol) && /^(\/\d{0,4})?$/.test(pathname);
   if (!isValid || hostname === '' || search + hash !== '') throw new RangeError('not Redis');

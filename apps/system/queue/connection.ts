@@ -5,18 +5,18 @@ import { setTimeout } from 'node:timers/promises';
 import type * as Bull from 'bullmq';
 import type { Redis } from 'ioredis';
 import { UsageError } from '../exit.ts';
-import { type Address, QUEUE_VARIABLE } from './address.ts';
+import { type RedisAddress, QUEUE_ENV_VARIABLE } from './address.ts';
 
 /** The prefix of all Redis keys. */
-export const PREFIX = 'whitewater';
+export const REDIS_KEY_PREFIX = 'whitewater';
 /** Milliseconds to wait for the first answer, between reconnects, and for a clean shutdown. */
-const FIRST_ANSWER_MS = 10_000;
-export const RETRY_MS = 250;
-const CLOSE_MS = 3_000;
+const REDIS_CONNECT_TIMEOUT_MS = 10_000;
+export const REDIS_RETRY_DELAY_MS = 250;
+const REDIS_CLOSE_TIMEOUT_MS = 3_000;
 
 /** The queue to use, and how long to wait for Redis or for workers. */
 export interface QueueOptions {
-  readonly address: Address;
+  readonly address: RedisAddress;
   readonly name: string;
   readonly patienceMs: number;
   /** Called with a notice for the user that needs no action yet, such as a lost connection. */
@@ -27,7 +27,7 @@ export interface QueueOptions {
  * A connection to Redis. After its first success it reconnects until it is closed, and Redis
  * commands wait meanwhile.
  */
-export class Connection {
+export class RedisConnection {
   readonly bull: typeof Bull;
   readonly redis: Redis;
   private readonly options: QueueOptions;
@@ -36,10 +36,10 @@ export class Connection {
   private error: Error | undefined;
 
   /** Connects to Redis. Errors: a `UsageError` if packages are missing, or Redis is unusable. */
-  static async open(options: QueueOptions): Promise<Connection> {
-    const connection = new Connection(options, ...(await loadPackages()));
+  static async open(options: QueueOptions): Promise<RedisConnection> {
+    const connection = new RedisConnection(options, ...(await loadQueuePackages()));
     const { redis } = connection;
-    const limit = Math.min(FIRST_ANSWER_MS, options.patienceMs);
+    const limit = Math.min(REDIS_CONNECT_TIMEOUT_MS, options.patienceMs);
     const ready = redis.connect().then(async () => {
       // Select the database explicitly, because ioredis silently stays in database 0 if its own
       // attempt fails.
@@ -47,10 +47,10 @@ export class Connection {
       await connection.probe();
       // Use two keys in one command, to detect Redis Cluster now. It rejects such commands, and
       // BullMQ's scripts need them.
-      await redis.exists(`${PREFIX}:probe`, `${PREFIX}:workers`);
+      await redis.exists(`${REDIS_KEY_PREFIX}:probe`, `${REDIS_KEY_PREFIX}:workers`);
     });
     try {
-      if (!(await endsWithin(ready, limit))) throw new Error('it does not answer');
+      if (!(await resolvesWithin(ready, limit))) throw new Error('it does not answer');
     } catch (error) {
       const mistake = connection.usageErrorOf(connection.error ?? error);
       await connection.close(Promise.resolve());
@@ -68,10 +68,11 @@ export class Connection {
       ...address.options(),
       lazyConnect: true,
       maxRetriesPerRequest: null,
-      disconnectTimeout: RETRY_MS,
+      disconnectTimeout: REDIS_RETRY_DELAY_MS,
       // BullMQ copies these options for its own connections, so those also stop reconnecting once
       // this connection is closed.
-      retryStrategy: () => (this.state === 'up' || this.state === 'down' ? RETRY_MS : null),
+      retryStrategy: () =>
+        this.state === 'up' || this.state === 'down' ? REDIS_RETRY_DELAY_MS : null,
     });
     this.redis.on('error', (error: Error) => (this.error = error));
     this.redis.on('close', () => {
@@ -89,7 +90,7 @@ export class Connection {
 
   /** Writes a key, to check that Redis still accepts writes. */
   async probe(): Promise<void> {
-    await this.redis.set(`${PREFIX}:probe`, '', 'EX', 60);
+    await this.redis.set(`${REDIS_KEY_PREFIX}:probe`, '', 'EX', 60);
   }
 
   /** The error for a Redis that has not answered. `words` is the duration as text. */
@@ -106,7 +107,7 @@ export class Connection {
     if (/WRONGPASS|NOAUTH|invalid password/.test(message)) {
       return new UsageError(
         `${redis} ${address.options().password === undefined ? 'needs a password' : 'refuses the password'}`,
-        `put the URL into the variable ${QUEUE_VARIABLE}, as redis://:PASSWORD@HOST, and type --queue without a value`,
+        `put the URL into the variable ${QUEUE_ENV_VARIABLE}, as redis://:PASSWORD@HOST, and type --queue without a value`,
       );
     }
     if (/\bOOM\b/.test(message)) {
@@ -127,10 +128,10 @@ export class Connection {
         'it must be for this host; to trust your own authority, set NODE_EXTRA_CA_CERTS to the file of its certificate',
       );
     }
-    if (isRefusal(error)) {
+    if (isPermanentRedisError(error)) {
       return new UsageError(
         `${redis} refuses a command: ${text}`,
-        `the queue needs Redis 6.2 or newer that takes writes and scripts for the keys ${PREFIX}:*`,
+        `the queue needs Redis 6.2 or newer that takes writes and scripts for the keys ${REDIS_KEY_PREFIX}:*`,
       );
     }
     return new UsageError(
@@ -142,24 +143,24 @@ export class Connection {
   /** Waits for the promise `last`, and disconnects. The wait is limited: Redis may be gone. */
   async close(last: Promise<unknown>): Promise<void> {
     this.state = 'closed';
-    await endsWithin(last, CLOSE_MS).catch(() => undefined);
+    await resolvesWithin(last, REDIS_CLOSE_TIMEOUT_MS).catch(() => undefined);
     this.redis.disconnect();
   }
 }
 
 /** Whether Redis has answered with an error that waiting does not cure. */
-export function isRefusal(error: unknown): boolean {
+export function isPermanentRedisError(error: unknown): boolean {
   const { name, message } = error as Error;
   return name === 'ReplyError' && !/^(LOADING|BUSY|TRYAGAIN)\b/.test(message);
 }
 
-async function endsWithin(work: Promise<unknown>, milliseconds: number): Promise<boolean> {
+async function resolvesWithin(work: Promise<unknown>, milliseconds: number): Promise<boolean> {
   const timer = new AbortController();
   const late = setTimeout(milliseconds, false, { signal: timer.signal });
   return Promise.race([work.then(() => true), late]).finally(() => timer.abort());
 }
 
-async function loadPackages(): Promise<[typeof Bull, typeof Redis]> {
+async function loadQueuePackages(): Promise<[typeof Bull, typeof Redis]> {
   try {
     return [await import('bullmq'), (await import('ioredis')).Redis];
   } catch (error) {

@@ -5,26 +5,31 @@
 import type { Job, Queue, QueueEvents } from 'bullmq';
 import { counted } from '../../../sim/view/index.ts';
 import { UsageError } from '../exit.ts';
-import { Connection, isRefusal, PREFIX, type QueueOptions } from './connection.ts';
-import { readRoster, type WorkerCard } from './roster.ts';
+import {
+  RedisConnection,
+  isPermanentRedisError,
+  REDIS_KEY_PREFIX,
+  type QueueOptions,
+} from './connection.ts';
+import { readLiveWorkers, type QueueWorkerInfo } from './roster.ts';
 
 /** Milliseconds between two polls of Redis for missed results, lost jobs and live workers. */
-const POLL_MS = 1_000;
+const QUEUE_POLL_INTERVAL_MS = 1_000;
 /**
  * Roughly how many of the queue's events Redis keeps. The limit saves memory, because the events
  * contain the jobs' results.
  */
-const EVENTS_KEPT = 1_000;
+const QUEUE_EVENTS_KEPT = 1_000;
 /**
  * How many finished jobs Redis keeps if no command fetches their results, and for how many seconds.
  */
-const UNCOLLECTED = { count: 10_000, age: 24 * 3_600 };
+const UNCOLLECTED_JOB_RETENTION = { count: 10_000, age: 24 * 3_600 };
 /** How often Redis may lose one job before the command gives up. */
-const LOSSES_MAX = 5;
-const KEEP_KEYS =
+const JOB_LOSSES_MAX = 5;
+const NO_EVICTION_HINT =
   'if it evicts keys, turn that off: redis-cli config set maxmemory-policy noeviction';
 /** BullMQ's error message for a job whose workers vanished. */
-const STALLED = 'job stalled more than allowable limit';
+const BULLMQ_STALLED_MESSAGE = 'job stalled more than allowable limit';
 
 export type JobOutcome =
   | { readonly kind: 'answer'; readonly answer: unknown }
@@ -35,15 +40,15 @@ export type JobOutcome =
 
 export interface DispatcherOptions extends QueueOptions {
   /** Called when a worker of this queue joins or leaves, after `workers` was updated. */
-  readonly onWorker: (change: 'joined' | 'left', card: WorkerCard) => void;
+  readonly onWorker: (change: 'joined' | 'left', card: QueueWorkerInfo) => void;
   /**
    * Makes the error for jobs that have had no worker for `time`. `others` are the workers of other
    * queues.
    */
-  readonly unserved: (time: string, others: readonly WorkerCard[]) => UsageError;
+  readonly unserved: (time: string, others: readonly QueueWorkerInfo[]) => UsageError;
 }
 
-interface Pending {
+interface PendingJob {
   readonly data: object;
   readonly resolve: (outcome: JobOutcome) => void;
   readonly reject: (error: unknown) => void;
@@ -52,13 +57,13 @@ interface Pending {
   losses: number;
 }
 
-export class Dispatcher {
-  workers = new Map<string, WorkerCard>();
+export class QueueDispatcher {
+  workers = new Map<string, QueueWorkerInfo>();
   private readonly options: DispatcherOptions;
-  private readonly connection: Connection;
+  private readonly connection: RedisConnection;
   private readonly queue: Queue;
   private readonly events: QueueEvents;
-  private readonly pending = new Map<string, Pending>();
+  private readonly pending = new Map<string, PendingJob>();
   private readonly removals = new Set<Promise<unknown>>();
   private readonly timer: NodeJS.Timeout;
   private failure: UsageError | undefined;
@@ -72,35 +77,42 @@ export class Dispatcher {
   private unservedMs = 0;
 
   /** Connects to the queue. Errors: a `UsageError` if Redis or its packages cannot be used. */
-  static async open(options: DispatcherOptions): Promise<Dispatcher> {
-    const connection = await Connection.open(options);
+  static async open(options: DispatcherOptions): Promise<QueueDispatcher> {
+    const connection = await RedisConnection.open(options);
     try {
-      const key = `${PREFIX}:${options.name}:events`;
+      const key = `${REDIS_KEY_PREFIX}:${options.name}:events`;
       const [last] = await connection.redis.xrevrange(key, '+', '-', 'COUNT', 1);
-      return new Dispatcher(options, connection, last?.[0] ?? '0-0');
+      return new QueueDispatcher(options, connection, last?.[0] ?? '0-0');
     } catch (error) {
       await connection.close(Promise.resolve());
       throw connection.usageErrorOf(error);
     }
   }
 
-  private constructor(options: DispatcherOptions, connection: Connection, lastEventId: string) {
+  private constructor(
+    options: DispatcherOptions,
+    connection: RedisConnection,
+    lastEventId: string,
+  ) {
     const { Queue, QueueEvents } = connection.bull;
-    const common = { connection: connection.redis, prefix: PREFIX };
+    const common = { connection: connection.redis, prefix: REDIS_KEY_PREFIX };
     const onError = (error: unknown): void => this.failIfRefusal(error);
     this.options = options;
     this.connection = connection;
     this.queue = new Queue(options.name, {
       ...common,
-      streams: { events: { maxLen: EVENTS_KEPT } },
-      defaultJobOptions: { removeOnComplete: UNCOLLECTED, removeOnFail: UNCOLLECTED },
+      streams: { events: { maxLen: QUEUE_EVENTS_KEPT } },
+      defaultJobOptions: {
+        removeOnComplete: UNCOLLECTED_JOB_RETENTION,
+        removeOnFail: UNCOLLECTED_JOB_RETENTION,
+      },
     }).on('error', onError);
     this.events = new QueueEvents(options.name, { ...common, lastEventId })
-      .on('completed', ({ jobId, returnvalue }) => this.end(jobId, answerOf(returnvalue)))
+      .on('completed', ({ jobId, returnvalue }) => this.end(jobId, answeredJobOutcome(returnvalue)))
       .on('failed', ({ jobId }) => void this.pollJob(jobId).catch(onError))
       .on('duplicated', ({ jobId }) => void this.pollJob(jobId).catch(onError))
       .on('error', onError);
-    const pollMs = Math.min(POLL_MS, options.patienceMs / 10);
+    const pollMs = Math.min(QUEUE_POLL_INTERVAL_MS, options.patienceMs / 10);
     this.timer = setInterval(() => this.watch(pollMs), pollMs);
   }
 
@@ -133,9 +145,9 @@ export class Dispatcher {
    * Refreshes `workers` from the list of live workers in Redis. Returns the workers of other
    * queues.
    */
-  async readWorkers(): Promise<WorkerCard[]> {
+  async readWorkers(): Promise<QueueWorkerInfo[]> {
     const { name, onWorker } = this.options;
-    const all = [...(await readRoster(this.connection.redis))];
+    const all = [...(await readLiveWorkers(this.connection.redis))];
     const before = this.workers;
     this.workers = new Map(all.filter(([, { queue }]) => queue === name));
     for (const [id, card] of before) if (!this.workers.has(id)) onWorker('left', card);
@@ -144,7 +156,7 @@ export class Dispatcher {
   }
 
   private async add(id: string, data: object): Promise<void> {
-    await this.queue.add(PREFIX, data, { jobId: id });
+    await this.queue.add(REDIS_KEY_PREFIX, data, { jobId: id });
   }
 
   private end(id: string, outcome: JobOutcome): void {
@@ -160,7 +172,7 @@ export class Dispatcher {
   private watch(pollMs: number): void {
     const { patienceMs } = this.options;
     this.silentMs += pollMs;
-    if (this.silentMs >= patienceMs) this.fail(this.connection.silence(timeText(patienceMs)));
+    if (this.silentMs >= patienceMs) this.fail(this.connection.silence(formatTimeout(patienceMs)));
     if (this.isPolling || this.failure !== undefined) return;
     this.isPolling = true;
     void this.poll(pollMs)
@@ -175,7 +187,8 @@ export class Dispatcher {
     this.silentMs = 0;
     const isUnserved = this.workers.size === 0 && this.pending.size > 0;
     this.unservedMs = isUnserved ? this.unservedMs + pollMs : 0;
-    if (this.unservedMs >= patienceMs) return this.fail(unserved(timeText(patienceMs), others));
+    if (this.unservedMs >= patienceMs)
+      return this.fail(unserved(formatTimeout(patienceMs), others));
     const old = [...this.pending].filter(([, { isOld }]) => isOld);
     for (const job of this.pending.values()) job.isOld = true;
     await Promise.all(old.map(([id]) => this.pollJob(id)));
@@ -184,9 +197,12 @@ export class Dispatcher {
   private async pollJob(id: string): Promise<void> {
     if (!this.pending.has(id)) return;
     const job = await this.queue.getJob(id);
-    if (job === undefined || (await isOrphan(job))) return this.addAgain(id);
+    if (job === undefined || (await isPartlyEvictedJob(job))) return this.addAgain(id);
     if (!job.finishedOn) return;
-    this.end(id, job.failedReason ? failureOf(job.failedReason) : answerOf(job.returnvalue));
+    this.end(
+      id,
+      job.failedReason ? failedJobOutcome(job.failedReason) : answeredJobOutcome(job.returnvalue),
+    );
   }
 
   private async addAgain(id: string): Promise<void> {
@@ -197,17 +213,19 @@ export class Dispatcher {
     const { address, note } = this.options;
     const lost = `Redis at ${address.shown} has lost`;
     job.losses += 1;
-    if (job.losses >= LOSSES_MAX) {
-      return this.fail(new UsageError(`${lost} the job ${id} ${job.losses} times`, KEEP_KEYS));
+    if (job.losses >= JOB_LOSSES_MAX) {
+      return this.fail(
+        new UsageError(`${lost} the job ${id} ${job.losses} times`, NO_EVICTION_HINT),
+      );
     }
-    if (!this.hasLostJobs) note(`${lost} jobs, which are added again; ${KEEP_KEYS}`);
+    if (!this.hasLostJobs) note(`${lost} jobs, which are added again; ${NO_EVICTION_HINT}`);
     this.hasLostJobs = true;
     await this.add(id, job.data);
   }
 
   /** Fails if Redis has refused a command. Any other error is left to the next poll. */
   private failIfRefusal(error: unknown): void {
-    if (isRefusal(error)) this.fail(this.connection.usageErrorOf(error));
+    if (isPermanentRedisError(error)) this.fail(this.connection.usageErrorOf(error));
   }
 
   /** Rejects all pending jobs. They stay in Redis, so that a repeated command can pick them up. */
@@ -223,19 +241,19 @@ export class Dispatcher {
  * key by key. A record that no list names is never taken. A worker that takes an id without a
  * record creates an empty record, which has no name.
  */
-async function isOrphan(job: Job): Promise<boolean> {
-  if (job.name !== PREFIX) return true;
+async function isPartlyEvictedJob(job: Job): Promise<boolean> {
+  if (job.name !== REDIS_KEY_PREFIX) return true;
   return !job.finishedOn && (await job.getState()) === 'unknown';
 }
 
-function answerOf(answer: unknown): JobOutcome {
+function answeredJobOutcome(answer: unknown): JobOutcome {
   return { kind: 'answer', answer };
 }
 
-function failureOf(reason: string): JobOutcome {
-  return reason === STALLED ? { kind: 'stalled' } : { kind: 'refused', reason };
+function failedJobOutcome(reason: string): JobOutcome {
+  return reason === BULLMQ_STALLED_MESSAGE ? { kind: 'stalled' } : { kind: 'refused', reason };
 }
 
-function timeText(milliseconds: number): string {
+function formatTimeout(milliseconds: number): string {
   return milliseconds === 60_000 ? 'a minute' : counted(milliseconds / 1_000, 'second');
 }

@@ -4,11 +4,11 @@
 import { type Static, Type } from '@sinclair/typebox';
 import { Check } from '@sinclair/typebox/value';
 import type { Redis } from 'ioredis';
-import { PREFIX } from './connection.ts';
+import { REDIS_KEY_PREFIX } from './connection.ts';
 
-const ROSTER = `${PREFIX}:workers`;
+const WORKER_SET_KEY = `${REDIS_KEY_PREFIX}:workers`;
 
-const WorkerCardSchema = Type.Object({
+const QueueWorkerInfoSchema = Type.Object({
   /** The worker's machine and process. */
   name: Type.String({ maxLength: 300 }),
   jobs: Type.Integer({ minimum: 1, maximum: 256 }),
@@ -17,37 +17,39 @@ const WorkerCardSchema = Type.Object({
   tests: Type.String({ maxLength: 1_000 }),
 });
 
-export type WorkerCard = Static<typeof WorkerCardSchema>;
+export type QueueWorkerInfo = Static<typeof QueueWorkerInfoSchema>;
 
-const keyOf = (id: string): string => `${ROSTER}:${id}`;
+const workerKeyOf = (id: string): string => `${WORKER_SET_KEY}:${id}`;
 
-export async function enrol(
+export async function registerWorker(
   redis: Redis,
   id: string,
-  card: WorkerCard,
+  card: QueueWorkerInfo,
   milliseconds: number,
 ): Promise<void> {
-  await redis.set(keyOf(id), JSON.stringify(card), 'PX', milliseconds);
-  await redis.sadd(ROSTER, id);
+  await redis.set(workerKeyOf(id), JSON.stringify(card), 'PX', milliseconds);
+  await redis.sadd(WORKER_SET_KEY, id);
 }
 
-export async function leave(redis: Redis, id: string): Promise<void> {
-  await Promise.all([redis.del(keyOf(id)), redis.srem(ROSTER, id)]);
+export async function unregisterWorker(redis: Redis, id: string): Promise<void> {
+  await Promise.all([redis.del(workerKeyOf(id)), redis.srem(WORKER_SET_KEY, id)]);
 }
 
 /** The workers of all queues, by id. */
-export async function readRoster(redis: Redis): Promise<Map<string, WorkerCard>> {
-  const ids = await redis.smembers(ROSTER);
-  const texts = ids.length === 0 ? [] : await redis.mget(ids.map(keyOf));
+export async function readLiveWorkers(redis: Redis): Promise<Map<string, QueueWorkerInfo>> {
+  const ids = await redis.smembers(WORKER_SET_KEY);
+  const texts = ids.length === 0 ? [] : await redis.mget(ids.map(workerKeyOf));
   const gone = ids.filter((_, at) => texts[at] === null);
-  if (gone.length > 0) await redis.srem(ROSTER, gone);
-  return new Map(ids.flatMap((id, at) => cardsIn(texts[at]).map((card) => [id, card] as const)));
+  if (gone.length > 0) await redis.srem(WORKER_SET_KEY, gone);
+  return new Map(
+    ids.flatMap((id, at) => parseWorkerInfo(texts[at]).map((card) => [id, card] as const)),
+  );
 }
 
-function cardsIn(text: string | null): WorkerCard[] {
+function parseWorkerInfo(text: string | null): QueueWorkerInfo[] {
   try {
     const card: unknown = JSON.parse(text ?? '');
-    return Check(WorkerCardSchema, card) ? [card] : [];
+    return Check(QueueWorkerInfoSchema, card) ? [card] : [];
   } catch {
     return [];
   }

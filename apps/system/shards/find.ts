@@ -4,17 +4,17 @@ import { statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { glob } from 'tinyglobby';
 import { commandName } from '../../../sim/view/index.ts';
-import { systemReason, UsageError } from '../exit.ts';
-import type { FoundFile } from '../files/collect.ts';
+import { describeSystemError, UsageError } from '../exit.ts';
+import type { InputFile } from '../files/collect.ts';
 
-export const SHARD_ENDING = '.shard.json';
+export const SHARD_FILE_EXTENSION = '.shard.json';
 /** Matches the progress file of an unfinished shard. */
-const UNFINISHED = '*-shard-*-of-*.progress.json';
+const UNFINISHED_SHARD_GLOB = '*-shard-*-of-*.progress.json';
 /** How many levels of folders are searched. */
-const DEPTH = 4;
+const SHARD_SEARCH_DEPTH = 4;
 
 export interface FoundShards {
-  readonly finished: readonly FoundFile[];
+  readonly finished: readonly InputFile[];
   /** The progress files of unfinished shards, with paths as the user would type them. */
   readonly unfinished: readonly string[];
   /** The paths that could not be read, each with the reason. */
@@ -30,9 +30,10 @@ export async function findShards(paths: readonly string[], folder: string): Prom
   const problems: string[] = [];
   for (const typed of paths) {
     try {
-      for (const shown of await filesAt(typed, folder)) found.set(resolve(folder, shown), shown);
+      for (const shown of await shardFilesAt(typed, folder))
+        found.set(resolve(folder, shown), shown);
     } catch (error) {
-      problems.push(`cannot read ${typed}: ${systemReason(error)}`);
+      problems.push(`cannot read ${typed}: ${describeSystemError(error)}`);
     }
   }
   if (found.size === 0) {
@@ -42,7 +43,7 @@ export async function findShards(paths: readonly string[], folder: string): Prom
     );
   }
   const files = [...found].map(([path, shown]) => ({ path, shown }));
-  const isUnfinished = ({ path }: FoundFile): boolean => path.endsWith('.progress.json');
+  const isUnfinished = ({ path }: InputFile): boolean => path.endsWith('.progress.json');
   return {
     finished: files.filter((file) => !isUnfinished(file)),
     unfinished: files.filter(isUnfinished).map(({ shown }) => shown),
@@ -50,10 +51,14 @@ export async function findShards(paths: readonly string[], folder: string): Prom
   };
 }
 
-async function filesAt(typed: string, folder: string): Promise<string[]> {
+async function shardFilesAt(typed: string, folder: string): Promise<string[]> {
   const cwd = resolve(folder, typed);
   if (!statSync(cwd).isDirectory()) return [typed];
-  const patterns = [`**/*${SHARD_ENDING}`, `**/${UNFINISHED}`];
-  const names = await glob(patterns, { cwd, deep: DEPTH, ignore: '**/node_modules/**' });
+  const patterns = [`**/*${SHARD_FILE_EXTENSION}`, `**/${UNFINISHED_SHARD_GLOB}`];
+  const names = await glob(patterns, {
+    cwd,
+    deep: SHARD_SEARCH_DEPTH,
+    ignore: '**/node_modules/**',
+  });
   return names.sort().map((name) => join(typed, name));
 }

@@ -1,11 +1,11 @@
 // The signals between the command and a worker thread: a request to stop, and the thread's regular
 // signs of life. Those are called heartbeats here, and have nothing to do with Raft's.
 
-const STOP = 0;
-const BEATS = 1;
+const STOP_FLAG_INDEX = 0;
+const BEAT_COUNT_INDEX = 1;
 
 /** A stop flag and a counter of a worker thread's signs of life, in memory that threads share. */
-export class Heartbeat {
+export class ThreadHeartbeat {
   readonly cells: Int32Array<SharedArrayBuffer>;
 
   constructor(cells = new Int32Array(new SharedArrayBuffer(8))) {
@@ -14,20 +14,20 @@ export class Heartbeat {
 
   /** Asks the thread to end its task early, and to return its partial result. */
   stop(): void {
-    Atomics.store(this.cells, STOP, 1);
+    Atomics.store(this.cells, STOP_FLAG_INDEX, 1);
   }
 
   get isStopped(): boolean {
-    return Atomics.load(this.cells, STOP) === 1;
+    return Atomics.load(this.cells, STOP_FLAG_INDEX) === 1;
   }
 
   /** Gives a sign of life. A worker thread that gives none for too long is terminated. */
   beat(): void {
-    Atomics.add(this.cells, BEATS, 1);
+    Atomics.add(this.cells, BEAT_COUNT_INDEX, 1);
   }
 
   get beats(): number {
-    return Atomics.load(this.cells, BEATS);
+    return Atomics.load(this.cells, BEAT_COUNT_INDEX);
   }
 }
 
@@ -35,17 +35,17 @@ export class Heartbeat {
  * The message that gives a worker thread a task (`order`), with the shared memory (`cells`) for its
  * stop flag and its signs of life.
  */
-export interface Envelope<Order> {
+export interface ThreadTaskMessage<Order> {
   readonly order: Order;
   readonly cells: Int32Array<SharedArrayBuffer>;
 }
 
 /** Makes the default export of a thread's file, which answers each task by calling `work`. */
-export function serve<Order, Answer>(
-  work: (order: Order, heartbeat: Heartbeat) => Answer | Promise<Answer>,
-): (envelope: Envelope<Order>) => Promise<Answer> {
+export function createThreadTaskHandler<Order, Answer>(
+  work: (order: Order, heartbeat: ThreadHeartbeat) => Answer | Promise<Answer>,
+): (envelope: ThreadTaskMessage<Order>) => Promise<Answer> {
   return async ({ order, cells }) => {
-    const heartbeat = new Heartbeat(cells);
+    const heartbeat = new ThreadHeartbeat(cells);
     heartbeat.beat();
     return work(order, heartbeat);
   };

@@ -2,10 +2,10 @@
 // parent.
 
 import { WorkerPool } from './pool.ts';
-import type { Request } from './processes.ts';
+import type { PoolProcessMessage } from './processes.ts';
 
 const [worker, patienceMs, graceMs] = process.argv.slice(2);
-const pool = new WorkerPool({
+const singleThreadPool = new WorkerPool({
   worker: new URL(worker),
   jobs: 1,
   patienceMs: Number(patienceMs),
@@ -15,9 +15,11 @@ const pool = new WorkerPool({
 // Ignore signals: a terminal sends them to all processes at once, but the parent process decides
 // when this child stops.
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => undefined);
-process.on('disconnect', () => void pool.close().finally(() => process.exit()));
-process.on('message', (request: Request<unknown>) => {
-  if (request === 'stop') return pool.stop();
-  void pool.run(request.order).then((answered) => process.send?.(answered, () => undefined));
+process.on('disconnect', () => void singleThreadPool.close().finally(() => process.exit()));
+process.on('message', (request: PoolProcessMessage<unknown>) => {
+  if (request === 'stop') return singleThreadPool.stop();
+  void singleThreadPool
+    .run(request.order)
+    .then((answered) => process.send?.(answered, () => undefined));
 });
 if (!process.connected) process.exit();

@@ -5,11 +5,11 @@ import { createRequire } from 'node:module';
 import { pathToFileURL } from 'node:url';
 import { setFlagsFromString } from 'node:v8';
 import type { Piscina } from 'piscina';
-import { type Envelope, Heartbeat } from './heartbeat.ts';
-import { FLAGS_BY_WORKLOAD, type Workload } from './v8-flags.ts';
+import { type ThreadTaskMessage, ThreadHeartbeat } from './heartbeat.ts';
+import { V8_FLAGS_BY_WORKLOAD, type ThreadWorkload } from './v8-flags.ts';
 
 export interface PoolOptions {
-  /** The threads' entry file, whose default export is made by `serve`. See `workerFile`. */
+  /** The threads' entry file, whose default export is made by `serve`. See `threadEntryUrl`. */
   readonly worker: URL;
   /** The maximum number of threads, which is at least 1. */
   readonly jobs: number;
@@ -21,7 +21,7 @@ export interface PoolOptions {
    */
   readonly growthMax?: number;
   /** The kind of work, `long` by default. It selects V8 flags for the whole process. */
-  readonly workload?: Workload;
+  readonly workload?: ThreadWorkload;
   /**
    * The most milliseconds that `close` waits for running tasks, and again for the final `'leave'`
    * task that lets each thread clean up. Without a grace period, `'leave'` is not sent.
@@ -30,40 +30,45 @@ export interface PoolOptions {
 }
 
 /** The outcome of a task. */
-export type Answered<Answer> =
+export type TaskOutcome<Answer> =
   | { readonly kind: 'answer'; readonly answer: Answer }
   /** The task threw, or its thread died. `victim` is set if a process or queue worker died. */
   | { readonly kind: 'lost'; readonly error: Error; readonly victim?: 'process' | 'worker' }
   /** The thread gave no sign of life for too long, or while the process grew by `megabytes`. */
   | { readonly kind: 'stuck'; readonly megabytes: number | null };
 
-export const PATIENCE_MS = 120_000;
+export const THREAD_SILENCE_TIMEOUT_MS = 120_000;
 /**
  * By default, a task that gives no sign of life is aborted once the process has grown by this many
  * bytes. An array that grows in an endless loop reaches its maximum length a second or two later,
  * and V8 then ends the whole process, not only the thread.
  */
-const GROWTH_MAX = 400 * 2 ** 20;
+const MEMORY_GROWTH_BYTES_MAX = 400 * 2 ** 20;
 /**
- * Milliseconds between two checks of a thread. An array grows by less than half of `GROWTH_MAX` in
- * that time.
+ * Milliseconds between two checks of a thread. An array grows by less than half of
+ * `MEMORY_GROWTH_BYTES_MAX` in that time.
  */
-const POLL_MS = 100;
+const WATCHDOG_POLL_MS = 100;
 
 /** A pool of threads that run tasks. Tasks (`Order`) and results (`Answer`) are plain data. */
 export class WorkerPool<Order, Answer> {
-  private readonly threads: Piscina<Envelope<Order | 'leave'>, Answer>;
+  private readonly threads: Piscina<ThreadTaskMessage<Order | 'leave'>, Answer>;
   private readonly patienceMs: number;
   private readonly growthMax: number;
   private readonly graceMs: number;
-  private readonly working = new Map<Heartbeat, Promise<Answer>>();
+  private readonly working = new Map<ThreadHeartbeat, Promise<Answer>>();
 
   constructor(options: PoolOptions) {
-    const { worker, jobs, patienceMs = PATIENCE_MS, growthMax = GROWTH_MAX } = options;
+    const {
+      worker,
+      jobs,
+      patienceMs = THREAD_SILENCE_TIMEOUT_MS,
+      growthMax = MEMORY_GROWTH_BYTES_MAX,
+    } = options;
     this.patienceMs = patienceMs;
     this.growthMax = growthMax;
     this.graceMs = options.graceMs ?? 0;
-    for (const flag of FLAGS_BY_WORKLOAD[options.workload ?? 'long']) setFlagsFromString(flag);
+    for (const flag of V8_FLAGS_BY_WORKLOAD[options.workload ?? 'long']) setFlagsFromString(flag);
     // Load Piscina late, because the threads import this file too and do not need it.
     const library = createRequire(import.meta.url)('piscina') as { Piscina: typeof Piscina };
     this.threads = new library.Piscina({
@@ -71,17 +76,17 @@ export class WorkerPool<Order, Answer> {
       minThreads: 1,
       maxThreads: jobs,
       idleTimeout: Infinity,
-      ...threadOptions(worker.href),
+      ...threadLoaderOptions(worker.href),
     });
   }
 
   /** Runs a task on the next free thread. Never rejects. */
-  async run(order: Order, patienceMs = this.patienceMs): Promise<Answered<Answer>> {
-    const heartbeat = new Heartbeat();
+  async run(order: Order, patienceMs = this.patienceMs): Promise<TaskOutcome<Answer>> {
+    const heartbeat = new ThreadHeartbeat();
     const first = await this.attempt(order, patienceMs, heartbeat);
     if (first !== 'grown') return first;
     // Memory is measured for the whole process, so another thread may be to blame. Try again.
-    const again = new Heartbeat();
+    const again = new ThreadHeartbeat();
     if (heartbeat.isStopped) again.stop();
     const second = await this.attempt(order, patienceMs, again);
     if (second !== 'grown') return second;
@@ -91,8 +96,8 @@ export class WorkerPool<Order, Answer> {
   private async attempt(
     order: Order,
     patienceMs: number,
-    heartbeat: Heartbeat,
-  ): Promise<Answered<Answer> | 'grown'> {
+    heartbeat: ThreadHeartbeat,
+  ): Promise<TaskOutcome<Answer> | 'grown'> {
     const ending = new AbortController();
     let why: 'stuck' | 'grown' | null = null;
     const giveUp = (reason: 'stuck' | 'grown'): void => {
@@ -124,20 +129,20 @@ export class WorkerPool<Order, Answer> {
     const { threads, graceMs } = this;
     if (graceMs > 0) {
       this.stop();
-      await settledWithin(graceMs, [...this.working.values()]);
+      await waitUntilSettledOrTimeout(graceMs, [...this.working.values()]);
       // Send one `leave` task per thread, to make it clean up. No thread gets two, because all are
       // sent before any is answered.
       const leaving = threads.threads.map(() =>
-        threads.run({ order: 'leave', cells: new Heartbeat().cells }),
+        threads.run({ order: 'leave', cells: new ThreadHeartbeat().cells }),
       );
-      await settledWithin(graceMs, leaving);
+      await waitUntilSettledOrTimeout(graceMs, leaving);
     }
     await threads.destroy();
   }
 }
 
 /** Waits until all promises have settled, or for `ms` milliseconds at most. */
-export async function settledWithin(
+export async function waitUntilSettledOrTimeout(
   ms: number,
   promises: readonly Promise<unknown>[],
 ): Promise<void> {
@@ -152,12 +157,12 @@ export async function settledWithin(
  * grows by more than `growthMax` bytes.
  */
 function startWatchdog(
-  heartbeat: Heartbeat,
+  heartbeat: ThreadHeartbeat,
   patienceMs: number,
   growthMax: number,
   giveUp: (reason: 'stuck' | 'grown') => void,
 ): NodeJS.Timeout {
-  const pollMs = Math.min(POLL_MS, patienceMs / 10);
+  const pollMs = Math.min(WATCHDOG_POLL_MS, patienceMs / 10);
   let [beats, silentMs, least] = [0, 0, 0];
   const poll = (): void => {
     const bytes = process.memoryUsage.rss();
@@ -176,13 +181,13 @@ function startWatchdog(
  * The URL of a thread's entry file beside `from`. It ends in `.ts` when running from the sources,
  * and in `.js` in the compiled command, whose files all lie in one folder.
  */
-export function workerFile(name: string, from: string): URL {
+export function threadEntryUrl(name: string, from: string): URL {
   return new URL(`./${name}.${from.endsWith('.ts') ? 'ts' : 'js'}`, from);
 }
 
 /** The Node.js flags that a thread needs to run `file`: a `.ts` file needs a TypeScript loader. */
-export function threadOptions(file: string): { execArgv?: string[] } {
-  return file.endsWith('.ts') ? { execArgv: ['--import', loaderOfSources()] } : {};
+export function threadLoaderOptions(file: string): { execArgv?: string[] } {
+  return file.endsWith('.ts') ? { execArgv: ['--import', tsxLoaderUrl()] } : {};
 }
 
 /**
@@ -190,7 +195,7 @@ export function threadOptions(file: string): { execArgv?: string[] } {
  * repository, not of the installed package. It must be registered inside each thread, because
  * merely importing it there waits for the main thread.
  */
-function loaderOfSources(): string {
+function tsxLoaderUrl(): string {
   const { resolve } = createRequire(import.meta.url);
   // `resolve` finds tsx's CommonJS entry. The ES module lies beside it.
   const tool = new URL('index.mjs', pathToFileURL(resolve('tsx/esm/api')));

@@ -4,15 +4,15 @@
 import { type ChildProcess, fork } from 'node:child_process';
 import { once } from 'node:events';
 import {
-  type Answered,
+  type TaskOutcome,
   type PoolOptions,
-  settledWithin,
-  threadOptions,
-  workerFile,
+  waitUntilSettledOrTimeout,
+  threadLoaderOptions,
+  threadEntryUrl,
 } from './pool.ts';
 
 /** A message to a child process. */
-export type Request<Order> = { readonly order: Order } | 'stop';
+export type PoolProcessMessage<Order> = { readonly order: Order } | 'stop';
 
 /**
  * A pool of child processes that run one task each at a time. It starts another process whenever
@@ -35,7 +35,7 @@ export class ProcessPool<Order, Answer> {
   }
 
   /** Runs a task in an idle process. Never rejects. */
-  async run(order: Order): Promise<Answered<Answer>> {
+  async run(order: Order): Promise<TaskOutcome<Answer>> {
     const first = await this.attempt(order);
     // Try again, because something other than the task may have ended the process.
     return first.kind === 'lost' && first.victim === 'process' ? this.attempt(order) : first;
@@ -47,7 +47,7 @@ export class ProcessPool<Order, Answer> {
    */
   stop(): void {
     this.isStopped = true;
-    for (const child of this.all) send(child, 'stop');
+    for (const child of this.all) sendToChildProcess(child, 'stop');
   }
 
   /** Ends all processes, and kills those that outlast the grace period. */
@@ -55,34 +55,34 @@ export class ProcessPool<Order, Answer> {
     this.isStopped = true;
     const exits = [...this.all].map((child) => once(child, 'exit'));
     for (const child of this.all) if (child.connected) child.disconnect();
-    await settledWithin(2 * this.graceMs, exits);
+    await waitUntilSettledOrTimeout(2 * this.graceMs, exits);
     for (const child of this.all) child.kill('SIGKILL');
   }
 
-  private attempt(order: Order): Promise<Answered<Answer>> {
+  private attempt(order: Order): Promise<TaskOutcome<Answer>> {
     if (this.isStopped) return Promise.resolve({ kind: 'lost', error: new Error('stopped') });
     const child = this.idle.pop() ?? this.start();
     return new Promise((resolve) => {
-      const end = (answered: Answered<Answer>): void => {
+      const end = (answered: TaskOutcome<Answer>): void => {
         child.off('message', onAnswer).off('exit', onExit).off('error', onError);
         resolve(answered);
       };
       const onAnswer = (answered: unknown): void => {
         this.idle.push(child);
-        end(answered as Answered<Answer>);
+        end(answered as TaskOutcome<Answer>);
       };
       const onError = (error: Error): void => end({ kind: 'lost', error, victim: 'process' });
       const onExit = (code: number | null, signal: string | null): void =>
         onError(new Error(signal === null ? `exit status ${String(code)}` : `signal ${signal}`));
       child.on('message', onAnswer).on('exit', onExit).on('error', onError);
-      send(child, { order });
+      sendToChildProcess(child, { order });
     });
   }
 
   private start(): ChildProcess {
-    const file = workerFile('pool-process', import.meta.url);
+    const file = threadEntryUrl('pool-process', import.meta.url);
     const child = fork(file, this.words, {
-      execArgv: threadOptions(file.href).execArgv ?? [],
+      execArgv: threadLoaderOptions(file.href).execArgv ?? [],
       serialization: 'advanced',
       stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
     });
@@ -99,6 +99,6 @@ export class ProcessPool<Order, Answer> {
  * Sends a message to a child process. Errors are ignored, because a process that cannot be reached
  * is about to report its exit.
  */
-function send(child: ChildProcess, request: Request<unknown>): void {
+function sendToChildProcess(child: ChildProcess, request: PoolProcessMessage<unknown>): void {
   if (child.connected) child.send(request, () => undefined);
 }

@@ -2,7 +2,7 @@
  * V8 flags for threads that make many runs. Without them, V8 treats a run's objects as long-lived,
  * and stops optimising code that sees more than four of the fifteen kinds of packets.
  */
-export const V8_FLAGS = [
+export const BASE_V8_FLAGS = [
   '--no-allocation-site-pretenuring',
   '--max-valid-polymorphic-map-count=16',
 ];
@@ -12,7 +12,7 @@ export const V8_FLAGS = [
  * time as a few hundred runs. Nearly every function of such a thread is called often, so none
  * starts in the interpreter.
  */
-export const BRIEF_V8_FLAGS = [
+export const SHORT_LIVED_THREAD_V8_FLAGS = [
   '--max-inlined-bytecode-size-cumulative=200',
   '--always-sparkplug',
   '--no-lazy-feedback-allocation',
@@ -27,12 +27,14 @@ export const BRIEF_V8_FLAGS = [
  * meet a new case and be thrown away, so the flag delays optimization. Node after version 20 lacks
  * this flag.
  */
-const VARIED_V8_FLAGS = process.version.startsWith('v20.') ? ['--interrupt-budget=400000'] : [];
+const VARIED_TESTS_V8_FLAGS = process.version.startsWith('v20.')
+  ? ['--interrupt-budget=400000']
+  : [];
 
-export const FLAGS_BY_WORKLOAD = {
-  long: V8_FLAGS,
-  brief: [...V8_FLAGS, ...BRIEF_V8_FLAGS],
-  varied: [...V8_FLAGS, ...BRIEF_V8_FLAGS, ...VARIED_V8_FLAGS],
+export const V8_FLAGS_BY_WORKLOAD = {
+  long: BASE_V8_FLAGS,
+  brief: [...BASE_V8_FLAGS, ...SHORT_LIVED_THREAD_V8_FLAGS],
+  varied: [...BASE_V8_FLAGS, ...SHORT_LIVED_THREAD_V8_FLAGS, ...VARIED_TESTS_V8_FLAGS],
 };
 
-export type Workload = keyof typeof FLAGS_BY_WORKLOAD;
+export type ThreadWorkload = keyof typeof V8_FLAGS_BY_WORKLOAD;

@@ -6,8 +6,8 @@ import { mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node
 import { dirname, join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { globSync } from 'tinyglobby';
-import { archiveOf } from '../../system/page/archive.ts';
-import { stampOf } from '../../system/page/stamp.ts';
+import { packPageFiles } from '../../system/page/archive.ts';
+import { modificationTimesJson } from '../../system/page/stamp.ts';
 import { licencesOf } from '../../../tools/build/index.ts';
 import { GALLERY } from '../content/index.ts';
 import { bundleGalleryBug, bundlePage, bundleStyle, part, ROOT } from './bundle.ts';
@@ -46,8 +46,8 @@ async function main(goal = 'playground'): Promise<void> {
   const inputs = [...script.inputs, ...style.inputs];
   const contents = { script: script.text, style: style.text, licences: licencesOf(ROOT, inputs) };
   inputs.push(...find('{,apps/web/}package{,-lock}.json', 'apps/web/build/*', 'LICENSE'));
-  write('viewer.br', archiveOf(new Map([['index.html', viewerHtml(contents)]])));
-  write('viewer.stamp', stampOf(ROOT, inputs));
+  write('viewer.br', packPageFiles(new Map([['index.html', viewerHtml(contents)]])));
+  write('viewer.stamp', modificationTimesJson(ROOT, inputs));
   if (goal === 'viewer') return;
 
   rmSync(join(ROOT, 'dist/playground.stamp'), { force: true });
@@ -68,11 +68,11 @@ async function main(goal = 'playground'): Promise<void> {
   const files = globSync('**/*.{html,js,txt}', { cwd: join(ROOT, 'dist/page') }).sort();
   write(
     'playground.br',
-    archiveOf(new Map(files.map((file) => [file, read(`dist/page/${file}`)]))),
+    packPageFiles(new Map(files.map((file) => [file, read(`dist/page/${file}`)]))),
   );
   // A folder changes when a scenario is added to it.
   inputs.push('scenarios', ...scenarios, ...scenarios.map((path) => dirname(path)));
-  write('playground.stamp', stampOf(ROOT, inputs));
+  write('playground.stamp', modificationTimesJson(ROOT, inputs));
   const size = Math.ceil(gzipSync(index).length / 1000);
   console.error(`wrote dist/page; its index.html is ${size} kB compressed`);
 }

@@ -1,22 +1,22 @@
 // What a fleet decides without Redis. `bash .ci/run queue` has the rest.
 
 import { expect, test } from 'vitest';
-import { FleetRunner } from '../../../apps/cli/fleet/fleet-runner.ts';
+import { RedisQueueRunner } from '../../../apps/cli/fleet/fleet-runner.ts';
 import {
   type Job,
-  type JobHead,
-  problemInJob,
-  problemInResult,
+  type SharedJobFields,
+  whyJobIsRefused,
+  whyJobResultIsInvalid,
 } from '../../../apps/cli/fleet/jobs.ts';
 import { makeRuns } from '../../../apps/cli/fuzz/runs.ts';
-import type { RunRange, RangeSummary } from '../../../apps/cli/fuzz/schemas.ts';
+import type { RunRange, RunRangeSummary } from '../../../apps/cli/fuzz/schemas.ts';
 import { joinedSummaries } from '../../../apps/cli/fuzz/summary.ts';
 import { EMPTY_TOTALS } from '../../../apps/cli/fuzz/totals.ts';
-import { Address } from '../../../apps/system/queue/address.ts';
+import { RedisAddress } from '../../../apps/system/queue/address.ts';
 import type { JobOutcome } from '../../../apps/system/queue/dispatcher.ts';
 import { folderWith, whitewater } from '../surroundings.ts';
 
-const HEAD: JobHead = {
+const HEAD: SharedJobFields = {
   ...{ version: 1, bail: false, patterns: [] },
   identity: { version: '0.6.0', name: 'the core', checksum: '0123abcd' },
   campaign: {
@@ -48,8 +48,12 @@ async function sessionWith(runs: number, poisoned: readonly number[]) {
     new Promise((resolve) => {
       if (taken.push({ range: (job as typeof JOB).range, resolve }) === 1) setImmediate(work);
     });
-  const runner = new FleetRunner({ ask, withdraw: () => undefined, workers: new Map() }, HEAD, 'a');
-  let sum: RangeSummary = { totals: EMPTY_TOTALS, different: [] };
+  const runner = new RedisQueueRunner(
+    { ask, withdraw: () => undefined, workers: new Map() },
+    HEAD,
+    'a',
+  );
+  let sum: RunRangeSummary = { totals: EMPTY_TOTALS, different: [] };
   const { signal } = new AbortController();
   const order = { runner, signal, bail: false, totals: () => sum.totals, isOver: () => false };
   await makeRuns(
@@ -61,7 +65,7 @@ async function sessionWith(runs: number, poisoned: readonly number[]) {
 
 test('a worker refuses a job for other sources, if both sides list theirs', () => {
   const refuses = (theirs?: string, own?: string): boolean =>
-    problemInJob({ ...JOB, sources: theirs }, HEAD.identity, own) !== undefined;
+    whyJobIsRefused({ ...JOB, sources: theirs }, HEAD.identity, own) !== undefined;
   expect(refuses('a', 'b')).toBe(true);
   expect([refuses('a', 'a'), refuses('a'), refuses(undefined, 'b')]).not.toContain(true);
 });
@@ -86,30 +90,30 @@ test.each<[object]>([
   [{ range: { from: 0, to: 1e6 } }],
   [{ shrink: { text: '', runs: 1 } }],
 ])('a worker refuses a job with %j', (change) => {
-  expect(problemInJob(JOB, HEAD.identity)).toBeUndefined();
-  expect(problemInJob({ ...JOB, ...change }, HEAD.identity)).toMatchSnapshot();
+  expect(whyJobIsRefused(JOB, HEAD.identity)).toBeUndefined();
+  expect(whyJobIsRefused({ ...JOB, ...change }, HEAD.identity)).toMatchSnapshot();
 });
 
 test('a result must be that of its job', () => {
   const shrink: Job = { ...HEAD, shrink: { text: '', runs: 1 } };
-  expect(problemInResult(resultFor(JOB.range), JOB)).toBeUndefined();
-  expect(problemInResult(resultFor({ from: 4, to: 7 }), JOB)).toMatchInlineSnapshot(
+  expect(whyJobResultIsInvalid(resultFor(JOB.range), JOB)).toBeUndefined();
+  expect(whyJobResultIsInvalid(resultFor({ from: 4, to: 7 }), JOB)).toMatchInlineSnapshot(
     `"it has 3 runs instead of 4"`,
   );
-  expect(problemInResult(null, JOB)).toMatchInlineSnapshot(`"all of it: expected object"`);
-  expect(problemInResult({ version: 1, text: '', file: 'x' }, shrink)).toMatchInlineSnapshot(
+  expect(whyJobResultIsInvalid(null, JOB)).toMatchInlineSnapshot(`"all of it: expected object"`);
+  expect(whyJobResultIsInvalid({ version: 1, text: '', file: 'x' }, shrink)).toMatchInlineSnapshot(
     `"file: unexpected property"`,
   );
 });
 
 test('an address has all parts of its URL, and shows no password', () => {
-  const address = new Address('rediss://me:p%2Fw@queue.example:7000/2');
+  const address = new RedisAddress('rediss://me:p%2Fw@queue.example:7000/2');
   expect(address.options()).toEqual({
     ...{ host: 'queue.example', port: 7000, db: 2, username: 'me', password: 'p/w' },
     tls: { servername: 'queue.example' },
   });
   expect(JSON.stringify(address)).toBe('{"shown":"rediss://queue.example:7000/2","again":true}');
-  expect(new Address('redis://[::1]').options()).toEqual({ host: '::1', port: 6379, db: 0 });
+  expect(new RedisAddress('redis://[::1]').options()).toEqual({ host: '::1', port: 6379, db: 0 });
 });
 
 test.each([

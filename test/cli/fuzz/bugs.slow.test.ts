@@ -3,9 +3,9 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { ADAPTERS } from '../../../apps/system/engine-loader.ts';
-import { remarksIn } from '../../../apps/system/failures/remarks.ts';
-import { statementsIn } from '../../../apps/system/failures/statements.ts';
+import { ADAPTER_LAUNCHER } from '../../../apps/system/engine-loader.ts';
+import { parseScenarioFooter } from '../../../apps/system/failures/remarks.ts';
+import { countStatements } from '../../../apps/system/failures/statements.ts';
 import { Adapter, AdapterFailure, connectionTo } from '../../../sim/protocol/index.ts';
 import { answerer } from '../../protocol/core-adapter.ts';
 import { objectsOf, useOddLibrary } from '../odd-library.ts';
@@ -42,7 +42,7 @@ function useLibrary(instead: (leaders: string) => object | undefined): void {
         return (JSON.stringify(own).includes('"role":"leader"') && instead(started)) || own;
       };
     });
-  const spy = vi.spyOn(ADAPTERS, 'open').mockImplementation(async () => new Adapter(open));
+  const spy = vi.spyOn(ADAPTER_LAUNCHER, 'open').mockImplementation(async () => new Adapter(open));
   onTestFinished(() => spy.mockRestore());
   withoutThreads();
 }
@@ -75,8 +75,8 @@ test('Ctrl-C keeps the smallest scenario so far, and the same command finishes i
   const setup = localSetup((task) => void (task === 'shrink' && interruptAfter(12)));
   const cut = await campaign(host, options, setup);
   const [plan, half] = Object.values(filesIn(join(folder, 'found')));
-  expect([cut.status, remarksIn(half).unfinished]).toEqual([130, 'interrupted']);
-  expect(statementsIn(half)).toBeLessThan(statementsIn(plan));
+  expect([cut.status, parseScenarioFooter(half).unfinished]).toEqual([130, 'interrupted']);
+  expect(countStatements(half)).toBeLessThan(countStatements(plan));
   expect(cut.out).toMatch(/whitewater shrink found\/\S+\.raft/);
   await campaign(hostIn(folder), options);
   expect(filesIn(join(folder, 'found'))).toEqual(filesIn(join(whole, 'found')));
@@ -169,8 +169,8 @@ describe('a saved failure that no longer fails', () => {
   test('is not fixed if it needs its seed, and the search is too short for its rate', async () => {
     const { folder, file } = await saved();
     const text = readFileSync(join(folder, file), 'utf8').replace(/(?=^cluster of)/m, 'seed 7\n');
-    const { sealed } = await import('../../../apps/system/files/seal.ts');
-    writeFileSync(join(folder, file), sealed(text.replace(/ +# saved by.*/, '')));
+    const { withStatementChecksum } = await import('../../../apps/system/files/seal.ts');
+    writeFileSync(join(folder, file), withStatementChecksum(text.replace(/ +# saved by.*/, '')));
     useLibrary(() => undefined);
     expect(await answers(folder)).toEqual([0, 'cannot-tell']);
     const longer = await fuzz(folder, '--runs 9 --json');

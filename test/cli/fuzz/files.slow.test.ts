@@ -3,7 +3,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { beforeEach, expect, test } from 'vitest';
-import { type JobHead, problemInJob } from '../../../apps/cli/fleet/jobs.ts';
+import { type SharedJobFields, whyJobIsRefused } from '../../../apps/cli/fleet/jobs.ts';
 import { objectsOf, useOddLibrary } from '../odd-library.ts';
 import { merge, shards } from '../shards/sharded.ts';
 import { folderWith, hostIn, whitewater } from '../surroundings.ts';
@@ -117,7 +117,7 @@ test.each([
 test('a worker takes a job for tests only with a scenario for each run', () => {
   const identity = { version: '0.9.0', name: 'the core', checksum: '0123abcd' };
   const counts = { repeated: 1, skipped: 0, moments: 1, runs: 1 };
-  const random: JobHead['campaign'] = {
+  const random: SharedJobFields['campaign'] = {
     ...{ version: '0.9.0', edition: '0.9', seed: '1', profile: 'everything', overrides: {} },
     ...{ coverage: false, audit: false, bug: null },
   };
@@ -125,7 +125,7 @@ test('a worker takes a job for tests only with a scenario for each run', () => {
   const variant = { origin: '', fault: '', text: '', staysInModel: true, endsMoment: true };
   const head = { version: 1, bail: false, patterns: [], identity, range: { from: 0, to: 1 } };
   const takes = (campaign: object, variants?: object[]): boolean =>
-    problemInJob({ ...head, campaign, variants }, identity) === undefined;
+    whyJobIsRefused({ ...head, campaign, variants }, identity) === undefined;
   expect(takes({ ...random, tests }, [variant])).toBe(true);
   expect([takes({ ...random, tests }), takes({ ...random, tests }, [])]).toEqual([false, false]);
   expect(takes(random, [variant])).toBe(false);

@@ -4,43 +4,43 @@
 import { onTestFinished, vi } from 'vitest';
 import { fuzzCommand } from '../../../apps/cli/fuzz-command.ts';
 import {
-  type AnswerOf,
+  type TaskResultOf,
   type TaskRequest,
   doTask,
-  type OrderOf,
+  type TaskArgumentsOf,
   type FuzzSetup,
   type TaskName,
-  THREADS,
+  THREADED_FUZZ_SETUP,
   type Workers,
 } from '../../../apps/cli/fuzz/threads/workers.ts';
-import { loadModules, type Modules } from '../../../apps/system/engine-loader.ts';
-import { type Answered, Heartbeat } from '../../../apps/system/workers/index.ts';
+import { loadEngineModules, type EngineModules } from '../../../apps/system/engine-loader.ts';
+import { type TaskOutcome, ThreadHeartbeat } from '../../../apps/system/workers/index.ts';
 import type { TestTargetOptions } from '../../../sim/view/index.ts';
 import type { CapturedHost } from '../surroundings.ts';
 
 /** Modules by their bug and whether they search for causes, shared by all test files of a thread. */
-const loaded = new Map<string, Promise<Modules>>();
+const loaded = new Map<string, Promise<EngineModules>>();
 
 /**
  * Handles a task before the workers do. Returns the answer, or undefined to leave the task to them.
  */
 export type Before = <Name extends TaskName>(
   task: Name,
-  order: OrderOf<Name>,
-) => Answered<AnswerOf<Name>> | undefined | void;
+  order: TaskArgumentsOf<Name>,
+) => TaskOutcome<TaskResultOf<Name>> | undefined | void;
 
 /** Workers in this thread. With `isFresh`, each group has its own modules, like real threads. */
 export function localSetup(before: Before = () => undefined, isFresh = false): FuzzSetup {
-  const load = (tested: TestTargetOptions): Promise<Modules> => {
+  const load = (tested: TestTargetOptions): Promise<EngineModules> => {
     const key = JSON.stringify([tested.bug, (tested as { cause?: boolean }).cause]);
-    const known = loaded.get(key) ?? loadModules(tested);
+    const known = loaded.get(key) ?? loadEngineModules(tested);
     loaded.set(key, known);
     return known;
   };
   return {
     loadModules: load,
     openWorkers: (_jobs, tested, signal) => {
-      const modules = isFresh ? loadModules(tested) : load(tested);
+      const modules = isFresh ? loadEngineModules(tested) : load(tested);
       const workers = new LocalWorkers(modules, before);
       signal.addEventListener('abort', () => workers.stop());
       return workers;
@@ -50,30 +50,32 @@ export function localSetup(before: Before = () => undefined, isFresh = false): F
 
 /** For the rest of this test, command lines use such workers. A new thread would compile the simulator again. */
 export function withoutThreads(): void {
-  const spy = vi.spyOn(THREADS, 'openWorkers').mockImplementation((_jobs, tested, signal) => {
-    const modules = loadModules(tested);
-    const workers = new LocalWorkers(modules, () => undefined);
-    signal.addEventListener('abort', () => workers.stop());
-    return Object.assign(workers, { close: async () => void (await modules).raft?.end() });
-  });
+  const spy = vi
+    .spyOn(THREADED_FUZZ_SETUP, 'openWorkers')
+    .mockImplementation((_jobs, tested, signal) => {
+      const modules = loadEngineModules(tested);
+      const workers = new LocalWorkers(modules, () => undefined);
+      signal.addEventListener('abort', () => workers.stop());
+      return Object.assign(workers, { close: async () => void (await modules).raft?.end() });
+    });
   onTestFinished(() => spy.mockRestore());
 }
 
 class LocalWorkers implements Workers {
-  private readonly modules: Promise<Modules>;
+  private readonly modules: Promise<EngineModules>;
   private readonly before: Before;
-  private readonly pulse = new Heartbeat();
+  private readonly pulse = new ThreadHeartbeat();
   private turn = 0;
 
-  constructor(modules: Promise<Modules>, before: Before) {
+  constructor(modules: Promise<EngineModules>, before: Before) {
     this.modules = modules;
     this.before = before;
   }
 
   async ask<Name extends TaskName>(
     task: Name,
-    order: OrderOf<Name>,
-  ): Promise<Answered<AnswerOf<Name>>> {
+    order: TaskArgumentsOf<Name>,
+  ): Promise<TaskOutcome<TaskResultOf<Name>>> {
     const modules = await this.modules;
     this.turn += 1;
     // Every other task waits for three turns, so that later ones finish first.
@@ -83,7 +85,7 @@ class LocalWorkers implements Workers {
     const taken = this.before(task, order);
     if (taken !== undefined) return taken;
     const asked: TaskRequest = { task, order, tested: {} };
-    const answer = (await doTask(modules, asked, this.pulse)) as AnswerOf<Name>;
+    const answer = (await doTask(modules, asked, this.pulse)) as TaskResultOf<Name>;
     return { kind: 'answer', answer: structuredClone(answer) };
   }
 

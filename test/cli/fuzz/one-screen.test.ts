@@ -3,10 +3,10 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { bugLines } from '../../../apps/cli/fuzz/reports/bug-text.ts';
+import { renderBugReport } from '../../../apps/cli/fuzz/reports/bug-text.ts';
 import { statementLines } from '../../../apps/system/failures/statements.ts';
 import { runCommandLine } from '../../../apps/cli/program.ts';
-import { loadModules } from '../../../apps/system/engine-loader.ts';
+import { loadEngineModules } from '../../../apps/system/engine-loader.ts';
 import { parseFile } from '../../../dsl/index.ts';
 import { PLAIN } from '../../../sim/view/index.ts';
 import { useOddLibrary } from '../odd-library.ts';
@@ -46,7 +46,7 @@ describe('a bug', () => {
     const failure = { ...failureOf(found), headline: long, message: long };
     const commands = [['view', 'a'] as const, ['replay', 'b'] as const];
     const bug = { failure, scenario, commands, tags: [], facts: [['finding', 'c'] as const] };
-    const lines = bugLines(bug, { style: PLAIN, columns, width: columns - 2 });
+    const lines = renderBugReport(bug, { style: PLAIN, columns, width: columns - 2 });
     expect(lines.length).toBeLessThanOrEqual(2 + 10);
     expect(lines.join('\n')).not.toContain('frame');
   });
@@ -100,7 +100,7 @@ test('the progress and the time include shrinking', async () => {
   const done = await campaign(
     host,
     { ...options, cause: false, json: true },
-    { ...setup, loadModules },
+    { ...setup, loadModules: loadEngineModules },
   );
   const { milliseconds, searchMilliseconds } = objectsIn(done).at(-1) ?? {};
   expect(milliseconds).toBeGreaterThan(1e9);

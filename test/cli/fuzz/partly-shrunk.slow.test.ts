@@ -3,10 +3,10 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
-import { withSecondTry } from '../../../apps/cli/fuzz/threads/second-try.ts';
+import { retryShrinkWithShorterRun } from '../../../apps/cli/fuzz/threads/second-try.ts';
 import { shrunkCaption } from '../../../apps/cli/overview/outcome.ts';
-import { loadModules } from '../../../apps/system/engine-loader.ts';
-import { statementsIn } from '../../../apps/system/failures/statements.ts';
+import { loadEngineModules } from '../../../apps/system/engine-loader.ts';
+import { countStatements } from '../../../apps/system/failures/statements.ts';
 import { BUDGET_RUNS, secondTryBudget, ticketOf } from '../../../fuzz/index.ts';
 import { long } from '../../setup/tier.ts';
 import { folderWith, whitewater } from '../surroundings.ts';
@@ -33,7 +33,7 @@ test('only a long scenario with a fair share of the budget gets a second try', (
 });
 
 long.test('a run that stays long is replaced by a shorter one with the same bug', async () => {
-  const modules = await loadModules({ bug: 'fixtures/bugs/leader-local-read-no-quorum' });
+  const modules = await loadEngineModules({ bug: 'fixtures/bugs/leader-local-read-no-quorum' });
   const run = { seed: '1.2', profile: 'everything', overrides: {} } as const;
   const spec = { ...run, edition: '1.1', failOn: 'outcome' } as const;
   const original = new modules.RandomRun(spec);
@@ -42,8 +42,8 @@ long.test('a run that stays long is replaced by a shorter one with the same bug'
   const first = { text, runs: 0, unfinished: 'cut', problem: undefined } as const;
   const watcher = { isStopped: () => false, advanced: () => undefined };
   const order = { text, runs: BUDGET_RUNS, work: 600_000 };
-  const second = await withSecondTry(first, order, modules, watcher);
-  expect(statementsIn(second.text)).toBeLessThanOrEqual(22);
+  const second = await retryShrinkWithShorterRun(first, order, modules, watcher);
+  expect(countStatements(second.text)).toBeLessThanOrEqual(22);
   const { failure } = modules.runTest(modules.parseFile('a.raft', second.text).tests[0]);
   const { rule, facts } = original.result().failure?.finding ?? {};
   expect(failure?.finding).toMatchObject({ rule, facts });

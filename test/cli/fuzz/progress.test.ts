@@ -1,7 +1,7 @@
 // The first format of a progress file has no checksum, so only its schema notices damage.
 
 import { expect, test } from 'vitest';
-import { readProgress } from '../../../apps/cli/fuzz/progress/read-progress.ts';
+import { parseProgressFile } from '../../../apps/cli/fuzz/progress/read-progress.ts';
 import { EMPTY_TOTALS } from '../../../apps/cli/fuzz/totals.ts';
 
 const RUN = {
@@ -18,7 +18,7 @@ const TOTALS = {
 };
 const REST = { different: [], elapsedMs: 0.5, earlier: [] };
 const read = (totals: object): unknown =>
-  readProgress(JSON.stringify({ ...REST, totals })).progress;
+  parseProgressFile(JSON.stringify({ ...REST, totals })).progress;
 
 test('totals that 0.5.0 did not store are empty', () => {
   expect(read(TOTALS)).toEqual({ ...REST, edition: '0.5', totals: { ...EMPTY_TOTALS, ...TOTALS } });

@@ -3,11 +3,11 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, test, vi } from 'vitest';
-import { progressText } from '../../../apps/cli/fuzz/progress/progress-file.ts';
-import { readProgress } from '../../../apps/cli/fuzz/progress/read-progress.ts';
+import { serializeProgress } from '../../../apps/cli/fuzz/progress/progress-file.ts';
+import { parseProgressFile } from '../../../apps/cli/fuzz/progress/read-progress.ts';
 import { runCommandLine } from '../../../apps/cli/program.ts';
-import { ADAPTERS } from '../../../apps/system/engine-loader.ts';
-import { PROJECT_FILE } from '../../../apps/system/project-file.ts';
+import { ADAPTER_LAUNCHER } from '../../../apps/system/engine-loader.ts';
+import { PROJECT_FILE_NAME } from '../../../apps/system/project-file.ts';
 import { builtProject, edit } from '../built-project.ts';
 import { objectsOf, oddLibrary, useOddLibrary } from '../odd-library.ts';
 import { folderWith, hostIn, whitewater } from '../surroundings.ts';
@@ -44,7 +44,9 @@ function dependOn(library: string, folder: string): void {
 
 function storedIn(folder: string) {
   const name = readdirSync(join(folder, 'out')).find((one) => one.endsWith('.progress.json'));
-  const { progress } = readProgress(name ? readFileSync(join(folder, 'out', name), 'utf8') : '');
+  const { progress } = parseProgressFile(
+    name ? readFileSync(join(folder, 'out', name), 'utf8') : '',
+  );
   return progress && { file: join('out', name ?? ''), progress };
 }
 
@@ -59,7 +61,7 @@ async function continued(folder: string) {
 
 /** The same name and declarations, and other runs. */
 function changeBehaviour(): void {
-  vi.spyOn(ADAPTERS, 'open').mockImplementation(async () => oddLibrary('hides-vote'));
+  vi.spyOn(ADAPTER_LAUNCHER, 'open').mockImplementation(async () => oddLibrary('hides-vote'));
 }
 
 describe('an interrupted fuzz session', () => {
@@ -74,7 +76,7 @@ describe('an interrupted fuzz session', () => {
     ['src/raft.txt', 'new', {}],
     ['src/log.txt', '', {}],
     ['out/main.js', 'new', { sources: undefined }],
-    [PROJECT_FILE, '{ "adapter": "node out/main.js --fast" }', { sources: undefined }],
+    [PROJECT_FILE_NAME, '{ "adapter": "node out/main.js --fast" }', { sources: undefined }],
   ])('starts again after %s was written, and says why', async (file, text, over) => {
     const folder = await interrupted(over);
     edit(folder, file, text);
@@ -105,7 +107,7 @@ describe('an interrupted fuzz session', () => {
       const { file, progress } = storedIn(folder)!;
       const { edition, totals, different, elapsedMs, earlier } = progress;
       if (release === 'an earlier release')
-        edit(folder, file, progressText({ edition, totals, different, elapsedMs, earlier }));
+        edit(folder, file, serializeProgress({ edition, totals, different, elapsedMs, earlier }));
       return folder;
     };
 

@@ -3,10 +3,14 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { ADAPTERS } from '../../../apps/system/engine-loader.ts';
+import { ADAPTER_LAUNCHER } from '../../../apps/system/engine-loader.ts';
 import { UsageError } from '../../../apps/system/exit.ts';
-import { FORMAT, type KnownCase, type KnownFile } from '../../../apps/system/known/format.ts';
-import type { KnownSummary } from '../../../apps/system/known/summary.ts';
+import {
+  KNOWN_BUGS_FILE_FORMAT,
+  type KnownBugCase,
+  type KnownBugListFile,
+} from '../../../apps/system/known/format.ts';
+import type { KnownBugSummary } from '../../../apps/system/known/summary.ts';
 import { runCommandLine } from '../../../apps/cli/program.ts';
 import { findRule } from '../../../sim/checks/catalogue.ts';
 import { AdapterFailure } from '../../../sim/protocol/index.ts';
@@ -26,13 +30,18 @@ const [VOTE, LACKS, EARLY] = [
 ];
 const scenario = (size: number, above = '') => `${above}cluster of ${size}\nelect 0\ntick 3\n`;
 
-function caseOf(rule: string, file = 'two.raft'): KnownCase {
+function caseOf(rule: string, file = 'two.raft'): KnownBugCase {
   return { property: findRule(rule)?.property ?? '', rule, scenario: file };
 }
 
-function project(cases: KnownCase[], more: Partial<KnownFile> = {}) {
+function project(cases: KnownBugCase[], more: Partial<KnownBugListFile> = {}) {
   const findings = [{ title: 'A', reason: 'a reason', cases }];
-  const list = { ...FORMAT, implementation: { name: 'whitewater' }, findings, ...more };
+  const list = {
+    ...KNOWN_BUGS_FILE_FORMAT,
+    implementation: { name: 'whitewater' },
+    findings,
+    ...more,
+  };
   const folder = folderWith({
     'one.raft': scenario(1),
     'two.raft': scenario(2),
@@ -48,7 +57,7 @@ function project(cases: KnownCase[], more: Partial<KnownFile> = {}) {
       expect(JSON.parse(readFileSync(join(folder, 'k.json'), 'utf8'))).toMatchObject({ findings }),
     run: async (...typed: string[]) => {
       const done = await whitewater(folder, ['run', ...typed, ...words, '--json']);
-      return { status: done.status, ...(objectsOf(done).at(-1)!.knownFindings as KnownSummary) };
+      return { status: done.status, ...(objectsOf(done).at(-1)!.knownFindings as KnownBugSummary) };
     },
   };
 }
@@ -111,7 +120,7 @@ test.each([2, 3] as const)(
   'an adapter that reports less changes no list of version %i',
   async (version) => {
     const raft = partialAdapter(['status']);
-    const spy = vi.spyOn(ADAPTERS, 'open').mockResolvedValue(raft);
+    const spy = vi.spyOn(ADAPTER_LAUNCHER, 'open').mockResolvedValue(raft);
     onTestFinished(() => spy.mockRestore());
     const implementation = { name: raft.about.name };
     const { run, isIntact } = project([caseOf('vote-not-durable')], { version, implementation });
@@ -176,7 +185,7 @@ test.each([[[]], [['--update-known']]])(
 
 test('Ctrl-C while the adapter starts is no mistake', async () => {
   const host = hostIn(project([caseOf(VOTE)]).folder);
-  const spy = vi.spyOn(ADAPTERS, 'open').mockImplementation(() => {
+  const spy = vi.spyOn(ADAPTER_LAUNCHER, 'open').mockImplementation(() => {
     setImmediate(host.interrupt);
     throw new UsageError('cannot test this adapter');
   });

@@ -5,16 +5,23 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { globSync } from 'tinyglobby';
 import { expect, test } from 'vitest';
-import { loadModules } from '../../../apps/system/engine-loader.ts';
-import { FORMAT, type KnownCase, type KnownFile } from '../../../apps/system/known/format.ts';
-import { formerLines, currentPatternsOfLine } from '../../../apps/system/known/former-lines.ts';
-import { KnownFindings } from '../../../apps/system/known/list.ts';
-import { movedFinding } from '../../../apps/system/known/moved.ts';
+import { loadEngineModules } from '../../../apps/system/engine-loader.ts';
+import {
+  KNOWN_BUGS_FILE_FORMAT,
+  type KnownBugCase,
+  type KnownBugListFile,
+} from '../../../apps/system/known/format.ts';
+import {
+  loadRewordedStatements,
+  patternsOfRewordedStatement,
+} from '../../../apps/system/known/former-lines.ts';
+import { KnownBugList } from '../../../apps/system/known/list.ts';
+import { findReplacementViolation } from '../../../apps/system/known/moved.ts';
 import { long, slow } from '../../setup/tier.ts';
 import { breakTimers } from '../../sim/broken-timers.ts';
 import { folderWith } from '../surroundings.ts';
 
-const ALONE: KnownCase = {
+const ALONE: KnownBugCase = {
   property: 'statement',
   rule: 'tick until 0.state is leader',
   after: ['responsiveness/unanswered-read'],
@@ -22,18 +29,23 @@ const ALONE: KnownCase = {
 };
 
 /** A list with one case, verified on a Raft that never campaigns. */
-async function verified(one: KnownCase) {
+async function verified(one: KnownBugCase) {
   const findings = [{ reason: 'no timers', cases: [one] }];
-  const list = { ...FORMAT, version: 1, implementation: { name: 'whitewater' }, findings };
+  const list = {
+    ...KNOWN_BUGS_FILE_FORMAT,
+    version: 1,
+    implementation: { name: 'whitewater' },
+    findings,
+  };
   const folder = folderWith({ 'known.json': JSON.stringify(list) });
-  const modules = await loadModules();
+  const modules = await loadEngineModules();
   class TestRun extends modules.TestRun {
     constructor(...given: ConstructorParameters<typeof modules.TestRun>) {
       super(...given);
       breakTimers(this.scope.world);
     }
   }
-  const known = new KnownFindings(
+  const known = new KnownBugList(
     'known.json',
     { updateKnown: true },
     { ...modules, TestRun },
@@ -43,7 +55,7 @@ async function verified(one: KnownCase) {
   known.save();
   return {
     known,
-    saved: JSON.parse(readFileSync(join(folder, 'known.json'), 'utf8')) as KnownFile,
+    saved: JSON.parse(readFileSync(join(folder, 'known.json'), 'utf8')) as KnownBugListFile,
   };
 }
 
@@ -71,15 +83,15 @@ test('a case goes on counting if the rule before it is no longer reported', asyn
 test('a wrong acknowledgement can become a truncation, and nothing else', () => {
   const of = (rule: string) => ({ property: 'durable-promises', rule, facts: [], after: [] });
   const [listed, cut] = [of('acknowledges-other-entries'), of('acknowledged-entry-removed')];
-  expect(movedFinding(listed, [of('vote-not-durable'), cut])).toEqual(cut);
-  expect(movedFinding(listed, [of('vote-not-durable')])).toBeUndefined();
-  expect(movedFinding(cut, [{ ...cut, facts: ['by-snapshot'] }])).toBeUndefined();
+  expect(findReplacementViolation(listed, [of('vote-not-durable'), cut])).toEqual(cut);
+  expect(findReplacementViolation(listed, [of('vote-not-durable')])).toBeUndefined();
+  expect(findReplacementViolation(cut, [{ ...cut, facts: ['by-snapshot'] }])).toBeUndefined();
 });
 
 test('the second of two equal lines can become the first, and a refusal stays', () => {
   const line = { property: 'statement', rule: 'check 2.votedFor is 0', after: [] };
   const listed = { ...line, facts: ['occurrence-2', 'refused'] };
-  expect(currentPatternsOfLine('elections/one-vote-per-term.raft', listed)).toEqual([
+  expect(patternsOfRewordedStatement('elections/one-vote-per-term.raft', listed)).toEqual([
     listed,
     { ...line, facts: ['refused'] },
   ]);
@@ -99,7 +111,7 @@ function linesOf(path: string): string[][] {
 }
 
 test('each successor is a line of its scenario', () => {
-  for (const [name, pairs = []] of Object.entries(formerLines())) {
+  for (const [name, pairs = []] of Object.entries(loadRewordedStatements())) {
     const lines = linesOf(`scenarios/${name}`).flat();
     expect(
       pairs.filter(([, line]) => !lines.includes(line)),
@@ -116,7 +128,7 @@ long.test('each line of 0.6.0 is still there, or has a successor', () => {
   expect(names.length).toBeGreaterThan(300);
   for (const name of names) {
     const present = linesOf(`scenarios/${name}`);
-    const renamed = formerLines()[name]?.map(([former]) => former) ?? [];
+    const renamed = loadRewordedStatements()[name]?.map(([former]) => former) ?? [];
     const lost = linesOf(join(folder, 'scenarios', name)).flatMap((lines, at) => {
       // If one of several equal lines has gone, the others may have another number.
       const count = (all: readonly string[] = [], line: string): number =>

@@ -3,9 +3,9 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { sealed } from '../../../apps/system/files/seal.ts';
-import { FORMAT, type KnownCase } from '../../../apps/system/known/format.ts';
-import type { KnownSummary } from '../../../apps/system/known/summary.ts';
+import { withStatementChecksum } from '../../../apps/system/files/seal.ts';
+import { KNOWN_BUGS_FILE_FORMAT, type KnownBugCase } from '../../../apps/system/known/format.ts';
+import type { KnownBugSummary } from '../../../apps/system/known/summary.ts';
 import { findRule } from '../../../sim/checks/catalogue.ts';
 import type { World } from '../../../sim/index.ts';
 import { withoutThreads } from '../fuzz/local-workers.ts';
@@ -17,7 +17,7 @@ import { inject, type Injected } from './injected.ts';
 const [OWN, OTHER, CORRUPTING] = ['term-falls', 'commit-falls', 'vote-for-shorter-log'];
 const SCENARIO = 'cluster of 1\nelect 0\nclient a\ntick 3\n';
 
-function caseOf(rule: string, scenario: string, more: Partial<KnownCase> = {}): KnownCase {
+function caseOf(rule: string, scenario: string, more: Partial<KnownBugCase> = {}): KnownBugCase {
   return { property: findRule(rule)?.property ?? '', rule, scenario, ...more };
 }
 
@@ -31,7 +31,7 @@ function breaks(afterRestart: readonly Injected[], inPair: readonly Injected[] =
   );
 }
 
-function project(other: KnownCase[] = [], more: object = {}, scenario = SCENARIO) {
+function project(other: KnownBugCase[] = [], more: object = {}, scenario = SCENARIO) {
   const findings = [[caseOf(OWN, 'own.raft')], other]
     .filter((cases) => cases.length > 0)
     .map((cases, at) => ({ title: 'AB'[at], reason: 'a reason', cases }));
@@ -39,7 +39,7 @@ function project(other: KnownCase[] = [], more: object = {}, scenario = SCENARIO
     'own.raft': scenario,
     'pair.raft': 'cluster of 2\ntick 3\n',
     'k.json': JSON.stringify({
-      ...FORMAT,
+      ...KNOWN_BUGS_FILE_FORMAT,
       implementation: { name: 'whitewater' },
       findings,
       ...more,
@@ -48,7 +48,7 @@ function project(other: KnownCase[] = [], more: object = {}, scenario = SCENARIO
   const run = (...typed: string[]) =>
     whitewater(folder, ['run', 'own.raft', '--known', 'k.json', '--no-cause', ...typed]);
   const summary = async (...typed: string[]) =>
-    objectsOf(await run('--json', ...typed)).at(-1)!.knownFindings as KnownSummary;
+    objectsOf(await run('--json', ...typed)).at(-1)!.knownFindings as KnownBugSummary;
   return { folder, run, summary };
 }
 
@@ -99,7 +99,7 @@ describe('an entry of a list', () => {
     },
   );
 
-  slow.test.each<[string, KnownCase, Injected[], Injected[]]>([
+  slow.test.each<[string, KnownBugCase, Injected[], Injected[]]>([
     ['another entry has its signature', caseOf(OTHER, 'pair.raft'), [OTHER], [OTHER]],
     [
       'another entry that still shows has the same signature',
@@ -171,7 +171,7 @@ describe('a saved failure', () => {
     withoutThreads();
     const key = `${findRule(OWN)?.property ?? ''}/${OWN}`;
     const folder = folderWith({
-      'out/bug.raft': sealed(`edition 0.8\n${SCENARIO}# Bug: ${key}\n`),
+      'out/bug.raft': withStatementChecksum(`edition 0.8\n${SCENARIO}# Bug: ${key}\n`),
     });
     const words =
       'fuzz --out out -p clients --nodes 3 --ticks 5 --pace steady -n 1 --no-cause --json';

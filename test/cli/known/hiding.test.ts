@@ -3,12 +3,12 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { loadModules } from '../../../apps/system/engine-loader.ts';
+import { loadEngineModules } from '../../../apps/system/engine-loader.ts';
 import {
-  FORMAT,
-  type KnownCase,
-  type KnownEntry,
-  type KnownFile,
+  KNOWN_BUGS_FILE_FORMAT,
+  type KnownBugCase,
+  type KnownBugEntry,
+  type KnownBugListFile,
 } from '../../../apps/system/known/format.ts';
 import { findRule } from '../../../sim/checks/catalogue.ts';
 import { FIRST_EXTRA_PROBE } from '../../../sim/common/endpoint.ts';
@@ -29,12 +29,16 @@ const [VOTE, LACKS, TIMING] = ['vote-for-shorter-log', 'leader-lacks-entry', 'qu
 const HARM = 'other-entry-applied';
 const AFTER_VOTE = { after: [`leader-completeness/${VOTE}`] };
 
-function caseOf(rule: string, scenario = 'two.raft', more: Partial<KnownCase> = {}): KnownCase {
+function caseOf(
+  rule: string,
+  scenario = 'two.raft',
+  more: Partial<KnownBugCase> = {},
+): KnownBugCase {
   const facts = rule === HARM && { facts: ['other-term'] };
   return { property: findRule(rule)?.property ?? '', rule, ...facts, scenario, ...more };
 }
 
-function entry(title: string, ...cases: KnownCase[]): KnownEntry {
+function entry(title: string, ...cases: KnownBugCase[]): KnownBugEntry {
   return { title, reason: 'a reason', cases };
 }
 
@@ -42,15 +46,20 @@ function bySize(defects: Partial<Record<number, readonly Injected[]>>): void {
   inject(({ nodes }) => defects[nodes.length] ?? []);
 }
 
-function project(version: 1 | 2 | 3, ...findings: KnownEntry[]) {
-  const list = { ...FORMAT, version, implementation: { name: 'whitewater' }, findings };
+function project(version: 1 | 2 | 3, ...findings: KnownBugEntry[]) {
+  const list = {
+    ...KNOWN_BUGS_FILE_FORMAT,
+    version,
+    implementation: { name: 'whitewater' },
+    findings,
+  };
   const scenarios = Object.entries(SIZES).map(
     ([name, size]) => [name, `test "a"\ncluster of ${size}\nelect 0\ntick 3\n`] as const,
   );
   const folder = folderWith({ ...Object.fromEntries(scenarios), 'k.json': JSON.stringify(list) });
   return {
     folder,
-    list: () => JSON.parse(readFileSync(join(folder, 'k.json'), 'utf8')) as KnownFile,
+    list: () => JSON.parse(readFileSync(join(folder, 'k.json'), 'utf8')) as KnownBugListFile,
     type: (...words: string[]) => whitewater(folder, [...words, '--known', 'k.json', '--no-cause']),
   };
 }
@@ -230,7 +239,7 @@ slow.describe('a case is verified when a result relies on it', () => {
 
   test('by fuzz, with any number of threads', async () => {
     const { folder } = project(2, ...findings);
-    const setup = { ...localSetup(undefined, true), loadModules };
+    const setup = { ...localSetup(undefined, true), loadModules: loadEngineModules };
     const fuzz = async (jobs: number, out: string) => {
       const options = { known: 'k.json', json: true, cause: false, shrink: false };
       const small = { runs: 3, ticks: '5', nodes: '3', jobs, out };

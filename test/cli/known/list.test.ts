@@ -3,7 +3,10 @@
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { FORMAT, type KnownFile } from '../../../apps/system/known/format.ts';
+import {
+  KNOWN_BUGS_FILE_FORMAT,
+  type KnownBugListFile,
+} from '../../../apps/system/known/format.ts';
 import { useOddLibrary } from '../odd-library.ts';
 import { folderWith, whitewater } from '../surroundings.ts';
 import { readXml } from '../xml.ts';
@@ -11,8 +14,8 @@ import { slow } from '../../setup/tier.ts';
 
 const FAILING = 'test "early"\ncluster of 3\ncheck one leader\n';
 const CASE = { property: 'statement', rule: 'check one leader', scenario: 'a.raft', test: 'early' };
-const LIST: KnownFile = {
-  ...FORMAT,
+const LIST: KnownBugListFile = {
+  ...KNOWN_BUGS_FILE_FORMAT,
   implementation: { name: 'whitewater' },
   findings: [{ reason: 'it is slow', cases: [CASE] }],
 };
@@ -23,7 +26,7 @@ function project(files: Record<string, string> = {}) {
   return {
     folder,
     text,
-    list: () => JSON.parse(text()) as KnownFile,
+    list: () => JSON.parse(text()) as KnownBugListFile,
     run: (...words: string[]) =>
       whitewater(folder, ['run', '--known', 'known.json', '--no-cause', ...words]),
   };

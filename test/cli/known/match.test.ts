@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { globSync } from 'tinyglobby';
 import { expect, test } from 'vitest';
-import { shippedFolder, testAt } from '../../../apps/system/known/suite-tests.ts';
+import { bundledScenariosFolder, testToMatchAt } from '../../../apps/system/known/suite-tests.ts';
 import { parseFile } from '../../../dsl/index.ts';
 import {
   crashFacts,
@@ -14,10 +14,10 @@ import {
   patternsApplyingIn,
 } from '../../../sim/index.ts';
 import { failureOf, folderWith, resultOf } from '../surroundings.ts';
-import { patternOf } from '../../../apps/system/known/cases.ts';
-import type { KnownFile } from '../../../apps/system/known/format.ts';
-import { signatureNotes } from '../../../apps/system/known/own-test-notes.ts';
-import { placeOfTest } from '../../../apps/system/known/own-tests.ts';
+import { failurePatternOfCase } from '../../../apps/system/known/cases.ts';
+import type { KnownBugListFile } from '../../../apps/system/known/format.ts';
+import { signatureOnlyMatchNotes } from '../../../apps/system/known/own-test-notes.ts';
+import { describeTestForMatching } from '../../../apps/system/known/own-tests.ts';
 
 const READ: Finding = {
   property: 'linearizability',
@@ -65,16 +65,16 @@ test.each<[string, number, boolean, boolean]>([
 ])('in %s, with %i other tests, and rates %s: %s', (scenario, count, isRated, counts) => {
   const alsoIn = Array.from({ length: count }, (_, at) => `other.raft: ${at}`);
   const own = { entry: 0, path: '/a.raft', test: 'a', version: 2 as const };
-  const place = testAt(join(shippedFolder(), scenario), 'b');
+  const place = testToMatchAt(join(bundledScenariosFolder(), scenario), 'b');
   expect(patternsApplyingIn([{ ...READ, ...own, alsoIn, isRated }], place).length === 1).toBe(
     counts,
   );
 });
 
 test('the topic `random` has all random runs of the suite, and nothing else', () => {
-  const names = globSync('**/*.raft', { cwd: shippedFolder() });
+  const names = globSync('**/*.raft', { cwd: bundledScenariosFolder() });
   const isRandom = (name: string) =>
-    /^\s*run random/m.test(readFileSync(join(shippedFolder(), name), 'utf8'));
+    /^\s*run random/m.test(readFileSync(join(bundledScenariosFolder(), name), 'utf8'));
   expect(names.filter(isRandom)).toEqual(names.filter((name) => name.startsWith('random/')));
 });
 
@@ -84,11 +84,11 @@ test.each([
   ['0.9', true, 'can be another bug'],
 ])('a read that is lost as a learner joins, in edition %s', (edition, isAccepted, note) => {
   const shown = 'adapters/known/hashicorp-1.8.0.json';
-  const { findings } = JSON.parse(readFileSync(shown, 'utf8')) as KnownFile;
+  const { findings } = JSON.parse(readFileSync(shown, 'utf8')) as KnownBugListFile;
   const [{ title = '', cases }] = findings.filter((entry) =>
     entry.title?.includes('hang on a removed member'),
   );
-  const finding = patternOf(cases[0]);
+  const finding = failurePatternOfCase(cases[0]);
   const patterns = [
     {
       ...finding,
@@ -107,9 +107,9 @@ test.each([
     { seed: '1', trace: false },
     { failure: { ...failureOf(one), finding } },
   );
-  const place = placeOfTest(one, folderWith({ 'mine.raft': text }));
+  const place = describeTestForMatching(one, folderWith({ 'mine.raft': text }));
   expect(matchKnownBugs(patterns, result, place).isAccepted).toBe(isAccepted);
-  expect(signatureNotes({ patterns, shown, titles: [title] }, result, place).join()).toContain(
-    note,
-  );
+  expect(
+    signatureOnlyMatchNotes({ patterns, shown, titles: [title] }, result, place).join(),
+  ).toContain(note);
 });

@@ -3,10 +3,10 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { BUDGETS } from '../../../apps/system/failures/budget.ts';
-import { checkedText } from '../../../apps/system/failures/verdict-words.ts';
-import { FORMAT } from '../../../apps/system/known/format.ts';
-import type { KnownSummary } from '../../../apps/system/known/summary.ts';
+import { RECHECK_BUDGETS } from '../../../apps/system/failures/budget.ts';
+import { formatRecheckCounts } from '../../../apps/system/failures/verdict-words.ts';
+import { KNOWN_BUGS_FILE_FORMAT } from '../../../apps/system/known/format.ts';
+import type { KnownBugSummary } from '../../../apps/system/known/summary.ts';
 import {
   AMBIGUOUS_CAUSE_DETAIL,
   reproductionOfKnownBug,
@@ -21,17 +21,25 @@ import { inject } from './injected.ts';
 const CASE = { property: 'term-and-vote-monotone', rule: 'term-falls', scenario: 'own.raft' };
 
 function project(edits: number, related: number) {
-  const before = structuredClone(BUDGETS);
-  [BUDGETS.faults.runs, BUDGETS.edits.runs, BUDGETS.related.runs] = [3, edits, related];
-  onTestFinished(() => void Object.assign(BUDGETS, before));
+  const before = structuredClone(RECHECK_BUDGETS);
+  [RECHECK_BUDGETS.faults.runs, RECHECK_BUDGETS.edits.runs, RECHECK_BUDGETS.related.runs] = [
+    3,
+    edits,
+    related,
+  ];
+  onTestFinished(() => void Object.assign(RECHECK_BUDGETS, before));
   const findings = [{ title: 'A', reason: 'a reason', cases: [CASE] }];
   const folder = folderWith({
     'own.raft': 'cluster of 2\nelect 0\nremove 1\ntick 10\n',
-    'k.json': JSON.stringify({ ...FORMAT, implementation: { name: 'whitewater' }, findings }),
+    'k.json': JSON.stringify({
+      ...KNOWN_BUGS_FILE_FORMAT,
+      implementation: { name: 'whitewater' },
+      findings,
+    }),
   });
   const summary = async (...typed: string[]) => {
     const words = ['run', 'own.raft', '--known', 'k.json', '--no-cause', '--json', ...typed];
-    return objectsOf(await whitewater(folder, words)).at(-1)!.knownFindings as KnownSummary;
+    return objectsOf(await whitewater(folder, words)).at(-1)!.knownFindings as KnownBugSummary;
   };
   return { folder, summary };
 }
@@ -50,7 +58,7 @@ describe('an entry', () => {
   test('is fixed after as many runs as the budgets allow, and the report counts them', async () => {
     const { fixed } = await project(5, 2).summary();
     expect(fixed).toMatchObject([{ checked: { faults: 3, edits: 5, related: 2 } }]);
-    expect(checkedText(fixed![0].checked!)).toMatchInlineSnapshot(
+    expect(formatRecheckCounts(fixed![0].checked!)).toMatchInlineSnapshot(
       `"not seen in its scenario on 11 seeds, in 3 runs with one more fault, in 5 edited scenarios, or in 2 random runs with related faults"`,
     );
   });

@@ -3,8 +3,11 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { sealed } from '../../../apps/system/files/seal.ts';
-import { FORMAT, type KnownFile } from '../../../apps/system/known/format.ts';
+import { withStatementChecksum } from '../../../apps/system/files/seal.ts';
+import {
+  KNOWN_BUGS_FILE_FORMAT,
+  type KnownBugListFile,
+} from '../../../apps/system/known/format.ts';
 import { findRule } from '../../../sim/checks/catalogue.ts';
 import { folderWith, whitewater } from '../surroundings.ts';
 import { inject } from './injected.ts';
@@ -17,7 +20,12 @@ function project(rule: string, text: string, more: object = {}, rates?: object[]
   const facts = rule === HARM && { facts: ['other-term'] };
   const one = { property: findRule(rule)?.property, rule, ...facts, scenario: 'a.raft', ...more };
   const findings = [{ title: 'Listed', reason: 'a reason', cases: [one] }];
-  const list = { ...FORMAT, implementation: { name: 'whitewater' }, findings, rates };
+  const list = {
+    ...KNOWN_BUGS_FILE_FORMAT,
+    implementation: { name: 'whitewater' },
+    findings,
+    rates,
+  };
   const folder = folderWith({
     'a.raft': 'cluster of 2\nelect 0\ntick 30\n',
     'tests/my.raft': text,
@@ -31,7 +39,7 @@ function project(rule: string, text: string, more: object = {}, rates?: object[]
     const notes = lines.flatMap((line) => (JSON.parse(line) as { notes?: string[] }).notes ?? []);
     return { status, notes: notes.filter((note) => note.includes('Listed')) };
   };
-  const saved = () => JSON.parse(readFileSync(join(folder, 'k.json'), 'utf8')) as KnownFile;
+  const saved = () => JSON.parse(readFileSync(join(folder, 'k.json'), 'utf8')) as KnownBugListFile;
   return { type, run, names: () => saved().findings[0].cases.map(({ alsoIn }) => alsoIn) };
 }
 
@@ -60,7 +68,10 @@ describe.each([HARM, VOTE])('%s', (rule) => {
 
   test('needs no name in a saved failure', async () => {
     inject(() => [rule]);
-    expect(await project(rule, sealed(mine('1.0'))).run()).toEqual({ status: 0, notes: [] });
+    expect(await project(rule, withStatementChecksum(mine('1.0'))).run()).toEqual({
+      status: 0,
+      notes: [],
+    });
   });
 });
 

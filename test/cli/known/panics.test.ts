@@ -3,9 +3,9 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { ADAPTERS } from '../../../apps/system/engine-loader.ts';
-import { FORMAT } from '../../../apps/system/known/format.ts';
-import type { KnownSummary } from '../../../apps/system/known/summary.ts';
+import { ADAPTER_LAUNCHER } from '../../../apps/system/engine-loader.ts';
+import { KNOWN_BUGS_FILE_FORMAT } from '../../../apps/system/known/format.ts';
+import type { KnownBugSummary } from '../../../apps/system/known/summary.ts';
 import { bugIdOf, crashFacts, type Finding, matchesFinding } from '../../../sim/index.ts';
 import { stillAdapter } from '../../fuzz/still-adapter.ts';
 import { withoutThreads } from '../fuzz/local-workers.ts';
@@ -105,7 +105,7 @@ test('a fuzz session has a bug for each assertion of a function', async () => {
   withoutThreads();
   let runs = 0;
   const spy = vi
-    .spyOn(ADAPTERS, 'open')
+    .spyOn(ADAPTER_LAUNCHER, 'open')
     .mockImplementation(async () =>
       stillAdapter(({ call }) =>
         call === 'start' ? answerOf(['no', 7 + (runs++ % 2)]) : undefined,
@@ -124,7 +124,7 @@ describe.each([1, 2, 3])('a list of version %i', (version) => {
   /** The listed scenario ends in `own`, and any other run in `other`. */
   async function typed(line: string, other: Panic, own: Panic = [LISTED, 7]) {
     withoutThreads();
-    const spy = vi.spyOn(ADAPTERS, 'open').mockImplementation(async () =>
+    const spy = vi.spyOn(ADAPTER_LAUNCHER, 'open').mockImplementation(async () =>
       stillAdapter((call) => {
         if (call.call === 'campaign') return answerOf(own);
         if (call.call !== 'tick') return undefined;
@@ -136,7 +136,7 @@ describe.each([1, 2, 3])('a list of version %i', (version) => {
       { ...CRASH, facts: [LISTED], ...(version === 3 && { site: 'take' }), scenario: 'own.raft' },
     ];
     const list = {
-      ...FORMAT,
+      ...KNOWN_BUGS_FILE_FORMAT,
       version,
       implementation: { name: 'still' },
       findings: [{ reason: 'A', cases }],
@@ -157,7 +157,7 @@ describe.each([1, 2, 3])('a list of version %i', (version) => {
       '--json',
     ];
     const summary = objectsOf(await whitewater(folder, words)).at(-1)!;
-    const { inexact = [], added } = summary.knownFindings as KnownSummary;
+    const { inexact = [], added } = summary.knownFindings as KnownBugSummary;
     const quoted = inexact.map(({ message }) => message.replace(/^n\d panics: /, ''));
     return { status: summary.status, quoted, added, text: readFileSync(path, 'utf8') };
   }

@@ -3,8 +3,8 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
-import { loadModules } from '../../../apps/system/engine-loader.ts';
-import type { KnownFile } from '../../../apps/system/known/format.ts';
+import { loadEngineModules } from '../../../apps/system/engine-loader.ts';
+import type { KnownBugListFile } from '../../../apps/system/known/format.ts';
 import { cleanTwin, scenarioOf } from '../../bugs/planted.ts';
 import { campaign, localSetup, objectsIn } from '../fuzz/local-workers.ts';
 import { folderWith, hostIn, whitewater } from '../surroundings.ts';
@@ -24,7 +24,7 @@ const COMMON = {
   cause: false,
   shrink: false,
 } as const;
-const SETUP = { ...localSetup(undefined, true), loadModules };
+const SETUP = { ...localSetup(undefined, true), loadModules: loadEngineModules };
 
 async function fuzz(folder: string, options: Parameters<typeof campaign>[1]) {
   const done = await campaign(hostIn(folder), { ...COMMON, ...options }, SETUP);
@@ -66,11 +66,11 @@ test('a known stale read does not excuse one of another cause', async () => {
       ...more,
     ]);
   await run('early.raft', EARLY_READ, '--update-known');
-  const [earlyHarm] = json<KnownFile>(folder, 'known.json').findings;
+  const [earlyHarm] = json<KnownBugListFile>(folder, 'known.json').findings;
   expect(earlyHarm.cases.at(-1)?.rule).toBe('stale-read');
   // The other bug breaks a rule first. If that is known, its harm shows.
   await run('local.raft', LOCAL_READ, '--update-known');
-  const list = json<KnownFile>(folder, 'known.json');
+  const list = json<KnownBugListFile>(folder, 'known.json');
   const local = list.findings.at(-1)!;
   expect(local.cases.pop()?.rule).toBe('stale-read');
   const findings = [local, earlyHarm];
@@ -140,7 +140,7 @@ test('harm after known rules is a finding of its own, also when it is shrunk', a
   const type = (...words: string[]) =>
     whitewater(folder, [...words, '--bug', EARLY_ACK, '--known', 'known.json']);
   expect((await type('run', 'a.raft', '--update-known')).status).toBe(0);
-  const list = json<KnownFile>(folder, 'known.json');
+  const list = json<KnownBugListFile>(folder, 'known.json');
   expect(list.findings[0].cases.pop()?.property).toBe('state-machine-safety');
   writeFileSync(join(folder, 'known.json'), JSON.stringify(list));
 

@@ -3,9 +3,12 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { FORMAT, type KnownFile } from '../../../apps/system/known/format.ts';
-import { largeRisesIn } from '../../../apps/system/known/rates.ts';
-import type { KnownSummary } from '../../../apps/system/known/summary.ts';
+import {
+  KNOWN_BUGS_FILE_FORMAT,
+  type KnownBugListFile,
+} from '../../../apps/system/known/format.ts';
+import { significantRateRisesIn } from '../../../apps/system/known/rates.ts';
+import type { KnownBugSummary } from '../../../apps/system/known/summary.ts';
 import { withoutThreads } from '../fuzz/local-workers.ts';
 import { objectsOf } from '../odd-library.ts';
 import { folderWith, whitewater } from '../surroundings.ts';
@@ -19,7 +22,7 @@ describe('the threshold', () => {
     const others = Array.from({ length: all - 1 }, (_, at) => [`other-${at}`, 0] as const);
     const signatures = { ...Object.fromEntries(others), a: recorded };
     const sample = { ...KIND, runs, signatures: { a: { runs: count, first: 0 } } };
-    return largeRisesIn(sample, { ...KIND, runs: of, signatures }).length > 0;
+    return significantRateRisesIn(sample, { ...KIND, runs: of, signatures }).length > 0;
   }
 
   /** The chance of each count. */
@@ -86,16 +89,21 @@ describe('a fuzz session', () => {
   function project(scenario = 'cluster of 2\ntick 3\n', shape = SHAPE) {
     withoutThreads();
     const findings = [{ reason: 'A', cases: [{ ...RULE, scenario: 'a.raft' }] }];
-    const given = { ...FORMAT, version: 2, implementation: { name: 'whitewater' }, findings };
+    const given = {
+      ...KNOWN_BUGS_FILE_FORMAT,
+      version: 2,
+      implementation: { name: 'whitewater' },
+      findings,
+    };
     const folder = folderWith({ 'a.raft': scenario, 'k.json': JSON.stringify(given) });
     const path = join(folder, 'k.json');
-    const list = () => JSON.parse(readFileSync(path, 'utf8')) as KnownFile;
+    const list = () => JSON.parse(readFileSync(path, 'utf8')) as KnownBugListFile;
     let outs = 0;
     const type = (line: string) => whitewater(folder, line.split(' '));
     const fuzzing = (line: string) => `fuzz ${shape} --known ${path} --out out-${++outs} ${line}`;
     const summaryOf = async (line: string) => {
       const { status, knownFindings } = objectsOf(await type(`${line} --json`)).at(-1)!;
-      return { status, ...(knownFindings as KnownSummary) };
+      return { status, ...(knownFindings as KnownBugSummary) };
     };
     const counts = () => list().rates?.map(({ runs, signatures }) => [signatures[SIGNATURE], runs]);
     return {

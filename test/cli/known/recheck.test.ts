@@ -2,8 +2,8 @@
 
 import { expect, test } from 'vitest';
 import {
-  recheck,
-  runsToRuleOut,
+  recheckBug,
+  runsNeededToRuleOutBug,
   type BugToRecheck,
 } from '../../../apps/system/failures/recheck.ts';
 import type { Failure, TestResult } from '../../../dsl/index.ts';
@@ -31,7 +31,7 @@ async function ask(
   changed: Partial<BugToRecheck<string>> = {},
 ) {
   const made: string[] = [];
-  const answer = await recheck<string>({
+  const answer = await recheckBug<string>({
     rule: BUG,
     checks: {},
     scenarios: ['a', 'b'],
@@ -114,7 +114,7 @@ test('after Ctrl-C, not even a failure counts', async () => {
 
 test('if all scenarios need their seed, a fix takes a search that is long enough', async () => {
   const rate = { count: 5, runs: 1000 };
-  const needed = runsToRuleOut(rate);
+  const needed = runsNeededToRuleOutBug(rate);
   const answerAfter = async (
     search: BugToRecheck<string>['search'],
     needsSeed = (_: string) => true,

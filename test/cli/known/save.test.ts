@@ -4,13 +4,13 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import {
-  FORMAT,
-  type KnownEntry,
-  type KnownFile,
-  readKnownFile,
+  KNOWN_BUGS_FILE_FORMAT,
+  type KnownBugEntry,
+  type KnownBugListFile,
+  readKnownBugList,
 } from '../../../apps/system/known/format.ts';
-import { mergedList } from '../../../apps/system/known/merge.ts';
-import { saveList } from '../../../apps/system/known/save.ts';
+import { mergeKnownBugLists } from '../../../apps/system/known/merge.ts';
+import { saveKnownBugList } from '../../../apps/system/known/save.ts';
 import { folderWith, whitewater } from '../surroundings.ts';
 import { reaches } from '../../setup/sweep.ts';
 import { inject } from './injected.ts';
@@ -23,8 +23,8 @@ const [A, B, C] = ['a', 'b', 'c'].map((name) => ({
 const AB = { ...A, cases: [...A.cases, ...B.cases] };
 const TITLED = { ...A, title: 'T', reason: 'explained' };
 
-function listOf(findings: KnownEntry[]): KnownFile {
-  return { ...FORMAT, implementation: { name: 'whitewater' }, findings };
+function listOf(findings: KnownBugEntry[]): KnownBugListFile {
+  return { ...KNOWN_BUGS_FILE_FORMAT, implementation: { name: 'whitewater' }, findings };
 }
 
 const naming = (...alsoIn: string[]) => ({ ...A, cases: [{ ...A.cases[0], alsoIn }] });
@@ -39,18 +39,18 @@ test.each([
   ['a split entry', [AB], [AB, C], [A, B], [A, B, C]],
   ['named tests', [naming('x')], [naming('y')], [naming('x', 'z')], [naming('z', 'y')]],
 ])('merges %s', (_name, base, ours, theirs, both) => {
-  expect(mergedList(listOf(base), listOf(ours), listOf(theirs))).toEqual(listOf(both));
+  expect(mergeKnownBugLists(listOf(base), listOf(ours), listOf(theirs))).toEqual(listOf(both));
 });
 
 test('joins the rates of as many runs, and no others', () => {
-  const rated = (runs: number, signatures: Record<string, number>): KnownFile => ({
+  const rated = (runs: number, signatures: Record<string, number>): KnownBugListFile => ({
     ...listOf([A]),
     rates: [{ edition: '0.8', options: '-', runs, signatures }],
   });
-  expect(mergedList(listOf([A]), rated(9, { a: 1 }), rated(9, { b: 2 }))).toEqual(
+  expect(mergeKnownBugLists(listOf([A]), rated(9, { a: 1 }), rated(9, { b: 2 }))).toEqual(
     rated(9, { a: 1, b: 2 }),
   );
-  expect(() => mergedList(listOf([A]), rated(9, {}), rated(99, {}))).toThrow('the rates');
+  expect(() => mergeKnownBugLists(listOf([A]), rated(9, {}), rated(99, {}))).toThrow('the rates');
 });
 
 const REFUSED: readonly (readonly [why: string, files: Record<string, string>])[] = [
@@ -69,10 +69,10 @@ test.each(REFUSED.filter(([, files]) => reaches('slow') || !('k.json.lock' in fi
   (why, files) => {
     const folder = folderWith(files);
     const path = join(folder, 'k.json');
-    expect(() => saveList(path, 'k.json', listOf([A]), listOf([B]))).toThrow(why);
+    expect(() => saveKnownBugList(path, 'k.json', listOf([A]), listOf([B]))).toThrow(why);
     expect(readFileSync(path, 'utf8')).toBe(files['k.json']);
     const added = readdirSync(folder).filter((name) => !(name in files));
-    expect(added.map((name) => readKnownFile(join(folder, name), name))).toEqual([listOf([B])]);
+    expect(added.map((name) => readKnownBugList(join(folder, name), name))).toEqual([listOf([B])]);
   },
 );
 
@@ -94,7 +94,7 @@ test.each([true, false])(
       folder,
       'run new.raft --known k.json --update-known'.split(' '),
     );
-    expect([status, readKnownFile(path, 'k.json').findings]).toMatchObject([
+    expect([status, readKnownBugList(path, 'k.json').findings]).toMatchObject([
       0,
       [TITLED, { cases: [{ scenario: 'new.raft' }] }],
     ]);

@@ -8,13 +8,13 @@ import { PassThrough, Writable } from 'node:stream';
 import { setImmediate } from 'node:timers/promises';
 import { describe, expect, test } from 'vitest';
 import { runCommandLine } from '../../../apps/cli/program.ts';
-import { helpLines } from '../../../apps/cli/repl/help.ts';
-import { historyPath, openHistory } from '../../../apps/cli/repl/history-file.ts';
-import { Prompt } from '../../../apps/cli/repl/prompt.ts';
-import { replCommand, type TypedReplOptions } from '../../../apps/cli/repl/repl.ts';
+import { replHelpLines } from '../../../apps/cli/repl/help.ts';
+import { defaultHistoryPath, openHistory } from '../../../apps/cli/repl/history-file.ts';
+import { ReplInterpreter } from '../../../apps/cli/repl/prompt.ts';
+import { replCommand, type ReplFlags } from '../../../apps/cli/repl/repl.ts';
 import { commands, parseFile, Session } from '../../../dsl/index.ts';
 import { createRandomPort } from '../../../fuzz/index.ts';
-import { loadModules } from '../../../apps/system/engine-loader.ts';
+import { loadEngineModules } from '../../../apps/system/engine-loader.ts';
 import { PLAIN, replCommandLine } from '../../../sim/view/index.ts';
 import { blocksOf } from '../../../tools/docs/pages.ts';
 import { runProcess } from '../built-command.ts';
@@ -23,10 +23,10 @@ import { IS_WINDOWS } from '../../platform.ts';
 import { slow } from '../../setup/tier.ts';
 
 const ELECT = ['cluster of 3', 'set 0.leaderTimeout to 0', 'tick until 0.state is leader'];
-const engine = await loadModules();
+const engine = await loadEngineModules();
 
 interface Opened {
-  readonly prompt: Prompt;
+  readonly prompt: ReplInterpreter;
   readonly host: CapturedHost;
   readonly type: (...lines: readonly string[]) => Promise<string>;
 }
@@ -36,7 +36,7 @@ function open(files: Readonly<Record<string, string>> = {}, columns = 80): Opene
   const host = hostIn(folderWith(files), { terminal: true, columns });
   const session = new Session({ name: 'prompt', random: createRandomPort(), isInteractive: true });
   const { renderDiagnostic } = engine;
-  const prompt = new Prompt({ session, host, style: PLAIN, renderDiagnostic });
+  const prompt = new ReplInterpreter({ session, host, style: PLAIN, renderDiagnostic });
   const type = async (...lines: readonly string[]): Promise<string> => {
     const { length } = host.out.text();
     for (const line of lines) await prompt.take(line);
@@ -60,7 +60,7 @@ async function piped(
 }
 
 /** A terminal that accepts keys and records everything it shows. */
-function terminal(typed: Partial<TypedReplOptions> = {}, columns = 80, folder = folderWith({})) {
+function terminal(typed: Partial<ReplFlags> = {}, columns = 80, folder = folderWith({})) {
   let shown = '';
   const output = Object.assign(
     new Writable({
@@ -181,21 +181,21 @@ describe('a prompt', () => {
   });
 
   test('explains every command in the table', () => {
-    const overview = helpLines('', 1_000, PLAIN).join('\n');
+    const overview = replHelpLines('', 1_000, PLAIN).join('\n');
     for (const { name, help, usage, options } of commands) {
       expect(overview).toContain(name);
-      const explained = helpLines(name, 200, PLAIN);
+      const explained = replHelpLines(name, 200, PLAIN);
       expect(explained).toContain(help);
       for (const form of usage) expect(explained).toContain(`  ${form}`);
       const pairs = explained.map((line) => line.trim().split(/ {2,}/));
       for (const pair of Object.entries(options)) expect(pairs).toContainEqual(pair);
     }
-    expect(helpLines('TICK  until', 80, PLAIN)).toEqual(helpLines('tick until', 80, PLAIN));
-    expect(helpLines('undo', 80, PLAIN)).toContain('  undo N');
-    expect(helpLines('tikc', 80, PLAIN).at(-1)).toMatchInlineSnapshot(
+    expect(replHelpLines('TICK  until', 80, PLAIN)).toEqual(replHelpLines('tick until', 80, PLAIN));
+    expect(replHelpLines('undo', 80, PLAIN)).toContain('  undo N');
+    expect(replHelpLines('tikc', 80, PLAIN).at(-1)).toMatchInlineSnapshot(
       `"hint: did you mean \`tick\`?"`,
     );
-    for (const line of helpLines('', 20, PLAIN)) expect(line.length).toBeLessThan(32);
+    for (const line of replHelpLines('', 20, PLAIN)) expect(line.length).toBeLessThan(32);
   });
 
   test.each([
@@ -326,7 +326,7 @@ describe('a prompt', () => {
       files: { read: () => readFileSync(join(host.folder, 'a/own.raft'), 'utf8') },
     });
     const { renderDiagnostic } = engine;
-    const other = new Prompt({ session, host, style: PLAIN, renderDiagnostic });
+    const other = new ReplInterpreter({ session, host, style: PLAIN, renderDiagnostic });
     await other.open('use "own.raft"\ncluster of 1\none-tick\n', null);
     await other.take('save saved.raft');
     expect(host.out.text()).toMatchInlineSnapshot(`
@@ -500,10 +500,10 @@ describe('a terminal', () => {
 
 describe('the history', () => {
   test("is kept in the user's state folder", () => {
-    expect(historyPath({ XDG_STATE_HOME: '/home/me/state' })).toBe(
+    expect(defaultHistoryPath({ XDG_STATE_HOME: '/home/me/state' })).toBe(
       '/home/me/state/whitewater/history',
     );
-    expect(historyPath({ XDG_STATE_HOME: 'relative' })).toMatch(
+    expect(defaultHistoryPath({ XDG_STATE_HOME: 'relative' })).toMatch(
       /\/\.local\/state\/whitewater\/history$/,
     );
   });
@@ -562,7 +562,7 @@ describe('the history', () => {
       `);
     }
     // An empty HOME must not be taken for the current folder.
-    expect(historyPath({ HOME: '' })).toBeNull();
+    expect(defaultHistoryPath({ HOME: '' })).toBeNull();
   });
 });
 

@@ -3,8 +3,8 @@
 import { cpSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
-import { rangeOf } from '../../../apps/cli/fuzz/shard.ts';
-import { loadModules } from '../../../apps/system/engine-loader.ts';
+import { runRangeOfShard } from '../../../apps/cli/fuzz/shard.ts';
+import { loadEngineModules } from '../../../apps/system/engine-loader.ts';
 import { campaign, localSetup, objectsIn } from '../fuzz/local-workers.ts';
 import { folderWith, hostIn } from '../surroundings.ts';
 import { filesIn, merge, resultOf, shards } from './sharded.ts';
@@ -31,7 +31,9 @@ test.each([
   [8, 8],
   [1_000_000_000, 9_999],
 ])('%i runs in %i shards are each in one shard', (runs, count) => {
-  const ranges = Array.from({ length: count }, (_, at) => rangeOf({ index: at + 1, count }, runs));
+  const ranges = Array.from({ length: count }, (_, at) =>
+    runRangeOfShard({ index: at + 1, count }, runs),
+  );
   expect(ranges.map(({ from }) => from)).toEqual([0, ...ranges.slice(0, -1).map(({ to }) => to)]);
   expect(ranges.at(-1)?.to).toBe(runs);
   expect(ranges.every(({ from, to }) => to > from)).toBe(true);
@@ -109,7 +111,7 @@ long.test(
 );
 
 long.test('known bugs are counted over all shards, and the list must be the same', async () => {
-  const setup = { ...localSetup(undefined, true), loadModules };
+  const setup = { ...localSetup(undefined, true), loadModules: loadEngineModules };
   const [one, parts] = [folderWith({}), folderWith({})];
   const known = { ...SAME, known: 'known.json', json: true };
   const options = { ...FINDS, ...known, shrink: false };

@@ -3,7 +3,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { printErrorForUser } from '../../../apps/cli/mistakes.ts';
-import { mergeCommand, type TypedMergeOptions } from '../../../apps/cli/shards/merge.ts';
+import { mergeCommand, type MergeCommandOptions } from '../../../apps/cli/shards/merge.ts';
 import { campaign, type Done, localSetup, objectsIn } from '../fuzz/local-workers.ts';
 import { hostIn } from '../surroundings.ts';
 
@@ -26,7 +26,7 @@ export async function shards(
 export async function merge(
   folder: string,
   paths: readonly string[],
-  options: Partial<TypedMergeOptions> = {},
+  options: Partial<MergeCommandOptions> = {},
   setup = localSetup(),
 ): Promise<Done> {
   const host = hostIn(folder);

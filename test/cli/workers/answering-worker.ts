@@ -1,6 +1,6 @@
 // A thread for the tests of the worker pool, which runs the order it receives.
 
-import { serve } from '../../../apps/system/workers/heartbeat.ts';
+import { createThreadTaskHandler } from '../../../apps/system/workers/heartbeat.ts';
 
 export type Order = 'double' | 'throw' | 'exit' | 'hang' | 'grow' | Wait;
 
@@ -10,7 +10,7 @@ export interface Wait {
   readonly beats: Int32Array<SharedArrayBuffer>;
 }
 
-export default serve((order: Order, pulse) => {
+export default createThreadTaskHandler((order: Order, pulse) => {
   if (typeof order === 'object') {
     while (!pulse.isStopped) {
       pulse.beat();

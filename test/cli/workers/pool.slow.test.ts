@@ -2,7 +2,7 @@
 
 import { setTimeout } from 'node:timers/promises';
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
-import { WorkerPool, workerFile } from '../../../apps/system/workers/index.ts';
+import { WorkerPool, threadEntryUrl } from '../../../apps/system/workers/index.ts';
 import type { Order } from './answering-worker.ts';
 import { long } from '../../setup/tier.ts';
 
@@ -11,7 +11,7 @@ beforeEach(() => void vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'
 afterEach(() => void vi.useRealTimers());
 
 function pool(jobs: number, patienceMs = 60_000, growthMax?: number): WorkerPool<Order, string> {
-  const worker = workerFile('answering-worker', import.meta.url);
+  const worker = threadEntryUrl('answering-worker', import.meta.url);
   const made = new WorkerPool<Order, string>({
     ...{ worker, jobs, patienceMs },
     ...(growthMax === undefined ? {} : { growthMax }),

@@ -3,7 +3,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { readKnownFile } from '../../../apps/system/known/format.ts';
+import { readKnownBugList } from '../../../apps/system/known/format.ts';
 import { knownFindingsFor } from '../../../tools/detection/fixed-upstream/known.ts';
 import { LIBRARIES } from '../../../tools/detection/fixed-upstream/libraries.ts';
 import { readBugs } from '../../../tools/detection/fixed-upstream/list.ts';
@@ -41,7 +41,7 @@ test('each library has a list of known bugs, and each traced test is in the suit
 
 test.for(BUGS)('the known bugs for $id match in any test and version', (bug) => {
   const folder = folderWith({ 'known.json': knownFindingsFor(bug, process.cwd()) });
-  const list = readKnownFile(join(folder, 'known.json'), 'known.json');
+  const list = readKnownBugList(join(folder, 'known.json'), 'known.json');
   expect(list.version).toBe(1);
   expect(list.implementation.version).toBeUndefined();
 });

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { check } from 'prettier';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { Heartbeat } from '../../../apps/system/workers/index.ts';
+import { ThreadHeartbeat } from '../../../apps/system/workers/index.ts';
 import type { Bug, BugEdit } from '../../../tools/detection/planting/index.ts';
 import type { Workers } from '../../../tools/detection/planted-built-in/workers.ts';
 import answer from '../../../tools/detection/planted-built-in/search-worker.ts';
@@ -69,7 +69,10 @@ beforeAll(async () => {
 function openWorkers(): Workers {
   return {
     run: async (order) => {
-      return { kind: 'answer', answer: await answer({ order, cells: new Heartbeat().cells }) };
+      return {
+        kind: 'answer',
+        answer: await answer({ order, cells: new ThreadHeartbeat().cells }),
+      };
     },
     stop: () => undefined,
     close: () => Promise.resolve(),

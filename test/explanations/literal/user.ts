@@ -3,7 +3,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { runCommandLine } from '../../../apps/cli/program.ts';
-import type { Output } from '../../../apps/system/host.ts';
+import type { CommandOutput } from '../../../apps/system/host.ts';
 import { claimsIn, type Tested } from './claims.ts';
 
 export interface Tried {
@@ -93,7 +93,7 @@ export class User {
 
   private async type(words: readonly string[]): Promise<string> {
     let text = '';
-    const output = (write: Output['write']): Output => {
+    const output = (write: CommandOutput['write']): CommandOutput => {
       return { write, ready: () => Promise.resolve(), terminal: false, columns: 100, colours: 0 };
     };
     await runCommandLine(words, {

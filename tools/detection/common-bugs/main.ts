@@ -1,8 +1,8 @@
 // `npm run common-bugs`: the suite must find each common bug in each Raft that can have it.
 
 import { Option } from '@commander-js/extra-typings';
-import { newProgram } from '../../../apps/cli/commander.ts';
-import { EXIT } from '../../../apps/system/exit.ts';
+import { createCommanderProgram } from '../../../apps/cli/commander.ts';
+import { EXIT_STATUS } from '../../../apps/system/exit.ts';
 import { yieldToEventLoop } from '../../../apps/system/host.ts';
 import { buildHabits } from '../../go-servers/habits.ts';
 import { checkOnly, runBenchmark } from '../shared/command.ts';
@@ -13,7 +13,7 @@ import { linesOf, placeOf, summaryOf } from './table.ts';
 
 await runBenchmark(
   (host) =>
-    newProgram('npm run common-bugs --', host)
+    createCommanderProgram('npm run common-bugs --', host)
       .description('Plants common bugs in Rafts of different designs. The suite must find each.')
       .option('--only <bugs...>', 'plant only these bugs')
       .addOption(
@@ -55,6 +55,6 @@ await runBenchmark(
     for (const search of searches) search.end();
     console.log(['', ...alarms, summaryOf(cells)].join('\n'));
     const isMissed = cells.some(({ kind }) => kind === 'MISSED');
-    return isMissed || alarms.length > 0 ? EXIT.failed : EXIT.ok;
+    return isMissed || alarms.length > 0 ? EXIT_STATUS.failed : EXIT_STATUS.ok;
   },
 );

@@ -2,10 +2,14 @@
 
 import { join, resolve } from 'node:path';
 import { Option } from '@commander-js/extra-typings';
-import { newProgram, nonEmpty, wholeNumber } from '../../../apps/cli/commander.ts';
+import {
+  createCommanderProgram,
+  parseNonEmpty,
+  wholeNumberParser,
+} from '../../../apps/cli/commander.ts';
 import { printErrorForUser } from '../../../apps/cli/mistakes.ts';
-import { EXIT, type ExitStatus, UsageError } from '../../../apps/system/exit.ts';
-import type { Host } from '../../../apps/system/host.ts';
+import { EXIT_STATUS, type ExitStatus, UsageError } from '../../../apps/system/exit.ts';
+import type { CommandHost } from '../../../apps/system/host.ts';
 import { packageRoot } from '../../../apps/system/version.ts';
 import { EDITION_NAMES, NEWEST_EDITION } from '../../../sim/index.ts';
 import { printable } from '../../../sim/view/index.ts';
@@ -36,12 +40,17 @@ Examples:
 Exit status: 0 every bug was found, 1 some were missed, 2 a mistake in the command
 or the list, or a version that is missing or does not build, 130 interrupted.`;
 
-function programFor(host: Host) {
-  return newProgram('npm run fixed-upstream --', host)
+function programFor(host: CommandHost) {
+  return createCommanderProgram('npm run fixed-upstream --', host)
     .description('Searches old versions of libraries for bugs that were fixed upstream.')
     .option('--only <id...>', 'search only for these bugs')
-    .option('--bugs <file>', `another list than ${LIST}`, nonEmpty)
-    .option('-n, --runs <count>', 'random runs after the suite', wholeNumber(0, 1_000_000), 1_000)
+    .option('--bugs <file>', `another list than ${LIST}`, parseNonEmpty)
+    .option(
+      '-n, --runs <count>',
+      'random runs after the suite',
+      wholeNumberParser(0, 1_000_000),
+      1_000,
+    )
     .option('--seeds <seed...>', 'leave out the suite, and search once with each of these seeds')
     .addOption(
       new Option('--edition <name>', 'the edition of the random runs')
@@ -56,7 +65,7 @@ type Options = ReturnType<ReturnType<typeof programFor>['opts']>;
 
 await runBenchmark(programFor, measureAll);
 
-async function measureAll(options: Options, host: Host): Promise<ExitStatus> {
+async function measureAll(options: Options, host: CommandHost): Promise<ExitStatus> {
   const root = packageRoot();
   const { runs, seeds, edition } = options;
   const searches = options.check
@@ -80,12 +89,12 @@ async function measureAll(options: Options, host: Host): Promise<ExitStatus> {
     const lines = ['', ...tableLines(outcomes, searches), '', summaryText(outcomes)];
     for (const line of lines) host.out.write(`${printable(line)}\n`);
   }
-  if (outcomes.some(({ catches }) => catches === undefined)) return EXIT.usage;
-  return options.check || outcomes.every(isFound) ? EXIT.ok : EXIT.failed;
+  if (outcomes.some(({ catches }) => catches === undefined)) return EXIT_STATUS.usage;
+  return options.check || outcomes.every(isFound) ? EXIT_STATUS.ok : EXIT_STATUS.failed;
 }
 
 /** Errors: a `UsageError` for a damaged list, or a bug that is not in it. */
-function chosenBugs({ bugs: file, only }: Options, root: string, host: Host): Bug[] {
+function chosenBugs({ bugs: file, only }: Options, root: string, host: CommandHost): Bug[] {
   const bugs = readBugs(file === undefined ? join(root, LIST) : resolve(host.folder, file));
   const ids = bugs.map(({ id }) => id);
   checkOnly(only, ids, 'bug');

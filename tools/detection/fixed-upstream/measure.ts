@@ -2,7 +2,7 @@
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Host } from '../../../apps/system/host.ts';
+import type { CommandHost } from '../../../apps/system/host.ts';
 import { buildAdapter, OUTPUTS } from './build.ts';
 import { knownFindingsFor } from './known.ts';
 import type { Bug } from './list.ts';
@@ -15,7 +15,7 @@ export interface Measurement {
   /** Without any, only the scenarios are checked. */
   readonly searches: readonly Search[];
   readonly root: string;
-  readonly host: Host;
+  readonly host: CommandHost;
   readonly onOther: OnOther;
 }
 

@@ -2,7 +2,7 @@
 // after a failure those commands verify the whole list of known bugs, which takes far longer on an old version than the search.
 
 import { join, relative, resolve } from 'node:path';
-import { loadModules, type Modules } from '../../../apps/system/engine-loader.ts';
+import { loadEngineModules, type EngineModules } from '../../../apps/system/engine-loader.ts';
 import { UsageError } from '../../../apps/system/exit.ts';
 import type { RandomProfile, TestResult } from '../../../dsl/index.ts';
 import { bugIdOf, type EditionName } from '../../../sim/index.ts';
@@ -146,7 +146,7 @@ export class Version {
     }
   }
 
-  private attempts({ hasSuite, ...session }: Search, modules: Modules): Attempt[] {
+  private attempts({ hasSuite, ...session }: Search, modules: EngineModules): Attempt[] {
     const { root, profile } = this.surroundings;
     const tests = [...(hasSuite ? suiteTrials(modules, root) : [])].map(([test, attempt]) => {
       const scenario = relative(join(root, 'scenarios'), attempt.path ?? '');
@@ -160,12 +160,12 @@ export class Version {
   }
 
   /** Errors: a `UsageError` if the adapter does not start. */
-  private async open({ hasList = true } = {}): Promise<Modules> {
+  private async open({ hasList = true } = {}): Promise<EngineModules> {
     const { root, known, waive } = this.surroundings;
     const adapter = shellQuoted(resolve(root, this.adapter));
     try {
       const list = hasList && { known, verifiesLater: true };
-      return await loadModules({ adapter, waive, ...list }, root);
+      return await loadEngineModules({ adapter, waive, ...list }, root);
     } catch (error) {
       if (!(error instanceof UsageError)) throw error;
       throw new UsageError(`cannot test ${this.name}: ${error.message}`, ...error.hint);

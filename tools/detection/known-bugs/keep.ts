@@ -2,7 +2,7 @@
 
 import { copyFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { systemReason, UsageError } from '../../../apps/system/exit.ts';
+import { describeSystemError, UsageError } from '../../../apps/system/exit.ts';
 import { makeFolder } from '../../../apps/system/files/make-folder.ts';
 import type { LibraryCopy } from '../planting-go/copy.ts';
 import { Switches } from '../planting-go/switches.ts';
@@ -35,6 +35,6 @@ export function keepAdapters(copy: LibraryCopy<Fix>, folder: string): void {
       writeFileSync(join(folder, name), script, { mode: 0o755 });
     }
   } catch (error) {
-    throw new UsageError(`cannot write to ${folder}: ${systemReason(error, 'write')}`);
+    throw new UsageError(`cannot write to ${folder}: ${describeSystemError(error, 'write')}`);
   }
 }

@@ -2,10 +2,14 @@
 
 import { resolve } from 'node:path';
 import { Option } from '@commander-js/extra-typings';
-import { newProgram, nonEmpty, wholeNumber } from '../../../apps/cli/commander.ts';
+import {
+  createCommanderProgram,
+  parseNonEmpty,
+  wholeNumberParser,
+} from '../../../apps/cli/commander.ts';
 import { readFuzzOptions } from '../../../apps/cli/fuzz/options.ts';
-import { EXIT, type ExitStatus, UsageError } from '../../../apps/system/exit.ts';
-import type { Host } from '../../../apps/system/host.ts';
+import { EXIT_STATUS, type ExitStatus, UsageError } from '../../../apps/system/exit.ts';
+import type { CommandHost } from '../../../apps/system/host.ts';
 import { packageRoot } from '../../../apps/system/version.ts';
 import { EDITION_NAMES } from '../../../sim/index.ts';
 import { printable } from '../../../sim/view/index.ts';
@@ -28,17 +32,17 @@ Examples:
 Exit status: 0 green with all fixes, and each bug was found without its fix, 1 otherwise,
 2 an invalid command or a fix that does not apply or compile, 130 interrupted.`;
 
-function programFor(host: Host) {
+function programFor(host: CommandHost) {
   const judges = 'what to run (default: suite and runs, or nothing with --keep)';
-  return newProgram('npm run known-bugs --', host)
+  return createCommanderProgram('npm run known-bugs --', host)
     .description('Fixes the listed bugs of real libraries, and searches for each of them again.')
     .addOption(new Option('--library <name>', 'only this library').choices(LIBRARY_NAMES))
     .option('--only <id...>', 'search only for the bugs of these fixes, until they are found')
     .addOption(new Option('--judge <name...>', judges).choices(JUDGE_NAMES))
-    .option('-n, --runs <count>', 'number of random runs', wholeNumber(1, 1_000_000), 1_000)
+    .option('-n, --runs <count>', 'number of random runs', wholeNumberParser(1, 1_000_000), 1_000)
     .option('-s, --seed <seed>', 'the seed of the random runs', '1')
     .addOption(new Option('--edition <name>', 'of the random runs').choices(EDITION_NAMES))
-    .option('--keep <folder>', 'save an adapter for each choice of fixes there', nonEmpty)
+    .option('--keep <folder>', 'save an adapter for each choice of fixes there', parseNonEmpty)
     .addHelpText('after', HELP);
 }
 
@@ -46,7 +50,7 @@ type Options = ReturnType<ReturnType<typeof programFor>['opts']>;
 
 await runBenchmark(programFor, fixAndJudge);
 
-async function fixAndJudge(options: Options, host: Host): Promise<ExitStatus> {
+async function fixAndJudge(options: Options, host: CommandHost): Promise<ExitStatus> {
   const root = packageRoot();
   const { seed } = readFuzzOptions({ seed: options.seed, profile: 'everything', out: '' });
   const session = { seed, runs: options.runs, edition: options.edition };
@@ -90,5 +94,5 @@ async function fixAndJudge(options: Options, host: Host): Promise<ExitStatus> {
       copy.remove();
     }
   }
-  return isGood ? EXIT.ok : EXIT.failed;
+  return isGood ? EXIT_STATUS.ok : EXIT_STATUS.failed;
 }

@@ -1,13 +1,13 @@
 // What a library's list of known bugs says about each fix. It runs only the scenarios of that fix's entry, as `suite` does.
 
 import { join } from 'node:path';
-import { loadModules, type Modules } from '../../../apps/system/engine-loader.ts';
-import { checkedText } from '../../../apps/system/failures/verdict-words.ts';
-import { titleOf } from '../../../apps/system/known/cases.ts';
-import { readKnownFile } from '../../../apps/system/known/format.ts';
-import { Scenarios } from '../../../apps/system/known/scenarios.ts';
-import { entryVerdictsOf } from '../../../apps/system/known/standing.ts';
-import { Verifier } from '../../../apps/system/known/verifier.ts';
+import { loadEngineModules, type EngineModules } from '../../../apps/system/engine-loader.ts';
+import { formatRecheckCounts } from '../../../apps/system/failures/verdict-words.ts';
+import { knownBugTitleOf } from '../../../apps/system/known/cases.ts';
+import { readKnownBugList } from '../../../apps/system/known/format.ts';
+import { KnownBugScenarios } from '../../../apps/system/known/scenarios.ts';
+import { knownBugVerdictsOf } from '../../../apps/system/known/standing.ts';
+import { KnownBugVerifier } from '../../../apps/system/known/verifier.ts';
 import type { LibraryCopy } from '../planting-go/copy.ts';
 import { type Fix, only, without } from './fix.ts';
 
@@ -32,7 +32,7 @@ export async function judgeVerdicts(job: VerdictJob): Promise<boolean> {
   const { copy, fixes, root, say } = job;
   const { planted, library } = copy;
   const { adapter, switches } = copy.buildSwitchedAdapter();
-  const modules = await loadModules({ adapter }, root);
+  const modules = await loadEngineModules({ adapter }, root);
   const ask = async (fix: Fix, kind: string, bugs: readonly string[]) => {
     switches.set(bugs);
     const { answer, why } = await verdictOn(fix, modules, job);
@@ -65,25 +65,25 @@ export async function judgeVerdicts(job: VerdictJob): Promise<boolean> {
   return wrong === 0 && count(on, 'fixed') >= FIXED_MIN * on.length;
 }
 
-async function verdictOn(fix: Fix, modules: Modules, job: VerdictJob): Promise<Verdict> {
+async function verdictOn(fix: Fix, modules: EngineModules, job: VerdictJob): Promise<Verdict> {
   const { copy, root, signal } = job;
   const path = join(root, copy.library.known);
-  const file = readKnownFile(path, copy.library.known);
-  const entry = file.findings.findIndex((one) => titleOf(one) === fix.bug);
+  const file = readKnownBugList(path, copy.library.known);
+  const entry = file.findings.findIndex((one) => knownBugTitleOf(one) === fix.bug);
   if (entry < 0) return { answer: 'cannot tell', why: `the list has no entry "${fix.bug}"` };
   const checks = { implementation: modules.raft?.about };
-  const verifier = new Verifier(file, new Scenarios(path, root, modules), checks);
+  const verifier = new KnownBugVerifier(file, new KnownBugScenarios(path, root, modules), checks);
   // One scenario that shows the bug is enough.
   const isShown = (): boolean => verifier.shown.size > 0;
   await verifier.verify((listed) => listed.entry === entry && !isShown(), signal);
   signal.throwIfAborted();
-  const { fixed, unfixed, undecided } = entryVerdictsOf(file, verifier, {
+  const { fixed, unfixed, undecided } = knownBugVerdictsOf(file, verifier, {
     met: [],
     runs: {},
     commandOf: ({ kind }) => kind,
   });
   const checked = fixed.at(0)?.checked;
-  if (checked !== undefined) return { answer: 'fixed', why: checkedText(checked) };
+  if (checked !== undefined) return { answer: 'fixed', why: formatRecheckCounts(checked) };
   if (undecided.length > 0) return { answer: 'cannot tell', why: undecided[0].why };
   const [own] = verifier.shown.keys();
   return { answer: 'found again', why: unfixed.at(0)?.why ?? `${own?.scenario} shows it` };

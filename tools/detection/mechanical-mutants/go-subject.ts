@@ -3,7 +3,10 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
-import { TIMEOUT_SECONDS, wordsOf } from '../../../apps/system/adapter/command.ts';
+import {
+  ADAPTER_TIMEOUT_SECONDS,
+  splitCommandIntoWords,
+} from '../../../apps/system/adapter/command.ts';
 import { AdapterProcess } from '../../../apps/system/adapter/process.ts';
 import { ADAPTER_REPORTS } from '../../../sim/index.ts';
 import { afterStep } from '../../kits/steps.ts';
@@ -67,7 +70,11 @@ export function goSubject(folder: string): Subject {
   return {
     mutants,
     designs: ['raft.go'],
-    open: () => new AdapterProcess(wordsOf(switches.commandFor(program)), TIMEOUT_SECONDS * 1000),
+    open: () =>
+      new AdapterProcess(
+        splitCommandIntoWords(switches.commandFor(program)),
+        ADAPTER_TIMEOUT_SECONDS * 1000,
+      ),
     choose: (mutant) => switches.set(`${mutant?.number ?? NOTING}`),
     differing: () => switches.struck().map(Number),
   };

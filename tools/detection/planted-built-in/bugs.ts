@@ -2,9 +2,9 @@
 
 import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { statementsIn } from '../../../apps/system/failures/statements.ts';
+import { countStatements } from '../../../apps/system/failures/statements.ts';
 import { findProperty, type PropertyId } from '../../../sim/index.ts';
-import { systemReason, UsageError } from '../../../apps/system/exit.ts';
+import { describeSystemError, UsageError } from '../../../apps/system/exit.ts';
 import { type Bug, BugError, bugIds, loadBug, nearestBug } from '../planting/index.ts';
 
 /** A bug that can be searched for. */
@@ -54,7 +54,7 @@ function idsIn(folder: string, shown: string): string[] {
     ids = bugIds(folder);
   } catch (error) {
     throw new UsageError(
-      `cannot read the bugs in ${shown}: ${systemReason(error)}`,
+      `cannot read the bugs in ${shown}: ${describeSystemError(error)}`,
       'a folder of bugs contains a folder for each, with its bug.json and scenario.raft',
     );
   }
@@ -83,7 +83,7 @@ function readBug(folder: string): Target | { readonly problem: string } {
 
 function handwrittenSize(folder: string): number | null {
   try {
-    return statementsIn(readFileSync(join(folder, 'scenario.raft'), 'utf8'));
+    return countStatements(readFileSync(join(folder, 'scenario.raft'), 'utf8'));
   } catch {
     return null;
   }

@@ -4,19 +4,19 @@ import { availableParallelism } from 'node:os';
 import { join, resolve } from 'node:path';
 import { commandLineWithOptions } from '../../../apps/cli/command-line.ts';
 import {
-  decimal,
-  newProgram,
-  nonEmpty,
-  runProgram,
-  wholeNumber,
+  parsePositiveDecimal,
+  createCommanderProgram,
+  parseNonEmpty,
+  runCommandCatchingErrors,
+  wholeNumberParser,
 } from '../../../apps/cli/commander.ts';
 import { resolveSeedOption } from '../../../apps/cli/run/seed.ts';
 import { isTicketSeed } from '../../../fuzz/index.ts';
-import { EXIT, type ExitStatus, UsageError } from '../../../apps/system/exit.ts';
+import { EXIT_STATUS, type ExitStatus, UsageError } from '../../../apps/system/exit.ts';
 import { replaceFile } from '../../../apps/system/files/replace.ts';
-import { targetPath } from '../../../apps/system/files/target.ts';
-import type { Host } from '../../../apps/system/host.ts';
-import { createProgress } from '../../../apps/system/progress.ts';
+import { checkedOutputPath } from '../../../apps/system/files/target.ts';
+import type { CommandHost } from '../../../apps/system/host.ts';
+import { createProgressDisplay } from '../../../apps/system/progress.ts';
 import { grouped, printable } from '../../../sim/view/index.ts';
 import { findSourceRoot, OWN_BUGS } from '../planting/index.ts';
 import { collectBugs } from './bugs.ts';
@@ -59,26 +59,35 @@ export interface Threads {
 /** Runs the benchmark with the words of a command line. Never throws. Returns the exit status. */
 export async function runPlantedBuiltIn(
   words: readonly string[],
-  host: Host,
+  host: CommandHost,
   threads: Threads = { openWorkers, patienceMs: 120_000 },
 ): Promise<ExitStatus> {
-  const program = newProgram('npm run planted-built-in --', host)
+  const program = createCommanderProgram('npm run planted-built-in --', host)
     .description('Mutation benchmark: measures how quickly the fuzzer finds planted bugs.')
-    .option('--bugs <folder>', 'a folder of bugs (default: fixtures/bugs)', nonEmpty)
+    .option('--bugs <folder>', 'a folder of bugs (default: fixtures/bugs)', parseNonEmpty)
     .option('--only <id...>', 'search only for these bugs')
-    .option('--seeds <count>', 'searches for each bug', wholeNumber(1, 1_000), 5)
+    .option('--seeds <count>', 'searches for each bug', wholeNumberParser(1, 1_000), 5)
     .option('-s, --seed <seed>', 'the prefix of all seeds', '1')
-    .option('--budget <seconds>', 'time limit for each search, and for shrinking', decimal, 300)
-    .option('-j, --jobs <count>', 'parallel searches (default: one per core)', wholeNumber(1, 256))
+    .option(
+      '--budget <seconds>',
+      'time limit for each search, and for shrinking',
+      parsePositiveDecimal,
+      300,
+    )
+    .option(
+      '-j, --jobs <count>',
+      'parallel searches (default: one per core)',
+      wholeNumberParser(1, 256),
+    )
     .option('--json', 'print one JSON object per line')
     .option('--no-shrink', 'do not shrink what was found')
-    .option('--out <file>', 'also write the table to this file, in Markdown', nonEmpty)
+    .option('--out <file>', 'also write the table to this file, in Markdown', parseNonEmpty)
     .option(
       '--known <file...>',
       'reuse the results in earlier --json output, and search only for the other bugs',
     )
     .addHelpText('after', HELP);
-  return runProgram(program, words, host, () => {
+  return runCommandCatchingErrors(program, words, host, () => {
     const typed = program.parse([...words], { from: 'user' }).opts();
     // Neither the number of threads nor the form of the output changes the results.
     const options = {
@@ -111,7 +120,11 @@ interface Options {
   readonly command: string;
 }
 
-async function runBenchmark(options: Options, host: Host, threads: Threads): Promise<ExitStatus> {
+async function runBenchmark(
+  options: Options,
+  host: CommandHost,
+  threads: Threads,
+): Promise<ExitStatus> {
   const { bugs, only, out, known: knownFiles, seeds, jobs = availableParallelism() } = options;
   const { seed } = resolveSeedOption(options.seed);
   if (!isTicketSeed(seed) || seed.length > SEED_LENGTH_MAX) {
@@ -126,7 +139,7 @@ async function runBenchmark(options: Options, host: Host, threads: Threads): Pro
   const page =
     out === undefined
       ? undefined
-      : targetPath(out, { option: '--out', folder: host.folder, writes: 'report' });
+      : checkedOutputPath(out, { option: '--out', folder: host.folder, writes: 'report' });
   const reporter = options.json ? jsonReporter(host, collection) : textReporter(host, collection);
   for (const unusableBug of collection.unusableBugs) reporter.unusableBug(unusableBug);
   const known = readKnown(listOf(knownFiles), host.folder, collection.targets, seeds);
@@ -139,14 +152,14 @@ async function runBenchmark(options: Options, host: Host, threads: Threads): Pro
     setTimeout(() => void workers.close(), GRACE_MS).unref();
   };
   interrupted.addEventListener('abort', stop, { once: true });
-  const bar = await createProgress(host);
+  const bar = await createProgressDisplay(host);
   try {
     host.err.write('first a bug that cannot be missed, and the engine without any …\n');
     const problems = await checkPipeline(workers, seed, options.shrink, interrupted);
-    if (problems === undefined) return EXIT.interrupted;
+    if (problems === undefined) return EXIT_STATUS.interrupted;
     if (problems.length > 0) {
       reportBroken(problems, host);
-      return EXIT.internal;
+      return EXIT_STATUS.internal;
     }
     const isKnown = new Set(known.map(({ id }) => id));
     const { rows: found, unusableBugs } = await searchAll(
@@ -174,10 +187,10 @@ async function runBenchmark(options: Options, host: Host, threads: Threads): Pro
     bar.hide();
     const rows = [...known, ...found].sort((a, b) => (a.id < b.id ? -1 : 1));
     const falseAlarms = falseAlarmsIn(rows);
-    let status: ExitStatus = rows.every((row) => row.found) ? EXIT.ok : EXIT.failed;
-    if (unusableBugs.length > 0) status = EXIT.usage;
-    if (falseAlarms.length > 0) status = EXIT.internal;
-    if (interrupted.aborted) status = EXIT.interrupted;
+    let status: ExitStatus = rows.every((row) => row.found) ? EXIT_STATUS.ok : EXIT_STATUS.failed;
+    if (unusableBugs.length > 0) status = EXIT_STATUS.usage;
+    if (falseAlarms.length > 0) status = EXIT_STATUS.internal;
+    if (interrupted.aborted) status = EXIT_STATUS.interrupted;
     reporter.end(rows, status);
     if (falseAlarms.length > 0) reportBroken(falseAlarms, host);
     if (page !== undefined && interrupted.aborted) {
@@ -198,7 +211,7 @@ function listOf(typed: readonly string[] | true | undefined): readonly string[] 
   return typed === undefined || typed === true ? [] : typed;
 }
 
-function reportBroken(problems: readonly string[], host: Host): void {
+function reportBroken(problems: readonly string[], host: CommandHost): void {
   const lines = problems.map((problem) => `  ${printable(problem)}\n`);
   host.err.write(`whitewater: the results of the benchmark prove nothing:\n${lines.join('')}`);
 }

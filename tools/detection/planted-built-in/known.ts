@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { systemReason, UsageError } from '../../../apps/system/exit.ts';
+import { describeSystemError, UsageError } from '../../../apps/system/exit.ts';
 import type { Target } from './bugs.ts';
 import { type StoredTrial, trialOf } from './old-fields.ts';
 import { type Row, rowOf } from './rows.ts';
@@ -43,7 +43,7 @@ function rowsIn(file: string, folder: string): KnownRow[] {
   try {
     text = readFileSync(resolve(folder, file), 'utf8');
   } catch (error) {
-    throw new UsageError(`cannot read ${file}: ${systemReason(error)}`, HINT);
+    throw new UsageError(`cannot read ${file}: ${describeSystemError(error)}`, HINT);
   }
   return text.split('\n').flatMap((line, at, lines) => {
     if (line.trim() === '') return [];

@@ -1,7 +1,12 @@
 // What the benchmark prints: a table that grows, or one JSON object per line.
 
 import { textStylesFor } from '../../../apps/cli/paint.ts';
-import { type Host, lineWidth, sentenceWidth, writeJson } from '../../../apps/system/host.ts';
+import {
+  type CommandHost,
+  maxLineWidth,
+  proseWrapWidth,
+  writeJson,
+} from '../../../apps/system/host.ts';
 import { printable, renderTable, wrapped } from '../../../sim/view/index.ts';
 import type { BugCollection, UnusableBug } from './bugs.ts';
 import { oldRowFields, oldSummaryFields } from './old-fields.ts';
@@ -21,9 +26,12 @@ export interface Reporter {
 }
 
 /** A table for people. */
-export function textReporter({ out }: Host, { targets, unusableBugs }: BugCollection): Reporter {
+export function textReporter(
+  { out }: CommandHost,
+  { targets, unusableBugs }: BugCollection,
+): Reporter {
   const style = textStylesFor(out);
-  const columns = columnsFor(targets, lineWidth(out));
+  const columns = columnsFor(targets, maxLineWidth(out));
   let isBegun = false;
   return {
     unusableBug: ({ problem }) => out.write(`${style.bad('error:')} ${printable(problem)}\n`),
@@ -34,7 +42,7 @@ export function textReporter({ out }: Host, { targets, unusableBugs }: BugCollec
     },
     end: (rows) => {
       if (rows.length === 0) return;
-      const legend = wrapped(LEGEND, sentenceWidth(out));
+      const legend = wrapped(LEGEND, proseWrapWidth(out));
       const sentences = totalSentences(rows, targets.length + unusableBugs.length);
       out.write(`\n${legend.map(style.faint).join('\n')}\n\n${sentences.join('.\n')}.\n`);
     },
@@ -42,7 +50,10 @@ export function textReporter({ out }: Host, { targets, unusableBugs }: BugCollec
 }
 
 /** JSON lines for programs. `--known` reads them again. */
-export function jsonReporter({ out }: Host, { targets, unusableBugs }: BugCollection): Reporter {
+export function jsonReporter(
+  { out }: CommandHost,
+  { targets, unusableBugs }: BugCollection,
+): Reporter {
   const write = (object: object): void => writeJson(out, object);
   return {
     unusableBug: ({ id, problem }) => write({ type: 'bug', bug: id, found: false, problem }),

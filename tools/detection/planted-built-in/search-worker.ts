@@ -2,7 +2,10 @@
 
 import { Hunt, Shrinker } from '../../../fuzz/index.ts';
 import { NEWEST_EDITION } from '../../../sim/index.ts';
-import { type Heartbeat, serve } from '../../../apps/system/workers/index.ts';
+import {
+  type ThreadHeartbeat,
+  createThreadTaskHandler,
+} from '../../../apps/system/workers/index.ts';
 import {
   type Bug,
   BugError,
@@ -23,9 +26,9 @@ let cleanEngine: Promise<PlantedEngine> | null = null;
 /** The last bug that was planted: what it is shrunk with is mostly what it was searched for with. */
 let planted: { readonly words: string; readonly engine: Promise<PlantedEngine> } | null = null;
 
-export default serve(carryOut);
+export default createThreadTaskHandler(carryOut);
 
-async function carryOut(order: Order, heartbeat: Heartbeat): Promise<Answer> {
+async function carryOut(order: Order, heartbeat: ThreadHeartbeat): Promise<Answer> {
   cleanEngine ??= loadCleanEngine();
   const clean = await cleanEngine;
   heartbeat.beat();
@@ -54,7 +57,7 @@ function search(
   engine: PlantedEngine,
   clean: PlantedEngine,
   order: SearchOrder,
-  heartbeat: Heartbeat,
+  heartbeat: ThreadHeartbeat,
 ): Answer {
   const { bug, seed, first, seconds } = order;
   const runs = { seed, first, edition: NEWEST_EDITION };
@@ -80,7 +83,7 @@ function search(
 function pursue(
   search: Hunt,
   { seconds, runsMax }: SearchOrder,
-  heartbeat: Heartbeat,
+  heartbeat: ThreadHeartbeat,
 ): SearchResult {
   const started = performance.now();
   const passed = (): number => (performance.now() - started) / 1000;
@@ -97,7 +100,7 @@ function shrink(
   engine: PlantedEngine,
   clean: PlantedEngine,
   order: ShrinkOrder,
-  heartbeat: Heartbeat,
+  heartbeat: ThreadHeartbeat,
 ): Answer {
   const { plan, property, seconds } = order;
   const started = performance.now();

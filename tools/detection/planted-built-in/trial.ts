@@ -1,8 +1,8 @@
 // One search for one bug with one seed, and what was shrunk of what it caught.
 
-import { statementsIn } from '../../../apps/system/failures/statements.ts';
+import { countStatements } from '../../../apps/system/failures/statements.ts';
 import { type RunFailure, type Find, isViolationOf } from '../../../fuzz/index.ts';
-import type { Answered } from '../../../apps/system/workers/index.ts';
+import type { TaskOutcome } from '../../../apps/system/workers/index.ts';
 import { counted } from '../../../sim/view/index.ts';
 import type { Target } from './bugs.ts';
 import type { Answer, SearchResult, Workers } from './workers.ts';
@@ -121,7 +121,7 @@ class BugSearch {
   }
 
   /** Goes on until a run is caught, or for so many seconds. */
-  async search(seconds: number): Promise<Answered<Answer>> {
+  async search(seconds: number): Promise<TaskOutcome<Answer>> {
     const { first, seed, target, options } = this;
     const { bug } = target;
     const order = { kind: 'search', bug, seed, first, seconds, runsMax: Infinity } as const;
@@ -143,7 +143,7 @@ class BugSearch {
       message: find.message,
       isOwn: isViolationOf(find.property, this.target.property),
       property: find.property ?? 'the simulator stopped',
-      original: statementsIn(find.plan),
+      original: countStatements(find.plan),
       ...UNSHRUNK,
     };
   }
@@ -166,7 +166,7 @@ class BugSearch {
     this.left -= seconds;
     return {
       ...found,
-      shrunk: statementsIn(text),
+      shrunk: countStatements(text),
       shrinkSeconds: seconds,
       scenario: text,
       remark: isCut ? 'shrinking was ended before it was done' : null,
@@ -213,7 +213,7 @@ function lost(seed: string, seconds: number, reason: string): Trial {
 }
 
 function reasonOf(
-  answered: Exclude<Answered<Answer>, { kind: 'answer' }>,
+  answered: Exclude<TaskOutcome<Answer>, { kind: 'answer' }>,
   patienceMs: number,
 ): string {
   if (answered.kind === 'lost') {

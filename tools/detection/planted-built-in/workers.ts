@@ -2,7 +2,11 @@
 
 import type { Find, RunFailure } from '../../../fuzz/index.ts';
 import type { PropertyId } from '../../../sim/index.ts';
-import { type Answered, WorkerPool, workerFile } from '../../../apps/system/workers/index.ts';
+import {
+  type TaskOutcome,
+  WorkerPool,
+  threadEntryUrl,
+} from '../../../apps/system/workers/index.ts';
 import type { Bug } from '../planting/index.ts';
 
 export interface SearchOrder {
@@ -58,13 +62,13 @@ export type Answer = SearchResult | Shrunken | Refused;
 
 export interface Workers {
   /** Never rejects. */
-  run(order: Order, patienceMs?: number): Promise<Answered<Answer>>;
+  run(order: Order, patienceMs?: number): Promise<TaskOutcome<Answer>>;
   /** Asks all workers to answer soon with what they have. */
   stop(): void;
   close(): Promise<void>;
 }
 
 export function openWorkers(jobs: number): Workers {
-  const worker = workerFile('search-worker', import.meta.url);
+  const worker = threadEntryUrl('search-worker', import.meta.url);
   return new WorkerPool<Order, Answer>({ worker, jobs });
 }

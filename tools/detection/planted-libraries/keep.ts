@@ -2,7 +2,7 @@
 
 import { copyFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { systemReason, UsageError } from '../../../apps/system/exit.ts';
+import { describeSystemError, UsageError } from '../../../apps/system/exit.ts';
 import { makeFolder } from '../../../apps/system/files/make-folder.ts';
 import { shellQuoted } from '../../../sim/view/index.ts';
 import type { LibraryCopy } from '../planting-go/copy.ts';
@@ -17,7 +17,7 @@ export function keepAdapter(copy: LibraryCopy, folder: string): (bug?: string) =
     makeFolder(folder);
     copyFileSync(built, program);
   } catch (error) {
-    throw new UsageError(`cannot write ${program}: ${systemReason(error, 'write')}`);
+    throw new UsageError(`cannot write ${program}: ${describeSystemError(error, 'write')}`);
   }
   const ids = copy.planted.map(({ id }) => id);
   return (bug) => {

@@ -2,10 +2,19 @@
 
 import { basename, join, resolve } from 'node:path';
 import { Option } from '@commander-js/extra-typings';
-import { newProgram, nonEmpty, wholeNumber } from '../../../apps/cli/commander.ts';
+import {
+  createCommanderProgram,
+  parseNonEmpty,
+  wholeNumberParser,
+} from '../../../apps/cli/commander.ts';
 import { readFuzzOptions } from '../../../apps/cli/fuzz/options.ts';
-import { EXIT, type ExitStatus, systemReason, UsageError } from '../../../apps/system/exit.ts';
-import type { Host } from '../../../apps/system/host.ts';
+import {
+  EXIT_STATUS,
+  type ExitStatus,
+  describeSystemError,
+  UsageError,
+} from '../../../apps/system/exit.ts';
+import type { CommandHost } from '../../../apps/system/host.ts';
 import { packageRoot } from '../../../apps/system/version.ts';
 import { BugError, bugIds } from '../planting/index.ts';
 import { LibraryCopy } from '../planting-go/copy.ts';
@@ -34,22 +43,22 @@ Examples:
 Exit status: 0 Whitewater found every bug, 1 it missed some or lost a catch, 2 an
 invalid command or a bug that does not apply or compile, 130 interrupted.`;
 
-function programFor(host: Host) {
+function programFor(host: CommandHost) {
   const judges =
     'what to run on each bug: the suite, random runs, the library’s own tests (default: all)';
-  return newProgram('npm run planted-libraries --', host)
+  return createCommanderProgram('npm run planted-libraries --', host)
     .description('Plants bugs in copies of real libraries, and reports which tests find them.')
     .addOption(new Option('--library <name>', 'only this library').choices(LIBRARY_NAMES))
     .option('--set <name...>', `only these folders of ${SETS}`)
     .option(
       '--bugs <folder>',
       'a folder of your own bugs, instead of --set or in addition',
-      nonEmpty,
+      parseNonEmpty,
     )
     .option('--only <id...>', 'plant only these bugs')
     .addOption(new Option('--judge <name...>', judges).choices(JUDGE_NAMES))
     .option('--any', 'skip the random runs for a bug that the suite has found')
-    .option('-n, --runs <count>', 'number of random runs', wholeNumber(1, 1_000_000), 1_000)
+    .option('-n, --runs <count>', 'number of random runs', wholeNumberParser(1, 1_000_000), 1_000)
     .option('-s, --seed <seed>', 'the seed of the random runs', '1')
     .option('--check', 'only check that the bugs apply and compile')
     .addOption(
@@ -62,7 +71,7 @@ function programFor(host: Host) {
         'json',
       ]),
     )
-    .option('--keep <folder>', 'also save the adapter there, to study a bug', nonEmpty)
+    .option('--keep <folder>', 'also save the adapter there, to study a bug', parseNonEmpty)
     .option('--json', 'print one JSON object per line')
     .addHelpText('after', HELP);
 }
@@ -71,7 +80,7 @@ type Options = ReturnType<ReturnType<typeof programFor>['opts']>;
 
 await runBenchmark(programFor, plantAndSearch);
 
-async function plantAndSearch(options: Options, host: Host): Promise<ExitStatus> {
+async function plantAndSearch(options: Options, host: CommandHost): Promise<ExitStatus> {
   const root = packageRoot();
   const { seed } = readFuzzOptions({ seed: options.seed, profile: 'everything', out: '' });
   const session = { seed, runs: options.runs };
@@ -79,10 +88,10 @@ async function plantAndSearch(options: Options, host: Host): Promise<ExitStatus>
     (name) => !options.check && (options.judge?.includes(name) ?? true),
   );
   const report = new Report(host, judges, options.json ?? false);
-  const statuses: ExitStatus[] = [EXIT.ok];
+  const statuses: ExitStatus[] = [EXIT_STATUS.ok];
   const refuse = ({ message }: BugError): void => {
     report.error(message);
-    statuses.push(EXIT.usage);
+    statuses.push(EXIT_STATUS.usage);
   };
   const all = loadAll(chosenFiles(options, root, host.folder), refuse);
   const isChosen = ({ id, library }: Mutant): boolean =>
@@ -103,7 +112,7 @@ async function plantAndSearch(options: Options, host: Host): Promise<ExitStatus>
         for (const { id } of chosen) host.err.write(`${id}: ${adapterWith(id)}\n`);
       }
       if (options.replay) {
-        if (!(await replay(copy, chosen, root, host))) statuses.push(EXIT.failed);
+        if (!(await replay(copy, chosen, root, host))) statuses.push(EXIT_STATUS.failed);
         continue;
       }
       for (const judge of judges) {
@@ -115,7 +124,8 @@ async function plantAndSearch(options: Options, host: Host): Promise<ExitStatus>
       }
       report.library(library.name, chosen);
       const isSimulated = judges.some((judge) => judge !== 'tests');
-      if (isSimulated && !chosen.every((one) => report.isFound(one))) statuses.push(EXIT.failed);
+      if (isSimulated && !chosen.every((one) => report.isFound(one)))
+        statuses.push(EXIT_STATUS.failed);
     } finally {
       copy.remove();
     }
@@ -138,7 +148,7 @@ function chosenFiles({ set, bugs, only }: Options, root: string, folder: string)
       return mutantFiles(path);
     } catch (error) {
       const hint = 'name a folder with one JSON file for each bug';
-      throw new UsageError(`cannot read ${path}: ${systemReason(error, 'read')}`, hint);
+      throw new UsageError(`cannot read ${path}: ${describeSystemError(error, 'read')}`, hint);
     }
   });
   const ids = files.map((file) => basename(file, '.json'));

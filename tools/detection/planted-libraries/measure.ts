@@ -1,7 +1,7 @@
 // Lets the judges search for the bugs of one library, and measures nothing twice.
 
 import { join } from 'node:path';
-import type { Host } from '../../../apps/system/host.ts';
+import type { CommandHost } from '../../../apps/system/host.ts';
 import { counted, printable } from '../../../sim/view/index.ts';
 import { inLanes } from '../shared/lanes.ts';
 import { Cache, hashOfFiles } from './cache.ts';
@@ -27,7 +27,7 @@ export interface Measurement {
   readonly copy: LibraryCopy;
   readonly session: FuzzSession;
   readonly root: string;
-  readonly host: Host;
+  readonly host: CommandHost;
 }
 
 /** Calls `onVerdict` for each bug, as soon as its verdict is there. */

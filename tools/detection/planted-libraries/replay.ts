@@ -2,8 +2,8 @@
 
 import { existsSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
-import { loadModules, type Modules } from '../../../apps/system/engine-loader.ts';
-import type { Host } from '../../../apps/system/host.ts';
+import { loadEngineModules, type EngineModules } from '../../../apps/system/engine-loader.ts';
+import type { CommandHost } from '../../../apps/system/host.ts';
 import type { TestCase } from '../../../dsl/index.ts';
 import { printable, shellQuoted } from '../../../sim/view/index.ts';
 import { lossOf, type Outcome } from '../shared/catches.ts';
@@ -20,12 +20,12 @@ export async function replay(
   copy: LibraryCopy,
   mutants: readonly Mutant[],
   root: string,
-  host: Host,
+  host: CommandHost,
 ): Promise<boolean> {
   const { adapter, switches } = copy.buildSwitchedAdapter();
   const { known } = copy.library;
   // Whether the listed bugs still exist is for `npm run implementations` to check.
-  const modules = await loadModules({ adapter, known, verifiesLater: true }, root);
+  const modules = await loadEngineModules({ adapter, known, verifiesLater: true }, root);
   const run = (test: TestCase, bug?: string): Promise<Outcome> => {
     switches.set(bug);
     return runTrial(testTrial(test, root), modules, host.interrupted);
@@ -73,7 +73,7 @@ export async function replay(
 /** The test that a catch names, or why there is none. */
 export function testOf(
   { scenario, test }: Catch,
-  language: Pick<Modules, 'parseFile'>,
+  language: Pick<EngineModules, 'parseFile'>,
   root: string,
 ): TestCase | string {
   if (!existsSync(resolve(root, scenario))) return `there is no file ${scenario}`;

@@ -1,6 +1,6 @@
 // What `npm run planted-libraries` prints: a table for each library, or a line of JSON for each verdict.
 
-import { type Host, writeJson } from '../../../apps/system/host.ts';
+import { type CommandHost, writeJson } from '../../../apps/system/host.ts';
 import { counted, printable } from '../../../sim/view/index.ts';
 import { CatchTable, SEARCH_TITLES } from '../shared/table.ts';
 import type { JudgeName, Verdict } from './search.ts';
@@ -8,11 +8,11 @@ import type { Mutant } from './mutant.ts';
 
 export class Report {
   private readonly verdicts = new Map<Mutant, Partial<Record<JudgeName, Verdict>>>();
-  private readonly host: Host;
+  private readonly host: CommandHost;
   private readonly judges: readonly JudgeName[];
   private readonly isJson: boolean;
 
-  constructor(host: Host, judges: readonly JudgeName[], isJson: boolean) {
+  constructor(host: CommandHost, judges: readonly JudgeName[], isJson: boolean) {
     this.host = host;
     this.judges = judges;
     this.isJson = isJson;

@@ -2,27 +2,27 @@
 
 import { setFlagsFromString } from 'node:v8';
 import type { Command, OptionValues } from '@commander-js/extra-typings';
-import { runProgram } from '../../../apps/cli/commander.ts';
+import { runCommandCatchingErrors } from '../../../apps/cli/commander.ts';
 import { createProcessHost } from '../../../apps/cli/process-host.ts';
-import { EXIT, type ExitStatus, UsageError } from '../../../apps/system/exit.ts';
-import type { Host } from '../../../apps/system/host.ts';
-import { V8_FLAGS } from '../../../apps/system/workers/v8-flags.ts';
+import { EXIT_STATUS, type ExitStatus, UsageError } from '../../../apps/system/exit.ts';
+import type { CommandHost } from '../../../apps/system/host.ts';
+import { BASE_V8_FLAGS } from '../../../apps/system/workers/v8-flags.ts';
 import { BugError, nearestBug } from '../planting/index.ts';
 
 /** Parses the arguments of this process, runs the benchmark, and sets the exit status. Never throws. */
 export async function runBenchmark<Options extends OptionValues>(
-  programFor: (host: Host) => Command<[], Options>,
-  benchmark: (options: Options, host: Host) => Promise<ExitStatus>,
+  programFor: (host: CommandHost) => Command<[], Options>,
+  benchmark: (options: Options, host: CommandHost) => Promise<ExitStatus>,
 ): Promise<void> {
-  for (const flag of V8_FLAGS) setFlagsFromString(flag);
+  for (const flag of BASE_V8_FLAGS) setFlagsFromString(flag);
   const host = createProcessHost({ colours: false });
   const words = process.argv.slice(2);
   const program = programFor(host);
-  process.exitCode ??= await runProgram(program, words, host, async () => {
+  process.exitCode ??= await runCommandCatchingErrors(program, words, host, async () => {
     try {
       return await benchmark(program.parse(words, { from: 'user' }).opts(), host);
     } catch (error) {
-      if (host.interrupted.aborted) return EXIT.interrupted;
+      if (host.interrupted.aborted) return EXIT_STATUS.interrupted;
       throw error instanceof BugError ? new UsageError(error.message) : error;
     }
   });

@@ -4,11 +4,15 @@ import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { globSync } from 'tinyglobby';
 import { isInSuite } from '../../../apps/cli/suite/score.ts';
-import { engineOf, type Modules, type RunningTest } from '../../../apps/system/engine-loader.ts';
+import {
+  createEngineFrom,
+  type EngineModules,
+  type RunningTest,
+} from '../../../apps/system/engine-loader.ts';
 import { runToEnd } from '../../../apps/system/execute.ts';
-import { fileReaderFor } from '../../../apps/system/files/port.ts';
+import { createConfinedFileReader } from '../../../apps/system/files/port.ts';
 import { yieldToEventLoop } from '../../../apps/system/host.ts';
-import { testAt } from '../../../apps/system/known/suite-tests.ts';
+import { testToMatchAt } from '../../../apps/system/known/suite-tests.ts';
 import type { ParsedFile, RandomProfile, TestCase, TestResult } from '../../../dsl/index.ts';
 import {
   violatedPropertyOrVerdict,
@@ -19,7 +23,7 @@ import {
 } from '../../../sim/index.ts';
 
 export interface RunnableTrial {
-  readonly start: (modules: Modules) => RunningTest;
+  readonly start: (modules: EngineModules) => RunningTest;
   /** The file of a test. A random run has none. */
   readonly path?: string;
 }
@@ -41,22 +45,22 @@ export interface FuzzSession {
 
 export function readScenario(
   file: string,
-  { parseFile }: Pick<Modules, 'parseFile'>,
+  { parseFile }: Pick<EngineModules, 'parseFile'>,
   root: string,
 ): ParsedFile {
   const path = resolve(root, file);
-  return parseFile(file, readFileSync(path, 'utf8'), fileReaderFor({ path }, root));
+  return parseFile(file, readFileSync(path, 'utf8'), createConfinedFileReader({ path }, root));
 }
 
 /** A test with the default seed. */
 export function testTrial(test: TestCase, root: string): RunnableTrial {
   return {
     path: resolve(root, test.file),
-    start: (modules) => engineOf(modules).start(test, { seed: '1', trace: false }),
+    start: (modules) => createEngineFrom(modules).start(test, { seed: '1', trace: false }),
   };
 }
 
-export function suiteTrials(language: Modules, root: string): Trials {
+export function suiteTrials(language: EngineModules, root: string): Trials {
   const trials: Trials = new Map();
   for (const file of globSync('scenarios/*/**/*.raft', { cwd: root }).sort()) {
     const { tests } = readScenario(file, language, root);
@@ -87,7 +91,7 @@ export function randomTrials(session: FuzzSession): Trials {
 /** Runs a trial to its end, in this process. Errors: throws if it is interrupted. */
 export async function runTrial(
   { start, path }: RunnableTrial,
-  modules: Modules,
+  modules: EngineModules,
   signal: AbortSignal,
 ): Promise<TrialResult> {
   const result = await runToEnd(start(modules), signal, {});
@@ -95,7 +99,7 @@ export async function runTrial(
   await yieldToEventLoop();
   await yieldToEventLoop();
   signal.throwIfAborted();
-  const place = path === undefined ? undefined : testAt(path, result.test);
+  const place = path === undefined ? undefined : testToMatchAt(path, result.test);
   const { isAccepted } = matchKnownBugs(modules.patterns ?? [], result, place);
   return { ...result, isAccepted };
 }

@@ -4,20 +4,26 @@
 import { allotShrinkBudgets, BUDGET_RUNS } from '../../../../fuzz/index.ts';
 import { bugKeyOfSymptom } from '../../../../sim/index.ts';
 import { commandName, traceCommandLine, pickTargetOptions } from '../../../../sim/view/index.ts';
-import { withRemarks } from '../../../system/failures/remarks.ts';
+import { withScenarioFooter } from '../../../system/failures/remarks.ts';
 import { statementLines } from '../../../system/failures/statements.ts';
-import { largeRisesIn, type RateRise, type SignatureCounts } from '../../../system/known/rates.ts';
-import type { KnownSummary, ShownRise } from '../../../system/known/summary.ts';
+import {
+  significantRateRisesIn,
+  type SignatureRateRise,
+  type SessionSignatureCounts,
+} from '../../../system/known/rates.ts';
+import type { KnownBugSummary, RateRiseWithExample } from '../../../system/known/summary.ts';
 import { commandLineWithOptions } from '../../command-line.ts';
 import type { SessionContext } from '../run-session.ts';
-import type { FuzzSession, Totals } from '../schemas.ts';
-import { filesOf, replayIdIn } from '../session.ts';
+import type { FuzzSession, FuzzTotals } from '../schemas.ts';
+import { fileNamesOfFailedRun, replayIdAt } from '../session.ts';
 
 /**
  * The settings under which a list of known bugs records rates: the edition and the options, because
  * they decide how often a bug shows. The seed and the number of runs are left out.
  */
-export function rateSettingsOf(session: FuzzSession): Pick<SignatureCounts, 'edition' | 'options'> {
+export function rateSettingsOf(
+  session: FuzzSession,
+): Pick<SessionSignatureCounts, 'edition' | 'options'> {
   const { edition, profile, overrides, failOn, waive } = session;
   return {
     edition,
@@ -31,8 +37,8 @@ export function rateSettingsOf(session: FuzzSession): Pick<SignatureCounts, 'edi
  */
 export function signatureCountsOf(
   session: FuzzSession,
-  { runs, signatures }: Totals,
-): SignatureCounts | undefined {
+  { runs, signatures }: FuzzTotals,
+): SessionSignatureCounts | undefined {
   if (session.tests !== undefined) return undefined;
   return signatures && { ...rateSettingsOf(session), runs, signatures };
 }
@@ -42,11 +48,11 @@ export function signatureCountsOf(
  * the command that records rates. Never store that command in a shard's file: the command names a
  * program to run.
  */
-export function missingRatesNote(
-  known: KnownSummary,
-  totals: Totals,
+export function missingRatesAdvice(
+  known: KnownBugSummary,
+  totals: FuzzTotals,
   { session, options, examiner }: SessionContext,
-): Pick<KnownSummary, 'whyUnrated' | 'ratesCommand'> {
+): Pick<KnownBugSummary, 'whyUnrated' | 'ratesCommand'> {
   const isUncounted = known.rates && totals.runs > 0 && totals.signatures === undefined;
   const whyUnrated = isUncounted ? 'an earlier version made some of these runs' : known.whyUnrated;
   if (whyUnrated === undefined) return {};
@@ -61,11 +67,14 @@ export function missingRatesNote(
   return { whyUnrated, ratesCommand };
 }
 
-export async function rateRisesOf(totals: Totals, context: SessionContext): Promise<ShownRise[]> {
+export async function findRateIncreases(
+  totals: FuzzTotals,
+  context: SessionContext,
+): Promise<RateRiseWithExample[]> {
   const sample = signatureCountsOf(context.session, totals);
   if (sample === undefined) return [];
-  const shown: ShownRise[] = [];
-  const rises = largeRisesIn(sample, context.examiner.rates);
+  const shown: RateRiseWithExample[] = [];
+  const rises = significantRateRisesIn(sample, context.examiner.rates);
   // Each signature that became more frequent gets an example run. The sizes of the example runs are
   // not known yet, so all get the same budget for shrinking.
   const works = allotShrinkBudgets(
@@ -74,19 +83,24 @@ export async function rateRisesOf(totals: Totals, context: SessionContext): Prom
   );
   for (const [at, rise] of rises.entries())
     shown.push(
-      await withExample(rise, sample.signatures[rise.signature].first, works[at], context),
+      await saveRateIncreaseExample(
+        rise,
+        sample.signatures[rise.signature].first,
+        works[at],
+        context,
+      ),
     );
   return shown;
 }
 
-async function withExample(
-  rise: RateRise,
+async function saveRateIncreaseExample(
+  rise: SignatureRateRise,
   index: number,
   work: number,
   context: SessionContext,
-): Promise<ShownRise> {
+): Promise<RateRiseWithExample> {
   const { session, options, examiner, folder, host } = context;
-  const ticket = replayIdIn(session, index);
+  const ticket = replayIdAt(session, index);
   const runs = options.shrink === false ? 0 : options.shrinkRuns;
   const budget = runs === undefined ? { runs: BUDGET_RUNS, work } : { runs };
   const order = { session, index, signature: rise.signature, ...budget };
@@ -95,13 +109,13 @@ async function withExample(
   const unsaved = { ...rise, ticket, command: traceCommandLine({ ...replay, ticket }) };
   if (!found) return unsaved;
   const { run, shrunk } = found;
-  const names = filesOf(run, session);
+  const names = fileNamesOfFailedRun(run, session);
   // Name the file after the signature, because one run can be the example for several signatures.
   const usual = shrunk === null ? names.plan : names.shrunk;
-  const name = folder.freeName(usual.replace(run.property, exampleNameOf(rise)));
+  const name = folder.freeName(usual.replace(run.property, exampleFileStemOf(rise)));
   const problem = folder.save(
     name,
-    withRemarks(shrunk ?? run.plan ?? '', { key: bugKeyOfSymptom(run) }),
+    withScenarioFooter(shrunk ?? run.plan ?? '', { key: bugKeyOfSymptom(run) }),
   );
   if (problem !== undefined) return unsaved;
   const file = folder.shownFile(name);
@@ -109,7 +123,7 @@ async function withExample(
   return { ...rise, ticket, command: traceCommandLine({ ...replay, file }), example };
 }
 
-function exampleNameOf({ signature }: RateRise): string {
+function exampleFileStemOf({ signature }: SignatureRateRise): string {
   const words = signature.slice(signature.indexOf('/') + 1).match(/[a-z]+/gi) ?? [];
   return ['frequent', ...words].join('-').slice(0, 80);
 }

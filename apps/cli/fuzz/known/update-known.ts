@@ -1,22 +1,22 @@
 // `fuzz --update-known`: adds each failure's scenario to the list of known bugs, and records in
 // that list how often each signature occurred.
 
-import type { Host } from '../../../system/host.ts';
-import type { KnownFindings } from '../../../system/known/list.ts';
+import type { CommandHost } from '../../../system/host.ts';
+import type { KnownBugList } from '../../../system/known/list.ts';
 import { printable, shellQuoted } from '../../../../sim/view/index.ts';
 import { signatureCountsOf } from './rises.ts';
-import type { SavedOutcome } from '../saved/saved.ts';
-import type { FuzzSession, Totals } from '../schemas.ts';
+import type { SavedTestOutcome } from '../saved/saved.ts';
+import type { FuzzSession, FuzzTotals } from '../schemas.ts';
 
 /**
  * Adds the failures to the list of known bugs, and saves the list. In `failures`, null stands for a
  * failure without a scenario. Returns whether the list now accepts all failures.
  */
-export function updateKnown(
-  known: KnownFindings,
-  failures: readonly (SavedOutcome | null)[],
-  { session, totals }: { readonly session: FuzzSession; readonly totals: Totals },
-  { err }: Host,
+export function addFailuresToKnownBugs(
+  known: KnownBugList,
+  failures: readonly (SavedTestOutcome | null)[],
+  { session, totals }: { readonly session: FuzzSession; readonly totals: FuzzTotals },
+  { err }: CommandHost,
 ): boolean {
   let areAllKnown = !failures.includes(null);
   let goesFurther = false;

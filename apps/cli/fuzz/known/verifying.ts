@@ -11,14 +11,14 @@ import {
   type KnownPattern,
   matchesFinding,
 } from '../../../../sim/index.ts';
-import type { KnownFindings } from '../../../system/known/list.ts';
-import type { Batch } from '../threads/tasks.ts';
+import type { KnownBugList } from '../../../system/known/list.ts';
+import type { RunBatchResult } from '../threads/tasks.ts';
 import type { TaskName, Workers } from '../threads/workers.ts';
-import type { SurveyAnswer } from '../variants/survey-task.ts';
+import type { InjectionPointSearchResult } from '../variants/survey-task.ts';
 
 export function withKnownBugVerification(
   workers: Workers,
-  known: KnownFindings,
+  known: KnownBugList,
   signal: AbortSignal,
 ): Workers {
   return {
@@ -30,8 +30,8 @@ export function withKnownBugVerification(
         const findings =
           answered.kind === 'answer' ? findingsToVerify(task, answered.answer, known) : 'all';
         await (findings === 'all' ? known.verify(signal) : known.verifyFindings(findings, signal));
-        const found = answered.kind === 'answer' ? findingsInAnswer(task, answered.answer) : [];
-        if (revision === known.revision && agreeOnPanics(trusted, known.patterns, found))
+        const found = answered.kind === 'answer' ? findingsInTaskResult(task, answered.answer) : [];
+        if (revision === known.revision && acceptSamePanics(trusted, known.patterns, found))
           return answered;
       }
     },
@@ -40,10 +40,10 @@ export function withKnownBugVerification(
   };
 }
 
-function findingsInAnswer(task: TaskName, answer: unknown): readonly Finding[] {
+function findingsInTaskResult(task: TaskName, answer: unknown): readonly Finding[] {
   if (answer === null) return [];
-  if (task === 'survey') return (answer as SurveyAnswer).findings;
-  if (task === 'batch') return (answer as Batch).findings ?? [];
+  if (task === 'survey') return (answer as InjectionPointSearchResult).findings;
+  if (task === 'batch') return (answer as RunBatchResult).findings ?? [];
   return task === 'test' ? findingsOf(answer as TestResult) : [];
 }
 
@@ -52,7 +52,7 @@ function findingsInAnswer(task: TaskName, answer: unknown): readonly Finding[] {
  * rerun. Rerunning the scenario of a known panic adds the panic's source line to the known bug,
  * which seldom changes which panics match.
  */
-function agreeOnPanics(
+function acceptSamePanics(
   before: readonly KnownPattern[],
   after: readonly KnownPattern[],
   found: readonly Finding[],
@@ -79,13 +79,13 @@ function agreeOnPanics(
 function findingsToVerify(
   task: TaskName,
   answer: unknown,
-  known: KnownFindings,
+  known: KnownBugList,
 ): readonly Finding[] | 'all' {
   if (answer !== null && task === 'batch') {
-    const { totals, findings = [] } = answer as Batch;
+    const { totals, findings = [] } = answer as RunBatchResult;
     return totals.failed > 0 ? 'all' : findings;
   }
-  if (task === 'survey') return findingsInAnswer(task, answer);
+  if (task === 'survey') return findingsInTaskResult(task, answer);
   if (answer !== null && task === 'test') {
     const result = answer as TestResult;
     return result.failure === undefined || known.match(result).isAccepted

@@ -1,21 +1,21 @@
 // Reads a progress file of any released version, and notices damage.
 
 import { Coverage } from '../../../../sim/index.ts';
-import { checker } from '../../schema.ts';
-import { checksumOf, FORMAT, withSortedKeys } from './progress-file.ts';
-import { type Progress, ProgressSchema } from '../schemas.ts';
+import { compileSchemaValidator } from '../../schema.ts';
+import { jsonChecksumOf, PROGRESS_FORMAT_VERSION, sortedKeysReplacer } from './progress-file.ts';
+import { type SessionProgress, SessionProgressSchema } from '../schemas.ts';
 import { EMPTY_TOTALS } from '../totals.ts';
 
 /** The fields of `Totals` that every version has stored. */
-const FIRST_TOTALS = ['runs', 'ticks', 'failed', 'digest', 'bugs', 'coverage', 'faults'];
+const REQUIRED_TOTALS_FIELDS = ['runs', 'ticks', 'failed', 'digest', 'bugs', 'coverage', 'faults'];
 
-const problemIn = checker(ProgressSchema);
+const progressSchemaProblem = compileSchemaValidator(SessionProgressSchema);
 
 /**
  * Parses a progress file. `version` is the Whitewater version that wrote the file, if the file
  * names one. `progress` is absent if the file is damaged.
  */
-export function readProgress(text: string): { version?: string; progress?: Progress } {
+export function parseProgressFile(text: string): { version?: string; progress?: SessionProgress } {
   try {
     const { format, version, checksum, ...stored } = JSON.parse(text.trim()) as Record<
       string,
@@ -24,17 +24,18 @@ export function readProgress(text: string): { version?: string; progress?: Progr
     const isFirstFormat = (format ?? version ?? checksum ?? stored.edition) === undefined;
     const isWhole =
       isFirstFormat ||
-      (format === FORMAT && checksum === checksumOf([version, stored], withSortedKeys));
+      (format === PROGRESS_FORMAT_VERSION &&
+        checksum === jsonChecksumOf([version, stored], sortedKeysReplacer));
     const totals = { ...(stored.totals as object) };
     const progress = {
       edition: '0.5',
       ...stored,
       totals: { ...EMPTY_TOTALS, ...totals },
-    } as Progress;
+    } as SessionProgress;
     const isSound =
       isWhole &&
-      FIRST_TOTALS.every((name) => name in totals) &&
-      problemIn(progress) === undefined &&
+      REQUIRED_TOTALS_FIELDS.every((name) => name in totals) &&
+      progressSchemaProblem(progress) === undefined &&
       isPlausibleProgress(progress);
     return { ...(typeof version === 'string' && { version }), ...(isSound && { progress }) };
   } catch {
@@ -43,7 +44,9 @@ export function readProgress(text: string): { version?: string; progress?: Progr
 }
 
 /** Whether the saved totals are consistent. Throws if their coverage data is damaged. */
-function isPlausibleProgress({ totals: { runs, failed, bugs, coverage } }: Progress): boolean {
+function isPlausibleProgress({
+  totals: { runs, failed, bugs, coverage },
+}: SessionProgress): boolean {
   if (coverage !== null) Coverage.fromJSON(coverage);
   // The end of a replay id becomes part of a file name, so it must be a plain word.
   return failed <= runs && bugs.every(({ smallest }) => /:\w+$/.test(smallest.ticket));

@@ -2,49 +2,52 @@
 // is found, and each shrunk scenario that the report cannot show yet.
 
 import { counted, wrappedWithHangingIndent, printable } from '../../../../sim/view/index.ts';
-import { partlyShrunk } from '../../../system/failures/remarks.ts';
+import { partlyShrunkLabel } from '../../../system/failures/remarks.ts';
 import { statementLines } from '../../../system/failures/statements.ts';
-import { type Host, sentenceWidth } from '../../../system/host.ts';
+import { type CommandHost, proseWrapWidth } from '../../../system/host.ts';
 import { textStylesFor } from '../../paint.ts';
 import { headlineWithFacts } from './bug-text.ts';
-import type { BugReport, FuzzReporter, FuzzSessionHead } from './report.ts';
-import { seedReplayLine } from '../run-seed.ts';
+import type { BugReport, FuzzReporter, FuzzSessionStartInfo } from './report.ts';
+import { replayCommandForSeed } from '../run-seed.ts';
 import type { FailedRun } from '../schemas.ts';
-import { specOf } from '../session.ts';
+import { runSpecAt } from '../session.ts';
 
 /** The most bugs announced per rule. If every panic message differs, each run is a new bug. */
-const BUGS_OF_A_RULE_MAX = 25;
-const STATEMENTS_MAX = 25;
+const ANNOUNCED_BUGS_PER_RULE_MAX = 25;
+const ANNOUNCED_STATEMENTS_MAX = 25;
 
-export function withBugAnnouncements(reporter: FuzzReporter, { err }: Host): FuzzReporter {
+export function withBugAnnouncements(reporter: FuzzReporter, { err }: CommandHost): FuzzReporter {
   const style = textStylesFor(err);
   const write = (...lines: string[]): void => err.write(`${lines.join('\n')}\n`);
   const bugsByRule = new Map<string, number>();
   const announced = new Set<string>();
-  let head: FuzzSessionHead;
+  let head: FuzzSessionStartInfo;
 
   const found = (run: FailedRun): void => {
     const rule = run.finding?.rule ?? run.property;
     const count = (bugsByRule.get(rule) ?? 0) + 1;
     bugsByRule.set(rule, count);
-    if (count === BUGS_OF_A_RULE_MAX + 1)
+    if (count === ANNOUNCED_BUGS_PER_RULE_MAX + 1)
       write(`more bugs break the rule ${printable(rule)}; each is saved in ${printable(head.out)}`);
-    if (count > BUGS_OF_A_RULE_MAX) return;
-    const spec = specOf(head.session, run.index);
+    if (count > ANNOUNCED_BUGS_PER_RULE_MAX) return;
+    const spec = runSpecAt(head.session, run.index);
     const headline = `found in run ${spec.seed}: ${headlineWithFacts(run)}`;
     write(
       style.bad(headline),
-      `  ${run.origin === undefined ? seedReplayLine(spec, head) : printable(run.origin)}`,
+      `  ${run.origin === undefined ? replayCommandForSeed(spec, head) : printable(run.origin)}`,
     );
   };
   const shrunk = ({ smallest, shrunk: file, text }: BugReport): void => {
     if (file === null || text === null || announced.has(file)) return;
     announced.add(file);
     const all = statementLines(text);
-    const shown = all.length > STATEMENTS_MAX ? [...all.slice(0, STATEMENTS_MAX), '…'] : all;
+    const shown =
+      all.length > ANNOUNCED_STATEMENTS_MAX
+        ? [...all.slice(0, ANNOUNCED_STATEMENTS_MAX), '…']
+        : all;
     write(
-      `${partlyShrunk(text) ?? 'shrunk'} to ${counted(all.length, 'statement')} in ${printable(file)}: ${headlineWithFacts(smallest)}`,
-      ...wrappedWithHangingIndent(printable(shown.join('; ')), sentenceWidth(err) - 2).map(
+      `${partlyShrunkLabel(text) ?? 'shrunk'} to ${counted(all.length, 'statement')} in ${printable(file)}: ${headlineWithFacts(smallest)}`,
+      ...wrappedWithHangingIndent(printable(shown.join('; ')), proseWrapWidth(err) - 2).map(
         (line) => `  ${line.trim()}`,
       ),
     );

@@ -11,7 +11,7 @@ import {
 } from '../../../../sim/view/index.ts';
 import { bySeverity } from '../../../system/failures/ranking.ts';
 import { headlineWithFacts } from './bug-text.ts';
-import type { BugReport, FuzzSessionHead } from './report.ts';
+import type { BugReport, FuzzSessionStartInfo } from './report.ts';
 
 const SIMILAR_BUGS_MAX = 8;
 const LISTED_BUGS_MAX = 25;
@@ -19,7 +19,7 @@ const LISTED_BUGS_MAX = 25;
 /** The `also` lines at the end of a bug's report, which list similar bugs of the same rule. */
 export function similarBugLines(
   others: readonly BugReport[],
-  head: FuzzSessionHead,
+  head: FuzzSessionStartInfo,
   style: Style,
 ): string[] {
   const label = style.faint('also'.padEnd(8));
@@ -30,7 +30,7 @@ export function similarBugLines(
 
 export function bugListLines(
   blocks: readonly (readonly BugReport[])[],
-  head: FuzzSessionHead,
+  head: FuzzSessionStartInfo,
   style: Style,
 ): string[] {
   const bugs = blocks
@@ -43,7 +43,7 @@ export function bugListLines(
 function oneLinePerBug(
   bugs: readonly BugReport[],
   most: number,
-  { out }: FuzzSessionHead,
+  { out }: FuzzSessionStartInfo,
   style: Style,
 ): string[] {
   const shown = bugs.slice(0, most);

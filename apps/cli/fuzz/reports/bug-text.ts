@@ -15,18 +15,18 @@ import {
   titleOf,
   wrapped,
 } from '../../../../sim/view/index.ts';
-import { needsSeed } from '../../../system/failures/remarks.ts';
+import { hasSeedLine } from '../../../system/failures/remarks.ts';
 import { CAUSE_MARK } from '../../report/cause-lines.ts';
-import type { ReportLook } from '../../report/failure.ts';
+import type { ReportLayout } from '../../report/failure.ts';
 import type { FailedRun } from '../schemas.ts';
-import { isStatement } from '../../../system/failures/statements.ts';
+import { isStatementLine } from '../../../system/failures/statements.ts';
 
 /**
  * The most lines for a bug's headline, timeline and facts. With the other lines and a short
  * summary, a bug's report then takes 15 lines besides its scenario.
  */
-const PROSE_LINES_MAX = 6;
-const TITLE_MAX = 3;
+const BUG_DESCRIPTION_LINES_MAX = 6;
+const TITLE_LINES_MAX = 3;
 /**
  * A report shows a scenario of up to `whole` statements in full, and otherwise only the `first`
  * statements. A scenario stays that long only if shrinking was not finished.
@@ -35,7 +35,7 @@ const SHOWN_STATEMENT_LIMITS = { whole: 60, first: 20 };
 
 type LabelledText = readonly [label: string, text: string];
 
-export interface ShownBug {
+export interface BugTextContent {
   /** How the bug's scenario fails, or how its run failed if the scenario was not run. */
   readonly failure: Failure | FailedRun;
   /** Short labels for the headline, such as `3 runs`. */
@@ -47,30 +47,30 @@ export interface ShownBug {
   readonly commands: readonly LabelledText[];
 }
 
-export function bugLines(bug: ShownBug, look: ReportLook): string[] {
+export function renderBugReport(bug: BugTextContent, look: ReportLayout): string[] {
   const { failure, tags, scenario, facts = [], commands } = bug;
   const { style, columns, width = Infinity } = look;
-  const short = 'span' in failure ? shortFormOf(failure) : shortFormOfRun(failure, scenario);
-  const title = firstLines(
+  const short = 'span' in failure ? shortFormOf(failure) : summarizeFailedRun(failure, scenario);
+  const title = firstLinesWithEllipsis(
     wrappedWithHangingIndent(
-      `✗ ${titleOf(short, ...tags, ...(needsSeed(scenario ?? '') ? ['may need its seed'] : []))}`,
+      `✗ ${titleOf(short, ...tags, ...(hasSeedLine(scenario ?? '') ? ['may need its seed'] : []))}`,
       width + 2,
     ),
-    TITLE_MAX,
+    TITLE_LINES_MAX,
   );
-  const story = [...short.story, ...stackOf(failure)]
+  const story = [...short.story, ...crashSummaryLines(failure)]
     .flatMap((sentence) => wrapped(sentence, columns - 2))
     .flatMap((line) => wrappedWithHangingIndent(line, width));
   const hints = 'span' in failure ? failure.why.filter(isAdapterHint) : [];
-  const room = PROSE_LINES_MAX - title.length - facts.length;
+  const room = BUG_DESCRIPTION_LINES_MAX - title.length - facts.length;
   const label = (text: string): string => style.faint(text.padEnd(8));
   return [
     ...title.map(style.bad),
     ...indented([
-      ...firstLines(story, room),
+      ...firstLinesWithEllipsis(story, room),
       ...hints.flatMap((hint) => wrapped(hint, columns - 2)),
       ...('span' in failure ? lastTimelineLines(failure, room - story.length, look) : []),
-      ...(scenario === null ? [] : ['', ...statementLines(scenario, bug, short, look)]),
+      ...(scenario === null ? [] : ['', ...numberedStatementLines(scenario, bug, short, look)]),
       '',
       ...facts.map(([name, text]) => `${label(name)}${printable(text)}`),
       ...commands.map(([name, command]) => `${label(name)}${style.strong(command)}`),
@@ -79,7 +79,7 @@ export function bugLines(bug: ShownBug, look: ReportLook): string[] {
 }
 
 /** The last steps of a failure's timeline that fit whole into `room` lines. */
-function lastTimelineLines(failure: Failure, room: number, look: ReportLook): string[] {
+function lastTimelineLines(failure: Failure, room: number, look: ReportLayout): string[] {
   const { style, columns, width } = look;
   const steps = reportTimelineOf(failure).map(({ tick, text }) => [`tick ${tick}`, text] as const);
   const endings = steps.map((_, from) => renderFacts(steps.slice(from), columns, style, width));
@@ -94,16 +94,16 @@ export function headlineWithFacts(run: FailedRun): string {
   const { rule, facts = [], site } = run.finding ?? {};
   // A panic's only fact is its message, which the headline already has.
   const more = rule !== 'crash' ? facts : site === undefined ? [] : [`in ${site}`];
-  return `${headlineOf(run)}${more.length === 0 ? '' : printable(` (${more.join(', ')})`)}`;
+  return `${failedRunHeadline(run)}${more.length === 0 ? '' : printable(` (${more.join(', ')})`)}`;
 }
 
-function headlineOf({ headline, finding, property, verdict }: FailedRun): string {
+function failedRunHeadline({ headline, finding, property, verdict }: FailedRun): string {
   const plain = property === verdict ? 'Run could not finish' : `Violation of ${property}`;
   return printable(headline ?? findRule(finding?.rule)?.headline ?? plain);
 }
 
 /** A one-line summary of a crashed library's stack trace, if there is one. */
-function stackOf(failure: Failure | FailedRun): string[] {
+function crashSummaryLines(failure: Failure | FailedRun): string[] {
   const output = 'span' in failure && failure.finding?.rule === 'crash' ? failure.observed : '';
   return output.includes('\n') ? [printable(`output: ${crashOutputSummary(output)}`)] : [];
 }
@@ -112,10 +112,10 @@ function stackOf(failure: Failure | FailedRun): string[] {
  * Summarizes a failure with the message of the original random run. The nodes and numbers in that
  * message refer to the whole run, and not to the shrunk scenario.
  */
-function shortFormOfRun(run: FailedRun, scenario: string | null): ShortFailureSummary {
+function summarizeFailedRun(run: FailedRun, scenario: string | null): ShortFailureSummary {
   const { message } = run;
   return {
-    headline: headlineOf(run),
+    headline: failedRunHeadline(run),
     story: [
       printable(`${scenario === null ? '' : 'before shrinking: '}${message.split('\n', 1)[0]}`),
     ],
@@ -128,16 +128,16 @@ function shortFormOfRun(run: FailedRun, scenario: string | null): ShortFailureSu
  * Formats a scenario's statements with line numbers, and marks the failing line and its causes.
  * Comments and the lines that say how to run the file are left out.
  */
-function statementLines(
+function numberedStatementLines(
   scenario: string,
-  { failure }: ShownBug,
+  { failure }: BugTextContent,
   { passesWithout }: ShortFailureSummary,
-  { style, width = Infinity }: ReportLook,
+  { style, width = Infinity }: ReportLayout,
 ): string[] {
   const all = scenario
     .split(/\r\n|\n|\r/)
     .map((text, at) => ({ line: at + 1, text }))
-    .filter(({ text }) => isStatement(text));
+    .filter(({ text }) => isStatementLine(text));
   // A failure in the final check is located at the `cluster of` line, which is not at fault. So no
   // line is marked as failing.
   const failed = 'span' in failure && !/^cluster of/i.test(failure.statement) && failure.span.line;
@@ -161,7 +161,7 @@ function statementLines(
 }
 
 /** The first `most` lines. If more follow, the last returned line ends in an ellipsis. */
-function firstLines(lines: readonly string[], most: number): string[] {
+function firstLinesWithEllipsis(lines: readonly string[], most: number): string[] {
   if (lines.length <= most) return [...lines];
   return [...lines.slice(0, most - 1), lines[most - 1].replace(/ ?\S+$/u, ' …')];
 }

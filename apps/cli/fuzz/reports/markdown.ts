@@ -1,29 +1,29 @@
 // The Markdown report for a CI job's summary: at most 15 lines about the worst bug, and a collapsed
 // section on what was not checked.
 
-import { EXIT } from '../../../system/exit.ts';
-import type { Host } from '../../../system/host.ts';
+import { EXIT_STATUS } from '../../../system/exit.ts';
+import type { CommandHost } from '../../../system/host.ts';
 import { counted, grouped } from '../../../../sim/view/index.ts';
 import { tooFrequentCountText } from '../../report/known-lines.ts';
-import { escaped } from '../../report/markdown-text.ts';
-import { alsoFailedLine, failureDescriptionOf } from '../../report/markdown.ts';
-import { summaryPage } from '../../report/summary-page.ts';
-import { PHRASES } from '../../report/phrases.ts';
+import { escapeMarkdown } from '../../report/markdown-text.ts';
+import { alsoFailedLine, failureMarkdownLines } from '../../report/markdown.ts';
+import { renderStepSummary } from '../../report/summary-page.ts';
+import { REPORT_PHRASES } from '../../report/phrases.ts';
 import type { BugReport, FuzzReporter } from './report.ts';
-import { failingIn } from '../saved/saved.ts';
-import { timedOutIn, timedOutText } from '../totals.ts';
-import { subjectName } from './subject-name.ts';
-import { momentsText } from '../variants/moments.ts';
+import { failingTestsIn } from '../saved/saved.ts';
+import { timedOutRunCount, timedOutText } from '../totals.ts';
+import { testedRaftName } from './subject-name.ts';
+import { formatInjectionPointCounts } from '../variants/moments.ts';
 
 /** A reporter that writes its Markdown when the session ends. */
-export function markdownReporter(_engine: unknown, host: Host): FuzzReporter {
+export function markdownReporter(_engine: unknown, host: CommandHost): FuzzReporter {
   const bugs: BugReport[] = [];
   const failing: string[] = [];
   const nothing = (): void => undefined;
   return {
     begin: nothing,
     saved: (file, run) => {
-      if (run.kind === 'unreadable' || failingIn(run).length > 0) failing.push(file);
+      if (run.kind === 'unreadable' || failingTestsIn(run).length > 0) failing.push(file);
     },
     rechecked: ({ test }, recheck) => {
       if (recheck.answer === 'still-fails' && recheck.shown !== undefined) failing.push(test.file);
@@ -35,7 +35,7 @@ export function markdownReporter(_engine: unknown, host: Host): FuzzReporter {
       const { session, totals, interrupted, status, moments } = summary;
       const { skipped, accepted, continued } = totals;
       const isClean = bugs.length + failing.length === 0;
-      const on = ` on ${escaped(subjectName(session))}`;
+      const on = ` on ${escapeMarkdown(testedRaftName(session))}`;
       const count = totals.runs - (isClean ? skipped + accepted + continued : 0);
       const made = `${counted(count, moments ? 'run' : 'random run')}${on}`;
       const runs = `${made}${interrupted ? ', interrupted' : ''}`;
@@ -43,22 +43,22 @@ export function markdownReporter(_engine: unknown, host: Host): FuzzReporter {
       const names = others.map(({ shrunk, plan, known, smallest }) => {
         return shrunk ?? plan ?? known ?? smallest.ticket;
       });
-      const timedOut = timedOutIn(totals);
+      const timedOut = timedOutRunCount(totals);
       const found = `${counted(summary.bugs, 'bug')} found in ${runs}`;
       const title = [
-        isClean ? `${status === EXIT.ok ? '✓' : '✗'} ${runs} passed` : `✗ ${found}`,
+        isClean ? `${status === EXIT_STATUS.ok ? '✓' : '✗'} ${runs} passed` : `✗ ${found}`,
         ...(timedOut > 0 ? [timedOutText(timedOut)] : []),
         ...[tooFrequentCountText(summary.knownFindings) ?? []].flat(),
-        ...(accepted > 0 ? [`${grouped(accepted)} ${PHRASES.endedByKnownBugs}`] : []),
-        ...(continued > 0 ? [`${grouped(continued)} ${PHRASES.pastKnownBugs}`] : []),
+        ...(accepted > 0 ? [`${grouped(accepted)} ${REPORT_PHRASES.endedByKnownBugs}`] : []),
+        ...(continued > 0 ? [`${grouped(continued)} ${REPORT_PHRASES.pastKnownBugs}`] : []),
         ...(skipped > 0 ? [`${grouped(skipped)} skipped`] : []),
-        ...(moments ? [momentsText(moments)] : []),
+        ...(moments ? [formatInjectionPointCounts(moments)] : []),
       ].join(', ');
       const blocks = [
         ...(first === undefined ? [] : bugMarkdownLines(first)),
         ...alsoFailedLine([...new Set([...names, ...failing])]),
       ];
-      host.out.write(summaryPage({ title, blocks, account: summary }, host));
+      host.out.write(renderStepSummary({ title, blocks, account: summary }, host));
     },
   };
 }
@@ -68,13 +68,15 @@ export function markdownReporter(_engine: unknown, host: Host): FuzzReporter {
  * cannot run it, they give only the failure's message and where to find the run.
  */
 function bugMarkdownLines({ outcome, smallest, shrunk, plan, known }: BugReport): string[] {
-  if (outcome !== null) return failureDescriptionOf(outcome);
+  if (outcome !== null) return failureMarkdownLines(outcome);
   const { property, message, ticket, origin } = smallest;
   const file = shrunk ?? plan ?? known;
   return [
     '',
-    `**${escaped(property)}**: ${escaped(message)}`,
-    ...(file === null ? [] : [`- scenario: ${escaped(file)}`]),
-    origin === undefined ? `- replay id: ${escaped(ticket)}` : `- from: ${escaped(origin)}`,
+    `**${escapeMarkdown(property)}**: ${escapeMarkdown(message)}`,
+    ...(file === null ? [] : [`- scenario: ${escapeMarkdown(file)}`]),
+    origin === undefined
+      ? `- replay id: ${escapeMarkdown(ticket)}`
+      : `- from: ${escapeMarkdown(origin)}`,
   ];
 }

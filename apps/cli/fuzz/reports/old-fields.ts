@@ -3,7 +3,7 @@
 import { currentName, OLD_NAMES, RANDOM_FAULTS, type RandomFault } from '../../../../dsl/index.ts';
 import type { FuzzOptions } from '../options.ts';
 
-export const OLD_FIELDS = {
+export const DEPRECATED_JSON_FIELDS = {
   campaign({ isDrawn, bug }: Pick<FuzzOptions, 'isDrawn' | 'bug'>): object {
     return { drawn: isDrawn, shownBug: bug ?? null };
   },

@@ -3,23 +3,23 @@
 import { dirname } from 'node:path';
 import { findRule, SITUATIONS } from '../../../../sim/index.ts';
 import { counted, grouped, reproduceCommandLine, testedName } from '../../../../sim/view/index.ts';
-import { EXIT } from '../../../system/exit.ts';
+import { EXIT_STATUS } from '../../../system/exit.ts';
 import { tooFrequentCountText } from '../../report/known-lines.ts';
-import type { EarlierScenarios } from '../saved/earlier-files.ts';
-import { capitalized, PHRASES } from '../../report/phrases.ts';
+import type { PreviouslySavedScenarios } from '../saved/earlier-files.ts';
+import { capitalized, REPORT_PHRASES } from '../../report/phrases.ts';
 import type { BugReport, FuzzSessionSummary } from './report.ts';
 import type { SessionContext } from '../run-session.ts';
-import { failingIn, type SavedOutcome } from '../saved/saved.ts';
-import { passedIn, timedOutIn, timedOutText } from '../totals.ts';
+import { failingTestsIn, type SavedTestOutcome } from '../saved/saved.ts';
+import { passedRunCount, timedOutRunCount, timedOutText } from '../totals.ts';
 import { shardText } from '../shard.ts';
-import { momentsText } from '../variants/moments.ts';
-import type { Bug, StatusCount, Overview } from '../../overview/model.ts';
-import { bugOf, rowOf, shrunkCaption, statementsOf } from '../../overview/outcome.ts';
+import { formatInjectionPointCounts } from '../variants/moments.ts';
+import type { BugCard, StatusCount, Overview } from '../../overview/model.ts';
+import { bugCardOf, testRowOf, shrunkCaption, statementLinesOf } from '../../overview/outcome.ts';
 import { writeOverview } from '../../overview/page.ts';
 
-interface OverviewContents {
+interface SessionOverviewInput {
   readonly reports: readonly BugReport[];
-  readonly saved: EarlierScenarios['runs'];
+  readonly saved: PreviouslySavedScenarios['runs'];
 }
 
 /**
@@ -29,21 +29,21 @@ interface OverviewContents {
 export function writeSessionOverview(
   pages: string,
   summary: FuzzSessionSummary,
-  findings: OverviewContents,
+  findings: SessionOverviewInput,
   context: SessionContext,
 ): string | undefined {
-  return writeOverview(overviewOf(summary, findings, context), pages, context.host);
+  return writeOverview(buildSessionOverview(summary, findings, context), pages, context.host);
 }
 
-function overviewOf(
+function buildSessionOverview(
   summary: FuzzSessionSummary,
-  { reports: found, saved }: OverviewContents,
+  { reports: found, saved }: SessionOverviewInput,
   context: SessionContext,
 ): Overview {
   const { session, totals, different, runsHere } = summary;
   const { options, examiner } = context;
   const reports = found.toSorted((one, other) => one.firstRun - other.firstRun);
-  const failing = saved.flatMap(({ run }) => failingIn(run));
+  const failing = saved.flatMap(({ run }) => failingTestsIn(run));
   // For each bug that an earlier fuzz session has saved, show the result of that saved scenario.
   const earlier = reports.map(({ known }) => failing.find(({ result }) => result.file === known));
   const unseen = failing.filter((outcome) => !earlier.includes(outcome));
@@ -55,13 +55,13 @@ function overviewOf(
   const tested = session.implementation ?? testedName({ bug: session.bug ?? undefined });
   return {
     kind: 'fuzz',
-    isPassed: summary.status === EXIT.ok,
-    title: titleOf(summary),
+    isPassed: summary.status === EXIT_STATUS.ok,
+    title: sessionOverviewTitle(summary),
     facts: [
       tested ?? 'the built-in Raft',
       ...(session.stage ? [`stage ${session.stage}`] : []),
       ...(options.shard ? [`shard ${shardText(options.shard)}`] : []),
-      summary.moments ? momentsText(summary.moments) : `profile ${session.profile}`,
+      summary.moments ? formatInjectionPointCounts(summary.moments) : `profile ${session.profile}`,
       `seed ${session.seed}`,
       `edition ${session.edition}`,
       ...(session.failOn ? [`--fail-on ${session.failOn}`] : []),
@@ -69,21 +69,23 @@ function overviewOf(
       counted(totals.ticks, 'tick'),
     ],
     command: summary.command,
-    counts: countsOf(summary),
+    counts: runCountsByStatus(summary),
     problems: [
-      ...(different > 0 ? [`${counted(different, 'run')} ${PHRASES.notDeterministic}`] : []),
+      ...(different > 0 ? [`${counted(different, 'run')} ${REPORT_PHRASES.notDeterministic}`] : []),
       ...saved.flatMap(({ file, run }) =>
         run.kind === 'unreadable' ? `${file} cannot run: ${run.problem}` : [],
       ),
     ],
     bugs: [
-      ...reports.map((report, at) => foundBug(report, report.outcome ?? earlier[at], context)),
-      ...unseen.map(savedBug),
+      ...reports.map((report, at) =>
+        cardForFoundBug(report, report.outcome ?? earlier[at], context),
+      ),
+      ...unseen.map(cardForSavedFailure),
     ],
     tests: saved
       .flatMap(({ run }) => (run.kind === 'ran' ? run.outcomes : []))
       .map((outcome) => ({
-        ...rowOf(outcome, dirname(outcome.result.file)),
+        ...testRowOf(outcome, dirname(outcome.result.file)),
         bug: shown.includes(outcome) ? shown.indexOf(outcome) : undefined,
       })),
     warnings: [],
@@ -92,34 +94,37 @@ function overviewOf(
   };
 }
 
-function titleOf(summary: FuzzSessionSummary): string {
+function sessionOverviewTitle(summary: FuzzSessionSummary): string {
   const { totals, bugs, savedFailing, interrupted, status, different, session } = summary;
   const runs = counted(totals.runs, 'run');
-  const passed = passedIn(totals);
+  const passed = passedRunCount(totals);
   const clean = passed === totals.runs ? `${runs} passed` : `${grouped(passed)} of ${runs} passed`;
   const risen = tooFrequentCountText(summary.knownFindings);
   const isUncovered =
-    session.coverage && status === EXIT.failed && !risen && totals.failed + savedFailing === 0;
-  const timedOut = timedOutIn(totals);
+    session.coverage &&
+    status === EXIT_STATUS.failed &&
+    !risen &&
+    totals.failed + savedFailing === 0;
+  const timedOut = timedOutRunCount(totals);
   return [
     bugs > 0 ? `${counted(bugs, 'bug')} in ${runs}` : clean,
     ...(timedOut > 0 ? [timedOutText(timedOut)] : []),
     ...(savedFailing > 0
-      ? [`${counted(savedFailing, 'saved scenario')} ${PHRASES.stillFailing}`]
+      ? [`${counted(savedFailing, 'saved scenario')} ${REPORT_PHRASES.stillFailing}`]
       : []),
     ...(risen ? [risen] : []),
-    ...(different > 0 ? [PHRASES.notDeterministic] : []),
+    ...(different > 0 ? [REPORT_PHRASES.notDeterministic] : []),
     ...(isUncovered ? ['but --coverage is incomplete'] : []),
     ...(interrupted ? ['interrupted'] : []),
   ].join(', ');
 }
 
-function countsOf({ totals }: FuzzSessionSummary): StatusCount[] {
+function runCountsByStatus({ totals }: FuzzSessionSummary): StatusCount[] {
   const counts: StatusCount[] = [
     { status: 'failed', count: totals.failed, label: 'failed' },
-    { status: 'passed', count: passedIn(totals), label: 'passed' },
-    { status: 'known', count: totals.accepted, label: PHRASES.endedByKnownBugs },
-    { status: 'known', count: totals.continued, label: PHRASES.pastKnownBugs },
+    { status: 'passed', count: passedRunCount(totals), label: 'passed' },
+    { status: 'known', count: totals.accepted, label: REPORT_PHRASES.endedByKnownBugs },
+    { status: 'known', count: totals.continued, label: REPORT_PHRASES.pastKnownBugs },
     { status: 'skipped', count: totals.skipped, label: 'skipped' },
   ];
   return counts.filter(({ count }) => count > 0);
@@ -129,14 +134,14 @@ function countsOf({ totals }: FuzzSessionSummary): StatusCount[] {
  * The overview's entry for a bug that this fuzz session found. If its scenario was not run, because
  * its worker died or `merge` has no adapter, the failure is described only by its message.
  */
-function foundBug(
+function cardForFoundBug(
   { runs, firstRun, smallest, shrunk, plan, known }: BugReport,
-  outcome: SavedOutcome | undefined,
+  outcome: SavedTestOutcome | undefined,
   { options, folder, examiner }: SessionContext,
-): Bug {
+): BugCard {
   const file = shrunk ?? plan ?? known;
   const text = folder.textOf(file) ?? '';
-  const lines = statementsOf(text);
+  const lines = statementLinesOf(text);
   const replay = { file: file ?? '', seed: null, line: null, name: null, tested: options };
   const rule = smallest.finding?.rule;
   // Shrinking renumbers the nodes, so the message does not describe the scenario beside it.
@@ -146,7 +151,7 @@ function foundBug(
       'For the steps and the viewer, give `merge` the `--adapter`, `--bug` and `--known` of the shards.',
     );
   const bug = outcome
-    ? bugOf(outcome, lines)
+    ? bugCardOf(outcome, lines)
     : {
         title: findRule(rule)?.headline ?? smallest.property,
         ...{ story, rule },
@@ -154,12 +159,12 @@ function foundBug(
         commands:
           file === null
             ? []
-            : [[capitalized(PHRASES.runScenario), reproduceCommandLine(replay)] as const],
+            : [[capitalized(REPORT_PHRASES.runScenario), reproduceCommandLine(replay)] as const],
       };
   const state =
     shrunk === null
       ? known === null
-        ? capitalized(PHRASES.notShrunk)
+        ? capitalized(REPORT_PHRASES.notShrunk)
         : 'Saved earlier'
       : shrunkCaption(text);
   const recorded =
@@ -174,8 +179,8 @@ function foundBug(
   };
 }
 
-function savedBug(outcome: SavedOutcome): Bug {
+function cardForSavedFailure(outcome: SavedTestOutcome): BugCard {
   const { file } = outcome.result;
-  const bug = bugOf(outcome, statementsOf(outcome.sources.get(file) ?? ''));
+  const bug = bugCardOf(outcome, statementLinesOf(outcome.sources.get(file) ?? ''));
   return { ...bug, count: 'still fails', caption: `Saved earlier: ${file}` };
 }

@@ -6,22 +6,22 @@ import { bugKeyOfSymptom } from '../../../../sim/index.ts';
 import type { Engine } from '../../../system/engine-loader.ts';
 import type { ExitStatus } from '../../../system/exit.ts';
 import type { SavedBug } from '../../../system/failures/triage.ts';
-import { type Host, writeJson } from '../../../system/host.ts';
+import { type CommandHost, writeJson } from '../../../system/host.ts';
 import type { ResultCaveats } from '../../report/account.ts';
 import type { CommonCause } from '../../report/common-cause.ts';
 import { createNamedReporter } from '../../report/create.ts';
 import type { MissingCoverage } from '../coverage.ts';
 import type { FuzzOptions } from '../options.ts';
-import type { SavedRecheck } from '../saved/recheck-saved.ts';
-import type { SavedOutcome, SavedRun } from '../saved/saved.ts';
-import type { DifferentRun, FailedRun, FuzzSession, Totals } from '../schemas.ts';
-import { hashText } from '../totals.ts';
-import type { Moments, SkippedTest } from '../variants/moments.ts';
-import { OLD_FIELDS } from './old-fields.ts';
-import { subjectName } from './subject-name.ts';
+import type { SavedBugVerdict } from '../saved/recheck-saved.ts';
+import type { SavedTestOutcome, SavedFileResult } from '../saved/saved.ts';
+import type { NondeterministicRun, FailedRun, FuzzSession, FuzzTotals } from '../schemas.ts';
+import { sessionHashText } from '../totals.ts';
+import type { InjectionPointCounts, SkippedTest } from '../variants/moments.ts';
+import { DEPRECATED_JSON_FIELDS } from './old-fields.ts';
+import { testedRaftName } from './subject-name.ts';
 
 /** What a reporter is told when a fuzz session begins. */
-export interface FuzzSessionHead extends FuzzOptions {
+export interface FuzzSessionStartInfo extends FuzzOptions {
   readonly session: FuzzSession;
   /** How many runs were made before an interruption. */
   readonly resumed: number;
@@ -48,7 +48,7 @@ export interface BugReport extends SavedBug {
   /** A file of an earlier fuzz session that fails in the same way. */
   readonly known: string | null;
   /** The result of running the bug's smallest scenario. */
-  readonly outcome: SavedOutcome | null;
+  readonly outcome: SavedTestOutcome | null;
 }
 
 /** How a fuzz session ended. */
@@ -56,9 +56,9 @@ export interface FuzzSessionSummary extends ResultCaveats {
   readonly session: FuzzSession;
   /** The command that resumes the session. */
   readonly command: string;
-  readonly totals: Totals;
+  readonly totals: FuzzTotals;
   /** For `fuzz FILE`: how many of the tests' fault injection points were tried, out of how many. */
-  readonly moments?: Moments | undefined;
+  readonly moments?: InjectionPointCounts | undefined;
   readonly bugs: number;
   /** How many saved files still fail. */
   readonly savedFailing: number;
@@ -81,18 +81,18 @@ export interface FuzzSessionSummary extends ResultCaveats {
 export interface FuzzReporter {
   /** Whether the reporter prints each group of bugs as soon as `block` is called with it. */
   readonly streams?: true;
-  begin(head: FuzzSessionHead): void;
-  saved(file: string, run: SavedRun): void;
+  begin(head: FuzzSessionStartInfo): void;
+  saved(file: string, run: SavedFileResult): void;
   /** Called when all saved files have run, before the session's own runs. */
   savedDone?(): void;
   /**
    * Called after the runs, for each saved failure that now passes with its saved seed. `answer`
    * says whether the bug is fixed.
    */
-  rechecked?(saved: SavedOutcome, answer: SavedRecheck): void;
+  rechecked?(saved: SavedTestOutcome, answer: SavedBugVerdict): void;
   /** Called with the first failed run of each bug. */
   failed?(run: FailedRun): void;
-  differed(ticket: string, run: DifferentRun): void;
+  differed(ticket: string, run: NondeterministicRun): void;
   /** Called when a queue worker joins or leaves. A message on standard error says so too. */
   worker?(event: { change: string; name: string; jobs: number; workers: number }): void;
   /** Called before the bugs are reported, if many failures share one cause. */
@@ -107,12 +107,12 @@ export interface FuzzReporter {
   waiting?(report: BugReport): void;
   /** Called again for each bug when all are ready, in the order of their smallest runs. */
   bug?(report: BugReport): void;
-  coverage(totals: Totals, uncovered: MissingCoverage): void;
+  coverage(totals: FuzzTotals, uncovered: MissingCoverage): void;
   end(summary: FuzzSessionSummary): void;
 }
 
 /** The reporter of `fuzz --json`, which writes one JSON object per line. */
-export function jsonReporter(engine: Engine, { out, codeChanged }: Host): FuzzReporter {
+export function jsonReporter(engine: Engine, { out, codeChanged }: CommandHost): FuzzReporter {
   const line = (value: object): void => writeJson(out, value);
   const tests = createNamedReporter(out, 'json', engine);
   return {
@@ -131,7 +131,7 @@ export function jsonReporter(engine: Engine, { out, codeChanged }: Host): FuzzRe
         out: folder,
         resumed,
         warnings,
-        ...OLD_FIELDS.campaign(head),
+        ...DEPRECATED_JSON_FIELDS.campaign(head),
       });
     },
     saved: (file, run) => {
@@ -147,7 +147,7 @@ export function jsonReporter(engine: Engine, { out, codeChanged }: Host): FuzzRe
       const { answer, command } = recheck;
       line({ type: 'recheck', file, answer, reason, ...by, checked, command });
     },
-    failed: (run) => line({ type: 'run', ...withoutPlan(run), key: bugKeyOfSymptom(run) }),
+    failed: (run) => line({ type: 'run', ...withoutRecordedRun(run), key: bugKeyOfSymptom(run) }),
     differed: (ticket, { index, difference }) =>
       line({ type: 'difference', ticket, index, ...difference }),
     worker: (event) => line({ type: 'worker', ...event }),
@@ -157,7 +157,7 @@ export function jsonReporter(engine: Engine, { out, codeChanged }: Host): FuzzRe
         level: smallest.level ?? outcome?.result.failure?.level,
         evidence: smallest.evidence ?? outcome?.result.failure?.evidence,
         ...{ signature, runs, plan, shrunk, known },
-        smallest: withoutPlan(smallest),
+        smallest: withoutRecordedRun(smallest),
         ...{ key, problem, indexes },
       });
       if (outcome !== null) tests.tested(outcome);
@@ -171,7 +171,7 @@ export function jsonReporter(engine: Engine, { out, codeChanged }: Host): FuzzRe
         missing,
         missingFaults,
         isRequired,
-        ...OLD_FIELDS.coverage(faults, missingFaults),
+        ...DEPRECATED_JSON_FIELDS.coverage(faults, missingFaults),
       });
     },
     end: ({ session, totals, ...rest }) => {
@@ -185,15 +185,15 @@ export function jsonReporter(engine: Engine, { out, codeChanged }: Host): FuzzRe
         skipped,
         accepted,
         continued,
-        hash: hashText(totals),
+        hash: sessionHashText(totals),
         ...rest,
-        ...OLD_FIELDS.summary,
-        raft: subjectName(session),
+        ...DEPRECATED_JSON_FIELDS.summary,
+        raft: testedRaftName(session),
       });
     },
   };
 }
 
-function withoutPlan({ plan: _plan, ...rest }: FailedRun): object {
+function withoutRecordedRun({ plan: _plan, ...rest }: FailedRun): object {
   return rest;
 }

@@ -1,31 +1,38 @@
 // Creates the fuzz session's reporter that `--reporter` or `--json` selects.
 
 import type { Engine } from '../../../system/engine-loader.ts';
-import type { Host } from '../../../system/host.ts';
+import type { CommandHost } from '../../../system/host.ts';
 import {
-  annotate,
+  writeGitHubAnnotation,
   annotateCauseAndWarnings,
   createAnnotationReporter,
 } from '../../report/annotations.ts';
-import { PHRASES } from '../../report/phrases.ts';
+import { REPORT_PHRASES } from '../../report/phrases.ts';
 import { withBugAnnouncements } from './announcements.ts';
 import { markdownReporter } from './markdown.ts';
 import type { FuzzOptions } from '../options.ts';
 import { type FuzzReporter, jsonReporter } from './report.ts';
 import { textReporter } from './text-report.ts';
 
-const REPORTERS = { text: textReporter, json: jsonReporter, markdown: markdownReporter };
+const FUZZ_REPORTER_FACTORIES = {
+  text: textReporter,
+  json: jsonReporter,
+  markdown: markdownReporter,
+};
 
-export function fuzzReporter(
+export function createFuzzReporter(
   { json, reporter = json ? 'json' : 'text' }: FuzzOptions,
   engine: Engine,
-  host: Host,
+  host: CommandHost,
 ): FuzzReporter {
-  return withBugAnnouncements(withGitHubAnnotations(REPORTERS[reporter](engine, host), host), host);
+  return withBugAnnouncements(
+    withGitHubAnnotations(FUZZ_REPORTER_FACTORIES[reporter](engine, host), host),
+    host,
+  );
 }
 
 /** Wraps a reporter so that it also writes annotations for GitHub Actions. */
-function withGitHubAnnotations(reporter: FuzzReporter, host: Host): FuzzReporter {
+function withGitHubAnnotations(reporter: FuzzReporter, host: CommandHost): FuzzReporter {
   const tests = createAnnotationReporter(host);
   return {
     ...reporter,
@@ -36,8 +43,8 @@ function withGitHubAnnotations(reporter: FuzzReporter, host: Host): FuzzReporter
     },
     differed(replayId, run) {
       reporter.differed(replayId, run);
-      annotate(host, {
-        title: PHRASES.notDeterministic,
+      writeGitHubAnnotation(host, {
+        title: REPORT_PHRASES.notDeterministic,
         lines: [run.difference.message, replayId],
       });
     },
@@ -45,7 +52,7 @@ function withGitHubAnnotations(reporter: FuzzReporter, host: Host): FuzzReporter
       reporter.bug?.(report);
       const { property, message, ticket: replayId } = report.smallest;
       if (report.outcome !== null) tests.tested(report.outcome);
-      else annotate(host, { title: property, lines: [message, replayId] });
+      else writeGitHubAnnotation(host, { title: property, lines: [message, replayId] });
     },
     end(summary) {
       reporter.end(summary);

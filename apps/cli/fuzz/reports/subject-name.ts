@@ -6,7 +6,7 @@ import { printable } from '../../../../sim/view/index.ts';
 import type { FuzzSession } from '../schemas.ts';
 
 /** The name of the Raft under test, such as `etcd raft 3.6.0`, with its stage if it has one. */
-export function subjectName(session: FuzzSession): string {
+export function testedRaftName(session: FuzzSession): string {
   return withStageName(raftNameWithoutStage(session), session.stage);
 }
 

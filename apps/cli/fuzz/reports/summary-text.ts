@@ -10,33 +10,33 @@ import {
   type Style,
   targetFlagsText,
 } from '../../../../sim/view/index.ts';
-import { EXIT } from '../../../system/exit.ts';
+import { EXIT_STATUS } from '../../../system/exit.ts';
 import { secondsText, speedText } from '../../../system/progress.ts';
 import {
   caveatLines,
   exemptionLines,
-  isMissedAim,
+  isUnreachedStateGap,
   isSkippedTestGap,
   briefCaveatLines,
-  nextStepLine,
+  adapterNextStepLine,
 } from '../../report/account.ts';
 import {
   tooFrequentBugBlocks,
   tooFrequentCountText,
-  wrappedLine,
+  wrapUnlessCommand,
 } from '../../report/known-lines.ts';
 import { briefCommonCauseLines } from '../../report/common-cause.ts';
 import { warningLines } from '../../report/warnings.ts';
 import { shardText } from '../shard.ts';
-import { PHRASES } from '../../report/phrases.ts';
-import type { FuzzSessionHead, FuzzSessionSummary } from './report.ts';
-import { subjectName } from './subject-name.ts';
-import { hashText, passedIn, timedOutIn, timedOutText } from '../totals.ts';
-import { type Moments, momentsText } from '../variants/moments.ts';
-import { stageLines } from '../../report/suggested-stage.ts';
+import { REPORT_PHRASES } from '../../report/phrases.ts';
+import type { FuzzSessionStartInfo, FuzzSessionSummary } from './report.ts';
+import { testedRaftName } from './subject-name.ts';
+import { sessionHashText, passedRunCount, timedOutRunCount, timedOutText } from '../totals.ts';
+import { type InjectionPointCounts, formatInjectionPointCounts } from '../variants/moments.ts';
+import { stageAdviceLines } from '../../report/suggested-stage.ts';
 
 /** The most lines in the report of a session without failures, warnings and known bugs. */
-const CLEAN_LINES_MAX = 3;
+const PASSING_REPORT_LINES_MAX = 3;
 
 /** After a report has printed this many lines, its start may have scrolled off the screen. */
 const SCREEN_LINES = 50;
@@ -45,19 +45,21 @@ const SCREEN_LINES = 50;
  * The number of saved scenario files that no longer fail, by reason: the bug is `fixed`, the file
  * is `passing` but the fix is unconfirmed, the violated rule is `waived`, or the file is `skipped`.
  */
-export type SavedCounts = Readonly<Record<'fixed' | 'passing' | 'waived' | 'skipped', number>>;
+export type SavedScenarioCounts = Readonly<
+  Record<'fixed' | 'passing' | 'waived' | 'skipped', number>
+>;
 
 /** The text reporter's state that is needed to format the summary of a fuzz session. */
 export interface SummaryContext {
-  readonly head: FuzzSessionHead;
-  readonly saved: SavedCounts;
+  readonly head: FuzzSessionStartInfo;
+  readonly saved: SavedScenarioCounts;
   /** How many lines the report printed before the summary. */
   readonly printed: number;
   readonly style: Style;
   readonly width: number;
 }
 
-export function summaryLines(summary: FuzzSessionSummary, context: SummaryContext): string[] {
+export function fuzzSummaryLines(summary: FuzzSessionSummary, context: SummaryContext): string[] {
   const { head, printed, style, width } = context;
   const { knownFindings, ruleWarnings, commonCause } = summary;
   const account =
@@ -70,36 +72,39 @@ export function summaryLines(summary: FuzzSessionSummary, context: SummaryContex
       ...rest,
       '',
     ]),
-    ...account.flatMap((line) => wrappedLine(line, width)),
+    ...account.flatMap((line) => wrapUnlessCommand(line, width)),
     ...(account.length > 0 ? [''] : []),
     ...warningLines(ruleWarnings, style, width),
     ...(printed > SCREEN_LINES || head.verbose === true
       ? briefCommonCauseLines(commonCause, style, width)
       : []),
-    ...(commonCause?.suggestedStage ? [] : stageLines(summary.suggestedStage, style, width)),
+    ...(commonCause?.suggestedStage ? [] : stageAdviceLines(summary.suggestedStage, style, width)),
   ];
   const notes = [
     ...(head.verbose === true ? [] : briefNotCheckedLines(summary)),
     ...nextStepAdviceLines(summary, context),
   ];
-  const counts = countsLine(summary, context);
+  const counts = runCountsLine(summary, context);
   if (summary.moments !== undefined) {
-    const moments = faultMomentLines(summary.moments, summary.interrupted, style);
+    const moments = injectionProgressLines(summary.moments, summary.interrupted, style);
     return [...(printed > 0 ? [''] : []), ...before, counts, ...moments, ...notes];
   }
-  const isBrief = printed < CLEAN_LINES_MAX - 1 && before.length === 0;
+  const isBrief = printed < PASSING_REPORT_LINES_MAX - 1 && before.length === 0;
   if (!isBrief) return [...(printed > 0 ? [''] : []), ...before, counts, ...notes];
-  const last = CLEAN_LINES_MAX - printed - 2;
+  const last = PASSING_REPORT_LINES_MAX - printed - 2;
   const rest = notes.length > last ? [notes.slice(last).join(' ')] : [];
   return [counts, ...notes.slice(0, last), ...rest];
 }
 
-function countsLine(summary: FuzzSessionSummary, { head, saved, style }: SummaryContext): string {
+function runCountsLine(
+  summary: FuzzSessionSummary,
+  { head, saved, style }: SummaryContext,
+): string {
   const { totals, bugs, savedFailing, different, interrupted, session, status } = summary;
   const { runs, skipped, accepted, continued } = totals;
-  const timedOut = timedOutIn(totals);
+  const timedOut = timedOutRunCount(totals);
   const failed = totals.failed - timedOut;
-  const passed = passedIn(totals);
+  const passed = passedRunCount(totals);
   const risen = tooFrequentCountText(summary.knownFindings);
   const warned = summary.ruleWarnings?.length ?? 0;
   const files = (count: number): string => counted(count, 'saved scenario');
@@ -107,33 +112,37 @@ function countsLine(summary: FuzzSessionSummary, { head, saved, style }: Summary
     passed > 0 && style.good(`${grouped(passed)} passed`),
     failed > 0 && style.bad(`${grouped(failed)} failed, ${counted(bugs, 'bug')}`),
     timedOut > 0 && style.bad(timedOutText(timedOut)),
-    accepted > 0 && style.remark(`${grouped(accepted)} ${PHRASES.endedByKnownBugs}`),
-    continued > 0 && style.remark(`${grouped(continued)} ${PHRASES.pastKnownBugs}`),
+    accepted > 0 && style.remark(`${grouped(accepted)} ${REPORT_PHRASES.endedByKnownBugs}`),
+    continued > 0 && style.remark(`${grouped(continued)} ${REPORT_PHRASES.pastKnownBugs}`),
     skipped > 0 && style.remark(`${grouped(skipped)} skipped`),
     warned > 0 && style.remark(`${counted(warned, 'rule')} warned`),
     risen !== undefined && style.bad(risen),
-    savedFailing > 0 && style.bad(`${files(savedFailing)} ${PHRASES.stillFailing}`),
+    savedFailing > 0 && style.bad(`${files(savedFailing)} ${REPORT_PHRASES.stillFailing}`),
     saved.fixed > 0 && style.good(`${files(saved.fixed)} fixed`),
-    saved.passing > 0 && style.remark(`${files(saved.passing)} ${PHRASES.passingNow}`),
-    saved.waived > 0 && style.remark(`${files(saved.waived)} ${PHRASES.passingByWaiver}`),
+    saved.passing > 0 && style.remark(`${files(saved.passing)} ${REPORT_PHRASES.passingNow}`),
+    saved.waived > 0 && style.remark(`${files(saved.waived)} ${REPORT_PHRASES.passingByWaiver}`),
     saved.skipped > 0 && style.remark(`${files(saved.skipped)} skipped`),
-    different > 0 && style.bad(`${counted(different, 'run')} ${PHRASES.notDeterministic}`),
+    different > 0 && style.bad(`${counted(different, 'run')} ${REPORT_PHRASES.notDeterministic}`),
     different === 0 && session.audit && 'each made twice with the same hash',
     interrupted && style.remark('interrupted'),
   ].filter((part) => part !== false);
-  const mark = status === EXIT.ok ? style.good('✓') : interrupted ? '-' : style.bad('✗');
-  const what = `${mark} ${counted(runs, 'run')} on ${subjectName(session)}`;
-  const facts = style.faint(`(${sessionFactsOf(summary, head).join(', ')})`);
+  const mark = status === EXIT_STATUS.ok ? style.good('✓') : interrupted ? '-' : style.bad('✗');
+  const what = `${mark} ${counted(runs, 'run')} on ${testedRaftName(session)}`;
+  const facts = style.faint(`(${sessionDetailLabels(summary, head).join(', ')})`);
   return `${what}${parts.length === 0 ? '' : `: ${parts.join(', ')}`}  ${facts}`;
 }
 
-function faultMomentLines(moments: Moments, interrupted: boolean, style: Style): string[] {
+function injectionProgressLines(
+  moments: InjectionPointCounts,
+  interrupted: boolean,
+  style: Style,
+): string[] {
   const { command } = moments;
   const rest = command === undefined || interrupted ? [] : [`To try all: ${style.strong(command)}`];
-  return [sentence(momentsText(moments)), ...rest];
+  return [formatAsSentence(formatInjectionPointCounts(moments)), ...rest];
 }
 
-function sessionFactsOf(summary: FuzzSessionSummary, head: FuzzSessionHead): string[] {
+function sessionDetailLabels(summary: FuzzSessionSummary, head: FuzzSessionStartInfo): string[] {
   const { session, totals, milliseconds, runsHere, searchMilliseconds } = summary;
   const { shard, merged, verbose = false } = head;
   return [
@@ -141,7 +150,7 @@ function sessionFactsOf(summary: FuzzSessionSummary, head: FuzzSessionHead): str
     merged !== undefined && counted(merged, 'shard'),
     `seed ${session.seed}`,
     verbose && `${grouped(totals.ticks)} ticks`,
-    `hash ${hashText(totals)}`,
+    `hash ${sessionHashText(totals)}`,
     secondsText(milliseconds),
     verbose && speedText(runsHere, searchMilliseconds),
   ].filter((fact) => fact !== false);
@@ -152,15 +161,15 @@ function briefNotCheckedLines(summary: FuzzSessionSummary): string[] {
   const { waivers = [], nextStep, gaps, session } = summary;
   const skip = gaps.find(isSkippedTestGap);
   // Leave out the states that an `aim for` line did not reach: random runs always miss some.
-  const told = { gaps: gaps.filter((gap) => !isMissedAim(gap)), waivers };
+  const told = { gaps: gaps.filter((gap) => !isUnreachedStateGap(gap)), waivers };
   return [
     ...(skip === undefined ? [] : [`skipped in ${counted(skip.runs, 'run')}: ${skip.text}`]),
     ...briefCaveatLines(told, session.implementation === undefined),
-    ...(nextStep === undefined ? [] : [nextStepLine(nextStep)]),
-  ].map((line) => printable(sentence(line)));
+    ...(nextStep === undefined ? [] : [adapterNextStepLine(nextStep)]),
+  ].map((line) => printable(formatAsSentence(line)));
 }
 
-function sentence(text: string): string {
+function formatAsSentence(text: string): string {
   return `${text.slice(0, 1).toUpperCase()}${text.slice(1)}.`;
 }
 

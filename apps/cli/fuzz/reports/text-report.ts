@@ -22,36 +22,41 @@ import {
   wrapped,
 } from '../../../../sim/view/index.ts';
 import type { Engine } from '../../../system/engine-loader.ts';
-import { isRecordedRun } from '../../../system/failures/folder.ts';
-import { needsSeed, partlyShrunk } from '../../../system/failures/remarks.ts';
-import { checkedText } from '../../../system/failures/verdict-words.ts';
-import { type Host, lineWidth } from '../../../system/host.ts';
+import { isRecordedRunFile } from '../../../system/failures/folder.ts';
+import { hasSeedLine, partlyShrunkLabel } from '../../../system/failures/remarks.ts';
+import { formatRecheckCounts } from '../../../system/failures/verdict-words.ts';
+import { type CommandHost, maxLineWidth } from '../../../system/host.ts';
 import { textStylesFor } from '../../paint.ts';
 import { type CommonCause, commonCauseLines } from '../../report/common-cause.ts';
 import { createNamedReporter } from '../../report/create.ts';
-import { type ReportLook, reportLook } from '../../report/failure.ts';
+import { type ReportLayout, reportLayoutFor } from '../../report/failure.ts';
 import type { Reporter } from '../../report/reporter.ts';
 import { isCoverageMissing, type MissingCoverage } from '../coverage.ts';
-import { seedReplayLine } from '../run-seed.ts';
-import type { SavedRecheck } from '../saved/recheck-saved.ts';
-import { failingIn, type SavedOutcome, type SavedRun } from '../saved/saved.ts';
-import type { DifferentRun, Totals } from '../schemas.ts';
-import { specOf } from '../session.ts';
+import { replayCommandForSeed } from '../run-seed.ts';
+import type { SavedBugVerdict } from '../saved/recheck-saved.ts';
+import { failingTestsIn, type SavedTestOutcome, type SavedFileResult } from '../saved/saved.ts';
+import type { NondeterministicRun, FuzzTotals } from '../schemas.ts';
+import { runSpecAt } from '../session.ts';
 import { shardText } from '../shard.ts';
 import { groupKeyOfSymptom } from '../totals.ts';
-import { skippedText } from '../variants/moments.ts';
-import { PHRASES } from '../../report/phrases.ts';
+import { formatSkippedTest } from '../variants/moments.ts';
+import { REPORT_PHRASES } from '../../report/phrases.ts';
 import { similarBugLines, bugListLines } from './bug-list.ts';
-import { bugLines } from './bug-text.ts';
-import type { BugReport, FuzzReporter, FuzzSessionHead, FuzzSessionSummary } from './report.ts';
-import { subjectName } from './subject-name.ts';
-import { type SavedCounts, summaryLines } from './summary-text.ts';
+import { renderBugReport } from './bug-text.ts';
+import type {
+  BugReport,
+  FuzzReporter,
+  FuzzSessionStartInfo,
+  FuzzSessionSummary,
+} from './report.ts';
+import { testedRaftName } from './subject-name.ts';
+import { type SavedScenarioCounts, fuzzSummaryLines } from './summary-text.ts';
 
-export function textReporter(engine: Engine, host: Host): FuzzReporter {
-  let report: TextReport;
+export function textReporter(engine: Engine, host: CommandHost): FuzzReporter {
+  let report: FuzzTextReport;
   return {
     streams: true,
-    begin: (head) => void (report = new TextReport(head, engine, host)),
+    begin: (head) => void (report = new FuzzTextReport(head, engine, host)),
     saved: (file, run) => report.saved(file, run),
     savedDone: () => report.savedDone(),
     rechecked: (saved, answer) => report.rechecked(saved, answer),
@@ -63,28 +68,28 @@ export function textReporter(engine: Engine, host: Host): FuzzReporter {
   };
 }
 
-class TextReport {
-  private readonly head: FuzzSessionHead;
-  private readonly host: Host;
-  private readonly look: ReportLook;
+class FuzzTextReport {
+  private readonly head: FuzzSessionStartInfo;
+  private readonly host: CommandHost;
+  private readonly look: ReportLayout;
   private readonly width: number;
   /** The reporter of `run`, which prints a failure's full report for `--verbose`. */
   private readonly tests: Reporter;
   private readonly blocks: (readonly BugReport[])[] = [];
   /** The tests of earlier fuzz sessions that still fail, by their file. */
-  private readonly failing = new Map<string, readonly SavedOutcome[]>();
-  private readonly shown = new Set<SavedOutcome>();
+  private readonly failing = new Map<string, readonly SavedTestOutcome[]>();
+  private readonly shown = new Set<SavedTestOutcome>();
   private readonly others = { fixed: 0, passing: 0, waived: 0, skipped: 0 };
   private printed = 0;
 
-  constructor(head: FuzzSessionHead, engine: Engine, host: Host) {
+  constructor(head: FuzzSessionStartInfo, engine: Engine, host: CommandHost) {
     this.head = head;
     this.host = host;
-    this.look = reportLook(host.out, textStylesFor(host.out));
-    this.width = lineWidth(host.out);
+    this.look = reportLayoutFor(host.out, textStylesFor(host.out));
+    this.width = maxLineWidth(host.out);
     this.tests = createNamedReporter(host.out, 'text', engine, { verbose: true });
     const { session, isDrawn, resumed, verbose } = head;
-    if (verbose === true) this.print(...wrapped(printable(settingsText(head)), this.width));
+    if (verbose === true) this.print(...wrapped(printable(sessionSettingsText(head)), this.width));
     // Print a randomly chosen seed at once, in case the session is killed.
     else if (isDrawn) this.print(`seed ${session.seed}, drawn at random`);
     if (resumed > 0)
@@ -93,19 +98,19 @@ class TextReport {
     // library lacks, and the `suite` command reports those capabilities.
     for (const test of head.skippedTests ?? [])
       if (verbose === true || head.suite !== true)
-        this.print(`${this.look.style.remark('-')} ${skippedText(test)}`);
+        this.print(`${this.look.style.remark('-')} ${formatSkippedTest(test)}`);
   }
 
   private detail(line: string): void {
     if (this.head.verbose === true) this.print(line);
   }
 
-  saved(file: string, run: SavedRun): void {
+  saved(file: string, run: SavedFileResult): void {
     const { bad, good, remark } = this.look.style;
     const name = `saved before: ${printable(file)}`;
     if (run.kind === 'unreadable')
       return this.print(`${bad('!')} ${name} cannot run: ${printable(run.problem)}`);
-    const failing = failingIn(run);
+    const failing = failingTestsIn(run);
     if (failing.length > 0) {
       this.failing.set(file, failing);
       const listed = `the scenario of a known bug fails in a new way: ${printable(file)}`;
@@ -126,8 +131,8 @@ class TextReport {
     const { passing, waived, skipped } = this.others;
     if (this.head.verbose === true || passing + waived + skipped === 0) return;
     const parts = [
-      passing > 0 && `${grouped(passing)} ${PHRASES.passingNow}`,
-      waived > 0 && `${grouped(waived)} ${PHRASES.passingByWaiver}`,
+      passing > 0 && `${grouped(passing)} ${REPORT_PHRASES.passingNow}`,
+      waived > 0 && `${grouped(waived)} ${REPORT_PHRASES.passingByWaiver}`,
       skipped > 0 && `${grouped(skipped)} skipped`,
     ].filter((part) => part !== false);
     const { good, remark } = this.look.style;
@@ -137,7 +142,7 @@ class TextReport {
     this.host.out.write(`${mark} saved scenarios: ${parts.join(', ')}\n`);
   }
 
-  rechecked(saved: SavedOutcome, recheck: SavedRecheck): void {
+  rechecked(saved: SavedTestOutcome, recheck: SavedBugVerdict): void {
     // If the scenario was skipped or violated a rule, the method `saved` has already printed that.
     // Say more only if the bug has shown again.
     if (savedFileStateOf([saved])[0] !== 'passing' && recheck.answer !== 'still-fails') return;
@@ -157,7 +162,7 @@ class TextReport {
     if (state !== 'notable') this.others[state] -= 1;
     if (recheck.answer === 'fixed') {
       this.others.fixed += 1;
-      return this.detail(`${good('✓')} ${name} is fixed: ${checkedText(recheck.checked)}`);
+      return this.detail(`${good('✓')} ${name} is fixed: ${formatRecheckCounts(recheck.checked)}`);
     }
     if (recheck.shown === undefined)
       return say(`${remark('-')} ${name} passes, but the search has found its bug again`);
@@ -170,7 +175,7 @@ class TextReport {
     say(
       `${bad('✗')} ${name} passes, but ${isOwn ? `still fails with seed ${result.seed}` : 'its recorded run still fails'}`,
     );
-    const isPinned = isOwn && needsSeed(saved.sources.get(file) ?? '');
+    const isPinned = isOwn && hasSeedLine(saved.sources.get(file) ?? '');
     const replay = {
       ...saved.replay,
       file: scenario,
@@ -181,11 +186,14 @@ class TextReport {
     );
   }
 
-  differed(replayId: string, { difference: { message, first, second } }: DifferentRun): void {
+  differed(
+    replayId: string,
+    { difference: { message, first, second } }: NondeterministicRun,
+  ): void {
     this.print(
       `${this.look.style.bad('!')} ${replayId}  ${printable(message)}`,
-      `  ${PHRASES.firstRun}   ${printable(first)}`,
-      `  ${PHRASES.secondRun}  ${printable(second)}`,
+      `  ${REPORT_PHRASES.firstRun}   ${printable(first)}`,
+      `  ${REPORT_PHRASES.secondRun}  ${printable(second)}`,
     );
   }
 
@@ -199,12 +207,12 @@ class TextReport {
     const { smallest, plan, shrunk, known, problem } = report;
     const outcome = this.outcomeOf(report);
     const file = known ?? shrunk ?? plan;
-    const scenario = known === null ? report.text : outcome && scenarioOf(outcome);
-    const isShrunk = file !== null && !isRecordedRun(file);
-    const partly = partlyShrunk(scenario ?? '');
+    const scenario = known === null ? report.text : outcome && singleTestFileText(outcome);
+    const isShrunk = file !== null && !isRecordedRunFile(file);
+    const partly = partlyShrunkLabel(scenario ?? '');
     const isUnfinished = !isShrunk || partly !== undefined;
     const onFile = (name: string) => {
-      if (outcome !== null) return [[name, commandOn(outcome, name)] as const];
+      if (outcome !== null) return [[name, commandForSavedFile(outcome, name)] as const];
       return file === null
         ? []
         : [
@@ -222,7 +230,7 @@ class TextReport {
       failure: outcome?.result.failure ?? smallest,
       tags: [
         others.length === 0 ? runs : `${counted(reports.length, 'bug')} in ${runs}`,
-        ...(isShrunk || file === null ? [] : [PHRASES.notShrunk]),
+        ...(isShrunk || file === null ? [] : [REPORT_PHRASES.notShrunk]),
         ...(partly === undefined ? [] : [partly]),
       ],
       scenario,
@@ -235,21 +243,29 @@ class TextReport {
         ...(isShrunk ? onFile('view') : []),
         ...(isUnfinished ? onFile('shrink') : []),
         ...(head.session.tests === undefined
-          ? [['replay', seedReplayLine(specOf(head.session, smallest.index), head)] as const]
+          ? [
+              [
+                'replay',
+                replayCommandForSeed(runSpecAt(head.session, smallest.index), head),
+              ] as const,
+            ]
           : onFile('run')),
       ],
     };
     this.blocks.push(reports);
-    this.section([...bugLines(bug, this.look), ...similarBugLines(others, head, this.look.style)]);
+    this.section([
+      ...renderBugReport(bug, this.look),
+      ...similarBugLines(others, head, this.look.style),
+    ]);
     for (const each of reports) this.details(each);
   }
 
-  coverage(totals: Totals, uncovered: MissingCoverage): void {
+  coverage(totals: FuzzTotals, uncovered: MissingCoverage): void {
     const { style, columns } = this.look;
     const { coverage } = totals;
     this.unmatchedSaved();
     if (coverage !== null) this.section(renderCoverage(coverage, { width: columns, style }));
-    this.section(faultLines(totals, style));
+    this.section(faultFrequencyTable(totals, style));
     if (!isCoverageMissing(uncovered)) return;
     const { missing, missingFaults, reason } = uncovered;
     const never = `never reached: ${[...missing, ...missingFaults].join(', ')}`;
@@ -268,17 +284,17 @@ class TextReport {
     if (summary.session.coverage && summary.rules !== undefined)
       this.section(renderRuleCoverage(summary.rules, { width, style }));
     if (this.blocks.length > 1) this.section(bugListLines(this.blocks, head, style));
-    this.print(...summaryLines(summary, { head, saved, printed: this.printed, style, width }));
+    this.print(...fuzzSummaryLines(summary, { head, saved, printed: this.printed, style, width }));
   }
 
   /**
    * The outcome of a bug's own scenario, or of the earlier saved test that fails in the same way.
    */
-  private outcomeOf({ outcome, known, smallest, signature }: BugReport): SavedOutcome | null {
+  private outcomeOf({ outcome, known, smallest, signature }: BugReport): SavedTestOutcome | null {
     if (known === null) return outcome;
     const { session } = this.head;
     const group = groupKeyOfSymptom(session, { ...smallest, signature });
-    const isAlike = ({ result }: SavedOutcome): boolean =>
+    const isAlike = ({ result }: SavedTestOutcome): boolean =>
       groupKeyOfSymptom(session, symptomOf(result, session)) === group;
     return this.failing.get(known)?.find(isAlike) ?? null;
   }
@@ -288,7 +304,7 @@ class TextReport {
     const { session } = this.head;
     if (session.tests === undefined) {
       this.detail(`  replay id     ${report.smallest.ticket}`);
-      const seeds = report.indexes.map((index) => specOf(session, index).seed);
+      const seeds = report.indexes.map((index) => runSpecAt(session, index).seed);
       const more =
         report.runs > seeds.length ? ` and ${grouped(report.runs - seeds.length)} more` : '';
       if (report.runs > 1) this.detail(`  failing runs  ${seeds.join(', ')}${more}`);
@@ -302,16 +318,18 @@ class TextReport {
     for (const outcome of [...this.failing.values()].flat()) {
       const { failure } = outcome.result;
       if (failure === undefined || this.shown.has(outcome)) continue;
-      const commands = ['view', 'run'].map((name) => [name, commandOn(outcome, name)] as const);
-      const scenario = scenarioOf(outcome);
-      const tags = ['saved before', partlyShrunk(scenario ?? '') ?? []].flat();
+      const commands = ['view', 'run'].map(
+        (name) => [name, commandForSavedFile(outcome, name)] as const,
+      );
+      const scenario = singleTestFileText(outcome);
+      const tags = ['saved before', partlyShrunkLabel(scenario ?? '') ?? []].flat();
       const bug = { failure, tags, scenario, commands };
-      this.section(bugLines(bug, this.look));
+      this.section(renderBugReport(bug, this.look));
       this.longForm(outcome);
     }
   }
 
-  private longForm(outcome: SavedOutcome): void {
+  private longForm(outcome: SavedTestOutcome): void {
     this.shown.add(outcome);
     if (this.head.verbose !== true) return;
     this.print('');
@@ -332,13 +350,13 @@ class TextReport {
  * The command line that applies `command`, such as `view`, to a saved file. No `--seed` is needed,
  * because the file has a `seed` line or uses the default seed.
  */
-function commandOn({ replay }: SavedOutcome, command: string): string {
+function commandForSavedFile({ replay }: SavedTestOutcome, command: string): string {
   return reproduceCommandLine({ ...replay, seed: null }, command);
 }
 
 /** The text of a test's file. Null if the file has other tests too, or is a whole recorded run. */
-function scenarioOf({ test, replay, sources }: SavedOutcome): string | null {
-  if (replay.line !== null || isRecordedRun(test.file)) return null;
+function singleTestFileText({ test, replay, sources }: SavedTestOutcome): string | null {
+  if (replay.line !== null || isRecordedRunFile(test.file)) return null;
   return sources.get(test.file) ?? null;
 }
 
@@ -347,8 +365,8 @@ function scenarioOf({ test, replay, sources }: SavedOutcome): string | null {
  * Only a file in the state `passing` can show that its bug is fixed.
  */
 function savedFileStateOf(
-  outcomes: readonly SavedOutcome[],
-): readonly [keyof SavedCounts | 'notable', string] {
+  outcomes: readonly SavedTestOutcome[],
+): readonly [keyof SavedScenarioCounts | 'notable', string] {
   for (const { result, known } of outcomes) {
     if (result.skipped !== undefined) return ['skipped', `is skipped: ${result.skipped.reason}`];
     if (known !== undefined && known.reasons.length > 0) return ['notable', 'shows a known bug'];
@@ -360,22 +378,28 @@ function savedFileStateOf(
   return ['passing', 'passes now'];
 }
 
-function settingsText(head: FuzzSessionHead): string {
+function sessionSettingsText(head: FuzzSessionStartInfo): string {
   const { session, isDrawn, out } = head;
   const seed = `seed ${session.seed}${isDrawn ? ', drawn at random' : ''}`;
   const fails = session.failOn === undefined ? '' : `, --fail-on ${session.failOn}`;
   const faults = session.tests ? 'one more fault in each' : `profile ${session.profile}`;
   const facts = `${faults}, ${seed}, edition ${session.edition}${fails}`;
-  return `${budgetText(head)} on ${subjectName(session)}: ${facts}, ${whereRunsAreMadeText(head)}; failures are saved in ${out}`;
+  return `${runAndTimeLimitText(head)} on ${testedRaftName(session)}: ${facts}, ${whereRunsAreMadeText(head)}; failures are saved in ${out}`;
 }
 
 /** A phrase for where the runs are made: on a queue's workers, in local jobs, or in shards. */
-function whereRunsAreMadeText({ jobs, merged, queue }: FuzzSessionHead): string {
+function whereRunsAreMadeText({ jobs, merged, queue }: FuzzSessionStartInfo): string {
   if (queue !== undefined) return `on the workers of ${queue.shown}`;
   return merged === undefined ? counted(jobs, 'job') : `merged from ${counted(merged, 'shard')}`;
 }
 
-function budgetText({ session, runs, timeMs, shard, range }: FuzzSessionHead): string {
+function runAndTimeLimitText({
+  session,
+  runs,
+  timeMs,
+  shard,
+  range,
+}: FuzzSessionStartInfo): string {
   const noun = session.tests ? 'run' : 'random run';
   if (shard !== undefined)
     return `shard ${shardText(shard)}, runs ${grouped(range.from)} to ${grouped(range.to - 1)} of ${counted(runs, noun)}`;
@@ -385,7 +409,7 @@ function budgetText({ session, runs, timeMs, shard, range }: FuzzSessionHead): s
 }
 
 /** A table that shows in how many runs each fault and operation was carried out. */
-function faultLines({ faults, runs: all }: Totals, style: Style): string[] {
+function faultFrequencyTable({ faults, runs: all }: FuzzTotals, style: Style): string[] {
   const runsWith = (fault: RandomFault): number => faults[fault] ?? 0;
   const columns: readonly Column<RandomFault>[] = [
     { title: 'fault or operation', cell: (fault) => fault },

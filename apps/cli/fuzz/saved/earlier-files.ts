@@ -2,32 +2,32 @@
 // scenarios of known bugs that fail in a new way.
 
 import { bugKeyOf, symptomOf } from '../../../../sim/index.ts';
-import { isSealed } from '../../../system/files/seal.ts';
-import { type Progress as Bar, whileShowing } from '../../../system/progress.ts';
+import { hasStatementChecksum } from '../../../system/files/seal.ts';
+import { type ProgressDisplay, whileShowingProgress } from '../../../system/progress.ts';
 import { isFailure } from '../../report/reporter.ts';
 import type { SessionContext } from '../run-session.ts';
-import type { Totals } from '../schemas.ts';
+import type { FuzzTotals } from '../schemas.ts';
 import { groupKeyOfSymptom } from '../totals.ts';
-import { recheckSaved } from './recheck-saved.ts';
-import { failingIn, type SavedOutcome, type SavedRun } from './saved.ts';
+import { recheckSavedBug } from './recheck-saved.ts';
+import { failingTestsIn, type SavedTestOutcome, type SavedFileResult } from './saved.ts';
 
-export class EarlierScenarios {
+export class PreviouslySavedScenarios {
   /** Each file, with the result of running it. */
-  readonly runs: { readonly file: string; readonly run: SavedRun }[] = [];
+  readonly runs: { readonly file: string; readonly run: SavedFileResult }[] = [];
   private readonly context: SessionContext;
-  private readonly bar: Bar;
+  private readonly bar: ProgressDisplay;
   /** By a bug's key (see `groupKeyOfSymptom`): the first saved test that shows that bug. */
-  private readonly byGroup = new Map<string, SavedOutcome>();
+  private readonly byGroup = new Map<string, SavedTestOutcome>();
   failingOnOtherSeeds = 0;
 
-  constructor(context: SessionContext, bar: Bar) {
+  constructor(context: SessionContext, bar: ProgressDisplay) {
     this.context = context;
     this.bar = bar;
   }
 
   /** The tests that still fail, other than by a known bug. */
-  get failures(): readonly SavedOutcome[] {
-    return this.runs.flatMap(({ run }) => failingIn(run));
+  get failures(): readonly SavedTestOutcome[] {
+    return this.runs.flatMap(({ run }) => failingTestsIn(run));
   }
 
   /**
@@ -36,7 +36,8 @@ export class EarlierScenarios {
    */
   get failing(): number {
     return (
-      this.runs.filter(({ run }) => failingIn(run).length > 0).length + this.failingOnOtherSeeds
+      this.runs.filter(({ run }) => failingTestsIn(run).length > 0).length +
+      this.failingOnOtherSeeds
     );
   }
 
@@ -47,7 +48,7 @@ export class EarlierScenarios {
   /**
    * The earlier saved test, if any, that shows the bug with this key. Such a bug needs no new file.
    */
-  showing(group: string): SavedOutcome | undefined {
+  showing(group: string): SavedTestOutcome | undefined {
     return this.byGroup.get(group);
   }
 
@@ -61,9 +62,9 @@ export class EarlierScenarios {
       const state = () => ({ share: done / names.length, facts });
       const run = await this.add(
         file,
-        await whileShowing(this.bar, state, () => examiner.run(file)),
+        await whileShowingProgress(this.bar, state, () => examiner.run(file)),
       );
-      for (const outcome of failingIn(run)) {
+      for (const outcome of failingTestsIn(run)) {
         const group = groupKeyOfSymptom(session, symptomOf(outcome.result, session));
         if (!this.byGroup.has(group)) this.byGroup.set(group, outcome);
       }
@@ -72,10 +73,14 @@ export class EarlierScenarios {
   }
 
   /** Rechecks each saved failure that now passes, and reports whether its bug is fixed. */
-  async recheck(totals: Totals): Promise<void> {
+  async recheck(totals: FuzzTotals): Promise<void> {
     const passing = this.runs.flatMap(({ file, run }) => {
       const outcome = run.kind === 'ran' && run.outcomes.length === 1 ? run.outcomes[0] : undefined;
-      if (outcome === undefined || isFailure(outcome) || !isSealed(outcome.sources.get(file) ?? ''))
+      if (
+        outcome === undefined ||
+        isFailure(outcome) ||
+        !hasStatementChecksum(outcome.sources.get(file) ?? '')
+      )
         return [];
       return (outcome.known?.reasons.length ?? 0) > 0 ? [] : outcome;
     });
@@ -85,8 +90,8 @@ export class EarlierScenarios {
     for (const [done, outcome] of passing.entries()) {
       const facts = `rechecking saved scenarios: ${done} of ${passing.length} done`;
       const state = () => ({ share: done / passing.length, facts });
-      const answer = await whileShowing(this.bar, state, () =>
-        recheckSaved(outcome, totals, others, this.context),
+      const answer = await whileShowingProgress(this.bar, state, () =>
+        recheckSavedBug(outcome, totals, others, this.context),
       );
       if (answer.answer === 'still-fails' && answer.shown !== undefined)
         this.failingOnOtherSeeds += 1;
@@ -106,9 +111,9 @@ export class EarlierScenarios {
     }
   }
 
-  private async add(file: string, given: SavedRun): Promise<SavedRun> {
+  private async add(file: string, given: SavedFileResult): Promise<SavedFileResult> {
     const { examiner, reporter } = this.context;
-    const outcomes: SavedOutcome[] = [];
+    const outcomes: SavedTestOutcome[] = [];
     for (const each of given.kind === 'ran' ? given.outcomes : [])
       outcomes.push(await examiner.withPage(each));
     const run = given.kind === 'ran' ? { ...given, outcomes } : given;

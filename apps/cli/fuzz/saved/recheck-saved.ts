@@ -13,35 +13,51 @@ import {
   RULES,
 } from '../../../../sim/index.ts';
 import { printable, reproduceCommandLine, pickTargetOptions } from '../../../../sim/view/index.ts';
-import { knownIn } from '../../../system/engine-loader.ts';
-import { filesNamed, isRecordedRun, stemOf } from '../../../system/failures/folder.ts';
-import { withOneMoreFault } from '../../../system/failures/more-faults.ts';
-import { type RuleSettings, type RuleId, whyOff } from '../../../system/failures/recheck-run.ts';
-import { type Recheck, recheck } from '../../../system/failures/recheck.ts';
-import { needsSeed, remarksIn, ruleIn, withRemarks } from '../../../system/failures/remarks.ts';
-import { commandFor, areSafeFuzzArguments } from '../../../system/failures/verdict-words.ts';
+import { knownBugsApplyingTo } from '../../../system/engine-loader.ts';
+import {
+  bugFileNamesFor,
+  isRecordedRunFile,
+  bugFileStemOf,
+} from '../../../system/failures/folder.ts';
+import { recheckWithAddedFaults } from '../../../system/failures/more-faults.ts';
+import {
+  type RuleSettings,
+  type RuleId,
+  whyRuleCannotFail,
+} from '../../../system/failures/recheck-run.ts';
+import { type RecheckVerdict, recheckBug } from '../../../system/failures/recheck.ts';
+import {
+  hasSeedLine,
+  parseScenarioFooter,
+  ruleOfBugKey,
+  withScenarioFooter,
+} from '../../../system/failures/remarks.ts';
+import {
+  commandForNextStep,
+  areSafeFuzzArguments,
+} from '../../../system/failures/verdict-words.ts';
 import { otherLibraryNote } from '../../../system/other-library.ts';
 import type { SessionContext } from '../run-session.ts';
-import type { Totals } from '../schemas.ts';
+import type { FuzzTotals } from '../schemas.ts';
 import { runOptionsText } from '../session.ts';
-import type { SavedOutcome } from './saved.ts';
+import type { SavedTestOutcome } from './saved.ts';
 
 /**
  * The verdict on whether the bug of a saved scenario is fixed. `command` is what the user can type
  * to settle an undecided verdict, or to see the run in which an added fault showed the bug again.
  */
-export type SavedRecheck = Recheck<string> & { readonly command?: string };
+export type SavedBugVerdict = RecheckVerdict<string> & { readonly command?: string };
 
 /**
  * Checks whether the bug of a saved scenario that now passes is fixed. `outcome` is the scenario's
  * run on its own seed, and `others` are the keys of the bugs that other saved files show.
  */
-export async function recheckSaved(
-  outcome: SavedOutcome,
-  totals: Totals,
+export async function recheckSavedBug(
+  outcome: SavedTestOutcome,
+  totals: FuzzTotals,
   others: readonly string[],
   context: SessionContext,
-): Promise<SavedRecheck> {
+): Promise<SavedBugVerdict> {
   const found = await recheckVerdictFor(outcome, totals, others, context);
   const { replay, test } = outcome;
   const tested = pickTargetOptions(context.options);
@@ -51,15 +67,17 @@ export async function recheckSaved(
       file,
       ...(file !== test.file && { seed: null }),
     });
-    return { ...found, command: commandFor(found.next, tested, replayOf) };
+    return { ...found, command: commandForNextStep(found.next, tested, replayOf) };
   }
   const shown = found.answer === 'still-fails' ? found.shown : undefined;
   if (shown?.variant === undefined) return found;
   // Save the scenario with the added fault that showed the bug. The next fuzz session runs it
   // first, and fails until that scenario passes too.
-  const name = context.folder.freeName(filesNamed(`${stemOf(test.file)}-with-a-fault`).shrunk);
-  const { key, rate } = remarksIn(outcome.sources.get(test.file) ?? '');
-  const problem = context.folder.save(name, withRemarks(shown.variant.text, { key, rate }));
+  const name = context.folder.freeName(
+    bugFileNamesFor(`${bugFileStemOf(test.file)}-with-a-fault`).shrunk,
+  );
+  const { key, rate } = parseScenarioFooter(outcome.sources.get(test.file) ?? '');
+  const problem = context.folder.save(name, withScenarioFooter(shown.variant.text, { key, rate }));
   if (problem !== undefined) throw new Error(problem);
   const file = context.folder.shownFile(name);
   const command = reproduceCommandLine({ file, seed: null, line: null, name: null, tested });
@@ -67,11 +85,11 @@ export async function recheckSaved(
 }
 
 async function recheckVerdictFor(
-  outcome: SavedOutcome,
-  totals: Totals,
+  outcome: SavedTestOutcome,
+  totals: FuzzTotals,
   others: readonly string[],
   { session, options, examiner, folder, host }: SessionContext,
-): Promise<Recheck<string>> {
+): Promise<RecheckVerdict<string>> {
   const { file } = outcome.test;
   const reason = otherLibraryNote({ file, sources: outcome.sources }, examiner.raft?.about);
   if (reason !== undefined) return { answer: 'cannot-tell', reason };
@@ -80,24 +98,24 @@ async function recheckVerdictFor(
     return { answer: 'cannot-tell', reason: later, next: { kind: 'all-checks', scenario: file } };
   }
   const text = outcome.sources.get(file) ?? '';
-  const { key, rate } = remarksIn(text);
+  const { key, rate } = parseScenarioFooter(text);
   const checks = {
     ...mergeStrictness(options, outcome.test),
     implementation: examiner.raft?.about,
   };
-  const rule = key === undefined ? ruleOfOldFile(file, checks) : ruleIn(key);
+  const rule = key === undefined ? ruleOfOldFile(file, checks) : ruleOfBugKey(key);
   const isBug = (found: string): boolean =>
-    key === undefined ? ruleIn(found).property === rule.property : printable(found) === key;
-  const { plan } = filesNamed(stemOf(file));
+    key === undefined ? ruleOfBugKey(found).property === rule.property : printable(found) === key;
+  const { plan } = bugFileNamesFor(bugFileStemOf(file));
   const met = totals.bugs.flatMap(({ first, smallest }) => [first, smallest].map(bugKeyOfSymptom));
   const isLikeThis = rate?.options === runOptionsText(session);
   const shows = (result: TestResult): boolean => findingsOf(result).map(bugKeyOf).some(isBug);
-  const found = await recheck({
+  const found = await recheckBug({
     rule,
     checks,
     scenarios: [file],
-    recordedRun: !isRecordedRun(file) && folder.has(plan) ? folder.shownFile(plan) : undefined,
-    needsSeed: () => needsSeed(text),
+    recordedRun: !isRecordedRunFile(file) && folder.has(plan) ? folder.shownFile(plan) : undefined,
+    needsSeed: () => hasSeedLine(text),
     textOf: () => text,
     async run(scenario, seed, move): Promise<TestResult | string> {
       if (scenario === file && seed === undefined && move === undefined) return outcome.result;
@@ -118,10 +136,10 @@ async function recheckVerdictFor(
   if (found.answer !== 'fixed' || modules === undefined) return found;
   const reproductionOf = (_: string, result: TestResult): BugReproduction =>
     reproductionOfSavedFailure(isBug, [...met, ...others], modules.patterns ?? [], result);
-  const known = knownIn(modules.patterns ?? [], host.folder);
+  const known = knownBugsApplyingTo(modules.patterns ?? [], host.folder);
   const own = { scenario: file, test: outcome.test, options: { seed: outcome.result.seed, known } };
   const search = { modules, scenarios: [own], reproductionOf, signal: host.interrupted };
-  return withOneMoreFault(search, found.checked);
+  return recheckWithAddedFaults(search, found.checked);
 }
 
 /**
@@ -134,5 +152,5 @@ function ruleOfOldFile(file: string, checks: RuleSettings): RuleId {
     ({ property, code }) => ({ property, rule: code }),
   );
   const any = { property: rules.at(0)?.property ?? 'convergence', rule: '' };
-  return rules.find((rule) => whyOff(rule, checks) !== undefined) ?? any;
+  return rules.find((rule) => whyRuleCannotFail(rule, checks) !== undefined) ?? any;
 }

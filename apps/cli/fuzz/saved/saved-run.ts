@@ -5,20 +5,20 @@ import { mkdirSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { TestCase, TestResult } from '../../../../dsl/index.ts';
 import type { Engine } from '../../../system/engine-loader.ts';
-import { executeTest, isSilent } from '../../../system/execute.ts';
-import { fingerprinted } from '../../../system/files/fingerprint.ts';
-import { freeName } from '../../../system/files/free-name.ts';
+import { executeTest, isAdapterTimeout } from '../../../system/execute.ts';
+import { withFingerprintComment } from '../../../system/files/fingerprint.ts';
+import { freeFileName } from '../../../system/files/free-name.ts';
 import { replaceFile } from '../../../system/files/replace.ts';
-import type { Host } from '../../../system/host.ts';
+import type { CommandHost } from '../../../system/host.ts';
 
 const REPLAYS_FOLDER = 'whitewater-out/replays';
 
-interface FailedRun {
+interface FailedRunToSave {
   readonly plan: string;
   readonly result: TestResult;
   /**
-   * The file to which the caller saves the run. If it is undefined, `savedRun` chooses a file and
-   * saves the run itself.
+   * The file to which the caller saves the run. If it is undefined, `saveRunAsScenario` chooses a
+   * file and saves the run itself.
    */
   readonly file: string | undefined;
 }
@@ -28,10 +28,10 @@ interface FailedRun {
  * and cause. Undefined if the scenario does not fail in the same way. `explain` adds the cause. Its
  * `reported` argument is the result to show before the search for the cause begins.
  */
-export async function savedRun(
-  { plan, result, file: chosen }: FailedRun,
+export async function saveRunAsScenario(
+  { plan, result, file: chosen }: FailedRunToSave,
   engine: Engine,
-  host: Host,
+  host: CommandHost,
   explain: (
     engine: Engine,
     test: TestCase,
@@ -40,13 +40,17 @@ export async function savedRun(
   ) => Promise<TestResult>,
 ): Promise<{ readonly test: TestCase; readonly result: TestResult } | undefined> {
   const { seed, hash } = result;
-  const file = chosen ?? freeName(`${REPLAYS_FOLDER}/${hash}.plan.raft`, host.folder, 'scenario');
+  const file =
+    chosen ?? freeFileName(`${REPLAYS_FOLDER}/${hash}.plan.raft`, host.folder, 'scenario');
   const test = engine.parseFile(file, plan, { read: () => undefined }).tests.at(0);
-  if (test === undefined || isSilent(result)) return undefined;
+  if (test === undefined || isAdapterTimeout(result)) return undefined;
   const again = await executeTest(engine, test, { seed, trace: false }, host.interrupted);
   if (again.hash !== hash) return undefined;
   if (again.failure === undefined) return undefined;
-  const notes = [...result.notes, ...(chosen === undefined ? [save(plan, file, host)] : [])];
+  const notes = [
+    ...result.notes,
+    ...(chosen === undefined ? [writeReplayScenario(plan, file, host)] : []),
+  ];
   const saved = {
     ...result,
     file,
@@ -62,10 +66,10 @@ export async function savedRun(
 /**
  * Saves the run, and returns a note for the report. A read-only folder must not prevent the report.
  */
-function save(plan: string, file: string, { folder }: Host): string {
+function writeReplayScenario(plan: string, file: string, { folder }: CommandHost): string {
   try {
     mkdirSync(resolve(folder, REPLAYS_FOLDER), { recursive: true });
-    replaceFile(resolve(folder, file), fingerprinted(plan), file);
+    replaceFile(resolve(folder, file), withFingerprintComment(plan), file);
     return `the run is saved as ${file}, whose lines this report names`;
   } catch {
     return `${file} cannot be written; add --save FILE to get the lines that this report names`;

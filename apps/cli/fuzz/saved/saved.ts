@@ -2,51 +2,58 @@
 
 import { resolve } from 'node:path';
 import type { TestCase, TestResult } from '../../../../dsl/index.ts';
-import { engineOf, type Modules } from '../../../system/engine-loader.ts';
-import { noTests } from '../../../system/exit.ts';
-import { type PauseMove, withPauseMoved } from '../../../system/failures/places.ts';
-import type { Host } from '../../../system/host.ts';
+import { createEngineFrom, type EngineModules } from '../../../system/engine-loader.ts';
+import { noTestsError } from '../../../system/exit.ts';
+import { type GoroutinePauseMove, withPauseMoved } from '../../../system/failures/places.ts';
+import type { CommandHost } from '../../../system/host.ts';
 import { replayOf, type TestTargetOptions } from '../../../../sim/view/index.ts';
-import { internalErrorResult, brokenResult } from '../../mistakes.ts';
+import { internalErrorResult, unfinishedTestResult } from '../../mistakes.ts';
 import { isFailure, type TestOutcome } from '../../report/reporter.ts';
 import { loadFile } from '../../run/load.ts';
 import type { Workers } from '../threads/workers.ts';
 
 /** The outcome of a test from a saved scenario file, with the test itself. */
-export type SavedOutcome = TestOutcome & { readonly test: TestCase };
+export type SavedTestOutcome = TestOutcome & { readonly test: TestCase };
 
 /**
  * The result of running a saved file: the outcomes of its tests, or why the file cannot run.
  * `isListed` is true if the file is a scenario from the list of known bugs.
  */
-export type SavedRun =
-  | { readonly kind: 'ran'; readonly outcomes: readonly SavedOutcome[]; readonly isListed?: true }
+export type SavedFileResult =
+  | {
+      readonly kind: 'ran';
+      readonly outcomes: readonly SavedTestOutcome[];
+      readonly isListed?: true;
+    }
   | { readonly kind: 'unreadable'; readonly problem: string };
 
 /** The seed of tests without a `seed` line. */
 const DEFAULT_TEST_SEED = '1';
 
-export interface SavedOptions {
+export interface SavedFileRunOptions {
   /** A seed to use instead of the one in the file's `seed` line. */
   readonly seed?: string | undefined;
-  readonly move?: PauseMove | undefined;
+  readonly move?: GoroutinePauseMove | undefined;
   readonly skipsCause?: boolean;
 }
 
 /** What is needed to run saved files. */
-export interface SavedRunContext extends SavedOptions {
-  readonly modules: Modules;
+export interface SavedFileRunContext extends SavedFileRunOptions {
+  readonly modules: EngineModules;
   readonly workers: Workers;
-  readonly host: Host;
+  readonly host: CommandHost;
   /** The command-line options that select the Raft under test. */
   readonly tested: TestTargetOptions;
 }
 
 /** Runs the tests of a file, and stops early if the command is interrupted. */
-export async function runSaved(file: string, context: SavedRunContext): Promise<SavedRun> {
+export async function runSavedFile(
+  file: string,
+  context: SavedFileRunContext,
+): Promise<SavedFileResult> {
   const { host } = context;
   const found = { path: resolve(host.folder, file), shown: file };
-  const read = loadFile(engineOf(context.modules), found, host.folder);
+  const read = loadFile(createEngineFrom(context.modules), found, host.folder);
   if (!read.ok) return unreadableFileResult(read.problem);
   const { parsed } = read.loaded;
   const mistake = parsed.diagnostics.find(({ severity }) => severity === 'error');
@@ -54,10 +61,10 @@ export async function runSaved(file: string, context: SavedRunContext): Promise<
     const { span, message } = mistake;
     return unreadableFileResult(`${file}:${span.line}:${span.column}: ${message}`);
   }
-  if (parsed.tests.length === 0) return unreadableFileResult(noTests([file]).message);
-  const outcomes: SavedOutcome[] = [];
+  if (parsed.tests.length === 0) return unreadableFileResult(noTestsError([file]).message);
+  const outcomes: SavedTestOutcome[] = [];
   for (const [index, test] of parsed.tests.entries()) {
-    const result = await resultOf(test, index, context);
+    const result = await runTestOnWorker(test, index, context);
     if (result === null) break;
     const replay = replayOf(result, test, parsed.tests, context.tested);
     const known = context.modules.known?.match(result);
@@ -72,14 +79,14 @@ export async function runSaved(file: string, context: SavedRunContext): Promise<
 }
 
 /** The tests of a file that fail, other than by a known bug. */
-export function failingIn(run: SavedRun): readonly SavedOutcome[] {
+export function failingTestsIn(run: SavedFileResult): readonly SavedTestOutcome[] {
   return run.kind === 'ran' ? run.outcomes.filter(isFailure) : [];
 }
 
 function unreadableFileResult(
   problem: string,
   hint = 'restore the file, or move it out of this folder',
-): SavedRun {
+): SavedFileResult {
   return { kind: 'unreadable', problem: `${problem}; ${hint}` };
 }
 
@@ -87,10 +94,10 @@ function unreadableFileResult(
  * Runs a test on a thread, so that a hang inside a tick does not stop the fuzz session. Returns
  * null if the command is interrupted.
  */
-async function resultOf(
+async function runTestOnWorker(
   test: TestCase,
   index: number,
-  { workers, host, seed, move, skipsCause }: SavedRunContext,
+  { workers, host, seed, move, skipsCause }: SavedFileRunContext,
 ): Promise<TestResult | null> {
   if (host.interrupted.aborted) return null;
   const { file: path } = test;
@@ -101,7 +108,7 @@ async function resultOf(
   const answered = await workers.ask('test', order);
   if (answered.kind === 'answer') return answered.answer;
   if (answered.kind === 'lost') return internalErrorResult(test, seeded.seed, answered.error, host);
-  return brokenResult(test, seeded.seed, 'the run hangs: it stays inside one tick', [
+  return unfinishedTestResult(test, seeded.seed, 'the run hangs: it stays inside one tick', [
     'its thread gave no sign of life for too long and was ended',
   ]);
 }

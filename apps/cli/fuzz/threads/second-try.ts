@@ -2,23 +2,27 @@
 // the same bug.
 
 import { secondTryBudget, shorterRunLike } from '../../../../fuzz/index.ts';
-import type { Modules } from '../../../system/engine-loader.ts';
-import { type Shrunk, shrinkText, type ShrinkWatcher } from '../../../system/failures/shrinking.ts';
-import { statementsIn } from '../../../system/failures/statements.ts';
+import type { EngineModules } from '../../../system/engine-loader.ts';
+import {
+  type ShrunkScenario,
+  shrinkScenarioText,
+  type ShrinkWatcher,
+} from '../../../system/failures/shrinking.ts';
+import { countStatements } from '../../../system/failures/statements.ts';
 import { replayIdInComments } from '../../../system/other-library.ts';
-import type { ShrinkOrder } from '../schemas.ts';
+import type { ShrinkTaskRequest } from '../schemas.ts';
 
 /**
  * If the shrunk scenario `first` is still long, searches for a shorter random run with the same
  * bug, and shrinks that too. Returns the smaller of the two scenarios.
  */
-export async function withSecondTry(
-  first: Shrunk,
-  { text, runs, work }: ShrinkOrder,
-  modules: Modules,
+export async function retryShrinkWithShorterRun(
+  first: ShrunkScenario,
+  { text, runs, work }: ShrinkTaskRequest,
+  modules: EngineModules,
   watcher: Omit<ShrinkWatcher, 'advanced'> & { advanced(): void },
-): Promise<Shrunk> {
-  const statements = statementsIn(first.text);
+): Promise<ShrunkScenario> {
+  const statements = countStatements(first.text);
   const budgetWork = secondTryBudget(statements, work ?? 0);
   const read = modules.readTicket(replayIdInComments(text) ?? '');
   if (budgetWork === 0 || !read.ok || first.unfinished === 'interrupted') return first;
@@ -35,7 +39,7 @@ export async function withSecondTry(
   }
   const plan = step.value?.planText();
   if (plan === undefined) return first;
-  const second = await shrinkText(modules, plan, { budgetRuns: runs, budgetWork }, watcher);
-  if (second !== undefined && statementsIn(second.text) < statements) return second;
+  const second = await shrinkScenarioText(modules, plan, { budgetRuns: runs, budgetWork }, watcher);
+  if (second !== undefined && countStatements(second.text) < statements) return second;
   return watcher.isStopped() ? { ...first, unfinished: 'interrupted' } : first;
 }

@@ -2,12 +2,12 @@
 
 import type { RandomFault, RunOptions, TestResult } from '../../../../dsl/index.ts';
 import { NOT_REACHED, type Variant } from '../../../../fuzz/index.ts';
-import type { Modules } from '../../../system/engine-loader.ts';
+import type { EngineModules } from '../../../system/engine-loader.ts';
 import { plantedBugComments } from '../../../system/failures/remarks.ts';
 import type { FuzzSession } from '../schemas.ts';
-import { replayIdIn, specOf } from '../session.ts';
+import { replayIdAt, runSpecAt } from '../session.ts';
 
-export interface RunOrder {
+export interface SessionRunRequest {
   readonly session: FuzzSession;
   readonly index: number;
   /** For `fuzz FILE`: the test to run, with its added fault. Absent for a random run. */
@@ -23,22 +23,26 @@ export interface SessionRun {
 }
 
 export function startRun(
-  modules: Modules,
-  { session, index, variant }: RunOrder,
+  modules: EngineModules,
+  { session, index, variant }: SessionRunRequest,
   options: RunOptions = {},
 ): SessionRun {
   const { raft } = modules;
-  if (variant !== undefined) return startVariant(modules, variant, { raft, ...options });
-  const run = new modules.RandomRun(specOf(session, index), { raft, ...options });
+  if (variant !== undefined) return startTestWithAddedFault(modules, variant, { raft, ...options });
+  const run = new modules.RandomRun(runSpecAt(session, index), { raft, ...options });
   return {
     advance: (ticks) => run.advance(ticks),
     result: () => run.result(),
-    planText: (summary) => run.planText([summary, `replay id ${replayIdIn(session, index)}`]),
+    planText: (summary) => run.planText([summary, `replay id ${replayIdAt(session, index)}`]),
     faults: run.faults,
   };
 }
 
-function startVariant(modules: Modules, variant: Variant, options: RunOptions): SessionRun {
+function startTestWithAddedFault(
+  modules: EngineModules,
+  variant: Variant,
+  options: RunOptions,
+): SessionRun {
   const { text, staysInModel, origin } = variant;
   const { tests, diagnostics } = modules.parseFile('variant', text, { read: () => undefined });
   const test = tests.at(0);

@@ -13,48 +13,48 @@ import {
   type TraceEvent,
 } from '../../../../sim/index.ts';
 import { shortFormOf } from '../../../../sim/view/index.ts';
-import { engineOf, type Modules } from '../../../system/engine-loader.ts';
+import { createEngineFrom, type EngineModules } from '../../../system/engine-loader.ts';
 import {
   executeTest,
   withFailureCause,
-  isSilent,
-  SILENT_RUNS_MAX,
+  isAdapterTimeout,
+  CONSECUTIVE_TIMEOUTS_MAX,
 } from '../../../system/execute.ts';
-import { withRemarks } from '../../../system/failures/remarks.ts';
-import { shrinkText } from '../../../system/failures/shrinking.ts';
-import { statementsIn } from '../../../system/failures/statements.ts';
-import type { ShrinkAnswer } from '../../../system/failures/triage.ts';
-import { patternsWithoutSignature, signaturesIn } from '../../../system/known/rates.ts';
-import { withOptions } from '../../../system/with-options.ts';
-import type { Heartbeat } from '../../../system/workers/index.ts';
-import { countedGaps, countedWaivers } from '../../report/account.ts';
-import { countedWarnings } from '../../report/warnings.ts';
+import { withScenarioFooter } from '../../../system/failures/remarks.ts';
+import { shrinkScenarioText } from '../../../system/failures/shrinking.ts';
+import { countStatements } from '../../../system/failures/statements.ts';
+import type { ShrinkReply } from '../../../system/failures/triage.ts';
+import { patternsWithoutSignature, knownSignaturesInRun } from '../../../system/known/rates.ts';
+import { withDefaultRunOptions } from '../../../system/with-options.ts';
+import type { ThreadHeartbeat } from '../../../system/workers/index.ts';
+import { notCheckedCountsOfRun, waiverCountsOfRun } from '../../report/account.ts';
+import { warningCountsOfRun } from '../../report/warnings.ts';
 import { listedScenario, suiteTest } from '../../suite/test-task.ts';
 import type {
   FailedRun,
   FuzzSession,
   RunRange,
   RunnerSettings,
-  ShrinkOrder,
-  Totals,
+  ShrinkTaskRequest,
+  FuzzTotals,
 } from '../schemas.ts';
-import { replayIdIn } from '../session.ts';
-import { bugOf, digestOf, EMPTY_TOTALS, sumOf } from '../totals.ts';
-import { survey } from '../variants/survey-task.ts';
+import { replayIdAt } from '../session.ts';
+import { bugFromFailedRun, digestOfRun, EMPTY_TOTALS, sumTotals } from '../totals.ts';
+import { findInjectionPointsTask } from '../variants/survey-task.ts';
 import { advanceToEnd } from './finish.ts';
-import { withSecondTry } from './second-try.ts';
-import { type RunOrder, type SessionRun, startRun } from './start-run.ts';
+import { retryShrinkWithShorterRun } from './second-try.ts';
+import { type SessionRunRequest, type SessionRun, startRun } from './start-run.ts';
 
 /**
  * A request to make a range of runs. For `fuzz FILE`, `variants` has each run's test, with its
  * added fault.
  */
-export type BatchOrder = RunnerSettings &
+export type RunBatchRequest = RunnerSettings &
   RunRange & { readonly variants?: readonly Variant[] | undefined };
 
 /** The results of a range of runs, with each run's hash in order for the determinism check. */
-export interface Batch {
-  readonly totals: Totals;
+export interface RunBatchResult {
+  readonly totals: FuzzTotals;
   readonly hashes: readonly string[];
   /** The violations in all runs of the range, whether or not they are known bugs. */
   readonly findings?: readonly Finding[];
@@ -63,7 +63,7 @@ export interface Batch {
 }
 
 /** A request to run one test of a file. Plain data. */
-export interface TestOrder {
+export interface RunTestRequest {
   readonly path: string;
   /** The text of the file and of every file that it imports with `use`, by path. */
   readonly sources: ReadonlyMap<string, string>;
@@ -84,19 +84,23 @@ export interface TestOrder {
  * The tasks that a worker thread can run, by name. A task that is stopped early returns null,
  * except that the shrinking task returns its best result so far.
  */
-export const TASKS = {
-  batch,
-  repeat,
-  trace,
-  test,
-  shrink,
-  example,
-  survey,
+export const WORKER_TASKS = {
+  batch: runBatchTask,
+  repeat: repeatBatchTask,
+  trace: traceRunTask,
+  test: runTestTask,
+  shrink: shrinkScenarioTask,
+  example: makeKnownBugExampleTask,
+  survey: findInjectionPointsTask,
   suiteTest,
   listedScenario,
 };
 
-function batch(modules: Modules, order: BatchOrder, heartbeat: Heartbeat): Batch | null {
+function runBatchTask(
+  modules: EngineModules,
+  order: RunBatchRequest,
+  heartbeat: ThreadHeartbeat,
+): RunBatchResult | null {
   const { campaign: session, from, to, bail, plots } = order;
   // A queue worker lives long, and its adapter may have been rebuilt meanwhile.
   const name = modules.raft && nameOf(modules.raft.about);
@@ -106,20 +110,23 @@ function batch(modules: Modules, order: BatchOrder, heartbeat: Heartbeat): Batch
   let totals = EMPTY_TOTALS;
   let silent = 0;
   for (let index = from; index < to && !(bail && totals.failed > 0); index += 1) {
-    const one = runOrderIn(order, index);
+    const one = runRequestAt(order, index);
     const run = startRun(modules, one, { coverage: session.coverage || plots === true });
     if (!advanceToEnd(run, heartbeat)) return null;
-    totals = sumOf(totals, totalsOf(one, run, modules.patterns));
+    totals = sumTotals(totals, totalsOfSingleRun(one, run, modules.patterns));
     const result = run.result();
     hashes.push(result.hash);
     findings.push(...findingsOf(result));
-    silent = isSilent(result) ? silent + 1 : 0;
-    if (silent === SILENT_RUNS_MAX) return { totals, hashes, findings, isSilent: true };
+    silent = isAdapterTimeout(result) ? silent + 1 : 0;
+    if (silent === CONSECUTIVE_TIMEOUTS_MAX) return { totals, hashes, findings, isSilent: true };
   }
   return { totals, hashes, findings };
 }
 
-function runOrderIn({ campaign: session, from, variants }: BatchOrder, index: number): RunOrder {
+function runRequestAt(
+  { campaign: session, from, variants }: RunBatchRequest,
+  index: number,
+): SessionRunRequest {
   return { session, index, variant: variants?.[index - from] };
 }
 
@@ -127,24 +134,24 @@ function runOrderIn({ campaign: session, from, variants }: BatchOrder, index: nu
  * Repeats a batch for the determinism check, and returns the hashes. The runs are made in reverse
  * order and with a trace, neither of which may change a hash.
  */
-function repeat(
-  modules: Modules,
-  order: BatchOrder,
-  heartbeat: Heartbeat,
+function repeatBatchTask(
+  modules: EngineModules,
+  order: RunBatchRequest,
+  heartbeat: ThreadHeartbeat,
 ): readonly string[] | null {
   const hashes: string[] = [];
   for (let index = order.to - 1; index >= order.from; index -= 1) {
-    const run = trace(modules, runOrderIn(order, index), heartbeat);
+    const run = traceRunTask(modules, runRequestAt(order, index), heartbeat);
     if (run === null) return null;
     hashes.unshift(run.hash);
   }
   return hashes;
 }
 
-function trace(
-  modules: Modules,
-  order: RunOrder,
-  heartbeat: Heartbeat,
+function traceRunTask(
+  modules: EngineModules,
+  order: SessionRunRequest,
+  heartbeat: ThreadHeartbeat,
 ): (Pick<TestResult, 'hash' | 'verdict' | 'ticks'> & { trace: readonly TraceEvent[] }) | null {
   const run = startRun(modules, order, { coverage: order.session.coverage, trace: true });
   if (!advanceToEnd(run, heartbeat)) return null;
@@ -153,14 +160,14 @@ function trace(
 }
 
 /** Runs a test as the command `run` does. */
-async function test(
-  modules: Modules,
-  order: TestOrder,
-  heartbeat: Heartbeat,
+async function runTestTask(
+  modules: EngineModules,
+  order: RunTestRequest,
+  heartbeat: ThreadHeartbeat,
 ): Promise<TestResult | null> {
   const { path, sources, index, seed, trace: isTraced } = order;
   const bounded = { ...modules, causeWork: modules.raft && modules.CAUSE_SEARCH_BUDGET };
-  const engine = engineOf(order.skipsCause ? { ...bounded, skipsCause: true } : bounded);
+  const engine = createEngineFrom(order.skipsCause ? { ...bounded, skipsCause: true } : bounded);
   const files = { read: (name: string) => sources.get(name) };
   const parsed = engine.parseFile(path, sources.get(path) ?? '', files).tests[index];
   if (parsed === undefined) throw new Error(`${path} has no test ${index} in a thread`);
@@ -180,19 +187,19 @@ async function test(
 }
 
 /** Shrinks a failing scenario. If the task is stopped, it returns the smallest scenario so far. */
-async function shrink(
-  modules: Modules,
-  order: ShrinkOrder,
-  heartbeat: Heartbeat,
-): Promise<ShrinkAnswer> {
+async function shrinkScenarioTask(
+  modules: EngineModules,
+  order: ShrinkTaskRequest,
+  heartbeat: ThreadHeartbeat,
+): Promise<ShrinkReply> {
   const { text, runs, work } = order;
   if (work === 0 || heartbeat.isStopped) return { text: null };
   const budget = { budgetRuns: runs, ...(work !== undefined && { budgetWork: work }) };
   const watcher = { isStopped: () => heartbeat.isStopped, advanced: () => heartbeat.beat() };
-  const first = await shrinkText(modules, text, budget, watcher);
+  const first = await shrinkScenarioText(modules, text, budget, watcher);
   if (first !== undefined) {
-    const shrunk = await withSecondTry(first, order, modules, watcher);
-    return { text: withRemarks(shrunk.text, shrunk), problem: shrunk.problem };
+    const shrunk = await retryShrinkWithShorterRun(first, order, modules, watcher);
+    return { text: withScenarioFooter(shrunk.text, shrunk), problem: shrunk.problem };
   }
   const problem = 'it was not shrunk, because its recorded run did not fail when it was repeated';
   return { text: null, ...(!watcher.isStopped() && { problem }) };
@@ -202,34 +209,41 @@ async function shrink(
  * Makes an example of a known bug's signature. It repeats a run that showed the signature, this
  * time treating the bug as new, and shrinks the failure with at most about `runs` candidate runs.
  */
-async function example(
-  modules: Modules,
-  order: { session: FuzzSession; index: number; signature: string } & Omit<ShrinkOrder, 'text'>,
-  heartbeat: Heartbeat,
+async function makeKnownBugExampleTask(
+  modules: EngineModules,
+  order: { session: FuzzSession; index: number; signature: string } & Omit<
+    ShrinkTaskRequest,
+    'text'
+  >,
+  heartbeat: ThreadHeartbeat,
 ): Promise<{ run: FailedRun; shrunk: string | null } | null> {
   const { signature, runs, work } = order;
   const accepted = startRun(modules, order);
   if (!advanceToEnd(accepted, heartbeat)) return null;
   const known = patternsWithoutSignature(modules.patterns ?? [], signature, accepted.result());
-  const strict = withOptions(modules, () => ({ known }));
+  const strict = withDefaultRunOptions(modules, () => ({ known }));
   const failing = startRun(strict, order);
   if (!advanceToEnd(failing, heartbeat) || failing.result().failure === undefined) return null;
-  const run = failedRun(order, failing);
+  const run = describeFailedRun(order, failing);
   if (runs === 0) return { run, shrunk: null };
-  const { text } = await shrink(strict, { text: run.plan ?? '', runs, work }, heartbeat);
+  const { text } = await shrinkScenarioTask(
+    strict,
+    { text: run.plan ?? '', runs, work },
+    heartbeat,
+  );
   return { run, shrunk: text };
 }
 
-function totalsOf(
-  order: RunOrder,
+function totalsOfSingleRun(
+  order: SessionRunRequest,
   run: SessionRun,
   patterns: readonly KnownPattern[] = [],
-): Totals {
+): FuzzTotals {
   const { session, index, variant } = order;
   const result = run.result();
   const { ticks, hash, failure, coverage, verdict, tolerated = [] } = result;
   const { entries, isAccepted, inexact } = matchKnownBugs(patterns, result);
-  const failed = failure === undefined || isAccepted ? null : failedRun(order, run);
+  const failed = failure === undefined || isAccepted ? null : describeFailedRun(order, run);
   return {
     runs: 1,
     ticks,
@@ -242,15 +256,15 @@ function totalsOf(
     seen: Object.fromEntries(entries.map((entry) => [entry, 1])),
     ...(session.known && {
       signatures: Object.fromEntries(
-        signaturesIn(patterns, result).map((name) => [name, { runs: 1, first: index }]),
+        knownSignaturesInRun(patterns, result).map((name) => [name, { runs: 1, first: index }]),
       ),
     }),
     ...(inexact && { inexact: [{ ...inexact, index }] }),
-    gaps: countedGaps(result),
-    waived: countedWaivers(result),
-    warnings: countedWarnings(result, index),
-    digest: digestOf(index, hash),
-    bugs: failed === null ? [] : [bugOf(session, failed)],
+    gaps: notCheckedCountsOfRun(result),
+    waived: waiverCountsOfRun(result),
+    warnings: warningCountsOfRun(result, index),
+    digest: digestOfRun(index, hash),
+    bugs: failed === null ? [] : [bugFromFailedRun(session, failed)],
     coverage: session.coverage ? (coverage ?? null) : null,
     ...(coverage && {
       firstReached: Object.fromEntries(Object.keys(coverage.situations).map((id) => [id, index])),
@@ -259,15 +273,18 @@ function totalsOf(
   };
 }
 
-function failedRun({ session, index, variant }: RunOrder, run: SessionRun): FailedRun {
+function describeFailedRun(
+  { session, index, variant }: SessionRunRequest,
+  run: SessionRun,
+): FailedRun {
   const result = run.result();
   const { verdict, ticks, hash, failure } = result;
   const property = violatedPropertyOrVerdict(result);
   const message = failure?.message ?? verdict;
-  const ticket = replayIdIn(session, index);
+  const ticket = replayIdAt(session, index);
   const plan = run.planText(`${property}: ${message}`);
   const { signature } = symptomOf(result, session);
-  const statements = statementsIn(plan);
+  const statements = countStatements(plan);
   const { level, evidence, finding } = failure ?? {};
   return {
     index,

@@ -1,47 +1,53 @@
 // Makes runs and shrinks failures on this machine's threads: for a whole fuzz session, for a shard,
 // or for a queue.
 
-import { SILENT_RUNS_MAX } from '../../../system/execute.ts';
-import type { ShrinkAnswer } from '../../../system/failures/triage.ts';
-import type { Answered } from '../../../system/workers/index.ts';
+import { CONSECUTIVE_TIMEOUTS_MAX } from '../../../system/execute.ts';
+import type { ShrinkReply } from '../../../system/failures/triage.ts';
+import type { TaskOutcome } from '../../../system/workers/index.ts';
 import type { RunDivergence } from '../../report/reporter.ts';
-import { describeDifference } from '../../run/determinism.ts';
-import type { RunRange, RunnerSettings, ShrinkOrder, RangeSummary, Totals } from '../schemas.ts';
-import { specOf } from '../session.ts';
+import { describeRunDivergence } from '../../run/determinism.ts';
+import type {
+  RunRange,
+  RunnerSettings,
+  ShrinkTaskRequest,
+  RunRangeSummary,
+  FuzzTotals,
+} from '../schemas.ts';
+import { runSpecAt } from '../session.ts';
 import type { RangeRunner } from '../runs.ts';
 import {
-  lostRunText,
-  shrinkAnswerOf,
-  summaryOf,
-  variantsIn,
-  type VariantSource,
+  crashOrHangText,
+  shrinkResultFromWorker,
+  runRangeIsolatingCrashes,
+  faultedTestsInRange,
+  type FaultedTestSource,
 } from '../summary.ts';
-import type { Batch, BatchOrder } from './tasks.ts';
+import type { RunBatchResult, RunBatchRequest } from './tasks.ts';
 import type { Workers } from './workers.ts';
 
 /**
  * The most runs, and roughly the most ticks, in a range that is sent to a thread. Runs are sent in
  * ranges, because each message to a thread costs as much as a few runs.
  */
-const RANGE_RUNS = 32;
-const RANGE_TICKS = 20_000;
+const RUNS_PER_RANGE_MAX = 32;
+const TICKS_PER_RANGE_MAX = 20_000;
 
-export interface Threads {
+export interface ThreadRunnerOptions {
   readonly workers: Workers;
   /** With `--check-determinism`: separate threads that repeat every run. */
   readonly auditors: Workers | null;
   readonly jobs: number;
   readonly signal: AbortSignal;
   /** For `fuzz FILE`: gives each run's test with its added fault. */
-  readonly variants?: VariantSource | undefined;
+  readonly variants?: FaultedTestSource | undefined;
 }
 
 export class ThreadRunner implements RangeRunner {
   private readonly search: RunnerSettings;
-  private readonly threads: Threads;
+  private readonly threads: ThreadRunnerOptions;
   private isStopped = false;
 
-  constructor(search: RunnerSettings, threads: Threads) {
+  constructor(search: RunnerSettings, threads: ThreadRunnerOptions) {
     this.search = search;
     this.threads = threads;
   }
@@ -50,23 +56,28 @@ export class ThreadRunner implements RangeRunner {
     return this.threads.jobs;
   }
 
-  sizeOf({ from, to }: RunRange, { runs, ticks }: Totals): number {
-    const usual = runs === 0 ? RANGE_RUNS : Math.ceil((RANGE_TICKS * runs) / ticks);
+  sizeOf({ from, to }: RunRange, { runs, ticks }: FuzzTotals): number {
+    const usual = runs === 0 ? RUNS_PER_RANGE_MAX : Math.ceil((TICKS_PER_RANGE_MAX * runs) / ticks);
     // The first ranges are short so that a bug is announced early, and the last so that all threads
     // end at about the same time. Even the first range is long enough to give up on an adapter that
     // never answers.
-    const early = SILENT_RUNS_MAX + (runs >> 2);
+    const early = CONSECUTIVE_TIMEOUTS_MAX + (runs >> 2);
     const late = Math.ceil((to - from) / (this.width * 4));
-    return Math.min(RANGE_RUNS, usual, early, late);
+    return Math.min(RUNS_PER_RANGE_MAX, usual, early, late);
   }
 
   /** Makes a range of runs on a thread. Rejects if a thread fails even on an empty range. */
-  make(range: RunRange): Promise<RangeSummary | null> {
-    return summaryOf(range, this.search, (part) => this.attempt(part), this.threads.variants);
+  make(range: RunRange): Promise<RunRangeSummary | null> {
+    return runRangeIsolatingCrashes(
+      range,
+      this.search,
+      (part) => this.attempt(part),
+      this.threads.variants,
+    );
   }
 
-  async shrink(order: ShrinkOrder): Promise<ShrinkAnswer> {
-    return shrinkAnswerOf(await this.threads.workers.ask('shrink', order));
+  async shrink(order: ShrinkTaskRequest): Promise<ShrinkReply> {
+    return shrinkResultFromWorker(await this.threads.workers.ask('shrink', order));
   }
 
   stop(): void {
@@ -79,11 +90,15 @@ export class ThreadRunner implements RangeRunner {
     return this.isStopped || this.threads.signal.aborted;
   }
 
-  private orderFor(range: RunRange): BatchOrder {
-    return { ...this.search, ...range, variants: variantsIn(range, this.threads.variants) };
+  private orderFor(range: RunRange): RunBatchRequest {
+    return {
+      ...this.search,
+      ...range,
+      variants: faultedTestsInRange(range, this.threads.variants),
+    };
   }
 
-  private async attempt(range: RunRange): Promise<Answered<RangeSummary | null>> {
+  private async attempt(range: RunRange): Promise<TaskOutcome<RunRangeSummary | null>> {
     const { workers } = this.threads;
     const answered = await workers.ask('batch', this.orderFor(range));
     if (answered.kind === 'answer') {
@@ -99,7 +114,7 @@ export class ThreadRunner implements RangeRunner {
   }
 
   /** Repeats a batch's runs on other threads, and reports the first run whose hash differs. */
-  private async compared(from: number, batch: Batch): Promise<RangeSummary | null> {
+  private async compared(from: number, batch: RunBatchResult): Promise<RunRangeSummary | null> {
     const { totals, hashes, isSilent } = batch;
     const { auditors } = this.threads;
     if (isSilent) return { totals, different: [], isSilent };
@@ -109,7 +124,7 @@ export class ThreadRunner implements RangeRunner {
     if (this.isOver) return null;
     if (answered.kind !== 'answer') {
       const message = `runs ${from} to ${to - 1} do not end when they are repeated`;
-      const difference = { message, first: 'all end', second: lostRunText(answered) };
+      const difference = { message, first: 'all end', second: crashOrHangText(answered) };
       return { totals, different: [{ index: from, difference }] };
     }
     const seconds = answered.answer ?? [];
@@ -135,11 +150,11 @@ export class ThreadRunner implements RangeRunner {
     const runs = [one, other].flatMap((each) => (each?.kind === 'answer' && each.answer) || []);
     const [a, b] = runs;
     if (a !== undefined && b !== undefined && a.hash !== b.hash) {
-      return describeDifference(a, b);
+      return describeRunDivergence(a, b);
     }
     const which = order.variant
       ? `of ${order.variant.origin}`
-      : `with seed ${specOf(session, index).seed}`;
+      : `with seed ${runSpecAt(session, index).seed}`;
     const message = `two runs ${which} come to different hashes`;
     return { message, first: `hash ${first}`, second: `hash ${second}` };
   }

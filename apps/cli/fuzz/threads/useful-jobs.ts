@@ -9,9 +9,9 @@ import type { FuzzOptions } from '../options.ts';
  * How many runs of average length it takes for one more thread to pay off, even if no core is free
  * for V8's background compilation.
  */
-const RUNS_PER_THREAD = 2_000;
-const USUAL_TICKS = 250;
-const USUAL_MILLISECONDS = 5;
+const RUNS_TO_JUSTIFY_THREAD = 2_000;
+const TYPICAL_RUN_TICKS = 250;
+const TYPICAL_RUN_MS = 5;
 
 type SessionSize = Pick<FuzzOptions, 'jobs' | 'adapter' | 'range' | 'timeMs' | 'overrides'>;
 
@@ -22,16 +22,17 @@ type SessionSize = Pick<FuzzOptions, 'jobs' | 'adapter' | 'range' | 'timeMs' | '
 export function usefulJobs(work: SessionSize, cores = availableParallelism()): number {
   const { jobs, adapter } = work;
   if (adapter !== undefined) return jobs;
-  return Math.min(jobs, Math.max(1, cores >> 1, worthwhileThreads(work)));
+  return Math.min(jobs, Math.max(1, cores >> 1, worthwhileThreadCount(work)));
 }
 
 /** Whether a fuzz session is so short that V8 should spend less on compiling. */
 export function isBriefSession(work: SessionSize): boolean {
-  return worthwhileThreads(work) <= 1;
+  return worthwhileThreadCount(work) <= 1;
 }
 
-function worthwhileThreads({ jobs, range, timeMs, overrides }: SessionSize): number {
-  const byNumber = (range.to - range.from) * Math.max(1, (overrides.ticks ?? 0) / USUAL_TICKS);
-  const byTime = (jobs * timeMs) / USUAL_MILLISECONDS;
-  return Math.floor(Math.min(byNumber, byTime) / RUNS_PER_THREAD);
+function worthwhileThreadCount({ jobs, range, timeMs, overrides }: SessionSize): number {
+  const byNumber =
+    (range.to - range.from) * Math.max(1, (overrides.ticks ?? 0) / TYPICAL_RUN_TICKS);
+  const byTime = (jobs * timeMs) / TYPICAL_RUN_MS;
+  return Math.floor(Math.min(byNumber, byTime) / RUNS_TO_JUSTIFY_THREAD);
 }

@@ -1,23 +1,27 @@
 // The worker threads of a fuzz session. Whitewater's own tests replace them with stand-ins that run
 // on the calling thread.
 
-import { GRACE_MS } from '../../../system/adapter/grace.ts';
-import { type EngineOptions, loadModules, type Modules } from '../../../system/engine-loader.ts';
+import { CHILD_EXIT_GRACE_MS } from '../../../system/adapter/grace.ts';
 import {
-  type Answered,
-  PATIENCE_MS,
-  type Heartbeat,
+  type EngineOptions,
+  loadEngineModules,
+  type EngineModules,
+} from '../../../system/engine-loader.ts';
+import {
+  type TaskOutcome,
+  THREAD_SILENCE_TIMEOUT_MS,
+  type ThreadHeartbeat,
   WorkerPool,
-  workerFile,
-  type Workload,
+  threadEntryUrl,
+  type ThreadWorkload,
 } from '../../../system/workers/index.ts';
-import { TASKS } from './tasks.ts';
+import { WORKER_TASKS } from './tasks.ts';
 import { usefulJobs } from './useful-jobs.ts';
 
-type Tasks = typeof TASKS;
-export type TaskName = keyof Tasks;
-export type OrderOf<Name extends TaskName> = Parameters<Tasks[Name]>[1];
-export type AnswerOf<Name extends TaskName> = Awaited<ReturnType<Tasks[Name]>>;
+type WorkerTasks = typeof WORKER_TASKS;
+export type TaskName = keyof WorkerTasks;
+export type TaskArgumentsOf<Name extends TaskName> = Parameters<WorkerTasks[Name]>[1];
+export type TaskResultOf<Name extends TaskName> = Awaited<ReturnType<WorkerTasks[Name]>>;
 
 /**
  * The message that asks a worker thread to run a task: the task's name, its arguments (`order`),
@@ -35,7 +39,10 @@ export type WarmUpRequest = Pick<TaskRequest, 'tested'>;
 /** A pool of threads, or a test's stand-in for one. */
 export interface Workers {
   /** Runs a task on the next free worker. Never rejects. */
-  ask<Name extends TaskName>(task: Name, order: OrderOf<Name>): Promise<Answered<AnswerOf<Name>>>;
+  ask<Name extends TaskName>(
+    task: Name,
+    order: TaskArgumentsOf<Name>,
+  ): Promise<TaskOutcome<TaskResultOf<Name>>>;
   /** Stops the running tasks, which then answer with null. */
   stop(): void;
   close(): Promise<void>;
@@ -48,49 +55,49 @@ export interface FuzzSetup {
     folder: string,
     isStopped?: undefined,
     signal?: AbortSignal,
-  ): Promise<Modules>;
+  ): Promise<EngineModules>;
   /** Starts the workers, which stop when `signal` aborts. */
   openWorkers(
     jobs: number,
     tested: EngineOptions,
     signal: AbortSignal,
-    workload?: Workload,
+    workload?: ThreadWorkload,
   ): Workers;
   /** Chooses how many threads to use, at most `--jobs`. Without it, `--jobs` threads are used. */
   readonly usefulJobs?: typeof usefulJobs;
 }
 
-export const THREADS: FuzzSetup = {
-  loadModules,
+export const THREADED_FUZZ_SETUP: FuzzSetup = {
+  loadModules: loadEngineModules,
   usefulJobs,
   openWorkers(jobs, tested, signal, workload = 'long') {
     const pool = new WorkerPool<TaskRequest | WarmUpRequest, never>({
-      ...threadsFor(tested),
+      ...threadPoolOptionsFor(tested),
       jobs,
       workload,
     });
     signal.addEventListener('abort', () => pool.stop(), { once: true });
     if (tested.adapter !== undefined) void pool.run({ tested });
-    return workersOn(pool, tested);
+    return workersFromPool(pool, tested);
   },
 };
 
 /** The pool options for the threads of a fuzz session. */
-export function threadsFor({ adapter, adapterTimeout = 0 }: EngineOptions) {
+export function threadPoolOptionsFor({ adapter, adapterTimeout = 0 }: EngineOptions) {
   // Wait longer than the adapter's timeout and its retry before a thread counts as hung, so that a
   // slow adapter is reported as the adapter's timeout.
-  const patienceMs = Math.max(PATIENCE_MS, adapterTimeout * 3000);
+  const patienceMs = Math.max(THREAD_SILENCE_TIMEOUT_MS, adapterTimeout * 3000);
   // Double the adapter's grace period, because a stopped thread must first notice that it should
   // end its adapter.
-  const graceMs = adapter === undefined ? 0 : 2 * GRACE_MS;
-  return { worker: workerFile('fuzz-worker', import.meta.url), patienceMs, graceMs };
+  const graceMs = adapter === undefined ? 0 : 2 * CHILD_EXIT_GRACE_MS;
+  return { worker: threadEntryUrl('fuzz-worker', import.meta.url), patienceMs, graceMs };
 }
 
 /**
  * Wraps a pool as `Workers`. All users of one pool must test the same implementation, but they can
  * have different known bugs.
  */
-export function workersOn(
+export function workersFromPool(
   pool: Pick<WorkerPool<TaskRequest, never>, 'run' | 'stop' | 'close'>,
   tested: EngineOptions,
 ): Workers {
@@ -105,7 +112,11 @@ export function workersOn(
  * A single worker thread that starts on its first task. It serves commands whose runs are made
  * elsewhere, by shards or a queue's workers.
  */
-export function spareWorker(setup: FuzzSetup, tested: EngineOptions, signal: AbortSignal): Workers {
+export function createLazyWorker(
+  setup: FuzzSetup,
+  tested: EngineOptions,
+  signal: AbortSignal,
+): Workers {
   let workers: Workers | undefined;
   return {
     ask: (task, order) => (workers ??= setup.openWorkers(1, tested, signal)).ask(task, order),
@@ -116,11 +127,15 @@ export function spareWorker(setup: FuzzSetup, tested: EngineOptions, signal: Abo
 
 /** Runs a task on the calling thread. */
 export function doTask(
-  modules: Modules,
+  modules: EngineModules,
   { task, order }: TaskRequest,
-  heartbeat: Heartbeat,
+  heartbeat: ThreadHeartbeat,
 ): unknown {
   // The cast is safe, because the type of `Workers.ask` pairs each task with its own arguments.
-  const work = TASKS[task] as (modules: Modules, order: unknown, heartbeat: Heartbeat) => unknown;
+  const work = WORKER_TASKS[task] as (
+    modules: EngineModules,
+    order: unknown,
+    heartbeat: ThreadHeartbeat,
+  ) => unknown;
   return work(modules, order, heartbeat);
 }

@@ -2,9 +2,9 @@
 // a "moment".
 
 import { counted, grouped, printable } from '../../../../sim/view/index.ts';
-import type { RepeatedTestsInfo, Totals } from '../schemas.ts';
+import type { FuzzedTestsInfo, FuzzTotals } from '../schemas.ts';
 
-export interface Moments {
+export interface InjectionPointCounts {
   /** The number of fault injection points in the tests at which every possible fault was tried. */
   readonly tried: number;
   readonly all: number;
@@ -23,15 +23,15 @@ export interface SkippedTest {
   readonly reason: string;
 }
 
-export function skippedText({ file, line, reason }: SkippedTest): string {
+export function formatSkippedTest({ file, line, reason }: SkippedTest): string {
   return printable(`${file}:${line} is skipped: ${reason}`);
 }
 
-export function momentsIn(
-  tests: RepeatedTestsInfo,
-  { moments = 0 }: Totals,
+export function countInjectionPoints(
+  tests: FuzzedTestsInfo,
+  { moments = 0 }: FuzzTotals,
   command?: string,
-): Moments {
+): InjectionPointCounts {
   const counts = { tried: moments, all: tests.moments };
   const rest = moments < tests.moments && { command };
   return { ...counts, tests: tests.repeated, skippedTests: tests.skipped, ...rest };
@@ -41,7 +41,12 @@ export function momentsIn(
  * Says how many fault injection points ("moments") `fuzz FILE` tried, such as `tried 170 of 9,412
  * moments in 312 tests, the rarest first`.
  */
-export function momentsText({ tried, all, tests, skippedTests }: Moments): string {
+export function formatInjectionPointCounts({
+  tried,
+  all,
+  tests,
+  skippedTests,
+}: InjectionPointCounts): string {
   const place = `${counted(all, 'moment')} in ${counted(tests, 'test')}`;
   const some = tried < all ? `${grouped(tried)} of ${place}, the rarest first` : `all ${place}`;
   const text = all === 0 ? 'added no fault, because no test passes without one' : `tried ${some}`;

@@ -9,14 +9,14 @@ import {
   findingsOf,
   matchKnownBugs,
 } from '../../../../sim/index.ts';
-import { knownIn, type Modules } from '../../../system/engine-loader.ts';
-import { isSilent } from '../../../system/execute.ts';
-import { testAt } from '../../../system/known/suite-tests.ts';
-import type { Heartbeat } from '../../../system/workers/index.ts';
+import { knownBugsApplyingTo, type EngineModules } from '../../../system/engine-loader.ts';
+import { isAdapterTimeout } from '../../../system/execute.ts';
+import { testToMatchAt } from '../../../system/known/suite-tests.ts';
+import type { ThreadHeartbeat } from '../../../system/workers/index.ts';
 import { advanceToEnd } from '../threads/finish.ts';
 
 /** Asks a thread to run one test unchanged, and to find where faults can be injected. */
-export interface SurveyOrder {
+export interface InjectionPointSearchRequest {
   /** The file as reports name it, and its absolute path. */
   readonly file: string;
   readonly path: string;
@@ -31,7 +31,7 @@ export interface SurveyOrder {
   readonly isOfSuite: boolean;
 }
 
-export interface SurveyAnswer {
+export interface InjectionPointSearchResult {
   readonly survey: FaultSurvey;
   /** The violations in the test's run, whether or not they are known bugs. */
   readonly findings: readonly Finding[];
@@ -39,11 +39,11 @@ export interface SurveyAnswer {
   readonly isSilent: boolean;
 }
 
-export function survey(
-  modules: Modules,
-  { file, path, sources, index, seed, edition, isOfSuite }: SurveyOrder,
-  heartbeat: Heartbeat,
-): SurveyAnswer | null {
+export function findInjectionPointsTask(
+  modules: EngineModules,
+  { file, path, sources, index, seed, edition, isOfSuite }: InjectionPointSearchRequest,
+  heartbeat: ThreadHeartbeat,
+): InjectionPointSearchResult | null {
   const testBy = (parse: typeof parseFile) =>
     parse(file, sources.get(file) ?? '', { read: (name) => sources.get(name) }).tests[index];
   const test = testBy(modules.parseFile);
@@ -51,18 +51,18 @@ export function survey(
   const { raft, patterns = [] } = modules;
   // A list of known bugs never names a test with an added fault, so accept only the known bugs that
   // apply in a random run.
-  const known = modules.patterns && knownIn(patterns, '.');
+  const known = modules.patterns && knownBugsApplyingTo(patterns, '.');
   const options = { seed, raft, known, staysInModel: isOfSuite };
   const run = new modules.FaultSurveyRun(modules, isChosen ? { ...test, edition } : test, options);
   if (!advanceToEnd(run, heartbeat)) return null;
   const [made, result] = [run.survey(), run.result()];
-  const isKnown = [undefined, testAt(path, result.test)].some(
+  const isKnown = [undefined, testToMatchAt(path, result.test)].some(
     (place) => matchKnownBugs(patterns, result, place).isAccepted,
   );
   const reason = 'it ends in a known bug';
   return {
     survey: made.outcome === 'failed' && isKnown ? { outcome: 'skipped', reason } : made,
     findings: findingsOf(result),
-    isSilent: isSilent(result),
+    isSilent: isAdapterTimeout(result),
   };
 }

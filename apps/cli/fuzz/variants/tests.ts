@@ -7,26 +7,26 @@ import { type FaultSurvey, Variants } from '../../../../fuzz/index.ts';
 import type { EditionName } from '../../../../sim/index.ts';
 import { checkAdapterLine, counted, reproduceCommandLine } from '../../../../sim/view/index.ts';
 import type { Engine } from '../../../system/engine-loader.ts';
-import { SILENT_ADAPTER_MESSAGE, SILENT_RUNS_MAX } from '../../../system/execute.ts';
-import { noTests, UsageError } from '../../../system/exit.ts';
-import { resultsAsReady } from '../../../system/failures/triage.ts';
-import { collectFiles, type FoundFile } from '../../../system/files/collect.ts';
-import type { Host } from '../../../system/host.ts';
-import { shippedFolder } from '../../../system/known/suite-tests.ts';
-import { createProgress } from '../../../system/progress.ts';
+import { REPEATED_TIMEOUTS_MESSAGE, CONSECUTIVE_TIMEOUTS_MAX } from '../../../system/execute.ts';
+import { noTestsError, UsageError } from '../../../system/exit.ts';
+import { mapConcurrentlyUnordered } from '../../../system/failures/triage.ts';
+import { collectFiles, type InputFile } from '../../../system/files/collect.ts';
+import type { CommandHost } from '../../../system/host.ts';
+import { bundledScenariosFolder } from '../../../system/known/suite-tests.ts';
+import { createProgressDisplay } from '../../../system/progress.ts';
 import { packageRoot } from '../../../system/version.ts';
 import { hasErrors, loadFile, pickTests } from '../../run/load.ts';
 import { createNamedReporter } from '../../report/create.ts';
 import { isInSuite } from '../../suite/score.ts';
 import type { FuzzOptions } from '../options.ts';
-import { checksumOf } from '../progress/progress-file.ts';
-import type { RepeatedTestsInfo } from '../schemas.ts';
-import { lostRunText } from '../summary.ts';
+import { jsonChecksumOf } from '../progress/progress-file.ts';
+import type { FuzzedTestsInfo } from '../schemas.ts';
+import { crashOrHangText } from '../summary.ts';
 import type { Workers } from '../threads/workers.ts';
-import { type SkippedTest, skippedText } from './moments.ts';
-import type { SurveyAnswer } from './survey-task.ts';
+import { type SkippedTest, formatSkippedTest } from './moments.ts';
+import type { InjectionPointSearchResult } from './survey-task.ts';
 
-export interface GivenTest {
+export interface TestToFuzz {
   readonly test: TestCase;
   /** The absolute path of the test's file. */
   readonly path: string;
@@ -34,43 +34,59 @@ export interface GivenTest {
 }
 
 /** The tests of `fuzz FILE`, their copies with one added fault, and those that were skipped. */
-export interface RepeatedTests {
-  readonly tests: RepeatedTestsInfo;
+export interface FuzzedTests {
+  readonly tests: FuzzedTestsInfo;
   readonly variants: Variants;
   readonly skipped: readonly SkippedTest[];
 }
 
 /** The suite's folder of random tests. `fuzz --suite` skips it, as plain `fuzz` makes such runs. */
-const RANDOM_TOPIC = 'random';
+const RANDOM_TESTS_FOLDER = 'random';
 /** The most skipped tests that an error lists. */
-const LISTED_MAX = 10;
+const SKIPPED_TESTS_LISTED_MAX = 10;
 
 /**
  * Reads the tests of the given files, and with `--suite` the suite's tests. Throws a `UsageError`
  * if a file is missing or has errors, after printing the file's diagnostics.
  */
-export async function readTests(
+export async function readTestsToFuzz(
   { files = [], suite }: Pick<FuzzOptions, 'files' | 'suite'>,
   engine: Engine,
-  host: Host,
-): Promise<GivenTest[]> {
+  host: CommandHost,
+): Promise<TestToFuzz[]> {
   const own = await collectFiles(files, host.folder, { picksTests: true });
   const given = own.flatMap((file) =>
-    testsIn(file, engine, host).map((test) => ({ test, path: file.path, isOfSuite: false })),
+    loadTestsOfFile(file, engine, host).map((test) => ({
+      test,
+      path: file.path,
+      isOfSuite: false,
+    })),
   );
-  if (suite !== true && given.length === 0) throw noTests(files);
+  if (suite !== true && given.length === 0) throw noTestsError(files);
   const root = packageRoot();
-  const shipped = (suite === true ? await collectFiles([shippedFolder()], root) : [])
-    .filter(({ path }) => !path.startsWith(join(shippedFolder(), RANDOM_TOPIC, sep)))
+  const shipped = (suite === true ? await collectFiles([bundledScenariosFolder()], root) : [])
+    .filter(
+      ({ path }) => !path.startsWith(join(bundledScenariosFolder(), RANDOM_TESTS_FOLDER, sep)),
+    )
     .flatMap(({ path }) =>
-      testsIn({ path, shown: relative(root, path).replaceAll(sep, '/') }, engine, host, root)
+      loadTestsOfFile(
+        { path, shown: relative(root, path).replaceAll(sep, '/') },
+        engine,
+        host,
+        root,
+      )
         .filter(isInSuite)
         .map((test) => ({ test, path, isOfSuite: true })),
     );
   return [...given, ...shipped];
 }
 
-function testsIn(file: FoundFile, engine: Engine, host: Host, folder = host.folder): TestCase[] {
+function loadTestsOfFile(
+  file: InputFile,
+  engine: Engine,
+  host: CommandHost,
+  folder = host.folder,
+): TestCase[] {
   const read = loadFile(engine, file, folder);
   if (!read.ok) throw new UsageError(read.problem);
   const { parsed, refusals } = read.loaded;
@@ -80,7 +96,7 @@ function testsIn(file: FoundFile, engine: Engine, host: Host, folder = host.fold
   return pickTests(read.loaded);
 }
 
-interface SurveyContext {
+interface InjectionPointSearchContext {
   readonly options: FuzzOptions;
   /**
    * The fuzz session's edition, which the suite's tests use. Other files use the same edition as
@@ -88,19 +104,19 @@ interface SurveyContext {
    */
   readonly edition: EditionName;
   readonly workers: Workers;
-  readonly host: Host;
+  readonly host: CommandHost;
 }
 
 /**
  * Runs each test once unchanged, and plans the runs that add a fault to it. Returns null if
  * interrupted. Throws a `UsageError` if no test can run.
  */
-export async function surveyTests(
-  given: readonly GivenTest[],
-  surveying: SurveyContext,
-): Promise<RepeatedTests | null> {
+export async function planFaultInjectionRuns(
+  given: readonly TestToFuzz[],
+  surveying: InjectionPointSearchContext,
+): Promise<FuzzedTests | null> {
   const { files = [], suite = false, seed, edition } = surveying.options;
-  const surveys = await surveysOf(given, surveying);
+  const surveys = await findInjectionPointsOfTests(given, surveying);
   if (surveying.host.interrupted.aborted) return null;
   const skipped = given.flatMap(({ test: { file, line, name } }, at) => {
     const survey = surveys[at];
@@ -110,36 +126,38 @@ export async function surveyTests(
   if (variants.length === 0) throw noRunnableTestError(skipped);
   // Leave out the path, because another machine may have the same tests in another folder.
   const sums = surveys.map((one) =>
-    one.outcome === 'skipped' ? '' : checksumOf({ ...one, script: { ...one.script, place: '' } }),
+    one.outcome === 'skipped'
+      ? ''
+      : jsonChecksumOf({ ...one, script: { ...one.script, place: '' } }),
   );
   const counts = { repeated: given.length - skipped.length, skipped: skipped.length };
   const sizes = { moments: variants.moments, runs: variants.length };
   const typed = { files: [...files], suite, ...(edition && { edition }) };
-  const tests = { ...typed, ...counts, ...sizes, checksum: checksumOf(sums) };
+  const tests = { ...typed, ...counts, ...sizes, checksum: jsonChecksumOf(sums) };
   return { tests, variants, skipped };
 }
 
-async function surveysOf(
-  given: readonly GivenTest[],
-  surveying: SurveyContext,
+async function findInjectionPointsOfTests(
+  given: readonly TestToFuzz[],
+  surveying: InjectionPointSearchContext,
 ): Promise<FaultSurvey[]> {
   const { options, workers, host } = surveying;
-  const bar = await createProgress(host);
-  const surveys = new Map<GivenTest, FaultSurvey>();
+  const bar = await createProgressDisplay(host);
+  const surveys = new Map<TestToFuzz, FaultSurvey>();
   const pool = { width: options.jobs, stop: () => workers.stop() };
   let silent = 0;
   try {
-    for await (const [test, made] of resultsAsReady(
+    for await (const [test, made] of mapConcurrentlyUnordered(
       given,
-      (one) => surveyOf(one, surveying),
+      (one) => findInjectionPointsOnWorker(one, surveying),
       pool,
     )) {
       if (made === null) return [];
       surveys.set(test, made.survey);
       if (made.survey.outcome !== 'skipped') silent = made.isSilent ? silent + 1 : 0;
-      if (silent === SILENT_RUNS_MAX)
+      if (silent === CONSECUTIVE_TIMEOUTS_MAX)
         throw new UsageError(
-          SILENT_ADAPTER_MESSAGE,
+          REPEATED_TIMEOUTS_MESSAGE,
           `to check the adapter, type ${checkAdapterLine(options)}`,
         );
       const facts = `running each test as it is: ${surveys.size} of ${given.length} done`;
@@ -155,10 +173,10 @@ async function surveysOf(
  * Runs a test unchanged on a worker, to find the points at which a fault can be added. Null if that
  * is interrupted. Errors: a `UsageError` if the test hangs or ends its thread.
  */
-async function surveyOf(
-  { test: { file, line, sources, index }, path, isOfSuite }: GivenTest,
-  { options, edition, workers, host }: SurveyContext,
-): Promise<SurveyAnswer | null> {
+async function findInjectionPointsOnWorker(
+  { test: { file, line, sources, index }, path, isOfSuite }: TestToFuzz,
+  { options, edition, workers, host }: InjectionPointSearchContext,
+): Promise<InjectionPointSearchResult | null> {
   const chosen = isOfSuite ? edition : options.edition;
   const order = { file, path, sources, index, seed: options.seed, edition: chosen, isOfSuite };
   const answered = await workers.ask('survey', order);
@@ -166,16 +184,16 @@ async function surveyOf(
   if (answered.kind === 'answer') return answered.answer;
   const replay = { file: isOfSuite ? path : file, line, name: null, seed: options.seed };
   throw new UsageError(
-    `without another fault, the test at ${file}:${line} ${lostRunText(answered)}`,
+    `without another fault, the test at ${file}:${line} ${crashOrHangText(answered)}`,
     `to see where: ${reproduceCommandLine({ ...replay, tested: { ...options, edition: chosen } })}`,
   );
 }
 
 function noRunnableTestError(skipped: readonly SkippedTest[]): UsageError {
-  const more = skipped.length - LISTED_MAX;
+  const more = skipped.length - SKIPPED_TESTS_LISTED_MAX;
   return new UsageError(
     'no test can be repeated with one more fault, so nothing was tested',
-    ...skipped.slice(0, LISTED_MAX).map(skippedText),
+    ...skipped.slice(0, SKIPPED_TESTS_LISTED_MAX).map(formatSkippedTest),
     ...(more > 0 ? [`… and ${counted(more, 'more test')}`] : []),
   );
 }
