@@ -54,8 +54,8 @@ export interface CommandHost {
   /** In a job of GitHub Actions, the current size of the step's summary in bytes. */
   readonly summaryBytes?: () => number;
   /**
-   * When the command was started, by `Date.now()`. A build of the adapter that began later is
-   * reused.
+   * When the command was started, by `Date.now()`. If another command has begun to build the
+   * adapter since then, this command uses that build instead of making its own.
    */
   readonly startedMs?: number | undefined;
   /**

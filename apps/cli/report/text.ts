@@ -479,10 +479,10 @@ function createTraceRenderer(
   const isDiagram = form === undefined ? out.terminal : form === 'columns';
   return isDiagram
     ? new TraceDiagram(nodes, { width, style }, learners)
-    : createLineTraceRenderer(width, style);
+    : createEventPerLineRenderer(width, style);
 }
 
-function createLineTraceRenderer(width: number, style: Style): TraceRenderer {
+function createEventPerLineRenderer(width: number, style: Style): TraceRenderer {
   const indent = width < WIDTH_TO_INDENT_TRACE ? '' : '    ';
   const stream = new EventStream(style, width - indent.length);
   return {

@@ -49,7 +49,7 @@ import { stageAdvice } from '../report/suggested-stage.ts';
  * The most rounds of running and rewriting for `--update`. Several are needed, because a failing
  * check ends the test before a later `show` prints its output.
  */
-const UPDATE_ROUNDS_MAX = 100;
+const EXPECTED_OUTPUT_UPDATE_ROUNDS_MAX = 100;
 
 /** The result of running all files once. */
 export interface RunFilesResult {
@@ -451,7 +451,8 @@ class TestFilesRunner {
       const outcomes: TestOutcome[] = [];
       await this.runTests(loaded, this.testsOf(loaded), (outcome) => outcomes.push(outcome));
       const updates = outcomes.flatMap(({ result }) => result.golden);
-      const finished = updates.length === 0 || round === UPDATE_ROUNDS_MAX || this.interrupted;
+      const finished =
+        updates.length === 0 || round === EXPECTED_OUTPUT_UPDATE_ROUNDS_MAX || this.interrupted;
       if (finished) {
         for (const outcome of outcomes) this.report(withNotRewrittenNote(outcome));
         return;

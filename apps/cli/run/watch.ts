@@ -111,7 +111,10 @@ class WatchLoop {
     try {
       const { options, codeChanged } = await this.prepare();
       if (this.outdated.signal.aborted || host.interrupted.aborted) return [];
-      const ownHost = hostInterruptedBy(this.outdated.signal, options, { ...host, codeChanged });
+      const ownHost = interruptibleCommandHost(this.outdated.signal, options, {
+        ...host,
+        codeChanged,
+      });
       return (await this.watched.run(options, ownHost)).used;
     } catch (error) {
       if (!(error instanceof UsageError)) throw error;
@@ -165,7 +168,7 @@ class WatchLoop {
  * `outdated` aborts. From then on, text output is muted, but a machine-readable report is still
  * completed.
  */
-function hostInterruptedBy(
+function interruptibleCommandHost(
   outdated: AbortSignal,
   { json, reporter }: RunOptions,
   host: CommandHost,

@@ -39,7 +39,7 @@ export interface AdapterPipes {
 }
 
 /** Starts guard.js on named pipes. Returns null if this system has no suitable named pipes. */
-export function startGuardOnNamedPipes(
+export function startAdapterGuardOnNamedPipes(
   guardWords: readonly string[],
   isDebugged: boolean,
 ): AdapterPipes | null {
@@ -97,7 +97,7 @@ function openNamedPipe(path: string, flags = 0): [number, number] {
 }
 
 /** Starts guard.js on ordinary pipes, from a thread that runs relay.js. */
-export function startGuardOnRelayedPipes(
+export function startAdapterGuardOnRelayedPipes(
   guardWords: readonly string[],
   isDebugged: boolean,
 ): AdapterPipes {

@@ -15,7 +15,11 @@ import { counted, printable } from '../../../sim/view/index.ts';
 import { debuggerReplayNotes } from './debugger.ts';
 import { CHILD_EXIT_GRACE_MS } from './grace.ts';
 import { parseAnswerWithCache, serializeCall } from './lines.ts';
-import { startGuardOnNamedPipes, type AdapterPipes, startGuardOnRelayedPipes } from './pipes.ts';
+import {
+  startAdapterGuardOnNamedPipes,
+  type AdapterPipes,
+  startAdapterGuardOnRelayedPipes,
+} from './pipes.ts';
 import { crashMessageIn, stderrExcerptOf } from './standard-error.ts';
 
 /** The size limit of one answer from the adapter, in bytes. */
@@ -139,10 +143,10 @@ export class AdapterProcess implements Connection {
     ];
     const { isDebugged = false } = processOptions;
     this.pipes =
-      startGuardOnNamedPipes(
+      startAdapterGuardOnNamedPipes(
         [...guard, processOptions.sharesCore ? currentThreadId() : '', ...command],
         isDebugged,
-      ) ?? startGuardOnRelayedPipes([...guard, '', ...command], isDebugged);
+      ) ?? startAdapterGuardOnRelayedPipes([...guard, '', ...command], isDebugged);
   }
 
   call<C extends Call>(call: C): AnswerTo<C['call']> {

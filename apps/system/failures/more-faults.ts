@@ -68,8 +68,9 @@ export async function recheckWithAddedFaults<Scenario>(
     const run = async (impatient: boolean) =>
       (await runChangedScenario(text, { known: options.known, staysInModel, impatient }, search))
         .result;
-    // Stalls from other bugs would use up the budget, so the cluster first gets little time to
-    // recover. The run is repeated with the full time, unless it passes or fails by another bug.
+    // Stalls from other bugs would use up the ticks of `RECHECK_BUDGETS`, so the cluster first gets
+    // little time to recover. A run that then fails by this bug, or by an unknown one, is repeated
+    // with the full time.
     const quick = await run(true);
     const counts =
       quick.failure !== undefined &&

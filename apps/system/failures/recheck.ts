@@ -126,8 +126,8 @@ export interface BugToRecheck<Scenario> {
   needsSeed(scenario: Scenario): boolean;
   /**
    * Runs a scenario on its own seed, or on `seed`, which also overrides its `seed` line. Returns
-   * the reason if the scenario cannot be run. `move` relocates a goroutine pause, and is passed
-   * only if this object has the method that returns a scenario's text.
+   * the reason if the scenario cannot be run. `move` puts the scenario's goroutine pause at another
+   * place in the same function. It is passed only if this object has `textOf`.
    */
   run(scenario: Scenario, seed?: string, move?: GoroutinePauseMove): Promise<TestResult | string>;
   /**

@@ -45,8 +45,8 @@ export const THREAD_SILENCE_TIMEOUT_MS = 120_000;
  */
 const MEMORY_GROWTH_BYTES_MAX = 400 * 2 ** 20;
 /**
- * Milliseconds between two checks of a thread. An array grows by less than half of
- * `MEMORY_GROWTH_BYTES_MAX` in that time.
+ * Milliseconds between two checks of a thread. In that time, an array in an endless loop grows by
+ * less than half of `MEMORY_GROWTH_BYTES_MAX`, so the task is aborted before V8 ends the process.
  */
 const WATCHDOG_POLL_MS = 100;
 
