@@ -97,6 +97,7 @@ export function implementationOf(hello: HelloAnswer): Implementation {
     ...(hello.places && { places: hello.places }),
     ...(operations.length > 0 && { operations }),
     ...(added.length > 0 && { added }),
+    ...(hello.identicalSnapshots === true && { needsIdenticalSnapshots: true }),
   };
 }
 
@@ -200,7 +201,10 @@ function contradictionIn(hello: HelloAnswer): string | undefined {
   );
 }
 
-function contradictionInVersion5({ protocol, can, wantsChoices }: HelloAnswer): string | undefined {
+function contradictionInVersion5(hello: HelloAnswer): string | undefined {
+  const { protocol, can, wantsChoices, identicalSnapshots } = hello;
+  if (protocol < 5 && identicalSnapshots === true)
+    return `has \`identicalSnapshots\`, which version ${protocol} of the protocol lacks: answer with \`"protocol": 5\``;
   if (protocol < 5 && wantsChoices === true)
     return `has \`wantsChoices\`, which version ${protocol} of the protocol lacks: answer with \`"protocol": 5\``;
   if (protocol >= 5 || !can.includes('start-errors')) return undefined;

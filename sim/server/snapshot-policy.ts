@@ -73,9 +73,7 @@ export function snapshotNow(world: World, server: Server, core: Node): boolean {
   }
   const isAsked = isSnapshotWanted(world, server, core);
   return world.call(server, core, (out) => {
-    const { snapshotPadding = 0 } = world.settings;
-    const padding = snapshotPadding === 0 ? '' : ' '.repeat(snapshotPadding + server.id);
-    const state = server.machine.toText() + padding;
+    const state = server.machine.toText() + ' '.repeat(paddingOf(world, server));
     const snapshot = world.raft.takeSnapshot(core, state, out);
     if (snapshot === null) return false;
     if (world.diskBandwidth > 0 && !isAsked) server.disk.backgroundSnapshot = snapshot.index;
@@ -84,6 +82,21 @@ export function snapshotNow(world: World, server: Server, core: Node): boolean {
     }
     return true;
   });
+}
+
+/**
+ * The length of a snapshot's padding. Raft lets nodes encode one state differently, so it depends
+ * on the node. A library that joins chunks from several nodes may rule that out. The first snapshot
+ * at an index then decides, because the setting can change before the other nodes take theirs.
+ */
+function paddingOf(world: World, { id, machine }: Server): number {
+  const { snapshotPadding = 0 } = world.settings;
+  if (world.raft.about.needsIdenticalSnapshots !== true || world.edition.padsIdentically !== true)
+    return snapshotPadding === 0 ? 0 : snapshotPadding + id;
+  const paddings = (world.snapshotPaddings ??= new Map<LogIndex, number>());
+  const padding = paddings.get(machine.lastApplied) ?? snapshotPadding;
+  paddings.set(machine.lastApplied, padding);
+  return padding;
 }
 
 /** Drops a node's log up to an index, as far as its snapshot covers it. */

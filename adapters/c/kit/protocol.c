@@ -247,6 +247,7 @@ static const ww_field about_fields[] = {
   {"unseenSyncs", false, WW_VALUE, WW_STRING, offsetof(ww_about, unseen_syncs), 0, NULL, NULL},
   {"operations", false, WW_LIST, WW_STRUCT, offsetof(ww_about, operations), offsetof(ww_about, operations_count), NULL, &ww_operation_type},
   {"added", false, WW_LIST, WW_STRUCT, offsetof(ww_about, added), offsetof(ww_about, added_count), NULL, &ww_addition_type},
+  {"identicalSnapshots", false, WW_VALUE, WW_BOOLEAN, offsetof(ww_about, identical_snapshots), 0, NULL, NULL},
 };
 WW_TYPE(about);
 

@@ -462,6 +462,8 @@ typedef struct ww_about {
   // Version 5: what random runs of earlier editions leave out.
   const ww_addition *added;
   size_t added_count;
+  // Version 5: the library requires that all nodes' snapshots at one index have the same `data`.
+  bool identical_snapshots;
 } ww_about;
 
 typedef enum ww_role {

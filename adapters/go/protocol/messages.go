@@ -52,6 +52,8 @@ type About struct {
 	WantsChoices bool `json:"wantsChoices,omitempty"`
 	// Added needs Protocol 5 too.
 	Added []Addition `json:"added,omitempty"`
+	// IdenticalSnapshots needs Protocol 5. All snapshots at one index then have the same Data.
+	IdenticalSnapshots bool `json:"identicalSnapshots,omitempty"`
 	// Server and Threads are set by the kit for sockets.
 	Threads bool    `json:"threads,omitempty"`
 	Server  *Server `json:"server,omitempty"`

@@ -651,6 +651,10 @@ export interface About {
   operations?: Operation[];
   /** Version 5: what random runs of earlier editions leave out. */
   added?: Addition[];
+  /**
+   * Version 5: the library requires that all nodes’ snapshots at one index have the same `data`.
+   */
+  identicalSnapshots?: boolean;
 }
 
 export type Role = 'follower' | 'pre-candidate' | 'candidate' | 'leader';

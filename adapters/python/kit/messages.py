@@ -622,6 +622,8 @@ class About(_About, total=False):
     operations: list[Operation]
     # Version 5: what random runs of earlier editions leave out.
     added: list[Addition]
+    # Version 5: the library requires that all nodes’ snapshots at one index have the same `data`.
+    identicalSnapshots: bool
 
 
 Role = Literal[

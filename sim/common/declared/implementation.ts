@@ -140,6 +140,8 @@ export interface Implementation {
    * it.
    */
   readonly added?: readonly { readonly name: string; readonly edition: string }[];
+  /** The library requires that all nodes' snapshots at one index have the same content. */
+  readonly needsIdenticalSnapshots?: boolean;
 }
 
 /** The first capability in `needs` that the implementation does not have. */

@@ -322,6 +322,9 @@ export const HelloAnswerSchema = object(
         { description: 'Version 5: what random runs of earlier editions leave out.' },
       ),
     ),
+    identicalSnapshots: flag(
+      'Version 5: the library requires that all nodes’ snapshots at one index have the same `data`.',
+    ),
   },
   'The answer to `hello`.',
 );

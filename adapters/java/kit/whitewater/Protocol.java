@@ -936,6 +936,12 @@ public final class Protocol {
     /** Version 5: what random runs of earlier editions leave out. */
     public List<Addition> added;
 
+    /**
+     * Version 5: the library requires that all nodes' snapshots at one index have the same {@code
+     * data}.
+     */
+    public Boolean identicalSnapshots;
+
     public About(int protocol, String name, String version, List<Capability> can, List<Setting> options) {
       this.protocol = protocol;
       this.name = name;
@@ -1016,6 +1022,11 @@ public final class Protocol {
 
     public About added(List<Addition> added) {
       this.added = added;
+      return this;
+    }
+
+    public About identicalSnapshots(boolean identicalSnapshots) {
+      this.identicalSnapshots = identicalSnapshots;
       return this;
     }
   }

@@ -52,6 +52,9 @@ pub struct Hello {
     /// What random runs of earlier editions leave out. It needs protocol 5.
     #[serde(default, skip_serializing_if = "is_default")]
     pub added: Vec<Addition>,
+    /// All snapshots at one index must have the same data. It needs protocol 5.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub identical_snapshots: bool,
     /// The starts of the paths of the adapter's own files, as `file!()` gives them. A panic in them
     /// is not blamed on the library. At first, this has the file that calls [`Hello::new`].
     #[serde(skip)]
@@ -82,6 +85,7 @@ impl Hello {
             unseen_syncs: None,
             operations: vec![],
             added: vec![],
+            identical_snapshots: false,
             adapter_files: vec![std::panic::Location::caller().file()],
         }
     }

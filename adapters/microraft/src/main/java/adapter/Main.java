@@ -64,6 +64,8 @@ public final class Main {
             .added(List.of(new Addition("shutdown", "0.9"), new Addition("snapshot-errors", "0.9")))
             .fixed(new Fixed().preVote(true).checkQuorum(true))
             .settings(List.of(SNAPSHOT_EVERY, PENDING_MAX, FROM_FOLLOWERS))
+            // A follower joins chunks from several nodes. See StateMachine.takeSnapshot.
+            .identicalSnapshots(true)
             .writeOrder(About.WriteOrder.ENTRIES_FIRST)
             .contract(contract),
         (host, start) -> new Server(host, start, configOf(host, start)),

@@ -1,0 +1,23 @@
+// `snapshot.padding` makes the nodes' snapshots differ, unless the adapter rules that out.
+// fixtures/legal/microraft-0.9/chunks-from-several-nodes.raft has the case of a real library.
+
+import { expect, test } from 'vitest';
+import { outcomeOf, runCase } from '../checks/case.ts';
+
+test.each([
+  ['1.2', true, 1],
+  ['1.2', false, 3],
+  ['1.1', true, 3],
+])('edition %s with identicalSnapshots %s gives %i contents', (edition, identical, count) => {
+  const contents = new Set<string>();
+  const result = runCase({
+    given: `edition ${edition}; cluster of 3; set snapshot.padding to 20; elect 0; tick 10`,
+    lines: 'compact {0 1}; set snapshot.padding to 0; compact 2',
+    adapter: (answer, call) => {
+      if (call.call === 'snapshot') contents.add(call.snapshot.data);
+      if (call.call !== 'hello') return answer;
+      return { ...answer, protocol: 5, identicalSnapshots: identical };
+    },
+  });
+  expect([outcomeOf(result), contents.size]).toEqual(['passed', count]);
+});
