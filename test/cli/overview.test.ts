@@ -3,6 +3,10 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
+import { writeSessionOverview } from '../../apps/cli/fuzz/reports/overview.ts';
+import type { FuzzSessionSummary } from '../../apps/cli/fuzz/reports/report.ts';
+import type { SessionContext } from '../../apps/cli/fuzz/run-session.ts';
+import { EMPTY_TOTALS } from '../../apps/cli/fuzz/totals.ts';
 import { discoveryPlots } from '../../apps/cli/overview/growth.ts';
 import { OverviewReporter } from '../../apps/cli/overview/of-tests.ts';
 import type { RunOptions } from '../../apps/cli/run/options.ts';
@@ -85,6 +89,31 @@ test.each([
   const firstReached = Object.fromEntries(found.map((run, at) => [points[at].id, 300 + run]));
   const { html } = discoveryPlots({ from: 300, runs: 100, points, firstReached }, []);
   expect(coverageIn(html)).toContain(words);
+});
+
+// A real session with `--html` would build the viewer.
+test.each([
+  [{}, 10, 'profile disk · seed 7 · edition 1.0'],
+  [{}, 7, 'profile disk · seed 7 · edition 1.0 · resumed after 3 runs'],
+  [{}, 0, 'profile disk · seed 7 · edition 1.0 · resumed after 10 runs'],
+  [{ stage: 'elections' }, 10, 'stage elections · profile disk · seed 7 · edition 1.0'],
+  [{ failOn: 'act' }, 10, 'profile disk · seed 7 · edition 1.0 · --fail-on act'],
+])('a fuzz session with %j that made %i of its 10 runs says: %s', (more, runsHere, facts) => {
+  const folder = folderWith({});
+  const summary = {
+    session: { profile: 'disk', seed: '7', edition: '1.0', ...more },
+    totals: { ...EMPTY_TOTALS, runs: 10, ticks: 50 },
+    ...{ gaps: [], rules: [] },
+    ...{ runsHere, command: 'fuzz', status: 0, bugs: 0, savedFailing: 0, different: 0 },
+  } as unknown as FuzzSessionSummary;
+  const context = {
+    host: hostIn(folder),
+    options: { range: { from: 0 } },
+    examiner: { reach: { situations: [] } },
+  } as unknown as SessionContext;
+  writeSessionOverview('pages', summary, { reports: [], saved: [] }, context);
+  expect(titleIn(read(folder))).toEqual(['passed', '10 runs passed']);
+  expect(read(folder)).toContain(`<p>the built-in Raft · ${facts} · 50 ticks`);
 });
 
 long.test('a merge without the implementation has bugs and plots', async () => {

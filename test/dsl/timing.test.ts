@@ -77,6 +77,24 @@ slow.describe('a statement with a duration or schedule', () => {
   });
 });
 
+it.each([
+  'cut 0 -> 1 for 3',
+  'cut 1 -> 0 for 3',
+  'cut all <-> all for 3',
+  'isolate 0 for 3',
+  'isolate 1 for 3',
+  'partition 0 | 1 2 for 3',
+  'partition 0 1 | 2 for 3',
+])('after `%s`, earlier one-way cuts are back in their direction, and no others', (timed) => {
+  const running = new TestRun(
+    parse(textOf(`cut 0 -> 1; cut 2 -> 1; ${timed}; tick 4; no convergence`)).tests[0],
+  );
+  while (!running.advance(100));
+  expect(running.result().verdict).toBe('passed');
+  const cuts = running.scope.world.network.cutLinks().map(({ from, to }) => `${from} -> ${to}`);
+  expect(cuts.sort()).toEqual(['0 -> 1', '2 -> 1']);
+});
+
 describe('a scheduled or triggered statement', () => {
   it('fails if its tick has passed or never comes', () => {
     expect(traced('tick 9; at tick 5: crash 0').failure?.message).toMatchInlineSnapshot(

@@ -106,6 +106,25 @@ test('a violation shows the stack of the offending send, which is collected only
   expect(starts.slice(6)).toEqual([false, false, false]);
 });
 
+test.each([
+  ['send:a send:b send:c store:d', ['b', 'c']],
+  ['send:a send:b send:c send:c', ['b', 'c']],
+  ['store:a send:b store:c', ['b']],
+  ['store:a apply:b store:c', ['b', 'c']],
+])('a violation shows the last two distinct stacks, if possible of its act: %s', (given, shown) => {
+  const stacks = given.split(' ').map((one) => {
+    const [at, name] = one.split(':');
+    return { at: at as 'send' | 'store' | 'apply', frames: framesOf(name) };
+  });
+  const early = hasty('reply');
+  const change: Change = (call, answer) => {
+    const changed = early(call, answer);
+    return changed.stacks === undefined ? changed : { ...changed, stacks };
+  };
+  const { failure } = run(adapterWith(change), SLOW);
+  expect(failure?.stacks?.map(({ frames }) => frames[0].function)).toEqual(shown);
+});
+
 test('terminal escapes and CI commands in stack frames are escaped in a report', () => {
   const { failure } = run(adapterWith(hasty('\u001b[2J\n ::error::##[group]')), SLOW);
   const report = failure && failureSections(failure, { columns: 100 }).flat().join('\n');

@@ -23,11 +23,16 @@ interface Mistake extends Shape {
   /** Further fields of each vote request. */
   readonly vote?: object;
   readonly answer?: (answer: KitAnswer) => object;
+  /** Like `answer`, but only for gets. */
+  readonly get?: () => object;
 }
 
 function open(mistake: Mistake) {
   const server = viewedServer(mistake)();
+  const gets = new Set<string>();
   const answerTo = (call: Call): unknown => {
+    const { op, request = '' } = call as { op?: string; request?: string };
+    if (op === 'get') gets.add(request);
     const answer = server(call) as KitOutput & { outputs?: KitOutput[] };
     if (call.call === 'hello') return { ...answer, ...mistake.hello };
     for (const { raft, answers = [], messages = [] } of answer.outputs ?? [answer]) {
@@ -37,7 +42,8 @@ function open(mistake: Mistake) {
       }
       if (raft !== undefined) Object.assign(raft, mistake.view?.(raft));
       for (const item of raft?.log ?? []) Object.assign(item, mistake.entry?.(item));
-      for (const one of answers) Object.assign(one, mistake.answer?.(one));
+      for (const one of answers)
+        Object.assign(one, mistake.answer?.(one), gets.has(one.request) && mistake.get?.());
     }
     return JSON.parse(JSON.stringify(answer));
   };
@@ -117,6 +123,22 @@ test('a lease that never runs out fails', () => {
   expect(failuresOf({ reads: 'local', declares: { reads: 'lease' } }, 'a read')).toEqual([
     expect.stringContaining('no other node had answered'),
   ]);
+});
+
+const ERRORS = `${VIEW_CHECK_NAME_PREFIX}errors`;
+
+test.each(['quorum', 'lease', 'log'] as const)(
+  'a `get` that swallows a rejection fails if the server reads by %s',
+  (reads) => {
+    expect(failuresOf({ reads, get: () => ({ error: undefined }) }, ERRORS)).toEqual([
+      expect.stringContaining('let `get` throw'),
+    ]);
+  },
+);
+
+test('a follower that is cut off may answer with an old value if reads are local', () => {
+  const get = () => ({ value: 'old' });
+  expect(resultsOf({ reads: 'local', get }, ERRORS)).toMatchObject([{ outcome: 'passed' }]);
 });
 
 test('a report begins its reasons with the leader’s last refusal', () => {

@@ -69,6 +69,18 @@ it.each([
   expect(ticks).toBeLessThan(100);
 });
 
+// Each exceeds the usual deadline, which must grow with the lag of the node furthest behind.
+it.each([
+  ['a follower', 'isolate 2; client a b; tick 9; compact 0 to 3; set network.latency to 4'],
+  ['a read-only peer', 'client a; tick 9; compact 1 to 2; set network.latency to 4; attach 3 to 1'],
+])('the final check waits for %s that copies a snapshot in small chunks', (_name, lines) => {
+  const text = `cluster of 3 with snapshotChunkSize 1; campaign 0; settle; ${lines}`;
+  const [test] = parseFile('legal.raft', text.replaceAll('; ', '\n')).tests;
+  const { verdict, gaps = [] } = runTest(test);
+  expect(verdict).toBe('passed');
+  expect(gaps.filter(({ code }) => code.startsWith('convergence'))).toEqual([]);
+});
+
 slow.describe('a follower that blocks on one write after another', () => {
   const can = new Set([...CORE.about.can].filter((one) => one !== 'concurrent-writes'));
   const commands = Array.from({ length: 100 }, (_, i) => `v${i}`).join(' ');
