@@ -52,7 +52,7 @@ test.each(PROGRAMS.map(listOf))(
   '%s records the failure rates of default fuzz sessions for each expected edition',
   (list) => {
     const { rates = [] } = readKnownBugList(list, list);
-    expect(rates.map(({ edition }) => edition)).toEqual(['0.8', '0.9', '1.0', '1.1']);
+    expect(rates.map(({ edition }) => edition)).toEqual(['0.8', '0.9', '1.0', '1.1', '1.2']);
   },
 );
 
