@@ -22,10 +22,11 @@ test('stored replay ids keep their runs', () => {
   const outcomes = outcomesOf(corpus, expected, { names: {}, results });
   const changed = outcomes.filter(({ what, was, is }) => what in results && was !== is);
   expect(Object.keys(results).length).toBeGreaterThan(100);
+  const firstId = changed.at(0)?.what.slice('ticket '.length) ?? '';
   const advice = [
     `${changed.length} of the runs changed. If you did not mean to change any run, your change has a mistake.`,
     'To find the first event that differs, compare the output of this command with and without the change:',
-    `  npm run -s prepare && node bin/whitewater.js replay ${changed.at(0)?.what.slice('ticket '.length)} --trace`,
+    `  npm run -s prepare && node bin/whitewater.js replay ${firstId} --trace`,
     'A deliberate change needs a switch in the newest edition; see "How to begin an edition" in CONTRIBUTING.md.',
     '',
   ];
