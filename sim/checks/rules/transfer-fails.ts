@@ -150,7 +150,7 @@ function newWatchedTransfer(
   target: NodeId,
   isOrdered: boolean,
 ): WatchedTransfer {
-  const obstacles = transferObstaclesOf(world, leader, isOrdered);
+  const obstacles = transferObstaclesOf(world, leader, target, isOrdered);
   return { target, term: leader.currentTerm, startedAt: world.now, obstacles, isContested: false };
 }
 

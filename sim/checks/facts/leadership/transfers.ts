@@ -3,6 +3,7 @@
 import type { NodeId } from '../../../../core/index.ts';
 import { isJoint, isMember, mayVote } from '../../../common/majority.ts';
 import { internalStateOf, type NodeView } from '../../../common/node-view.ts';
+import { sizeOfEntries } from '../../../common/throughput.ts';
 import { isRunning, type RunningServer, type Server } from '../../../server/server.ts';
 import type { World } from '../../../world.ts';
 import { blocksOnWrites, hasUnappliedChange } from '../../design.ts';
@@ -14,14 +15,22 @@ export type TransferObstacles = Readonly<ReturnType<typeof transferObstaclesOf>>
  * What may keep a transfer that begins now from succeeding. With `isOrdered`, the TimeoutNow is already sent,
  * so only the election remains.
  */
-export function transferObstaclesOf(world: World, leader: NodeView, isOrdered: boolean) {
+export function transferObstaclesOf(
+  world: World,
+  leader: NodeView,
+  target: NodeId,
+  isOrdered: boolean,
+) {
   const { id, configuration, configurationIndex, currentTerm, options } = leader;
   const { latencyMax } = world.network;
-  const { max: writeTicks } = world.settings.diskLatency;
+  // With a bandwidth, a write takes at least a tick.
+  const writeTicks = Math.max(world.settings.diskLatency.max, world.diskBandwidth > 0 ? 1 : 0);
   // An implementation that waits for its disk may have to finish another write first, and may
   // write its term and its vote one after the other.
   const writes = blocksOnWrites(world) ? 8 : 2;
   const needed = 2 * latencyMax + Math.max(options.heartbeatTicks, writes * writeTicks);
+  const wholeTransfer = (): number =>
+    5 * latencyMax + 3 * writeTicks + storingTicks(world, leader, world.nodes[target]);
   const running = world.nodes.filter(isRunning);
   const follows = ({ core }: RunningServer): boolean =>
     core.role.kind === 'follower' &&
@@ -45,7 +54,7 @@ export function transferObstaclesOf(world: World, leader: NodeView, isOrdered: b
      */
     isSlow:
       running.some((server) => needed >= server.options.electionTimeoutTicksMin) ||
-      (!isOrdered && 5 * latencyMax + 3 * writeTicks >= options.electionTimeoutTicksMin),
+      (!isOrdered && wholeTransfer() >= options.electionTimeoutTicksMin),
     /** The running nodes that are not members, or do not follow the leader. */
     strays: running.filter((server) => server.id !== id && !follows(server)).map((one) => one.id),
     /** The nodes whose pending writes leave too little time for the election. */
@@ -55,6 +64,14 @@ export function transferObstaclesOf(world: World, leader: NodeView, isOrdered: b
     /** How many ticks the election may take, including pending writes. */
     ticks: Math.max(...running.map(ticksOf)),
   };
+}
+
+/** The ticks that the disk's bandwidth adds until a target has stored the leader's whole log. */
+function storingTicks(world: World, { log }: NodeView, target: Server): number {
+  if (world.diskBandwidth === 0 || target.core === null) return 0;
+  const lacking = log.entriesFrom(Math.max(target.core.log.lastIndex, log.baseIndex) + 1);
+  const ticks = Math.floor(sizeOfEntries(lacking) / world.diskBandwidth);
+  return writeBacklogTicks(world, target) + ticks;
 }
 
 export function hasNoObstacles({
