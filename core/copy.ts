@@ -91,6 +91,7 @@ function copyLeader(role: Leader): Leader {
     settledIndex: role.settledIndex,
     rejoins: role.rejoins?.slice(),
     gaps: role.gaps?.slice(),
+    refusedAt: role.refusedAt?.slice(),
   };
 }
 

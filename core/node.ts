@@ -193,6 +193,8 @@ export interface Leader {
   rejoins?: (Rejoin | undefined)[] | undefined;
   /** By id. Undefined until a peer misses a large message, and without `steadyTransfers`. */
   gaps?: (Gap | undefined)[] | undefined;
+  /** By id, the matchIndex when a large window was last refused. Only with `steadyTransfers`. */
+  refusedAt?: (LogIndex | undefined)[] | undefined;
 }
 
 /** The state of a leader that knows nothing about its peers yet. */
@@ -218,6 +220,7 @@ export function newLeader(): Leader {
     settledIndex: -1,
     rejoins: undefined,
     gaps: undefined,
+    refusedAt: undefined,
   };
 }
 

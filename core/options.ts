@@ -74,7 +74,7 @@ export interface Options {
    * Let a snapshot transfer finish under load and on a slow link. Large messages are repeated only
    * when they stay missing, a peer that was away gets the newest snapshot, and `compactionLimit`
    * says what the log must keep. A peer whose disk is busy stays in contact. No piece ends inside a
-   * character. Off by default.
+   * character. After a refusal, a window above 8 starts again at 8. Off by default.
    */
   steadyTransfers?: boolean;
 }

@@ -17,6 +17,8 @@ import { beginSnapshot, isBehindLog, isOutdated, sendPiece } from './snapshot-se
 import type { LogIndex, NodeId } from './types.ts';
 
 const NOTHING: readonly Entry[] = [];
+/** A window of so many requests is cheap enough to repeat after each refusal. */
+const SMALL_WINDOW = 8;
 
 /**
  * Sends `peer` everything it may receive now: nothing if it is up to date or has to answer first.
@@ -26,10 +28,8 @@ export function feedPeer(node: Node, leader: Leader, peer: NodeId, out: Output):
   if (progress === undefined) return;
   if (progress.flow === 'replicate') {
     const last = lastIndexFor(node, peer);
-    while (
-      (leader.nextIndex[peer] ?? 1) <= last &&
-      progress.inflight.length < node.options.inflightMax
-    ) {
+    const window = windowOf(node, leader, peer);
+    while ((leader.nextIndex[peer] ?? 1) <= last && progress.inflight.length < window) {
       sendEntries(node, leader, peer, progress, out);
     }
     return;
@@ -38,6 +38,18 @@ export function feedPeer(node: Node, leader: Leader, peer: NodeId, out: Output):
   if (progress.flow === 'snapshot') sendPiece(node, leader, peer, progress, out);
   else sendEntries(node, leader, peer, progress, out);
   progress.paused = true;
+}
+
+/**
+ * How many requests may be unanswered. After a refusal, a large window starts small and grows with
+ * each acknowledged entry. If requests overtake each other, the answers to one window begin and end
+ * several probes, and a whole window after each of them would multiply the messages.
+ */
+function windowOf({ options }: Node, leader: Leader, peer: NodeId): number {
+  const refusedAt = leader.refusedAt?.[peer];
+  if (refusedAt === undefined) return options.inflightMax;
+  const gained = Math.max(0, (leader.matchIndex[peer] ?? 0) - refusedAt);
+  return Math.min(options.inflightMax, SMALL_WINDOW + gained);
 }
 
 /**
@@ -295,6 +307,9 @@ function recordMismatch(
   const isLate = progress.flow === 'probe' ? rejectedIndex !== next - 1 : rejectedIndex <= match;
   if (isLate) return false;
   if (progress.flow === 'replicate' && mayStillArrive(node, leader, response)) return false;
+  const isLargeWindow = progress.flow === 'replicate' && node.options.inflightMax > SMALL_WINDOW;
+  if (isLargeWindow && node.options.steadyTransfers === true)
+    (leader.refusedAt ??= [])[from] = match;
   leader.nextIndex[from] = Math.max(match, lastPossibleMatch(node, response)) + 1;
   const { silentTicks, catchUp } = progress;
   leader.peers[from] = { flow: 'probe', silentTicks, catchUp, paused: false };
