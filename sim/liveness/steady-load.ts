@@ -191,7 +191,9 @@ class SteadyLoadWatch implements Listener {
       known = { ...known, deadline: now + catchUpTicksUnderLoad(world, leader, server, period) };
     progress[id] = known;
     const { installs, deadline = Infinity } = known;
-    if (installs <= INSTALLS_MAX && now <= deadline) return;
+    // A leader may send any number of snapshots before the first response can reach it.
+    const repeats = installs > INSTALLS_MAX && ticks > shortRoundTicks(world, leader);
+    if (!repeats && now <= deadline) return;
     const isLight = isLoadLight(world, leader, period);
     progress[id] = fresh;
     world.checks.rules.lagsUnderLoad(server, { leader, ticks, installs, isLoadLight: isLight });

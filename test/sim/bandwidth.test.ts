@@ -58,6 +58,23 @@ describe('a limited bandwidth', () => {
   });
 });
 
+describe('a learner that gets a snapshot for each entry until its first response arrives', () => {
+  const joins = (options: string) => ({
+    given: `edition 1.2; cluster of 1 with electionTimeout 4..4, heartbeatTicks 3${options}; elect 0; set snapshot.every to 1; keep 5 clients busy; tick 10; delay 4..4 on 1 <-> 0`,
+    lines: 'add 1 as learner; tick 300',
+  });
+
+  it('may install them all within a short round', () => {
+    expect(outcomeOf(runCase({ ...joins(''), lines: 'add 1 as learner; tick 30' }))).toBe('passed');
+  });
+
+  it('fails if it goes on needing snapshots', () => {
+    const result = runCase({ ...joins(', snapshotChunkSize 40'), bug: COMPACTS_EVERYTHING });
+    expect(outcomeOf(result)).toBe('behind-under-load');
+    expect(result.failure?.message).toContain('4 snapshots');
+  });
+});
+
 describe('a node that never catches up under load', () => {
   it('only warns in a released edition, and the warning names edition 1.2', () => {
     const { verdict, warnings } = runCase(returnsToBusyCluster('1.1'));
