@@ -57,6 +57,7 @@ function copyRole(role: Role): Role {
         upstream: role.upstream,
         members: role.members,
         ...(role.unfedTicks !== undefined && { unfedTicks: role.unfedTicks }),
+        ...(role.patience !== undefined && { patience: role.patience }),
       };
     case 'pre-candidate':
       return { kind: 'pre-candidate', ballots: role.ballots.slice(), round: role.round };

@@ -241,6 +241,11 @@ export interface ReadOnly {
    * nothing is missing. Undefined until a source that the operator has chosen answers.
    */
   unfedTicks?: number;
+  /**
+   * With `steadyTransfers`: how many of the longest election timeouts the peer waits for its
+   * source. Defined from a timeout until a small answer leaves nothing missing.
+   */
+  patience?: number | undefined;
 }
 
 export type Role = Follower | PreCandidate | Candidate | Leader | ReadOnly;

@@ -7,6 +7,7 @@ import { endCall } from './end-call.ts';
 import { commitTo } from './commit.ts';
 import { isMember, membersOf } from './configuration.ts';
 import { configurationAt } from './configuration-history.ts';
+import { entrySize } from './entry.ts';
 import { noteFetch } from './fetchers.ts';
 import { awaitsAddition } from './membership.ts';
 import type { FetchRequest, FetchResponse } from './messages.ts';
@@ -18,6 +19,11 @@ import { pieceOf } from './snapshot-sending.ts';
 import { noteReport } from './staleness.ts';
 import { adoptTerm, becomeDetached, becomeReadOnly } from './transitions.ts';
 import type { NodeId } from './types.ts';
+
+/** How many of the longest election timeouts a peer waits for a batch on a slow link. */
+const SLOW_LINK_PATIENCE = 4;
+/** A batch up to this size is not late because of its size. */
+const SMALL_BATCH = 256;
 
 /** Whether the node follows the source now. */
 export type AttachOutcome =
@@ -59,8 +65,10 @@ export function tickReadOnly(node: Node, role: ReadOnly, out: Output): void {
   role.askedTicks += 1;
   if (role.unfedTicks !== undefined) role.unfedTicks += 1;
   const { electionTimeoutTicksMax, heartbeatTicks } = node.options;
-  if (Math.max(role.silentTicks, role.unfedTicks ?? 0) >= electionTimeoutTicksMax) {
-    const hasAnswered = role.silentTicks < electionTimeoutTicksMax;
+  const { patience = 1 } = role;
+  const timeout = patience * electionTimeoutTicksMax;
+  if (Math.max(role.silentTicks, role.unfedTicks ?? 0) >= timeout) {
+    const hasAnswered = role.silentTicks < timeout;
     out.events.push({
       kind: 'source-lost',
       source: role.source,
@@ -68,7 +76,8 @@ export function tickReadOnly(node: Node, role: ReadOnly, out: Output): void {
     });
     const next = follow(node, nextSource(node, role), role.members, out);
     if (node.options.leaveStaleSources === true) next.unfedTicks = 0;
-  } else if (role.askedTicks >= heartbeatTicks) {
+    if (node.options.steadyTransfers === true) next.patience = Math.ceil(patience / 2);
+  } else if (patience === 1 && role.askedTicks >= heartbeatTicks) {
     ask(node, role, out);
   }
 }
@@ -171,13 +180,15 @@ export function staleTicks(node: Node): number {
 /** Copies the committed entries of the source, and asks for the rest. */
 export function handleFetchResponse(node: Node, response: FetchResponse, out: Output): void {
   const { role } = node;
-  if (role.kind !== 'read-only' || role.source !== response.from) return;
+  if (role.kind !== 'read-only') return;
+  if (isLateBatch(node, role, response)) role.patience = SLOW_LINK_PATIENCE;
+  if (role.source !== response.from) return;
   if (response.upstream.includes(node.id)) {
     // The source copies from us, so both would wait for each other for ever.
     out.events.push({ kind: 'attach-refused', source: response.from });
     // A loop that the operator has not just made ends in the next tick, with another source.
     if (role.unfedTicks === undefined) becomeDetached(node);
-    else role.unfedTicks = node.options.electionTimeoutTicksMax;
+    else role.unfedTicks = (role.patience ?? 1) * node.options.electionTimeoutTicksMax;
     return;
   }
   role.silentTicks = 0;
@@ -202,7 +213,23 @@ export function handleFetchResponse(node: Node, response: FetchResponse, out: Ou
     (node.receiving?.received.length ?? 0) !== piecesBefore;
   if (node.options.leaveStaleSources === true) judgeSource(node, role, response, isNew);
   else role.members = response.members;
-  if (isMore && isNew) ask(node, role, out);
+  if (!isMore && role.patience !== undefined && !isLarge(response)) role.patience = undefined;
+  if (isNew && (isMore || (role.patience ?? 1) > 1)) ask(node, role, out);
+}
+
+/**
+ * Whether a large batch shows that the last timeout came from a slow link: a former source has sent
+ * it, or it is a copy. The peer then waits longer and repeats no request. Otherwise, it would leave
+ * each source before the next batch arrives, and the copies would fill the link.
+ */
+function isLateBatch(node: Node, role: ReadOnly, response: FetchResponse): boolean {
+  if (role.patience === undefined || !isLarge(response)) return false;
+  const isCopy = response.entries.every(({ index }) => index <= node.commitIndex);
+  return response.from !== role.source || isCopy;
+}
+
+function isLarge({ entries }: FetchResponse): boolean {
+  return entries.reduce((size, entry) => size + entrySize(entry), 0) > SMALL_BATCH;
 }
 
 /**
