@@ -113,8 +113,28 @@ function serveCommand(
   const { index, term } = outcome;
   const mayShareEntry =
     index === UNPLACED && core.role.kind === 'leader' && world.raft.about.can.has('prompt-answers');
-  if (mayShareEntry) server.unplaced.push({ packet, index, term, mayShareEntry });
-  else expectEntry(server, outcome.index, { packet, term: outcome.term });
+  if (!mayShareEntry) expectEntry(server, index, { packet, term });
+  else if (!world.edition.placesRetries || !joinsEarlierAttempt(server, core, packet))
+    server.unplaced.push({ packet, index, term, mayShareEntry });
+}
+
+/**
+ * Lets a retry wait for the leader's unapplied entry of the same request, if there is one. The node
+ * may never apply that entry, so the retry must also end if it is overwritten or in a snapshot.
+ */
+function joinsEarlierAttempt(
+  { proposals, machine }: Server,
+  { log, currentTerm: term }: Node,
+  packet: ClientRequest,
+): boolean {
+  const entry = log
+    .entriesFrom(Math.max(machine.lastApplied, log.baseIndex) + 1)
+    .find((one) => one.term === term && isSameRequest(one.request, packet.request));
+  if (entry === undefined) return false;
+  // `takeDecidedProposals` needs the proposals of a term in the order of the log.
+  const before = proposals.findLastIndex((one) => one.term < term || one.index <= entry.index);
+  proposals.splice(before + 1, 0, { packet, index: entry.index, term });
+  return true;
 }
 
 function serveRead(

@@ -38,6 +38,11 @@ it('a retry may share an entry, but not that of another command', () => {
   expect(failureOf(text, dropping)).toContain('neither answers nor rejects the command c2.1');
 });
 
+it('a retry that shares an entry is answered if a snapshot replaces that entry', () => {
+  const text = RETRIED.replace('heal', 'client 2 sends b to 1; tick 10; compact {1 2}; heal');
+  expect(failureOf(`edition 1.2; ${text}`)).toBe('passed');
+});
+
 it('one that drops all attempts and rejects only one of them still fails', () => {
   const dropping = (): ReturnType<typeof createAnswerer> => {
     const answer = createAnswerer();
