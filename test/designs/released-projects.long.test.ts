@@ -8,7 +8,7 @@ import { slowTemplate } from '../../tools/designs/template.ts';
 import { folderWith } from '../cli/surroundings.ts';
 import { sampleOf } from '../setup/sweep.ts';
 
-const PROJECTS = ['1.1.0', '1.0.0', '0.9.0'].flatMap((release) =>
+const PROJECTS = ['1.2.0', '1.1.0', '1.0.0', '0.9.0'].flatMap((release) =>
   [1, 8].map((batch) => ({ release, batch })),
 );
 
