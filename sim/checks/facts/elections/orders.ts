@@ -14,6 +14,8 @@ const NO_CAMPAIGN_ORDERS = {
   orderedInTerm: -1,
   /** The node's term when it last received a TimeoutNow of an earlier term; -1 if it never did. */
   oldOrderInTerm: -1,
+  /** The term of the node's last campaign on a TimeoutNow of its own term; -1 for none. */
+  obeyedWithTerm: -1,
   /** Terms for which the test made the node campaign by force. */
   forcedTerms: [] as readonly Term[],
   /**
@@ -78,6 +80,19 @@ export class CampaignOrders {
     return this.open.filter(
       (one) => one.to === id && (one.by !== 'timeout-now' || one.term >= term),
     );
+  }
+
+  /**
+   * Notes whether a node that leaves the term `from` campaigns for `term` because of a TimeoutNow.
+   * With mapped terms, that campaign can depose a later leader than the sender:
+   *
+   * 1. n2 leads term 1002, and its TimeoutNow to n1 is delayed.
+   * 2. n0 wins term 2000, of which n1 hears nothing.
+   * 3. The TimeoutNow arrives, and n1 campaigns by force for term 2001.
+   */
+  noteTransfer(id: NodeId, from: Term, term: Term): void {
+    if (this.openTo(id, from).some(({ by }) => by === 'timeout-now'))
+      this.note(id, { obeyedWithTerm: term });
   }
 
   /** Uses up a node's orders when it requests pre-votes for a term, or enters that term as a candidate. */

@@ -201,8 +201,10 @@ export class VoterAndTimerTracker extends FactTracker {
     const isNew =
       node.currentTerm > before.term ||
       (kind === 'candidate' && before.role === 'follower' && node.votedFor === server.id);
-    if ((kind === 'candidate' || kind === 'leader') && isNew)
-      this.world.checker.orders.campaigned(server.id, node.currentTerm, false);
+    if ((kind !== 'candidate' && kind !== 'leader') || !isNew) return;
+    const { orders } = this.world.checker;
+    orders.noteTransfer(server.id, before.term, node.currentTerm);
+    orders.campaigned(server.id, node.currentTerm, false);
   }
 
   private isChecked({ generation }: Server): boolean {

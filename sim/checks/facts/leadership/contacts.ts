@@ -88,6 +88,7 @@ export class Contacts extends FactTracker {
     const { from, term, force } = request;
     const { orders } = this.world.checker;
     const { transferTerm } = this.contacts[from];
+    if (term === orders.of(from).obeyedWithTerm) return true;
     // Not every adapter reports `force`.
     return orders.wasForced(request) || term === transferTerm || (force && transferTerm >= 0);
   }
