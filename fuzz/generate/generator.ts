@@ -248,7 +248,8 @@ export class Generator implements RandomStream {
         }
         const statement = this.allowed(step, world);
         if (statement === null) continue;
-        if (isFaultOrRequest(statement.action)) this.activeAt = world.now;
+        if (this.usesAllTicks(world) && isFaultOrRequest(statement.action))
+          this.activeAt = world.now;
         return statement;
       } else if (typeof step === 'function') {
         this.laterDecisions += 1;

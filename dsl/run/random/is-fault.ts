@@ -5,13 +5,12 @@ import type { Action } from '../../syntax/ast.ts';
 import { operandText } from '../../syntax/operands.ts';
 import type { Family } from '../../syntax/statement-kind.ts';
 
-const FAULT_FAMILIES: readonly Family[] = ['nodes', 'network', 'disks and clocks'];
-const REQUEST_FAMILIES: readonly Family[] = ['clients', 'membership', 'transfer'];
+const FAULT_FAMILIES: readonly (Family | undefined)[] = ['nodes', 'network', 'disks and clocks'];
+const REQUEST_FAMILIES: readonly (Family | undefined)[] = ['clients', 'membership', 'transfer'];
 
 /** Whether a generated statement injects a fault, or is a request of a client or the operator. */
 export function isFaultOrRequest(action: Action): boolean {
-  const { family } = statementKinds.get(action.kind) ?? {};
-  return REQUEST_FAMILIES.some((one) => one === family) || isFault(action);
+  return REQUEST_FAMILIES.includes(statementKinds.get(action.kind)?.family) || isFault(action);
 }
 
 /** Whether a generated statement injects a fault. */
@@ -37,7 +36,7 @@ export function isFault(action: Action): boolean {
       return false;
     default: {
       const { family, effect } = statementKinds.get(action.kind) ?? {};
-      return FAULT_FAMILIES.some((one) => one === family) && effect !== 'no-fault';
+      return FAULT_FAMILIES.includes(family) && effect !== 'no-fault';
     }
   }
 }

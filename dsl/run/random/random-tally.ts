@@ -9,7 +9,7 @@ import type { RandomActivity } from '../results/result.ts';
 import { isFault } from './is-fault.ts';
 import type { RandomStream } from './random-port.ts';
 
-type Counts = Required<RandomActivity>;
+type Counts = Omit<Required<RandomActivity>, 'faults'>;
 
 /** How far the world had come when it was last counted. */
 interface Reading {
@@ -23,7 +23,6 @@ interface Reading {
 
 const NOTHING: Counts = {
   ticks: 0,
-  faults: 0,
   elections: 0,
   membershipChanges: 0,
   acknowledgedWrites: 0,
@@ -36,6 +35,7 @@ const NOTHING: Counts = {
 export class RandomTally {
   /** Null until the first `run random`. */
   private counts: Counts | null = null;
+  private faults = 0;
   /** Null outside of a `run random`. */
   private last: Reading | null = null;
   /** The acknowledged writes from before the current `run random`. */
@@ -61,6 +61,7 @@ export class RandomTally {
     world: World,
   ): void {
     if (this.counts === null || this.last === null) return;
+    if (statement !== null && hasOnlyTimePassed(this.last, world)) return;
     this.counts = withProgress(this.counts, this.last, world);
     this.last = readingOf(world);
     if (statement !== null) return;
@@ -75,16 +76,14 @@ export class RandomTally {
 
   /** Call it after each statement that could be carried out. */
   performed(action: Action, place: StatementContext): void {
-    const { counts } = this;
-    if (counts === null || this.last === null || place.isGenerated !== true) return;
-    if (isFault(action)) this.counts = { ...counts, faults: counts.faults + 1 };
+    if (this.last !== null && place.isGenerated === true && isFault(action)) this.faults += 1;
   }
 
   /** The totals so far. Undefined if no `run random` has begun. */
   activity(world: World): RandomActivity | undefined {
-    const { counts, last } = this;
+    const { counts, last, faults } = this;
     if (counts === null) return undefined;
-    const { ticks, faults, elections, membershipChanges, acknowledgedWrites } =
+    const { ticks, elections, membershipChanges, acknowledgedWrites } =
       last === null ? counts : this.withWrites(withProgress(counts, last, world), world);
     const { about } = world.raft;
     return {
@@ -118,6 +117,14 @@ function readingOf({ now, generation, checker: { elections, configurations } }: 
     configurations: configurations.length,
     settled: settled?.configuration,
   };
+}
+
+function hasOnlyTimePassed(last: Reading, { generation, checker }: World): boolean {
+  return (
+    generation === last.generation &&
+    checker.elections === last.elections &&
+    checker.configurations.length === last.configurations
+  );
 }
 
 /** Adds the ticks, elections and membership changes since the reading `last`. */
