@@ -1,16 +1,7 @@
 // Records the corpus of a release: what it ships, what it writes, and what all of that gives.
 
 import { execFileSync } from 'node:child_process';
-import {
-  cpSync,
-  existsSync,
-  mkdirSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  statSync,
-  writeFileSync,
-} from 'node:fs';
+import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { transformSync } from 'esbuild';
 import { globSync } from 'tinyglobby';
@@ -20,6 +11,7 @@ import { EDITION_NAMES, isNewerVersion } from '../../sim/index.ts';
 import { CORPORA, observe, releases } from './corpus.ts';
 import { programOf } from './declarations.ts';
 import { CAMPAIGN, FAILURES, FORGETFUL, FORGETFUL_RUNS, LAB, PARTS } from './parts.ts';
+import { writeServerData } from './record-servers.ts';
 import { interruptSession, writeAdapterSessions, writeShards } from './record-sessions.ts';
 import { writeServerProjects } from './server-projects.ts';
 import { type Observed, Workspace } from './workspace.ts';
@@ -63,6 +55,7 @@ export async function record(project: string, corpora: string): Promise<string> 
   copyShipped(user);
   packAdapters(user);
   await writeStored(user);
+  writeServerData(user);
   writeHostData(user);
   writeKnown(user);
   writeShards(user);
@@ -162,18 +155,6 @@ async function writeStored(user: Workspace): Promise<void> {
     user.path('link.txt'),
     `#${await encodeLink({ scenario, at: 20 }, user.version)}\n`,
   );
-  mkdirSync(user.path('server-data'));
-  user.node('servers.mjs', user.project, user.path('server-data'), '30');
-  // Locks, ports and the key are made anew at each start.
-  for (const name of readdirSync(user.path('server-data'), { recursive: true, encoding: 'utf8' })) {
-    const file = user.path(`server-data/${name}`);
-    if (
-      !name.endsWith('.log') &&
-      !name.startsWith('synced') &&
-      statSync(file, { throwIfNoEntry: false })?.isDirectory() === false
-    )
-      rmSync(file, { force: true });
-  }
 }
 
 function writeHostData(user: Workspace): void {
