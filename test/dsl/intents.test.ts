@@ -5,6 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { STATEMENT_FAMILIES } from '../../dsl/syntax/statement-kind.ts';
 import { sectionHint } from '../../dsl/syntax/hints/sections.ts';
 import { runScenario } from '../../index.ts';
+import { sampleOf } from '../setup/sweep.ts';
 import { parse, run } from './helpers.ts';
 import { fixed } from './wordings.ts';
 
@@ -105,22 +106,21 @@ const PHRASES: readonly (readonly [phrases: readonly string[], ...scenarios: str
   [['"run random" and see what it does.'], '_; check event node-crashed'],
 ];
 
-describe.each(PHRASES.flatMap(([phrases, ...rest]) => phrases.map((one) => [one, rest] as const)))(
-  '%s',
-  (phrase, scenarios) => {
-    it.each([...scenarios.entries()])('has a hint whose line %i does it', (choice, scenario) => {
-      const text = (line: string): string =>
-        lines(scenario.replace(/^!/, '')).replace('_', () => line);
-      const [{ fixes = [] }, ...others] = parse(text(phrase)).diagnostics;
-      expect(fixes).toHaveLength(scenarios.length);
-      if (choice === 0) expect(others).toEqual([]);
-      const mended = fixed(text(phrase), [fixes[choice]]);
-      expect(parse(mended).diagnostics).toEqual([]);
-      expect(passes(mended)).toBe(!scenario.startsWith('!'));
-      expect(passes(text(''))).toBe(scenario.startsWith('!'));
-    });
-  },
-);
+const CASES = PHRASES.flatMap(([phrases, ...rest]) => phrases.map((one) => [one, rest] as const));
+
+describe.each(sampleOf(CASES, 4, 'slow'))('%s', (phrase, scenarios) => {
+  it.each([...scenarios.entries()])('has a hint whose line %i does it', (choice, scenario) => {
+    const text = (line: string): string =>
+      lines(scenario.replace(/^!/, '')).replace('_', () => line);
+    const [{ fixes = [] }, ...others] = parse(text(phrase)).diagnostics;
+    expect(fixes).toHaveLength(scenarios.length);
+    if (choice === 0) expect(others).toEqual([]);
+    const mended = fixed(text(phrase), [fixes[choice]]);
+    expect(parse(mended).diagnostics).toEqual([]);
+    expect(passes(mended)).toBe(!scenario.startsWith('!'));
+    expect(passes(text(''))).toBe(scenario.startsWith('!'));
+  });
+});
 
 const hintOf = (line: string): string | undefined => parse(lines(line)).diagnostics[0].hint;
 

@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import type { HostSettings } from '../../core/host/index.ts';
 import type { Message } from '../../core/index.ts';
-import { long, slow } from '../setup/tier.ts';
+import { long } from '../setup/tier.ts';
 import { command, Hosts, List, READ } from './hosts.ts';
 
 /** Keeps only a count, and pads its snapshot. */
@@ -79,7 +79,7 @@ describe('a large command', () => {
     expect(probes).toHaveLength(1);
   });
 
-  slow.it('is refused for now if too many wait for the disk', () => {
+  it('is refused for now if too many wait for the disk', () => {
     const cluster = new Hosts({ founders: [0], machine: counter('') }).tick(30);
     const huge = command('x'.repeat(33e6));
     expect([1, 2, 3].flatMap(() => cluster.send(huge))).toEqual([
@@ -134,7 +134,7 @@ describe('a snapshot transfer', () => {
     expect(cluster.tick(10).hosts[away].status.lastApplied).toBe(251);
   });
 
-  slow.it('that is stuck holds up compaction only for a time', () => {
+  it('that is stuck holds up compaction only for a time', () => {
     const cluster = clusterOf('x'.repeat(2000), SMALL);
     load(cluster, 30);
     cluster.join(3);
@@ -261,7 +261,7 @@ describe('snapshots', () => {
     expect(cluster.count('snapshot-taken', cluster.leader)).toBe(before);
   });
 
-  slow.it('of a large state are complete some ticks later, and survive a restart', () => {
+  it('of a large state are complete some ticks later, and survive a restart', () => {
     const machine = counter('x'.repeat(5e6));
     const cluster = new Hosts({ founders: [0], snapshotLogSizeMin: 1000, machine }).tick(30);
     load(cluster, 40);

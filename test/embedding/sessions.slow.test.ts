@@ -2,7 +2,6 @@
 
 import { expect, it } from 'vitest';
 import { sweep } from '../setup/sweep.ts';
-import { slow } from '../setup/tier.ts';
 import { command, Hosts, List, READ } from './hosts.ts';
 
 const snapshotSize = ({ disks }: Hosts): number => {
@@ -42,7 +41,7 @@ it('an idle client keeps a session that is still open, without an entry', () => 
   expect(cluster.hosts[0].status.lastIndex).toBe(lastIndex + 1);
 });
 
-slow.it('large responses expire the oldest sessions', () => {
+it('large responses expire the oldest sessions', () => {
   const value = 'x'.repeat(6e6);
   const machine = Object.assign(new List(), { apply: () => ({ outcome: 'done', value }) as const });
   const cluster = new Hosts({ founders: [0], machine, snapshotEvery: 9 }).tick(30);

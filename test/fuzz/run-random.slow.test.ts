@@ -15,7 +15,6 @@ import { STAGES } from '../../sim/index.ts';
 import { folderWith, whitewater } from '../cli/surroundings.ts';
 import { NO_FILES } from '../dsl/helpers.ts';
 import { sweep } from '../setup/sweep.ts';
-import { slow } from '../setup/tier.ts';
 
 function resultOf(text: string, options: RunOptions = {}): TestResult {
   const { tests, diagnostics } = parseFile('random.raft', text, NO_FILES);
@@ -76,7 +75,7 @@ describe('without a length', () => {
 });
 
 describe('in edition 1.2', () => {
-  slow.it.each(['', ' with crashes, partitions, writes'])(
+  it.each(['', ' with crashes, partitions, writes'])(
     'faults and requests go on to the end of `run random 3000 ticks%s`',
     (faults) => {
       const text = `edition 1.2\ncluster of 5\nrun random 3000 ticks${faults}\n`;
@@ -109,14 +108,11 @@ describe('in edition 1.2', () => {
   });
 });
 
-slow.it.each(STAGES)(
-  'it passes at the stage %s, which leaves out steps of its sequences',
-  (stage) => {
-    const text = `edition 1.2\nstage ${stage}\ncluster of 3\nrun random 300 ticks\n`;
-    for (const seed of seeds(sweep(100, 5)))
-      expect([seed, resultOf(text, { seed }).failure?.message]).toEqual([seed, undefined]);
-  },
-);
+it.each(STAGES)('it passes at the stage %s, which leaves out steps of its sequences', (stage) => {
+  const text = `edition 1.2\nstage ${stage}\ncluster of 3\nrun random 300 ticks\n`;
+  for (const seed of seeds(sweep(100, 5)))
+    expect([seed, resultOf(text, { seed }).failure?.message]).toEqual([seed, undefined]);
+});
 
 describe('an older edition', () => {
   const text = 'edition 1.1\ncluster of 5\nrun random 300 ticks with crashes, writes\n';

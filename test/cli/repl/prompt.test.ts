@@ -642,7 +642,7 @@ describe('words that people try', () => {
   });
 });
 
-test('each `run random` prints what that line did', async () => {
+slow.test('each `run random` prints what that line did', async () => {
   const { type } = open();
   await type('cluster of 3');
   const faultsIn = (text: string): number => Number(/^random: ([\d,]+) fault/m.exec(text)?.[1]);
