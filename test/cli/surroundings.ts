@@ -1,7 +1,7 @@
 // A test environment for the command: a temporary folder, captured output, and an engine with
 // made-up runs that can end in every possible way.
 
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
@@ -18,16 +18,17 @@ import {
 import type { TraceEvent } from '../../sim/index.ts';
 import type { Engine, RunningTest, RunSettings } from '../../apps/system/engine-loader.ts';
 import type { CommandHost, CommandOutput } from '../../apps/system/host.ts';
+import { removeLater } from '../setup/remove-later.ts';
 
 /** Waits without a limit until another process or promise makes the condition true. */
 export async function until(isSo: () => boolean): Promise<void> {
   while (!isSo()) await setTimeout(2);
 }
 
-/** A folder with files, removed when the test ends. */
+/** A folder with files, removed after the test. */
 export function folderWith(files: Readonly<Record<string, string | Uint8Array>>): string {
   const folder = mkdtempSync(join(tmpdir(), 'whitewater-'));
-  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  onTestFinished(() => removeLater(folder));
   for (const [name, text] of Object.entries(files)) {
     mkdirSync(dirname(join(folder, name)), { recursive: true });
     writeFileSync(join(folder, name), text);

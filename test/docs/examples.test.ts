@@ -4,7 +4,7 @@
 // `…` in what is shown stands for lines that are left out. test/install runs the blocks with the word `installed`
 // or `clone`, and readme.long.test.ts those with the word `adapters`.
 
-import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
@@ -15,6 +15,7 @@ import { withoutThreads } from '../cli/fuzz/local-workers.ts';
 import { NEWEST_EDITION } from '../../sim/index.ts';
 import { hostIn } from '../cli/surroundings.ts';
 import { type Block, blocksOf, PAGES } from '../../tools/docs/pages.ts';
+import { removeLater } from '../setup/remove-later.ts';
 import { fast, long, slow } from '../setup/tier.ts';
 import { assertShown, commandsOf } from './transcripts.ts';
 
@@ -22,7 +23,7 @@ const WITHIN = `edition ${NEWEST_EDITION}\ncluster of 5\nset 0.leaderTimeout to 
 
 /** A folder per page, with its files and the scenarios that ship. */
 const folders = new Map<string, string>();
-afterAll(() => folders.forEach((folder) => rmSync(folder, { recursive: true, force: true })));
+afterAll(() => folders.forEach(removeLater));
 
 function folderOf(page: string): string {
   const known = folders.get(page);

@@ -4,6 +4,7 @@ import { setFlagsFromString } from 'node:v8';
 import type { TestProject } from 'vitest/node';
 import { SHORT_LIVED_THREAD_V8_FLAGS, BASE_V8_FLAGS } from '../../apps/system/workers/v8-flags.ts';
 import { TEST_V8_FLAGS } from '../../tools/build/v8-flags.ts';
+import { removeFolders } from './remove-later.ts';
 import { watchThreads } from './watchdog.ts';
 
 /** The timeout of vitest goes first, because the other tests continue after it. */
@@ -12,7 +13,7 @@ const GRACE_MS = 10_000;
 /** A thread keeps all test files, so each full collection takes a second. These flags make them rare. */
 const HEAP_FLAGS = ['--heap-growing-percent=100', '--no-memory-reducer'];
 
-export default function setup({ config }: TestProject): () => void {
+export default function setup({ config }: TestProject): () => Promise<void> {
   // The first worker pool would set the product's flags for the whole process anyway.
   for (const flag of [
     ...BASE_V8_FLAGS,
@@ -23,11 +24,19 @@ export default function setup({ config }: TestProject): () => void {
     setFlagsFromString(flag);
   // Reading certificates triples the cost of starting Node, and no test uses the network.
   delete process.env.NODE_EXTRA_CA_CERTS;
-  if (config.testTimeout === 0) return () => undefined;
-  return watchThreads(config.testTimeout + GRACE_MS, (name) => {
+  const endRemovals = removeFolders();
+  const endWatch = config.testTimeout === 0 ? undefined : failOnHang(config.testTimeout);
+  return () => {
+    endWatch?.();
+    return endRemovals();
+  };
+}
+
+function failOnHang(timeoutMs: number): () => void {
+  return watchThreads(timeoutMs + GRACE_MS, (name) => {
     const hint = 'look for an endless loop; to debug it without a limit, add --testTimeout 0';
     process.stderr.write(
-      `\nFAIL ${name}\nstill running after ${config.testTimeout / 1000} s\nhint: ${hint}\n`,
+      `\nFAIL ${name}\nstill running after ${timeoutMs / 1000} s\nhint: ${hint}\n`,
     );
     process.exit(1);
   });
