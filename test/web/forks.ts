@@ -79,9 +79,12 @@ export function checkForks(text: string, count: number): string[] {
     const first = events[result.event];
     if (first.kind === 'lose') continue;
     expect(result.lines, label).toContain(first.line);
-    // After the statements that a random run generates, the next gap is the start of the next tick.
+    // After the statements that a random run generates, and after the faults with which `elect`
+    // begins, the next gap is the start of the next tick.
+    const { kind, line } = old[moment];
+    const isElect = kind === 'fault' && /^\s*elect /.test(text.split('\n')[line - 1] ?? '');
     expect(first.tick - old[moment].tick, label).toBeLessThanOrEqual(
-      Number(text.includes('run random')),
+      Number(isElect || text.includes('run random')),
     );
   }
   return refused;
