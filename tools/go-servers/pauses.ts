@@ -29,7 +29,7 @@ export function checkPauses(isWhole: boolean): void {
     if (!isWhole && name !== SAMPLED_BUG) continue;
     const line = `fuzz --seed 1 --runs 500 --bail --jobs 1 --no-cause --shrink-runs ${isWhole ? 1000 : 150}`;
     const report = whitewater(folder, `${line} --out out/${name}`, name);
-    assert.match(report, new RegExp(`pause (next goroutine|goroutines) at ${places.source}`));
+    assert.match(report, new RegExp(`pause (next )?goroutines? at ${places.source}`));
     console.log(`${name}: ${summaryOf(report)}`);
   }
 
