@@ -1,4 +1,4 @@
-// Bugs that show only if a goroutine is late. One build has all, and the variable BUG turns one on.
+// Bugs that show if a goroutine is late. One build has all, and the variable BUG turns one on.
 
 import type { Edit, Variant } from './variants.ts';
 
@@ -6,6 +6,8 @@ export interface PauseBug {
   readonly name: string;
   /** The places of which a shrunk failure names one. */
   readonly places: RegExp;
+  /** Whether some runs show the bug without any pause, so that a shrunk failure may have none. */
+  readonly mayNeedNoPause?: boolean;
   /** Statements after `elect 0` that fail with the bug, and pass without it. */
   readonly scenario: string;
   readonly edits: readonly Edit[];
@@ -78,6 +80,8 @@ export const PAUSE_BUGS: readonly PauseBug[] = [
   {
     name: 'applied-is-only-queued',
     places: /"applier\/1"/,
+    // A read that waits for a new leader's first commit can wake before the applier.
+    mayNeedNoPause: true,
     scenario:
       'pause goroutines at "applier/1" on 0 for 20; client 1 writes x = 1; tick 6; client 1 reads x',
     edits: [

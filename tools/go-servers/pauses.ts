@@ -10,6 +10,7 @@ import { PAUSE_BUGS, WITH_PAUSE_BUGS } from './pause-bugs.ts';
 import { buildProject, whitewater } from './project.ts';
 
 const SAMPLED_BUG = 'leader-counts-unsynced';
+const PAUSE = /pause (?:next )?goroutines? at /;
 const SUITE_TEST = 'suite snapshots/restored-by-a-late-goroutine.raft --no-cause';
 
 export function checkPauses(isWhole: boolean): void {
@@ -25,11 +26,16 @@ export function checkPauses(isWhole: boolean): void {
   assert.match(whitewater(folder, SUITE_TEST, 'snapshot-restored-later'), /Store differs/);
   whitewater(folder, SUITE_TEST);
 
-  for (const { name, places } of PAUSE_BUGS) {
+  for (const { name, places, mayNeedNoPause = false } of PAUSE_BUGS) {
     if (!isWhole && name !== SAMPLED_BUG) continue;
     const line = `fuzz --seed 1 --runs 500 --bail --jobs 1 --no-cause --shrink-runs ${isWhole ? 1000 : 150}`;
     const report = whitewater(folder, `${line} --out out/${name}`, name);
-    assert.match(report, new RegExp(`pause (next )?goroutines? at ${places.source}`));
+    if (mayNeedNoPause && !PAUSE.test(report)) {
+      // Without a place to go by, the saved test must pass once the bug is off.
+      const saved = /out\/\S+\.raft/.exec(report)?.[0];
+      assert(saved, report);
+      whitewater(folder, `run ${saved}`);
+    } else assert.match(report, new RegExp(PAUSE.source + places.source));
     console.log(`${name}: ${summaryOf(report)}`);
   }
 
