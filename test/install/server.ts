@@ -63,5 +63,5 @@ export async function checkExpress(shell: Shell): Promise<void> {
   );
   project.write('server/server.cjs', server.replaceAll('`${file}.new`', 'file'));
   const report = await project.run('! whitewater run scenarios/bugs.raft --no-cause');
-  assert.match(report, /would not start if it crashed during this write/);
+  assert.match(report, /would not start if it were killed right after creating raft-0\.json/);
 }
