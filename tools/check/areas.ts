@@ -124,7 +124,7 @@ export const AREAS: readonly Area[] = [
   {
     name: 'the README',
     paths: ['README.md', 'bin/start.js'],
-    guards: ['cli/brief-report', 'docs/start-screen'],
+    guards: ['cli/brief-report.slow', 'docs/start-screen'],
     longer: [installed('readme')],
   },
   { name: '`init`', paths: ['apps/cli/init/', 'docs/kits/'], longer: [ci('init')] },
