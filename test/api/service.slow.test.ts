@@ -13,7 +13,7 @@ import {
 import { answerer } from '../protocol/core-adapter.ts';
 import { partialAnswerer } from '../protocol/partial-adapter.ts';
 import { sweep } from '../setup/sweep.ts';
-import { long, slow } from '../setup/tier.ts';
+import { long } from '../setup/tier.ts';
 import { Locks, workload } from './locks.ts';
 
 type Position = Pick<Entry, 'index' | 'term'>;
@@ -482,7 +482,7 @@ describe('bad input', () => {
 });
 
 describe('shrink', () => {
-  slow.it.each(['a b', 'say "hi" \\ $x # no', 'one\ntwo\r\n\tend', '', ' é😀\u2028\u0085 '])(
+  it.each(['a b', 'say "hi" \\ $x # no', 'one\ntwo\r\n\tend', '', ' é😀\u2028\u0085 '])(
     'keeps the command %j in a scenario that fails in the same way',
     (command) => {
       const stateMachine = defineStateMachine({

@@ -24,7 +24,6 @@ import { packageRoot, packageVersion } from '../../apps/system/version.ts';
 import { shellQuoted } from '../../sim/view/index.ts';
 import { ticketOf } from '../../fuzz/index.ts';
 import { CAN_LINK, IS_WINDOWS } from '../platform.ts';
-import { slow } from '../setup/tier.ts';
 import { runProcess, startWriting } from './built-command.ts';
 import { folderWith, hostIn, whitewater } from './surroundings.ts';
 
@@ -97,9 +96,7 @@ test.each(OUTPUTS)('$name $option leaves a user’s work as it is', async ({ wor
 });
 
 // The others need a queue, a terminal or a failure that takes a search.
-slow.test.each(
-  OUTPUTS.filter(({ name }) => !['worker', 'repl', 'explore', 'merge'].includes(name)),
-)(
+test.each(OUTPUTS.filter(({ name }) => !['worker', 'repl', 'explore', 'merge'].includes(name)))(
   '$name $option replaces an empty file and its own output, through a link and with the same mode',
   async ({ name, words }) => {
     const [file, link] = ['a', 'b'].map((stem) => `${stem}.${name === 'view' ? 'html' : 'txt'}`);
@@ -156,7 +153,7 @@ describe('an output may replace', () => {
     },
   );
 
-  slow.test('a report of the suite that begins with a waiver', async () => {
+  test('a report of the suite that begins with a waiver', async () => {
     const folder = folderWith({});
     const words = ['suite', ...ARGUMENTS.suite, '--waive', 'two-leaders', '-o', 'out'];
     expect((await whitewater(folder, words)).status).toBe(0);
@@ -186,7 +183,7 @@ describe('an output may replace', () => {
     expect(whyFileMustBeKept(path, 'report')).toBeDefined();
   });
 
-  slow.test.skipIf(IS_WINDOWS)('nothing of a log to which /dev/stdout leads', async () => {
+  test.skipIf(IS_WINDOWS)('nothing of a log to which /dev/stdout leads', async () => {
     const folder = folderWith({ 'a.raft': MINE, 'ci.txt': 'earlier steps\n' });
     const words = ['run', 'a.raft', '--reporter', 'tap', '-o', '/dev/stdout'];
     const { ended } = startWriting(folder, words, openSync(join(folder, 'ci.txt'), 'a'));

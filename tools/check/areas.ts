@@ -64,7 +64,7 @@ export const AREAS: readonly Area[] = [
   {
     name: 'the exports',
     paths: ['index.ts', 'api/public/'],
-    guards: ['api/'],
+    guards: ['api/', 'api/service.slow'],
     longer: [ci('released')],
     hasUntestedCode: true,
   },
@@ -136,7 +136,13 @@ export const AREAS: readonly Area[] = [
   {
     name: 'the examples',
     paths: ['examples/'],
-    guards: ['docs/examples', 'docs/programs', 'embedding/'],
+    guards: [
+      'docs/examples',
+      'docs/programs',
+      'embedding/',
+      'embedding/load.slow',
+      'embedding/sessions.slow',
+    ],
     longer: [installed('package')],
   },
   {
@@ -144,7 +150,7 @@ export const AREAS: readonly Area[] = [
     paths: ['c', 'files', 'go', 'java', 'javascript', 'python', 'rust'].map(
       (name) => `adapters/${name}/`,
     ),
-    guards: ['kits/'],
+    guards: ['kits/', 'kits/init-guides.slow'],
     longer: [ci('behaviours init')],
   },
   { name: 'the kit for Go', paths: ['adapters/go/'], longer: [ci('go-servers')] },
