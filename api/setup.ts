@@ -1,6 +1,6 @@
 // How a cluster begins: typed options, and the `cluster of` line with the same meaning.
 
-import type { Options } from '../core/index.ts';
+import type { AlwaysOn, Options } from '../core/index.ts';
 import { OPTION_NAMES, strictnessProblems } from '../dsl/index.ts';
 import {
   normalizeEditionName,
@@ -17,16 +17,7 @@ import { checkServiceOptions } from './service.ts';
 import type { ClusterInvariant } from './views.ts';
 
 /** Options of the Raft implementation. `DEFAULT_OPTIONS` of `whitewater/core` has the defaults. */
-export type RaftOptions = Partial<
-  Omit<
-    Options,
-    | 'memberAfterIndex'
-    | 'memberAfterTerm'
-    | 'nonVoterBarrier'
-    | 'leaveStaleSources'
-    | 'steadyTransfers'
-  >
->;
+export type RaftOptions = Partial<Omit<Options, 'memberAfterIndex' | 'memberAfterTerm' | AlwaysOn>>;
 
 /** How a cluster begins. */
 export interface ClusterOptions {

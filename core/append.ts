@@ -125,7 +125,7 @@ function acknowledge(node: Node, request: AppendRequest, matched: LogIndex, out:
 
 /** Whether a refusal need not wait for a snapshot that is being written. It promises nothing. */
 function keepsContact({ options, stableTerm, currentTerm }: Node): boolean {
-  return options.steadyTransfers === true && stableTerm === currentTerm;
+  return stableTerm === currentTerm;
 }
 
 function refuseAppend(

@@ -24,8 +24,6 @@ export interface CampaignManner {
   readonly preVote: boolean;
   /** Ask voters that are in contact with a leader to consider the request anyway (thesis 4.2.3). */
   readonly force: boolean;
-  /** Vote even while a lease counts on this node, which can make reads stale. Implied by `force`. */
-  readonly breaksLease?: boolean;
 }
 
 /** How far a candidate's term may be ahead of its disk before it waits for the disk. */
@@ -44,7 +42,7 @@ export function tickElectionTimer(node: Node, out: Output): void {
 /** Campaigns as if the election timer had expired, if the node is a voter and does not lead. */
 export function campaign(node: Node, manner: CampaignManner, out: Output): void {
   if (!mayCampaign(node)) return;
-  node.withheldTicks = manner.force || manner.breaksLease === true ? 0 : leaseBoundTicks(node);
+  node.withheldTicks = manner.force ? 0 : leaseBoundTicks(node);
   node.withheldFor = NOBODY;
   if (manner.preVote) startPreVote(node, out);
   else startElection(node, manner, out);

@@ -1,6 +1,6 @@
 // Which entries a source keeps for a read-only peer that fetches a snapshot. It is the counterpart
 // of rejoining.ts: the entries after the snapshot stay while the transfer advances, and then while
-// the peer gains on its source or keeps up with it. Only with `steadyTransfers`.
+// the peer gains on its source or keeps up with it.
 
 import type { FetchRequest, SnapshotPiece } from './messages.ts';
 import type { Fetcher, Node } from './node.ts';
@@ -19,7 +19,6 @@ export function fetchLimit(node: Node): LogIndex {
 
 /** Notes a request, and the piece in its response. One that shows no progress buys no time. */
 export function noteFetch(node: Node, request: FetchRequest, piece: SnapshotPiece | null): void {
-  if (node.options.steadyTransfers !== true) return;
   const { fetchers = [] } = node;
   const known = fetchers.find(({ peer }) => peer === request.from);
   const next =

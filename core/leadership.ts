@@ -123,7 +123,7 @@ function isOverdue(
   peer: NodeId,
   progress: PeerProgress,
 ): boolean {
-  if (options.steadyTransfers !== true || progress.flow === 'snapshot') return false;
+  if (progress.flow === 'snapshot') return false;
   const isHalfTime = leader.quorumCheckTicks === options.electionTimeoutTicksMin >> 1;
   if (!isHalfTime) return false;
   const hasAnswered = (leader.answeredRound[peer] ?? 0) > 0;

@@ -57,7 +57,7 @@ export type ChangeRefusal =
   | { readonly ok: false; readonly reason: 'more-than-one'; readonly count: number }
   /**
    * The leader has not committed an entry of its own term yet. It must before any change without
-   * joint consensus, and with `nonVoterBarrier` before it adds a voter.
+   * joint consensus, and always before it adds a voter.
    */
   | { readonly ok: false; readonly reason: 'no-commit-in-term' };
 
@@ -188,15 +188,14 @@ export function settleConfiguration(node: Node, leader: Leader, out: Output): vo
   for (const peer of leader.targets) {
     if (isMember(configuration, peer)) continue;
     // The barrier may have held back the entry that removes this peer.
-    if (node.options.nonVoterBarrier === true) feedPeer(node, leader, peer, out);
+    feedPeer(node, leader, peer, out);
     sendHeartbeat(node, leader, peer, out);
   }
   dropRemovedPeers(node, leader);
 }
 
-/** Sends the learners what `nonVoterBarrier` has held back, as soon as they may have it. */
+/** Sends the learners what the barrier has held back, as soon as they may have it. */
 export function feedLearners(node: Node, leader: Leader, out: Output): void {
-  if (node.options.nonVoterBarrier !== true) return;
   for (const learner of node.configuration.learners) {
     if (leader.peers[learner]?.flow !== 'replicate') continue;
     feedPeer(node, leader, learner, out);

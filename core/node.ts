@@ -189,11 +189,11 @@ export interface Leader {
    * The index of the newest committed configuration that the leader has acted on. -1 before any.
    */
   settledIndex: LogIndex;
-  /** By id. Undefined until a peer answers a snapshot-request, and without `steadyTransfers`. */
+  /** By id. Undefined until a peer answers a snapshot-request. */
   rejoins?: (Rejoin | undefined)[] | undefined;
-  /** By id. Undefined until a peer misses a large message, and without `steadyTransfers`. */
+  /** By id. Undefined until a peer misses a large message. */
   gaps?: (Gap | undefined)[] | undefined;
-  /** By id, the matchIndex when a large window was last refused. Only with `steadyTransfers`. */
+  /** By id, the matchIndex when a large window was last refused. */
   refusedAt?: (LogIndex | undefined)[] | undefined;
 }
 
@@ -237,12 +237,12 @@ export interface ReadOnly {
   /** The members as last reported, ascending. They can replace the source if it fails. */
   members: readonly NodeId[];
   /**
-   * With `leaveStaleSources`: ticks since the source last sent something new, or showed that
+   * Ticks since the source last sent something new, or showed that
    * nothing is missing. Undefined until a source that the operator has chosen answers.
    */
   unfedTicks?: number;
   /**
-   * With `steadyTransfers`: how many of the longest election timeouts the peer waits for its
+   * How many of the longest election timeouts the peer waits for its
    * source. Defined from a timeout until a small answer leaves nothing missing.
    */
   patience?: number | undefined;

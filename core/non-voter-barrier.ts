@@ -1,4 +1,4 @@
-// The option `nonVoterBarrier`. Without it, a promotion can leave a running majority without a
+// A new leader's barrier for non-voters. Without it, a promotion can leave a running majority without a
 // leader. With the voters {0 1 2} and the learner n3:
 //   1. n0 appends the promotion of n3, and is cut off before it replicates that entry.
 //   2. n1 is elected, replicates its no-op only to n3, and dies.
@@ -15,8 +15,8 @@ import type { Node } from './node.ts';
 import type { LogIndex, NodeId } from './types.ts';
 
 /** Whether the log ends in a term of which no entry is known to be committed. */
-export function isBarrierUp({ options, log, commitIndex }: Node): boolean {
-  return options.nonVoterBarrier === true && log.termAt(commitIndex) !== log.lastTerm;
+export function isBarrierUp({ log, commitIndex }: Node): boolean {
+  return log.termAt(commitIndex) !== log.lastTerm;
 }
 
 /** The last entry that a leader may send to `peer` now. */

@@ -1,7 +1,15 @@
 // The settings of a node. There is one for each choice that the literature leaves open.
 
+/** Behaviours that a program may ask for, but that every node has. */
+export const ALWAYS_ON = {
+  nonVoterBarrier: true,
+  leaveStaleSources: true,
+  steadyTransfers: true,
+} as const;
+export type AlwaysOn = keyof typeof ALWAYS_ON;
+
 /** A node's settings. Times are in ticks of the node's own clock. */
-export interface Options {
+export interface Options extends Partial<typeof ALWAYS_ON> {
   /**
    * The shortest time without a leader before an election. For this long, a node also trusts its
    * leader. At least 1. Source: 5.2.
@@ -59,24 +67,6 @@ export interface Options {
   memberAfterTerm?: number;
   /** The most unanswered requests with entries per peer. At least 1. Source: thesis 10.2.1. */
   inflightMax: number;
-  /**
-   * Until an entry of its last term is committed, a leader sends non-voters only committed entries,
-   * and adds no voter. Without this, a promotion that is lost with its leader can leave a running
-   * majority unable to elect another. Off by default.
-   */
-  nonVoterBarrier?: boolean;
-  /**
-   * A read-only peer also replaces a source that answers but cannot feed it, such as a removed
-   * node. Without this, it replaces only a silent source. Off by default.
-   */
-  leaveStaleSources?: boolean;
-  /**
-   * Let a snapshot transfer finish under load and on a slow link. Large messages are repeated only
-   * when they stay missing, a peer that was away gets the newest snapshot, and `compactionLimit`
-   * says what the log must keep. A peer whose disk is busy stays in contact. No piece ends inside a
-   * character. After a refusal, a window above 8 starts again at 8. Off by default.
-   */
-  steadyTransfers?: boolean;
 }
 
 /** The default settings. */
@@ -121,9 +111,6 @@ export function completeOptions(given: Partial<Options>): Options {
     maxLeaderTicks: given.maxLeaderTicks ?? rest.maxLeaderTicks,
     memberAfterIndex: given.memberAfterIndex ?? rest.memberAfterIndex,
     ...(given.memberAfterTerm !== undefined && { memberAfterTerm: given.memberAfterTerm }),
-    ...(given.nonVoterBarrier !== undefined && { nonVoterBarrier: given.nonVoterBarrier }),
-    ...(given.leaveStaleSources !== undefined && { leaveStaleSources: given.leaveStaleSources }),
-    ...(given.steadyTransfers !== undefined && { steadyTransfers: given.steadyTransfers }),
   };
 }
 
@@ -150,6 +137,8 @@ export function optionProblems(options: Options): readonly string[] {
   whole('maxLeaderTicks', 0);
   whole('memberAfterIndex', 0);
   if (options.memberAfterTerm !== undefined) whole('memberAfterTerm', 0);
+  for (const name of Object.keys(ALWAYS_ON) as AlwaysOn[])
+    if ((options[name] as unknown) === false) problems.push(`${name} cannot be turned off`);
   if (options.leaseDriftPercent > 99) {
     problems.push(`leaseDriftPercent must be at most 99 (got ${options.leaseDriftPercent})`);
   }

@@ -36,8 +36,8 @@ export type AttachOutcome =
 export function attach(node: Node, source: NodeId, out: Output): AttachOutcome {
   if (source === node.id) return { ok: false, reason: 'itself' };
   if (mayBeMember(node)) return { ok: false, reason: 'is-a-member' };
-  const { role, options, configuration } = node;
-  const known = role.kind === 'read-only' && options.leaveStaleSources === true ? role.members : [];
+  const { role, configuration } = node;
+  const known = role.kind === 'read-only' ? role.members : [];
   follow(node, source, unionOf(known, membersOf(configuration)), out);
   endCall(node, out);
   return { ok: true };
@@ -75,8 +75,8 @@ export function tickReadOnly(node: Node, role: ReadOnly, out: Output): void {
       ...(hasAnswered && { hasAnswered }),
     });
     const next = follow(node, nextSource(node, role), role.members, out);
-    if (node.options.leaveStaleSources === true) next.unfedTicks = 0;
-    if (node.options.steadyTransfers === true) next.patience = Math.ceil(patience / 2);
+    next.unfedTicks = 0;
+    next.patience = Math.ceil(patience / 2);
   } else if (patience === 1 && role.askedTicks >= heartbeatTicks) {
     ask(node, role, out);
   }
@@ -211,8 +211,7 @@ export function handleFetchResponse(node: Node, response: FetchResponse, out: Ou
     node.commitIndex > before ||
     node.receiving !== receiving ||
     (node.receiving?.received.length ?? 0) !== piecesBefore;
-  if (node.options.leaveStaleSources === true) judgeSource(node, role, response, isNew);
-  else role.members = response.members;
+  judgeSource(node, role, response, isNew);
   if (!isMore && role.patience !== undefined && !isLarge(response)) role.patience = undefined;
   if (isNew && (isMore || (role.patience ?? 1) > 1)) ask(node, role, out);
 }

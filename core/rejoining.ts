@@ -1,7 +1,7 @@
 // Which entries a leader keeps for a peer that gets a snapshot. If the log is compacted during the
 // transfer, the peer needs another snapshot afterwards, and under load it may never catch up. So
 // the entries after the snapshot stay while the transfer advances, and then while the peer gains on
-// the leader, measured in rounds as in thesis section 4.2.1. Only with `steadyTransfers`.
+// the leader, measured in rounds as in thesis section 4.2.1.
 
 import { fetchLimit, PATIENCE } from './fetchers.ts';
 import type { Leader, Node, Rejoin, SendSnapshot } from './node.ts';

@@ -106,7 +106,7 @@ function sendEntries(
   const count = Math.min(batchEntriesMax, lastIndexFor(node, peer) - next + 1);
   const entries = count <= 0 ? NOTHING : node.log.batchFrom(next, count, batchSizeMax);
   // A probe is repeated with each heartbeat, and each read causes one.
-  if (progress.flow === 'probe' && isCostly(node, entries)) {
+  if (progress.flow === 'probe' && isCostly(entries)) {
     sendAppendRequest(node, leader, peer, progress, NOTHING, out);
     return;
   }
@@ -177,7 +177,6 @@ export function handleSnapshotResponse(node: Node, response: SnapshotResponse, o
   } else if (progress.flow === 'snapshot') {
     takeOffset(node, leader, progress, response, out);
   }
-  if (node.options.steadyTransfers !== true) return;
   // The peer is there, so the log is kept from now on, for a snapshot that it still continues.
   const now = progressOf(node, leader, response.from);
   if (now?.flow === 'snapshot') noteTransfer(node, leader, response.from, now);
@@ -197,7 +196,7 @@ function takeOffset(
   if (!isAwaited || isStillWriting) return;
   const { offset } = progress;
   const size = Math.min(snapshot.data.length - offset, node.options.snapshotChunkSize);
-  const mayBeOvertaken = response.offset === offset && isCostly(node, size);
+  const mayBeOvertaken = response.offset === offset && isCostly(size);
   if (mayBeOvertaken && !isLost(node, leader, response.from, `${snapshot.index} ${offset}`)) return;
   progress.offset = response.offset;
   progress.paused = false;
@@ -308,8 +307,7 @@ function recordMismatch(
   if (isLate) return false;
   if (progress.flow === 'replicate' && mayStillArrive(node, leader, response)) return false;
   const isLargeWindow = progress.flow === 'replicate' && node.options.inflightMax > SMALL_WINDOW;
-  if (isLargeWindow && node.options.steadyTransfers === true)
-    (leader.refusedAt ??= [])[from] = match;
+  if (isLargeWindow) (leader.refusedAt ??= [])[from] = match;
   leader.nextIndex[from] = Math.max(match, lastPossibleMatch(node, response)) + 1;
   const { silentTicks, catchUp } = progress;
   leader.peers[from] = { flow: 'probe', silentTicks, catchUp, paused: false };
@@ -318,12 +316,12 @@ function recordMismatch(
 
 /** Whether the refused request may only have overtaken a large one. */
 function mayStillArrive(node: Node, leader: Leader, response: AppendResponse): boolean {
-  const { log, options } = node;
+  const { log } = node;
   const { from, hintIndex, rejectedIndex } = response;
-  if (options.steadyTransfers !== true || hintIndex < log.baseIndex) return false;
+  if (hintIndex < log.baseIndex) return false;
   const count = Math.min(rejectedIndex, log.lastIndex) - hintIndex;
   const missing = count > 0 ? log.batchFrom(hintIndex + 1, count, Infinity) : NOTHING;
-  return isCostly(node, missing) && !isLost(node, leader, from, `${hintIndex}`);
+  return isCostly(missing) && !isLost(node, leader, from, `${hintIndex}`);
 }
 
 /** The highest index at which our log can agree with that of a peer that refused a request. */

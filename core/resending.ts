@@ -1,7 +1,7 @@
 // When a leader believes that much data was lost. A small heartbeat can overtake a large message,
 // and its response then says that the data is missing. A copy for each such response would delay
 // the next message, which would get even more copies. So the data must stay missing for a while,
-// and twice as long before each further copy. Only with `steadyTransfers`.
+// and twice as long before each further copy.
 
 import { type Entry, entrySize } from './entry.ts';
 import type { Leader, Node } from './node.ts';
@@ -12,8 +12,7 @@ const SMALL = 4096;
 /** The longest wait, in the longest election timeouts. */
 const WAIT_MAX = 10;
 
-export function isCostly({ options }: Node, data: readonly Entry[] | number): boolean {
-  if (options.steadyTransfers !== true) return false;
+export function isCostly(data: readonly Entry[] | number): boolean {
   if (typeof data === 'number') return data > SMALL;
   return data.reduce((size, entry) => size + entrySize(entry), 0) > SMALL;
 }

@@ -1,6 +1,6 @@
 // How a leader sends a snapshot to a peer that needs entries which the leader's log no longer has.
-// It sends one piece at a time, and repeats the piece as a heartbeat until it is answered. With
-// `steadyTransfers`, a heartbeat is an empty piece, whose response shows whether the data was lost.
+// It sends one piece at a time. Until that is answered, a heartbeat is an empty piece, whose
+// response shows whether the data was lost.
 // Copies of the data would fill a slow link. Source: paper section 7, Figure 13.
 
 import { assert } from './assert.ts';
@@ -50,7 +50,7 @@ export function isOutdated(
   peer: NodeId,
   { snapshot }: SendSnapshot,
 ): boolean {
-  if (node.options.steadyTransfers !== true || isRejoining(leader, peer)) return false;
+  if (isRejoining(leader, peer)) return false;
   return isBehindLog(node, snapshot.index + 1);
 }
 
@@ -63,7 +63,7 @@ export function sendPiece(
   out: Output,
 ): void {
   const piece = pieceOf(progress.snapshot, progress.offset, node.options);
-  const onlyAsks = progress.paused && node.options.steadyTransfers === true;
+  const onlyAsks = progress.paused;
   progress.paused = true;
   progress.silentTicks = 0;
   out.messages.push({
@@ -97,7 +97,7 @@ export function pieceOf(snapshot: Snapshot, offset: number, options: Options): S
 /** A bus that encodes text as UTF-8 would change each half of a surrogate pair. */
 function endOfPiece(data: string, offset: number, options: Options): number {
   const end = offset + options.snapshotChunkSize;
-  const splitsPair = options.steadyTransfers === true && (data.codePointAt(end - 1) ?? 0) > 0xffff;
+  const splitsPair = (data.codePointAt(end - 1) ?? 0) > 0xffff;
   if (!splitsPair) return end;
   return end - 1 > offset ? end - 1 : end + 1;
 }

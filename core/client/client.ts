@@ -93,11 +93,6 @@ export interface Patience {
   /** Before the client repeats a request to a node that temporarily refused it. */
   readonly pause: number;
   /**
-   * Redirects that the client follows in a row, before it pauses and asks the next node. By default
-   * ten, but none by which a node names itself.
-   */
-  readonly redirects?: number;
-  /**
    * Whether an attempt may have changed the members although it was refused.
    * @internal
    */
@@ -299,7 +294,7 @@ export class Client {
     }
     const leader = leaderAfter(refusal, from);
     // Hints can be stale, and lead in a circle.
-    const most = patience.redirects ?? (leader === from ? 0 : REDIRECTS_MAX);
+    const most = leader === from ? 0 : REDIRECTS_MAX;
     if (leader === NOBODY || (refusal.reason === 'not-leader' && ++this.redirects > most)) {
       outstanding.target = from;
       outstanding.retryAt = now + patience.pause;

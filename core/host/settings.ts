@@ -2,6 +2,7 @@
 
 import type { Position, StateMachine } from '../client/index.ts';
 import {
+  ALWAYS_ON,
   completeOptions,
   type CoreEvent,
   DEFAULT_OPTIONS,
@@ -81,12 +82,6 @@ export interface HostSettings {
   readonly onError?: (error: unknown) => void;
 }
 
-/** The options in which a host differs from the core, unless its settings say otherwise. */
-const HOST_OPTIONS: Partial<Options> = {
-  steadyTransfers: true,
-  nonVoterBarrier: true,
-};
-
 type WithoutDefault = 'clock' | 'snapshotEvery' | 'snapshotKeep' | 'commandSizeMax';
 
 export type CompleteSettings = Required<Omit<HostSettings, WithoutDefault>> & {
@@ -130,8 +125,8 @@ export function completeSettings(given: HostSettings): CompleteSettings {
   };
   const problems = [
     ...unknownNames('setting', given, settings),
-    ...unknownNames('option', given.options ?? {}, options),
-    ...optionProblems(options),
+    ...unknownNames('option', given.options ?? {}, { ...options, ...ALWAYS_ON }),
+    ...optionProblems({ ...given.options, ...options }),
     ...valueProblems(settings),
     ...missingFunctions('', settings, ['random', 'onEvent', 'onError']),
     ...missingFunctions('', settings, settings.clock === undefined ? [] : ['clock']),
@@ -149,7 +144,7 @@ function optionsOf(given: Partial<Options>): Options {
   const { batchSizeMax } = completeOptions(given);
   const { snapshotChunkSize: least, batchSizeMax: most } = DEFAULT_OPTIONS;
   const snapshotChunkSize = batchSizeMax >= most ? most : least;
-  return completeOptions({ ...HOST_OPTIONS, snapshotChunkSize, ...Object.fromEntries(chosen) });
+  return completeOptions({ snapshotChunkSize, ...Object.fromEntries(chosen) });
 }
 
 /** Whether `readMessage` accepts this id. */
@@ -182,7 +177,7 @@ function* valueProblems(settings: CompleteSettings): Iterable<string> {
   }
   if (typeof settings.refusesUnsafeChanges !== 'boolean')
     yield `refusesUnsafeChanges must be true or false (got ${JSON.stringify(settings.refusesUnsafeChanges)})`;
-  for (const [name, usual] of Object.entries({ ...DEFAULT_OPTIONS, ...HOST_OPTIONS })) {
+  for (const [name, usual] of Object.entries(DEFAULT_OPTIONS)) {
     const value = options[name as keyof Options];
     if (typeof usual === 'boolean' && typeof value !== 'boolean')
       yield `${name} must be true or false (got ${JSON.stringify(value)})`;
