@@ -4,7 +4,6 @@
 
 export { randomActivityLine } from './run/random/activity-line.ts';
 export { isFaultOrRequest } from './run/random/is-fault.ts';
-export { currentName, OLD_NAMES } from './run/random/old-names.ts';
 export { causesFault, excludedFaultOf } from './run/needs/excluded-faults.ts';
 export { reachableStatements } from './syntax/each-statement.ts';
 export { explores } from './run/shows.ts';

@@ -1,6 +1,7 @@
 // Bounds on the work of a run, so that a broken implementation cannot stall it or fill the memory.
 // They count events and messages, not time, so a run reaches one at the same step on every machine.
 
+import { SPARE_EVENTS } from './common/spare-events.ts';
 import type { World } from './world.ts';
 
 const IN_FLIGHT_MAX = 1_000_000;
@@ -55,7 +56,7 @@ export function checkOutputLength(world: World, count: number): void {
 
 /** How many events the next tick may have before `raiseEventLimit` has to raise the limit. */
 export function eventsAllowed(world: World): number {
-  return Math.min(world.eventsPerTick, eventBudgetPerTick(world) + world.edition.spareEvents);
+  return Math.min(world.eventsPerTick, eventBudgetPerTick(world) + SPARE_EVENTS);
 }
 
 /**
@@ -73,13 +74,12 @@ export function raiseEventLimit(world: World): void {
  * ticks reduce that sum, so a short burst passes and a sustained flood fails.
  */
 export function checkTraffic(world: World): void {
-  const { spareEvents } = world.edition;
   const { count } = world.network.wheel;
   world.surplusEvents = Math.max(
     0,
     world.surplusEvents + world.eventOrdinal - eventBudgetPerTick(world),
   );
-  const excess = world.surplusEvents - spareEvents;
+  const excess = world.surplusEvents - SPARE_EVENTS;
   if (count > IN_FLIGHT_MAX || (excess > 0 && excess > catchUpEvents(world)))
     reportOverrun(world, { of: 'traffic' });
   else if (world.surplusEvents > 0 || world.now % LOG_CHECK_INTERVAL_TICKS === 0)

@@ -306,12 +306,8 @@ export { HELLO_DEFAULTS } from './common/declared/contract.ts';
 export { type Design, designFromContract, isFounder, designOf } from './common/declared/design.ts';
 export { type BeforeEvent, ONLY_OURS, World } from './world.ts';
 export {
-  DEFAULT_EDITION,
-  EDITIONS,
   EDITION_NAMES,
-  type Edition,
   type EditionName,
-  editionOfVersion,
   normalizeEditionName,
   editionProblems,
   isEdition,

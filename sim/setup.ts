@@ -56,8 +56,13 @@ export interface WorldSetup {
   readonly sessionsMax?: number;
   /** The seed of all random choices in the run. */
   readonly seed: string;
-  /** The edition, which keeps old seeds reproducible. Default '0.5'. */
+  /** The edition of the generator that draws random runs. Default: the newest. */
   readonly edition?: EditionName | undefined;
+  /**
+   * @internal The final check sends its write at once, and tests catch-up in a copy. Only the migration of
+   * older runs on libraries sets this, because their failures can depend on that order.
+   */
+  readonly writesBeforeCatchUp?: boolean;
   readonly options?: Partial<Options>;
   /** The Raft implementation that all nodes run. Default: the built-in Raft. */
   readonly raft?: Raft;

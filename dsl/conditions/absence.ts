@@ -1,6 +1,6 @@
 // The result of a claim about a leader or a settled configuration while there is none.
 
-import { editionOf, type Scope } from '../run/scope.ts';
+import { type Scope } from '../run/scope.ts';
 import type { Operand } from '../syntax/ast.ts';
 import { operandText, withVariablesResolved } from '../syntax/operands.ts';
 import type { EvaluationContext } from './predicate-kind.ts';
@@ -9,10 +9,10 @@ import type { Truth } from './truth.ts';
 /**
  * A claim that needs the absent thing, such as `leader is 0`, is false. Any other, such as
  * `leader is not 0` or `candidates in {0 1}`, only restricts whoever has the role: it cannot pass a
- * `check`, but does not fail an `always`. `before` is the result in editions before 1.2.
+ * `check`, but does not fail an `always`.
  */
-export function whileAbsent(question: EvaluationContext, isNeeded: boolean, before: Truth): Truth {
-  if (editionOf(question.scope).takesAbsentForFalse !== true) return before;
+export function whileAbsent(question: EvaluationContext, isNeeded: boolean): Truth {
+  if (question.scope.skipsAbsent === true) return undefined;
   return isNeeded ? false : question.withoutNodes;
 }
 

@@ -3,7 +3,7 @@
 
 import type { Configuration } from '../../core/index.ts';
 import type { Server } from '../../sim/index.ts';
-import { editionOf, type Scope } from '../run/scope.ts';
+import type { Scope } from '../run/scope.ts';
 import type { Operand, Path, PathOperand } from '../syntax/ast.ts';
 import { nodeProperty } from './properties.ts';
 import { isMarkedPath, propertyText, readPath } from './readings.ts';
@@ -14,10 +14,8 @@ type ConfigurationOf = (server: Server) => Configuration | undefined;
 export function comparedConfigurations(
   left: Path,
   right: Operand | PathOperand,
-  scope: Scope,
 ): ConfigurationOf | undefined {
-  if (right.kind !== 'path' || editionOf(scope).comparesWholeConfigurations !== true)
-    return undefined;
+  if (right.kind !== 'path') return undefined;
   const name = propertyText(left);
   const isAgreement = name === propertyText(right) && !isMarkedPath(left) && !isMarkedPath(right);
   return isAgreement ? nodeProperty(name)?.configuration : undefined;
@@ -36,7 +34,7 @@ export function describeDisagreement(
   right: Operand | PathOperand,
   scope: Scope,
 ): readonly string[] {
-  const configurationOf = comparedConfigurations(left, right, scope);
+  const configurationOf = comparedConfigurations(left, right);
   if (configurationOf === undefined || right.kind !== 'path') return [];
   const namesByRest = new Map<string, Set<string>>();
   for (const { server } of [...readPath(left, scope), ...readPath(right, scope)]) {

@@ -11,7 +11,7 @@ import {
   whyClientsWait,
   type World,
 } from '../../sim/index.ts';
-import { editionOf, numberOf, type Scope } from '../run/scope.ts';
+import { numberOf, type Scope } from '../run/scope.ts';
 import type { Operand } from '../syntax/ast.ts';
 import { nearest, spellingHint } from '../syntax/diagnostics.ts';
 import { CLIENTS_MAX } from '../syntax/operand-checker.ts';
@@ -66,7 +66,7 @@ export const client = predicate({
       );
     }
     // Like an event, an answer counts for `never` from its line on.
-    const seesEach = !every && !asked.not && editionOf(scope).watchesEachAnswer === true;
+    const seesEach = !every && !asked.not;
     const isNews = seesEach && (client?.ended.length ?? 0) > (marks.get(ANSWERS)?.[id] ?? 0);
     const isAnswered = (!isWaiting || isNews) && last !== undefined && last.answeredBy !== NOBODY;
     return (asked.state === 'waiting' ? isWaiting : isAnswered) !== asked.not;

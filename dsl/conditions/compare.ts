@@ -129,15 +129,15 @@ export const compare = predicate({
     by.accept('wrong-kind', left.span, message, 'use `is` or `is not`');
   },
   holds(left, question) {
-    const { scope, withoutValues } = question;
+    const { scope } = question;
     const { comparison, right } = left;
     const readings = readPath(left, scope);
     const results = comparisonResults(left, readings, question);
     if (results.length > 0) return combineTruths(results, question);
     // `0.leader is leader` asks who leads, and reads no property of the leader.
     return readings.length > 0 && right.kind !== 'path' && namesLeader(right, scope)
-      ? whileAbsent(question, comparison === 'is', withoutValues)
-      : withoutValues;
+      ? whileAbsent(question, comparison === 'is')
+      : undefined;
   },
   observe(left, scope) {
     const { right } = left;
@@ -152,7 +152,6 @@ export const compare = predicate({
       marks: new Map(),
       every: true,
       withoutNodes: undefined,
-      withoutValues: undefined,
     });
     const responsible = readings.filter((_, at) => results[at] !== !value);
     const nodes = (responsible.length > 0 ? responsible : readings).map(({ server }) => server?.id);
@@ -182,7 +181,7 @@ function comparisonResults(
       ? propertyText(left) !== propertyText(right) &&
         comparesEachNodeWithItself(left.selector, right.selector, scope)
       : comparesEachNodeWithItself(left.selector, right, scope));
-  const configurationOf = comparedConfigurations(left, right, scope);
+  const configurationOf = comparedConfigurations(left, right);
   const compareOne = (one: NodeValue, other: NodeValue): Truth => {
     const result = compareReadings(kind, one, comparison, other, question);
     const haveSameVoters = result === (comparison === 'is') && !one.isUnknown && !other.isUnknown;

@@ -9,7 +9,7 @@ import {
   explainNodeState,
 } from '../../sim/index.ts';
 import { committedMembers, countsAsMember, nodesInRole } from '../run/roles.ts';
-import { editionOf, nodesOf, numberOf, type Scope, textOf } from '../run/scope.ts';
+import { nodesOf, numberOf, type Scope, textOf } from '../run/scope.ts';
 import type { Operand } from '../syntax/ast.ts';
 import { nearest } from '../syntax/diagnostics.ts';
 import {
@@ -242,9 +242,8 @@ function nodesOfCountedNoun({ role, which }: CountFields, scope: Scope): readonl
   const { world } = scope;
   const noun = singular(role.text);
   if (noun === 'voter' || noun === 'learner') return committedMembers(world)[`${noun}s`];
-  if (noun === 'leader' && editionOf(scope).countsRemovedLeaders === true)
-    return world.nodes.filter(({ core }) => core?.role.kind === 'leader');
-  if (noun !== 'node') return nodesInRole(noun, world, editionOf(scope));
+  if (noun === 'leader') return world.nodes.filter(({ core }) => core?.role.kind === 'leader');
+  if (noun !== 'node') return nodesInRole(noun, world);
   const isAny = which !== null && which.kind !== 'in';
   return world.nodes.filter(({ core, condition }) =>
     isAny ? condition !== 'absent' : core !== null,
@@ -275,7 +274,7 @@ function countSentence(predicate: CountFields, scope: Scope): string {
   const role = noun === 'node' ? 'running node' : noun;
   if (servers.length === 0) return `there is no ${role}`;
   const hasStatus = isReported(scope.world.raft.about, 'status');
-  const marksRemoved = noun === 'leader' && editionOf(scope).countsRemovedLeaders === true;
+  const marksRemoved = noun === 'leader';
   const names = servers.map((server) => {
     const { name, core, disk, hasOpaqueDisk } = server;
     if (!hasStatus || (core === null && hasOpaqueDisk)) return name;

@@ -2,7 +2,7 @@
 
 import { NODES_MAX } from '../../sim/index.ts';
 import type { World } from '../../sim/index.ts';
-import { editionOf, type Scope } from '../run/scope.ts';
+import { type Scope } from '../run/scope.ts';
 import type { Condition, Operand, Predicate } from '../syntax/ast.ts';
 import { withVariablesResolved } from '../syntax/operands.ts';
 import type { Variables } from '../syntax/test-case.ts';
@@ -73,12 +73,9 @@ function evaluationContextOf(
   asker: AssertionKind,
   marks: EventCountBaseline,
 ): EvaluationContext {
-  const { takesAbsentForFalse, keepsUnknowns } = editionOf(scope);
-  // `whileAbsent` says why `always` differs. Before edition 1.2, only `check` got a result.
-  const isFalse = takesAbsentForFalse === true ? asker !== 'always' : asker === 'check';
-  const withoutNodes = isFalse ? false : undefined;
-  const withoutValues = keepsUnknowns === true ? undefined : withoutNodes;
-  return { scope, marks, every: asker !== 'never', withoutNodes, withoutValues };
+  // `whileAbsent` says why `always` differs.
+  const withoutNodes = asker === 'always' ? undefined : false;
+  return { scope, marks, every: asker !== 'never', withoutNodes };
 }
 
 /** Prepares `holds` for a condition that is evaluated after every event, by resolving its constant parts once. */
@@ -144,9 +141,7 @@ function evaluateCondition(
     case 'not': {
       // In a watch, `not` swaps "any node" and "every node", so `never not all has x` fails if one
       // node lacks x.
-      const swaps =
-        asker === 'never' ||
-        (asker === 'always' && editionOf(question.scope).deniesEachNode === true);
+      const swaps = asker === 'never' || asker === 'always';
       const inner = swaps ? { ...question, every: !question.every } : question;
       return !evaluateCondition(condition.term, inner, asker, !ifUnknown);
     }
@@ -162,7 +157,7 @@ export function snapshotEventCounts(condition: Condition, world: World): EventCo
     if (predicate.kind === 'client') marks.set(ANSWERS, answerCounts(world));
     if (predicate.kind !== 'event') continue;
     const name = predicate.name.text.toLowerCase();
-    for (const [key, counts] of eventCounts(name, world)) marks.set(key, counts);
+    marks.set(name, eventCounts(name, world));
   }
   return marks;
 }

@@ -1,7 +1,13 @@
 // The predicate on whether an event has happened: `event stepped-down on 2`.
 
-import { clause, endpointNames, type Server, whyNoSnapshot } from '../../sim/index.ts';
-import { editionOf, nodesOf, type Scope } from '../run/scope.ts';
+import {
+  clause,
+  endpointNames,
+  type NodeEventKind,
+  type Server,
+  whyNoSnapshot,
+} from '../../sim/index.ts';
+import { nodesOf, type Scope } from '../run/scope.ts';
 import type { Name, Operand } from '../syntax/ast.ts';
 import { operandText, withVariablesResolved } from '../syntax/operands.ts';
 import { after, optional } from '../syntax/parts.ts';
@@ -154,37 +160,15 @@ function nodesWithEvent(
 ): number[] {
   const kind = name.text.toLowerCase();
   const ids = on === null ? scope.world.nodes.map(({ id }) => id) : nodesOf(on, scope);
-  const [reported, derived] = [marks.get(kind), marks.get(derivedKeyOf(kind))];
-  const countsDerived = editionOf(scope).derivesEvents === true;
-  return ids.filter((id) => {
-    const server = scope.world.node(id);
-    return (
-      reportedCount(server, kind) > (reported?.[id] ?? 0) ||
-      (countsDerived && derivedCount(server, kind) > (derived?.[id] ?? 0))
-    );
-  });
+  const before = marks.get(kind);
+  return ids.filter((id) => countAt(scope.world.node(id), kind) > (before?.[id] ?? 0));
 }
 
-/**
- * How often an event has happened at each node, as entries of a baseline. Derived events have an
- * entry of their own, because editions before 1.2 ignore them.
- */
-export function eventCounts(name: string, { nodes }: EventTallies): [string, number[]][] {
-  return [
-    [name, nodes.map((node) => reportedCount(node, name))],
-    [derivedKeyOf(name), nodes.map((node) => derivedCount(node, name))],
-  ];
+/** How often an event has happened at each node. */
+export function eventCounts(name: string, { nodes }: EventTallies): number[] {
+  return nodes.map((node) => countAt(node, name));
 }
 
-function derivedKeyOf(name: string): string {
-  return `derived ${name}`;
-}
-
-function derivedCount({ derivedEventCounts }: EventTally, name: string): number {
-  return derivedEventCounts[name] ?? 0;
-}
-
-function reportedCount(server: EventTally, name: string): number {
-  for (const [kind, count] of server.eventCounts) if (kind === name) return count;
-  return 0;
+function countAt({ eventCounts, derivedEventCounts }: EventTally, name: string): number {
+  return (eventCounts.get(name as NodeEventKind) ?? 0) + (derivedEventCounts[name] ?? 0);
 }

@@ -20,13 +20,12 @@ export const follows = predicate({
   },
   check: ({ selector }, by) => by.nodesIn(selector),
   holds({ selector, leader }, question) {
-    const { scope, every, withoutValues } = question;
+    const { scope, every } = question;
     const { world } = scope;
     const ids = nodesOf(selector, scope);
     const leaderId = nodesOf(leader, scope).at(0);
-    if (leaderId === undefined && namesLeader(leader, scope))
-      return whileAbsent(question, true, withoutValues);
-    if (ids.length === 0 || leaderId === undefined) return withoutValues;
+    if (leaderId === undefined && namesLeader(leader, scope)) return whileAbsent(question, true);
+    if (ids.length === 0 || leaderId === undefined) return undefined;
     const fits = (id: number): boolean =>
       whyNotCaughtUpWithLeader(world.node(id), world.node(leaderId), world) === null;
     return every ? ids.every(fits) : ids.some(fits);

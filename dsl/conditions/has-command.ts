@@ -2,7 +2,7 @@
 
 import type { Entry, LogIndex } from '../../core/index.ts';
 import { commandText, type Server, type World } from '../../sim/index.ts';
-import { editionOf, type Scope } from '../run/scope.ts';
+import { type Scope } from '../run/scope.ts';
 import { entriesOf } from './properties.ts';
 import type { Truth } from './truth.ts';
 
@@ -17,8 +17,6 @@ type CommandStage = 'committed' | 'applied' | 'acknowledged' | null;
  * - The node's snapshot covers the entry, so the node has committed and applied it.
  * - The node's disk lacks the entry, so the node has done neither.
  * - No node has committed the entry, so this node has not either.
- *
- * Editions without `keepsUnknowns` return false instead of unknown.
  */
 export function hasCommandAtStage(
   scope: Scope,
@@ -27,26 +25,23 @@ export function hasCommandAtStage(
   stage: CommandStage,
 ): Truth {
   const { world } = scope;
-  const { keepsUnknowns = false, looksIntoSnapshots = false } = editionOf(scope);
   const { core, disk } = server;
   const { commands } = world.checks;
   if (commands !== null) {
     // The implementation reports no log, so only the applied commands are known.
     const offset = commands.all.findIndex(({ entry }) => commandText(entry.command) === text);
     if (offset < 0) return false;
-    return core === null && keepsUnknowns ? undefined : offset < (core?.lastApplied ?? 0);
+    return core === null ? undefined : offset < (core?.lastApplied ?? 0);
   }
-  const onDisk = looksIntoSnapshots ? (disk.snapshot?.index ?? 0) : 0;
-  const covered = stage !== null || looksIntoSnapshots ? (core?.log.baseIndex ?? onDisk) : 0;
+  const covered = core?.log.baseIndex ?? disk.snapshot?.index ?? 0;
   const entry =
     firstCommitted(world, server, text, covered) ??
     entriesOf(server).find((entry) => isCommand(entry, text));
-  if (entry === undefined)
-    return keepsUnknowns && hasLostHistory(world, server, covered) ? undefined : false;
+  if (entry === undefined) return hasLostHistory(world, server, covered) ? undefined : false;
   if (stage === null) return true;
   if (stage === 'acknowledged') {
     const leader = world.leader();
-    if (leader === undefined) return keepsUnknowns ? undefined : false;
+    if (leader === undefined) return undefined;
     return entry.index <= world.evidence.acknowledged(leader.core, server.id);
   }
   if (core !== null)
@@ -54,7 +49,7 @@ export function hasCommandAtStage(
   if (entry.index <= covered) return true;
   const { committed, committedIndex } = world.checker;
   const isCommitted = entry.index <= committedIndex && committed.term[entry.index] === entry.term;
-  return keepsUnknowns && isCommitted ? undefined : false;
+  return isCommitted ? undefined : false;
 }
 
 /**

@@ -7,7 +7,7 @@ import {
   whereIsCommand,
   explainNodeState,
 } from '../../sim/index.ts';
-import { editionOf, nodesOf, type Scope, textOf } from '../run/scope.ts';
+import { nodesOf, type Scope, textOf } from '../run/scope.ts';
 import { operandText, withVariablesResolved } from '../syntax/operands.ts';
 import { optionalBeforeValue, type FieldsOf, oneOf, phrase } from '../syntax/parts.ts';
 import { selector, value } from '../syntax/values.ts';
@@ -45,7 +45,7 @@ export const has = predicate({
     const results = nodesOf(predicate.selector, scope).map((id) =>
       negatedIf(predicate.not !== null, nodeHasNamedCommand(id, predicate, scope)),
     );
-    return results.length === 0 ? question.withoutValues : combineTruths(results, question);
+    return results.length === 0 ? undefined : combineTruths(results, question);
   },
   observe: (predicate, scope) => [describeWhoHasCommand(predicate, scope)],
   explain({ command, selector }, scope) {
@@ -70,9 +70,9 @@ export const quorum = predicate({
 
     '[a] quorum/majority [of MACHINES] HAVE [STAGE] COMMAND': 'quorum of voters HAVE STAGE COMMAND',
   },
-  holds(predicate, { scope, withoutValues }) {
+  holds(predicate, { scope }) {
     const configurations = quorumConfigurations(predicate, scope);
-    if (configurations[0].voters.length === 0) return withoutValues;
+    if (configurations[0].voters.length === 0) return undefined;
     const hasQuorum = (ifUnknown: boolean): boolean =>
       configurations.every((configuration) =>
         hasMajority(configuration, (id) => nodeHasNamedCommand(id, predicate, scope) ?? ifUnknown),
@@ -105,8 +105,7 @@ function quorumConfigurations(
   const isCluster = /^(?:voters|all)$/i.test(
     operandText(withVariablesResolved(selector, variables)),
   );
-  if (!isCluster || editionOf(scope).countsJointQuorums !== true)
-    return [configurationOf(nodesOf(selector, scope))];
+  if (!isCluster) return [configurationOf(nodesOf(selector, scope))];
   const { configuration } = world.checker.committedConfiguration;
   const inUse = world.currentLeader()?.core.configuration ?? newestConfiguration(world);
   const isJointSuccessor = inUse.outgoing.join() === configuration.voters.join();

@@ -18,11 +18,11 @@ export const hears = predicate({
   },
   check: ({ selector }, by) => by.nodesIn(selector),
   holds({ selector, article }, question) {
-    const { scope, every, withoutNodes } = question;
+    const { scope, every } = question;
     const { world } = scope;
     const ids = nodesOf(selector, scope);
     if (ids.length === 0)
-      return whileAbsent(question, article === 'a' && namesLeader(selector, scope), withoutNodes);
+      return whileAbsent(question, article === 'a' && namesLeader(selector, scope));
     const fits = (id: number): boolean => hearsQuorum(world.node(id), world) === (article === 'a');
     return every ? ids.every(fits) : ids.some(fits);
   },

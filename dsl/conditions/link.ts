@@ -21,12 +21,12 @@ export const link = predicate({
   },
   check: ({ selector }, by) => by.endpointsIn(selector),
   holds(predicate, question) {
-    const { scope, every, withoutNodes } = question;
+    const { scope, every } = question;
     const { network } = scope.world;
     const links = linksOf({ ...predicate, from: predicate.selector }, scope);
     if (links.length === 0) {
       const isOfLeader = [predicate.selector, predicate.to].some((end) => namesLeader(end, scope));
-      return whileAbsent(question, isOfLeader && !predicate.not, withoutNodes);
+      return whileAbsent(question, isOfLeader && !predicate.not);
     }
     const fits = ({ from, to }: Link): boolean => {
       const wasCut = predicate.tense === 'was' && network.pastCutsOf(from, to).count > 0;

@@ -23,12 +23,10 @@ export const match = predicate({
     const hint = `to ask whether all are equal, compare them with each other, as in \`${pathText(path)} is ${pathText(path)}\``;
     by.accept('wrong-kind', name.span, message, hint);
   },
-  holds(path, { scope, withoutValues }) {
+  holds(path, { scope }) {
     const servers = readPath(path, scope).flatMap(({ server }) => server ?? []);
     const [first, ...rest] = servers;
-    return first === undefined
-      ? withoutValues
-      : rest.every((server) => haveSameLog(first, server, scope));
+    return first === undefined ? undefined : rest.every((server) => haveSameLog(first, server));
   },
   observe: (path, scope) => [describePath(path, scope)],
   explain: (path, scope) => explainPath(path, nodesIn(path, scope), scope),

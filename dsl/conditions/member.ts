@@ -1,7 +1,7 @@
 // The `in` predicates: `leader in {3 4 5}`, `3 is not in leader.config`, `0.state in {follower candidate}`.
 
 import { explainMembership, explainNodeState } from '../../sim/index.ts';
-import { editionOf, nodesOf } from '../run/scope.ts';
+import { nodesOf } from '../run/scope.ts';
 import { operandText, withVariablesResolved } from '../syntax/operands.ts';
 import { flag } from '../syntax/parts.ts';
 import {
@@ -77,18 +77,17 @@ export const member = predicate({
     const { scope } = question;
     const sets = readRightSide(group, 'nodes', scope);
     const ids = nodesOf(selector, scope);
-    if (sets.length === 0) return question.withoutValues;
+    if (sets.length === 0) return undefined;
     if (ids.length === 0) {
       // `new leader` is read as `old-leader not in leader`, which needs an old leader.
       const isNeeded = namesLeader(selector, scope, not ? 'old-leader' : 'leader');
-      return whileAbsent(question, isNeeded, question.withoutNodes);
+      return whileAbsent(question, isNeeded);
     }
     const isPaired =
       group.kind === 'path' && comparesEachNodeWithItself(selector, group.selector, scope);
     const fits = (id: number, { value, isUnknown }: NodeValue): Truth => {
-      if (isUnknown !== true || editionOf(scope).keepsUnknowns !== true)
-        return (Array.isArray(value) && value.includes(id)) !== not;
-      return value === undefined ? undefined : whileAbsent(question, !not, undefined);
+      if (isUnknown !== true) return (Array.isArray(value) && value.includes(id)) !== not;
+      return value === undefined ? undefined : whileAbsent(question, !not);
     };
     const results = ids.flatMap((id) =>
       sets.filter(({ server }) => !isPaired || server?.id === id).map((set) => fits(id, set)),
@@ -154,7 +153,7 @@ export const among = predicate({
     const { scope } = question;
     const kind = kindOf(path);
     const readings = readPath(path, scope);
-    if (readings.length === 0) return question.withoutValues;
+    if (readings.length === 0) return undefined;
     const values = itemsOf(path.values).flatMap((item) => readRightSide(item, kind, scope));
     const fits = (reading: NodeValue): Truth => {
       const results = values.map((other) => compareReadings(kind, reading, 'is', other, question));

@@ -2,7 +2,7 @@
 
 import type { Entry } from '../../core/index.ts';
 import type { Server } from '../../sim/index.ts';
-import { editionOf, type Scope } from '../run/scope.ts';
+import { type Scope } from '../run/scope.ts';
 import type { Comparison, Operand } from '../syntax/ast.ts';
 import { operandText, withVariablesResolved } from '../syntax/operands.ts';
 import { nodeIndex, UNSET_VALUE_WORDS } from '../syntax/vocabulary.ts';
@@ -19,23 +19,21 @@ export function compareReadings(
   right: NodeValue,
   question: EvaluationContext,
 ): Truth {
-  const { scope } = question;
-  const { keepsUnknowns, looksIntoSnapshots } = editionOf(scope);
   if (left.isUnknown === true || right.isUnknown === true) {
     if (kind === 'text' && isLiteralNothing(right)) return undefined;
     // `settledConfig is {}` asks whether a change is in progress, which a running node knows.
     const asksForChange = left.value !== undefined && isLiteralEmptySet(right);
-    if (keepsUnknowns === true && !asksForChange) {
+    if (!asksForChange) {
       const isReadable = left.value !== undefined && right.value !== undefined;
-      return isReadable ? whileAbsent(question, comparison === 'is', undefined) : undefined;
+      return isReadable ? whileAbsent(question, comparison === 'is') : undefined;
     }
   }
-  if (kind === 'terms' && looksIntoSnapshots === true && left.server && right.server)
-    return negatedIf(comparison === 'is not', haveSameLog(left.server, right.server, scope));
+  if (kind === 'terms' && left.server && right.server)
+    return negatedIf(comparison === 'is not', haveSameLog(left.server, right.server));
   return comparisonHolds(kind, left.value, comparison, right.value);
 }
 
-/** Whether this is the literal `nothing`. Comparing a down node's key with it is unknown in every edition. */
+/** Whether this is the literal `nothing`. Comparing a down node's key with it is unknown. */
 function isLiteralNothing({ server, value }: NodeValue): boolean {
   return (
     server === null && typeof value === 'string' && UNSET_VALUE_WORDS.includes(value.toLowerCase())
@@ -46,12 +44,8 @@ function isLiteralEmptySet({ server, value, isUnknown }: NodeValue): boolean {
   return server === null && isUnknown !== true && Array.isArray(value) && value.length === 0;
 }
 
-/**
- * Whether each node is compared only with itself: the edition allows it, and both selectors are written
- * alike.
- */
+/** Whether each node is compared only with itself, because both selectors are written alike. */
 export function comparesEachNodeWithItself(one: Operand, other: Operand, scope: Scope): boolean {
-  if (editionOf(scope).comparesNodeByNode !== true) return false;
   const nameOf = (selector: Operand): string => {
     const operand = withVariablesResolved(selector, scope.variables);
     if (operand.kind === 'set') return operand.items.map(nameOf).sort().join(' ');
@@ -62,10 +56,9 @@ export function comparesEachNodeWithItself(one: Operand, other: Operand, scope: 
 }
 
 /** Whether two logs end at the same entry, and agree wherever both still have entries. */
-export function haveSameLog(one: Server, other: Server, scope: Scope): boolean {
+export function haveSameLog(one: Server, other: Server): boolean {
   const mine = entriesOf(one);
   const theirs = entriesOf(other);
-  if (editionOf(scope).looksIntoSnapshots !== true && mine.length !== theirs.length) return false;
   const myEnd = mine.at(-1) ?? lastCompactedEntry(one);
   const theirEnd = theirs.at(-1) ?? lastCompactedEntry(other);
   if (myEnd.index !== theirEnd.index || myEnd.term !== theirEnd.term) return false;

@@ -164,7 +164,7 @@ export function noMatchSentence(selector: Operand, scope: Scope): string {
   if (text === 'statemachine') return 'no node is running';
   const sentence = text === 'leader' ? 'there is no leader' : `no node matches \`${text}\``;
   const isRole = /^leader|follower|candidate|voter|learner/.test(text);
-  if (!isRole || scope.world.edition.rolesPickMembers !== true) return sentence;
+  if (!isRole) return sentence;
   const { voters, learners } = committedMembers(scope.world);
   return `${sentence} among the members, which are ${namesOf([...voters, ...learners].map(({ id }) => id))}`;
 }

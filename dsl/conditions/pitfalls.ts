@@ -5,12 +5,11 @@ import { nodesOf, type Scope } from '../run/scope.ts';
 import type { Condition, Predicate } from '../syntax/ast.ts';
 import { operandText, withVariablesResolved } from '../syntax/operands.ts';
 import { predicatesOf } from './condition.ts';
-import { holds, isUnknown } from './evaluate.ts';
+import { holds } from './evaluate.ts';
 import { namesOf } from './paths.ts';
 import { propertyText, readPath } from './readings.ts';
 
 export function pitfallHints(condition: Condition, scope: Scope): readonly string[] {
-  if (scope.world.edition.keepsUnknowns !== true) return [];
   const hints = predicatesOf(condition)
     .filter((predicate) => !holds(predicate, scope))
     .flatMap(
@@ -46,24 +45,17 @@ function changeInProgressHint(predicate: Predicate, scope: Scope): string | unde
     isUnknown === true && server?.core?.configuration.voters.length ? server.id : [],
   );
   if (changing.length === 0) return undefined;
-  const start = `a change is in progress at ${namesOf(changing)}, so \`settledConfig\``;
-  if (scope.world.edition.takesAbsentForFalse === true)
-    return `${start} satisfies no comparison there but \`is {}\``;
-  return isUnknown(predicate, scope, new Map())
-    ? `${start} is unknown there, and satisfies no comparison but \`is {}\``
-    : undefined;
+  return `a change is in progress at ${namesOf(changing)}, so \`settledConfig\` satisfies no comparison there but \`is {}\``;
 }
 
 /** The hints for a failed `always`, whose condition is written as `text`. */
 export function alwaysHints(condition: Condition, text: string, scope: Scope): readonly string[] {
   const { world } = scope;
-  if (world.edition.takesAbsentForFalse !== true) return [];
   if (holds(condition, scope) && 'term' in condition)
     return ['in a watch, one node of a group is enough; to allow some, count them with `at most`'];
   const hints = pitfallHints(condition, scope);
   if (hints.length > 0 || world.leader() !== undefined) return hints;
-  const laterEdition = { ...world.edition, takesAbsentForFalse: false };
-  return holds(condition, { ...scope, laterEdition }, 'always')
+  return holds(condition, { ...scope, isReadOnly: true, skipsAbsent: true }, 'always')
     ? [`to allow for the ticks without a leader, write \`always no leader or ${text}\``]
     : [];
 }

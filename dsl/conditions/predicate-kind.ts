@@ -19,8 +19,6 @@ export interface EvaluationContext extends Quantifier {
    * The result of a predicate about who has a role, such as `learners in {3}`, if no node has it.
    */
   readonly withoutNodes: Truth;
-  /** The result of a predicate about a role's values, such as `leader.term > 1`, if no node has that role. */
-  readonly withoutValues: Truth;
 }
 
 /** Why a predicate is true or false. */

@@ -2,6 +2,7 @@
 // `cluster of … with` also accepts, under their names in the TypeScript API.
 
 import {
+  type AlwaysOn,
   type Configuration,
   type Entry,
   isJoint,
@@ -274,14 +275,7 @@ function committedConfigurationOf({ core }: Server): Configuration | undefined {
 /** The aliases, value type and help text of each Raft option. */
 const OPTIONS: Readonly<
   Record<
-    Exclude<
-      keyof Options,
-      | 'memberAfterIndex'
-      | 'memberAfterTerm'
-      | 'nonVoterBarrier'
-      | 'leaveStaleSources'
-      | 'steadyTransfers'
-    >,
+    Exclude<keyof Options, 'memberAfterIndex' | 'memberAfterTerm' | AlwaysOn>,
     readonly [aliases: readonly string[], sets: SettableValueKind, help: string]
   >
 > = {

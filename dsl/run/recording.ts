@@ -1,7 +1,7 @@
 // A recorded run: all statements in execution order, including generated ones, with variables substituted and
 // blocks unrolled. Replaying it gives the same hash.
 
-import { DEFAULT_EDITION, type EditionName, type Strictness } from '../../sim/index.ts';
+import { NEWEST_EDITION, type Strictness } from '../../sim/index.ts';
 import type { Statement } from '../syntax/ast.ts';
 import { commentLines } from '../syntax/comments.ts';
 import { quoted } from '../syntax/operands.ts';
@@ -13,8 +13,6 @@ import { withValues } from './with-values.ts';
 /** The statements that a run carried out. */
 export interface Recording extends Strictness {
   readonly seed: string;
-  /** The edition of the run. Default: the test's edition. */
-  readonly edition?: EditionName;
   readonly statements: readonly Statement[];
 }
 
@@ -24,24 +22,22 @@ export interface RecordingText {
   readonly comments?: readonly string[];
   /** Omit the `expect violation` line. */
   readonly withoutExpectation?: boolean;
-  /** @deprecated Omits the `plan` line. */
-  readonly withoutPlan?: boolean;
 }
 
 /** Prints a recorded run as a scenario file. */
 export function recordingText(
   test: TestCase,
   recording: Recording,
-  { comments = [], withoutExpectation = false, withoutPlan = false }: RecordingText = {},
+  { comments = [], withoutExpectation = false }: RecordingText = {},
 ): string {
   const { expectedViolation, clusterSpan } = test;
   const cluster = withValues({ action: test.cluster, span: clusterSpan }, test.variables);
   const isExpected = expectedViolation !== null && !withoutExpectation;
   const lines = [
     ...comments.flatMap(commentLines),
-    `edition ${recording.edition ?? test.edition ?? DEFAULT_EDITION}`,
+    `edition ${test.writtenIn ?? NEWEST_EDITION}`,
     ...strictnessLines(recording),
-    ...(withoutPlan ? [] : ['plan']),
+    'plan',
     `seed ${seedText(recording.seed)}`,
     ...printStatements([cluster, ...recording.statements]),
     ...(test.convergence ? [] : ['no convergence']),

@@ -1,20 +1,13 @@
 // Resolves a selector word to nodes. A role, such as `followers`, picks among the cluster's members. A group,
 // such as `running`, picks among all processes, including removed members.
 
-import {
-  type Edition,
-  isMember,
-  mayVote,
-  requireReport,
-  type Server,
-  type World,
-} from '../../sim/index.ts';
+import { isMember, mayVote, requireReport, type Server, type World } from '../../sim/index.ts';
 import { parseCountedRole, PLURAL_OF_ROLE } from '../syntax/vocabulary.ts';
 
 const ROLES_NEEDING_STATUS: readonly string[] = ['leader', 'old-leader', 'followers', 'candidates'];
 
 /** The nodes that a lower-case selector word, such as `leader` or `running`, matches now. */
-export function nodesMatchingWord(word: string, world: World, edition: Edition): readonly Server[] {
+export function nodesMatchingWord(word: string, world: World): readonly Server[] {
   if (ROLES_NEEDING_STATUS.includes(word)) requireReport(world.raft.about, 'status');
   switch (word) {
     case 'running':
@@ -22,20 +15,20 @@ export function nodesMatchingWord(word: string, world: World, edition: Edition):
     case 'crashed':
       return world.nodes.filter(({ state }) => state === 'down');
     case 'old-leader':
-      return oldLeader(world, edition);
+      return oldLeader(world);
     case 'all':
       return world.nodes.filter(({ condition }) => condition !== 'absent');
     case 'leader':
-      return newestLeader(world, edition);
+      return newestLeader(world);
     case 'followers':
-      return nodesInRole('follower', world, edition);
+      return nodesInRole('follower', world);
     case 'candidates':
-      return nodesInRole('candidate', world, edition);
+      return nodesInRole('candidate', world);
     case 'voters':
     case 'learners':
       return committedMembers(world)[word];
     default:
-      return pickFromRole(word, world, edition);
+      return pickFromRole(word, world);
   }
 }
 
@@ -54,9 +47,9 @@ export function nodesLeftOutOf(role: string, world: World): readonly Server[] {
 }
 
 /** The members in a role. A read-only peer has its role although it is no member. */
-export function nodesInRole(role: string, world: World, edition: Edition): readonly Server[] {
+export function nodesInRole(role: string, world: World): readonly Server[] {
   const servers = world.nodes.filter(({ core }) => core?.role.kind === role);
-  if (edition.rolesPickMembers !== true || role === 'read-only') return servers;
+  if (role === 'read-only') return servers;
   return servers.filter((server) => countsAsMember(server, world));
 }
 
@@ -90,19 +83,19 @@ export function committedMembers(world: World): Record<'voters' | 'learners', re
   };
 }
 
-function newestLeader(world: World, edition: Edition): readonly Server[] {
+function newestLeader(world: World): readonly Server[] {
   const leader = world.leader();
   if (leader === undefined) return [];
-  if (edition.rolesPickMembers !== true || countsAsMember(leader, world)) return [leader];
+  if (countsAsMember(leader, world)) return [leader];
   const termOf = ({ core }: Server): number => core?.currentTerm ?? 0;
-  return nodesInRole('leader', world, edition)
+  return nodesInRole('leader', world)
     .toSorted((one, other) => termOf(other) - termOf(one))
     .slice(0, 1);
 }
 
 /** The node that was elected last, apart from the one that leads now. It may have been removed. */
-function oldLeader(world: World, edition: Edition): readonly Server[] {
-  const leader = newestLeader(world, edition).at(0);
+function oldLeader(world: World): readonly Server[] {
+  const leader = newestLeader(world).at(0);
   const id = world.checker.lastElected.find((id) => id !== leader?.id);
   return id === undefined ? [] : [world.node(id)];
 }
@@ -111,11 +104,8 @@ function oldLeader(world: World, edition: Edition): readonly Server[] {
  * Resolves a selector such as `a follower`, preferring nodes on which a fault matters. Healthy nodes that keep
  * their membership come first, then other healthy nodes, and last those that are down, paused or cut off.
  */
-function pickFromRole(word: string, world: World, edition: Edition): readonly Server[] {
-  const plural = PLURAL_OF_ROLE.get(word);
-  if (plural !== undefined && !edition.singularsPickOne)
-    return nodesMatchingWord(plural, world, edition);
-  const few = parseCountedRole(plural === undefined ? word : `a ${word}`);
+function pickFromRole(word: string, world: World): readonly Server[] {
+  const few = parseCountedRole(PLURAL_OF_ROLE.has(word) ? `a ${word}` : word);
   if (few === undefined) return [];
   const leader = world.leader();
   const inUse = (leader?.core ?? world.checker.committedConfiguration).configuration;
@@ -123,9 +113,9 @@ function pickFromRole(word: string, world: World, edition: Edition): readonly Se
   const staying = few.role === 'learners' ? planned.learners : planned.voters;
   const rankOf = ({ id, isLive }: Server): number => {
     const isOut = !isLive || (leader !== undefined && world.network.isCut(leader.id, id));
-    const isLeaving = edition.rolesPickMembers === true && !staying.includes(id);
+    const isLeaving = !staying.includes(id);
     return 2 * Number(isOut) + Number(isLeaving);
   };
-  const all = nodesMatchingWord(few.role, world, edition).toSorted((a, b) => rankOf(a) - rankOf(b));
+  const all = nodesMatchingWord(few.role, world).toSorted((a, b) => rankOf(a) - rankOf(b));
   return all.length < few.count ? [] : all.slice(0, few.count);
 }

@@ -34,13 +34,6 @@ export class StatementRun implements Run {
     this.parts = parts;
   }
 
-  noteRole(word: string): void {
-    // Conditions are handled separately: they get a warning only if a later edition would change
-    // their result.
-    if (!('condition' in this.place.statement.action))
-      this.outcome.warnings.laterMeanings.lookedUp(this.place, word);
-  }
-
   trial(): ExplorableTest {
     return this.parts.trial(this.place);
   }

@@ -26,7 +26,7 @@ export interface Invariant {
 export interface RunOptions {
   /** The seed of tests without a `seed` line. Default '1'. */
   readonly seed?: string;
-  /** The edition of tests without an `edition` line. Default '0.5'. */
+  /** The edition that draws the random runs of tests without an `edition` line. Default: the newest. */
   readonly edition?: EditionName | undefined;
   /** Keep the trace, so that a failure has the events before it. */
   readonly trace?: boolean;
@@ -87,8 +87,6 @@ export interface RunOptions {
   readonly service?: StateMachineFactory | undefined;
   /** Draws the requests that random runs and busy clients send to a custom state machine. */
   readonly workload?: Workload | undefined;
-  /** @deprecated Use `stateMachine`. */
-  readonly machine?: MachineDefinition;
   /** Keep every statement that is carried out, for `TestRun.recording`. */
   readonly record?: boolean;
   /** More statements may follow: the run waits after the last one until it is closed. */

@@ -3,7 +3,6 @@
 import type { NodeId } from '../../core/index.ts';
 import {
   clientEndpoint,
-  type Edition,
   type Endpoint,
   faults,
   NODES_MAX,
@@ -20,17 +19,14 @@ import { nodesLeftOutOf, nodesMatchingWord } from './roles.ts';
 export interface Scope {
   readonly world: World;
   readonly variables: Variables;
-  /** @internal Evaluates operands as this edition would, for comparison only, so the world must not change. */
-  readonly laterEdition?: Edition;
+  /** @internal Set if operands are evaluated for comparison only, so that the world must not change. */
+  readonly isReadOnly?: true;
+  /** @internal For comparison only: a claim that needs a leader is unknown without one. */
+  readonly skipsAbsent?: true;
   /** @internal For comparison only: this role also selects the nodes of `nodesLeftOutOf`. */
   readonly widenedRole?: string;
   /** @internal Called with each role or group that is looked up. */
   noteRole?(word: string): void;
-}
-
-/** The edition under which operands are evaluated. */
-export function editionOf({ world, laterEdition }: Scope): Edition {
-  return laterEdition ?? world.edition;
 }
 
 /** The nodes that a selector matches now, each once, in order. */
@@ -44,12 +40,12 @@ export function nodesOf(selector: Operand, scope: Scope): readonly NodeId[] {
   const index = operand.kind === 'number' ? operand.value : nodeIndex(operand.text);
   if (index !== undefined) {
     // A test can name a node before it joins. The parser has checked that some line adds the node.
-    if (index < NODES_MAX && scope.laterEdition === undefined) world.makeRoom(index);
+    if (index < NODES_MAX && scope.isReadOnly !== true) world.makeRoom(index);
     return index < world.nodes.length ? [index] : [];
   }
   const word = operand.text.toLowerCase();
   scope.noteRole?.(word);
-  const servers = nodesMatchingWord(word, world, editionOf(scope));
+  const servers = nodesMatchingWord(word, world);
   const all = word === scope.widenedRole ? [...servers, ...nodesLeftOutOf(word, world)] : servers;
   return all.map((server) => server.id);
 }
@@ -71,11 +67,10 @@ export function includesAllSelector(selector: Operand, scope: Scope): boolean {
   return operand.kind === 'word' && operand.text.toLowerCase() === 'all';
 }
 
-/** The ends that a lasting fault or its repair covers. Since edition 0.9, `all` includes the nodes that have yet to join. */
+/** The ends that a lasting fault or its repair covers. `all` includes the nodes that have yet to join. */
 export function faultTargetsOf(selector: Operand, scope: Scope): readonly Endpoint[] {
   const ends = endpointsOf(selector, scope);
-  if (scope.world.edition.coversLaterNodes !== true || !includesAllSelector(selector, scope))
-    return ends;
+  if (!includesAllSelector(selector, scope)) return ends;
   return [...new Set([...ends, ...faults.everyNode(scope.world)])];
 }
 

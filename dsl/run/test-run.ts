@@ -18,6 +18,7 @@ import {
   Unsupported,
   World,
 } from '../../sim/index.ts';
+import { librarySettingsOf } from '../migrations/scenarios.ts';
 import { statementKinds } from '../statements/kinds.ts';
 import type { Action, Statement } from '../syntax/ast.ts';
 import { parseStatement } from '../syntax/parse-file.ts';
@@ -142,10 +143,10 @@ export class TestRun {
       perform: (statement, place) => this.perform(statement, place),
     };
     if (copied !== undefined) return;
-    const { raft, edition, startFailure } = this.state.world;
-    const lack = skipReasonFor(test, raft.about, this.state.isPlan, edition);
+    const { raft, startFailure } = this.state.world;
+    const lack = skipReasonFor(test, raft.about, this.state.isPlan);
     if (lack !== undefined)
-      this.outcome.skip(lack, reportThatEnablesTest(test, raft.about, this.state.isPlan, edition));
+      this.outcome.skip(lack, reportThatEnablesTest(test, raft.about, this.state.isPlan));
     else if (startFailure !== null) this.outcome.breakDown(startFailure);
     for (const invariant of options.invariants ?? []) this.watcher.addInvariant(invariant);
     this.watcher.check();
@@ -204,9 +205,9 @@ export class TestRun {
 
   /** The statements carried out so far, if the run records them. */
   get recording(): Recording {
-    const { edition, setup, raft } = this.state.world;
+    const { setup, raft } = this.state.world;
     const strictness = recordedStrictness(setup, raft.about);
-    return { seed: this.seed, edition: edition.name, ...strictness, statements: this.recorded };
+    return { seed: this.seed, ...strictness, statements: this.recorded };
   }
 
   /** The result of the test. Its verdict is final only after it has ended. */
@@ -261,11 +262,7 @@ export class TestRun {
   }
 
   /** Gives more statements to an open run that has none left. `test` is the extended test that contains them. */
-  continueWith(test: TestCase, statements: readonly Statement[]): void;
-  /** @deprecated Pass the statements. */
-  continueWith(test: TestCase, done: number, upTo: number): void;
-  continueWith(test: TestCase, next: readonly Statement[] | number, upTo?: number): void {
-    const statements = typeof next === 'number' ? test.statements.slice(next, upTo) : next;
+  continueWith(test: TestCase, statements: readonly Statement[]): void {
     this.state.test = test;
     this.state.frames = new FrameStack([frameOf(statements, test.file, this.scope.variables)]);
   }
@@ -352,7 +349,7 @@ export class TestRun {
     place,
   }: NonNullable<Frame['random']>): StatementContext | null | 'busy' {
     const statement = stream.next(this.state.world);
-    this.outcome.randomTally.generated(statement, stream, place, this.state.world);
+    this.outcome.randomTally.generated(statement, this.state.world);
     return statement === null || statement === 'busy' ? statement : asGeneratedBy(statement, place);
   }
 
@@ -417,8 +414,7 @@ export class TestRun {
     if (options.record === true && where === 'here' && !isBlock(statement.action)) {
       const plain = withValues(statement, variables);
       const isWritten = !test.plan && place.isGenerated !== true;
-      const isCareful = isWritten && world.edition.hasCarefulOperator === true;
-      this.recorded.push(isCareful ? markedForRecording(plain) : plain);
+      this.recorded.push(isWritten ? markedForRecording(plain) : plain);
     }
     if (place.isGenerated !== true) options.onStatement?.(place);
     const examine = this.outcome.warnings.begin(place, this.watcher.schedule);
@@ -447,7 +443,6 @@ export class TestRun {
         ? findLack(
             action,
             state.world.raft.about,
-            state.world.edition,
             state.world.nodes.some(({ core }) => core === null),
           )
         : undefined;
@@ -571,7 +566,7 @@ function seedOf(test: TestCase, options: RunOptions): string {
 }
 
 function initialRunState(test: TestCase, options: RunOptions, seed: string): RunState {
-  const { stateMachine = options.machine, service, workload, raft, disabled = [] } = options;
+  const { stateMachine, service, workload, raft, disabled = [] } = options;
   if (service !== undefined && raft?.about.server !== undefined)
     throw new RangeError(`${nameOf(raft.about)} is a whole server, with its own state machine`);
   const expected = test.expectedViolation?.name.toLowerCase();
@@ -579,6 +574,7 @@ function initialRunState(test: TestCase, options: RunOptions, seed: string): Run
     ...setupFor(test, raft?.about),
     seed,
     edition: test.edition ?? options.edition,
+    ...(raft !== undefined && librarySettingsOf(test)),
     trace: options.trace === true || showsTrace(test),
     coverage: options.coverage === true || waitsForCoverage(test),
     impatient: options.impatient,

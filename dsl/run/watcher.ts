@@ -142,7 +142,7 @@ export class Watcher {
       return value;
     };
     const isKnown = (): boolean => isDecidedByKnownNodes(condition, scope, asker, marks);
-    const isUndecided = asker !== 'eventually' && scope.world.edition.keepsUnknowns === true;
+    const isUndecided = asker !== 'eventually';
     const holds = warnings.unseen.isActive ? noting : isTrue;
     return { kind, condition, place, marks, holds, isKnown, isUndecided };
   }

@@ -26,6 +26,7 @@ import {
   parseContinuation,
   withClusterSize,
 } from './pieces.ts';
+import { NEWEST_EDITION } from '../../sim/index.ts';
 import { type StatementReplacement, replacementTextFor } from './stand-in.ts';
 import { SessionWatches, type WatchChange } from './watches.ts';
 
@@ -373,12 +374,13 @@ export class Session {
           : (entry.standIn?.text ?? entry.text);
       return entry.begins > 0 ? [...this.headerLines(entry, at, last), text] : [text];
     });
-    const { edition } = this.settings;
     const first = entries.findIndex(({ begins }) => begins > 0);
     const isNamed = entries
       .slice(0, first + 1)
       .some(({ statements }) => statements.some(({ action }) => action.kind === 'edition'));
-    if (edition !== undefined && !isNamed) lines.unshift(`edition ${edition}`);
+    const isRandom = lines.some((line) => /\brun random\b/.test(line));
+    const edition = (isRandom ? this.settings.edition : undefined) ?? NEWEST_EDITION;
+    if (!isNamed && (isRandom || lines.includes('plan'))) lines.unshift(`edition ${edition}`);
     return `${lines.join('\n')}\n`;
   }
 

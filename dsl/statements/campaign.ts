@@ -29,8 +29,7 @@ export const campaign = statement({
       // yet.
       const isKnown =
         world.raft.about.can.has('concurrent-writes') || server.disk.pending.length === 0;
-      if (isKnown && !world.halted && world.edition.failsOnIgnoredCampaign)
-        ignored ??= ignoredCampaignProblem(server);
+      if (isKnown && !world.halted) ignored ??= ignoredCampaignProblem(server);
       return true;
     };
     return (

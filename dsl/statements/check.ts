@@ -3,7 +3,7 @@ import { holds, describeObservedValues } from '../conditions/evaluate.ts';
 import { evidenceOfAssertion } from '../conditions/evidence.ts';
 import { pitfallHints } from '../conditions/pitfalls.ts';
 import { describeUnexpectedValues, explainCondition } from '../conditions/why.ts';
-import { condition, flagAddedAfterRelease, nodeGroupOperand, statement } from '../syntax/index.ts';
+import { condition, flag, nodeGroupOperand, statement } from '../syntax/index.ts';
 import { rejectAsInexpressible, rejectWithChoices } from '../syntax/wordings/wording.ts';
 
 const NOT_CHECKED = {
@@ -14,7 +14,7 @@ const NOT_CHECKED = {
 
 export const check = statement({
   family: 'conditions',
-  syntax: ['check', { condition }, { isForCore: flagAddedAfterRelease('for core') }],
+  syntax: ['check', { condition }, { isForCore: flag('for core') }],
   help: 'Fails the test unless a condition holds now.',
   options: { 'for core': 'checks only the built-in Raft' },
   example: 'check all.log match',

@@ -32,13 +32,13 @@ export const clientReads = statement({
     { redirects },
     { expecting: optional(after('expecting', value)) },
   ],
-  help: 'Reads a key by ReadIndex or, since edition 0.9, through the log if the Raft has none.',
+  help: 'Reads a key by ReadIndex or through the log if the Raft has none.',
   options: {
     'expecting VALUE': 'waits for the result, and fails if it differs',
     'by index': 'insists on ReadIndex',
     'by lease': 'uses the leader’s lease; needs `leaseReads on`',
     stale: 'reads the node’s local state, which is not checked',
-    'from NODE': 'asks this node first; since edition 1.0, a `stale` read asks no other',
+    'from NODE': 'asks this node first; a `stale` read asks no other',
     ...REDIRECTS_HELP,
   },
   example: 'client 1 reads x',
@@ -62,20 +62,19 @@ export const clientReads = statement({
     const hint = `leave it out, and wait on a later line with \`eventually client ${client.text} got ${operandText(expecting)}\``;
     by.accept('not-after-colon', expecting.span, message, hint);
   },
-  needs: ({ how }, about, edition) => {
+  needs: ({ how }, about) => {
     if (how?.kind === 'stale') return [];
-    if (how === null && readsThroughLog(about, edition)) return [];
+    if (how === null && readsThroughLog(about)) return [];
     return how?.manner === 'lease' ? ['reads', 'lease-reads'] : ['reads'];
   },
   substitutes: (fields, run) => [
-    ...otherResponderProbes(fields, run, fields.how?.kind === 'stale'),
+    ...otherResponderProbes(fields, run),
     ...(fields.how?.kind === 'by' ? [otherReadMethodProbe(fields, fields.how.manner, run)] : []),
   ],
   act: (fields, run) => {
     const manner = fields.how?.kind === 'by' ? fields.how.manner : (fields.how?.kind ?? 'index');
     const answer = locateNextResponse(numberOf(fields.client, run), run.world);
-    const isPinned =
-      manner === 'stale' && fields.to !== null && run.world.edition.pinsStaleReads === true;
+    const isPinned = manner === 'stale' && fields.to !== null;
     const problem = submitClientRequest(
       fields,
       run,

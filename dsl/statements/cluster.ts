@@ -4,7 +4,7 @@ import {
   after,
   count,
   either,
-  flagAddedAfterRelease,
+  flag,
   list,
   listValue,
   optionNameOperand,
@@ -30,12 +30,12 @@ const option = either({
     'setting',
     { name: userDefinedName },
     { value: librarySettingValue },
-    { isOptional: flagAddedAfterRelease('if possible') },
+    { isOptional: flag('if possible') },
   ],
   setting: [
     { name: optionNameOperand('OPTION') },
     { value: setting },
-    { isOptional: flagAddedAfterRelease('if possible') },
+    { isOptional: flag('if possible') },
   ],
 });
 

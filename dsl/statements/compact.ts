@@ -7,7 +7,7 @@ import { NOWHERE } from '../syntax/tokens.ts';
 import { after, count, mapPart, node, optional, statement } from '../syntax/index.ts';
 import { rejectWithChoices } from '../syntax/wordings/wording.ts';
 import { waitFirstAdvice } from '../run/actions/wait-first.ts';
-import { compactionProbe, ignoredSnapshotKeepProbes } from '../warnings/effects/on-storage.ts';
+import { compactionProbe } from '../warnings/effects/on-storage.ts';
 
 /** The value of `to` if it is omitted: compact all applied entries. The public type does not allow null. */
 const UP_TO_LAST_APPLIED: Operand = { kind: 'number', value: 0, text: '', span: NOWHERE };
@@ -22,7 +22,7 @@ const to = mapPart(
 export const compact = statement({
   family: 'snapshots',
   syntax: ['compact', { node }, { to }],
-  help: 'Takes a snapshot and drops the log that it covers. Since edition 0.9, `snapshot.keep` entries stay.',
+  help: 'Takes a snapshot and drops the log that it covers. `snapshot.keep` entries stay.',
   options: { 'to INDEX': 'drops the log up to exactly this entry' },
   example: 'compact 0 to 10',
   also: {
@@ -38,12 +38,10 @@ export const compact = statement({
       }),
   },
   needs: () => ['snapshots'],
-  effect: ({ node, to }, run) => [
-    ...(isIndexOmitted(to) ? ignoredSnapshotKeepProbes(run) : []),
-    ...nodesOf(node, run).map((id) =>
+  effect: ({ node, to }, run) =>
+    nodesOf(node, run).map((id) =>
       compactionProbe(id, compactionTargetIndex(id, to, run) - entriesKeptByCompact(to, run), run),
     ),
-  ],
   act: ({ node, to }, run) =>
     eachNodeUntilProblem(node, run, (id) => {
       const { core, state } = run.world.node(id);
@@ -62,9 +60,7 @@ function compactionTargetIndex(id: NodeId, to: Operand, scope: Scope): number {
 }
 
 function entriesKeptByCompact(to: Operand, { world }: Scope): number {
-  return isIndexOmitted(to) && world.edition.compactKeepsEntries === true
-    ? world.settings.snapshotKeep
-    : 0;
+  return isIndexOmitted(to) ? world.settings.snapshotKeep : 0;
 }
 
 /** Whether a node's log is already compacted as far as a `compact` statement asks. */

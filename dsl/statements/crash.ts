@@ -13,11 +13,10 @@ import {
   count,
   duration,
   either,
-  valueAddedAfterRelease,
+  optional,
   list,
   nodes,
   oneOf,
-  optional,
   statement,
 } from '../syntax/index.ts';
 import { DURATION_HELP } from './shared-options.ts';
@@ -39,7 +38,7 @@ export const crash = statement({
     'crash',
     { nodes },
     { how: optional(oneOf('before next sync', 'with torn tail')) },
-    { kept: valueAddedAfterRelease(after('keeping', list({ ...part, form: 'PART' }, ','))) },
+    { kept: optional(after('keeping', list({ ...part, form: 'PART' }, ','))) },
     { duration },
   ],
   help: 'Stops nodes until `restart`. Their unsynced writes are lost.',
@@ -97,7 +96,6 @@ export const crash = statement({
       holds: ({ crashesBeforeSync }) => crashesBeforeSync,
       shownBy: { crashing: ({ disk }) => disk.pending.length > 0 },
       reason: 'no write followed',
-      needsRunning: true,
     });
   },
   substitutes: blockedRestartProbes,

@@ -1,23 +1,9 @@
 import { endpointName, faults, type Server, type StorageAccess } from '../../sim/index.ts';
-import {
-  actOnPresentAndFutureNodes,
-  eachNode,
-  explainRole,
-  futureNodesOf,
-} from '../run/actions/each-node.ts';
+import { actOnPresentAndFutureNodes, eachNode, futureNodesOf } from '../run/actions/each-node.ts';
 import type { Problem } from '../run/results/result.ts';
 import type { Operand } from '../syntax/ast.ts';
 import { numberOf, rangeOf, type Scope } from '../run/scope.ts';
-import {
-  count,
-  duration,
-  flagAddedAfterRelease,
-  valueAddedAfterRelease,
-  node,
-  oneOf,
-  range,
-  statement,
-} from '../syntax/index.ts';
+import { count, duration, flag, optional, node, oneOf, range, statement } from '../syntax/index.ts';
 import { DURATION_HELP } from './shared-options.ts';
 import {
   undoFailingDisk,
@@ -92,9 +78,9 @@ export const diskErrs = statement({
     { nodes: node },
     'fails next',
     { access: oneOf('write', 'read') },
-    { stored: valueAddedAfterRelease(oneOf('after storing it')) },
+    { stored: optional(oneOf('after storing it')) },
   ],
-  help: 'Returns an error from the library’s next write or read. The library may continue or stop. Since edition 0.8, a failing write takes the disk’s time.',
+  help: 'Returns an error from the library’s next write or read. The library may continue or stop. A failing write takes the disk’s time.',
   options: {
     read: 'fails a read instead',
     'after storing it': 'lets the write reach the disk all the same',
@@ -193,7 +179,7 @@ export const diskCompletes = statement({
     'completes',
     { count: count('the number of writes', 1, 10_000) },
     'writes/write',
-    { isOptional: flagAddedAfterRelease('if possible') },
+    { isOptional: flag('if possible') },
   ],
   help: 'Makes the oldest N writes durable now, even on a slow or full disk.',
   options: { 'if possible': 'also passes if a running node has fewer writes' },
@@ -232,11 +218,7 @@ function injectError(
 ): Problem | undefined {
   const { world } = scope;
   const inject = (id: number): boolean => faults.failStorage(world, id, access, isStored);
-  const problem = eachNode([nodes], scope, 'runs', inject, (server) =>
-    server.core === null
-      ? ['change the test to `edition 0.9`, where a stopped node gets the error as it starts']
-      : explainRole(world, server),
-  );
+  const problem = eachNode([nodes], scope, 'runs', inject);
   if (world.raft.about.can.has('start-errors')) futureNodesOf([nodes], scope).forEach(inject);
   return problem;
 }

@@ -6,7 +6,6 @@ import { DURATION_HELP, MESSAGE_FILTER_HELP } from './shared-options.ts';
 import { undoMessageRule } from '../run/actions/changes.ts';
 import { rejectWithChoices } from '../syntax/wordings/wording.ts';
 import { silencedLinkProbes } from '../warnings/effects/on-heartbeats.ts';
-import { messageRuleProbes } from '../warnings/effects/on-links.ts';
 
 export const drop = statement({
   family: 'network',
@@ -34,10 +33,8 @@ export const drop = statement({
       'drop next FILTER FOR': 'for just one',
     }),
   },
-  effect: ({ amount, filter }, run) => [
-    ...messageRuleProbes(filter, run),
-    ...(amount?.kind === 'all' ? silencedLinkProbes(filter, run) : []),
-  ],
+  effect: ({ amount, filter }, run) =>
+    amount?.kind === 'all' ? silencedLinkProbes(filter, run) : [],
   act: ({ amount, filter, duration }, run) => {
     const problem = unmatchedSelectorProblem([filter.from, filter.to], run);
     if (problem !== undefined) return problem;

@@ -51,37 +51,20 @@ export const elect = statement({
         ? DEFAULT_ELECTION_ROUNDS * faults.electionRound(world)
         : waitLimitOf(bound, run);
     const isPlan = run.state.isPlan || run.place.isGenerated === true;
-    const deposes = world.edition.deposesStickyLeaders === true;
-    const hasOvertime = !deposes && bound === null && !isPlan;
-    const limits = { most, deposesFrom: deposes ? 0 : most, hasOvertime };
-    return run.wait(untilElected(id, world.now, limits, isPlan));
+    return run.wait(untilElected(id, world.now, most, isPlan));
   },
 });
 
-interface ElectDeadlines {
-  /** The ticks within which the node must win. */
-  readonly most: number;
-  readonly deposesFrom: number;
-  /**
-   * Whether the node gets another `most` ticks if a leader blocks its election. Older editions depose that
-   * leader only in this extra time, so that only runs that would otherwise fail change.
-   */
-  readonly hasOvertime: boolean;
-}
-
-function untilElected(id: NodeId, since: number, limits: ElectDeadlines, isPlan: boolean): Wait {
-  const { most, deposesFrom, hasOvertime } = limits;
+function untilElected(id: NodeId, since: number, most: number, isPlan: boolean): Wait {
   return (world) => {
     const ticks = world.now - since;
-    const isOvertime =
-      hasOvertime && (ticks === most ? isBlockedByLeader(world, id) : ticks < 2 * most);
-    if ((ticks < most || isOvertime) && !hasWon(world, id)) {
-      faults.favour(world, id, ticks, deposesFrom);
+    if (ticks < most && !hasWon(world, id)) {
+      faults.favour(world, id, ticks);
       return 'waiting';
     }
     faults.endFavour(world);
     if (world.leader()?.id === id) return 'over';
-    const problem = notElectedProblem(world, world.node(id), ticks, ticks > deposesFrom);
+    const problem = notElectedProblem(world, world.node(id), ticks);
     if (!isPlan) return problem;
     world.remark('note', `skipped: ${problem.message}`);
     return 'over';
@@ -105,7 +88,7 @@ function hasWon(world: World, id: NodeId): boolean {
   );
 }
 
-function notElectedProblem(world: World, server: Server, ticks: number, deposes: boolean): Problem {
+function notElectedProblem(world: World, server: Server, ticks: number): Problem {
   const { id, name, core, state } = server;
   const facts = {
     expected: `${name} is the leader`,
@@ -134,7 +117,7 @@ function notElectedProblem(world: World, server: Server, ticks: number, deposes:
     why: [
       ...why,
       ...(leader === undefined ? [] : [`${leader.name} still leads`]),
-      ...(isBlockedByLeader(world, id) ? whyNotDeposed(world, deposes) : []),
+      ...(isBlockedByLeader(world, id) ? whyNotDeposed(world) : []),
       ...explainRole(world, server),
       ...whyNoCampaign(world, server, ticks),
     ],
@@ -159,10 +142,8 @@ function whyNoCampaign(world: World, server: Server, ticks: number): readonly st
   ];
 }
 
-function whyNotDeposed({ raft: { about } }: World, deposes: boolean): readonly string[] {
+function whyNotDeposed({ raft: { about } }: World): readonly string[] {
   const needed = 'the leader’s vote is needed';
-  if (!deposes)
-    return [`${needed}; before edition 0.9, \`elect\` deposes a leader only without \`within\``];
   if (about.can.has('step-down') || !excludesFault(about, 'crashes')) return [needed];
   return [`${needed}, and \`elect\` can neither make it step down nor restart it`];
 }

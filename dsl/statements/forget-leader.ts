@@ -2,7 +2,6 @@ import { faults } from '../../sim/index.ts';
 import { requestOnNodes } from '../run/actions/each-node.ts';
 import { rejectionProblem } from '../run/actions/members.ts';
 import type { Problem } from '../run/results/result.ts';
-import type { Run } from '../run/run.ts';
 import { nodes, statement } from '../syntax/index.ts';
 
 const LEADER_KEPT_REASON =
@@ -23,20 +22,9 @@ export const forgetLeader = statement({
       if (!isLive || core?.role.kind !== 'follower' || core.leaderId < 0) return false;
       const why =
         run.world.raft.library === undefined ? LEADER_KEPT_REASON : 'the library rejects that';
-      if (isRejectionOnlyNoted(run)) run.world.note(`n${id} keeps its leader`, LEADER_KEPT_REASON);
-      else refused ??= rejectionProblem(id, 'to forget its leader', why);
+      refused ??= rejectionProblem(id, 'to forget its leader', why);
       return true;
     };
     return requestOnNodes(nodes, run, 'follows a leader', forget, () => 'no-change') ?? refused;
   },
 });
-
-/**
- * Whether a rejected `forget leader` only gets a note. Tests of the first editions were written when the
- * built-in Raft never rejected it, and must still pass. They do see the rejection under `expect error` or
- * `allow error`, and random runs skip a rejected statement in every edition.
- */
-function isRejectionOnlyNoted({ world, state, place }: Run): boolean {
-  if (world.edition.failsOnKeptLeader || world.raft.library !== undefined) return false;
-  return !state.isPlan && place.isGenerated !== true && (place.allowed ?? []).length === 0;
-}

@@ -26,11 +26,8 @@ export const heal = statement({
   },
   changes: ({ nodes }, run) => {
     const ends = faultTargetsOfEach(nodes, run).flat();
-    const { network, edition } = run.world;
-    const later =
-      edition.coversLaterNodes === true
-        ? [...linksAround([FUTURE_NODES], run), ...network.cutLinks()]
-        : [];
+    const { network } = run.world;
+    const later = [...linksAround([FUTURE_NODES], run), ...network.cutLinks()];
     const links = [...network.everCut(), ...later].filter(
       ({ from, to }) => nodes.length === 0 || ends.includes(from) || ends.includes(to),
     );

@@ -5,7 +5,6 @@ import { duration, filter, statement } from '../syntax/index.ts';
 import { DURATION_HELP, MESSAGE_FILTER_HELP } from './shared-options.ts';
 import { undoMessageRule } from '../run/actions/changes.ts';
 import { silencedLinkProbes } from '../warnings/effects/on-heartbeats.ts';
-import { messageRuleProbes } from '../warnings/effects/on-links.ts';
 
 export const hold = statement({
   family: 'network',
@@ -16,10 +15,7 @@ export const hold = statement({
   also: {
     'hold [back] [all] FILTER [FOR]': 'hold FILTER FOR',
   },
-  effect: ({ filter }, run) => [
-    ...messageRuleProbes(filter, run),
-    ...silencedLinkProbes(filter, run),
-  ],
+  effect: ({ filter }, run) => silencedLinkProbes(filter, run),
   act: ({ filter, duration }, run) => {
     const problem = unmatchedSelectorProblem([filter.from, filter.to], run);
     if (problem !== undefined) return problem;

@@ -8,7 +8,7 @@ import { linksOfNodes, cutProbes } from '../warnings/effects/on-links.ts';
 export const isolate = statement({
   family: 'network',
   syntax: ['isolate', { nodes }, { duration }],
-  help: 'Cuts nodes off from all others, since edition 0.9 also from those that join later.',
+  help: 'Cuts nodes off from all others, also from those that join later.',
   options: DURATION_HELP,
   example: 'isolate leader',
   also: {

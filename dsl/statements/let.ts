@@ -3,7 +3,7 @@ import { checkPath, describePath } from '../conditions/paths.ts';
 import { kindOf, readPath, propertyValueText } from '../conditions/readings.ts';
 import { noMatchProblem } from '../run/actions/each-node.ts';
 import type { Problem } from '../run/results/result.ts';
-import { editionOf, nodesOf, type Scope } from '../run/scope.ts';
+import { nodesOf, type Scope } from '../run/scope.ts';
 import type { Operand, Path } from '../syntax/ast.ts';
 import type { Span } from '../syntax/diagnostics.ts';
 import {
@@ -49,8 +49,6 @@ const remember = statement({
     const value =
       names === null ? nodesNow(selector, run) : valueNow({ selector, names }, name.span, run);
     if ('message' in value) return value;
-    if (names !== null && readPath({ selector, names }, run).some(({ isUnknown }) => isUnknown))
-      run.outcome.warnings.laterMeanings.storedUnknown(run.place);
     const { state } = run;
     state.remembered = new Map([...(state.remembered ?? []), [name.text, value]]);
     return state.frames.bind(name.text, value);
@@ -73,8 +71,7 @@ function nodesNow(selector: Operand, scope: Scope): Operand | Problem {
 function valueNow(path: Path, span: Span, scope: Scope): Operand | Problem {
   const readings = readPath(path, scope);
   const values = readings.map(({ value }) => value);
-  const isUnknown =
-    editionOf(scope).keepsUnknowns === true && readings.some((one) => one.isUnknown);
+  const isUnknown = readings.some((one) => one.isUnknown);
   const [value] = values;
   const ownKind = typeof value === 'number' ? 'number' : 'text';
   const kind = isAdapterValuePath(path) ? ownKind : kindOf(path);

@@ -12,7 +12,7 @@ import { overlappingGroupProbes } from '../warnings/substitutes/of-peers.ts';
 export const partition = statement({
   family: 'network',
   syntax: ['partition', { groups: list(nodes, '|') }, { duration }],
-  help: 'Splits the cluster, replacing earlier cuts between nodes. Unnamed nodes form one more group, since edition 0.9 with those that join later.',
+  help: 'Splits the cluster, replacing earlier cuts between nodes. Unnamed nodes form one more group, with those that join later.',
   options: DURATION_HELP,
   example: 'partition 0 1 | 2 3 4',
   also: {
@@ -78,7 +78,7 @@ export const partition = statement({
     const last = members.at(-1)?.filter((id) => id !== FUTURE_NODES) ?? [];
     const isOutside = ({ id, condition }: Server): boolean =>
       !last.includes(id) && (condition !== 'absent' || members.length > 1);
-    if (run.world.nodes.some(isOutside) || !run.world.edition.failsOnMissingLink) return undefined;
+    if (run.world.nodes.some(isOutside)) return undefined;
     const half = Math.trunc(last.length / 2);
     const example = `partition ${last.slice(0, half).join(' ')} | ${last.slice(half).join(' ')}`;
     return {

@@ -11,9 +11,9 @@ import type { Problem } from '../run/results/result.ts';
 import type { Run } from '../run/run.ts';
 import { textOf } from '../run/scope.ts';
 import { nearest } from '../syntax/diagnostics.ts';
-import { duration, flagAddedAfterRelease, nodes, oneOf, statement, text } from '../syntax/index.ts';
+import { duration, flag, nodes, oneOf, statement, text } from '../syntax/index.ts';
 import { DURATION_HELP } from './shared-options.ts';
-import { counterIncreaseProbe, uncoveredJoinerProbes } from '../warnings/effects/on-nodes.ts';
+import { counterIncreaseProbe } from '../warnings/effects/on-nodes.ts';
 import { neverTookEffect } from '../warnings/effects/probe.ts';
 
 /** Matches the comment on the `edition` line that marks a file as saved by Whitewater. */
@@ -30,7 +30,7 @@ export const pauseGoroutines = statement({
     'on',
     { nodes },
     { duration },
-    { isOptional: flagAddedAfterRelease('if possible') },
+    { isOptional: flag('if possible') },
   ],
   help: 'Makes goroutines wait at a place in the code until the fault ends, while their node goes on. Only Go servers and `lab` have places.',
   options: {
@@ -54,10 +54,7 @@ export const pauseGoroutines = statement({
       caught,
       neverTookEffect('no goroutine waited there'),
     );
-    return [
-      { ...effect, lasts: (world) => world.nodes.some(holds) },
-      ...uncoveredJoinerProbes(nodes, run, holds),
-    ];
+    return [{ ...effect, lasts: (world) => world.nodes.some(holds) }];
   },
   act: ({ which, place, nodes, isOptional }, run) => {
     const { world } = run;

@@ -20,7 +20,6 @@ export const pause = statement({
       holds: ({ pausedSince }) => pausedSince >= 0,
       shownBy: { tick: () => true, held: () => true, state: ({ disk }) => disk.pending.length > 0 },
       reason: 'it held up no tick, message or write',
-      needsRunning: true,
     }),
   act: ({ nodes }, run) => eachNode(nodes, run, 'runs', (id) => faults.pause(run.world, id)),
 });

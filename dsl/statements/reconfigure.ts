@@ -1,13 +1,6 @@
 import { namedNodes, rejectionProblem } from '../run/actions/members.ts';
 import { submitOperatorRequest } from '../run/actions/orders.ts';
-import {
-  after,
-  flagAddedAfterRelease,
-  valueAddedAfterRelease,
-  set,
-  statement,
-  through,
-} from '../syntax/index.ts';
+import { after, flag, optional, set, statement, through } from '../syntax/index.ts';
 import { THROUGH_HELP } from './shared-options.ts';
 
 export const reconfigure = statement({
@@ -15,8 +8,8 @@ export const reconfigure = statement({
   syntax: [
     'reconfigure to',
     { members: set },
-    { learners: valueAddedAfterRelease(after('with learners/learner', set)) },
-    { staysJoint: flagAddedAfterRelease('staying joint') },
+    { learners: optional(after('with learners/learner', set)) },
+    { staysJoint: flag('staying joint') },
     { through },
   ],
   help: 'Changes any number of voters at once.',

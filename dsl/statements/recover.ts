@@ -4,14 +4,7 @@ import { namedNodes, rejectionProblem } from '../run/actions/members.ts';
 import type { Problem } from '../run/results/result.ts';
 import type { Scope } from '../run/scope.ts';
 import type { Operand } from '../syntax/ast.ts';
-import {
-  after,
-  flagAddedAfterRelease,
-  nodes,
-  oneOf,
-  optionalList,
-  statement,
-} from '../syntax/index.ts';
+import { after, flag, nodes, oneOf, optionalList, statement } from '../syntax/index.ts';
 import { operandText, withVariablesResolved } from '../syntax/operands.ts';
 import { replacementHint } from '../syntax/diagnostics.ts';
 import { nodeIndex } from '../syntax/vocabulary.ts';
@@ -27,9 +20,9 @@ const fencing: typeof nodes = {
  * The flag `, each from its own disk`. It also consumes the comma before `fencing`, as lookahead is one
  * token.
  */
-const isEach: ReturnType<typeof flagAddedAfterRelease> = {
-  ...flagAddedAfterRelease(', each from its own disk'),
-  compile: (by) => after(',?', flagAddedAfterRelease('each from its own disk')).compile(by),
+const isEach: ReturnType<typeof flag> = {
+  ...flag(', each from its own disk'),
+  compile: (by) => after(',?', flag('each from its own disk')).compile(by),
 };
 
 export const recover = statement({

@@ -1,14 +1,7 @@
 import { endpointName, faults, type Server } from '../../sim/index.ts';
 import { eachNode } from '../run/actions/each-node.ts';
 import { numberOf } from '../run/scope.ts';
-import {
-  after,
-  count,
-  flagAddedAfterRelease,
-  nodes,
-  optional,
-  statement,
-} from '../syntax/index.ts';
+import { after, count, flag, nodes, optional, statement } from '../syntax/index.ts';
 import { rejectWithChoices } from '../syntax/wordings/wording.ts';
 import { blockedStartProbes } from '../warnings/substitutes/of-starts.ts';
 
@@ -17,7 +10,7 @@ export const restart = statement({
   syntax: [
     'restart',
     { nodes },
-    { isShorter: flagAddedAfterRelease('with shorter log') },
+    { isShorter: flag('with shorter log') },
     { after: optional(after('after', count('the delay'))) },
   ],
   help: 'Starts crashed nodes from their disks.',

@@ -1,6 +1,5 @@
 import { grouped } from '../../sim/index.ts';
 import { randomFrame } from '../run/frames.ts';
-import { currentName } from '../run/random/old-names.ts';
 import { RANDOM_FAULTS } from '../run/random/random-faults.ts';
 import { RANDOM_PROFILES } from '../run/random/random-port.ts';
 import { numberOf } from '../run/scope.ts';
@@ -19,7 +18,7 @@ import { rejectAsInexpressible, rejectWithChoices } from '../syntax/wordings/wor
 /** The length of a `run random` that names none. */
 const DEFAULT_TICKS = 1_000;
 
-/** The forms that are older than edition 1.2 follow their edition. */
+/** Undefined leaves it to the generator of the run's edition. */
 const MAY_IDLE = { default: false, upTo: true, ticks: undefined, covered: undefined };
 
 const NAMES: readonly string[] = [...RANDOM_PROFILES, ...RANDOM_FAULTS];
@@ -46,7 +45,7 @@ const fault = operandPart(
   'name',
   ({ text }) => text,
   (one, by) => {
-    if (!NAMES.includes(currentName(one.text.toLowerCase())))
+    if (!NAMES.includes(one.text.toLowerCase()))
       by.oneOf(one, NAMES, 'profile or fault', hintFor(one.text));
   },
 );
@@ -101,7 +100,7 @@ export const runRandom = statement({
     }
     const ticks = 'count' in length ? numberOf(length.count, run) : DEFAULT_TICKS;
     const until = length.kind === 'covered' ? null : world.now + ticks;
-    const words = faults.map(({ text }) => currentName(text.toLowerCase()));
+    const words = faults.map(({ text }) => text.toLowerCase());
     const { seed, now: from } = world;
     const mayIdle = MAY_IDLE[length.kind];
     const order = { seed, ordinal: state.randomRuns, from, until, words, mayIdle };

@@ -1,13 +1,7 @@
 import { faults, whySettingUnsupported } from '../../sim/index.ts';
 import { actOnNodes } from '../run/actions/each-node.ts';
 import { librarySettingValueOf } from '../run/setup.ts';
-import {
-  flagAddedAfterRelease,
-  nodes,
-  userDefinedName,
-  librarySettingValue,
-  statement,
-} from '../syntax/index.ts';
+import { flag, nodes, userDefinedName, librarySettingValue, statement } from '../syntax/index.ts';
 import { nextStartProbes } from '../warnings/effects/on-nodes.ts';
 
 export const setting = statement({
@@ -19,7 +13,7 @@ export const setting = statement({
     { value: librarySettingValue },
     'on',
     { nodes },
-    { isOptional: flagAddedAfterRelease('if possible') },
+    { isOptional: flag('if possible') },
   ],
   help: 'Changes a library’s own setting at the next start of these nodes.',
   options: { 'if possible': 'does nothing if the implementation has no such setting or value' },

@@ -16,7 +16,7 @@ import {
 } from '../../sim/index.ts';
 import type { Operand, ShowTarget } from '../syntax/ast.ts';
 import { clientName, count, either, golden, node, optional, statement } from '../syntax/index.ts';
-import { flagAddedAfterRelease } from '../syntax/parts.ts';
+import { flag } from '../syntax/parts.ts';
 import { entriesOf } from '../conditions/properties.ts';
 import { nodesOf, numberOf, type Scope, textOf } from '../run/scope.ts';
 import { clientIndex } from '../syntax/vocabulary.ts';
@@ -54,7 +54,7 @@ export const show = statement({
         ],
       }),
     },
-    { isForCore: flagAddedAfterRelease('for core') },
+    { isForCore: flag('for core') },
     { golden },
   ],
   help: 'Prints part of the state. Following lines that start with `>` are the expected output.',
@@ -106,9 +106,7 @@ export function shownLines(shown: ShowTarget, scope: Scope): readonly string[] {
       const count = shown.count === null ? TRACE_DEFAULT : numberOf(shown.count, scope);
       // Leave out the library's own log lines, whose wall-clock times could never match expected output.
       const events = world.trace?.events.filter(({ said }) => said === undefined) ?? [];
-      const lines = eventLines(events.slice(-count)).map(printable);
-      if (world.edition.showsKeptOutNodes === true) return lines;
-      return lines.map((line) => line.replace('is kept out by its host:', 'refuses to serve:'));
+      return eventLines(events.slice(-count)).map(printable);
     }
     case 'request':
       return requestLines(shown.client, shown.sequence, scope);
@@ -139,9 +137,7 @@ function configLine(world: World, id: number): string {
 
 /** The output of `show state`, one line per node: `n0@1 leader    log 3@1  commit 3`. */
 function stateLines(world: World): readonly string[] {
-  const rows = stateRows(world).map((row) =>
-    world.edition.showsLearners ? { ...row, state: roleText(row) } : row,
-  );
+  const rows = stateRows(world).map((row) => ({ ...row, state: roleText(row) }));
   if (!isReported(world.raft.about, 'writes')) return rows.map(stateLineWithoutLog);
   const heads = rows.map((row) => `${row.node}@${row.term}`);
   const head = widest(heads);

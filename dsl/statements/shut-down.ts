@@ -8,8 +8,8 @@ import { DURATION_HELP } from './shared-options.ts';
 export const shutDown = statement({
   family: 'nodes',
   syntax: ['shut down', { nodes }, { how: optional(oneOf('cleanly')) }, { duration }],
-  help: 'Calls the library’s own shutdown, and advances time until it has ended. Pending writes are kept. Before edition 0.8, it means `crash`.',
-  options: { cleanly: 'is a clean shutdown in every edition', ...DURATION_HELP },
+  help: 'Calls the library’s own shutdown, and advances time until it has ended. Pending writes are kept.',
+  options: { cleanly: 'skips the test if the library has no shutdown', ...DURATION_HELP },
   example: 'shut down 2 cleanly',
   also: {
     'shutdown NODES [FOR]': 'shut down NODES FOR',
@@ -19,13 +19,8 @@ export const shutDown = statement({
   changes: ({ nodes }, run) => undoOnNodes(nodes, run, undoCrash),
   effect: 'at-once',
   substitutes: blockedRestartProbes,
-  act: ({ nodes, how }, run) => {
+  act: ({ nodes }, run) => {
     const { world, place } = run;
-    if (how === null && world.edition.shutsDownCleanly !== true) {
-      const why = 'write `crash` for that, or `shut down NODE cleanly` to keep pending writes';
-      world.note(`in edition ${world.edition.name}, \`shut down\` is a crash`, why);
-      return eachNode(nodes, run, 'runs', (id) => faults.crash(world, id));
-    }
     const problem = eachNode(nodes, run, 'runs', (id) => faults.shutDown(world, id));
     // After a colon, the statement cannot wait, so the shutdown continues while later lines run.
     if (problem !== undefined || place.isInside === true) return problem;

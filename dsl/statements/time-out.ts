@@ -64,10 +64,7 @@ function expireElectionTimers(selectors: readonly Operand[], scope: Scope): Prob
     idle ??= { message, expected: `${name} begins an election`, observed, ...why };
     return true;
   });
-  if (idle === undefined || world.halted) return problem;
-  if (world.edition.failsOnIdleTimeout) return problem ?? idle;
-  world.note('a timeout had no effect', `in tick ${world.now}, ${idle.message}`);
-  return problem;
+  return world.halted ? problem : (problem ?? idle);
 }
 
 /** Advances a node's clock until it starts an election. Returns undefined on success, or else what happened. */

@@ -1,11 +1,9 @@
-// Reports ambiguous lines, such as `crash 2 followers`, as errors or warnings.
+// Reports ambiguous lines, such as `crash 2 followers`, as errors.
 //
-// Such a line is an error from edition 0.7 on, or for some wordings from a later edition on. Older editions
-// keep their interpretation of the line, and warn. In a recorded run, a line in standard form only gets a
-// warning in every edition, because the recording has lost the variables and later lines that made it
-// unambiguous.
+// In a recorded run, a line in standard form only gets a warning, because the recording has lost the variables
+// and later lines that made it unambiguous. So does a line that ran in the edition which its file names.
 
-import { DEFAULT_EDITION, type EditionName, EDITIONS } from '../../sim/index.ts';
+import { ranWithWarning } from '../migrations/scenarios.ts';
 import type { Definition } from './ast.ts';
 import {
   type Diagnostic,
@@ -16,33 +14,27 @@ import {
 } from './diagnostics.ts';
 import { reachableStatements } from './each-statement.ts';
 import { NODE_OR_COUNT_CODE } from './node-words.ts';
-import { AMBIGUOUS_LINE_CODE, CLIENT_NAME_CODE, SINGULAR_ROLE_CODE } from './operand-checker.ts';
-import type { RejectingEditionFlag } from './review/ambiguity-rule.ts';
+import { AMBIGUOUS_LINE_CODE, CLIENT_NAME_CODE } from './operand-checker.ts';
+import type { AmbiguityFamily } from './review/ambiguity-rule.ts';
 import type { TestCase, TestGrouper, TestTemplate } from './test-case.ts';
 
-/** An ambiguous line. The edition of its test later decides whether it is an error or a warning. */
+/** An ambiguous line. */
 export interface Ambiguity {
   readonly file: string;
   readonly code: string;
   readonly span: Span;
   readonly message: string;
   readonly hint?: string | Hint | undefined;
-  /** The standard form of the line that older editions run. Absent if `message` already explains that. */
+  /** The standard form of the line as it was parsed. Absent if `message` already explains that. */
   readonly readAs?: string;
   /** Whether the line uses an alternative wording. Recorded runs never do, so a person wrote such a line. */
   readonly isReworded?: boolean;
-  readonly rejectedBy?: RejectingEditionFlag | undefined;
+  readonly family?: AmbiguityFamily | undefined;
 }
 
-/** Whether a diagnostic reports an ambiguous line, which older editions still run. */
+/** Whether a diagnostic reports an ambiguous line. */
 export function isAmbiguity({ code }: Diagnostic): boolean {
-  return [
-    AMBIGUOUS_LINE_CODE,
-    SINGULAR_ROLE_CODE,
-    NODE_OR_COUNT_CODE,
-    CLIENT_NAME_CODE,
-    'has-stage',
-  ].includes(code);
+  return [AMBIGUOUS_LINE_CODE, NODE_OR_COUNT_CODE, CLIENT_NAME_CODE, 'has-stage'].includes(code);
 }
 
 /** The ambiguous lines and the definitions of a file and of the files that it imports with `use`. */
@@ -51,7 +43,7 @@ interface LoadedSources {
   definitions(): readonly Definition[];
 }
 
-/** Reports each ambiguous line as an error or a warning, by the edition of the tests that reach the line. */
+/** Reports each ambiguous line once for each test that reaches it. */
 export class AmbiguityReporter {
   private readonly grouper: TestGrouper;
   private readonly sink: DiagnosticSink;
@@ -93,10 +85,7 @@ export class AmbiguityReporter {
     const found = mergedByLine(reviewed, checked)
       // In the REPL, earlier lines were reported when they were typed.
       .filter(({ file, span }) => file !== path || span.line > linesAbove)
-      .flatMap((ambiguity) => {
-        const diagnostic = this.report(ambiguity, test.edition, test.plan);
-        return ambiguity.rejectedBy === undefined ? diagnostic : [];
-      });
+      .map((ambiguity) => this.report(ambiguity, test.writtenIn, test.plan));
     if (found.length > 0) this.warnings.set(test.clusterSpan.line, found);
   }
 
@@ -113,13 +102,13 @@ export class AmbiguityReporter {
 
   private report(
     ambiguity: Ambiguity,
-    edition: EditionName = DEFAULT_EDITION,
+    writtenIn: TestTemplate['writtenIn'],
     isPlan = false,
   ): Diagnostic {
     const { file, code, span, message, hint, readAs, isReworded = false } = ambiguity;
     const isRecorded = isPlan && !isReworded;
-    const isRejected = EDITIONS[edition][ambiguity.rejectedBy ?? 'rejectsAmbiguity'] === true;
-    const severity = isRejected && !isRecorded ? 'error' : 'warning';
+    const severity =
+      isRecorded || ranWithWarning(ambiguity.family, writtenIn) ? 'warning' : 'error';
     const read = readAs === undefined || severity === 'error' ? '' : `; ${readAsText(readAs)}`;
     const diagnostic = makeDiagnostic(severity, file, code, span, `${message}${read}`, hint);
     this.sink.add(diagnostic);
@@ -129,15 +118,14 @@ export class AmbiguityReporter {
 
 /**
  * Joins both lists. `client get x` is in both, because it reads as a statement, and `client` itself
- * suspects its words. It gets the hint with that statement, in the editions that reject the latter.
+ * suspects its words. It gets the hint with that statement.
  */
 function mergedByLine(
   reviewed: readonly Ambiguity[],
   checked: readonly Ambiguity[],
 ): readonly Ambiguity[] {
   const lineOf = ({ file, span }: Ambiguity): string => `${file}:${span.line}`;
-  const readsAsStatement = (one: Ambiguity): boolean =>
-    one.rejectedBy === 'rejectsStatementsAsData';
+  const readsAsStatement = (one: Ambiguity): boolean => one.family === 'data';
   const isOfCommands = ({ code }: Ambiguity): boolean =>
     code === AMBIGUOUS_LINE_CODE || code === CLIENT_NAME_CODE;
   const suspected = new Map(checked.filter(isOfCommands).map((one) => [lineOf(one), one.code]));
@@ -145,7 +133,7 @@ function mergedByLine(
   return [
     ...reviewed.map((one) => {
       const code = readsAsStatement(one) ? suspected.get(lineOf(one)) : undefined;
-      return code === undefined ? one : { ...one, code, rejectedBy: undefined };
+      return code === undefined ? one : { ...one, code, family: undefined };
     }),
     ...checked.filter((one) => !(isOfCommands(one) && explained.has(lineOf(one)))),
   ];

@@ -10,7 +10,7 @@ import { type Diagnostic, DiagnosticSink } from './diagnostics.ts';
 import { KEEP_SPELLING } from './grammar-values.ts';
 import { DEFAULT_LIMITS } from './limits.ts';
 import { type LineReadResult, LineReader } from './line-reader.ts';
-import { repairOldFailureFile } from './old-recordings.ts';
+import { repairOldFailureFile } from '../migrations/failure-files.ts';
 import { lineText, type ParsedLine, parseLine } from './parser.ts';
 import { canonicalName } from '../conditions/properties.ts';
 import { USE_OR_DEFINE, isTextWithinLimits } from './source.ts';

@@ -10,13 +10,8 @@
 // `$`.
 
 import type { IToken } from 'chevrotain';
-import {
-  DEFAULT_EDITION,
-  type EditionName,
-  EDITIONS,
-  isEdition,
-  isNewerVersion,
-} from '../../sim/index.ts';
+import { type EditionName, isEdition } from '../../sim/index.ts';
+import { migratedLine } from '../migrations/scenarios.ts';
 import { statementKinds } from '../statements/kinds.ts';
 import type { Ambiguity } from './ambiguity.ts';
 import type { Action, Statement } from './ast.ts';
@@ -109,7 +104,8 @@ export class LineReader {
   private readonly clients = new Map<string, Statement>();
   /** Whether the reader is in the body of a test, as opposed to the header lines above a `cluster of`. */
   private isInTest = false;
-  private edition: EditionName;
+  /** The last `edition` line so far. */
+  private edition: EditionName | undefined;
   /** The first id after the learners of `cluster of`, which `context.nodes` leaves out. */
   private afterLearners = 0;
   private readonly surroundings: SurroundingLines;
@@ -118,17 +114,8 @@ export class LineReader {
   private keys: ReadonlySet<string> | undefined;
   private readonly standardForms = new Map<string, string | undefined>();
 
-  /**
-   * `text` returns the whole source, including earlier input of the REPL. `edition` applies until a
-   * line names another.
-   */
-  constructor(
-    names: DefinitionNames,
-    limits: Limits,
-    text: () => string,
-    edition = DEFAULT_EDITION,
-  ) {
-    this.edition = edition;
+  /** `text` returns the whole source, including earlier input of the REPL. */
+  constructor(names: DefinitionNames, limits: Limits, text: () => string) {
     this.names = names;
     this.limits = limits;
     this.text = text;
@@ -150,7 +137,7 @@ export class LineReader {
 
   /** Reads a line. If it is invalid or has several readings, reports an error with suggestions. */
   read(tokens: IToken[], accept: ReportDiagnostic): LineReadResult {
-    const read = this.interpret(tokens, accept);
+    const read = this.migrated(this.interpret(tokens, accept), tokens);
     for (const { parsed } of read.parts)
       if (parsed.kind === 'statement') this.track(parsed.statement);
     return read;
@@ -183,9 +170,17 @@ export class LineReader {
     }
   }
 
+  /** The line with the meaning that it had when its file was written. */
+  private migrated(read: LineReadResult, tokens: readonly IToken[]): LineReadResult {
+    const parts = read.parts.flatMap((part) => {
+      if (part.parsed.kind !== 'statement') return part;
+      const text = migratedLine(part.parsed.statement, this.edition, this.context);
+      return text === undefined ? part : this.parseStandardForm(text, tokens).parts;
+    });
+    return { ...read, parts };
+  }
+
   private interpret(tokens: IToken[], accept: ReportDiagnostic): LineReadResult {
-    const ofKey = this.readingOfOperatorKey(tokens);
-    if (ofKey !== undefined) return this.acceptReading(ofKey, tokens);
     const [meant, other] = this.readingsWithVariables(tokens);
     if (meant !== undefined && meant.doubt === undefined && other === undefined)
       return this.acceptReading(meant, tokens);
@@ -234,19 +229,6 @@ export class LineReader {
     };
   }
 
-  /** Before edition 1.2, `operator is done` is about the key `operator`, if the file has one. */
-  private readingOfOperatorKey(tokens: readonly IToken[]): LineReading | undefined {
-    if (!tokens.some(({ image }) => image === 'operator')) return undefined;
-    if (!isNewerVersion('1.2', this.edition) || !this.context.isKey('operator')) return undefined;
-    const text = lineText(tokens);
-    const spelt = text.replace(
-      /(?<= )(?:the )?operator(?= is (?:not )?done\b)/g,
-      'stateMachine.operator',
-    );
-    const [only, other] = spelt === text ? [] : this.readings(spelt);
-    return other === undefined && only?.doubt === undefined ? only : undefined;
-  }
-
   private acceptReading(reading: LineReading, tokens: readonly IToken[]): LineReadResult {
     const read = this.parseStandardForm(reading.text, tokens);
     const found = this.review(read, tokens, reading);
@@ -255,16 +237,14 @@ export class LineReader {
     return { ...read, reading, ambiguity: toAmbiguity(found, tokens, true) };
   }
 
-  /** The reading that the current edition takes instead of `reading`, if any. */
+  /** The reading of a wording that is beyond doubt, if that is not `reading`. */
   private plainReading(
     found: AmbiguityFinding | undefined,
     tokens: readonly IToken[],
     reading: LineReading,
   ): LineReading | undefined {
-    const meaning = found?.plainMeaning;
-    if (meaning === undefined || EDITIONS[this.edition][meaning.since] !== true) return undefined;
-    if (this.surroundings.mayBeInDefinition(tokens[0].startLine ?? 1)) return undefined;
-    const [first, second] = this.readings(meaning.respell(lineText(tokens)));
+    if (found?.respell === undefined) return undefined;
+    const [first, second] = this.readings(found.respell(lineText(tokens)));
     const isSure = first !== undefined && first.doubt === undefined && second === undefined;
     return isSure && first.text !== reading.text ? first : undefined;
   }
@@ -438,7 +418,7 @@ function toAmbiguity(
   isReworded: boolean,
 ): LineReadResult['ambiguity'] {
   if (found === undefined) return undefined;
-  const { because: message, choices, readAs, rejectedBy } = found;
+  const { because: message, choices, readAs, family } = found;
   const span = t.spanBetween(tokens[0], tokens[tokens.length - 1]);
   return {
     code: AMBIGUOUS_LINE_CODE,
@@ -446,9 +426,9 @@ function toAmbiguity(
     message,
     hint: hintFromReadings(choices),
     // That message says already how the line is read.
-    ...(rejectedBy !== 'rejectsStatementsAsData' && { readAs }),
+    ...(family !== 'data' && { readAs }),
     isReworded,
-    rejectedBy,
+    family,
   };
 }
 

@@ -29,7 +29,7 @@ export type PossibleVariableValues = ReadonlyMap<string, readonly Operand[]>;
  */
 export class OperandChecker {
   readonly accept: ReportDiagnostic;
-  /** Reports an ambiguous line. The test's edition decides whether that is an error or a warning. */
+  /** Reports an ambiguous line. */
   readonly warn: ReportDiagnostic;
   readonly limits: Limits;
   /**
@@ -194,10 +194,8 @@ export class OperandChecker {
     }
     if (value.kind === 'word') {
       const word = value.text.toLowerCase();
-      const plural = PLURAL_OF_ROLE.get(word);
-      if (plural !== undefined && many) this.warnOfSingular(value, word, plural);
       if (
-        plural !== undefined ||
+        PLURAL_OF_ROLE.has(word) ||
         SELECTOR_WORDS.includes(word) ||
         parseCountedRole(word) !== undefined
       )
@@ -214,11 +212,6 @@ export class OperandChecker {
       many ? 'a node or nodes, such as 0, leader or {0 1}' : 'a node, such as 0 or leader',
       hint,
     );
-  }
-
-  private warnOfSingular({ span }: Operand, word: string, plural: string): void {
-    const message = `\`${word}\` means all ${plural}, but only one of them from edition 0.6 on`;
-    this.warn(SINGULAR_ROLE_CODE, span, message, didYouMean(`a ${word}`, plural));
   }
 
   /** The hint for an invalid node name, such as `node0` or `leadr`. `more` lists further valid words. */
@@ -278,9 +271,6 @@ export class OperandChecker {
     return false;
   }
 }
-
-/** The diagnostic code for `crash follower`, which crashes all followers before edition 0.6, and one since. */
-export const SINGULAR_ROLE_CODE = 'singular';
 
 /** The diagnostic code for ambiguous lines that have no more specific code. */
 export const AMBIGUOUS_LINE_CODE = 'ambiguous';

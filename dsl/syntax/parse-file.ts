@@ -5,7 +5,7 @@ import { AmbiguityReporter } from './ambiguity.ts';
 import type { Statement } from './ast.ts';
 import { type Diagnostic, DiagnosticSink } from './diagnostics.ts';
 import { DEFAULT_LIMITS, type Limits } from './limits.ts';
-import { repairOldFailureFile } from './old-recordings.ts';
+import { repairOldFailureFile } from '../migrations/failure-files.ts';
 import { prebuildParserForText } from './read-statement.ts';
 import { parseLine } from './parser.ts';
 import { type FilePort, SourceLoader, type PrecedingSource } from './source.ts';
@@ -29,8 +29,8 @@ export interface ParsedFile {
 
 /**
  * Parses and validates a scenario file, and never throws. `files` reads the imports of `use` lines. `above`
- * is earlier text that this one continues, as in the REPL. `edition` applies to tests without an `edition`
- * line.
+ * is earlier text that this one continues, as in the REPL. `edition` draws the random runs of tests without
+ * an `edition` line.
  */
 export function parseFile(
   path: string,
@@ -44,11 +44,10 @@ export function parseFile(
   const all: Limits = { ...DEFAULT_LIMITS, ...limits };
   const sink = new DiagnosticSink(all.diagnostics);
   const accept = sink.errorsIn(path);
-  const loader = new SourceLoader(path, files, all, sink, above, edition);
+  const loader = new SourceLoader(path, files, all, sink, above);
   prebuildParserForText(text);
   const source = loader.load(path, text);
-  const grouper = new TestGrouper(source, accept);
-  grouper.edition = edition;
+  const grouper = new TestGrouper(source, accept, edition);
   grouper.run();
   for (const definition of loader.definitions()) {
     // In the REPL, earlier definitions were validated when they were typed.

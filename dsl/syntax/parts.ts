@@ -67,30 +67,8 @@ type ValueOf<P> = P extends SyntaxPart<infer T> ? T : never;
 /** The type of the object that a syntax declaration parses to. */
 export type FieldsOf<S extends SyntaxItems> = [Exclude<S[number], string>] extends [never]
   ? unknown
-  : [Extract<S[number], AddedAfterRelease>] extends [never]
-    ? ValuesOf<Exclude<S[number], string>>
-    : ValuesOf<Exclude<S[number], string | AddedAfterRelease>> &
-        Partial<ValuesOf<Extract<S[number], AddedAfterRelease>>>;
+  : ValuesOf<Exclude<S[number], string>>;
 type ValuesOf<Item> = { readonly [F in Item as keyof F]: ValueOf<F[keyof F]> };
-type AddedAfterRelease = Readonly<Record<string, { readonly isLater: true }>>;
-
-/**
- * A `flag` that was added to a statement after its release. The field is optional in the type, so that
- * existing programs that construct the statement still compile.
- */
-export function flagAddedAfterRelease(
-  words: string,
-): SyntaxPart<boolean> & { readonly isLater: true } {
-  return { ...flag(words), isLater: true };
-}
-
-/** An `optional` value that was added to a statement after its release. See `flagAddedAfterRelease`. */
-export function valueAddedAfterRelease<T>(
-  part: SyntaxPart<T>,
-): SyntaxPart<T | null> & { readonly isLater: true } {
-  const whole = optional(part);
-  return { ...whole, leaves: (value, found) => whole.leaves(value ?? null, found), isLater: true };
-}
 
 /**
  * A part for fixed keywords and punctuation. `word?` is optional, and `ticks/tick` lists synonyms. The

@@ -1,7 +1,6 @@
 // Loads a scenario file and the files that it imports with `use`, and rejects oversized or binary text.
 
 import type { IToken } from 'chevrotain';
-import type { EditionName } from '../../sim/index.ts';
 import type { Ambiguity } from './ambiguity.ts';
 import type { Action, Definition, Statement } from './ast.ts';
 import { nestBlocks } from './blocks.ts';
@@ -60,16 +59,14 @@ export class SourceLoader {
   private readonly limits: Limits;
   private readonly sink: DiagnosticSink;
   private readonly above: PrecedingSource | undefined;
-  private readonly edition: EditionName | undefined;
 
-  /** `above` is the earlier input that the main file continues. `edition` is the default. */
+  /** `above` is the earlier input that the main file continues. */
   constructor(
     mainPath: string,
     files: FilePort | undefined,
     limits: Limits,
     sink: DiagnosticSink,
     above?: PrecedingSource,
-    edition?: EditionName,
   ) {
     // A main file outside the folder of the run may import from its own folder and that folder's subfolders.
     const outside =
@@ -79,7 +76,6 @@ export class SourceLoader {
     this.limits = limits;
     this.sink = sink;
     this.above = above;
-    this.edition = edition;
   }
 
   /** Every definition of every file that was read. */
@@ -120,12 +116,7 @@ export class SourceLoader {
       for (const { name } of definedBy(action, path, imports)) names.add(name.text.toLowerCase());
     };
     above?.statements.forEach(learn);
-    const reader = new LineReader(
-      names,
-      this.limits,
-      () => this.texts.get(path) ?? text,
-      this.edition,
-    );
+    const reader = new LineReader(names, this.limits, () => this.texts.get(path) ?? text);
     above?.statements.forEach((statement) => reader.track(statement));
     above?.requests?.forEach((statement) => reader.track(statement));
     const read = (tokens: IToken[]): readonly ParsedLine[] => {

@@ -1,6 +1,6 @@
 // The interface with which the files in `dsl/statements/` declare a statement's syntax, help and behaviour.
 
-import type { Implementation, Requirement, World } from '../../sim/index.ts';
+import type { Implementation, Requirement } from '../../sim/index.ts';
 import type { UndoRecord } from '../run/actions/changes.ts';
 import type { Problem } from '../run/results/result.ts';
 import type { Run } from '../run/run.ts';
@@ -72,7 +72,7 @@ export interface StatementKind<T> {
   /** Probes that detect if another node or read method than the named one is used. Called just before `act`. */
   substitutes?(fields: T, run: Run): readonly Probe[];
   /** The capabilities and reports that the statement requires of the implementation. */
-  needs?(fields: T, about: Implementation, edition: World['edition']): readonly Requirement[];
+  needs?(fields: T, about: Implementation): readonly Requirement[];
   /** The nodes that the statement adds to the cluster. */
   brings?(fields: T): readonly Operand[];
   /**

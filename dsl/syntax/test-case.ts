@@ -1,6 +1,7 @@
 // Groups the statements of a file into tests, and expands `for` lines into one test per combination of
 // values.
 
+import { EDITION_OF_UNDATED_RUNS } from '../migrations/changed-runs.ts';
 import { statementKinds } from '../statements/kinds.ts';
 import type { ClusterAction, Definition, Name, Operand, Statement } from './ast.ts';
 import { DefinitionTable } from './definitions.ts';
@@ -42,6 +43,8 @@ export interface TestTemplate extends Strictness {
   readonly seed: Operand | null;
   /** The edition from the nearest `edition` line above the test, or else the one passed to `parseFile`. */
   readonly edition?: EditionName | undefined;
+  /** The edition in which the file says that the test was written or saved. Only the migration reads it. */
+  readonly writtenIn?: EditionName | undefined;
   readonly loops: readonly Loop[];
   readonly cluster: ClusterAction;
   readonly clusterSpan: Span;
@@ -133,13 +136,16 @@ export class TestGrouper {
   readonly source: ParsedSource;
   readonly accept: ReportDiagnostic;
   header = new TestHeader();
+  /** The last `edition` line so far. */
   edition: EditionName | undefined;
+  private readonly defaultEdition: EditionName | undefined;
   private open: OpenTest | null = null;
   /** False while `header` may have lines that `settleHeader` has not handled. */
   private isSettled = true;
   private hasReportedNoCluster = false;
 
-  constructor(source: ParsedSource, accept: ReportDiagnostic) {
+  constructor(source: ParsedSource, accept: ReportDiagnostic, defaultEdition?: EditionName) {
+    this.defaultEdition = defaultEdition;
     this.source = source;
     this.accept = accept;
   }
@@ -179,12 +185,14 @@ export class TestGrouper {
   begin(cluster: ClusterAction, span: Span): void {
     this.closeTest();
     const { name, seed, loops, convergence, expectedViolation, needs, lines } = this.header;
+    const writtenIn = this.edition ?? (lines.has('plan') ? EDITION_OF_UNDATED_RUNS : undefined);
     this.open = {
       number: this.templates.length,
       name,
       line: lines.get('test')?.line ?? span.line,
       seed,
-      edition: this.edition,
+      edition: writtenIn ?? this.defaultEdition,
+      writtenIn,
       loops,
       cluster,
       clusterSpan: span,

@@ -3,8 +3,6 @@
 import {
   CAPABILITIES,
   ADAPTER_REPORTS,
-  DEFAULT_EDITION,
-  EDITIONS,
   findProperty,
   PROPERTIES,
   grouped,
@@ -14,11 +12,7 @@ import { isMarkedPath } from '../conditions/readings.ts';
 import type { Action, Definition, Operand, Statement, Predicate } from './ast.ts';
 import { isReserved, statementKinds } from '../statements/kinds.ts';
 import { nodeIndex } from './vocabulary.ts';
-import {
-  type PossibleVariableValues,
-  OperandChecker,
-  SINGULAR_ROLE_CODE,
-} from './operand-checker.ts';
+import { type PossibleVariableValues, OperandChecker } from './operand-checker.ts';
 import { checkStatement } from './check-statement.ts';
 import type { Ambiguity } from './ambiguity.ts';
 import type { PrecedingSource } from './source.ts';
@@ -116,12 +110,10 @@ export class TestValidator {
     return { ambiguities: this.ambiguities, called: [...this.reached.keys()] };
   }
 
-  /** A reporter of ambiguous lines. It ignores `crash follower` in editions where that means one node. */
+  /** A reporter of ambiguous lines. */
   private warningsIn(file: string): ReportDiagnostic {
-    const { singularsPickOne } = EDITIONS[this.template.edition ?? DEFAULT_EDITION];
     return (code, span, message, hint) => {
-      if (code !== SINGULAR_ROLE_CODE || !singularsPickOne)
-        this.ambiguities.push({ file, code, span, message, hint });
+      this.ambiguities.push({ file, code, span, message, hint });
     };
   }
 

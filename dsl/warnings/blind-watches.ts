@@ -76,7 +76,7 @@ export class BlindWatches {
     for (const sight of this.sights) {
       if (sight.missingRoles.length === 0) continue;
       sight.missingRoles = sight.missingRoles.filter(
-        (role) => nodesMatchingWord(role, world, world.edition).length === 0,
+        (role) => nodesMatchingWord(role, world).length === 0,
       );
     }
   }

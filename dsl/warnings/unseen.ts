@@ -74,7 +74,7 @@ export class UnseenNotes {
     for (const role of roles) {
       const others = nodesLeftOutOf(role, world);
       if (others.length === 0) continue;
-      const scope = { world, variables, laterEdition: world.edition, widenedRole: role };
+      const scope = { world, variables, isReadOnly: true, widenedRole: role } as const;
       if (holds(condition, scope, asker, marks) !== value)
         return leftOutRemark(role, others, world);
     }
@@ -116,7 +116,7 @@ export class UnseenNotes {
   private applied({ name }: Server): void {
     const { world } = this.state;
     for (const { place, condition, asker, marks } of this.ofMachines) {
-      const scope = { world, variables: place.variables, laterEdition: world.edition };
+      const scope = { world, variables: place.variables, isReadOnly: true } as const;
       if (!this.isOpen(place) || holds(condition, scope, asker, marks) === (asker === 'always'))
         continue;
       const remark = substitutionRemark(

@@ -23,7 +23,6 @@ import {
   noEffect,
   type Remark,
 } from './warning.ts';
-import { LaterMeanings } from './later-meanings.ts';
 import { multiNodeVariableProbes } from './substitutes/of-variables.ts';
 import { StandInNotes } from './substitutes/stand-in-notes.ts';
 import { hasFaultAtNextWrite, affectedStateOf } from './targets.ts';
@@ -53,7 +52,6 @@ const EXPLAINING_NOTES_MAX = 3;
  */
 export class Warnings {
   standIns: StandInNotes;
-  laterMeanings: LaterMeanings;
   blindWatches: BlindWatches;
   unseen: UnseenNotes;
   private readonly state: RunState;
@@ -89,7 +87,6 @@ export class Warnings {
   constructor(state: RunState) {
     this.state = state;
     this.standIns = new StandInNotes(state);
-    this.laterMeanings = new LaterMeanings(state);
     this.blindWatches = new BlindWatches(state);
     this.unseen = new UnseenNotes(state);
   }
@@ -97,7 +94,6 @@ export class Warnings {
   copyFor(state: RunState): Warnings {
     const copy = new Warnings(state);
     copy.standIns = this.standIns.copyFor(state);
-    copy.laterMeanings = new LaterMeanings(state, this.laterMeanings);
     copy.blindWatches = new BlindWatches(state, this.blindWatches);
     copy.unseen = new UnseenNotes(state, this.unseen);
     copy.blind = this.blind;
@@ -175,7 +171,6 @@ export class Warnings {
 
   /** Call this each time that a statement has evaluated its condition. */
   evaluated(place: StatementContext, evaluated: EvaluatedCondition): void {
-    this.laterMeanings.evaluated(place, evaluated);
     this.unseen.evaluated(place, evaluated);
   }
 
@@ -227,7 +222,7 @@ export class Warnings {
     if (faults !== null && verdict !== 'skipped')
       notes.push(...faults.caveats().filter(({ place }) => !hasKeepComment(place, test)));
     if (verdict === 'passed') notes.push(...this.substituted());
-    if (verdict !== 'skipped') notes.push(...this.standIns.list(), ...this.laterMeanings.list());
+    if (verdict !== 'skipped') notes.push(...this.standIns.list());
     const caveats = notes
       .slice(0, WARNINGS_MAX)
       .map(({ place, remark }) => warningAt(place, remark, test))
@@ -248,15 +243,9 @@ export class Warnings {
   /** The warnings so far. */
   list(): readonly Warning[] {
     const found = this.remarksByStatement();
-    const { edition } = this.state.world;
-    const later = [
-      ...(edition.failsOnIdleFaults === true ? (this.faults?.idle() ?? []) : []),
-      ...(edition.failsOnBlindWatches === true ? this.blind : []),
-    ];
-    for (const noted of later)
+    for (const noted of [...(this.faults?.idle() ?? []), ...this.blind])
       if (!found.has(noted.place.statement)) found.set(noted.place.statement, noted);
-    const isStrict = edition.failsOnSubstitutes === true;
-    return this.warningsOf([...found.values(), ...(isStrict ? this.substituted() : [])]);
+    return this.warningsOf([...found.values(), ...this.substituted()]);
   }
 
   /**
@@ -411,7 +400,7 @@ export class Warnings {
     )
       return undefined;
     const [check] = printStatements([
-      { action: { kind: 'check', condition }, span: condition.span },
+      { action: { kind: 'check', condition, isForCore: false }, span: condition.span },
     ]);
     if (isOfNewLeader && check.includes('old-leader not in leader')) {
       const message = `was already true at tick ${world.now}: it is read as \`${check.slice('check '.length)}\`, and the leader had changed before`;

@@ -152,7 +152,7 @@ const FAULT_GENERATORS: Readonly<Record<RandomFault, FaultGenerator>> = {
 /** Whether the runs of an edition draw a kind. */
 export function isDrawnInEdition(edition: World['edition'], fault: RandomFault): boolean {
   const { since } = FAULT_RECORDS[fault];
-  return since === undefined || !isNewerVersion(since, edition.name);
+  return since === undefined || !isNewerVersion(since, edition);
 }
 
 /**
@@ -178,7 +178,7 @@ export function canDoFault(
   const { needs = [] } = FAULT_RECORDS[fault];
   const known = asOfEdition(about, edition);
   return typeof needs === 'function'
-    ? needs(known, edition)
+    ? needs(known)
     : firstUnmetRequirement(needs, known) === undefined;
 }
 

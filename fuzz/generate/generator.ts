@@ -117,7 +117,6 @@ export function createRandomPort(
  * state from one decision to the next, and `copy` needs only the queue, the counters and the flags.
  */
 export class Generator implements RandomStream {
-  idleSince: number | undefined;
   private readonly order: RandomOrder;
   private readonly seed: string;
   private readonly profile: Profile;
@@ -205,9 +204,9 @@ export class Generator implements RandomStream {
     if (when.kind !== 'when' || about.unreported.has(event.kind)) return [];
     const reactions = aimedFault.lines
       .flatMap((line) => this.allowed(line, world) ?? [])
-      .filter(({ action }) => whyGeneratedUnsupported(action, about, world.edition) === undefined)
+      .filter(({ action }) => whyGeneratedUnsupported(action, about) === undefined)
       .map((statement) => ({ action: { ...when, statement }, span }))
-      .filter(({ action }) => whyGeneratedUnsupported(action, about, world.edition) === undefined);
+      .filter(({ action }) => whyGeneratedUnsupported(action, about) === undefined);
     if (reactions.length === 0) return [];
     this.onFault('aimed-faults');
     const { next = null, sequel } = aimedFault;
@@ -220,7 +219,9 @@ export class Generator implements RandomStream {
 
   next(world: World): Statement | null {
     const watchesLeaders =
-      world.edition.aimsFaults === true && !this.hasEnded && isReported(world.raft.about, 'status');
+      tuningOf(world).aimsAtStaleLeaders &&
+      !this.hasEnded &&
+      isReported(world.raft.about, 'status');
     if (watchesLeaders) this.reactToStaleLeader(world);
     for (;;) {
       const step = this.queue.shift();
@@ -301,7 +302,6 @@ export class Generator implements RandomStream {
 
   copy(): Generator {
     const copy = new Generator(this.order, this.seed, this.profile, this.onFault);
-    copy.idleSince = this.idleSince;
     copy.decisions = this.decisions;
     copy.laterDecisions = this.laterDecisions;
     copy.statements = this.statements;
@@ -336,12 +336,16 @@ export class Generator implements RandomStream {
       const pause = goroutinePause(world, this.seed, this.order.words, this.decisions, until);
       this.queue.push(pause, this.extraFault(world), this.fault(world), this.wait(world, until));
     } else if (this.order.until !== null && world.now < until) {
-      if (this.order.mayIdle === undefined) this.idleSince = world.now;
       this.queue.push(until);
     } else {
       this.hasEnded = true;
       if (this.order.until === null) noteCoverage(world);
-      const majority = drawIsolatedQuorum(world, saltOf(this.seed, 'isolated quorum'), 0);
+      const majority = drawIsolatedQuorum(
+        world,
+        saltOf(this.seed, 'isolated quorum'),
+        0,
+        tuningOf(world).prefersSettledQuorums,
+      );
       if (majority === null) {
         world.noteGap(notCheckedGap('recover-alone', 'no-intact-majority'));
         recordStallExemption(world, 'no-intact-majority');
@@ -508,7 +512,7 @@ function isFaultSupported(
   if (!canDoFault(about, fault, edition)) return false;
   return (
     typeof steps !== 'string' ||
-    whyGeneratedUnsupported(statementOf(steps).action, about, edition) === undefined
+    whyGeneratedUnsupported(statementOf(steps).action, about) === undefined
   );
 }
 

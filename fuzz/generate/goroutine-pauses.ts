@@ -6,6 +6,7 @@ import type { World } from '../../sim/index.ts';
 import { nodeSetText, ids, type GeneratorStep } from './context.ts';
 import { streamsOf } from './dice.ts';
 import { serverPauses } from './server-pauses.ts';
+import { tuningOf } from './tuning.ts';
 
 /** The share of runs with pauses. The rest have none, so that the timing rules apply without an exemption. */
 const RUNS_WITH_PAUSES_PERCENT = 50;
@@ -16,17 +17,19 @@ export const PAUSE_TICKS = [2, 4, 8, 15, 30, 60];
 
 /** Sometimes draws a goroutine pause to precede a decision's fault. `words` are the arguments of `run random`. */
 export function goroutinePause(
-  { edition, raft, nodes }: World,
+  world: World,
   seed: string,
   words: readonly string[],
   decision: number,
   until: number,
 ): GeneratorStep {
+  const { raft, nodes } = world;
+  const { pausesGoroutines, pausesServers } = tuningOf(world);
   const { places = [] } = raft.about;
-  if (places.length === 0 || edition.pausesGoroutines !== true) return null;
+  if (places.length === 0 || !pausesGoroutines) return null;
   if (words.length > 0 && !words.includes('everything')) return null;
   if (raft.about.server !== undefined)
-    return edition.pausesServers === true ? serverPauses(seed, decision, until) : null;
+    return pausesServers ? serverPauses(seed, decision, until) : null;
   const dice = streamsOf(seed, 'random run')('goroutine pauses');
   if (
     !dice.chance(RUNS_WITH_PAUSES_PERCENT) ||

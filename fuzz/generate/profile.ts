@@ -3,8 +3,8 @@
 // has its own stream of draws, so overriding one changes no other. Source: A. Groce and others,
 // "Swarm testing", 2012.
 
-import { currentName, RANDOM_PROFILES, type RandomFault } from '../../dsl/index.ts';
-import { DEFAULT_EDITION, EDITIONS, type Implementation, type World } from '../../sim/index.ts';
+import { RANDOM_PROFILES, type RandomFault } from '../../dsl/index.ts';
+import { NEWEST_EDITION, type Implementation, type World } from '../../sim/index.ts';
 import { meanExponentialGap, type RandomStreams, streamsOf } from './dice.ts';
 import { FAULT_KINDS, type FaultKind, isDrawnFor, FAMILIES_BY_PROFILE } from './fault-kinds.ts';
 import { TUNINGS } from './tuning.ts';
@@ -80,13 +80,13 @@ export function drawProfile(
   words: readonly string[],
   size: number,
   overrides: ProfileOverrides = {},
-  edition = EDITIONS[DEFAULT_EDITION],
+  edition = NEWEST_EDITION,
   about?: Implementation,
 ): Profile {
   const dice = streamsOf(seed, 'profile');
-  const { overlapPercents, extraFaultPercents, freshStartPercents } = TUNINGS[edition.name];
+  const { overlapPercents, extraFaultPercents, freshStartPercents } = TUNINGS[edition];
   const isQuiet = dice('quiet').chance(30);
-  const pace = currentName(overrides.pace) ?? drawPace(seed);
+  const pace = overrides.pace ?? drawPace(seed);
   // A backlog makes the log long, which would slow down every later snapshot and copy of a long
   // run. A transfer of a large state outlasts a stepwise run.
   const tooCostly = pace === 'stepwise' ? 'large-states' : 'long-backlogs';
@@ -132,7 +132,7 @@ function drawFaults(
   // Scales the likelihood of all kinds, so that some runs have almost every kind, and others almost none.
   const width = dice('width').pick([30, 60, 100, 100, 160]);
   const kinds = dice('faults');
-  const { sequenceFactors, likelihoodFactors } = TUNINGS[edition.name];
+  const { sequenceFactors, likelihoodFactors } = TUNINGS[edition];
   // Boosts the weight of sequences. The hardest bugs need one, and single faults mostly just disrupt it.
   const emphasis = dice('emphasis').pick(sequenceFactors);
   return FAULT_KINDS.flatMap((kind, place) => {

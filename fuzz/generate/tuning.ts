@@ -88,6 +88,17 @@ const TUNING_0_5 = {
   hasColdStarts: false,
   /** Faults and requests go on to the end of `run random N ticks`. */
   usesAllTicks: false,
+  /** The majority that must recover alone has pre-vote, check-quorum and no open change, if possible. */
+  prefersSettledQuorums: true,
+  /** If a library chooses its longest election timeout itself, a run still sets the shortest. */
+  fitsTimeouts: false,
+  /** A sequence of faults uses `elect` if the implementation cannot be told to campaign. */
+  electsWithoutCampaigns: false,
+  /** Goroutines are paused, in a library that declares places, and in a whole server. */
+  pausesGoroutines: false,
+  pausesServers: false,
+  /** Faults and requests are aimed at a leader that is cut off or deposed. */
+  aimsAtStaleLeaders: false,
 };
 
 export type Tuning = Readonly<typeof TUNING_0_5>;
@@ -99,6 +110,9 @@ const TUNING_0_6: Tuning = {
   sequenceFactors: [1, 4, 8, 16, 32],
   peerChainPercent: 50,
   damagesMissedEntries: true,
+  prefersSettledQuorums: false,
+  fitsTimeouts: true,
+  electsWithoutCampaigns: true,
 };
 
 const TUNING_0_8: Tuning = {
@@ -107,6 +121,7 @@ const TUNING_0_8: Tuning = {
   overlapPercents: [0, 0, 5, 15],
   diskErrorPercents: { slow: 70, stored: 30 },
   variesCompactionOrder: true,
+  pausesGoroutines: true,
 };
 
 const TUNING_0_9: Tuning = {
@@ -158,6 +173,7 @@ const TUNING_0_9: Tuning = {
   limitsCopies: true,
   readsFromSoleVoters: true,
   hasColdStarts: true,
+  aimsAtStaleLeaders: true,
 };
 
 const TUNING_1_0: Tuning = { ...TUNING_0_9, unlikeNodesPercent: 10 };
@@ -172,6 +188,7 @@ const TUNING_1_1: Tuning = {
 const TUNING_1_2: Tuning = {
   ...TUNING_1_1,
   usesAllTicks: true,
+  pausesServers: true,
   earlyPeerPercent: 6,
   peerLosesSourcePercent: 70,
 };
@@ -186,8 +203,9 @@ export const TUNINGS: Readonly<Record<EditionName, Tuning>> = {
   '1.0': TUNING_1_0,
   '1.1': TUNING_1_1,
   '1.2': TUNING_1_2,
+  '2.0': TUNING_1_2,
 };
 
 export function tuningOf({ edition }: World): Tuning {
-  return TUNINGS[edition.name];
+  return TUNINGS[edition];
 }

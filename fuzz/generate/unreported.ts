@@ -65,7 +65,7 @@ export function withPresumedLeader(line: string, world: World): string {
  */
 export function needsMissingReport(
   { action }: Statement,
-  { raft: { about }, edition }: World,
+  { raft: { about } }: World,
   words: readonly string[],
 ): boolean {
   if (
@@ -73,6 +73,6 @@ export function needsMissingReport(
     !words.every((word) => RANDOM_PROFILES.some((one) => one === word))
   )
     return false;
-  const code = whyGeneratedUnsupported(action, about, edition)?.code;
+  const code = whyGeneratedUnsupported(action, about)?.code;
   return ADAPTER_REPORTS.some((report) => code === `needs-${report}`);
 }

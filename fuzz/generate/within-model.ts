@@ -53,11 +53,11 @@ export function isOutsideModelOrStage(
  * Whether a statement needs a later stage. That includes crashes if the stage has no restarts, as nodes would
  * stay down.
  */
-function isBeyondStage(action: Statement['action'], { raft: { about }, edition }: World): boolean {
+function isBeyondStage(action: Statement['action'], { raft: { about } }: World): boolean {
   if (about.stage === undefined) return false;
   if (causesFault(action, 'crashes') && isTopicBeyondStage(about, 'restarts')) return true;
   if (action.kind === 'diskWorks' && isTopicBeyondStage(about, 'disks')) return true;
-  return isSkippedForStage(whyGeneratedUnsupported(action, about, edition));
+  return isSkippedForStage(whyGeneratedUnsupported(action, about));
 }
 
 /** Removes the message kind from a `hold` or `deliver`, because picking one kind would reorder a FIFO link. */

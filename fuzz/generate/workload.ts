@@ -25,10 +25,6 @@ export class WorkloadStream implements RandomStream {
     return this.inner.isAiming === true;
   }
 
-  get idleSince(): number | undefined {
-    return this.inner.idleSince;
-  }
-
   next(world: World): Statement | null | 'busy' {
     const statement = this.inner.next(world);
     return statement === null || statement === 'busy' ? statement : this.own(statement, world);

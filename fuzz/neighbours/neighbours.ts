@@ -10,13 +10,7 @@ import {
   reachableStatements,
   withoutLacks,
 } from '../../dsl/index.ts';
-import {
-  asOfEdition,
-  CORE,
-  EDITIONS,
-  type Implementation,
-  NEWEST_EDITION,
-} from '../../sim/index.ts';
+import { asOfEdition, CORE, type Implementation, NEWEST_EDITION } from '../../sim/index.ts';
 import { type Dice, streamsOf } from '../generate/dice.ts';
 import { drawPace } from '../generate/profile.ts';
 import { specText } from '../run/spec.ts';
@@ -146,10 +140,10 @@ function countUnsupported(text: string, about: Implementation): number | undefin
   const test = tests.at(0);
   if (test === undefined || diagnostics.some(({ severity }) => severity === 'error'))
     return undefined;
-  const edition = EDITIONS[test.edition ?? NEWEST_EDITION];
+  const edition = test.edition ?? NEWEST_EDITION;
   const lacking = reachableStatements(test.statements, test.define).filter(
     ({ action }) =>
-      (whyGeneratedUnsupported(action, about, edition) ??
+      (whyGeneratedUnsupported(action, about) ??
         excludedFaultOf(action, asOfEdition(about, edition))) !== undefined,
   );
   const { options } = withoutLacks(test, about).cluster;

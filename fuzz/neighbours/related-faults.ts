@@ -1,7 +1,7 @@
 // Chooses the faults for a random run that should exercise the same code as a given scenario.
 
 import { RANDOM_FAULTS, type RandomFault } from '../../dsl/index.ts';
-import { EDITIONS, type Implementation, NEWEST_EDITION } from '../../sim/index.ts';
+import { type Implementation, NEWEST_EDITION } from '../../sim/index.ts';
 import type { Dice } from '../generate/dice.ts';
 import { canDoFault, isInFaultModel } from '../generate/fault-kinds.ts';
 import type { Scenario } from '../scenario/index.ts';
@@ -102,9 +102,7 @@ export function relatedFaults(
   dice: Dice,
 ): RandomFault[] {
   const possible = (kinds: readonly RandomFault[]): RandomFault[] =>
-    kinds.filter(
-      (kind) => canDoFault(about, kind, EDITIONS[NEWEST_EDITION]) && isInFaultModel(about, kind),
-    );
+    kinds.filter((kind) => canDoFault(about, kind, NEWEST_EDITION) && isInFaultModel(about, kind));
   const terms = keywordsIn([scenario.cluster, ...scenario.lines].map(({ action }) => action));
   if (terms.filter((term) => term === 'elect').length > 1) terms.push('reelection');
   const own = FAULTS_BY_TOPIC.filter(

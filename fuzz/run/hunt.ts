@@ -32,7 +32,7 @@ export interface HuntOptions extends Strictness {
   readonly assertions?: boolean;
   /** The number of the first run. Default 0. */
   readonly first?: number;
-  /** The edition of the runs. Default '0.5'. */
+  /** The edition of the runs. Default: the newest. */
   readonly edition?: EditionName;
 }
 

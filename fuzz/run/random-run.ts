@@ -15,11 +15,12 @@ import {
   TestRun,
   withoutLacks,
 } from '../../dsl/index.ts';
-import type { TraceEvent } from '../../sim/index.ts';
+import { NEWEST_EDITION, type TraceEvent } from '../../sim/index.ts';
 import { createRandomPort } from '../generate/generator.ts';
 import { drawProfile, profileLines } from '../generate/profile.ts';
+import { TUNINGS } from '../generate/tuning.ts';
 import { profileWithinFaultModel } from '../generate/within-model.ts';
-import { withCurrentNames, type GivenSpec, type RunSpec, specText } from './spec.ts';
+import { type RunSpec, specText } from './spec.ts';
 import { withoutUnreportedFaults } from '../generate/unreported.ts';
 
 export class RandomRun {
@@ -30,20 +31,23 @@ export class RandomRun {
   readonly faults = new Set<RandomFault>();
   private readonly run: TestRun;
 
-  constructor(given: GivenSpec, options: RunOptions = {}) {
+  constructor(given: RunSpec, options: RunOptions = {}) {
     const problems = [options, given].flatMap(strictnessProblems);
     if (problems.length > 0) throw new RangeError(problems.join('; '));
     const strictness = recordedStrictness(mergeStrictness(options, given), options.raft?.about);
-    const { failOn: _failOn, waive: _waive, stage: _stage, ...rest } = withCurrentNames(given);
+    const { failOn: _failOn, waive: _waive, stage: _stage, ...rest } = given;
     const spec = { ...rest, ...strictness };
     this.spec = spec;
     const test = testOf(specText(spec, options.raft?.about));
-    this.test = options.raft === undefined ? test : withoutLacks(test, options.raft.about);
+    const { fitsTimeouts } = TUNINGS[spec.edition ?? NEWEST_EDITION];
+    this.test =
+      options.raft === undefined ? test : withoutLacks(test, options.raft.about, fitsTimeouts);
     const random = createRandomPort(spec.overrides, (fault) => this.faults.add(fault));
     this.run = new TestRun(this.test, { ...options, random, record: true, skipsLacks: true });
     const { world } = this.run.scope;
     if (this.test !== test) {
-      for (const gap of uncheckedAsUnsupported(test, world.raft.about)) world.noteGap(gap);
+      for (const gap of uncheckedAsUnsupported(test, world.raft.about, fitsTimeouts))
+        world.noteGap(gap);
     }
   }
 

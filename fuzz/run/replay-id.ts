@@ -1,11 +1,12 @@
-// A replay id names one random run: `0.5.0:everything:4711:nodes=5:5b2e`. It ends in a checksum, which
+// A replay id names one random run: `2.0.0:everything:4711:nodes=5:run=3f9a1c:5b2e`. It ends in a checksum, which
 // reveals whether it was cut off or mistyped. Its version selects its edition, unless it names one.
+// `run=` is the beginning of the run's hash, which tells whether a replay is still the same run.
 // Without `fail-on=`, it means `convention`, whatever the adapter asks for. Without `stage=`, it has no stage.
 
-import { currentName, mergeStrictness, RANDOM_PROFILES, suggestion } from '../../dsl/index.ts';
+import { mergeStrictness, RANDOM_PROFILES, suggestion } from '../../dsl/index.ts';
+import { carriesRunHash, editionOfVersion } from '../../dsl/migrations/index.ts';
 import {
-  DEFAULT_EDITION,
-  editionOfVersion,
+  NEWEST_EDITION,
   type EvidenceKind,
   failOnProblem,
   foldText,
@@ -14,14 +15,7 @@ import {
   type Stage,
   waiverProblem,
 } from '../../sim/index.ts';
-import {
-  type Branch,
-  withCurrentNames,
-  type GivenSpec,
-  isProfile,
-  type Overrides,
-  type RunSpec,
-} from './spec.ts';
+import { type Branch, isProfile, type Overrides, type RunSpec } from './spec.ts';
 
 /** The run that a replay id names, or why the replay id is rejected, with a hint. */
 export type ReadTicket =
@@ -32,6 +26,8 @@ export type ReadTicket =
       readonly implementation?: string;
       /** The name of the planted bug. Absent if there was none, and in replay ids before 0.6.0. */
       readonly bug?: string;
+      /** The first digits of the run's hash. Absent if the run had not been made, and before 2.0.0. */
+      readonly hash?: string;
       readonly spec: RunSpec;
     }
   | {
@@ -49,14 +45,21 @@ export function isTicketSeed(seed: string): boolean {
   return SEED_PATTERN.test(seed);
 }
 
-/** Builds a run's replay id. `implementation` names the library, and `bug` the planted bug, if there is one. */
+/** How many digits of a run's hash a replay id carries. */
+const SHORT_HASH_DIGITS = 6;
+
+/**
+ * Builds a run's replay id. `implementation` names the library, and `bug` the planted bug, if there is one.
+ * `hash` is that of the finished run.
+ */
 export function ticketOf(
   version: string,
-  spec: GivenSpec,
+  spec: RunSpec,
   implementation?: string,
   bug?: string,
+  hash?: string,
 ): string {
-  const { seed, profile, overrides, edition = DEFAULT_EDITION } = withCurrentNames(spec);
+  const { seed, profile, overrides, edition = NEWEST_EDITION } = spec;
   const parts = [version, profile, seed, ...overrideParts(overrides)];
   if (edition !== editionOfVersion(version)) parts.push(`edition=${edition}`);
   const { failOn = 'convention', waive = [], stage } = mergeStrictness(spec);
@@ -65,6 +68,8 @@ export function ticketOf(
   parts.push(...waive.map((rule) => `waive=${rule}`));
   if (implementation !== undefined) parts.push(`on=${wordOf(implementation)}`);
   if (bug !== undefined) parts.push(`bug=${wordOf(bug)}`);
+  if (hash !== undefined && carriesRunHash(version))
+    parts.push(`run=${hash.slice(0, SHORT_HASH_DIGITS)}`);
   return `${parts.join(':')}:${checksumOf(parts.join(':'))}`;
 }
 
@@ -102,7 +107,7 @@ export function readTicket(text: string): ReadTicket {
   if (parts.length < 4) {
     return invalidReplayId(
       `this is not a replay id: ${quoted(replayId)}`,
-      'copy the whole replay id from the report; it looks like 0.5.0:everything:4711:5481',
+      'copy the whole replay id from the report; it looks like 2.0.0:everything:1.6:run=3f9a1c:5481',
     );
   }
   const checksum = parts.pop() ?? '';
@@ -115,14 +120,18 @@ export function readTicket(text: string): ReadTicket {
   return { ...readParts(parts), version: parts[0] };
 }
 
-function readParts([version = '', named = '', seed = '', ...rest]: readonly string[]): ReadTicket {
-  if (named === VARIANT_ID_MARKER) {
+function readParts([
+  version = '',
+  profile = '',
+  seed = '',
+  ...rest
+]: readonly string[]): ReadTicket {
+  if (profile === VARIANT_ID_MARKER) {
     return invalidReplayId(
       'this id names a test with one more fault, and does not contain that test',
       'run the scenario that `fuzz` has saved for it',
     );
   }
-  const profile = currentName(named);
   if (!isProfile(profile)) {
     const known = `the profiles are ${RANDOM_PROFILES.join(', ')}`;
     return invalidReplayId(
@@ -138,7 +147,7 @@ function readParts([version = '', named = '', seed = '', ...rest]: readonly stri
   }
   const overrides: MutableOverrides = {};
   const branches: Branch[] = [];
-  const tested: { implementation?: string; bug?: string } = {};
+  const tested: { implementation?: string; bug?: string; hash?: string } = {};
   let edition = editionOfVersion(version);
   let failOn: EvidenceKind | undefined;
   let stage: Stage | undefined;
@@ -146,6 +155,7 @@ function readParts([version = '', named = '', seed = '', ...rest]: readonly stri
   for (const part of rest) {
     const [name, value = ''] = part.split('=');
     if (name === 'on') tested.implementation = value;
+    else if (name === 'run') tested.hash = value;
     else if (name === 'bug') tested.bug = value;
     else if (name === 'edition' && isEdition(value)) edition = value;
     else if (name === 'stage' && isStage(value)) stage = value;
@@ -160,7 +170,7 @@ function readParts([version = '', named = '', seed = '', ...rest]: readonly stri
     }
   }
   if (branches.length > 0) overrides.branches = branches;
-  const spec = { seed, profile, overrides, ...(edition !== DEFAULT_EDITION && { edition }) };
+  const spec = { seed, profile, overrides, edition };
   if (tested.implementation !== undefined) failOn ??= 'convention';
   return {
     ok: true,
@@ -182,7 +192,7 @@ function parseOverrideInto(part: string, overrides: MutableOverrides, branches: 
     overrides.unrestricted = true;
     return true;
   }
-  const pace = currentName(/^pace=(.*)/.exec(part)?.[1]);
+  const pace = /^pace=(.*)/.exec(part)?.[1];
   if (pace === 'steady' || pace === 'stepwise') {
     overrides.pace = pace;
     return true;

@@ -3,7 +3,6 @@
 // happens.
 
 import {
-  currentName,
   RANDOM_PROFILES,
   type RandomProfile,
   recordedStrictness,
@@ -14,9 +13,8 @@ import {
   asOfEdition,
   atStage,
   CORE,
-  DEFAULT_EDITION,
+  NEWEST_EDITION,
   type EditionName,
-  EDITIONS,
   type ExcludableFault,
   type Implementation,
   isTopicBeyondStage,
@@ -52,22 +50,8 @@ export interface RunSpec extends Strictness {
   readonly seed: string;
   readonly profile: RandomProfile;
   readonly overrides: Overrides;
-  /** The edition of the generator and the language. Default '0.5'. */
+  /** The edition of the generator. Default: the newest. */
   readonly edition?: EditionName | undefined;
-}
-
-/** A `RunSpec` that may still use the names of profiles and paces from release 0.1.0. */
-export interface GivenSpec extends Omit<RunSpec, 'profile' | 'overrides'> {
-  readonly profile: RandomProfile | 'calm';
-  readonly overrides: Omit<Overrides, 'pace'> & {
-    readonly pace?: Overrides['pace'] | 'storm' | 'script';
-  };
-}
-
-export function withCurrentNames(spec: GivenSpec): RunSpec {
-  const profile = currentName(spec.profile);
-  const pace = currentName(spec.overrides.pace);
-  return { ...spec, profile, overrides: { ...spec.overrides, ...(pace && { pace }) } } as RunSpec;
 }
 
 export function isProfile(word: string): word is RandomProfile {
@@ -75,12 +59,11 @@ export function isProfile(word: string): word is RandomProfile {
 }
 
 /** The scenario of a run. Each setting has its own stream, so overriding one changes no other. */
-export function specText(spec: GivenSpec, about?: Implementation): string {
-  const { seed, profile, overrides, edition } = withCurrentNames(spec);
+export function specText(spec: RunSpec, about?: Implementation): string {
+  const { seed, profile, overrides, edition = NEWEST_EDITION } = spec;
   const dice = streamsOf(seed, 'cluster');
   const pace = overrides.pace ?? drawPace(seed);
-  const switches = EDITIONS[edition ?? DEFAULT_EDITION];
-  const tuning = TUNINGS[switches.name];
+  const tuning = TUNINGS[edition];
   const size = overrides.nodes ?? drawFrom(dice('nodes'), sizesFor(about, tuning.voters));
   const isFixed = about?.options?.has('electionTimeoutTicksMax') === false;
   const staged = atStage(about ?? CORE.about, spec.stage);
@@ -88,7 +71,7 @@ export function specText(spec: GivenSpec, about?: Implementation): string {
   const delays = about?.model?.electionTimeoutTicksMin ?? 0;
   const timing = excludes('timing-faults')
     ? { ...USUAL_TIMING, shortest: delays }
-    : drawTiming(dice, isFixed && switches.fitsTimeouts === true, excludes('disk-faults'), about);
+    : drawTiming(dice, isFixed && tuning.fitsTimeouts, excludes('disk-faults'), about);
   const lacksLogs = about?.server !== undefined && !about.can.has('given-logs');
   const options = [
     ...learnersOption(
@@ -102,10 +85,10 @@ export function specText(spec: GivenSpec, about?: Implementation): string {
       ? []
       : logsOption(dice, profile, size)),
     ...timing.options,
-    ...hostOptions(dice, asOfEdition(staged, switches), tuning),
+    ...hostOptions(dice, asOfEdition(staged, edition), tuning),
   ];
   const lines = [
-    ...(edition === undefined ? [] : [`edition ${edition}`]),
+    `edition ${edition}`,
     ...strictnessLines(recordedStrictness(spec, about)),
     `seed ${seedText(seed)}`,
     `cluster of ${size}${options.length === 0 ? '' : ` with ${options.join(', ')}`}`,

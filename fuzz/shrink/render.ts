@@ -119,7 +119,7 @@ function failureSentenceOf({ result, failedLine }: Omit<DraftRunResult, 'work'>)
 function subjectOf(line: ScenarioLine): string {
   const condition = actionOf(line, 'check', 'eventually', 'tickUntil')?.condition;
   if (condition === undefined) return line.text.split(' within ', 1)[0];
-  return actionText({ kind: 'check', condition }).slice('check '.length);
+  return actionText({ kind: 'check', isForCore: false, condition }).slice('check '.length);
 }
 
 /** Sanitizes untrusted text: removes line breaks and control characters, and cuts it to `most` characters. */

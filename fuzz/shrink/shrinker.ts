@@ -8,7 +8,7 @@ import {
   recordedStrictness,
   type TestCase,
 } from '../../dsl/index.ts';
-import { DEFAULT_EDITION, isEarlierStage } from '../../sim/index.ts';
+import { NEWEST_EDITION, isEarlierStage } from '../../sim/index.ts';
 import { cachingLineParser } from '../scenario/index.ts';
 import { DEFAULT_SEED, type ShrinkDraft, sizeOf } from './draft.ts';
 import { flatten } from './flatten.ts';
@@ -79,7 +79,7 @@ export class Shrinker {
     if (test === undefined) {
       throw new RangeError(diagnostics[0]?.message ?? 'there is no such test in the text');
     }
-    const edition = test.edition ?? DEFAULT_EDITION;
+    const edition = test.writtenIn ?? NEWEST_EDITION;
     const library = options.raft?.about;
     const strictness = recordedStrictness(mergeStrictness(options, test), library);
     const { plantedBug, expect = false } = options;

@@ -15,8 +15,6 @@ export interface BaselineTiming {
   readonly ticks: number;
   /** How many ticks longer the statement may wait with the fault. */
   readonly slack: number;
-  /** Whether `allow error` tells the operator to keep the order of the lines, and so must stay. */
-  readonly keepsOrders?: boolean;
 }
 
 /** Whether a statement only looks at the cluster. */
@@ -26,7 +24,7 @@ export function isAssertion({ action }: Statement): boolean {
 
 /** The lines that do what a recorded statement did, and assert nothing. */
 export function withoutAssertion(statement: Statement, course: BaselineTiming): string[] {
-  const { ticks, slack, keepsOrders = false } = course;
+  const { ticks, slack } = course;
   const { action, span } = statement;
   if (action.kind === 'eventually' || action.kind === 'tickUntil' || action.kind === 'aim') {
     const within = action.kind === 'aim' ? action.within : numberOperand(ticks + slack);
@@ -34,7 +32,7 @@ export function withoutAssertion(statement: Statement, course: BaselineTiming): 
     const { condition } = action;
     return printStatements([{ action: { kind: 'aim', condition, within, remark }, span }]);
   }
-  const plain = withoutExpectation(statement, keepsOrders);
+  const plain = withoutExpectation(statement);
   if (plain === null) return [];
   const hasWaited = plain !== statement && ticks > 0;
   return [...printStatements([plain]), ...(hasWaited ? [`tick ${ticks}`] : [])];
@@ -45,12 +43,11 @@ export function withoutAssertion(statement: Statement, course: BaselineTiming): 
  * go, because a recorded run has the values of variables filled in, and allows every request to
  * fail.
  */
-function withoutExpectation(statement: Statement, keepsOrders: boolean): Statement | null {
+function withoutExpectation(statement: Statement): Statement | null {
   const { action } = statement;
   if (isAssertion(statement) || action.kind === 'let') return null;
   if (action.kind === 'expectError' || action.kind === 'allowError') {
-    if (!keepsOrders || !('through' in action.statement.action))
-      return withoutExpectation(action.statement, keepsOrders);
+    if (!('through' in action.statement.action)) return withoutExpectation(action.statement);
     if (action.kind === 'allowError') return statement;
     const allowing = {
       kind: 'allowError',
@@ -62,7 +59,7 @@ function withoutExpectation(statement: Statement, keepsOrders: boolean): Stateme
   if (action.kind === 'clientReads' && action.expecting !== null)
     return { action: { ...action, expecting: null }, span: NOWHERE };
   if (!('statement' in action)) return statement;
-  const inner = withoutExpectation(action.statement, keepsOrders);
+  const inner = withoutExpectation(action.statement);
   if (inner === action.statement) return statement;
   return inner && { action: { ...action, statement: inner }, span: NOWHERE };
 }

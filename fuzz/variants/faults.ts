@@ -70,8 +70,7 @@ export class FaultFinder {
     const has = (kind: string): boolean =>
       events.some(({ change }) => (change?.kind === 'core' ? change.event : change)?.kind === kind);
     const starts = events.some(isNodeStart);
-    const { edition, raft } = this.world;
-    if (starts && !(edition.failsStarts === true && raft.about.can.has('start-errors'))) return [];
+    if (starts && !this.world.raft.about.can.has('start-errors')) return [];
     const beforeStep = this.before(at, (some) => some.some(isActionOfNode(node)));
     const writes = [`${fails} write`, `${fails} write after storing it`];
     return [
@@ -217,11 +216,11 @@ export class FaultFinder {
   }
 
   private isPossible(line: string): boolean {
-    const { raft, edition } = this.world;
+    const { raft } = this.world;
     const { action } = statementOf(line);
     return (
-      (whyGeneratedUnsupported(action, raft.about, edition) ??
-        excludedFaultOf(action, raft.about)) === undefined
+      (whyGeneratedUnsupported(action, raft.about) ?? excludedFaultOf(action, raft.about)) ===
+      undefined
     );
   }
 }

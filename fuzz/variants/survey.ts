@@ -70,7 +70,7 @@ export class FaultSurveyRun {
     const { world } = this.run.scope;
     this.timeline = new Timeline(world, this.run.recording.statements);
     world.listen(this.timeline);
-    const lack = missingFeaturesFor(test, world.raft.about, test.plan, world.edition).next().value;
+    const lack = missingFeaturesFor(test, world.raft.about, test.plan).next().value;
     this.obstacle = whyNoVariants(test, statements) ?? lack?.reason;
   }
 
@@ -119,13 +119,12 @@ export class FaultSurveyRun {
     const { recording } = run;
     // Extend each wait by enough for the longest added fault, and an election after it.
     const slack = 2 * faults.electionRound(run.scope.world);
-    const keepsOrders = run.scope.world.edition.hasCarefulOperator === true;
     const statements = beginnings.map((tick, at) => {
       const statement = recording.statements.at(at);
       if (statement === undefined)
         return { lines: test.convergence ? [] : ['no convergence'], tick };
       const course = { ticks: beginnings[at + 1] - tick, slack: this.timedOut.has(at) ? 0 : slack };
-      return { lines: withoutAssertion(statement, { ...course, keepsOrders }), tick };
+      return { lines: withoutAssertion(statement, course), tick };
     });
     return {
       place: `${test.file}:${test.line}`,

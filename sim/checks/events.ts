@@ -324,8 +324,6 @@ export interface RuleEvents {
   stalledByDelays(missing: string, ticks: number, trial: string): void;
   /** A majority of every configuration runs, but a non-voter's newer log lets no node win. */
   majorityBlocked(reason: string): void;
-  /** A read-only peer lags, and is exempt only because its edition lets it keep its source. */
-  keptUnfitSource(peer: Server, reason: string): void;
   /** A node has not caught up in time under a steady load without faults. */
   lagsUnderLoad(server: RunningServer, lag: LagUnderLoad): void;
   /** A leader has stopped leading or answering under a steady load without faults. */
@@ -431,7 +429,6 @@ export const IS_IN_CORE_SEARCH: Readonly<Record<RuleEvent, boolean>> = {
   leftWaiting: false,
   stalledByDelays: false,
   majorityBlocked: false,
-  keptUnfitSource: false,
   lagsUnderLoad: false,
   failsUnderLoad: false,
   stalled: false,

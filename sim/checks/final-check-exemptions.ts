@@ -49,7 +49,7 @@ export const EXEMPTION_CONDITIONS: Readonly<Record<FinalCheckExemptionCode, Exem
       proves: 'no-write/open-change',
     },
     'non-voter-ahead': {
-      still: 'the rule `blocked-majority` warns, and from edition 1.2 on the built-in Raft fails',
+      still: 'the rule `blocked-majority` warns, and the built-in Raft fails',
       proves: 'no-leader/non-voter-ahead',
     },
     'damaged-leader': {
@@ -93,7 +93,7 @@ export const EXEMPTION_CONDITIONS: Readonly<Record<FinalCheckExemptionCode, Exem
     },
     'no-source': { still: PEER_TURNS_TO_MEMBER },
     'unfit-source': {
-      still: `${PEER_TURNS_TO_MEMBER}; from edition 1.2 on, so does a peer with any other unfit source`,
+      still: `${PEER_TURNS_TO_MEMBER}, and so does a peer with any other unfit source`,
     },
     'leader-changed': { still: 'one of three more tries succeeds, unless leaders change anyway' },
     'unknown-leader': { still: 'members catch up after a new write' },

@@ -195,17 +195,13 @@ export function writeBursts({ holdUps, holdUpsUntil }: Server, since: number): n
  * a node that was never started.
  */
 export function isFaultless(world: World, server: Server, since: number): boolean {
-  const isImpaired = server.applier.isSlow || isAffectedByStorageError(world, server);
+  const isImpaired = server.applier.isSlow || isAffectedByStorageError(server);
   return !(isImpaired && server.core !== null) && hasRunSince(world, server, since);
 }
 
-/**
- * Whether an injected storage error may still affect a node. In older editions, that lasts until the node
- * restarts.
- */
-export function isAffectedByStorageError({ edition }: World, server: Server): boolean {
-  if (!server.hasStorageError) return false;
-  return edition.narrowsExcuses !== true || wasHeldUp(server, ['storage-error']);
+/** Whether an injected storage error may still affect a node. */
+export function isAffectedByStorageError(server: Server): boolean {
+  return server.hasStorageError && wasHeldUp(server, ['storage-error']);
 }
 
 /** Like `isFaultless`, but ignores storage errors and a slow state machine. */
@@ -222,7 +218,7 @@ export function hasRunSince(world: WorldView, server: Server, since: number): bo
  */
 export function hasNegligibleApplyLag(world: World, { applier, clock, options }: Server): boolean {
   const { lag, pausedSince, dueAt } = applier;
-  if (world.edition.narrowsExcuses !== true || lag === null || pausedSince >= 0) return false;
+  if (lag === null || pausedSince >= 0) return false;
   const ticks = dueAt.reduce((most, due) => Math.max(most, due - world.now), lag.max);
   return (
     !blocksOnWrites(world) &&

@@ -6,8 +6,7 @@
 // 2. The test sees the new configuration, and `add 4` is committed.
 // 3. The first request is repeated, and removes n4 again.
 //
-// Each order still travels through a client of its own (operators.ts). In editions before 1.1, this
-// class changes nothing, and only records where it would have stepped in.
+// Each order still travels through a client of its own (operators.ts).
 
 import { type Answer, type Ask, type Client, membersAfter } from '../../core/client/index.ts';
 import {
@@ -62,13 +61,9 @@ interface OpenOrder extends OperatorOrder {
  * - `given-up`: the leader was busy until the order timed out.
  * - `abandoned`: the order was never sent, because an earlier one timed out.
  * - `no-node`: the order was never sent, because no node had its role when its turn came.
- * - `role-moved`: an edition before 1.2 sent the order for a node that no longer had its role.
- * - `sent-early`, `not-retried`, `repeated`: what an edition before 1.1 did, where the operator would have
- *   waited, retried, or left out a repeat.
  */
 export interface OrderIncident {
-  readonly kind:
-    'given-up' | 'abandoned' | 'no-node' | 'role-moved' | 'sent-early' | 'not-retried' | 'repeated';
+  readonly kind: 'given-up' | 'abandoned' | 'no-node';
   readonly request: RequestId;
   /** The earlier order that is the reason, if there is one. */
   readonly earlier?: Ask;
@@ -90,8 +85,6 @@ export class CarefulOperator {
   private finished: RequestId[] = [];
   /** By client: the sequence numbers of requests whose late copies could undo a later order. */
   private obsolete = new Map<number, readonly number[]>();
-  /** Set during a look-up, which in every edition must see the orders as edition 1.2 does. */
-  private isLookingUp = false;
 
   constructor(world: World) {
     this.world = world;
@@ -104,10 +97,6 @@ export class CarefulOperator {
     copy.finished = [...this.finished];
     copy.obsolete = new Map(this.obsolete);
     return copy;
-  }
-
-  private get isEnabled(): boolean {
-    return this.world.edition.hasCarefulOperator === true;
   }
 
   /** Sends an order, or keeps it for later. Returns the number of the client that gets the answer. */
@@ -126,7 +115,7 @@ export class CarefulOperator {
     };
     this.orders.push(order);
     const earlier = this.blockerOf(order);
-    if (earlier !== undefined && this.intervenes('sent-early', order.request, earlier.ask)) {
+    if (earlier !== undefined) {
       // Create the client now. Clients act in the order of their creation, which must not depend on who looks
       // them up first.
       clientOf(world, client);
@@ -140,14 +129,12 @@ export class CarefulOperator {
   private prepare({ ask }: OperatorOrder): void {
     if (ask.kind !== 'change') return;
     const { configuration } = this.world.checker.committedConfiguration;
-    const planned = this.isEnabled ? this.afterOrders(configuration) : configuration;
-    prepareChange(this.world, ask.change, planned);
+    prepareChange(this.world, ask.change, this.afterOrders(configuration));
   }
 
   /** Whether it is still open which nodes an order is about. */
   private awaitsLookUp({ lookUp, sent }: OpenOrder): boolean {
-    if (lookUp === undefined || sent !== null) return false;
-    return this.isLookingUp || this.world.edition.looksUpRolesAtSend === true;
+    return lookUp !== undefined && sent === null;
   }
 
   private textOf(order: OpenOrder): string {
@@ -158,9 +145,7 @@ export class CarefulOperator {
   private sendIfDue(order: OpenOrder): boolean {
     const { world } = this;
     const isOpen = this.awaitsLookUp(order);
-    this.isLookingUp = true;
     const found = order.lookUp?.(world);
-    this.isLookingUp = false;
     // `blockerOf` needs the nodes, since an order may cancel an earlier one.
     if (isOpen && found !== undefined) Object.assign(order, found);
     if (this.blockerOf(order) !== undefined) return false;
@@ -170,8 +155,6 @@ export class CarefulOperator {
       return false;
     }
     if (isOpen) this.prepare(order);
-    else if (order.lookUp !== undefined && !hasSameTarget(order, found))
-      this.record('role-moved', order.request);
     this.send(order);
     return true;
   }
@@ -231,7 +214,7 @@ export class CarefulOperator {
   get hasBacklog(): boolean {
     const isDue = ({ sent, isPutOff, effect }: OpenOrder): boolean =>
       sent === null || (isPutOff && effect === undefined);
-    return this.isEnabled && this.orders.some(isDue);
+    return this.orders.some(isDue);
   }
 
   /** The configuration once all open orders have taken effect. */
@@ -251,8 +234,7 @@ export class CarefulOperator {
   beforeAttempt(client: Client): Answer | undefined {
     const order = this.orderOf(client);
     if (order === undefined || client.outstanding === null) return undefined;
-    if (client.outstanding.attempts > 1)
-      return this.isEnabled ? this.confirmation(order) : undefined;
+    if (client.outstanding.attempts > 1) return this.confirmation(order);
     order.sent = requestBaselineOf(this.world, client.outstanding.operation.ask);
     order.effect = undefined;
     return undefined;
@@ -278,19 +260,12 @@ export class CarefulOperator {
     if (answer.reason === 'not-caught-up' && !this.mayCatchUp(order, from, answer.learner))
       return answer;
     order.isPutOff = client.outstanding?.accepted === false;
-    return isFinal && this.intervenes('not-retried', order.request) ? 'retry' : answer;
+    return isFinal ? 'retry' : answer;
   }
 
   /** Whether a copy of a request, which the network has delayed or duplicated, must not reach the Raft. */
   withdraws(request: RequestId): boolean {
-    const isObsolete = this.obsolete.get(request.client)?.includes(request.sequence) === true;
-    return isObsolete && this.intervenes('repeated', request);
-  }
-
-  /** Whether this edition lets the operator intervene. If not, records the missed intervention as an incident. */
-  private intervenes(kind: OrderIncident['kind'], request: RequestId, earlier?: Ask): boolean {
-    if (!this.isEnabled) this.record(kind, request, earlier);
-    return this.isEnabled;
+    return this.obsolete.get(request.client)?.includes(request.sequence) === true;
   }
 
   private record(kind: OrderIncident['kind'], request: RequestId, earlier?: Ask): void {
@@ -369,7 +344,7 @@ export class CarefulOperator {
     this.orders = this.orders.filter((one) => one !== order);
     this.finished.push(order.request, ended?.request ?? order.request);
     if (status !== 'unknown' || hasEffect) return;
-    if (this.isEnabled && order.isPutOff) this.record('given-up', ended?.request ?? order.request);
+    if (order.isPutOff) this.record('given-up', ended?.request ?? order.request);
     if (order.through === null) this.abandonAfter(order);
   }
 
@@ -386,10 +361,10 @@ export class CarefulOperator {
       order.effect ??= effectSince(this.world, sent);
   }
 
-  /** The success answer for an order that has taken effect; undefined otherwise, and in editions before 1.1. */
+  /** The success answer for an order that has taken effect; undefined otherwise. */
   private confirmation(order: OpenOrder): Answer | undefined {
     this.lookForEffect(order);
-    if (order.effect === undefined || !this.intervenes('repeated', order.request)) return undefined;
+    if (order.effect === undefined) return undefined;
     const { ask } = order.sent ?? order;
     this.world.remark('note', `\`${askText(ask)}\` has taken effect, so it is not repeated`);
     return order.effect;
@@ -411,10 +386,6 @@ export class CarefulOperator {
     const timeout = Math.max(...nodes.map(({ options }) => options.electionTimeoutTicksMax));
     return now - since < GRACE_TIMEOUTS * timeout;
   }
-}
-
-function hasSameTarget({ ask, through }: OrderTarget, other: OrderTarget | undefined): boolean {
-  return other?.through === through && askText(other.ask) === askText(ask);
 }
 
 /**

@@ -17,7 +17,7 @@ export const LOAD_KEY = 'x';
  */
 export function tickLoad(world: World): void {
   const { about } = world.raft;
-  const canRead = about.can.has('reads') || readsThroughLog(about, world.edition);
+  const canRead = about.can.has('reads') || readsThroughLog(about);
   for (let number = FIRST_LOAD_CLIENT; number < FIRST_LOAD_CLIENT + world.busyClients; number++) {
     const { outstanding, ended } = clientOf(world, number);
     if (outstanding !== null) continue;

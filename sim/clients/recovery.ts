@@ -105,14 +105,14 @@ interface Recovery {
 }
 
 function restartAll(world: World, recovery: Recovery): void {
-  const { survivors, how, fencing } = recovery;
+  const { survivors, how } = recovery;
   const voters = survivors.map(({ id }) => id);
   const role = voters.length === 1 ? 'the sole voter' : 'the only voters';
   const what = `an operator made ${endpointNames(voters)} ${role} in tick ${world.now}`;
   const facts = [...(recovery.facts ?? []), ...describeUnfencedNodes(world, voters)];
   world.notes.push([`unsafe: ${what}${how}`, ...facts].join('; '));
   if (world.setup.hasDurableMachines === true) world.notes.push(describeResetMachines(voters));
-  suspendChecksForRecovery(world, what, fencing);
+  suspendChecksForRecovery(world, what);
   beginGeneration(world, recovery);
   for (const server of survivors) {
     world.noteFault(server.id, 'recover', 'is made a voter of a new generation');
@@ -124,7 +124,7 @@ function restartAll(world: World, recovery: Recovery): void {
  * Checks the clients' answers so far, and turns off the properties that the statement `recover` can
  * break.
  */
-function suspendChecksForRecovery(world: World, why: string, fencing: readonly NodeId[]): void {
+function suspendChecksForRecovery(world: World, why: string): void {
   const { rules } = world.checks;
   const voided = VOIDED_BY_RECOVERY.filter((property) => world.checker.checks(property));
   if (world.setup.machine === undefined) checkClientHistory(world);
@@ -135,15 +135,6 @@ function suspendChecksForRecovery(world: World, why: string, fencing: readonly N
     'change-not-committed',
   ] as const)
     rules.exempt(`${rule}/recovery`);
-  // In an edition that fences old members only on contact, a recovery without fencing implies a split brain.
-  if (
-    world.edition.fencesOnContact &&
-    fencing.length === 0 &&
-    world.checker.checks('no-split-brain')
-  ) {
-    rules.exempt('two-clusters-serve/recovery');
-    voided.push('no-split-brain');
-  }
   for (const property of voided) world.suspend(property, why, 'recovery');
 }
 

@@ -120,8 +120,6 @@ function receive(
 ): void {
   const out: Outbox = { requests: [], ended: [] };
   let patience = clientTimeoutsOf(world, client);
-  if (!answer.ok && answer.reason === 'not-leader' && !world.edition.distrustsHints)
-    patience = { ...patience, redirects: redirectLimit(world.nodes[from], answer.leader) };
   if (!answer.ok && answer.reason === 'no-change' && !trustsRefusals(world))
     patience = { ...patience, doubtsRefusals: true };
   client.receive(from, request, answer, world.now, nodesToAsk(world, client), patience, out);
@@ -132,16 +130,8 @@ function receive(
  * Whether a rejection proves that an attempt had no effect. A library may reject a change that it has
  * forwarded.
  */
-function trustsRefusals({ edition, raft }: World): boolean {
-  return edition.trustsRefusals === true && raft.library === undefined;
-}
-
-/**
- * How many redirects in a row a client follows in editions that trust every leader hint. The limit ends a
- * redirect loop, but is so high that other runs keep their hashes.
- */
-function redirectLimit({ id, state }: Server, hint: NodeId): number {
-  return hint === id && state !== 'leader' ? 10 : 300;
+function trustsRefusals({ raft }: World): boolean {
+  return raft.library === undefined;
 }
 
 /** Sends what a client wants to send, and reports which of its requests ended. */

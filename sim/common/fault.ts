@@ -5,7 +5,6 @@ export type Fault =
   | {
       readonly kind: 'campaign';
       readonly force: boolean;
-      readonly breaksLease: boolean;
       readonly preVote?: boolean;
     }
   | {

@@ -2,7 +2,6 @@
 
 import * as core from '../../core/index.ts';
 import type { KitChoices } from './declared/choices.ts';
-import type { Edition } from './edition.ts';
 import type { ClientRequest, OtherMessage } from './packet.ts';
 import { CAPABILITIES, type Capability, type Implementation } from './declared/implementation.ts';
 import type { FailingAccess, Library } from './library.ts';
@@ -35,7 +34,6 @@ export interface Boot {
   readonly failing?: readonly FailingAccess[];
   /** The configuration as of the last entry that a durable state machine has applied. */
   readonly appliedMembers?: core.ConfigurationAt | undefined;
-  readonly edition?: Edition;
   /** The node's clock, in ticks. The clock keeps running while the node is down. */
   readonly clock?: number;
   /** See `Disk.isWrittenApart`. */

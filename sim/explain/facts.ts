@@ -120,7 +120,7 @@ function campaignClause(
 }
 
 function whyRole(world: World, server: RunningServerView): readonly Reason[] {
-  const revival = oneReasonPerClause(restartedAfterRemovalClause(world, server));
+  const revival = oneReasonPerClause(restartedAfterRemovalClause(server));
   if (server.core.role.kind === 'leader') return [...revival, whyLeading(world, server)];
   return [
     ...(isCampaigning(server) ? revival : []),
@@ -131,16 +131,17 @@ function whyRole(world: World, server: RunningServerView): readonly Reason[] {
 }
 
 /** The clause that says a removed leader acts as a voter again only because its host restarted it. */
-function restartedAfterRemovalClause(
-  { edition }: World,
-  { id, revival, incarnation }: RunningServerView,
-): Clause | undefined {
+function restartedAfterRemovalClause({
+  id,
+  revival,
+  incarnation,
+}: RunningServerView): Clause | undefined {
   if (revival?.incarnation !== incarnation) return undefined;
   const { tick, index } = revival;
   return clause(
     'revived',
     [id],
-    { tick, index, isOfEdition: !edition.storesCommitOnRemoval },
+    { tick, index },
     { kind: 'fault', node: id, tick, verbs: ['crash'] },
   );
 }

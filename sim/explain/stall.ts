@@ -1,12 +1,11 @@
 // Why a cluster does not elect a leader, commit entries or answer requests. Reports print these
 // reasons when a wait times out or the cluster does not recover.
 
-import { isInRemovalRestartLoop, removalStopCount } from '../server/host-duties.ts';
 import type { World } from '../world.ts';
 import { whyClientsWait } from './clients.ts';
 import { equalTimeoutsClause, whyNoLeader } from './elections.ts';
 import { newestConfiguration, whyNoQuorum } from './quorum.ts';
-import { type Clause, clause, withoutRepeatedClauses, type Reason } from './reason.ts';
+import { type Clause, withoutRepeatedClauses, type Reason } from './reason.ts';
 import { whyLeaderCannotCommit, whyUnreplicated } from './replication.ts';
 import { whyStalledWithFewReports } from './unreported.ts';
 import { omitsSomeReport } from '../common/declared/model.ts';
@@ -17,18 +16,7 @@ export function whyStalled(world: World): readonly Reason[] {
     return withoutRepeatedClauses([...whyStalledWithFewReports(world), ...whyClientsWait(world)]);
   const leader = world.leader();
   const reasons = leader?.isLive === true ? whyUnreplicated(world, leader) : whyNoLeader(world);
-  return withoutRepeatedClauses([
-    ...repeatedHostStopReasons(world),
-    ...reasons,
-    ...whyClientsWait(world),
-  ]);
-}
-
-function repeatedHostStopReasons(world: World): readonly Reason[] {
-  if (world.edition.sparesRemovedLeaders) return [];
-  return world.nodes
-    .filter((server) => isInRemovalRestartLoop(world, server))
-    .map((server) => [clause('stopped-again', [server.id], { times: removalStopCount(server) })]);
+  return withoutRepeatedClauses([...reasons, ...whyClientsWait(world)]);
 }
 
 /** What blocks the whole cluster; undefined if nothing does. */

@@ -63,13 +63,8 @@ const NODE_CLAUSE_TEXTS = {
   'clock-waits': ([node]: NodeNames, { until }: NumberFields<'until'>) =>
     `${node} has a clock that is stopped until tick ${until}`,
   'left-out': ([node]: NodeNames) => `${node} belongs to a cluster that was recovered without it`,
-  revived: (
-    [node]: NodeNames,
-    { tick, index, isOfEdition }: TickField & { index: number; isOfEdition: boolean },
-  ) =>
-    `the simulated host stopped ${node} in tick ${tick}, because it led after its removal, and restarted it from a disk whose commit index is before that removal in entry ${index}${isOfEdition ? ' (with `edition 0.7`, the host stores the commit index first)' : ''}`,
-  'stopped-again': ([node]: NodeNames, { times }: { times: number }) =>
-    `the simulated host stopped ${node} ${times} times, because it led after its removal, and no quorum of the new voters has applied that removal (with \`edition 0.9\`, the host lets it lead until they have)`,
+  revived: ([node]: NodeNames, { tick, index }: TickField & { index: number }) =>
+    `the simulated host stopped ${node} in tick ${tick}, because it led after its removal, and restarted it from a disk whose commit index is before that removal in entry ${index}`,
   'no-time': () => 'no tick has passed yet',
 };
 

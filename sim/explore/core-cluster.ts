@@ -173,9 +173,8 @@ export class CoreCluster implements SearchCluster {
         (bits, { condition }, id) => (condition === 'absent' ? bits : bits | (1 << id)),
         0,
       );
-      // Since edition 0.9, nodes that have yet to join form a third group. In older editions, they
-      // reach both sides.
-      const isThird = this.shared.world.edition.coversLaterNodes === true && effect.side !== 0;
+      // Nodes that have yet to join form a third group.
+      const isThird = effect.side !== 0;
       const third = isThird ? ~present & ((1 << this.nodes.length) - 1) : 0;
       this.cuts = this.nodes.map((_, id) => {
         if (((present >> id) & 1) === 0) return isThird ? present : 0;

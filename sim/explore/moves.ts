@@ -184,9 +184,8 @@ function partitionMoves(ids: readonly NodeId[]): Move[] {
       effect: { kind: 'partition', side },
       costs: 'partitions',
       applies: ({ condition }) => condition !== 'absent',
-      line: ({ nodes, edition }) => {
-        const isNamed = (id: NodeId): boolean =>
-          edition.coversLaterNodes !== true || nodes[id].condition !== 'absent';
+      line: ({ nodes }) => {
+        const isNamed = (id: NodeId): boolean => nodes[id].condition !== 'absent';
         const sides = [0, 1].map((bit) => group(bit, nodes.length).filter(isNamed).join(' '));
         return side === 0 ? 'heal' : `partition ${sides.join(' | ')}`;
       },

@@ -115,7 +115,6 @@ function unsearchableFeatures({
   settings,
   setup,
   chaos,
-  edition,
   diskBandwidth,
 }: World): [is: boolean, what: string, hint?: string][] {
   const some = (is: (server: Server) => boolean): boolean => nodes.some(is);
@@ -165,7 +164,7 @@ function unsearchableFeatures({
           disk.failingSince >= 0 ||
           disk.failsNextSync ||
           disk.failsNextRead ||
-          (disk.failsNextLoad && edition.failsStarts === true) ||
+          disk.failsNextLoad ||
           crashesBeforeSync,
       ),
       'full or failing disks',

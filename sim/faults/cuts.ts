@@ -74,7 +74,7 @@ export function heal(world: World, endpoints: readonly Endpoint[] | null = null)
     world.now,
   );
   // Healing one side of a partition ends it, so nodes that join later are not cut off either.
-  if (endpoints !== null && world.edition.coversLaterNodes === true && hasNoCutBetweenNodes(world))
+  if (endpoints !== null && hasNoCutBetweenNodes(world))
     world.network.mend(
       (from, to) => involvesFutureNodes({ from, to }) && isLinkBetweenNodes({ from, to }),
       world.now,

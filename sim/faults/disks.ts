@@ -75,8 +75,8 @@ export function corrupt(world: World, id: NodeId, index: LogIndex): boolean {
  * Whether corruption hits a random field of a record. For a library that would test nothing new, because the
  * host verifies the disk.
  */
-function damagesAnyField({ edition, raft }: World): boolean {
-  return edition.damagesAnyField === true && raft.library === undefined;
+function damagesAnyField({ raft }: World): boolean {
+  return raft.library === undefined;
 }
 
 function drawOne<Item>({ seed, now }: World, id: NodeId, items: readonly Item[]): Item {

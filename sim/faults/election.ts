@@ -20,13 +20,12 @@ export function electionRound({ nodes }: World): number {
 
 /**
  * Sets the faults that help the node `id` win an election during the next tick. `ticks` have passed since the
- * steering began. Once they exceed `deposesFrom`, a leader that blocks the election is deposed.
+ * steering began. A leader that blocks the election is deposed in every second round.
  */
-export function favour(world: World, id: NodeId, ticks: number, deposesFrom: number): void {
+export function favour(world: World, id: NodeId, ticks: number): void {
   const { network, nodes, now } = world;
   const round = Math.trunc(ticks / electionRound(world));
-  const deposes = ticks >= deposesFrom;
-  if (ticks > deposesFrom && (ticks - deposesFrom) % (2 * electionRound(world)) === 0)
+  if (ticks > 0 && ticks % (2 * electionRound(world)) === 0)
     for (const leader of blockingLeaders(world, id)) depose(world, leader);
   const rivals = nodes.filter((server) => server.id !== id);
   const to = rivals.map((server) => server.id);
@@ -39,8 +38,7 @@ export function favour(world: World, id: NodeId, ticks: number, deposesFrom: num
       ]
     : dropsAgainstCandidates(world, id, rivals);
   for (const rival of rivals.filter(isRunning)) {
-    if (rival.state === 'leader')
-      lost.push(...dropsAgainstLeader(world, id, rival.core, round, deposes));
+    if (rival.state === 'leader') lost.push(...dropsAgainstLeader(world, id, rival.core, round));
     else if (shouldStopRivalClock(rival, round)) {
       rival.clock.stoppedUntil = Math.max(rival.clock.stoppedUntil, now + 1);
     }
@@ -109,13 +107,7 @@ export function endFavour({ network, nodes, now }: World): void {
  * The packets to drop so that a rival leader loses its followers: client requests to it, and its own messages
  * once the favoured node has caught up.
  */
-function dropsAgainstLeader(
-  world: World,
-  id: NodeId,
-  leader: Node,
-  round: number,
-  deposes: boolean,
-): PacketFilter[] {
+function dropsAgainstLeader(world: World, id: NodeId, leader: Node, round: number): PacketFilter[] {
   const requests = { kind: 'client-request', to: [leader.id] } as const;
   const { core } = world.node(id);
   if (core === null || !mayVote(core.configuration, id)) return [requests];
@@ -134,7 +126,7 @@ function dropsAgainstLeader(
   if (!hasAll && !mayWin) return [requests];
   // The leader has outlasted an election, so it ignores the term of a vote request (thesis 4.2.3). It learns that term
   // when the node rejects its heartbeat.
-  const isSticky = deposes && core.currentTerm > leader.currentTerm + 1;
+  const isSticky = core.currentTerm > leader.currentTerm + 1;
   const others = world.nodes.map((server) => server.id).filter((other) => other !== id);
   const link = { from: [leader.id], ...(isSticky && { to: others }) };
   if (!isReported(world.raft.about, 'messages')) return [requests, link];

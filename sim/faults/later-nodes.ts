@@ -9,11 +9,9 @@ import type { TraceEvent } from '../trace/trace.ts';
 import type { World } from '../world.ts';
 import { atLine } from './at-line.ts';
 
-/** The ids of all nodes, and the placeholder `FUTURE_NODES` if faults cover future nodes in this edition. */
-export function everyNode({ nodes, edition }: World): readonly NodeId[] {
-  const ids = nodes.map(({ id }) => id);
-  if (edition.coversLaterNodes === true) ids.push(FUTURE_NODES);
-  return ids;
+/** The ids of all nodes, and the placeholder `FUTURE_NODES`. */
+export function everyNode({ nodes }: World): readonly NodeId[] {
+  return [...nodes.map(({ id }) => id), FUTURE_NODES];
 }
 
 /** Gives a new node the faults that were set on the placeholder `FUTURE_NODES`. */
@@ -28,8 +26,8 @@ export function inheritFaults({ network, now, laterNode }: World, server: Server
 
 /** Shows in the trace which links of a node are cut as it joins. Views cannot tell that from the earlier faults. */
 export function traceCuts(world: World, id: NodeId): void {
-  const { network, trace, edition } = world;
-  if (trace === null || edition.coversLaterNodes !== true) return;
+  const { network, trace } = world;
+  if (trace === null) return;
   for (const link of network.cutLinks()) {
     const { from, to } = link;
     const isMutual = network.isCut(to, from);

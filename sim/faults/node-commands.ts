@@ -64,8 +64,7 @@ export function startCampaign(world: World, id: NodeId, manner?: Partial<Campaig
   const server = world.node(id);
   const { core } = server;
   if (core === null || !server.isLive || core.role.kind === 'leader') return false;
-  const breaksLease = world.edition.campaignsBreakLeases;
-  const whole = { preVote: core.options.preVote, force: false, breaksLease, ...manner };
+  const whole = { preVote: core.options.preVote, force: false, ...manner };
   world.noteFault(id, 'campaign', 'is instructed to campaign', { kind: 'campaign', ...whole });
   world.guarded(() =>
     callNode(world, server, core, (out) => {

@@ -1,7 +1,6 @@
 // Injects errors into a node's storage reads and writes, and into saving and loading snapshots.
 
 import type { NodeId } from '../../core/index.ts';
-import { asOfEdition } from '../common/declared/additions.ts';
 import { Unsupported } from '../common/declared/implementation.ts';
 import type { FailingAccess, StorageAccess } from '../common/library.ts';
 import { keepWritesFailing } from '../server/failing-disk.ts';
@@ -11,7 +10,7 @@ import type { World } from '../world.ts';
 
 /**
  * Makes a node's next access of this kind return an error. With `isStored`, a write reaches the disk all the
- * same. Returns false if the node is paused, or if it is down in an edition before 0.9.
+ * same. Returns false if the node is paused.
  * Errors: throws `Unsupported`.
  */
 export function failStorage(
@@ -23,8 +22,7 @@ export function failStorage(
   const server = world.node(id);
   const { core, disk } = server;
   const { library, about } = world.raft;
-  const canInject = core === null ? world.edition.failsStarts === true : server.isLive;
-  if (!canInject) return false;
+  if (core !== null && !server.isLive) return false;
   if (core === null && !about.can.has('start-errors')) throw Unsupported.of('start-errors');
   const isOfSnapshot = access === 'save' || access === 'load';
   const text = `its next ${isOfSnapshot ? 'snapshot ' : ''}${access} will return an error`;
@@ -38,8 +36,7 @@ export function failStorage(
     if (access === 'write') disk.storesFailingWrite = isStored;
     return true;
   }
-  const { can } = asOfEdition(about, world.edition);
-  const isLate = world.edition.hasHarshHosts === true && can.has('late-write-errors');
+  const isLate = about.can.has('late-write-errors');
   const when = isStored ? 'stored' : isLate && access === 'write' && 'late';
   const failing: FailingAccess = { access, ...(when && { when }) };
   disk.errors = afterInjection(disk.errors, failing, core !== null);

@@ -20,8 +20,8 @@ export function builtInClusterWithSameTiming(world: World): World | undefined {
   }));
   const areAlike = new Set(timings.map((one) => JSON.stringify(one))).size === 1;
   if (!areAlike || voters.some(({ isLive }) => !isLive)) return undefined;
-  const { seed, edition } = world.setup;
-  const setup = { nodes: voters.length, seed, edition, options: timings[0] };
+  const { seed } = world.setup;
+  const setup = { nodes: voters.length, seed, options: timings[0] };
   if (setupProblems(setup).length > 0) return undefined;
   const twin = new World(setup);
   twin.network.setLatency(world.network.latency);

@@ -39,15 +39,11 @@ export function* awaitCatchUp(
   world: World,
   deadline: Deadline,
   within: TrialKind | undefined,
-  isWorthWaiting?: () => boolean,
 ): Generator<'waiting', CatchUpEnd> {
   // Fix the target now: clients may still add to the log, and members would never reach a moving target.
   const end = catchUpTarget(world);
   while (!world.halted && !hasCaughtUp(world, end)) {
-    if (deadline.hasPassed()) {
-      const result = judgeAtDeadline(world, end, within);
-      if (!isLag(result) || !deadline.extendForRepair(isWorthWaiting)) return result;
-    }
+    if (deadline.hasPassed()) return judgeAtDeadline(world, end, within);
     yield 'waiting';
   }
   return undefined;

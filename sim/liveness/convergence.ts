@@ -193,9 +193,7 @@ export class Convergence {
     }
     // Extend the deadline only for a run that would otherwise fail, so that all other runs keep
     // their hashes.
-    const { isProven } = this;
-    if (isProven || !recovery.deadline.extendForLateLeader()) this.endAsStalled();
-    if (!isProven && this.state === 'stalled' && this.awaitsRepair()) this.state = 'running';
+    if (this.isProven || !recovery.deadline.extendForLateLeader()) this.endAsStalled();
     if (this.state === 'running') recovery.failedTrial = undefined;
   }
 
@@ -241,11 +239,6 @@ export class Convergence {
     if (rest.code !== undefined) return { kind: 'undecided', reason: rest.code };
     if (isLastResort(kind)) checkClientHistory(copy);
     return { kind: 'passed' };
-  }
-
-  private awaitsRepair(): boolean {
-    const recovers = (): boolean => Convergence.tryWrite(this.world) !== 'stalled';
-    return this.recovery.deadline.extendForRepair(this.isFinal ? recovers : undefined);
   }
 
   private compareWithBuiltIn(): void {

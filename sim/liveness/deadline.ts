@@ -57,7 +57,6 @@ export class Deadline {
   private readonly listenTicks: number;
   /** Tracks the progress of log repair. It starts together with `traffic`. */
   private repair: LogRepairTracker | undefined;
-  private isRepairWorthwhile: boolean | undefined;
   /** The lowest estimate, at any earlier deadline, of the ticks that the cluster still needed. */
   private remaining = Infinity;
   /** The total of entries that the logs lacked, as of the last deadline at which that total had fallen. */
@@ -135,22 +134,19 @@ export class Deadline {
 
   /**
    * Restarts the deadline from the last step of a log repair that is still advancing. Returns whether it
-   * moved. `isWorthwhile` is asked once, so that in older editions a run that fails anyway keeps its last
-   * tick.
+   * moved.
    */
-  extendForRepair(isWorthwhile = (): boolean => true): boolean {
+  private extendForRepair(): boolean {
     const steppedAt = this.repair?.lastSteadyStep(this.listenTicks);
     if (steppedAt === undefined) return false;
-    this.isRepairWorthwhile ??= isWorthwhile();
-    if (this.isRepairWorthwhile) this.at = steppedAt + 2 * this.listenTicks;
-    return this.isRepairWorthwhile;
+    this.at = steppedAt + 2 * this.listenTicks;
+    return true;
   }
 
   /** Whether the time is over. Extends the deadline instead, if a healthy cluster may need more. */
   hasPassed(): boolean {
-    const { now, edition } = this.world;
-    if (now >= this.at)
-      return !(this.extend() || (edition.awaitsRepairs === true && this.extendForRepair()));
+    const { now } = this.world;
+    if (now >= this.at) return !(this.extend() || this.extendForRepair());
     if (now % this.longestTimeout === 0) {
       this.noteBacklog();
       this.noteQueue();
@@ -185,7 +181,7 @@ export class Deadline {
    */
   private noteQueue(): void {
     const { world, queue } = this;
-    if (queue.length === 0 || world.edition.awaitsShrinkingQueue !== true) return;
+    if (queue.length === 0) return;
     const { committedIndex } = world.checker;
     const length = clientsWaitingFor(world, 'command').length;
     if (length < queue.length && committedIndex > queue.committedIndex)
@@ -236,7 +232,6 @@ export class Deadline {
    * because a new leader commits nothing until a quorum has caught up.
    */
   private lacksFewer(servers: readonly Server[]): boolean {
-    if (this.world.edition.awaitsUncommittedBacklog !== true) return false;
     const ends = servers.flatMap(({ core }) => core?.log.lastIndex ?? []);
     const longest = Math.max(...ends);
     const lackingUpTo = (last: number): number =>

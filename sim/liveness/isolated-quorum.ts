@@ -135,18 +135,19 @@ function whyNodeCannotServe(server: Server): string {
  * Draws nodes for `checkIsolatedQuorum`: a random majority of every active configuration, from
  * nodes that run or can be restarted. It may include the leader, and more nodes than necessary.
  * Null when there is none. Uses the draws `ordinal` to `ordinal` + 2 × nodes of the tick.
+ * `prefersSettled` takes nodes with pre-vote, check-quorum and no unapplied change, if those are a majority.
  */
 export function drawIsolatedQuorum(
   world: World,
   salt: Salt,
   ordinal: number,
+  prefersSettled = false,
 ): readonly NodeId[] | null {
   const draw = (fits: (server: Server) => boolean) =>
     drawMajorityAmong(world, candidatesOf(world, fits), salt, ordinal);
-  // Edition 0.5 prefers nodes with pre-vote, check-quorum and no unapplied change, if those are a majority.
   const isSettled = (server: Server): boolean =>
     server.options.preVote && server.options.checkQuorum && !hasUnappliedChange(world, server);
-  return (world.edition.prefersSettledQuorums ? draw(isSettled) : null) ?? draw(() => true);
+  return (prefersSettled ? draw(isSettled) : null) ?? draw(() => true);
 }
 
 function drawMajorityAmong(

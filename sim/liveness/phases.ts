@@ -76,16 +76,16 @@ function* followLeaderPhase(recovery: RecoveryProgress): RunningPhase {
 }
 
 /**
- * Waits until all members have caught up without a new write. Older editions skip this phase to keep their
- * hashes, unless a copy shows that the write would hide a failure.
+ * Waits until all members have caught up without a new write. With `writesBeforeCatchUp`, the phase
+ * runs only if a copy shows that the write would hide a failure.
  */
 function* catchUpPhase(recovery: RecoveryProgress, { tryWrite }: Experiments): RunningPhase {
   const { world } = recovery;
   if (!world.checker.checks('convergence') || hasCaughtUp(world)) return;
-  const fails = (): boolean => failsWhileIdle(recovery);
-  if (!world.edition.catchesUpFirst && !(fails() && tryWrite(world) === 'converged')) return;
+  const isHidden = (): boolean => failsWhileIdle(recovery) && tryWrite(world) === 'converged';
+  if (world.setup.writesBeforeCatchUp === true && !isHidden()) return;
   recovery.deadline = new Deadline(world);
-  const end = yield* awaitCatchUp(world, recovery.deadline, recovery.scope.within, () => !fails());
+  const end = yield* awaitCatchUp(world, recovery.deadline, recovery.scope.within);
   noteUncheckedCatchUp(world, end);
   const withWrite = isLag(end) ? tryWrite(world) : undefined;
   // If a write would not end the stall either, the check goes on, and reports the worse failure.
@@ -106,10 +106,7 @@ function failsWhileIdle({ world, scope }: RecoveryProgress): boolean {
   });
 }
 
-/**
- * Waits until the leader leaves a joint configuration by itself. Older editions wait in a copy, to keep their
- * hashes.
- */
+/** Waits until the leader leaves a joint configuration by itself. */
 function* leaveJointPhase(
   recovery: RecoveryProgress,
   { tryWrite, stallsWithSteadyLeader }: Experiments,
@@ -120,20 +117,16 @@ function* leaveJointPhase(
   if (leader === undefined || !world.checks.reportsLog) return;
   if (needsWriteToLeaveJoint(leader)) world.checks.rules.exempt('idle-joint/no-entry-in-term');
   if (!mustLeaveJointNow(leader) || !world.checker.checks('convergence')) return;
-  const idle = world.edition.failsOnIdleJoint ? world : world.copy();
-  const deadline = new Deadline(idle);
-  const steps = awaitLeavingJoint(idle, deadline);
-  if (idle === world) recovery.deadline = deadline;
-  const stuck = idle === world ? yield* steps : deadline.finish(steps);
-  if (idle === world) recovery.deadline = new Deadline(world);
-  else mergeExemptionsAndWaivers(world, idle);
-  if (idle.currentLeader() === undefined && !idle.halted) {
+  recovery.deadline = new Deadline(world);
+  const stuck = yield* awaitLeavingJoint(world, recovery.deadline);
+  recovery.deadline = new Deadline(world);
+  if (world.currentLeader() === undefined && !world.halted) {
     if (stallsWithSteadyLeader('no-leader')) yield 'stalled';
     noteUncheckedCatchUp(world, { reason: 'no-leader' });
   }
   // Report this only if a write would end the stall. Otherwise the next phase finds a worse failure, or an
   // exemption.
-  if (stuck !== undefined && tryWrite(idle) === 'converged') {
+  if (stuck !== undefined && tryWrite(world) === 'converged') {
     // No message has caused the violation.
     world.cause = -1;
     world.checks.rules.idledInJoint(stuck.leader, stuck.leader.core, stuck.ticks);

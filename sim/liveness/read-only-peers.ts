@@ -16,8 +16,6 @@ const UNFIT_SOURCES_MAX = 10;
 interface PeerExemption {
   readonly reason: 'no-source' | 'unfit-source';
   readonly detail: string;
-  /** Whether the peer would have to catch up in an edition with `leavesStaleSources`. */
-  readonly isOfEdition?: boolean;
 }
 
 /** Whether every read-only peer that must get the new write has it. */
@@ -40,7 +38,6 @@ export function recordPeerExemptions(
     if (exemption === undefined) continue;
     world.noteGap(notCheckedGap('read-only-peers', exemption.reason, exemption.detail));
     world.checks.rules.exempt(`peer-behind/${exemption.reason}`);
-    if (exemption.isOfEdition === true) world.checks.rules.keptUnfitSource(peer, exemption.detail);
   }
 }
 
@@ -75,15 +72,13 @@ function exemptionOf(world: World, peer: Server): PeerExemption | undefined {
   if (role === undefined || problem === undefined) return undefined;
   const { source, members } = role;
   const running = members.filter((id) => isRunningMember(world, id));
-  // In every edition, a peer whose source is silent must try the members that it knows.
+  // A peer whose source is silent must try the members that it knows.
   const mustSearch = running.length > 0 && members.length - running.length <= UNFIT_SOURCES_MAX;
   if (world.nodes.at(source)?.condition !== 'up' && mustSearch) return undefined;
   const intact = intactSourcesOf(world, peer);
   if (intact.length === 0) return { reason: 'no-source', detail: problem };
-  const hasTime = members.length - intact.length <= UNFIT_SOURCES_MAX;
-  if (hasTime && world.edition.leavesStaleSources === true) return undefined;
-  const detail = withKnownMembers(problem, intact);
-  return { reason: 'unfit-source', detail, isOfEdition: hasTime };
+  if (members.length - intact.length <= UNFIT_SOURCES_MAX) return undefined;
+  return { reason: 'unfit-source', detail: withKnownMembers(problem, intact) };
 }
 
 /**

@@ -109,7 +109,6 @@ export function remainingTicks(world: World, servers: readonly Server[], elapsed
  * library that blocks may store a batch entry by entry.
  */
 function blockedWriteTicks(world: World, servers: readonly Server[]): number {
-  if (world.edition.awaitsBlockedWrites !== true) return 0;
   const end = Math.max(...servers.map(({ core }) => core?.log.lastIndex ?? 0));
   const lacking = servers
     .filter((server) => isBlockedByWrite(world, server))

@@ -116,14 +116,14 @@ function uncommittedQuorumReason(world: World, live: readonly Server[]): string 
 }
 
 /**
- * The built-in Raft must avoid a blocked election if its edition has the cure. The thesis has none,
+ * The built-in Raft must avoid a blocked election by its barrier. The thesis has no cure,
  * so any other Raft gets the exemption `non-voter-ahead`, and a warning.
  */
 function blockedChangeExemption(world: World, live: readonly Server[]): StallExemption | undefined {
   const blocked = blockedElection(world, live);
   if (blocked === undefined) return undefined;
   if (!blocked.hasQuorum) return { code: 'open-change', detail: blocked.reason };
-  const hasCure = world.raft.library === undefined && world.edition.hasNonVoterBarrier === true;
+  const hasCure = world.raft.library === undefined;
   return hasCure ? undefined : { code: 'non-voter-ahead', detail: blocked.reason };
 }
 

@@ -24,11 +24,8 @@ export interface TestName {
 export interface TestBeingMatched extends TestName {
   /** The test's name in the suite, in the form that `alsoIn` uses. Undefined for a user's own test. */
   readonly suiteName: string | undefined;
-  /**
-   * When a known bug is accepted in a user's own test: only if the list names the test, or whenever the
-   * signature matches.
-   */
-  readonly needs?: 'name' | 'signature';
+  /** Whether a user has written the test. A known bug is then accepted only if the list names the test. */
+  readonly isWritten?: true;
 }
 
 /** One case of a known bug: the pattern of its finding, and the test that reproduces it. Plain data. */
@@ -101,7 +98,7 @@ export function patternsApplyingIn(
   place?: TestBeingMatched,
 ): KnownPattern[] {
   const name = place?.suiteName;
-  const needsName = name !== undefined || place?.needs === 'name';
+  const needsName = name !== undefined || place?.isWritten === true;
   return patterns.filter(
     (one) =>
       namesTest(one, place) ||

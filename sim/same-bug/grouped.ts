@@ -88,7 +88,7 @@ export function bugIdOf(finding: Finding): string {
   return `${bugKeyOf(finding)}: ${line ?? panicTemplateOf(facts.join())}`;
 }
 
-/** A failure's message without its nodes, clients, values and numbers. Sessions before edition 0.8 are grouped by this text. */
+/** A failure's message without its nodes, clients, values and numbers. */
 export function signatureOf(property: string, message: string): string {
   const words = inFormerWords(message)
     // Drop the prefix "when … recover alone", since that check finds the same bugs as the random run before it.

@@ -1,7 +1,7 @@
 // The behaviour of the operating system under a whole server, such as whether it splits streams. A test can
 // set each choice. Otherwise the seed draws it for each start of each node.
 
-import { type OsChoice, osChoiceNamed, type KitChoices } from '../common/declared/choices.ts';
+import { type OsChoice, type KitChoices } from '../common/declared/choices.ts';
 import { valueOfSetting } from '../common/declared/own-settings.ts';
 import { drawChance, saltOf } from '../common/determinism/random.ts';
 import type { Packet } from '../common/packet.ts';
@@ -10,7 +10,7 @@ import type { World } from '../world.ts';
 import type { Server } from './server.ts';
 
 export function kitChoicesOf(world: World, server: Server): KitChoices | undefined {
-  if (!hasChoices(world, server)) return undefined;
+  if (world.raft.about.hasChoices !== true) return undefined;
   return {
     interleavesIo: isChosen(world, server, 'interleavesIo'),
     splitsStreams: isChosen(world, server, 'splitsStreams'),
@@ -26,7 +26,8 @@ export function reactionOfDownNode(
   { from, to }: Packet,
 ): 'refusal' | 'silence' | undefined {
   const receiver = world.nodes[to];
-  if (isClient(from) || receiver.core !== null || !hasChoices(world, receiver)) return undefined;
+  if (isClient(from) || receiver.core !== null || world.raft.about.hasChoices !== true)
+    return undefined;
   const refuses = isChosen(world, receiver, 'refusesConnections');
   return refuses && !world.network.isCut(to, from) ? 'refusal' : 'silence';
 }
@@ -36,30 +37,14 @@ export function reactionOfDownNode(
  * crashed, which no real connection could deliver.
  */
 export function isDuplicateFromBeforeCrash(world: World, server: Server, packet: Packet): boolean {
-  if (isClient(packet.from) || !hasChoices(world, server)) return false;
+  if (isClient(packet.from) || world.raft.about.hasChoices !== true) return false;
   const first = server.takenBy?.get(packet);
   if (first !== undefined) return server.core === null || first < server.incarnation;
   if (server.core !== null) (server.takenBy ??= new Map()).set(packet, server.incarnation);
   return false;
 }
 
-/** Whether the choices apply to a server: its kit supports them, and the seed draws them or the test sets one. */
-function hasChoices(world: World, { ownSettings }: Server): boolean {
-  if (world.raft.about.hasChoices !== true) return false;
-  return areChoicesRandom(world) || [...ownSettings.keys()].some(osChoiceNamed);
-}
-
-/**
- * Whether the seed draws the choices. For an adapter with a view it does so in every edition, because older
- * releases had no such adapters, and so no seeds to keep reproducible.
- */
-function areChoicesRandom({ edition, raft }: World): boolean {
-  return edition.drawsChoices === true || raft.about.server !== undefined;
-}
-
 function isChosen(world: World, server: Server, name: OsChoice): boolean {
-  const isDrawn =
-    areChoicesRandom(world) &&
-    drawChance(saltOf(world.seed, `${name}/${server.id}`), server.incarnation, 0, 50);
+  const isDrawn = drawChance(saltOf(world.seed, `${name}/${server.id}`), server.incarnation, 0, 50);
   return valueOfSetting({ name, min: 0, max: 1, usual: Number(isDrawn) }, server.ownSettings) === 1;
 }

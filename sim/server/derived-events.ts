@@ -1,6 +1,6 @@
 // Events that show in a node's state although the node does not report them, such as the step-down
-// of a leader that sees a higher term. They are counted apart, because editions before 1.2 do not
-// have them.
+// of a leader that sees a higher term. They are counted apart, because the generator of random runs
+// aims only at reported events.
 
 import { type Node, NOBODY, sameConfiguration } from '../../core/index.ts';
 import type { World } from '../world.ts';
@@ -33,6 +33,5 @@ function derive(world: World, server: Server, kind: NodeEventKind): void {
   if (isReported(world, kind)) return;
   const { derivedEventCounts: counts } = server;
   server.derivedEventCounts = { ...counts, [kind]: (counts[kind] ?? 0) + 1 };
-  if (world.edition.derivesEvents === true)
-    world.onEvent?.({ kind, node: server.id, peer: NOBODY, isDerived: true });
+  world.onEvent?.({ kind, node: server.id, peer: NOBODY, isDerived: true });
 }

@@ -1,5 +1,5 @@
 // State machines that survive a crash. A library's state machine is never ahead of its durable log, so the
-// disk only records the last applied entry, and a restart replays the log up to it. Since edition 1.1, the
+// disk only records the last applied entry, and a restart replays the log up to it. The
 // state machine of the built-in Raft has a separate store.
 
 import type { ConfigurationAt, DurableState, LogIndex, Node, Term } from '../../core/index.ts';
@@ -47,12 +47,8 @@ export function lastAppliedIn(
 }
 
 /** Whether a durable state machine has a store of its own, which may be ahead of the log or behind it. */
-export function hasSeparateMachineStore({ setup, edition, raft }: World): boolean {
-  return (
-    setup.hasDurableMachines === true &&
-    edition.storesMachinesApart === true &&
-    raft.library === undefined
-  );
+export function hasSeparateMachineStore({ setup, raft }: World): boolean {
+  return setup.hasDurableMachines === true && raft.library === undefined;
 }
 
 /** The content of a state machine's separate store. `machine` is never changed, so copies of a world share it. */

@@ -26,8 +26,8 @@ export function keepWritesFailing(world: World, server: Server): void {
  * writes.
  */
 export function errorsAtStart(world: World, { disk }: Server): readonly FailingAccess[] {
-  const { edition, raft } = world;
-  const keepsErrors = edition.failsStarts === true && raft.about.can.has('start-errors');
+  const { raft } = world;
+  const keepsErrors = raft.about.can.has('start-errors');
   const due = keepsErrors ? disk.errors.due : [];
   const isMissing = disk.failingSince >= 0 && due.every(({ access }) => access !== 'write');
   return isMissing && raft.library !== undefined ? [...due, failingWrite(world)] : due;

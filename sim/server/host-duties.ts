@@ -23,7 +23,7 @@ const RESTART_LOOP_STOPS = 3;
 
 /** Stops a removed leader before its write is confirmed, because the library may crash on that confirmation. */
 export function dutiesBeforeWriteConfirmation(world: World, server: Server, core: Node): void {
-  const isDue = !world.raft.about.removedLeaderStepsDown && world.edition.stopsRemovedLeadersAtOnce;
+  const isDue = !world.raft.about.removedLeaderStepsDown;
   if (isDue && !world.halted) restartRemovedLeader(world, server, core);
 }
 
@@ -48,7 +48,6 @@ function restartRemovedLeader(world: World, server: Server, core: Node): void {
   if (mayVote(core.configuration, server.id) || core.lastApplied < core.configurationIndex) return;
   if (world.settings.hostsHelp === false) return;
   const isCircle =
-    world.edition.sparesRemovedLeaders === true &&
     server.removalStops.at(-1) === core.configurationIndex &&
     removalStopCount(server) >= RESTART_LOOP_STOPS;
   if (isCircle && isInRemovalRestartLoop(world, server)) return;
@@ -57,8 +56,7 @@ function restartRemovedLeader(world: World, server: Server, core: Node): void {
   noteHostHelp(world, server, help, isCircle ? '' : ', and restarts it one tick later');
   crashNode(world, server, 'it led, and applied its own removal');
   server.removalStops = [...server.removalStops, core.configurationIndex];
-  if (world.edition.storesCommitOnRemoval || removalStopCount(server) >= RESTART_LOOP_STOPS)
-    storeCommitIndex(server, core);
+  storeCommitIndex(server, core);
   if (isCircle) return;
   server.restartAt = world.now + 1;
   const { configurationIndex: index } = core;
@@ -67,12 +65,12 @@ function restartRemovedLeader(world: World, server: Server, core: Node): void {
 }
 
 /** How often its host has stopped a node for its latest removal. */
-export function removalStopCount({ removalStops }: Server): number {
+function removalStopCount({ removalStops }: Server): number {
   return removalStops.filter((index) => index === removalStops.at(-1)).length;
 }
 
 /** Whether a host has stopped a removed leader again and again before its successors learnt that the removal is committed. */
-export function isInRemovalRestartLoop(world: World, server: Server): boolean {
+function isInRemovalRestartLoop(world: World, server: Server): boolean {
   const index = server.removalStops.at(-1);
   if (index === undefined || removalStopCount(server) < RESTART_LOOP_STOPS) return false;
   const { committedConfiguration: committed } = world.checker;

@@ -6,39 +6,25 @@ import { CannotContinue } from '../common/findings/gaps.ts';
 import { haveSameMembers, isMember } from '../common/majority.ts';
 import type { Packet } from '../common/packet.ts';
 import type { World } from '../world.ts';
-import { editionOptionsOf } from './edition-options.ts';
 import type { Server } from './server.ts';
 
 /**
  * Whether the simulator delivers messages for a wiped node's old identity, which the node must then ignore
  * itself.
  */
-function deliversToOldIdentity({ edition, raft }: World): boolean {
-  return edition.exposesReusedIds === true && raft.library === undefined;
+function deliversToOldIdentity({ raft }: World): boolean {
+  return raft.library === undefined;
 }
 
 /**
  * The options that a node starts with. A node that must recognize messages for its old identity also gets the
  * term of the entry at `memberAfterIndex`, which a real operator would read from the leader.
  */
-export function startOptionsOf(world: World, server: Pick<Server, 'options'>): Options {
-  const options = { ...server.options, ...editionOptionsOf(world) };
+export function startOptionsOf(world: World, { options }: Pick<Server, 'options'>): Options {
   if (options.memberAfterIndex === 0 || !deliversToOldIdentity(world))
     return completeOptions(options);
   const memberAfterTerm = world.checker.committed.at(options.memberAfterIndex)?.term ?? 0;
   return completeOptions({ ...options, memberAfterTerm });
-}
-
-/**
- * Notes in the report that the simulator dropped a message for a wiped node of the built-in Raft, as no real
- * host could.
- */
-export function noteDropForOldIdentity(world: World, { name }: Server, { from }: Packet): void {
-  if (world.raft.library !== undefined) return;
-  world.note(
-    'the simulator shields a reused id',
-    `in tick ${world.now}, it drops a message of ${world.nodes[from].name} for the ${name} that was wiped, which no real host can tell; \`edition 1.1\` turns that off`,
-  );
 }
 
 /**

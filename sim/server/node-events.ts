@@ -36,8 +36,7 @@ export function countEvent(
   kind: NodeEventKind,
   peer: NodeId = NOBODY,
 ): void {
-  // Widen the map's type, which is public and so lists only the event kinds of release 0.8.
-  const counts: Map<NodeEventKind, number> = server.eventCounts;
+  const counts = server.eventCounts;
   counts.set(kind, (counts.get(kind) ?? 0) + 1);
   world.onEvent?.({ kind, node: server.id, peer });
 }

@@ -114,7 +114,7 @@ function serveCommand(
   const mayShareEntry =
     index === UNPLACED && core.role.kind === 'leader' && world.raft.about.can.has('prompt-answers');
   if (!mayShareEntry) expectEntry(server, index, { packet, term });
-  else if (!world.edition.placesRetries || !joinsEarlierAttempt(server, core, packet))
+  else if (!joinsEarlierAttempt(server, core, packet))
     server.unplaced.push({ packet, index, term, mayShareEntry });
 }
 
@@ -148,7 +148,7 @@ function serveRead(
     answerRead(world, server, packet, query, staleTicks(core));
     return;
   }
-  if (readsThroughLog(world.raft.about, world.edition))
+  if (readsThroughLog(world.raft.about))
     return serveCommand(world, server, core, packet, readCommand(query));
   const isLeased = leasesAllReads(world.raft.about, core.options);
   const read: PendingRead = { packet, query, manner: isLeased ? 'lease' : manner, readIndex: -1 };
@@ -233,8 +233,7 @@ function serveChange(
 
 /**
  * Answers a membership change that would change nothing. A deposed leader may think so only because it has
- * missed a change, so the answer is really a read. If the edition says so, the built-in Raft confirms it by
- * ReadIndex.
+ * missed a change, so the answer is really a read. The built-in Raft confirms it by ReadIndex.
  */
 function answerNoChange(
   world: World,
@@ -244,7 +243,7 @@ function answerNoChange(
   refusal: { readonly ok: false },
 ): void {
   const { configuration, log, commitIndex, currentTerm, options } = core;
-  if (world.edition.confirmsNoChange !== true || world.raft.library !== undefined)
+  if (world.raft.library !== undefined)
     return answer(world, server, packet, { ...refusal, reason: 'no-change', configuration });
   // Without a no-op, the read would wait for the next write.
   if (!options.noOp && log.termAt(commitIndex) !== currentTerm)

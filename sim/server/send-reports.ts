@@ -1,6 +1,6 @@
 // Delivery reports: a host tells its node that a message was lost, or that a snapshot has arrived.
 
-import type { Node, NodeId } from '../../core/index.ts';
+import type { Node } from '../../core/index.ts';
 import type { Packet } from '../common/packet.ts';
 import type { World } from '../world.ts';
 import type { Server } from './server.ts';
@@ -30,13 +30,7 @@ export function reportLoss(world: World, packet: Packet, reaction?: 'refusal' | 
  * `ReportSnapshot` warns.
  */
 export function reportDiscarded(world: World, packet: Packet): void {
-  if (world.edition.reportsDiscardedSnapshots === true) reportSnapshot(world, packet, false);
-  else if (packet.kind === 'snapshot-request' && isLibraryRunning(world, packet.from))
-    world.noteHost('before edition 0.9, a leader is not told that its snapshot was discarded');
-}
-
-function isLibraryRunning({ raft, nodes }: World, id: NodeId): boolean {
-  return raft.library !== undefined && nodes[id].core !== null;
+  reportSnapshot(world, packet, false);
 }
 
 /** Tells a node which of its messages were lost since its last tick. */

@@ -59,8 +59,7 @@ export function startNode(world: World, server: Server): void {
     world.checks.rules.startsDamaged(server, brokenIndex);
   if (brokenIndex > 0 && world.halted) return;
   if (durable === undefined) return;
-  const failsLoad = server.disk.failsNextLoad && world.edition.failsStarts === true;
-  if (failsLoad && durable.snapshot !== null) failStart(world, server, 'load');
+  if (server.disk.failsNextLoad && durable.snapshot !== null) failStart(world, server, 'load');
   else run(world, server, durable);
 }
 
@@ -69,10 +68,8 @@ function failStart(world: World, server: Server, access: 'read' | 'load'): void 
   const what = access === 'read' ? 'read its disk' : 'load its snapshot';
   server.disk.raise(access);
   server.restartAt = world.now + 1;
-  if (world.edition.marksFailedStarts === true) {
-    server.condition = 'down';
-    server.reason = `it could not ${what}`;
-  }
+  server.condition = 'down';
+  server.reason = `it could not ${what}`;
   world.noteFault(server.id, `${access}-fails`, `cannot ${what}, and tries again in the next tick`);
 }
 
@@ -182,7 +179,6 @@ function bootParametersOf(world: World, server: Server): Boot {
     settings: server.ownSettings,
     choices: server.choices,
     pauses: server.goroutines.wanted,
-    edition: world.edition,
     clock: server.ownTicks + server.downTicks,
     isVerbose: world.on.said.length > 0,
     // The built-in Raft makes no random choices of its own, so skip the cost of deriving a seed.
@@ -322,7 +318,7 @@ export function crashNode(world: World, server: Server, reason: string, isTorn =
   if (server.disk.pending.at(0)?.partialState !== undefined)
     world.remark('note', `the disk of ${server.name} keeps some of what was not synced`);
   const { writeOrder = HELLO_DEFAULTS.writeOrder } = world.raft.about;
-  const isAtomic = world.edition.keepsEntriesWithState === true && writeOrder === 'atomic';
+  const isAtomic = writeOrder === 'atomic';
   // For a whole server, only its files tear, because it recovers its log from them.
   server.disk.losePending(isTorn && world.raft.about.server === undefined, isAtomic);
   dropPendingRequests(server);

@@ -5,7 +5,6 @@ import type {
   AppendRefusal,
   Configuration,
   ConfigurationAt,
-  CoreEvent,
   LogIndex,
   Node,
   NodeId,
@@ -29,6 +28,7 @@ import type { SettingValues } from '../common/declared/own-settings.ts';
 import type { Raft } from '../common/raft.ts';
 import { saltOf, type Salt } from '../common/determinism/random.ts';
 import { StateMachine } from './state-machine.ts';
+import type { NodeEventKind } from './node-events.ts';
 import type { SentSnapshot } from './transfers.ts';
 
 /**
@@ -312,7 +312,7 @@ export class Server {
   /** The ticks of the node's latest campaigns, including pre-votes, oldest first. */
   campaigns: readonly number[] = [];
   /** How often each kind of event has happened on this node. */
-  eventCounts = new Map<CoreEvent['kind'] | 'vote-granted', number>();
+  eventCounts = new Map<NodeEventKind, number>();
   /** @internal The same for the events of derived-events.ts. Replaced, never changed. */
   derivedEventCounts: Readonly<Partial<Record<string, number>>> = {};
   /** Tick in which the node last accepted a command; -1 before the first. */

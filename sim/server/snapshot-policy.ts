@@ -91,7 +91,7 @@ export function snapshotNow(world: World, server: Server, core: Node): boolean {
  */
 function paddingOf(world: World, { id, machine }: Server): number {
   const { snapshotPadding = 0 } = world.settings;
-  if (world.raft.about.needsIdenticalSnapshots !== true || world.edition.padsIdentically !== true)
+  if (world.raft.about.needsIdenticalSnapshots !== true)
     return snapshotPadding === 0 ? 0 : snapshotPadding + id;
   const paddings = (world.snapshotPaddings ??= new Map<LogIndex, number>());
   const padding = paddings.get(machine.lastApplied) ?? snapshotPadding;

@@ -19,7 +19,7 @@ const LIBRARY_PATIENCE = 20;
 /** Notes a packet if it carries a snapshot. */
 export function noteSentSnapshot(world: World, packet: Packet): void {
   const piece = packet.kind === 'fetch-response' ? packet.snapshot : packet;
-  if (piece === null || !('index' in piece) || world.edition.hasSteadyTransfers !== true) return;
+  if (piece === null || !('index' in piece)) return;
   const { from, to } = packet;
   const { index } = piece;
   const server = world.nodes[from];

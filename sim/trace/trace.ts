@@ -38,8 +38,7 @@ export type TraceKind =
 
 /**
  * One event of a trace. Events refer to each other by `i`, so they are never renumbered, and a `cause` is
- * always an earlier event. Scenarios compare `text` in `show trace`, so its wording must not change within an
- * edition.
+ * always an earlier event. Scenarios compare `text` in `show trace`, so its wording must not change.
  */
 export interface TraceEvent {
   /** Position in the trace, from 0. */

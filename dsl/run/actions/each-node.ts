@@ -128,11 +128,11 @@ export function noMatchProblem(selector: Operand, scope: Scope): Problem {
   };
 }
 
-/** Returns a problem if a selector matches no node or client, in editions that treat this as a failure. */
+/** Returns a problem if a selector matches no node or client. */
 export function unmatchedSelectorProblem(
   selectors: readonly (Operand | null)[],
   scope: Scope,
 ): Problem | undefined {
   const empty = selectors.find((one) => one !== null && endpointsOf(one, scope).length === 0);
-  return empty && scope.world.edition.failsOnMissingLink ? noMatchProblem(empty, scope) : undefined;
+  return empty ? noMatchProblem(empty, scope) : undefined;
 }

@@ -30,7 +30,7 @@ export function eachLink(
   const [from, to] = ends;
   if (from.length === 0) return noMatchProblem(link.from, scope);
   if (to.length === 0) return noMatchProblem(link.to, scope);
-  if (new Set([...from, ...to]).size === 1 && scope.world.edition.failsOnMissingLink) {
+  if (new Set([...from, ...to]).size === 1) {
     const observed = `both ends are ${endpointNames(from)}`;
     return { message: `this names no link: ${observed}`, expected: 'two different ends', observed };
   }

@@ -109,11 +109,8 @@ export class RequestTracker {
       if (place === undefined) continue;
       const overlapping = this.hint('allow', 'change-in-progress', place);
       const problem = unsentProblem(incident, this.state.world, overlapping);
-      if (problem === undefined) this.warnings.laterMeanings.ordered(place, incident);
-      else {
-        this.pending.drop(incident.request.client);
-        fail(place, problem);
-      }
+      this.pending.drop(incident.request.client);
+      fail(place, problem);
     }
   }
 
@@ -136,7 +133,7 @@ export class RequestTracker {
       if (error === undefined || this.allows(place, client, error)) return;
       if (ended.outcome.status === 'unknown')
         this.warn(place, error, unknownOutcomeText(ended, error));
-      else if (world.edition.failsOnRefusal) {
+      else {
         const { action } = place.statement;
         const isClaim = action.kind === 'clientReads' && action.expecting !== null;
         fail(place, {

@@ -38,7 +38,6 @@ export function submitOperatorRequest(
   const { world, place, variables } = run;
   const roles: string[] = [];
   const target = targetIn({ world, variables, noteRole: (word) => roles.push(word) }, askIn, node);
-  for (const word of roles) run.noteRole?.(word);
   const isFound = 'ask' in target;
   // The named node may not exist yet, if a later line adds it.
   if (isFound && target.through !== null) world.makeRoom(target.through);
@@ -52,7 +51,7 @@ export function submitOperatorRequest(
       : operators.transferLeadership(world, ask.target, { through });
   }
   const overlaps = isRecorded ? allowed.includes(OVERLAP_ERROR) : allowed.length > 0;
-  const mayWait = roles.length > 0 && world.edition.looksUpRolesAtSend === true;
+  const mayWait = roles.length > 0;
   if (!isFound && !(mayWait && world.carefulOperator?.isBusy(overlaps) === true)) return target;
   const lookUp = (later: World): OrderTarget | undefined => {
     const found = targetIn({ world: later, variables }, askIn, node);

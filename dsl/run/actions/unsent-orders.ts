@@ -12,14 +12,13 @@ import {
 import type { Problem } from '../results/result.ts';
 
 /**
- * Returns a problem if the operator gave up on a request, and undefined for other incidents. `overlapping` is
- * the hint on how to let the line overlap with an earlier change.
+ * Why the operator gave up on a request. `overlapping` is the hint on how to let the line overlap with an earlier change.
  */
 export function unsentProblem(
   { kind, request, earlier }: OrderIncident,
   world: World,
   overlapping: string,
-): Problem | undefined {
+): Problem {
   const ticks = world.settings.clientTimeout;
   const why = () => [...explainMembership(world), ...whyStalled(world)];
   if (kind === 'abandoned' && earlier !== undefined) {
@@ -39,7 +38,6 @@ export function unsentProblem(
       why: why(),
     };
   }
-  if (kind !== 'given-up') return undefined;
   const refusal = clientOf(world, request.client).outcomeOf(request.sequence)?.refusal;
   return {
     message: `the operator gave up after ${ticks} ticks, in which the leader was not ready for this change`,

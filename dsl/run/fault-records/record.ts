@@ -5,7 +5,6 @@ import type {
   ExcludableFault,
   Implementation,
   Requirement,
-  World,
 } from '../../../sim/index.ts';
 
 /** Faults and operations of one family are chosen together. */
@@ -21,8 +20,7 @@ export interface FaultRecord {
   /** Whether this kind is several faults in a row. */
   readonly isSequence?: boolean;
   /** What an implementation must be able to do for this kind to have its effect. */
-  readonly needs?:
-    readonly Requirement[] | ((about: Implementation, edition: World['edition']) => boolean);
+  readonly needs?: readonly Requirement[] | ((about: Implementation) => boolean);
   /**
    * The classes of faults that this kind causes. If a library's fault model excludes one of them, the kind is
    * drawn only when a test names it.

@@ -1,6 +1,5 @@
 // Single faults of the network, nodes, disks and clocks, and the requests of operators and clients.
 
-import { type Implementation, readsThroughLog, type World } from '../../../sim/index.ts';
 import type { FaultRecord } from './record.ts';
 
 export const SINGLE_FAULTS = {
@@ -309,8 +308,6 @@ export const SINGLE_FAULTS = {
     family: 'clients',
     likelihood: 45,
     weight: 6,
-    needs: (about: Implementation, edition: World['edition']): boolean =>
-      about.can.has('reads') || readsThroughLog(about, edition),
   },
   'lease-reads': {
     help: 'Clients read under a lease.',

@@ -3,8 +3,6 @@
 
 import { DEFAULT_OPTIONS, type Options } from '../../../core/index.ts';
 import {
-  DEFAULT_EDITION,
-  EDITIONS,
   findProperty,
   type Gap,
   type Implementation,
@@ -21,7 +19,6 @@ import {
   skipGap,
   stageSkipReason,
   withReport,
-  type World,
 } from '../../../sim/index.ts';
 import { nodeProperty } from '../../conditions/properties.ts';
 import { statementKinds, leavesOf } from '../../statements/kinds.ts';
@@ -42,8 +39,6 @@ import {
 } from './server-lacks.ts';
 import { whyActionExceedsStage, whyTestExceedsStage } from './stage-lacks.ts';
 
-type Edition = World['edition'];
-
 /**
  * Yields each feature that the test needs and the implementation lacks, in source order. A recorded run
  * (`isPlan`) skips unsupported statements, so only its stage, `needs` lines and initial logs count.
@@ -52,7 +47,6 @@ export function* missingFeaturesFor(
   test: TestCase,
   about: Implementation,
   isPlan: boolean,
-  edition = editionOf(test),
 ): Generator<Lack & { readonly line: number }, undefined> {
   const missing = (needs: readonly Requirement[]) =>
     needs.map((need) => firstUnmetRequirement([need], about));
@@ -83,7 +77,7 @@ export function* missingFeaturesFor(
     mayBeDown ||= ['crash', 'shutDown', 'wipe'].includes(action.kind);
     // A crashed node gets new options when it restarts. So after a crash, only the run can tell whether the
     // library must change options at run time.
-    const needs = needsOf(action, about, edition).filter(
+    const needs = needsOf(action, about).filter(
       (need) => need !== 'changing-options' || !mayBeDown,
     );
     yield* at(span, [
@@ -110,10 +104,6 @@ export function skipReasonFor(...given: Parameters<typeof missingFeaturesFor>) {
   return all.find(isSkippedForStage) ?? all.at(0);
 }
 
-function editionOf({ edition }: TestCase): Edition {
-  return EDITIONS[edition ?? DEFAULT_EDITION];
-}
-
 function withWorkaround(lack: Lack | undefined, action: Action): Lack | undefined {
   const advice = lack && workaroundFor(lack, action);
   if (lack === undefined || advice === undefined) return lack;
@@ -121,8 +111,6 @@ function withWorkaround(lack: Lack | undefined, action: Action): Lack | undefine
 }
 
 function workaroundFor({ code }: Lack, action: Action): string | undefined {
-  if (code === 'needs-reads' && action.kind === 'clientReads' && action.how === null)
-    return 'to read through the log, begin the file with `edition 0.9`, or add `--edition 0.9`';
   // Most tests set a timer only to choose their leader, so suggest `elect` instead.
   if (code !== 'needs-timeouts' || action.kind !== 'set') return undefined;
   const named = operandText(action.target.selector);
@@ -167,27 +155,34 @@ function isOptional(option: TestCase['cluster']['options'][number]): boolean {
   return 'isOptional' in option && option.isOptional === true;
 }
 
-/** A test without the options and statements that an implementation cannot carry out. */
-export function withoutLacks(test: TestCase, about: Implementation): TestCase {
+/**
+ * A test without the options and statements that an implementation cannot carry out. With `scales`, a maximum
+ * election timeout of twice the minimum stands for the library's own range.
+ */
+export function withoutLacks(test: TestCase, about: Implementation, scales = true): TestCase {
   const { cluster, statements } = test;
-  const lacks = unsupportedClusterOptions(test, about);
+  const lacks = unsupportedClusterOptions(test, about, scales);
   const options = cluster.options.filter((_, offset) => lacks[offset] === undefined);
   return {
     ...test,
     cluster: { ...cluster, options },
     statements: statements.filter(
-      ({ action }) => whyGeneratedUnsupported(action, about, editionOf(test)) === undefined,
+      ({ action }) => whyGeneratedUnsupported(action, about) === undefined,
     ),
   };
 }
 
 /** Lists the unsupported options and statements that `withoutLacks` removes, for the report's "not checked". */
-export function uncheckedAsUnsupported(test: TestCase, about: Implementation): readonly Gap[] {
+export function uncheckedAsUnsupported(
+  test: TestCase,
+  about: Implementation,
+  scales = true,
+): readonly Gap[] {
   const statements = test.statements.flatMap(
-    ({ action }) => whyGeneratedUnsupported(action, about, editionOf(test)) ?? [],
+    ({ action }) => whyGeneratedUnsupported(action, about) ?? [],
   );
   return [
-    ...unsupportedClusterOptions(test, about).flatMap((lack) =>
+    ...unsupportedClusterOptions(test, about, scales).flatMap((lack) =>
       lack ? skipGap('options', lack) : [],
     ),
     ...statements.map((lack) => skipGap('statements', lack)),
@@ -196,18 +191,16 @@ export function uncheckedAsUnsupported(test: TestCase, about: Implementation): r
 
 /** For each option of the `cluster of` line: why it is unsupported, or undefined if it is supported. */
 function unsupportedClusterOptions(
-  { cluster, variables, edition }: TestCase,
+  { cluster, variables }: TestCase,
   about: Implementation,
+  scales: boolean,
 ) {
-  const { fitsClusters, fitsTimeouts = false } = EDITIONS[edition ?? DEFAULT_EDITION];
   return cluster.options.map((option) =>
-    option.kind === 'learners' && !fitsClusters
-      ? undefined
-      : whySetupUnsupported(
-          clusterSetup({ cluster: { ...cluster, options: [option] }, variables }),
-          about,
-          fitsTimeouts,
-        ),
+    whySetupUnsupported(
+      clusterSetup({ cluster: { ...cluster, options: [option] }, variables }),
+      about,
+      scales,
+    ),
   );
 }
 
@@ -218,13 +211,12 @@ function unsupportedClusterOptions(
 export function whyGeneratedUnsupported(
   action: Action,
   about: Implementation,
-  edition: Edition,
   mayBeDown = false,
 ): Lack | undefined {
   const isUnchecked =
     action.kind === 'clientReads' && action.how?.kind === 'stale' && action.expecting === null;
   return (
-    whyUserLineUnsupported(action, about, edition, mayBeDown) ??
+    whyUserLineUnsupported(action, about, mayBeDown) ??
     (isUnchecked ? firstUnmetRequirement(['inner-state'], about) : undefined)
   );
 }
@@ -236,10 +228,9 @@ export function whyGeneratedUnsupported(
 export function whyUserLineUnsupported(
   action: Action,
   about: Implementation,
-  edition: Edition,
   mayBeDown = false,
 ): Lack | undefined {
-  const needs = needsOf(action, about, edition);
+  const needs = needsOf(action, about);
   return (
     whyActionExceedsStage(action, about, mayBeDown) ??
     whyCustomOperationUnsupported(action, about) ??
@@ -258,8 +249,8 @@ function whyCustomOperationUnsupported(
   return kind === 'callOperation' && operations === undefined ? NO_OPERATIONS : undefined;
 }
 
-function needsOf(action: Action, about: Implementation, edition: Edition): readonly Requirement[] {
-  const own = statementKinds.get(action.kind)?.needs?.(action, about, edition) ?? [];
+function needsOf(action: Action, about: Implementation): readonly Requirement[] {
+  const own = statementKinds.get(action.kind)?.needs?.(action, about) ?? [];
   return omitsSomeReport(about) ? [...own, ...reportsNeeded(action)] : own;
 }
 
@@ -268,10 +259,9 @@ export function reportThatEnablesTest(
   test: TestCase,
   about: Implementation,
   isPlan: boolean,
-  edition: Edition,
 ): AdapterReport | undefined {
   return addableReports(about).find(
-    (report) => missingFeaturesFor(test, withReport(about, report), isPlan, edition).next().done,
+    (report) => missingFeaturesFor(test, withReport(about, report), isPlan).next().done,
   );
 }
 

@@ -38,8 +38,6 @@ export interface RandomStream {
   next(world: World): Statement | null | 'busy';
   /** @internal Whether to call `aimAt` for the events that occur while the last statement runs. */
   readonly isAiming?: boolean;
-  /** @internal The tick since which the run only waits for its end, because of its edition. */
-  readonly idleSince?: number | undefined;
   /** @internal `when` statements for an event that has just happened, which are carried out at once. */
   aimAt?(event: NodeEvent, world: World): readonly Statement[];
   /** An independent stream that generates the same statements from here on. */

@@ -1,13 +1,11 @@
 // Counts what happens during a test's `run random` lines, for the report.
 
 import { type Configuration, isJoint, sameConfiguration } from '../../../core/index.ts';
-import { grouped, isProbe, isReported, type World } from '../../../sim/index.ts';
+import { isProbe, isReported, type World } from '../../../sim/index.ts';
 import type { Action, Statement } from '../../syntax/ast.ts';
-import type { StatementRemark } from '../../warnings/effects/fault-watch.ts';
 import type { StatementContext } from '../frames.ts';
 import type { RandomActivity } from '../results/result.ts';
 import { isFault } from './is-fault.ts';
-import type { RandomStream } from './random-port.ts';
 
 type Counts = Omit<Required<RandomActivity>, 'faults'>;
 
@@ -40,7 +38,6 @@ export class RandomTally {
   private last: Reading | null = null;
   /** The acknowledged writes from before the current `run random`. */
   private earlierWrites = 0;
-  private idle: readonly StatementRemark[] = [];
 
   copy(): RandomTally {
     return Object.assign(new RandomTally(), this);
@@ -53,13 +50,8 @@ export class RandomTally {
     this.earlierWrites = acknowledgedWritesOf(world);
   }
 
-  /** Call it with each answer of the generator of the line at `place`. */
-  generated(
-    statement: Statement | null | 'busy',
-    { idleSince }: RandomStream,
-    place: StatementContext,
-    world: World,
-  ): void {
+  /** Call it with each answer of the generator. */
+  generated(statement: Statement | null | 'busy', world: World): void {
     if (this.counts === null || this.last === null) return;
     if (statement !== null && hasOnlyTimePassed(this.last, world)) return;
     this.counts = withProgress(this.counts, this.last, world);
@@ -67,11 +59,6 @@ export class RandomTally {
     if (statement !== null) return;
     this.counts = this.withWrites(this.counts, world);
     this.last = null;
-    if (
-      idleSince !== undefined &&
-      this.idle.every((one) => one.place.statement !== place.statement)
-    )
-      this.idle = [...this.idle, { place, remark: idleRemark(idleSince) }];
   }
 
   /** Call it after each statement that could be carried out. */
@@ -93,13 +80,6 @@ export class RandomTally {
       ...(isReported(about, 'writes') && { membershipChanges }),
       acknowledgedWrites,
     };
-  }
-
-  /**
-   * A remark on each line whose faults and requests ended early, as they may before edition 1.2.
-   */
-  idleRemarks(): readonly StatementRemark[] {
-    return this.idle;
   }
 
   private withWrites(counts: Counts, world: World): Counts {
@@ -162,12 +142,4 @@ function acknowledgedWritesOf({ clients }: World): number {
     writes += new Set(done.map(({ request }) => request.sequence)).size;
   }
   return writes;
-}
-
-function idleRemark(since: number): StatementRemark['remark'] {
-  return {
-    kind: 'ambiguous',
-    message: `was idle from tick ${grouped(since)} on; in edition 1.2, faults and requests go on to its end`,
-    hint: 'write `edition 1.2` above the test for that meaning',
-  };
 }

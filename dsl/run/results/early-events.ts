@@ -31,7 +31,7 @@ export function earlyEventHints(
   const earlier = new Map(
     [...marks.keys()]
       .filter((key) => EVENTS.includes(key))
-      .flatMap((name) => eventCounts(name, beforeAction)),
+      .map((name) => [name, eventCounts(name, beforeAction)] as const),
   );
   if (earlier.size === 0 || !holds(condition, scope, 'eventually', earlier)) return [];
   const hasOlder = [...earlier.values()].flat().some((count) => count > 0);

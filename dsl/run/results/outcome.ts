@@ -28,7 +28,8 @@ import {
   withServerWording,
   type World,
 } from '../../../sim/index.ts';
-import { type Warning, warningAsNote, warningAt } from '../../warnings/warning.ts';
+import { changedRunNotes } from '../../migrations/changed-runs.ts';
+import { warningAsNote } from '../../warnings/warning.ts';
 import { Warnings } from '../../warnings/warnings.ts';
 import type { GoldenLine } from '../../syntax/ast.ts';
 import { type Span, textAt } from '../../syntax/diagnostics.ts';
@@ -453,7 +454,7 @@ export class Outcome {
     const { unreached } = this;
     const verdict = unreached && this.verdict === 'passed' ? 'skipped' : this.verdict;
     const warnings = verdict === 'passed' ? this.warnings.list() : [];
-    const noted = [...warnings, ...this.warnings.listNotes(verdict, warnings), ...this.idleNotes()];
+    const noted = [...warnings, ...this.warnings.listNotes(verdict, warnings)];
     const missed =
       test.suite !== undefined && verdict === 'passed'
         ? missedAimsOfFaults(test, about, noted)
@@ -485,6 +486,7 @@ export class Outcome {
       unshown: this.unshown(),
       ...(warnings.length === 0 ? {} : { doubts: warnings }),
       notes: [
+        ...changedRunNotes(test, world.raft.library === undefined),
         ...world.notes,
         ...this.hostNotes(),
         ...(verdict === 'failed' ? this.operations.unsentNotes() : []),
@@ -492,15 +494,6 @@ export class Outcome {
         ...noted.map((warning) => warningAsNote(warning, test)),
       ],
     };
-  }
-
-  /** Notes on `run random` lines that idled. The lines of the suite and of `fuzz` get none. */
-  private idleNotes(): readonly Warning[] {
-    const { test, isPlan, options } = this.state;
-    if (isPlan || options.skipsLacks === true || test.suite !== undefined) return [];
-    return this.randomTally
-      .idleRemarks()
-      .map(({ place, remark }) => warningAt(place, remark, test));
   }
 
   /** For a violation, a note on the settings and host behaviours that the bug may depend on. */

@@ -43,16 +43,8 @@ export interface PossibleMeanings {
   readonly parsedLine?: string;
   /** A line for each other meaning, mapped to its description in the hint. Invalid lines are dropped. */
   readonly others: Readonly<Record<string, string>>;
-  readonly plainMeaning?: PlainMeaning;
-}
-
-/**
- * What a wording says beyond doubt, where its standard form says something else. Editions with the
- * flag run the line as `respell` rewrites it, instead of rejecting it.
- */
-export interface PlainMeaning {
-  readonly since: 'rejectsUnclearGroups' | 'takesMembersLiterally';
-  respell(line: string): string;
+  /** Rewrites the line, if its wording is beyond doubt although its standard form says something else. */
+  readonly respell?: (line: string) => string;
 }
 
 /**
@@ -68,6 +60,8 @@ export type AmbiguityRule = readonly [
   meanings: (suspect: PhraseInContext, ...groups: string[]) => PossibleMeanings | false,
 ];
 
-/** The edition flag that makes an ambiguity an error. Editions without it only warn, even with `--strict`. */
-export type RejectingEditionFlag =
-  'rejectsMisreadings' | 'rejectsUnclearGroups' | 'rejectsStatementsAsData';
+/**
+ * The ambiguities in which the parsed meaning is not the likeliest: a misleading wording, a group that a
+ * membership change makes unclear, and a statement that would be sent as commands.
+ */
+export type AmbiguityFamily = 'misreading' | 'group' | 'data';

@@ -1,5 +1,4 @@
 // Ambiguity rules for wordings that get a second meaning once nodes join or leave, or writes are queued.
-// Edition 1.1 rejects them, and older editions warn.
 
 import type { PossibleMeanings, PhraseInContext, AmbiguityRule } from './ambiguity-rule.ts';
 
@@ -38,14 +37,11 @@ function nonMemberAmbiguity(suspect: PhraseInContext, members: string): Possible
 function allMembersAmbiguity(suspect: PhraseInContext): PossibleMeanings | false {
   const meanings = nonMemberAmbiguity(suspect, MEMBERS);
   if (meanings === false || !suspect.words.includes('member')) return meanings;
-  const since = mayFollow(suspect, REMOVES_MEMBER)
-    ? 'takesMembersLiterally'
-    : 'rejectsUnclearGroups';
   const respell = (line: string): string =>
     line.replace(/"(?:[^"\\]|\\.)*"|[^"]+/g, (part) =>
       part.startsWith('"') ? part : part.replace(ALL_MEMBERS, MEMBERS),
     );
-  return { ...meanings, plainMeaning: { since, respell } };
+  return { ...meanings, respell };
 }
 
 /** The clients that have made a write, and whose answer no line has waited for since. */

@@ -1,5 +1,5 @@
-// Ambiguity rules for wordings whose standard form differs from what a Raft engineer means by them. Edition
-// 1.0 rejects them, and older editions warn. The scenarios in fixtures/wordings/meanings tell the two
+// Ambiguity rules for wordings whose standard form differs from what a Raft engineer means by them.
+// The scenarios in fixtures/wordings/meanings tell the two
 // meanings apart.
 
 import { nodeProperty } from '../../conditions/properties.ts';

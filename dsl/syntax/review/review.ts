@@ -1,5 +1,5 @@
 // Checks an accepted line against the ambiguity rules of this folder. A rule only adds a diagnostic, and
-// never changes how the line is parsed, so older editions run the line as before.
+// never changes how the line is parsed.
 
 import type { IToken } from 'chevrotain';
 import { predicatesOf } from '../../conditions/condition.ts';
@@ -26,8 +26,7 @@ import { REQUEST_AMBIGUITY_RULES } from './requests.ts';
 import { type ParseStandardLine, statementAsDataMeanings } from './statements-as-data.ts';
 import { PRECEDING_LINES_MAX, type SurroundingLines } from './surroundings.ts';
 import type {
-  RejectingEditionFlag,
-  PlainMeaning,
+  AmbiguityFamily,
   PossibleMeanings,
   TranslatedWords,
   PhraseInContext,
@@ -35,7 +34,7 @@ import type {
 } from './ambiguity-rule.ts';
 import { TENSE_AMBIGUITY_RULES } from './tenses.ts';
 
-/** All ambiguity rules. The first match wins, so rules that are errors in more editions come first. */
+/** All ambiguity rules. The first match wins. */
 const AMBIGUITY_RULES = [
   ...NUMBER_AMBIGUITY_RULES,
   ...REQUEST_AMBIGUITY_RULES,
@@ -66,8 +65,8 @@ export interface AmbiguityFinding {
   readonly because: string;
   readonly readAs: string;
   readonly choices: readonly PhraseReading[];
-  readonly rejectedBy: RejectingEditionFlag | undefined;
-  readonly plainMeaning: PlainMeaning | undefined;
+  readonly family: AmbiguityFamily | undefined;
+  readonly respell: PossibleMeanings['respell'];
 }
 
 /** Translates a text into standard form. Returns undefined if it is invalid or has several readings. */
@@ -94,7 +93,7 @@ export function findAmbiguity(
   const meanings = statementAsDataMeanings(statements, context, parse);
   if (meanings === undefined) return undefined;
   const standard = printStatements(statements).join('\n');
-  return toAmbiguityFinding(meanings, standard, toStandardForm, 'rejectsStatementsAsData');
+  return toAmbiguityFinding(meanings, standard, toStandardForm, 'data');
 }
 
 function findByRules(
@@ -123,20 +122,15 @@ function findByRules(
         match &&
         meaningsOf(phraseInContext(one, line, reviewed, toStandardForm), ...match.slice(1));
       if (meanings)
-        return toAmbiguityFinding(
-          meanings,
-          standard,
-          toStandardForm,
-          rejectingEditionFlagOf(suspicion),
-        );
+        return toAmbiguityFinding(meanings, standard, toStandardForm, familyOf(suspicion));
     }
   }
   return undefined;
 }
 
-function rejectingEditionFlagOf(suspicion: AmbiguityRule): RejectingEditionFlag | undefined {
-  if (GROUP_AMBIGUITY_RULES.includes(suspicion)) return 'rejectsUnclearGroups';
-  return MISLEADING_WORDING_RULES.includes(suspicion) ? 'rejectsMisreadings' : undefined;
+function familyOf(suspicion: AmbiguityRule): AmbiguityFamily | undefined {
+  if (GROUP_AMBIGUITY_RULES.includes(suspicion)) return 'group';
+  return MISLEADING_WORDING_RULES.includes(suspicion) ? 'misreading' : undefined;
 }
 
 /** Whether the rules here apply to a statement in standard form. Other statements rely on their own `check`. */
@@ -245,10 +239,10 @@ function statementsAbove(
 }
 
 function toAmbiguityFinding(
-  { because, parsedRemark, parsedLine, others, plainMeaning }: PossibleMeanings,
+  { because, parsedRemark, parsedLine, others, respell }: PossibleMeanings,
   readAs: string,
   toStandardForm: ToStandardForm,
-  rejectedBy: RejectingEditionFlag | undefined,
+  family: AmbiguityFamily | undefined,
 ): AmbiguityFinding {
   const choices = new Map([[parsedLine ?? readAs, parsedRemark]]);
   for (const [text, remark] of Object.entries(others)) {
@@ -256,15 +250,15 @@ function toAmbiguityFinding(
     if (standard !== undefined && standard !== readAs && !choices.has(standard))
       choices.set(standard, remark);
   }
-  // List the likeliest meaning first. For the rules of later editions, that is not the one that was parsed.
+  // List the likeliest meaning first.
   const [old, ...rest] = choices;
-  const sorted = rejectedBy !== undefined ? [...rest, old] : [old, ...rest];
+  const sorted = family !== undefined ? [...rest, old] : [old, ...rest];
   const question = rejectWithChoices(because, {});
   return {
     because,
     readAs,
-    rejectedBy,
-    plainMeaning,
+    family,
+    respell,
     choices: sorted.map(([text, remark]) => ({ end: 0, text, doubt: { question, remark } })),
   };
 }

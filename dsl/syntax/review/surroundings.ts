@@ -59,11 +59,6 @@ export class SurroundingLines {
     );
   }
 
-  /** Whether a line may be part of a definition, which tests of any edition can call. */
-  mayBeInDefinition(line: number): boolean {
-    return this.above(line).some((text) => /^\s*define\b/.test(text));
-  }
-
   /** The lines of the same test that precede a line, up to `PRECEDING_LINES_MAX` of them. */
   above(line: number): readonly string[] {
     const above = this.lines.slice(Math.max(0, line - 1 - PRECEDING_LINES_MAX), line - 1);

@@ -3,10 +3,8 @@
 import {
   type Chance,
   type Endpoint,
-  endpointName,
   faults,
   isClient,
-  isReported,
   FUTURE_NODES,
   type Link as Direction,
   linkKey,
@@ -17,28 +15,14 @@ import {
   type Range,
   type World,
 } from '../../../sim/index.ts';
-import type { StatementContext } from '../../run/frames.ts';
 import { packetFilter } from '../../run/actions/links.ts';
-import {
-  faultTargetsOfEach,
-  endpointsOf,
-  includesAllSelector,
-  numberOf,
-  type Scope,
-} from '../../run/scope.ts';
+import { faultTargetsOfEach, includesAllSelector, numberOf, type Scope } from '../../run/scope.ts';
 import type { Link, MessageFilter, Operand } from '../../syntax/ast.ts';
-import type { Remark } from '../warning.ts';
-import {
-  type PacketFate,
-  MISSES_LATER_NODES_TEXT,
-  neverTookEffect,
-  olderEditionRemark,
-  type Probe,
-} from './probe.ts';
+import { type PacketFate, neverTookEffect, type Probe } from './probe.ts';
 
 /**
- * One side of a set of links. `ids` are the endpoints that it matches now, and `adds` says whether it would
- * also cover a node that joins later, as it does since edition 0.9.
+ * One side of a set of links. `ids` are the endpoints that it matches now, and `adds` says whether it also
+ * covers a node that joins later.
  */
 interface LinkSide {
   readonly ids: readonly Endpoint[];
@@ -89,7 +73,7 @@ function bothWays(one: LinkSide, other: LinkSide): LinkSet {
 
 export function cutProbes(links: LinkSet): readonly Probe[] {
   const holds: IsFaultOnLink = (network, link) => network.hasCut(link);
-  return linkFaultProbes(links, holds, 'it stopped no message', onPacketFate(['cut']), endsCuts);
+  return linkFaultProbes(links, holds, 'it stopped no message', onPacketFate(['cut']));
 }
 
 export function clogProbes(links: LinkSet): readonly Probe[] {
@@ -154,7 +138,6 @@ function linkFaultProbes(
   holds: IsFaultOnLink,
   reason: string,
   seeing: ProbeHandlersFactory,
-  isEndedBy?: typeof endsCuts,
 ): readonly Probe[] {
   const holdsBetween = (
     { network }: World,
@@ -167,63 +150,14 @@ function linkFaultProbes(
   const lasts = (world: World): boolean =>
     links.some(([from, to]) => holdsBetween(world, from.ids, to.ids));
   const on = seeing(({ network }, packet) => covers(links, packet) && holds(network, packet));
-  const effect = { on, lasts, otherwise: () => neverTookEffect(reason) };
-  const ends = links.flat();
-  if (!ends.some((end) => joinedAfterFault(end, FUTURE_NODES))) return [effect];
-  const isJoiner = (id: Endpoint): boolean => ends.some((end) => joinedAfterFault(end, id));
-  // An older edition gives a joining node no fault. To tell whether edition 0.9 would, look at the
-  // nodes that its end of the link named.
-  const standIns = (end: LinkSide, id: Endpoint): LinkSide['ids'] =>
-    joinedAfterFault(end, id) ? end.ids : [id];
-  const escapes = (world: World, { from, to }: Direction): boolean =>
-    links.some(
-      ([one, other]) =>
-        sideIncludes(one, from) &&
-        sideIncludes(other, to) &&
-        (joinedAfterFault(one, from) || joinedAfterFault(other, to)) &&
-        holdsBetween(world, standIns(one, from), standIns(other, to)),
-    );
-  const leak: Probe = {
-    on: {
-      delivered: (world, packet) =>
-        !holds(world.network, packet) &&
-        escapes(world, packet) &&
-        escapedMessageRemark(world, packet),
-      statement: (world, place) => isEndedBy?.(world, place, isJoiner) ?? false,
-    },
-    lasts,
-    sleeps: hasNoJoiners,
-  };
-  return [effect, leak];
+  return [{ on, lasts, otherwise: () => neverTookEffect(reason) }];
 }
 
 const sideIncludes = ({ ids, adds }: LinkSide, id: Endpoint): boolean =>
   adds(id) || ids.includes(id);
-const joinedAfterFault = ({ ids, adds }: LinkSide, id: Endpoint): boolean =>
-  adds(id) && !ids.includes(id);
-const hasNoJoiners = ({ nodes, setup }: World): boolean =>
-  nodes.length === setup.nodes + (setup.learners ?? 0);
 
 function covers(links: LinkSet, { from, to }: Direction): boolean {
   return links.some(([one, other]) => sideIncludes(one, from) && sideIncludes(other, to));
-}
-
-/** Whether a `heal` or `partition` would, in any edition, end the cuts around a node that joined later. */
-function endsCuts(
-  world: World,
-  { statement: { action }, variables }: StatementContext,
-  isJoiner: (id: Endpoint) => boolean,
-): boolean {
-  if (action.kind !== 'heal') return action.kind === 'partition';
-  // Without a status, a role such as `leader` selects no node. The statement itself must report
-  // that, so its nodes are not resolved here.
-  if (!isReported(world.raft.about, 'status')) return true;
-  return action.nodes.some((node) => endpointsOf(node, { world, variables }).some(isJoiner));
-}
-
-function escapedMessageRemark(world: World, { from, to }: Packet): Remark {
-  const evidence = `a message from ${endpointName(from)} reached ${endpointName(to)} at tick ${world.now}`;
-  return olderEditionRemark(world, MISSES_LATER_NODES_TEXT, evidence);
 }
 
 export function messageDelayProbes(filter: MessageFilter, scope: Scope): readonly Probe[] {
@@ -249,32 +183,7 @@ export function filteredFaultProbes(
     lasts,
     otherwise: () => neverTookEffect(reason),
   };
-  return [effect, ...messageRuleProbes(filter, scope)];
-}
-
-/**
- * The probe of a `drop` or `hold` rule. It watches only for messages of new nodes that the filter
- * misses in an older edition. The rule itself counts what it catches, and `Warnings` reads that
- * count.
- */
-export function messageRuleProbes(filter: MessageFilter, scope: Scope): readonly Probe[] {
-  const [isFromAll, isToAll] = [filter.from, filter.to].map(
-    (end) => end !== null && includesAllSelector(end, scope),
-  );
-  if (scope.world.edition.coversLaterNodes === true || !(isFromAll || isToAll)) return [];
-  const packets = packetFilter(filter, scope);
-  const wide = {
-    ...packets,
-    ...(isFromAll && { from: [FUTURE_NODES] }),
-    ...(isToAll && { to: [FUTURE_NODES] }),
-  };
-  const lasts = isInUse(packets);
-  const delivered = (world: World, packet: Packet): Remark | false =>
-    matches(wide, packet) &&
-    !matches(packets, packet) &&
-    lasts(world) &&
-    escapedMessageRemark(world, packet);
-  return [{ on: { delivered }, lasts, sleeps: hasNoJoiners }];
+  return [effect];
 }
 
 export function isInUse(filter: PacketFilter): (world: World) => boolean {

@@ -1,15 +1,10 @@
 // Probes that check whether a fault on a node had any effect.
 
 import { FUTURE_NODES, type Server, type World } from '../../../sim/index.ts';
-import { faultTargetsOfEach, includesAllSelector, type Scope } from '../../run/scope.ts';
+import { faultTargetsOfEach, type Scope } from '../../run/scope.ts';
 import type { Operand } from '../../syntax/ast.ts';
 import type { Remark } from '../warning.ts';
-import {
-  MISSES_LATER_NODES_TEXT,
-  neverTookEffect,
-  olderEditionRemark,
-  type Probe,
-} from './probe.ts';
+import { neverTookEffect, type Probe } from './probe.ts';
 
 type NodePredicate = (server: Server, world: World) => boolean;
 
@@ -26,8 +21,6 @@ interface NodeFaultSymptoms {
   >;
   /** The explanation for the warning, if the fault has no effect. */
   readonly reason: string;
-  /** Whether the fault applies only to nodes that run now, so that `all` does not cover future nodes. */
-  readonly needsRunning?: boolean;
 }
 
 /** Returns a function that finds the nodes under a fault, in the world or in any copy of it. */
@@ -43,7 +36,7 @@ export function faultedNodesFinder(
 export function nodeFaultProbes(
   selectors: readonly Operand[],
   scope: Scope,
-  { holds, shownBy, reason, needsRunning = false }: NodeFaultSymptoms,
+  { holds, shownBy, reason }: NodeFaultSymptoms,
 ): readonly Probe[] {
   const servers = faultedNodesFinder(selectors, scope);
   const { state, tick, writing, advanced, crashing, held } = shownBy;
@@ -66,33 +59,7 @@ export function nodeFaultProbes(
     lasts: onAny(() => true),
     otherwise: () => neverTookEffect(reason),
   };
-  return needsRunning ? [effect] : [effect, ...uncoveredJoinerProbes(selectors, scope, holds)];
-}
-
-/**
- * Before edition 0.9, a fault on `all` misses nodes that join later. Returns a probe that warns when this
- * happens.
- */
-export function uncoveredJoinerProbes(
-  selectors: readonly Operand[],
-  scope: Scope,
-  holds: NodePredicate,
-): readonly Probe[] {
-  const isAll = selectors.some((selector) => includesAllSelector(selector, scope));
-  if (!isAll || scope.world.edition.coversLaterNodes === true) return [];
-  const ids = new Set(faultTargetsOfEach(selectors, scope).flat());
-  const lasts = (world: World): boolean =>
-    world.nodes.some((server) => ids.has(server.id) && holds(server, world));
-  const tick = (world: World): Remark | false => {
-    const joiner = world.nodes.find((one) => !ids.has(one.id) && one.isLive && !holds(one, world));
-    if (joiner === undefined || !lasts(world)) return false;
-    return olderEditionRemark(
-      world,
-      MISSES_LATER_NODES_TEXT,
-      `${joiner.name} ran without it at tick ${world.now}`,
-    );
-  };
-  return [{ on: { tick }, lasts }];
+  return [effect];
 }
 
 /**

@@ -6,13 +6,8 @@ import { faults, type Server, type StorageAccess, type World } from '../../../si
 import { includesAllSelector, type Scope } from '../../run/scope.ts';
 import type { Operand } from '../../syntax/ast.ts';
 import type { Remark } from '../warning.ts';
-import { counterIncreaseProbe, uncoveredJoinerProbes, faultedNodesFinder } from './on-nodes.ts';
-import {
-  MISSES_LATER_NODES_TEXT,
-  neverTookEffect,
-  olderEditionRemark,
-  type Probe,
-} from './probe.ts';
+import { counterIncreaseProbe, faultedNodesFinder } from './on-nodes.ts';
+import { neverTookEffect, type Probe } from './probe.ts';
 
 const NO_ERROR_RAISED_TEXT = {
   write: 'no write failed',
@@ -31,18 +26,12 @@ const UNCONFIRMED_ERROR_REMARK: Remark = {
 /** Probes for a failing fsync. The host gets this error, so the adapter need not report it. */
 export function syncErrorProbes(nodes: Operand, scope: Scope): readonly Probe[] {
   const isDue = ({ disk }: Server): boolean => disk.failsNextSync;
-  return [
-    errorRaisedProbe(nodes, 'write', scope, isDue),
-    ...uncoveredJoinerProbes([nodes], scope, isDue),
-  ];
+  return [errorRaisedProbe(nodes, 'write', scope, isDue)];
 }
 
 export function failingDiskProbes(nodes: Operand, scope: Scope): readonly Probe[] {
   const isDue = ({ disk }: Server): boolean => disk.failingSince >= 0;
-  return [
-    errorRaisedProbe(nodes, 'write', scope, isDue),
-    ...uncoveredJoinerProbes([nodes], scope, isDue),
-  ];
+  return [errorRaisedProbe(nodes, 'write', scope, isDue)];
 }
 
 export function storageErrorProbes(
@@ -52,7 +41,7 @@ export function storageErrorProbes(
 ): readonly Probe[] {
   const servers = faultedNodesFinder([nodes], scope);
   const isDue = (server: Server): boolean => faults.isErrorDue(server, access);
-  const { raft, edition } = scope.world;
+  const { raft } = scope.world;
   const isReported = raft.about.can.has('start-errors');
   const stops = (world: World): number =>
     servers(world).reduce((sum, { disk }) => sum + disk.errors.unclearStops, 0);
@@ -64,26 +53,9 @@ export function storageErrorProbes(
         ? neverTookEffect(NO_ERROR_RAISED_TEXT[access])
         : UNCONFIRMED_ERROR_REMARK,
   };
-  if (edition.failsStarts === true)
-    return isReported || !includesAllSelector(nodes, scope)
-      ? [effect]
-      : [effect, JOINER_MISSES_ERROR_PROBE];
-  const started = (world: World, server: Server): Remark | false => {
-    const isSkipped =
-      raft.library !== undefined || (access === 'load' && server.disk.snapshot !== null);
-    if (!isReported || !isSkipped || !isDue(server) || !servers(world).includes(server))
-      return false;
-    return olderEditionRemark(
-      world,
-      'cannot fail a start',
-      `${server.name} started without the error at tick ${world.now}`,
-    );
-  };
-  return [
-    effect,
-    { on: { started }, lasts: effect.lasts },
-    ...uncoveredJoinerProbes([nodes], scope, isDue),
-  ];
+  return isReported || !includesAllSelector(nodes, scope)
+    ? [effect]
+    : [effect, JOINER_MISSES_ERROR_PROBE];
 }
 
 const JOINER_MISSES_ERROR_PROBE: Probe = {
@@ -91,7 +63,7 @@ const JOINER_MISSES_ERROR_PROBE: Probe = {
     started: (_, { incarnation, name }) =>
       incarnation === 1 && {
         kind: 'no-effect',
-        message: `${MISSES_LATER_NODES_TEXT}, because the adapter lacks \`start-errors\``,
+        message: `does not cover nodes that join later, because the adapter lacks \`start-errors\``,
         hint: `repeat it for ${name} after that node has started`,
       },
   },
@@ -179,13 +151,4 @@ export function compactionProbe(id: NodeId, upTo: number, { world }: Scope): Pro
     return base > before ? inexact(base) : notObeyedRemark(`${name} dropped no entry`);
   };
   return { on: { state }, otherwise };
-}
-
-/** Warns in older editions, where `compact` also drops the entries that `snapshot.keep` asks to keep. */
-export function ignoredSnapshotKeepProbes({ world }: Scope): readonly Probe[] {
-  const { snapshotKeep } = world.settings;
-  if (snapshotKeep === 0 || world.edition.compactKeepsEntries === true) return [];
-  const evidence = `it asked to keep no applied entry instead of ${snapshotKeep}`;
-  const remark = olderEditionRemark(world, 'ignores `snapshot.keep`', evidence);
-  return [{ on: { state: () => remark } }];
 }

@@ -71,11 +71,3 @@ export interface Probe {
 export function neverTookEffect(reason: string): Remark {
   return { ...noEffect(reason), message: `never took effect: ${reason}` };
 }
-
-/** The remark that a statement does less in an edition before 0.9. */
-export function olderEditionRemark({ edition }: World, what: string, evidence: string): Remark {
-  const message = `${what} in edition ${edition.name}: ${evidence}`;
-  return { kind: 'no-effect', message, hint: 'change the test to `edition 0.9`' };
-}
-
-export const MISSES_LATER_NODES_TEXT = 'does not cover nodes that join later';

@@ -8,21 +8,13 @@ import type { Probe, ProbeEvents } from '../effects/probe.ts';
 import { type Remark, substitutionRemark } from '../warning.ts';
 
 /** Warns if another node than the named one responds, after a redirect or a retry. */
-export function otherResponderProbes(
-  fields: ClientRequestFields,
-  scope: Scope,
-  isStale = false,
-): readonly Probe[] {
+export function otherResponderProbes(fields: ClientRequestFields, scope: Scope): readonly Probe[] {
   if (fields.to === null || !fields.redirects) return [];
   const [named] = nodesOf(fields.to, scope);
   const own = nextRequest(fields, scope);
   const ended = (_: World, { request, answeredBy }: ProbeEvents['ended']): boolean | Remark => {
     if (!isSameRequest(request, own)) return false;
-    return (
-      answeredBy === named ||
-      answeredBy === NOBODY ||
-      otherResponderRemark(answeredBy, named, isStale)
-    );
+    return answeredBy === named || answeredBy === NOBODY || otherResponderRemark(answeredBy, named);
   };
   // A write that the named node accepted needs no warning, even if the next leader completes it.
   const isAccepted = (world: World): boolean => {
@@ -36,14 +28,11 @@ export function otherResponderProbes(
   return [{ on: { ended, state: isAccepted, crashing: isAccepted } }];
 }
 
-function otherResponderRemark(by: NodeId, named: NodeId, isStale: boolean): Remark {
+function otherResponderRemark(by: NodeId, named: NodeId): Remark {
   const name = endpointName(named);
-  const change = isStale
-    ? 'change the test to `edition 1.0`'
-    : 'write `without redirects` after the node';
   return substitutionRemark(
     `was answered by ${endpointName(by)}, not by ${name}`,
-    `${change} to ask only ${name}`,
+    `write \`without redirects\` after the node to ask only ${name}`,
   );
 }
 

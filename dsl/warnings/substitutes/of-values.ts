@@ -150,14 +150,6 @@ const inferredTransferNote: SubstitutedValueCheck = (server) => {
   );
 };
 
-const guessedRejectionNote: SubstitutedValueCheck = (server, world) => {
-  if (standInsAt(server, world)?.hasGuessedRejection !== true) return undefined;
-  return substitutionRemark(
-    `may depend on a guess: in edition ${world.edition.name}, a vote request that ${server.name} ignored counts as rejected`,
-    'change the test to `edition 0.6`',
-  );
-};
-
 /** The substitutions that can affect each property or event. `noteIfCommitCorrectionMatters` handles the commit index. */
 export const SUBSTITUTED_VALUE_CHECKS: Readonly<
   Partial<Record<string, readonly SubstitutedValueCheck[]>>
@@ -176,7 +168,6 @@ export const SUBSTITUTED_VALUE_CHECKS: Readonly<
   ...Object.fromEntries(OPTION_NAMES.map((option) => [option, [assumedOptionNote(option)]])),
   'campaign-started': [campaignBlockedByHostNote],
   'vote-requested': [campaignBlockedByHostNote],
-  'vote-refused': [guessedRejectionNote],
   'stepped-down': [stoppedByHostNote],
   'configuration-rolled-back': [inferredRollbackNote],
   'transfer-started': [inferredTransferNote],

@@ -207,7 +207,7 @@ export function election(among: readonly NodeId[], forcedPercent = 70): Generato
     const prefersWinners = dice.chance(tuningOf(world).likelyWinnerPercent);
     const id = dice.pick(prefersWinners ? likelyWinners(world, able) : able);
     if (!isReported(world.raft.about, 'status')) return blackBoxElection(world.node(id));
-    if (world.edition.electsWithoutCampaigns && !world.raft.about.can.has('campaign')) {
+    if (tuningOf(world).electsWithoutCampaigns && !world.raft.about.can.has('campaign')) {
       if (tuningOf(world).steersElections) return electWithoutCampaignCall(id, forcedPercent);
       return `elect ${id} within ${faults.electionRound(world)}`;
     }

@@ -80,7 +80,7 @@ function plainerActions(action: Action): readonly Action[] {
   if (kind === 'every') return [action.statement.action, { ...action, kind: 'after' }];
   if (kind === 'after' || kind === 'atTick') return [action.statement.action];
   if (kind === 'wipe' || kind === 'shutDown')
-    return [{ duration: null, ...action, kind: 'crash', how: null }];
+    return [{ duration: null, ...action, kind: 'crash', how: null, kept: null }];
   if (kind === 'keepBusy') return [{ ...action, clients: numberOperand(1) }];
   if (kind === 'partition') {
     const { groups, duration } = action;

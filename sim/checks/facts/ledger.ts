@@ -13,7 +13,6 @@ import {
   type VoteRequest,
 } from '../../../core/index.ts';
 import { designOf } from '../../common/declared/design.ts';
-import type { Edition } from '../../common/edition.ts';
 import { positionName } from '../../common/endpoint.ts';
 import { foldNumber } from '../../common/determinism/hash.ts';
 import type { Evidence } from './evidence.ts';
@@ -118,7 +117,6 @@ export const NO_SENT_VOTE: SentVote = { term: 0, lastIndex: 0, lastTerm: 0, hasR
  * optional fields.
  */
 export type CheckedWorld = WorldView & {
-  readonly edition?: Edition;
   readonly evidence?: Evidence;
   readonly failOn?: EvidenceKind;
 };

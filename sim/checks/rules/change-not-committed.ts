@@ -19,13 +19,7 @@ export const changeNotCommitted = rule({
   says: 'A membership change that a client reports as done is in a committed configuration.',
   source: 'paper 6',
   needs: ['own-host'],
-  exemptions: {
-    ...finalCheckExemptions('recovery'),
-    'deposed-leader': {
-      when: 'before edition 1.1, the host lets a deposed leader answer that nothing has to change',
-      still: 'an earlier committed configuration had the change',
-    },
-  },
+  exemptions: finalCheckExemptions('recovery'),
   state: () => ({
     /** By request: the index of the newest committed configuration when the request first reached a node. */
     since: new Map<string, LogIndex>(),
@@ -37,13 +31,11 @@ export const changeNotCommitted = rule({
       state.since.set(keyOf(packet.request), ledger.committedConfiguration.index);
     },
     changeReported(check, { request, answeredBy }, change) {
-      const { ledger, state, world } = check;
+      const { ledger, state } = check;
       let known: ConfigurationAt | undefined = ledger.committedConfiguration;
       while (known !== undefined && !includesChange(known.configuration, change))
         known = ledger.configurationAt(known.index - 1);
       if (known !== undefined && known.index >= (state.since.get(keyOf(request)) ?? 0)) return;
-      if (known !== undefined && world.edition.confirmsNoChange !== true)
-        return check.exempt('deposed-leader');
       const { voters, learners } = ledger.committedConfiguration.configuration;
       const others = learners.length === 0 ? '' : `; learners: ${endpointNames(learners)}`;
       check.fail(answeredBy, {

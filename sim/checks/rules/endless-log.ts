@@ -1,4 +1,5 @@
 import { grouped } from '../../common/text/grouped.ts';
+import { SPARE_EVENTS } from '../../common/spare-events.ts';
 import { rule } from '../rule.ts';
 
 /** Entries that each tick, election and request may add to a log. A request may arrive several times. */
@@ -14,9 +15,8 @@ export const endlessLog = rule({
   reports: ['status', 'writes'],
   on: {
     logsDue(check) {
-      const { now, nodes, entriesAsked, edition } = check.world;
-      const most =
-        edition.spareEvents + ENTRIES_PER_CAUSE * (now + check.ledger.elections + entriesAsked);
+      const { now, nodes, entriesAsked } = check.world;
+      const most = SPARE_EVENTS + ENTRIES_PER_CAUSE * (now + check.ledger.elections + entriesAsked);
       for (const server of nodes) {
         if (server.core === null || server.core.log.lastIndex <= most) continue;
         const count = grouped(server.core.log.lastIndex);

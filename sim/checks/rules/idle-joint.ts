@@ -7,7 +7,7 @@ export const idleJoint = rule({
   code: 'idle-joint',
   headline: 'Idle cluster stays in joint consensus',
   evidence: 'convention',
-  says: 'After faults end, a committed joint configuration ends without a new write, unless it is explicit. Before edition 0.8, this only warns.',
+  says: 'After faults end, a committed joint configuration ends without a new write, unless it is explicit.',
   source: 'paper 6',
   level: 'expectation',
   reports: ['status', 'writes'],
@@ -23,12 +23,9 @@ export const idleJoint = rule({
   },
   on: {
     idledInJoint(check, { id, name }, { configuration, configurationIndex: index }, ticks) {
-      const onlyWarns = !check.world.edition.failsOnIdleJoint;
-      const stays = `${name} does not leave the committed joint configuration ${configurationText(configuration)} while the cluster is idle`;
       check.fail(id, {
-        ...(onlyWarns && { onlyWarns }),
         about: { index },
-        message: onlyWarns ? `${stays}; that fails from edition 0.8 on` : stays,
+        message: `${name} does not leave the committed joint configuration ${configurationText(configuration)} while the cluster is idle`,
         expected: `an entry for ${configurationText({ ...configuration, outgoing: [] })}, without a request from a client`,
         observed: `${name} has appended none in ${grouped(ticks)} ticks without faults`,
         why: ['with one more write, the joint configuration ends'],

@@ -78,7 +78,6 @@ export * from './under-load.ts';
 export * from './no-service.ts';
 export * from './no-promotion.ts';
 export * from './peer-behind.ts';
-export * from './peer-keeps-source.ts';
 export * from './fetches.ts';
 export * from './final-reads.ts';
 export * from './members-behind.ts';

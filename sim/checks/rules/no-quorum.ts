@@ -73,20 +73,14 @@ export const ownWriteCountedEarly = rule({
  * The configuration whose quorum the node most likely used for a commit. A single call may both apply a
  * change that makes the node the sole voter, and commit.
  */
-function likelyCommitConfiguration(
-  { world }: Check,
-  id: NodeId,
-  { configurations }: CommitToVerify,
-): Configuration {
+function likelyCommitConfiguration(id: NodeId, { configurations }: CommitToVerify): Configuration {
   const alone = configurations.find((one) => isSoleVoter(one, id));
-  return (world.edition?.namesNewSoleVoters === true ? alone : undefined) ?? configurations[0];
+  return alone ?? configurations[0];
 }
 
 function lacksOnlyLeadersWrite(check: Check, leader: Server, commit: CommitToVerify): boolean {
   const counts = (id: NodeId): boolean => id === leader.id || commit.isStored(id);
-  return (
-    commit.byLeader && hasMajority(likelyCommitConfiguration(check, leader.id, commit), counts)
-  );
+  return commit.byLeader && hasMajority(likelyCommitConfiguration(leader.id, commit), counts);
 }
 
 function reportCommitWithoutQuorum(
@@ -97,7 +91,7 @@ function reportCommitWithoutQuorum(
 ): void {
   const { id, name } = server;
   const { entry, isStored } = commit;
-  const configuration = likelyCommitConfiguration(check, id, commit);
+  const configuration = likelyCommitConfiguration(id, commit);
   const holders = [...check.world.nodes.keys()].filter(isStored);
   const disks = `the disks of ${holders.map(endpointName).join(', ')} only`;
   const termless = check.world.nodes.flatMap((one) =>

@@ -224,8 +224,7 @@ function ignoresTimeoutNow(
 ): boolean {
   const server = world.node(target);
   const order = ledger.orders.openTo(target, term).find(({ by }) => by === 'timeout-now');
-  if (world.edition.narrowsExcuses !== true || order === undefined || leader.core === null)
-    return false;
+  if (order === undefined || leader.core === null) return false;
   const { lastIndex, lastTerm } = leader.core.log;
   return (
     server.state === 'follower' &&

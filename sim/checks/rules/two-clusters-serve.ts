@@ -25,12 +25,6 @@ export const twoClustersServe = rule({
   says: 'After `recover`, the old and the new cluster do not both serve writes or linearizable reads.',
   source: 'paper 6, Figure 10',
   needs: ['recovery'],
-  exemptions: {
-    recovery: {
-      when: 'in edition 0.1, `recover` without `fencing` stops old members only on contact',
-      still: 'the rule applies if the line has `fencing`',
-    },
-  },
   // By generation of the cluster: the last request that it served.
   state: () => ({ services: new Map<number, ServedRequest>() }),
   on: {

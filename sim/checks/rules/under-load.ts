@@ -14,7 +14,7 @@ export const behindUnderLoad = rule({
   code: 'behind-under-load',
   headline: 'Node never catches up under load',
   evidence: 'outcome',
-  says: 'Under a steady load without faults, a member or read-only peer catches up. On a library, and before edition 1.2, this only warns.',
+  says: 'Under a steady load without faults, a member or read-only peer catches up. On a library, this only warns.',
   source: 'thesis 4.2.1, 5.1',
   reports: ['status', 'writes'],
   exemptions: HEAVY_LOAD,
@@ -39,7 +39,7 @@ export const outageUnderLoad = rule({
   ...like(behindUnderLoad),
   code: 'outage-under-load',
   headline: 'Leader stops serving under load',
-  says: 'Under a steady load without faults, a leader whose heartbeats have time to arrive keeps leading and answering. On a library, and before edition 1.2, this only warns.',
+  says: 'Under a steady load without faults, a leader whose heartbeats have time to arrive keeps leading and answering. On a library, this only warns.',
   source: 'paper 5.6, thesis 5.1.1',
   exemptions: HEAVY_LOAD,
   on: {
@@ -66,10 +66,7 @@ export const outageUnderLoad = rule({
   },
 });
 
-/** Only the built-in Raft promises to bear a load, and only from edition 1.2 on. */
-function withSeverity({ raft, edition }: World, breach: Breach): Breach {
-  if (raft.library !== undefined) return { ...breach, onlyWarns: true };
-  if (edition.hasSteadyTransfers === true) return breach;
-  const message = `${breach.message}; from edition 1.2 on, compaction waits for a transfer, and this fails`;
-  return { ...breach, message, onlyWarns: true };
+/** Only the built-in Raft promises to bear a load. */
+function withSeverity({ raft }: World, breach: Breach): Breach {
+  return raft.library === undefined ? breach : { ...breach, onlyWarns: true };
 }

@@ -1,7 +1,7 @@
 // Capabilities and settings that an adapter gained after a release. Random runs of earlier editions do not use
 // them, so that old replay ids keep their hashes. Written scenarios of every edition can use them.
 
-import { type Edition, isNewerVersion } from '../edition.ts';
+import { type EditionName, isNewerVersion } from '../edition.ts';
 import type { Capability, Implementation } from './implementation.ts';
 
 /**
@@ -18,10 +18,9 @@ export const ADDABLE_CAPABILITIES: readonly Capability[] = [
 ];
 
 /** The implementation without the capabilities and settings that its adapter added after `edition`. */
-export function asOfEdition(given: Implementation, edition: Edition): Implementation {
-  const about =
-    edition.failsWritesWithoutPowerCuts === true ? given : withoutLoneWriteErrors(given);
-  const later = about.added?.filter((one) => isNewerVersion(one.edition, edition.name)) ?? [];
+export function asOfEdition(given: Implementation, edition: EditionName): Implementation {
+  const about = isNewerVersion('1.2', edition) ? withoutLoneWriteErrors(given) : given;
+  const later = about.added?.filter((one) => isNewerVersion(one.edition, edition)) ?? [];
   if (later.length === 0) return about;
   const isKnown = (name: string): boolean => later.every((one) => one.name !== name);
   return {
@@ -31,6 +30,7 @@ export function asOfEdition(given: Implementation, edition: Edition): Implementa
   };
 }
 
+/** Before edition 1.2, a server without power cuts got no write errors either. */
 function withoutLoneWriteErrors(about: Implementation): Implementation {
   if (about.server?.takesOnlyWriteErrors !== true) return about;
   return { ...about, server: { ...about.server, takesOnlyWriteErrors: false } };

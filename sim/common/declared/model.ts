@@ -1,6 +1,5 @@
 // How much an adapter reports about its library, and which faults the library is designed to survive.
 
-import type { Edition } from '../edition.ts';
 import { type Capability, type Implementation, Unsupported } from './implementation.ts';
 
 /** What an adapter can report beyond a black box. `messages` and `writes` each need `status`. */
@@ -71,11 +70,8 @@ export function omitsSomeReport({ reports }: Implementation): boolean {
 }
 
 /** Whether a read is proposed like a command, and answered when that is applied. */
-export function readsThroughLog(about: Implementation, edition: Edition): boolean {
-  if (about.can.has('reads')) return false;
-  // Stages are newer than the editions without this switch, so the fallback changes none of their stored runs.
-  if (edition.fallsBackToLogReads === true || about.stage !== undefined) return true;
-  return !isReported(about, 'writes') || about.server !== undefined;
+export function readsThroughLog(about: Implementation): boolean {
+  return !about.can.has('reads');
 }
 
 /** For each report, the phrase that completes "does not report …". */

@@ -41,7 +41,7 @@ export class LeaseAssumptions {
     const server = this.world.nodes[endpoint];
     const { kind } = fault;
     if (kind === 'campaign' || kind === 'forget-leader') this.toldToLeaveLeader(server);
-    if (kind === 'campaign' && (fault.force || fault.breaksLease)) this.hurried(server);
+    if (kind === 'campaign' && fault.force) this.hurried(server);
     else if (kind === 'pause' || kind === 'clock-stop') this.stopped(server);
     else if (kind === 'clock-rate') this.checkClockRates();
     else if (kind === 'election-timeout' && internalStateOf(server.core) === undefined) {

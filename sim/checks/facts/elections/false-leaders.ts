@@ -15,7 +15,7 @@ import type { CheckedWorld } from '../ledger.ts';
  */
 export function sendsAsLeaderInOtherRole(world: CheckedWorld, server: Server, term: Term): boolean {
   const { core } = server;
-  if (world.edition?.namesFalseLeaders !== true || core?.currentTerm !== term) return false;
+  if (core?.currentTerm !== term) return false;
   // A blocking write may hide the leader role, unless this implementation's writes never take time.
   const isHidden =
     isInBlockedCall(world, server) && !isOutsideFaultModel(world.raft.about, 'disk-faults');

@@ -48,7 +48,7 @@ export function isLinkHealthy(
       server,
       hasNegligibleApplyLag(world, server) ? ['write'] : ['write', 'slow-applier'],
     ) &&
-    !(errorsLast ? server.hasStorageError : isAffectedByStorageError(world, server));
+    !(errorsLast ? server.hasStorageError : isAffectedByStorageError(server));
   const hasLost = (from: NodeId, to: NodeId): boolean =>
     (network.lastLoss(from, to)?.tick ?? -1) >= since;
   if (!works(leader) || !works(peer) || hasLost(leader.id, id) || hasLost(id, leader.id))

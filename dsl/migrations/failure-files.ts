@@ -3,7 +3,7 @@
 // no user has added a statement among them.
 
 import { foldText } from '../../sim/index.ts';
-import { commentOf } from './comments.ts';
+import { commentOf } from '../syntax/comments.ts';
 
 const CHECKSUM_LINE = /^(edition [\d.]+\s+# saved by Whitewater 0\.[67]\.0, checksum )(\w+)/m;
 /** Matches the failure message at the top of the file, up to the comments with the replay id and the profile. */

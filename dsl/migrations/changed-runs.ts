@@ -1,0 +1,84 @@
+// Which stored runs may differ today. A correction applies to every run, so an older run that passes now may
+// merely no longer meet its bug.
+
+import { type EditionName, isNewerVersion } from '../../sim/index.ts';
+
+/** A recorded run, a saved failure or a link without an edition is from the generator of 0.5. */
+export const EDITION_OF_UNDATED_RUNS = '0.5';
+
+/** What a replay id, a link, a saved failure or a case of a list says about its origin. */
+export interface StoredRun {
+  readonly edition: EditionName;
+  /** The release that made the run. Undefined if that is not known. */
+  readonly release?: string | undefined;
+  /** The run's scenario. Undefined for a replay id. */
+  readonly text?: string | undefined;
+}
+
+interface Correction {
+  /** The release that made it. */
+  readonly release: string;
+  /** The first edition whose runs never lacked it. */
+  readonly edition: string;
+  /** The clause that names it, or undefined if it cannot affect the run. */
+  because(run: StoredRun, isBuiltIn: boolean): string | undefined;
+}
+
+/** The corrections that change hashes. CHANGELOG.md has the details. */
+const CORRECTIONS: readonly Correction[] = [
+  {
+    release: '2.0.0',
+    edition: '1.2',
+    because: ({ edition }, isBuiltIn) =>
+      `${isBuiltIn ? 'the built-in Raft, ' : ''}the simulated host and some statements have been corrected since edition ${edition}`,
+  },
+];
+
+/** Why a stored run may differ from the run that was stored, as a clause. Undefined if it is the same. */
+export function whyRunMayDiffer(run: StoredRun, isBuiltIn: boolean): string | undefined {
+  const { edition, release = '0.0.0' } = run;
+  return CORRECTIONS.filter(
+    (one) => isNewerVersion(one.release, release) && isNewerVersion(one.edition, edition),
+  )
+    .map((one) => one.because(run, isBuiltIn))
+    .find((clause) => clause !== undefined);
+}
+
+/** Matches the comments that name the release which saved a file. */
+const SAVED_BY = /^(?:edition .*# saved by Whitewater|# replay id|# ticket) (\d+\.\d+\.\d+)/m;
+/** Matches the first comments of a shrunk failure. Until 0.7.0, those named only the property. */
+const SHRUNK_FAILURE_HEADER = /^(?:#.*\r?\n)*# (?:Failed on |[^\n:]+ breaks: )/;
+
+/** The parts of a test that tell where it comes from. */
+interface DatedTest {
+  readonly file: string;
+  readonly sources: ReadonlyMap<string, string>;
+  readonly writtenIn?: EditionName | undefined;
+}
+
+/** Whether Whitewater has saved a test's file, as a failure or a recorded run. */
+export function isSavedFile({ file, sources }: DatedTest): boolean {
+  const text = sources.get(file) ?? '';
+  return SAVED_BY.test(text) || SHRUNK_FAILURE_HEADER.test(text);
+}
+
+/** The origin of a test that was stored to show a failure. `edition` is what a list of known bugs says. */
+export function storedRunOf(
+  { file, sources, writtenIn }: DatedTest,
+  edition?: EditionName,
+): StoredRun {
+  const text = sources.get(file) ?? '';
+  const release = SAVED_BY.exec(text)?.[1];
+  return { edition: writtenIn ?? edition ?? EDITION_OF_UNDATED_RUNS, release, text };
+}
+
+/** The note for a saved file whose run may have changed. */
+export function changedRunNotes(test: DatedTest, isBuiltIn: boolean): string[] {
+  const why = isSavedFile(test) ? whyRunMayDiffer(storedRunOf(test), isBuiltIn) : undefined;
+  return why === undefined ? [] : [mayDifferText('the saved one', why)];
+}
+
+/** The sentence that a run may differ from `stored`, without a capital or a full stop. */
+export function mayDifferText(stored: string, why: string): string {
+  return `this run may differ from ${stored}, because ${why}, so a pass shows no fix`;
+}
