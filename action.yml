@@ -20,7 +20,7 @@ inputs:
     description: Rules that do not apply, separated by spaces
     default: ''
   suite-edition:
-    description: The edition in which the suite runs, in quotes (default is the one in `whitewater.config.json` from 1.0 on, or else 0.5)
+    description: The edition that draws the suite's random tests, in quotes (default is the one in `whitewater.config.json`, or else the newest)
     default: ''
   minutes:
     description: How many minutes to fuzz at most

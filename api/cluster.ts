@@ -77,7 +77,7 @@ export function createCluster(options: ClusterOptions = {}): Cluster {
 export class Cluster extends Verbs {
   /** What failed, in order. Empty unless the cluster collects failures. */
   readonly failures: RaftFailure[] = [];
-  /** Warnings about statements with several meanings. From edition 0.7 on, these are errors. */
+  /** The parser's warnings about the statements so far. */
   readonly diagnostics: Diagnostic[] = [];
   private readonly session: Session;
   private readonly collects: boolean;

@@ -41,7 +41,7 @@ export interface ScenarioOptions extends Strictness {
   readonly name?: string;
   /** The seed of tests without a `seed` line. Default '1'. */
   readonly seed?: string | number;
-  /** The edition of tests without an `edition` line. Default '0.5'. */
+  /** The edition that draws `run random` in tests without an `edition` line. Default: the newest. */
   readonly edition?: EditionName;
   /** The files that `use` can read: texts by path, or an object that reads them. */
   readonly files?: ReadonlyMap<string, string> | Readonly<Record<string, string>> | FilePort;

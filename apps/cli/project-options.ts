@@ -1,7 +1,7 @@
 // Fills in a command's options from the project file, whitewater.config.json, before it runs.
 
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
-import { type EditionName, isNewerVersion } from '../../sim/index.ts';
+import { type EditionName } from '../../sim/index.ts';
 import { shellQuoted, type TestTargetOptions } from '../../sim/view/index.ts';
 import { UsageError } from '../system/exit.ts';
 import { PROJECT_FILE_NAME, readProjectFile } from '../system/project-file.ts';
@@ -13,12 +13,6 @@ type TargetFlags = TestTargetOptions & {
   readonly anyway?: boolean;
   readonly updateKnown?: boolean;
 };
-
-/**
- * `suite` uses the project file's edition only if it is at least this one. Older projects ran the
- * suite without their edition, and so keep the same results.
- */
-const SUITE_USES_PROJECT_EDITION_SINCE: EditionName = '1.0';
 
 /** The commands whose argument can be a replay id. */
 const REPLAY_ID_COMMANDS = ['replay', 'view', 'diagram'];
@@ -47,7 +41,7 @@ export function applyProjectFile(command: CommandUnknownOpts, folder: string): s
     // Set `--built-in`, so that suggested commands do not test the project's library either.
     command.setOptionValue('builtIn', true);
   } else if (!isChosen) applyProjectAdapter(command, typed, folder);
-  // The project's edition applies whichever Raft is tested, so that a scenario keeps its meaning.
+  // The project's edition applies whichever Raft is tested, so that a seed draws the same run.
   if (typed.edition === undefined) applyProjectEdition(command, near.edition());
   return undefined;
 }
@@ -56,8 +50,7 @@ function applyProjectEdition(command: CommandUnknownOpts, edition: EditionName |
   if (command.name() !== 'suite') command.setOptionValue('projectEdition', edition);
   // For `suite`, set the project's edition as if the user had typed `--edition`. The `run` and
   // `view` commands that its report suggests then include the flag, which the suite's files need.
-  else if (edition !== undefined && !isNewerVersion(SUITE_USES_PROJECT_EDITION_SINCE, edition))
-    command.setOptionValue('edition', edition);
+  else if (edition !== undefined) command.setOptionValue('edition', edition);
 }
 
 function applyProjectAdapter(

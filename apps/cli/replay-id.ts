@@ -1,18 +1,27 @@
 // Resolves a replay id from the command line into the run that it names.
 
 import { basename, resolve } from 'node:path';
+import { mayDifferText, namesPlantedBug, whyRunMayDiffer } from '../../dsl/migrations/index.ts';
 import type { RunSpec } from '../../fuzz/index.ts';
-import { DEFAULT_EDITION, isNewerVersion, nameOf } from '../../sim/index.ts';
+import { nameOf, NEWEST_EDITION } from '../../sim/index.ts';
 import type { EngineModules } from '../system/engine-loader.ts';
 import { UsageError } from '../system/exit.ts';
 import type { CommandHost } from '../system/host.ts';
+import { packageVersion } from '../system/version.ts';
 import {
   commandName,
   printable,
   shellQuoted,
   type TestTargetOptions,
 } from '../../sim/view/index.ts';
-import { behaviourChangesSince, rejectUnreplayableVersion } from './stored-version.ts';
+import { rejectUnreplayableVersion } from './stored-version.ts';
+
+export interface ResolvedReplayId {
+  readonly spec: RunSpec;
+  readonly warnings: readonly string[];
+  /** Call it with the hash of the finished run. Warns if that is another run than the id names. */
+  readonly compare: (hash: string) => void;
+}
 
 /** Whether a text looks like a replay id, valid or damaged, and not like a file name. */
 export function looksLikeReplayId(text: string): boolean {
@@ -30,7 +39,7 @@ export function resolveReplayId(
   tested: TestTargetOptions & { readonly anyway?: boolean | undefined },
   { mergeStrictness, readTicket, raft, wordOf }: EngineModules,
   { err, folder }: CommandHost,
-): { readonly spec: RunSpec; readonly warnings: readonly string[] } {
+): ResolvedReplayId {
   const read = readTicket(replayId);
   const warnings: string[] = [];
   try {
@@ -40,8 +49,8 @@ export function resolveReplayId(
     warnings.push(`${error.message}, so this is another run`);
   }
   if (!read.ok) throw new UsageError(read.problem, read.hint);
-  const { version, implementation: made, bug, spec } = read;
-  const { edition = DEFAULT_EDITION } = spec;
+  const { version, implementation: made, bug, spec, hash: stored } = read;
+  const { edition = NEWEST_EDITION } = spec;
   if ((tested.edition ?? edition) !== edition) {
     throw new UsageError(`this replay id names a run of edition ${edition}`, 'leave out --edition');
   }
@@ -66,22 +75,25 @@ export function resolveReplayId(
     );
   }
   const planted = tested.bug && wordOf(basename(resolve(folder, tested.bug)));
-  if (bug !== planted && isNewerVersion(version, '0.5.0')) {
+  if (bug !== planted && namesPlantedBug(version)) {
     warnings.push(
       bug === undefined
         ? 'this replay id was made without a planted bug, so this is another run; leave out --bug'
         : `this replay id was made with the planted bug ${bug}, so this is another run; name its folder, as in --bug fixtures/bugs/${bug}`,
     );
   }
-  for (const warning of warnings) err.write(`warning: ${printable(warning)}\n`);
-  const changes = behaviourChangesSince(version);
-  // Few runs are affected by a fix to the built-in Raft, so this is a note and not a warning.
-  if (changes.length > 0 && used === undefined && warnings.length === 0) {
-    err.write(
-      `note: this replay id is from ${version}, and the built-in Raft has changed since, in ` +
-        `${changes.join(', ')}: the run and its hash may differ; see docs/reference/upgrading.md\n`,
-    );
-  }
+  const why = whyRunMayDiffer({ edition, release: version }, used === undefined);
+  if (why !== undefined && warnings.length === 0)
+    warnings.push(mayDifferText(`the one that ${version} made`, why));
+  const print = (warning: string): void => void err.write(`warning: ${printable(warning)}\n`);
+  warnings.forEach(print);
+  const compare = (hash: string): void => {
+    if (stored === undefined || hash.startsWith(stored) || warnings.length > 0) return;
+    const upgrade = version === packageVersion() ? '' : ', Whitewater';
+    const warning = `this is another run than the replay id names, whose hash begins with ${stored}, so a pass shows no fix; the Raft${upgrade}, the checks or the list of known bugs must have changed`;
+    warnings.push(warning);
+    print(warning);
+  };
   const { failOn = 'convention', waive } = mergeStrictness(tested, spec);
-  return { spec: { ...spec, failOn, waive }, warnings };
+  return { spec: { ...spec, failOn, waive }, warnings, compare };
 }

@@ -4,12 +4,12 @@
 import { existsSync, lstatSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { nearest } from '../../dsl/index.ts';
+import { editionOfVersion } from '../../dsl/migrations/index.ts';
 import {
   EDITION_NAMES,
   type EditionName,
   normalizeEditionName,
   editionProblems,
-  editionOfVersion,
   isEdition,
   NEWEST_EDITION,
   STAGES,

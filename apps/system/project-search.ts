@@ -49,7 +49,7 @@ function enclosingProjectRoot(path: string): string | undefined {
 /**
  * The warning that a command tests the built-in Raft although a project is nearby. Call it if no
  * Raft was named and the current folder has no project file. Errors: a `UsageError` if the command
- * runs inside a project that names an edition.
+ * runs inside a project.
  */
 export function outsideProjectWarning(
   near: EnclosingProject | undefined,
@@ -60,9 +60,9 @@ export function outsideProjectWarning(
   if (project === undefined) return undefined;
   const go = `run it in the project’s folder (cd ${shellQuoted(project.folder)})`;
   const choose = `to test the built-in Raft, ${howToChoose}`;
-  // Only a command inside a project with an edition is an error. Tests in a folder next to a
+  // Only a command inside a project is an error. Tests in a folder next to a
   // project may have nothing to do with that project.
-  if (near?.edition() === undefined) {
+  if (near === undefined) {
     const warning = `this tests the built-in Raft, not the one in ${printable(project.file)}`;
     return `${warning}\nhint: ${printable(go)}; ${choose}`;
   }
@@ -70,14 +70,11 @@ export function outsideProjectWarning(
   throw new UsageError(`nothing was tested: ${why}`, go, choose);
 }
 
-/**
- * Matches the `plan` line that marks a recorded run. Such a file lacks an `edition` line only if
- * Whitewater 0.1.0 or 0.5.0 saved it.
- */
+/** Matches the `plan` line that marks a recorded run. */
 const RECORDED_RUN_LINE_PATTERN = /^plan\s*$/m;
 
 /**
- * The edition for a file's tests that have no `edition` line, or undefined for the default edition.
+ * The edition for a file's tests that have no `edition` line, or undefined for the newest.
  * `path` is absolute.
  */
 export function defaultEditionForFile(
@@ -91,7 +88,7 @@ export function defaultEditionForFile(
 
 /**
  * Whether the user wrote a scenario. Bundled scenarios and recorded runs do not take a project's
- * edition, so that they mean the same everywhere.
+ * edition, so that they draw the same everywhere.
  */
 export function isUserWrittenScenario(path: string, text: string): boolean {
   const real = realPathOrSame(path);

@@ -11,13 +11,13 @@ import { DEFAULT_PAGES_FOLDER } from '../../apps/system/page/write.ts';
 
 /** Options of `whitewater()`. */
 export interface WhitewaterOptions extends Strictness {
-  /** The adapter of the Raft to test: a program with its arguments, as for `--adapter`. Default: that of a project file with an edition, or else the built-in Raft. */
+  /** The adapter of the Raft to test: a program with its arguments, as for `--adapter`. Default: that of the project file, or else the built-in Raft. */
   readonly adapter?: string;
   /** Tests the built-in Raft, whatever the project file names. */
   readonly builtIn?: boolean;
   /** The seed of tests without a `seed` line: a number or any word. Default 1. */
   readonly seed?: number | string;
-  /** The edition of tests without an `edition` line. Default: the project's, or else '0.5'. */
+  /** The edition that draws `run random` in tests without an `edition` line. Default: the project's, or else the newest. */
   readonly edition?: EditionName;
   /** Globs of the test files, relative to the project's root. Default: all `.raft` files. Those in `whitewater-out` count only if a glob names that folder. */
   readonly include?: readonly string[];

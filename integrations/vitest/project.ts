@@ -1,11 +1,10 @@
-// What the project file means for the tests of a file. The plugin uses it only if it has an edition, because it was once ignored.
+// What the project file means for the tests of a file.
 
 import { resolve } from 'node:path';
 import { BuildRecordStore } from '../../apps/system/code/build-record.ts';
 import { sourcePathsOf } from '../../apps/system/code/code.ts';
-import { PROJECT_FILE_NAME, readProjectFile } from '../../apps/system/project-file.ts';
+import { readProjectFile } from '../../apps/system/project-file.ts';
 import { findEnclosingProject, outsideProjectWarning } from '../../apps/system/project-search.ts';
-import { NEWEST_EDITION } from '../../sim/index.ts';
 import type { TestTargetOptions } from '../../sim/view/index.ts';
 import type { CheckedOptions } from './options.ts';
 
@@ -31,11 +30,6 @@ export function projectUse(path: string, folder: string, options: CheckedOptions
   if (options.adapter !== undefined || options.builtIn) return ignoring;
   if (near?.folder !== '')
     return { ...ignoring, warning: outsideProjectWarning(near, folder, CHOOSE) };
-  if (projectEdition === undefined) {
-    const warning = `this tests the built-in Raft, not the one in ${PROJECT_FILE_NAME}, which has no "edition"
-hint: add "edition": "${NEWEST_EDITION}" there (see docs/reference/upgrading.md); to test the built-in Raft, ${CHOOSE}`;
-    return { ...ignoring, warning };
-  }
   const project = readProjectFile(folder, true);
   const { adapter, known } = project;
   // Each run builds, so a file that each build writes would start runs for ever.

@@ -7,7 +7,6 @@ import {
   type Endpoint,
   type MachineDefinition,
   type PacketKind,
-  type Receiver,
   SafetyChecker,
   type SituationId,
   StateMachine,

@@ -48,12 +48,18 @@ function testToDrawFromReplayId(
   host: CommandHost,
 ): TestToDraw | undefined {
   if (!looksLikeReplayId(typed)) return undefined;
-  const { spec } = resolveReplayId(typed, options, modules, host);
+  const { spec, compare } = resolveReplayId(typed, options, modules, host);
   const start = (): InstanceType<EngineModules['RandomRun']> =>
     new modules.RandomRun(spec, { trace: true, raft: modules.raft });
   const { test } = start();
   const engine: Engine = { ...createEngineFrom(modules), start };
-  return createTestToDraw(engine, test, options.seed, host);
+  const subject = createTestToDraw(engine, test, options.seed, host);
+  const run: TestToDraw['run'] = async (events) => {
+    const result = await subject.run(events);
+    if (result.verdict !== 'interrupted') compare(result.hash);
+    return result;
+  };
+  return { test, run };
 }
 
 async function testToDrawFromFile(

@@ -5,7 +5,6 @@ import { canDoFault, isDrawnInEdition, isInFaultModel } from '../../../fuzz/inde
 import {
   CORE,
   Coverage,
-  EDITIONS,
   NEWEST_EDITION,
   type SuggestedReport,
   asOfEdition,
@@ -60,8 +59,7 @@ export function reachableCoverageOf(
     situations: reachableCoveragePoints(about),
     faults: RANDOM_FAULTS.filter(
       (fault) =>
-        canDoFault(about, fault, EDITIONS[edition]) &&
-        isInFaultModel(asOfEdition(about, EDITIONS[edition]), fault),
+        canDoFault(about, fault, edition) && isInFaultModel(asOfEdition(about, edition), fault),
     ),
     rulesOff: rulesOff(about),
     ...((about.waivers?.length ?? 0) > 0 && { waivers: about.waivers }),
@@ -101,7 +99,7 @@ export function missingCoverageIn(
             .missing()
             .filter((id) => reach.situations.includes(id)),
     missingFaults: reach.faults.filter(
-      (fault) => faults[fault] === undefined && isDrawnInEdition(EDITIONS[session.edition], fault),
+      (fault) => faults[fault] === undefined && isDrawnInEdition(session.edition, fault),
     ),
     reason: whyCoverageMayBeMissing(session, runs),
   };

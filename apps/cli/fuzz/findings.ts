@@ -3,7 +3,13 @@
 
 import { basename } from 'node:path';
 import { allotShrinkBudgets, BUDGET_RUNS } from '../../../fuzz/index.ts';
-import { isTimeout, bugKeyOfSymptom, type StageSuggestion, symptomOf } from '../../../sim/index.ts';
+import {
+  bugIdOfSymptom,
+  isTimeout,
+  bugKeyOfSymptom,
+  type StageSuggestion,
+  symptomOf,
+} from '../../../sim/index.ts';
 import { shortFormOf, pickTargetOptions } from '../../../sim/view/index.ts';
 import {
   groupBugsIntoReportBlocks,
@@ -28,7 +34,7 @@ import type { PreviouslySavedScenarios } from './saved/earlier-files.ts';
 import type { SavedTestOutcome } from './saved/saved.ts';
 import type { Bug, FailedRun, SessionProgress, ShrunkRun, FuzzTotals } from './schemas.ts';
 import { fileNamesOfFailedRun, runOptionsText } from './session.ts';
-import { groupKeyOfSymptom, groupKeyOfBug, runIndexesOfBug, lowestRunIndexes } from './totals.ts';
+import { groupKeyOfBug, runIndexesOfBug, lowestRunIndexes } from './totals.ts';
 
 /**
  * The fields of a bug's report if a scenario of an earlier fuzz session already shows the bug, so
@@ -194,10 +200,7 @@ export class SessionBugs {
     const symptom = outcome && symptomOf(outcome.result, session);
     // Check that the saved scenario shows the same bug. Compare both forms of the bug's key,
     // because version 0.8.0 stored the result of `bugKeyOfSymptom`.
-    if (
-      symptom === null ||
-      [groupKeyOfSymptom(session, symptom), bugKeyOfSymptom(symptom)].includes(bug.key)
-    )
+    if (symptom === null || [bugIdOfSymptom(symptom), bugKeyOfSymptom(symptom)].includes(bug.key))
       return { ...report, outcome, signature };
     const instead = outcome?.result.failure?.message ?? 'it passed';
     return {
@@ -241,8 +244,7 @@ export class SessionBugs {
   suggestedStage(totals: FuzzTotals): StageSuggestion | undefined {
     const outcomes = this.reports.map(
       ({ outcome, smallest, signature }) =>
-        outcome ??
-        this.earlier.showing(groupKeyOfSymptom(this.context.session, { ...smallest, signature })),
+        outcome ?? this.earlier.showing(bugIdOfSymptom({ ...smallest, signature })),
     );
     return outcomes
       .map((outcome) => outcome?.result.failure?.suggestedStage)
@@ -250,14 +252,13 @@ export class SessionBugs {
   }
 
   private async showFamily(all: readonly BugReport[], earlier: readonly string[]): Promise<void> {
-    const { session, examiner, folder, reporter } = this.context;
+    const { examiner, folder, reporter } = this.context;
     for (const { smallest, signature, text } of all)
       this.smalls.push({ index: smallest.index, signature, text });
     const sizes = new Map(all.map((report) => [report.smallest, this.sizeOf(report)]));
     const sizeOf = ({ smallest }: BugReport): number => sizes.get(smallest) ?? 0;
     const nameOf = (report: BugReport): string =>
-      groupKeyOfSymptom(session, { ...report.smallest, signature: report.signature });
-    // Before edition 0.8, seemingly different bugs can have the same signature once shrunk.
+      bugIdOfSymptom({ ...report.smallest, signature: report.signature });
     const kept = groupedByName(
       all.toSorted((one, other) => sizeOf(one) - sizeOf(other)),
       nameOf,

@@ -1,11 +1,12 @@
 // Resolves a command-line argument, either a run's seed or its replay id, to that random run.
 
+import type { TestResult } from '../../../dsl/index.ts';
 import type { RunSpec } from '../../../fuzz/index.ts';
 import type { TestTargetOptions } from '../../../sim/view/index.ts';
 import type { EngineModules } from '../../system/engine-loader.ts';
 import { UsageError } from '../../system/exit.ts';
 import type { CommandHost } from '../../system/host.ts';
-import { resolveReplayId } from '../replay-id.ts';
+import { type ResolvedReplayId, resolveReplayId } from '../replay-id.ts';
 import { parseRandomRunOptions, type RawRandomRunOptions } from './options.ts';
 import { replayIdOf, runSpecOfSeed } from './run-seed.ts';
 
@@ -13,10 +14,9 @@ export interface RunToReplayOptions extends RawRandomRunOptions, TestTargetOptio
   readonly anyway?: boolean | undefined;
 }
 
-export interface RunToReplay {
-  readonly spec: RunSpec;
-  readonly replayId: string;
-  readonly warnings: ReturnType<typeof resolveReplayId>['warnings'];
+export interface RunToReplay extends Pick<ResolvedReplayId, 'spec' | 'warnings'> {
+  /** Call it with the finished run. Returns its replay id, and warns if the typed one names another run. */
+  readonly finish: (result: TestResult) => string;
 }
 
 /**
@@ -36,15 +36,18 @@ export function resolveSeedOrReplayId(
 ): RunToReplay {
   const ofSeed = runSpecIfSeed(word, typed);
   const named = ofSeed === undefined ? word : replayIdOf(ofSeed, typed, modules.raft, host.folder);
-  const { spec, warnings } = resolveReplayId(named, typed, modules, host);
+  const { spec, warnings, compare } = resolveReplayId(named, typed, modules, host);
   refuseConflictingRunOptions(spec, typed);
   // `--anyway` replays a library's replay id on the built-in Raft, which is a different run. That
   // run gets its own replay id, so that the commands in its report work without `--anyway`.
-  const replayId =
-    typed.anyway === true && modules.raft === undefined && named.includes(':on=')
-      ? replayIdOf(spec, { ...typed, ...spec }, undefined, host.folder)
-      : named;
-  return { spec, replayId, warnings };
+  const isMoved = typed.anyway === true && modules.raft === undefined && named.includes(':on=');
+  const finish = ({ hash, verdict }: TestResult): string => {
+    const whole = verdict === 'interrupted' ? undefined : hash;
+    if (whole !== undefined) compare(whole);
+    if (isMoved) return replayIdOf(spec, { ...typed, ...spec }, undefined, host.folder, whole);
+    return ofSeed ? replayIdOf(ofSeed, typed, modules.raft, host.folder, whole) : named;
+  };
+  return { spec, warnings, finish };
 }
 
 /**

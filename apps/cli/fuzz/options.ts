@@ -1,12 +1,7 @@
 // The options of `fuzz`, their defaults and their validation.
 
 import { availableParallelism } from 'node:os';
-import {
-  currentName,
-  RANDOM_PROFILES,
-  type RandomProfile,
-  suggestion,
-} from '../../../dsl/index.ts';
+import { RANDOM_PROFILES, type RandomProfile, suggestion } from '../../../dsl/index.ts';
 import {
   isProfile,
   isTicketSeed,
@@ -178,7 +173,7 @@ function resolveSessionSeed(typed: string): { readonly seed: string; readonly is
 }
 
 function parseProfileOption(typed: string): RandomProfile {
-  const word = currentName(typed.toLowerCase());
+  const word = typed.toLowerCase();
   if (isProfile(word)) return word;
   const hint = suggestion(word, [...RANDOM_PROFILES]);
   throw new UsageError(`there is no profile ${JSON.stringify(typed)}`, hint);

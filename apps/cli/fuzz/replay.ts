@@ -72,7 +72,7 @@ export async function replayCommand(
   const saveCalls = createAdapterCallSaver(typed, host);
   resetStderrFile(typed, host.folder);
   const modules = await loadEngineModules({ ...typed, verifiesLater: true }, host.folder);
-  const { spec, replayId, warnings } = resolveSeedOrReplayId(given, typed, modules, host);
+  const { spec, warnings, finish } = resolveSeedOrReplayId(given, typed, modules, host);
   // A printed trace cannot be taken back. So first make the run without a trace, and check whether
   // the known bugs that the run matches are fixed, because that would change where the run ends.
   await modules.known?.settled(
@@ -99,6 +99,7 @@ export async function replayCommand(
     host.interrupted,
     tracing.listener(host),
   );
+  const replayId = finish(result);
   const replay = {
     file: test.file,
     seed: null,

@@ -51,6 +51,7 @@ export function replayIdOf(
   { bug, failOn, waive, stage }: TestTargetOptions,
   raft: RaftFactory | undefined,
   folder: string,
+  hash?: string,
 ): string {
   const strictness = mergeStrictness({
     failOn: failOn ?? (raft && defaultFailOn(raft.about, stage)),
@@ -62,6 +63,7 @@ export function replayIdOf(
     { ...spec, ...strictness },
     raft && nameOf(raft.about),
     bug && basename(resolve(folder, bug)),
+    hash,
   );
 }
 

@@ -231,7 +231,7 @@ const BugSchema = strictObjectSchema({
   /** The signature of the bug's first run. */
   signature: StringSchema,
   /**
-   * The key by which the bug's runs are grouped. Absent before edition 0.8, which groups by
+   * The key by which the bug's runs are grouped. Absent in stored sessions that were grouped by
    * signature.
    */
   key: optional(StringSchema),

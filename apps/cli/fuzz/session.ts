@@ -3,6 +3,11 @@
 // and their totals.
 
 import { basename } from 'node:path';
+import {
+  FIRST_PROGRESS_RELEASE,
+  JOURNAL_FILE,
+  releaseOfOpenJournal,
+} from '../../../dsl/migrations/index.ts';
 import { type RunSpec, ticketOf, variantIdOf } from '../../../fuzz/index.ts';
 import { NEWEST_EDITION } from '../../../sim/index.ts';
 import { UsageError } from '../../system/exit.ts';
@@ -22,8 +27,8 @@ export function runSpecAt(session: FuzzSession, index: number): RunSpec {
   return { seed: `${seed}.${index}`, profile, overrides, edition, failOn, waive, stage };
 }
 
-/** The replay id of a session's run number `index`. */
-export function replayIdAt(session: FuzzSession, index: number): string {
+/** The replay id of a session's run number `index`. `hash` is that of the run, if it has ended. */
+export function replayIdAt(session: FuzzSession, index: number, hash?: string): string {
   const { version, implementation, bug, tests } = session;
   if (tests !== undefined)
     return variantIdOf(version, runSpecAt(session, index).seed, tests.checksum);
@@ -32,6 +37,7 @@ export function replayIdAt(session: FuzzSession, index: number): string {
     runSpecAt(session, index),
     implementation,
     bug === null ? undefined : basename(bug),
+    hash,
   );
 }
 
@@ -68,8 +74,6 @@ type SessionSettings = Omit<FuzzSession, 'version' | 'edition' | 'tests'> & {
 type ShardOfSession = Shard & { readonly runs: number };
 
 const PROGRESS_FILE_SUFFIX = '.progress.json';
-/** Where version 0.1.0 kept its progress. */
-const OLD_PROGRESS_FILE = 'campaign.jsonl';
 const START_AFRESH_HINT =
   'start the fuzz session again with --fresh, or name another folder with --out';
 
@@ -88,8 +92,7 @@ export class FuzzSessionFolder extends FailureFolder {
   constructor(shown: string, current: string, settings: SessionSettings, share?: ShardOfSession) {
     super(shown, current, 'name another folder with --out');
     // Sessions with different settings get different file names, so that they can share a folder.
-    // The name has a checksum of these fields, so their order must not change. Version 0.5.0 also
-    // put its version into the checksum.
+    // The name has a checksum of these fields, so their order must not change.
     const { seed, profile, overrides, coverage, audit, bug, implementation, known } = settings;
     const { failOn, waive, stage, tests } = settings;
     const key = {
@@ -98,7 +101,7 @@ export class FuzzSessionFolder extends FailureFolder {
       tests: tests && [tests.files, tests.suite],
     };
     const part = share === undefined ? '' : `-shard-${share.index}-of-${share.count}`;
-    const [stem, oldStem] = [key, { version: '0.5.0', ...key }].map(
+    const [stem, oldStem] = [key, { version: FIRST_PROGRESS_RELEASE, ...key }].map(
       (each) => `${tests ? 'tests' : profile}-${seed}${part}-${jsonChecksumOf(each)}`,
     );
     const [name, older] = [`${stem}${PROGRESS_FILE_SUFFIX}`, `${oldStem}${PROGRESS_FILE_SUFFIX}`];
@@ -136,8 +139,7 @@ export class FuzzSessionFolder extends FailureFolder {
       rejectUnreplayableVersion(`the fuzz session in ${shown}`, version, `or ${START_AFRESH_HINT}`);
     if (progress === undefined)
       throw new UsageError(`cannot read ${shown}: it is damaged`, START_AFRESH_HINT);
-    // A progress file without a version was written by 0.5.0.
-    if (version !== packageVersion()) this.upgradedFrom = version ?? '0.5.0';
+    if (version !== packageVersion()) this.upgradedFrom = version ?? FIRST_PROGRESS_RELEASE;
     if (edition === undefined || edition === progress.edition) return progress;
     throw new UsageError(
       `the fuzz session in ${shown} was interrupted in edition ${progress.edition}`,
@@ -173,11 +175,10 @@ export class FuzzSessionFolder extends FailureFolder {
   }
 
   private refuseJournal(): void {
-    const text = this.textOf(OLD_PROGRESS_FILE) ?? '';
-    const version = /^\{"type":"head".*?"version":"([\d.]+)"/.exec(text)?.[1];
-    if (version === undefined || /^\{"type":"end"/m.test(text)) return;
+    const version = releaseOfOpenJournal(this.textOf(JOURNAL_FILE) ?? '');
+    if (version === undefined) return;
     rejectUnreplayableVersion(
-      `the fuzz session in ${this.shownFile(OLD_PROGRESS_FILE)}`,
+      `the fuzz session in ${this.shownFile(JOURNAL_FILE)}`,
       version,
       `or ${START_AFRESH_HINT}`,
     );

@@ -59,7 +59,12 @@ export function findSummaryContradiction(
     return 'its counts do not add up';
   if ([...failing, ...summary.different].some(({ index }) => index < from || index >= from + runs))
     return 'it reports a run of another range';
-  if (failing.some(({ index, ticket }) => ticket !== replayIdAt(session, index)))
+  if (
+    failing.some(
+      (run) =>
+        run.ticket !== replayIdAt(session, run.index, run.hash === NO_HASH ? undefined : run.hash),
+    )
+  )
     return 'it has a replay id of another fuzz session';
   try {
     if (coverage !== null) Coverage.fromJSON(coverage);
@@ -68,6 +73,9 @@ export function findSummaryContradiction(
     return (error as Error).message;
   }
 }
+
+/** Stands for the hash of a run that hung, or killed its worker. */
+const NO_HASH = '-'.repeat(16);
 
 /** For `fuzz FILE`: gives the test of each run, with its added fault, by the run's index. */
 export type FaultedTestSource = Pick<Variants, 'at'>;
@@ -129,8 +137,8 @@ function totalsOfCrashedRun(
   variant?: Variant,
 ): FuzzTotals {
   const reason = crashOrHangText(answered);
-  const hash = '-'.repeat(16);
-  const bug = bugFromFailedRun(session, {
+  const hash = NO_HASH;
+  const bug = bugFromFailedRun({
     index,
     hash,
     ticket: replayIdAt(session, index),

@@ -5,19 +5,17 @@ import { RANDOM_FAULTS } from '../../../dsl/index.ts';
 import {
   Coverage,
   type CoverageData,
-  EDITIONS,
   foldText,
   bugIdOfSymptom,
   grouped,
   isTimeout,
   mergeGroupsByName,
-  type Symptom,
 } from '../../../sim/index.ts';
 import { distinctInexactPanics } from '../../system/known/inexact.ts';
 import { mergeSignatureTallies } from '../../system/known/rates.ts';
 import { mergeNotCheckedCounts, sumWaiverCounts } from '../report/account.ts';
 import { mergeWarningsByRule } from '../report/warnings.ts';
-import type { Bug, FailedRun, FuzzSession, FuzzTotals } from './schemas.ts';
+import type { Bug, FailedRun, FuzzTotals } from './schemas.ts';
 
 /** The most run indexes that are kept for a bug. */
 const RUN_INDEXES_PER_BUG_MAX = 20;
@@ -62,19 +60,13 @@ export function hasWaiverCounts({ runs, waived }: FuzzTotals): boolean {
 }
 
 /** Makes a `Bug`, a group of failed runs, that holds only this run. */
-export function bugFromFailedRun({ edition }: FuzzSession, run: FailedRun): Bug {
-  const key = EDITIONS[edition].groupsByRule && { key: bugIdOfSymptom(run) };
-  return { signature: run.signature, ...key, runs: 1, first: run, smallest: run };
+export function bugFromFailedRun(run: FailedRun): Bug {
+  return { signature: run.signature, key: bugIdOfSymptom(run), runs: 1, first: run, smallest: run };
 }
 
-/** The key by which a bug's runs are grouped in its fuzz session. */
-export function groupKeyOfBug({ key, signature }: Pick<Bug, 'key' | 'signature'>): string {
-  return key ?? signature;
-}
-
-/** The key of the bug under which a failure would be grouped: see `groupKeyOfBug`. */
-export function groupKeyOfSymptom({ edition }: FuzzSession, symptom: Symptom): string {
-  return EDITIONS[edition].groupsByRule ? bugIdOfSymptom(symptom) : symptom.signature;
+/** The key by which a bug's runs are grouped. The stored sessions of editions before 0.8 have none. */
+export function groupKeyOfBug({ key, first }: Pick<Bug, 'key' | 'first'>): string {
+  return key ?? bugIdOfSymptom(first);
 }
 
 /** Adds up the totals of two groups of runs. */

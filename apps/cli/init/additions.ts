@@ -2,13 +2,11 @@
 
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { globSync } from 'tinyglobby';
-import { DEFAULT_EDITION, NEWEST_EDITION } from '../../../sim/index.ts';
 import { shellQuoted } from '../../../sim/view/index.ts';
 import { PROJECT_FILE_NAME } from '../../system/project-file.ts';
 import type { KitLanguage } from './languages.ts';
 import { GITIGNORE_OUTPUT_LINES, type KitLayout } from './project.ts';
-import { fileHasExactText, readTextIfPossible } from './write.ts';
+import { readTextIfPossible } from './write.ts';
 
 export interface LinesToAdd {
   readonly file: string;
@@ -79,31 +77,13 @@ const MISSING_LINE_FINDERS: Record<
   },
   [PROJECT_FILE_NAME]: (theirs, ours) => {
     const [has, needs] = [parseJsonObject(theirs), parseJsonObject(ours)];
-    // If the existing project file names another adapter, the `build` and `sources` of the new
-    // example adapter do not apply, so only `edition` is suggested.
-    const keys = has.adapter === needs.adapter ? Object.keys(needs) : ['edition'];
-    const lacking = keys.filter((key) => !(key in has));
+    // The `build` and `sources` of the new example adapter do not apply to another adapter.
+    const keys = has.adapter === needs.adapter ? Object.keys(needs) : [];
     return {
-      lines: lacking.map((key) => jsonFieldLine(key, needs[key])),
-      ...(lacking.includes('edition') && { note: `${EDITION_NOTE}\n${EDITION_CHANGE_NOTE}` }),
+      lines: keys.filter((key) => !(key in has)).map((key) => jsonFieldLine(key, needs[key])),
     };
   },
 };
-
-export const EDITION_NOTE =
-  'The project file’s "edition" keeps the meaning of your tests and the runs of `fuzz` after an upgrade.';
-const EDITION_CHANGE_NOTE = `A test without an \`edition\` line then has edition ${NEWEST_EDITION}; \`edition ${DEFAULT_EDITION}\` in its first line keeps its meaning.`;
-
-/**
- * Returns a note that the new project file changes the edition of the user's existing tests.
- * Returns no lines if every existing test names its own edition.
- */
-export function editionChangeNoteLines(cwd: string, files: ReadonlyMap<string, string>): string[] {
-  const older = globSync('**/*.raft', { cwd, ignore: ['**/node_modules', '**/whitewater-out'] })
-    .filter((file) => !fileHasExactText(join(cwd, file), files.get(file) ?? ''))
-    .find((file) => !/^\s*(edition|plan)\b/im.test(readTextIfPossible(join(cwd, file)) ?? 'plan'));
-  return older === undefined ? [] : [EDITION_CHANGE_NOTE, `That concerns ${older}, for example.`];
-}
 
 /**
  * Returns the lines that the user must add to existing build files if the kit is in a subfolder: a

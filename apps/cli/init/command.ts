@@ -13,9 +13,7 @@ import { textStylesFor } from '../paint.ts';
 import {
   type LinesToAdd,
   linesToAddToExistingFiles,
-  EDITION_NOTE,
   linesToImportUserLibrary,
-  editionChangeNoteLines,
 } from './additions.ts';
 import {
   LANGUAGE_ALIASES,
@@ -36,7 +34,7 @@ import {
   buildStepsBeforeTests,
 } from './project.ts';
 import { checkBuildTool } from './toolchain.ts';
-import { fileHasExactText, isPathTaken, writeProject } from './write.ts';
+import { fileHasExactText, writeProject } from './write.ts';
 
 export interface InitOptions {
   readonly config?: true | undefined;
@@ -103,8 +101,6 @@ export function initCommand(
   const kept = [...new Set([...all.keys(), '.gitignore'])].filter(isKept);
   const files = new Map([...all].filter(([file]) => !kept.includes(file)));
   const additions = linesToAddToExistingFiles(path, all, language, layout);
-  const isNewConfig = config === true && !isPathTaken(join(path, PROJECT_FILE_NAME));
-  const notes = isNewConfig ? editionChangeNoteLines(path, all) : [];
   const hint = `name a new folder: ${commandName()} init ${name} ${freeAdapterFolderName(host.folder)}${server ? ' --server' : ''}${config ? ' --config' : ''}`;
   writeProject({ path, shown: path === host.folder ? 'this folder' : folder }, files, hint);
 
@@ -159,7 +155,6 @@ export function initCommand(
     '',
     ...rows.map(([file, what]) => `  ${file.padEnd(width)}  ${style.faint(what)}`),
     '',
-    ...(isBuilt ? [EDITION_NOTE, ...notes.map(printable), ''] : []),
     ...(kept.length === 0 ? [] : [`Left as they were: ${kept.join(', ')}`, '']),
     ...additions.flatMap((one) => addition(one)),
     problems.length === 0 ? 'To try it:' : 'Once the tools below are installed, try it:',

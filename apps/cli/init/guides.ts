@@ -7,7 +7,6 @@ import { EXIT_STATUS, type ExitStatus, UsageError } from '../../system/exit.ts';
 import { type CommandHost, writeJson } from '../../system/host.ts';
 import { PROJECT_FILE_NAME, projectFileText } from '../../system/project-file.ts';
 import { packageRoot } from '../../system/version.ts';
-import { NEWEST_EDITION } from '../../../sim/index.ts';
 import { commandName, printable, shellQuoted } from '../../../sim/view/index.ts';
 import { textStylesFor } from '../paint.ts';
 import type { InitOptions } from './command.ts';
@@ -100,7 +99,6 @@ function guideProjectFiles(name: GuideName): Map<string, string> {
     build,
     sources: GUIDE_LANGUAGE.sources,
     stage,
-    edition: NEWEST_EDITION,
   };
   const kit = [...readPackagedKit(GUIDE_LANGUAGE)].filter(
     ([file]) => !GUIDE_LANGUAGE.shims?.includes(file),

@@ -4,7 +4,6 @@ import { readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { PROJECT_FILE_NAME, projectFileText } from '../../system/project-file.ts';
 import { packageRoot } from '../../system/version.ts';
-import { NEWEST_EDITION } from '../../../sim/index.ts';
 import { shellQuoted } from '../../../sim/view/index.ts';
 import { withKitManifest } from './kit.ts';
 import {
@@ -63,7 +62,7 @@ export function newProjectFiles(
   const { build, adapter } = here.commands(below);
   const { install } = language.commands(below);
   const [onLinux] = withKitInSubfolder(below, language).programs;
-  const config = { adapter, build, sources: language.sources, edition: NEWEST_EDITION };
+  const config = { adapter, build, sources: language.sources };
   return new Map([
     // If the kit is already installed, keep its files. Add only the example server, and the script
     // that the project file's `build` command runs, which an older kit may lack.
@@ -82,10 +81,10 @@ export function newProjectFiles(
     ...(below === ''
       ? [['.gitignore', `${language.ignored.join('\n')}\n${GITIGNORE_OUTPUT_LINES}`] as const]
       : []),
-    ...githubWorkflowFiles(language, {
-      ...(hasConfig && adapter === onLinux.adapter ? { build: install } : onLinux),
-      ...(!hasConfig && { suiteEdition: NEWEST_EDITION }),
-    }),
+    ...githubWorkflowFiles(
+      language,
+      hasConfig && adapter === onLinux.adapter ? { build: install } : onLinux,
+    ),
     ...firstTestFiles(),
     [
       posix.join(below, PROJECT_GUIDE_FILE),
@@ -153,7 +152,7 @@ export function adapterTestCommands({ adapter }: ExampleAdapter, hasConfig = fal
   return [
     `check-adapter ${shellQuoted(adapter)}`,
     `run scenarios ${option}`,
-    `suite ${option} --edition ${NEWEST_EDITION}`,
+    `suite ${option}`,
     `fuzz ${option} --minutes 5`,
   ];
 }
@@ -181,7 +180,7 @@ function renderProjectGuide(language: KitLanguage, hasConfig: boolean, layout: K
     layout.below === '' ? ['', ''] : ['../', ' Type all commands in the folder above this one.'];
   const [named, accept] = hasConfig
     ? [
-        `[${PROJECT_FILE_NAME}](${up}${PROJECT_FILE_NAME}) names the first adapter below, so commands in its\nfolder need no \`--adapter\`. They first run its \`build\`, if it has one, and \`--watch\` follows its \`sources\`.\nIts \`edition\` keeps the meaning of your tests and the runs of \`fuzz\` when you upgrade Whitewater.\nTo use another adapter, put its commands there.\n\n`,
+        `[${PROJECT_FILE_NAME}](${up}${PROJECT_FILE_NAME}) names the first adapter below, so commands in its\nfolder need no \`--adapter\`. They first run its \`build\`, if it has one, and \`--watch\` follows its \`sources\`.\nTo use another adapter, put its commands there.\n\n`,
         `add \`"known": "known.json"\` to \`${PROJECT_FILE_NAME}\`.\nThen add \`--update-known\``,
       ]
     : ['', 'add `--known known.json --update-known`'];

@@ -12,7 +12,6 @@ export const NIGHTLY_WORKFLOW_PATH = '.github/workflows/whitewater-nightly.yml';
 interface GitHubActionInputs {
   readonly build?: string | undefined;
   readonly adapter?: string;
-  readonly suiteEdition?: string;
 }
 
 export function githubWorkflowFiles(
@@ -59,7 +58,7 @@ export function packageTarballName(): string {
  */
 function workflowStepsYaml(
   { setUp }: KitLanguage,
-  { build, adapter, suiteEdition }: GitHubActionInputs,
+  { build, adapter }: GitHubActionInputs,
   search: string[],
 ): string {
   const inputs = [
@@ -68,7 +67,6 @@ function workflowStepsYaml(
     'working-directory: .',
     build === undefined ? [] : `build: ${build}`,
     adapter === undefined ? [] : `adapter: ${adapter}`,
-    suiteEdition === undefined ? [] : `suite-edition: '${suiteEdition}'`,
     search,
   ].flat();
   return [

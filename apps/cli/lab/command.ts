@@ -2,7 +2,7 @@
 // reports.
 
 import { join, resolve } from 'node:path';
-import { bugKeyOfSymptom, NEWEST_EDITION } from '../../../sim/index.ts';
+import { bugKeyOfSymptom } from '../../../sim/index.ts';
 import { commandName, printable, shellQuoted } from '../../../sim/view/index.ts';
 import { adapterCommandForPath, openAdapter } from '../../system/adapter/command.ts';
 import { loadEngine } from '../../system/engine-loader.ts';
@@ -236,7 +236,7 @@ function saveAndDescribeFinding(
           }),
         }
       : inSuite !== undefined && level !== 'warning'
-        ? { run: line('suite', inSuite, { seed, edition: NEWEST_EDITION }) }
+        ? { run: line('suite', inSuite, { seed }) }
         : {};
   return {
     type: 'finding',

@@ -12,6 +12,7 @@ import {
   type TestResult,
   TestRun,
 } from '../../../dsl/index.ts';
+import { storedRunOf, whyRunMayDiffer } from '../../../dsl/migrations/index.ts';
 import { createRandomPort, pauseScenario, RandomRun } from '../../../fuzz/index.ts';
 import {
   findRule,
@@ -26,7 +27,11 @@ import { type Engine, loadEngine, type RunningTest } from '../../system/engine-l
 import { runToEnd } from '../../system/execute.ts';
 import { withPauseMoved } from '../../system/failures/places.ts';
 import { type RuleId, whyRuleCannotFail } from '../../system/failures/recheck-run.ts';
-import { type RecheckVerdict, recheckBug } from '../../system/failures/recheck.ts';
+import {
+  type RecheckVerdict,
+  recheckBug,
+  unlessRunMayDiffer,
+} from '../../system/failures/recheck.ts';
 import { hasSeedLine, parseScenarioFooter, ruleOfBugKey } from '../../system/failures/remarks.ts';
 import { countStatements } from '../../system/failures/statements.ts';
 import { collectFiles } from '../../system/files/collect.ts';
@@ -141,12 +146,12 @@ export class LabSearch {
     const result = answer.answer === 'still-fails' ? answer.shown?.result : undefined;
     const observation = result && sameIn(result);
     if (result && observation) this.keep({ observation, result, ...scenario }, 0);
-    return answer;
+    return unlessRunMayDiffer(answer, whyRunMayDiffer(storedRunOf(saved), false), saved.file);
   }
 
   async runSuite(seed: string): Promise<void> {
     const { host, progress } = this.tools;
-    const engine = await loadEngine({ edition: NEWEST_EDITION });
+    const engine = await loadEngine();
     const files = await collectFiles([join(packageRoot(), 'scenarios')], host.folder);
     const tests = files
       .map((file) => loadFile(engine, file, host.folder))

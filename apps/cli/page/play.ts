@@ -76,12 +76,14 @@ async function playgroundUrlFragment(
 }
 
 /**
- * Adds an `edition` line if the file's first test gets its edition from the project file, which the
+ * Adds an `edition` line if the file has random runs, and its first test gets its edition from the project file, which the
  * playground cannot read.
  */
 function withEditionLine(text: string, { file, sources, edition }: TestCase): string {
   const alone = parseFile(file, text, { read: (path) => sources.get(path) }).tests.at(0);
-  return edition === undefined || alone?.edition === edition ? text : `edition ${edition}\n${text}`;
+  const isNeeded =
+    edition !== undefined && alone?.edition !== edition && /\brun random\b/i.test(text);
+  return !isNeeded ? text : `edition ${edition}\n${text}`;
 }
 
 async function startPlaygroundServer(page: PageFiles, port: number | undefined): Promise<Server> {

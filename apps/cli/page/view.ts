@@ -5,7 +5,6 @@ import { resolve } from 'node:path';
 import { Readable } from 'node:stream';
 import { pathToFileURL } from 'node:url';
 import type { TestResult } from '../../../dsl/index.ts';
-import type { RunSpec } from '../../../fuzz/index.ts';
 import {
   type Engine,
   createEngineFrom,
@@ -41,7 +40,11 @@ import { type CarriedRun, readTrace } from '../../web/data/index.ts';
 import { loadSelectedTests } from '../run/load.ts';
 import { resolveSeedOption } from '../run/seed.ts';
 import { runStrictReruns } from '../run/strict.ts';
-import { resolveSeedOrReplayId, type RunToReplayOptions } from '../fuzz/named-run.ts';
+import {
+  resolveSeedOrReplayId,
+  type RunToReplay,
+  type RunToReplayOptions,
+} from '../fuzz/named-run.ts';
 import { DEFAULT_PROFILE, parseRandomRunOptions } from '../fuzz/options.ts';
 import { isRunSeed } from '../fuzz/run-seed.ts';
 import { looksLikeReplayId } from '../replay-id.ts';
@@ -176,7 +179,7 @@ async function runTestForViewer(
       ? resolveSeedOrReplayId(typed, options, modules, host)
       : undefined;
     const finished = opened
-      ? await runReplayId(opened.replayId, opened.spec, options, modules, host)
+      ? await runReplayId(opened, options, modules, host)
       : await runTestsUntilFirstFailure(typed, options, engine, host);
     const { result } = finished;
     if (result.skipped !== undefined) {
@@ -197,8 +200,7 @@ async function runTestForViewer(
 }
 
 async function runReplayId(
-  replayId: string,
-  spec: RunSpec,
+  { spec, finish }: RunToReplay,
   tested: TestTargetOptions,
   modules: EngineModules,
   host: CommandHost,
@@ -206,8 +208,11 @@ async function runReplayId(
   const run = new modules.RandomRun(spec, { raft: modules.raft });
   const { test, seed } = run;
   const engine = createEngineFrom(modules);
-  await executeTest({ ...engine, start: () => run }, test, { seed, trace: true }, host.interrupted);
-  const replay = { file: test.file, seed: null, line: null, name: null, ticket: replayId, tested };
+  const settings = { seed, trace: true };
+  const ticket = finish(
+    await executeTest({ ...engine, start: () => run }, test, settings, host.interrupted),
+  );
+  const replay = { file: test.file, seed: null, line: null, name: null, ticket, tested };
   return rerunAsScenario(run, replay, engine, host.interrupted);
 }
 

@@ -208,12 +208,9 @@ export class ReplInterpreter {
   }
 
   private wordOf(line: string): ReplCommandName | undefined {
-    // `judge` is the name that `verdict` had in 0.1.0.
-    const isJudge = /^\s*judge\s*$/i.test(line);
-    const word = isJudge ? 'verdict' : replCommandIn(line);
-    // A scenario from an older version may define its own statement `judge` or `view`, which takes
-    // priority over the REPL command of that name.
-    const isDefined = (isJudge || word === 'view') && this.session.mistakesIn(line).length === 0;
+    const word = replCommandIn(line);
+    // A scenario may define its own statement `view`, which takes priority over the REPL's command.
+    const isDefined = word === 'view' && this.session.mistakesIn(line).length === 0;
     return isDefined ? undefined : word;
   }
 

@@ -2,7 +2,6 @@
 // terminal or a pipe.
 
 import { resolve } from 'node:path';
-import { DEFAULT_EDITION } from '../../../sim/index.ts';
 import { nameOf } from '../../../sim/index.ts';
 import { loadEngine, loadEngineModules } from '../../system/engine-loader.ts';
 import { EXIT_STATUS, type ExitStatus, UsageError } from '../../system/exit.ts';
@@ -65,7 +64,7 @@ export async function runRepl(
   const session = new modules.Session({
     name: file.shown,
     seed,
-    edition: defaultEditionForFile(typed, file.path, opening?.text ?? '') ?? DEFAULT_EDITION,
+    edition: defaultEditionForFile(typed, file.path, opening?.text ?? ''),
     random: modules.createRandomPort(),
     files: createConfinedFileReader(file, host.folder),
     isInteractive: true,

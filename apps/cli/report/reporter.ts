@@ -2,14 +2,7 @@
 // `begin`, then files and tests as they finish, then one `end`, even after an interruption.
 
 import type { ParsedFile, TestResult, Verdict } from '../../../dsl/index.ts';
-import type {
-  EditionName,
-  Implementation,
-  Level,
-  RequestPath,
-  Stage,
-  TraceEvent,
-} from '../../../sim/index.ts';
+import type { Implementation, Level, RequestPath, Stage, TraceEvent } from '../../../sim/index.ts';
 import type { SourceFileChange } from '../../system/code/checksums.ts';
 import type { ExitStatus } from '../../system/exit.ts';
 import type { KnownBugMatchWithTitles } from '../../system/known/list.ts';
@@ -188,11 +181,6 @@ export interface RunSummary extends ResultCaveats {
    */
   readonly seeds?: SeedRange & { readonly runs: number; readonly pinned: number };
   readonly suite?: SuiteSummary | undefined;
-  /**
-   * The default edition. Present only if some test used it, because no `edition` line, flag or
-   * project file named an edition.
-   */
-  readonly defaultEdition?: EditionName;
   readonly milliseconds: number;
   readonly status: ExitStatus;
 }

@@ -2,7 +2,6 @@
 // try next. Everything that does not pass goes to the usual report, which shows it in full.
 
 import { basename, dirname } from 'node:path';
-import { NEWEST_EDITION } from '../../../sim/index.ts';
 import { commandName, raftName } from '../../../sim/view/index.ts';
 import { EXIT_STATUS } from '../../system/exit.ts';
 import { maxLineWidth, type CommandOutput } from '../../system/host.ts';
@@ -80,7 +79,7 @@ export class StartScreenReporter implements Reporter {
       ...summaryLines(summary, this.subject, textStylesFor(this.out), maxLineWidth(this.out)),
       '',
       'Next, list the tests of a topic, find a planted bug, or open the playground:',
-      `  ${commandName()} run scenarios/reconfiguration --edition ${NEWEST_EDITION}`,
+      `  ${commandName()} run scenarios/reconfiguration`,
       `  ${commandName()} fuzz --bail --bug ${DEMO_PLANTED_BUG_PATH}`,
       `  ${commandName()} play`,
     ];

@@ -22,13 +22,12 @@ export function summaryLines(
 ): string[] {
   const seconds = (summary.milliseconds / 1000).toFixed(summary.milliseconds < 10_000 ? 2 : 0);
   const files = counted(summary.files, 'file');
-  const { seeds, defaultEdition } = summary;
+  const { seeds } = summary;
   const which =
     seeds === undefined
       ? `${REPORT_PHRASES.defaultSeed} ${seed}`
       : `seeds ${seeds.first}..${seeds.last}, ${counted(seeds.runs, 'run')}`;
-  const edition = defaultEdition === undefined ? '' : `, default edition ${defaultEdition}`;
-  const tail = `(${files}, ${which}${edition}, ${seconds} s)`;
+  const tail = `(${files}, ${which}, ${seconds} s)`;
   const parts = summaryLineParts(summary, style);
   const head = parts.map(({ text }) => text).join(', ');
   const on = `on ${raft}`;

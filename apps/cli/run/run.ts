@@ -42,7 +42,7 @@ import { ResultTotals } from './tally.ts';
 import { TestRunner } from './test-runner.ts';
 import type { RunDependencies } from './tools.ts';
 import { rewriteGolden, withNotRewrittenNote } from './update.ts';
-import { atStage, CORE, DEFAULT_EDITION } from '../../../sim/index.ts';
+import { atStage, CORE } from '../../../sim/index.ts';
 import { stageAdvice } from '../report/suggested-stage.ts';
 
 /**
@@ -120,7 +120,6 @@ class TestFilesRunner {
    * The number of consecutive tests, up to the latest, in which the implementation did not answer.
    */
   private unansweredInARow = 0;
-  private usesDefaultEdition = false;
   private notable: RunFilesResult['notable'];
   private failed: FailedTest | undefined;
 
@@ -187,7 +186,6 @@ class TestFilesRunner {
       ];
       reporter.end({
         ...counts,
-        ...(this.usesDefaultEdition && { defaultEdition: DEFAULT_EDITION }),
         stage,
         suggestedStage: stageAdvice(this.tally.suggestedStage, tested, this.tools.commandWith),
         rules: this.tally.rulesOn(staged),
@@ -271,14 +269,11 @@ class TestFilesRunner {
    */
   private async finishKnownList(): Promise<void> {
     const { known, engine, host } = this.tools;
-    const { updateKnown, isSuite, topics, grep, json, reporter } = this.options;
+    const { updateKnown, isSuite, topics, grep } = this.options;
     if (known === undefined) return;
     if (updateKnown && !this.interrupted) known.save(topics?.length === 0 && grep === undefined);
     if (this.stopped) return;
-    // For compatibility with 0.6.0: if the list of known bugs has format version 1, the JSON of
-    // `run` must name every stale case, so all of the list's scenarios are rerun.
-    const isPromised = known.version === 1 && (json === true || reporter === 'json');
-    if (isSuite || isPromised) await known.verify(host.interrupted);
+    if (isSuite) await known.verify(host.interrupted);
     const tools = { known, engine, host, tested: this.options };
     for (const outcome of await newFailuresOfKnownBugs(tools, this.failures)) this.report(outcome);
   }
@@ -394,7 +389,6 @@ class TestFilesRunner {
       if (this.stopped) this.tally.notRun += 1;
       else {
         const test = await this.prepared(picked);
-        this.usesDefaultEdition ||= test.edition === undefined;
         const outcome = await this.runner.run(test, loaded);
         const { file, parsed } = loaded;
         const { seed, skipped } = outcome.result;

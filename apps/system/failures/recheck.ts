@@ -203,6 +203,23 @@ export async function recheckBug<Scenario>(
 }
 
 /**
+ * Keeps a verdict from being `fixed` if the bug's scenario may no longer be the run that failed. `why` is the
+ * reason for that, and `remove` what the user can delete once they know of the fix.
+ */
+export function unlessRunMayDiffer<Scenario>(
+  verdict: RecheckVerdict<Scenario>,
+  why: string | undefined,
+  remove: string,
+): RecheckVerdict<Scenario> {
+  const seemsFixed =
+    verdict.answer === 'fixed' ||
+    (verdict.answer === 'cannot-tell' && verdict.needsSearch === true);
+  if (why === undefined || !seemsFixed) return verdict;
+  const reason = `its run may no longer be the one that failed: ${why}; if you have fixed the bug, delete ${remove}`;
+  return { answer: 'cannot-tell', reason };
+}
+
+/**
  * How many random runs must miss a bug to show that it is gone. A count of k in N runs is itself
  * noisy: with a flat prior, n further runs all miss with a chance of about (N / (N + n)) ^ (k + 1).
  */

@@ -55,6 +55,9 @@ const KnownCaseSchema = Type.Object(
     test: Type.Optional(NonBlankTextSchema),
     seed: Type.Optional(NonBlankTextSchema),
     edition: Type.Optional(EditionNameSchema),
+    seenWith: Type.Optional(
+      Type.String({ pattern: '^\\d+\\.\\d+\\.\\d+', description: 'a release, such as "2.0.0"' }),
+    ),
     alsoIn: Type.Optional(
       Type.Array(
         Type.String({

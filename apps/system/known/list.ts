@@ -3,6 +3,7 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { TestCase, TestResult } from '../../../dsl/index.ts';
+import { EDITION_OF_UNDATED_RUNS } from '../../../dsl/migrations/index.ts';
 import {
   findingNameWithDetails,
   type Finding,
@@ -267,7 +268,7 @@ export class KnownBugList {
       test: test.name,
       index: test.index,
       seed: result.seed,
-      edition: test.edition ?? one.edition,
+      edition: test.writtenIn ?? one.edition ?? EDITION_OF_UNDATED_RUNS,
     }));
   }
 
@@ -305,7 +306,7 @@ export class KnownBugList {
     const { patterns, shown, file, scenarios } = this;
     const place = describeTestForMatching(test, this.folder);
     const list = { patterns, shown, titles: file.findings.map(knownBugTitleOf) };
-    if (place.needs === undefined) {
+    if (place.isWritten !== true) {
       const note = this.tested.updateKnown ? undefined : unlistedSuiteTestNote(list, result, place);
       return note === undefined ? result : { ...result, notes: [...result.notes, note] };
     }
@@ -362,7 +363,7 @@ export class KnownBugList {
   prune(test: TestCase, result: TestResult): void {
     const place = describeTestForMatching(test, this.folder);
     // Ignore a bundled test outside `suite`. The command `run` is stricter, and may end it early.
-    if (test.suite === undefined && place.needs !== 'name') return;
+    if (test.suite === undefined && place.isWritten !== true) return;
     const hasEnded = result.verdict === 'passed' || this.match(result, test).isAccepted;
     if (this.whyUnchanged !== undefined) return;
     if (!hasEnded || this.scenarios.referTo(test, result.seed).seed !== undefined) return;

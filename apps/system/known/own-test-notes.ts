@@ -36,16 +36,9 @@ export function signatureOnlyMatchNotes(
 ): string[] {
   const { patterns, shown, titles } = list;
   const { entries, isAccepted } = matchKnownBugs(patterns, result, place);
-  const stricter =
-    place.needs === 'name'
-      ? ''
-      : `; with \`edition 1.0\`, ${shellQuoted(shown)} must name the test`;
   const notes = entries
     .filter((entry) => !patterns.some((one) => one.entry === entry && namesTest(one, place)))
-    .map(
-      (entry) =>
-        `only the signature matched “${titles[entry]}”, so this can be another bug${stricter}`,
-    );
+    .map((entry) => `only the signature matched “${titles[entry]}”, so this can be another bug`);
   if (namesakeLine !== undefined && !isAccepted && result.failure?.finding !== undefined)
     return [
       ...notes,

@@ -3,12 +3,7 @@
 
 import { dirname, relative, resolve } from 'node:path';
 import type { TestCase } from '../../../dsl/index.ts';
-import {
-  DEFAULT_EDITION,
-  EDITIONS,
-  type TestName,
-  type TestBeingMatched,
-} from '../../../sim/index.ts';
+import { type TestName, type TestBeingMatched } from '../../../sim/index.ts';
 import { STANDARD_INPUT } from '../../../sim/view/index.ts';
 import { withForwardSlashes } from '../files/port.ts';
 import { hasStatementChecksum } from '../files/seal.ts';
@@ -22,7 +17,7 @@ const USER_TEST_NAME_PATTERN = /^(\.\.?\/.+?\.raft): (.+)$/is;
  * added fault, a recorded run and a saved failure are matched as random runs are.
  */
 export function describeTestForMatching(test: TestCase, folder: string): TestBeingMatched {
-  const { file, sources, edition = DEFAULT_EDITION } = test;
+  const { file, sources } = test;
   // If tests share a name, a list of known bugs refers to the first. The later tests get a line
   // break in their names here, so that they match no name in the list.
   const name = test.namesakeLine === undefined ? test.name : `${test.name}\n${test.line}`;
@@ -37,7 +32,7 @@ export function describeTestForMatching(test: TestCase, folder: string): TestBei
     !isUserWrittenScenario(place.path, text)
   )
     return place;
-  return { ...place, needs: EDITIONS[edition].listsNameOwnTests === true ? 'name' : 'signature' };
+  return { ...place, isWritten: true };
 }
 
 /**

@@ -3,7 +3,17 @@
 import { createHash } from 'node:crypto';
 import { dirname, isAbsolute, join, parse, relative, resolve } from 'node:path';
 import type { RunOptions, TestCase, TestResult } from '../../../dsl/index.ts';
-import type { FindingPattern, KnownPattern, TestBeingMatched } from '../../../sim/index.ts';
+import {
+  EDITION_OF_UNDATED_RUNS,
+  storedRunOf,
+  whyRunMayDiffer,
+} from '../../../dsl/migrations/index.ts';
+import {
+  type FindingPattern,
+  type KnownPattern,
+  NEWEST_EDITION,
+  type TestBeingMatched,
+} from '../../../sim/index.ts';
 import { type Replay, replayOf } from '../../../sim/view/index.ts';
 import type { EngineModules } from '../engine-loader.ts';
 import { type RunListener, runToEnd } from '../execute.ts';
@@ -90,7 +100,7 @@ export class KnownBugScenarios {
    * accepted. Undefined if known bugs apply to the test without naming it.
    */
   nameOf(place: TestBeingMatched): string | undefined {
-    return place.needs === 'name' ? formatUserTestName(place, this.list) : place.suiteName;
+    return place.isWritten === true ? formatUserTestName(place, this.list) : place.suiteName;
   }
 
   /**
@@ -116,8 +126,20 @@ export class KnownBugScenarios {
       scenario,
       test: name,
       ...(own === null && seed !== '1' && { seed }),
-      ...(edition && { edition }),
+      edition: edition ?? NEWEST_EDITION,
     };
+  }
+
+  /**
+   * Why the run of a case's scenario may differ from the one in which the case was last seen.
+   * Undefined if Whitewater has not changed it.
+   */
+  whyRunMayDiffer(one: KnownBugCase): string | undefined {
+    const test = this.testOf(one);
+    if (typeof test === 'string') return undefined;
+    const stored = storedRunOf(test, one.edition);
+    const release = one.seenWith ?? stored.release;
+    return whyRunMayDiffer({ ...stored, release }, this.modules.raft === undefined);
   }
 
   /**
@@ -188,7 +210,11 @@ export class KnownBugScenarios {
     const test = { ...found, suite, ...(otherSeed !== undefined && { seed: null }) };
     return {
       test,
-      options: { seed: otherSeed ?? one.seed ?? '1', edition: one.edition, known: known.rules },
+      options: {
+        seed: otherSeed ?? one.seed ?? '1',
+        edition: one.edition ?? EDITION_OF_UNDATED_RUNS,
+        known: known.rules,
+      },
     };
   }
 

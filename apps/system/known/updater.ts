@@ -14,6 +14,7 @@ import {
   ruleName,
   type TestBeingMatched,
 } from '../../../sim/index.ts';
+import { packageVersion } from '../version.ts';
 import {
   allKnownCasesOf,
   caseFieldsOfFinding,
@@ -51,7 +52,7 @@ type InheritedCaseFields = Pick<KnownPattern, 'after' | 'ignoring'>;
 
 const CASE_FIELD_ORDER = [
   ...['property', 'rule', 'facts', 'site', 'details', 'ignoring', 'after'],
-  ...['scenario', 'test', 'seed', 'edition', 'alsoIn'],
+  ...['scenario', 'test', 'seed', 'edition', 'seenWith', 'alsoIn'],
 ];
 
 /** Edits a list of known bugs in memory. The scenarios of all its cases must have run first. */
@@ -159,6 +160,7 @@ export class KnownBugListUpdater {
         finding && cases.find((one) => matchesFinding(failurePatternOfCase(one), finding));
       if (like === undefined) continue;
       const { test: _test, seed: _seed, edition: _edition, alsoIn: _alsoIn, ...signature } = like;
+      delete signature.seenWith;
       const one = { ...signature, ...this.scenarios.copy(shown.variant.text, like.property) };
       cases.push(one);
       verifier.shown.set(one, shown.result.test);
@@ -186,7 +188,10 @@ export class KnownBugListUpdater {
   result(removed: readonly number[]): KnownBugListFile {
     const { format, version, implementation, reports } = this.file;
     const kept = this.file.findings.filter((_, entry) => !removed.includes(entry));
-    const findings = kept.map((entry) => ({ ...entry, cases: entry.cases.map(caseForSaving) }));
+    const findings = kept.map((entry) => ({
+      ...entry,
+      cases: entry.cases.map((one) => caseForSaving(this.dated(one))),
+    }));
     const names = kept.flatMap(signaturesOfKnownBug);
     const rates = this.file.rates?.map((one) => {
       const counts = Object.entries(one.signatures).filter(([name]) => names.includes(name));
@@ -200,6 +205,13 @@ export class KnownBugListUpdater {
       findings,
       ...(rates && { rates }),
     };
+  }
+
+  /** Records that an older case has failed with this release too, so that its passing can later show a fix. */
+  private dated(one: KnownBugCase): KnownBugCase {
+    const isOlder =
+      this.verifier.shown.has(one) && this.scenarios.whyRunMayDiffer(one) !== undefined;
+    return isOlder ? { ...one, seenWith: packageVersion() } : one;
   }
 
   /**

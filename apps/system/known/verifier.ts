@@ -4,6 +4,7 @@
 // If the bug then expires, that run is repeated.
 
 import { type TestCase, type TestResult, unreachedText } from '../../../dsl/index.ts';
+import { findReplacementViolation } from '../../../dsl/migrations/index.ts';
 import {
   acceptingPatternsOf,
   attributionsIn,
@@ -25,7 +26,11 @@ import {
 } from '../../../sim/index.ts';
 import type { BugReproductionSearch } from '../failures/more-faults.ts';
 import { type RuleSettings, wasAdapterKilled, ruleOnlyWarns } from '../failures/recheck-run.ts';
-import type { RecheckVerdict, RandomRunEvidence } from '../failures/recheck.ts';
+import {
+  type RecheckVerdict,
+  type RandomRunEvidence,
+  unlessRunMayDiffer,
+} from '../failures/recheck.ts';
 import {
   allKnownCasesOf,
   currentPatternsOfCase,
@@ -37,7 +42,6 @@ import {
 } from './cases.ts';
 import { recheckKnownBug, shortestSessionToRuleOut } from './entry-recheck.ts';
 import type { KnownBugCase, KnownBugListFile } from './format.ts';
-import { findReplacementViolation } from './moved.ts';
 import type { KnownScenarioRunSpec, KnownBugScenarios } from './scenarios.ts';
 import { testToMatchAt } from './suite-tests.ts';
 
@@ -259,8 +263,10 @@ export class KnownBugVerifier {
       faultSearch: (some) => this.faultSearch(entry, some, signal),
     });
     if (signal?.aborted === true) return;
-    this.answers.set(entry, found);
-    if (found.answer === 'fixed') this.revision += 1;
+    const why = cases.map((one) => this.scenarios.whyRunMayDiffer(one)).find(Boolean);
+    const verdict = unlessRunMayDiffer(found, why, 'its entry');
+    this.answers.set(entry, verdict);
+    if (verdict.answer === 'fixed') this.revision += 1;
     this.refresh();
   }
 

@@ -1,9 +1,10 @@
 // Links. Everything is in the fragment, which a browser does not send to the host:
 //
-//   v=0.6.0&seed=7&test=1&at=120&bug=ID&embed=1&check=SUM&run=PACKED
+//   v=2.0.0&seed=7&test=1&at=120&bug=ID&embed=1&hash=3f9a1c&check=SUM&run=PACKED
 //
 // The packed scenario comes last, so a link that is cut off keeps its settings and its first lines.
 
+import { hasLinkChecksum, mayDifferText, migratedLink } from '../../../dsl/migrations/index.ts';
 import { foldText, isNewerVersion } from '../../../sim/index.ts';
 import type { Scenario } from './carried.ts';
 import { deflate, inflate } from './deflate.ts';
@@ -12,6 +13,9 @@ import { deflate, inflate } from './deflate.ts';
 const BYTES_MAX = 1_000_000;
 /** Separates paths and texts. The language does not allow it in a file. */
 const SEPARATOR = '\0';
+
+/** How many digits of its run's hash a link carries. */
+const HASH_DIGITS = 6;
 
 const AGAIN = 'Copy the whole link again.';
 
@@ -29,6 +33,8 @@ export interface Link {
   /** The id of a bug in the gallery. */
   readonly bug?: string | undefined;
   readonly embed?: boolean | undefined;
+  /** The hash of the run, or its first digits. Absent if the link was made without a finished run. */
+  readonly hash?: string | undefined;
 }
 
 /** What is wrong with a link. */
@@ -45,7 +51,7 @@ export interface DecodedLink {
 
 /** The fragment of a link, without `#`. Errors: throws a sentence for the user if the scenario is larger than 1 MB. */
 export async function encodeLink(link: Link, version: string): Promise<string> {
-  const { scenario, shipped, story, at, tick, bug, embed } = link;
+  const { scenario, shipped, story, at, tick, bug, embed, hash } = link;
   const fields = {
     v: scenario === undefined && at === undefined ? undefined : version,
     story,
@@ -56,6 +62,7 @@ export async function encodeLink(link: Link, version: string): Promise<string> {
     tick,
     bug,
     embed: embed === true ? 1 : undefined,
+    hash: hash?.slice(0, HASH_DIGITS),
     check: scenario && checksumOf(link),
     run: scenario && (await packScenario(scenario)),
   };
@@ -92,6 +99,7 @@ export async function decodeLink(address: string, version: string): Promise<Deco
     tick: number('tick'),
     bug: word('bug'),
     embed: query.has('embed'),
+    hash: word('hash'),
   };
   const flawed = (kind: LinkProblem['kind'], sentence: string): DecodedLink => ({
     link,
@@ -129,18 +137,25 @@ export async function decodeLink(address: string, version: string): Promise<Deco
   } else if (fragment !== '' && !['scenario', 'story', 'bug', 'embed'].some((n) => query.has(n))) {
     return flawed('foreign', `This link does not contain a scenario. ${AGAIN}`);
   }
-  // Links of 0.5.0 have no checksum.
-  const isChecked = query.has('check') || (isVersion && isNewerVersion(made, '0.5.0'));
+  const isChecked = query.has('check') || (isVersion && hasLinkChecksum(made));
   if (link.scenario !== undefined && isChecked && word('check') !== checksumOf(link)) {
     return flawed(
       'cut-off',
       `This link was changed or damaged, so its seed, test or bug may differ. ${AGAIN}`,
     );
   }
-  // A scenario keeps its run from 0.5.0 on, but one that ships may have been rewritten.
-  const isKept = link.scenario !== undefined && isVersion && !isNewerVersion('0.5.0', made);
-  if (made === undefined || made === version || isKept) return { link, problem: null };
+  if (made === undefined || made === version) return { link, problem: null };
   if (!isVersion) return flawed('cut-off', `This link has a damaged version. ${AGAIN}`);
+  if (link.scenario !== undefined) {
+    const { text, why } = migratedLink(link.scenario.text, made);
+    link = { ...link, scenario: { ...link.scenario, text } };
+    if (why === undefined) return { link, problem: null };
+    return flawed(
+      'other-version',
+      `This link is from Whitewater ${made}, and ${mayDifferText('its own', why)}.`,
+    );
+  }
+  // A scenario that ships may have been rewritten.
   return flawed(
     'other-version',
     `This link is from version ${made} of Whitewater, and this is ${version}, so the run may differ.`,

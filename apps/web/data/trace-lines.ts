@@ -2,6 +2,7 @@
 
 import { NO_REQUEST } from '../../../core/index.ts';
 import type { Failure } from '../../../dsl/index.ts';
+import { completeEvent, completeFailure, completeName } from '../../../dsl/migrations/index.ts';
 import {
   type Command,
   encodeCommand,
@@ -10,7 +11,6 @@ import {
   requestNamed,
   type TraceEvent,
 } from '../../../sim/index.ts';
-import { completeEvent, completeFailure } from './older-traces.ts';
 
 /** A JSON object. */
 export type Line = Record<string, unknown>;
@@ -72,7 +72,7 @@ export function eventOf(line: Line): TraceEvent | undefined {
       kind,
       cause: checked(line.cause ?? -1, 0),
       line: checked(line.line ?? 0, 0),
-      request: requestNamed(renamed(String(request))) ?? null,
+      request: requestNamed(completeName(String(request))) ?? null,
       message: message ? packetOf(message) : null,
       text,
       ...(typeof line.fate === 'string' &&
@@ -142,16 +142,11 @@ function commandOf(command: unknown): string {
 }
 
 function requestOf(name: unknown): typeof NO_REQUEST {
-  return requestNamed(renamed(String(name))) ?? NO_REQUEST;
+  return requestNamed(completeName(String(name))) ?? NO_REQUEST;
 }
 
 function endpointOf(name: string): number {
-  return checked(endpointNamed(renamed(name)), 0);
-}
-
-/** Version 0.1.0 called the probe `judge`. */
-function renamed(name: string): string {
-  return name.replace(/^judge\b/, 'probe');
+  return checked(endpointNamed(completeName(name)), 0);
 }
 
 function checked<Sample>(value: unknown, sample: Sample): Sample & Line {

@@ -7,10 +7,20 @@ import { carriedText, loadScenario, VERSION } from '../host.ts';
 import { momentOf } from '../model/queries.ts';
 import { notices, notify, notifyError } from './notices.ts';
 import { hidesPanels, isEmbedded, remember } from './preferences.ts';
-import { activity, draft, open, openCarried, opened, origin, setBug, warmUp } from './session.ts';
+import {
+  activity,
+  draft,
+  isStale,
+  open,
+  openCarried,
+  opened,
+  origin,
+  setBug,
+  warmUp,
+} from './session.ts';
 import { goToStep } from './story.ts';
 import { goTo, row, tick } from './time.ts';
-import { timeline } from './versions.ts';
+import { run, timeline } from './versions.ts';
 
 const FILE_BYTES_MAX = 1_000_000;
 const BLANK = `test "my scenario"
@@ -39,11 +49,20 @@ export function start(): void {
     const { scenario, bug } = draft.value;
     if (activity.value !== 'idle' || (scenario === opened.value && saved !== opened.value)) return;
     saved = opened.value;
-    encodeLink({ scenario, bug, embed: isEmbedded.peek() }, VERSION).then((fragment) => {
-      setAddress('replaceState', fragment);
-      remember('draft', fragment);
-    }, notifyError);
+    encodeLink({ scenario, bug, embed: isEmbedded.peek(), hash: hashOfDraft() }, VERSION).then(
+      (fragment) => {
+        setAddress('replaceState', fragment);
+        remember('draft', fragment);
+      },
+      notifyError,
+    );
   });
+}
+
+/** The hash of the run that the editor's text gives. Undefined unless that run has ended. */
+function hashOfDraft(): string | undefined {
+  const made = run.peek();
+  return isStale.peek() || made?.verdict === 'interrupted' ? undefined : made?.hash;
 }
 
 function setAddress(how: 'pushState' | 'replaceState', fragment: string): void {
@@ -94,6 +113,11 @@ async function openLink(link: Link): Promise<void> {
   if (galleryBug === undefined || link.at !== undefined)
     await open({ scenario, bug: galleryBug?.bug }, arrive);
   else if (await open({ scenario, bug: undefined })) await setBug(galleryBug.bug);
+  const hash = mine === visits ? hashOfDraft() : undefined;
+  if (link.hash !== undefined && hash?.startsWith(link.hash) === false)
+    notify(
+      `This is another run than the link’s, whose hash begins with ${link.hash}. Whitewater has changed since the link was made, so a pass shows no fix.`,
+    );
 }
 
 async function shippedScenario(path: string): Promise<Scenario> {
@@ -126,7 +150,7 @@ export function fragmentOfMoment(extra: Link = {}): Promise<string> {
   const { skipped, events } = timeline.value;
   const later = tick.value > (events.tick[row.value] ?? 0) ? tick.value : undefined;
   return encodeLink(
-    { ...draft.value, at: skipped + row.value + 1, tick: later, ...extra },
+    { ...draft.value, hash: hashOfDraft(), at: skipped + row.value + 1, tick: later, ...extra },
     VERSION,
   );
 }

@@ -1,6 +1,5 @@
-// The file in which a fuzz session saves its progress. Format 1, written by version 0.5.0, is a
-// bare `SessionProgress`. Format 2 adds the format number, Whitewater's version, the edition and a
-// checksum.
+// The file in which a fuzz session saves its progress: a `SessionProgress`, with the format's number,
+// Whitewater's version and a checksum.
 
 import { createHash } from 'node:crypto';
 import { packageVersion } from '../../../system/version.ts';

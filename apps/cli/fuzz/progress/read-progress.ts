@@ -1,5 +1,6 @@
 // Reads a progress file of any released version, and notices damage.
 
+import { progressOfFirstFormat } from '../../../../dsl/migrations/index.ts';
 import { Coverage } from '../../../../sim/index.ts';
 import { compileSchemaValidator } from '../../schema.ts';
 import { jsonChecksumOf, PROGRESS_FORMAT_VERSION, sortedKeysReplacer } from './progress-file.ts';
@@ -17,19 +18,16 @@ const progressSchemaProblem = compileSchemaValidator(SessionProgressSchema);
  */
 export function parseProgressFile(text: string): { version?: string; progress?: SessionProgress } {
   try {
-    const { format, version, checksum, ...stored } = JSON.parse(text.trim()) as Record<
-      string,
-      unknown
-    >;
-    const isFirstFormat = (format ?? version ?? checksum ?? stored.edition) === undefined;
+    const file = JSON.parse(text.trim()) as Record<string, unknown>;
+    const { format, version, checksum, ...stored } = file;
+    const migrated = progressOfFirstFormat(file);
     const isWhole =
-      isFirstFormat ||
+      migrated !== undefined ||
       (format === PROGRESS_FORMAT_VERSION &&
         checksum === jsonChecksumOf([version, stored], sortedKeysReplacer));
     const totals = { ...(stored.totals as object) };
     const progress = {
-      edition: '0.5',
-      ...stored,
+      ...(migrated ?? stored),
       totals: { ...EMPTY_TOTALS, ...totals },
     } as SessionProgress;
     const isSound =

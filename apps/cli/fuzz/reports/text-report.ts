@@ -2,7 +2,7 @@
 // details.
 
 import { FAULT_RECORDS, RANDOM_FAULTS, type RandomFault } from '../../../../dsl/index.ts';
-import { symptomOf } from '../../../../sim/index.ts';
+import { bugIdOfSymptom, symptomOf } from '../../../../sim/index.ts';
 import {
   type Column,
   commandName,
@@ -38,7 +38,6 @@ import { failingTestsIn, type SavedTestOutcome, type SavedFileResult } from '../
 import type { NondeterministicRun, FuzzTotals } from '../schemas.ts';
 import { runSpecAt } from '../session.ts';
 import { shardText } from '../shard.ts';
-import { groupKeyOfSymptom } from '../totals.ts';
 import { formatSkippedTest } from '../variants/moments.ts';
 import { REPORT_PHRASES } from '../../report/phrases.ts';
 import { similarBugLines, bugListLines } from './bug-list.ts';
@@ -293,9 +292,9 @@ class FuzzTextReport {
   private outcomeOf({ outcome, known, smallest, signature }: BugReport): SavedTestOutcome | null {
     if (known === null) return outcome;
     const { session } = this.head;
-    const group = groupKeyOfSymptom(session, { ...smallest, signature });
+    const group = bugIdOfSymptom({ ...smallest, signature });
     const isAlike = ({ result }: SavedTestOutcome): boolean =>
-      groupKeyOfSymptom(session, symptomOf(result, session)) === group;
+      bugIdOfSymptom(symptomOf(result, session)) === group;
     return this.failing.get(known)?.find(isAlike) ?? null;
   }
 

@@ -1,13 +1,12 @@
 // Runs the scenarios that were in the output folder before a fuzz session began, and reports the
 // scenarios of known bugs that fail in a new way.
 
-import { bugKeyOf, symptomOf } from '../../../../sim/index.ts';
+import { bugIdOfSymptom, bugKeyOf, symptomOf } from '../../../../sim/index.ts';
 import { hasStatementChecksum } from '../../../system/files/seal.ts';
 import { type ProgressDisplay, whileShowingProgress } from '../../../system/progress.ts';
 import { isFailure } from '../../report/reporter.ts';
 import type { SessionContext } from '../run-session.ts';
 import type { FuzzTotals } from '../schemas.ts';
-import { groupKeyOfSymptom } from '../totals.ts';
 import { recheckSavedBug } from './recheck-saved.ts';
 import { failingTestsIn, type SavedTestOutcome, type SavedFileResult } from './saved.ts';
 
@@ -16,7 +15,7 @@ export class PreviouslySavedScenarios {
   readonly runs: { readonly file: string; readonly run: SavedFileResult }[] = [];
   private readonly context: SessionContext;
   private readonly bar: ProgressDisplay;
-  /** By a bug's key (see `groupKeyOfSymptom`): the first saved test that shows that bug. */
+  /** By a bug's key (see `bugIdOfSymptom`): the first saved test that shows that bug. */
   private readonly byGroup = new Map<string, SavedTestOutcome>();
   failingOnOtherSeeds = 0;
 
@@ -65,7 +64,7 @@ export class PreviouslySavedScenarios {
         await whileShowingProgress(this.bar, state, () => examiner.run(file)),
       );
       for (const outcome of failingTestsIn(run)) {
-        const group = groupKeyOfSymptom(session, symptomOf(outcome.result, session));
+        const group = bugIdOfSymptom(symptomOf(outcome.result, session));
         if (!this.byGroup.has(group)) this.byGroup.set(group, outcome);
       }
     }

@@ -3,6 +3,7 @@
 
 import { basename } from 'node:path';
 import { mergeStrictness, type TestResult } from '../../../../dsl/index.ts';
+import { storedRunOf, whyRunMayDiffer } from '../../../../dsl/migrations/index.ts';
 import {
   type BugReproduction,
   reproductionOfSavedFailure,
@@ -25,7 +26,11 @@ import {
   type RuleId,
   whyRuleCannotFail,
 } from '../../../system/failures/recheck-run.ts';
-import { type RecheckVerdict, recheckBug } from '../../../system/failures/recheck.ts';
+import {
+  type RecheckVerdict,
+  recheckBug,
+  unlessRunMayDiffer,
+} from '../../../system/failures/recheck.ts';
 import {
   hasSeedLine,
   parseScenarioFooter,
@@ -58,8 +63,12 @@ export async function recheckSavedBug(
   others: readonly string[],
   context: SessionContext,
 ): Promise<SavedBugVerdict> {
-  const found = await recheckVerdictFor(outcome, totals, others, context);
-  const { replay, test } = outcome;
+  const { replay, test, sources } = outcome;
+  const found = unlessRunMayDiffer(
+    await recheckVerdictFor(outcome, totals, others, context),
+    whyRunMayDiffer(storedRunOf({ ...test, sources }), context.examiner.raft === undefined),
+    'the file',
+  );
   const tested = pickTargetOptions(context.options);
   if (found.answer === 'cannot-tell' && found.next !== undefined) {
     const replayOf = (file: string) => ({

@@ -33,7 +33,8 @@ export function startRun(
   return {
     advance: (ticks) => run.advance(ticks),
     result: () => run.result(),
-    planText: (summary) => run.planText([summary, `replay id ${replayIdAt(session, index)}`]),
+    planText: (summary) =>
+      run.planText([summary, `replay id ${replayIdAt(session, index, run.result().hash)}`]),
     faults: run.faults,
   };
 }

@@ -264,7 +264,7 @@ function totalsOfSingleRun(
     waived: waiverCountsOfRun(result),
     warnings: warningCountsOfRun(result, index),
     digest: digestOfRun(index, hash),
-    bugs: failed === null ? [] : [bugFromFailedRun(session, failed)],
+    bugs: failed === null ? [] : [bugFromFailedRun(failed)],
     coverage: session.coverage ? (coverage ?? null) : null,
     ...(coverage && {
       firstReached: Object.fromEntries(Object.keys(coverage.situations).map((id) => [id, index])),
@@ -281,7 +281,7 @@ function describeFailedRun(
   const { verdict, ticks, hash, failure } = result;
   const property = violatedPropertyOrVerdict(result);
   const message = failure?.message ?? verdict;
-  const ticket = replayIdAt(session, index);
+  const ticket = replayIdAt(session, index, hash);
   const plan = run.planText(`${property}: ${message}`);
   const { signature } = symptomOf(result, session);
   const statements = countStatements(plan);
