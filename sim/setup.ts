@@ -63,6 +63,11 @@ export interface WorldSetup {
    * older runs on libraries sets this, because their failures can depend on that order.
    */
   readonly writesBeforeCatchUp?: boolean;
+  /**
+   * @internal The operator sends a written request at once, as it sends those of a random run. Only the
+   * migration of older runs on libraries sets this, because their failures can need two requests that overlap.
+   */
+  readonly sendsOrdersAtOnce?: boolean;
   readonly options?: Partial<Options>;
   /** The Raft implementation that all nodes run. Default: the built-in Raft. */
   readonly raft?: Raft;

@@ -58,7 +58,10 @@ export function ranWithWarning(
 export function librarySettingsOf(test: {
   readonly writtenIn?: EditionName | undefined;
 }): Partial<WorldSetup> {
-  return isBefore('0.7', test.writtenIn) ? { writesBeforeCatchUp: true } : {};
+  return {
+    ...(isBefore('0.7', test.writtenIn) && { writesBeforeCatchUp: true }),
+    ...(isBefore('1.1', test.writtenIn) && { sendsOrdersAtOnce: true }),
+  };
 }
 
 function isBefore(later: EditionName, edition: EditionName | undefined): boolean {

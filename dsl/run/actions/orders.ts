@@ -43,7 +43,8 @@ export function submitOperatorRequest(
   if (isFound && target.through !== null) world.makeRoom(target.through);
   const { allowed = [] } = place;
   const isRecorded = run.state.test.plan;
-  if (place.isGenerated === true || (isRecorded && allowed.length === 0)) {
+  const isRandom = place.isGenerated === true || (isRecorded && allowed.length === 0);
+  if (isRandom || world.setup.sendsOrdersAtOnce === true) {
     if (!isFound) return target;
     const { ask, through } = target;
     return ask.kind === 'change'
