@@ -209,7 +209,7 @@ slow.it.each([undefined, coreAdapter()])(
     for (let index = 0; index < sweep(25, 1); index++) {
       const [strict, lenient] = (['convention', 'act'] as const).map((failOn) => {
         const run = new RandomRun(
-          { seed: `acts.${index}`, profile: 'everything', overrides: {}, edition: '0.7', failOn },
+          { seed: `acts.${index}`, profile: 'everything', overrides: {}, failOn },
           { raft },
         );
         while (!run.advance(1000));

@@ -79,7 +79,6 @@ export function runCase(one: Case, path: Path = 'fast', options: RunOptions = {}
   let hasBegun = false;
   const run: TestRun = new TestRun(tests[0], {
     raft,
-    edition: '0.7',
     plan: true,
     lenient: one.isStrict !== true,
     disabled: one.off ?? [],

@@ -58,13 +58,9 @@ describe('a leader that becomes the sole voter, and commits early in the same ca
   };
 
   it('is reported as `own-write-counted-early`, like any other sole voter', () => {
-    expect(runCase(one, 'fast', { edition: '0.8' }).failure?.finding).toMatchObject({
+    expect(runCase(one).failure?.finding).toMatchObject({
       rule: 'own-write-counted-early',
       facts: ['sole-voter'],
     });
-  });
-
-  it('is still reported as `no-quorum` in edition 0.7', () => {
-    expect(outcomeOf(runCase(one, 'fast', { edition: '0.7' }))).toBe('no-quorum');
   });
 });

@@ -7,6 +7,8 @@ import { reportOpeningOf } from '../../sim/view/index.ts';
 import { LED, takesSnapshotsWith } from './bugs.ts';
 import { type Case, outcomeOf, runCase, UNCHANGED } from './case.ts';
 import { CASES } from './cases/index.ts';
+import { paper } from './exemptions/progress/edits.ts';
+import { runTrial } from './exemptions/trial.ts';
 
 it('every rule has a test case that violates it, and every test case belongs to a rule', () => {
   expect(RULES.map(({ code }) => code).sort()).toEqual(Object.keys(CASES).sort());
@@ -21,34 +23,21 @@ const {
   'failing-disk': keepsLeading,
   'stalls-under-delays': dropsVotes,
   'rejection-restarts-timer': keepsWaiting,
-  'peer-keeps-source': keepsSource,
   'blocked-majority': losesPromotion,
   ...OF_THE_CORE
 } = CASES;
 
-it('a library whose majority a lost promotion blocks only gets a warning, even in edition 1.2', () => {
-  const { verdict, warnings, gaps } = runCase(losesPromotion, 'adapter', { edition: '1.2' });
+it('a majority that a lost promotion blocks is a warning on a library without the barrier', async () => {
+  const [{ verdict, warnings, gaps }] = await runTrial(paper(losesPromotion.given), [true]);
   expect(verdict).toBe('passed');
   expect(warnings).toMatchObject([{ rule: 'blocked-majority' }]);
   expect(gaps?.map(({ code }) => code)).toContain('convergence/non-voter-ahead');
 });
 
-it.each([
-  ['peer-keeps-source', keepsSource],
-  ['blocked-majority', losesPromotion],
-])(
-  'the rule %s warns in a released edition and names edition 1.2, which has the cure',
-  (code, one) => {
-    const [old, cured] = (['1.1', '1.2'] as const).map((edition) =>
-      runCase(one, 'fast', { edition }),
-    );
-    expect([old, cured].map(outcomeOf)).toEqual(['passed', 'passed']);
-    expect(old.warnings).toMatchObject([{ rule: code }]);
-    expect(old.warnings?.[0].message).toContain('edition 1.2');
-    expect(cured.warnings).toBeUndefined();
-    expect(cured.gaps ?? []).toEqual([]);
-  },
-);
+it('a lost promotion blocks no majority of the built-in Raft', () => {
+  const { verdict, warnings, gaps = [] } = runCase(losesPromotion);
+  expect([verdict, warnings, gaps]).toEqual(['passed', undefined, []]);
+});
 
 it('a shutdown that never returns fails, and one that leaves a request open only warns', () => {
   expect(outcomeOf(runCase(hangs))).toBe('shutdown-hangs');

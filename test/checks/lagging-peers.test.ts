@@ -5,15 +5,7 @@ import * as core from '../../core/index.ts';
 import { instead, LED } from './bugs.ts';
 import { outcomeOf, runCase } from './case.ts';
 
-const NEWEST = { edition: '1.2' } as const;
-
 it.each([
-  [
-    'a removed node',
-    'attach 3 to 2; tick 20; remove 2; tick 20',
-    'unfit-source',
-    'n3 copies from n2, which is not a running member, although it knows n0 and n1',
-  ],
   [
     'a stopped node, and that knows no member',
     'wipe 2; attach 3 to 2',
@@ -38,18 +30,18 @@ it.each([
   ['a peer of a removed node', 'attach 3 to 2; attach 4 to 3; tick 20; remove 2'],
   ['a node with a damaged entry', 'client a; tick 9; corrupt 2 entry 2; attach 3 to 2'],
   ['a wiped node, after a member', 'attach 3 to 1; tick 20; wipe 2; attach 3 to 2'],
-])('in edition 1.2, a peer that copies from %s catches up', (_, lines) => {
-  const { verdict, gaps = [] } = runCase({ given: `${LED}; ${lines}; tick 20` }, 'fast', NEWEST);
+])('a peer that copies from %s catches up', (_, lines) => {
+  const { verdict, gaps = [] } = runCase({ given: `${LED}; ${lines}; tick 20` });
   expect(verdict).toBe('passed');
   expect(gaps.filter(({ code }) => code.startsWith('read-only-peers/'))).toEqual([]);
 });
 
-it('in edition 1.2, a peer that keeps a removed source fails, and the report names that source', () => {
+it('a peer that keeps a removed source fails, and the report names that source', () => {
   const bug = instead('fetch-response', (node, response, out) =>
     core.step(node, { ...response, staleTicks: 0 }, out),
   );
   const given = `${LED}; attach 3 to 2; tick 20; remove 2`;
-  const result = runCase({ given, bug, waive: ['staleness-understated'] }, 'fast', NEWEST);
+  const result = runCase({ given, bug, waive: ['staleness-understated'] });
   expect(outcomeOf(result)).toBe('peer-behind');
   expect(result.failure?.why).toContain(
     'n3 copies from n2, which is not a running member, although it knows n0 and n1',
@@ -62,11 +54,8 @@ it('a peer that a member feeds is checked', () => {
   expect(gaps).toEqual([]);
 });
 
-it.each([
-  ['1.1', 'not (2.state is read-only and 3.state is read-only)'],
-  ['1.2', '{2 3}.state is read-only'],
-] as const)('in edition %s, after two peers have run into a loop, %s', (edition, claim) => {
+it('two peers that have run into a loop both find a source', () => {
   const loop = 'attach 3 to 1; tick 9; cut 3 <-> 1; remove 2; tick 9; attach 2 to 3';
-  const given = `${LED}; ${loop}; tick until event attach-refused within 50; tick 5; check ${claim}`;
-  expect(outcomeOf(runCase({ given }, 'fast', { edition }))).toBe('passed');
+  const given = `${LED}; ${loop}; tick until event attach-refused within 50; tick 5; check {2 3}.state is read-only`;
+  expect(outcomeOf(runCase({ given }))).toBe('passed');
 });

@@ -47,6 +47,7 @@ const OF_ADAPTERS: Absent = {
     'confirmationOvertaken',
   ],
   'the core has no shutdown of its own': ['shutdownOverdue'],
+  'the barrier of the built-in Raft prevents it': ['majorityBlocked'],
   'only a library is compared with the built-in Raft': ['stalledByDelays'],
   'the core declares no operations': ['operationOverdue'],
 };
@@ -99,12 +100,9 @@ it('the fast and the general path raise all events, with the same details in the
     'endless-call',
   ] as const;
   const runs = [
-    ...[
-      TOUR,
-      CASES['peer-keeps-source'],
-      CASES['blocked-majority'],
-      ...codes.map((code) => CASES[code]),
-    ].map((one) => (path: 'fast' | 'general') => outcomeOf(runCase(one, path))),
+    ...[TOUR, ...codes.map((code) => CASES[code])].map(
+      (one) => (path: 'fast' | 'general') => outcomeOf(runCase(one, path)),
+    ),
     ...['1', '2'].map((seed) => (path: 'fast' | 'general') => randomRun(seed, path)),
   ];
   const heard = runs.map((run) => {
@@ -114,14 +112,7 @@ it('the fast and the general path raise all events, with the same details in the
     expect(fast.all.lines).toEqual(general.all.lines);
     return fast;
   });
-  expect(heard.map(({ result }) => result)).toEqual([
-    'passed',
-    'passed',
-    'passed',
-    ...codes,
-    'passed',
-    'passed',
-  ]);
+  expect(heard.map(({ result }) => result)).toEqual(['passed', ...codes, 'passed', 'passed']);
   expectAllBut(
     { ...OF_ADAPTERS, 'the built-in Raft promises prompt answers': ['requestUnseen'] },
     heard.map(({ all }) => all),
@@ -147,7 +138,6 @@ it('behind an adapter, rules receive every applicable event, and the same rules 
   const cases = [
     TOUR,
     CASES['stalls-under-delays'],
-    CASES['blocked-majority'],
     CASES['behind-under-load'],
     CASES['outage-under-load'],
     ...codes.map((code) => CASES[code]),
@@ -163,7 +153,6 @@ it('behind an adapter, rules receive every applicable event, and the same rules 
     'passed',
     'passed',
     'passed',
-    'passed',
     ...codes,
     'crash',
     'endless-call',
@@ -171,7 +160,8 @@ it('behind an adapter, rules receive every applicable event, and the same rules 
   expectAllBut(
     {
       ...OF_BLACK_BOXES,
-      'the protocol has no read-only peers': ['fetched', 'keptUnfitSource'],
+      'the protocol has no read-only peers': ['fetched'],
+      'the barrier of the built-in Raft prevents it': ['majorityBlocked'],
       'the protocol has no recovery': ['served'],
       'the host checks the disk before the library starts': ['startsDamaged'],
     },
@@ -290,8 +280,6 @@ describe('during `explore`', () => {
         'they come at the end of a test': [
           'stalled',
           'idledInJoint',
-          'keptUnfitSource',
-          'majorityBlocked',
           'leftWaiting',
           'answeredWrongly',
         ],

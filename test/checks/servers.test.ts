@@ -1,7 +1,7 @@
 // Violations that are found even if an adapter reports no messages, or no log.
 
 import { expect, it } from 'vitest';
-import { type EditionName, ADAPTER_REPORTS } from '../../sim/index.ts';
+import { ADAPTER_REPORTS } from '../../sim/index.ts';
 import type { Status } from '../../sim/protocol/messages.ts';
 import { outcomeOf } from './case.ts';
 import { runTrial } from './exemptions/trial.ts';
@@ -10,12 +10,8 @@ import { deposedWith, type Habit, server, stepsDownAt } from './servers.ts';
 const LED = 'cluster of 3; elect 0; tick 5';
 const LOST = 'uncommitted-write-confirmed';
 
-async function outcome(
-  library: ReturnType<typeof server>,
-  lines: string,
-  edition: EditionName = '1.1',
-) {
-  const [result] = await runTrial({ library, lines, options: { edition } }, [false]);
+async function outcome(library: ReturnType<typeof server>, lines: string) {
+  const [result] = await runTrial({ library, lines }, [false]);
   return outcomeOf(result);
 }
 
@@ -33,9 +29,9 @@ const confirmsAtOnce: Habit = () => (output, call) =>
     ? { ...output, confirmed: [call.data] }
     : output;
 
-it.each(['0.5', '1.1'] as const)('two leaders of a term fail in edition %s', async (edition) => {
+it('two leaders of a term fail', async () => {
   const usurps = shows(({ leader }) => (leader === 0 ? { role: 'leader', leader: 1 } : {}));
-  expect(await outcome(server(usurps), LED, edition)).toBe('two-leaders');
+  expect(await outcome(server(usurps), LED)).toBe('two-leaders');
 });
 
 it.each([

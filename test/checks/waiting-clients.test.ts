@@ -4,7 +4,6 @@ import { parseFile, runTest } from '../../dsl/index.ts';
 // Each term lasts 32 ticks, and a round of retries 64.
 it('the final check does not time every retry to meet a transfer by `maxLeaderTicks`', () => {
   const lines = [
-    'edition 1.1',
     'test "Recovered cluster leaves clients waiting"',
     'cluster of 3 with maxLeaderTicks 30, batchEntriesMax 1',
     'elect 1',

@@ -31,7 +31,6 @@ export function failingText(number: number): string {
     seed: `explain-${number}`,
     profile: 'everything',
     overrides: { ticks: tick + 1 },
-    edition: '0.6',
   });
   return text.replace(/^run random/m, `at tick ${tick}: check ${CHECK}\n$&`);
 }

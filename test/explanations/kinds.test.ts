@@ -69,13 +69,12 @@ describe.each([
 
   test('acknowledges a write that was compacted into a snapshot', () => {
     const text = why(
-      `cluster of 1; ${LED}; client 1 writes x = 1; tick 9; compact 0 to 2; check 0.stateMachine.x is 2 or 0.lastIndex is 9 or 0 has "x = 1"`,
+      `cluster of 1; ${LED}; client 1 writes x = 1; tick 9; compact 0 to 2; check 0.stateMachine.x is 2 or 0.lastIndex is 9`,
       raft(),
     );
     expect(text).toMatchInlineSnapshot(`
       "n0 has applied no write of x after its snapshot up to entry 2
-      n0’s log is empty after a snapshot up to entry 2
-      c1.1 (x = 1) succeeded in tick 5"
+      n0’s log is empty after a snapshot up to entry 2"
     `);
   });
 });

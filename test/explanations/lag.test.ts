@@ -118,11 +118,8 @@ it('a failed check for a received snapshot explains that the follower caught up 
   expect(kept.failure?.why).toMatchSnapshot();
 });
 
-it('a removed leader’s new campaign is explained by the host’s restart in edition 0.6, and is gone in 0.7', () => {
+it('a removed leader that its host restarts does not campaign again', () => {
   const lines = 'cluster of 3\nelect 2\nremove 2\ntick until 2.state is down\nisolate 2\ntick 60';
   const text = `${lines}\ncheck 2.state is follower`;
-  const [old, newest] = (['0.6', '0.7'] as const).map((edition) =>
-    run(text, { edition, raft: design('keeps-leading') }),
-  );
-  expect([codesOf(old).at(0), newest.verdict]).toEqual(['revived', 'passed']);
+  expect(run(text, { raft: design('keeps-leading') }).verdict).toBe('passed');
 });

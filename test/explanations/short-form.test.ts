@@ -189,11 +189,11 @@ test('a report with a cause still says what became of each request', () => {
   const removed = 'remove 4; tick 2; crash 0; tick until leader.settledConfig is {0 1 2 3}';
   const added = 'add 4; tick until leader.settledConfig is {0 1 2 3 4}';
   const failure = failureOf(
-    `edition 1.0; cluster of 5; elect 0; tick until all follow 0; ${removed}; ${added}; tick 60; check 4 in voters`,
+    `cluster of 5; elect 0; tick until all follow 0; ${removed}; ${added}; tick 60; check not (4 in voters)`,
   );
   expect(failure.cause).toBeDefined();
   const ended = reasonsOf(failure)
     .flat()
     .filter(({ code }) => code === 'ended');
-  expect(ended.map(({ text }) => /\((.+)\)/.exec(text)?.[1])).toEqual(['add n4', 'remove n4']);
+  expect(ended.map(({ text }) => /\((.+)\)/.exec(text)?.[1])).toEqual(['add n4']);
 });

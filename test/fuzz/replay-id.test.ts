@@ -4,6 +4,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { RANDOM_PROFILES } from '../../dsl/index.ts';
 import { isTicketSeed, readTicket, type RunSpec, ticketOf } from '../../fuzz/index.ts';
+import { NEWEST_EDITION } from '../../sim/index.ts';
 
 const letters = 'abcxyzABC0123456789._-'.split('');
 const seeds = fc.string({ unit: fc.constantFrom(...letters), minLength: 1, maxLength: 30 });
@@ -62,7 +63,7 @@ describe('a replay id', () => {
       ([name, value]) => [name, { overrides: { [name]: value } }] as const,
     ),
   ])('encodes the option %s', (_, change) => {
-    const usual: RunSpec = { seed: '1', profile: 'everything', overrides: {} };
+    const usual: RunSpec = { seed: '1', profile: 'everything', overrides: {}, edition: '0.5' };
     const spec = { ...usual, ...change };
     const read = readTicket(ticketOf('0.5.0', spec));
     expect(ticketOf('0.5.0', spec)).not.toBe(ticketOf('0.5.0', usual));
@@ -73,7 +74,7 @@ describe('a replay id', () => {
     fc.assert(
       fc.property(specs, (spec) => {
         const read = readTicket(ticketOf('0.1.0', spec));
-        expect(read.ok && plain(read.spec)).toEqual(plain(spec));
+        expect(read.ok && plain(read.spec)).toEqual(plain({ edition: NEWEST_EDITION, ...spec }));
         expect(read.ok && read.version).toBe('0.1.0');
       }),
     );
@@ -89,7 +90,8 @@ describe('a replay id', () => {
         const wrong = `${ticket.slice(0, at)}${other}${ticket.slice(at + 1)}`;
         const read = readTicket(wrong);
         // One character in 65,536 slips through the check, and then names another run.
-        if (read.ok) expect(plain(read.spec)).not.toEqual(plain(spec));
+        if (read.ok)
+          expect(plain(read.spec)).not.toEqual(plain({ edition: NEWEST_EDITION, ...spec }));
       }),
     );
   });

@@ -15,15 +15,12 @@ const hasProbe = ({ trace = [] }: TestResult): boolean =>
   trace.some(({ text }) => text.includes('converged'));
 
 describe('a follower that would catch up only after another client write', () => {
-  it.each(['0.5', '0.7'] as const)(
-    'fails the final check in edition %s, and the trace has no write of that check',
-    (edition) => {
-      const result = runCase(STALL, 'fast', { edition, trace: true });
-      expect([result.verdict, outcomeOf(result)]).toEqual(['stalled', 'idle-member-behind']);
-      expect(result.failure?.observed).toMatch(/^n2 /);
-      expect(hasProbe(result)).toBe(false);
-    },
-  );
+  it('fails the final check, and the trace has no write of that check', () => {
+    const result = runCase(STALL, 'fast', { trace: true });
+    expect([result.verdict, outcomeOf(result)]).toEqual(['stalled', 'idle-member-behind']);
+    expect(result.failure?.observed).toMatch(/^n2 /);
+    expect(hasProbe(result)).toBe(false);
+  });
 
   slow.it.each<[AdapterReport[]]>([[[]], [['status']]])(
     'fails the final check even if the adapter reports only %j',
@@ -34,29 +31,26 @@ describe('a follower that would catch up only after another client write', () =>
   );
 });
 
-it('a follower that never catches up is reported as `member-behind`, after a shorter wait in edition 0.6 than in 0.7', () => {
+it('a follower that never catches up is reported as `member-behind`', () => {
   const deaf: Case = { ...STALL, bug: misreads('append-request', () => ({ leaderCommit: 0 })) };
-  const [old, newest] = (['0.6', '0.7'] as const).map((edition) =>
-    runCase(deaf, 'fast', { edition }),
-  );
-  expect([old, newest].map(outcomeOf)).toEqual(['member-behind', 'member-behind']);
-  expect(old.ticks).toBeLessThan(500);
-  expect(newest.ticks).toBeGreaterThan(800);
+  expect(outcomeOf(runCase(deaf))).toBe('member-behind');
 });
 
-it('the final check writes only after lagging members have caught up in edition 0.7, but not in 0.6', () => {
-  const order = (edition: '0.6' | '0.7'): readonly string[] => {
-    const { trace = [] } = runCase({ given: STALL.given }, 'fast', { edition, trace: true });
+it.each([
+  ['after', STALL.given, 'fast'],
+  ['after', STALL.given, 'adapter'],
+  ['after', `edition 0.6; ${STALL.given}`, 'fast'],
+  ['before', `edition 0.6; ${STALL.given}`, 'adapter'],
+] as const)(
+  'the final check writes %s lagging members have caught up in `%s` on the path %s',
+  (order, given, path) => {
+    const { trace = [] } = runCase({ given }, path, { trace: true });
     const write = trace.findIndex(({ text }) => text.includes('converged'));
     const applied = trace.findIndex(({ node, text }) => node === 2 && text === 'applies 2@1 a');
     expect(Math.min(write, applied)).toBeGreaterThan(0);
-    return write < applied ? ['write', 'applied'] : ['applied', 'write'];
-  };
-  expect([order('0.6'), order('0.7')]).toEqual([
-    ['write', 'applied'],
-    ['applied', 'write'],
-  ]);
-});
+    expect(write < applied ? 'before' : 'after').toBe(order);
+  },
+);
 
 it.each([
   ['a leader without a no-op', `cluster of 3 with noOp off; elect 0; client a; tick 9; crash all`],

@@ -14,26 +14,16 @@ import { type Case, outcomeOf, runCase } from '../checks/case.ts';
 import { CASES } from '../checks/cases/index.ts';
 
 const JOINT = CASES['idle-joint'];
-const OLD_JOINT = { ...JOINT, given: LED };
 
 const warnedOf = ({ warnings = [] }: TestResult): string[] => warnings.map(({ rule }) => rule);
 
 describe('an idle cluster that stays in a committed joint configuration', () => {
-  it('fails in edition 0.8, and only warns with `--fail-on act`', () => {
+  it('fails, and only warns with `--fail-on act`', () => {
     expect(runCase(JOINT).failure).toMatchObject({ evidence: 'convention', inFinalCheck: true });
     const result = runCase(JOINT, 'fast', { failOn: 'act' });
     expect([result.verdict, ...warnedOf(result)]).toEqual(['passed', 'idle-joint']);
     expect(result.warnings?.[0].onlyWarns).toBeUndefined();
   });
-
-  it.each(['0.5', '0.7'] as const)(
-    'warns in edition %s, with the hash that 0.7.0 gave',
-    (edition) => {
-      const result = runCase(OLD_JOINT, 'fast', { edition, failOn: 'convention' });
-      expect([result.verdict, result.hash]).toEqual(['passed', '8a0a4fa73262136c']);
-      expect(result.warnings).toMatchObject([{ rule: 'idle-joint', onlyWarns: true }]);
-    },
-  );
 
   it('fails as `stays-joint` if it does not leave after a write either', () => {
     const stays = { ...CASES['stays-joint'], given: JOINT.given };
@@ -48,7 +38,7 @@ describe('an idle cluster that stays in a committed joint configuration', () => 
         'tick until 1.oldConfig is {0 1 2}; crash 0',
     ],
   ])('passes without a warning if it %s', (_name, given) => {
-    const result = runCase({ given: `edition 0.8; ${given}` });
+    const result = runCase({ given });
     expect([result.verdict, ...warnedOf(result)]).toEqual(['passed']);
     expect(result.ticks).toBeLessThan(200);
   });

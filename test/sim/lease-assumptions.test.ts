@@ -32,7 +32,6 @@ function doubtAfter(...lines: string[]): number {
 
 describe('lease reads are not checked', () => {
   it.each<[string, string[], number]>([
-    ['a campaign of a node in contact with the leader, in edition 0.5', ['campaign 1'], 12],
     ['a timer is advanced by the scenario', ['tick 1 3 times'], 12],
     // The request reaches n2 in tick 13, but not the leader, which would give up its lease.
     ['a forced campaign', ['cut 0 <-> 1', 'campaign 1 by force', 'tick 1'], 13],
@@ -50,6 +49,7 @@ describe('lease reads are not checked', () => {
 describe('lease reads are checked', () => {
   it.each<[string, string[]]>([
     ['in a run without faults', ['tick 50']],
+    ['after a campaign of a node in contact with the leader', ['campaign 1']],
     ['after an order to forget the leader', ['expect error refused: forget leader 1']],
     ['when a timer expires early', ['isolate 1', 'set 1.leaderTimeout to 6', 'tick 8']],
     [

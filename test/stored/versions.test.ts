@@ -19,9 +19,9 @@ const SPEC: RunSpec = { seed: '1', profile: 'clients', overrides: { ticks: 5 } }
 describe('an edition', () => {
   test('holds below its line, and the option holds above it', () => {
     const { tests } = parseFile('a', 'cluster of 1\nedition 0.6\ncluster of 1\ncluster of 1');
-    const editions = (edition?: '0.1'): string[] =>
-      tests.map((each) => new TestRun(each, { edition }).scope.world.edition.name);
-    expect(editions()).toEqual(['0.5', '0.6', '0.6']);
+    const editions = (edition?: '0.1') =>
+      tests.map((each) => new TestRun(each, { edition }).scope.world.edition);
+    expect(editions()).toEqual([NEWEST_EDITION, '0.6', '0.6']);
     expect(editions('0.1')).toEqual(['0.1', '0.6', '0.6']);
   });
 
@@ -31,29 +31,23 @@ describe('an edition', () => {
       expect(session.offer(line).kind).toBe('taken');
       while (!session.advance(10)) continue;
     }
-    expect(session.currentRun.scope.world.edition.name).toBe('0.6');
+    expect(session.currentRun.scope.world.edition).toBe('0.6');
     expect(session.scenario()?.match(/edition .*/g)).toEqual(['edition 0.6']);
   });
 
-  test('from the command line is named in a shrunk file', async () => {
-    const folder = folderWith({ 'a.raft': 'cluster of 3\ntick\ncheck one leader\n' });
-    await whitewater(folder, ['shrink', 'a.raft', '--edition', '0.6', '-n', '5']);
-    expect(readFileSync(join(folder, 'a.shrunk.raft'), 'utf8')).toContain('\nedition 0.6\n');
-  });
-
   test('that is newer is refused with the version that it needs', async () => {
-    const { diagnostics } = parseFile('a', 'edition 1.10\ncluster of 1\nteleport 0');
+    const { diagnostics } = parseFile('a', 'edition 9.10\ncluster of 1\nteleport 0');
     expect(diagnostics.map(({ message }) => message)).toMatchInlineSnapshot(`
       [
-        "edition 1.10 needs Whitewater 1.10.0 or newer",
+        "edition 9.10 needs Whitewater 9.10.0 or newer",
       ]
     `);
-    expect(() => createCluster({ edition: '1.10' as never })).toThrowErrorMatchingInlineSnapshot(
-      `[RangeError: a cluster cannot have these options: edition 1.10 needs Whitewater 1.10.0 or newer]`,
+    expect(() => createCluster({ edition: '9.10' as never })).toThrowErrorMatchingInlineSnapshot(
+      `[RangeError: a cluster cannot have these options: edition 9.10 needs Whitewater 9.10.0 or newer]`,
     );
-    expect((await whitewater(folderWith({}), ['fuzz', '--edition', '1.10'])).err)
+    expect((await whitewater(folderWith({}), ['fuzz', '--edition', '9.10'])).err)
       .toMatchInlineSnapshot(`
-      "whitewater: edition 1.10 needs Whitewater 1.10.0 or newer
+      "whitewater: edition 9.10 needs Whitewater 9.10.0 or newer
       hint: the newest that this version knows is --edition <newest>
       "
     `);
@@ -79,16 +73,17 @@ describe('a ticket', () => {
     expect(readFileSync(join(folder, 'a.raft'), 'utf8')).toContain(`\nedition ${edition}\n`);
   });
 
-  test('of 0.5.0 needs no warning, only the note on later corrections', async () => {
-    const ticket = ticketOf('0.5.0', SPEC);
-    expect(readTicket(ticket)).toEqual({ ok: true, version: '0.5.0', spec: SPEC });
+  test('of 0.5.0 runs, and says that its run may have changed', async () => {
+    const spec = { ...SPEC, edition: '0.5' } as const;
+    const ticket = ticketOf('0.5.0', spec);
+    expect(readTicket(ticket)).toEqual({ ok: true, version: '0.5.0', spec });
     expect(await whitewater(folderWith({}), ['replay', ticket])).toMatchObject({
       status: 0,
-      err: expect.stringMatching(/^note: .*\n$/) as unknown,
+      err: expect.stringMatching(/this run may differ.*since edition 0\.5/s) as unknown,
     });
   });
 
-  test.each(['0.1.0', '1.10.0'])(
+  test.each(['0.1.0', '9.10.0'])(
     'of %s is refused, also with an unknown profile',
     async (version) => {
       const refusals = new Set<string>();
@@ -120,22 +115,24 @@ describe('a campaign', () => {
   const interrupted = (): string =>
     folderWith({ [OLD_PROGRESS]: released(`campaign/${OLD_PROGRESS}`) });
 
-  slow.test('of 0.5.0 continues in its edition, and in no other', async () => {
-    const folder = interrupted();
+  slow.test('of 1.2.0 continues in its edition, and in no other', async () => {
+    const name = 'everything-1-2dfa899b.progress.json';
+    const text = readFileSync(`fixtures/released/1.2.0/campaign/${name}`, 'utf8');
+    const { runs } = (JSON.parse(text) as { totals: { runs: number } }).totals;
+    const folder = folderWith({ [name]: text });
     expect((await fuzz(folder, { edition: '0.6' })).err).toMatchInlineSnapshot(`
-      "whitewater: the fuzz session in everything-1-<sum>.progress.json was interrupted in edition 0.5
+      "whitewater: the fuzz session in everything-1-<sum>.progress.json was interrupted in edition 1.2
       hint: to continue it, leave out --edition
       or start the fuzz session again with --fresh, or name another folder with --out
       "
     `);
-    const [head] = objectsIn(await fuzz(folder, { runs: 33, json: true }));
-    expect(head).toMatchObject({ edition: '0.5', resumed: 32 });
+    const [head] = objectsIn(await fuzz(folder, { runs: runs + 1, json: true }));
+    expect(head).toMatchObject({ edition: '1.2', resumed: runs });
     expect(readdirSync(folder)).toEqual([]);
   });
 
-  slow.test('of 0.5.0 names the upgrade if it must start again', async () => {
-    const text = released(`campaign/${OLD_PROGRESS}`).replace(/("digest":\[)\d+/, '$11');
-    const { err } = await fuzz(folderWith({ [OLD_PROGRESS]: text }), { runs: 32 });
+  slow.test('of 0.5.0 starts again, and names the upgrade that has changed its runs', async () => {
+    const { err } = await fuzz(interrupted(), { runs: 32 });
     expect(err).toContain(`another hash since the upgrade from Whitewater 0.5.0 to ${VERSION}`);
   });
 
@@ -174,7 +171,7 @@ describe('a campaign', () => {
     expect((await fuzz(folder)).err).toMatchInlineSnapshot(`
       "whitewater: the fuzz session in campaign.jsonl is from version 0.1.0, whose random runs <version> cannot repeat
       hint: commit 0be6c9f runs it: in a clone, type git checkout 0be6c9f, then npm ci
-      its recorded run still works: whitewater run FILE.plan.raft --edition 0.1
+      its recorded run still works: whitewater run FILE.plan.raft
       or start the fuzz session again with --fresh, or name another folder with --out
       "
     `);
@@ -205,11 +202,11 @@ test('a trace of 0.1.0 opens whole, and a newer one is refused', async () => {
   );
 });
 
-test('a link of 0.5.0 needs no warning, and a newer one is refused', async () => {
+test('a link of 0.5.0 says that its run may have changed, and a newer one is refused', async () => {
   const link = released('link.txt').trim();
   expect(await decodeLink(link, VERSION)).toMatchObject({
     link: { scenario: { seed: '7' } },
-    problem: null,
+    problem: { kind: 'other-version', sentence: expect.stringContaining('may differ') as unknown },
   });
   const { err } = await whitewater(folderWith({}), ['play', link.replace('0.5.0', '9.1.0')]);
   expect(err).toMatchInlineSnapshot(`

@@ -69,11 +69,9 @@ describe('tables', () => {
     expect(lines[2]).toMatch(/^n1 +learner, paused /);
   });
 
-  test('`show state` names learners from edition 0.6 on', () => {
-    const shown = (edition: string): string =>
-      run(`edition ${edition}\ncluster of 1 with 1 learner\nshow state`).output[0].text[1];
-    expect(shown('0.5')).toMatch(/^n1@0 follower/);
-    expect(shown('0.6')).toMatch(/^n1@0 learner/);
+  test('`show state` names learners', () => {
+    const [{ text }] = run('cluster of 1 with 1 learner\nshow state').output;
+    expect(text[1]).toMatch(/^n1@0 learner/);
   });
 
   test('of 1,001 nodes, the first are shown and the rest is counted', () => {

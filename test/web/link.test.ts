@@ -68,8 +68,8 @@ test('a link from before 0.5.0 opens with a warning', async () => {
     await encodeLink({ scenario: shipped() }, '0.4.0'),
     VERSION,
   );
-  expect(link.scenario).toEqual(shipped());
-  expect(problem?.sentence).toMatch(/version 0\.4\.0 .* 1\.2\.3/);
+  expect(link.scenario).toEqual({ ...shipped(), text: `edition 0.5\n${shipped().text}` });
+  expect(problem?.sentence).toMatch(/Whitewater 0\.4\.0, and this run may differ/);
 });
 
 test('a huge scenario is refused in both directions', async () => {

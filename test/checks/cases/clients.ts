@@ -204,7 +204,6 @@ export const CLIENTS = {
   'member-behind': { given: LED, bug: misreads('append-request', () => ({ leaderCommit: 0 })) },
   'peer-behind': { given: `${LED}; attach 3 to 2`, bug: ignores('fetch-response') },
   'blocked-majority': { given: LOST_PROMOTION },
-  'peer-keeps-source': { given: `${LED}; attach 3 to 2; tick 20; remove 2; tick 20` },
   'peer-starves': {
     given: `${LED}; set 2.snapshotChunk to 40; compact 2 to 1`,
     lines: 'attach 3 to 2; tick 40',

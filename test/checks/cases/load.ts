@@ -7,14 +7,14 @@ import type { Bug, Case } from '../case.ts';
 /**
  * n2 has missed a compaction. Its snapshot takes longer to send than the next one takes to come.
  */
-export function returnsToBusyCluster(edition = '1.2'): Case {
+export function returnsToBusyCluster(): Case {
   return {
-    given: `edition ${edition}; cluster of 3 with snapshotChunkSize 4; ${ELECT}; set snapshot.every to 10; keep 3 clients busy; crash 2; tick 40`,
+    given: `cluster of 3 with snapshotChunkSize 4; ${ELECT}; set snapshot.every to 10; keep 3 clients busy; crash 2; tick 40`,
     lines: 'restart 2; tick 500',
   };
 }
 
-export const BUSY = `edition 1.2; cluster of 3; ${ELECT}; keep 2 clients busy; tick 40`;
+export const BUSY = `cluster of 3; ${ELECT}; keep 2 clients busy; tick 40`;
 
 export const COMPACTS_EVERYTHING: Bug = {
   takeSnapshot(node, data, out) {

@@ -88,7 +88,7 @@ export const MEMBERS = {
     }),
   },
   'idle-joint': {
-    given: `edition 0.8; ${LED}`,
+    given: LED,
     lines: 'reconfigure to {0 1}; tick 30',
     // The leader forgets to end it, and a write reminds it.
     bug: around((node, _out, call) => {

@@ -1,7 +1,7 @@
 // A trial is a scenario and the Raft that runs it. Each exemption has a legal trial and a faulty one.
 
 import { parseFile, type RunOptions, runTest, type TestResult } from '../../../dsl/index.ts';
-import { type ExemptionId, NEWEST_EDITION, type RuleCode } from '../../../sim/index.ts';
+import { type ExemptionId, type RuleCode } from '../../../sim/index.ts';
 import { Adapter, connectionTo } from '../../../sim/protocol/index.ts';
 import { createDesign } from '../../../tools/designs/designs.ts';
 import type { Answerer } from '../../../tools/designs/raft/index.ts';
@@ -51,7 +51,7 @@ async function designOf({ design, edits }: DesignTrial): Promise<() => Answerer>
 
 /** The results as a written test and as a recorded run, or only in the forms of `asPlan`. */
 export async function runTrial(trial: Trial, asPlan = [false, true]): Promise<TestResult[]> {
-  const forms = asPlan.map((plan) => ({ edition: NEWEST_EDITION, ...trial.options, plan }));
+  const forms = asPlan.map((plan) => ({ ...trial.options, plan }));
   if ('given' in trial) return forms.map((options) => runCase(trial, 'fast', options));
   const { lines } = trial;
   const create = 'library' in trial ? trial.library : await designOf(trial);

@@ -64,16 +64,4 @@ export const ANSWERS = {
       mistake: 'applies a request twice before the recovery',
     },
   },
-  'two-clusters-serve/recovery': {
-    legal: {
-      given: `edition 0.1; ${LED}; isolate 2; recover 2 as sole voter; tick 40`,
-      lines: 'client 1 sends a to 0; client 2 sends b to 2; tick 9',
-    },
-    bug: {
-      ...CASES['two-clusters-serve'],
-      given: `edition 0.1; ${LED}; isolate 2; ${RECOVER}`,
-      lines: 'restart 0 1; tick 60; client 1 sends a to 0; client 2 sends b to 2; tick 20',
-      mistake: 'lets fenced nodes serve',
-    },
-  },
 } satisfies SomeCases;

@@ -61,6 +61,9 @@ const BLACK_BOX = {
 };
 
 const REMOVED_SOURCE = `${CORE_LED}; attach 3 to 2; tick 20; remove 2; tick 20`;
+/** A peer could try eleven lost members before it finds a running one. */
+const AMONG_MANY_LOST =
+  'cluster of 24; elect 0; tick 9; attach 24 to 23; tick 20; wipe 12 13 14 15 16 17 18 19 20 21 22; remove 23; tick 3';
 const KEEPS_FIRST_SOURCE = {
   bug: instead(
     'fetch-response',
@@ -127,8 +130,8 @@ export const LAST_STEPS = {
     bug: { given: `${CORE_LED}; attach 3 to 2; tick 20; wipe 2`, ...KEEPS_FIRST_SOURCE },
   },
   'peer-behind/unfit-source': {
-    legal: { given: REMOVED_SOURCE, options: { edition: '1.1' } },
-    bug: { given: `${REMOVED_SOURCE}; wipe 2`, options: { edition: '1.1' }, ...KEEPS_FIRST_SOURCE },
+    legal: { given: AMONG_MANY_LOST },
+    bug: { given: `${REMOVED_SOURCE}; wipe 2`, ...KEEPS_FIRST_SOURCE },
   },
   'leader-ignores-read/leader-changed': leaderChanges('if (leads) return sleep();'),
   'member-ignores-read/leader-changed': leaderChanges(

@@ -10,7 +10,7 @@ export const UNDER_LOAD = {
   'behind-under-load/heavy-load': {
     // The clients write as fast as one entry per round trip allows, so n2 never gains.
     legal: {
-      given: `edition 1.2; cluster of 3 with batch 1, window 1; elect 0; keep 4 clients busy; crash 2; tick 100`,
+      given: `cluster of 3 with batch 1, window 1; elect 0; keep 4 clients busy; crash 2; tick 100`,
       lines: 'restart 2; tick 1400',
     },
     bug: { ...LOAD['behind-under-load'], mistake: 'compacts during a transfer under a light load' },

@@ -27,7 +27,7 @@ export const OPEN_ADDITION =
 
 /** n0 does not learn that its removal is committed, and campaigns while n2 catches up slowly. */
 const DISTURBED =
-  'edition 0.5; cluster of 3 with preVote off, checkQuorum off, joint off, batch 1, window 1; set disk.latency to 2; isolate 2; remove 0; client foo; tick 35; set 0.electionTimeout to 7..9';
+  'cluster of 3 with preVote off, checkQuorum off, joint off, batch 1, window 1; set disk.latency to 2; isolate 2; remove 0; client foo; tick 280; set 0.electionTimeout to 7..9';
 
 /** n2 lacks an entry that is damaged at the leader. */
 export const DAMAGED = `${CORE_LED}; crash 2; client 1 sends a to 0; tick 5; corrupt 0 entry 2`;
@@ -104,11 +104,12 @@ export const STALLS = {
     },
   },
   'no-leader/non-voter-ahead': {
-    legal: { given: LOST_PROMOTION, options: { edition: '1.1' } },
+    legal: paper(LOST_PROMOTION),
     bug: {
-      given: LOST_PROMOTION.replace('from 1 to 2', 'from 1 to {2 3}'),
-      options: { edition: '1.1' },
-      bug: ignores('pre-vote-response'),
+      ...paper(
+        LOST_PROMOTION.replace('from 1 to 2', 'from 1 to {2 3}'),
+        campaignsUnless('node.term >= 2 || (node.id === 0 && node.term > 0)'),
+      ),
       mistake: 'wins no election although the learner has not heard the lost leader',
     },
   },
