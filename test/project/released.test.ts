@@ -1,6 +1,6 @@
 // The guard of releases tells a break from an addition.
 
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, onTestFinished, test } from 'vitest';
@@ -12,50 +12,6 @@ import { slow } from '../setup/tier.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'whitewater-'));
 afterAll(() => rmSync(folder, { recursive: true }));
-
-/** As released, as it is today, and what breaks. */
-const CHANGES = [
-  ['function a(x: string): void', 'function a(x: string | number, y?: 1): number'],
-  ['interface B { x: 1 }', 'interface B { x: 1; y: 2 }'],
-  ['type C = 1 | 2', 'type C = 1 | 2 | 3'],
-  ['class D { private x; m(d: D): D }', 'class D { private y; m(d: D): D; n(): void }'],
-  ['function e(): void', 'function renamed(): void', 'e'],
-  ['function f(): void', 'function f(x: 1): void', 'f(x)'],
-  ['function g(): string', 'function g(): string | undefined', 'g()'],
-  ['class H { m(x: 1 | 2): void }', 'class H { m(x: 1): void }', 'H.m(x)'],
-  ['class I { m(on?: boolean): void }', 'class I { m(): void }', 'I.m(on)'],
-  ['function j(o: { x?: 1; y?: 1 }): void', 'function j(o: { x?: 1 }): void', 'j(o).y'],
-  ['function k(input: K): void', 'function k(input: K): void'],
-  ['interface K { x: 1 }', 'interface K { x: 1; y: 1; z?: 1 }', 'K.y'],
-  ['type L = 1 | 2', 'type L = 1', 'L'],
-  ['const m: { x: string }[]', 'const m: { x: number }[]', 'm[].x'],
-  ['interface N { x: 1; y: 1 }', 'interface N { x: 1; y: 1; later?: 1 }'],
-  ['type O = Omit<N, "x">', 'type O = Omit<N, "x" | "later">'],
-  ['type P = Omit<N, "x">', 'type P = Omit<N, "x" | "y">', 'P.y'],
-];
-
-function packageOf(column: number): string {
-  const root = join(folder, String(column));
-  mkdirSync(root);
-  const exports = { '.': { types: 'index.d.ts' } };
-  writeFileSync(join(root, 'package.json'), JSON.stringify({ type: 'module', exports }));
-  writeFileSync(
-    join(root, 'index.d.ts'),
-    CHANGES.map((row) => `export declare ${row[column]}\n`).join(''),
-  );
-  return root;
-}
-
-slow.test('signatures that no longer fit are breaks, and additions are not', async () => {
-  // This module loads the TypeScript compiler, which takes a second.
-  const { compareSignatures } = await import('../../tools/released/signatures.ts');
-  const breaks = [...compareSignatures(packageOf(0), packageOf(1))].filter(
-    ([, is]) => is !== 'kept',
-  );
-  expect(breaks.map(([name]) => name.split(' ')[1]).sort()).toEqual(
-    CHANGES.flatMap((row) => row.slice(2)).sort(),
-  );
-});
 
 test('an expected value changes only with a reason', () => {
   const expected = { names: { flag: ['-a'] }, results: { run: 'passed' } };

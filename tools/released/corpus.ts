@@ -1,6 +1,6 @@
 // Compares what a corpus gives today with what it gave in its release.
 
-import { appendFileSync, existsSync, readdirSync, readFileSync } from 'node:fs';
+import { appendFileSync, existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { Part } from './parts.ts';
 import type { Observed, Workspace } from './workspace.ts';
@@ -39,6 +39,10 @@ export function expectedOf(corpus: string): Record<string, Observed> {
     string,
     Observed
   >;
+}
+
+export function writeExpected(corpus: string, expected: Record<string, Observed>): void {
+  writeFileSync(join(corpus, 'expected.json'), `${JSON.stringify(expected, null, 1)}\n`);
 }
 
 /** An outcome is a break if `was` and `is` differ. A result without a recorded value must be `kept`. */

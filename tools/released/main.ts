@@ -1,4 +1,5 @@
-// `npm run released`: does the build in dist/ still accept what users wrote and stored with each release?
+// `npm run released`: does the build in dist/ still do what the last release's manual shows, and open
+// what users stored with any release?
 
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
@@ -13,7 +14,7 @@ const program = new Command('npm run released --')
   .addOption(new Option('--release <version>', 'default: all').choices(releases()))
   .option(
     '--sample',
-    'few tickets, one server project without its suite, and of older releases few lists, few fuzz sessions, no `lab` and no repeated scenario or program',
+    'few tickets, only the quick command lines, only projects that need just Node, and of older releases few lists, few fuzz sessions, no `lab` and no repeated scenario',
   )
   .option(
     '--accept <text>',
@@ -33,7 +34,7 @@ if (!existsSync(join(PROJECT, 'dist/index.d.ts')))
 // Reading certificates triples the cost of starting Node, and only Go uses the network here.
 delete process.env.NODE_EXTRA_CA_CERTS;
 try {
-  if (options.record) console.log(`recorded ${await record(PROJECT, CORPORA)}`);
+  if (options.record) console.log(`recorded ${await record(PROJECT)}`);
   else
     for (const release of options.release ? [options.release] : newestFirst) await check(release);
 } catch (error) {

@@ -7,15 +7,17 @@ import type * as Fuzz from '../../fuzz/index.ts';
 import type * as Data from '../../apps/web/data/index.ts';
 import type { KnownBugSummary } from '../../apps/system/known/summary.ts';
 import { observeAction } from './action.ts';
-import { entriesOf } from './declarations.ts';
 import { contentsOf } from './junit.ts';
+import { observeCommands, observeFlags } from './manual-commands.ts';
+import { observeNames } from './manual-names.ts';
+import { observeBlocks, observePrograms, observeTypes } from './manual-programs.ts';
+import { observeProjects } from './projects.ts';
 import {
   observeKitUpdates,
   observeServerProjects,
   observeServerSuites,
 } from './server-projects.ts';
-import { compareSignatures } from './signatures.ts';
-import { fieldsOf, type Line, type Printed, type Workspace } from './workspace.ts';
+import { errorIn, fieldsOf, type Line, type Printed, type Workspace } from './workspace.ts';
 
 export type Part = (user: Workspace) => void | Promise<void>;
 
@@ -29,7 +31,6 @@ export const ADAPTER_SESSION =
   'fuzz -j 1 -n 40 -p crash --ticks 100 --out with-adapter/progress --adapter';
 export const LAB = 'lab course --runs 2 --out lab';
 
-const FUZZ_FIELD = 'JSON field of fuzz';
 const ETCD_LIST = 'adapters/known/etcd-3.7.0.json';
 
 /** So many tickets go through `replay`. The others save the start of a process. */
@@ -38,45 +39,52 @@ const REPLAYED_TICKETS = 7;
 /** Where a sample ends the session of an older release. No stored session has got this far. */
 const SAMPLED_CAMPAIGN_RUNS = 40;
 
+/** What follows the manual. Only the last release's corpus has these parts. */
+export const MANUAL_PARTS: Record<string, Part> = {
+  programs: observePrograms,
+  types: observeTypes,
+  names: observeNames,
+  blocks: observeBlocks,
+  flags: observeFlags,
+  commands: observeCommands,
+  json(user) {
+    // The reports that no part on stored data prints. Those parts note their fields too.
+    writeFileSync(user.path('short.raft'), 'cluster of 1\ncheck 0.term is 9\n');
+    user.whitewater('run one-write.raft short.raft --seeds 1..3');
+    user.whitewater('suite elections --grep vote -j 1 --no-cause --adapter', ADAPTER);
+    user.whitewater('fuzz -j 1 -n 3 --ticks 50 --coverage --check-determinism --out json/random');
+    user.whitewater('fuzz one-write.raft -j 1 -n 1 --out json/variants');
+    user.whitewater('run failing.raft --trace-out json/trace.jsonl');
+    user.has('field of a trace', fieldsOf(user.read('json/trace.jsonl')));
+  },
+  junit(user) {
+    for (const [name, words] of Object.entries({
+      tests: ['passing.raft', 'failing.raft'],
+      'a mistake': ['mistaken.raft'],
+      'an adapter': ['one-write.raft', 'passing.raft', '--adapter', ADAPTER],
+    })) {
+      const { stdout } = user.node(user.command, 'run', ...words, '--reporter', 'junit');
+      user.has(`JUnit of ${name}`, contentsOf(stdout));
+    }
+  },
+  action: observeAction,
+  projects: observeProjects,
+  'server-suites': observeServerSuites,
+};
+
 export const PARTS: Record<string, Part> = {
-  async exports(user) {
-    for (const entry of entriesOf(user.project).keys()) {
-      user.has(`export of ${entry}`, Object.keys(await user.load<object>(entry)));
-    }
-  },
-  types(user) {
-    for (const [name, state] of compareSignatures(user.path('types'), user.project))
-      user.gives(name, state);
-  },
-  commands(user) {
-    const top = helpOf(user);
-    const names = top.split('Commands:')[1].match(/(?<=^ {2})(?!help)[a-z][\w-]*/gm) ?? [];
-    user.has('command', names);
-    user.has('flag of whitewater', flagsIn(top));
-    for (const name of names) user.has(`flag of ${name}`, flagsIn(helpOf(user, name)));
-  },
-  programs(user) {
-    // Only the status counts, because they print sentences that may be reworded.
-    for (const name of user.list('programs')) {
-      const text = user.read(`programs/${name}`);
-      if (programTexts.has(text) && user.leavesToNewest(`program ${name}`)) continue;
-      programTexts.add(text);
-      const { status, stderr } = user.node(`programs/${name}`);
-      user.gives(`program ${name}`, status === 0 ? 'runs' : errorIn(stderr));
-    }
-  },
+  ...MANUAL_PARTS,
   scenarios(user) {
     withoutRepeats(user, () =>
       verdicts(user, 'scenario', 'run scenarios random.plan.raft random-faults.raft'),
     );
     verdicts(user, 'scenario', 'run failing.raft --trace-out new.jsonl');
-    user.has('field of a trace', fieldsOf(user.read('new.jsonl')));
     user.whitewater('check mistaken.raft');
     user.whitewater('shrink failing.raft --runs 20');
     user.whitewater('explore --scope', '1 term, 3 lines');
   },
   lines(user) {
-    // For what no other part types, such as flags that the help no longer shows.
+    // For the stored data of 0.1.0, which the other parts do not fit.
     for (const name of user.list('.', 'commands.txt')) {
       for (const line of user.read(name).split('\n')) verdicts(user, line.split(' ')[0], line);
     }
@@ -86,10 +94,10 @@ export const PARTS: Record<string, Part> = {
     verdicts(user, 'adapter', 'run one-write.raft --adapter', ADAPTER);
     user.whitewater('run passing.raft --adapter', ADAPTER); // Is skipped, because it reads.
     verdicts(user, 'saved failure', 'run failures --adapter', FORGETFUL);
-    if (!user.leavesToNewest(FAILURES, FUZZ_FIELD)) user.whitewater(FAILURES, FORGETFUL);
+    if (!user.leavesToNewest(FAILURES)) user.whitewater(FAILURES, FORGETFUL);
   },
   async tickets(user) {
-    const { RandomRun, readTicket } = await user.load<typeof Fuzz>('whitewater/fuzz');
+    const { RandomRun, readTicket } = await user.load<typeof Fuzz>('fuzz/index.ts');
     const tickets = user.read('tickets.txt').split('\n').slice(REPLAYED_TICKETS);
     // This step shares no factor with the numbers of profiles, editions and overrides.
     const taken = user.some(tickets, 11);
@@ -106,7 +114,7 @@ export const PARTS: Record<string, Part> = {
   replay(user) {
     const tickets = user.read('tickets.txt').split('\n');
     const ofAdapter = tickets.filter((ticket) => ticket.includes(':on='));
-    const step = user.leavesToNewest('JSON field of replay') ? Infinity : 1;
+    const step = user.leavesToNewest() ? Infinity : 1;
     const kinds = [tickets.slice(0, REPLAYED_TICKETS), ofAdapter];
     for (const ticket of kinds.flatMap((kind) => user.some(kind, step))) {
       const adapter = ofAdapter.includes(ticket) ? ['--adapter', ADAPTER] : [];
@@ -118,7 +126,7 @@ export const PARTS: Record<string, Part> = {
   },
   campaign(user) {
     const resumed = 'campaign: runs that are not repeated';
-    if (user.leavesToNewest(CAMPAIGN, 'campaign: hash', FUZZ_FIELD)) {
+    if (user.leavesToNewest(CAMPAIGN, 'campaign: hash')) {
       const words = [...CAMPAIGN.split(' '), '-n', `${SAMPLED_CAMPAIGN_RUNS}`, '--json'];
       const { status, stdout, stderr } = user.node(user.command, ...words);
       if (status !== 0) throw new Error(`the session fails: ${firstLine(stderr)}`);
@@ -161,21 +169,10 @@ export const PARTS: Record<string, Part> = {
       user.gives(`store of Host: ${what}`, JSON.stringify(value));
     }
   },
-  junit(user) {
-    for (const [name, words] of Object.entries({
-      tests: ['passing.raft', 'failing.raft'],
-      'a mistake': ['mistaken.raft'],
-      'an adapter': ['one-write.raft', 'passing.raft', '--adapter', ADAPTER],
-    })) {
-      const { stdout } = user.node(user.command, 'run', ...words, '--reporter', 'junit');
-      user.has(`JUnit of ${name}`, contentsOf(stdout));
-    }
-  },
-  action: observeAction,
   known(user) {
     runs(user, 'known', 'run known failing.raft one-write.raft --no-cause', ...LISTED);
     // The part `etcd` has a fuzz session with a list in every release.
-    if (user.leavesToNewest('known: ', '--out known-out', FUZZ_FIELD)) return;
+    if (user.leavesToNewest('known: ', '--out known-out')) return;
     session(user, 'known', `${FORGETFUL_RUNS} --out known-out`, ...LISTED);
   },
   lists(user) {
@@ -185,7 +182,7 @@ export const PARTS: Record<string, Part> = {
       user.read(`adapters/known/${name}`).split('"whitewater:scenarios/').length;
     const names = user.list('adapters/known').sort((one, other) => inSuite(one) - inSuite(other));
     for (const name of names) {
-      if (name !== names[0] && user.leavesToNewest(name, 'JSON field of run')) continue;
+      if (name !== names[0] && user.leavesToNewest(name)) continue;
       const list = JSON.parse(user.read(`adapters/known/${name}`)) as object;
       const implementation = { name: 'whitewater' };
       writeFileSync(user.path(name), JSON.stringify({ ...list, implementation }));
@@ -206,7 +203,7 @@ export const PARTS: Record<string, Part> = {
     };
     merge('with-adapter/shards', ...LISTED);
     const name = 'continued session';
-    if (user.leavesToNewest(name, ADAPTER_SESSION, 'shards/failing', 'JSON field of')) return;
+    if (user.leavesToNewest(name, ADAPTER_SESSION, 'shards/failing')) return;
     merge('shards/failing', '--adapter', FORGETFUL);
     const continued = user.whitewater(ADAPTER_SESSION, ADAPTER);
     user.gives(`${name}: runs that are not repeated`, continued.of('campaign')[0]?.resumed);
@@ -217,20 +214,19 @@ export const PARTS: Record<string, Part> = {
     const adapter = ['--adapter', './etcd'];
     runs(user, 'etcd', 'run old-heartbeat.raft one-write.raft', ...adapter);
     const line = 'fuzz -j 1 -n 16 --ticks 300 --no-shrink --no-cause';
-    if (!user.leavesToNewest('etcd with crashes', '--out etcd-crash', FUZZ_FIELD))
+    if (!user.leavesToNewest('etcd with crashes', '--out etcd-crash'))
       session(user, 'etcd with crashes', `${line} -p crash --out etcd-crash`, ...adapter);
     // Lists began with 0.6.0.
     if (existsSync(user.path(ETCD_LIST))) {
       adapter.push('--known', ETCD_LIST);
       // The session below also runs the scenarios of the list, and counts the stale ones.
-      if (!user.leavesToNewest('adapters/etcd/findings', 'JSON field of run'))
+      if (!user.leavesToNewest('adapters/etcd/findings'))
         runs(user, 'etcd', 'run adapters/etcd/findings --no-cause', ...adapter);
     }
     session(user, 'etcd with all faults', `${line} --out etcd-all`, ...adapter);
   },
   'server-projects': observeServerProjects,
-  'server-suites': observeServerSuites,
-  // It replaces the kits that the two parts above test.
+  // It replaces the kits that the other parts on servers test.
   'kit-updates': observeKitUpdates,
   lab(user) {
     if (user.leavesToNewest('lab')) return;
@@ -244,19 +240,6 @@ export const PARTS: Record<string, Part> = {
   },
 };
 
-/** The help is the same in the folder of every release. */
-const helps = new Map<string, string>();
-
-function helpOf(user: Workspace, ...words: string[]): string {
-  const line = [user.command, ...words, '--help'];
-  const help = helps.get(line.join()) ?? user.node(...line).stdout;
-  helps.set(line.join(), help);
-  return help;
-}
-
-/** The programs of the releases that were checked so far. */
-const programTexts = new Set<string>();
-
 /** The scenarios of the releases that were checked so far, without their comments. */
 const scenarioTexts = new Set<string>();
 
@@ -265,8 +248,7 @@ function withoutRepeats(user: Workspace, run: () => void): void {
   const hidden: string[] = [];
   for (const file of globSync('scenarios/**/*.raft', { cwd: user.folder }).sort()) {
     const text = user.read(file).replace(/^(#.*)?\n/gm, '');
-    if (scenarioTexts.has(text) && user.leavesToNewest(file, 'JSON field of run'))
-      hidden.push(user.path(file));
+    if (scenarioTexts.has(text) && user.leavesToNewest(file)) hidden.push(user.path(file));
     scenarioTexts.add(text);
   }
   for (const path of hidden) renameSync(path, `${path}.hidden`);
@@ -314,10 +296,6 @@ function staleText(summary: Record<string, unknown> | undefined): string | undef
   return list && `${list.stale.length} stale cases`;
 }
 
-function errorIn(stderr: string): string {
-  return /^\w*(Error|Failure).*/m.exec(stderr)?.[0] ?? 'fails';
-}
-
 function firstLine(text: string): string {
   return text.split('\n')[0];
 }
@@ -330,16 +308,4 @@ function verdicts(user: Workspace, group: string, line: string, ...more: string[
 
 function runText(run: Line | undefined): string {
   return run === undefined ? 'no run' : `${run.verdict}, ${run.ticks} ticks, hash ${run.hash}`;
-}
-
-/** The flags in a help text, and their choices as FLAG=CHOICE. */
-function flagsIn(help: string): string[] {
-  return help
-    .split(/^ {2}(?=-)/m)
-    .slice(1)
-    .flatMap((option) => {
-      const flags = /^(-\w, )?--[\w-]+/.exec(option)?.[0].split(', ') ?? [];
-      const choices = /\(choices:((?:\s+"[^"]+",?)+)/.exec(option)?.[1].match(/[\w-]+/g) ?? [];
-      return [...flags, ...choices.map((choice) => `${flags.at(-1) ?? ''}=${choice}`)];
-    });
 }

@@ -1,16 +1,26 @@
 // Records the corpus of a release: what it ships, what it writes, and what all of that gives.
 
 import { execFileSync } from 'node:child_process';
-import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { join, relative } from 'node:path';
-import { transformSync } from 'esbuild';
+import { cpSync, existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { globSync } from 'tinyglobby';
-import type * as Whitewater from '../../index.ts';
 import type * as Data from '../../apps/web/data/index.ts';
+import { RANDOM_FAULTS, RANDOM_PROFILES } from '../../dsl/index.ts';
+import { type Overrides, ticketOf } from '../../fuzz/index.ts';
 import { EDITION_NAMES, isNewerVersion } from '../../sim/index.ts';
-import { CORPORA, observe, releases } from './corpus.ts';
-import { programOf } from './declarations.ts';
-import { CAMPAIGN, FAILURES, FORGETFUL, FORGETFUL_RUNS, LAB, PARTS } from './parts.ts';
+import { CORPORA, expectedOf, observe, releases, writeExpected } from './corpus.ts';
+import { shownBy } from './manual-names.ts';
+import { MANUAL, packManual } from './manual.ts';
+import {
+  CAMPAIGN,
+  FAILURES,
+  FORGETFUL,
+  FORGETFUL_RUNS,
+  LAB,
+  MANUAL_PARTS,
+  PARTS,
+} from './parts.ts';
+import { packProjects, PROJECTS } from './projects.ts';
 import { writeServerData } from './record-servers.ts';
 import { interruptSession, writeAdapterSessions, writeShards } from './record-sessions.ts';
 import { writeServerProjects } from './server-projects.ts';
@@ -19,7 +29,7 @@ import { type Observed, Workspace } from './workspace.ts';
 const TICKETS = 210;
 const ADAPTER_TICKETS = 14;
 /** Their number shares no factor with that of the profiles, so every pair occurs. */
-const OVERRIDES: readonly Whitewater.Overrides[] = [
+const OVERRIDES: readonly Overrides[] = [
   {},
   { ticks: 300, nodes: 5, pace: 'steady' },
   { ticks: 300, pace: 'stepwise' },
@@ -35,24 +45,21 @@ const ADAPTER_FILES = [
   '!**/*_test.go',
 ];
 
-const PROGRAM_PAGES = [
-  'docs/reference/api.md',
-  'docs/internals/embedding.md',
-  'examples/embedding/README.md',
-];
-
-/** Returns the new folder in `corpora`. Inputs such as histories come from the release before. */
-export async function record(project: string, corpora: string): Promise<string> {
-  const user = new Workspace(join(CORPORA, releases().at(-1) ?? ''), project);
-  const corpus = join(corpora, user.version);
+/** Returns the new folder. Inputs such as histories come from the release before. */
+export async function record(project: string): Promise<string> {
+  const previous = join(CORPORA, releases().at(-1) ?? '');
+  const user = new Workspace(previous, project);
+  const corpus = join(CORPORA, user.version);
   if (existsSync(corpus))
     throw new Error(`${corpus} exists; raise the version in package.json first`);
   const remove = (...names: string[]) => {
     for (const name of names) rmSync(user.path(name), { recursive: true, force: true });
   };
-  remove('changes.jsonl', 'types', 'scenarios', 'programs', 'campaign', 'failures', 'server-data');
+  remove('changes.jsonl', 'scenarios', 'campaign', 'failures', 'server-data');
   remove('known.json', 'known', 'shards', 'course', 'lab', 'with-adapter', 'host-data');
   copyShipped(user);
+  packManual(user);
+  packProjects(user);
   packAdapters(user);
   await writeStored(user);
   writeServerData(user);
@@ -63,48 +70,48 @@ export async function record(project: string, corpora: string): Promise<string> 
   writeServerProjects(user);
   await interruptSession(user, 'campaign', CAMPAIGN.split(' '));
   await writeAdapterSessions(user);
-  remove('node_modules', 'types', 'adapters', 'known-out', 'course');
+  remove('node_modules', 'adapters', 'known-out');
 
   const later = new Workspace(user.folder, project);
+  const isShown = shownBy(later);
   const expected: Record<string, Observed> = {};
   for (const [name, part] of Object.entries(PARTS)) {
     const { names, results } = await observe(later, name, part);
     const ending = results[`check of ${name}`];
     if (ending !== 'completes') throw new Error(`the part ${name} fails: ${ending}`);
-    expected[name] = {
-      names,
-      results: Object.fromEntries(Object.entries(results).filter(([, is]) => is !== 'kept')),
-    };
+    expected[name] = { names: narrowed(names, isShown), results };
   }
-  writeFileSync(user.path('expected.json'), `${JSON.stringify(expected, null, 1)}\n`);
+  writeExpected(user.folder, expected);
   cpSync(user.folder, corpus, { recursive: true });
+  keepOnlyStoredData(previous);
   return corpus;
+}
+
+function narrowed(
+  names: Observed['names'],
+  isKept: (group: string, name: string) => boolean,
+): Observed['names'] {
+  const groups = Object.entries(names).map(
+    ([group, all]) => [group, all.filter((name) => isKept(group, name))] as const,
+  );
+  return Object.fromEntries(groups.filter(([, kept]) => kept.length > 0));
+}
+
+/** A new release ends the promise of the manual before it. */
+function keepOnlyStoredData(corpus: string): void {
+  for (const name of [MANUAL, PROJECTS]) rmSync(join(corpus, `${name}.tar.gz`), { force: true });
+  const expected: Record<string, Observed> = {};
+  for (const [part, { names, results }] of Object.entries(expectedOf(corpus))) {
+    if (part in MANUAL_PARTS) continue;
+    expected[part] = { names: narrowed(names, (group) => !group.startsWith('JSON')), results };
+  }
+  writeExpected(corpus, expected);
 }
 
 function copyShipped(user: Workspace): void {
   const { project } = user;
-  const declarations = programOf([project])
-    .getSourceFiles()
-    .map(({ fileName }) => relative(project, fileName));
-  for (const file of ['package.json', ...declarations.filter((each) => each.startsWith('dist'))]) {
-    cpSync(join(project, file), user.path(`types/${file}`));
-  }
-  for (const [name, cwd] of [
-    ['types', user.folder],
-    ['scenarios', project],
-  ]) {
-    execFileSync('tar', ['czf', user.path(`${name}.tar.gz`), '--numeric-owner', name], { cwd });
-  }
-  const pages = PROGRAM_PAGES.map((page) => readFileSync(join(project, page), 'utf8')).join('\n');
-  mkdirSync(user.path('programs'));
-  // A block that is followed by its output is a whole program.
-  const blocks = pages.matchAll(/^```ts\n((?:(?!```).*\n)*)```\n(?:(?!```).*\n)*```text$/gm);
-  for (const [offset, [, source]] of [...blocks].entries()) {
-    writeFileSync(
-      user.path(`programs/${offset + 1}.mjs`),
-      transformSync(source, { loader: 'ts' }).code,
-    );
-  }
+  const words = ['czf', user.path('scenarios.tar.gz'), '--numeric-owner', 'scenarios'];
+  execFileSync('tar', words, { cwd: project });
   const filter = (file: string) => !file.endsWith('.md');
   cpSync(join(project, 'adapters/javascript'), user.path('adapter'), { recursive: true, filter });
 }
@@ -116,8 +123,6 @@ function packAdapters(user: Workspace): void {
 }
 
 async function writeStored(user: Workspace): Promise<void> {
-  const { RANDOM_FAULTS, RANDOM_PROFILES, ticketOf } =
-    await user.load<typeof Whitewater>('whitewater');
   const { stdout } = user.node(user.command, ...FAILURES.split(' '), FORGETFUL, '--json');
   const implementation = /:on=([^:]+)/.exec(stdout)?.[1];
   // Each edition that a replay id can have is frozen.
@@ -184,7 +189,7 @@ function writeLab(user: Workspace): void {
     user.whitewater(LAB);
   }
   layOut('panic');
-  execFileSync('tar', ['czf', 'course.tar.gz', '--numeric-owner', 'course'], { cwd: user.folder });
+  user.pack('course');
   // The adapter is built again, and `.gitignore` would keep the folder out of the repository.
   for (const name of user.list('lab').filter((one) => one !== 'failures'))
     rmSync(user.path(`lab/${name}`), { recursive: true });

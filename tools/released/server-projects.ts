@@ -1,6 +1,5 @@
 // The projects that `init --server` wrote in a release, each with that release's kit and project file.
 
-import { execFileSync } from 'node:child_process';
 import { rmSync } from 'node:fs';
 import type { Workspace } from './workspace.ts';
 
@@ -15,8 +14,7 @@ export function writeServerProjects(user: Workspace): void {
     const { status, stderr } = user.node(user.command, ...words);
     if (status !== 0) throw new Error(`\`whitewater ${words.join(' ')}\` fails: ${stderr}`);
   }
-  execFileSync('tar', ['czf', `${FOLDER}.tar.gz`, '--numeric-owner', FOLDER], { cwd: user.folder });
-  rmSync(user.path(FOLDER), { recursive: true });
+  user.pack(FOLDER);
 }
 
 /** Hashes are not compared, because a server's messages depend on the version of its language's libraries. */

@@ -15,7 +15,15 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { TEST_V8_FLAGS } from '../build/v8-flags.ts';
-import { entriesOf } from './declarations.ts';
+
+/** What a user has installed besides Whitewater. */
+const PACKAGES = ['.bin', '@types', 'typescript', 'vitest'];
+
+/** The files of an entry point. */
+interface Entry {
+  readonly types: string;
+  readonly default: string;
+}
 
 /** A line of `--json`. Only fields with plain values are read by name. */
 export type Line = Record<string, string | number>;
@@ -55,6 +63,8 @@ export class Workspace {
     cpSync(corpus, this.folder, { recursive: true });
     mkdirSync(this.path('node_modules'));
     symlinkSync(project, this.path('node_modules/whitewater'), 'junction');
+    for (const name of PACKAGES.map((one) => `node_modules/${one}`))
+      symlinkSync(join(project, name), this.path(name), 'junction');
     for (const name of this.list('.', '.tar.gz'))
       execFileSync('tar', ['xzf', name], { cwd: this.folder });
   }
@@ -69,6 +79,14 @@ export class Workspace {
 
   read(name: string): string {
     return readFileSync(this.path(name), 'utf8').trim();
+  }
+
+  /** Replaces a folder by its archive, which a workspace of the corpus unpacks. */
+  pack(folder: string): void {
+    execFileSync('tar', ['czf', `${folder}.tar.gz`, '--numeric-owner', folder], {
+      cwd: this.folder,
+    });
+    rmSync(this.path(folder), { recursive: true });
   }
 
   /** All of some stored things, or in a sample every `step`th, and at least one. Each occurs in the names of its outcomes. */
@@ -94,8 +112,8 @@ export class Workspace {
 
   /** Imports an entry point such as `whitewater/fuzz`, or a file of the project. */
   async load<Module>(name: string): Promise<Module> {
-    const file = entriesOf(this.project).get(name)?.default ?? name;
-    return (await import(pathToFileURL(join(this.project, file)).href)) as Module;
+    const file = entriesOf(this.project).get(name)?.default ?? join(this.project, name);
+    return (await import(pathToFileURL(file).href)) as Module;
   }
 
   has(group: string, names: readonly string[]): void {
@@ -111,7 +129,7 @@ export class Workspace {
     return this.nodeIn('.', words);
   }
 
-  private nodeIn(folder: string, words: readonly string[]): SpawnSyncReturns<string> {
+  nodeIn(folder: string, words: readonly string[]): SpawnSyncReturns<string> {
     const limits = { timeout: 600_000, maxBuffer: 1e8 };
     const flags = this.sample === undefined ? [] : TEST_V8_FLAGS;
     return spawnSync(process.execPath, [...flags, ...words], {
@@ -139,13 +157,29 @@ export class Workspace {
     return printedOf(stdout, stderr);
   }
 
-  /** Runs a command with `--json` in a subfolder that has a project file, and notes its status. */
+  /** Runs a command with `--json` in a subfolder, and notes its status. */
   whitewaterIn(folder: string, line: string): Printed {
     const words = [this.command, ...line.split(' '), '--json'];
     const { stdout, stderr, status } = this.nodeIn(folder, words);
     this.gives(`${folder}: exit status of ${line}`, status);
     return printedOf(stdout, stderr);
   }
+}
+
+/** The entry points of the package in a folder, by the name under which they are imported. */
+export function entriesOf(folder: string): Map<string, Entry> {
+  const text = readFileSync(join(folder, 'package.json'), 'utf8');
+  const { exports } = JSON.parse(text) as { exports: Record<string, Entry> };
+  return new Map(
+    Object.entries(exports).map(([name, entry]) => [
+      `whitewater${name.slice(1)}`,
+      { types: join(folder, entry.types), default: join(folder, entry.default) },
+    ]),
+  );
+}
+
+export function errorIn(stderr: string): string {
+  return /^\w*(Error|Failure).*/m.exec(stderr)?.[0] ?? 'fails';
 }
 
 function printedOf(stdout: string, stderr: string): Printed {
