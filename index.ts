@@ -1,16 +1,37 @@
-// Whitewater as a library: build clusters and drive them, run scenarios, look at what happened. The Raft itself is at
-// `whitewater/core`, the simulated world at `whitewater/sim`, the whole language at `whitewater/dsl`, random runs at
-// `whitewater/fuzz`; what needs Node's own modules is at `whitewater/node` and `whitewater/vitest`.
+// `whitewater`: build clusters and drive them, run scenarios, and look at what happened. The other entry
+// points are in api/public/ and integrations/.
 //
-// What this file and api/public/ export is promised to users. The index.ts of a folder is not.
+// An entry point exports what the manual shows, and what those names take and return.
 
-export * from './api/public/api.ts';
+export {
+  type AdapterOption,
+  type ClientHandle,
+  type Cluster,
+  type ClusterInvariant,
+  type ClusterOptions,
+  type ClusterView,
+  createCluster,
+  type Destination,
+  expectScenario,
+  type LinkChoice,
+  type LogEntry,
+  type Members,
+  type MessageChoice,
+  type NodeSelector,
+  type NodeView,
+  RaftFailure,
+  type RaftOptions,
+  type RequestHandle,
+  runScenario,
+  ScenarioError,
+  type ScenarioOptions,
+  type ScenarioResult,
+  type TickSpan,
+  type TraceChoice,
+} from './api/index.ts';
 export type { Outcome } from './core/client/index.ts';
-export * from './api/public/dsl.ts';
-export * from './api/public/fuzz.ts';
 export {
   defineStateMachine,
-  type EditionName,
   type MachineDefinition,
   type OwnStateMachine,
   type StateRow,

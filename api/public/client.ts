@@ -9,7 +9,6 @@ export {
   type ErrorReason,
   isDone,
   type MemberChange,
-  membersAfter,
   type Operation,
   type Outbox,
   type Outcome,

@@ -11,6 +11,7 @@ export {
   crash,
   crashBeforeSync,
   crashTorn,
+  cut,
   delay,
   deliverByHand,
   dropInFlight,
@@ -44,4 +45,3 @@ export {
   stopClock,
   wipe,
 } from '../../sim/faults/index.ts';
-export * from './deprecated/faults.ts';

@@ -1,24 +1,12 @@
 // `whitewater/fuzz`: random runs.
 
 export {
-  BUDGET_RUNS,
   createRandomPort,
-  type Dice,
-  FAULT_KINDS,
-  type FaultKind,
   type Find,
   Hunt,
-  isProfile,
-  isTicketSeed,
-  isViolationOf,
-  NUMBER_OVERRIDES,
-  type NumberOverride,
   type Overrides,
-  type Pace,
   type ProfileOverrides,
   RandomRun,
-  type ReadTicket,
-  readTicket,
   type RunFailure,
   type RunSpec,
   type ShrinkEngine,
@@ -27,8 +15,4 @@ export {
   type ShrinkProgress,
   type Shrunk,
   specText,
-  streamsOf,
-  ticketOf,
-  wordOf,
 } from '../../fuzz/index.ts';
-export * from './deprecated/fuzz.ts';
