@@ -1,5 +1,5 @@
 // Translates commands and flags that users know from other tools into Whitewater's. The translation
-// is only printed as a hint, because an accepted alias would have to be supported for ever.
+// is only printed as a hint, so that each command and flag has one name.
 
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 

@@ -2,7 +2,6 @@
 // implementation is loaded only when it is used.
 
 import type { Command } from '@commander-js/extra-typings';
-import { loadMutationBenchmark } from '../system/clone.ts';
 import { EXIT_STATUS, type ExitStatus, UsageError } from '../system/exit.ts';
 import type { CommandHost } from '../system/host.ts';
 import { packageVersion } from '../system/version.ts';
@@ -23,7 +22,6 @@ import { addRunCommand, addSuiteCommand } from './commands/run.ts';
 import { addExploreCommand, addReplayCommand, addShrinkCommand } from './commands/search.ts';
 import { addDiagramCommand, addPlayCommand, addViewCommand } from './commands/show.ts';
 import { addCheckCommand, addFmtCommand, addReplCommand } from './commands/write.ts';
-import { withCurrentPaceNames } from './deprecated.ts';
 import { exitStatusHelp } from './exit-help.ts';
 
 /** The functions that add each command to the program, in the order of the help. */
@@ -64,9 +62,7 @@ export async function runCommandLine(
       return shellCompletionCommand(words.slice(1), program, host);
     }
     if (words[0] === 'help') await rejectUnknownHelpTopic(program, words[1], host);
-    if (words[0] === 'zoo')
-      return (await loadMutationBenchmark()).runPlantedBuiltIn(words.slice(1), host);
-    await program.parseAsync(withCurrentPaceNames(words), { from: 'user' });
+    await program.parseAsync(words, { from: 'user' });
     return status;
   });
 }

@@ -17,7 +17,6 @@ import type { SavedTestOutcome, SavedFileResult } from '../saved/saved.ts';
 import type { NondeterministicRun, FailedRun, FuzzSession, FuzzTotals } from '../schemas.ts';
 import { sessionHashText } from '../totals.ts';
 import type { InjectionPointCounts, SkippedTest } from '../variants/moments.ts';
-import { DEPRECATED_JSON_FIELDS } from './old-fields.ts';
 import { testedRaftName } from './subject-name.ts';
 
 /** What a reporter is told when a fuzz session begins. */
@@ -131,7 +130,6 @@ export function jsonReporter(engine: Engine, { out, codeChanged }: CommandHost):
         out: folder,
         resumed,
         warnings,
-        ...DEPRECATED_JSON_FIELDS.campaign(head),
       });
     },
     saved: (file, run) => {
@@ -164,15 +162,7 @@ export function jsonReporter(engine: Engine, { out, codeChanged }: CommandHost):
     },
     coverage: ({ coverage, faults }, { missing, missingFaults, reason }) => {
       const isRequired = reason === null;
-      line({
-        type: 'coverage',
-        ...coverage,
-        faults,
-        missing,
-        missingFaults,
-        isRequired,
-        ...DEPRECATED_JSON_FIELDS.coverage(faults, missingFaults),
-      });
+      line({ type: 'coverage', ...coverage, faults, missing, missingFaults, isRequired });
     },
     end: ({ session, totals, ...rest }) => {
       const { runs, ticks, failed, skipped, accepted, continued } = totals;
@@ -187,7 +177,6 @@ export function jsonReporter(engine: Engine, { out, codeChanged }: CommandHost):
         continued,
         hash: sessionHashText(totals),
         ...rest,
-        ...DEPRECATED_JSON_FIELDS.summary,
         raft: testedRaftName(session),
       });
     },
