@@ -25,6 +25,9 @@ interface Ran {
   readonly verdict: string;
 }
 
+const COMPILER = resolve('node_modules/typescript/bin/tsc');
+const STRICT = '--noEmit --strict --module nodenext --target es2022 --types node';
+
 /** A configuration with types. Its second use of the plugin has a slip: so it is known that the types are seen. */
 const TYPED = `import { whitewater, type WhitewaterTaskMeta } from 'whitewater/vitest';
 import { defineConfig } from 'vitest/config';
@@ -57,13 +60,11 @@ function inProject(project: Shell, name: string): string {
 /** The package brings its types: options, and what reporters read. */
 async function checkTypes(project: Shell): Promise<void> {
   project.write('typed.config.ts', TYPED);
-  const options = '--noEmit --strict --skipLibCheck --module nodenext --types node';
-  const compiler = resolve('node_modules/typescript/bin/tsc');
-  const said = await project.run(`node '${compiler}' ${options} typed.config.ts`, 2);
+  const said = await project.run(`node '${COMPILER}' ${STRICT} --skipLibCheck typed.config.ts`, 2);
   assert.match(said, /^typed\.config\.ts\(6,\d+\): error TS2353: [^\n]*'sead'[^\n]*\n$/);
 }
 
-/** Each entry point loads as the first one, and has its types. */
+/** Each entry point loads as the first one, and its types compile without `skipLibCheck`. */
 async function checkImports(project: Shell): Promise<void> {
   const { exports } = JSON.parse(readFileSync('package.json', 'utf8')) as {
     exports: Record<string, { types: string }>;
@@ -72,6 +73,9 @@ async function checkImports(project: Shell): Promise<void> {
     assert.match(inProject(project, `node_modules/whitewater/${types}`), /export /);
     await project.run(`node --input-type=module -e "import 'whitewater${path.slice(1)}'"`);
   }
+  const imports = Object.keys(exports).map((path) => `import 'whitewater${path.slice(1)}';\n`);
+  project.write('entries.ts', imports.join(''));
+  await project.run(`node '${COMPILER}' ${STRICT} entries.ts`);
 }
 
 /** A whole run: what people see, and what programs read, is the same as what the command says. */
