@@ -42,18 +42,6 @@ export class Machine {
     }
   }
 
-  /** @deprecated Use `restore`. */
-  static ofText(/** @type {string} */ text) {
-    const machine = new Machine();
-    machine.restore(text);
-    return machine;
-  }
-
-  /** @deprecated Use `snapshot`. */
-  toText() {
-    return this.snapshot();
-  }
-
   snapshot() {
     return JSON.stringify({ lists: [...this.#lists], size: this.#size });
   }
