@@ -29,23 +29,11 @@ export function plantedBugOption(): Option<'--bug <folder>'> {
 }
 
 /** Loads the tool that plants bugs. Errors: a `UsageError` outside a clone of the repository. */
-export function loadBugPlantingTool(): Promise<typeof Planting> {
-  return importPlantingToolFor('--bug');
-}
-
-/**
- * Loads the mutation benchmark (`npm run planted-built-in`) for `whitewater zoo`, its command name
- * in version 0.1.0. Errors: a `UsageError` outside a clone of the repository.
- */
-export async function loadMutationBenchmark(): ReturnType<typeof Planting.loadPlantedBuiltIn> {
-  return (await importPlantingToolFor('zoo')).loadPlantedBuiltIn();
-}
-
-async function importPlantingToolFor(name: string): Promise<typeof Planting> {
+export async function loadBugPlantingTool(): Promise<typeof Planting> {
   if (existsSync(BUG_PLANTING_TOOL_URL))
     return (await import(/* @vite-ignore */ BUG_PLANTING_TOOL_URL.href)) as typeof Planting;
   throw new UsageError(
-    `${name} needs the sources of Whitewater, which the installed package does not include`,
+    '--bug needs the sources of Whitewater, which the installed package does not include',
     'clone the repository, type npm ci there, and use its command',
   );
 }

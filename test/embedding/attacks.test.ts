@@ -90,18 +90,19 @@ describe.skipIf(IS_WINDOWS)('a server', () => {
 it('the state machine bounds each list and the whole state, also after a snapshot', async () => {
   interface Machine {
     apply(entry: object): Applied;
-    toText(): string;
+    snapshot(): string;
+    restore(text: string): void;
   }
-  const { Machine } = await load<{ Machine: { new (): Machine; ofText(text: string): Machine } }>(
-    'machine.js',
-  );
+  const { Machine } = await load<{ Machine: new () => Machine }>('machine.js');
   let machine = new Machine();
   const fits = (name: string): boolean => {
     const command = JSON.stringify([name, 'x'.repeat(300_000)]);
     return machine.apply({ kind: 'command', command, request: core.NO_REQUEST }).outcome === 'done';
   };
   expect([...'aabcdefghijklmn'].filter(fits).join('')).toBe('abcdefghijklm');
-  machine = Machine.ofText(machine.toText());
+  const snapshot = machine.snapshot();
+  machine = new Machine();
+  machine.restore(snapshot);
   expect(fits('z')).toBe(false);
   // Only the commands of earlier releases have that lower limit.
   const fitsNow = (length: number): boolean =>

@@ -1,4 +1,4 @@
-// `npm run bench:storm`: compares random runs as in a fuzz session with the minimal Raft under random
+// `npm run bench -- storm`: compares random runs as in a fuzz session with the minimal Raft under random
 // faults, or with an earlier commit, in turns.
 
 import { parseArgs } from 'node:util';
@@ -8,7 +8,7 @@ import { compile, inTurns, outputOf, runBench, wholeNumber } from './processes.t
 import { ratioText, spreadOf, table, thousands, undisturbedRate } from './report.ts';
 import type { StormMeasurement, StormStages } from './storm-runs.ts';
 
-const HELP = `npm run bench:storm -- [options]
+const HELP = `npm run bench -- storm [options]
   --rounds N      measurements per contender (default 5)
   --runs N        random runs of 2,000 ticks per measurement (default 100)
   --warm-up N     random runs before them, which are not timed (default 400)

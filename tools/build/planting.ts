@@ -13,7 +13,7 @@ export function buildPlanting(outdir: string): void {
     entryPoints: ['tools/detection/planting/for-command.ts'],
     format: 'esm',
     splitting: true,
-    external: ['esbuild', 'tsx'],
+    external: ['esbuild'],
     outdir,
   });
 }

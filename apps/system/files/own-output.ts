@@ -17,7 +17,7 @@ const OUTPUT_START_PATTERNS = [
   /^<\?xml [^>]*>\s*<testsuites( name="whitewater"|>\s*<testsuite |>\s*<\/testsuites>)/,
   /^TAP version 1[34]\r?\n/,
   /^### [✓✗] /,
-  // The mutation benchmark's table, which `zoo --out` writes.
+  // The mutation benchmark's table, which its `--out` writes.
   /^# Bugs planted in the built-in Raft\s/,
   // The protocol calls that `--calls-out` saves.
   /^\{"call":"hello"/,

@@ -60,11 +60,5 @@ export interface Violation {
   readonly reportedAt?: ReportedAt;
 }
 
-/** The fields of a violation that describe it, without the property, the node and the tick. */
-export type ViolationText = Pick<
-  Violation,
-  'rule' | 'facts' | 'message' | 'expected' | 'observed' | 'about'
->;
-
 /** The callback through which a check reports a violation. The receiver adds the tick. */
 export type ReportViolation = (violation: Omit<Violation, 'tick'>) => void;

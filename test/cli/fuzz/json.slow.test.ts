@@ -6,9 +6,6 @@ import { resolve } from 'node:path';
 import { folderWith, hostIn } from '../surroundings.ts';
 import { campaign, objectsIn } from './local-workers.ts';
 
-/** The fields of 0.1.0, which the manual leaves out. */
-const DEPRECATED = ['drawn', 'shownBug', 'kinds', 'missingKinds', 'unaudited'];
-
 /** Fields by type, as in the table. */
 function documented(): Map<string, string[]> {
   const page = readFileSync('docs/reference/files.md', 'utf8');
@@ -33,7 +30,7 @@ test('every field of every object is documented, and properties are given by id'
   const types = ['campaign', 'saved', 'run', 'bug', 'test', 'coverage', 'summary'];
   expect(new Set(objects.map(({ type }) => type))).toEqual(new Set(types));
   for (const { type, ...rest } of objects) {
-    const known = [...(fields.get(String(type)) ?? []), ...DEPRECATED];
+    const known = fields.get(String(type)) ?? [];
     expect(Object.keys(rest).filter((name) => !known.includes(name))).toEqual([]);
   }
   const failing = objects.filter(({ type, property }) => type === 'test' && property !== undefined);

@@ -1,9 +1,7 @@
 // What the command loads in a clone, from the bundle that tools/build/planting.ts makes of this
 // file. Whatever only some commands need is imported on demand.
 
-import { join } from 'node:path';
-import { fileURLToPath, pathToFileURL } from 'node:url';
-import type * as Benchmark from '../planted-built-in/command.ts';
+import { fileURLToPath } from 'node:url';
 import type { Bug } from './bug.ts';
 import { CodeCache } from './code-cache.ts';
 import { findSourceRoot, plantBug as plant, type PlantedEngine } from './engine.ts';
@@ -25,11 +23,4 @@ export async function plantBug(bug: Bug): Promise<PlantedEngine> {
 /** What to type instead of a folder in which there is no bug. */
 export async function bugHint(folder: string): Promise<string> {
   return (await import('./folder.ts')).bugHint(folder);
-}
-
-/** Runs from its sources, as `npm run planted-built-in` does. */
-export async function loadPlantedBuiltIn(): Promise<typeof Benchmark> {
-  if (!import.meta.url.endsWith('.ts')) (await import('tsx/esm/api')).register();
-  const source = join(findSourceRoot(), 'tools/detection/planted-built-in/command.ts');
-  return (await import(/* @vite-ignore */ pathToFileURL(source).href)) as typeof Benchmark;
 }
