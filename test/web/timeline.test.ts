@@ -28,30 +28,29 @@ import { slow } from '../setup/tier.ts';
 function truthOf(world: World): string {
   const { nodes, network } = world;
   const rows = stateRows(world);
-  const states = nodes
-    .filter(({ state }) => state !== 'absent')
-    .map(({ core, state, pausedSince, disk, applier }, at) => {
-      if (core === null) return state;
-      const { log, currentTerm, votedFor, commitIndex } = core;
-      const terms = Array.from({ length: log.lastIndex - log.baseIndex }, (_, at) =>
-        log.termAt(log.baseIndex + at + 1),
-      );
-      const firsts = disk.pending.map(({ fromIndex }) => fromIndex || Infinity);
-      const host = [applier.pausedSince >= 0, firsts.length, Math.min(...firsts)];
-      return [
-        roleText({ ...rows[at], state }),
-        host,
-        pausedSince >= 0,
-        currentTerm,
-        votedFor,
-        commitIndex,
-        log.baseIndex,
-        terms,
-        core.configurationIndex > 0 ? [core.configurationIndex, core.configuration] : 0,
-      ];
-    });
-  const cuts = nodes.flatMap((from) =>
-    nodes.filter((to) => network.isCut(from.id, to.id)).map((to) => linkKey(from.id, to.id)),
+  const present = nodes.filter(({ state }) => state !== 'absent');
+  const states = present.map(({ core, state, pausedSince, disk, applier }, at) => {
+    if (core === null) return state;
+    const { log, currentTerm, votedFor, commitIndex } = core;
+    const terms = Array.from({ length: log.lastIndex - log.baseIndex }, (_, at) =>
+      log.termAt(log.baseIndex + at + 1),
+    );
+    const firsts = disk.pending.map(({ fromIndex }) => fromIndex || Infinity);
+    const host = [applier.pausedSince >= 0, firsts.length, Math.min(...firsts)];
+    return [
+      roleText({ ...rows[at], state }),
+      host,
+      pausedSince >= 0,
+      currentTerm,
+      votedFor,
+      commitIndex,
+      log.baseIndex,
+      terms,
+      core.configurationIndex > 0 ? [core.configurationIndex, core.configuration] : 0,
+    ];
+  });
+  const cuts = present.flatMap((from) =>
+    present.filter((to) => network.isCut(from.id, to.id)).map((to) => linkKey(from.id, to.id)),
   );
   return JSON.stringify([states, cuts]);
 }
@@ -129,7 +128,7 @@ describe('nodes, logs and links', () => {
   slow.it.each(sampleOf([1, 2, 3, 4, 5, 6], 1))(
     'are right with learners and harsh hosts in random run %i',
     (seed) => {
-      compared(`edition 0.6\nseed ${seed}\ncluster of 3 with 2 learners\nrun random 400 ticks`);
+      compared(`seed ${seed}\ncluster of 3 with 2 learners\nrun random 400 ticks`);
     },
   );
 

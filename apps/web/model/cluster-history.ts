@@ -49,6 +49,8 @@ export class ClusterHistory {
   nodes = 0;
   private row = -1;
   private readonly writes: PendingWrites[] = [];
+  /** By node: each configuration that it has used, also during the events that a recording leaves out. */
+  private readonly adopted: Pick<NodeState, 'members' | 'membersIndex'>[][] = [];
 
   constructor(nodes: number, members: Configuration | null) {
     this.grow(nodes, { ...ABSENT, state: 'follower', members });
@@ -86,8 +88,10 @@ export class ClusterHistory {
     // Of the events that a recording leaves out, it keeps the entries but not their writes.
     const isCounted = change !== undefined && (row >= 0 || change.kind !== 'append');
     if (isCounted && this.writes[id].take(change)) update = { ...update, ...this.writes[id].state };
-    if (update !== undefined)
-      supersede(this.lanes[id].states, withRole({ ...node, ...update, row }, id));
+    if (update === undefined) return;
+    const state = withRole({ ...node, ...update, row }, id);
+    if (state.members !== node.members) this.adopted[id].push(state);
+    supersede(this.lanes[id].states, state);
   }
 
   /** A new node has the role that the others give it, until it has their configuration. */
@@ -107,6 +111,7 @@ export class ClusterHistory {
     while (this.lanes.length < Math.min(nodes, LANES_MAX)) {
       this.lanes.push({ states: [withRole(state, this.lanes.length)], lost: new Map() });
       this.writes.push(new PendingWrites());
+      this.adopted.push([state]);
     }
   }
 
@@ -180,7 +185,7 @@ export class ClusterHistory {
     }
     // The entry with its newest members may be among the lost ones.
     const { members = null, membersIndex = 0 } =
-      this.lanes[id].states.findLast((each) => each.membersIndex <= Math.max(kept, base)) ?? {};
+      this.adopted[id].findLast((each) => each.membersIndex <= Math.max(kept, base)) ?? {};
     const commit = commitIndex;
     return { state: role, term, vote: votedFor, commit, base, head, members, membersIndex };
   }
