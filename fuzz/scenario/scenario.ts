@@ -51,12 +51,12 @@ export function rewriteLines<S extends Scenario>(
   return withLines(scenario, lines);
 }
 
-/** The action of a line, if the action has one of these kinds. */
+/** The action of a line, also after `allow error`, if the action has one of these kinds. */
 export function actionOf<Kind extends Action['kind']>(
   line: ScenarioLine | undefined,
   ...kinds: readonly Kind[]
 ) {
-  const action = line?.action;
+  const action = line?.action.kind === 'allowError' ? line.action.statement.action : line?.action;
   return kinds.includes(action?.kind as Kind)
     ? (action as Extract<Action, { kind: Kind }>)
     : undefined;

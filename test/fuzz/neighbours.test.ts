@@ -20,7 +20,7 @@ function first(count: number, sequence: typeof editedScenarios, about = CORE.abo
   const all: NeighbourScenario[] = [];
   for (const one of sequence(survey.outcome === 'skipped' ? [] : [survey.script], about))
     if (all.push(one) === count) break;
-  return all.map(({ text }) => text);
+  return all.map(({ text }) => text.replaceAll('allow error timed-out: ', ''));
 }
 
 slow.test(
