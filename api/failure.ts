@@ -38,9 +38,7 @@ export class RaftFailure extends Error {
   /** All of it, with the state of all nodes and the events up to the failure. */
   readonly failure: Failure;
 
-  /** `tick` is deprecated: pass `ticks`. */
-  constructor(run: FailedRun | (Omit<FailedRun, 'ticks'> & { readonly tick: number })) {
-    const failed = 'ticks' in run ? run : { ...run, ticks: run.tick };
+  constructor(failed: FailedRun) {
     super(failureText(failed));
     const { verdict, failure, ticks, seed, hash } = failed;
     this.verdict = verdict;

@@ -22,10 +22,6 @@ export interface LogBase {
 /** The base of a log that has never been compacted. */
 export const LOG_START: LogBase = { index: 0, term: 0, checksum: 0 };
 
-function baseOf(base: LogBase | LogIndex, term: Term, checksum: number): LogBase {
-  return typeof base === 'number' ? { index: base, term, checksum } : base;
-}
-
 export class Log {
   /** The last index that was removed because a snapshot covers it. 0 if none was. */
   baseIndex: LogIndex;
@@ -43,21 +39,7 @@ export class Log {
   /** The last batch. Peers at the same index get the same list. */
   private lastBatch: readonly Entry[] = [];
 
-  constructor(entries?: readonly Entry[], base?: LogBase);
-  /** @deprecated Pass a `LogBase`. */
-  constructor(
-    entries?: readonly Entry[],
-    baseIndex?: LogIndex,
-    baseTerm?: Term,
-    baseChecksum?: number,
-  );
-  constructor(
-    entries: readonly Entry[] = [],
-    base: LogBase | LogIndex = LOG_START,
-    baseTerm = 0,
-    baseChecksum = 0,
-  ) {
-    const { index, term, checksum } = baseOf(base, baseTerm, baseChecksum);
+  constructor(entries: readonly Entry[] = [], { index, term, checksum }: LogBase = LOG_START) {
     this.entries = entries.slice();
     this.baseIndex = index;
     this.baseTerm = term;
@@ -140,12 +122,8 @@ export class Log {
     this.noteEnd();
   }
 
-  /** Removes all entries, so that the log begins after `base`, where a snapshot ends. */
-  resetTo(base: LogBase): void;
-  /** @deprecated Pass a `LogBase`. */
-  resetTo(index: LogIndex, term: Term, checksum: number): void;
-  resetTo(base: LogBase | LogIndex, baseTerm = 0, baseChecksum = 0): void {
-    const { index, term, checksum } = baseOf(base, baseTerm, baseChecksum);
+  /** Removes all entries, so that the log begins where a snapshot ends. */
+  resetTo({ index, term, checksum }: LogBase): void {
     this.entries = [];
     this.baseIndex = index;
     this.baseTerm = term;

@@ -9,7 +9,6 @@ export {
   evidenceOf,
   failOnProblem,
   findRule,
-  guardsSafety,
   levelOf,
   needsOf,
   reportsNeededBy,
@@ -56,7 +55,7 @@ export {
 export { type RuleCounts, type RuleCoverage, ruleCoverage, rulesOff } from './checks/coverage.ts';
 export { type ExemptionId, EXEMPTIONS } from './checks/catalogue.ts';
 export { WAIVERS } from './checks/waivers.ts';
-export { copyOfStates, isInCoreSearch, type RuleStates } from './checks/rule-book.ts';
+export { copyOfStates, type RuleStates } from './checks/rule-book.ts';
 export { SafetyChecker } from './checks/facts/checker.ts';
 export {
   AMBIGUOUS_CAUSE_DETAIL,
@@ -85,17 +84,11 @@ export {
   isReadCommand,
   readCommand,
 } from './common/command.ts';
-export { Convergence, type ConvergenceState } from './liveness/convergence.ts';
+export { Convergence } from './liveness/convergence.ts';
 export { keepClientsBusy } from './liveness/steady-load.ts';
 export { isAdapterHint } from './liveness/stall-report.ts';
 export { Coverage, type CoverageData, type Receiver, RECEIVERS } from './coverage/coverage.ts';
-export {
-  FAMILIES,
-  type Family,
-  type Situation,
-  type SituationId,
-  SITUATIONS,
-} from './coverage/catalogue.ts';
+export { FAMILIES, type Situation, type SituationId, SITUATIONS } from './coverage/catalogue.ts';
 export {
   answerText,
   askText,
@@ -112,26 +105,14 @@ export {
   packetDetails,
   packetText,
 } from './trace/describe.ts';
-export {
-  explainStall,
-  electionReasons,
-  newestConfiguration,
-  obstacleOf,
-  sayOnce,
-  clientReasons,
-  memberFacts,
-  commandFacts,
-  keyFacts,
-  nodeFacts,
-  victoryFact,
-} from './explain/explain.ts';
+export { explainStall, newestConfiguration, obstacleOf, clientReasons } from './explain/explain.ts';
 export type { Topic } from './explain/facts.ts';
 export * from './explain/index.ts';
 export { fateTextsOf, MESSAGE_FATE_TEXTS, type MessageFate } from './trace/fates.ts';
 export { faultVerb, findEvent } from './trace/find-event.ts';
 export { sanitizedLine, LINES_LEFT_OUT } from './trace/library-text.ts';
 export { sentenceOf, grammaticalSubjectOf } from './trace/sentence.ts';
-export { Disk, type PendingWrite } from './server/disk.ts';
+export { Disk } from './server/disk.ts';
 export {
   clientEndpoint,
   clientName,
@@ -180,15 +161,13 @@ export {
   uncheckableProperties,
 } from './common/findings/gaps.ts';
 export { allCases, reachableCasesOn } from './coverage/cases/catalogue.ts';
-export { matchesCase, type ProtocolCase } from './coverage/cases/table.ts';
+export { matchesCase } from './coverage/cases/table.ts';
 export { reachableCoveragePoints } from './coverage/needs.ts';
 export { grouped } from './common/text/grouped.ts';
 export { followsInvalidRequest } from './common/findings/invalid-requests.ts';
 export { hasMajority, isMember, mayVote } from './common/majority.ts';
 export { foldNumber, foldText, RollingHash } from './common/determinism/hash.ts';
-export { type LogShape, logsProblem } from './server/initial-logs.ts';
-export { type Events, type Listener, type WorldView } from './listener.ts';
-export { SimulatedMessageBus } from './message-bus.ts';
+export { type Listener, type WorldView } from './listener.ts';
 export type { LatencyShape, Range } from './common/latency.ts';
 export { recover, recoverEach } from './clients/recovery.ts';
 export {
@@ -207,26 +186,17 @@ export {
 } from './server/custom-state-machine.ts';
 export type { Chance } from './network/chances.ts';
 export { directionsOf, linksInheritingFaults, type Link, linkKey } from './network/link.ts';
-export type { LossReason, Network, Rule, Sending } from './network/network.ts';
+export type { Network, Rule, Sending } from './network/network.ts';
 export { filterText, matches, type PacketFilter } from './network/packet-filter.ts';
 export { ServiceMistake } from './server/service/mistake.ts';
 export { Service, type StateMachineFactory } from './server/service/service.ts';
 export { drawRequest, type Workload } from './server/service/workload.ts';
 export { LOAD_KEY } from './clients/load.ts';
-export {
-  type ClientRequest,
-  type ClientResponse,
-  type Packet,
-  PACKET_KINDS,
-  type PacketKind,
-  type Travelling,
-  isSameRequest,
-} from './common/packet.ts';
+export { type Packet, PACKET_KINDS, type PacketKind, isSameRequest } from './common/packet.ts';
 export {
   answersTo,
   findProperty,
   PROPERTIES,
-  type Property,
   type PropertyId,
   propertyOf,
 } from './common/findings/properties.ts';
@@ -246,17 +216,16 @@ export {
   type Capability,
   type Implementation,
   ImplementationFailure,
-  firstMissingCapability,
   nameOf,
   unsupportedOptionChange,
   Unsupported,
 } from './common/declared/implementation.ts';
-export { pathColumns, type PathLine, pathLines, pathSummary } from './trace/path-lines.ts';
+export { pathColumns, pathLines, pathSummary } from './trace/path-lines.ts';
 export { type PathStep, RequestPath } from './trace/request-path.ts';
 export { callNode } from './call.ts';
 export { firstChange, mayAffectRules, positionOf } from './server/output-handler.ts';
 export { STOPPED_AT_REMOVAL } from './server/server-lifecycle.ts';
-export type { Condition, Server } from './server/server.ts';
+export type { Server } from './server/server.ts';
 export {
   SERVER_FUNCTIONS,
   SERVER_READS,
@@ -265,18 +234,18 @@ export {
   type ViewFault,
   type WholeServer,
 } from './common/declared/whole-server.ts';
-export { type ApplyResult, StateMachine } from './server/state-machine.ts';
+export { StateMachine } from './server/state-machine.ts';
 export { roleText, type StateRow, stateRows } from './explain/state-rows.ts';
 export type { TraceEvent, TraceKind } from './trace/trace.ts';
-export type { LogEnd, TraceChange } from './trace/trace-change.ts';
-export { type Settings, setupProblems, type WorldSetup } from './setup.ts';
+export type { TraceChange } from './trace/trace-change.ts';
+export { setupProblems, type WorldSetup } from './setup.ts';
 export {
   functionOfPausePoint,
   GOROUTINE_PAUSE_MODES,
   type PausePoint,
 } from './common/declared/places.ts';
 export { IS_PLANTED } from './common/planted.ts';
-export { internalStateOf, type NodeView } from './common/node-view.ts';
+export { type NodeView } from './common/node-view.ts';
 export type { Library, LogWrite, Notice, Stored } from './common/library.ts';
 export { STORAGE_ACCESSES, type StorageAccess } from './common/library.ts';
 export type { OtherMessage } from './common/packet.ts';
@@ -303,8 +272,8 @@ export {
 } from './common/declared/own-settings.ts';
 export { canCrashLeaveParts, pendingWriteParts, type WriteParts } from './server/partial-writes.ts';
 export { HELLO_DEFAULTS } from './common/declared/contract.ts';
-export { type Design, designFromContract, isFounder, designOf } from './common/declared/design.ts';
-export { type BeforeEvent, ONLY_OURS, World } from './world.ts';
+export { designFromContract, isFounder, designOf } from './common/declared/design.ts';
+export { World } from './world.ts';
 export {
   EDITION_NAMES,
   type EditionName,
@@ -338,7 +307,6 @@ export { serverGaps } from './common/findings/server-gaps.ts';
 export { lastRefusalIn } from './server/last-refusal.ts';
 export { withDeclarationHint } from './common/declared/declarations.ts';
 export { topicOfRule } from './checks/stages.ts';
-export { entryText } from './common/text/describe-entry.ts';
 export { rpcTimeoutTicks } from './checks/design.ts';
 export { reportOverrun, catchUpDeliveries } from './bounds.ts';
 export { HOST_EVENT_KINDS, type NodeEvent, type NodeEventKind } from './server/node-events.ts';

@@ -182,7 +182,7 @@ export function adapterTimeoutOption() {
 
 /** The `--edition` option. Its value is validated later, by `validateEditionOption`. */
 export function editionOption(
-  help = 'the edition of files without an `edition` line (default: the project’s, or else 0.5)',
+  help = 'the edition that generates `run random` in files without an `edition` line (default: the project’s, or else the newest)',
 ) {
   return new Option('--edition <name>', help).argParser((typed) => typed as EditionName);
 }

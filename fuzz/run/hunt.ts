@@ -26,8 +26,6 @@ export interface HuntOptions extends Strictness {
    * counts.
    */
   readonly clean?: HuntEngine;
-  /** @deprecated Use `clean`. */
-  readonly twin?: HuntEngine;
   /** Whether a failed assertion of the built-in Raft ends a run even if `clean` is given. */
   readonly assertions?: boolean;
   /** The number of the first run. Default 0. */
@@ -80,7 +78,7 @@ export class Hunt {
 
   constructor(engine: HuntEngine, options: HuntOptions) {
     this.engine = engine;
-    this.options = options.twin === undefined ? options : { clean: options.twin, ...options };
+    this.options = options;
     this.run = this.start();
   }
 

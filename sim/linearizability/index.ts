@@ -10,7 +10,6 @@ export { firstUnexplained, type LogModel } from './log-order.ts';
 export type { HistoryCall, HistoryOperation, HistoryOutcome, HistoryValue } from './operation.ts';
 export {
   clientsIn,
-  type HistoryRead,
   type HistoryReadOptions,
   readHistory,
   readHistoryFiles,

@@ -1,7 +1,7 @@
 // Text and diagrams from traces and states. Pure functions from data to lines of text. The caller
 // supplies the colours.
 
-export { type CoverageRenderOptions, rateText, renderCoverage } from './text/coverage.ts';
+export { rateText, renderCoverage } from './text/coverage.ts';
 export * from './diagram/index.ts';
 export { EventStream } from './text/events.ts';
 export { renderFacts } from './text/facts.ts';

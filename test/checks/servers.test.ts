@@ -65,7 +65,7 @@ it.each([
   'a write that is confirmed to the client before it commits, and then %s, is a violation',
   async (_, rest) => {
     const lines = `${LED}; isolate 0; client 1 sends a to 0; tick 1; ${rest}`;
-    expect(await outcome(server(confirmsAtOnce), lines, '0.5')).toBe(LOST);
+    expect(await outcome(server(confirmsAtOnce), lines)).toBe(LOST);
   },
 );
 

@@ -105,19 +105,14 @@ it('reads that were passed to a dead leader do not crowd out later requests', ()
 });
 
 describe('a snapshot transfer', () => {
-  it.each([
-    [true, 1],
-    [false, undefined],
-  ])('outlasts compactions, with steadyTransfers %s', (steadyTransfers, installs) => {
-    const options = { ...SMALL.options, steadyTransfers };
-    const cluster = clusterOf('x'.repeat(2000), { ...SMALL, options });
+  it('outlasts compactions', () => {
+    const cluster = clusterOf('x'.repeat(2000), SMALL);
     load(cluster, 30);
     cluster.join(3);
     const answers = cluster.send(ADD);
     load(cluster, 190);
-    expect(answers).toMatchObject(steadyTransfers ? [{ kind: 'changed' }] : []);
-    if (installs) expect(cluster.count('snapshot-installed', 3)).toBe(installs);
-    else expect(cluster.count('snapshot-installed', 3)).toBeGreaterThan(2);
+    expect(answers).toMatchObject([{ kind: 'changed' }]);
+    expect(cluster.count('snapshot-installed', 3)).toBe(1);
   });
 
   it('gives a node that returns the newest snapshot, and a slow disk its time', () => {

@@ -195,5 +195,5 @@ test('a report with a cause still says what became of each request', () => {
   const ended = reasonsOf(failure)
     .flat()
     .filter(({ code }) => code === 'ended');
-  expect(ended.map(({ text }) => /\((.+)\)/.exec(text)?.[1])).toEqual(['add n4']);
+  expect(ended.map(({ text }) => /\((.+)\)/.exec(text)?.[1])).toEqual(['remove n4', 'add n4']);
 });

@@ -61,7 +61,7 @@ describe('events that can trigger faults, such as `elected` and `log-truncated`,
 });
 
 slow.describe('random faults that are triggered by events', () => {
-  const SEEDS = [1, 2, 3, 4];
+  const SEEDS = [1, 2, 3, 4, 5, 6, 7, 8];
 
   it('are recorded as `when event` lines that replay with the same hash', () => {
     const events = SEEDS.flatMap((seed) => {

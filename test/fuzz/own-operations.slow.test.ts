@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { parseFile, runTest } from '../../dsl/index.ts';
 import { createRandomPort, RandomRun } from '../../fuzz/index.ts';
 import { drawProfile } from '../../fuzz/generate/profile.ts';
-import { CORE, type EditionName, EDITIONS } from '../../sim/index.ts';
+import { CORE, type EditionName } from '../../sim/index.ts';
 import { Adapter, type Call, connectionTo } from '../../sim/protocol/index.ts';
 import { answerer } from '../protocol/core-adapter.ts';
 
@@ -76,7 +76,7 @@ test('an adapter’s operations do not change random runs of edition 0.8', () =>
 test('the fault `own-operations` is chosen only if the adapter has an operation that is not `scripted`', () => {
   const isDrawn = (operations: (typeof KEEP | typeof SCRIPTED)[]): boolean =>
     Array.from({ length: 30 }, (_, seed) =>
-      drawProfile(`${seed}`, [], 3, {}, EDITIONS['0.9'], { ...CORE.about, operations }),
+      drawProfile(`${seed}`, [], 3, {}, '0.9', { ...CORE.about, operations }),
     ).some(({ faults }) => faults.some(([{ name }]) => name === 'own-operations'));
   expect([[], [SCRIPTED], [KEEP]].map(isDrawn)).toEqual([false, false, true]);
 });

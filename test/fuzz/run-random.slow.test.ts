@@ -114,35 +114,6 @@ it.each(STAGES)('it passes at the stage %s, which leaves out steps of its sequen
     expect([seed, resultOf(text, { seed }).failure?.message]).toEqual([seed, undefined]);
 });
 
-describe('an older edition', () => {
-  const text = 'edition 1.1\ncluster of 5\nrun random 300 ticks with crashes, writes\n';
-
-  it('notes a line that idled, and passes `--strict`', async () => {
-    const ended = await whitewater(folderWith({ 'a.raft': text }), ['run', '--strict', '--json']);
-    expect(ended.status).toBe(0);
-    expect(ended.out).toMatch(/was idle from tick \d+ on; in edition 1.2/);
-  });
-
-  it('has no note if the line was active to its end', () => {
-    const { notes } = resultOf(text, { random: createRandomPort({ pace: 'steady' }) });
-    expect(notes).toEqual([]);
-  });
-
-  it('has no such note in a run of a fuzz session', () => {
-    const runs = seeds(12).map((seed) => {
-      const overrides = { pace: 'stepwise' } as const;
-      const spec: RunSpec = { seed, profile: 'crash', overrides, edition: '1.1' };
-      const run = new RandomRun(spec);
-      while (!run.advance(1_000)) continue;
-      const asFile = resultOf(specText(spec), { random: createRandomPort(overrides) });
-      return { inSession: run.result().notes, asFile: asFile.notes };
-    });
-    const idle: unknown = expect.stringContaining('was idle');
-    expect(runs.flatMap(({ asFile }) => asFile)).toContainEqual(idle);
-    expect(runs.flatMap(({ inSession }) => inSession)).not.toContainEqual(idle);
-  });
-});
-
 describe('the report', () => {
   /** A generator that plays these lines. */
   function playing(lines: readonly string[]): RandomPort {

@@ -8,7 +8,7 @@ import * as fuzz from '../../fuzz/index.ts';
 import { Shrinker, type ShrinkEngine, type ShrinkOptions } from '../../fuzz/index.ts';
 import { uncheckedLine } from '../../fuzz/scenario/index.ts';
 import { simplerTexts } from '../../fuzz/shrink/simpler-texts.ts';
-import { answersTo, findProperty, type PropertyId } from '../../sim/index.ts';
+import { answersTo, findProperty, NEWEST_EDITION, type PropertyId } from '../../sim/index.ts';
 import { BUGS, scenarioOf } from '../bugs/planted.ts';
 import { sweep } from '../setup/sweep.ts';
 import { full, slow } from '../setup/tier.ts';
@@ -256,7 +256,7 @@ check one leader
     const { best } = shrunk(language, text, { budgetRuns: sweep(300, 120) });
     expect(best.text).toBe(`# one leader is false: there is no leader
 # Failed on the built-in Raft
-edition 0.5
+edition ${NEWEST_EDITION}
 test "Statement failed: check one leader"
 cluster of 3
 tick until one leader

@@ -76,13 +76,6 @@ describe('a learner that gets a snapshot for each entry until its first response
 });
 
 describe('a node that never catches up under load', () => {
-  it('only warns in a released edition, and the warning names edition 1.2', () => {
-    const { verdict, warnings } = runCase(returnsToBusyCluster('1.1'));
-    expect(verdict).toBe('passed');
-    expect(warnings).toMatchObject([{ rule: 'behind-under-load' }]);
-    expect(warnings?.[0].message).toContain('edition 1.2');
-  });
-
   it('only warns on a library', () => {
     const library = { ...returnsToBusyCluster(), adapter: UNCHANGED };
     const { verdict, warnings } = runCase({ ...library, bug: COMPACTS_EVERYTHING });
@@ -96,10 +89,12 @@ describe('a node that never catches up under load', () => {
   });
 
   it('is what the random fault `large-states` aims at', () => {
-    const { warnings } = run(
-      'edition 1.1; cluster of 3 with snapshotChunkSize 8; run random 10 ticks with large-states',
-      { seed: '1' },
-    );
-    expect(warnings).toMatchObject([{ rule: 'behind-under-load' }]);
+    const aimed = {
+      given: 'cluster of 3 with snapshotChunkSize 8',
+      lines: 'run random 10 ticks with large-states',
+      bug: COMPACTS_EVERYTHING,
+    };
+    const result = runCase(aimed, 'fast', { seed: '1', random: createRandomPort() });
+    expect(outcomeOf(result)).toBe('behind-under-load');
   });
 });

@@ -491,7 +491,7 @@ it('the final check extends its deadline if a node finds disk corruption just be
 
 slow.it.each([
   [
-    'entry 2 of n2, the leader, is damaged, and n0 needs it',
+    'entry 2 of the leader is damaged',
     'cluster of 4 with batchEntriesMax 1, maxLeaderTicks 30, logs [] [] [1 1] [1 1]; campaign 2 by force; corrupt 2 entry 2; corrupt 3 entry 2',
   ],
   [

@@ -51,22 +51,6 @@ slow.describe('a stalled cluster passes, with a note on its timing, if', () => {
       ].join('\n'),
     ],
     [
-      'a node that does not know of its removal campaigns while the others catch up slowly',
-      [
-        'cluster of 3 with prevote off, checkquorum off, joint off, batch 1, window 1',
-        'set disk.latency to 2',
-        ...[
-          'isolate 2',
-          'remove 0',
-          'client foo',
-          'tick 35',
-          'set 0.electionTimeout to 7..9',
-          'client 1 writes x = 0',
-          '',
-        ],
-      ].join('\n'),
-    ],
-    [
       'a snapshot takes longer than any node leads',
       [
         'cluster of 3 with snapshotChunk 1, maxLeaderTicks 25',

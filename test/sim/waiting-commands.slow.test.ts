@@ -7,7 +7,7 @@ import { outcomeOf, runCase } from '../checks/case.ts';
 const CLIENTS = 70;
 
 /** The outcome with a leader that admits so many commands in all. */
-function outcomeWith(admitted: number, edition: '0.8' | '0.9' = '0.9'): string {
+function outcomeWith(admitted: number): string {
   const propose: typeof core.propose = (node, ...rest) => {
     const served = node.log.lastIndex - 1;
     const isEarly = served < CLIENTS && JSON.stringify(rest[0]).includes('converged');
@@ -18,12 +18,11 @@ function outcomeWith(admitted: number, edition: '0.8' | '0.9' = '0.9'): string {
   const given = 'cluster of 3 with electionTimeout 6..9, heartbeatTicks 2; elect 0; tick 9';
   const lines = Array.from({ length: CLIENTS }, (_, at) => `client ${at + 1} sends a to 0`);
   const queue = { given, lines: lines.join('; '), bug: { propose } };
-  return outcomeOf(runCase(queue, 'general', { edition }));
+  return outcomeOf(runCase(queue, 'general'));
 }
 
-test('the final check waits while the queue of client commands shrinks, from edition 0.9 on', () => {
+test('the final check waits while the queue of client commands shrinks', () => {
   expect(outcomeWith(Infinity)).toBe('passed');
-  expect(outcomeWith(Infinity, '0.8')).toBe('no-write');
 });
 
 test.each([0, CLIENTS - 5, CLIENTS])(

@@ -27,7 +27,7 @@ test('stored replay ids keep their runs', () => {
     `${changed.length} of the runs changed. If you did not mean to change any run, your change has a mistake.`,
     'To find the first event that differs, compare the output of this command with and without the change:',
     `  npm run -s prepare && node bin/whitewater.js replay ${firstId} --trace`,
-    'A deliberate change needs a switch in the newest edition; see "How to begin an edition" in CONTRIBUTING.md.',
+    'A deliberate change is a correction; see "How to change a run" in CONTRIBUTING.md.',
     '',
   ];
   expect(changed.slice(0, 3), advice.join('\n')).toEqual([]);

@@ -31,8 +31,8 @@ import {
 const REPLAY_HELP = `
 A seed needs the options of its fuzz session, so \`fuzz\` prints the full command.
 \`replay\` prints the replay id of the run. Put the replay id into bug reports: it
-records the edition and the options, and gives the same run in later versions.
-\`replay\` says so if a release has changed the built-in Raft since then.
+records the edition, the options and a short hash of the run. \`replay\` says
+so if a later release gives another run.
 
 Examples:
   whitewater replay 1.47 --adapter ./my-adapter

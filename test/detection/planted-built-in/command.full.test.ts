@@ -37,7 +37,7 @@ interface Line {
   readonly shrunk: number | null;
   readonly handwritten: number | null;
   readonly problem?: string;
-  readonly hunts: readonly { readonly catch: { readonly scenario: string } | null }[];
+  readonly trials: readonly { readonly catch: { readonly scenario: string } | null }[];
 }
 
 const folder = mkdtempSync(join(tmpdir(), 'whitewater-planted-'));
@@ -97,7 +97,7 @@ describe('a sample of the planted bugs', () => {
   test.each(SAMPLE)('%s is shrunk to at most twice the size of its fixture', (id) => {
     const line = lines.get(id);
     expect(line?.shrunk).toBeLessThanOrEqual(2 * (line?.handwritten ?? 0));
-    expect(line?.hunts[0]?.catch?.scenario).toMatch(/^expect violation of /m);
+    expect(line?.trials[0]?.catch?.scenario).toMatch(/^expect violation of /m);
   });
 
   test('contains every find', () => {

@@ -201,7 +201,7 @@ describe('a find with a large result', () => {
     const { firsts, row, out } = await visitOne([40, 5]);
     expect(firsts).toEqual([0, 3]);
     expect(row).toMatchObject({ shrunk: 5, runs: 3, seconds: 2 });
-    expect(row.hunts).toMatchObject([{ catch: { shrinkSeconds: 2 }, runs: 3 }]);
+    expect(row.trials).toMatchObject([{ catch: { shrinkSeconds: 2 }, runs: 3 }]);
     expect(out).toMatchSnapshot();
   });
 

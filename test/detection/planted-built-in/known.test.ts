@@ -111,7 +111,7 @@ test.each([
   ['a text', 'hello\nworld\n'],
   ['other objects', '{"type":"run"}\n'],
   ['a bug without searches', '{"type":"bug","bug":"x"}\n'],
-  ['a search without numbers', '{"type":"bug","bug":"x","hunts":[{"seed":"1"}]}\n'],
+  ['a search without numbers', '{"type":"bug","bug":"x","trials":[{"seed":"1"}]}\n'],
   ['null', 'null\n'],
 ])('%s is refused', (_what, text) => {
   const { folder, names } = filesWith(text);

@@ -4,8 +4,8 @@ import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { describeSystemError, UsageError } from '../../../apps/system/exit.ts';
 import type { Target } from './bugs.ts';
-import { type StoredTrial, trialOf } from './old-fields.ts';
 import { type Row, rowOf } from './rows.ts';
+import type { Trial } from './trial.ts';
 
 const HINT = 'use --known with files that `npm run planted-built-in -- --json` wrote';
 
@@ -13,7 +13,7 @@ const HINT = 'use --known with files that `npm run planted-built-in -- --json` w
 interface KnownRow {
   readonly type: 'bug' | 'summary';
   readonly bug: string;
-  readonly hunts: readonly StoredTrial[];
+  readonly trials: readonly Trial[];
   /** Why the bug could not be planted. */
   readonly problem?: string;
 }
@@ -30,11 +30,11 @@ export function readKnown(
 ): readonly Row[] {
   const known = new Map<string, KnownRow>();
   for (const file of files) {
-    for (const row of rowsIn(file, folder)) if (row.hunts.length >= seeds) known.set(row.bug, row);
+    for (const row of rowsIn(file, folder)) if (row.trials.length >= seeds) known.set(row.bug, row);
   }
   return targets.flatMap((target) => {
     const row = known.get(target.bug.id);
-    return row === undefined ? [] : [rowOf(target, row.hunts.map(trialOf))];
+    return row === undefined ? [] : [rowOf(target, row.trials)];
   });
 }
 
@@ -55,7 +55,7 @@ function rowsIn(file: string, folder: string): KnownRow[] {
       if (at === lines.length - 1) return [];
     }
     if (row?.type === 'summary' || row?.problem !== undefined) return [];
-    const isComplete = row?.hunts?.every(({ seconds }) => typeof seconds === 'number');
+    const isComplete = row?.trials?.every(({ seconds }) => typeof seconds === 'number');
     if (isComplete === true) return [row as KnownRow];
     throw new UsageError(`line ${at + 1} of ${file} is not a result for a bug`, HINT);
   });

@@ -9,7 +9,6 @@ import {
 } from '../../../apps/system/host.ts';
 import { printable, renderTable, wrapped } from '../../../sim/view/index.ts';
 import type { BugCollection, UnusableBug } from './bugs.ts';
-import { oldRowFields, oldSummaryFields } from './old-fields.ts';
 import { type Row, totalsOf } from './rows.ts';
 import { columnsFor, remarkLines, totalSentences } from './table.ts';
 
@@ -57,11 +56,10 @@ export function jsonReporter(
   const write = (object: object): void => writeJson(out, object);
   return {
     unusableBug: ({ id, problem }) => write({ type: 'bug', bug: id, found: false, problem }),
-    row: ({ id, trials, ...row }) =>
-      write({ type: 'bug', bug: id, ...row, ...oldRowFields({ id, trials, ...row }) }),
+    row: ({ id, ...row }) => write({ type: 'bug', bug: id, ...row }),
     end: (rows, status) => {
       const totals = totalsOf(rows, targets.length + unusableBugs.length);
-      write({ type: 'summary', ...totals, ...oldSummaryFields(rows, totals), status });
+      write({ type: 'summary', ...totals, status });
     },
   };
 }
