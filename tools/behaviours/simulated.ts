@@ -1,6 +1,6 @@
 // Runs a row under a kit, in the simulator, with one seed.
 
-import { eventLines, faults, NEWEST_EDITION, type RaftFactory, World } from '../../sim/index.ts';
+import { eventLines, faults, type RaftFactory, World } from '../../sim/index.ts';
 import { type Fault, resultIn, type Row, stepsOf } from './row.ts';
 
 /** 30 seconds. */
@@ -17,7 +17,7 @@ export interface Run {
 }
 
 export function simulate(adapter: RaftFactory, row: Row, seed: number, isShown = false): Run {
-  const setup = { nodes: 2, seed: String(seed), edition: NEWEST_EDITION, trace: true };
+  const setup = { nodes: 2, seed: String(seed), trace: true };
   const world = new World({ ...setup, raft: adapter.begin() });
   const results: string[] = [];
   try {

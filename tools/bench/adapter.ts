@@ -30,7 +30,7 @@ const HELP = `npm run bench -- adapter [options] [CASE …]
   --json          one JSON object a case instead of the report`;
 
 /** Only a released edition makes the same runs in every commit. */
-const FUZZ = ['fuzz', '--edition', '0.5', '--no-shrink', '--no-cause'];
+const FUZZ = ['fuzz', '--edition', '1.2', '--no-shrink', '--no-cause'];
 const SCRATCH = join(built, 'adapter-out');
 
 interface Timing {

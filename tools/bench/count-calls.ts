@@ -14,7 +14,7 @@ export interface CallCounts {
 
 /** The scenario by which repeats are measured. */
 export function randomScenario(ticks: number): string {
-  return `edition 0.6\nseed 3\ncluster of 5\nrun random ${ticks} ticks\n`;
+  return `edition 1.2\nseed 3\ncluster of 5\nrun random ${ticks} ticks\n`;
 }
 
 /** Runs a test in a new adapter, which has earned nothing for guesses yet. Only an outcome ends it early. */

@@ -3,7 +3,6 @@
 
 import { RANDOM_PROFILES } from '../../dsl/index.ts';
 import { type Dice, type ProfileOverrides, streamsOf } from '../../fuzz/index.ts';
-import { NEWEST_EDITION } from '../../sim/index.ts';
 
 /** A scenario that a correct implementation must pass, and the clients of its `run random`. */
 export interface OddScenario {
@@ -39,7 +38,6 @@ export function oddScenario(number: number): OddScenario {
   const isRandom = dice.chance(70);
   const length = isRandom ? dice.between(0, 3) : dice.between(1, 12);
   const lines = [
-    `edition ${NEWEST_EDITION}`,
     'plan',
     `seed ${number}`,
     `cluster of ${size} with ${[...options].map((option) => option.join(' ')).join(', ')}`,

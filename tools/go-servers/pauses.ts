@@ -17,7 +17,7 @@ export function checkPauses(isWhole: boolean): void {
   const folder = resolve('.whitewater/go-servers/pause-bugs');
   buildProject(folder, WITH_PAUSE_BUGS);
   const files = PAUSE_BUGS.map(({ name, scenario }) => {
-    const text = `edition 1.2; cluster of 3; elect 0; tick 5; ${scenario}; tick 12\n`;
+    const text = `cluster of 3; elect 0; tick 5; ${scenario}; tick 12\n`;
     writeFileSync(join(folder, `${name}.raft`), text.replaceAll('; ', '\n'));
     assert.match(whitewater(folder, `run ${name}.raft --no-cause`, name), /1 violated/);
     return `${name}.raft`;

@@ -103,7 +103,7 @@ function figures(programs: readonly Program[]): string[] {
       rows,
     ),
     commands(
-      ['suite', '--edition', editionOf(first), ...optionsOf(first)],
+      ['suite', ...optionsOf(first)],
       ['fuzz', '--edition', editionOf(first), '--seed', seed, ...optionsOf(first)],
     ),
     `No other test or run failed. A test is skipped if it needs a feature that the library or its adapter lacks.

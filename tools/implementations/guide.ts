@@ -3,7 +3,6 @@
 import { createEngineFrom, loadEngineModules } from '../../apps/system/engine-loader.ts';
 import { runToEnd } from '../../apps/system/execute.ts';
 import { parseFile, type TestCase, type TestResult } from '../../dsl/index.ts';
-import { NEWEST_EDITION } from '../../sim/index.ts';
 import { failureLine } from '../designs/suite.ts';
 import { blocksOf, read } from '../docs/pages.ts';
 import { listOf } from './known.ts';
@@ -13,7 +12,7 @@ const GUIDE = 'docs/writing-tests.md';
 const SECTIONS = ['## Membership changes', '## Snapshots'];
 
 /** What the guide says comes before an example without a cluster. */
-const ABOVE = [`edition ${NEWEST_EDITION}`, 'cluster of 5', 'elect 0', 'tick until all follow 0'];
+const ABOVE = ['cluster of 5', 'elect 0', 'tick until all follow 0'];
 
 /** The only reasons for which a library may skip an example. */
 const FEATURES = [

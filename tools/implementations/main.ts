@@ -6,8 +6,7 @@
 //   -- --check [ID …]    fails if a page or a list is out of date. It runs a scenario of every listed bug, three
 //                        files of the suite, the guide's examples of membership changes and snapshots, and for each
 //                        adapter one documented command.
-//                        With IDs, it runs their whole lists and all their commands, the suite in the
-//                        default edition and in that of the list's newest rates, and those
+//                        With IDs, it runs their whole lists and all their commands, the suite, and those
 //                        examples with five seeds.
 
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -15,11 +14,10 @@ import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
 import { setFlagsFromString } from 'node:v8';
 import { V8_FLAGS_BY_WORKLOAD } from '../../apps/system/workers/v8-flags.ts';
-import { DEFAULT_EDITION } from '../../sim/index.ts';
 import { demonstrationProblems } from './demonstrations.ts';
 import { byAdapter } from './findings.ts';
 import { guideProblems } from './guide.ts';
-import { editionOf, unlabelled } from './known.ts';
+import { unlabelled } from './known.ts';
 import {
   figuresOf,
   measuredFile,
@@ -92,8 +90,7 @@ async function check(): Promise<void> {
   const work = async (): Promise<void> => {
     for (const program of queue) {
       problems.push(...(await guideProblems(program)));
-      for (const edition of [DEFAULT_EDITION, editionOf(program)])
-        cleanSummary(program, await whitewater(program, ['suite'], edition));
+      cleanSummary(program, await whitewater(program, ['suite']));
     }
     for (const programs of adapters)
       problems.push(...(await demonstrationProblems(programs, commandsMax)));

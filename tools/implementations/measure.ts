@@ -54,17 +54,13 @@ export function measuredOf(program: Program): Measured {
 }
 
 /** Runs `suite` or `fuzz` with the program's list. Returns the file with its output. */
-export async function whitewater(
-  program: Program,
-  words: readonly string[],
-  edition = editionOf(program),
-): Promise<string> {
-  const out = `${OUTPUTS}/${program.id}-${words[0]}-${edition}`;
+export async function whitewater(program: Program, words: readonly string[]): Promise<string> {
+  const out = `${OUTPUTS}/${program.id}-${words[0]}`;
   rmSync(out, { recursive: true, force: true });
   mkdirSync(OUTPUTS, { recursive: true });
-  const fuzzing = words[0] === 'fuzz' ? ['--no-shrink', '--out', out] : [];
-  const tested = ['--edition', edition, ...optionsOf(program)];
-  const all = [...words, ...tested, ...fuzzing, '--no-cause', '--json'];
+  const fuzzing =
+    words[0] === 'fuzz' ? ['--edition', editionOf(program), '--no-shrink', '--out', out] : [];
+  const all = [...words, ...optionsOf(program), ...fuzzing, '--no-cause', '--json'];
   const output = openSync(`${out}.jsonl`, 'w');
   await once(
     spawn(process.execPath, ['bin/whitewater.js', ...all], {

@@ -7,7 +7,7 @@ import type { KnownBugCase, KnownBugEntry } from '../../apps/system/known/format
 import { scenarioPathOfCase, bundledScenarioOfCase } from '../../apps/system/known/scenarios.ts';
 import { failureLine, suiteTests } from '../designs/suite.ts';
 import { exampleProblems } from './guide.ts';
-import { editionOf, entriesOf, impactOf, listOf } from './known.ts';
+import { entriesOf, impactOf, listOf } from './known.ts';
 import { staleLines } from './measure.ts';
 import type { Program } from './programs.ts';
 
@@ -38,7 +38,7 @@ export async function sampleProblems(program: Program): Promise<string[]> {
       const file = scenarioPathOfCase(resolve(list), one);
       await known.verifyTest({ file, name: one.test ?? '' }, signal);
     }
-    for (const test of suiteTests(SUITE_SAMPLE, editionOf(program))) {
+    for (const test of suiteTests(SUITE_SAMPLE)) {
       await known.verifyTest(test, signal);
       const run = createEngineFrom(modules).start(known.inSuite(test), { seed: '1', trace: false });
       const result = await runToEnd(run, signal, {});

@@ -2,8 +2,6 @@
 // logs that conflict at each position, also with snapshots. They have no assertions, because the
 // final check of each scenario finds the failures.
 
-import { NEWEST_EDITION } from '../../../sim/index.ts';
-
 /**
  * Initial logs of n0, n1 and n2. n0 can be elected, and n1's log conflicts with n0's, from the
  * first entry or a later one, and is shorter or longer.
@@ -46,4 +44,4 @@ export const EXTRA_LAB_SCENARIOS = [
   ...LOG_CONFLICT_SCENARIOS,
   ...SNAPSHOT_AHEAD_SCENARIOS,
   LATE_REPLY_SCENARIO,
-].map((lines) => `edition ${NEWEST_EDITION}\n${lines.replaceAll('; ', '\n')}\n`);
+].map((lines) => `${lines.replaceAll('; ', '\n')}\n`);

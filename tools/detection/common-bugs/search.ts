@@ -9,7 +9,6 @@ import {
   type TestResult,
   TestRun,
 } from '../../../dsl/index.ts';
-import { NEWEST_EDITION } from '../../../sim/index.ts';
 import type { Adapter } from '../../../sim/protocol/index.ts';
 import { inSuite, suiteTests } from '../../designs/suite.ts';
 import { failureName } from '../shared/trials.ts';
@@ -107,7 +106,7 @@ function isCatch(result: TestResult): boolean {
 const parsed = new Map<string, readonly TestCase[]>();
 
 function testsIn(pattern: string): readonly TestCase[] {
-  const tests = parsed.get(pattern) ?? suiteTests(new RegExp(pattern), NEWEST_EDITION).map(inSuite);
+  const tests = parsed.get(pattern) ?? suiteTests(new RegExp(pattern)).map(inSuite);
   parsed.set(pattern, tests);
   return tests;
 }

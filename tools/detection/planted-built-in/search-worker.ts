@@ -1,7 +1,6 @@
 // The thread of the benchmark: plants a bug, searches for it, shrinks what was caught.
 
 import { Hunt, Shrinker } from '../../../fuzz/index.ts';
-import { NEWEST_EDITION } from '../../../sim/index.ts';
 import {
   type ThreadHeartbeat,
   createThreadTaskHandler,
@@ -60,7 +59,7 @@ function search(
   heartbeat: ThreadHeartbeat,
 ): Answer {
   const { bug, seed, first, seconds } = order;
-  const runs = { seed, first, edition: NEWEST_EDITION };
+  const runs = { seed, first };
   if (bug === null) return pursue(new Hunt(engine, runs), order, heartbeat);
   const lenient = pursue(new Hunt(engine, { ...runs, clean }), order, heartbeat);
   if (lenient.find !== null || lenient.seconds < seconds) return lenient;
