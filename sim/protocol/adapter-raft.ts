@@ -43,7 +43,6 @@ import { isWipedNodeFrozen } from './wiped-nodes.ts';
 import { callFor, proposeCallOf, readCallOf, workAhead } from './look-ahead.ts';
 import { processAnswers } from './mirror/answers.ts';
 import { ClusterExtent } from './mirror/extent.ts';
-import { processPostponedAnswers, processAnswersToStaleRequest } from './mirror/first-call.ts';
 import type { MirroredNode } from './mirror/mirror.ts';
 import { standInsOf } from './mirror/stand-ins.ts';
 import { countInput, countWriteInRow } from './mirror/writes-in-row.ts';
@@ -59,18 +58,11 @@ import { askTick, askTicks } from './round-trip.ts';
 import { adapterOptionsOf, startMirroredNode } from './start.ts';
 import { toAdapterMembers, requestText, toAdapterSnapshot } from './translate.ts';
 
-const NOT_IN_VERSION_1 = 'version 1 of the protocol passes on no impossible request';
-
 /** The nodes of one cluster that an adapter runs. */
 export class AdapterRaft implements Raft {
   readonly about: Implementation;
   readonly library: Library;
   private readonly adapter: Adapter;
-  /**
-   * Whether the adapter speaks protocol 1, which promises that it gets no impossible membership change or
-   * transfer.
-   */
-  private readonly isFirstVersion: boolean;
   /** The empty call history from which every node starts. It may be the root of a cache of answers. */
   private readonly root: CallHistory;
   private readonly extent: ClusterExtent;
@@ -79,7 +71,6 @@ export class AdapterRaft implements Raft {
     this.root = root;
     this.adapter = adapter;
     this.about = adapter.about;
-    this.isFirstVersion = adapter.hello.protocol === 1;
     this.extent = new ClusterExtent(this.about.server !== undefined);
     this.library = libraryOf(adapter, this.extent);
   }
@@ -123,20 +114,15 @@ export class AdapterRaft implements Raft {
     }
     for (const delivery of remote.deliveries) callLibrary(node, { call: 'delivered', ...delivery });
     if (remote.deliveries.length > 0) remote.deliveries = [];
-    if (!this.isFirstVersion) ageTransfer(node, ticks);
+    ageTransfer(node, ticks);
     processAnswers(asMirrored(node), out);
   }
 
   step(node: Node, message: Message, out: Output): void {
-    const { remote, mirror } = asMirrored(node);
     const isOfLeader = message.kind === 'append-request' || message.kind === 'snapshot-request';
-    const isOld = isOfLeader && message.term < node.currentTerm;
-    if (isOfLeader && !isOld) mirror.noteOffer(message);
-    const earlierCount = remote.waiting.length;
+    if (isOfLeader && message.term >= node.currentTerm) asMirrored(node).mirror.noteOffer(message);
     callLibrary(node, callFor(asMirrored(node), message), message);
-    if (isOld && this.isFirstVersion)
-      processAnswersToStaleRequest(asMirrored(node), out, message, earlierCount);
-    else processAnswers(asMirrored(node), out, message);
+    processAnswers(asMirrored(node), out, message);
   }
 
   acknowledgeWrite(node: Node, { term, lastIndex, lastTerm }: WritePosition, out: Output): void {
@@ -176,23 +162,20 @@ export class AdapterRaft implements Raft {
     const { voters, learners, joint } = members;
     const target = configurationOf(voters, learners);
     this.extent.addNodes(target);
-    if (node.role.kind === 'leader' && !isMembershipChanging(node) && joint !== 'leave') {
-      if (this.isFirstVersion && voters.length === 0)
-        return markRejectedByHost({ ok: false, reason: 'no-voters' }, NOT_IN_VERSION_1);
-      // If the requested configuration is already in effect, the host answers without calling the library.
-      if (sameConfiguration(node.configuration, target)) {
-        return markRejectedByHost(
-          { ok: false, reason: 'no-change' },
-          'the configuration would stay the same, so the library was not asked',
-        );
-      }
+    const mayChange = node.role.kind === 'leader' && !isMembershipChanging(node);
+    // If the requested configuration is already in effect, the host answers without calling the library.
+    if (mayChange && joint !== 'leave' && sameConfiguration(node.configuration, target)) {
+      return markRejectedByHost(
+        { ok: false, reason: 'no-change' },
+        'the configuration would stay the same, so the library was not asked',
+      );
     }
     const { lastIndex } = node.log;
-    const name = this.isFirstVersion ? {} : { request: requestText(by) };
+    const request = requestText(by);
     const refused =
       callAndProcess(
         node,
-        { call: 'change', members: toAdapterMembers(target), ...name, ...(joint && { joint }) },
+        { call: 'change', members: toAdapterMembers(target), request, ...(joint && { joint }) },
         out,
       ) ?? takeImmediateRejection(node, by);
     if (refused !== undefined)
@@ -203,8 +186,6 @@ export class AdapterRaft implements Raft {
 
   transferLeadership(node: Node, to: NodeId, out: Output) {
     const impossible = impossibleTransfer(node, to);
-    if (impossible !== undefined && this.isFirstVersion)
-      return markRejectedByHost(impossible, NOT_IN_VERSION_1);
     const refused = callAndProcess(node, { call: 'transfer', to }, out);
     if (refused !== undefined)
       return markErrorInferredByHost(impossible ?? refusalOf(node, refused), refused);
@@ -223,16 +204,8 @@ export class AdapterRaft implements Raft {
     const why = callAndProcess(node, call, out, id);
     if (why === undefined) return { ok: true };
     remote.endRead(request);
-    // During a write, the status may be held back, so the node may have stepped down unseen.
-    const isWriting = mirror.writesAsked > mirror.writesDurable;
-    const follows = node.role.kind !== 'leader' && isReported(this.about, 'status');
-    const redirect = { ok: false, reason: 'not-leader', leader: node.leaderId } as const;
-    if (follows) return redirect;
-    if (isWriting && mirror.guessesRedirects)
-      return markRejectedByHost(
-        redirect,
-        `the library said “${sanitizedLine(why)}” during a write, when its role is unknown`,
-      );
+    if (node.role.kind !== 'leader' && isReported(this.about, 'status'))
+      return { ok: false, reason: 'not-leader', leader: node.leaderId };
     // A leader may reject reads for a while, such as before its first commit.
     mirror.notify({ kind: 'failed', request: id, why });
     return { ok: true };
@@ -308,7 +281,7 @@ export class AdapterRaft implements Raft {
     if (lacking !== undefined) throw new Unsupported(`its \`${lacking}\` cannot change`);
     const refused = callLibrary(node, {
       call: 'configure',
-      options: adapterOptionsOf(options, this.adapter),
+      options: adapterOptionsOf(options, this.adapter.hello),
     });
     if (refused !== undefined) throw new Unsupported(refused);
     node.options = options;
@@ -329,7 +302,7 @@ function libraryOf(adapter: Adapter, { ownNames }: ClusterExtent): Library {
   const { hello, about } = adapter;
   return {
     hearsOfLosses: hello.can.includes('lost-messages'),
-    afterStart: hello.protocol === 1 ? null : (node, out) => processAnswers(asMirrored(node), out),
+    afterStart: (node, out) => processAnswers(asMirrored(node), out),
     order(node, order, out, packet) {
       if (order.call === 'failStorage') asMirrored(node).mirror.mayStop = true;
       if (order.call === 'step') asMirrored(node).mirror.hasGotOther = true;
@@ -342,9 +315,7 @@ function libraryOf(adapter: Adapter, { ownNames }: ClusterExtent): Library {
     tickAhead(node, most) {
       const { remote } = asMirrored(node);
       const isNext = !remote.isAhead && !isWipedNodeFrozen(node) && remote.deliveries.length === 0;
-      // Only since protocol 5, because an older adapter may ignore `count`, which most runs would
-      // not have revealed.
-      if (isNext && hello.protocol >= 5) askTicks(adapter, remote, most);
+      if (isNext) askTicks(adapter, remote, most);
     },
     stored(node) {
       const { stored, written } = asMirrored(node).mirror;
@@ -356,7 +327,6 @@ function libraryOf(adapter: Adapter, { ownNames }: ClusterExtent): Library {
     own: { names: ownNames, valueOf: (node, name) => asMirrored(node).mirror.own.get(name) ?? '' },
     standIns: (node) => standInsOf(asMirrored(node)),
     takeNotices(node) {
-      processPostponedAnswers(asMirrored(node));
       const { mirror } = asMirrored(node);
       const { notices } = mirror;
       if (notices.length > 0) mirror.notices = [];

@@ -5,9 +5,10 @@ import type { Implementation, Raft, RaftFactory, PanicSurvival } from '../index.
 import { AdapterRaft } from './adapter-raft.ts';
 import { checkAnswer } from './check-answer.ts';
 import { AdapterFailure, type Connection } from './connection.ts';
+import { greet } from './greet.ts';
 import { GuessBudget } from './guess-budget.ts';
 import { implementationOf } from './hello.ts';
-import { type Call, type HelloAnswer, PROTOCOL } from './messages.ts';
+import { type Call, type Hello } from './messages.ts';
 import { CachedCallHistory, type CallHistory, EMPTY_CALL_HISTORY } from './call-history.ts';
 import { withServerTranslation } from './server/connection.ts';
 import { WriteStatisticsByPacket } from './write-statistics.ts';
@@ -28,7 +29,7 @@ const KILL_RETRIES_MAX = 2;
  */
 export class Adapter implements RaftFactory {
   readonly about: Implementation;
-  readonly hello: HelloAnswer;
+  readonly hello: Hello;
   /** Starts a new process of the adapter. */
   readonly open: () => Connection;
   private connection: Connection | null;
@@ -58,7 +59,7 @@ export class Adapter implements RaftFactory {
    * Opens the adapter and calls `hello`. `amend` can change the answer.
    * Errors: throws an `AdapterFailure` if there is no valid answer.
    */
-  constructor(open: () => Connection, amend = (hello: HelloAnswer) => hello) {
+  constructor(open: () => Connection, amend = (hello: Hello) => hello) {
     this.open = open;
     this.connection = withServerTranslation(open());
     this.isProcess = this.connection.received !== undefined;
@@ -180,9 +181,9 @@ export class Adapter implements RaftFactory {
     return error;
   }
 
-  private firstGreeting(): HelloAnswer {
+  private firstGreeting(): Hello {
     try {
-      return this.attempt(greet);
+      return this.attempt((connection) => greet(connection, () => (this.lastNumber += 1)));
     } catch (error) {
       if (!this.mayRetryAfterKill(error)) throw error;
       this.connection = withServerTranslation(this.open());
@@ -230,8 +231,4 @@ export function connectionTo(create: () => (call: Call) => unknown): Connection 
     repeat: (calls) => calls.forEach(call),
     end: () => '',
   };
-}
-
-function greet(connection: Connection): HelloAnswer {
-  return connection.call({ call: 'hello', protocol: PROTOCOL });
 }

@@ -88,7 +88,7 @@ function problemOf(call: string, check: TypeCheck<TSchema>, answer: unknown): st
     return `${where} lacks the field \`${field}\``;
   }
   const value = JSON.stringify(error.value);
-  if (call === 'hello' && field === 'protocol') {
+  if (call === 'hello' && field === 'protocol' && Number(error.value) > PROTOCOL) {
     return `the adapter speaks version ${value} of the protocol, but Whitewater knows only versions up to ${PROTOCOL}: update Whitewater`;
   }
   const place = field === '' ? where : `\`${field}\` in ${where}`;

@@ -14,7 +14,7 @@ import {
   waiverProblem,
 } from '../index.ts';
 import { AdapterFailure } from './connection.ts';
-import type { HelloAnswer } from './messages.ts';
+import type { Hello } from './messages.ts';
 import { contradictionInReports } from './reports.ts';
 import type { KitHello } from './schema/server.ts';
 import { serverDeclarationsOf, wholeServerOf } from './server/hello.ts';
@@ -31,10 +31,10 @@ const UNREPORTED_EVENTS = [
 ];
 
 /** The design choices that an adapter declares in `contract`, with every default filled in. */
-export type Contract = Required<NonNullable<HelloAnswer['contract']>>;
+export type Contract = Required<NonNullable<Hello['contract']>>;
 
 /** The adapter's `contract`, with defaults for the fields that it leaves out. */
-export function contractOf({ contract = {} }: HelloAnswer): Contract {
+export function contractOf({ contract = {} }: Hello): Contract {
   const stated = Object.entries(contract).filter(([, value]) => value !== undefined);
   const implied = contract.firstEntry === 'members' && { joiners: 'empty' as const };
   return { ...HELLO_DEFAULTS.contract, ...implied, ...Object.fromEntries(stated) };
@@ -44,7 +44,7 @@ export function contractOf({ contract = {} }: HelloAnswer): Contract {
  * Describes a library by its answer to `hello`.
  * Errors: throws an `AdapterFailure` if the answer contradicts itself.
  */
-export function implementationOf(hello: HelloAnswer): Implementation {
+export function implementationOf(hello: Hello): Implementation {
   const contradiction = contradictionIn(hello);
   if (contradiction !== undefined) {
     throw new AdapterFailure('unclear', `the adapter’s answer to \`hello\` ${contradiction}`);
@@ -78,7 +78,7 @@ export function implementationOf(hello: HelloAnswer): Implementation {
     settings: hello.settings ?? [],
     writeOrder: hello.writeOrder ?? HELLO_DEFAULTS.writeOrder,
     reports: new Set(hello.reports ?? ADAPTER_REPORTS),
-    failOn: hello.failOn ?? (hello.protocol < 3 ? 'convention' : 'act'),
+    failOn: hello.failOn ?? 'act',
     waivers: [
       ...(hello.waivers ?? []),
       ...(hello.bounds ?? []).map(({ rule, timeouts, reason }) => ({
@@ -87,7 +87,6 @@ export function implementationOf(hello: HelloAnswer): Implementation {
         timeouts,
       })),
     ],
-    ...(hello.protocol < 5 && { warnsOfRejectedWrites: true }),
     model: modelOf(hello),
     ...(hello.wantsChoices === true && { hasChoices: true }),
     ...(stepsPerTickOf(hello) > 1 && { stepsPerTick: stepsPerTickOf(hello) }),
@@ -105,7 +104,7 @@ export function implementationOf(hello: HelloAnswer): Implementation {
  * The library's fault model. `unseenSyncs` excludes disk faults, because a sync that is not seen cannot be
  * delayed.
  */
-function modelOf(hello: HelloAnswer): FaultModel {
+function modelOf(hello: Hello): FaultModel {
   const { unseenSyncs } = hello;
   const inTicks = stepsPerTickOf(hello) > 1 && {
     electionTimeoutTicksMin: USUAL_ELECTION_TIMEOUT_TICKS,
@@ -115,15 +114,14 @@ function modelOf(hello: HelloAnswer): FaultModel {
   return { ...model, excludes: [...(model.excludes ?? []), 'disk-faults'] };
 }
 
-function fixedOptions(hello: HelloAnswer): Implementation['fixed'] {
-  const { protocol, options, fixed } = hello;
+function fixedOptions(hello: Hello): Implementation['fixed'] {
+  const { options, fixed } = hello;
   const { noOp, jointConsensus, ...defaults } = HELLO_DEFAULTS.fixed;
   const all = {
     noOp,
     leaseReads: serverDeclarationsOf(hello)?.reads === 'lease',
     ...defaults,
-    // Protocol 1 cannot say whether a change of one voter is joint.
-    ...(protocol === 1 ? {} : { jointConsensus }),
+    jointConsensus,
     ...fixed,
   };
   const adjustable = new Set<string>(options);
@@ -131,7 +129,7 @@ function fixedOptions(hello: HelloAnswer): Implementation['fixed'] {
 }
 
 function capabilitiesOf(
-  hello: HelloAnswer,
+  hello: Hello,
   contract: Contract,
   fixed: Implementation['fixed'],
 ): ReadonlySet<Capability> {
@@ -168,8 +166,8 @@ const CAPABILITIES_REQUIRED_BY_CONTRACT = [
   ['removedLeader', 'steps-down-later', 'changes'],
 ] as const;
 
-function contradictionIn(hello: HelloAnswer): string | undefined {
-  const { protocol, can, options, fixed = {}, contract = {} } = hello;
+function contradictionIn(hello: Hello): string | undefined {
+  const { can, options, fixed = {}, contract = {} } = hello;
   const both = options.find((option) => option in fixed);
   if (both !== undefined) {
     return `has \`${both}\` in both \`options\` and \`fixed\`: keep it in \`options\` if a test can choose it, and otherwise in \`fixed\``;
@@ -180,11 +178,14 @@ function contradictionIn(hello: HelloAnswer): string | undefined {
   if (fixed.jointConsensus === true && !can.includes('joint-consensus')) {
     return 'has `fixed.jointConsensus`, but `can` lacks `joint-consensus`: add the second, or remove the first';
   }
-  if (protocol > 1 && can.includes('joint-consensus') && !can.includes('changes')) {
+  if (can.includes('joint-consensus') && !can.includes('changes')) {
     return 'has `joint-consensus` in `can`, but not `changes`: add the second, or remove the first';
   }
   if (can.includes('explicit-joint') && !can.includes('joint-consensus')) {
     return 'has `explicit-joint` in `can`, but not `joint-consensus`: add the second, or remove the first';
+  }
+  if (can.includes('late-write-errors') && !can.includes('write-errors')) {
+    return 'has `late-write-errors` in `can`, but not `write-errors`: add the second, or remove the first';
   }
   for (const [field, value, capability] of CAPABILITIES_REQUIRED_BY_CONTRACT) {
     if (contract[field] !== value || can.includes(capability)) continue;
@@ -192,30 +193,18 @@ function contradictionIn(hello: HelloAnswer): string | undefined {
   }
   return (
     contradictionInSettings(hello) ??
-    contradictionInVersion3(hello) ??
-    contradictionInVersion4(hello) ??
-    contradictionInVersion5(hello) ??
+    contradictionInReports(hello) ??
+    contradictionInWaivers(hello) ??
+    contradictionInBounds(hello) ??
     contradictionInUnseenSyncs(hello) ??
     contradictionInOperations(hello) ??
     contradictionInAdditions(hello)
   );
 }
 
-function contradictionInVersion5(hello: HelloAnswer): string | undefined {
-  const { protocol, can, wantsChoices, identicalSnapshots } = hello;
-  if (protocol < 5 && identicalSnapshots === true)
-    return `has \`identicalSnapshots\`, which version ${protocol} of the protocol lacks: answer with \`"protocol": 5\``;
-  if (protocol < 5 && wantsChoices === true)
-    return `has \`wantsChoices\`, which version ${protocol} of the protocol lacks: answer with \`"protocol": 5\``;
-  if (protocol >= 5 || !can.includes('start-errors')) return undefined;
-  return `has \`start-errors\` in \`can\`, which version ${protocol} of the protocol lacks: answer with \`"protocol": 5\``;
-}
-
-function contradictionInUnseenSyncs(hello: HelloAnswer): string | undefined {
-  const { protocol, unseenSyncs, reports } = hello;
+function contradictionInUnseenSyncs(hello: Hello): string | undefined {
+  const { unseenSyncs, reports } = hello;
   if (unseenSyncs === undefined) return undefined;
-  if (protocol < 5)
-    return `has \`unseenSyncs\`, which version ${protocol} of the protocol lacks: answer with \`"protocol": 5\``;
   if ((reports?.includes('writes') ?? true) && serverDeclarationsOf(hello) === undefined)
     return 'has `unseenSyncs`, but its `reports` include `writes`: leave out one of them';
   if (unseenSyncs.trim() !== '') return undefined;
@@ -228,24 +217,7 @@ const DEFAULT_TIMEOUTS_BY_RULE = new Map([
   ['shutdown-hangs', 3],
 ]);
 
-const PROTOCOL_4_CAPABILITIES = ['late-write-errors', 'snapshot-errors', 'shutdown'];
-
-function helloFieldOfVersion4(hello: HelloAnswer): string | undefined {
-  if (hello.wantsClock) return 'wantsClock';
-  if (hello.model?.electionTimeoutTicksMin !== undefined) return 'model.electionTimeoutTicksMin';
-  return (['bounds', 'places'] as const).find((field) => (hello[field] ?? []).length > 0);
-}
-
-function contradictionInVersion4(hello: HelloAnswer): string | undefined {
-  const { protocol, bounds = [], waivers = [] } = hello;
-  const early = helloFieldOfVersion4(hello);
-  if (protocol < 4 && early !== undefined)
-    return `has \`${early}\`, which version ${protocol} of the protocol lacks: answer with \`"protocol": 4\``;
-  const ability = hello.can.find((capability) => PROTOCOL_4_CAPABILITIES.includes(capability));
-  if (protocol < 4 && ability !== undefined)
-    return `has \`${ability}\` in \`can\`, which version ${protocol} of the protocol lacks: answer with \`"protocol": 4\``;
-  if (hello.can.includes('late-write-errors') && !hello.can.includes('write-errors'))
-    return 'has `late-write-errors` in `can`, but not `write-errors`: add the second, or remove the first';
+function contradictionInBounds({ bounds = [], waivers = [] }: Hello): string | undefined {
   for (const { rule, timeouts, reason } of bounds) {
     const usual = DEFAULT_TIMEOUTS_BY_RULE.get(rule);
     if (usual === undefined)
@@ -260,14 +232,7 @@ function contradictionInVersion4(hello: HelloAnswer): string | undefined {
   return undefined;
 }
 
-function contradictionInVersion3(hello: HelloAnswer): string | undefined {
-  const { protocol, waivers = [] } = hello;
-  const fields = ['reports', 'failOn', 'waivers', 'model'] as const;
-  const early = fields.find((field) => protocol < 3 && hello[field] !== undefined);
-  if (early !== undefined)
-    return `has \`${early}\`, which version ${protocol} of the protocol lacks: answer with \`"protocol": 3\``;
-  const ofReports = contradictionInReports(hello);
-  if (ofReports !== undefined) return ofReports;
+function contradictionInWaivers({ waivers = [] }: Hello): string | undefined {
   for (const { rule, reason } of waivers) {
     const problem = waiverProblem(rule);
     if (problem !== undefined) return `has a waiver, but ${problem}: remove it from \`waivers\``;
@@ -277,9 +242,7 @@ function contradictionInVersion3(hello: HelloAnswer): string | undefined {
   return undefined;
 }
 
-function contradictionInOperations({ protocol, operations = [] }: HelloAnswer): string | undefined {
-  if (protocol < 5 && operations.length > 0)
-    return `has \`operations\`, which version ${protocol} of the protocol lacks: answer with \`"protocol": 5\``;
+function contradictionInOperations({ operations = [] }: Hello): string | undefined {
   const names = operations.map(({ name }) => name.toLowerCase());
   for (const [offset, { name, min = 0, max }] of operations.entries()) {
     if (!/^[a-z][a-z0-9]{0,59}$/i.test(name))
@@ -294,10 +257,8 @@ function contradictionInOperations({ protocol, operations = [] }: HelloAnswer): 
   return undefined;
 }
 
-function contradictionInAdditions(hello: HelloAnswer): string | undefined {
-  const { protocol, can, settings = [], added = [] } = hello;
-  if (protocol < 5 && added.length > 0)
-    return `has \`added\`, which version ${protocol} of the protocol lacks: answer with \`"protocol": 5\``;
+function contradictionInAdditions(hello: Hello): string | undefined {
+  const { can, settings = [], added = [] } = hello;
   const declared = new Set<string>(can);
   const names = [
     ...ADDABLE_CAPABILITIES.filter((one) => declared.has(one)),
@@ -312,7 +273,7 @@ function contradictionInAdditions(hello: HelloAnswer): string | undefined {
   return undefined;
 }
 
-function contradictionInSettings({ settings = [] }: HelloAnswer): string | undefined {
+function contradictionInSettings({ settings = [] }: Hello): string | undefined {
   const names = settings.map(({ name }) => name.toLowerCase());
   for (const [offset, { name, min, max, usual }] of settings.entries()) {
     if (!/^[a-z][a-z0-9]*$/i.test(name))

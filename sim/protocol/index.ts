@@ -9,6 +9,7 @@ export {
   type AnswerTo,
   type Call,
   CALLS,
+  type Hello,
   type HelloAnswer,
   PROTOCOL,
   type TickAnswer,

@@ -25,6 +25,8 @@ export type Status = Static<typeof StatusSchema>;
 export type AdapterOutput = Static<typeof OutputSchema>;
 export type TickAnswer = Static<typeof TickAnswerSchema>;
 export type HelloAnswer = Static<typeof HelloAnswerSchema>;
+/** What an adapter declares, whichever version of the protocol it names. See greet.ts. */
+export type Hello = Omit<HelloAnswer, 'protocol'>;
 type Calls = { [Name in keyof typeof CALLS]: Static<(typeof CALLS)[Name]> };
 export type Call<Name extends keyof Calls = keyof Calls> = Calls[Name];
 

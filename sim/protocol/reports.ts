@@ -8,10 +8,9 @@ import {
   reportRequiredFor,
   ADAPTER_REPORTS,
 } from '../index.ts';
-import type { AdapterOutput, HelloAnswer } from './messages.ts';
+import type { AdapterOutput, Hello } from './messages.ts';
 import { serverDeclarationsOf } from './server/hello.ts';
 
-const VERSION_3_FIELDS = ['applied', 'restored', 'adapterError'] as const;
 const LOG_FIELDS = ['committed', 'progress', 'wantsSnapshot', 'memory', 'storedMembers'] as const;
 
 /**
@@ -22,7 +21,7 @@ export function contradictionInReports({
   reports = [...ADAPTER_REPORTS],
   can,
   contract,
-}: HelloAnswer): string | undefined {
+}: Hello): string | undefined {
   if (reports.length > 0 && !reports.includes('status'))
     return `has \`${reports[0]}\` in \`reports\`, but not \`status\`: report the status first`;
   for (const capability of can) {
@@ -38,26 +37,14 @@ export function contradictionInReports({
 /** Describes a field of an answer that `hello` has not declared, as the predicate of an error message. */
 export function undeclaredIn(
   output: AdapterOutput,
-  hello: HelloAnswer,
+  hello: Hello,
   about: Pick<Implementation, 'reports'>,
 ): string | undefined {
-  const { protocol, can } = hello;
-  const { applied, restored, adapterError } = output;
-  const newer = protocol < 4 ? fieldOfVersion4(output) : undefined;
-  if (newer !== undefined)
-    return `has a field \`${newer}\`, which version ${protocol} of the protocol does not have: answer \`hello\` with \`"protocol": 4\``;
-  const newest = protocol < 5 ? fieldOfVersion5(output) : undefined;
-  if (newest !== undefined)
-    return `has a field \`${newest}\`, which version ${protocol} of the protocol does not have: answer \`hello\` with \`"protocol": 5\``;
-  if (isFieldSet(output.raised) && !can.includes('start-errors'))
+  const { applied, restored } = output;
+  if (isFieldSet(output.raised) && !hello.can.includes('start-errors'))
     return 'has a field `raised`, but `can` in `hello` lacks `start-errors`: add it there, or leave out `raised`';
-  if (applied !== undefined || restored !== undefined || adapterError !== undefined) {
-    const field = VERSION_3_FIELDS.find((name) => output[name] !== undefined);
-    if (protocol < 3 && field !== undefined)
-      return `has a field \`${field}\`, which version ${protocol} of the protocol does not have: answer \`hello\` with \`"protocol": 3\``;
-    if (isReported(about, 'writes') && (isFieldSet(applied) || restored !== undefined))
-      return `has \`${isFieldSet(applied) ? 'applied' : 'restored'}\`, but its \`reports\` include \`writes\`: report entries in \`committed\` and snapshots in \`write\`, or leave \`writes\` out of \`reports\``;
-  }
+  if (isReported(about, 'writes') && (isFieldSet(applied) || restored !== undefined))
+    return `has \`${isFieldSet(applied) ? 'applied' : 'restored'}\`, but its \`reports\` include \`writes\`: report entries in \`committed\` and snapshots in \`write\`, or leave \`writes\` out of \`reports\``;
   if (
     isReported(about, 'writes') &&
     output.write?.partialState !== undefined &&
@@ -77,22 +64,6 @@ export function undeclaredIn(
       );
   }
   return isReported(about, 'writes') ? undefined : undeclaredLogIn(output);
-}
-
-function fieldOfVersion4(output: AdapterOutput): string | undefined {
-  if (isFieldSet(output.stacks)) return 'stacks';
-  if (output.diagnosis !== undefined) return 'diagnosis';
-  if (isFieldSet(output.memory)) return 'memory';
-  if (output.storedMembers !== undefined) return 'storedMembers';
-  return output.write?.diskOnly === true ? 'write.diskOnly' : undefined;
-}
-
-function fieldOfVersion5(output: AdapterOutput): string | undefined {
-  if (isFieldSet(output.own)) return 'own';
-  if (isFieldSet(output.confirmed)) return 'confirmed';
-  if (isFieldSet(output.returned)) return 'returned';
-  if (output.write?.partialState !== undefined) return 'write.partialState';
-  return isFieldSet(output.violations) ? 'violations' : undefined;
 }
 
 function undeclaredLogIn(output: AdapterOutput): string | undefined {

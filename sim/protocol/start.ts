@@ -9,7 +9,7 @@ import {
 } from '../../core/index.ts';
 import { type Boot, designOf, Unsupported, valueOfSetting } from '../index.ts';
 import type { Adapter } from './adapter.ts';
-import { type Call, type HelloAnswer, OPTIONS_SENT_IF_LISTED } from './messages.ts';
+import { type Call, type Hello, OPTIONS_SENT_IF_LISTED } from './messages.ts';
 import type { ClusterExtent } from './mirror/extent.ts';
 import { adoptMembers } from './mirror/members.ts';
 import { Mirror, type MirroredNode } from './mirror/mirror.ts';
@@ -43,13 +43,10 @@ export function startMirroredNode(
   remote.isVerbose = isVerbose === true;
   const { snapshot, term, votedFor: vote, base, entries, applied = 0 } = durable;
   const { snapshots, joiners } = designOf(adapter.about);
-  const isFirstVersion = adapter.hello.protocol === 1;
   // A run with cached answers is part of a search, so it needs no stacks, even if it keeps a trace.
-  const wantsStacks =
-    adapter.hello.protocol >= 4 && remote.isVerbose && root === EMPTY_CALL_HISTORY;
+  const wantsStacks = remote.isVerbose && root === EMPTY_CALL_HISTORY;
   const pauses = [...(boot.pauses ?? [])].map(([place, goroutines]) => ({ place, goroutines }));
   const failing = [...(boot.failing ?? [])];
-  const hasClock = adapter.hello.wantsClock === true && boot.edition?.keepsClocks === true;
   const covered = snapshot?.index ?? 0;
   const written = boot.isWrittenApart === true ? WrittenLog.apartFromSnapshot(durable) : undefined;
   const isWhole =
@@ -66,7 +63,7 @@ export function startMirroredNode(
     call: 'start',
     id,
     seed,
-    options: adapterOptionsOf(options, adapter),
+    options: adapterOptionsOf(options, adapter.hello),
     members: toAdapterMembers(snapshot?.configuration ?? members),
     term,
     vote,
@@ -78,12 +75,12 @@ export function startMirroredNode(
       applied: { index: applied, members: toAdapterMembers(appliedMembers.configuration) },
     }),
     ...ownSettingsOf(adapter.hello, boot.settings),
-    ...(!isFirstVersion && initial.voters.length === 0 ? { joins: true } : {}),
-    ...(!isFirstVersion && isVerbose === true ? { verbose: true } : {}),
+    ...(initial.voters.length === 0 ? { joins: true } : {}),
+    ...(isVerbose === true ? { verbose: true } : {}),
     ...(pauses.length > 0 ? { pauses } : {}),
     ...(failing.length > 0 ? { failing } : {}),
     ...(wantsStacks ? { stacks: true } : {}),
-    ...(hasClock || boot.choices
+    ...(adapter.hello.wantsClock === true || boot.choices
       ? { clock: (boot.clock ?? 0) * stepsPerTickOf(adapter.hello) }
       : {}),
     ...(boot.choices && { choices: boot.choices }),
@@ -120,10 +117,6 @@ export function startMirroredNode(
   node.mirror.written = written;
   if (!isWhole) node.mirror.logStart = { cause: 'restart', agreesAt: covered };
   if (incarnation > 1 && node.configurationIndex > 0) node.mirror.assumedMembers = 'disk';
-  if (isFirstVersion && boot.edition !== undefined) {
-    node.mirror.guessesRejections = boot.edition.guessesRejections;
-    node.mirror.guessesRedirects = boot.edition.guessesRedirects ?? boot.edition.guessesRejections;
-  }
   if (appliedMembers !== undefined && appliedMembers.index > node.configurationIndex)
     adoptMembers(node, appliedMembers.index, appliedMembers.configuration, 'disk');
   // The committed entries are applied later, but their configurations are in effect from the start.
@@ -134,7 +127,7 @@ export function startMirroredNode(
   return node;
 }
 
-export function adapterOptionsOf(options: Options, { hello }: Adapter): Call<'start'>['options'] {
+export function adapterOptionsOf(options: Options, hello: Hello): Call<'start'>['options'] {
   const listed = OPTIONS_SENT_IF_LISTED.filter((name) => hello.options.includes(name));
   return optionsInSteps(hello, {
     electionTimeoutTicksMin: options.electionTimeoutTicksMin,
@@ -150,7 +143,7 @@ export function adapterOptionsOf(options: Options, { hello }: Adapter): Call<'st
 
 /** The field `settings` of `start`, for an adapter that has declared library-specific settings. */
 export function ownSettingsOf(
-  { settings = [] }: HelloAnswer,
+  { settings = [] }: Hello,
   chosen?: Boot['settings'],
 ): Pick<Call<'start'>, 'settings'> {
   if (settings.length === 0) return {};

@@ -24,14 +24,13 @@ export function isWipedNodeFrozen(node: Node): boolean {
 /**
  * Whether a tick could raise a wiped node's term while no leader hears of it, as happens without pre-vote.
  * All ticks can be withheld only from a node that needs them for nothing else, such as check-quorum or its
- * own timers. Always false for protocol 1, whose runs must keep their hashes.
+ * own timers.
  */
 function wouldInflateTerm({ id, options, configuration, mirror }: MirroredNode): boolean {
-  const { about, hello } = mirror.adapter;
-  if (options.preVote || options.checkQuorum || hello.protocol === 1) return false;
+  if (options.preVote || options.checkQuorum) return false;
   if (!isVoter(configuration, id)) return false;
-  if (about.can.has('timeouts')) return true;
+  if (mirror.adapter.about.can.has('timeouts')) return true;
   // A library with its own timers may need ticks to answer a leader, so withhold only a tick that could be a
   // timeout.
-  return hello.protocol >= 3 && mirror.unheardTicks + 1 >= options.electionTimeoutTicksMin;
+  return mirror.unheardTicks + 1 >= options.electionTimeoutTicksMin;
 }

@@ -414,7 +414,7 @@ typedef enum ww_write_order {
 
 // The answer to `hello`.
 typedef struct ww_about {
-  // The version that the adapter was written for.
+  // The version of the protocol, which is 5. Older adapters name a lower one.
   int64_t protocol;
   // The name of the library, such as `etcd raft`.
   const char *name;
@@ -435,8 +435,7 @@ typedef struct ww_about {
   size_t places_count;
   // The library reads the time of day, so `start` should have `clock`.
   bool wants_clock;
-  // Version 5: the adapter simulates a server's sockets and files, so `start` should have
-  // `choices`.
+  // The adapter simulates a server's sockets and files, so `start` should have `choices`.
   bool wants_choices;
   // The library's fault model. It limits the faults of random runs, and never the rules.
   const ww_model *model;
@@ -453,16 +452,16 @@ typedef struct ww_about {
   const ww_fixed *fixed;
   // Design choices that Raft leaves open, which the checks follow.
   const ww_contract *contract;
-  // Version 5: what makes syncs that the adapter cannot see, such as `RocksDB`. Durability is then
-  // not checked.
+  // What makes syncs that the adapter cannot see, such as `RocksDB`. Durability is then not
+  // checked.
   const char *unseen_syncs;
-  // Version 5: the library's own calls, which tests make with `operate`.
+  // The library's own calls, which tests make with `operate`.
   const ww_operation *operations;
   size_t operations_count;
-  // Version 5: what random runs of earlier editions leave out.
+  // What random runs of earlier editions leave out.
   const ww_addition *added;
   size_t added_count;
-  // Version 5: the library requires that all nodes' snapshots at one index have the same `data`.
+  // The library requires that all nodes' snapshots at one index have the same `data`.
   bool identical_snapshots;
 } ww_about;
 
@@ -510,9 +509,8 @@ typedef struct ww_write {
   int64_t vote;
   // Anything else to store. It replaces the previous `state`.
   const char *state;
-  // Version 5, if `reports` lacks `writes`: `state` as it is when only a part of this write is on
-  // disk. The node restarts with it after a crash that comes while this is the oldest pending
-  // write.
+  // If `reports` lacks `writes`: `state` as it is when only a part of this write is on disk. The
+  // node restarts with it after a crash that comes while this is the oldest pending write.
   const char *partial_state;
   // It leaves the log and the state machine in memory as they are.
   bool disk_only;
@@ -726,8 +724,7 @@ typedef struct ww_output {
   // follows them.
   const char *const *restored;
   size_t restored_count;
-  // Version 5: the `data` of each `propose` that the library now reports to its client as
-  // committed.
+  // The `data` of each `propose` that the library now reports to its client as committed.
   const char *const *confirmed;
   size_t confirmed_count;
   // Confirmed reads, each with its ReadIndex.
@@ -744,8 +741,7 @@ typedef struct ww_output {
   bool wants_snapshot;
   // The leader has aborted a transfer, and still leads.
   bool transfer_aborted;
-  // Why the library shuts the node down: after an error from `failStorage`, or from version 3 on,
-  // after its removal.
+  // Why the library shuts the node down: after an error from `failStorage`, or after its removal.
   const char *stopped;
   // Lines that the node has logged or printed. Whitewater reads them even if the answer has
   // `panic`.
@@ -779,15 +775,13 @@ typedef struct ww_output {
   // answer has `stopped`.
   const ww_raised *raised;
   size_t raised_count;
-  // Version 5: values that conditions read as `NODE.own.NAME`. Each holds until its name is
-  // reported again.
+  // Values that conditions read as `NODE.own.NAME`. Each holds until its name is reported again.
   const ww_own_value *own;
   size_t own_count;
-  // Version 5: operations that have ended. One that is `refused` has ended too.
+  // Operations that have ended. One that is `refused` has ended too.
   const ww_returned *returned;
   size_t returned_count;
-  // Version 5: the adapter's own rules that the node has broken. Reports put `adapter-` before
-  // each name.
+  // The adapter's own rules that the node has broken. Reports put `adapter-` before each name.
   const ww_violation *violations;
   size_t violations_count;
 } ww_output;
@@ -846,7 +840,7 @@ typedef enum ww_call_goroutines {
 // Any call. The fields of other calls are 0.
 typedef struct ww_call {
   ww_call_name call;
-  // Whitewater's newest protocol version.
+  // The version of the protocol.
   int64_t protocol;
   // The handle by which later calls name this node. Always new.
   int64_t node;
@@ -879,8 +873,7 @@ typedef struct ww_call {
   // The calls `pause` that are in effect.
   const ww_pauses *pauses;
   size_t pauses_count;
-  // What its clock shows, in ticks, with downtime. Needs `choices`, or `wantsClock` and edition
-  // 0.8.
+  // What its clock shows, in ticks, with downtime. Needs `choices`, or `wantsClock`.
   int64_t clock;
   // How the node's runtime behaves. Needs `wantsChoices` and edition 1.1.
   const ww_choices *choices;

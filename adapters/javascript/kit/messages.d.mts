@@ -3,7 +3,7 @@
 /** The first call. The adapter describes itself and its library. */
 export interface HelloCall {
   call: 'hello';
-  /** Whitewater’s newest protocol version. */
+  /** The version of the protocol. */
   protocol: number;
 }
 
@@ -159,10 +159,7 @@ export interface StartCall {
   settings?: SettingValue[];
   /** The calls `pause` that are in effect. */
   pauses?: Pauses[];
-  /**
-   * What its clock shows, in ticks, with downtime. Needs `choices`, or `wantsClock` and edition
-   * 0.8.
-   */
+  /** What its clock shows, in ticks, with downtime. Needs `choices`, or `wantsClock`. */
   clock?: number;
   /** How the node’s runtime behaves. Needs `wantsChoices` and edition 1.1. */
   choices?: Choices;
@@ -605,7 +602,7 @@ export interface Addition {
 
 /** The answer to `hello`. */
 export interface About {
-  /** The version that the adapter was written for. */
+  /** The version of the protocol, which is 5. Older adapters name a lower one. */
   protocol: 1 | 2 | 3 | 4 | 5;
   /** The name of the library, such as `etcd raft`. */
   name: string;
@@ -623,10 +620,7 @@ export interface About {
   places?: Places[];
   /** The library reads the time of day, so `start` should have `clock`. */
   wantsClock?: boolean;
-  /**
-   * Version 5: the adapter simulates a server’s sockets and files, so `start` should have
-   * `choices`.
-   */
+  /** The adapter simulates a server’s sockets and files, so `start` should have `choices`. */
   wantsChoices?: boolean;
   /** The library’s fault model. It limits the faults of random runs, and never the rules. */
   model?: Model;
@@ -643,17 +637,15 @@ export interface About {
   /** Design choices that Raft leaves open, which the checks follow. */
   contract?: Contract;
   /**
-   * Version 5: what makes syncs that the adapter cannot see, such as `RocksDB`. Durability is then
-   * not checked.
+   * What makes syncs that the adapter cannot see, such as `RocksDB`. Durability is then not
+   * checked.
    */
   unseenSyncs?: string;
-  /** Version 5: the library’s own calls, which tests make with `operate`. */
+  /** The library’s own calls, which tests make with `operate`. */
   operations?: Operation[];
-  /** Version 5: what random runs of earlier editions leave out. */
+  /** What random runs of earlier editions leave out. */
   added?: Addition[];
-  /**
-   * Version 5: the library requires that all nodes’ snapshots at one index have the same `data`.
-   */
+  /** The library requires that all nodes’ snapshots at one index have the same `data`. */
   identicalSnapshots?: boolean;
 }
 
@@ -696,9 +688,8 @@ export interface Write {
   /** Anything else to store. It replaces the previous `state`. */
   state?: string;
   /**
-   * Version 5, if `reports` lacks `writes`: `state` as it is when only a part of this write is on
-   * disk. The node restarts with it after a crash that comes while this is the oldest pending
-   * write.
+   * If `reports` lacks `writes`: `state` as it is when only a part of this write is on disk. The
+   * node restarts with it after a crash that comes while this is the oldest pending write.
    */
   partialState?: string;
   /** It leaves the log and the state machine in memory as they are. */
@@ -894,10 +885,7 @@ export interface Output {
    * follows them.
    */
   restored?: string[];
-  /**
-   * Version 5: the `data` of each `propose` that the library now reports to its client as
-   * committed.
-   */
+  /** The `data` of each `propose` that the library now reports to its client as committed. */
   confirmed?: string[];
   /** Confirmed reads, each with its ReadIndex. */
   reads?: Read[];
@@ -913,8 +901,7 @@ export interface Output {
   /** The leader has aborted a transfer, and still leads. */
   transferAborted?: boolean;
   /**
-   * Why the library shuts the node down: after an error from `failStorage`, or from version 3 on,
-   * after its removal.
+   * Why the library shuts the node down: after an error from `failStorage`, or after its removal.
    */
   stopped?: string;
   /**
@@ -951,16 +938,12 @@ export interface Output {
    */
   raised?: Raised[];
   /**
-   * Version 5: values that conditions read as `NODE.own.NAME`. Each holds until its name is
-   * reported again.
+   * Values that conditions read as `NODE.own.NAME`. Each holds until its name is reported again.
    */
   own?: OwnValue[];
-  /** Version 5: operations that have ended. One that is `refused` has ended too. */
+  /** Operations that have ended. One that is `refused` has ended too. */
   returned?: Returned[];
-  /**
-   * Version 5: the adapter’s own rules that the node has broken. Reports put `adapter-` before
-   * each name.
-   */
+  /** The adapter’s own rules that the node has broken. Reports put `adapter-` before each name. */
   violations?: Violation[];
 }
 
@@ -992,10 +975,7 @@ export interface NodeOutput {
    * follows them.
    */
   restored?: string[];
-  /**
-   * Version 5: the `data` of each `propose` that the library now reports to its client as
-   * committed.
-   */
+  /** The `data` of each `propose` that the library now reports to its client as committed. */
   confirmed?: string[];
   /** Confirmed reads, each with its ReadIndex. */
   reads?: Read[];
@@ -1011,8 +991,7 @@ export interface NodeOutput {
   /** The leader has aborted a transfer, and still leads. */
   transferAborted?: boolean;
   /**
-   * Why the library shuts the node down: after an error from `failStorage`, or from version 3 on,
-   * after its removal.
+   * Why the library shuts the node down: after an error from `failStorage`, or after its removal.
    */
   stopped?: string;
   /**
@@ -1049,16 +1028,12 @@ export interface NodeOutput {
    */
   raised?: Raised[];
   /**
-   * Version 5: values that conditions read as `NODE.own.NAME`. Each holds until its name is
-   * reported again.
+   * Values that conditions read as `NODE.own.NAME`. Each holds until its name is reported again.
    */
   own?: OwnValue[];
-  /** Version 5: operations that have ended. One that is `refused` has ended too. */
+  /** Operations that have ended. One that is `refused` has ended too. */
   returned?: Returned[];
-  /**
-   * Version 5: the adapter’s own rules that the node has broken. Reports put `adapter-` before
-   * each name.
-   */
+  /** The adapter’s own rules that the node has broken. Reports put `adapter-` before each name. */
   violations?: Violation[];
 }
 

@@ -5,7 +5,7 @@ from typing import Any, Literal, TypedDict
 
 class HelloCall(TypedDict):
     call: Literal["hello"]
-    # Whitewater’s newest protocol version.
+    # The version of the protocol.
     protocol: int
 
 
@@ -159,8 +159,7 @@ class StartCall(_StartCall, total=False):
     settings: list[SettingValue]
     # The calls `pause` that are in effect.
     pauses: list[Pauses]
-    # What its clock shows, in ticks, with downtime. Needs `choices`, or `wantsClock` and edition
-    # 0.8.
+    # What its clock shows, in ticks, with downtime. Needs `choices`, or `wantsClock`.
     clock: int
     # How the node’s runtime behaves. Needs `wantsChoices` and edition 1.1.
     choices: Choices
@@ -577,7 +576,7 @@ class Addition(TypedDict):
 
 
 class _About(TypedDict):
-    # The version that the adapter was written for.
+    # The version of the protocol, which is 5. Older adapters name a lower one.
     protocol: Literal[1, 2, 3, 4, 5]
     # The name of the library, such as `etcd raft`.
     name: str
@@ -602,8 +601,7 @@ class About(_About, total=False):
     places: list[Places]
     # The library reads the time of day, so `start` should have `clock`.
     wantsClock: bool
-    # Version 5: the adapter simulates a server’s sockets and files, so `start` should have
-    # `choices`.
+    # The adapter simulates a server’s sockets and files, so `start` should have `choices`.
     wantsChoices: bool
     # The library’s fault model. It limits the faults of random runs, and never the rules.
     model: Model
@@ -615,14 +613,14 @@ class About(_About, total=False):
     fixed: Fixed
     # Design choices that Raft leaves open, which the checks follow.
     contract: Contract
-    # Version 5: what makes syncs that the adapter cannot see, such as `RocksDB`. Durability is then
-    # not checked.
+    # What makes syncs that the adapter cannot see, such as `RocksDB`. Durability is then not
+    # checked.
     unseenSyncs: str
-    # Version 5: the library’s own calls, which tests make with `operate`.
+    # The library’s own calls, which tests make with `operate`.
     operations: list[Operation]
-    # Version 5: what random runs of earlier editions leave out.
+    # What random runs of earlier editions leave out.
     added: list[Addition]
-    # Version 5: the library requires that all nodes’ snapshots at one index have the same `data`.
+    # The library requires that all nodes’ snapshots at one index have the same `data`.
     identicalSnapshots: bool
 
 
@@ -665,9 +663,8 @@ class Write(TypedDict, total=False):
     vote: int
     # Anything else to store. It replaces the previous `state`.
     state: str
-    # Version 5, if `reports` lacks `writes`: `state` as it is when only a part of this write is on
-    # disk. The node restarts with it after a crash that comes while this is the oldest pending
-    # write.
+    # If `reports` lacks `writes`: `state` as it is when only a part of this write is on disk. The
+    # node restarts with it after a crash that comes while this is the oldest pending write.
     partialState: str
     # It leaves the log and the state machine in memory as they are.
     diskOnly: bool
@@ -859,8 +856,7 @@ class Output(TypedDict, total=False):
     # If `reports` lacks `writes`: all commands in a snapshot that the library has loaded. `applied`
     # follows them.
     restored: list[str]
-    # Version 5: the `data` of each `propose` that the library now reports to its client as
-    # committed.
+    # The `data` of each `propose` that the library now reports to its client as committed.
     confirmed: list[str]
     # Confirmed reads, each with its ReadIndex.
     reads: list[Read]
@@ -873,8 +869,7 @@ class Output(TypedDict, total=False):
     wantsSnapshot: bool
     # The leader has aborted a transfer, and still leads.
     transferAborted: bool
-    # Why the library shuts the node down: after an error from `failStorage`, or from version 3 on,
-    # after its removal.
+    # Why the library shuts the node down: after an error from `failStorage`, or after its removal.
     stopped: str
     # Lines that the node has logged or printed. Whitewater reads them even if the answer has
     # `panic`.
@@ -903,13 +898,11 @@ class Output(TypedDict, total=False):
     # The errors from `failStorage` that have reached the library. Whitewater reads them even if the
     # answer has `stopped`.
     raised: list[Raised]
-    # Version 5: values that conditions read as `NODE.own.NAME`. Each holds until its name is
-    # reported again.
+    # Values that conditions read as `NODE.own.NAME`. Each holds until its name is reported again.
     own: list[OwnValue]
-    # Version 5: operations that have ended. One that is `refused` has ended too.
+    # Operations that have ended. One that is `refused` has ended too.
     returned: list[Returned]
-    # Version 5: the adapter’s own rules that the node has broken. Reports put `adapter-` before
-    # each name.
+    # The adapter’s own rules that the node has broken. Reports put `adapter-` before each name.
     violations: list[Violation]
 
 
@@ -938,8 +931,7 @@ class NodeOutput(_NodeOutput, total=False):
     # If `reports` lacks `writes`: all commands in a snapshot that the library has loaded. `applied`
     # follows them.
     restored: list[str]
-    # Version 5: the `data` of each `propose` that the library now reports to its client as
-    # committed.
+    # The `data` of each `propose` that the library now reports to its client as committed.
     confirmed: list[str]
     # Confirmed reads, each with its ReadIndex.
     reads: list[Read]
@@ -952,8 +944,7 @@ class NodeOutput(_NodeOutput, total=False):
     wantsSnapshot: bool
     # The leader has aborted a transfer, and still leads.
     transferAborted: bool
-    # Why the library shuts the node down: after an error from `failStorage`, or from version 3 on,
-    # after its removal.
+    # Why the library shuts the node down: after an error from `failStorage`, or after its removal.
     stopped: str
     # Lines that the node has logged or printed. Whitewater reads them even if the answer has
     # `panic`.
@@ -982,13 +973,11 @@ class NodeOutput(_NodeOutput, total=False):
     # The errors from `failStorage` that have reached the library. Whitewater reads them even if the
     # answer has `stopped`.
     raised: list[Raised]
-    # Version 5: values that conditions read as `NODE.own.NAME`. Each holds until its name is
-    # reported again.
+    # Values that conditions read as `NODE.own.NAME`. Each holds until its name is reported again.
     own: list[OwnValue]
-    # Version 5: operations that have ended. One that is `refused` has ended too.
+    # Operations that have ended. One that is `refused` has ended too.
     returned: list[Returned]
-    # Version 5: the adapter’s own rules that the node has broken. Reports put `adapter-` before
-    # each name.
+    # The adapter’s own rules that the node has broken. Reports put `adapter-` before each name.
     violations: list[Violation]
 
 

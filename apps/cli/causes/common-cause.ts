@@ -103,7 +103,7 @@ export async function findCommonCause<One extends FailureCase>(
     suggestedStage && circumstances.commandWith({ ...tested, stage: suggestedStage.stage });
   const remedy = suggestedStage
     ? { suggestedStage, command }
-    : suggestedRemedyFor(finding, adapter?.hello.protocol, circumstances);
+    : suggestedRemedyFor(finding, adapter !== undefined, circumstances);
   const cause = {
     count: totalFailureCount(largest),
     total,
@@ -121,13 +121,10 @@ function totalFailureCount(cases: readonly FailureCase[]): number {
   return cases.reduce((sum, { count }) => sum + count, 0);
 }
 
-/**
- * Suggests a waiver of the violated rule or, if no rule can be waived, `check-adapter`. `protocol`
- * is the adapter's protocol version, and undefined for the built-in Raft.
- */
+/** Suggests a waiver of the violated rule or, if no rule can be waived, `check-adapter`. */
 function suggestedRemedyFor(
   finding: Finding | undefined,
-  protocol: number | undefined,
+  hasAdapter: boolean,
   { tested, commandWith }: CommonCauseSearchOptions,
 ): Pick<CommonCause, 'hello' | 'command'> {
   const rule = waivableRuleOf(finding);
@@ -136,10 +133,6 @@ function suggestedRemedyFor(
       command: tested.adapter && checkAdapterLine(tested),
     };
   const command = commandWith({ ...tested, waive: [...(tested.waive ?? []), rule] });
-  if (protocol === undefined) return { command };
-  const waivers = `"waivers": [{ "rule": "${rule}", "reason": "WHY IT IS SAFE" }]`;
-  // Waivers need protocol version 3. That version's default `failOn` would turn other rules into
-  // warnings, so the hint also sets `failOn`.
-  const upgrade = protocol < 3 ? '"protocol": 3, "failOn": "convention", ' : '';
-  return { command, hello: `${upgrade}${waivers}` };
+  if (!hasAdapter) return { command };
+  return { command, hello: `"waivers": [{ "rule": "${rule}", "reason": "WHY IT IS SAFE" }]` };
 }

@@ -8,7 +8,7 @@ import {
   AdapterFailure,
   checkConformance,
   type ConformanceResult,
-  type HelloAnswer,
+  type Hello,
   VIEW_CHECK_NAME_PREFIX,
 } from '../../../sim/protocol/index.ts';
 import { yieldToEventLoop } from '../../system/host.ts';
@@ -155,10 +155,7 @@ async function findDeclarationCorrections(
   }
 }
 
-function helloWithCorrections(
-  hello: HelloAnswer,
-  corrections: readonly DeclarationCorrection[],
-): HelloAnswer {
+function helloWithCorrections(hello: Hello, corrections: readonly DeclarationCorrection[]): Hello {
   return corrections.reduce(
     (answer, { part, field, value }) => ({
       ...answer,
@@ -172,10 +169,7 @@ function helloWithCorrections(
  * The corrected `fixed` and `contract` fields of `hello` as JSON. Each field is printed in full, so
  * that the user can paste it into the adapter.
  */
-function correctedHelloJson(
-  hello: HelloAnswer,
-  corrections: readonly DeclarationCorrection[],
-): string {
+function correctedHelloJson(hello: Hello, corrections: readonly DeclarationCorrection[]): string {
   const corrected = helloWithCorrections(hello, corrections);
   return CORRECTABLE_HELLO_FIELDS.filter((part) => corrections.some((one) => one.part === part))
     .map(

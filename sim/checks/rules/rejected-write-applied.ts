@@ -45,7 +45,7 @@ export const rejectedWriteApplied = rule({
   code: 'rejected-write-applied',
   headline: 'Rejected write is applied',
   evidence: 'outcome',
-  says: 'No node applies an attempt at a write that the library has rejected. Before protocol 5, this only warns, unless you pass `--fail-on convention`.',
+  says: 'No node applies an attempt at a write that the library has rejected.',
   source: 'the adapter protocol',
   reports: [],
   needs: ['adapter'],
@@ -109,7 +109,6 @@ function checkEntriesAgainstAttempts(
   const places = entries.map(({ index }) => `at index ${index}`).join(' and ');
   const others = rejections.length > 1 ? `, one of ${rejections.length} rejections` : '';
   check.fail(node, {
-    ...(raft.about.warnsOfRejectedWrites && { evidence: 'convention', failsOnRequest: true }),
     facts: [isLate ? 'rejected-late' : 'rejected-at-once'],
     message: `${endpointName(node)} rejected the write ${requestName(request)} (tick ${tick}: ${why}${others}), but it is applied ${places}`,
     expected: 'no entry for a rejected attempt',

@@ -117,10 +117,6 @@ export interface Implementation {
   /** The weakest evidence that fails a run, unless the user chooses. Default `convention`. */
   readonly failOn?: EvidenceKind;
   readonly waivers?: readonly RuleWaiver[];
-  /**
-   * @internal Set for adapters older than protocol version 5. Applying a rejected write is then only a warning.
-   */
-  readonly warnsOfRejectedWrites?: true | undefined;
   readonly model?: FaultModel;
   /** Names the storage whose fsync calls the adapter cannot observe. If set, each write is durable at once. */
   readonly unseenSyncs?: string;

@@ -2,7 +2,7 @@
 
 import type { ExcludableFault, AdapterReport } from '../../index.ts';
 import { implementationOf } from '../hello.ts';
-import type { Capability, HelloAnswer, Members } from '../messages.ts';
+import type { Capability, Hello, Members } from '../messages.ts';
 import { asksForVote, type ConformanceHost, type SentMessage } from './host.ts';
 import { electionTicks, findLeader, successorOf } from './leaders.ts';
 import {
@@ -49,10 +49,8 @@ export interface ConformanceCheck {
   readonly delaysWrites?: true;
   /** The rules that make the same demand in a run. The check is skipped if the adapter waives one. */
   readonly rules?: readonly string[];
-  /** For an adapter with an older protocol version than this, a failure is only a note. */
-  readonly isNoteBefore?: number;
   /** Whether the check applies to this adapter. If not, the results leave it out. */
-  readonly concerns?: (hello: HelloAnswer) => boolean;
+  readonly concerns?: (hello: Hello) => boolean;
   /**
    * How many voters the cluster begins with; default 3. `any`: the smallest size from 3 on that the library
    * allows.
@@ -252,8 +250,7 @@ export function askForChange(
   members: Members,
 ): string | undefined {
   const request = `3.${leader.answers.length}`;
-  const named = host.hello.protocol > 1 && { request };
-  const { refused } = host.call(leader.id, { call: 'change', members, ...named });
+  const { refused } = host.call(leader.id, { call: 'change', members, request });
   const refusal = (): string | undefined => refused ?? leader.lateRefusalOf(request);
   host.runUntil(() => hasMembers(leader, members) || refusal() !== undefined);
   return refusal();

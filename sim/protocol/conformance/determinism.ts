@@ -23,7 +23,7 @@ const NODE_BY_NODE_REPLAY: ReplayVariation = {
   isNodeByNode: true,
 };
 const VERBOSE_REPLAY: ReplayVariation = {
-  when: 'with `verbose`',
+  when: 'with `verbose` and `stacks`',
   suspects: 'logging that draws a random number or changes the node',
   isVerbose: true,
 };
@@ -47,11 +47,7 @@ export const SAME_CALLS: ConformanceCheck = {
   run(cluster, _, context) {
     for (const id of [0, 1]) cluster.start(id);
     for (let round = 0; round < 20; round++) ticksToCampaign(cluster, round % 2);
-    ensureSameOnReplay(context, [
-      PLAIN_REPLAY,
-      NODE_BY_NODE_REPLAY,
-      ...verboseReplayIfSupported(cluster),
-    ]);
+    ensureSameOnReplay(context, [PLAIN_REPLAY, NODE_BY_NODE_REPLAY, VERBOSE_REPLAY]);
   },
 };
 
@@ -66,7 +62,7 @@ export const SAME_HISTORY: ConformanceCheck = {
       PLAIN_REPLAY,
       REPLAY_WITH_PAUSES,
       NODE_BY_NODE_REPLAY,
-      ...verboseReplayIfSupported(cluster),
+      VERBOSE_REPLAY,
     ]);
   },
 };
@@ -80,7 +76,6 @@ export const NEW_PROCESS: ConformanceCheck = {
   required: 'no answer depends on the nodes that the process has had before',
   section: 'nodes',
   voters: 'any',
-  isNoteBefore: 4,
   run(cluster, newCluster, context) {
     // Run a first cluster, so that the process is a used one even if no other check has run.
     useAllFeatures(cluster);
@@ -137,10 +132,4 @@ function useAllFeatures(cluster: ConformanceHost): void {
   } catch (error) {
     if (!(error instanceof Mismatch)) throw error;
   }
-}
-
-function verboseReplayIfSupported({ hello }: ConformanceHost): readonly ReplayVariation[] {
-  if (hello.protocol >= 4)
-    return [{ ...VERBOSE_REPLAY, when: 'with `verbose` and `stacks`', hasStacks: true }];
-  return hello.protocol > 1 ? [VERBOSE_REPLAY] : [];
 }

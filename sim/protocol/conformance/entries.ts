@@ -81,7 +81,6 @@ export const LOG_CHECKS: readonly ConformanceCheck[] = [
     section: 'status',
     reports: ['writes'],
     needs: ['progress'],
-    concerns: ({ protocol }) => protocol > 1,
     run: withCommit((cluster, leader, [ahead, behind]) => {
       const before = leader.last.index;
       cluster.stop(behind);
@@ -185,8 +184,8 @@ export const LOG_CHECKS: readonly ConformanceCheck[] = [
       try {
         ensureCommitsFromDisk(cluster, disk);
       } catch (error) {
-        const { protocol, fixed, options } = cluster.hello;
-        const isUndeclared = protocol > 1 && fixed?.noOp === undefined && !options.includes('noOp');
+        const { fixed, options } = cluster.hello;
+        const isUndeclared = fixed?.noOp === undefined && !options.includes('noOp');
         if (!(error instanceof Mismatch) || disk === undefined || !isUndeclared) throw error;
         throw new Mismatch(error.message, error.advice ?? DECLARE_NO_OP_ADVICE);
       }
@@ -225,7 +224,7 @@ function ensureCommitsFromDisk(
 
 /**
  * A prepared disk with two commands of different terms. As in a test's initial logs, each term begins with a
- * no-op if the library declares that. Protocol 1 cannot declare it, and gets the no-ops by default.
+ * no-op if the library declares that.
  */
 function preparedDisk({ hello }: ConformanceHost): Partial<StoredState> {
   const entries: AdapterEntry[] = [];
@@ -233,7 +232,7 @@ function preparedDisk({ hello }: ConformanceHost): Partial<StoredState> {
     [1, '1.1 a'],
     [3, '1.2 b'],
   ] as const) {
-    if (hello.fixed?.noOp ?? hello.protocol === 1)
+    if (hello.fixed?.noOp === true)
       entries.push({ index: entries.length + 1, term, kind: 'no-op' });
     entries.push({ index: entries.length + 1, term, data });
   }

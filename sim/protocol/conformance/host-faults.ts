@@ -1,13 +1,13 @@
 // Conformance checks for optional host behaviour: a lagging or durable state machine, explicit joint
 // configurations, and library-specific settings. Each applies only if the adapter declares its feature.
 
-import type { Capability, HelloAnswer } from '../messages.ts';
+import type { Capability, Hello } from '../messages.ts';
 import { type ConformanceCheck, ensureAccepted, propose, withCommit } from './check.ts';
 import { ensure, toSortedJson } from './mismatch.ts';
 
 const declaresCapability =
   (capability: Capability) =>
-  ({ can }: HelloAnswer): boolean =>
+  ({ can }: Hello): boolean =>
     can.includes(capability);
 
 export const HOST_FEATURE_CHECKS: readonly ConformanceCheck[] = [

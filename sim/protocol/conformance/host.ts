@@ -17,7 +17,7 @@ import type {
   AdapterOutput,
   AdapterSnapshot,
   Call,
-  HelloAnswer,
+  Hello,
   Members,
   OPTIONS_SENT_IF_LISTED,
 } from '../messages.ts';
@@ -77,7 +77,7 @@ type StartOverrides = Partial<Pick<Call<'start'>, 'seed' | 'joins' | 'verbose' |
  * delivers them.
  */
 export class ConformanceHost {
-  readonly hello: HelloAnswer;
+  readonly hello: Hello;
   readonly nodes = new Map<number, ConformanceNode>();
   /** The initial configuration. */
   readonly members: Members;
@@ -138,7 +138,7 @@ export class ConformanceHost {
 
   constructor(
     connection: Pick<Connection, 'call'>,
-    hello: HelloAnswer,
+    hello: Hello,
     members: Members,
     takeNumber: (id: number) => number,
   ) {
@@ -154,7 +154,7 @@ export class ConformanceHost {
     );
     this.options = { ...CONFORMANCE_OPTIONS, preVote, checkQuorum, ...Object.fromEntries(listed) };
     this.deposesFounder = contractOf(hello).firstLeader === 'founder' && members.voters.length > 1;
-    this.reportsLosses = hello.protocol > 1 && hello.can.includes('lost-messages');
+    this.reportsLosses = hello.can.includes('lost-messages');
   }
 
   node(id: number): ConformanceNode {
@@ -221,12 +221,6 @@ export class ConformanceHost {
     );
     const { snapshot, entries, state, ...stored } = node.disk;
     const covered = this.leavesSnapshotsToLibrary ? 0 : (snapshot?.index ?? 0);
-    const newer = {
-      ...(state !== null && { state }),
-      ...(joins && { joins }),
-      ...(verbose && { verbose }),
-      ...(applied && { applied }),
-    };
     const output = this.connection.call({
       call: 'start',
       node: node.number,
@@ -237,7 +231,10 @@ export class ConformanceHost {
       ...(this.reports('writes') ? stored : { term: 0, vote: -1, commit: 0 }),
       ...(snapshot !== null && { snapshot }),
       entries: entries.filter(({ index }) => index > covered),
-      ...(this.hello.protocol > 1 && newer),
+      ...(state !== null && { state }),
+      ...(joins && { joins }),
+      ...(verbose && { verbose }),
+      ...(applied && { applied }),
       ...ownSettingsOf(this.hello, this.settings),
       ...(this.hello.wantsChoices === true && { choices: SIMPLE_KIT_CHOICES, clock: this.steps }),
     });

@@ -3,8 +3,9 @@
 
 import { isFailingEvidence, findRule, type Stage as RaftStage } from '../../index.ts';
 import { AdapterFailure, type Connection } from '../connection.ts';
+import { greet } from '../greet.ts';
 import { implementationOf } from '../hello.ts';
-import { type AnswerTo, type Call, type HelloAnswer, PROTOCOL } from '../messages.ts';
+import { type AnswerTo, type Call, type Hello } from '../messages.ts';
 import { withServerTranslation } from '../server/connection.ts';
 import type { ConformanceCheck } from './check.ts';
 import { DECLARED_LOG } from './declared/log.ts';
@@ -83,7 +84,7 @@ export function* checkConformance(
   stage?: RaftStage,
 ): Generator<ConformanceResult> {
   const connection = withServerTranslation(adapter);
-  const hello = connection.call({ call: 'hello', protocol: PROTOCOL });
+  const hello = greet(connection);
   // A node's handle ends in its id, which makes transcripts easier to read.
   let starts = 0;
   const takeNumber = (id: number): number => (starts += 1) * 10 + id;
@@ -104,8 +105,7 @@ export function* checkConformance(
       for (const { number } of nodes.values()) connection.call({ call: 'stop', node: number });
     }
   };
-  // For protocol 1, followers are assumed not to pull, so that older adapters face no new experiment.
-  let pulls = hello.protocol === 1 ? false : undefined;
+  let pulls: boolean | undefined;
   const failedSteps = new Set<string>();
   let hasWrongView = false;
   for (const check of CONFORMANCE_CHECKS) {
@@ -143,7 +143,7 @@ export function* checkConformance(
           const other = open && withServerTranslation(open());
           if (other === undefined) return;
           try {
-            other.call({ call: 'hello', protocol: PROTOCOL });
+            greet(other);
             run(contextOn(other));
           } finally {
             other.end();
@@ -169,7 +169,7 @@ export function* checkConformance(
       }
       if (!(error instanceof Mismatch)) throw error;
       const { message: answered, advice, correction } = error;
-      const noteReason = noteReasonOf(check, error, hello);
+      const noteReason = noteReasonOf(error, hello);
       const outcome = noteReason === undefined ? 'failed' : 'passed';
       const step = error instanceof StepNotReached && outcome === 'failed' ? error.step : undefined;
       if (step !== undefined && failedSteps.has(step))
@@ -192,12 +192,7 @@ export function* checkConformance(
   }
 }
 
-function noteReasonOf(
-  { isNoteBefore = 0 }: ConformanceCheck,
-  mismatch: Mismatch,
-  hello: HelloAnswer,
-): string | undefined {
-  if (hello.protocol < isNoteBefore) return `before protocol ${isNoteBefore}`;
+function noteReasonOf(mismatch: Mismatch, hello: Hello): string | undefined {
   const rule = mismatch instanceof RuleBroken ? findRule(mismatch.rule) : undefined;
   if (rule === undefined) return undefined;
   const { failOn = 'act', waivers = [] } = implementationOf(hello);

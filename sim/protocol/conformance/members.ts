@@ -119,7 +119,6 @@ export const MEMBERSHIP_AND_LEADER_CHECKS: readonly ConformanceCheck[] = [
     reports: ['messages'],
     rules: ['read-without-quorum'],
     needs: ['reads'],
-    isNoteBefore: 4,
     // A server forwards a read in an RPC that has no name. Runs check the value that it returns.
     concerns: (hello) => serverDeclarationsOf(hello) === undefined,
     run: withCommit((cluster, _, [id]) => {

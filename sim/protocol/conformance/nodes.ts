@@ -17,17 +17,16 @@ export const NODE_STARTS: ConformanceCheck = {
   section: 'status',
   voters: 'any',
   run(cluster) {
-    // From protocol 2 on, a library may keep its vote in `state`, which only it can write.
-    const given = { term: 3, vote: cluster.hello.protocol === 1 ? 2 : -1 };
+    // A library may keep its vote in `state`, which only it can write.
+    const given = { term: 3, vote: -1 };
     const isGiven =
       cluster.has('restarts') && cluster.reports('writes') && supportsInitialLogs(cluster);
     const { status, disk, answers } = cluster.start(0, isGiven ? given : {});
     if (!cluster.reports('status')) return;
     const { term, vote } = isGiven ? given : disk;
-    const advice = cluster.hello.protocol < 3 ? undefined : missingReportAdvice('status');
     // A library that blocks in a write as it starts has no status until that has ended.
     const hasStatus = answers.some((one) => (one.status ?? one.statusAfterWrite) !== undefined);
-    ensure(hasStatus, 'no `status`', advice);
+    ensure(hasStatus, 'no `status`', missingReportAdvice('status'));
     // A node that asks for pre-votes has changed nothing yet.
     const follows = status.role === 'follower' || status.role === 'pre-candidate';
     const campaigns = status.role === 'candidate' && (!isGiven || status.term > term);
@@ -130,7 +129,6 @@ export const SINGLE_NODE_CHECKS: readonly ConformanceCheck[] = [
     section: 'elections',
     reports: ['messages'],
     voters: 'any',
-    isNoteBefore: 4,
     concerns: ({ options }) => options.includes('electionTimeoutTicksMax'),
     run(_, newCluster) {
       const least = CONFORMANCE_OPTIONS.electionTimeoutTicksMin;

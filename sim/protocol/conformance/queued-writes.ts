@@ -16,7 +16,6 @@ const SHARED_CHECK_FIELDS = {
   section: 'writes',
   reports: ['writes'],
   faults: ['disk-faults'],
-  isNoteBefore: 5,
 } as const;
 
 export const QUEUED_WRITES: readonly ConformanceCheck[] = [

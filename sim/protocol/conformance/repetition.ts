@@ -39,7 +39,6 @@ export interface ReplayVariation {
   readonly suspects: string;
   readonly isNodeByNode?: true;
   readonly isVerbose?: true;
-  readonly hasStacks?: true;
   readonly pauses?: true;
 }
 
@@ -71,7 +70,7 @@ export function ensureSameOnReplay(
         copy.calls += 1;
         if (call.call === 'stop') copies.delete(node);
         const verbose = call.call === 'start' &&
-          variation.isVerbose && { verbose: true, ...(variation.hasStacks && { stacks: true }) };
+          variation.isVerbose && { verbose: true, stacks: true };
         const again = replayCall(context, copy.number, { ...call, ...verbose });
         const [was, is] = [outcome, again].map((one) =>
           context.ignoresWrites ? { ...one, write: null } : one,

@@ -2,7 +2,6 @@
 // middle of an update.
 
 import type { AdapterReport } from '../../index.ts';
-import type { HelloAnswer } from '../messages.ts';
 import {
   type ConformanceCheck,
   ensureApplied,
@@ -26,9 +25,6 @@ export function missingReportAdvice(report: AdapterReport): string {
   return `report that, or give \`reports\` without \`${report}\` in the answer to \`hello\``;
 }
 
-/** Whether the adapter's protocol version has the field `reports`. */
-const canDeclareReports = ({ protocol }: HelloAnswer): boolean => protocol >= 3;
-
 export const DECLARED_REPORTS: readonly ConformanceCheck[] = [
   {
     name: 'reports: messages',
@@ -36,7 +32,6 @@ export const DECLARED_REPORTS: readonly ConformanceCheck[] = [
     section: 'messages',
     reports: ['messages'],
     voters: 'any',
-    concerns: canDeclareReports,
     run: withLeader((cluster, leader) => {
       if (cluster.has('clients')) proposeWithoutWaiting(cluster, leader, '1.1 a');
       for (const kind of ['vote-request', 'vote-response', 'append-request', 'append-response']) {
@@ -55,7 +50,6 @@ export const DECLARED_REPORTS: readonly ConformanceCheck[] = [
     section: 'writes',
     reports: ['writes'],
     voters: 'any',
-    concerns: canDeclareReports,
     run: withLeader((cluster, leader) => {
       const { id, answers } = leader;
       proposeWithoutWaiting(cluster, leader, '1.1 a');
@@ -77,7 +71,6 @@ export const CONSISTENT_STATUS_CHECK: ConformanceCheck = {
   section: 'status',
   reports: ['status'],
   voters: 'any',
-  isNoteBefore: 3,
   run(cluster, newCluster) {
     // An old leader hears of the next term from a candidate, or from its successor.
     withCommit((_, old) => deposeAndCheckStatus(cluster, old))(cluster);

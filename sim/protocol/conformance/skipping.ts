@@ -1,7 +1,7 @@
 // Decides which conformance checks to skip for an adapter.
 
 import type { AdapterReport, Stage } from '../../index.ts';
-import type { Capability, HelloAnswer } from '../messages.ts';
+import type { Capability, Hello } from '../messages.ts';
 import { serverDeclarationsOf } from '../server/hello.ts';
 import type { ConformanceCheck } from './check.ts';
 import { isCheckBeyondStage } from './stages.ts';
@@ -24,7 +24,7 @@ export interface ConformanceSkipReason {
 
 export function skipOf(
   check: ConformanceCheck,
-  hello: HelloAnswer,
+  hello: Hello,
   stage?: Stage,
 ): ConformanceSkipReason | undefined {
   if (stage !== undefined && isCheckBeyondStage(check, stage)) return { beyond: stage };
@@ -48,7 +48,7 @@ export function skipOf(
 /** How many voters the cluster of a conformance check begins with. */
 export function votersFor(
   { voters = 3 }: Pick<ConformanceCheck, 'voters'>,
-  { model }: HelloAnswer,
+  { model }: Hello,
 ): number {
   if (voters !== 'any') return voters;
   return model?.clusterSizes?.toSorted((a, b) => a - b).find((size) => size >= 3) ?? 3;

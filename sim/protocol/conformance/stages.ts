@@ -11,7 +11,7 @@ import {
   topicOfCapability,
   topicOfRule,
 } from '../../index.ts';
-import type { Call, HelloAnswer, TickAnswer } from '../messages.ts';
+import type { Call, Hello, TickAnswer } from '../messages.ts';
 import type { KitOutput } from '../schema/server.ts';
 import type { ConformanceCheck } from './check.ts';
 import type { Exchange } from './transcript.ts';
@@ -22,7 +22,7 @@ export class BeyondStage extends Error {}
 /** Ends a conformance check as skipped, because it restarts a node and the model excludes crashes. */
 export class ExcludedRestart extends Error {}
 
-export function excludesCrashes({ model }: Pick<HelloAnswer, 'model'>): boolean {
+export function excludesCrashes({ model }: Pick<Hello, 'model'>): boolean {
   return model?.excludes?.includes('crashes') === true;
 }
 
@@ -85,7 +85,7 @@ export class ObservedAbilities {
   /** Suggests an earlier stage if the Raft has never applied a command, or has never stored anything. */
   suggestion(
     stage: Stage | undefined,
-    hello: Pick<HelloAnswer, 'model'> = {},
+    hello: Pick<Hello, 'model'> = {},
   ): StageSuggestion | undefined {
     if ((this.hasLed || !this.hasStatus) && this.wasAsked && !this.hasApplied)
       return electionsSuggestion(this.hasStatus);

@@ -40,11 +40,8 @@ function processAnswer(node: MirroredNode, answer: DerivedOutput, out: Output): 
   const { mirror } = node;
   checkFields(node, answer);
   const output = mirror.hasLog ? answer : withoutLog(answer);
-  const { write, stopped, statusAfterWrite } = output;
+  const { write, panic, stopped, statusAfterWrite } = output;
   if (mirror.hasStopped) return;
-  // From protocol 3 on, a node may also stop at its removal, which only the host can judge.
-  const mayStop = mirror.mayStop || mirror.adapter.hello.protocol >= 3;
-  const panic = output.panic ?? (mayStop ? undefined : stopped);
   const status = statusAfterWrite ?? output.status;
   if (panic !== undefined) throw failureOfPanic(node, panic, output);
   processDiagnostics(node, output);
@@ -201,14 +198,12 @@ function processRequestOutcomes(
   out: Output,
 ): void {
   const { remote, mirror } = node;
-  // In protocol 1, a read is rejected if the answer that confirms it also changes the node's leader.
-  if (hasNewLeader && mirror.adapter.hello.protocol === 1) rejectPendingReads(node, out);
   for (const { request: name, index: given } of output.reads ?? []) {
     const index = mirror.hasLog ? given : mirror.commandCount;
     // A read that was asked for again may be confirmed more than once.
     const request = remote.endRead(name);
     if (request !== undefined) out.reads.push({ request, ok: true, readIndex: index });
-    else if (mirror.adapter.hello.protocol > 1) mirror.notify({ kind: 'late-read', name, index });
+    else mirror.notify({ kind: 'late-read', name, index });
   }
   for (const { call, request: name, why } of output.failed ?? []) {
     const request = call === 'read' ? remote.endRead(name) : parseRequestId(name);

@@ -1,5 +1,4 @@
-// Detects an adapter that reports less than it has declared (protocol 3 and later), before a rule blames the
-// library.
+// Detects an adapter that reports less than it has declared, before a rule blames the library.
 
 import { isReported } from '../../index.ts';
 import { adapterCodeFailure } from '../check-answer.ts';
@@ -27,7 +26,6 @@ export function checkFields(node: MirroredNode, output: AdapterOutput): void {
  */
 export function checkComplete(node: MirroredNode, output: AdapterOutput): void {
   const { adapter } = node.mirror;
-  if (adapter.hello.protocol < 3) return;
   const problem =
     missingStatus(node.mirror, output) ??
     missingKinds(node, output) ??

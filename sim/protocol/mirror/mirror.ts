@@ -7,7 +7,6 @@ import {
   type Message,
   NOBODY,
   type Node,
-  type Output,
 } from '../../../core/index.ts';
 import {
   isReported,
@@ -98,27 +97,18 @@ export class Mirror {
   hasReportedCommit = false;
   /**
    * Why the mirror's log starts at another index than the library's, until it is compacted up to `agreesAt`.
-   * This field and the next four only feed `StandIns`, which tells a report what the mirror has assumed.
+   * This field and the next three only feed `StandIns`, which tells a report what the mirror has assumed.
    */
   logStart: { readonly cause: StandIns['logStart']; readonly agreesAt: LogIndex } | null = null;
   assumedMembers: StandIns['members'] = undefined;
   wasHeldBack = false;
-  hasGuessedRejection = false;
   refusedStepDown: string | undefined = undefined;
-  /** A stale request whose answer is processed at the end of the current call. See first-call.ts. */
-  postponed: { readonly out: Output; readonly request: Message } | null = null;
   notices: readonly Notice[] = [];
   served: readonly ServerAnswer[] = [];
   /** The library-specific values that the node has reported in `own`, by name. */
   own: ReadonlyMap<string, string> = NO_VALUES;
   unheardTicks = 0;
   wantsSnapshot = false;
-  /**
-   * Whether an unanswered vote request counts as rejected. This and the next field copy switches of
-   * `Edition`.
-   */
-  guessesRejections = false;
-  guessesRedirects = false;
   /** The last index that the node's durable state machine had applied when the node started. */
   appliedAtStart: LogIndex = 0;
   /** Whether a storage error was injected, after which the library may stop the node. */

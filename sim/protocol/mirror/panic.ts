@@ -15,8 +15,7 @@ export function failureOfPanic(
   const { id } = node;
   const { adapter } = node.mirror;
   const failure = new AdapterFailure('panicked', `n${id} panics: ${said}`, said);
-  if (adapter.hello.protocol >= 4)
-    failure.panic = { node: id, ...partsOf(said, output, adapter.about.server !== undefined) };
+  failure.panic = { node: id, ...partsOf(said, output, adapter.about.server !== undefined) };
   return adapter.fail(withLastLines(failure, node, output));
 }
 

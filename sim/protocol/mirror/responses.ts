@@ -1,6 +1,5 @@
 // Matches a library's responses to their requests, and derives events for rejections. Silence is no
-// rejection, because a node with blocking storage responds only after its write. `Edition.guessesRejections`
-// is the exception.
+// rejection, because a node with blocking storage responds only after its write.
 
 import {
   type Message,
@@ -34,9 +33,6 @@ export function noteResponses(node: MirroredNode, out: Output, taken?: Message):
   const { mirror } = node;
   if (open === undefined) return;
   mirror.unanswered = [...mirror.unanswered.slice(1 - UNANSWERED_MAX), open];
-  if (!mirror.guessesRejections || mirror.writesAsked !== mirror.writesDurable) return;
-  mirror.hasGuessedRejection ||= open.kind.endsWith('vote-request');
-  noteRefusal(node, open, undefined, out);
 }
 
 /** Returns the request `taken` if it still has no response. */

@@ -7,7 +7,7 @@ import type { MirroredNode } from './mirror.ts';
 export function standInsOf(node: MirroredNode): StandIns {
   const { mirror, remote, log } = node;
   const { logStart } = mirror;
-  // In protocol 1, the answer to `start` stays queued until the node's next call.
+  // The answer to `timeout` or `configure` stays queued until the node's next call.
   const unread = remote.waiting.findLast(({ status }) => status !== undefined)?.status;
   const isKnown = mirror.hasLog && (mirror.hasReportedCommit || unread !== undefined);
   const commitIndex = unread?.commit ?? mirror.reportedCommit;
@@ -16,7 +16,6 @@ export function standInsOf(node: MirroredNode): StandIns {
     members: mirror.assumedMembers,
     logStart: logStart !== null && log.baseIndex < logStart.agreesAt ? logStart.cause : undefined,
     isHeldBack: mirror.wasHeldBack && awaitsAddition(node),
-    hasGuessedRejection: mirror.hasGuessedRejection,
     refusedStepDown: mirror.refusedStepDown,
   };
 }

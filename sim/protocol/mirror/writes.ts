@@ -10,7 +10,7 @@ import {
   type Snapshot,
 } from '../../../core/index.ts';
 import { type LogWrite, withWrittenMembers } from '../../index.ts';
-import { AdapterFailure } from '../connection.ts';
+import { AdapterFailure, adapterFault } from '../connection.ts';
 import type { AdapterEntry, AdapterOutput } from '../messages.ts';
 import {
   configurationFrom,
@@ -194,13 +194,9 @@ function append(node: MirroredNode, written: AdapterEntry, out: Output): void {
       mirror.inventedMembers = configuration;
     adoptMembers(node, index, configuration);
     out.events.push({ kind: 'configuration-adopted', configuration, index });
-  } else if (
-    kind === 'configuration' &&
-    adoptsConfigurationOnAppend(node) &&
-    mirror.adapter.hello.protocol > 1
-  ) {
+  } else if (kind === 'configuration' && adoptsConfigurationOnAppend(node)) {
     const message = `n${id} writes the configuration entry ${index} without \`members\`: add them, because \`contract.configuration\` is \`append\``;
-    throw new AdapterFailure('unclear', message);
+    throw adapterFault(message);
   }
 }
 

@@ -58,7 +58,7 @@ const OptionsSchema = object(
 export const CALLS = {
   hello: call(
     'hello',
-    { protocol: natural('Whitewater’s newest protocol version.') },
+    { protocol: natural('The version of the protocol.') },
     'The first call. The adapter describes itself and its library.',
   ),
   start: call(
@@ -93,9 +93,7 @@ export const CALLS = {
         Type.Array(object(pause), { description: 'The calls `pause` that are in effect.' }),
       ),
       clock: Type.Optional(
-        natural(
-          'What its clock shows, in ticks, with downtime. Needs `choices`, or `wantsClock` and edition 0.8.',
-        ),
+        natural('What its clock shows, in ticks, with downtime. Needs `choices`, or `wantsClock`.'),
       ),
       choices: Type.Optional(
         object(

@@ -10,7 +10,7 @@ import {
 } from '../../index.ts';
 import { choice, flag, natural, object, text } from './parts.ts';
 
-/** The newest version of the protocol that this simulator speaks. */
+/** The version of the protocol. */
 export const PROTOCOL = 5;
 
 /** The capabilities that an adapter can declare in `can`, each with the calls or checks that it enables. */
@@ -90,7 +90,7 @@ export const HelloAnswerSchema = object(
     protocol: Type.Union(
       [Type.Literal(1), Type.Literal(2), Type.Literal(3), Type.Literal(4), Type.Literal(PROTOCOL)],
       {
-        description: 'The version that the adapter was written for.',
+        description: 'The version of the protocol, which is 5. Older adapters name a lower one.',
       },
     ),
     name: text('The name of the library, such as `etcd raft`.'),
@@ -141,7 +141,7 @@ export const HelloAnswerSchema = object(
     ),
     wantsClock: flag('The library reads the time of day, so `start` should have `clock`.'),
     wantsChoices: flag(
-      'Version 5: the adapter simulates a server’s sockets and files, so `start` should have `choices`.',
+      'The adapter simulates a server’s sockets and files, so `start` should have `choices`.',
     ),
     model: Type.Optional(
       object(
@@ -292,7 +292,7 @@ export const HelloAnswerSchema = object(
     ),
     unseenSyncs: Type.Optional(
       text(
-        'Version 5: what makes syncs that the adapter cannot see, such as `RocksDB`. Durability is then not checked.',
+        'What makes syncs that the adapter cannot see, such as `RocksDB`. Durability is then not checked.',
       ),
     ),
     operations: Type.Optional(
@@ -308,7 +308,7 @@ export const HelloAnswerSchema = object(
           ),
           scripted: flag('Only scenarios call it, and random runs do not.'),
         }),
-        { description: 'Version 5: the library’s own calls, which tests make with `operate`.' },
+        { description: 'The library’s own calls, which tests make with `operate`.' },
       ),
     ),
     added: Type.Optional(
@@ -319,11 +319,11 @@ export const HelloAnswerSchema = object(
           ),
           edition: text('The first edition whose random runs draw it, such as `0.9`.'),
         }),
-        { description: 'Version 5: what random runs of earlier editions leave out.' },
+        { description: 'What random runs of earlier editions leave out.' },
       ),
     ),
     identicalSnapshots: flag(
-      'Version 5: the library requires that all nodes’ snapshots at one index have the same `data`.',
+      'The library requires that all nodes’ snapshots at one index have the same `data`.',
     ),
   },
   'The answer to `hello`.',

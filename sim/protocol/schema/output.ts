@@ -123,7 +123,7 @@ const output = {
         state: Type.Optional(text('Anything else to store. It replaces the previous `state`.')),
         partialState: Type.Optional(
           text(
-            'Version 5, if `reports` lacks `writes`: `state` as it is when only a part of this write is on disk. The node restarts with it after a crash that comes while this is the oldest pending write.',
+            'If `reports` lacks `writes`: `state` as it is when only a part of this write is on disk. The node restarts with it after a crash that comes while this is the oldest pending write.',
           ),
         ),
         diskOnly: flag('It leaves the log and the state machine in memory as they are.'),
@@ -156,7 +156,7 @@ const output = {
   confirmed: Type.Optional(
     Type.Array(Type.String(), {
       description:
-        'Version 5: the `data` of each `propose` that the library now reports to its client as committed.',
+        'The `data` of each `propose` that the library now reports to its client as committed.',
     }),
   ),
   reads: Type.Optional(
@@ -200,7 +200,7 @@ const output = {
   transferAborted: flag('The leader has aborted a transfer, and still leads.'),
   stopped: Type.Optional(
     text(
-      'Why the library shuts the node down: after an error from `failStorage`, or from version 3 on, after its removal.',
+      'Why the library shuts the node down: after an error from `failStorage`, or after its removal.',
     ),
   ),
   log: Type.Optional(
@@ -280,7 +280,7 @@ const output = {
       }),
       {
         description:
-          'Version 5: values that conditions read as `NODE.own.NAME`. Each holds until its name is reported again.',
+          'Values that conditions read as `NODE.own.NAME`. Each holds until its name is reported again.',
       },
     ),
   ),
@@ -291,7 +291,7 @@ const output = {
         error: Type.Optional(text('The library’s error, if the operation has failed.')),
       }),
       {
-        description: 'Version 5: operations that have ended. One that is `refused` has ended too.',
+        description: 'Operations that have ended. One that is `refused` has ended too.',
       },
     ),
   ),
@@ -308,7 +308,7 @@ const output = {
       }),
       {
         description:
-          'Version 5: the adapter’s own rules that the node has broken. Reports put `adapter-` before each name.',
+          'The adapter’s own rules that the node has broken. Reports put `adapter-` before each name.',
       },
     ),
   ),

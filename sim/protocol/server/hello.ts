@@ -2,7 +2,7 @@
 
 import type { WholeServer } from '../../index.ts';
 import { adapterFault } from '../connection.ts';
-import type { Capability, HelloAnswer } from '../messages.ts';
+import type { Capability, Hello } from '../messages.ts';
 import type { KitHello, ServerHello } from '../schema/server.ts';
 
 const CAPABILITY_BY_FUNCTION: Partial<Record<ServerHello['functions'][number], Capability>> = {
@@ -11,11 +11,11 @@ const CAPABILITY_BY_FUNCTION: Partial<Record<ServerHello['functions'][number], C
   transfer: 'transfer',
 };
 
-export function serverDeclarationsOf(hello: HelloAnswer): ServerHello | undefined {
+export function serverDeclarationsOf(hello: Hello): ServerHello | undefined {
   return (hello as KitHello).server;
 }
 
-export function wholeServerOf(server: ServerHello, hello: HelloAnswer): WholeServer {
+export function wholeServerOf(server: ServerHello, hello: Hello): WholeServer {
   const { reads, functions, sessions = false, inMemory = false, anyValues = false } = server;
   const takesOnlyWriteErrors =
     !inMemory &&
@@ -37,7 +37,7 @@ export function wholeServerOf(server: ServerHello, hello: HelloAnswer): WholeSer
  * Completes a server's answer to `hello` with the fields that a library's adapter declares itself.
  * Errors: throws an `AdapterFailure` if the declarations contradict each other.
  */
-export function derivedHello(hello: HelloAnswer, server: ServerHello): HelloAnswer {
+export function derivedHello(hello: Hello, server: ServerHello): Hello {
   const { reads, functions, inMemory = false, rpcs = {} } = server;
   const hasRpcs = Object.keys(rpcs).length > 0;
   if (hasRpcs && (rpcs.vote === undefined || rpcs.append === undefined))

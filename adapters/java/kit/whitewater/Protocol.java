@@ -63,7 +63,7 @@ public final class Protocol {
 
     public Name call;
 
-    /** Whitewater's newest protocol version. */
+    /** The version of the protocol. */
     public Integer protocol;
 
     /** The handle by which later calls name this node. Always new. */
@@ -113,8 +113,7 @@ public final class Protocol {
     public List<Pauses> pauses;
 
     /**
-     * What its clock shows, in ticks, with downtime. Needs {@code choices}, or {@code wantsClock}
-     * and edition 0.8.
+     * What its clock shows, in ticks, with downtime. Needs {@code choices}, or {@code wantsClock}.
      */
     public Integer clock;
 
@@ -861,7 +860,7 @@ public final class Protocol {
       @SerializedName("any") ANY,
     }
 
-    /** The version that the adapter was written for. */
+    /** The version of the protocol, which is 5. Older adapters name a lower one. */
     public int protocol;
 
     /** The name of the library, such as {@code etcd raft}. */
@@ -895,8 +894,8 @@ public final class Protocol {
     public Boolean wantsClock;
 
     /**
-     * Version 5: the adapter simulates a server's sockets and files, so {@code start} should have
-     * {@code choices}.
+     * The adapter simulates a server's sockets and files, so {@code start} should have {@code
+     * choices}.
      */
     public Boolean wantsChoices;
 
@@ -925,20 +924,19 @@ public final class Protocol {
     public Contract contract;
 
     /**
-     * Version 5: what makes syncs that the adapter cannot see, such as {@code RocksDB}. Durability
-     * is then not checked.
+     * What makes syncs that the adapter cannot see, such as {@code RocksDB}. Durability is then
+     * not checked.
      */
     public String unseenSyncs;
 
-    /** Version 5: the library's own calls, which tests make with {@code operate}. */
+    /** The library's own calls, which tests make with {@code operate}. */
     public List<Operation> operations;
 
-    /** Version 5: what random runs of earlier editions leave out. */
+    /** What random runs of earlier editions leave out. */
     public List<Addition> added;
 
     /**
-     * Version 5: the library requires that all nodes' snapshots at one index have the same {@code
-     * data}.
+     * The library requires that all nodes' snapshots at one index have the same {@code data}.
      */
     public Boolean identicalSnapshots;
 
@@ -1074,9 +1072,9 @@ public final class Protocol {
     public String state;
 
     /**
-     * Version 5, if {@code reports} lacks {@code writes}: {@code state} as it is when only a part
-     * of this write is on disk. The node restarts with it after a crash that comes while this is
-     * the oldest pending write.
+     * If {@code reports} lacks {@code writes}: {@code state} as it is when only a part of this
+     * write is on disk. The node restarts with it after a crash that comes while this is the
+     * oldest pending write.
      */
     public String partialState;
 
@@ -1443,8 +1441,8 @@ public final class Protocol {
     public List<String> restored;
 
     /**
-     * Version 5: the {@code data} of each {@code propose} that the library now reports to its
-     * client as committed.
+     * The {@code data} of each {@code propose} that the library now reports to its client as
+     * committed.
      */
     public List<String> confirmed;
 
@@ -1467,8 +1465,8 @@ public final class Protocol {
     public Boolean transferAborted;
 
     /**
-     * Why the library shuts the node down: after an error from {@code failStorage}, or from
-     * version 3 on, after its removal.
+     * Why the library shuts the node down: after an error from {@code failStorage}, or after its
+     * removal.
      */
     public String stopped;
 
@@ -1520,17 +1518,17 @@ public final class Protocol {
     public List<Raised> raised;
 
     /**
-     * Version 5: values that conditions read as {@code NODE.own.NAME}. Each holds until its name
-     * is reported again.
+     * Values that conditions read as {@code NODE.own.NAME}. Each holds until its name is reported
+     * again.
      */
     public List<OwnValue> own;
 
-    /** Version 5: operations that have ended. One that is {@code refused} has ended too. */
+    /** Operations that have ended. One that is {@code refused} has ended too. */
     public List<Returned> returned;
 
     /**
-     * Version 5: the adapter's own rules that the node has broken. Reports put {@code adapter-}
-     * before each name.
+     * The adapter's own rules that the node has broken. Reports put {@code adapter-} before each
+     * name.
      */
     public List<Violation> violations;
 

@@ -3,7 +3,7 @@
 
 import { HELLO_DEFAULTS } from '../../../index.ts';
 import { contractOf } from '../../hello.ts';
-import type { HelloAnswer } from '../../messages.ts';
+import type { Hello } from '../../messages.ts';
 import { serverDeclarationsOf } from '../../server/hello.ts';
 import type { ConformanceCheck } from '../check.ts';
 import type { ConformanceHost } from '../host.ts';
@@ -14,8 +14,6 @@ import {
   lookalikeBugOf,
   withLookalikeBug,
 } from './lookalikes.ts';
-
-const PROTOCOL_1_CONTRACT_FIELDS: readonly string[] = ['configuration', 'applies', 'removedLeader'];
 
 /**
  * The observed value of a declared field, with the evidence. `allows` accepts other values that fit the
@@ -56,11 +54,7 @@ export function declarationCheck<Field extends keyof DeclarableFields>(
       !(
         serverDeclarationsOf(hello) !== undefined &&
         (field === 'applies' || field === 'snapshots')
-      ) &&
-      !hello.options.some((option) => option === field) &&
-      (hello.protocol > 1 ||
-        PROTOCOL_1_CONTRACT_FIELDS.includes(field) ||
-        field in explicitFieldsIn(hello)),
+      ) && !hello.options.some((option) => option === field),
     run(cluster, newCluster) {
       const { hello } = cluster;
       const declared = fieldsWithDefaults(hello)[field];
@@ -112,7 +106,7 @@ export function optionChecks(
     required: `\`${option}\` in \`start\` decides ${says}`,
     section: 'the-answer-to-hello',
     ...rest,
-    concerns: ({ protocol, options }) => protocol > 1 && options.includes(option),
+    concerns: ({ options }) => options.includes(option),
     run(_, newCluster) {
       for (const isOn of [false, true]) {
         const cluster = newCluster();
@@ -132,10 +126,10 @@ export function optionChecks(
   return [declarationCheck(option, about), chosen];
 }
 
-function explicitFieldsIn({ contract, fixed }: HelloAnswer): Partial<DeclarableFields> {
+function explicitFieldsIn({ contract, fixed }: Hello): Partial<DeclarableFields> {
   return { ...contract, ...fixed };
 }
 
-function fieldsWithDefaults(hello: HelloAnswer): DeclarableFields {
+function fieldsWithDefaults(hello: Hello): DeclarableFields {
   return { ...contractOf(hello), ...HELLO_DEFAULTS.fixed, ...hello.fixed };
 }

@@ -40,8 +40,6 @@ export const DECLARED_LOG: readonly ConformanceCheck[] = [
       return {
         value: 'after-write',
         because: 'a follower and a leader with slow disks both waited for `written`',
-        // In protocol 1, `during-write` only permits early applying, so declaring it is never wrong.
-        allows: () => cluster.hello.protocol === 1,
       };
     }),
   }),

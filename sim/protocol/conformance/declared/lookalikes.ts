@@ -3,9 +3,9 @@
 // each new design.
 
 import type { Contract } from '../../hello.ts';
-import type { HelloAnswer } from '../../messages.ts';
+import type { Hello } from '../../messages.ts';
 
-export type FixedOptionValues = Required<NonNullable<HelloAnswer['fixed']>>;
+export type FixedOptionValues = Required<NonNullable<Hello['fixed']>>;
 export type DeclarableFields = Contract & FixedOptionValues;
 
 /** A field's possible values, as keys of a table. A number has two cases: declared, or left out (0). */

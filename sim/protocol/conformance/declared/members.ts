@@ -27,7 +27,6 @@ export const DECLARED_MEMBERS: readonly ConformanceCheck[] = [
       return {
         value: 'apply',
         because: 'a follower that had the entry of a change was elected by the old voters alone',
-        allows: () => cluster.hello.protocol < 4,
       };
     },
   }),
@@ -72,13 +71,12 @@ export const DECLARED_MEMBERS: readonly ConformanceCheck[] = [
         hasMembers(leader, members),
         'the leader neither rejected nor applied its own removal',
       );
-      const { now, patience, hello } = cluster;
+      const { now, patience } = cluster;
       if (!cluster.runUntil(hasLeft)) {
         return { value: 'keeps-leading', because: `the leader still led after ${patience} ticks` };
       }
-      const value = hello.protocol === 1 ? 'keeps-leading' : 'steps-down-later';
       return {
-        value,
+        value: 'steps-down-later',
         because: `the leader stepped down only in tick ${cluster.now - now} after that`,
       };
     }),
@@ -160,10 +158,9 @@ const configurationAtLeader = withCommit(
     const entry = leader.disk.entries.find(({ index }) => index > before);
     if (entry === undefined) ensureAccepted(refusal);
     ensure(entry?.kind === 'configuration', 'the leader wrote no `configuration` entry');
-    const { protocol } = cluster.hello;
     const { configuration } = contractOf(cluster.hello);
     ensure(
-      entry.members !== undefined || protocol === 1 || configuration !== 'append',
+      entry.members !== undefined || configuration !== 'append',
       'a configuration takes effect when it is appended, but the `configuration` entry in `write` has no `members`',
     );
     return { value: 'append', because: 'a change waited for a majority of the new voters' };
