@@ -59,14 +59,15 @@ static json_t *tick(const json_t *call) {
 
 static json_t *hello(void) {
   const ww_adapter *adapter = ww_the_adapter;
-  if (adapter->about.protocol < 4) ww_adapter_error("set about.protocol to 4");
   if (!adapter->start || !adapter->stop || !adapter->receive || !adapter->call) {
     ww_adapter_error("the ww_adapter needs start, stop, receive and call");
   }
   if (ww_has_report(WW_REPORTS_STATUS) && !adapter->status) {
     ww_adapter_error("about.reports has WW_REPORTS_STATUS, so the ww_adapter needs status");
   }
-  return ww_encode(&ww_about_type, &adapter->about);
+  ww_about about = adapter->about;
+  if (!about.protocol) about.protocol = 5;
+  return ww_encode(&ww_about_type, &about);
 }
 
 static json_t *answer_to(json_t *json) {

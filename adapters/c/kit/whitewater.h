@@ -82,7 +82,7 @@ void ww_violate(const char *rule, const char *format, ...) __attribute__((format
 void ww_report(const ww_output *output);
 // Shows a line beside the events, if the run is traced.
 void ww_log(const char *format, ...) __attribute__((format(printf, 1, 2)));
-// Sets a value that conditions read as `0.own.NAME`, from protocol 5 on. An empty one is none.
+// Sets a value that conditions read as `0.own.NAME`. An empty one is none.
 void ww_own(const char *name, const char *format, ...) __attribute__((format(printf, 2, 3)));
 
 // The node's monotonic clock, as `clock_gettime` has it.

@@ -121,7 +121,7 @@ static ww_status status_of(void *node) {
 }
 
 int main() {
-  ww_about about = {.protocol = 4, .reports = WW_REPORTS_STATUS | WW_REPORTS_WRITES};
+  ww_about about = {.reports = WW_REPORTS_STATUS | WW_REPORTS_WRITES};
   about.can = WW_CAN_START_ERRORS;
   ww_adapter adapter = {.about = about,
                         .start = on_start,

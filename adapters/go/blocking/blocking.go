@@ -24,13 +24,11 @@ type Start func(host *Host, call *protocol.Call) (Library, error)
 
 // Run answers calls until standard input ends.
 func Run(about protocol.About, start Start) {
-	about.Protocol = max(about.Protocol, 3)
 	protocol.Run(about, start.node)
 }
 
 // Serve is Run with any input and output.
 func Serve(input io.Reader, output io.Writer, about protocol.About, start Start) {
-	about.Protocol = max(about.Protocol, 3)
 	protocol.Serve(input, output, about, start.node)
 }
 

@@ -16,10 +16,10 @@ type doer func()
 func (do doer) Do(*protocol.Call) error { do(); return nil }
 
 // stacksOf has each frame in the answer to a proposal.
-func stacksOf(t *testing.T, version int, isWanted bool, do func(*Host)) (frames []string) {
+func stacksOf(t *testing.T, isWanted bool, do func(*Host)) (frames []string) {
 	calls := fmt.Sprintf(`{"call":"start","stacks":%t}`+"\n"+`{"call":"propose"}`+"\n", isWanted)
 	var lines bytes.Buffer
-	Serve(strings.NewReader(calls), &lines, protocol.About{Protocol: version}, func(host *Host, _ *protocol.Call) (Library, error) {
+	Serve(strings.NewReader(calls), &lines, protocol.About{}, func(host *Host, _ *protocol.Call) (Library, error) {
 		return doer(func() { do(host) }), nil
 	})
 	var out protocol.Output
@@ -38,9 +38,8 @@ func TestStacksHaveOnlyTheFramesOfTheLibrary(t *testing.T) {
 	store := func(host *Host) { host.Store(protocol.Write{State: "s"}) }
 	called := func(host *Host) { libraryCalls(func() { store(host) }) }
 	panics := func(*Host) { libraryPanics() }
-	expect(t, stacksOf(t, 4, true, called), `"store blocking.libraryCalls toy_test.go:7"`)
-	expect(t, stacksOf(t, 4, false, panics), `"panic blocking.libraryPanics toy_test.go:5"`)
-	expect(t, stacksOf(t, 4, true, store))
-	expect(t, stacksOf(t, 4, false, called))
-	expect(t, stacksOf(t, 3, false, panics))
+	expect(t, stacksOf(t, true, called), `"store blocking.libraryCalls toy_test.go:7"`)
+	expect(t, stacksOf(t, false, panics), `"panic blocking.libraryPanics toy_test.go:5"`)
+	expect(t, stacksOf(t, true, store))
+	expect(t, stacksOf(t, false, called))
 }

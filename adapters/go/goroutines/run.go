@@ -44,8 +44,7 @@ func Run(about protocol.About, start Start) {
 var hasKinds = true
 
 func serve(input io.Reader, output io.Writer, about protocol.About, start Start) {
-	about.Protocol = max(about.Protocol, 2)
-	about.WantsClock = about.Protocol >= 4
+	about.WantsClock = true
 	hasKinds = about.Has("messages")
 	protocol.Serve(input, output, about, func(call *protocol.Call) (protocol.Node, error) {
 		return startNode(start, call), nil

@@ -34,13 +34,13 @@ func TestASynchronousWritePausesTheWholeNode(t *testing.T) {
 		h.Apply(protocol.Entry{Data: "x"})
 		return nil
 	}
-	expect(t, answersOf(protocol.About{Protocol: 3, Reports: []string{}}, do, "propose", "tick", "written"),
+	expect(t, answersOf(protocol.About{Reports: []string{}}, do, "propose", "tick", "written"),
 		[]string{`{"write":{"state":"s"}}`, `{"ticks":1}`, `{"applied":["x","later"]}`})
 }
 
 func TestAPanicOfTheAdapterHasItsPlaceFromProtocol3On(t *testing.T) {
 	do := func(*Host) error { go func() { panic("bad") }(); return nil }
-	got := answersOf(protocol.About{Protocol: 3}, do, "propose")[0]
+	got := answersOf(protocol.About{}, do, "propose")[0]
 	expect(t, strings.HasPrefix(got, `{"adapterError":"bad at sync_test.go:`), true)
 	expect(t, answersOf(protocol.About{}, do, "propose"), []string{`{"panic":"bad"}`})
 }

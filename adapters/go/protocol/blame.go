@@ -16,7 +16,7 @@ import (
 // ErrStorage is for your storage to return after the call failStorage.
 var ErrStorage = errors.New("the test made the storage fail")
 
-// adapterFiles are paths and patterns. There are none before protocol 3, which has AdapterError.
+// adapterFiles are paths and patterns.
 var adapterFiles []string
 
 // Ended is the answer of a node that has panicked. It may do so because of ErrStorage.
@@ -29,9 +29,6 @@ func Ended(why string) Output {
 
 // Mistake is the answer of a node whose adapter has used the kit wrongly.
 func Mistake(why string) Output {
-	if adapterFiles == nil {
-		return Output{Panic: why}
-	}
 	return Output{AdapterError: why}
 }
 
@@ -43,7 +40,7 @@ func Recovered(cause any, why string) Output {
 	}
 	listen(false) // the stack is not for the log
 	debug.PrintStack()
-	if frame, ok := accidentInKit(cause); ok && adapterFiles != nil {
+	if frame, ok := accidentInKit(cause); ok {
 		place := path.Join(path.Base(path.Dir(frame.File)), path.Base(frame.File))
 		return Output{AdapterError: fmt.Sprintf("%s at %s:%d", why, place, frame.Line), InKit: true}
 	}
@@ -100,13 +97,12 @@ func isOfKit(frame runtime.Frame) bool {
 var kitFolders = []string{"/protocol", "/blocking", "/goroutines", "/folder", "/sockets"}
 
 func findAdapterFiles(about *About) {
-	adapterFiles = nil
-	if frames := userFrames(); about.Protocol >= 3 && len(frames) > 0 {
+	if frames := userFrames(); len(frames) > 0 {
 		adapterFiles = []string{frames[0].File}
 		for _, pattern := range about.AdapterFiles {
 			adapterFiles = append(adapterFiles, path.Join(path.Dir(frames[0].File), pattern))
 		}
-	} else if about.Protocol >= 3 {
+	} else {
 		// The kit runs in the place of main, and has named the adapter's files by their paths.
 		adapterFiles = about.AdapterFiles
 	}

@@ -7,8 +7,7 @@ import (
 
 // These are the messages of docs/reference/protocol.md, which has the rules as well.
 
-// About is the answer to the first call. Protocol is the version that the adapter is written for,
-// and 1 if it is left out.
+// About is the answer to the first call. Protocol is 5 if it is left out.
 type About struct {
 	Protocol int             `json:"protocol"`
 	Name     string          `json:"name"`
@@ -21,8 +20,6 @@ type About struct {
 	Settings   []SettingRange `json:"settings,omitempty"`
 	WriteOrder string         `json:"writeOrder,omitempty"`
 
-	// The rest needs Protocol 3.
-
 	// Reports has "status", "messages" and "writes", or some of them. An empty list is a black box,
 	// and nil stands for all three.
 	Reports []string `json:"reports"`
@@ -34,8 +31,6 @@ type About struct {
 	// calls Run. A panic in them is not blamed on the library.
 	AdapterFiles []string `json:"-"`
 
-	// The rest needs Protocol 4.
-
 	Bounds []Bound `json:"bounds,omitempty"`
 	Places []Place `json:"places,omitempty"`
 	// WantsClock asks for Call.Clock. The kit for goroutines sets it.
@@ -44,15 +39,15 @@ type About struct {
 	// and the adapter.
 	IsLibraryFile func(file string) bool `json:"-"`
 
-	// UnseenSyncs needs Protocol 5. It names what makes syncs that Folder cannot see, such as "RocksDB".
+	// UnseenSyncs names what makes syncs that Folder cannot see, such as "RocksDB".
 	UnseenSyncs string `json:"unseenSyncs,omitempty"`
-	// Operations need Protocol 5. Each arrives as the call `operate`, with Name and Value.
+	// Each of the Operations arrives as the call `operate`, with Name and Value.
 	Operations []Operation `json:"operations,omitempty"`
-	// WantsChoices needs Protocol 5, and asks for Call.Choices. The kit for sockets sets it.
+	// WantsChoices asks for Call.Choices. The kit for sockets sets it.
 	WantsChoices bool `json:"wantsChoices,omitempty"`
-	// Added needs Protocol 5 too.
+	// Added is what random runs of earlier editions leave out.
 	Added []Addition `json:"added,omitempty"`
-	// IdenticalSnapshots needs Protocol 5. All snapshots at one index then have the same Data.
+	// With IdenticalSnapshots, all snapshots at one index have the same Data.
 	IdenticalSnapshots bool `json:"identicalSnapshots,omitempty"`
 	// Server and Threads are set by the kit for sockets.
 	Threads bool    `json:"threads,omitempty"`
@@ -141,10 +136,9 @@ type Paused struct {
 // Model limits the faults of random runs to those that the library must tolerate. Excludes can have
 // those of docs/reference/protocol.md#fault-model, such as "reordering" and "duplication".
 type Model struct {
-	Excludes     []string `json:"excludes,omitempty"`
-	ClusterSizes []int    `json:"clusterSizes,omitempty"`
-	// It needs Protocol 4.
-	ElectionTimeoutTicksMin int `json:"electionTimeoutTicksMin,omitempty"`
+	Excludes                []string `json:"excludes,omitempty"`
+	ClusterSizes            []int    `json:"clusterSizes,omitempty"`
+	ElectionTimeoutTicksMin int      `json:"electionTimeoutTicksMin,omitempty"`
 }
 
 // SettingRange has the values of a setting that tests may choose. A switch goes from 0 to 1.
@@ -312,7 +306,7 @@ type Write struct {
 	Vote     *int      `json:"vote,omitempty"`
 	State    string    `json:"state,omitempty"`
 	DiskOnly bool      `json:"diskOnly,omitempty"`
-	// PartialState is the State that a crash during the write leaves. It needs Protocol 5.
+	// PartialState is the State that a crash during the write leaves.
 	PartialState string `json:"partialState,omitempty"`
 	// Digest needs About.Server. It is the same for the same files, whatever their times are.
 	Digest string `json:"digest,omitempty"`
@@ -412,12 +406,11 @@ type Output struct {
 	TransferAborted    bool       `json:"transferAborted,omitempty"`
 	Stopped            string     `json:"stopped,omitempty"`
 	// If About lacks "writes", the kit turns Committed into Applied.
-	Applied      []string  `json:"applied,omitempty"`
-	Restored     *[]string `json:"restored,omitempty"`
-	Confirmed    []string  `json:"confirmed,omitempty"` // It needs Protocol 5.
-	AdapterError string    `json:"adapterError,omitempty"`
-	InKit        bool      `json:"inKit,omitempty"` // The AdapterError is a bug of the kit.
-	// These need Protocol 4.
+	Applied       []string       `json:"applied,omitempty"`
+	Restored      *[]string      `json:"restored,omitempty"`
+	Confirmed     []string       `json:"confirmed,omitempty"`
+	AdapterError  string         `json:"adapterError,omitempty"`
+	InKit         bool           `json:"inKit,omitempty"` // The AdapterError is a bug of the kit.
 	Stacks        []Stack        `json:"stacks,omitempty"`
 	Diagnosis     *Diagnosis     `json:"diagnosis,omitempty"`
 	Paused        []Paused       `json:"paused,omitempty"`
@@ -431,7 +424,7 @@ type Output struct {
 	// The kit fills it in if the node is an Owner.
 	Own []OwnValue `json:"own,omitempty"`
 
-	// These need Protocol 5. See Return and Violate.
+	// See Return and Violate.
 	Returned   []Returned  `json:"returned,omitempty"`
 	Violations []Violation `json:"violations,omitempty"`
 

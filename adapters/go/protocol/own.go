@@ -6,7 +6,7 @@ import (
 	"slices"
 )
 
-// Owner is a node or a library with values that conditions read as `0.own.NAME`. It needs Protocol 5.
+// Owner is a node or a library with values that conditions read as `0.own.NAME`.
 type Owner interface {
 	// Own is asked after every call. A name that is left out, or nil, has no value.
 	Own() map[string]any

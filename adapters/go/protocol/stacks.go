@@ -11,18 +11,12 @@ import (
 // A framework can put many frames between a server's own code and the kit.
 const framesMax = 48
 
-// What About says. Stacks came with protocol 4.
-var (
-	hasStacks     bool
-	isLibraryFile func(file string) bool
-)
+// isLibraryFile is About.IsLibraryFile.
+var isLibraryFile func(file string) bool
 
 // StackAt is the stack of the calling goroutine, for Output.Stacks. It is nil if no frame is the
 // library's. It is slow, so unless at is "panic", call it only if the call start had Stacks.
 func StackAt(at string) []Stack {
-	if !hasStacks {
-		return nil
-	}
 	frames := framesWhere(func(frame runtime.Frame) bool {
 		return !isOfAdapter(frame) && (isLibraryFile == nil || isLibraryFile(frame.File))
 	})

@@ -27,15 +27,14 @@ const ACCIDENTS = [TypeError, ReferenceError, RangeError, SyntaxError];
  * An error of the library is a panic, with where it happened. But it may give up after a `StorageError`.
  * @param {unknown} error
  * @param {string[]} files Those of the adapter.
- * @param {number} protocol Version 3 has `adapterError`, and version 4 `stacks`.
  * @returns {Output}
  */
-export function answerToError(error, files, protocol) {
+export function answerToError(error, files) {
   if (error instanceof Refusal) return { refused: error.message };
   const causes = causesOf(error);
   if (causes.some((one) => String(one).includes(STORAGE_FAILED))) return { stopped: String(error) };
   const root = causes.at(-1);
-  if (protocol >= 3 && root instanceof Error) {
+  if (root instanceof Error) {
     if (root instanceof Mistake) return { adapterError: root.message };
     const place = placeInAdapter(root, files);
     if (place !== undefined) return { adapterError: `${String(root)} at ${place}` };
@@ -48,7 +47,7 @@ export function answerToError(error, files, protocol) {
     .map((cause) => (cause instanceof Error ? stackAt('panic', files, cause) : undefined))
     .findLast((found) => found !== undefined);
   const lines = text.split('\n', 4);
-  if (protocol < 4 || stacks === undefined) return { panic: lines.join('\n') };
+  if (stacks === undefined) return { panic: lines.join('\n') };
   return { panic: lines.filter((line) => !/^ +at /.test(line)).join('\n'), stacks };
 }
 

@@ -138,7 +138,7 @@ export class Node {
    * @param {unknown} error
    */
   fail(error) {
-    this.failure ??= answerToError(error, this.files, this.about.protocol);
+    this.failure ??= answerToError(error, this.files);
   }
 
   /**

@@ -56,7 +56,7 @@ export function adapterFor(about, Node, { adapterFiles = [] } = {}) {
       running.own.collect(running.node);
       return running.own.addTo(output);
     } catch (error) {
-      return answerToError(error, files, about.protocol);
+      return answerToError(error, files);
     }
   }
 

@@ -40,14 +40,14 @@ export { serve } from './lines.mjs';
 
 /**
  * Makes an adapter: a function that takes a call and resolves to the answer.
- * @param {Declared} about The answer to `hello`. Without `protocol`, that is 2.
+ * @param {Declared} about The answer to `hello`. Without `protocol`, that is 5.
  * @param {Start} start Makes a node from its disk. It must not wait for time, the disk or a peer.
  * @param {{ adapterFiles?: (string | URL)[] }} [settings] More files or folders of the adapter.
  * @returns {(call: Call) => Promise<About | Output | TickAnswer>}
  */
 export function adapterFor(about, start, { adapterFiles = [] } = {}) {
   /** @type {About} */
-  const hello = { protocol: 2, ...about };
+  const hello = { protocol: 5, ...about };
   const files = adapterFilesOf(adapterFiles);
   /** @type {Map<number, Node>} */
   const nodes = new Map();

@@ -29,8 +29,8 @@ class Misuse(TypeError):
     """The adapter lacks something that the kit needs."""
 
 
-def answer_to(error: BaseException, adapter_files: Collection[str] | None) -> dict[str, Any]:
-    """The answer to a call that raised. `adapter_files` is None before protocol 3."""
+def answer_to(error: BaseException, adapter_files: Collection[str]) -> dict[str, Any]:
+    """The answer to a call that raised."""
     causes = [error]
     while causes[-1].__cause__ is not None and causes[-1].__cause__ not in causes:
         causes.append(causes[-1].__cause__)
@@ -38,11 +38,11 @@ def answer_to(error: BaseException, adapter_files: Collection[str] | None) -> di
         return {"stopped": described(error, frames_of(error))}
     traceback.print_exception(type(error), error, error.__traceback__)
     root = causes[-1]
-    if adapter_files is not None and isinstance(root, Misuse):
+    if isinstance(root, Misuse):
         return {"adapterError": str(root)}
-    if adapter_files is not None and is_of_adapter(causes, adapter_files):
+    if is_of_adapter(causes, adapter_files):
         return {"adapterError": described(root, foreign_frames_of(root))}
-    if adapter_files is not None and is_of_kit(causes):
+    if is_of_kit(causes):
         return {"adapterError": described(root, frames_of(root)), "inKit": True}
     answer = {"panic": described(error, frames_of(error))}
     # The root cause is the most exact, unless only the adapter or Python has a part in it.

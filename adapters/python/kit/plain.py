@@ -91,10 +91,8 @@ class Adapter:
         self.about = about
         self.start = start
         self.tick_seconds = tick_seconds
-        files = file_that_defines(start) if adapter_files is None else adapter_files
-        # Older versions of the protocol have no `adapterError`.
-        self.files = files if about.get("protocol", 1) >= 3 else None
-        stacks.adapter_files = files if about.get("protocol", 1) >= 4 else None
+        self.files = file_that_defines(start) if adapter_files is None else adapter_files
+        stacks.adapter_files = self.files
         self.nodes: dict[int, Running] = {}
 
     def answer(self, call: Any) -> Any:

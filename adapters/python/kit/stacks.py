@@ -18,14 +18,12 @@ FRAMES_MAX = 48
 
 Occasion = Literal["send", "store", "apply", "panic"]
 
-# The files of the adapter that is running. None before protocol 4, which has stacks.
-adapter_files: Collection[str] | None = None
+# The files of the adapter that is running.
+adapter_files: Collection[str] = ()
 
 
 def stack_at(at: Occasion, places: Iterable[tuple[FrameType, int]]) -> list[Stack]:
     """For `stacks`, from frames and their lines, innermost first. Empty if none is the library's."""
-    if adapter_files is None:
-        return []
     frames = frames_in(places, adapter_files)
     return [{"at": at, "frames": frames}] if frames else []
 

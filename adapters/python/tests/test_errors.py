@@ -27,7 +27,7 @@ class Node:
 
 class Errors(unittest.TestCase):
     def answer(self, act: Callable[[], object], call: str = "propose", **changed: Any) -> str:
-        about: Any = {"protocol": 3, "reports": [], **changed}
+        about: Any = {"protocol": 5, "reports": [], **changed}
         start: Any = lambda *_: Node(act)
         adapter = plain.Adapter(about, blocking.starter(about, start), adapter_files=[__file__])
         self.addCleanup(setattr, surroundings, "current", None)
@@ -72,16 +72,12 @@ class Errors(unittest.TestCase):
         self.assertRegex(self.answer(slip, "stepDown"), "^adapterError .* no method `step_down`")
         self.assertRegex(self.answer(slip, reports=["status"]), "^adapterError .* `status`")
 
-    def test_protocol_2_has_only_panics(self) -> None:
-        self.assertRegex(self.answer(slip, protocol=2), "^panic KeyError")
-
-    def test_from_protocol_4_on_a_panic_has_the_frames_of_the_library(self) -> None:
-        answer = self.answer(lambda: library.wrap(library.crash), protocol=4)
+    def test_a_panic_has_the_frames_of_the_library(self) -> None:
+        answer = self.answer(lambda: library.wrap(library.crash))
         self.assertEqual(
             re.findall(r"'function': 'tests.library.(\w+)'", answer), ["crash", "wrap"]
         )
         self.assertEqual(answer.count("'function'"), 2)
-        self.assertNotIn("stacks", self.answer(library.crash))
 
     def test_a_call_of_the_host_has_its_stack_if_that_is_wanted(self) -> None:
         def start(host: blocking.Host, _: Any) -> Any:
@@ -89,7 +85,7 @@ class Errors(unittest.TestCase):
             host.apply("by the adapter")
             return Node(slip)
 
-        about: Any = {"protocol": 4, "reports": []}
+        about: Any = {"protocol": 5, "reports": []}
         adapter = plain.Adapter(about, blocking.starter(about, start), adapter_files=[__file__])
         self.addCleanup(setattr, surroundings, "current", None)
         call = {"call": "start", "node": 1, "id": 0, "seed": 1}

@@ -1,4 +1,4 @@
-// A small Raft with a switch for each legal design, as an adapter for protocol 2. It shares no code
+// A small Raft with a switch for each legal design, as an adapter. It shares no code
 // with core/. It is correct, so a check that accuses it is wrong. Start reading at inputs.ts.
 
 import type { AnswerTo, Call, TickAnswer } from '../../../sim/protocol/index.ts';

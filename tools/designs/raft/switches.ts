@@ -95,7 +95,15 @@ export function helloOf(on: Switches, version: string): HelloAnswer {
     (option) => !(option in fixed),
   );
   const offers = on.has('required-calls') ? { can: [], options: [] } : { can, options };
-  return { protocol: 2, name: 'design', version, ...offers, fixed, contract: contractOf(on) };
+  return {
+    protocol: 5,
+    name: 'design',
+    version,
+    failOn: 'convention',
+    ...offers,
+    fixed,
+    contract: contractOf(on),
+  };
 }
 
 export function fixedOf(on: Switches): NonNullable<HelloAnswer['fixed']> {

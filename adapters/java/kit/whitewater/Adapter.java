@@ -124,9 +124,9 @@ public final class Adapter {
     }
   }
 
-  /** For speed, only once in each tick. An adapter of an older protocol keeps its threads. */
+  /** For speed, only once in each tick. */
   private void checkThreads() {
-    boolean isDue = about.protocol >= 4 && (call.call != Call.Name.TICK || position == 0);
+    boolean isDue = call.call != Call.Name.TICK || position == 0;
     String complaint = isDue ? threads.complaint() : null;
     if (complaint != null) {
       active.host.fail(complaint, true, new Throwable());

@@ -50,7 +50,6 @@ public final class Host {
 
   final Scheduler scheduler;
   final Rpc rpc;
-  final boolean isProtocol3;
   final Set<String> printedErrors = new HashSet<>();
 
   /** The last exception that this node has logged as an error, or null. */
@@ -63,7 +62,6 @@ public final class Host {
   OwnFiles files;
 
   private final Supplier<OwnFiles> openFiles;
-  private final boolean isProtocol4;
   private final boolean wantsStacks;
   private final boolean reportsErrors;
   private final Blame blame;
@@ -107,8 +105,6 @@ public final class Host {
     this.blame = blame;
     this.threads = threads;
     openFiles = () -> new OwnFiles(this, about, start);
-    isProtocol3 = about.protocol >= 3;
-    isProtocol4 = about.protocol >= 4;
     wantsStacks = Boolean.TRUE.equals(start.stacks);
     reports = about.reports == null ? List.of(Report.values()) : about.reports;
     storedTerm = start.term == null ? 0 : start.term;
@@ -179,9 +175,6 @@ public final class Host {
    * stored, unless the write has them.
    */
   public void store(Write write) {
-    if (!isProtocol3) {
-      throw new IllegalStateException("Host.store needs protocol 3: change the number in About");
-    }
     storing++;
     try {
       // An answer has room for one write.
@@ -479,7 +472,7 @@ public final class Host {
   void crash(Throwable failure, String where) {
     if (!scheduler.isStopped()) {
       failure.printStackTrace(Printed.unlogged());
-      Optional<String> own = isProtocol3 ? blame.onAdapter(failure) : Optional.empty();
+      Optional<String> own = blame.onAdapter(failure);
       fail(own.orElse(failure + where), own.isPresent(), failure);
     }
   }
@@ -490,7 +483,7 @@ public final class Host {
       end = new Output();
       if (hasFailed) {
         end.stopped = text;
-      } else if (isByAdapter && isProtocol3) {
+      } else if (isByAdapter) {
         end.adapterError = text;
       } else if (files != null && OwnFiles.isOfMachine(text)) {
         end.adapterError =
@@ -499,7 +492,7 @@ public final class Host {
                 + text;
       } else {
         end.panic = text;
-        end.stacks = isProtocol4 ? blame.stackOfPanic(cause).map(List::of).orElse(null) : null;
+        end.stacks = blame.stackOfPanic(cause).map(List::of).orElse(null);
       }
       scheduler.stop();
     }

@@ -38,7 +38,7 @@ public interface Node {
     return null;
   }
 
-  /** Values that conditions read as {@code 0.own.NAME}, from protocol 5 on. Null is none. */
+  /** Values that conditions read as {@code 0.own.NAME}. Null is none. */
   default Map<String, ?> own() {
     return Map.of();
   }

@@ -29,8 +29,8 @@ final class OwnFiles {
     seesSyncs = about.unseenSyncs == null;
     folder = new Folder(host.newFolder(), start.seed);
     host.onStop(this::close);
-    if (about.protocol < 5 || host.isReported(Report.WRITES)) {
-      fail("it needs protocol 5 in About, and `reports` without `writes`");
+    if (host.isReported(Report.WRITES)) {
+      fail("it needs `reports` without `writes`");
     } else if (seesSyncs
         && (Scheduler.runners == null || !Files.exists(Path.of("/proc/self/fd")))) {
       fail(

@@ -81,9 +81,8 @@ final class Running {
     return task == null ? null : () -> guard(task);
   }
 
-  /** An older adapter expects the question only at the end of a call. */
   private boolean canAskStatus() {
-    return host.isProtocol3 && node != null && !host.isStoring() && !host.scheduler.isStopped();
+    return node != null && !host.isStoring() && !host.scheduler.isStopped();
   }
 
   /** Null if the node wants nothing. */

@@ -158,7 +158,7 @@ export class Viewer {
       const isAccident = error instanceof TypeError || error instanceof ReferenceError;
       if (
         error instanceof Mistake ||
-        (isAccident && !error.cause && 'adapterError' in answerToError(error, this.#node.files, 5))
+        (isAccident && !error.cause && 'adapterError' in answerToError(error, this.#node.files))
       )
         throw error;
       answer = { request, error: error instanceof Error ? error.message : (textOf(error) ?? '') };

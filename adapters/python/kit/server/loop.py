@@ -144,7 +144,7 @@ class ServerLoop(BaseSelectorEventLoop, Loop):
         error = context.get("exception")
         if error is None or "future" in context:
             return
-        if is_of_adapter([error], stacks.adapter_files or ()):
+        if is_of_adapter([error], stacks.adapter_files):
             self.fail(error)
         print("asyncio: unhandled", described(error, foreign_frames_of(error)), file=sys.stderr)
 

@@ -90,7 +90,7 @@ def run(thread: Any) -> None:
     except SystemExit:
         pass
     except BaseException as error:
-        if program().loop.error or is_of_adapter([error], stacks.adapter_files or ()):
+        if program().loop.error or is_of_adapter([error], stacks.adapter_files):
             raise
         if threading.excepthook is DEFAULT_HOOK:
             print("thread: unhandled", described(error, foreign_frames_of(error)), file=sys.stderr)

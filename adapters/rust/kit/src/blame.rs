@@ -1,6 +1,6 @@
 //! Whether a panic is the library's or the adapter's. If unsure, the library's.
 
-use std::cell::{Cell, RefCell};
+use std::cell::RefCell;
 use std::panic::{AssertUnwindSafe, PanicHookInfo, catch_unwind, take_hook};
 use std::sync::Once;
 
@@ -18,16 +18,14 @@ thread_local! {
     pub static FIRST: RefCell<Option<String>> = const { RefCell::new(None) };
     /// The panics of this call that are the adapter's, each with its place.
     static OWN: RefCell<Vec<(String, String)>> = const { RefCell::new(vec![]) };
-    /// `None` before protocol 3, which has `adapterError`.
-    static FILES: RefCell<Option<Vec<&'static str>>> = const { RefCell::new(None) };
-    /// The panics of this call, each with its stack, which needs protocol 4.
+    /// The adapter's own files.
+    static FILES: RefCell<Vec<&'static str>> = const { RefCell::new(vec![]) };
+    /// The panics of this call, each with its stack.
     static STACKS: RefCell<Vec<(String, Taken)>> = const { RefCell::new(vec![]) };
-    static HAS_STACKS: Cell<bool> = const { Cell::new(false) };
 }
 
 pub fn watch_panics(hello: &Hello) {
-    FILES.set((hello.protocol >= 3).then(|| hello.adapter_files.clone()));
-    HAS_STACKS.set(hello.protocol >= 4);
+    FILES.set(hello.adapter_files.clone());
     set_hook();
 }
 
@@ -44,7 +42,7 @@ pub fn set_hook() {
             if let Some(place) = place_in_adapter(info, text) {
                 OWN.with_borrow_mut(|own| own.push((text.into(), place)));
             }
-            if let Some(place) = info.location().filter(|_| HAS_STACKS.get()) {
+            if let Some(place) = info.location() {
                 STACKS.with_borrow_mut(|all| all.push((text.into(), Taken::here(place))));
             }
         }));
@@ -54,7 +52,7 @@ pub fn set_hook() {
 fn place_in_adapter(info: &PanicHookInfo, text: &str) -> Option<String> {
     let place = info.location()?;
     let is_own =
-        FILES.with_borrow(|all| all.iter().flatten().any(|it| place.file().starts_with(it)));
+        FILES.with_borrow(|all| all.iter().any(|it| place.file().starts_with(it)));
     // Any other formatted message may pass on an error of the library, as `unwrap` does.
     let is_plain = info.payload().is::<&str>() || ACCIDENTS.iter().any(|it| text.starts_with(it));
     (is_own && is_plain).then(|| format!("{}:{}", place.file(), place.line()))
@@ -62,9 +60,6 @@ fn place_in_adapter(info: &PanicHookInfo, text: &str) -> Option<String> {
 
 /// The answer of a node whose adapter has used the kit wrongly.
 pub fn mistake(why: &str) -> Output {
-    if FILES.with_borrow(Option::is_none) {
-        return Output { panic: Some(why.into()), ..Output::default() };
-    }
     Output { adapter_error: Some(why.into()), ..Output::default() }
 }
 
@@ -93,5 +88,5 @@ pub fn guard(act: impl FnOnce() -> Outcome<Output>) -> Output {
 
 fn stack_of(text: &str) -> Option<Stack> {
     let (_, taken) = STACKS.take().into_iter().find(|(said, _)| said == text)?;
-    FILES.with_borrow(|files| taken.stack(files.as_deref()?))
+    FILES.with_borrow(|files| taken.stack(files))
 }

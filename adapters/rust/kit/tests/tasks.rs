@@ -153,7 +153,7 @@ fn black_box_answers(steps: &[&str]) -> Value {
     });
     let calls = [Call::Start(Box::default())].into_iter().chain(calls);
     let calls: String = calls.map(|call| format!("{}\n", json!(call))).collect();
-    let hello = Hello { protocol: 3, reports: Some(vec![]), ..Hello::new("", "") };
+    let hello = Hello { reports: Some(vec![]), ..Hello::new("", "") };
     let mut lines = vec![];
     serve_lines::<Tasks<Puppet>>(&hello, calls.as_bytes(), &mut lines).unwrap();
     let lines = str::from_utf8(&lines).unwrap().lines().skip(1);

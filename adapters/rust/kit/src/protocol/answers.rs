@@ -42,19 +42,18 @@ pub struct Output {
     /// these commands.
     #[serde(default, skip_serializing_if = "is_default")]
     pub restored: Option<Vec<String>>,
-    /// From protocol 5 on: the commands that the library now reports to its clients as committed.
+    /// The commands that the library now reports to its clients as committed.
     #[serde(default, skip_serializing_if = "is_default")]
     pub confirmed: Vec<String>,
-    /// From protocol 4 on: the parts of a `panic` that the adapter itself has detected.
+    /// The parts of a `panic` that the adapter itself has detected.
     #[serde(default, skip_serializing_if = "is_default")]
     pub diagnosis: Option<Diagnosis>,
     /// Only after [`super::Call::Pause`].
     #[serde(default, skip_serializing_if = "is_default")]
     pub paused: Vec<Paused>,
-    /// From protocol 4 on: changes that leave the disk as it is, in order, and before `write`.
+    /// Changes that leave the disk as it is, in order, and before `write`.
     #[serde(default, skip_serializing_if = "is_default")]
     pub memory: Vec<MemoryChange>,
-    /// From protocol 4 on.
     #[serde(default, skip_serializing_if = "is_default")]
     pub stored_members: Option<StoredMembers>,
     /// After [`super::Call::Shutdown`], and again whenever it changes. `tasks` fills it in.
@@ -63,10 +62,10 @@ pub struct Output {
     /// It is sent only with [`super::Can::StartErrors`]. `tasks` fills it in.
     #[serde(default, skip_serializing_if = "is_default")]
     pub raised: Vec<Raised>,
-    /// From protocol 5 on. See [`Output::end_operation`].
+    /// See [`Output::end_operation`].
     #[serde(default, skip_serializing_if = "is_default")]
     pub returned: Vec<Returned>,
-    /// From protocol 5 on. See [`Output::violate`].
+    /// See [`Output::violate`].
     #[serde(default, skip_serializing_if = "is_default")]
     pub violations: Vec<Violation>,
     // The kit fills in the rest.

@@ -23,7 +23,6 @@ pub struct Hello {
     pub settings: Vec<SettingRange>,
     #[serde(default, skip_serializing_if = "is_default")]
     pub write_order: Option<WriteOrder>,
-    // The rest needs protocol 3.
     /// An empty list is a black box, and `None` stands for all three.
     #[serde(default, skip_serializing_if = "is_default")]
     pub reports: Option<Vec<Report>>,
@@ -34,25 +33,24 @@ pub struct Hello {
     pub waivers: Vec<Waiver>,
     #[serde(default, skip_serializing_if = "is_default")]
     pub model: Model,
-    /// It needs protocol 4.
     #[serde(default, skip_serializing_if = "is_default")]
     pub bounds: Vec<Bound>,
-    /// It needs protocol 4, and is meant for Go.
+    /// It is meant for Go.
     #[serde(default, skip_serializing_if = "is_default")]
     pub places: Vec<Place>,
-    /// Asks for [`super::Start::clock`]. It needs protocol 4.
+    /// Asks for [`super::Start::clock`].
     #[serde(default, skip_serializing_if = "is_default")]
     pub wants_clock: bool,
-    /// What makes syncs that the adapter cannot see, such as RocksDB. It needs protocol 5.
+    /// What makes syncs that the adapter cannot see, such as RocksDB.
     #[serde(default, skip_serializing_if = "is_default")]
     pub unseen_syncs: Option<String>,
-    /// Each arrives as [`super::Call::Operate`]. It needs protocol 5.
+    /// Each arrives as [`super::Call::Operate`].
     #[serde(default, skip_serializing_if = "is_default")]
     pub operations: Vec<Operation>,
-    /// What random runs of earlier editions leave out. It needs protocol 5.
+    /// What random runs of earlier editions leave out.
     #[serde(default, skip_serializing_if = "is_default")]
     pub added: Vec<Addition>,
-    /// All snapshots at one index must have the same data. It needs protocol 5.
+    /// All snapshots at one index must have the same data.
     #[serde(default, skip_serializing_if = "is_default")]
     pub identical_snapshots: bool,
     /// The starts of the paths of the adapter's own files, as `file!()` gives them. A panic in them
@@ -62,11 +60,11 @@ pub struct Hello {
 }
 
 impl Hello {
-    /// A library that has only the required calls, in protocol 2.
+    /// A library that has only the required calls.
     #[track_caller]
     pub fn new(name: &str, version: &str) -> Self {
         Self {
-            protocol: 2,
+            protocol: 5,
             name: name.into(),
             version: version.into(),
             can: vec![],
@@ -143,7 +141,7 @@ pub struct Model {
     /// The numbers of voters with which a cluster may start. Empty: all.
     #[serde(default, skip_serializing_if = "is_default")]
     pub cluster_sizes: Vec<u64>,
-    /// From protocol 4 on: the shortest election timeout if a message takes one tick.
+    /// The shortest election timeout if a message takes one tick.
     #[serde(default, skip_serializing_if = "is_default")]
     pub election_timeout_ticks_min: Option<u64>,
 }

@@ -85,11 +85,11 @@ pub struct Write {
     /// Anything else. It replaces the last one, and comes back in [`super::Start`].
     #[serde(default, skip_serializing_if = "is_default")]
     pub state: Option<String>,
-    /// The `state` that a crash during this write leaves on the disk. It needs protocol 5, and is
-    /// only for an adapter without `writes` in `reports`.
+    /// The `state` that a crash during this write leaves on the disk. It is only for an adapter
+    /// without `writes` in `reports`.
     #[serde(default, skip_serializing_if = "is_default")]
     pub partial_state: Option<String>,
-    /// From protocol 4 on: it leaves the log and the state machine in memory as they are.
+    /// It leaves the log and the state machine in memory as they are.
     #[serde(default, skip_serializing_if = "is_default")]
     pub disk_only: bool,
 }

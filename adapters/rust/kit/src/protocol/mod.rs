@@ -1,4 +1,4 @@
-//! The calls and answers of version 4 of the protocol. Whitewater's manual explains each field.
+//! The calls and answers of the protocol. Whitewater's manual explains each field.
 
 mod answers;
 mod calls;

@@ -49,7 +49,7 @@ pub trait Library: Sized + Send + Sync + 'static {
         String::new()
     }
 
-    /// Values that conditions read as `0.own.NAME`, from protocol 5 on. An empty one is none.
+    /// Values that conditions read as `0.own.NAME`. An empty one is none.
     fn own(&self) -> Vec<(&'static str, String)> {
         vec![]
     }

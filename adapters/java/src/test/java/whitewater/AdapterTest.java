@@ -47,7 +47,7 @@ class AdapterTest {
   private final CompletableFuture<Long> outcome = new CompletableFuture<>();
   private int reads;
   private int seed = 1;
-  private final About about = new About(2, "test", "1", List.of(), List.of());
+  private final About about = new About(5, "test", "1", List.of(), List.of());
   private Status status = new Status(Role.FOLLOWER, 0, -1, -1, 0);
 
   private List<String> answers(Consumer<Host> onCommand, String... calls) {
@@ -157,7 +157,6 @@ class AdapterTest {
 
   @Test
   void lateErrorComesWhenTheDiskHasAnswered() {
-    about.protocol = 4;
     String fail = "{'call':'failStorage','node':1,'access':'write','when':'%s'}";
     Consumer<Host> voting =
         host -> {
@@ -195,7 +194,6 @@ class AdapterTest {
 
   @Test
   void shutdownIsReportedWheneverItsOpenCallsChange() {
-    about.protocol = 4;
     String read = "{'call':'read','node':1,'request':'r'}";
     String shutdown = "{'call':'shutdown','node':1}";
     assertEquals(
@@ -232,7 +230,6 @@ class AdapterTest {
 
   @Test
   void storeKeepsTheOrderAndHidesTheMiddleOfTheCall() {
-    about.protocol = 3;
     Consumer<Host> storing =
         host -> {
           status = new Status(Role.LEADER, 2, 0, 0, 1);
@@ -255,7 +252,6 @@ class AdapterTest {
 
   @Test
   void statusBetweenTwoBlockingTasksIsReported() {
-    about.protocol = 3;
     Consumer<Host> storing =
         host -> {
           ScheduledExecutorService executor = host.newExecutor(1);
@@ -267,7 +263,6 @@ class AdapterTest {
 
   @Test
   void storesOfTwoTasksAreTwoWrites() {
-    about.protocol = 3;
     about.reports(List.of());
     Consumer<Host> storing =
         host -> {
@@ -281,7 +276,6 @@ class AdapterTest {
 
   @Test
   void blackBoxReportsOnlyCommands() {
-    about.protocol = 3;
     about.reports(List.of());
     Consumer<Host> applying =
         host -> {
@@ -296,7 +290,6 @@ class AdapterTest {
 
   @Test
   void statusHasNoVoteAndCommitWithoutWrites() {
-    about.protocol = 3;
     about.reports(List.of(Report.STATUS));
     assertEquals(
         List.of("{'status':{'role':'leader','term':2,'vote':-1,'leader':0,'commit':0}}"),
@@ -305,7 +298,6 @@ class AdapterTest {
 
   @Test
   void onlyExceptionsOfTheAdapterAreItsErrors() {
-    about.protocol = 3;
     Runnable slip = () -> List.of().get(1);
     Runnable complaint =
         () -> {
@@ -324,10 +316,7 @@ class AdapterTest {
   }
 
   @Test
-  void panicHasTheFramesOfTheLibraryFromProtocol4On() {
-    about.protocol = 3;
-    assertTrue(endOf(Library::slip).matches("\\{'panic':'[^']*'}"));
-    about.protocol = 4;
+  void panicHasTheFramesOfTheLibrary() {
     String frame = "{'function':'Library.slip','file':'library/Library.java','line':11}";
     assertTrue(endOf(Library::slip).endsWith("[{'at':'panic','frames':[" + frame + "]}]}"));
   }
@@ -460,7 +449,6 @@ class AdapterTest {
 
   @Test
   void realThreadThatOutlivesACallIsAnErrorOfTheAdapter() {
-    about.protocol = 4;
     CompletableFuture<Void> end = new CompletableFuture<>();
     String answer = answers(host -> new Thread(end::join, "ticker").start(), PROPOSE).get(0);
     assertTrue(answer.startsWith("{'adapterError':'the real thread ticker runs beside"), answer);
