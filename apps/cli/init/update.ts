@@ -18,6 +18,7 @@ import {
 import { readJsonObject } from './kit.ts';
 import { LANGUAGE_ALIASES, KIT_LANGUAGES } from './languages.ts';
 import { type KitFileChanges, replaceKitFilesAtomically, rollBackKilledKitUpdate } from './swap.ts';
+import { weakerFailOnWarning } from './update-fail-on.ts';
 import { planKitUpdate } from './update-plan.ts';
 import { readTextIfPossible } from './write.ts';
 
@@ -47,6 +48,7 @@ export async function updateKitCommand(
   );
   const plans = kits.map((kit) => ({ kit, changes: planKitUpdate(kit, host.folder) }));
   for (const { kit, changes } of plans) {
+    const warning = weakerFailOnWarning(kit);
     if (!(await replaceKitFilesAtomically(kit.root, changes, host.interrupted))) {
       host.err.write(
         `whitewater: interrupted; the kit in ${folderNameForMessage(kit.root, host)} is unchanged\n`,
@@ -54,6 +56,7 @@ export async function updateKitCommand(
       return EXIT_STATUS.interrupted;
     }
     if (!json) host.out.write(formatKitUpdateSummary(kit, changes, host));
+    if (warning !== undefined) host.err.write(`warning: ${warning}\n`);
   }
   const updated = plans.map(({ kit, changes }) => ({
     language: kit.name,
