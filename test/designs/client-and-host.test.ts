@@ -25,7 +25,7 @@ function libraryWith(habit: Habit, switches: readonly Switch[]) {
     return output;
   };
   return (call: Call) => {
-    if (call.call === 'hello') return { ...answer(call), protocol: 3 };
+    if (call.call === 'hello') return { ...answer(call), failOn: 'act' };
     if (call.call === 'start') nodes.set(call.node, habit(call.id));
     if (call.call !== 'tick') return outputOf(call.node, call, pollIn(call) ? {} : answer(call));
     const { outputs } = answer({ ...call, count: 1 }) as { outputs: { node: number }[] };

@@ -127,24 +127,6 @@ slow.test('the conformance checks ignore the order of JSON keys in answers', () 
   expect(results.filter(({ outcome }) => outcome !== 'passed')).toEqual([]);
 });
 
-slow.test('an adapter for version 1 gets only the calls and fields of that version', () => {
-  const create = greeting('paper', (hello) => ({ ...hello, protocol: 1 }));
-  const results = [...checkConformance(connectionTo(create))];
-  const calls = results.flatMap(({ exchanges }) => exchanges.map(({ call }) => call));
-  const fieldsOf = (name: Call['call']): string =>
-    [...new Set(calls.flatMap((one) => (one.call === name ? Object.keys(one) : [])))]
-      .sort()
-      .join(' ');
-  expect(results.filter(({ outcome }) => outcome !== 'passed')).toEqual([]);
-  expect(fieldsOf('start')).toBe(
-    'call commit entries id members node options seed snapshot term vote',
-  );
-  expect(fieldsOf('change')).toBe('call members node');
-  expect([...new Set(calls.map(({ call }) => call))].sort().join(' ')).toBe(
-    'campaign change compact delivered propose read snapshot start step stop tick timeout transfer written',
-  );
-});
-
 /** The result of a field's conformance check, if a design declares this value. */
 function declaring(design: string, name: string, value: Value) {
   const [group, field] = name.split('.') as ['contract' | 'fixed', string];
@@ -160,7 +142,7 @@ function declaring(design: string, name: string, value: Value) {
 function greeting(design: string, change: (hello: HelloAnswer) => object) {
   return () => {
     const answer = createDesign(design);
-    const hello = JSON.stringify(change(answer({ call: 'hello', protocol: 2 }) as HelloAnswer));
+    const hello = JSON.stringify(change(answer({ call: 'hello', protocol: 5 }) as HelloAnswer));
     return (call: Call): unknown => (call.call === 'hello' ? JSON.parse(hello) : answer(call));
   };
 }

@@ -229,12 +229,6 @@ describe('a library that writes on a background thread', () => {
       expect(randomRun(create, seed).result.failure?.message).toBeUndefined();
     },
   );
-
-  test('needs version 4 of the protocol', () => {
-    expect(endOf(WAITING, [hasDiskThread], [], { protocol: 3 })).toMatch(
-      /`memory`, which version 3/,
-    );
-  });
 });
 
 describe('a leader that lets a new node catch up first', () => {

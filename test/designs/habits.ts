@@ -25,7 +25,7 @@ export function libraryWith(
     return output;
   };
   return (call) => {
-    if (call.call === 'hello') return { ...(answer(call) as HelloAnswer), protocol: 4, ...hello };
+    if (call.call === 'hello') return { ...(answer(call) as HelloAnswer), failOn: 'act', ...hello };
     if (call.call === 'stop') return answer(call);
     if (call.call === 'start') {
       const node = habits.reduce((inner, habit) => habit(inner, call), plain);

@@ -15,7 +15,7 @@ function libraryWith(model: FaultModel): Adapter {
     connectionTo(() => {
       const answer = createAdapter(['other-messages'], '1');
       return (call) =>
-        call.call === 'hello' ? { ...answer(call), protocol: 3, model } : answer(call);
+        call.call === 'hello' ? { ...answer(call), failOn: 'act', model } : answer(call);
     }),
   );
 }

@@ -110,7 +110,7 @@ test.each(Object.entries(LACKS))(
 
 test('every design switch without a test in this file changes what the adapter declares in `hello`', () => {
   const declaredBy = (design: string) => {
-    const { contract, fixed } = createDesign(design)({ call: 'hello', protocol: 2 }) as HelloAnswer;
+    const { contract, fixed } = createDesign(design)({ call: 'hello', protocol: 5 }) as HelloAnswer;
     return { contract, fixed };
   };
   for (const design of Object.values(VARIANTS).flat()) {

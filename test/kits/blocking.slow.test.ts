@@ -1,4 +1,4 @@
-// The kit for JavaScript from protocol 3 on: synchronous storage, black boxes, and whose error it is.
+// The kit for JavaScript: synchronous storage, black boxes, and whose error it is.
 
 import { spawnSync } from 'node:child_process';
 import { expect, test } from 'vitest';
@@ -14,7 +14,7 @@ const FILES = {
   'adapter.mjs': `
     import { adapterFor, serve } from '${KIT}';
     import { callBack, fail } from './library.mjs';
-    await serve(adapterFor({ protocol: 3, ...JSON.parse(process.argv[2]) }, (host) => {
+    await serve(adapterFor(JSON.parse(process.argv[2]), (host) => {
       const status = { role: 'follower', term: 0, vote: -1, leader: -1, commit: 0 };
       const words = {
         term: () => host.storeSync({ term: (status.term += 1) }),
@@ -45,7 +45,7 @@ const FILES = {
 
 /** For each list of steps, the answers of a new node. A step is a command, or the name of a call. */
 function answersOf(
-  about: { protocol?: number; reports?: [] },
+  { stacks = false, ...about }: { stacks?: boolean; reports?: [] },
   ...nodes: readonly (readonly string[])[]
 ): unknown[][] {
   const calls = nodes.flatMap((steps, node) => [
@@ -57,7 +57,7 @@ function answersOf(
       term: 0,
       vote: -1,
       verbose: true,
-      stacks: about.protocol === 4,
+      stacks,
     },
     ...steps.map((step) =>
       ['written', 'tick', 'campaign'].includes(step)
@@ -122,12 +122,12 @@ test('only an error that is surely the adapter’s is reported as that', () => {
     [['store send', 'library', 'written'], having('panic', 'the library is broken')],
   ] as const;
   const answers = answersOf({}, ...cases.map(([steps]) => steps));
-  expect(answers.map((all) => all.at(-1))).toEqual(cases.map(([, last]) => last));
+  expect(answers.map((all) => all.at(-1))).toMatchObject(cases.map(([, last]) => last));
 });
 
-test('from protocol 4 on, stacks have the frames of the library, and no others', () => {
+test('stacks have the frames of the library, and no others', () => {
   const answers = answersOf(
-    { protocol: 4 },
+    { stacks: true },
     ['sendInCallback'],
     ['relay'],
     ['fatalLogger'],

@@ -45,6 +45,8 @@ const changed = (files: Files, change: (text: string) => string): Files =>
   Object.fromEntries(Object.entries(files).map(([file, text]) => [file, change(text)]));
 const only = (files: Files, isKept: (file: string) => boolean): Files =>
   Object.fromEntries(Object.entries(files).filter(([file]) => isKept(file)));
+const withoutFailOnWarning = (err: string): string =>
+  err.replace(/^warning: if your adapter .*\n/, '');
 
 function filesIn(cwd: string): Files {
   const files = globSync('**', { cwd, dot: true });
@@ -73,7 +75,8 @@ slow.test.each(
   async ({ language: name, kind, files }) => {
     const before = changed(files, (text) => text.replaceAll('\n', '\r\n'));
     const folder = folderWith(before);
-    expect(await update(folder)).toMatchObject({ status: 0, err: '' });
+    const { status, err } = await update(folder);
+    expect([status, withoutFailOnWarning(err)]).toEqual([0, '']);
 
     const language = kind.startsWith('server')
       ? withServerExample(KIT_LANGUAGES[name])!
@@ -115,7 +118,7 @@ slow.describe('a built project', () => {
     const folder = built({ 'package.json': '{}', ...project.files }, below);
     const output = filesIn(join(folder, below, 'dist'));
     const { status, out, err } = await update(folder, '--json');
-    expect({ status, err }).toEqual({ status: 0, err: '' });
+    expect([status, withoutFailOnWarning(err)]).toEqual([0, '']);
     expect(JSON.parse(out)).toMatchObject({ kits: [{ folder: join(folder, below) }] });
     expect(filesIn(join(folder, below, 'dist'))).toEqual(output);
     const { adapter } = JSON.parse(project.files[PROJECT_FILE_NAME]) as { adapter: string };
@@ -151,6 +154,24 @@ test.each(Object.keys(KIT_LANGUAGES))(
     });
   },
 );
+
+test.each([
+  ['go', '0.5.0', 'FailOn: "convention"'],
+  ['go', '1.0.0', 'FailOn: "convention"'],
+  ['rust', '0.6.0', 'fail_on: Some(Evidence::Convention)'],
+  ['typescript', '1.0.0', "failOn: 'convention'"],
+])(
+  'replacing the kit for %s of %s, which named an older protocol, says once to declare `%s`',
+  async (name, release, declaration) => {
+    const folder = folderWith(old(name, release));
+    expect((await update(folder, '--json')).err).toContain(`add \`${declaration}\``);
+    expect((await update(folder)).err).toBe('');
+  },
+);
+
+test('replacing a kit that named no protocol itself gives no warning', async () => {
+  expect(await update(folderWith(old('python', '0.6.0')))).toMatchObject({ status: 0, err: '' });
+});
 
 test('every package that the Go kit imports is part of the kit', () => {
   const code = only(

@@ -106,14 +106,14 @@ test('a refusal comes at once, or later with the name of its call', () => {
 });
 
 test.each([
-  [`throw new Error('broken')`, 'broken'],
-  [`void Promise.reject(new Error('broken'))`, 'broken'],
-  [`process.nextTick(() => { throw new Error('broken'); })`, 'broken'],
-  [`setImmediate(() => { throw new Error('broken'); })`, 'broken'],
-  [`const spin = () => setImmediate(spin); spin()`, '`setImmediate`'],
-])('%s is a panic of its node alone', (library, words) => {
+  [`throw new Error('broken')`, 'adapterError', 'broken'],
+  [`void Promise.reject(new Error('broken'))`, 'adapterError', 'broken'],
+  [`process.nextTick(() => { throw new Error('broken'); })`, 'adapterError', 'broken'],
+  [`setImmediate(() => { throw new Error('broken'); })`, 'adapterError', 'broken'],
+  [`const spin = () => setImmediate(spin); spin()`, 'panic', '`setImmediate`'],
+])('%s ends its node alone, with `%s`', (library, field, words) => {
   expect(answersOf(library, 'propose', { call: 'written', node: 1 })).toEqual([
-    { panic: expect.stringContaining(words) as string },
+    { [field]: expect.stringContaining(words) as string },
     {},
   ]);
 });

@@ -157,15 +157,12 @@ describe('an adapter with its own bookkeeping', () => {
     );
   });
 
-  test('is named if it leaves out the term, which only warns before protocol 5', () => {
-    const raft = queued(
-      [
-        'host.append(entries)',
-        '((host.out.memory ??= []).push({ entries }), host.store(() => ({ entries, diskOnly: true })))',
-      ],
-      ['protocol: 5', 'protocol: 4'],
-    );
-    expect(complaintsOf(raft)).toEqual([`${FOLLOWER}: passed`]);
+  test('is named if it leaves out the term', () => {
+    const raft = queued([
+      'host.append(entries)',
+      '((host.out.memory ??= []).push({ entries }), host.store(() => ({ entries, diskOnly: true })))',
+    ]);
+    expect(complaintsOf(raft)).toEqual([`${FOLLOWER}: failed`]);
     expect(run(raft, SLOW_FOLLOWER).failure?.why[0]).toMatchInlineSnapshot(
       `"check the adapter first: in tick 101, n2 began to write an older term or vote than its write before, which had none and so stored that of the status; give every write the \`term\` and \`vote\` that the library had saved last when it asked for that write; \`host.saveState\` or \`save_state\`, with \`host.append\`, does that in the JavaScript and asyncio kits"`,
     );

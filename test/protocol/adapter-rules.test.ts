@@ -23,7 +23,7 @@ function run(violation: object = {}, options: RunOptions = {}, hello: object = {
     const answer = answerer();
     return (call: Call): unknown => ({
       ...(answer(call) as object),
-      ...(call.call === 'hello' && { protocol: 5, ...hello }),
+      ...(call.call === 'hello' && { failOn: 'act', ...hello }),
       ...(call.call === 'campaign' && { violations }),
     });
   };
@@ -98,10 +98,6 @@ test.each(['', 'In Order', 'a/b', 'a-', '<b>', 'a'.repeat(61)])(
   },
 );
 
-test('reporting `violations` under protocol 4 is an error that names the version', () => {
-  expect(run({}, {}, { protocol: 4 }).failure?.message).toContain('`violations`, which version 4');
-});
-
 /** An adapter whose operation `keep` reports a violation for arguments of 3 or more. */
 const adapterSource = (hello: object): string => `
 import { serve } from '${pathToFileURL(resolve('adapters/javascript/kit/plain.mjs')).href}';
@@ -110,7 +106,7 @@ const answerTo = createAdapter();
 const message = '<script>]]>&\\u001b[2J\\n::error::x';
 const frames = [{ function: '<script>\\u001b', file: 'a.js', line: 0 }];
 await serve((call) => {
-  if (call.call === 'hello') return { ...answerTo(call), protocol: 5, operations: [{ name: 'keep', max: 20 }], ...${JSON.stringify(hello)} };
+  if (call.call === 'hello') return { ...answerTo(call), failOn: 'act', operations: [{ name: 'keep', max: 20 }], ...${JSON.stringify(hello)} };
   if (call.call !== 'operate') return answerTo(call);
   const violations = call.value < 3 ? [] : [{ rule: 'keeps-few', message, frames }];
   return { returned: [{ request: call.request }], violations };

@@ -11,17 +11,20 @@ import { sweep } from '../setup/sweep.ts';
 import { long } from '../setup/tier.ts';
 
 const HELLO = {
-  protocol: 1,
+  protocol: 5,
   name: 'still',
   version: '1',
+  failOn: 'convention',
   can: ['campaign', 'snapshots'],
   options: [],
 };
+const STATUS = { role: 'follower', term: 0, vote: -1, leader: -1, commit: 0 };
 
 /** An implementation in which nothing ever happens, but for what `answer` returns. */
 function still(answer: (call: Call) => unknown): () => (call: Call) => unknown {
   return () => (call) => {
     if (call.call === 'hello') return HELLO;
+    if (call.call === 'start') return { status: STATUS, ...(answer(call) as object) };
     return answer(call) ?? (call.call === 'tick' ? { ticks: call.count } : {});
   };
 }
@@ -140,7 +143,9 @@ test('a recorded run is skipped for an unmet `needs` line, but not for an unsupp
 test('a starting node uses the configuration that it reports as committed', () => {
   const members = { voters: [0] };
   const committed = [{ index: 1, term: 1, kind: 'configuration', members }];
-  const adapter = adapterOf(({ call }) => (call === 'start' ? { committed } : undefined));
+  const adapter = adapterOf(({ call }) =>
+    call === 'start' ? { write: { entries: committed }, committed } : undefined,
+  );
   expect(run(adapter, 'cluster of 2\ncheck all.config is {0}').verdict).toBe('passed');
 });
 

@@ -184,15 +184,6 @@ describe('a mistake in the adapter', () => {
   it('declaring `snapshots` without reporting `writes` is rejected', () => {
     expect(() => changed([], { can: ['snapshots'] })).toThrow('which needs `writes` in `reports`');
   });
-
-  it('a field of protocol 3 in an answer under protocol 2 is rejected', () => {
-    const create = () => {
-      const answer = answerer();
-      return (call: Call) => (call.call === 'start' ? { applied: [] } : answer(call));
-    };
-    const { failure } = run('tick', new Adapter(() => connectionTo(create)));
-    expect(failure?.message).toContain('`applied`, which version 2 of the protocol does not have');
-  });
 });
 
 describe('`time out` on a node that blocks in an unreported write', () => {

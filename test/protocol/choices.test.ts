@@ -16,7 +16,7 @@ function run(lines: string, hello = SERVER, edition = '1.1') {
     const answer = partialAnswerer(['status']);
     return (call: Call) => {
       calls.push(call);
-      if (call.call === 'hello') return { ...(answer(call) as object), protocol: 5, ...hello };
+      if (call.call === 'hello') return { ...(answer(call) as object), ...hello };
       return call.call === 'lost' ? {} : answer(call);
     };
   };

@@ -35,12 +35,6 @@ test.each([
   expect(clocksOf('0.8', lines)).toEqual(clocks);
 });
 
-test('`start` has no clock in edition 0.7, or without `wantsClock`', () => {
-  const lines = 'tick 5; crash 0; restart 0';
-  expect(clocksOf('0.7', lines)).toEqual([undefined]);
-  expect(clocksOf('0.8', lines, {})).toEqual([undefined]);
-});
-
-test('`wantsClock` needs protocol 4', () => {
-  expect(() => clocksOf('0.8', 'tick', { wantsClock: true, protocol: 3 })).toThrow('"protocol": 4');
+test('`start` has no clock without `wantsClock`', () => {
+  expect(clocksOf('0.8', 'tick 5; crash 0; restart 0', {})).toEqual([undefined]);
 });

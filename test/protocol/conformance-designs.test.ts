@@ -32,7 +32,9 @@ function failuresIn(results: readonly ConformanceResult[]): string[] {
 
 function greeting(fields: Partial<HelloAnswer>): Mistake {
   return (answer) => (call) =>
-    call.call === 'hello' ? { ...(answer(call) as object), protocol: 3, ...fields } : answer(call);
+    call.call === 'hello'
+      ? { ...(answer(call) as object), failOn: 'act', ...fields }
+      : answer(call);
 }
 
 /** Like `answering`, with the number of the node also for ticks. */
@@ -140,34 +142,24 @@ test('conformance checks are skipped if the fault model excludes them or their r
   expect(exchanges[0].call).toMatchObject({ members: { voters: [0, 1, 2, 3, 4] } });
 });
 
-test.each([
-  [2, 'passed'],
-  [3, 'failed'],
-] as const)(
-  'a status that shows a deposed leader in the new term is detected, and under protocol %i the check has %s',
-  (protocol, outcome) => {
-    const roles = new Map<number, Status>();
-    const owed = new Map<number, Status>();
-    const storesTermFirst = forEachNode((output, node, { call }) => {
-      const before = roles.get(node);
-      const status = output.status;
-      if (call === 'written' && owed.has(node)) output.status ??= owed.get(node)!;
-      if (call === 'written') owed.delete(node);
-      if (status === undefined) return;
-      roles.set(node, status);
-      if (before?.role !== 'leader' || status.term === before.term || !output.write) return;
-      owed.set(node, status);
-      output.status = { ...status, role: 'leader' };
-    });
-    const [result] = resultsOf(
-      'blocking',
-      [storesTermFirst, greeting({ protocol })],
-      'during a write',
-    );
-    expect(result.outcome).toBe(outcome);
-    expect(result.answered).toMatch(/leads term \d+ while it stored that term/);
-  },
-);
+test('a status that shows a deposed leader in the new term fails the check', () => {
+  const roles = new Map<number, Status>();
+  const owed = new Map<number, Status>();
+  const storesTermFirst = forEachNode((output, node, { call }) => {
+    const before = roles.get(node);
+    const status = output.status;
+    if (call === 'written' && owed.has(node)) output.status ??= owed.get(node)!;
+    if (call === 'written') owed.delete(node);
+    if (status === undefined) return;
+    roles.set(node, status);
+    if (before?.role !== 'leader' || status.term === before.term || !output.write) return;
+    owed.set(node, status);
+    output.status = { ...status, role: 'leader' };
+  });
+  const [result] = resultsOf('blocking', [storesTermFirst], 'during a write');
+  expect(result.outcome).toBe('failed');
+  expect(result.answered).toMatch(/leads term \d+ while it stored that term/);
+});
 
 /** A follower asks its leader in every tick, and a leader answers only those that have asked. */
 const pulling: Mistake = (answer) => {

@@ -1,4 +1,4 @@
-// Conformance checks that fail only an adapter of version 4, and broken rules that are only notes.
+// Conformance checks of subtle mistakes, and broken rules that are only notes.
 
 import { describe, expect, test } from 'vitest';
 import {
@@ -74,14 +74,9 @@ slow.test.each([
   ['a new process', usual, warmsUp],
   ['timeouts that are close together', usual, roundsTimersUp],
   ['a read at a follower', () => forwardsReads(true), () => forwardsReads(false)],
-])(
-  'the conformance check "%s" fails a faulty adapter, but only adds a note before protocol 4',
-  (name, correct, wrong) => {
-    expect([endOf(name, correct), endOf(name, wrong), endOf(name, wrong, { protocol: 3 })]).toEqual(
-      ['passed', 'failed', 'before protocol 4'],
-    );
-  },
-);
+])('the conformance check "%s" fails a faulty adapter', (name, correct, wrong) => {
+  expect([endOf(name, correct), endOf(name, wrong)]).toEqual(['passed', 'failed']);
+});
 
 describe('a pre-vote that is granted to a shorter log', () => {
   const ignoresLogs = (): Habit => (inner) => (call) => {
@@ -108,7 +103,7 @@ describe('a pre-vote that is granted to a shorter log', () => {
   });
 });
 
-test('from protocol 4 on, a library that uses configurations on apply fails conformance if it declares `append`', () => {
+test('a library that uses configurations on apply fails conformance if it declares `append`', () => {
   // Its leader commits no change without the new voters, because it hears nothing from a removed node.
   const ignoresRemoved =
     (): Habit =>
@@ -122,13 +117,9 @@ test('from protocol 4 on, a library that uses configurations on apply fails conf
         return isIgnored ? {} : inner(call);
       };
     };
-  const endWith = (configuration: 'append' | 'apply', protocol: 3 | 4 = 4): string =>
-    endOf('contract.configuration', ignoresRemoved, { protocol, contract: { configuration } }, [
+  const endWith = (configuration: 'append' | 'apply'): string =>
+    endOf('contract.configuration', ignoresRemoved, { contract: { configuration } }, [
       'members-on-apply',
     ]);
-  expect([endWith('apply'), endWith('append'), endWith('append', 3)]).toEqual([
-    'passed',
-    'failed',
-    'passed',
-  ]);
+  expect([endWith('apply'), endWith('append')]).toEqual(['passed', 'failed']);
 });

@@ -35,9 +35,10 @@ const LACKING = [
 ];
 
 const HELLO: HelloAnswer = {
-  protocol: 2,
+  protocol: 5,
   name: 'the core',
   version: '1',
+  failOn: 'convention',
   can: (Object.keys(CAPABILITIES) as Capability[]).filter((name) => !LACKING.includes(name)),
   options: [...ADJUSTABLE_OPTIONS],
   writeOrder: 'state-first',

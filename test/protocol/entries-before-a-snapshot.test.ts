@@ -25,7 +25,7 @@ test('an answer may report an in-memory entry together with a snapshot that cove
     const written: AdapterEntry[] = [];
     return (call: Call): unknown => {
       const output = answer(call) as AdapterOutput;
-      if (call.call === 'hello') return { ...output, protocol: 5 };
+      if (call.call === 'hello') return { ...output, failOn: 'act' };
       for (const entry of output.write?.entries ?? []) written[entry.index] = entry;
       if (output.write?.snapshot === undefined) return output;
       added += 1;

@@ -16,7 +16,7 @@ test.each([
     adapter: (answer, call) => {
       if (call.call === 'snapshot') contents.add(call.snapshot.data);
       if (call.call !== 'hello') return answer;
-      return { ...answer, protocol: 5, identicalSnapshots: identical };
+      return { ...answer, failOn: 'act', identicalSnapshots: identical };
     },
   });
   expect([outcomeOf(result), contents.size]).toEqual(['passed', count]);

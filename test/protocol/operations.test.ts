@@ -25,7 +25,7 @@ function adapterWith(operate = RETURNS, hello: object = {}, later: object = {}) 
       const given = answer(call) as { can: string[] };
       if (call.call !== 'hello') return call.call === 'propose' ? { ...given, ...later } : given;
       const can = [...given.can, 'shutdown'];
-      return { ...given, protocol: 5, can, operations: OPERATIONS, ...hello };
+      return { ...given, failOn: 'act', can, operations: OPERATIONS, ...hello };
     };
   };
   return { calls, raft: new Adapter(() => connectionTo(create)) };
@@ -140,7 +140,7 @@ test('an adapter that hangs in an operation is reported as a stall that names th
   };
   const create = () => {
     const answer = answerer();
-    const hello = { protocol: 5, operations: OPERATIONS };
+    const hello = { failOn: 'act', operations: OPERATIONS };
     return (call: Call) => ({ ...(answer(call) as object), ...(call.call === 'hello' && hello) });
   };
   const { verdict, failure } = run('call snapshot on 1', {
@@ -153,7 +153,6 @@ test('an adapter that hangs in an operation is reported as a stall that names th
 });
 
 test.each([
-  [{ protocol: 4 }, /has `operations`, which version 4/],
   [{ operations: [{ name: 'a b' }] }, /has an operation "a b"/],
   [{ operations: [{ name: 'a' }, { name: 'A' }] }, /the operation `A` twice/],
   [{ operations: [{ name: 'a', min: 1 }] }, /a `min`, but no `max`/],

@@ -46,8 +46,8 @@ test('null in an answer is read as -1 for a node id, and as empty for a required
   expect(read({ status: { ...status, vote: null, leader: null } })).toEqual({
     status: { ...status, vote: -1, leader: -1 },
   });
-  const hello = '{"protocol":1,"name":"x","version":"1","can":null,"options":null}';
-  expect(parseAnswerWithCache(hello, { call: 'hello', protocol: 1 })).toMatchObject({
+  const hello = '{"protocol":5,"name":"x","version":"1","can":null,"options":null}';
+  expect(parseAnswerWithCache(hello, { call: 'hello', protocol: 5 })).toMatchObject({
     can: [],
     options: [],
   });

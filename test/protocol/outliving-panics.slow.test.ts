@@ -8,7 +8,8 @@ import type { RaftFactory } from '../../sim/index.ts';
 import { Adapter, type Call, type Connection, connectionTo } from '../../sim/protocol/index.ts';
 
 const PANIC = `cluster of 1\nno convergence\n${'tick 5\n'.repeat(12)}campaign 0\n`;
-const HELLO = { protocol: 1, name: 'still', version: '1', can: ['campaign'], options: [] };
+const HELLO = { protocol: 5, name: 'still', version: '1', can: ['campaign'], options: [] };
+const STATUS = { role: 'follower', term: 0, vote: -1, leader: -1, commit: 0 };
 
 /** What a process answers after its first panic, if that is not the usual answer. */
 type Damage = (call: Call) => object | undefined;
@@ -38,6 +39,7 @@ function fragile(damage?: Damage, isProne = (_seed: unknown) => true) {
       if (damaged !== undefined) return damaged;
       if (call.call === 'hello') return HELLO;
       if (call.call === 'start' && (hasPanicked || isProne(call.seed))) prone.add(call.node);
+      if (call.call === 'start') return { status: STATUS };
       if (call.call === 'tick') {
         for (const node of call.nodes) ticks.set(node, (ticks.get(node) ?? 0) + call.count);
         return { ticks: call.count };

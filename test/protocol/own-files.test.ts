@@ -74,7 +74,6 @@ test('declaring `unseenSyncs` excludes disk faults from the fault model', () => 
 });
 
 test.each([
-  [{ ...UNSEEN, protocol: 4 }, '"protocol": 5'],
   [{ ...UNSEEN, reports: ['status', 'writes'] }, 'leave out one of them'],
   [{ unseenSyncs: ' ' }, 'an empty `unseenSyncs`'],
 ])('an invalid declaration of `unseenSyncs` is an adapter error: %#', (hello, message) => {

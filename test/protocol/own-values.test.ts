@@ -12,12 +12,12 @@ type More = (call: Call, answer: AdapterOutput) => AdapterOutput;
 const parse = (lines: string) =>
   parseFile('test.raft', `cluster of 3\ncampaign 0\ntick 5\n${lines}\nno convergence\n`);
 
-function run(lines: string, more: More, protocol = 5) {
+function run(lines: string, more: More) {
   const create = () => {
     const answer = createAdapter();
     return (call: Call) => {
       const given = answer(call) as AdapterOutput;
-      return { ...given, ...(call.call === 'hello' ? { protocol } : more(call, given)) };
+      return { ...given, ...(call.call === 'hello' ? {} : more(call, given)) };
     };
   };
   const { tests, diagnostics } = parse(lines);
@@ -98,22 +98,17 @@ test('a long `own` value is truncated with a hash, and its control characters ar
   expect(observed).toMatch(/^n0\.own\.long is ·]0;∷xy{193}…\w{8}\b/);
 });
 
-test.each<[Values, number, string]>([
-  [{ 'a b': '1' }, 5, 'use a letter'],
-  [Object.fromEntries(Array.from({ length: 33 }, (_, at) => [`v${at}`, ''])), 5, 'more than 32'],
-  [{ a: '1' }, 4, '"protocol": 5'],
-])(
-  '`own` values with a bad name, too many names or an old protocol are an adapter error (%#)',
-  (values, protocol, words) => {
-    const { verdict, failure } = run(
-      '',
-      atStart(() => values),
-      protocol,
-    );
-    expect(verdict).toBe('broken');
-    expect(failure?.message).toContain(words);
-  },
-);
+test.each<[Values, string]>([
+  [{ 'a b': '1' }, 'use a letter'],
+  [Object.fromEntries(Array.from({ length: 33 }, (_, at) => [`v${at}`, ''])), 'more than 32'],
+])('`own` values with a bad name or too many names are an adapter error (%#)', (values, words) => {
+  const { verdict, failure } = run(
+    '',
+    atStart(() => values),
+  );
+  expect(verdict).toBe('broken');
+  expect(failure?.message).toContain(words);
+});
 
 test('a panic’s report keeps the last log line despite a flood of logs, and keeps the stack out of the headline', () => {
   const panic = 'Error: no entry\n    at append (raft.js:3:1)';

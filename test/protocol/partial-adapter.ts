@@ -83,7 +83,6 @@ function helloOf(
   const contract = hasLog ? hello.contract! : { applies: 'during-write' as const };
   return {
     ...hello,
-    protocol: 3,
     reports: [...reports],
     failOn: 'convention',
     can,

@@ -20,7 +20,7 @@ function adapterWith(hello: object = { places: PLACES }, pausesStart = false) {
   const create = () => {
     const answer = createAdapter();
     return (call: Call): unknown => {
-      if (call.call === 'hello') return { ...(answer(call) as object), protocol: 4, ...hello };
+      if (call.call === 'hello') return { ...(answer(call) as object), ...hello };
       if (call.call === 'pause') return (calls.push(`${call.goroutines} ${call.place}`), {});
       if (call.call === 'start' && call.pauses) calls.push(`start ${call.pauses[0].place}`);
       if (call.call !== 'propose' || !pausesStart) return answer(call);
@@ -82,10 +82,6 @@ test('with `if possible`, a pause does nothing unless the adapter has its place'
   expect(calls).toEqual([]);
   run(`${PAUSE} if possible`, raft);
   expect(calls).toContain('all Start/1');
-});
-
-test('declaring `places` to pause at needs protocol 4', () => {
-  expect(() => adapterWith({ places: PLACES, protocol: 3 })).toThrow(/`places`.*"protocol": 4/);
 });
 
 test.each([
@@ -154,7 +150,7 @@ function adapterWithLateStart(): Adapter {
     const answer = createAdapter();
     return (call: Call): unknown => {
       if (call.call === 'hello')
-        return { ...(answer(call) as object), failOn: 'act', model: { excludes: ['disk-faults'] } };
+        return { ...(answer(call) as object), model: { excludes: ['disk-faults'] } };
       if (call.call !== 'propose') return answer(call);
       return {
         write: { entries: [] },

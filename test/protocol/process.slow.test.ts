@@ -6,7 +6,7 @@ import type { AdapterFailure } from '../../sim/protocol/index.ts';
 import { AdapterProcess } from '../../apps/system/adapter/process.ts';
 import { needsUnix } from '../setup/unix.ts';
 
-const HELLO = '{"protocol":1,"name":"x","version":"1","can":[],"options":[]}';
+const HELLO = '{"protocol":5,"name":"x","version":"1","can":[],"options":[]}';
 
 /** Starts a program in JavaScript and makes the first call. Returns what went wrong. */
 function failureOf(program: string, silenceMs = 60_000): Pick<AdapterFailure, 'kind' | 'message'> {
@@ -16,7 +16,7 @@ function failureOf(program: string, silenceMs = 60_000): Pick<AdapterFailure, 'k
 function failureOfCommand(command: readonly string[], silenceMs = 60_000) {
   const adapter = new AdapterProcess(command, silenceMs);
   try {
-    adapter.call({ call: 'hello', protocol: 1 });
+    adapter.call({ call: 'hello', protocol: 5 });
   } catch (error) {
     const { kind, message } = error as AdapterFailure;
     return { kind, message: message.replaceAll(process.execPath, 'node') };
@@ -35,7 +35,7 @@ test('a missing adapter program is reported by its path', () => {
 test('an adapter that exits at once is reported with its exit status and stderr', () => {
   const program = 'console.error("no config found"); process.exit(3)';
   const adapter = new AdapterProcess([process.execPath, '-e', program], 60_000);
-  expect(() => adapter.call({ call: 'hello', protocol: 1 })).toThrowErrorMatchingInlineSnapshot(
+  expect(() => adapter.call({ call: 'hello', protocol: 5 })).toThrowErrorMatchingInlineSnapshot(
     `[Error: the adapter exited with status 3]`,
   );
   expect(adapter.end()).toBe('no config found');
@@ -45,7 +45,7 @@ test('an adapter gets a second to finish after its stdin is closed', () => {
   const program = `process.stdin.on('data', () => console.log('${HELLO}'));
     process.stdin.on('end', () => setTimeout(() => console.error('written'), 1000))`;
   const adapter = new AdapterProcess([process.execPath, '-e', program], 60_000);
-  adapter.call({ call: 'hello', protocol: 1 });
+  adapter.call({ call: 'hello', protocol: 5 });
   expect(adapter.end()).toBe('written');
 });
 
@@ -77,7 +77,7 @@ test.each(['', '{'])('an adapter that hangs after writing %j is reported as time
     process.stdin.once('data', () => process.stdout.write('${half}'));
   }); setInterval(() => 0, 1000)`;
   const adapter = new AdapterProcess([process.execPath, '-e', program], 200);
-  adapter.call({ call: 'hello', protocol: 1 });
+  adapter.call({ call: 'hello', protocol: 5 });
   expect(() => adapter.call({ call: 'stop', node: 1 })).toThrowErrorMatchingInlineSnapshot(
     `[Error: the adapter did not answer within 0.2 seconds]`,
   );
@@ -101,7 +101,7 @@ test.each([
   (start, isOfAdapter) => {
     const program = `for (let text = '${start}'; ; text = 'x'.repeat(4096)) require('fs').writeSync(1, text)`;
     const adapter = new AdapterProcess([process.execPath, '-e', program], 60_000);
-    const hello = (): unknown => adapter.call({ call: 'hello', protocol: 1 });
+    const hello = (): unknown => adapter.call({ call: 'hello', protocol: 5 });
     expect(hello).toThrow(expect.objectContaining({ kind: 'unclear', isOfAdapter }) as Error);
     adapter.end();
   },
@@ -111,11 +111,11 @@ test('a `hello` with an unknown or missing field, a newer protocol or an unknown
   const answer = (text: string) =>
     failureOf(`process.stdin.on('data', () => console.log('${text}'))`);
   expect(
-    answer('{"protocol":1,"name":"x","version":"1","can":[],"options":[],"speed":9}').message,
+    answer('{"protocol":5,"name":"x","version":"1","can":[],"options":[],"speed":9}').message,
   ).toMatchInlineSnapshot(
     `"the adapter’s answer to \`hello\` has a field \`speed\`, which the protocol does not have"`,
   );
-  expect(answer('{"protocol":1,"name":"x"}').message).toMatchInlineSnapshot(
+  expect(answer('{"protocol":5,"name":"x"}').message).toMatchInlineSnapshot(
     `"the adapter’s answer to \`hello\` lacks the field \`version\`"`,
   );
   expect(
@@ -124,7 +124,7 @@ test('a `hello` with an unknown or missing field, a newer protocol or an unknown
     `"the adapter speaks version 6 of the protocol, but Whitewater knows only versions up to 5: update Whitewater"`,
   );
   expect(
-    answer('{"protocol":1,"name":"x","version":"1","can":[],"options":["preVotes"]}').message,
+    answer('{"protocol":5,"name":"x","version":"1","can":[],"options":["preVotes"]}').message,
   ).toMatchInlineSnapshot(
     `"\`options.0\` in the adapter’s answer to \`hello\` is "preVotes": expected "electionTimeoutTicksMax", "preVote", "checkQuorum", "batchSizeMax", "inflightMax", "noOp", "jointConsensus", "batchEntriesMax", "snapshotChunkSize", "leaseReads", "leaseDriftPercent""`,
   );

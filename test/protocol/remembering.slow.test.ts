@@ -92,10 +92,12 @@ test('the answer cache is dropped at 100 MB, also after the adapter has ended', 
 
 /** Nodes in which nothing happens, except that `campaign` panics if this says so. */
 function panicking(panics: (ticks: number) => boolean): () => Answer {
-  const hello = { protocol: 1, name: 'still', version: '1', can: ['campaign'], options: [] };
+  const hello = { protocol: 5, name: 'still', version: '1', can: ['campaign'], options: [] };
   const ticks = new Map<number, number>();
   return () => (call) => {
     if (call.call === 'hello') return hello;
+    if (call.call === 'start')
+      return { status: { role: 'follower', term: 0, vote: -1, leader: -1, commit: 0 } };
     if (call.call === 'tick') {
       for (const node of call.nodes) ticks.set(node, (ticks.get(node) ?? 0) + call.count);
       return { ticks: call.count };
@@ -143,13 +145,14 @@ import { createInterface } from 'node:readline';
 const term = process.pid;
 createInterface({ input: process.stdin }).on('line', (line) => {
   const { call, count: ticks } = JSON.parse(line);
-  const hello = { protocol: 1, name: 'fickle', version: '1', can: ['campaign'], options: [] };
+  const hello = { protocol: 5, name: 'fickle', version: '1', can: ['campaign'], options: [] };
+  const start = { status: { role: 'follower', term: 0, vote: -1, leader: -1, commit: 0 } };
   const campaign = {
     status: { role: 'candidate', term, vote: 0, leader: -1, commit: 0 },
     write: {},
     messagesAfterWrite: [{ kind: 'vote-request', to: 1, term, body: 'vote' }],
   };
-  console.log(JSON.stringify({ hello, campaign, tick: { ticks } }[call] ?? {}));
+  console.log(JSON.stringify({ hello, start, campaign, tick: { ticks } }[call] ?? {}));
 });
 `;
 

@@ -1,4 +1,4 @@
-// Version 4 of the protocol: the function of a panic, the stacks of a violation, and bounds.
+// The function of a panic, the stacks of a violation, and bounds.
 
 import { expect, test } from 'vitest';
 import { parseFile, runTest, type TestResult, TestRun } from '../../dsl/index.ts';
@@ -68,10 +68,6 @@ test('a panic’s failure has the node, the adapter’s diagnosis and the messag
   expect(reportTimelineOf(failure).at(-1)?.text).toMatch(
     /^n1 receives n0’s vote-request .* in tick 0$/,
   );
-});
-
-test('reporting `stacks` needs protocol 4', () => {
-  expect(panicOf('no', ['step'], {}, { protocol: 3 }).message).toContain('`"protocol": 4`');
 });
 
 /** Followers answer before their writes are durable. With `stacks`, they say where. */
@@ -149,7 +145,6 @@ test('an adapter’s `bounds` extend how long a leader may lead without a quorum
 });
 
 test.each([
-  [{ bounds: [BOUND], protocol: 3 }, '"protocol": 4'],
   [{ bounds: [{ ...BOUND, rule: 'term-falls' }] }, 'only `leads-without-quorum`'],
   [{ bounds: [{ ...BOUND, timeouts: 2 }] }, 'allows anyway'],
   [{ bounds: [{ ...BOUND, reason: ' ' }] }, 'without a reason'],

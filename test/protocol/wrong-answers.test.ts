@@ -6,7 +6,7 @@ import { parseAnswerWithCache } from '../../apps/system/adapter/lines.ts';
 import { parseFile, runTest } from '../../dsl/index.ts';
 import { Adapter, type Call, connectionTo } from '../../sim/protocol/index.ts';
 
-const HELLO = { protocol: 2, name: 'odd', version: '1', can: ['campaign'], options: [] };
+const HELLO = { protocol: 5, name: 'odd', version: '1', can: ['campaign'], options: [] };
 const STATUS = { role: 'follower', term: 0, vote: -1, leader: -1, commit: 0 };
 const REQUEST = { kind: 'vote-request', to: 3, term: 0, body: 1 };
 const CHANGE = { index: 1, term: 0, kind: 'configuration', members: { voters: [0, 2e9] } };
@@ -15,7 +15,13 @@ const SNAPSHOT = { index: 1, term: 0, data: '', members: { voters: [0], learners
 /** A cluster of three, in which n0 gives this answer. */
 function runWith(answer: object, logs = '') {
   const answerTo = ({ call }: Call) =>
-    call === 'hello' ? HELLO : call === 'campaign' ? answer : {};
+    call === 'hello'
+      ? HELLO
+      : call === 'campaign'
+        ? answer
+        : call === 'start'
+          ? { status: STATUS }
+          : {};
   const text = `no convergence\ncluster of 3${logs}\nallow error refused: campaign 0\n`;
   return runTest(parseFile('a.raft', text).tests[0], {
     raft: new Adapter(() => connectionTo(() => answerTo)),
@@ -33,12 +39,12 @@ test.each([
   ['committed.members.voters', { committed: [CHANGE] }],
   ['write.snapshot.members.learners', { write: { snapshot: SNAPSHOT } }],
   ['write.taken.members.learners', { write: { taken: SNAPSHOT } }],
-  ['status.commit', { status: { ...STATUS, commit: 1 } }],
+  ['status.commit', { status: { ...STATUS, commit: 2 } }],
   ['statusAfterWrite.commit', { statusAfterWrite: { ...STATUS, commit: 9e15 } }],
 ])(
   'an adapter’s answer with an impossible `%s` is a violation that names the field',
   (field, answer) => {
-    const { verdict, failure } = runWith(answer);
+    const { verdict, failure } = runWith(answer, ' with logs [] [1] [1]');
     expect([verdict, failure?.message.split('`')[1]]).toEqual(['violated', field]);
   },
 );

@@ -46,7 +46,7 @@ def refuse(_: Library) -> None:
 
 class Blocking(unittest.TestCase):
     def begin(self, reports: list[str], kit: Any = blocking, start: Any = Library) -> Any:
-        about: Any = {"protocol": 3, "reports": reports}
+        about: Any = {"protocol": 5, "reports": reports}
         self.adapter = plain.Adapter(about, kit.starter(about, start), tick_seconds=0.5)
         self.addCleanup(setattr, surroundings, "current", None)
         self.addCleanup(self.call, "stop")
