@@ -5,8 +5,10 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"path"
 	"reflect"
 	"regexp"
+	"runtime"
 	"strings"
 	"testing"
 
@@ -118,8 +120,8 @@ func TestCallsAndTicksWaitForAWriteAndRunUntilTheNextOne(t *testing.T) {
 
 func TestAnAdapterReportsOnlyWhatItDeclares(t *testing.T) {
 	expect(t, answers([]string{"status"}, "apply restore no-op apply opaque"), `{"restored":[],"applied":["x"],`+messages+`}`)
-	expect(t, answers([]string{}, "hello"), `{"protocol":3,"name":"","version":"","can":[],"options":[],"reports":[]}`)
-	expect(t, answers(nil, "hello"), `{"protocol":3,"name":"","version":"","can":[],"options":[]}`)
+	expect(t, answers([]string{}, "hello"), `{"protocol":5,"name":"","version":"","can":[],"options":[],"reports":[]}`)
+	expect(t, answers(nil, "hello"), `{"protocol":5,"name":"","version":"","can":[],"options":[]}`)
 }
 
 func TestOnlyAPanicThatIsSurelyTheAdaptersIsReportedAsThat(t *testing.T) {
@@ -128,7 +130,10 @@ func TestOnlyAPanicThatIsSurelyTheAdaptersIsReportedAsThat(t *testing.T) {
 			t.Errorf("%s: got %s", step, got)
 		}
 	}
-	expect(t, answers(nil, "fatal-logger"), `{"panic":"the library gives up"}`)
+	stacks := `"stacks":[{"at":"panic","frames":[{"function":"blocking.%s","file":"%s","line":%d}]}]`
+	_, file, _, _ := runtime.Caller(0)
+	file = path.Join(path.Dir(file), "toy_test.go")
+	expect(t, answers(nil, "fatal-logger"), fmt.Sprintf(`{"panic":"the library gives up",`+stacks+`}`, "libraryCalls", file, 7))
 	expect(t, answers(nil, "relay"), `{"panic":"an error of the library"}`)
-	expect(t, answers(nil, "store send", "library", "written")[2:], `{"panic":"the library is broken"}`)
+	expect(t, answers(nil, "store send", "library", "written")[2:], fmt.Sprintf(`{"panic":"the library is broken",`+stacks+`}`, "libraryPanics", file, 5))
 }

@@ -93,7 +93,7 @@ func TestAStartThatBlocksIsReported(t *testing.T) {
 	n := startNode(func(*Host, *protocol.Call) (Library, error) { select {} }, &protocol.Call{Call: "start"})
 	var out protocol.Output
 	n.Take(&out)
-	expectIn(t, out.Panic, "Start blocks")
+	expectIn(t, out.AdapterError, "Start blocks")
 }
 
 var (

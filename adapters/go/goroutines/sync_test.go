@@ -38,9 +38,8 @@ func TestASynchronousWritePausesTheWholeNode(t *testing.T) {
 		[]string{`{"write":{"state":"s"}}`, `{"ticks":1}`, `{"applied":["x","later"]}`})
 }
 
-func TestAPanicOfTheAdapterHasItsPlaceFromProtocol3On(t *testing.T) {
+func TestAPanicOfTheAdapterHasItsPlace(t *testing.T) {
 	do := func(*Host) error { go func() { panic("bad") }(); return nil }
 	got := answersOf(protocol.About{}, do, "propose")[0]
 	expect(t, strings.HasPrefix(got, `{"adapterError":"bad at sync_test.go:`), true)
-	expect(t, answersOf(protocol.About{}, do, "propose"), []string{`{"panic":"bad"}`})
 }

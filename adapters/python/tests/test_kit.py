@@ -27,7 +27,9 @@ class Kit(unittest.TestCase):
     def begin(self, act: Any) -> None:
         """Starts the nodes 0 and 2 with the same seed, and 1 with another."""
         self.adapter = plain.Adapter(
-            ABOUT, lambda call: tasks.Node(lambda host, _: Library(host, act), call)
+            ABOUT,
+            lambda call: tasks.Node(lambda host, _: Library(host, act), call),
+            adapter_files=(),
         )
         self.addCleanup(setattr, surroundings, "current", None)
         for node in range(3):

@@ -51,8 +51,7 @@ pub fn set_hook() {
 
 fn place_in_adapter(info: &PanicHookInfo, text: &str) -> Option<String> {
     let place = info.location()?;
-    let is_own =
-        FILES.with_borrow(|all| all.iter().any(|it| place.file().starts_with(it)));
+    let is_own = FILES.with_borrow(|all| all.iter().any(|it| place.file().starts_with(it)));
     // Any other formatted message may pass on an error of the library, as `unwrap` does.
     let is_plain = info.payload().is::<&str>() || ACCIDENTS.iter().any(|it| text.starts_with(it));
     (is_own && is_plain).then(|| format!("{}:{}", place.file(), place.line()))

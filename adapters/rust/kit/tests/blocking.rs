@@ -63,7 +63,7 @@ impl Library for Puppet {
 }
 
 /// The answers after `start`. A step is `written`, `tick`, a command, or `call` and an operation.
-fn answers(protocol: u32, reports: Option<Vec<Report>>, steps: &[&str]) -> Vec<Value> {
+fn answers(reports: Option<Vec<Report>>, steps: &[&str]) -> Vec<Value> {
     let calls = steps.iter().map(|step| match *step {
         "written" => Call::Written { node: 0 },
         "tick" => Call::Tick { nodes: vec![0], count: 1 },
@@ -76,7 +76,7 @@ fn answers(protocol: u32, reports: Option<Vec<Report>>, steps: &[&str]) -> Vec<V
     });
     let calls = [Call::Start(Box::default())].into_iter().chain(calls);
     let calls: String = calls.map(|call| format!("{}\n", json!(call))).collect();
-    let (hello, mut lines) = (Hello { protocol, reports, ..Hello::new("", "") }, vec![]);
+    let (hello, mut lines) = (Hello { reports, ..Hello::new("", "") }, vec![]);
     serve_lines::<Blocking<Puppet>>(&hello, calls.as_bytes(), &mut lines).unwrap();
     let lines = str::from_utf8(&lines).unwrap().lines().skip(1);
     lines.map(|line| serde_json::from_str(line).unwrap()).collect()
@@ -96,7 +96,7 @@ fn each_write_has_an_answer_and_holds_back_what_follows() {
         json!({"committed": [{"index": 1, "term": 0, "data": "x"}], "status": status(1, 2, 1)}),
         json!({}),
     ];
-    assert_eq!(answers(3, None, &steps), expected);
+    assert_eq!(answers(None, &steps), expected);
 }
 
 #[test]
@@ -113,12 +113,12 @@ fn calls_and_ticks_wait_for_a_write_and_run_until_the_next_one() {
         json!({"log": ["tick"], "failed": failed, "write": {"state": "s"}}),
         json!({"applied": ["x"]}),
     ];
-    assert_eq!(answers(3, Some(vec![]), &steps), expected);
+    assert_eq!(answers(Some(vec![]), &steps), expected);
 }
 
 #[test]
 fn without_writes_only_commands_are_reported_and_no_vote_or_commit() {
-    let answers = answers(3, Some(vec![Report::Status]), &["apply restore no-op apply"]);
+    let answers = answers(Some(vec![Report::Status]), &["apply restore no-op apply"]);
     assert_eq!(answers, [json!({"restored": [], "applied": ["x"]})]);
 }
 
@@ -131,19 +131,19 @@ fn a_black_box_says_that_it_reports_nothing() {
 #[test]
 fn only_a_panic_that_is_surely_the_adapters_is_reported_as_that() {
     for step in ["own", "index"] {
-        let error = &answers(3, None, &[step])[0]["adapterError"];
+        let error = &answers(None, &[step])[0]["adapterError"];
         assert!(error.as_str().unwrap().contains("tests/blocking.rs:"), "{error}");
     }
-    for (protocol, step) in [(3, "library"), (3, "relay"), (2, "own")] {
-        assert!(answers(protocol, None, &[step])[0]["panic"].is_string(), "{step}");
+    for step in ["library", "relay"] {
+        assert!(answers(None, &[step])[0]["panic"].is_string(), "{step}");
     }
-    let late = answers(3, None, &["store send", "library", "written"]);
-    assert_eq!(late[2], json!({"panic": "the library is broken"}));
+    let late = answers(None, &["store send", "library", "written"]);
+    assert_eq!(late[2]["panic"], "the library is broken");
 }
 
 #[test]
-fn from_protocol_4_on_a_panic_has_the_frames_of_the_library() {
-    let frames = &answers(4, None, &["library"])[0]["stacks"][0]["frames"];
+fn a_panic_has_the_frames_of_the_library() {
+    let frames = &answers(None, &["library"])[0]["stacks"][0]["frames"];
     assert_eq!(frames.as_array().map(Vec::len), Some(1), "{frames}");
     assert_eq!(frames[0]["function"], "blocking::toy::fail");
     assert_eq!(frames[0]["line"], 4);
@@ -156,12 +156,12 @@ fn an_operation_returns_after_its_writes_unless_it_is_pending() {
         json!([{"request": "store refuse", "error": "no"}, {"request": "forgotten-vote"}]);
     let expected =
         [json!({"write": {"state": "s"}}), json!({}), json!({"returned": returned}), json!({})];
-    assert_eq!(answers(5, Some(vec![]), &steps), expected);
+    assert_eq!(answers(Some(vec![]), &steps), expected);
 }
 
 #[test]
 fn a_violation_has_the_frames_of_the_adapter_and_the_library() {
-    let answer: Output = serde_json::from_value(answers(5, None, &["check"]).remove(0)).unwrap();
+    let answer: Output = serde_json::from_value(answers(None, &["check"]).remove(0)).unwrap();
     let Violation { rule, message, frames } = &answer.violations[0];
     assert_eq!((rule.as_str(), message.as_str()), ("in-order", "got 3"));
     assert!(frames[0].file.ends_with("blocking.rs"), "{frames:?}");

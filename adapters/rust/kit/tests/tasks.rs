@@ -116,7 +116,9 @@ fn answer_after(call: Call, data: &str) -> Value {
     let calls = [Call::Start(Box::default()), call, Call::Propose { node: 0, data: data.into() }];
     let calls = calls.map(|call| format!("{}\n", json!(call))).concat();
     let mut answers = vec![];
-    serve_lines::<Tasks<Puppet>>(&Hello::new("", ""), calls.as_bytes(), &mut answers).unwrap();
+    // The puppet stands for the library.
+    let hello = Hello { adapter_files: vec![], ..Hello::new("", "") };
+    serve_lines::<Tasks<Puppet>>(&hello, calls.as_bytes(), &mut answers).unwrap();
     serde_json::from_str(str::from_utf8(&answers).unwrap().lines().nth(2).unwrap()).unwrap()
 }
 
@@ -302,9 +304,9 @@ fn only_a_verbose_node_logs() {
 
 #[test]
 fn a_task_that_panics_or_never_waits_ends_its_node() {
-    assert_eq!(answer_to("panic"), json!({"panic": "in a task"}));
+    assert_eq!(answer_to("panic")["panic"], "in a task");
     let panic = "tasks keep running without waiting for anything";
-    assert_eq!(answer_to("spin"), json!({"panic": panic}));
+    assert_eq!(answer_to("spin")["panic"], panic);
 }
 
 #[test]

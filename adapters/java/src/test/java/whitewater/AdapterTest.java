@@ -426,9 +426,10 @@ class AdapterTest {
         () -> {
           throw new IllegalStateException("bad " + new Object());
         };
-    assertEquals(
-        List.of("{'panic':'java.lang.IllegalStateException: bad java.lang.Object'}"),
-        answers(host -> host.newExecutor(1).execute(task), PROPOSE));
+    String answer =
+        answers(host -> host.newExecutor(1).execute(() -> Library.callBack(task)), PROPOSE).get(0);
+    String panic = "{'panic':'java.lang.IllegalStateException: bad java.lang.Object',";
+    assertTrue(answer.startsWith(panic), answer);
   }
 
   @Test
@@ -555,7 +556,7 @@ class AdapterTest {
     assertEquals(
         List.of("{'log':['ERROR a: java.lang.Error: b']}"),
         answers(host -> logger.error("a", new Error("b")), PROPOSE));
-    String answer = answers(host -> logger.error("a", new AssertionError("b")), PROPOSE).get(0);
+    String answer = endOf(() -> Library.callBack(() -> logger.error("a", new AssertionError("b"))));
     assertTrue(answer.contains("'panic':'java.lang.AssertionError: b'"), answer);
   }
 
