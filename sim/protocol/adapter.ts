@@ -8,7 +8,7 @@ import { AdapterFailure, type Connection } from './connection.ts';
 import { greet } from './greet.ts';
 import { GuessBudget } from './guess-budget.ts';
 import { implementationOf } from './hello.ts';
-import { type Call, type Hello } from './messages.ts';
+import type { Call, Hello } from './messages.ts';
 import { CachedCallHistory, type CallHistory, EMPTY_CALL_HISTORY } from './call-history.ts';
 import { withServerTranslation } from './server/connection.ts';
 import { WriteStatisticsByPacket } from './write-statistics.ts';

@@ -13,7 +13,6 @@ import { Adapter, type AdapterOutput, type Call, connectionTo } from '../../sim/
 import type { TickAnswer } from '../../sim/protocol/messages.ts';
 import { failureSections } from '../../sim/view/index.ts';
 import { slow } from '../setup/tier.ts';
-import { answerer } from './core-adapter.ts';
 import { partialAdapter, partialAnswerer } from './partial-adapter.ts';
 
 function run(lines: string, raft: RaftFactory, trace = false): TestResult {

@@ -5,7 +5,7 @@ import { isFailingEvidence, findRule, type Stage as RaftStage } from '../../inde
 import { AdapterFailure, type Connection } from '../connection.ts';
 import { greet } from '../greet.ts';
 import { implementationOf } from '../hello.ts';
-import { type AnswerTo, type Call, type Hello } from '../messages.ts';
+import type { AnswerTo, Call, Hello } from '../messages.ts';
 import { withServerTranslation } from '../server/connection.ts';
 import type { ConformanceCheck } from './check.ts';
 import { DECLARED_LOG } from './declared/log.ts';
