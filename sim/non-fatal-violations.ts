@@ -34,8 +34,7 @@ function recordIfWarning(world: World, violation: Violation): boolean {
   const { property, tick, message, onlyWarns } = violation;
   const { expected } = world.setup;
   const isExpected = expected !== undefined && answersTo(property, expected);
-  const failOn = violation.failsOnRequest ? (world.setup.failOn ?? 'outcome') : world.failOn;
-  if (!onlyWarns && (isExpected || isFailingEvidence(evidence, failOn))) return false;
+  if (!onlyWarns && (isExpected || isFailingEvidence(evidence, world.failOn))) return false;
   // A listed user-visible failure still ends the run, as it did when it was listed. Continuing would expose
   // later failures that the list has never seen.
   if (levelOf(property, rule) === 'harm' && isListedAsKnownBug(world, violation)) return false;

@@ -174,10 +174,8 @@ export interface ProtocolCallRequest {
 export interface Library {
   /** Whether a node wants to know which of its messages were lost. */
   readonly hearsOfLosses: boolean;
-  /**
-   * Collects the output that a node produces as it starts. Null if that output comes with the node's next call.
-   */
-  readonly afterStart: ((node: Node, out: Output) => void) | null;
+  /** Collects the output that a node produces as it starts. */
+  afterStart(node: Node, out: Output): void;
   /**
    * Forwards a call of the adapter protocol to a node. `packet` is the message for the call `step`. Returns the
    * reason if the call was rejected.

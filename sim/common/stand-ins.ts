@@ -13,8 +13,6 @@ export interface StandIns {
   readonly logStart: 'restart' | 'compaction' | 'covered-write' | undefined;
   /** Whether the host has kept a wiped node from campaigning, and still would. */
   readonly isHeldBack: boolean;
-  /** Whether the node's silence was counted as rejecting a vote. */
-  readonly hasGuessedRejection: boolean;
   /** The library's error message, if it rejected the last request to step down. */
   readonly refusedStepDown: string | undefined;
 }

@@ -104,9 +104,8 @@ function run(world: World, server: Server, durable: DurableState): void {
   for (const listener of world.on.started) listener.started(server, core);
   countEvent(world, server, 'node-started');
   server.disk.errors = afterBoot(server.disk.errors, failing);
-  const afterStart = world.raft.library?.afterStart ?? null;
-  if (afterStart !== null && !world.halted)
-    world.call(server, core, (out) => afterStart(core, out));
+  const { library } = world.raft;
+  if (library && !world.halted) world.call(server, core, (out) => library.afterStart(core, out));
   if (server.applier.isSlow && server.core === core && !world.halted)
     sendApplyLimit(world, server, core);
 }

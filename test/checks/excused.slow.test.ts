@@ -20,7 +20,7 @@ const failsWrites = (reportsRaised: boolean): Edit[] => [
     "['changes',",
     `['write-errors', ${reportsRaised ? "'start-errors'," : ''} 'changes',`,
   ],
-  ['switches.ts', 'protocol: 2', 'protocol: 5'],
+  ['switches.ts', "failOn: 'convention'", "failOn: 'act'"],
   onInput("node.fails ||= input.call === 'failStorage';"),
   onCommand(`if (node.fails) {
     node.fails = false;

@@ -30,7 +30,7 @@ export const insert = ([file, text]: HeldUpBug['at'], code: string): Edit => [
 
 const declares = (can: string, fields = ''): Edit[] => [
   ['switches.ts', "['changes',", `[${can} 'changes',`],
-  ['switches.ts', 'protocol: 2', `${fields} protocol: 5`],
+  ['switches.ts', "failOn: 'convention'", `${fields} failOn: 'act'`],
 ];
 
 /** New clients send commands to n0, whether or not earlier ones have a response. */

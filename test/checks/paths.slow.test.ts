@@ -121,7 +121,9 @@ it('the fast and the general path raise all events, with the same details in the
 
 it('behind an adapter, rules receive every applicable event, and the same rules fire', () => {
   const codes = [
-    ...SHOWING,
+    // That bug applies a rejected write, which behind an adapter has its own rule.
+    ...SHOWING.filter((code) => code !== 'unexplained-answer'),
+    'stale-read',
     'shutdown-hangs',
     'operation-hangs',
     'read-outlives-leader',

@@ -1,6 +1,6 @@
 // A write that a library rejects must have no effect, even if retries and sessions would hide that effect.
 
-import { describe, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import type { RunOptions } from '../../dsl/index.ts';
 import { LED } from './bugs.ts';
 import { outcomeOf, runCase } from './case.ts';
@@ -9,8 +9,8 @@ import { rejectsFirstAttempt } from './cases/clients.ts';
 const RULE = 'rejected-write-applied';
 const RETRIED = 'client 1 writes x = a; tick 20; client 2 reads x expecting a';
 
-function run(lines: string, hello: object = {}, options: RunOptions = {}) {
-  return runCase({ given: LED, lines, adapter: rejectsFirstAttempt(hello) }, 'adapter', options);
+function run(lines: string, options: RunOptions = {}) {
+  return runCase({ given: LED, lines, adapter: rejectsFirstAttempt() }, 'adapter', options);
 }
 
 it.each([
@@ -20,7 +20,7 @@ it.each([
     'client 1 writes x = a to 0 without redirects; tick 10; client 2 writes x = b; tick 10',
   ],
 ])('a rejected write that commits fails although %s', (_, lines) => {
-  expect(outcomeOf(run(lines, {}, { failOn: 'outcome' }))).toBe(RULE);
+  expect(outcomeOf(run(lines, { failOn: 'outcome' }))).toBe(RULE);
 });
 
 it('a rejected write passes if its entry is replaced', () => {
@@ -28,16 +28,3 @@ it('a rejected write passes if its entry is replaced', () => {
     'isolate 0; client 1 writes x = a to 0 without redirects; tick 3; elect 1; tick 5; heal; tick 20; no convergence';
   expect(outcomeOf(run(lines))).toBe('passed');
 });
-
-describe.each([{ protocol: 2 }, { protocol: 4 }, { protocol: 4, failOn: 'convention' }])(
-  'applying a rejected write, behind an older adapter that declares %o,',
-  (hello) => {
-    it('only gives a warning by default', () => {
-      expect(run(RETRIED, hello)).toMatchObject({ verdict: 'passed', warnings: [{ rule: RULE }] });
-    });
-
-    it('fails with `--fail-on convention`', () => {
-      expect(outcomeOf(run(RETRIED, hello, { failOn: 'convention' }))).toBe(RULE);
-    });
-  },
-);

@@ -23,7 +23,7 @@ export function server(
     const nodes = new Map<number, ReturnType<Habit>>();
     return (call) => {
       if (call.call === 'hello')
-        return { ...(answer(call) as HelloAnswer), protocol: 5, failOn: 'act', wantsChoices: true };
+        return { ...(answer(call) as HelloAnswer), failOn: 'act', wantsChoices: true };
       if (call.call === 'lost') return {};
       if (call.call === 'start') nodes.set(call.node, habit(call.id));
       if (call.call !== 'tick') return nodes.get(call.node)!(answer(call) as AdapterOutput, call);

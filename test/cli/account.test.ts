@@ -10,7 +10,7 @@ import { linesWith } from '../excerpts.ts';
 
 const REFUSES = `
 import { createInterface } from 'node:readline';
-const hello = { protocol: 1, name: 'refuses', version: '1', can: [], options: [] };
+const hello = { protocol: 5, name: 'refuses', version: '1', can: [], options: [] };
 for await (const line of createInterface({ input: process.stdin }))
   console.log(JSON.stringify({ hello, start: { refused: 'no' } }[JSON.parse(line).call] ?? {}));
 `;

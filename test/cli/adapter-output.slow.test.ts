@@ -18,7 +18,7 @@ const PANIC = `panic: no entry 7\n${'a frame\n'.repeat(300)}`;
 const ADAPTER = `
 import { readFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
-const hello = { protocol: 1, name: 'odd', version: '1', can: [], options: [] };
+const hello = { protocol: 5, reports: [], name: 'odd', version: '1', can: [], options: [] };
 for await (const line of createInterface({ input: process.stdin })) {
   const { call } = JSON.parse(line);
   if (call === 'start' && process.argv[2] === 'loop') Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0);

@@ -24,8 +24,9 @@ createInterface({ input: process.stdin }).on('line', (line) => {
     console.error('no entry 7');
     process.exit(3);
   }
-  const hello = { protocol: 1, name: 'still raft', version, can: [], options: [] };
-  console.log(JSON.stringify(call === 'hello' ? hello : call === 'tick' ? { ticks } : {}));
+  const hello = { protocol: 5, name: 'still raft', version, can: [], options: [] };
+  const start = { status: { role: 'follower', term: 0, vote: -1, leader: -1, commit: 0 } };
+  console.log(JSON.stringify({ hello, start, tick: { ticks } }[call] ?? {}));
 });
 `;
 const QUIET = 'cluster of 1\nno convergence\ntick 3\n';

@@ -20,7 +20,7 @@ function testsWith(last: string): string {
 }
 
 test('a rule that fails most tests is told once, with the smallest case and the line to add', async () => {
-  useOddLibrary('hides-vote', { protocol: 3, failOn: 'convention' });
+  useOddLibrary('hides-vote', { failOn: 'convention' });
   const folder = testsWith('');
   const { out } = await whitewater(folder, RUN);
   expect(out.split('\n').slice(0, TOP_LINES).join('\n')).toMatchInlineSnapshot(`
@@ -45,7 +45,6 @@ test('a rule that fails most tests is told once, with the smallest case and the 
   const { command, hello } = objects.at(-1)?.commonCause as Record<string, string>;
   expect((await whitewater(folder, command.split(' ').slice(1))).status).toBe(0);
   useOddLibrary('hides-vote', {
-    protocol: 3,
     failOn: 'convention',
     ...(JSON.parse(`{${hello}}`) as object),
   });

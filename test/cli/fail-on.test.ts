@@ -16,7 +16,7 @@ import { objectsOf, oddLibrary, useOddLibrary } from './odd-library.ts';
 import { folderWith, whitewater } from './surroundings.ts';
 
 const ELECTION = 'cluster of 1\ntick 40\nno convergence\n';
-const NEW = { protocol: 3 } as const;
+const NEW = { failOn: 'act' } as const;
 const FUZZ = 'fuzz --adapter odd --ticks 5 --nodes 1 --profile clients --no-cause --jobs 1';
 
 function commandsIn(files: Record<string, string> = { 'a.raft': ELECTION }) {

@@ -68,7 +68,7 @@ slow.describe('the command', () => {
     'h.jsonl': event('invoke', null) + event('ok', FOREIGN),
     'a.mjs': `
       import { createInterface } from 'node:readline';
-      const hello = { protocol: 1, name: '${NAME}', version: '1', can: [], options: [] };
+      const hello = { protocol: 5, reports: [], name: '${NAME}', version: '1', can: [], options: [] };
       for await (const line of createInterface({ input: process.stdin })) {
         const { call } = JSON.parse(line);
         if (call === 'tick') {

@@ -200,7 +200,7 @@ export function youngAnswerer(youth: Youth = {}): (call: Call) => unknown {
   return (call) => {
     if (call.call === 'hello') {
       const fixed = { noOp: youth.replicates === true };
-      const about = { protocol: 4, name: 'young', version: '1', reports: ['status'], fixed };
+      const about = { protocol: 5, name: 'young', version: '1', reports: ['status'], fixed };
       return { ...about, can: [], options: ['electionTimeoutTicksMax'], ...youth.declares };
     }
     if (call.call === 'tick') return ticked(nodes, call);

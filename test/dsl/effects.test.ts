@@ -137,13 +137,13 @@ describe('a storage error injected into a node’s startup', () => {
   const STOPPED = `compact 1; crash 1; ${FAULT}`;
 
   /** An adapter that adds `failed` to its answer to a `start` with an injected error. */
-  function behind(more: readonly string[], failed: object = {}, protocol = 5): ScenarioOptions {
+  function behind(more: readonly string[], failed: object = {}): ScenarioOptions {
     const create = () => {
       const answer = answerer();
       return (call: Call) => {
         const usual = answer(call) as HelloAnswer;
         if (call.call === 'hello')
-          return { ...usual, protocol, can: [...usual.can, 'snapshot-errors', ...more] };
+          return { ...usual, failOn: 'act', can: [...usual.can, 'snapshot-errors', ...more] };
         return call.call === 'start' && call.failing ? { ...usual, ...failed } : usual;
       };
     };
@@ -175,10 +175,6 @@ describe('a storage error injected into a node’s startup', () => {
     expect(run('0.9', `${BEFORE}; restart 1`, behind([])).doubts).toMatchObject([
       { kind: 'unknown-outcome', statement: FAULT },
     ]);
-  });
-
-  test('needs protocol 5', () => {
-    expect(() => behind(['start-errors'], {}, 4)).toThrow('"protocol": 5');
   });
 });
 

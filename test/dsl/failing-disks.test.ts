@@ -23,7 +23,7 @@ function stoppingLibrary(): Adapter {
     return (call: Call) => {
       if (call.call === 'hello') {
         const hello = answer(call) as HelloAnswer;
-        return { ...hello, protocol: 5, can: [...hello.can, 'start-errors' as const] };
+        return { ...hello, failOn: 'act', can: [...hello.can, 'start-errors' as const] };
       }
       const output = answer(call) as AdapterOutput;
       if (call.call === 'start' && call.failing !== undefined)
@@ -79,7 +79,7 @@ test('a library that survives a write error gets a new error injected each time,
       }
       if (call.call !== 'hello') return answer(call);
       const hello = answer(call) as HelloAnswer;
-      return { ...hello, protocol: 5, can: [...hello.can, 'start-errors' as const] };
+      return { ...hello, failOn: 'act', can: [...hello.can, 'start-errors' as const] };
     };
   };
   const raft = new Adapter(() => connectionTo(create));

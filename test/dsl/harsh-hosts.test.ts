@@ -12,8 +12,8 @@ const NEW = ['late-write-errors', 'snapshot-errors', 'shutdown'];
 
 const ran = (lines: string, options: RunOptions = {}) => run(lines.replaceAll('; ', '\n'), options);
 
-/** The core behind a version of the protocol, and the calls that it gets. */
-function adapter(protocol: number, more: readonly string[]) {
+/** The core behind an adapter with `more` capabilities, and the calls that it gets. */
+function adapter(more: readonly string[]) {
   const calls: Call[] = [];
   const create = () => {
     const answer = answerer();
@@ -22,7 +22,7 @@ function adapter(protocol: number, more: readonly string[]) {
       if (call.call === 'shutdown') return { shutDown: { open: 0 } };
       if (call.call !== 'hello') return answer(call);
       const hello = answer(call) as HelloAnswer;
-      return { ...hello, protocol, can: [...hello.can, ...more] };
+      return { ...hello, failOn: 'act', can: [...hello.can, ...more] };
     };
   };
   return { raft: new Adapter(() => connectionTo(create)), calls };
@@ -62,14 +62,17 @@ describe('behind an adapter', () => {
     ['disk 2 fails next snapshot load', { access: 'load' }],
   ] as const;
 
-  test.each(LINES)('`%s` sends the matching call to an adapter of protocol 4', (line, call) => {
-    const { raft, calls } = adapter(4, NEW);
-    expect(ran(`edition 0.8; ${LED}; ${line}`, { raft }).verdict).toBe('passed');
-    expect(calls).toContainEqual(expect.objectContaining(call));
-  });
+  test.each(LINES)(
+    '`%s` sends the matching call to an adapter with the capability',
+    (line, call) => {
+      const { raft, calls } = adapter(NEW);
+      expect(ran(`edition 0.8; ${LED}; ${line}`, { raft }).verdict).toBe('passed');
+      expect(calls).toContainEqual(expect.objectContaining(call));
+    },
+  );
 
-  test.each(LINES)('`%s` skips the test on an adapter of protocol 3', (line, call) => {
-    const { raft, calls } = adapter(3, []);
+  test.each(LINES)('`%s` skips the test on an adapter without the capability', (line, call) => {
+    const { raft, calls } = adapter([]);
     expect(ran(`edition 0.8; ${LED}; ${line}`, { raft }).skipped?.reason).toMatch(/cannot/);
     expect(calls).not.toContainEqual(expect.objectContaining(call));
   });
@@ -81,14 +84,10 @@ describe('behind an adapter', () => {
   ])(
     'in edition %s, with the capabilities %j, a write error is injected with `when` set to %s',
     (edition, more, when) => {
-      const { raft, calls } = adapter(4, more);
+      const { raft, calls } = adapter(more);
       ran(`edition ${edition}; ${LED}; disk 2 fails next write`, { raft });
       const orders = calls.filter((call) => call.call === 'failStorage');
       expect(orders.map((order) => order.when)).toEqual([when]);
     },
   );
-
-  test.each(NEW)('protocol 3 cannot declare `%s`', (capability) => {
-    expect(() => adapter(3, [capability])).toThrow('answer with `"protocol": 4`');
-  });
 });

@@ -158,11 +158,11 @@ describe('a library that answers `stopped`', () => {
     expect(outcomeOf(run(LED + lines, { raft: coreAdapter() }))).toBe('passed');
   });
 
-  test('counts as a panic if no storage error was injected', () => {
+  test('fails if no storage error was injected', () => {
     const { raft } = twisted({}, (call, answer) =>
       call.call === 'propose' ? { stopped: 'tired' } : answer(call),
     );
-    expect(outcomeOf(run(LED, { raft }))).toContain('n0 panics: tired');
+    expect(outcomeOf(run(LED, { raft }))).toContain('n0 stops, although it is not being removed');
   });
 });
 
@@ -314,7 +314,7 @@ test('a library that asks for a snapshot waits until its state machine has caugh
 });
 
 test('a stale read after a pause is exempt if the library serves all reads by lease', () => {
-  const { can } = answerer()({ call: 'hello', protocol: 2 }) as HelloAnswer;
+  const { can } = answerer()({ call: 'hello', protocol: 5 }) as HelloAnswer;
   const { raft } = twisted({ can: can.filter((one) => one !== 'lease-reads') }, (call, answer) =>
     answer(call.call === 'read' ? { ...call, lease: true } : call),
   );

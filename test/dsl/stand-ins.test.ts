@@ -41,19 +41,6 @@ const startingWithCommit = (commit: (own: number) => number): Library =>
   });
 
 const forgetful = startingWithCommit(() => 0);
-const firstVersion = declaring(() => ({ protocol: 1 }));
-/** A library that ignores a vote request instead of rejecting it. */
-const deaf = answering(
-  'step',
-  (usual) => {
-    const { messages = [], messagesAfterWrite = [], ...rest } = usual();
-    const [now, later] = [messages, messagesAfterWrite].map((all) =>
-      all.filter(({ kind, refused }) => !(refused === true && kind.endsWith('vote-response'))),
-    );
-    return { ...rest, messages: now, messagesAfterWrite: later };
-  },
-  firstVersion,
-);
 const opaque: Library = () => partialAnswerer(['status']);
 const design =
   (name: string): Library =>
@@ -119,8 +106,6 @@ const CASES: Case[] = [
   ['order without effect', answerer, 'snapshot 0', 'expect error no-change: snapshot 0', /no new state/, 'snapshot 1'],
   ['order without effect', answerer, 'tick', 'expect error refused: compact 0 to 9', /has applied/, 'compact 0 to 1'],
   ['name of an error', answering('transfer', () => ({ refused: 'busy' })), 'tick', 'expect error leads-already: transfer leadership to 0', /“busy”.* inferred `leads-already`/, 'allow error leads-already, refused: transfer leadership to 0; tick 3'],
-  ['version 1', firstVersion, 'tick', 'expect error leads-already: transfer leadership to 0', /version 1/, 'transfer leadership to 1; tick 9'],
-  ['version 1', deaf, 'campaign 1; tick 3', 'check event vote-refused on 2', /n2 ignored/, 'check not event vote-refused on 1', '0.5'],
 ];
 
 const OF_STAND_IN = /^line \d+: `.*?` (?:(?:may )?depends? on|counts|got `|was rejected with)/;

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { parseFile, runTest, type TestResult } from '../../dsl/index.ts';
 import type { ExcludableFault } from '../../sim/index.ts';
-import { Adapter, connectionTo, type HelloAnswer } from '../../sim/protocol/index.ts';
+import { Adapter, connectionTo, type Hello } from '../../sim/protocol/index.ts';
 import { edited } from '../designs/planted.ts';
 
 const TAKEOVER = 'elect 0; tick 5; crash 2; elect 1';
@@ -18,9 +18,9 @@ function run(edition: string, lines: string, raft?: Adapter): TestResult {
 }
 
 function sticky(excludes: ExcludableFault[] = []): Adapter {
-  const amend = (hello: HelloAnswer): HelloAnswer => ({
+  const amend = (hello: Hello): Hello => ({
     ...hello,
-    protocol: 3,
+    failOn: 'act',
     model: { excludes },
   });
   return new Adapter(() => connectionTo(create), amend);

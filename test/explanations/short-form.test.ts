@@ -71,8 +71,7 @@ describe('the reported cause of a failure', () => {
 
   test('calls the faults irrelevant only if the test fails in the same way without them', () => {
     const blameOf = (lines: string): unknown =>
-      failureOf(lines, { raft: oddLibrary('hides-vote', { protocol: 3, failOn: 'convention' }) })
-        .cause?.blame;
+      failureOf(lines, { raft: oddLibrary('hides-vote', { failOn: 'convention' }) }).cause?.blame;
     expect(blameOf('cluster of 1; duplicate 5%; tick 40')).toMatch(/same way without its faults/);
     expect(blameOf('cluster of 1; crash 0; tick 40; check one leader')).toBeUndefined();
   });

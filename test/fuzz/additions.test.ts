@@ -23,7 +23,7 @@ function adapterWith({ can = [], ...hello }: { can?: string[]; [field: string]: 
       const given = answer(call) as { can: string[] };
       if (call.call !== 'hello') return given;
       const others = given.can.filter((one) => !CAN.includes(one));
-      return { ...given, protocol: 5, can: [...others, ...can], ...hello };
+      return { ...given, failOn: 'act', can: [...others, ...can], ...hello };
     };
   };
   return new Adapter(() => connectionTo(create));
@@ -71,7 +71,6 @@ test('a written scenario can use what an adapter lists in `added`, even in an ea
 });
 
 test.each([
-  [{ ...ADDED, protocol: 4 }, '"protocol": 5'],
   [{ added: [{ name: 'shutdown', edition: '0.9' }] }, '"shutdown" in `added`'],
   [{ added: [{ name: 'campaign', edition: '0.9' }] }, '"campaign" in `added`'],
   [{ ...GAINS, added: [{ name: 'kept', edition: 'new' }] }, 'in edition "new"'],

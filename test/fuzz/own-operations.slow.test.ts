@@ -32,7 +32,7 @@ function adapterWith(operations: readonly object[]) {
       if (call.call === 'shutdown') return (stopping.add(call.node), { shutDown: { open: 0 } });
       const given = answer(call) as { can: string[]; write?: object };
       if (call.call === 'hello')
-        return { ...given, protocol: 5, can: [...given.can, 'shutdown'], operations };
+        return { ...given, failOn: 'act', can: [...given.can, 'shutdown'], operations };
       if (call.call === 'tick') return given;
       if (given.write !== undefined) writing.add(call.node);
       else if (call.call === 'written') writing.delete(call.node);

@@ -7,7 +7,7 @@ const ABOUT = { name: 'still', version: '1' };
 
 /** `answer` gets every call but `hello`, and may leave it to the usual answer. */
 export function stillAdapter(answer: (call: Call) => object | undefined): Adapter {
-  const hello = { protocol: 4, ...ABOUT, can: ['campaign'], options: [] };
+  const hello = { protocol: 5, ...ABOUT, can: ['campaign'], options: [] };
   return new Adapter(() =>
     connectionTo(() => (call) => {
       if (call.call === 'hello') return hello;

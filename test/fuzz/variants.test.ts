@@ -126,7 +126,7 @@ test('variants start with the test that has the rarest kind of injection point, 
 
 test('variants inject no fault that the library’s fault model excludes', () => {
   const model = { excludes: ['reordering', 'duplication', 'crashes', 'disk-faults'] } as const;
-  const raft = oddLibrary('no-entry', { protocol: 3, model: { excludes: [...model.excludes] } });
+  const raft = oddLibrary('no-entry', { failOn: 'act', model: { excludes: [...model.excludes] } });
   const variants = variantsOf(SHORT, { raft, failOn: 'outcome' });
   const verbs = variants.map(({ fault }) => fault?.slice(1).split(' ')[0]);
   expect(new Set(verbs)).toEqual(new Set(['clog', 'drop', 'isolate']));

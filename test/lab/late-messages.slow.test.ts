@@ -38,7 +38,7 @@ function createAnswerer(): (call: Call) => unknown {
   return (call) => {
     if (call.call === 'hello') {
       const places = [HANDLER, SENDER, GAP].map((name) => ({ name, where: 'raft.go:1' }));
-      return { ...answer(call), protocol: 4, places };
+      return { ...answer(call), failOn: 'act', places };
     }
     if (call.call === 'tick') return answer(call);
     const { node } = call;

@@ -221,8 +221,8 @@ const OUTPUT = {
 
 test.each<[Call, object]>([
   [
-    { call: 'hello', protocol: 1 },
-    { protocol: 1, name: 'x', version: '1', can: ['reads'], options: [] },
+    { call: 'hello', protocol: 5 },
+    { protocol: 5, name: 'x', version: '1', can: ['reads'], options: [] },
   ],
   [
     { call: 'tick', nodes: [0], count: 1 },

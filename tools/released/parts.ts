@@ -257,6 +257,11 @@ function withoutRepeats(user: Workspace, run: () => void): void {
 }
 
 function buildEtcd(user: Workspace): void {
+  // The Go kits before 0.8.0 exit at the field `stacks`, so their users are told to do this.
+  if (!existsSync(user.path('adapters/go/protocol/stacks.go'))) {
+    const { status, stderr } = user.node(user.command, 'init', '--update', 'go', 'adapters/go');
+    if (status !== 0) throw new Error(`\`init --update\` fails: ${stderr}`);
+  }
   const words = ['build', '-trimpath', '-buildvcs=false', '-o', user.path('etcd')];
   const options = { cwd: user.path('adapters/etcd'), encoding: 'utf8' } as const;
   const { error, status, stderr } = spawnSync('go', words, options);

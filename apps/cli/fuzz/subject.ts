@@ -135,7 +135,6 @@ function declarationsForChecksum(
         (one) => !isNewerVersion(CAPABILITY_INFERRED_SINCE[one] ?? version, version),
       ),
     ),
-    warnsOfRejectedWrites: undefined,
     // Leave these fields out, because they follow from other declarations.
     ...(older.server && {
       server: { ...older.server, takesOnlyWriteErrors: undefined, hasUnnamedSnapshots: undefined },

@@ -136,7 +136,7 @@ export interface Failure {
   readonly events: readonly TraceEvent[];
   /** The request whose answer was wrong; absent for other failures. */
   readonly request?: RequestId;
-  /** The library's panic as data; absent for other failures, and before version 4 of the protocol. */
+  /** The library's panic as data; absent for other failures. */
   readonly panic?: Panic;
   /** The library's stack traces at the violation. Absent without a trace, or if the adapter reports none. */
   readonly stacks?: readonly NodeStack[];

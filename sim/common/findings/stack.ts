@@ -33,7 +33,7 @@ export interface ReportedAt {
   readonly frames: readonly StackFrame[];
 }
 
-/** A crash as an adapter reports it, from protocol version 4 on. */
+/** A crash as an adapter reports it. */
 export interface Panic {
   readonly node: NodeId;
   /** The library's words, or what the adapter has detected, without the node and the kind. */

@@ -35,8 +35,6 @@ export interface Violation {
   readonly evidence?: EvidenceKind;
   /** Set if the violation is only a warning, whatever `failOn` says. */
   readonly onlyWarns?: true;
-  /** @internal Set if the violation fails a run only under the user's `failOn`, and not under the adapter's. */
-  readonly failsOnRequest?: true;
   readonly tick: number;
   readonly node: NodeId;
   /** What happened, in a few words. Default: the rule's headline. */

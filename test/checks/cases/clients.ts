@@ -54,18 +54,18 @@ function shutsDown(output: object): Case {
     lines: 'shut down 2 cleanly',
     adapter(answer, { call }) {
       if (call !== 'hello') return call === 'shutdown' ? output : answer;
-      return { ...answer, protocol: 4, can: [...(answer as { can: string[] }).can, 'shutdown'] };
+      return { ...answer, failOn: 'act', can: [...(answer as { can: string[] }).can, 'shutdown'] };
     },
   };
 }
 
 /** An adapter that reports the first attempt at each write as failed, although the library goes on with it. */
-export function rejectsFirstAttempt(hello: object = {}): NonNullable<Case['adapter']> {
+export function rejectsFirstAttempt(): NonNullable<Case['adapter']> {
   const seen = new Set<string>();
   return (answer, call) => {
     if (call.call === 'hello') {
       seen.clear();
-      return { ...answer, protocol: 5, ...hello };
+      return { ...answer, failOn: 'act' };
     }
     if (call.call !== 'propose' || 'refused' in answer) return answer;
     const key = `${call.node} ${call.data}`;
@@ -86,7 +86,7 @@ export const CLIENTS = {
     lines:
       'isolate 0; client 1 sends a to 0; settle; campaign 1 by force; settle; client 2 sends b to 1; settle',
     adapter(answer, call) {
-      if (call.call === 'hello') return { ...answer, protocol: 5 };
+      if (call.call === 'hello') return { ...answer, failOn: 'act' };
       return call.call === 'propose' ? { ...answer, confirmed: [call.data] } : answer;
     },
   },
@@ -107,7 +107,7 @@ export const CLIENTS = {
     adapter(answer, { call }) {
       if (call !== 'hello') return call === 'failStorage' ? {} : answer;
       const can = [...(answer as { can: string[] }).can, 'write-errors', 'start-errors'];
-      return { ...answer, protocol: 5, can };
+      return { ...answer, failOn: 'act', can };
     },
   },
   'stalls-under-delays': {
@@ -125,7 +125,7 @@ export const CLIENTS = {
     given: LED,
     lines: 'call flush on 2',
     adapter(answer, { call }) {
-      if (call === 'hello') return { ...answer, protocol: 5, operations: [{ name: 'flush' }] };
+      if (call === 'hello') return { ...answer, failOn: 'act', operations: [{ name: 'flush' }] };
       return answer;
     },
   },

@@ -1,6 +1,6 @@
 // Libraries that stop a node which the cluster still needs.
 
-import { LED, PROTOCOL_4, TRY } from '../exemptions/members/parts.ts';
+import { LED, FAILS_ON_ACT, TRY } from '../exemptions/members/parts.ts';
 import type { NearBugs } from './near-bug.ts';
 
 const STOPS = "node.outbox.open.stopped = 'no longer a member';";
@@ -11,7 +11,7 @@ export const STOPPED: NearBugs = {
     twin: {
       design: 'tells-removed',
       edits: [
-        PROTOCOL_4,
+        FAILS_ON_ACT,
         [
           'follower.ts',
           'node.append(entries);',
@@ -29,7 +29,7 @@ export const STOPPED: NearBugs = {
       'takes its open addition for lost when the leader changes, although the new one has it',
     twin: {
       design: 'paper',
-      edits: [PROTOCOL_4],
+      edits: [FAILS_ON_ACT],
       lines: `${LED}; hold append-response from {1 2} to 0; ${TRY} add 3 as learner through 0; tick 7; crash 0; elect 1; tick 12`,
     },
     at: ['follower.ts', 'node.leader = node.lastLeader'],

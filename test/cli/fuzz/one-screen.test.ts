@@ -62,7 +62,7 @@ describe('a fuzz session that passes', () => {
   slow.test.each(['', ' --seed random', ' --shard 1/1'])(
     'with%s has three lines, and one for its saved scenarios',
     async (options) => {
-      useOddLibrary('hides-vote', { protocol: 3, waivers });
+      useOddLibrary('hides-vote', { failOn: 'act', waivers });
       withoutThreads();
       const words = `fuzz --runs 1 ${SMALL}${options}`.split(' ');
       const { out, err, status } = await whitewater(folderWith(FIXED), words);
@@ -73,7 +73,7 @@ describe('a fuzz session that passes', () => {
   );
 
   test('names its waivers, and --verbose gives their reasons', async () => {
-    useOddLibrary('hides-vote', { protocol: 3, waivers });
+    useOddLibrary('hides-vote', { failOn: 'act', waivers });
     withoutThreads();
     const words = `fuzz --runs 1 --edition 0.8 ${SMALL}`.split(' ');
     expect((await whitewater(folderWith(FIXED), words)).out).toMatchInlineSnapshot(`

@@ -168,7 +168,7 @@ slow.test.runIf(existsSync('/bin/sh')).each([
   const adapter = new AdapterProcess(['/bin/sh', '-c', `ulimit -c 0; read -r a; ${end}`], 60_000);
   onTestFinished(() => void adapter.end());
   const failure = expect.objectContaining({ isKilled: !isListed }) as Error;
-  expect(() => adapter.call({ call: 'hello', protocol: 3 })).toThrow(failure);
+  expect(() => adapter.call({ call: 'hello', protocol: 5 })).toThrow(failure);
 });
 
 test.each([[[]], [['--update-known']]])(

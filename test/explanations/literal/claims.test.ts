@@ -49,7 +49,7 @@ test('a report’s claims about edits to the test hold when tried on the built-i
 });
 
 long.test('a report’s claims about reruns hold when tried behind an adapter', async () => {
-  useOddLibrary('hides-vote', { protocol: 3, failOn: 'convention' });
+  useOddLibrary('hides-vote', { failOn: 'convention' });
   const options = ['--adapter', 'odd'];
   const kinds = await kindsAfter(async (user) =>
     user.run(await failingScenarios(user, 6, { options, start: 500 }), options),

@@ -45,14 +45,18 @@ const ordered = (given: string) =>
 
 /** One goroutine waits as long as the test says, and `node.waits` tells that. */
 const PAUSES: readonly Edit[] = [
-  ['switches.ts', 'protocol: 2,', "protocol: 4, places: [{ name: 'loop/1', where: 'loop' }],"],
+  [
+    'switches.ts',
+    "failOn: 'convention',",
+    "failOn: 'act', places: [{ name: 'loop/1', where: 'loop' }],",
+  ],
   eachCall(`if (input.call === 'pause') {
     node.hasWaited = true;
     node.waits = input.goroutines !== 'none';
     node.outbox.open.paused = [{ place: input.place, where: 'loop', waits: node.waits }];
   }`),
 ];
-/** `PAUSES` declares protocol 4, with which conventions only warn by default. */
+/** `PAUSES` declares `failOn: act`, with which conventions only warn. */
 const STRICT = { failOn: 'convention' } as const;
 const PAUSE = 'pause goroutines at "loop/1" on 1';
 /** That goroutine resets the timer. */

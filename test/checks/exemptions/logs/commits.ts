@@ -163,7 +163,7 @@ export const COMMITS = {
     {
       design: 'members-on-apply+stored-state',
       edits: [
-        ['switches.ts', 'protocol: 2', 'protocol: 4'],
+        ['switches.ts', "failOn: 'convention'", "failOn: 'act'"],
         ...COMMITS_IN_TICK,
         storesMembersAt('node.counted'),
         onStart('if (node.hard.stored) node.outbox.open.storedMembers = node.hard.stored;'),

@@ -68,7 +68,6 @@ const BATCHES_WRITES: Edit[] = [
 
 /** A received snapshot is acknowledged once it is stored. A second write resets the log. */
 const RESETS_LOG_LATER: Edit[] = [
-  ['switches.ts', 'protocol: 2', "protocol: 4, failOn: 'convention'"],
   [
     'follower.ts',
     'node.store({ snapshot });',

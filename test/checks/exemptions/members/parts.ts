@@ -31,7 +31,7 @@ export function can(capability: string): Edit {
   return before('switches.ts', 'const fixed = fixedOf(on);', `can.push('${capability}');`);
 }
 
-export const PROTOCOL_4: Edit = ['switches.ts', 'protocol: 2', 'protocol: 4'];
+export const FAILS_ON_ACT: Edit = ['switches.ts', "failOn: 'convention'", "failOn: 'act'"];
 
 /** Runs in each call, with `node` and `input`. */
 export function onCall(code: string): Edit {

@@ -9,13 +9,13 @@ import {
   LED,
   onCall,
   pair,
-  PROTOCOL_4,
+  FAILS_ON_ACT,
   resignsIf,
   SHOWS_COMMITS_LATE,
   TRY,
 } from './parts.ts';
 
-/** With protocol 4, these would only warn. */
+/** With `FAILS_ON_ACT`, these would only warn. */
 const CONVENTIONS = { failOn: 'convention' } as const;
 const WRITE = `${TRY} client 1 sends a to 0 without redirects`;
 /** n0 cannot commit its removal, although all answer its heartbeats. */
@@ -44,7 +44,7 @@ const STORES_TERM_AS_IT_LEAVES: Edit = [
 ];
 
 const SHUTS_DOWN: Edit[] = [
-  PROTOCOL_4,
+  FAILS_ON_ACT,
   can('shutdown'),
   onCall(
     "if (input.call === 'shutdown') { node.become({ kind: 'follower' }); node.endsAt = node.now + 4; } if (node.now >= node.endsAt) node.outbox.open.shutDown = { open: 0 };",
@@ -318,7 +318,7 @@ export const STEP_DOWNS = {
       options: CONVENTIONS,
       edits: [
         checksWithin(3),
-        PROTOCOL_4,
+        FAILS_ON_ACT,
         before(
           'switches.ts',
           "name: 'design'",

@@ -4,7 +4,7 @@ import type { Edit } from '../../../designs/planted.ts';
 
 export const LED = 'cluster of 3; elect 0; tick 10';
 
-/** A trial on a design. Deadlines are conventions, which only warn by default from protocol 4 on. */
+/** A trial on a design. Deadlines are conventions, which only warn with `failOn: act`. */
 export const on =
   (design: string) =>
   (lines: string, ...edits: Edit[]) =>
@@ -37,7 +37,11 @@ export const lists = (capability: string): Edit =>
 
 /** A library with one goroutine that can be paused. It sets `node.isPaused` and `node.wasPaused`. */
 export const PAUSABLE: readonly Edit[] = [
-  ['switches.ts', 'protocol: 2,', "protocol: 4, places: [{ name: 'work/1', where: 'raft.go:1' }],"],
+  [
+    'switches.ts',
+    "failOn: 'convention',",
+    "failOn: 'act', places: [{ name: 'work/1', where: 'raft.go:1' }],",
+  ],
   onInput(`if (input.call === 'pause') {
     node.wasPaused = true;
     node.isPaused = input.goroutines !== 'none';
