@@ -140,10 +140,10 @@ describe('repeating a run', () => {
     const words = ['run', 'good.raft', 'uses.raft', '--seed', '7', '--check-determinism'];
     const checked = await runProcess(folder, words);
     expect(checked.out).toMatchInlineSnapshot(`
-      "✓     11 ticks  seed 7   6e81146c25a68bda  good.raft  one leader
-      ✓     19 ticks  seed 7   7fc9f91f48bb206c  uses.raft  test at line 2
+      "✓     14 ticks  seed 7   2046c234a978c9b8  good.raft  one leader
+      ✓     24 ticks  seed 7   fc71e8ec1620cb1d  uses.raft  test at line 2
 
-      2 passed, each run twice with the same hash on the built-in Raft  (2 files, default seed 7, default edition 0.5, <time>)
+      2 passed, each run twice with the same hash on the built-in Raft  (2 files, default seed 7, <time>)
       "
     `);
     expect(checked.status).toBe(0);
@@ -158,7 +158,7 @@ describe('repeating a run', () => {
     const again = await whitewater(folder, typed.split(' '));
     expect(again.status).toBe(1);
     expect(lastLines(again.out)).toMatchInlineSnapshot(
-      `"0 passed, 1 failed on the built-in Raft  (1 file, default seed 1, default edition 0.5, <time>)"`,
+      `"0 passed, 1 failed on the built-in Raft  (1 file, default seed 1, <time>)"`,
     );
     expect(again.out).toMatch(/node +state/);
   });
@@ -259,10 +259,10 @@ describe('signals and pipes', () => {
     expect(status).toBe(130);
     // How far the second test got depends on the machine.
     expect(out.replace(/^-.*(?=b\.raft)/m, '- ')).toMatchInlineSnapshot(`
-      "✓     11 ticks  seed 1   6e81146c25a68bda  a.raft  one leader
+      "✓     14 ticks  seed 1   2046c234a978c9b8  a.raft  one leader
       - b.raft  interrupted: long
 
-      1 passed, 1 file not reached, interrupted on the built-in Raft  (3 files, default seed 1, default edition 0.5, <time>)
+      1 passed, 1 file not reached, interrupted on the built-in Raft  (3 files, default seed 1, <time>)
       "
     `);
   });

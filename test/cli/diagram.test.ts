@@ -191,13 +191,13 @@ describe('whitewater diagram', () => {
     const { status, out } = await draw({}, [ticket, '--to', '40']);
     expect(status).toBe(0);
     expect(linesWith(out, '◆')).toMatchInlineSnapshot(`
-      "       ┆     ┆     │     ◆     │    n1 its election timer runs out
-             ┆     ┆     │     ┃     ◆    n2 its election timer runs out
-             ┆     ┆     │     ◆     ┃    n1 votes for itself in term 1
-             ┆     ┆     ◆     ┃     ┃    n0 its election timer runs out
-             ┆     ┆     ◆     ┃     ┃    n0 votes for n1 in term 1
-             ┆     ┆     │     ┃     ◆    n2 votes for n1 in term 1
-             ┆     ┆     │     ◆     │    n1 becomes leader in term 1"
+      "        ┆      ┆      ┆      ┆      ┆      ┆      │      ◆      │    n1 its election timer runs out
+              ┆      ┆      ┆      ┆      ┆      ┆      │      ┃      ◆    n2 its election timer runs out
+              ┆      ┆      ┆      ┆      ┆      ┆      │      ◆      ┃    n1 votes for itself in term 1
+              ┆      ┆      ┆      ┆      ┆      ┆      ◆      ┃      ┃    n0 its election timer runs out
+              ┆      ┆      ┆      ┆      ┆      ┆      ◆      ┃      ┃    n0 votes for n1 in term 1
+              ┆      ┆      ┆      ┆      ┆      ┆      │      ┃      ◆    n2 votes for n1 in term 1
+              ┆      ┆      ┆      ┆      ┆      ┆      │      ◆      │    n1 becomes leader in term 1"
     `);
     expect((await draw({}, [`${ticket}0`])).err).toMatch(/replay id/);
     expect((await draw({}, [ticketOf('0.0.9', spec)])).err).toMatchInlineSnapshot(`

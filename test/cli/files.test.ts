@@ -97,7 +97,7 @@ describe('unreadable or misleading files', () => {
     expect(out).toMatchInlineSnapshot(`
       "✓     20 ticks  seed 1   da6884526fe0b696  <folder>/main.raft  test at line 2
 
-      1 passed on the built-in Raft  (1 file, default seed 1, default edition 0.5, <time>)
+      1 passed on the built-in Raft  (1 file, default seed 1, <time>)
       "
     `);
     expect(status).toBe(0);
@@ -116,14 +116,14 @@ describe('which tests run', () => {
       'sub/.whitewaterignore': 'draft-*.raft\r\n',
     });
     expect(lastLines((await whitewater(folder, ['run'])).out)).toMatchInlineSnapshot(
-      `"2 passed on the built-in Raft  (2 files, default seed 1, default edition 0.5, <time>)"`,
+      `"2 passed on the built-in Raft  (2 files, default seed 1, <time>)"`,
     );
     expect(lastLines((await whitewater(folder, ['run', 'bugs'])).out)).toMatchInlineSnapshot(
-      `"0 passed, 2 failed on the built-in Raft  (2 files, default seed 1, default edition 0.5, <time>)"`,
+      `"0 passed, 2 failed on the built-in Raft  (2 files, default seed 1, <time>)"`,
     );
     expect((await whitewater(folder, ['run', 'bugs/b.raft'])).status).toBe(1);
     expect(lastLines((await whitewater(folder, ['run', 'sub/*.raft'])).out)).toMatchInlineSnapshot(
-      `"1 passed, 1 failed on the built-in Raft  (2 files, default seed 1, default edition 0.5, <time>)"`,
+      `"1 passed, 1 failed on the built-in Raft  (2 files, default seed 1, <time>)"`,
     );
     writeFileSync(join(folder, '.whitewaterignore'), '**/*.raft\n');
     const none = await whitewater(folder, ['run']);

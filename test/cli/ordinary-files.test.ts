@@ -64,7 +64,7 @@ test('a search finds endings in capitals', async () => {
     ✓     20 ticks  seed 1   92336f06bab734c8  a.raft  größer 🌊
     ✓     20 ticks  seed 1   92336f06bab734c8  sub/U.RAFT  größer 🌊
 
-    3 passed on the built-in Raft  (3 files, default seed 1, default edition 0.5, <time>)
+    3 passed on the built-in Raft  (3 files, default seed 1, <time>)
     "
   `);
 });

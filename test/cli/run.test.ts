@@ -65,7 +65,7 @@ describe('a run', () => {
       "✓    100 ticks  seed 1   0123456789abcdef  a.raft  first
       ✓    100 ticks  seed 1   0123456789abcdef  a.raft  second "one"
 
-      2 passed on the built-in Raft  (1 file, default seed 1, default edition 0.5, <time>)
+      2 passed on the built-in Raft  (1 file, default seed 1, <time>)
       "
     `);
   });
@@ -90,7 +90,7 @@ describe('a run', () => {
     expect(picked.out).toMatchInlineSnapshot(`
       "✓    100 ticks  seed 1   0123456789abcdef  a.raft  first
 
-      1 passed on the built-in Raft  (1 file, default seed 1, default edition 0.5, <time>)
+      1 passed on the built-in Raft  (1 file, default seed 1, <time>)
       "
     `);
     const none = await run({ 'a.raft': TWO }, passes, { grep: 'nope' });
@@ -207,7 +207,7 @@ describe('a comparison of two runs', () => {
       "✓    100 ticks  seed 1   0123456789abcdef  a.raft  first
       ✓    100 ticks  seed 1   0123456789abcdef  a.raft  second "one"
 
-      2 passed, each run twice with the same hash on the built-in Raft  (1 file, default seed 1, default edition 0.5, <time>)
+      2 passed, each run twice with the same hash on the built-in Raft  (1 file, default seed 1, <time>)
       "
     `);
   });
@@ -319,7 +319,7 @@ describe('reports for programs', () => {
       "✓    100 ticks  seed 1   0123456789abcdef  a.raft  first
       ✓    100 ticks  seed 1   0123456789abcdef  a.raft  second "one"
 
-      2 passed on the built-in Raft  (1 file, default seed 1, default edition 0.5, <time>)
+      2 passed on the built-in Raft  (1 file, default seed 1, <time>)
       "
     `);
   });
@@ -343,7 +343,7 @@ describe('--update', () => {
       "✓    100 ticks  seed 1   0123456789abcdef  a.raft  test at line 2
 
       rewrote the golden lines of a.raft
-      1 passed on the built-in Raft  (1 file, default seed 1, default edition 0.5, <time>)
+      1 passed on the built-in Raft  (1 file, default seed 1, <time>)
       "
     `);
     expect(readFileSync(join(host.folder, 'a.raft'), 'utf8')).toBe(

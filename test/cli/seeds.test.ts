@@ -18,7 +18,7 @@ describe('run --seeds', () => {
         "✓     20 seeds  a.raft  test at line 1",
         "✓     17 ticks  seed 5   fc54f8995b45f947  a.raft  test at line 5",
         "",
-        "2 passed, 1 test with a \`seed\` line ran once on the built-in Raft  (1 file, seeds 3..22, 21 runs, default edition 0.5, <time>)",
+        "2 passed, 1 test with a \`seed\` line ran once on the built-in Raft  (1 file, seeds 3..22, 21 runs, <time>)",
       ]
     `);
   });

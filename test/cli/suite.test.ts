@@ -114,7 +114,7 @@ slow.describe('a defect', () => {
       "did not pass:
         commit: Figure 8: an entry of an older term may still be replaced (paper 5.4.2, Figure 8; invariant violation)
 
-      0 passed, 1 violated on design no-no-op  (25 files, default seed 1, default edition 0.5, <time>)"
+      0 passed, 1 violated on design no-no-op  (25 files, default seed 1, <time>)"
     `);
     expect(status).toBe(1);
   });

@@ -254,7 +254,7 @@ describe('a traced run', () => {
     const { status, out } = await ended;
     expect(status).toBe(130);
     expect(out.trimEnd().split('\n').at(-1)).toMatchInlineSnapshot(
-      `"0 passed, interrupted on the built-in Raft  (1 file, default seed 1, default edition 0.5, <time>)"`,
+      `"0 passed, interrupted on the built-in Raft  (1 file, default seed 1, <time>)"`,
     );
   });
 });

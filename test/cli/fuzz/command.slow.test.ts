@@ -96,7 +96,7 @@ describe('a ticket', () => {
     expect(traced.out).toMatch(/^ +#0 +tick /m);
     const saved = await whitewater(folder, ['run', 'saved.raft']);
     expect(saved.out).toMatchInlineSnapshot(`
-      "✓     58 ticks  seed 1.7  cf148a100f50d6cf  saved.raft  test at line 7
+      "✓    132 ticks  seed 1.7  64b938df54e2ae92  saved.raft  test at line 7
 
       1 passed on the built-in Raft  (1 file, default seed 1, <time>)
       "

@@ -78,7 +78,7 @@ describe('a fuzz session that passes', () => {
     const words = `fuzz --runs 1 --edition 0.8 ${SMALL}`.split(' ');
     expect((await whitewater(folderWith(FIXED), words)).out).toMatchInlineSnapshot(`
       "- saved scenarios: 2 passing only by a waiver
-      ✓ 1 run on the core 1: 1 passed, 2 saved scenarios passing only by a waiver  (seed 1, hash 79b2d348e43208ce, <time>)
+      ✓ 1 run on the core 1: 1 passed, 2 saved scenarios passing only by a waiver  (seed 1, hash dc6888827e7a9198, <time>)
       Not checked: vote-cleared (waived); learner catch-up (--verbose says why).
       "
     `);

@@ -76,7 +76,7 @@ describe('a campaign that finds bugs', () => {
         ✗ Commit without a quorum · 1 run · partly shrunk (the budget ran out) · may need its seed
         ✗ Election without a quorum of pre-votes · 1 run · partly shrunk (the budget ran out) · may need its seed
         ✗ Commit before a quorum has acknowledged · saved before · partly shrunk (the budget ran out) · may need its seed
-        ✗ 12 runs on the planted bug quorum-too-small: 6 passed, 6 failed, 3 bugs, 3 saved scenarios still failing  (seed other, hash b7fa96020e4a9fff, <time>)"
+        ✗ 12 runs on the planted bug quorum-too-small: 6 passed, 6 failed, 3 bugs, 3 saved scenarios still failing  (seed other, hash 19355b762b844977, <time>)"
       `);
       expect(filesIn(join(folder, 'found'))).toMatchObject(saved);
       const { bug: _bug, ...healthy } = FINDS;
@@ -165,7 +165,7 @@ describe('a campaign with invalid files or folders', () => {
     const done = await campaign(hostIn(folder), { edition: '0.8', runs: 2, profile: 'clients' });
     expect(done.out).toMatchInlineSnapshot(`
       "! saved before: found/bad.raft cannot run: found/bad.raft:1:1: there is no command \`clutser\`; restore the file, or move it out of this folder
-      ✗ 2 runs on the built-in Raft: 2 passed  (seed 1, hash e1f42ebf7ca99470, <time>)
+      ✗ 2 runs on the built-in Raft: 2 passed  (seed 1, hash cbad7288d359705e, <time>)
       "
     `);
     expect(done.status).toBe(2);
@@ -194,7 +194,7 @@ describe('a campaign with invalid files or folders', () => {
     const done = await campaign(hostIn(folder), { edition: '0.8', runs: 2, profile: 'clients' });
     expect(done.out).toMatchInlineSnapshot(`
       "! saved before: found/empty.raft cannot run: there are no tests in found/empty.raft; restore the file, or move it out of this folder
-      ✗ 2 runs on the built-in Raft: 2 passed  (seed 1, hash e1f42ebf7ca99470, <time>)
+      ✗ 2 runs on the built-in Raft: 2 passed  (seed 1, hash cbad7288d359705e, <time>)
       "
     `);
     expect(done.status).toBe(2);

@@ -257,7 +257,7 @@ describe('a prompt', () => {
   test('prints the verdict of a test without moving on', async () => {
     const { type, prompt } = open();
     expect(await type(...ELECT, 'crash 0', 'verdict')).toMatchInlineSnapshot(`
-      "✓ passed at tick 26, hash 445ce9add1e27d17
+      "✓ passed at tick 31, hash 2ea8931f2ffa79f4
       "
     `);
     expect(prompt.text).toBe('tick 5, no leader> ');

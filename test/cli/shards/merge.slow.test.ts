@@ -172,7 +172,7 @@ test('a merge runs the scenarios that its folder had before', async () => {
       view    whitewater view found/old.raft
       run     whitewater run found/old.raft
 
-    ✗ 7 runs on the built-in Raft: 7 passed, 1 saved scenario still failing  (2 shards, seed 1, hash 817bd0260b65bb36, <time>)
+    ✗ 7 runs on the built-in Raft: 7 passed, 1 saved scenario still failing  (2 shards, seed 1, hash ba1b0e585967d8c2, <time>)
     "
   `);
   expect(merged.status).toBe(1);
@@ -207,7 +207,7 @@ test('a shard that is given twice counts once', async () => {
   `);
   expect(status).toBe(0);
   expect(out).toMatchInlineSnapshot(`
-    "✓ 7 runs on the built-in Raft: 7 passed  (2 shards, seed 1, hash 817bd0260b65bb36, <time>)
+    "✓ 7 runs on the built-in Raft: 7 passed  (2 shards, seed 1, hash ba1b0e585967d8c2, <time>)
     "
   `);
 });
