@@ -152,7 +152,7 @@ full.test('run gives up on an adapter that loops', async () => {
   );
   expect(status).toBe(1);
   expect(lastLines(out)).toMatchInlineSnapshot(
-    `"0 passed, 3 stalled, 2 not run on odd 1  (1 file, default seed 1, default edition 0.5, <time>)"`,
+    `"0 passed, 3 stalled, 2 not run on odd 1  (1 file, default seed 1, <time>)"`,
   );
   expect(out).toContain('--debugger');
   expect(err).toMatchInlineSnapshot(`

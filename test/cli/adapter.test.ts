@@ -108,7 +108,7 @@ slow.test('a ticket records the implementation, and another one causes a warning
     hint: copy the whole replay id from the report
     "
   `);
-  const spec = { seed: '1', profile: 'clients', overrides: { ticks: 5 } } as const;
+  const spec = { seed: '1', profile: 'clients', overrides: { ticks: 5 }, edition: '0.5' } as const;
   const made = ticketOf('0.5.0', spec, 'still raft 1.1');
   expect(made).toContain(`${ticket}:`);
   expect((await tested(['replay', made, '--no-cause'])).err).toMatchInlineSnapshot(`

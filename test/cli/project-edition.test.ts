@@ -8,65 +8,76 @@ import { ADAPTER_LAUNCHER } from '../../apps/system/engine-loader.ts';
 import { PROJECT_FILE_NAME } from '../../apps/system/project-file.ts';
 import { defaultEditionForFile } from '../../apps/system/project-search.ts';
 import { ticketOf } from '../../fuzz/index.ts';
+import { runScenario } from '../../index.ts';
+import { NEWEST_EDITION } from '../../sim/index.ts';
 import { slow } from '../setup/tier.ts';
 import { withoutThreads } from './fuzz/local-workers.ts';
 import { objectsOf, useOddLibrary } from './odd-library.ts';
 import { folderWith, whitewater } from './surroundings.ts';
 
-/** From edition 0.6 on, `follower` is one node, so a majority is left. */
-const ONE_FOLLOWER =
-  'cluster of 3\nelect 0\ncrash follower\nclient a\ntick until 0 has committed a\n';
-/** An error from edition 0.7 on. */
-const AMBIGUOUS = 'cluster of 5\nelect 0\ncrash 2\ncheck 2 are down\n';
+/** Its hash tells which edition drew it. */
+const RANDOM = 'cluster of 3\nrun random up to 60 ticks\n';
 
-function project(edition?: string, files: Record<string, string> = {}): string {
+function project(edition?: string | number, files: Record<string, string> = {}): string {
   useOddLibrary('no-entry', { name: 'odd', version: '1' });
   withoutThreads();
   const config = JSON.stringify({ adapter: './odd', edition });
-  return folderWith({ [PROJECT_FILE_NAME]: config, 'tests/a.raft': ONE_FOLLOWER, ...files });
+  return folderWith({ [PROJECT_FILE_NAME]: config, 'tests/a.raft': RANDOM, ...files });
 }
 
 const typed = (folder: string, line: string) => whitewater(folder, splitCommandIntoWords(line));
 
 describe('the edition', () => {
-  test.each([
-    [undefined, '--built-in', 1],
-    ['0.6', '--built-in', 0],
-    ['0.6', '--built-in --check-determinism', 0],
-    [undefined, '--built-in --check-determinism --edition 0.6', 0],
-    ['0.6', '--built-in --edition 0.5', 1],
-  ])('%s, with `%s`, gives a line its meaning', async (edition, flags, status) => {
-    const ended = await typed(project(edition), `run tests --no-cause ${flags}`);
-    expect(ended.status, ended.out + ended.err).toBe(status);
-    expect(ended.out).not.toContain(`--edition ${String(edition)}`);
-  });
+  /** The hash of the first test of `run tests`. */
+  async function drawn(folder: string, flags = ''): Promise<unknown> {
+    const ended = await typed(folder, `run tests --built-in --json ${flags}`);
+    expect(ended.status, ended.out + ended.err).toBe(0);
+    return objectsOf(ended).find(({ type }) => type === 'test')?.hash;
+  }
+  const drawnIn = (edition: string) =>
+    drawn(project(undefined, { 'tests/a.raft': `edition ${edition}\n${RANDOM}` }));
 
   test.each([
-    [undefined, 'tests', true],
-    [undefined, 'tests pinned.raft', true],
-    [undefined, 'pinned.raft', false],
-    [undefined, 'tests --edition 0.5', false],
-    ['0.5', 'tests', false],
-  ])('%s, with `run %s`, is named in the summary: %s', async (edition, words, isNamed) => {
-    const folder = project(edition, { 'pinned.raft': 'edition 0.5\ncluster of 1\ntick\n' });
-    const line = `run ${words} --built-in --no-cause`;
-    const { out } = await typed(folder, line);
-    expect(/default edition ([\d.]+)/.exec(out)?.[1], out).toBe(isNamed ? '0.5' : undefined);
-    const json = await typed(folder, `${line} --json`);
-    expect(json.out.includes('"defaultEdition":"0.5"')).toBe(isNamed);
+    [undefined, '', NEWEST_EDITION],
+    ['0.6', '', '0.6'],
+    ['0.6', '--check-determinism', '0.6'],
+    [undefined, '--check-determinism --edition 0.6', '0.6'],
+    ['0.6', '--edition 1.0', '1.0'],
+    // JSON and YAML turn 1.0 into 1.
+    [1, '', '1.0'],
+    ['1', '', '1.0'],
+    ['0.6', '--edition 1', '1.0'],
+  ])('%j, with `%s`, draws `run random` in edition %s', async (edition, flags, meant) => {
+    const hash = await drawn(project(edition), flags);
+    expect(hash).toBe(await drawnIn(meant));
+    expect(hash).not.toBe(await drawnIn(meant === '0.6' ? '1.0' : '0.6'));
   });
 
-  test('counts for the project’s adapter, and yields to a line of the file', async () => {
-    const text = 'cluster of 3\nno convergence\nshut down 0\n';
-    const folder = project('0.6', { 'b.raft': text, 'c.raft': `edition 0.7\n${text}` });
-    const { out } = await typed(folder, 'run b.raft c.raft --trace');
-    expect(out.match(/(?<=in edition )0\.\d/g)).toEqual(['0.6', '0.7']);
+  test('may be the number 1 in the API too', async () => {
+    const { tests } = runScenario(RANDOM, JSON.parse('{ "edition": 1.0 }') as object);
+    expect(tests[0].hash).toBe(await drawnIn('1.0'));
+  });
+
+  test('yields to a line of the file', async () => {
+    const folder = project('0.6', { 'tests/a.raft': `edition 1.0\n${RANDOM}` });
+    expect(await drawn(folder)).toBe(await drawnIn('1.0'));
+  });
+
+  test('is left out of the commands that a report suggests', async () => {
+    const folder = project('0.6', { 'b.raft': 'cluster of 3\ncheck one leader\n' });
+    const { out, status } = await typed(folder, 'run b.raft --no-cause');
+    expect([status, out.includes('whitewater view'), out.includes('edition')]).toEqual([
+      1,
+      true,
+      false,
+    ]);
   });
 
   test.each([
     ['1.0', '', '1.0'],
     ['1.0', '--edition 0.7', '0.7'],
-    ['0.9', '', undefined],
+    ['0.9', '', '0.9'],
+    [undefined, '', undefined],
   ])('%s, with `%s`, gives the suite and its commands %s', async (edition, flag, meant) => {
     const folder = project(edition);
     useOddLibrary('hides-vote', { name: 'odd', version: '1' });
@@ -81,14 +92,19 @@ describe('the edition', () => {
       defaultEditionForFile(tested, resolve('scenarios/commit/figure-8.raft'), ''),
     ).toBeUndefined();
     expect(defaultEditionForFile(tested, resolve('a.raft'), recorded)).toBeUndefined();
-    expect(defaultEditionForFile(tested, resolve('a.raft'), ONE_FOLLOWER)).toBe('0.9');
+    expect(defaultEditionForFile(tested, resolve('a.raft'), RANDOM)).toBe('0.9');
   });
 
   slow.test('is that of a fuzz session and of `replay SEED`, but not of a replay id', async () => {
     const folder = project('0.6');
     const shape = '--ticks 20 --built-in --json';
     const last = async (at: string, line: string) => objectsOf(await typed(at, line)).at(-1);
-    const id = ticketOf('0.5.0', { profile: 'clients', seed: '1.0', overrides: { ticks: 20 } });
+    const id = ticketOf('0.5.0', {
+      profile: 'clients',
+      seed: '1.0',
+      overrides: { ticks: 20 },
+      edition: '0.5',
+    });
     for (const [line, flag] of [
       [`fuzz -n 2 -j 1 ${shape}`, '--edition 0.6'],
       [`replay 1.0 ${shape}`, '--edition 0.6'],
@@ -100,12 +116,6 @@ describe('the edition', () => {
       expect(await hashOf(folder), line).toBe(await hashOf(folderWith({}), flag));
     }
     expect(JSON.stringify(await last(folder, `fuzz -n 1 -j 1 ${shape}`))).not.toContain('"0.9"');
-  });
-
-  test.each(['check a.raft', 'fmt a.raft --check'])('counts for `%s`, also below', async (line) => {
-    const statusIn = async (edition?: string) =>
-      (await typed(join(project(edition, { 'tests/a.raft': AMBIGUOUS }), 'tests'), line)).status;
-    expect([await statusIn(), await statusIn('0.9')]).toEqual([0, 2]);
   });
 
   test('that cannot be read is not ignored', async () => {
@@ -121,7 +131,7 @@ describe('outside the project’s folder', () => {
   test.each(['run', 'suite', 'fuzz', 'replay 1.0', 'repl', 'explore', 'check-adapter'])(
     '`%s` stops, names the file, and starts nothing',
     async (line) => {
-      const { status, out, err } = await typed(join(project('0.9'), 'tests'), line);
+      const { status, out, err } = await typed(join(project(), 'tests'), line);
       expect({ status, out }).toEqual({ status: 2, out: '' });
       expect(err).toMatch(/ \.\.\/whitewater\.config\.json[^]*\(cd \.\.\)/);
       expect(vi.mocked(ADAPTER_LAUNCHER).open.mock.calls).toEqual([]);
@@ -132,7 +142,7 @@ describe('outside the project’s folder', () => {
     const config = '{ "adapter": "./odd", "edition": "0.9" }';
     const folder = folderWith({
       [`raft/${PROJECT_FILE_NAME}`]: config,
-      'raft/a.raft': ONE_FOLLOWER,
+      'raft/a.raft': RANDOM,
     });
     expect((await typed(folder, 'run raft/a.raft:1')).err).toMatchInlineSnapshot(`
       "whitewater: nothing was tested: raft/whitewater.config.json names the Raft to test, but counts only in its own folder
@@ -142,18 +152,7 @@ describe('outside the project’s folder', () => {
     `);
   });
 
-  test('a project without an edition gets a warning', async () => {
-    const folder = join(project(undefined, { 'tests/b.raft': 'cluster of 1\n' }), 'tests');
-    const { status, out, err } = await typed(folder, 'run b.raft');
-    expect([status, out.includes('on the built-in Raft')]).toEqual([0, true]);
-    expect(err).toMatchInlineSnapshot(`
-      "warning: this tests the built-in Raft, not the one in ../whitewater.config.json
-      hint: run it in the project’s folder (cd ..); to test the built-in Raft, add --built-in
-      "
-    `);
-  });
-
-  test('so does the folder in which `init` was typed', async () => {
+  test('the folder in which `init` was typed gets a warning', async () => {
     const config = '{ "adapter": "./odd", "edition": "0.9" }';
     const files = {
       [`whitewater-adapter/${PROJECT_FILE_NAME}`]: config,

@@ -2,7 +2,7 @@
 
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, test, vi } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { splitCommandIntoWords } from '../../apps/system/adapter/command.ts';
 import { ADAPTER_LAUNCHER } from '../../apps/system/engine-loader.ts';
 import { withStatementChecksum } from '../../apps/system/files/seal.ts';
@@ -113,7 +113,14 @@ describe('the Raft that runs', () => {
       [`here/theirs/${PROJECT_FILE_NAME}`]: file,
       'here/theirs/a.raft': TESTS['vote.raft'],
     });
-    expect(await ran(join(folder, 'here'), 'run theirs')).toMatchObject({ raft: BUILT_IN });
+    const open = vi.spyOn(ADAPTER_LAUNCHER, 'open');
+    onTestFinished(() => open.mockRestore());
+    const ended = await whitewater(join(folder, 'here'), ['run', 'theirs']);
+    expect([ended.status, ended.out, open.mock.calls]).toEqual([2, '', []]);
+    expect(ended.err).toContain('counts only in its own folder');
+    expect(await ran(join(folder, 'here'), 'run theirs --built-in')).toMatchObject({
+      raft: BUILT_IN,
+    });
   });
 
   const spec = { profile: 'clients', seed: '1.0', overrides: { ticks: 20 } } as const;
@@ -226,7 +233,10 @@ test.each([
 ])('a file with `%s`, run with `%s`, gets the note: %s', async (comment, flag, words) => {
   useOddLibrary('no-entry', ODD);
   const folder = project();
-  writeFileSync(join(folder, 'a.raft'), `${comment}\ncluster of 1\nno convergence\ntick 1\n`);
+  writeFileSync(
+    join(folder, 'a.raft'),
+    `${comment}\nedition 2.0\ncluster of 1\nno convergence\ntick 1\n`,
+  );
   const ended = await whitewater(folder, splitCommandIntoWords(`run a.raft --json ${flag}`));
   const { notes } = objectsOf(ended).find(({ type }) => type === 'test')!;
   expect(notes).toEqual(words && [`this failure was saved from ${words}`]);

@@ -100,7 +100,9 @@ slow.test('it says what is fixed even if all chosen tests are skipped', async ()
   await suite(...alone, '--update-known');
   const path = join(folder, 'known.json');
   const scenario = `whitewater:scenarios/${alone[0]}`;
-  const findings = [{ reason: 'A', cases: [{ property: 'election-safety', scenario }] }];
+  const findings = [
+    { reason: 'A', cases: [{ property: 'election-safety', scenario, seenWith: '2.0.0' }] },
+  ];
   writeFileSync(path, JSON.stringify({ ...JSON.parse(readFileSync(path, 'utf8')), findings }));
   const { status, out } = await suite('learners/never-campaign.raft', '--known', 'known.json');
   expect(out).toMatch(/^fixed: A \(/m);

@@ -18,10 +18,13 @@ describe('a seed', () => {
     [' --fail-on act', { edition: NEWEST_EDITION, failOn: 'act' }],
   ] as const)('with%s is the run of the replay id that is printed', async (options, spec) => {
     const run = { seed: 'a.b.7', profile: 'everything', ...spec } as const;
-    const id = ticketOf(packageVersion(), { ...run, overrides: { ticks: 5, nodes: 3 } });
     const { out, status } = await typed(`replay a.b.7 ${SMALL}${options}`);
-    expect([status, out.includes(` ${id}\n`)]).toEqual([0, true]);
-    const [{ hash }] = objectsOf(await typed(`replay ${id} --json`));
+    const printed = /bug reports: (\S+)\n/.exec(out)?.[1] ?? '';
+    const again = await typed(`replay ${printed} --json`);
+    const [{ hash }] = objectsOf(again);
+    const whole = { ...run, overrides: { ticks: 5, nodes: 3 } };
+    const id = ticketOf(packageVersion(), whole, undefined, undefined, String(hash));
+    expect([status, printed, again.err]).toEqual([0, id, '']);
     expect(out).toContain(hash);
   });
 
@@ -71,8 +74,12 @@ describe('a replay id', () => {
   test('of a library runs on the built-in Raft on request, and then has another id', async () => {
     const ended = await typed(`replay ${ofLibrary} --anyway --json`);
     expect(ended.status).toBe(0);
+    const hash = String(objectsOf(ended)[0].hash);
     expect(objectsOf(ended)).toMatchObject([
-      { ticket: ticketOf(packageVersion(), spec), warnings: [expect.stringContaining('etcd')] },
+      {
+        ticket: ticketOf(packageVersion(), spec, undefined, undefined, hash),
+        warnings: [expect.stringContaining('etcd')],
+      },
     ]);
   });
 

@@ -31,7 +31,7 @@ const [VOTE, LACKS, EARLY] = [
 const scenario = (size: number, above = '') => `${above}cluster of ${size}\nelect 0\ntick 3\n`;
 
 function caseOf(rule: string, file = 'two.raft'): KnownBugCase {
-  return { property: findRule(rule)?.property ?? '', rule, scenario: file };
+  return { property: findRule(rule)?.property ?? '', rule, scenario: file, seenWith: '2.0.0' };
 }
 
 function project(cases: KnownBugCase[], more: Partial<KnownBugListFile> = {}) {
@@ -75,7 +75,8 @@ test.each(['two.raft', 'seeded.raft'])(
   'an entry stays if %s shows it on another seed',
   async (file) => {
     inject(({ nodes, setup }) => (nodes.length === 1 || setup.seed === '9' ? [VOTE] : []));
-    const summary = await project([caseOf(VOTE, file)]).run('one.raft');
+    const one = { ...caseOf(VOTE, file), alsoIn: ['./one.raft: test at line 1'] };
+    const summary = await project([one]).run('one.raft');
     expect(summary).toMatchObject({ status: 0, fixed: [], seen: [{ runs: 1 }] });
   },
 );

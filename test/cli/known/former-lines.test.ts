@@ -16,7 +16,7 @@ import {
   patternsOfRewordedStatement,
 } from '../../../apps/system/known/former-lines.ts';
 import { KnownBugList } from '../../../apps/system/known/list.ts';
-import { findReplacementViolation } from '../../../apps/system/known/moved.ts';
+import { findReplacementViolation } from '../../../dsl/migrations/index.ts';
 import { long, slow } from '../../setup/tier.ts';
 import { breakTimers } from '../../sim/broken-timers.ts';
 import { folderWith } from '../surroundings.ts';
@@ -26,6 +26,7 @@ const ALONE: KnownBugCase = {
   rule: 'tick until 0.state is leader',
   after: ['responsiveness/unanswered-read'],
   scenario: 'whitewater:scenarios/requirements/alone.raft',
+  seenWith: '2.0.0',
 };
 
 /** A list with one case, verified on a Raft that never campaigns. */

@@ -18,7 +18,7 @@ const [OWN, OTHER, CORRUPTING] = ['term-falls', 'commit-falls', 'vote-for-shorte
 const SCENARIO = 'cluster of 1\nelect 0\nclient a\ntick 3\n';
 
 function caseOf(rule: string, scenario: string, more: Partial<KnownBugCase> = {}): KnownBugCase {
-  return { property: findRule(rule)?.property ?? '', rule, scenario, ...more };
+  return { property: findRule(rule)?.property ?? '', rule, scenario, seenWith: '2.0.0', ...more };
 }
 
 /** The scenario of the first entry passes, and shows `afterRestart` with a crash. That of the second shows `inPair`. */

@@ -4,6 +4,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { loadEngineModules } from '../../../apps/system/engine-loader.ts';
+import { withStatementChecksum } from '../../../apps/system/files/seal.ts';
 import {
   KNOWN_BUGS_FILE_FORMAT,
   type KnownBugCase,
@@ -22,7 +23,13 @@ import { withFewFaults } from './few-faults.ts';
 withFewFaults();
 
 /** Defects tell the scenarios apart by their sizes. */
-const SIZES = { 'two.raft': 2, 'four.raft': 4, 'six.raft': 6 };
+const scenarioOf = (size: number) => `test "a"\ncluster of ${size}\nelect 0\ntick 3\n`;
+const SCENARIOS = {
+  'two.raft': scenarioOf(2),
+  'four.raft': scenarioOf(4),
+  // A saved failure, which a list accepts by its signature, without naming it.
+  'six.raft': withStatementChecksum(`edition 2.0\n${scenarioOf(6)}`),
+};
 const ALONE = 'requirements/alone.raft';
 const ALONE_NAME = `${ALONE}: a cluster of one elects itself`;
 const [VOTE, LACKS, TIMING] = ['vote-for-shorter-log', 'leader-lacks-entry', 'quorum-is-ready'];
@@ -35,7 +42,8 @@ function caseOf(
   more: Partial<KnownBugCase> = {},
 ): KnownBugCase {
   const facts = rule === HARM && { facts: ['other-term'] };
-  return { property: findRule(rule)?.property ?? '', rule, ...facts, scenario, ...more };
+  const property = findRule(rule)?.property ?? '';
+  return { property, rule, ...facts, scenario, edition: '2.0', ...more };
 }
 
 function entry(title: string, ...cases: KnownBugCase[]): KnownBugEntry {
@@ -53,10 +61,7 @@ function project(version: 1 | 2 | 3, ...findings: KnownBugEntry[]) {
     implementation: { name: 'whitewater' },
     findings,
   };
-  const scenarios = Object.entries(SIZES).map(
-    ([name, size]) => [name, `test "a"\ncluster of ${size}\nelect 0\ntick 3\n`] as const,
-  );
-  const folder = folderWith({ ...Object.fromEntries(scenarios), 'k.json': JSON.stringify(list) });
+  const folder = folderWith({ ...SCENARIOS, 'k.json': JSON.stringify(list) });
   return {
     folder,
     list: () => JSON.parse(readFileSync(join(folder, 'k.json'), 'utf8')) as KnownBugListFile,
@@ -213,9 +218,9 @@ describe('a chain', () => {
     [1, 'too-few-votes', 'no-leader'],
     [1, 'term-not-durable', TIMING],
   ])('has status %i if a known %s is followed by %s', async (status, known, next) => {
-    bySize({ 2: [known], 4: [known, next] });
+    bySize({ 2: [known], 6: [known, next] });
     const { type } = project(2, entry('A', caseOf(known)));
-    expect((await type('run', 'four.raft')).status).toBe(status);
+    expect((await type('run', 'six.raft')).status).toBe(status);
   });
 });
 

@@ -13,7 +13,13 @@ import { readXml } from '../xml.ts';
 import { slow } from '../../setup/tier.ts';
 
 const FAILING = 'test "early"\ncluster of 3\ncheck one leader\n';
-const CASE = { property: 'statement', rule: 'check one leader', scenario: 'a.raft', test: 'early' };
+const CASE = {
+  property: 'statement',
+  rule: 'check one leader',
+  scenario: 'a.raft',
+  test: 'early',
+  edition: '2.0',
+} as const;
 const LIST: KnownBugListFile = {
   ...KNOWN_BUGS_FILE_FORMAT,
   implementation: { name: 'whitewater' },
@@ -43,7 +49,7 @@ test('--update-known starts a list, and a second time changes nothing', async ()
     known in 1 run: Not explained yet: \`check one leader\` fails
     wrote known.json with 1 new case; give each new entry its reason there
 
-    0 passed, 1 known to fail on the built-in Raft  (1 file, default seed 1, default edition 0.5, <time>)
+    0 passed, 1 known to fail on the built-in Raft  (1 file, default seed 1, <time>)
     "
   `);
   expect(list().findings.map(({ cases }) => cases)).toEqual([[CASE]]);
@@ -105,7 +111,7 @@ slow.test('a case that passes is reported, and removed with its reason', async (
     fixed: it is slow (not seen in its scenario on 11 seeds)
     to remove what is fixed from known.json, add --update-known
 
-    1 passed on the built-in Raft  (1 file, default seed 1, default edition 0.5, <time>)
+    1 passed on the built-in Raft  (1 file, default seed 1, <time>)
     "
   `);
   expect((await run('--update-known')).out).toMatchInlineSnapshot(`
@@ -114,7 +120,7 @@ slow.test('a case that passes is reported, and removed with its reason', async (
     fixed: it is slow (not seen in its scenario on 11 seeds)
     wrote known.json with 0 new cases, and without what is fixed
 
-    1 passed on the built-in Raft  (1 file, default seed 1, default edition 0.5, <time>)
+    1 passed on the built-in Raft  (1 file, default seed 1, <time>)
     "
   `);
   expect(list().findings).toEqual([]);
@@ -227,7 +233,7 @@ test('a test without a name stays known below a new comment', async () => {
 
     known in 1 run: it is slow
 
-    0 passed, 1 known to fail on the built-in Raft  (1 file, default seed 1, default edition 0.5, <time>)
+    0 passed, 1 known to fail on the built-in Raft  (1 file, default seed 1, <time>)
     "
   `);
 });

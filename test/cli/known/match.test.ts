@@ -79,10 +79,7 @@ test('the topic `random` has all random runs of the suite, and nothing else', ()
 });
 
 // The listed bug needs a removal. A library that forgets its reads at any change has the same signature.
-test.each([
-  ['1.0', false, '--update-known'],
-  ['0.9', true, 'can be another bug'],
-])('a read that is lost as a learner joins, in edition %s', (edition, isAccepted, note) => {
+test('a read that is lost as a learner joins is not accepted', () => {
   const shown = 'adapters/known/hashicorp-1.8.0.json';
   const { findings } = JSON.parse(readFileSync(shown, 'utf8')) as KnownBugListFile;
   const [{ title = '', cases }] = findings.filter((entry) =>
@@ -100,7 +97,7 @@ test.each([
       test: '',
     },
   ];
-  const text = `edition ${edition}\ncluster of 3\nclient 1 reads x\nadd 3 as learner\n`;
+  const text = 'cluster of 3\nclient 1 reads x\nadd 3 as learner\n';
   const [one] = parseFile('mine.raft', text).tests;
   const result = resultOf(
     one,
@@ -108,8 +105,8 @@ test.each([
     { failure: { ...failureOf(one), finding } },
   );
   const place = describeTestForMatching(one, folderWith({ 'mine.raft': text }));
-  expect(matchKnownBugs(patterns, result, place).isAccepted).toBe(isAccepted);
+  expect(matchKnownBugs(patterns, result, place).isAccepted).toBe(false);
   expect(
     signatureOnlyMatchNotes({ patterns, shown, titles: [title] }, result, place).join(),
-  ).toContain(note);
+  ).toContain('--update-known');
 });

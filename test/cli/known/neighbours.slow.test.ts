@@ -18,7 +18,12 @@ import { objectsOf } from '../odd-library.ts';
 import { folderWith, whitewater } from '../surroundings.ts';
 import { inject } from './injected.ts';
 
-const CASE = { property: 'term-and-vote-monotone', rule: 'term-falls', scenario: 'own.raft' };
+const CASE = {
+  property: 'term-and-vote-monotone',
+  rule: 'term-falls',
+  scenario: 'own.raft',
+  seenWith: '2.0.0',
+};
 
 function project(edits: number, related: number) {
   const before = structuredClone(RECHECK_BUDGETS);

@@ -13,15 +13,15 @@ import { folderWith, whitewater } from '../surroundings.ts';
 import { inject } from './injected.ts';
 
 const [VOTE, HARM] = ['vote-for-shorter-log', 'other-entry-applied'];
-const mine = (edition: string, last = 'tick 3') =>
-  `edition ${edition}\ntest "mine"\ncluster of 3\nelect 0\n${last}\n`;
+const mine = (last = 'tick 3') => `test "mine"\ncluster of 3\nelect 0\n${last}\n`;
 
-function project(rule: string, text: string, more: object = {}, rates?: object[]) {
+function project(rule: string, text: string, more: object = {}, rates?: object[], version = 3) {
   const facts = rule === HARM && { facts: ['other-term'] };
   const one = { property: findRule(rule)?.property, rule, ...facts, scenario: 'a.raft', ...more };
   const findings = [{ title: 'Listed', reason: 'a reason', cases: [one] }];
   const list = {
     ...KNOWN_BUGS_FILE_FORMAT,
+    version,
     implementation: { name: 'whitewater' },
     findings,
     rates,
@@ -49,9 +49,9 @@ const noted = (status: number, words: string) => ({
 });
 
 describe.each([HARM, VOTE])('%s', (rule) => {
-  test('is known in edition 1.0 only while its case names the test', async () => {
+  test('is known only while its case names the test', async () => {
     inject(() => [rule]);
-    const { run, names } = project(rule, mine('1.0'));
+    const { run, names } = project(rule, mine());
     expect(await run()).toEqual(noted(1, '--update-known'));
     await run('--update-known');
     expect(names()).toEqual([['./tests/my.raft: mine']]);
@@ -61,14 +61,20 @@ describe.each([HARM, VOTE])('%s', (rule) => {
     expect(names()).toEqual([undefined]);
   });
 
-  test('passes in edition 0.9, with a note', async () => {
+  test('needs its name in a test of an older edition too', async () => {
     inject(() => [rule]);
-    expect(await project(rule, mine('0.9')).run()).toEqual(noted(0, 'only the signature'));
+    expect(await project(rule, `edition 0.9\n${mine()}`).run()).toEqual(noted(1, '--update-known'));
+  });
+
+  test('passes with a note if the list has version 1', async () => {
+    inject(() => [rule]);
+    const { run } = project(rule, mine(), {}, undefined, 1);
+    expect(await run()).toEqual(noted(0, 'only the signature'));
   });
 
   test('needs no name in a saved failure', async () => {
     inject(() => [rule]);
-    expect(await project(rule, withStatementChecksum(mine('1.0'))).run()).toEqual({
+    expect(await project(rule, withStatementChecksum(`edition 2.0\n${mine()}`)).run()).toEqual({
       status: 0,
       notes: [],
     });
@@ -77,7 +83,7 @@ describe.each([HARM, VOTE])('%s', (rule) => {
 
 test('a test that fails for want of its name can be shrunk', async () => {
   inject(() => [VOTE]);
-  expect((await project(VOTE, mine('1.0')).type('shrink', '--runs', '3')).status).toBe(0);
+  expect((await project(VOTE, mine()).type('shrink', '--runs', '3')).status).toBe(0);
 });
 
 test.each([
@@ -88,11 +94,11 @@ test.each([
   inject(() => [HARM]);
   const alsoIn = Array.from({ length }, (_, at) => `${file}: ${at}`);
   const rates = [{ edition: 1, options: '--profile everything', runs: 1, signatures: {} }];
-  expect((await project(HARM, mine('1.0'), { alsoIn }, rates).run()).status).toBe(status);
+  expect((await project(HARM, mine(), { alsoIn }, rates).run()).status).toBe(status);
 });
 
 test('a failed wait names the listed bug that the final check meets, and no other', async () => {
-  const { run } = project(HARM, mine('0.9', 'crash 0\neventually 0.state is leader within 1'));
+  const { run } = project(HARM, mine('crash 0\neventually 0.state is leader within 1'));
   const injectIn = (...sizes: number[]) =>
     inject(
       ({ nodes }) => (sizes.includes(nodes.length) ? [HARM] : []),
@@ -106,13 +112,13 @@ test('a failed wait names the listed bug that the final check meets, and no othe
 
 test.each([HARM, VOTE])('%s is not known in a second test of the listed name', async (rule) => {
   inject(() => [rule]);
-  const text = `${mine('1.0')}\ntest "mine"\ncluster of 5\nelect 0\ntick 3\n`;
+  const text = `${mine()}\ntest "mine"\ncluster of 5\nelect 0\ntick 3\n`;
   const alsoIn = ['./tests/my.raft: mine'];
   for (const listed of [{ alsoIn }, { scenario: 'tests/my.raft', test: 'mine' }]) {
     const { type, run, names } = project(rule, text, listed);
     const { status, out } = await type('run', '--no-cause');
     expect(status).toBe(1);
-    expect(out.match(/the test in line 2 has the same name/g)).toHaveLength(1);
+    expect(out.match(/the test in line 1 has the same name/g)).toHaveLength(1);
     const before = names();
     expect((await run('--update-known')).status).toBe(1);
     expect(names()).toEqual(before);
@@ -123,7 +129,7 @@ test.each([
   [{ edition: '9.1', property: 'a-later-property' }, undefined],
   [{ edition: '8.0' }, [{ edition: '9.1', options: '--profile all', runs: 1, signatures: {} }]],
 ])('a list of a newer edition names the release that it needs', async (more, rates) => {
-  const { status, err } = await project(VOTE, mine('1.0'), more, rates).type('run');
+  const { status, err } = await project(VOTE, mine(), more, rates).type('run');
   expect(status).toBe(2);
   expect(err).toContain('needs Whitewater 9.1.0 or newer');
 });

@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { ADAPTER_LAUNCHER } from '../../../apps/system/engine-loader.ts';
+import { withStatementChecksum } from '../../../apps/system/files/seal.ts';
 import { KNOWN_BUGS_FILE_FORMAT } from '../../../apps/system/known/format.ts';
 import type { KnownBugSummary } from '../../../apps/system/known/summary.ts';
 import { bugIdOf, crashFacts, type Finding, matchesFinding } from '../../../sim/index.ts';
@@ -143,7 +144,8 @@ describe.each([1, 2, 3])('a list of version %i', (version) => {
     };
     const folder = folderWith({
       'own.raft': 'cluster of 1\ncampaign 0\n',
-      'other.raft': 'cluster of 1\ntick 3\n',
+      // A saved failure, which the list need not name.
+      'other.raft': withStatementChecksum('edition 2.0\ncluster of 1\ntick 3\n'),
       'k.json': JSON.stringify(list),
     });
     const path = join(folder, 'k.json');
