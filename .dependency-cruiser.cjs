@@ -106,6 +106,8 @@ const LOADS_QUEUE = '^apps/system/queue/connection\\.ts$';
 const WEB_TOOLS = '^apps/web/(build|check)/';
 /** They describe the inside of the layers, so they may import any file. */
 const GENERATORS = '^tools/(docs|kits)/';
+/** The readers of older data. It is a door of its own, because it does not load the parser. */
+const MIGRATIONS = '^dsl/migrations/index\\.ts$';
 /** What the command and the page exchange. */
 const WEB_DATA = '^apps/web/data/index\\.ts$';
 
@@ -185,7 +187,12 @@ const doorRules = layers
     },
     to: {
       path: filesOf(layer),
-      pathNot: [doorOf(layer), '^tools/(build|detection/planting)/index\\.ts$', WEB_DATA],
+      pathNot: [
+        doorOf(layer),
+        '^tools/(build|detection/planting)/index\\.ts$',
+        WEB_DATA,
+        MIGRATIONS,
+      ],
     },
   }));
 
