@@ -1,7 +1,7 @@
 // Which stored runs may differ today. A correction applies to every run, so an older run that passes now may
 // merely no longer meet its bug.
 
-import { type EditionName, isNewerVersion } from '../../sim/index.ts';
+import { type EditionName, isEdition, isNewerVersion, PROPERTIES } from '../../sim/index.ts';
 
 /** A recorded run, a saved failure or a link without an edition is from the generator of 0.5. */
 export const EDITION_OF_UNDATED_RUNS = '0.5';
@@ -46,8 +46,10 @@ export function whyRunMayDiffer(run: StoredRun, isBuiltIn: boolean): string | un
 
 /** Matches the comments that name the release which saved a file. */
 const SAVED_BY = /^(?:edition .*# saved by Whitewater|# replay id|# ticket) (\d+\.\d+\.\d+)/m;
-/** Matches the first comments of a shrunk failure. Until 0.7.0, those named only the property. */
-const SHRUNK_FAILURE_HEADER = /^(?:#.*\r?\n)*# (?:Failed on |[^\n:]+ breaks: )/;
+/** Matches the first comments of a shrunk failure. */
+const SHRUNK_FAILURE_HEADER = /^(?:#.*\r?\n)*# Failed on /;
+/** Until 0.7.0, the first comment of a shrunk failure named only the property. */
+const OLDER_SHRUNK_FAILURE_HEADER = /^# ([^\n:]+) breaks: /;
 
 /** The parts of a test that tell where it comes from. */
 interface DatedTest {
@@ -56,10 +58,26 @@ interface DatedTest {
   readonly writtenIn?: EditionName | undefined;
 }
 
-/** Whether Whitewater has saved a test's file, as a failure or a recorded run. */
-export function isSavedFile({ file, sources }: DatedTest): boolean {
+/**
+ * Whether Whitewater has saved a test's file, as a failure or a recorded run. A shrunk failure whose `edition`
+ * line was deleted has become a written test. Only those of 0.5.0 never had that line.
+ */
+function isSavedFile({ file, sources, writtenIn }: DatedTest): boolean {
   const text = sources.get(file) ?? '';
-  return SAVED_BY.test(text) || SHRUNK_FAILURE_HEADER.test(text);
+  if (SAVED_BY.test(text)) return true;
+  const broken = OLDER_SHRUNK_FAILURE_HEADER.exec(text)?.[1].toLowerCase();
+  return writtenIn === undefined
+    ? PROPERTIES.some(({ name }) => name.toLowerCase() === broken)
+    : broken !== undefined || SHRUNK_FAILURE_HEADER.test(text);
+}
+
+/** Names `release` in a failure of an older edition that it saves, so that the file does not pass for an old one. */
+export function withSavingRelease(text: string, release: string): string {
+  return text.replace(/^edition ([\d.]+)$/m, (line, edition: string) =>
+    isEdition(edition) && whyRunMayDiffer({ edition, text }, true) !== undefined
+      ? `${line}  # saved by Whitewater ${release}`
+      : line,
+  );
 }
 
 /** The origin of a test that was stored to show a failure. `edition` is what a list of known bugs says. */

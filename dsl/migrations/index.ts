@@ -3,10 +3,12 @@
 // the parser, which reads scenarios through scenarios.ts and failure-files.ts.
 
 export {
+  changedRunNotes,
   EDITION_OF_UNDATED_RUNS,
   mayDifferText,
   storedRunOf,
   whyRunMayDiffer,
+  withSavingRelease,
 } from './changed-runs.ts';
 export { hasLinkChecksum, migratedLink } from './links.ts';
 export { findReplacementViolation } from './lists.ts';

@@ -17,6 +17,8 @@ export interface RunToReplayOptions extends RawRandomRunOptions, TestTargetOptio
 export interface RunToReplay extends Pick<ResolvedReplayId, 'spec' | 'warnings'> {
   /** Call it with the finished run. Returns its replay id, and warns if the typed one names another run. */
   readonly finish: (result: TestResult) => string;
+  /** The replay id that this release gives the finished run, whichever id was typed. */
+  readonly currentIdOf: (result: TestResult) => string;
 }
 
 /**
@@ -41,13 +43,17 @@ export function resolveSeedOrReplayId(
   // `--anyway` replays a library's replay id on the built-in Raft, which is a different run. That
   // run gets its own replay id, so that the commands in its report work without `--anyway`.
   const isMoved = typed.anyway === true && modules.raft === undefined && named.includes(':on=');
-  const finish = ({ hash, verdict }: TestResult): string => {
+  const currentIdOf = ({ hash, verdict }: TestResult): string => {
     const whole = verdict === 'interrupted' ? undefined : hash;
-    if (whole !== undefined) compare(whole);
-    if (isMoved) return replayIdOf(spec, { ...typed, ...spec }, undefined, host.folder, whole);
-    return ofSeed ? replayIdOf(ofSeed, typed, modules.raft, host.folder, whole) : named;
+    return ofSeed === undefined
+      ? replayIdOf(spec, { ...typed, ...spec }, modules.raft, host.folder, whole)
+      : replayIdOf(ofSeed, typed, modules.raft, host.folder, whole);
   };
-  return { spec, warnings, finish };
+  const finish = (result: TestResult): string => {
+    if (result.verdict !== 'interrupted') compare(result.hash);
+    return isMoved || ofSeed !== undefined ? currentIdOf(result) : named;
+  };
+  return { spec, warnings, finish, currentIdOf };
 }
 
 /**

@@ -2,6 +2,7 @@
 
 import { resolve } from 'node:path';
 import type { Failure, TestCase } from '../../../dsl/index.ts';
+import { withSavingRelease } from '../../../dsl/migrations/index.ts';
 import { BUDGET_RUNS } from '../../../fuzz/index.ts';
 import {
   createEngineFrom,
@@ -19,6 +20,7 @@ import { replaceFile } from '../../system/files/replace.ts';
 import { followSymlinks, checkedOutputPath } from '../../system/files/target.ts';
 import { type CommandHost, writeJson } from '../../system/host.ts';
 import { createProgressDisplay, secondsText } from '../../system/progress.ts';
+import { packageVersion } from '../../system/version.ts';
 import {
   commandName,
   counted,
@@ -89,12 +91,13 @@ export async function shrinkCommand(
     if (host.interrupted.aborted) return EXIT_STATUS.interrupted;
     throw nothingToShrinkError(file.shown, raft, typed);
   }
-  const { text, problem } = shrunk;
+  const { problem } = shrunk;
+  const text = withSavingRelease(shrunk.text, packageVersion());
   if (problem !== undefined) host.err.write(`warning: ${printable(problem)}\n`);
   replaceFile(target, withFingerprintComment(text), out);
   const failure = typed.json === true ? undefined : await rerunShrunkTest(out, text, circumstances);
   const milliseconds = host.now() - started;
-  const ending = { file: file.shown, out, ...shrunk, budgetRuns };
+  const ending = { file: file.shown, out, ...shrunk, text, budgetRuns };
   printShrinkReport({ ...ending, failure, milliseconds }, raft, typed, host);
   return host.interrupted.aborted ? EXIT_STATUS.interrupted : EXIT_STATUS.ok;
 }
