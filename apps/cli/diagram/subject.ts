@@ -1,6 +1,7 @@
 // Finds the run that `diagram` draws: a test in a file, or the run of a replay id.
 
 import type { TestCase, TestResult } from '../../../dsl/index.ts';
+import { changedRunNotes } from '../../../dsl/migrations/index.ts';
 import type { TraceEvent } from '../../../sim/index.ts';
 import {
   type Engine,
@@ -34,7 +35,10 @@ export async function findTestToDraw(
   const modules = await loadEngineModules(options, host.folder);
   const replayed = testToDrawFromReplayId(typed, options, modules, host);
   if (replayed !== undefined) return replayed;
-  return testToDrawFromFile(typed, options, createEngineFrom(modules), host);
+  const subject = await testToDrawFromFile(typed, options, createEngineFrom(modules), host);
+  for (const note of changedRunNotes(subject.test, modules.raft === undefined))
+    host.err.write(`note: ${note}\n`);
+  return subject;
 }
 
 /**

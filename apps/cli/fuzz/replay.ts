@@ -72,7 +72,12 @@ export async function replayCommand(
   const saveCalls = createAdapterCallSaver(typed, host);
   resetStderrFile(typed, host.folder);
   const modules = await loadEngineModules({ ...typed, verifiesLater: true }, host.folder);
-  const { spec, warnings, finish } = resolveSeedOrReplayId(given, typed, modules, host);
+  const { spec, warnings, finish, currentIdOf } = resolveSeedOrReplayId(
+    given,
+    typed,
+    modules,
+    host,
+  );
   // A printed trace cannot be taken back. So first make the run without a trace, and check whether
   // the known bugs that the run matches are fixed, because that would change where the run ends.
   await modules.known?.settled(
@@ -111,7 +116,10 @@ export async function replayCommand(
   const progress = await createProgressDisplay(host);
   const known = modules.known?.match(result);
   const { interrupted } = host;
-  const plan = (): string => run.planText([`replay id ${replayId}`]);
+  // The id dates the saved run. A failure has now been seen with this release. A run that passes keeps the typed
+  // id, so that its file goes on saying if it may not be the run that failed.
+  const savedId = result.failure === undefined ? replayId : currentIdOf(result);
+  const plan = (): string => run.planText([`replay id ${savedId}`]);
   const isNews = result.failure !== undefined && known?.isAccepted !== true;
   // Suggested commands use the typed seed, which is shorter. `--verbose` shows the replay id.
   const shown =
@@ -163,10 +171,10 @@ export async function replayCommand(
   else {
     const finished =
       saved ?? (await rerunAsScenario(run, replay, createEngineFrom(modules), interrupted));
-    reporter.tested({ ...outcome, replay: await keepPage({ ...finished, replay }) });
+    reporter.tested({ ...outcome, replay: await keepPage({ ...finished, replay, warnings }) });
   }
   if (typed.json !== true && (result.failure === undefined || typed.verbose === true)) {
-    const id = replayId === given ? '' : ` Replay id, for bug reports: ${replayId}`;
+    const id = savedId === given ? '' : ` Replay id, for bug reports: ${savedId}`;
     host.out.write(
       `${result.failure === undefined ? '' : '\n'}Ran on ${printable(raftName({ ...typed, stage: spec.stage }, implementation))}.${id}\n`,
     );

@@ -22,7 +22,12 @@ import { readText } from '../../system/files/read.ts';
 import { refuseToOverwriteUserFile } from '../../system/files/target.ts';
 import { type CommandHost, writeJson } from '../../system/host.ts';
 import { openBrowser } from '../../system/page/browser.ts';
-import { rerunAsScenario, prepareRunForPage, type FinishedTest } from '../../system/page/carry.ts';
+import {
+  noticeOf,
+  rerunAsScenario,
+  prepareRunForPage,
+  type FinishedTest,
+} from '../../system/page/carry.ts';
 import { freePagePath, DEFAULT_PAGES_FOLDER, writeViewerPage } from '../../system/page/write.ts';
 import { createProgressDisplay } from '../../system/progress.ts';
 import { packageVersion } from '../../system/version.ts';
@@ -80,6 +85,7 @@ export async function viewCommand(
       writes: 'report',
     });
   if (!isSeedOrReplayId(typed, host)) rejectRandomRunOptions(typed, options);
+  rejectPage(typed, host);
   const view = isRecordedTraceFile(resolve(host.folder, typed))
     ? loadTraceForViewer
     : runTestForViewer;
@@ -87,7 +93,9 @@ export async function viewCommand(
   if (host.interrupted.aborted) return EXIT_STATUS.interrupted;
   const page = options.out ?? freePagePath(run, DEFAULT_PAGES_FOLDER, host.folder);
   await writeViewerPage(run, page, host.folder);
-  for (const notice of run.notices) host.err.write(`note: ${notice}\n`);
+  // The warnings have been printed already.
+  const notices = run.notices.filter((notice) => !warnings.map(noticeOf).includes(notice));
+  for (const notice of notices) host.err.write(`note: ${notice}\n`);
   const { file, test, seed, verdict, ticks, hash } = result;
   const raft = run.implementation ?? 'the built-in Raft';
   if (options.json)
@@ -101,7 +109,7 @@ export async function viewCommand(
       verdict,
       ticks,
       hash,
-      warnings: [...warnings, ...run.notices],
+      warnings: [...warnings, ...notices],
       raft,
     });
   else
@@ -131,6 +139,18 @@ function rejectRandomRunOptions(typed: string, options: ViewOptions): void {
   throw new UsageError(
     `--${option} is for a run of \`fuzz\`, but ${typed} is read as a file`,
     `leave out --${option}, or type the seed of a run, such as 1.47`,
+  );
+}
+
+/** A page contains the simulator that wrote it, so it needs no command, and no later release changes its run. */
+function rejectPage(typed: string, { folder }: CommandHost): void {
+  if (!/\.html?$/i.test(typed)) return;
+  const read = readText(resolve(folder, typed), typed);
+  if (!read.ok || !/^<!doctype html>/i.test(read.text)) return;
+  throw new UsageError(
+    `${typed} is a page already`,
+    'open it in a browser: it contains the release that wrote it, so its run has not changed',
+    'to make the run with this release, type the command that the page shows',
   );
 }
 
@@ -190,7 +210,11 @@ async function runTestForViewer(
       );
     }
     return {
-      run: await prepareRunForPage(finished, engine, host.interrupted),
+      run: await prepareRunForPage(
+        { ...finished, warnings: opened?.warnings },
+        engine,
+        host.interrupted,
+      ),
       result,
       warnings: opened?.warnings,
     };

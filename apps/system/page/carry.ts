@@ -2,6 +2,7 @@
 // also the recorded events.
 
 import { strictnessLines, type TestCase, type TestResult } from '../../../dsl/index.ts';
+import { changedRunNotes } from '../../../dsl/migrations/index.ts';
 import type { RandomRun } from '../../../fuzz/index.ts';
 import {
   type Replay,
@@ -35,6 +36,8 @@ export interface FinishedTest {
   readonly replay: Replay;
   /** Whether the test ran with custom limits, which the viewer would not apply if it reran it. */
   readonly hasOwnLimits?: boolean;
+  /** What the command has said about the run's replay id. The page says it too. */
+  readonly warnings?: readonly string[] | undefined;
 }
 
 /** The data that a test's page embeds. Runs the test again if the result lacks its events. */
@@ -64,8 +67,12 @@ export async function prepareRunForPage(
       );
     }
   }
-  const note = otherLibraryNote(test, engine.implementation);
-  if (note !== undefined) notices.push(`${note[0].toUpperCase()}${note.slice(1)}.`);
+  const notes = [
+    ...(finished.warnings ?? []),
+    otherLibraryNote(test, engine.implementation) ?? [],
+    changedRunNotes(test, engine.implementation === undefined),
+  ];
+  notices.push(...notes.flat().map(noticeOf));
   const implementation = testedName(replay.tested, engine.implementation);
   // The viewer simulates for a limited time, so it might not reach the end of a long run.
   const isLong = window.count > EVENTS_MAX;
@@ -91,6 +98,11 @@ export async function prepareRunForPage(
     ...(isPreview && { isPreview }),
     notices,
   };
+}
+
+/** A note or a warning of the command line, as a sentence for a page. */
+export function noticeOf(note: string): string {
+  return `${note[0].toUpperCase()}${note.slice(1)}.`;
 }
 
 /** Inserts the lines that give a file's test the effect of `--fail-on`, `--waive` and `--stage`. */
