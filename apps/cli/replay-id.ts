@@ -18,6 +18,7 @@ import { rejectUnreplayableVersion } from './stored-version.ts';
 
 export interface ResolvedReplayId {
   readonly spec: RunSpec;
+  /** `compare` may add one. */
   readonly warnings: readonly string[];
   /** Call it with the hash of the finished run. Warns if that is another run than the id names. */
   readonly compare: (hash: string) => void;
@@ -67,13 +68,10 @@ export function resolveReplayId(
       `to compare, run the same seed on the built-in Raft: ${replay} --anyway`,
     );
   }
-  if (made !== used) {
-    const builtIn = 'the built-in Raft';
-    warnings.push(
-      `this replay id was made with ${made ?? builtIn}, and this is ${used ?? builtIn}: ` +
-        `the run and its hash ${made === undefined || used === undefined ? 'will' : 'may'} differ`,
-    );
-  }
+  const builtIn = 'the built-in Raft';
+  const otherRaft = `this replay id was made with ${made ?? builtIn}, and this is ${used ?? builtIn}`;
+  if ((made === undefined) !== (used === undefined))
+    warnings.push(`${otherRaft}: the run and its hash will differ`);
   const planted = tested.bug && wordOf(basename(resolve(folder, tested.bug)));
   if (bug !== planted && namesPlantedBug(version)) {
     warnings.push(
@@ -82,15 +80,22 @@ export function resolveReplayId(
         : `this replay id was made with the planted bug ${bug}, so this is another run; name its folder, as in --bug fixtures/bugs/${bug}`,
     );
   }
+  // So far, each warning says that this is another run. The hash can settle what remains in doubt.
+  let expected = warnings.length === 0 ? stored : undefined;
   const why = whyRunMayDiffer({ edition, release: version }, used === undefined);
-  if (why !== undefined && warnings.length === 0)
+  if (made !== undefined && used !== undefined && made !== used)
+    warnings.push(`${otherRaft}: the run and its hash may differ`);
+  if (why !== undefined && stored === undefined && warnings.length === 0)
     warnings.push(mayDifferText(`the one that ${version} made`, why));
   const print = (warning: string): void => void err.write(`warning: ${printable(warning)}\n`);
   warnings.forEach(print);
   const compare = (hash: string): void => {
-    if (stored === undefined || hash.startsWith(stored) || warnings.length > 0) return;
+    if (expected === undefined || hash.startsWith(expected)) return;
     const upgrade = version === packageVersion() ? '' : ', Whitewater';
-    const warning = `this is another run than the replay id names, whose hash begins with ${stored}, so a pass shows no fix; the Raft${upgrade}, the checks or the list of known bugs must have changed`;
+    const cause =
+      why ?? `the Raft${upgrade}, the checks or the list of known bugs must have changed`;
+    const warning = `this is another run than the replay id names, whose hash begins with ${expected}, so a pass shows no fix; ${cause}`;
+    expected = undefined;
     warnings.push(warning);
     print(warning);
   };

@@ -196,8 +196,17 @@ describe('a fuzz session', () => {
     for (const shard of ['1/2', '2/2'])
       expect((await fuzz(`-n 8 --no-shrink --shard ${shard} --out shards`)).status).toBe(0);
     const { example: _example, command: _command, ...rise } = risen[0];
-    for (const more of ['--out a', `--out b --known ${path}`])
-      expect(await summaryOf(`merge shards ${more}`)).toMatchObject({ status, risen: [rise] });
+    expect(await summaryOf(`merge shards --out b --known ${path}`)).toMatchObject({
+      status,
+      risen: [rise],
+    });
+    // Without the list, the example run cannot be made, so its replay id has no hash.
+    const [start, run] = rise.ticket.split(':run=');
+    expect(run).toMatch(/^\w{6}:\w{4}$/);
+    const alone = await summaryOf('merge shards --out a');
+    const ticket = alone.risen?.[0].ticket ?? '';
+    expect(alone).toMatchObject({ status, risen: [{ ...rise, ticket }] });
+    expect(ticket.slice(0, -5)).toBe(start);
     expect(status).toBe(1);
   });
 

@@ -100,11 +100,11 @@ async function saveRateIncreaseExample(
   context: SessionContext,
 ): Promise<RateRiseWithExample> {
   const { session, options, examiner, folder, host } = context;
-  const ticket = replayIdAt(session, index);
   const runs = options.shrink === false ? 0 : options.shrinkRuns;
   const budget = runs === undefined ? { runs: BUDGET_RUNS, work } : { runs };
   const order = { session, index, signature: rise.signature, ...budget };
   const found = host.interrupted.aborted ? null : await examiner.example?.(order);
+  const ticket = replayIdAt(session, index, found?.acceptedHash);
   const replay = { file: '', seed: null, line: null, name: null, tested: options };
   const unsaved = { ...rise, ticket, command: traceCommandLine({ ...replay, ticket }) };
   if (!found) return unsaved;

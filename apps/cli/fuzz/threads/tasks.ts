@@ -216,7 +216,7 @@ async function makeKnownBugExampleTask(
     'text'
   >,
   heartbeat: ThreadHeartbeat,
-): Promise<{ run: FailedRun; shrunk: string | null } | null> {
+): Promise<{ run: FailedRun; shrunk: string | null; acceptedHash: string } | null> {
   const { signature, runs, work } = order;
   const accepted = startRun(modules, order);
   if (!advanceToEnd(accepted, heartbeat)) return null;
@@ -225,13 +225,14 @@ async function makeKnownBugExampleTask(
   const failing = startRun(strict, order);
   if (!advanceToEnd(failing, heartbeat) || failing.result().failure === undefined) return null;
   const run = describeFailedRun(order, failing);
-  if (runs === 0) return { run, shrunk: null };
+  const acceptedHash = accepted.result().hash;
+  if (runs === 0) return { run, shrunk: null, acceptedHash };
   const { text } = await shrinkScenarioTask(
     strict,
     { text: run.plan ?? '', runs, work },
     heartbeat,
   );
-  return { run, shrunk: text };
+  return { run, shrunk: text, acceptedHash };
 }
 
 function totalsOfSingleRun(
