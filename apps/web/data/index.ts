@@ -13,5 +13,12 @@ export {
 export { decoderFor } from './encoding.ts';
 export { EVENTS_MAX, EventWindow } from './event-window.ts';
 export { readTrace } from './trace-file.ts';
-export { decodeLink, embedCode, encodeLink, type Link, shareText } from './link.ts';
+export {
+  decodeLink,
+  embedCode,
+  encodeLink,
+  type Link,
+  otherRunSentence,
+  shareText,
+} from './link.ts';
 export { fits } from './trace-lines.ts';

@@ -73,9 +73,16 @@ export async function encodeLink(link: Link, version: string): Promise<string> {
   return query.toString().replaceAll('%2F', '/');
 }
 
-/** Covers what decides the run besides the packed scenario, which has a checksum of its own. */
-function checksumOf({ scenario, bug }: Link): string {
-  return (foldText(0, JSON.stringify([scenario?.seed, scenario?.test, bug])) >>> 8).toString(36);
+/** Covers the run's hash, and what decides the run besides the packed scenario, which has a checksum of its own. */
+function checksumOf({ scenario, bug, hash = '' }: Link): string {
+  const settings = JSON.stringify([scenario?.seed, scenario?.test, bug]);
+  return (foldText(0, settings + hash.slice(0, HASH_DIGITS)) >>> 8).toString(36);
+}
+
+/** The sentence for a link whose run, with this hash, is not the one that the link was made of. */
+export function otherRunSentence(link: Link, hash: string | undefined): string | undefined {
+  if (link.hash === undefined || hash === undefined || hash.startsWith(link.hash)) return undefined;
+  return `This is another run than the link’s, whose hash begins with ${link.hash}. Whitewater has changed since the link was made, so a pass shows no fix.`;
 }
 
 function packScenario({ file, text, used }: Scenario): Promise<string> {
@@ -99,10 +106,11 @@ export async function decodeLink(address: string, version: string): Promise<Deco
     tick: number('tick'),
     bug: word('bug'),
     embed: query.has('embed'),
-    hash: word('hash'),
+    hash: /^[\da-f]{6}$/.exec(word('hash') ?? '')?.[0],
   };
   const flawed = (kind: LinkProblem['kind'], sentence: string): DecodedLink => ({
-    link,
+    // The hash of a damaged link would blame Whitewater for the other run.
+    link: { ...link, hash: undefined },
     problem: { kind, sentence },
   });
   const [packed, made] = [word('run'), word('v')];
@@ -149,7 +157,8 @@ export async function decodeLink(address: string, version: string): Promise<Deco
   if (link.scenario !== undefined) {
     const { text, why } = migratedLink(link.scenario.text, made);
     link = { ...link, scenario: { ...link.scenario, text } };
-    if (why === undefined) return { link, problem: null };
+    // A hash tells exactly, once the run has been made.
+    if (why === undefined || link.hash !== undefined) return { link, problem: null };
     return flawed(
       'other-version',
       `This link is from Whitewater ${made}, and ${mayDifferText('its own', why)}.`,

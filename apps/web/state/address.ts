@@ -2,7 +2,14 @@
 
 import { effect, signal } from '@preact/signals';
 import { GALLERY, STORIES } from '../content/index.ts';
-import { decodeLink, decoderFor, encodeLink, type Link, type Scenario } from '../data/index.ts';
+import {
+  decodeLink,
+  decoderFor,
+  encodeLink,
+  type Link,
+  otherRunSentence,
+  type Scenario,
+} from '../data/index.ts';
 import { carriedText, loadScenario, VERSION } from '../host.ts';
 import { momentOf } from '../model/queries.ts';
 import { notices, notify, notifyError } from './notices.ts';
@@ -113,11 +120,10 @@ async function openLink(link: Link): Promise<void> {
   if (galleryBug === undefined || link.at !== undefined)
     await open({ scenario, bug: galleryBug?.bug }, arrive);
   else if (await open({ scenario, bug: undefined })) await setBug(galleryBug.bug);
-  const hash = mine === visits ? hashOfDraft() : undefined;
-  if (link.hash !== undefined && hash?.startsWith(link.hash) === false)
-    notify(
-      `This is another run than the link’s, whose hash begins with ${link.hash}. Whitewater has changed since the link was made, so a pass shows no fix.`,
-    );
+  // A run without the link's bug differs for a reason that has its own notice.
+  const isComparable = mine === visits && link.bug === galleryBug?.bug;
+  const other = isComparable ? otherRunSentence(link, hashOfDraft()) : undefined;
+  if (other !== undefined) notify(other);
 }
 
 async function shippedScenario(path: string): Promise<Scenario> {
