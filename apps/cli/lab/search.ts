@@ -146,7 +146,7 @@ export class LabSearch {
     const result = answer.answer === 'still-fails' ? answer.shown?.result : undefined;
     const observation = result && sameIn(result);
     if (result && observation) this.keep({ observation, result, ...scenario }, 0);
-    return unlessRunMayDiffer(answer, whyRunMayDiffer(storedRunOf(saved), false), saved.file);
+    return unlessRunMayDiffer(answer, whyRunMayDiffer(storedRunOf(saved), false));
   }
 
   async runSuite(seed: string): Promise<void> {

@@ -71,6 +71,8 @@ interface InconclusiveRecheck<Scenario> {
   readonly next?: RecheckNextStep<Scenario> | undefined;
   /** Set if only a longer fuzz session is still needed to decide whether the bug is fixed. */
   readonly needsSearch?: true;
+  /** Set if no run can decide, because the scenario may no longer be the run that failed. */
+  readonly mayDiffer?: true;
 }
 
 /**
@@ -204,19 +206,25 @@ export async function recheckBug<Scenario>(
 
 /**
  * Keeps a verdict from being `fixed` if the bug's scenario may no longer be the run that failed. `why` is the
- * reason for that, and `remove` what the user can delete once they know of the fix.
+ * reason for that. `next` looks for the bug in similar runs.
  */
 export function unlessRunMayDiffer<Scenario>(
   verdict: RecheckVerdict<Scenario>,
   why: string | undefined,
-  remove: string,
+  next?: RecheckNextStep<Scenario>,
 ): RecheckVerdict<Scenario> {
   const seemsFixed =
     verdict.answer === 'fixed' ||
     (verdict.answer === 'cannot-tell' && verdict.needsSearch === true);
-  if (why === undefined || !seemsFixed) return verdict;
-  const reason = `its run may no longer be the one that failed: ${why}; if you have fixed the bug, delete ${remove}`;
-  return { answer: 'cannot-tell', reason };
+  return why === undefined || !seemsFixed ? verdict : verdictOnChangedRun(why, next);
+}
+
+/** The verdict on a scenario that passes, and whose run may have changed for the reason `why`. */
+export function verdictOnChangedRun<Scenario>(
+  why: string,
+  next?: RecheckNextStep<Scenario>,
+): RecheckVerdict<Scenario> {
+  return { answer: 'cannot-tell', reason: `its run may differ, as ${why}`, next, mayDiffer: true };
 }
 
 /**

@@ -263,8 +263,14 @@ export class KnownBugVerifier {
       faultSearch: (some) => this.faultSearch(entry, some, signal),
     });
     if (signal?.aborted === true) return;
-    const why = cases.map((one) => this.scenarios.whyRunMayDiffer(one)).find(Boolean);
-    const verdict = unlessRunMayDiffer(found, why, 'its entry');
+    const older = cases.find((one) => this.scenarios.whyRunMayDiffer(one) !== undefined);
+    // Runs with added faults leave out a test's assertions, so they cannot show a failed statement.
+    const scenario = cases.find((one) => !isFailedStatement(one));
+    const verdict = unlessRunMayDiffer(
+      found,
+      older && this.scenarios.whyRunMayDiffer(older),
+      scenario && { kind: 'more-faults', scenario },
+    );
     this.answers.set(entry, verdict);
     if (verdict.answer === 'fixed') this.revision += 1;
     this.refresh();

@@ -155,6 +155,7 @@ class FuzzTextReport {
         `${remark('-')} ${name} passes, but its bug may still be there: ${printable(recheck.reason)}`,
       );
       if (command !== undefined) this.print(`  to find out, type ${command}`);
+      if (recheck.mayDiffer) this.print('  if you know that it is fixed, delete the file');
       return;
     }
     const [state] = savedFileStateOf([saved]);

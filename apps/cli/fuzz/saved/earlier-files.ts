@@ -1,6 +1,7 @@
 // Runs the scenarios that were in the output folder before a fuzz session began, and reports the
 // scenarios of known bugs that fail in a new way.
 
+import { changedRunNotes } from '../../../../dsl/migrations/index.ts';
 import { bugIdOfSymptom, bugKeyOf, symptomOf } from '../../../../sim/index.ts';
 import { hasStatementChecksum } from '../../../system/files/seal.ts';
 import { type ProgressDisplay, whileShowingProgress } from '../../../system/progress.ts';
@@ -75,12 +76,10 @@ export class PreviouslySavedScenarios {
   async recheck(totals: FuzzTotals): Promise<void> {
     const passing = this.runs.flatMap(({ file, run }) => {
       const outcome = run.kind === 'ran' && run.outcomes.length === 1 ? run.outcomes[0] : undefined;
-      if (
-        outcome === undefined ||
-        isFailure(outcome) ||
-        !hasStatementChecksum(outcome.sources.get(file) ?? '')
-      )
-        return [];
+      if (outcome === undefined || isFailure(outcome)) return [];
+      const { test, sources } = outcome;
+      const mayDiffer = changedRunNotes({ ...test, sources }, true).length > 0;
+      if (!mayDiffer && !hasStatementChecksum(sources.get(file) ?? '')) return [];
       return (outcome.known?.reasons.length ?? 0) > 0 ? [] : outcome;
     });
     const others = this.failures

@@ -30,6 +30,7 @@ import {
   type RecheckVerdict,
   recheckBug,
   unlessRunMayDiffer,
+  verdictOnChangedRun,
 } from '../../../system/failures/recheck.ts';
 import {
   hasSeedLine,
@@ -41,6 +42,7 @@ import {
   commandForNextStep,
   areSafeFuzzArguments,
 } from '../../../system/failures/verdict-words.ts';
+import { hasStatementChecksum } from '../../../system/files/seal.ts';
 import { otherLibraryNote } from '../../../system/other-library.ts';
 import type { SessionContext } from '../run-session.ts';
 import type { FuzzTotals } from '../schemas.ts';
@@ -64,11 +66,16 @@ export async function recheckSavedBug(
   context: SessionContext,
 ): Promise<SavedBugVerdict> {
   const { replay, test, sources } = outcome;
-  const found = unlessRunMayDiffer(
-    await recheckVerdictFor(outcome, totals, others, context),
-    whyRunMayDiffer(storedRunOf({ ...test, sources }), context.examiner.raft === undefined),
-    'the file',
+  const why = whyRunMayDiffer(
+    storedRunOf({ ...test, sources }),
+    context.examiner.raft === undefined,
   );
+  const next = { kind: 'more-faults', scenario: test.file } as const;
+  // A file without a checksum does not name its bug, so nothing could be rechecked.
+  const found =
+    why !== undefined && !hasStatementChecksum(sources.get(test.file) ?? '')
+      ? verdictOnChangedRun(why, next)
+      : unlessRunMayDiffer(await recheckVerdictFor(outcome, totals, others, context), why, next);
   const tested = pickTargetOptions(context.options);
   if (found.answer === 'cannot-tell' && found.next !== undefined) {
     const replayOf = (file: string) => ({
