@@ -156,7 +156,7 @@ export function readKnownBugList(path: string, shown: string): KnownBugListFile 
       'install a newer Whitewater',
     );
   }
-  refuseNewerEdition(data, shown);
+  refuseNewerRelease(data, shown);
   const error = Errors(KnownBugListSchema, data).First();
   const file = data as KnownBugListFile;
   const problem = error
@@ -167,29 +167,30 @@ export function readKnownBugList(path: string, shown: string): KnownBugListFile 
 }
 
 /**
- * Throws a `UsageError` if a list of known bugs uses an edition newer than this release. Call it
- * before the schema check, because a later release may also have written fields that this one
- * lacks.
+ * Throws a `UsageError` if a list of known bugs uses an edition newer than this release, or has a
+ * case that a newer release has seen, whose run may differ here. Call it before the schema check,
+ * because a later release may also have written fields that this one lacks.
  */
-function refuseNewerEdition(data: unknown, shown: string): void {
-  const edition = editionsNamedInJson(data).reduce(
-    (newest, one) => (isNewerVersion(one, newest) ? one : newest),
-    NEWEST_EDITION,
-  );
-  if (edition === NEWEST_EDITION) return;
-  throw new UsageError(
-    `${shown} uses edition ${edition}, which needs Whitewater ${edition}.0 or newer, and this is ${packageVersion()}`,
-    'upgrade Whitewater',
-  );
+function refuseNewerRelease(data: unknown, shown: string): void {
+  const ours = packageVersion();
+  const edition = newestInJson(data, 'edition', /^\d+\.\d+$/, NEWEST_EDITION);
+  const release = newestInJson(data, 'seenWith', /^\d+\.\d+\.\d+$/, ours);
+  const problem =
+    release !== ours && !isNewerVersion(edition, release)
+      ? `was updated by a newer release, and needs Whitewater ${release}`
+      : edition !== NEWEST_EDITION &&
+        `uses edition ${edition}, which needs Whitewater ${edition}.0`;
+  if (problem === false) return;
+  throw new UsageError(`${shown} ${problem} or newer, and this is ${ours}`, 'upgrade Whitewater');
 }
 
-function editionsNamedInJson(data: unknown): string[] {
-  if (typeof data !== 'object' || data === null) return [];
-  return Object.entries(data).flatMap(([field, value]) =>
-    field === 'edition' && typeof value === 'string' && /^\d+\.\d+$/.test(value)
-      ? value
-      : editionsNamedInJson(value),
-  );
+/** The newest of `least` and the versions that fields of this name have, at any depth. */
+function newestInJson(data: unknown, name: string, form: RegExp, least: string): string {
+  if (typeof data !== 'object' || data === null) return least;
+  return Object.entries(data).reduce((newest, [field, value]) => {
+    if (field !== name || typeof value !== 'string') return newestInJson(value, name, form, newest);
+    return form.test(value) && isNewerVersion(value, newest) ? value : newest;
+  }, least);
 }
 
 /** The version of the format that introduced each newer field. */
