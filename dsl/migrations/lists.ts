@@ -1,6 +1,5 @@
-// A newer release can report a violation later or not at all, or blame another rule for the same
-// behaviour. In a list of known bugs of format 1, a case is rewritten to follow such a change, as
-// far as its own scenario shows the change.
+// Lists of known bugs of format 1. Their cases lack the circumstances of a failure and the tests in which it is
+// accepted. Only runs can show those, so such a list is converted by `--update-known`, and not when it is read.
 
 import { type Finding, type FindingPattern, matchesFinding } from '../../sim/index.ts';
 
@@ -16,7 +15,8 @@ const SUCCESSOR_RULES: Readonly<Partial<Record<string, readonly string[]>>> = {
 
 /**
  * For a known bug's violation that its scenario no longer shows, the violation among `found` that
- * has taken its place. Undefined if there is none.
+ * has taken its place. Undefined if there is none. A newer release can report a violation later or
+ * not at all, or blame another rule for the same behaviour.
  */
 export function findReplacementViolation(
   listed: FindingPattern,
@@ -35,4 +35,50 @@ export function findReplacementViolation(
     facts,
     after: listed.after.filter((name) => moved.after.includes(name)),
   };
+}
+
+/** The fields of a case that its conversion changes. */
+interface ConvertedCase {
+  readonly property: string;
+  details?: string[];
+  after?: string[];
+}
+
+/** Gives the cases of a list of format 1 the circumstances (`details`) that all their failures share. */
+export class CaseConverter<Case extends ConvertedCase> {
+  private readonly patternOf: (one: Case) => FindingPattern;
+  /** The cases that got their `details` here. Only those may lose them again. */
+  private readonly narrowed = new Set<Case>();
+
+  constructor(patternOf: (one: Case) => FindingPattern) {
+    this.patternOf = patternOf;
+  }
+
+  /** Makes a case require the circumstances that its own scenario shows in `found`. */
+  narrow(one: Case, found: readonly Finding[]): void {
+    const { details } = found.find((it) => matchesFinding(this.patternOf(one), it)) ?? {};
+    // A case that requires an earlier violation (`after`) is specific enough without `details`.
+    if (details !== undefined && one.after === undefined) {
+      one.details = [...details];
+      this.narrowed.add(one);
+    }
+    if (one.property === 'statement') delete one.after;
+  }
+
+  /**
+   * Loosens the first of `cases` that accepted a violation until it was narrowed: the case stops requiring the
+   * circumstances that the violation lacks. Returns whether a case has changed.
+   */
+  widen(cases: readonly Case[], finding: Finding): boolean {
+    const alike = cases.filter(
+      (one) =>
+        this.narrowed.has(one) && matchesFinding({ ...this.patternOf(one), details: [] }, finding),
+    );
+    const one = alike.at(0);
+    if (one === undefined || alike.some((it) => matchesFinding(this.patternOf(it), finding)))
+      return false;
+    one.details = one.details?.filter((detail) => finding.details?.includes(detail)) ?? [];
+    if (one.details.length === 0) delete one.details;
+    return true;
+  }
 }

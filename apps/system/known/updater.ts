@@ -2,6 +2,7 @@
 // and drops the bugs that are fixed.
 
 import type { TestResult } from '../../../dsl/index.ts';
+import { CaseConverter } from '../../../dsl/migrations/index.ts';
 import {
   acceptingPatternsOf,
   attributionsIn,
@@ -64,11 +65,7 @@ export class KnownBugListUpdater {
   private readonly file: KnownBugListFile;
   private readonly scenarios: KnownBugScenarios;
   private readonly verifier: KnownBugVerifier;
-  /**
-   * The cases that the conversion from format 1 of the list has made more specific, by requiring
-   * further circumstances of the failure (`details`).
-   */
-  private readonly narrowed = new Set<KnownBugCase>();
+  private readonly converter = new CaseConverter(failurePatternOfCase);
 
   constructor(file: KnownBugListFile, scenarios: KnownBugScenarios, verifier: KnownBugVerifier) {
     this.file = file;
@@ -97,16 +94,7 @@ export class KnownBugListUpdater {
       return trial ? { ...listed, result: trial.result } : [];
     });
     file.version = KNOWN_BUGS_FILE_FORMAT.version;
-    for (const { one, result } of trials) {
-      const { details } =
-        findingsOf(result).find((it) => matchesFinding(failurePatternOfCase(one), it)) ?? {};
-      // A case that requires an earlier violation (`after`) is specific enough without `details`.
-      if (details !== undefined && one.after === undefined) {
-        one.details = [...details];
-        this.narrowed.add(one);
-      }
-      if (isFailedStatement(one)) delete one.after;
-    }
+    for (const { one, result } of trials) this.converter.narrow(one, findingsOf(result));
     verifier.refresh();
     for (const { one, entry, result } of trials) {
       const observation = this.observationOf(testReferenceOf(one), result);
@@ -214,21 +202,12 @@ export class KnownBugListUpdater {
     return isOlder ? { ...one, seenWith: packageVersion() } : one;
   }
 
-  /**
-   * Loosens a case that accepted this violation until the conversion from format 1 made the case
-   * more specific. The case stops requiring the circumstances (`details`) that the violation lacks.
-   */
+  /** Loosens a case that accepted this violation until its conversion from format 1. */
   private widen(finding: Finding, ofEntry?: number): void {
-    const alike = allKnownCasesOf(this.file)
-      .filter(({ one, entry }) => this.narrowed.has(one) && entry === (ofEntry ?? entry))
-      .map(({ one }) => one)
-      .filter((one) => matchesFinding({ ...failurePatternOfCase(one), details: [] }, finding));
-    const one = alike.at(0);
-    if (one === undefined || alike.some((it) => matchesFinding(failurePatternOfCase(it), finding)))
-      return;
-    one.details = one.details?.filter((detail) => finding.details?.includes(detail)) ?? [];
-    if (one.details.length === 0) delete one.details;
-    this.verifier.refresh();
+    const cases = allKnownCasesOf(this.file)
+      .filter(({ entry }) => entry === (ofEntry ?? entry))
+      .map(({ one }) => one);
+    if (this.converter.widen(cases, finding)) this.verifier.refresh();
   }
 
   /**
