@@ -161,7 +161,7 @@ export async function decodeLink(address: string, version: string): Promise<Deco
     if (why === undefined || link.hash !== undefined) return { link, problem: null };
     return flawed(
       'other-version',
-      `This link is from Whitewater ${made}, and ${mayDifferText('its own', why)}.`,
+      `This link is from Whitewater ${made}, and ${mayDifferText('the one that it showed', why)}.`,
     );
   }
   // A scenario that ships may have been rewritten.
