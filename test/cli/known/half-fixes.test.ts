@@ -65,13 +65,13 @@ describe('an entry of a list', () => {
       breaks([OWN]);
       const { run, summary } = project();
       expect((await run()).out.split('\n').slice(2, 6)).toMatchInlineSnapshot(`
-      [
-        "not fixed: A (own.raft still shows it with \`disk 0 fails next write\` in tick 18)",
-        "to see that run, type whitewater run whitewater-out/not-fixed/own-cdbaa5f0.raft",
-        "to add such a run to k.json as a scenario, add --update-known",
-        "",
-      ]
-    `);
+        [
+          "not fixed: A (own.raft still shows it with \`disk 0 fails next write\` in tick 18)",
+          "to see that run, type whitewater run whitewater-out/not-fixed/own-dbddb0a0.raft",
+          "to add such a run to k.json as a scenario, add --update-known",
+          "",
+        ]
+      `);
       expect(await summary('--update-known')).toMatchObject({ added: 1, fixed: [] });
       const { unfixed, ...again } = await summary('--update-known');
       expect([unfixed, again]).toMatchObject([undefined, { added: 0, fixed: [] }]);
