@@ -1,20 +1,48 @@
 // Stored input for the tests of this folder.
 
-import { readdirSync, readFileSync } from 'node:fs';
+import { cpSync, existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
+import { globSync } from 'tinyglobby';
 import { printErrorForUser } from '../../apps/cli/mistakes.ts';
+import { resolveReplayId } from '../../apps/cli/replay-id.ts';
+import { type EngineModules, loadEngineModules } from '../../apps/system/engine-loader.ts';
 import { packageVersion } from '../../apps/system/version.ts';
 import { readTrace } from '../../apps/web/data/index.ts';
+import { shellQuoted } from '../../sim/view/index.ts';
+import { CORPORA, releases } from '../../tools/released/corpus.ts';
 import { campaign, type Done, localSetup } from '../cli/fuzz/local-workers.ts';
 import { folderWith, hostIn } from '../cli/surroundings.ts';
 
 export const VERSION = packageVersion();
 export const OLD_PROGRESS = 'everything-1-680a0612.progress.json';
 
-/** A file that version 0.5.0 wrote. */
-export const released = (name: string): string =>
-  readFileSync(`fixtures/released/0.5.0/${name}`, 'utf8');
+/** A file that a release wrote. */
+export const released = (name: string, release = '0.5.0'): string =>
+  readFileSync(`fixtures/released/${release}/${name}`, 'utf8');
+
+/** The releases whose corpus has a file or folder, oldest first. */
+export const releasesWith = (name: string): string[] =>
+  releases().filter((release) => existsSync(join(CORPORA, release, name)));
+
+/** A folder with copies of files and folders that a release wrote. */
+export function folderOf(release: string, ...names: string[]): string {
+  const folder = folderWith({});
+  for (const name of names)
+    cpSync(join(CORPORA, release, name), join(folder, name), { recursive: true });
+  return folder;
+}
+
+/** The text of each file in a folder and below it. */
+export function textsIn(folder: string): Record<string, string> {
+  const names = globSync('**', { cwd: folder }).sort();
+  return Object.fromEntries(names.map((name) => [name, readFileSync(join(folder, name), 'utf8')]));
+}
+
+/** The options for the library on which the corpora's failures were found, with or without its bug. */
+export function adapterOptions(kind: 'forgetful' | 'main'): string[] {
+  return ['--adapter', `node ${shellQuoted(join(CORPORA, '1.2.0/adapter', `${kind}.mjs`))}`];
+}
 
 export function traceOf(text: string): ReturnType<typeof readTrace> {
   const bytes = Readable.toWeb(Readable.from([Buffer.from(text)]));
@@ -44,4 +72,12 @@ export async function newProgress(): Promise<{ name: string; text: string }> {
   await campaign(host, { ticks: '100', out: '.' }, localSetup(host.interrupt));
   const [name] = readdirSync(host.folder);
   return { name, text: readFileSync(join(host.folder, name), 'utf8') };
+}
+
+/** What the command warns of before it makes the run of a replay id. A library's id is taken to run on that library. */
+export async function warningsOf(id: string): Promise<readonly string[]> {
+  const modules = await loadEngineModules();
+  const on = /:on=([^:]+)-([^:-]+):/.exec(id);
+  const raft = on && ({ about: { name: on[1], version: on[2] } } as EngineModules['raft']);
+  return resolveReplayId(id, {}, { ...modules, ...(raft && { raft }) }, hostIn('.')).warnings;
 }
