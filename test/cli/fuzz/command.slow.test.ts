@@ -42,7 +42,7 @@ long.describe('a campaign on threads', () => {
   test('has the same hashes when each run is repeated on other threads in reverse order, with any number of jobs', async () => {
     const audited = await runProcess(folderWith({}), [...words, '--check-determinism']);
     expect(audited.out).toMatchInlineSnapshot(`
-      "✓ 24 runs on the built-in Raft: 24 passed, each made twice with the same hash  (seed 1, hash 81aa0c778f91c482, <time>)
+      "✓ 24 runs on the built-in Raft: 24 passed, each made twice with the same hash  (seed 1, hash 45fe9d59b429f0de, <time>)
       "
     `);
     expect(audited.status).toBe(0);

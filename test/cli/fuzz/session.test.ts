@@ -99,7 +99,7 @@ describe('a campaign that finds bugs', () => {
       ✗ Commit without a quorum · 2 runs · partly shrunk (the budget ran out) · may need its seed
       ✗ Commit before a quorum has acknowledged · 6 runs · partly shrunk (the budget ran out) · may need its seed
       ✗ Election without a quorum of pre-votes · 1 run · partly shrunk (the budget ran out) · may need its seed
-      ✗ 12 runs on the planted bug quorum-too-small: 3 passed, 9 failed, 3 bugs, 3 saved scenarios still failing  (seed 1, hash 4b6ed67fad461ef9, <time>)"
+      ✗ 12 runs on the planted bug quorum-too-small: 3 passed, 9 failed, 3 bugs, 3 saved scenarios still failing  (seed 1, hash 60ccade4484204f5, <time>)"
     `);
     expect(filesIn(join(folder, 'found'))).toEqual(saved);
   });

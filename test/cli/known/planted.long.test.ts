@@ -145,6 +145,9 @@ test('harm after known rules is a finding of its own, also when it is shrunk', a
   writeFileSync(join(folder, 'known.json'), JSON.stringify(list));
 
   await type('shrink', 'a.raft', '--runs', '10', '--out', 'small.raft');
+  // What `shrink` writes is a test of the user's, so the list must name it.
+  for (const one of list.findings[0].cases) one.alsoIn = ['./small.raft: Wrong entry applied'];
+  writeFileSync(join(folder, 'known.json'), JSON.stringify(list));
   const { out, status } = await type('run', 'small.raft', '--no-cause');
   expect(status).toBe(1);
   expect(out.split('\n').slice(0, 8).join('\n')).toMatchInlineSnapshot(`
