@@ -15,7 +15,7 @@ import {
   visit,
 } from './harness.ts';
 
-const README_ID = '1.2.0:everything:1.9:bug=joint-commit-single-config:3ebb';
+const README_ID = '2.0.0:everything:1.9:bug=joint-commit-single-config:run=60b9cb:8393';
 const TITLE = 'a write waits for a slow link, while the only other link of the leader is cut';
 /** The faults begin in tick 60, after idle ticks, and the check fails in tick 64. */
 const BAD_LINKS = `test "${TITLE}"

@@ -4,7 +4,8 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import type { Page } from 'playwright-core';
-import { scratchFile, settled, whitewater } from './browser.ts';
+import { ticketOf } from '../../../fuzz/index.ts';
+import { scratchFile, settled, viewerOf, whitewater } from './browser.ts';
 import {
   assertHash,
   button,
@@ -21,6 +22,13 @@ import {
 /** The text in the editor, if all of it is in sight. */
 async function textOf(page: Page): Promise<string> {
   return (await page.locator('.cm-line').allTextContents()).join('\n');
+}
+
+/** Checks that a link names the shown run, and that the page has no doubt about it. */
+async function assertLinkHasHash(page: Page, link: string): Promise<void> {
+  const hash = (await page.locator('#hash').textContent()) ?? '';
+  assert.equal(/&hash=(\w+)/.exec(link)?.[1], hash.slice(0, 6));
+  assert.equal(await page.locator('.notices', { hasText: /\w/ }).count(), 0);
 }
 
 async function assertForked(page: Page, statement: string): Promise<void> {
@@ -147,6 +155,7 @@ check('a link and an embedded page carry scenario, test, seed and moment', async
   await visit(page, /#[^"]*/.exec(copied)?.[0] ?? '');
   await sees(page, '.clock', 'tick 3 of');
   await assertHash(page, text, { index: 1, seed: '7' });
+  await assertLinkHasHash(page, copied);
 
   await page.goto(
     pathToFileURL(scratchFile('host.html', frame.replace(/(?<=src=")[^#]*/, local))).href,
@@ -156,6 +165,32 @@ check('a link and an embedded page carry scenario, test, seed and moment', async
   await embedded.locator('.node').first().click();
   await embedded.getByRole('button', { name: 'crash 0' }).click();
   await embedded.locator('.node', { hasText: 'down' }).waitFor();
+});
+
+check('the link in the address bar follows an edit with its hash', async (page) => {
+  await visit(page, await linkTo(PASSING));
+  const before = page.url();
+  await page.locator('.cm-content').click();
+  await press(page, 'Control+End');
+  await page.keyboard.insertText('crash 0\ntick 5\n');
+  await page.waitForURL((url) => url.href !== before);
+  await settled(page);
+  const address = page.url();
+  await page.goto('about:blank');
+  await visit(page, address);
+  await assertHash(page, `${PASSING}crash 0\ntick 5\n`);
+  await assertLinkHasHash(page, address);
+});
+
+check('the page of a replay id says if its run is another', async (page) => {
+  const id = ticketOf('1.1.0', {
+    seed: '1.0',
+    profile: 'clients',
+    overrides: { ticks: 5 },
+    edition: '1.1',
+  });
+  await visit(page, viewerOf(id));
+  await sees(page, '.notices', 'may differ from the one that 1.1.0 made');
 });
 
 check('what can happen next is a list, from which a search starts', async (page) => {

@@ -82,9 +82,9 @@ export const fullCheck: typeof check = reaches('full') ? check : () => undefined
 /** A link to a scenario, from `#` on. */
 export async function linkTo(
   text: string,
-  { file = 'a.raft', from = version } = {},
+  { file = 'a.raft', from = version, hash }: { file?: string; from?: string; hash?: string } = {},
 ): Promise<string> {
-  return `#${await encodeLink({ scenario: { file, text, used: [], test: 0, seed: '1' } }, from)}`;
+  return `#${await encodeLink({ scenario: { file, text, used: [], test: 0, seed: '1' }, hash }, from)}`;
 }
 
 /** Opens an address, or a fragment in the playground. */
