@@ -15,6 +15,7 @@ import {
   firstUnmetRequirement,
   isTopicBeyondStage,
   isNewerVersion,
+  isReported,
   excludesFault,
   stageSkipReason,
   topicOfCapability,
@@ -37,6 +38,7 @@ import * as network from './network-faults.ts';
 import * as nodes from './node-faults.ts';
 import * as operations from './operations.ts';
 import { customOperationCalls } from './own-operations.ts';
+import { TUNINGS } from './tuning.ts';
 
 /** One kind of fault or operation. */
 export interface FaultKind {
@@ -175,11 +177,18 @@ export function canDoFault(
   fault: RandomFault,
   edition: World['edition'],
 ): boolean {
+  if (fault === 'reads') return drawsReads(about, edition);
   const { needs = [] } = FAULT_RECORDS[fault];
   const known = asOfEdition(about, edition);
   return typeof needs === 'function'
     ? needs(known)
     : firstUnmetRequirement(needs, known) === undefined;
+}
+
+/** Whether the runs of an edition have linearizable reads on an implementation. */
+export function drawsReads(about: Implementation, edition: World['edition']): boolean {
+  if (about.can.has('reads') || TUNINGS[edition].readsWithoutReadIndex) return true;
+  return about.stage !== undefined || about.server !== undefined || !isReported(about, 'writes');
 }
 
 /** Whether the implementation's fault model and stage allow this kind of fault. */

@@ -28,7 +28,7 @@ import {
 } from './deposed-leaders.ts';
 import { type Dice, drawExponentialGap, streamsOf } from './dice.ts';
 import { fillerRequest } from './filler-request.ts';
-import { canDoFault } from './fault-kinds.ts';
+import { canDoFault, drawsReads } from './fault-kinds.ts';
 import { busyPhases, largeStatePhase } from './fault-sequences/index.ts';
 import { withLeaderAndOptionalRepair } from './fresh-start.ts';
 import { goroutinePause } from './goroutine-pauses.ts';
@@ -295,6 +295,9 @@ export class Generator implements RandomStream {
     const statement =
       this.profile.avoidsInvalidRequests === true ? validPartOf(drawn, world) : drawn;
     if (statement === null) return null;
+    const { action } = statement;
+    const isPlainRead = action.kind === 'clientReads' && action.how === null;
+    if (isPlainRead && !drawsReads(world.raft.about, world.edition)) return null;
     if (needsMissingReport(statement, world, this.order.words)) return null;
     if (isOutsideModelOrStage(statement, world, this.order.words)) return null;
     return this.profile.keepsOrder ? withoutReordering(statement) : statement;

@@ -99,6 +99,8 @@ const TUNING_0_5 = {
   pausesServers: false,
   /** Faults and requests are aimed at a leader that is cut off or deposed. */
   aimsAtStaleLeaders: false,
+  /** Clients read from a library that reports its writes but has no ReadIndex. */
+  readsWithoutReadIndex: false,
 };
 
 export type Tuning = Readonly<typeof TUNING_0_5>;
@@ -174,6 +176,7 @@ const TUNING_0_9: Tuning = {
   readsFromSoleVoters: true,
   hasColdStarts: true,
   aimsAtStaleLeaders: true,
+  readsWithoutReadIndex: true,
 };
 
 const TUNING_1_0: Tuning = { ...TUNING_0_9, unlikeNodesPercent: 10 };
