@@ -21,7 +21,7 @@ check() {
   local adapter=$1 run=(run --no-cause --adapter)
   expect 0 'a planted fault' check-adapter "$adapter nothing"
   expect 0 '^3 passed' "${run[@]}" "$adapter nothing" adapters/files
-  expect 0 ' passed' fuzz --runs 10 --seed 1 --edition 0.8 --jobs 1 --fresh --out "$scratch/out" --adapter "$adapter nothing"
+  expect 0 ' passed' fuzz --runs 10 --seed 1 --jobs 1 --fresh --out "$scratch/out" --adapter "$adapter nothing"
   expect 1 'not synced yet: the data of log' "${run[@]}" "$adapter log-sync" adapters/files/entry.raft
   expect 1 '^✗ Two leaders in one term' "${run[@]}" "$adapter folder-sync" adapters/files/vote.raft
   expect 1 ' 1 violated' "${run[@]}" "$adapter file-sync" adapters/files/vote.raft

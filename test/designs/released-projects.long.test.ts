@@ -2,7 +2,6 @@
 // `init` wrote, with a slow but correct log repair. Their adapters fail on any line of setup that is not done.
 
 import { expect, test } from 'vitest';
-import { editionOfVersion } from '../../sim/index.ts';
 import { inSuite, failureLine, runSuite, suiteTests } from '../../tools/designs/suite.ts';
 import { slowTemplate } from '../../tools/designs/template.ts';
 import { folderWith } from '../cli/surroundings.ts';
@@ -20,7 +19,7 @@ test.each(sampleOf(PROJECTS, 1))(
       folderWith({}),
       batch,
     );
-    const results = runSuite(create, suiteTests(/./, editionOfVersion(release)).map(inSuite));
+    const results = runSuite(create, suiteTests().map(inSuite));
     expect(results.flatMap((result) => failureLine(result) ?? [])).toEqual([]);
     expect(results.filter(({ verdict }) => verdict === 'passed').length).toBeGreaterThan(200);
   },

@@ -12,7 +12,7 @@ import type { Bug } from './raft.ts';
 import { SHAPES } from './shapes.ts';
 
 function run(shape: Shape, lines: string) {
-  const text = `edition 1.1; cluster of 3; elect 0; ${lines}\n`.replaceAll('; ', '\n');
+  const text = `cluster of 3; elect 0; ${lines}\n`.replaceAll('; ', '\n');
   const { tests, diagnostics } = parseFile('server.raft', text);
   expect(diagnostics.filter(({ severity }) => severity === 'error')).toEqual([]);
   return runTest(tests[0], { raft: new Adapter(() => connectionTo(viewedServer(shape))) });
@@ -151,7 +151,7 @@ it.each<[NonNullable<Shape['declares']>, RegExp]>([
 
 slow.describe('the suite', () => {
   it.each(Object.entries(SHAPES))('passes with %s', (_, shape) => {
-    const tests = sampleOf(suiteTests(/./, '1.1'), 40, 'full').map(inSuite);
+    const tests = sampleOf(suiteTests(), 40, 'full').map(inSuite);
     const results = runSuite(viewedServer(shape), tests);
     expect(results.flatMap((result) => failureLine(result) ?? [])).toEqual([]);
     expect(results.some(({ verdict }) => verdict === 'passed')).toBe(true);

@@ -3,7 +3,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Command, InvalidArgumentError } from '@commander-js/extra-typings';
-import { grouped, NEWEST_EDITION } from '../../sim/index.ts';
+import { grouped } from '../../sim/index.ts';
 import type { Answerer } from './raft/index.ts';
 import { createDesign, DESIGNS, SMALL_RAFTS, switchesIn, VARIANTS } from './designs.ts';
 import { reachOf } from './reach.ts';
@@ -41,8 +41,7 @@ for (const [name, batch] of TEMPLATES) {
   );
 }
 
-const tests =
-  suite === undefined ? [] : suiteTests(new RegExp(suite === true ? '' : suite), NEWEST_EDITION);
+const tests = suite === undefined ? [] : suiteTests(new RegExp(suite === true ? '' : suite));
 if (suite !== undefined && tests.length === 0)
   command.error(`no file of the suite matches ${suite}`);
 

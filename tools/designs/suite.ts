@@ -5,16 +5,15 @@ import { globSync } from 'tinyglobby';
 import { isInSuite } from '../../apps/cli/suite/score.ts';
 import { parseFile, type TestCase, type TestResult, TestRun } from '../../dsl/index.ts';
 import { createRandomPort } from '../../fuzz/index.ts';
-import type { EditionName } from '../../sim/index.ts';
 import { Adapter, connectionTo } from '../../sim/protocol/index.ts';
 import type { Answerer } from './raft/index.ts';
 
 /** The tests of the suite whose paths match. Errors: throws for a file with a mistake. */
-export function suiteTests(pattern = /./, edition?: EditionName): TestCase[] {
+export function suiteTests(pattern = /./): TestCase[] {
   const files = globSync('scenarios/*/*.raft').filter((file) => pattern.test(file));
   return files.sort().flatMap((file) => {
     const text = readFileSync(file, 'utf8');
-    const { tests, diagnostics } = parseFile(file, text, undefined, undefined, undefined, edition);
+    const { tests, diagnostics } = parseFile(file, text);
     const mistake = diagnostics.at(0);
     if (mistake !== undefined) throw new Error(`${file}:${mistake.span.line}: ${mistake.message}`);
     return tests.filter(isInSuite);

@@ -4,7 +4,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { Command, InvalidArgumentError } from '@commander-js/extra-typings';
 import { type TestResult, TestRun } from '../../dsl/index.ts';
 import { createRandomPort, RandomRun } from '../../fuzz/index.ts';
-import { grouped, NEWEST_EDITION as edition } from '../../sim/index.ts';
+import { grouped } from '../../sim/index.ts';
 import { Adapter, connectionTo } from '../../sim/protocol/index.ts';
 import { suiteTests } from '../designs/suite.ts';
 import { failedConformanceChecks } from '../designs/trial.ts';
@@ -31,17 +31,17 @@ if (suite) {
 }
 summarize('random runs', randomResults());
 const { user, system } = process.cpuUsage();
-console.log(`edition ${edition}, CPU time: ${Math.round((user + system) / 1e6)} s`);
+console.log(`CPU time: ${Math.round((user + system) / 1e6)} s`);
 
 function* suiteResults(): Iterable<TestResult> {
-  for (const test of suiteTests(/./, edition)) {
+  for (const test of suiteTests()) {
     const run = new TestRun(test, { raft: connect(), seed: '1', random: createRandomPort() });
     run.scope.world.settings.hostsHelp = false;
     while (!run.advance(1000));
     const result = run.result();
     const problem = result.verdict === 'skipped' ? undefined : problemOf(result);
     if (problem !== undefined) {
-      const words = `run ${result.file}:${result.line} --seed 1 --edition ${edition}`;
+      const words = `run ${result.file}:${result.line} --seed 1`;
       fail(problem, `${words} --adapter ${ADAPTER}`);
     }
     yield result;
@@ -62,10 +62,7 @@ function* loadResults(): Iterable<TestResult> {
 function* randomResults(): Iterable<TestResult> {
   for (let number = first; number < first + runs; number++) {
     const seed = `host-${number}`;
-    const run = new RandomRun(
-      { seed, profile: 'everything', overrides: {}, edition },
-      { raft: connect() },
-    );
+    const run = new RandomRun({ seed, profile: 'everything', overrides: {} }, { raft: connect() });
     run['run'].scope.world.settings.hostsHelp = false;
     while (!run.advance(1000));
     const result = run.result();

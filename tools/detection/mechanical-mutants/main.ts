@@ -32,7 +32,7 @@ const {
 const path = `tools/detection/mechanical-mutants/survivors/${name}.json`;
 const listed = readSurvivors(path);
 // A catch by a random run is luck.
-const tests = suiteTests(files, '1.0').filter(({ file }) => !file.includes('/random/'));
+const tests = suiteTests(files).filter(({ file }) => !file.includes('/random/'));
 if (tests.length === 0) command.error('no file of the suite matches --tests');
 const subject = name === 'go' ? goSubject(FOLDER) : await designSubject();
 const ids = subject.mutants.map(({ id }) => id);
