@@ -42,6 +42,7 @@ function run({ servers, shared = '', first = '', imported = '', adapter = '' }: 
   }
   const start = {
     call: 'start',
+    choices: { interleavesIo: false, splitsStreams: false },
     id: 0,
     seed: 1,
     verbose: true,

@@ -181,6 +181,7 @@ function answersOf(
 ): Record<string, Answer[]> {
   const start = {
     call: 'start',
+    choices: { interleavesIo: false, splitsStreams: false },
     id: 0,
     seed: 1,
     verbose: true,
@@ -272,7 +273,8 @@ test('a timeout that no round trip can meet gets a remark with the remedy', () =
 
 test('a temporary file can be left behind once, and is then part of one atomic write', () => {
   const states = answers['renames.cjs'].flatMap(({ write }) => write?.state ?? []);
-  expect(states).toEqual(['[["t",0]]\n', '[["t",1]]\na', '[["f",1]]\na', '[["f",1]]\nb']);
+  const withoutTimes = states.map((state) => state.replace(/,\d+]]/, ']]'));
+  expect(withoutTimes).toEqual(['[["t",0]]\n', '[["t",1]]\na', '[["f",1]]\na', '[["f",1]]\nb']);
 });
 
 test('no real file changes', () => {
@@ -284,9 +286,10 @@ test('no real file changes', () => {
   expect(readFileSync(join(folder, 'real.txt'), 'utf8')).toBe('real');
 });
 
-test('each step of a write survives a crash, but only what was synced survives a power cut', () => {
+test('each step of a write survives a crash, but a power cut may keep only a part of what was not synced', () => {
   const contents = (all: Record<string, Answer[]>) =>
     all['saves.cjs'].flatMap(({ write }) => (write ? write.state.split('\n')[1] : []));
   expect(contents(answers)).toEqual(['', 'a', '', 'b']);
-  expect(contents(answersOf(['saves.cjs'], true))).toEqual(['', 'a']);
+  // The sync stores `a`. With this seed, the next truncation survives without its data.
+  expect(contents(answersOf(['saves.cjs'], true))).toEqual(['a', '']);
 });

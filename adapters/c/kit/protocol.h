@@ -126,7 +126,7 @@ typedef struct ww_pauses {
   ww_pauses_goroutines goroutines;
 } ww_pauses;
 
-// How the node's runtime behaves. Needs `wantsChoices` and edition 1.1.
+// How the node's runtime behaves. Needs `wantsChoices`.
 typedef struct ww_choices {
   // The node handles other events during asynchronous file I/O.
   bool interleaves_io;
@@ -875,7 +875,7 @@ typedef struct ww_call {
   size_t pauses_count;
   // What its clock shows, in ticks, with downtime. Needs `choices`, or `wantsClock`.
   int64_t clock;
-  // How the node's runtime behaves. Needs `wantsChoices` and edition 1.1.
+  // How the node's runtime behaves. Needs `wantsChoices`.
   const ww_choices *choices;
   // The node is not an initial member, so it must not bootstrap.
   bool joins;

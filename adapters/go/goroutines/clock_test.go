@@ -33,12 +33,12 @@ func TestTheClockBeginsWhereTheCallSays(t *testing.T) {
 		hasJitter bool
 		want      time.Duration
 	}{
-		"a first start":               {protocol.Call{Clock: ticks(0)}, false, 0},
-		"a restart":                   {protocol.Call{Clock: ticks(25)}, false, time.Second},
-		"a restart with jitter":       {protocol.Call{Clock: ticks(25), ID: 1, Seed: 1}, true, time.Second + skewStep + 1},
-		"the same with another seed":  {protocol.Call{Clock: ticks(25), ID: 1, Seed: 2}, true, time.Second + skewStep + 1},
-		"an old edition":              {protocol.Call{}, false, 0},
-		"an old edition, with jitter": {protocol.Call{Seed: 1}, true, 555_014_940},
+		"a first start":              {protocol.Call{Clock: ticks(0)}, false, 0},
+		"a restart":                  {protocol.Call{Clock: ticks(25)}, false, time.Second},
+		"a restart with jitter":      {protocol.Call{Clock: ticks(25), ID: 1, Seed: 1}, true, time.Second + skewStep + 1},
+		"the same with another seed": {protocol.Call{Clock: ticks(25), ID: 1, Seed: 2}, true, time.Second + skewStep + 1},
+		"no clock":                   {protocol.Call{}, false, 0},
+		"no clock, with jitter":      {protocol.Call{Seed: 1}, true, 555_014_940},
 	} {
 		if got := clockAtStart(test.call, test.hasJitter); got != test.want {
 			t.Errorf("%s: the clock shows %d ns instead of %d", name, got, test.want)

@@ -104,7 +104,7 @@ type Pause struct {
 	Goroutines string `json:"goroutines"`
 }
 
-// Choices say how a node's runtime behaves. Editions before 1.1 have none.
+// Choices say how a node's runtime behaves. They need WantsChoices.
 type Choices struct {
 	InterleavesIo bool `json:"interleavesIo"`
 	SplitsStreams bool `json:"splitsStreams"`

@@ -2,7 +2,7 @@
 
 package sockets
 
-// A server's changes of its files, from edition 1.1 on. A crash can come between any two of them.
+// A server's changes of its files. A crash can come between any two of them.
 
 import (
 	"os"
@@ -57,7 +57,7 @@ func (system) ModTime(real os.FileInfo) time.Time {
 }
 
 func (n *node) watchesFiles() bool {
-	return n.choices.isOn && n.files.root != "" && !n.files.disk.IsBusy()
+	return n.files.root != "" && !n.files.disk.IsBusy()
 }
 
 func (n *node) watches(file *os.File) bool {

@@ -2,7 +2,7 @@
 
 package sockets
 
-// What a real machine leaves to chance, and the seed decides from edition 1.1 on.
+// What a real machine leaves to chance, and the seed decides.
 
 import (
 	"runtime"
@@ -12,18 +12,17 @@ import (
 	"whitewater/protocol"
 )
 
-// choices are all off in older editions.
 type choices struct {
 	protocol.Choices
-	isOn  bool
 	state uint64
 }
 
 func choicesOf(call *protocol.Call) *choices {
-	if call.Choices == nil {
-		return &choices{}
+	c := &choices{state: call.Seed<<32 | 1}
+	if call.Choices != nil {
+		c.Choices = *call.Choices
 	}
-	return &choices{Choices: *call.Choices, isOn: true, state: call.Seed<<32 | 1}
+	return c
 }
 
 func (c *choices) below(bound int) int {

@@ -14,20 +14,10 @@ import (
 	"syscall"
 	"testing"
 	"time"
-
-	"whitewater/protocol"
 )
 
-// withChoices restarts both nodes as edition 1.1 does.
-func (c *cluster) withChoices() *cluster {
-	c.choices, c.flying, c.results = &protocol.Choices{}, nil, nil
-	c.start(0)
-	c.start(1)
-	return c
-}
-
 func TestADialWaitsOnlyForAPortThatIsInDoubt(t *testing.T) {
-	c := newCluster(t, usual).withChoices()
+	c := newCluster(t, usual)
 	c.do(0, "rpc n1:9000").hop().hop().hop().expect()
 	c.hop().expect("hello from n1")
 	c.do(0, "rpc n1:9000").hop().hop().expect("hello from n1")
@@ -37,7 +27,7 @@ func TestADialWaitsOnlyForAPortThatIsInDoubt(t *testing.T) {
 }
 
 func TestDialsOfASilentPeerShareOneHandshakeAndRepeatIt(t *testing.T) {
-	c := newCluster(t, usual).withChoices()
+	c := newCluster(t, usual)
 	if sent := c.do(0, "rpc n1:9000").do(0, "rpc n1:9000").take(); len(sent) != 1 {
 		t.Errorf("sent %v", sent)
 	}
@@ -45,7 +35,7 @@ func TestDialsOfASilentPeerShareOneHandshakeAndRepeatIt(t *testing.T) {
 }
 
 func TestStartMayDialAPeer(t *testing.T) {
-	newCluster(t, stream).withChoices().do(0, "a").do(0, "close").hop().expect("1", "nil", "read <a>")
+	newCluster(t, stream).do(0, "a").do(0, "close").hop().expect("1", "nil", "read <a>")
 }
 
 func TestSeedsThatWouldTieElectionsAreIgnored(t *testing.T) {
@@ -57,7 +47,7 @@ func TestSeedsThatWouldTieElectionsAreIgnored(t *testing.T) {
 			}
 			return rand.New(rand.NewSource(time.Now().Unix())).Int()
 		}
-	}).withChoices()
+	})
 	if drawn := c.do(0, "fixed").do(1, "fixed").do(0, "time").do(1, "time").results; len(slices.Compact(drawn)) != 4 {
 		t.Errorf("drew %q", drawn)
 	}
@@ -69,7 +59,7 @@ func TestANodeHasItsOwnNameAndNoRealSignalsOrSleeps(t *testing.T) {
 		"signal": func() any { return syscall.Kill(os.Getpid(), syscall.SIGCONT) },
 		"sleep":  func() any { return syscall.Nanosleep(&syscall.Timespec{}, nil) },
 	}
-	c := newCluster(t, each(func(name string) any { return calls[name]() })).withChoices()
+	c := newCluster(t, each(func(name string) any { return calls[name]() }))
 	c.do(1, "name").expect("n1.")
 	c.do(0, "signal").expect("a signal is not simulated, at choices_test.go:")
 	c.do(1, "sleep").expect("a sleep by a direct system call is not simulated, at choices_test.go:")

@@ -18,16 +18,16 @@ import (
 // cluster plays Whitewater's part for two nodes, which run in another process.
 type cluster struct {
 	*testing.T
-	calls   *json.Encoder
-	answers *json.Decoder
-	starts  int
-	handles [2]int
-	disks   [2]string
-	flying  []protocol.Message
-	results []string
-	log     []string
+	calls     *json.Encoder
+	answers   *json.Decoder
+	starts    int
+	handles   [2]int
+	disks     [2]string
+	isWriting [2]bool
+	flying    []protocol.Message
+	results   []string
+	log       []string
 	// For the next start.
-	choices   *protocol.Choices
 	isVerbose bool
 	views     []protocol.Raft
 }
@@ -100,7 +100,7 @@ func (c *cluster) start(id int) {
 	c.starts++
 	c.handles[id] = c.starts
 	c.call(id, protocol.Call{
-		Call: "start", ID: id, Seed: uint64(c.starts), State: c.disks[id], Choices: c.choices, Verbose: c.isVerbose,
+		Call: "start", ID: id, Seed: uint64(c.starts), State: c.disks[id], Choices: &protocol.Choices{}, Verbose: c.isVerbose,
 		Members: protocol.Members{Voters: []int{0, 1}}, Options: protocol.Options{ElectionTimeoutTicksMin: 10},
 	})
 }
@@ -141,7 +141,7 @@ func (c *cluster) ask(id int, call any) {
 			c.results = append(c.results, fmt.Sprint(len(out.Reads), " served, ", len(out.Failed), " failed"))
 		}
 		if out.Write != nil {
-			c.disks[id] = out.Write.State
+			c.disks[id], c.isWriting[id] = out.Write.State, true
 		}
 	}
 }
@@ -160,6 +160,15 @@ func (c *cluster) take() (messages []protocol.Message) {
 func (c *cluster) hop() *cluster {
 	for _, message := range c.take() {
 		c.call(message.To, protocol.Call{Call: "step", Body: message.Body})
+	}
+	return c
+}
+
+// written confirms each write of a node, until it begins no other.
+func (c *cluster) written(id int) *cluster {
+	for c.isWriting[id] {
+		c.isWriting[id] = false
+		c.call(id, protocol.Call{Call: "written"})
 	}
 	return c
 }

@@ -107,7 +107,7 @@ func (c *conn) Write(data []byte) (int, error) {
 	case !c.isAcceptor && c.sent == 0 && c.greeting == nil && len(data) > 0 && greetingLength(data) == len(data):
 		c.greeting, c.unread = slices.Clone(data), []byte(welcome)
 		c.wake()
-	case len(data) > unreadMax && c.network.choices.isOn:
+	case len(data) > unreadMax:
 		system{}.Refuse("a write of more than 8 MB, which would fill a real socket's buffer,")
 	case len(data) > 0:
 		c.hasWritten = true
@@ -118,7 +118,7 @@ func (c *conn) Write(data []byte) (int, error) {
 
 // errorOf gives an error code the form that the package net gives it.
 func (c *conn) errorOf(call string, err error) error {
-	if _, isCode := err.(syscall.Errno); isCode && c.network.choices.isOn {
+	if _, isCode := err.(syscall.Errno); isCode {
 		return os.NewSyscallError(call, err)
 	}
 	return err
@@ -152,7 +152,7 @@ func (c *conn) CloseRead() error {
 }
 
 func (c *conn) SetLinger(seconds int) error {
-	c.discardsOnClose = seconds == 0 && c.network.choices.isOn
+	c.discardsOnClose = seconds == 0
 	return nil
 }
 
@@ -184,7 +184,7 @@ func (c *conn) SetWriteDeadline(deadline time.Time) error {
 }
 
 func (c *conn) errorIfClosed() error {
-	if c.own&endsReads != 0 && c.network.choices.isOn {
+	if c.own&endsReads != 0 {
 		return net.ErrClosed
 	}
 	return nil
@@ -289,7 +289,7 @@ func (c *conn) probe() {
 		c.send(0, nil)
 		return
 	}
-	if c.unansweredProbes++; n.choices.isOn && c.unansweredProbes >= silentTimeouts {
+	if c.unansweredProbes++; c.unansweredProbes >= silentTimeouts {
 		c.fail(syscall.ETIMEDOUT)
 		return
 	}
@@ -303,9 +303,7 @@ func (c *conn) probe() {
 // answerProbe finds a segment that a test has dropped without telling its sender.
 func (c *conn) answerProbe(probe segment) {
 	if probe.sent <= c.received && probe.received >= c.sent {
-		if c.network.choices.isOn {
-			c.network.send(c.segment(answers, nil))
-		}
+		c.network.send(c.segment(answers, nil))
 		return
 	}
 	progress := c.received + probe.received + 1

@@ -22,11 +22,11 @@ import (
 // A streaming call has a TCP connection of its own, to the kit at the server's port plus this number.
 const streamPorts = 1 << 16
 
-// dialGRPC returns nil unless grpc-go is dialing a node. Before edition 1.1, a black box has gRPC as bytes.
+// dialGRPC returns nil unless grpc-go is dialing a node.
 func (r *rpcs) dialGRPC(to *net.TCPAddr) *conn {
 	n := r.network
 	peer, ok := n.addresses.nodeAt(to.AddrPort(), n.id)
-	if !ok || !n.choices.isOn && !r.server.hasView() || !isCalledBy("google.golang.org/grpc/internal/transport.dial") {
+	if !ok || !isCalledBy("google.golang.org/grpc/internal/transport.dial") {
 		return nil
 	}
 	c := &conn{network: n, end: n.newEnd(peer, to.Port)}

@@ -115,7 +115,7 @@ func unaryCaller(host *Host) func(string) any {
 }
 
 func TestGRPCCallIsOneMessage(t *testing.T) {
-	c := newCluster(t, unaryCaller).withChoices()
+	c := newCluster(t, unaryCaller)
 	for i, command := range []string{"small", "large", "large"} {
 		c.do(0, command).expectFlying("UnaryCall").hop().expectFlying("UnaryCall response").hop().expectFlying()
 		c.expect(fmt.Sprint("call ", i+1, " true"))
@@ -125,7 +125,7 @@ func TestGRPCCallIsOneMessage(t *testing.T) {
 }
 
 func TestGRPCKeepsStatusesAndLimits(t *testing.T) {
-	c := newCluster(t, unaryCaller).withChoices()
+	c := newCluster(t, unaryCaller)
 	c.do(0, "fail").hop().hop().expect("FailedPrecondition desc = not the leader: ü, details: 1")
 	c.do(0, "huge").hop().hop().expect("ResourceExhausted")
 	c.do(0, "slow").hop().do(1, "stop").tick(30).expect("stopping", "call 2 true")
@@ -151,11 +151,11 @@ func TestGRPCRunsInterceptorsWithMetadata(t *testing.T) {
 			result := callUnary(context.Background(), client, text, grpc.Header(&header), grpc.Trailer(&trailer))
 			return fmt.Sprint(result, header["seen"], trailer["method"])
 		}
-	}).withChoices().do(0, "small").hop().hop().expect("call 1 true[a b c] [/grpc.testing.TestService/UnaryCall]")
+	}).do(0, "small").hop().hop().expect("call 1 true[a b c] [/grpc.testing.TestService/UnaryCall]")
 }
 
 func TestGRPCDeadlines(t *testing.T) {
-	c := newCluster(t, unaryCaller).withChoices()
+	c := newCluster(t, unaryCaller)
 	c.do(0, "slow 10ms").tick(3).expect("call 1 true")
 	c.do(0, "hang 10ms").tick(4).expect()
 	c.tick(2).expect("DeadlineExceeded")
@@ -167,7 +167,7 @@ func TestGRPCDeadlines(t *testing.T) {
 }
 
 func TestGRPCNeverBacksOff(t *testing.T) {
-	c := newCluster(t, unaryCaller).withChoices()
+	c := newCluster(t, unaryCaller)
 	for range 20 {
 		c.do(0, "small").lose().tick(5).expect("Unavailable")
 	}
@@ -198,7 +198,7 @@ func TestGRPCStreams(t *testing.T) {
 			return fmt.Sprint(len(response.GetPayload().GetBody()), err)
 		}
 	})
-	c.withChoices().do(0, "open").expectFlying("TCP data").hop().hop().expect("4 <nil>")
+	c.do(0, "open").expectFlying("TCP data").hop().hop().expect("4 <nil>")
 	c.do(0, strings.Repeat("x", 200_000)).hop().hop().expect("200000 <nil>")
 	c.do(0, "end").hop().hop().expect("OutOfRange desc = " + io.EOF.Error())
 	c.do(0, "open").tick(2).do(0, "lost").lose().expect("4 <nil>", "Unavailable")

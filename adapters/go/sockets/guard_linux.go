@@ -92,7 +92,7 @@ func refuseCall(trap uintptr, arguments [6]uintptr) {
 	case !runtime.SimIsServer():
 	case trap == syscall.SYS_KILL && arguments[1] != 0:
 		refuse("a signal", "all nodes run in one process")
-	case (trap == syscall.SYS_NANOSLEEP || trap == syscall.SYS_CLOCK_NANOSLEEP) && current.choices.isOn:
+	case trap == syscall.SYS_NANOSLEEP || trap == syscall.SYS_CLOCK_NANOSLEEP:
 		refuse("a sleep by a direct system call", "a node has only the clock of the package time")
 	}
 }

@@ -2,8 +2,8 @@
 
 package sockets
 
-// Whether a dial succeeds, from edition 1.1 on. A real handshake is a tiny part of an election
-// timeout, and a simulated one a fifth. So a dial waits for one only if the port is in doubt.
+// Whether a dial succeeds. A real handshake is a tiny part of an election timeout, and a simulated
+// one a fifth. So a dial waits for one only if the port is in doubt.
 //
 // For example, n0 dials n1 for each heartbeat. The first dial knocks, and waits for the answer. The
 // next ones return at once. When n1 crashes, a connection breaks, as if the crash had come just

@@ -35,14 +35,15 @@ func TestALostEntryIsTheFailureOfTheServer(t *testing.T) {
 func TestSuccessNeedsAMessageFromAPeerUnlessItIsARetry(t *testing.T) {
 	c := newCluster(t, each(func(command string) any {
 		if command == "dial" {
-			return must(net.Dial("tcp", "n0:80")).Close()
+			_, err := net.Dial("tcp", "n0:80")
+			return err
 		}
 		time.Sleep(must(time.ParseDuration(command)))
 		CurrentHost().ConfirmWrite(command)
 		return command
 	}))
 	c.do(0, "0s").do(0, "0s").expect("0s", "success-before-commit", "0s")
-	c.do(0, "1ms").do(1, "dial").tick(1).expect("nil", "1ms")
+	c.do(0, "1ms").do(1, "dial").tick(1).hop().expect("1ms", "connection refused")
 }
 
 func TestFieldReadsPrivateFieldsOfOtherPackages(t *testing.T) {
@@ -65,7 +66,7 @@ func TestEachStartGetsACopyOfTheListedFiles(t *testing.T) {
 }
 
 func TestAMessageIsNamedAfterItsCall(t *testing.T) {
-	c := newCluster(t, usual)
+	c := newCluster(t, usual).knowsPort(0, "/_goRPC_ n1:8001")
 	for _, want := range [][3]string{
 		{"get n1:8001/init?a=1", "GET /init", "200 response"},
 		{"/_goRPC_ n1:8001", "Echo.Say", "Echo.Say response"},

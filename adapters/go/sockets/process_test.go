@@ -89,9 +89,10 @@ func TestFilesSurviveInTheirNodeAndStayThere(t *testing.T) {
 	}))
 	outside := filepath.Join(t.TempDir(), "state")
 	must(0, os.WriteFile(outside, []byte("mine"), 0o600))
-	c.do(0, outside).do(0, "../../../../.."+outside).do(1, outside).expect("0", "1", "0")
+	c.do(0, outside).written(0).do(0, "../../../../.."+outside).written(0)
+	c.do(1, outside).written(1).expect("0", "1", "0")
 	c.start(0)
-	c.do(0, outside).expect("2")
+	c.do(0, outside).written(0).expect("2")
 	if text := string(must(os.ReadFile(outside))); text != "mine" {
 		t.Errorf("the real file has %q", text)
 	}

@@ -44,7 +44,7 @@ func (system) Dial(ctx context.Context, _, to *net.TCPAddr) (net.SimConn, error)
 		return c, nil
 	}
 	// No message travels during Start. An HTTP request fails alike whether its dial fails or its connection.
-	needsHandshake := n.choices.isOn && n.calls > 0 && !isCalledBy("net/http.(*Transport).dial")
+	needsHandshake := n.calls > 0 && !isCalledBy("net/http.(*Transport).dial")
 	return n.network.dial(ctx, to, needsHandshake)
 }
 
@@ -63,11 +63,11 @@ func (s system) WriteRaw(net.SimConn, func(uintptr) bool) error {
 }
 
 func (system) Path(name string) string {
-	if current.choices.isOn && (name == "/dev/urandom" || name == "/dev/random") {
+	if name == "/dev/urandom" || name == "/dev/random" {
 		system{}.Refuse("the device " + name)
 	}
 	// The search for the program would fail first, because a node's folder has none.
-	if current.choices.isOn && path.Base(path.Dir(name)) == "bin" && isCalledBy("os/exec.Command") {
+	if path.Base(path.Dir(name)) == "bin" && isCalledBy("os/exec.Command") {
 		system{}.Refuse("a child process")
 	}
 	own := current.files.realPath(name)
@@ -76,16 +76,10 @@ func (system) Path(name string) string {
 }
 
 func (system) Hostname() string {
-	if !current.choices.isOn {
-		return ""
-	}
 	return fmt.Sprint("n", current.ID)
 }
 
 func (system) Getpid() int {
-	if !current.choices.isOn {
-		return syscall.Getpid()
-	}
 	const realMax = 1 << 22 // so that the number names no real process
 	return realMax + 1 + current.network.life%realMax
 }

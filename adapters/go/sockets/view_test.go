@@ -94,7 +94,8 @@ func TestViewAtASyncIsFromThatMoment(t *testing.T) {
 		node.Get = func(string) (string, error) {
 			term = 1
 			defer func() { term = 2 }()
-			return "saved", must(os.Create("state")).Sync()
+			must(0, os.WriteFile("state", nil, 0o600))
+			return "saved", must(os.Open(".")).Sync()
 		}
 	})
 	c.get(0, "x").expect()

@@ -105,7 +105,7 @@ export interface Pauses {
   goroutines: 'next' | 'all' | 'none';
 }
 
-/** How the node’s runtime behaves. Needs `wantsChoices` and edition 1.1. */
+/** How the node’s runtime behaves. Needs `wantsChoices`. */
 export interface Choices {
   /** The node handles other events during asynchronous file I/O. */
   interleavesIo: boolean;
@@ -161,7 +161,7 @@ export interface StartCall {
   pauses?: Pauses[];
   /** What its clock shows, in ticks, with downtime. Needs `choices`, or `wantsClock`. */
   clock?: number;
-  /** How the node’s runtime behaves. Needs `wantsChoices` and edition 1.1. */
+  /** How the node’s runtime behaves. Needs `wantsChoices`. */
   choices?: Choices;
   /** The node is not an initial member, so it must not bootstrap. */
   joins?: boolean;

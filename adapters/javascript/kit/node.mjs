@@ -80,7 +80,7 @@ export class Node {
     this.host = new Host(call, files, isReported(about, 'writes'));
     this.held = new Held(about, call);
     this.random = randomFractions(call.seed);
-    /** Only a server has them, from edition 1.1 on. Without them, a seed must run as it did in 1.0. */
+    /** Only a server has them. */
     this.choices = call.choices;
     const fraction = randomFractions(~call.seed);
     /** Draws an integer below `count` for the kit, and leaves the library's numbers alone. */

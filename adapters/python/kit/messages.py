@@ -161,7 +161,7 @@ class StartCall(_StartCall, total=False):
     pauses: list[Pauses]
     # What its clock shows, in ticks, with downtime. Needs `choices`, or `wantsClock`.
     clock: int
-    # How the node’s runtime behaves. Needs `wantsChoices` and edition 1.1.
+    # How the node’s runtime behaves. Needs `wantsChoices`.
     choices: Choices
     # The node is not an initial member, so it must not bootstrap.
     joins: bool

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from .test_server import ADAPTER, CHOICES, in_main
+from .test_server import ADAPTER, in_main
 from .test_threads import ThreadCase
 
 CALL = """
@@ -64,8 +64,8 @@ class KeepAlives(ThreadCase):
 class Reports(ThreadCase):
     def warnings_of(self, source: str) -> list[str]:
         self.answers = []
-        self.start("", 1, choices=CHOICES)
-        self.output_of(source, 20, choices=CHOICES)
+        self.start("", 1)
+        self.output_of(source, 20)
         return [one["slow"] for one in self.answers if "slow" in one]
 
     def test_a_short_polling_timer_is_named_once(self) -> None:
@@ -93,7 +93,7 @@ class SlowWrites(ThreadCase):
         for sleep, count in (("time.sleep(6)", 1), ("time.sleep(1)", 0)):
             self.answers = []
             source = f"{view}\nget = entry = len\ndef put(key, value): {sleep}"
-            self.start(source, choices=CHOICES)
+            self.start(source)
             for request in "abc":
                 self.call("request", 0, request=request, op="put", key="k", value=request)
                 self.pass_ticks(62)

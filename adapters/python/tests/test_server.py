@@ -79,6 +79,11 @@ class Case(unittest.TestCase):
         self.sent: list[Any] = []
         self.states: list[str] = []
 
+    @property
+    def files(self) -> list[str]:
+        """The durable files of each state, without their times and their unsynced changes."""
+        return [state.partition("\n\0")[0] for state in self.states]
+
     def call(self, call: str, node: int, **fields: Any) -> Any:
         assert self.process.stdin and self.process.stdout
         line = json.dumps({"call": call, "node": node, **fields})
@@ -102,7 +107,7 @@ class Case(unittest.TestCase):
         self.call("stop", node)
         fields = {"id": node, "seed": node, "file": file, "verbose": True, **fields}
         options, members = {"electionTimeoutTicksMin": 10}, {"voters": [0, 1]}
-        return self.call("start", node, options=options, members=members, **fields)
+        return self.call("start", node, options=options, members=members, choices=CHOICES, **fields)
 
     def start_both(self, source: str) -> None:
         self.start(source, 0)
@@ -141,7 +146,7 @@ class Server(Case):
         self.assertEqual(self.printed, ["broken"])
 
     def test_a_call_to_a_silent_peer_times_out(self) -> None:
-        self.start(in_main(STREAM.replace("ConnectionError", "TimeoutError")), choices=CHOICES)
+        self.start(in_main(STREAM.replace("ConnectionError", "TimeoutError")))
         for _ in range(100):
             self.tick()
         self.assertEqual(self.printed, ["broken"])
@@ -248,11 +253,11 @@ class Server(Case):
 
     def test_a_line_ends_alike_on_every_system(self) -> None:
         self.start("with open('a', 'w') as file: print('x', file=file)")
-        self.assertEqual(self.states[-1], '{"a": 2}\nx\n')
+        self.assertEqual(self.files[-1], '{"a": 2}\nx\n')
 
     def test_a_crash_can_come_between_emptying_a_file_and_writing_it(self) -> None:
         self.start("with open('a', 'w') as file: file.write('new')", state='{"a": 3}\nold')
-        self.assertEqual(self.states, ['{"a": 0}\n', '{"a": 3}\nnew'])
+        self.assertEqual(self.files, ['{"a": 0}\n', '{"a": 3}\nnew'])
 
     def test_a_crash_can_leave_the_first_temporary_file_behind(self) -> None:
         self.start("""
@@ -260,7 +265,7 @@ class Server(Case):
                 with open("t", "w") as file: file.write(text)
                 os.replace("t", "a")
         """)
-        self.assertEqual(self.states, ['{"t": 0}\n', '{"t": 1}\nx', '{"a": 1}\nx', '{"a": 1}\ny'])
+        self.assertEqual(self.files, ['{"t": 0}\n', '{"t": 1}\nx', '{"a": 1}\nx', '{"a": 1}\ny'])
 
     def test_a_limit_is_an_adapter_error_even_if_it_is_caught(self) -> None:
         for what, line in {
@@ -457,27 +462,33 @@ class PowerCuts(Case):
 
     @unittest.skipIf(sys.platform == "win32", "Windows has no fcntl")
     def test_the_full_sync_of_macos_is_a_sync(self) -> None:
-        self.start("""
+        self.start(
+            """
             import fcntl
             file = open("a", "wb", 0)
             file.write(b"1")
             fcntl.fcntl(file, vars(fcntl).setdefault("F_FULLFSYNC", 51))
-        """)
-        self.assertEqual(self.states[-1], '{"a": 1}\n1')
+        """,
+            state='{"a": 0}\n',
+        )
+        self.assertEqual(self.files[-1], '{"a": 1}\n1')
 
     def test_a_twin_has_only_what_is_synced_and_a_restart_settles_the_rest(self) -> None:
-        self.start("open('a', 'ab', 0).write(b'2')", state='{"a": 1}\n1', choices=CHOICES)
+        self.start("open('a', 'ab', 0).write(b'2')", state='{"a": 1}\n1')
         self.assertEqual(self.printed.pop(), "(a is not durable until it is synced)")
         state, source, seen = self.states[-1], "print(open('a').read())", set()
         for seed in range(8):
-            self.start(source, state=state, choices=CHOICES, seed=seed, twin=True)
-            self.start(source, state=state, choices=CHOICES, seed=seed)
-            self.start(source, state=self.states[-1], choices=CHOICES, seed=seed + 1)
+            self.start(source, state=state, seed=seed, twin=True)
+            self.start(source, state=state, seed=seed)
+            self.start(source, state=self.states[-1], seed=seed + 1)
             seen.add(tuple(self.printed))
             self.printed.clear()
         remark = "(in a power cut, a has lost content that was not synced)"
         self.assertEqual(seen, {("1", remark, "1", "1"), ("1", "12", "12")})
 
     def test_only_synced_content_survives(self) -> None:
-        self.start("file = open('a', 'wb', 0); file.write(b'1'); os.fsync(file); file.write(b'2')")
-        self.assertEqual(self.states[-1], '{"a": 1}\n1')
+        self.start(
+            "file = open('a', 'wb', 0); file.write(b'1'); os.fsync(file); file.write(b'2')",
+            state='{"a": 0}\n',
+        )
+        self.assertEqual(self.files[-1], '{"a": 1}\n1')

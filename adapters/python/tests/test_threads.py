@@ -178,7 +178,10 @@ class Threads(ThreadCase):
             from xmlrpc.client import ServerProxy
             def propose(call): ServerProxy("http://n1:8001").append(call["data"])
         """)
-        self.assertIn("quote", self.call("propose", 0, data="1.1 \x01write")["adapterError"])
+        self.start("server = socket.create_server(('', 8001))", 1)
+        self.call("propose", 0, data="1.1 \x01write")
+        self.pass_ticks(2)
+        self.assertIn("quote", "".join(one.get("adapterError", "") for one in self.answers))
 
     def test_a_module_may_block_as_it_loads(self) -> None:
         (self.folder / "blocks.py").write_text("import queue; print('in'); queue.Queue().get()")
@@ -192,14 +195,11 @@ class Threads(ThreadCase):
         self.pass_ticks(2)
         self.assertCountEqual(self.printed, ["a 0.15", "b 0.15"])
 
-    def test_without_threads_a_sleep_takes_time_only_from_edition_1_1_on(self) -> None:
-        for fields in ({}, {"choices": {"interleavesIo": False}, "clock": 0}):
-            self.start(
-                "time.sleep(5)\nasync def propose(_): time.sleep(0.05); print(now())", 0, **fields
-            )
-            self.call("propose", 0, data="")
-            self.tick()
-        self.assertEqual(self.printed, ["0.0", "0.05"])
+    def test_without_threads_a_sleep_takes_time_except_at_the_start(self) -> None:
+        self.start("time.sleep(5)\nasync def propose(_): time.sleep(0.05); print(now())")
+        self.call("propose", 0, data="")
+        self.tick()
+        self.assertEqual(self.printed, ["0.05"])
 
     def test_threads_and_event_loops_mix(self) -> None:
         source = """

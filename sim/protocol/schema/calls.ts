@@ -105,7 +105,7 @@ export const CALLS = {
               description: 'The node reads a stream’s bytes in pieces, which `seed` determines.',
             }),
           },
-          'How the node’s runtime behaves. Needs `wantsChoices` and edition 1.1.',
+          'How the node’s runtime behaves. Needs `wantsChoices`.',
         ),
       ),
       joins: flag('The node is not an initial member, so it must not bootstrap.'),

@@ -117,7 +117,7 @@ public final class Protocol {
      */
     public Integer clock;
 
-    /** How the node's runtime behaves. Needs {@code wantsChoices} and edition 1.1. */
+    /** How the node's runtime behaves. Needs {@code wantsChoices}. */
     public Choices choices;
 
     /** The node is not an initial member, so it must not bootstrap. */
@@ -387,7 +387,7 @@ public final class Protocol {
     }
   }
 
-  /** How the node's runtime behaves. Needs {@code wantsChoices} and edition 1.1. */
+  /** How the node's runtime behaves. Needs {@code wantsChoices}. */
   public record Choices(boolean interleavesIo, boolean splitsStreams) {}
 
   public static final class Failing {

@@ -81,8 +81,6 @@ export class Disk {
    */
   constructor(node, state = '[]\n', settings, isTwin = false) {
     const { host } = node;
-    /** Up to edition 1.0, files have no times or modes of access, and names need no sync. */
-    this.isPosix = node.choices !== undefined;
     this.#node = node;
     this.#host = host;
     this.#state = state;
@@ -93,7 +91,7 @@ export class Disk {
       if (typeof item === 'object' && item.content === '')
         host.log(`(${path} is empty after the crash)`);
     }
-    if (settings.powerCuts && this.isPosix) this.#cuts = new PowerCuts(this.#changed, node.draw);
+    if (settings.powerCuts) this.#cuts = new PowerCuts(this.#changed, node.draw);
     if (settings.powerCuts && settings.hasView && !isTwin) this.#kills = new KillStates();
     for (const [path, place] of readOutside)
       host.log(`(${place} has read ${shown(path)} from the real disk)`);
@@ -176,7 +174,7 @@ export class Disk {
 
   /** @param {File} file */
   touch(file, time = Date.now()) {
-    if (this.isPosix) file.time = time;
+    file.time = time;
   }
 
   /**
@@ -251,10 +249,7 @@ export class Disk {
       this.#node.atRest.push(() => this.#isStale && this.#store(cuts.drawImage()));
       return;
     }
-    const items = new Map(this.#changed);
-    for (const [path, item] of this.#settings.powerCuts ? items : [])
-      if (typeof item === 'object') items.set(path, { ...item, content: item.synced });
-    if (this.#store(imageOf(items)))
+    if (this.#store(imageOf(this.#changed)))
       this.#last = { file, count: file === this.#last.file ? this.#last.count + 1 : 1 };
   }
 

@@ -32,7 +32,7 @@ export const CALLS = {
     if (item !== 'missing' && flags & O_EXCL) throw fileError('EEXIST', 'open', path);
     if (flags & (WRITES | O_CREAT)) {
       if (item === 'folder') throw fileError('EISDIR', 'open', path);
-      const mayOnlyRead = disk.isPosix && !(flags & (O_CREAT | O_TRUNC));
+      const mayOnlyRead = !(flags & (O_CREAT | O_TRUNC));
       const verb = item === 'missing' ? 'creating' : flags & O_TRUNC && 'truncating';
       if (item === 'missing' || (item.real !== undefined && !mayOnlyRead)) item = disk.create(path);
       if (flags & O_TRUNC) disk.change(item, '');
@@ -91,7 +91,7 @@ export const CALLS = {
   fdatasync: (disk, descriptor) => CALLS.fsync(disk, descriptor),
   ftruncate(disk, descriptor, size = 0) {
     const open = opened(disk, descriptor, 'ftruncate');
-    if (disk.isPosix && !(open.flags & WRITES)) throw fileError('EINVAL', 'ftruncate', open.path);
+    if (!(open.flags & WRITES)) throw fileError('EINVAL', 'ftruncate', open.path);
     const file = fileToChange(disk, open, 'ftruncate');
     disk.change(file, resized(file.content, size));
     disk.noteChange('truncating', open.path);
@@ -276,8 +276,7 @@ function fileOf({ item, path }, syscall) {
 
 /** @type {(disk: Disk, open: ReturnType<typeof opened>) => string} */
 function contentOf(disk, open) {
-  if (disk.isPosix && (open.flags & WRITES) === O_WRONLY)
-    throw fileError('EBADF', 'read', open.path);
+  if ((open.flags & WRITES) === O_WRONLY) throw fileError('EBADF', 'read', open.path);
   return disk.contentOf(fileOf(open, 'read'));
 }
 

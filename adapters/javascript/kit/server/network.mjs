@@ -43,7 +43,7 @@ export class Network {
     this.#node = node;
     this.#settings = settings;
     this.#addresses = ids.map((id) => ({ id, ...parsed(settings.address?.(id) ?? `n${id}`) }));
-    if (node.choices) node.keepAlive = (request, from) => this.#keepAlive(request, from);
+    node.keepAlive = (request, from) => this.#keepAlive(request, from);
   }
 
   /**

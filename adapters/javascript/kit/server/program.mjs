@@ -49,8 +49,7 @@ export class Program {
     };
     this.#hasEmptyDisk = call.state === undefined;
     node.clock.delays = settings.delays ?? {};
-    if (node.choices)
-      node.clock.origin += Math.ceil((call.clock ?? 0) * node.host.tickMilliseconds);
+    node.clock.origin += Math.ceil((call.clock ?? 0) * node.host.tickMilliseconds);
     node.program = this;
     shareGlobals();
   }

@@ -50,8 +50,7 @@ class Disk:
         for path, one in self.paths.items():
             if isinstance(one, Content):
                 one.modified_ns = times.get(path, one.modified_ns)
-        # Up to edition 1.0, names need no sync, and unsynced content is always lost.
-        self.journal = Journal(self.paths) if power_cuts and host.choices else None
+        self.journal = Journal(self.paths) if power_cuts else None
         # What has survived one power cut must survive the next.
         self.is_dirty = bool(unsynced) and not is_twin
         self.transactions = self.changes = 0
@@ -178,8 +177,6 @@ class Disk:
         return durable, self.journal.unsynced() if self.journal else {}
 
     def state_of(self, image: Image) -> str:
-        if not self.host.choices:
-            return encoded(*image)
         times = {
             key: one.modified_ns for key, one in self.paths.items() if isinstance(one, Content)
         }

@@ -17,7 +17,6 @@ class Host(host.Host):
         super().__init__(start, reports)
         # The numbers of all nodes, including this one.
         self.voters = list(start["members"]["voters"])
-        # Empty up to edition 1.0, whose runs must stay as they were.
         self.choices: Mapping[str, object] = start.get("choices") or {}
         self.last_reported: int | None = 0
         self.has_lost_entry = False

@@ -101,7 +101,7 @@ class Network:
         So a dial waits only if it is in doubt: the port has never answered, or the peer has since
         refused or been silent for an election timeout. A start cannot wait for a peer.
         """
-        if not self.host.choices or self.is_starting or peer == self.host.id:
+        if self.is_starting or peer == self.host.id:
             return False
         silence = self.ticks - self.silent_since.setdefault(peer, self.ticks)
         return port not in self.open_ports.get(peer, ()) or silence > self.timeout_ticks
@@ -324,7 +324,7 @@ class Connection:
         if not self.awaits_response:
             # Longer and longer waits keep forgotten connections from flooding the network.
             self.probe_at += self.network.ticks - self.heard_at
-        elif self.network.host.choices:
+        else:
             self.unanswered_probes += 1
         if self.unanswered_probes > PROBES_MAX:
             self.fail(errno.ETIMEDOUT)

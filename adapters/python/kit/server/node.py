@@ -43,10 +43,9 @@ class ServerNode(tasks.Node):
 
         async def begin(_: object, call: StartCall) -> Any:
             # Servers seed their generators from the clock, so no two start in the same instant.
-            offset = call["seed"] % 9973 * 1e-6
-            if host.choices:
-                # Less than a tick, so that the clock has advanced after any downtime.
-                offset = offset % host.tick_seconds + call.get("clock", 0) * host.tick_seconds
+            # The skew is less than a tick, so that the clock has advanced after any downtime.
+            skew = call["seed"] % 9973 * 1e-6 % host.tick_seconds
+            offset = skew + call.get("clock", 0) * host.tick_seconds
             assert surroundings.current
             surroundings.current.clock = lambda: loop.now + offset
             library = await tasks.result_of(await loop.threads.call(start, host, call))

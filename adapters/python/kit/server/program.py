@@ -43,9 +43,6 @@ class Program:
         self.host = host
         self.settings = settings
         server = settings.server
-        # An adapter with a view has no older runs to keep, and its twins must share its files.
-        if server and not host.choices:
-            host.choices = {"interleavesIo": False, "splitsStreams": False}
         addresses = Addresses(host.start, settings.address, "change" in server.get("functions", ()))
         names = [rpc["name"] for rpc in server.get("rpcs", {}).values()]
         self.network = (

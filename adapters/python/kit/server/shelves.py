@@ -16,13 +16,10 @@ from .running import program, replace
 
 
 def atomic(method: Callable[..., None], commit: Callable[[Any], None]) -> Callable[..., Any]:
-    def call(self: Any, *values: Any, **named: Any) -> Any:
-        if not program().host.choices:
-            return NotImplemented
+    def call(self: Any, *values: Any, **named: Any) -> None:
         with program().disk.transaction():
             method(self, *values, **named)
             commit(self)
-        return None
 
     return call
 

@@ -105,7 +105,7 @@ class Socket:
                 return b""
             raise os_error(self.connection.error)
         items = self.inbox.items
-        while self.network.host.choices and len(items) > 1 and items[1] is not None:
+        while len(items) > 1 and items[1] is not None:
             items.popleft()
             data += items[0]
             items[0] = data

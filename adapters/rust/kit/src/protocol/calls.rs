@@ -208,7 +208,7 @@ pub struct Start {
     /// The last [`super::Write::state`] that became durable.
     #[serde(default, skip_serializing_if = "is_default")]
     pub state: Option<String>,
-    /// What its clock shows, in ticks. It needs [`super::Hello::wants_clock`] and edition 0.8.
+    /// What its clock shows, in ticks. It needs [`super::Hello::wants_clock`].
     #[serde(default, skip_serializing_if = "is_default")]
     pub clock: Option<u64>,
     /// It is not one of the nodes that the cluster began with, so it must not bootstrap.
