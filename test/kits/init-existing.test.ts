@@ -16,7 +16,6 @@ import { KIT_LANGUAGES } from '../../apps/cli/init/languages.ts';
 import { splitCommandIntoWords } from '../../apps/system/adapter/command.ts';
 import { checkSourcePatterns, sourceFiles } from '../../apps/system/code/sources.ts';
 import { PROJECT_FILE_NAME, readProjectFile } from '../../apps/system/project-file.ts';
-import { NEWEST_EDITION } from '../../sim/index.ts';
 import { folderWith, whitewater } from '../cli/surroundings.ts';
 import { CAN_LINK } from '../platform.ts';
 import { slow } from '../setup/tier.ts';
@@ -62,7 +61,7 @@ slow.test.each(
     mkdirSync(dirname(join(folder, below + output)), { recursive: true });
     writeFileSync(join(folder, below + output), '');
     const { adapter, build, edition, sources = [] } = readProjectFile(folder, false);
-    expect(edition?.value).toBe(NEWEST_EDITION);
+    expect(edition).toBeUndefined();
     expect(adapter).toContain(below);
     expect(splitCommandIntoWords(build?.value ?? adapter).join(' ')).toContain(below.slice(0, -1));
     checkSourcePatterns(sources, folder);
@@ -132,14 +131,8 @@ test('it prints what to add, and how to reach the library', async () => {
     'go.work': 'use .\n',
     '.gitignore': '/whitewater-out\r\n',
   };
-  const older = { 'scenarios/mine.raft': 'cluster of 3\n' };
-  const { out } = await whitewater(folderWith({ ...own, ...older }), [
-    'init',
-    'go',
-    '.',
-    '--config',
-  ]);
-  expect(out.slice(out.indexOf('The project file'), out.indexOf('The CI'))).toMatchSnapshot();
+  const { out } = await whitewater(folderWith(own), ['init', 'go', '.', '--config']);
+  expect(out.slice(out.indexOf('Left as they were'), out.indexOf('The CI'))).toMatchSnapshot();
 });
 
 test('a package without code gets the example itself, and keeps its README', async () => {
@@ -161,14 +154,15 @@ test('a package without code gets the example itself, and keeps its README', asy
   ]);
 });
 
-slow.test.each([
-  ['bin/adapter', ['build', 'sources', 'edition']],
-  ['./another', ['edition']],
-])('a project file for %s gains nothing by itself', async (adapter, keys) => {
-  const { additions } = await init('go', { [PROJECT_FILE_NAME]: JSON.stringify({ adapter }) });
+slow.test('a project file for the same adapter gains nothing by itself', async () => {
+  const { additions } = await init('go', { [PROJECT_FILE_NAME]: '{"adapter":"bin/adapter"}' });
   expect(additions.map(({ file }) => file)).toEqual([PROJECT_FILE_NAME]);
-  expect(additions[0].lines.map((line) => line.split('"')[1])).toEqual(keys);
-  expect(additions[0].note).toContain('`edition 0.5`');
+  expect(additions[0].lines.map((line) => line.split('"')[1])).toEqual(['build', 'sources']);
+});
+
+slow.test('a project file for another adapter needs no additions', async () => {
+  const { additions } = await init('go', { [PROJECT_FILE_NAME]: '{"adapter":"./another"}' });
+  expect(additions).toEqual([]);
 });
 
 test.each([{}, { 'go.mod': 'mine' }])('a second init keeps an edited kit: %j', async (own) => {

@@ -10,7 +10,7 @@ import {
   newProjectFiles,
 } from '../../apps/cli/init/project.ts';
 import { NIGHTLY_WORKFLOW_PATH, PUSH_WORKFLOW_PATH } from '../../apps/cli/init/workflows.ts';
-import { NEWEST_EDITION, ADAPTER_REPORTS } from '../../sim/index.ts';
+import { ADAPTER_REPORTS } from '../../sim/index.ts';
 import { folderWith, whitewater } from '../cli/surroundings.ts';
 import { workflowIn } from '../install/runner.ts';
 import { afterStep } from '../../tools/kits/steps.ts';
@@ -123,13 +123,11 @@ test('only --config writes the project file, which then names the adapter for al
 
   const { out } = await whitewater(folder, ['init', 'go', 'new', '--config']);
   expect(out).toContain(' && whitewater check-adapter\n');
-  expect(out).toContain('"edition"');
   expect(textOf('new/whitewater.config.json')).toMatchInlineSnapshot(`
     "{
       "adapter": "bin/adapter",
       "build": "go build -o bin/adapter",
-      "sources": ["**/*.go", "**/go.{mod,sum,work}", "!**/*_test.go"],
-      "edition": "1.2"
+      "sources": ["**/*.go", "**/go.{mod,sum,work}", "!**/*_test.go"]
     }
     "
   `);
@@ -178,10 +176,10 @@ test.each(['cobol', 'constructor'])('%s has no kit', async (name) => {
   expect(err).toMatchSnapshot();
 });
 
-test('without a project file, the first test and the suite name the newest edition', () => {
+test('without a project file, the first test, the guide and the workflow name no edition', () => {
   const files = newProjectFiles(KIT_LANGUAGES.python);
   for (const file of [FIRST_TEST_PATH, PROJECT_GUIDE_FILE, PUSH_WORKFLOW_PATH])
-    expect(files.get(file), file).toMatch(new RegExp(`edition:? '?${NEWEST_EDITION}`));
+    expect(files.get(file), file).not.toMatch(/edition/i);
 });
 
 test.each([
