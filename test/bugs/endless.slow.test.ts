@@ -18,20 +18,17 @@ const edits = [
   ],
 ].map(([file, find, replace]) => ({ file, find, replace }));
 
-it.each(['0.5', '0.6'])(
-  'a leader that sends messages in an endless loop fails the run instead of hanging it, in edition %s',
-  async (edition) => {
-    const engine = await plantBug({
-      id: 'compacted-prev-term-as-zero',
-      category: 'replication',
-      property: 'assertion',
-      summary: 'The term of an entry that is no longer there is 0.',
-      source: 'paper section 7',
-      edits,
-    });
-    const text = `edition ${edition}\ncluster of 3 with logs [1] [1] []\nset snapshot.every to 1\n`;
-    expect(runText(engine, text).failure?.message).toMatchInlineSnapshot(
-      `"a call of a node does not end: its list of messages has grown to 4,096"`,
-    );
-  },
-);
+it('a leader that sends messages in an endless loop fails the run instead of hanging it', async () => {
+  const engine = await plantBug({
+    id: 'compacted-prev-term-as-zero',
+    category: 'replication',
+    property: 'assertion',
+    summary: 'The term of an entry that is no longer there is 0.',
+    source: 'paper section 7',
+    edits,
+  });
+  const text = 'cluster of 3 with logs [1] [1] []\nset snapshot.every to 1\n';
+  expect(runText(engine, text).failure?.message).toMatchInlineSnapshot(
+    `"a call of a node does not end: its list of messages has grown to 3,072"`,
+  );
+});

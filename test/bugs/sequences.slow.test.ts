@@ -30,7 +30,7 @@ it.each([
 ])('the random fault `%s` catches the planted bug %s', async (fault, id, verdict) => {
   const planted = await plantBug(loadBug(`fixtures/bugs/${id}`));
   const run = (engine: Parameters<typeof runText>[0], seed: number): string => {
-    const text = `edition 1.2\nseed ${seed}\ncluster of 3\nrun random 20 ticks with ${fault}`;
+    const text = `seed ${seed}\ncluster of 3\nrun random 20 ticks with ${fault}`;
     return runText(engine, text, { random: engine.createRandomPort(), lenient: true }).verdict;
   };
   const seeds = Array.from({ length: 30 }, (_, seed) => seed);

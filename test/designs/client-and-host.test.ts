@@ -99,29 +99,23 @@ describe('`time out`', () => {
 
   test('says so if a voter does not ask for votes', () => {
     const lines = `no convergence; ${LED}; disk 1 full; client a; tick 4; time out 1`;
-    expect(endOf(run(`edition 0.7; ${lines}`, usual, ['blocking']))).toMatchInlineSnapshot(
+    expect(endOf(run(lines, usual, ['blocking']))).toMatchInlineSnapshot(
       `"n1 did not ask for votes or pre-votes: it waits for a write; let that end first, with \`settle\`"`,
     );
-    const { verdict, notes } = run(lines, usual, ['blocking']);
-    expect(verdict).toBe('passed');
-    expect(notes.join()).toContain('n1 did not ask');
   });
 });
 
-test.each(['0.5', '0.7'])(
-  'in edition %s, a client tries another node if a follower redirects it to itself',
-  (edition) => {
-    const namesItself: Habit = (id) => (output) => {
-      if (id === 2 && output.status?.role === 'follower') output.status.leader = 2;
-    };
-    const lines = `edition ${edition}; no convergence; ${LED}; client 1 sends a to 2; settle; eventually 0 has applied a within 15`;
-    expect(endOf(run(lines, namesItself, [], { failOn: 'outcome' }))).toBe('passed');
-  },
-);
+test('a client tries another node if a follower redirects it to itself', () => {
+  const namesItself: Habit = (id) => (output) => {
+    if (id === 2 && output.status?.role === 'follower') output.status.leader = 2;
+  };
+  const lines = `no convergence; ${LED}; client 1 sends a to 2; settle; eventually 0 has applied a within 15`;
+  expect(endOf(run(lines, namesItself, [], { failOn: 'outcome' }))).toBe('passed');
+});
 
 describe('`settle`', () => {
   test('gives up with a note, and the test passes, if nodes poll for a leader endlessly', () => {
-    const result = run('edition 0.6; no convergence; cluster of 2; settle', polls(1, 1e9, 'start'));
+    const result = run('no convergence; cluster of 2; settle', polls(1, 1e9, 'start'));
     expect(endOf(result)).toBe('passed');
     expect(result.notes.join()).toContain('gave up');
   });
@@ -129,7 +123,7 @@ describe('`settle`', () => {
   full.test(
     'gives up with a note, and the test passes, if the leader answers endless polls',
     () => {
-      const lines = 'edition 0.6; no convergence; cluster of 3; elect 0; settle';
+      const lines = 'no convergence; cluster of 3; elect 0; settle';
       const { verdict, notes } = run(lines, polls(0, 1e9, 'start'), [], { trace: false });
       expect(verdict).toBe('passed');
       expect(notes.join()).toContain('gave up');
@@ -137,7 +131,7 @@ describe('`settle`', () => {
   );
 
   full.test('fails as a statement, not as a livelock, if clients send too many requests', () => {
-    const lines = `edition 0.6; ${LED}; repeat 2000 times; client 1 sends a; end; settle`;
+    const lines = `${LED}; repeat 2000 times; client 1 sends a; end; settle`;
     const { verdict, failure } = run(lines, usual, [], { trace: false });
     expect([verdict, failure?.property, failure?.statement]).toEqual([
       'failed',
@@ -237,18 +231,16 @@ test('a removed leader that its host has stopped starts with the commit index th
   const watches: Habit = (id) => (_, call) => {
     if (call.call === 'start' && id === 0) ({ commit } = call);
   };
-  const { verdict } = run(`edition 0.7; no convergence; ${LED}; remove 0; tick 10`, watches, [
-    'keeps-leading',
-  ]);
+  const { verdict } = run(`no convergence; ${LED}; remove 0; tick 10`, watches, ['keeps-leading']);
   expect([verdict, commit]).toEqual(['passed', 2]);
 });
 
 const RESTORES_MEMBERS = `if (entry.kind === 'configuration') entry.members ??= JSON.parse(entry.data);
   const { index, members } = entry, data = '[]';`;
 
-slow.describe(
-  'a removed leader that forgets its commit index, and is the first to time out',
-  () => {
+slow.test(
+  'a removed leader that forgets its commit index, and is the first to time out, keeps running until its successor knows of the removal',
+  async () => {
     const edits = [
       ['node.ts', 'Math.min(start.commit, this.log.last.index)', '0'],
       ['node.ts', '(most - least + 1));', '(most - least + 1)) + 2 * this.id * least;'],
@@ -256,19 +248,7 @@ slow.describe(
       ['requests.ts', 'JSON.stringify(retired)', 'JSON.stringify(members)'],
       ['log.ts', 'const { index, members, data } = entry;', RESTORES_MEMBERS],
     ] as const;
-    const outcomeIn = async (edition: string) =>
-      runText(
-        await edited('keeps-leading+members-on-apply', edits),
-        `edition ${edition}\ncluster of 2\nelect 0\nremove 0\ntick 100`,
-      );
-
-    test('keeps running until its successor knows of the removal, so the cluster recovers', async () => {
-      expect((await outcomeIn('0.9')).verdict).toBe('passed');
-    });
-
-    test('stalls the cluster in edition 0.8, and the report says that the host stopped it again', async () => {
-      const { failure } = await outcomeIn('0.8');
-      expect(failure?.reasons?.[0][0]).toMatchObject({ code: 'stopped-again', nodes: [0] });
-    });
+    const create = await edited('keeps-leading+members-on-apply', edits);
+    expect(runText(create, 'cluster of 2\nelect 0\nremove 0\ntick 100').verdict).toBe('passed');
   },
 );

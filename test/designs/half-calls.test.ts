@@ -26,7 +26,7 @@ function adapterWith(...habits: Habit[]): Adapter {
 function run(lines: string, options: RunOptions = {}): TestResult {
   const { tests, diagnostics } = parseFile('a.raft', `${lines.replaceAll('; ', '\n')}\n`);
   expect(diagnostics).toEqual([]);
-  return runTest(tests[0], { raft: adapterWith(), edition: '0.8', ...options });
+  return runTest(tests[0], { raft: adapterWith(), ...options });
 }
 
 describe.each<[string, RunOptions]>([

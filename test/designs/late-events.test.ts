@@ -54,7 +54,7 @@ test('a node that loads an outdated snapshot violates `snapshot-behind-applied`,
   const { finding } = runText(create, text).failure!;
   expect(finding?.rule).toBe('snapshot-behind-applied');
   const raft = new Adapter(() => connectionTo(create));
-  const { verdict, failure } = run(text, { raft, edition: '0.6', known: [finding!] });
+  const { verdict, failure } = run(text, { raft, known: [finding!] });
   expect([verdict, failure?.message]).toEqual(['passed', undefined]);
 });
 

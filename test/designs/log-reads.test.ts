@@ -17,23 +17,19 @@ function withoutReadIndex(design = 'paper'): Adapter {
   );
 }
 
-function run(edition: EditionName, lines: string): TestResult {
+function run(lines: string): TestResult {
   const { tests } = parseFile('a.raft', `${WRITTEN}; ${lines}`.replaceAll('; ', '\n'));
-  return runTest(tests[0], { raft: withoutReadIndex(), edition });
+  return runTest(tests[0], { raft: withoutReadIndex() });
 }
 
 test('without ReadIndex, a read appends a log entry and leaves the value unchanged', () => {
   const lines = `crash all; restart all; elect 1; tick until all follow 1; mark 1; client 1 reads x expecting 5; client 2 reads x expecting 5; check 1.lastIndex > marked.lastIndex and 1.stateMachine.x is 5`;
-  const { verdict, failure } = run('0.9', lines);
+  const { verdict, failure } = run(lines);
   expect([verdict, failure?.message]).toEqual(['passed', undefined]);
 });
 
-test('without ReadIndex, edition 0.8 skips a test that reads, and suggests edition 0.9', () => {
-  expect(run('0.8', 'client 1 reads x').skipped?.reason).toContain('`edition 0.9`');
-});
-
 test('without ReadIndex, a test that reads `by index` is skipped', () => {
-  expect(run('0.9', 'client 1 reads x by index').skipped?.reason).toBe(
+  expect(run('client 1 reads x by index').skipped?.reason).toBe(
     'it cannot serve ReadIndex reads (to declare it: `reads` in `can`)',
   );
 });
@@ -45,7 +41,7 @@ test.each([
   const deposed = 'cut 0 <-> {1 2}; client 1 reads x from 0; tick 2; elect 1';
   const written = 'client 2 writes x = 6 to 1; tick until {1 2}.stateMachine.x is 6';
   const lines = `${deposed}; ${written}; ${replacing}; eventually client 1 got 6 within 10`;
-  const { verdict, failure } = run('0.9', lines);
+  const { verdict, failure } = run(lines);
   expect([verdict, failure?.message]).toEqual(['passed', undefined]);
 });
 

@@ -23,7 +23,7 @@ function libraryWith(model: FaultModel): Adapter {
 function run(lines: string, model: FaultModel, options: RunOptions = {}): TestResult {
   const { tests, diagnostics } = parseFile('a.raft', lines.replaceAll('; ', '\n'));
   expect(diagnostics).toEqual([]);
-  return runTest(tests[0], { raft: libraryWith(model), trace: true, edition: '0.7', ...options });
+  return runTest(tests[0], { raft: libraryWith(model), trace: true, ...options });
 }
 
 /** How many messages between nodes arrived a second time, or after one that was sent later. */
@@ -103,7 +103,7 @@ slow.test('the shrinker keeps to the cluster sizes that the fault model allows',
 test('random runs use only the fault model’s cluster sizes, and no per-node options if it excludes them', () => {
   const { about } = libraryWith({ ...TCP, clusterSizes: [5, 9] });
   const texts = Array.from({ length: 100 }, (_, seed) =>
-    specText({ seed: `${seed}`, profile: 'everything', overrides: {}, edition: '0.7' }, about),
+    specText({ seed: `${seed}`, profile: 'everything', overrides: {} }, about),
   ).join('');
   expect(new Set(texts.match(/cluster of \d+/g))).toEqual(
     new Set(['cluster of 5', 'cluster of 9']),
@@ -117,7 +117,7 @@ slow.test(
     const raft = libraryWith(TCP);
     for (let seed = 1; seed <= sweep(60, 2); seed++) {
       const overrides = { ticks: 60, nodes: 3 };
-      const spec = { seed: `${seed}`, profile: 'network', overrides, edition: '0.7' } as const;
+      const spec = { seed: `${seed}`, profile: 'network', overrides } as const;
       const random = new RandomRun(spec, { raft, trace: true });
       while (!random.advance(1000));
       const { verdict, trace, notes, gaps = [], hash } = random.result();
@@ -147,11 +147,14 @@ slow.test(
   () => {
     const raft = libraryWith({ excludes: ['disk-faults', 'timing-faults', 'crashes', 'clients'] });
     for (let seed = 0; seed < 4; seed += 1) {
-      const spec = { seed: `${seed}`, overrides: { ticks: 25, nodes: 3 }, edition: '0.7' } as const;
+      const spec = { seed: `${seed}`, overrides: { ticks: 25, nodes: 3 } } as const;
       const random = new RandomRun({ ...spec, profile: 'everything' }, { raft, trace: true });
       while (!random.advance(1000)) continue;
       const { verdict, trace = [] } = random.result();
-      expect(random.planText()).not.toMatch(/^(disk|crash|pause|clock|client)|^set .*latency/m);
+      // `disk N works` only ends a fault.
+      expect(random.planText()).not.toMatch(
+        /^(disk(?! \d+ works$)|crash|pause|clock|client)|^set .*latency/m,
+      );
       const asks = trace.map(
         ({ message }) => message?.kind === 'client-request' && message.ask.kind,
       );

@@ -7,5 +7,5 @@ import type { Answerer } from '../../tools/designs/raft/index.ts';
 export function runText(create: () => Answerer, text: string): TestResult {
   const { tests, diagnostics } = parseFile('design.raft', `${text}\n`);
   if (diagnostics.length > 0) throw new Error(diagnostics[0].message);
-  return runTest(tests[0], { raft: new Adapter(() => connectionTo(create)), edition: '0.6' });
+  return runTest(tests[0], { raft: new Adapter(() => connectionTo(create)) });
 }

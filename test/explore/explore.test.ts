@@ -50,7 +50,7 @@ describe('a search', () => {
     'finds as many states over the built-in Raft alone as over whole worlds if partitions include a joining node',
     () => {
       const [core, worlds] = bothWays(
-        'edition 0.9; cluster of 2; campaign 0; settle; isolate 1; explore 1 change, 2 partitions',
+        'cluster of 2; campaign 0; settle; isolate 1; explore 1 change, 2 partitions',
       );
       expect(core).toEqual({ ...worlds, over: 'the core', status: 'exhausted' });
     },

@@ -130,8 +130,7 @@ async function checkLockingFix(shell: Shell): Promise<void> {
 }
 
 /** One reply lets n0 commit, and ends the pause of a goroutine that campaigns. */
-const COMMIT_AND_CAMPAIGN = `edition 0.8
-fail on convention
+const COMMIT_AND_CAMPAIGN = `fail on convention
 cluster of 3
 pause next goroutine at "ticker/3" on 0
 elect 0
@@ -216,7 +215,7 @@ no convergence`,
 async function checkHarmlessPauses(shell: Shell): Promise<void> {
   layOut(shell.folder, '2025', ['truncates-after-entries', 'counts-stale-replies']);
   for (const [id, lines] of Object.entries(HARMLESS_PAUSES))
-    shell.write(`whitewater-out/lab/failures/${id}.raft`, `edition 0.8\n${lines}\n`);
+    shell.write(`whitewater-out/lab/failures/${id}.raft`, `${lines}\n`);
   const { items, findings } = await itemsOf(shell, '--runs 0 --part B', 1);
   assert.equal(items.find((item) => item.type === 'saved')?.fails, 2);
   for (const id of Object.keys(HARMLESS_PAUSES)) {
@@ -282,13 +281,8 @@ async function checkHabits(shell: Shell): Promise<void> {
   layOut(shell.folder, '2025', ['sends-the-time', 'applier-polls']);
   await itemsOf(shell, '--runs 0 --seed 3', 0);
   await shell.run(`whitewater suite sessions/retry-after-a-restart.raft --seeds 1..10 ${adapter}`);
-  for (const [edition, status] of [
-    ['0.7', 1],
-    ['0.8', 0],
-  ] as const) {
-    shell.write('restart.raft', `edition ${edition}\n${RESTART}`);
-    await shell.run(`whitewater run restart.raft ${adapter}`, status);
-  }
+  shell.write('restart.raft', RESTART);
+  await shell.run(`whitewater run restart.raft ${adapter}`);
 }
 
 async function checkBadInput(home: Shell): Promise<void> {

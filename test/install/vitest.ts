@@ -155,7 +155,7 @@ async function checkAdapter(project: Shell): Promise<void> {
   };
   assert.deepEqual(await run({}), ['skipped: skipped', 'written: passed']);
   assert.deepEqual(await run({ include: ['whitewater-out/*.raft'] }), ['saved: passed']);
-  own.write('whitewater.config.json', JSON.stringify({ adapter, edition: '0.9' }));
+  own.write('whitewater.config.json', JSON.stringify({ adapter }));
   assert.deepEqual(await run({ adapter: undefined }), ['skipped: skipped', 'written: passed']);
 }
 

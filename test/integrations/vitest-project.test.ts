@@ -39,9 +39,9 @@ async function run(
   return task.meta.whitewater;
 }
 
-test('with an edition, it builds and tests the project’s Raft', async () => {
+test('it builds and tests the project’s Raft', async () => {
   const build = `node -e "fs.writeFileSync('built', '')"`;
-  const folder = project({ edition: '0.9', build, sources: ['*.js'] });
+  const folder = project({ build, sources: ['*.js'] });
   expect(use(folder)).toMatchObject({ sources: [join(folder, 'raft.js')] });
   await expect(run(folder)).rejects.toThrow(/whitewater run tests\/a\.raft --seed 1 --trace$/m);
   expect(existsSync(join(folder, 'built'))).toBe(true);
@@ -49,13 +49,13 @@ test('with an edition, it builds and tests the project’s Raft', async () => {
 
 test('a failed build fails the test with its output, and starts no adapter', async () => {
   const build = `node -e "console.log(6 * 7), process.exit(1)"`;
-  await expect(run(project({ edition: '0.9', build }))).rejects.toThrow(/build failed[^]*\n42$/);
+  await expect(run(project({ build }))).rejects.toThrow(/build failed[^]*\n42$/);
   expect(vi.mocked(ADAPTER_LAUNCHER).open.mock.calls).toEqual([]);
 });
 
 slow.test('the files of a run share one build', async () => {
   const build = `node -e "fs.appendFileSync('builds', '.')"`;
-  const folder = project({ edition: '0.9', build }, 'cluster of 1\ntick 1\n');
+  const folder = project({ build }, 'cluster of 1\ntick 1\n');
   useOddLibrary('no-entry');
   const startedMs = Date.now() - 1;
   await run(folder, startedMs);
@@ -66,7 +66,7 @@ slow.test('the files of a run share one build', async () => {
 
 slow.test('a source that each build writes again is not watched', async () => {
   const build = `node -e "fs.writeFileSync('made.js', '')"`;
-  const folder = project({ edition: '0.9', build, sources: ['*.js'] }, 'cluster of 1\ntick 1\n');
+  const folder = project({ build, sources: ['*.js'] }, 'cluster of 1\ntick 1\n');
   useOddLibrary('no-entry');
   await run(folder);
   expect(use(folder).sources).toEqual([join(folder, 'raft.js')]);
@@ -74,7 +74,7 @@ slow.test('a source that each build writes again is not watched', async () => {
 
 test('a cancelled test ends its build', async () => {
   const build = `node -e "fs.writeFileSync('begun', ''), setInterval(Date, 1000)"`;
-  const [folder, cancel] = [project({ edition: '0.9', build }), new AbortController()];
+  const [folder, cancel] = [project({ build }), new AbortController()];
   const running = run(folder, undefined, cancel.signal);
   await until(() => existsSync(join(folder, 'begun')));
   cancel.abort();
@@ -82,7 +82,7 @@ test('a cancelled test ends its build', async () => {
 });
 
 test('a known bug of the project does not fail', async () => {
-  const folder = project({ edition: '0.9', known: 'known.json' }, `${VOTE}check 0.term is 99\n`);
+  const folder = project({ known: 'known.json' }, `${VOTE}check 0.term is 99\n`);
   await whitewater(folder, ['run', 'tests', '--no-cause', '--update-known']);
   const printed = vi.spyOn(console, 'log').mockReturnValue();
   expect(await run(folder)).toMatchObject({ raft: 'odd 1', verdict: 'failed' });
@@ -90,14 +90,8 @@ test('a known bug of the project does not fail', async () => {
   printed.mockRestore();
 });
 
-test('without an edition, it warns and tests the built-in Raft', async () => {
-  const folder = project({});
-  expect(use(folder).warning).toContain(PROJECT_FILE_NAME);
-  expect(await run(folder)).toMatchObject({ raft: 'the built-in Raft' });
-});
-
 test('in a subfolder, it stops', () => {
-  expect(() => use(join(project({ edition: '0.9' }), 'tests'))).toThrow(`../${PROJECT_FILE_NAME}`);
+  expect(() => use(join(project({}), 'tests'))).toThrow(`../${PROJECT_FILE_NAME}`);
 });
 
 test.each([{ builtIn: true }, { adapter: './other' }])('%j takes only the edition', (options) => {

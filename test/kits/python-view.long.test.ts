@@ -12,8 +12,7 @@ type Edits = Record<string, Record<string, string>>;
 
 const inProject = (path: string) => fileURLToPath(new URL(`../../${path}`, import.meta.url));
 
-const SCENARIO = `edition 1.1
-cluster of 3
+const SCENARIO = `cluster of 3
 elect 0
 client 1 writes x = 1
 tick until client 1 is answered
@@ -96,8 +95,7 @@ test('one function each connects membership changes and transfers', async () => 
     '"can": [': '$&"change", ',
     '{"term": one["term"],': '$& "members": one.get("key") == "$voters" and one["value"],',
   };
-  const scenario = `edition 1.1
-cluster of 3
+  const scenario = `cluster of 3
 elect 0
 tick 10
 add 3

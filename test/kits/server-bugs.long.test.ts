@@ -19,7 +19,7 @@ function run(edits: Record<string, string>, scenario: string, settings = '', ...
     'adapter.mjs': read('adapter.mjs')
       .replace('../kit/', KIT.href)
       .replace('const about = {', `$& ${settings}`),
-    'a.raft': `edition 1.1\n${scenario}`,
+    'a.raft': scenario,
   });
   const adapter = `node --experimental-vm-modules "${folder}/adapter.mjs"`;
   return whitewater(folder, ['run', 'a.raft', '--adapter', adapter, '--no-cause', ...flags]);

@@ -7,7 +7,6 @@ import { describe, expect, onTestFinished, test } from 'vitest';
 import { AdapterProcess } from '../../apps/system/adapter/process.ts';
 import { parseFile, runTest, type TestResult } from '../../dsl/index.ts';
 import { RandomRun } from '../../fuzz/index.ts';
-import { NEWEST_EDITION } from '../../sim/index.ts';
 import { Adapter, checkConformance } from '../../sim/protocol/index.ts';
 import { folderWith } from '../cli/surroundings.ts';
 import { sweep } from '../setup/sweep.ts';
@@ -82,7 +81,7 @@ describe('a correct Raft', () => {
   long.test('passes random runs', () => {
     const raft = queued();
     for (let at = 1; at <= sweep(20, 4); at++) {
-      const spec = { seed: `1.${at}`, overrides: {}, edition: NEWEST_EDITION };
+      const spec = { seed: `1.${at}`, overrides: {} };
       const random = new RandomRun({ ...spec, profile: 'everything' }, { raft });
       while (!random.advance(10_000)) continue;
       expect(random.result().failure?.message).toBeUndefined();

@@ -6,15 +6,15 @@ import type { BuiltLabAdapter } from '../../apps/cli/lab/build.ts';
 import { problemsInRun } from '../../apps/cli/lab/observations.ts';
 import { describeFinding } from '../../apps/cli/lab/story.ts';
 import { parseFile, runTest } from '../../dsl/index.ts';
+import { NEWEST_EDITION } from '../../sim/index.ts';
 import { loadBug, plantInCore } from '../../tools/detection/planting/index.ts';
 import { BUGS } from '../bugs/planted.ts';
 import { coreAdapter } from '../protocol/core-adapter.ts';
 import { reported } from './examples.ts';
 
 const BUILT = { timing: { timeoutMs: 300 } } as BuiltLabAdapter;
-/** With that bug, half of the votes are enough, so n0 and n2 both win. */
-const TEXT =
-  'edition 0.8\ncluster of 4 with preVote off\npartition 0 1 | 2 3\ncampaign 0 2\nsettle\nno convergence\n';
+/** With that bug, half of the votes are enough, so n0 and n2 both win. It begins as a recorded run does. */
+const TEXT = `edition ${NEWEST_EDITION}\ncluster of 4 with preVote off\npartition 0 1 | 2 3\ncampaign 0 2\nsettle\nno convergence\n`;
 
 test('a finding has no scenario if another one ends its run first, but names that one and has a timeline', async () => {
   const raft = coreAdapter(await plantInCore(loadBug(join(BUGS, 'quorum-too-small'))));

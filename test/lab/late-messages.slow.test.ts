@@ -61,7 +61,7 @@ function createAnswerer(): (call: Call) => unknown {
 const raft = new Adapter(() => connectionTo(createAnswerer));
 
 async function findingAfter(lines: string, isSmall = true) {
-  const all = `edition 0.8; cluster of 3; elect 0; tick 5; ${lines}; tick 3; client b; tick 20`;
+  const all = `cluster of 3; elect 0; tick 5; ${lines}; tick 3; client b; tick 20`;
   const example = exampleOf(`${all.replaceAll('; ', '\n')}\n`, raft);
   const { key, needsPause, scenario } = await reported(
     { runs: 1, examples: [{ ...example, isSmall }] },

@@ -19,9 +19,7 @@ const raft = coreAdapter(await plantInCore(loadBug(join(BUGS, 'truncate-on-stale
 function foundAfter(lines: number): FindingExamples {
   const filler = Array.from({ length: lines }, (_, at) => (at % 2 ? 'tick 3' : `client v${at}`));
   const late = ['delay next append-request to 1 by 15', 'tick 3', 'client foo', 'tick 20'];
-  const text = ['edition 0.8', 'plan', 'cluster of 3', 'elect 0', ...filler, ...late, ''].join(
-    '\n',
-  );
+  const text = ['plan', 'cluster of 3', 'elect 0', ...filler, ...late, ''].join('\n');
   return { runs: 1, examples: [exampleOf(text, raft)] };
 }
 

@@ -16,7 +16,7 @@ import { slow } from '../setup/tier.ts';
 import { partialAdapter, partialAnswerer } from './partial-adapter.ts';
 
 function run(lines: string, raft: RaftFactory, trace = false): TestResult {
-  const text = `edition 0.7\ncluster of 3\n${lines.replaceAll('; ', '\n')}`;
+  const text = `cluster of 3\n${lines.replaceAll('; ', '\n')}`;
   return runTest(parseFile('test.raft', text).tests[0], { raft, trace });
 }
 
@@ -60,7 +60,7 @@ describe('a black-box adapter, which reports no status, messages or writes,', ()
         .map((lines) => lines.join('\n'))
         .join('\n\n'),
     ).toMatchInlineSnapshot(`
-      "violates  state machine safety (paper Figure 3, section 5.4.3), at line 8
+      "violates  state machine safety (paper Figure 3, section 5.4.3), at line 7
       level     user-visible failure
       why       c0.1 had succeeded: the answer of n0 arrived in tick 72
 
@@ -68,7 +68,7 @@ describe('a black-box adapter, which reports no status, messages or writes,', ()
       tick 71   n0 answers c0.1: done as command 1
       tick 75   n0 answers c0.2: done as command 2
       tick 100  n2 starts
-      tick 101  n2 receives n0’s message, sent in tick 100, then loads a snapshot of 3 commands
+      tick 103  n2 receives n0’s message, sent in tick 102, then loads a snapshot of 3 commands
 
       node  state  applied
       n0    up           8
@@ -106,7 +106,7 @@ describe('a test that needs more than the adapter reports', () => {
     ['crash 0 with torn tail', withStatus, 'writes'],
   ])('is skipped with the name of the missing report: %s', (line, raft, report) => {
     const { skipped } = run(line, raft);
-    expect(skipped).toMatchObject({ line: 3, runsWith: report });
+    expect(skipped).toMatchObject({ line: 2, runsWith: report });
     expect(skipped?.reason).toContain(`add \`${report}\` to \`reports\``);
   });
 
@@ -136,7 +136,7 @@ it.each<[AdapterReport[], string]>([
   [['status'], 'campaign 1 by force'],
 ])('with the reports %j, lease reads are exempt in a test that breaks a lease', (reports, line) => {
   const raft = partialAdapter(reports, { hasReads: true });
-  const text = `edition 0.7\nno convergence\ncluster of 3 with leaseReads on\nisolate 1 for 25\ntick 60\n${line}`;
+  const text = `no convergence\ncluster of 3 with leaseReads on\nisolate 1 for 25\ntick 60\n${line}`;
   const { gaps = [] } = runTest(parseFile('test.raft', text).tests[0], { raft });
   expect(gaps.map(({ code }) => code)).toContain('lease-reads/broken-lease');
 });
@@ -209,7 +209,7 @@ describe('`time out` on a node that blocks in an unreported write', () => {
     const lines = 'no convergence; disk 0 full; time out 0; time out 0';
     expect(run(lines, blocking()).failure).toMatchObject({
       observed: 'it waits for a write; let that end first, with `settle`',
-      span: { line: 6 },
+      span: { line: 5 },
     });
   });
 });

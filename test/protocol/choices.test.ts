@@ -10,7 +10,7 @@ import { partialAnswerer } from './partial-adapter.ts';
 const SERVER: Partial<HelloAnswer> = { wantsChoices: true, can: ['lost-messages'] };
 const FAST: Partial<HelloAnswer> = { model: { electionTimeoutTicksMin: 50 } };
 
-function run(lines: string, hello = SERVER, edition = '1.1') {
+function run(lines: string, hello = SERVER) {
   const calls: Call[] = [];
   const create = () => {
     const answer = partialAnswerer(['status']);
@@ -21,7 +21,7 @@ function run(lines: string, hello = SERVER, edition = '1.1') {
     };
   };
   const raft = new Adapter(() => connectionTo(create));
-  const text = `edition ${edition}\n${lines.replaceAll('; ', '\n')}\nno convergence\n`;
+  const text = `${lines.replaceAll('; ', '\n')}\nno convergence\n`;
   const result = runTest(parseFile('test.raft', text).tests[0], { raft, trace: true });
   expect(result.failure?.message).toBeUndefined();
   expect(result.verdict).toBe('passed');
@@ -75,31 +75,23 @@ test('a restart has the chosen settings, a later clock and a new seed', () => {
   expect(starts[1].seed).not.toBe(starts[0].seed);
 });
 
-test.each([
-  ['edition 1.0', SERVER, '1.0'],
-  ['an adapter that does not ask', { ...SERVER, wantsChoices: false }, '1.1'],
-])(
-  '%s gets no `choices` or `clock` at a start, and no refused connections',
-  (_, hello, edition) => {
-    const { starts, losses } = run(`cluster of 2; ${DOWN}`, hello, edition);
-    expect(starts[0]).not.toHaveProperty('choices');
-    expect(starts[0]).not.toHaveProperty('clock');
-    expect(losses).toEqual(['lost']);
-  },
-);
+test('an adapter that does not ask gets no `choices` or `clock` at a start, and no refused connections', () => {
+  const { starts, losses } = run(`cluster of 2; ${DOWN}`, { ...SERVER, wantsChoices: false });
+  expect(starts[0]).not.toHaveProperty('choices');
+  expect(starts[0]).not.toHaveProperty('clock');
+  expect(losses).toEqual(['lost']);
+});
 
 test.each([
-  ['1.0', 1],
-  ['1.1', 0],
+  [false, 1],
+  [true, 0],
 ])(
-  'in edition %s, a restarted server gets %i duplicates of a message from before its crash',
-  (edition, count) => {
+  'with `wantsChoices` %s, a restarted node gets %i duplicates of a message from before its crash',
+  (wantsChoices, count) => {
     const lines =
       'cluster of 2; duplicate next after 4; cut 1 -> 0; time out 0; tick 2; crash 1; restart 1; tick 4';
-    const arrivals = run(lines, SERVER, edition).result.trace?.filter(
-      ({ kind }) => kind === 'deliver',
-    );
-    expect(arrivals).toHaveLength(1 + count);
+    const { trace } = run(lines, { ...SERVER, wantsChoices }).result;
+    expect(trace?.filter(({ kind }) => kind === 'deliver')).toHaveLength(1 + count);
   },
 );
 

@@ -6,7 +6,7 @@ import { Adapter, type Call, connectionTo } from '../../sim/protocol/index.ts';
 import { createAdapter } from '../../tools/kits/javascript-adapter.ts';
 
 /** What n0 is told at each of its starts. */
-function clocksOf(edition: string, lines: string, hello: object = { wantsClock: true }) {
+function clocksOf(lines: string, hello: object = { wantsClock: true }) {
   const clocks: (number | undefined)[] = [];
   const create = () => {
     const answer = createAdapter();
@@ -16,7 +16,7 @@ function clocksOf(edition: string, lines: string, hello: object = { wantsClock: 
     };
   };
   const raft = new Adapter(() => ({ ...connectionTo(create), received: 0 }));
-  const text = `edition ${edition}\ncluster of 3\n${lines.replaceAll('; ', '\n')}\nno convergence\n`;
+  const text = `cluster of 3\n${lines.replaceAll('; ', '\n')}\nno convergence\n`;
   expect(runTest(parseFile('test.raft', text).tests[0], { raft }).verdict).toBe('passed');
   // A node that has run ahead may be started again with the same call.
   return clocks.filter((clock, at) => at === 0 || clock !== clocks[at - 1]);
@@ -32,9 +32,9 @@ test.each([
   ],
   ['keeps its lead', 'clock 0 runs at 200%; tick 4; crash 0; tick 1; restart 0', [0, 9]],
 ])('the clock that a restarted node gets %s', (_, lines, clocks) => {
-  expect(clocksOf('0.8', lines)).toEqual(clocks);
+  expect(clocksOf(lines)).toEqual(clocks);
 });
 
 test('`start` has no clock without `wantsClock`', () => {
-  expect(clocksOf('0.8', 'tick 5; crash 0; restart 0', {})).toEqual([undefined]);
+  expect(clocksOf('tick 5; crash 0; restart 0', {})).toEqual([undefined]);
 });

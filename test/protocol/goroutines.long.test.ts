@@ -28,7 +28,7 @@ describe.skipIf(!existsSync(PROGRAM))('hashicorp/raft', () => {
 function hashOf(trace: boolean): string {
   const raft = openAdapter({ adapter: PROGRAM });
   const run = new RandomRun(
-    { seed: '1.3', profile: 'everything', overrides: { ticks: 200, nodes: 5 }, edition: '0.6' },
+    { seed: '1.2', profile: 'everything', overrides: { ticks: 200, nodes: 5 } },
     { raft, trace },
   );
   while (!run.advance(1000)) continue;

@@ -5,13 +5,12 @@ import { expect, test } from 'vitest';
 import { outcomeOf, runCase } from '../checks/case.ts';
 
 test.each([
-  ['1.2', true, 1],
-  ['1.2', false, 3],
-  ['1.1', true, 3],
-])('edition %s with identicalSnapshots %s gives %i contents', (edition, identical, count) => {
+  [true, 1],
+  [false, 3],
+])('identicalSnapshots %s gives %i contents', (identical, count) => {
   const contents = new Set<string>();
   const result = runCase({
-    given: `edition ${edition}; cluster of 3; set snapshot.padding to 20; elect 0; tick 10`,
+    given: 'cluster of 3; set snapshot.padding to 20; elect 0; tick 10',
     lines: 'compact {0 1}; set snapshot.padding to 0; compact 2',
     adapter: (answer, call) => {
       if (call.call === 'snapshot') contents.add(call.snapshot.data);

@@ -47,7 +47,10 @@ test.each([
   ['check 2.own.id > 1.own.id and 1.own.id in {1 5}', 'passed'],
   ['check 0.term is 0.own.termStart and 0.own.id is 1.leader', 'passed'],
   ['let $before = 1.own.id\ncheck 2.own.id > $before and 0.term is $before', 'passed'],
-  ['crash 0\ncheck 0.own.id is nothing\nrestart 0\ncheck 0.own.termStart is nothing', 'passed'],
+  // The values of a node that is down are unknown, so they satisfy no comparison.
+  ['crash 0\ncheck 0.own.id is 0', 'failed'],
+  ['crash 0\ncheck 0.own.id is nothing', 'failed'],
+  ['crash 0\nrestart 0\ncheck 0.own.termStart is nothing', 'passed'],
 ])('a test of the adapter’s custom `own` values, %j, has %s', (lines, verdict) => {
   expect(run(lines, USUAL).verdict).toBe(verdict);
 });

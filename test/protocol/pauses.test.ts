@@ -168,7 +168,7 @@ test.each([
   'a follower that sends AppendEntries violates %s, with the fact `sender-does-not-lead`',
   (rule, held) => {
     const lines = `hold ${held}; nominate 1; tick 4; client 1 sends late to 0; tick 3`;
-    const { failure } = run(lines, adapterWithLateStart(), 'edition 0.8\n');
+    const { failure } = run(lines, adapterWithLateStart());
     expect(failure?.finding).toMatchObject({ rule, facts: ['sender-does-not-lead'] });
   },
 );

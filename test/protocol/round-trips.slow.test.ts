@@ -15,7 +15,7 @@ function fuzz(open: () => Connection, seeds: readonly string[]) {
   onTestFinished(() => void raft.end());
   const results = seeds.map((seed) => {
     const run = new RandomRun(
-      { seed, profile: 'everything', overrides: {}, edition: '0.8' },
+      { seed, profile: 'everything', overrides: {}, edition: '1.2' },
       { raft },
     );
     while (!run.advance(10_000)) continue;
@@ -33,9 +33,9 @@ function fuzzTemplate(steps: number) {
   return fuzz(() => new AdapterProcess(command, 60_000), SEEDS);
 }
 
-test('the TypeScript template needs at most two round trips per tick, and keeps the hashes of edition 0.8', () => {
+test('the TypeScript template needs at most two round trips per tick, and keeps the hashes of edition 1.2', () => {
   const { hashes, perTick } = fuzzTemplate(0);
-  expect(hashes.map((hash) => hash.slice(0, 2)).join('')).toMatch(/^47fddd76f9a6c7434879bb5a/);
+  expect(hashes.map((hash) => hash.slice(0, 2)).join('')).toMatch(/^30e390712907eab2fab3427b/);
   expect(perTick).toBeLessThanOrEqual(2);
 });
 
@@ -46,14 +46,14 @@ full.test.each([1, 2, 3])(
   },
 );
 
-test('a black box with ReadIndex keeps the hashes of edition 0.8', () => {
+test('a black box with ReadIndex keeps the hashes of edition 1.2', () => {
   const open = () => connectionTo(() => partialAnswerer([], { hasReads: true }));
   expect(fuzz(open, SEEDS.slice(0, 4)).hashes).toMatchInlineSnapshot(`
     [
-      "666091f1473a234e",
-      "d8910e8cc9e2cdd6",
-      "8980a62ebb19fd79",
-      "6567371e4ba7f594",
+      "0d26fa3e1fc0698f",
+      "4a9088921d1a4099",
+      "f2dc53d46136d2b8",
+      "6c78ecea3666a1b7",
     ]
   `);
 });

@@ -10,7 +10,7 @@ const BEHIND = 'elect 0; isolate 2; client a; tick until {0 1} has committed a; 
 const PAUSED = 'when event snapshot-sent on 0: pause 2; heal; tick 8';
 
 /** The values of `arrived` that the adapter gets, if `fault` follows the lines. */
-function reportsOf(edition: string, lines: string, fault?: (world: World) => unknown): boolean[] {
+function reportsOf(lines: string, fault?: (world: World) => unknown): boolean[] {
   const reports = new Set<boolean>();
   const create = () => {
     const answer = answerer();
@@ -20,7 +20,7 @@ function reportsOf(edition: string, lines: string, fault?: (world: World) => unk
     };
   };
   const raft = new Adapter(() => connectionTo(create));
-  const text = `edition ${edition}; cluster of 3; ${BEHIND}; ${lines}; no convergence`;
+  const text = `cluster of 3; ${BEHIND}; ${lines}; no convergence`;
   const run = new TestRun(parseFile('test.raft', text.replaceAll('; ', '\n')).tests[0], { raft });
   const { world } = run.scope;
   while (!run.advance(100)) continue;
@@ -35,15 +35,11 @@ test.each([
   ['a success when its receiver resumes', `${PAUSED}; resume 2; tick 1`, [true]],
   ['a failure when its paused receiver crashes', `${PAUSED}; crash 2; restart 2`, [false]],
 ])('the sender of a snapshot learns of %s', (_, lines, reports) => {
-  expect(reportsOf('0.9', lines)).toEqual(reports);
+  expect(reportsOf(lines)).toEqual(reports);
 });
 
 test('the sender of a snapshot learns of a failure when a program drops it in flight', () => {
   const held = 'hold snapshot-request; heal 2; tick 8';
-  expect(reportsOf('0.9', held)).toEqual([]);
-  expect(reportsOf('0.9', held, (world) => faults.dropInFlight(world, {}))).toEqual([false]);
-});
-
-test('in edition 0.8, the sender of a snapshot is not told that its paused receiver crashed', () => {
-  expect(reportsOf('0.8', `${PAUSED}; crash 2; restart 2`)).toEqual([]);
+  expect(reportsOf(held)).toEqual([]);
+  expect(reportsOf(held, (world) => faults.dropInFlight(world, {}))).toEqual([false]);
 });

@@ -3,7 +3,7 @@
 
 import { expect, it } from 'vitest';
 import { RandomRun } from '../../fuzz/index.ts';
-import { NEWEST_EDITION, type AdapterReport } from '../../sim/index.ts';
+import type { AdapterReport } from '../../sim/index.ts';
 import { sweep } from '../setup/sweep.ts';
 import { partialAdapter } from './partial-adapter.ts';
 
@@ -20,10 +20,7 @@ it.each<[string, readonly AdapterReport[], boolean, number]>([
   (_name, reports, hasReads, runs) => {
     const raft = partialAdapter(reports, { hasReads });
     const failures = Array.from({ length: runs }, (_, at) => `1.${at + 1}`).flatMap((seed) => {
-      const run = new RandomRun(
-        { seed, profile: 'everything', overrides: {}, edition: NEWEST_EDITION },
-        { raft },
-      );
+      const run = new RandomRun({ seed, profile: 'everything', overrides: {} }, { raft });
       while (!run.advance(10_000)) continue;
       const { verdict, failure } = run.result();
       return verdict === 'passed' ? [] : `${seed}: ${failure?.message ?? verdict}`;

@@ -21,10 +21,7 @@ function poisonedSeed(): string {
   };
   const raft = new Adapter(() => connectionTo(() => watched));
   const overrides = { ticks: 10 };
-  new RandomRun(
-    { seed: '1.2', profile: 'everything', overrides, edition: '0.6' },
-    { raft },
-  ).advance(1);
+  new RandomRun({ seed: '1.2', profile: 'everything', overrides }, { raft }).advance(1);
   return String(seeds[0]);
 }
 

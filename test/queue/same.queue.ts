@@ -12,7 +12,7 @@ test('with an adapter, findings, coverage, known bugs, --bail and every reporter
   const tested = ['--adapter', coreProgram('faulty')];
   const working = worker(redis, ...tested);
   const [one, fleet] = [folderWith({}), folderWith({})];
-  const common = [...'fuzz --edition 0.8 --runs 16 --ticks 40 --no-cause'.split(' '), ...tested];
+  const common = [...'fuzz --runs 16 --ticks 40 --no-cause'.split(' '), ...tested];
   const both = async (line: string) => {
     const words = [...common, ...line.split(' ')];
     const ends = await Promise.all([

@@ -142,8 +142,7 @@ test('a follower that is cut off may answer with an old value if reads are local
 });
 
 test('a report begins its reasons with the leader’s last refusal', () => {
-  const text =
-    'edition 1.1\ncluster of 3\nelect 0\nclient 1 writes x = 1\nclient 1 reads x expecting 1\n';
+  const text = 'cluster of 3\nelect 0\nclient 1 writes x = 1\nclient 1 reads x expecting 1\n';
   const answer = ({ value }: KitAnswer) => (value ? { error: 'out of tea' } : {});
   const raft = new Adapter(() => open({ answer }));
   const { failure } = runTest(parseFile('a.raft', text).tests[0], { raft });

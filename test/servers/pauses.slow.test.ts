@@ -2,7 +2,7 @@
 
 import { expect } from 'vitest';
 import { RandomRun } from '../../fuzz/index.ts';
-import type { EditionName } from '../../sim/index.ts';
+import { NEWEST_EDITION } from '../../sim/index.ts';
 import { Adapter, type Call, connectionTo } from '../../sim/protocol/index.ts';
 import { slow } from '../setup/tier.ts';
 import { viewedServer } from './kit.ts';
@@ -10,7 +10,7 @@ import { viewedServer } from './kit.ts';
 const PLACES = Array.from({ length: 8 }, (_, at) => ({ name: `f/${at + 1}`, where: 'f.go:1' }));
 
 /** For each of some runs: the most places that one node had to pause at once. */
-function placesAtOnce(edition: EditionName): number[] {
+function placesAtOnce(edition = NEWEST_EDITION): number[] {
   return Array.from({ length: 12 }, (_, seed) => {
     let most = 0;
     let row = 0;
@@ -40,7 +40,7 @@ function placesAtOnce(edition: EditionName): number[] {
 }
 
 slow.test('a run has no pauses, pauses at one place, or pauses at half of the places', () => {
-  expect(placesAtOnce('1.2')).toEqual(expect.arrayContaining([0, 1, 4]));
+  expect(placesAtOnce()).toEqual(expect.arrayContaining([0, 1, 4]));
 });
 
 slow.test('runs of edition 1.1 have none', () => {
