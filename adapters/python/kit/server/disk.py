@@ -232,8 +232,6 @@ class Disk:
             if flags & os.O_TRUNC or not found:
                 self.note_change(key_of(path))
                 self.change(content, (0, None))
-                if not self.journal:
-                    content.synced = b""
                 self.note_kill_state("truncating" if found else "creating", key_of(path))
             self.store(content)
         number = next(self.numbers)
