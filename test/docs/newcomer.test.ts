@@ -1,7 +1,6 @@
 // A newcomer can type the README and the guides into Windows PowerShell 5.1, and meets no old edition there.
 
 import { describe, expect, test } from 'vitest';
-import { NEWEST_EDITION } from '../../sim/index.ts';
 import { blocksOf, codeIn, numberedGuides, read } from '../../tools/docs/pages.ts';
 import { commandsOf } from './transcripts.ts';
 
@@ -60,10 +59,10 @@ describe.each(['README.md', ...numberedGuides()])('%s', (page) => {
     expect(typedOn(page).filter(isUnixOnly)).toEqual([]);
   });
 
-  test('uses the newest edition, without a flag', () => {
+  test('names no edition', () => {
     for (const { language, word, text } of blocksOf(page)) {
       const isTest = (language === 'raft' || word === 'prompt') && text.includes('cluster of');
-      if (isTest) expect(/^(?:whitewater> )?edition (.+)/.exec(text)?.[1]).toBe(NEWEST_EDITION);
+      if (isTest) expect(text).not.toMatch(/^(?:whitewater> )?edition /m);
     }
     expect(read(page)).not.toMatch(/--edition|replay 0\.\d+\.\d+:/);
   });
