@@ -41,8 +41,8 @@ export function migratedLine(
   const [written] = printStatements([statement]);
   let [line] = isBefore('0.6', edition) ? printStatements([withPluralRoles(statement)]) : [written];
   if (isBefore('0.8', edition)) line = line.replace(/(?<=^|: )shut down (?!.* cleanly)/, 'crash ');
-  if (line.includes('the operator is') && file.isKey('operator'))
-    line = line.replaceAll(/the operator(?= is (?:not )?done\b)/g, 'stateMachine.operator');
+  if (line.includes('operator is') && file.isKey('operator'))
+    line = line.replaceAll(/(?<=[ (])operator(?= is (?:not )?done\b)/g, 'stateMachine.operator');
   return line === written ? undefined : line;
 }
 
