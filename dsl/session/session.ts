@@ -27,7 +27,7 @@ import {
   withClusterSize,
 } from './pieces.ts';
 import { NEWEST_EDITION } from '../../sim/index.ts';
-import { type StatementReplacement, replacementTextFor } from './stand-in.ts';
+import { markedForPlan, type StatementReplacement, replacementTextFor } from './stand-in.ts';
 import { SessionWatches, type WatchChange } from './watches.ts';
 
 /** What a session begins with; also how its tests are run. */
@@ -363,18 +363,21 @@ export class Session {
     const last = entries.findLastIndex((entry) => entry.begins > 0 || hasAction(entry));
     const begin = entries.findLastIndex(({ begins }) => begins > 0);
     const planned = entries.slice(begin).filter(({ standIn }) => standIn?.needsPlan === true);
+    const first = entries.findIndex(({ begins }) => begins > 0);
+    const asPlans = this.testsThatNeedPlan(last);
+    let owner = entries[first];
     const lines = entries.flatMap((entry, at) => {
+      if (entry.begins > 0) owner = entry;
       // At the end of a file, header lines without a cluster are an error.
       if (at > last && entry.statements.some(needsFollowingCluster)) return [];
       // If the last action failed, keep its original text, so that the file reproduces the failure. That does
       // not work if an earlier failure has added a `plan` line, which would skip it.
-      const text =
-        at === last && planned.indexOf(entry) < 1
-          ? entry.text
-          : (entry.standIn?.text ?? entry.text);
-      return entry.begins > 0 ? [...this.headerLines(entry, at, last), text] : [text];
+      const { text, statements } =
+        at === last && planned.indexOf(entry) < 1 ? entry : (entry.standIn ?? entry);
+      const isPlan = asPlans.has(owner);
+      const line = isPlan ? markedForPlan(text, statements) : text;
+      return entry.begins > 0 ? [...this.headerLines(entry, isPlan), line] : [line];
     });
-    const first = entries.findIndex(({ begins }) => begins > 0);
     const isNamed = entries
       .slice(0, first + 1)
       .some(({ statements }) => statements.some(({ action }) => action.kind === 'edition'));
@@ -384,11 +387,19 @@ export class Session {
     return `${lines.join('\n')}\n`;
   }
 
-  /** The header lines that the test of entry `at` needs, besides its own, to come to the same hash. */
-  private headerLines({ test }: SessionEntry, at: number, last: number): readonly string[] {
-    const next = this.entries.findIndex(({ begins }, other) => other > at && begins > 0);
-    const own = this.entries.slice(at, next < 0 ? last : next);
-    const needsPlan = own.some(({ standIn }) => standIn?.needsPlan === true);
+  /** The `cluster of` entries of the tests that replay past their failures only as recorded runs. */
+  private testsThatNeedPlan(last: number): ReadonlySet<SessionEntry> {
+    const found = new Set<SessionEntry>();
+    let owner: SessionEntry | undefined;
+    for (const entry of this.entries.slice(0, last)) {
+      if (entry.begins > 0) owner = entry;
+      if (entry.standIn?.needsPlan === true && owner?.test?.plan === false) found.add(owner);
+    }
+    return found;
+  }
+
+  /** The header lines that a test needs, besides its own, to come to the same hash. */
+  private headerLines({ test }: SessionEntry, isPlan: boolean): readonly string[] {
     const { failOn, waive, stage } = recordedStrictness(this.settings, this.settings.raft?.about);
     return [
       ...strictnessLines({
@@ -398,7 +409,7 @@ export class Session {
       }),
       ...(test?.seed === null ? [`seed ${seedText(this.settings.seed ?? '1')}`] : []),
       ...(test?.convergence === true ? ['no convergence'] : []),
-      ...(needsPlan && test?.plan === false ? ['plan'] : []),
+      ...(isPlan ? ['plan'] : []),
     ];
   }
 

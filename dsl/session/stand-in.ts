@@ -1,8 +1,11 @@
 // Replaces a statement that failed in a session by lines with the same effect, so that the saved scenario
 // replays past the failure and reaches the same state.
 
-import type { Statement } from '../syntax/ast.ts';
+import { markedForRecording } from '../run/actions/orders.ts';
+import type { Operand, Statement } from '../syntax/ast.ts';
+import { operandText } from '../syntax/operands.ts';
 import { printStatements } from '../syntax/printer.ts';
+import { readsAsAnswer } from '../syntax/review/requests.ts';
 
 /** What replaces a failed statement. */
 export interface StatementReplacement {
@@ -34,7 +37,9 @@ export function replacementTextFor(
       return `tick ${ticks}${note}`;
     case 'clientReads': {
       if (action.expecting === null) return null;
-      const bare = printStatements([{ ...statement, action: { ...action, expecting: null } }]);
+      const bare = printStatements([
+        { ...statement, action: { ...action, key: unambiguous(action.key), expecting: null } },
+      ]);
       return [`${bare.join('\n')}${note}`, ...passed].join('\n');
     }
     case 'expectError':
@@ -42,4 +47,22 @@ export function replacementTextFor(
     default:
       return null;
   }
+}
+
+/** Without `expecting`, the key in `client 1 reads 7` could be the answer. */
+function unambiguous(key: Operand): Operand {
+  return readsAsAnswer(key) ? { kind: 'string', text: operandText(key), span: key.span } : key;
+}
+
+/** The text of `statements` below a `plan` line, where a membership change keeps its turn only if it is marked. */
+export function markedForPlan(text: string, statements: readonly Statement[]): string {
+  const marked = (statement: Statement): Statement => {
+    const { action, span } = statement;
+    if (!('body' in action)) return markedForRecording(statement);
+    return { span, action: { ...action, body: action.body.map(marked) } };
+  };
+  const [before, after] = [statements, statements.map(marked)].map((all) =>
+    printStatements(all).join('\n'),
+  );
+  return before === after ? text : after;
 }

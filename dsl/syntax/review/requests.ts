@@ -1,6 +1,8 @@
 // Ambiguity rules for client requests: words that may be mistaken for data, and lines that may refer to the
 // wrong request.
 
+import type { Operand } from '../ast.ts';
+import { operandText } from '../operands.ts';
 import type { Statement } from '../ast.ts';
 import { printStatements } from '../printer.ts';
 import { UNSET_VALUE_WORDS, REQUEST_ERRORS } from '../vocabulary.ts';
@@ -266,3 +268,8 @@ export const REQUEST_AMBIGUITY_RULES: readonly AmbiguityRule[] = [
     },
   ],
 ];
+
+/** Whether the key of a read could also be its answer or its manner, as in `client 1 reads 7`. */
+export function readsAsAnswer(key: Operand): boolean {
+  return /^(?:\d+|nothing|stale)$/.test(operandText(key));
+}

@@ -6,7 +6,6 @@ import { predicatesOf } from '../../conditions/condition.ts';
 import { firstWords } from '../../statements/kinds.ts';
 import type { Statement } from '../ast.ts';
 import { reachableStatements } from '../each-statement.ts';
-import { operandText } from '../operands.ts';
 import { lineText } from '../parser.ts';
 import { printStatements } from '../printer.ts';
 import {
@@ -22,7 +21,7 @@ import { UNKNOWN_STATEMENT } from './fault-history.ts';
 import { DROPPED_WORD_RULES } from './dropped.ts';
 import { GROUP_AMBIGUITY_RULES } from './groups.ts';
 import { MISLEADING_WORDING_RULES } from './misreadings.ts';
-import { REQUEST_AMBIGUITY_RULES } from './requests.ts';
+import { readsAsAnswer, REQUEST_AMBIGUITY_RULES } from './requests.ts';
 import { type ParseStandardLine, statementAsDataMeanings } from './statements-as-data.ts';
 import { PRECEDING_LINES_MAX, type SurroundingLines } from './surroundings.ts';
 import type {
@@ -136,7 +135,7 @@ function familyOf(suspicion: AmbiguityRule): AmbiguityFamily | undefined {
 /** Whether the rules here apply to a statement in standard form. Other statements rely on their own `check`. */
 function mayBeAmbiguousInStandardForm({ action }: Statement): boolean {
   if ('statement' in action && mayBeAmbiguousInStandardForm(action.statement)) return true;
-  if (action.kind === 'clientReads') return /^(?:\d+|nothing|stale)$/.test(operandText(action.key));
+  if (action.kind === 'clientReads') return readsAsAnswer(action.key);
   return 'condition' in action || action.kind === 'reconfigure';
 }
 
