@@ -283,8 +283,9 @@ describe('a cluster', () => {
       fc.property(calls, fc.string({ minLength: 1, maxLength: 5 }), (chosen, seed) => {
         const cluster = createCluster({ seed: JSON.stringify(seed), collect: true });
         for (const place of chosen) verbs[place]?.(cluster);
-        // The last failed statement would fail again.
-        cluster.tick();
+        // The last failed statement would fail again, and a file waits for queued changes.
+        do cluster.tick();
+        while (!cluster.hasStopped && cluster.world.carefulOperator?.hasBacklog);
         const { tests, report } = runScenario(cluster.scenario());
         expect(tests[0]?.hash, `${cluster.scenario()}\n${report}`).toBe(cluster.hash);
       }),
@@ -537,10 +538,11 @@ describe('clients', () => {
 
   it('throw a refusal when it arrives, and the cluster continues', () => {
     const cluster = led();
+    cluster.tick(5);
     cluster.add(3);
-    cluster.add(4);
+    cluster.allowError('timed-out', () => cluster.add(4));
     expect(thrownBy(() => cluster.tick(20)).failure).toMatchObject({
-      statement: 'add 4',
+      statement: 'allow error timed-out: add 4',
       refusal: 'change-in-progress',
     });
     expect(runScenario(cluster.scenario()).passed).toBe(false);
@@ -753,7 +755,7 @@ describe('runScenario', () => {
     const good = runScenario('cluster of 3\ntick until one leader\n', { name: 'a.raft', seed: 4 });
     expect(good.passed).toBe(true);
     expect(good.report).toMatchInlineSnapshot(
-      `"passed  a.raft:1  test at line 1  (23 ticks, seed 4, hash 7b021fd41102c14d)"`,
+      `"passed  a.raft:1  test at line 1  (26 ticks, seed 4, hash f04e73cfe1d6ecb9)"`,
     );
     const bad = runScenario('for $n in 1 3\ncluster of $n\ntick 30\ncheck leader.term is 7\n');
     expect(bad.passed).toBe(false);

@@ -19,7 +19,7 @@ import { Locks, workload } from './locks.ts';
 type Position = Pick<Entry, 'index' | 'term'>;
 
 function clusterOf(Machine: new () => StateMachine, options: ClusterOptions = {}): Cluster {
-  return createCluster({ service: () => new Machine(), workload, edition: '1.1', ...options });
+  return createCluster({ service: () => new Machine(), workload, ...options });
 }
 
 /** A factory of `Locks` with some methods replaced, as an untyped program might write them. */
@@ -201,12 +201,11 @@ describe('a correct service', () => {
     expect(runsWithCommands).toBeGreaterThan(0.9 * runs);
   });
 
-  long.it.each(['0.5', '1.1', '1.2'] as const)('passes random runs of edition %s', (edition) => {
+  long.it('passes random runs', () => {
     for (let seed = 1; seed <= sweep(200, 8); seed++) {
       const sessions = seed % 4 === 0 ? 2 : 1000;
       const options = {
         seed,
-        edition,
         sessions,
         trace: false,
         raft: { leaseReads: seed % 3 === 0 },

@@ -25,7 +25,7 @@ test('`start` of a node that has not joined fails, and suggests `add`', () => {
 });
 
 test('the failure of `add` for a wiped node explains why a `remove` was sent first', () => {
-  const wiped = 'edition 0.8; cluster of 3; elect 0; tick 5; wipe 2';
+  const wiped = 'cluster of 3; elect 0; tick 5; wipe 2';
   const { failure } = run(lines(`${wiped}; add 2 through 1; tick 9`));
   expect(failure?.message).toMatchInlineSnapshot(
     `"n1 rejected \`remove n2\`, which this line sends first because that node was wiped, with not-leader: not the leader, which is n0"`,
@@ -36,7 +36,9 @@ test('a failure after `wait for a new leader` suggests working lines if the lead
   const above = 'cluster of 3; elect 0; elect 1; tick 5';
   const fault = 'transfer leadership to 2';
   const check = 'check 2.state is leader';
-  const { tests } = parse(lines(`${above}; ${fault}; wait for a new leader; ${check}`));
+  const { tests } = parse(
+    lines(`edition 0.9; ${above}; ${fault}; wait for a new leader; ${check}`),
+  );
   const { verdict, notes } = runTest(tests[0]);
   const [, before, wait] = /write `(.*?)` .* `(.*?)`/.exec(notes.join()) ?? [];
   expect(verdict).toBe('failed');

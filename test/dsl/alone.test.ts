@@ -99,7 +99,9 @@ describe('`check … recover alone` on unsuitable nodes', () => {
     const text = 'cluster of 3\ncheck leader recover alone\nno convergence\n';
     const { verdict, failure } = run(text);
     expect(verdict).toBe('failed');
-    expect(failure?.message).toMatchInlineSnapshot(`"this needs a node, but there is no leader"`);
+    expect(failure?.message).toMatchInlineSnapshot(
+      `"this needs a node, but there is no leader among the members, which are n0, n1 and n2"`,
+    );
     expect(run(`plan\n${text}`).verdict).toBe('passed');
   });
 });

@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { formatSource, missingFeaturesFor, parseFile, TestRun } from '../../dsl/index.ts';
+import { formatSource, missingFeaturesFor, TestRun } from '../../dsl/index.ts';
 import { createCluster, runScenario } from '../../index.ts';
 import { sampleOf } from '../setup/sweep.ts';
 import { droppable } from './droppable.ts';
@@ -28,28 +28,21 @@ it('droppable.txt lists exactly the words that the parser may ignore in a line',
 describe('an ambiguous line', () => {
   const rows = rowsOf('ambiguous').map((row) => row.split(/ +!(?: |$)/));
 
-  it.each(sampleOf(rows, 12))(
-    'gets a warning with unambiguous fixes, and is an error in edition 0.7: %s',
-    (written, choices) => {
-      const text = `${ABOVE}${lines(written)}`;
-      const { diagnostics, tests } = parse(text);
-      expect(severities(text)).toEqual(['warning']);
-      expect(tests.at(-1)?.ambiguities).toEqual(diagnostics);
-      expect(severities(`edition 0.7\n${text}`)).toEqual(['error']);
-      const formatted = formatSource('test.raft', text);
-      expect(formatted.ok && parse(formatted.text).diagnostics).toMatchObject([
-        { message: diagnostics[0].message },
-      ]);
-      const { fixes = [] } = diagnostics[0];
-      expect(fixes.map(({ text }) => text.replaceAll('\n', '; ')).join(' || ')).toBe(choices);
-      for (const fix of fixes) {
-        const codes = parse(`edition 0.7\n${fixed(text, [fix])}`).diagnostics.map(
-          ({ code }) => code,
-        );
-        expect(codes).not.toContain('ambiguous');
-      }
-    },
-  );
+  it.each(sampleOf(rows, 12))('is an error with unambiguous fixes: %s', (written, choices) => {
+    const text = `${ABOVE}${lines(written)}`;
+    const { diagnostics } = parse(text);
+    expect(severities(text)).toEqual(['error']);
+    const formatted = formatSource('test.raft', text);
+    expect(formatted.ok && parse(formatted.text).diagnostics).toMatchObject([
+      { message: diagnostics[0].message },
+    ]);
+    const { fixes = [] } = diagnostics[0];
+    expect(fixes.map(({ text }) => text.replaceAll('\n', '; ')).join(' || ')).toBe(choices);
+    for (const fix of fixes) {
+      const codes = parse(fixed(text, [fix])).diagnostics.map(({ code }) => code);
+      expect(codes).not.toContain('ambiguous');
+    }
+  });
 
   it.each([
     ...sampleOf(rows, 12).map(([written]) => written),
@@ -58,7 +51,7 @@ describe('an ambiguous line', () => {
     'client 1 increments x',
     'client remove 2',
   ])('is rejected at its place, with a line that is valid when pasted: %s', (written) => {
-    const text = `edition 1.2\n${ABOVE}${lines(written)}`;
+    const text = `${ABOVE}${lines(written)}`;
     const [{ severity, span, hint = '', fixes = [] }] = parse(text).diagnostics;
     expect(severity).toBe('error');
     const all = text.split('\n');
@@ -69,43 +62,15 @@ describe('an ambiguous line', () => {
     expect(mended.map((one) => severities(one).length)).toContain(0);
   });
 
-  const TWO = lines('cluster of 5; elect 0; crash 2; check 2 are down');
-
-  it('runs with the meaning that its warning names, and fails a strict run even with `keep:`', () => {
-    const { passed, report } = runScenario(TWO);
-    expect(passed).toBe(true);
-    expect(report).toContain('this line is read as `check 2.state is down`');
-    const [{ failure }] = runScenario(`${TWO.trimEnd()} # keep: no`, { strict: true }).tests;
-    expect(failure).toMatchObject({ doubt: 'ambiguous', statement: 'check 2 are down' });
-  });
-
-  it('is an error if an option chooses edition 0.7, unless the file names another', () => {
-    expect(runScenario(TWO, { edition: '0.7' }).tests).toEqual([]);
-    expect(runScenario(`edition 0.6\n${TWO}`, { edition: '0.7' }).passed).toBe(true);
-    expect(() => createCluster({ edition: '0.7' }).do('split 1/2')).toThrow(/sizes/);
-    const cluster = createCluster();
-    cluster.do('split 1/2');
-    expect(cluster.diagnostics).toMatchObject([{ code: 'ambiguous', severity: 'warning' }]);
-  });
-
-  it('inside a definition is a warning or an error according to the edition of the calling test', () => {
-    const files = { read: () => lines('define halve; split 1/2; end') };
-    const found = (text: string): unknown =>
-      parseFile('a.raft', lines(`use "b.raft"; ${text}`), files).diagnostics.map(
-        ({ file, severity }) => `${file} ${severity}`,
-      );
-    expect(found('cluster of 3; halve; edition 0.7; cluster of 3')).toEqual(['b.raft warning']);
-    expect(found('cluster of 3; edition 0.7; cluster of 3; halve')).toEqual(['b.raft error']);
-    expect(severities(lines('edition 0.7; define halve; split 1/2; end'))).toEqual(['error']);
-  });
-
-  it('does not stop a file of an older edition from running, even beyond the limit on diagnostics', () => {
-    const { tests } = parse(`cluster of 3\n${'check 2 are down\n'.repeat(5)}`, { diagnostics: 2 });
-    expect(tests).toHaveLength(1);
+  it('is an error whichever edition an option chooses', () => {
+    expect(runScenario(lines('cluster of 5; check 2 are down'), { edition: '0.5' }).tests).toEqual(
+      [],
+    );
+    expect(() => createCluster({ edition: '0.5' }).do('split 1/2')).toThrow(/sizes/);
   });
 
   it('is recognized from the keys and commands that clients used earlier in the session', () => {
-    const cluster = createCluster({ edition: '0.7' });
+    const cluster = createCluster();
     for (const line of ['elect 0', 'client 1 sends 7', 'client 2 writes x = 1', 'tick 1'])
       cluster.do(line);
     cluster.do('wait for all clients\ncheck 0 has 7 and client 1 is answered');
@@ -119,19 +84,16 @@ describe('an unambiguous line gets the verdict of its natural meaning', () => {
   it.each([
     ['failed', `${TWO_LEADERS}; check only one leader`],
     ['failed', 'cluster of 3; elect 0; transfer leadership from 2 to 1; tick 20'],
-    [
-      'passed',
-      'cluster of 3; check not leader in {0}; tick until not leader in {0} or 0 is leader; check one leader',
-    ],
+    ['passed', 'cluster of 3; check not leader in {0}; elect 1; check not leader in {0}'],
   ])('%s: %s', (verdict, text) => expect(run(lines(text)).verdict).toBe(verdict));
 
   it.each([
     ['passed', 'cluster of 3; elect 0; tick 50; check leader does not change'],
     ['passed', 'cluster of 3; elect 0; crash 0 1; tick 100; check no new leader is elected'],
     ['failed', 'cluster of 3; elect 0; crash 0; tick 100; check no new leader is elected'],
-  ])('%s, with a warning: %s', (verdict, text) => {
-    expect(severities(lines(text))).toEqual(['warning']);
-    expect(runScenario(lines(text)).tests[0].verdict).toBe(verdict);
+  ])('%s after its last fix: %s', (verdict, text) => {
+    const [{ fixes = [] }] = parse(lines(text)).diagnostics;
+    expect(run(fixed(lines(text), fixes.slice(-1))).verdict).toBe(verdict);
   });
 });
 

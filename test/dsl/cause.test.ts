@@ -81,8 +81,10 @@ slow.test('a cause points out that the leader is in an older term than the other
 });
 
 test('the cause of a rejected membership change names the earlier change that was still in progress', () => {
-  expect(causeOf(`${ELECTED}add 3\nadd 4`).sentence).toMatchInlineSnapshot(
-    `"n0 rejected \`add n4\` with change-in-progress: another change of the members, at entry 2, is not finished; the test passes without \`add 3\` (line 4)"`,
+  expect(
+    causeOf(`${ELECTED}tick 5\nadd 3\nallow error timed-out: add 4`).sentence,
+  ).toMatchInlineSnapshot(
+    `"n0 rejected \`add n4\` with change-in-progress: another change of the members, at entry 2, is not finished; the test passes without \`add 3\` (line 5)"`,
   );
   expect(causeOf(`${ELECTED}transfer leadership to 0`).lines).toEqual([]);
 });

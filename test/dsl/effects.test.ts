@@ -14,11 +14,8 @@ import { parse } from './helpers.ts';
 const LED = 'cluster of 3; elect 0; client a; tick until all has applied a';
 const WRITE = 'client b; tick 9';
 
-function run(edition: string, lines: string, options: ScenarioOptions = {}) {
-  const { tests, report } = runScenario(
-    `edition ${edition}; ${LED}; ${lines}`.replaceAll('; ', '\n'),
-    options,
-  );
+function run(lines: string, options: ScenarioOptions = {}) {
+  const { tests, report } = runScenario(`${LED}; ${lines}`.replaceAll('; ', '\n'), options);
   if (tests.length === 0) throw new Error(report);
   return tests[0];
 }
@@ -59,28 +56,27 @@ slow.test.each([
 ])(
   '`%s` gets the note "never took effect" if followed by `%s`, but not if followed by `%s`',
   (fault, idle, effective) => {
-    for (const edition of ['0.8', '0.9']) {
-      const result = run(edition, `${fault}; ${idle}`);
-      expect(notesOn(fault, result)).toEqual([expect.stringContaining('never took effect')]);
-      expect((result.doubts ?? []).some((one) => one.statement === fault)).toBe(edition === '0.9');
-      const other = run(edition, `${fault}; ${effective}`);
-      expect([other.verdict, notesOn(fault, other)]).toEqual(['passed', []]);
-    }
+    const result = run(`${fault}; ${idle}`);
+    expect(result.doubts?.filter(({ statement }) => statement === fault)).toMatchObject([
+      { message: expect.stringContaining('never took effect') as string },
+    ]);
+    const other = run(`${fault}; ${effective}`);
+    expect([other.verdict, notesOn(fault, other)]).toEqual(['passed', []]);
   },
 );
 
-slow.test('a fault that never takes effect fails a strict run only from edition 0.9 on', () => {
+slow.test('a fault that never takes effect fails a strict run', () => {
   const torn = 'crash 1 with torn tail';
-  const verdict = (edition: string, lines: string) => run(edition, lines, { strict: true }).verdict;
-  expect(notesOn(torn, run('0.8', torn))).toHaveLength(1);
-  expect([verdict('0.8', torn), verdict('0.9', torn)]).toEqual(['passed', 'failed']);
-  expect(verdict('0.9', `${torn}  # keep: any crash will do`)).toBe('passed');
-  expect(verdict('0.9', `disk 1 full; ${WRITE}; ${torn}`)).toBe('passed');
+  const verdict = (lines: string) => run(lines, { strict: true }).verdict;
+  expect(notesOn(torn, run(torn))).toHaveLength(1);
+  expect(verdict(torn)).toBe('failed');
+  expect(verdict(`${torn}  # keep: any crash will do`)).toBe('passed');
+  expect(verdict(`disk 1 full; ${WRITE}; ${torn}`)).toBe('passed');
 });
 
 test('a fault in a loop gets no note if it takes effect in at least one iteration', () => {
   const lines = 'client b; repeat 3 times; disk 1 full; tick 9; disk 1 works; tick 2; end';
-  expect(run('0.9', lines).notes).toEqual([]);
+  expect(run(lines).notes).toEqual([]);
 });
 
 test('declaring a fault statement without `effect` is a type error', () => {
@@ -89,43 +85,18 @@ test('declaring a fault statement without `effect` is a type error', () => {
   expect(jam.effect).toBeUndefined();
 });
 
-const JOIN = 'add 3; tick 20; transfer leadership to 3; tick 20';
-
-slow.test.each([
-  ['isolate 2', JOIN, 'add 3; tick 5'],
-  ['isolate 2', `${JOIN}; client b; tick 9; check 2 has not b`, `tick 5; heal; ${JOIN}`],
-  ['partition 2', JOIN, 'add 3; heal 3; tick 20; transfer leadership to 3; tick 20'],
-  ['delay 2 on 0 -> all', JOIN, WRITE],
-  ['drop all vote-request from all to 2', JOIN, 'add 3; tick 20'],
-  ['disk all slow 1', JOIN, `${WRITE}; disk all works; ${JOIN}`],
-  ['disk 1 fails next snapshot load', 'compact 1; crash 1; restart 1', 'crash 1; restart 1'],
-])(
-  'edition 0.8 notes that `%s` has a narrower effect than in 0.9, if followed by `%s`',
-  (fault, matters, harmless) => {
-    const notes = (edition: string, lines: string) =>
-      notesOn(fault, run(edition, `${fault}; ${lines}`)).filter((note) => note.includes('edition'));
-    expect(notes('0.8', matters)).toHaveLength(1);
-    expect([notes('0.8', harmless), notes('0.9', matters)]).toEqual([[], []]);
-    expect(run('0.9', `${fault}; ${matters}`).verdict).toBe('passed');
-  },
-);
-
 test.each([
-  ['0.8', 1, [expect.stringContaining('ignores `snapshot.keep`')]],
-  ['0.9', 1, []],
-  ['0.9', 2, [expect.stringContaining('n0 had no entry to drop')]],
-  ['0.9', 5, [expect.stringContaining('never took effect')]],
-])(
-  '`compact` notes if it ignores `snapshot.keep` or drops nothing: edition %s, keeping %i',
-  (edition, keep, notes) => {
-    expect(run(edition, `set snapshot.keep to ${keep}; compact 0`).notes).toEqual(notes);
-  },
-);
+  [1, []],
+  [2, [expect.stringContaining('n0 had no entry to drop')]],
+  [5, [expect.stringContaining('never took effect')]],
+])('`compact` gets a note if it drops nothing: keeping %i', (keep, notes) => {
+  expect(run(`set snapshot.keep to ${keep}; compact 0`).notes).toEqual(notes);
+});
 
 slow.test('`keep … clients busy` gets a note if it overwrites a key that the test uses', () => {
   const load = 'keep 3 clients busy';
   const using = (key: string) =>
-    run('0.9', `${load}; client 1 writes ${key} = 5; tick 20; client 1 reads ${key} expecting 5`);
+    run(`${load}; client 1 writes ${key} = 5; tick 20; client 1 reads ${key} expecting 5`);
   expect([using('x').verdict, notesOn(load, using('x')).length]).toEqual(['failed', 1]);
   expect([using('y').verdict, using('y').notes]).toEqual(['passed', []]);
 });
@@ -154,25 +125,24 @@ describe('a storage error injected into a node’s startup', () => {
     const raised = [{ access: 'load' }];
     const stops = [{ stopped: 'no snapshot' }, { stopped: 'no snapshot', raised }];
     for (const options of [{}, ...stops.map((failed) => behind(['start-errors'], failed))])
-      expect(run('0.9', `${lines}; ${STARTS}`, options)).toMatchObject({
+      expect(run(`${lines}; ${STARTS}`, options)).toMatchObject({
         verdict: 'passed',
         notes: [],
       });
-    expect(run('0.8', `${lines}; ${STARTS}`).verdict).toBe('failed');
     const notes = (failed: object) =>
-      run('0.9', `${lines}; restart 1`, behind(['start-errors'], failed)).notes;
+      run(`${lines}; restart 1`, behind(['start-errors'], failed)).notes;
     expect([notes({ raised }), notes({})]).toEqual([[], [expect.stringContaining('never took')]]);
   });
 
   test('reaches a node that joins later', () => {
     const lines =
       'disk all fails next read; add 3; check 3.state is down; eventually 3 has applied a';
-    expect(run('0.9', lines)).toMatchObject({ verdict: 'passed', notes: [] });
+    expect(run(lines)).toMatchObject({ verdict: 'passed', notes: [] });
   });
 
   test('skips the test or gets a warning if the adapter lacks `start-errors`', () => {
-    expect(run('0.9', STOPPED, behind([])).verdict).toBe('skipped');
-    expect(run('0.9', `${BEFORE}; restart 1`, behind([])).doubts).toMatchObject([
+    expect(run(STOPPED, behind([])).verdict).toBe('skipped');
+    expect(run(`${BEFORE}; restart 1`, behind([])).doubts).toMatchObject([
       { kind: 'unknown-outcome', statement: FAULT },
     ]);
   });
@@ -188,7 +158,7 @@ test.each([
 ])(
   '`%s` gets a warning if the node ignores it, and later compacts up to %s',
   (line, upTo, note) => {
-    const lines = `edition 0.9; ${LED}; ${line}; ${WRITE}; tick 1`.replaceAll('; ', '\n');
+    const lines = `${LED}; ${line}; ${WRITE}; tick 1`.replaceAll('; ', '\n');
     const running = new TestRun(parse(lines).tests[0]);
     const { world } = running.scope;
     const { raft } = world;
@@ -217,7 +187,7 @@ describe('a filter for messages with entries', () => {
     ['delay append-request with entries by 30', `elect 1; ${READ}`, 'a read was waiting'],
     ['drop all with entries to 2', 'elect 1; tick 60', 'n2 timed out'],
   ])('`%s` gets a note if no heartbeat passes in `%s`', (line, rest, sign) => {
-    const result = run('1.1', `${line}; ${rest}`);
+    const result = run(`${line}; ${rest}`);
     expect(result.doubts?.map(({ statement }) => statement) ?? []).not.toContain(line);
     expect(notesOn(line, result).join()).toMatch(
       new RegExp(`caught every append-request from n1 .* while ${sign}`),
@@ -229,6 +199,6 @@ describe('a filter for messages with entries', () => {
     ['hold append-request with entries to 2', 'elect 1; tick 8; calm'],
     ['hold append-request from 1', `elect 1; ${READ}`],
   ])('`%s` gets none in `%s`, which misses no heartbeat that it lets pass', (line, rest) => {
-    expect(notesOn(line, run('1.1', `${line}; ${rest}`))).toEqual([]);
+    expect(notesOn(line, run(`${line}; ${rest}`))).toEqual([]);
   });
 });

@@ -55,7 +55,6 @@ test.each([
   '3; crash 1; pause 2; elect 0',
   '3; isolate 0; elect 0',
   '3 with logs [1] [1 1] [1 1]; elect 0',
-  '2 with checkQuorum off; elect 1; elect 0 within 200',
   '3; elect 0 within 2',
 ])('a failed `elect` says why the node cannot win: cluster of %s', (lines) => {
   const { failure } = run(`cluster of ${lines}`);

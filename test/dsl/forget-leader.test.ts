@@ -3,9 +3,8 @@
 import { expect, test } from 'vitest';
 import { parseFile, runTest } from '../../dsl/index.ts';
 
-function run(head: string, order: string) {
-  const text = `${head}
-cluster of 3 with leaseReads on
+function run(order: string) {
+  const text = `cluster of 3 with leaseReads on
 set 0.leaderTimeout to 0
 tick until all.commitIndex is 1
 client 1 writes x = 5
@@ -22,18 +21,13 @@ client 1 reads x by lease expecting 5
 }
 
 test.each([
-  ['', 'forget leader 1', 'passed', 1],
-  ['edition 0.1', 'forget leader 1', 'passed', 1],
-  ['edition 0.6', 'forget leader 1', 'failed', 0],
-  ['', 'expect error refused: forget leader 1', 'passed', 0],
-  ['', 'allow error refused: forget leader 1', 'passed', 0],
-  ['', 'expect error no-change: forget leader 1', 'failed', 0],
-])(
-  'a follower under a lease keeps its leader: with the header "%s", `%s` has %s with %i notes',
-  (head, order, expected, count) => {
-    const { verdict, notes, gaps } = run(head, order);
-    expect([verdict, notes.length]).toEqual([expected, count]);
-    // The follower keeps its leader, so lease reads stay checked.
-    expect(gaps).toBeUndefined();
-  },
-);
+  ['forget leader 1', 'failed'],
+  ['expect error refused: forget leader 1', 'passed'],
+  ['allow error refused: forget leader 1', 'passed'],
+  ['expect error no-change: forget leader 1', 'failed'],
+])('a follower under a lease keeps its leader: `%s` has %s', (order, expected) => {
+  const { verdict, notes, gaps } = run(order);
+  expect([verdict, notes]).toEqual([expected, []]);
+  // The follower keeps its leader, so lease reads stay checked.
+  expect(gaps).toBeUndefined();
+});

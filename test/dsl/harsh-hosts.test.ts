@@ -30,7 +30,7 @@ function adapter(more: readonly string[]) {
 
 test.each([
   `edition 0.7; ${PENDING}; shut down 2 cleanly; check 2.state is down and 2 has b`,
-  `edition 0.8; ${PENDING}; shut down 2; check 2.state is down and 2 has b`,
+  `${PENDING}; shut down 2; check 2.state is down and 2 has b`,
   `edition 0.7; ${PENDING}; shut down 2; check 2.state is down and 2 has not b`,
   `${LED}; shut down 0 cleanly for 20; tick 21; check 0.state is not down`,
   `${LED}; disk 2 fails next write; client b; tick until 2.state is down; check 2 has not b`,
@@ -41,11 +41,6 @@ test.each([
 ])('a shutdown, storage error or client load has its documented effect: %s', (lines) => {
   const { verdict, failure } = ran(lines);
   expect([verdict, failure?.message]).toEqual(['passed', undefined]);
-});
-
-test('before edition 0.8, a note says that `shut down` is a crash', () => {
-  expect(ran(`edition 0.7; ${LED}; shut down 2`).notes.join()).toContain('`shut down` is a crash');
-  expect(ran(`edition 0.8; ${LED}; shut down 2`).notes).toEqual([]);
 });
 
 test('a clean shutdown that a full disk blocks passes, with a note that it is not checked', () => {
@@ -66,28 +61,24 @@ describe('behind an adapter', () => {
     '`%s` sends the matching call to an adapter with the capability',
     (line, call) => {
       const { raft, calls } = adapter(NEW);
-      expect(ran(`edition 0.8; ${LED}; ${line}`, { raft }).verdict).toBe('passed');
+      expect(ran(`${LED}; ${line}`, { raft }).verdict).toBe('passed');
       expect(calls).toContainEqual(expect.objectContaining(call));
     },
   );
 
   test.each(LINES)('`%s` skips the test on an adapter without the capability', (line, call) => {
     const { raft, calls } = adapter([]);
-    expect(ran(`edition 0.8; ${LED}; ${line}`, { raft }).skipped?.reason).toMatch(/cannot/);
+    expect(ran(`${LED}; ${line}`, { raft }).skipped?.reason).toMatch(/cannot/);
     expect(calls).not.toContainEqual(expect.objectContaining(call));
   });
 
   test.each([
-    ['0.8', NEW, 'late'],
-    ['0.7', NEW, undefined],
-    ['0.8', [], undefined],
-  ])(
-    'in edition %s, with the capabilities %j, a write error is injected with `when` set to %s',
-    (edition, more, when) => {
-      const { raft, calls } = adapter(more);
-      ran(`edition ${edition}; ${LED}; disk 2 fails next write`, { raft });
-      const orders = calls.filter((call) => call.call === 'failStorage');
-      expect(orders.map((order) => order.when)).toEqual([when]);
-    },
-  );
+    [NEW, 'late'],
+    [[], undefined],
+  ])('with the capabilities %j, a write error is injected with `when` set to %s', (more, when) => {
+    const { raft, calls } = adapter(more);
+    ran(`${LED}; disk 2 fails next write`, { raft });
+    const orders = calls.filter((call) => call.call === 'failStorage');
+    expect(orders.map((order) => order.when)).toEqual([when]);
+  });
 });

@@ -64,8 +64,8 @@ describe('the condition `follow`', () => {
     expect(run(`${LED}; ${lines}`).failure?.observed).toMatchSnapshot();
   });
 
-  test('stays true after log compaction, unlike `all.log match`', () => {
-    passes(`${LED}; compact 1; check 1.firstIndex is 2 and all follow 0 and not all.log match`);
+  test('stays true after log compaction', () => {
+    passes(`${LED}; compact 1; check 1.firstIndex is 2 and all follow 0`);
   });
 });
 
@@ -78,7 +78,7 @@ describe('the condition `has`', () => {
 
   test('`has committed` includes entries that were compacted into a snapshot', () => {
     passes(
-      `${LED}; client a; tick until all has applied a; compact 1; check 1 has not a and 1 has committed a and 1 has not committed b`,
+      `${LED}; client a; tick until all has applied a; compact 1; check 1.logLength is 0 and 1 has committed a and 1 has not committed b`,
     );
   });
 });

@@ -9,8 +9,7 @@ import { sampleOf } from '../setup/sweep.ts';
 import { parse, run } from './helpers.ts';
 import { fixed } from './wordings.ts';
 
-const ABOVE =
-  'edition 1.2; cluster of 3 with 1 learner; elect 0; client a; eventually all has applied a';
+const ABOVE = 'cluster of 3 with 1 learner; elect 0; client a; eventually all has applied a';
 const lines = (text: string): string => `${ABOVE}; ${text}\n`.replaceAll('; ', '\n');
 const passes = (text: string): boolean => runScenario(text).passed;
 

@@ -115,7 +115,7 @@ describe('conditions', () => {
     ['1.prevote is on', true],
     ['0.heartbeat = 2', true],
     ['learners.term > 0', false],
-    ['not learners.term > 0', true],
+    ['not learners.term > 0', false],
   ];
 
   it.each(claims)('after an election and two commands, `%s` is %s', (condition, isTrue) => {
@@ -137,12 +137,13 @@ describe('conditions', () => {
     expect(run('cluster of 3\nnever all.state is leader\ntick 100\n').verdict).toBe('failed');
     expect(
       run('cluster of 3\nno convergence\nalways not all.state is leader\ntick 100\n').verdict,
-    ).toBe('passed');
+    ).toBe('failed');
   });
 
   it('see a crashed node as down, with the contents of its disk', () => {
-    const text = `${ELECTED}tick 9\ncrash 1\ncheck 1.state is down and 1.term is 1 and 1.log is [1]\ncheck 1.commitIndex is not 1\n`;
+    const text = `${ELECTED}tick 9\ncrash 1\ncheck 1.state is down and 1.term is 1 and 1.log is [1]\n`;
     expect(run(text).verdict).toBe('passed');
+    expect(run(`${text}check 1.commitIndex is not 1`).verdict).toBe('failed');
   });
 
   it('stop the test at the event that violates them', () => {
@@ -202,11 +203,11 @@ describe('impossible actions', () => {
     expect([plan.verdict, other.verdict]).toEqual(['passed', 'failed']);
     expect(plan.trace?.map((event) => event.text).filter((line) => /^skipped/.test(line)))
       .toMatchInlineSnapshot(`
-      [
-        "skipped: tick 2 has already passed: it is tick 5",
-        "skipped: this needs a node, but there is no leader",
-      ]
-    `);
+        [
+          "skipped: tick 2 has already passed: it is tick 5",
+          "skipped: this needs a node, but there is no leader among the members, which are n0, n1 and n2",
+        ]
+      `);
   });
 
   it('do not change the run’s hash when they are skipped', () => {

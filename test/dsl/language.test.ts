@@ -47,14 +47,13 @@ describe('the parser', () => {
       ...['word', 'word', 'word', 'word', 'number', 'string'],
     ]);
     expect(actionOf('check stateMachine.data is and').kind).toBe('check');
-    expect(actionOf('check 0 has committed').kind).toBe('check');
-    expect(actionOf('check 0 has committed committed').kind).toBe('check');
+    expect(actionOf('check 0 has committed\nclient "committed"').kind).toBe('check');
+    expect(actionOf('check 0 has committed committed\nclient "committed"').kind).toBe('check');
   });
 
   it('reads a number and a verb after `client` as a named client, and anything else as commands', () => {
     expect(actionOf('client 1 sends foo').kind).toBe('clientSends');
     expect(actionOf('client 1 2 3').kind).toBe('client');
-    expect(actionOf('client sends 1').kind).toBe('client');
     expect(problems('cluster of 3\nclient 1 sends')[0]).toContain('expected a value');
   });
 
@@ -76,36 +75,33 @@ describe('the parser', () => {
     expect(tests[0].statements[0].action.kind).toBe('client');
   });
 
-  it('warns of a variable in place of a client number', () => {
-    const { diagnostics, tests } = parse('for $v in 1\ncluster of 3\nclient $v sends foo\n');
-    expect(diagnostics).toMatchObject([{ severity: 'warning', code: 'client-name' }]);
-    expect(tests).toHaveLength(1);
+  it('rejects a variable in place of a client number', () => {
+    const { diagnostics } = parse('for $v in 1\ncluster of 3\nclient $v sends foo\n');
+    expect(diagnostics).toMatchObject([{ severity: 'error', code: 'client-name' }]);
   });
 
   it.each([
     ['sends foo', 'client 0 sends foo'],
     ['reads x', 'client 0 reads x'],
     ['cas x', 'client 1 cas x from 5 to 6'],
-  ])('warns of a client without a number: %s', (rest, request) => {
-    const { diagnostics, tests } = parse(`cluster of 3\nclient ${rest}\n`);
-    expect(diagnostics).toMatchObject([{ severity: 'warning', code: 'client-name' }]);
+  ])('rejects a client without a number: %s', (rest, request) => {
+    const { diagnostics } = parse(`cluster of 3\nclient ${rest}\n`);
+    expect(diagnostics).toMatchObject([{ severity: 'error', code: 'client-name' }]);
     expect(diagnostics[0]?.hint).toContain(`\`${request}\``);
-    expect(tests[0].statements[0].action.kind).toBe('client');
   });
 
   it.each([
     ...['check 0 has commited', 'check 0 has committed', 'tick until not 1 has not aplied'],
     ...['always one leader and all has comitted'],
   ])(
-    'warns if `has` is followed only by `committed`, `applied` or a misspelling of them: %s',
+    'rejects a `has` that is followed only by `committed`, `applied` or a misspelling of them: %s',
     (line) => {
-      const { diagnostics, tests } = parse(`cluster of 3\n${line}\n`);
-      expect(diagnostics).toMatchObject([{ severity: 'warning', code: 'has-stage' }]);
-      expect(tests).toHaveLength(1);
+      const { diagnostics } = parse(`cluster of 3\n${line}\n`);
+      expect(diagnostics).toMatchObject([{ severity: 'error', code: 'has-stage' }]);
     },
   );
 
-  it('warns once of a misspelt `applied` in a definition that is called twice', () => {
+  it('reports once a misspelt `applied` in a definition that is called twice', () => {
     const text = 'define look\n  check 0 has aplied\nend\ncluster of 3\nlook\nlook\n';
     expect(parse(text).diagnostics).toMatchObject([{ code: 'has-stage', span: { line: 2 } }]);
   });

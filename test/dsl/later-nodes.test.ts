@@ -1,4 +1,4 @@
-// Faults cover nodes that join later, and `compact` obeys `snapshot.keep`, from edition 0.9 on.
+// Faults cover nodes that join later, and `compact` obeys `snapshot.keep`.
 
 import { expect, test } from 'vitest';
 import { TestRun } from '../../dsl/index.ts';
@@ -6,15 +6,12 @@ import { linkKey, type World } from '../../sim/index.ts';
 import { slow } from '../setup/tier.ts';
 import { parse, problems, run } from './helpers.ts';
 
-const text = (edition: string, lines: string): string =>
-  `edition ${edition}; no convergence; cluster of 3; elect 0; tick 9; ${lines}`.replaceAll(
-    '; ',
-    '\n',
-  );
+const text = (lines: string): string =>
+  `no convergence; cluster of 3; elect 0; tick 9; ${lines}`.replaceAll('; ', '\n');
 
 /** The run is copied at every tick, so a copy must keep the faults and their ends. */
-function worldAfter(edition: string, lines: string): World {
-  let running = new TestRun(parse(text(edition, lines)).tests[0]);
+function worldAfter(lines: string): World {
+  let running = new TestRun(parse(text(lines)).tests[0]);
   while (!running.advance(1)) running = running.copy();
   expect(running.result().failure?.message).toBeUndefined();
   return running.scope.world;
@@ -58,10 +55,9 @@ slow.test.each<[string, string, (world: World) => boolean]>([
 ])(
   'the fault `%s` also affects a node that joins later, until it expires or until `%s`',
   (fault, repair, isCovered) => {
-    const after = (lines: string, edition = '0.9') => isCovered(worldAfter(edition, lines));
+    const after = (lines: string) => isCovered(worldAfter(lines));
     expect(after(`${fault}; ${JOIN}; tick 3`)).toBe(true);
     expect(after(`check 4.state is absent; ${fault}; ${JOIN}; tick 3`)).toBe(true);
-    expect(after(`${fault}; ${JOIN}; tick 3`, '0.8')).toBe(false);
     expect(after(`${fault}; ${JOIN}; tick 10`)).toBe(false);
     expect(after(`${fault}; tick 10; ${JOIN}; tick 3`)).toBe(false);
     expect(after(`${fault}; ${repair}; ${JOIN}; tick 3`)).toBe(false);
@@ -78,12 +74,12 @@ test.each([
   ['partition all | 2; add 3', [2]],
   ['cut {0 1} <-> 2; add 3', []],
 ])('after `%s`, n3 is cut off from %j', (lines, peers) => {
-  const { network } = worldAfter('0.9', lines);
+  const { network } = worldAfter(lines);
   expect([0, 1, 2].filter((id) => network.isCut(3, id))).toEqual(peers);
 });
 
 test('the trace shows the links that an earlier `isolate` cuts for a newly added node', () => {
-  const { trace = [] } = run(text('0.9', 'isolate 2; add 3'), { trace: true });
+  const { trace = [] } = run(text('isolate 2; add 3'), { trace: true });
   expect(trace.map(({ change }) => change)).toContainEqual({
     kind: 'fault',
     code: 'cut n3 <-> n2',
@@ -91,17 +87,13 @@ test('the trace shows the links that an earlier `isolate` cuts for a newly added
 });
 
 test.each([
-  ['0.9', 'compact 0', 3],
-  ['0.9', 'compact 0 to 4', 4],
-  ['0.8', 'compact 0', 5],
-])(
-  'in edition %s, with `snapshot.keep` at 2, `%s` drops %i of 5 entries',
-  (edition, line, dropped) => {
-    const lines = `client a b c d; tick until 0 has applied d; set snapshot.keep to 2; ${line}`;
-    const { snapshot, log } = worldAfter(edition, lines).nodes[0].core!;
-    expect([snapshot?.index, log.baseIndex]).toEqual([5, dropped]);
-  },
-);
+  ['compact 0', 3],
+  ['compact 0 to 4', 4],
+])('with `snapshot.keep` at 2, `%s` drops %i of 5 entries', (line, dropped) => {
+  const lines = `client a b c d; tick until 0 has applied d; set snapshot.keep to 2; ${line}`;
+  const { snapshot, log } = worldAfter(lines).nodes[0].core!;
+  expect([snapshot?.index, log.baseIndex]).toEqual([5, dropped]);
+});
 
 test.each(['no host help', 'set network.latency to 2'])(
   '`%s` has the same effect above `cluster of` as below it',

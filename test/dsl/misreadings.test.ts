@@ -1,4 +1,4 @@
-// Edition 1.0 refuses a wording that older editions misread, and its first fix has the natural meaning.
+// A wording whose standard form says something else is rejected, and its first fix has the natural meaning.
 
 import { expect, it } from 'vitest';
 import { createCluster, runScenario } from '../../index.ts';
@@ -37,12 +37,8 @@ slow.it.each([
   ['check 0.preVote is not true', '_', false],
   ['check 2 is follower for 9 ticks', 'after 5 ticks: crash 2; after 5 ticks: restart 2; _', false],
 ])(
-  'edition 0.9 misreads `%s` in `%s`, and 1.0 rejects it with a fix that has the natural meaning',
+  '`%s` in `%s` is rejected with a fix that has the natural meaning',
   (words, scenario, isTrue) => {
-    const old = runScenario(filled(scenario, words, '0.9').text);
-    expect(old.tests.map(({ verdict }) => verdict)).toEqual([isTrue ? 'failed' : 'passed']);
-    expect(old.report).toContain('this line is read as');
-
     const { text, line } = filled(scenario, words);
     const { diagnostics } = parse(text);
     expect(diagnostics).toMatchObject([{ severity: 'error', code: 'ambiguous', span: { line } }]);
@@ -79,15 +75,8 @@ it.each([
   },
 );
 
-it('the warning about an ambiguous wording does not fail a strict run in edition 0.9', () => {
-  const text = 'edition 0.9\ncluster of 3\nelect 0\nisolate 0\neventually 0 steps down';
-  const { passed, report } = runScenario(text, { strict: true });
-  expect(report).toContain('this line is read as');
-  expect(passed).toBe(true);
-});
-
 it('a session rejects a second `wait for a new leader`, because the leader has changed before', () => {
-  const cluster = createCluster({ edition: '1.0' });
+  const cluster = createCluster();
   for (const line of ['elect 0', 'isolate 0', 'wait for a new leader', 'heal']) cluster.do(line);
   expect(() => cluster.do('wait for a new leader')).toThrow(/may have changed earlier/);
 });
@@ -95,7 +84,7 @@ it('a session rejects a second `wait for a new leader`, because the leader has c
 it.each(['check all nodes have converged', 'check the leader has changed'])(
   'each line in the hint for `%s` is accepted',
   (words) => {
-    const diagnosticsOf = (line: string) => parse(`edition 1.0\ncluster of 3\n${line}`).diagnostics;
+    const diagnosticsOf = (line: string) => parse(`cluster of 3\n${line}`).diagnostics;
     const lines = diagnosticsOf(words)[0].hint?.match(/(?<=`)(?:check|eventually) [^`]+/g) ?? [];
     expect(lines).not.toEqual([]);
     expect(lines.flatMap(diagnosticsOf)).toEqual([]);

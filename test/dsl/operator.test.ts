@@ -1,12 +1,11 @@
-// From edition 1.1 on, membership changes are carried out in the order of their lines.
+// Membership changes are carried out in the order of their lines.
 
 import { describe, expect, it } from 'vitest';
 import { recordingText, TestRun } from '../../dsl/index.ts';
 import { createRandomPort } from '../../fuzz/generate/generator.ts';
 import { parse, run } from './helpers.ts';
 
-const textOf = (lines: string, edition = '1.1'): string =>
-  `edition ${edition}; cluster of 5; elect 0; ${lines}`.replaceAll('; ', '\n');
+const textOf = (lines: string): string => `cluster of 5; elect 0; ${lines}`.replaceAll('; ', '\n');
 const settled = (voters: string): string => `eventually leader.settledConfig is {${voters}}`;
 
 const REPEATED = `tick until all follow 0; remove 4; tick 2; crash 0; ${settled('0 1 2 3')}; add 4; tick 90; check 4 in voters`;
@@ -21,19 +20,8 @@ const ORDERED = [
   REPEATED,
 ];
 
-it.each(ORDERED)(
-  'membership changes run in the order of their lines in edition 1.1, and fail with a note in 1.0: %s',
-  (lines) => {
-    expect(run(textOf(lines))).toMatchObject({ verdict: 'passed', notes: [] });
-    const older = run(textOf(lines, '1.0'));
-    expect(older.verdict).toBe('failed');
-    expect(older.notes.join()).toContain('in edition 1.1');
-  },
-);
-
-it('a test that waits for each membership change runs identically in editions 1.0 and 1.1', () => {
-  const lines = `add 5; ${settled('0 1 2 3 4 5')}; remove 1; ${settled('0 2 3 4 5')}`;
-  expect(run(textOf(lines, '1.0'))).toMatchObject({ hash: run(textOf(lines)).hash, notes: [] });
+it.each(ORDERED)('membership changes run in the order of their lines: %s', (lines) => {
+  expect(run(textOf(lines))).toMatchObject({ verdict: 'passed', notes: [] });
 });
 
 it.each([1, 2, 3, 4, 5, 6])(
@@ -53,13 +41,14 @@ describe('a membership change that may overlap an earlier one', () => {
   });
 
   it('is not retried after a rejection that `allow error` permits', () => {
-    const lines = 'add 5; allow error change-in-progress: remove 1; tick 60; check 6 voters';
+    const lines =
+      'tick 5; add 5; allow error change-in-progress: remove 1; tick 60; check 6 voters';
     expect(run(textOf(lines)).failure?.observed).toBeUndefined();
   });
 
   it('is neither queued nor retried in a recorded run', () => {
     expect(
-      run(`plan\n${textOf('add 5; remove 1; tick 60; check 6 voters')}`).failure?.observed,
+      run(`plan\n${textOf('tick 5; add 5; remove 1; tick 60; check 6 voters')}`).failure?.observed,
     ).toBeUndefined();
   });
 });
@@ -88,7 +77,7 @@ it('removing a learner cancels its promotion for good', () => {
 
 it('a failure notes the membership changes that were queued but not yet sent', () => {
   const { notes } = run(textOf('add 5; remove 4; tick; check 4 not in 0.config'));
-  expect(notes).toContainEqual(expect.stringContaining('line 5 had not been sent'));
+  expect(notes).toContainEqual(expect.stringContaining('line 4 had not been sent'));
 });
 
 it.each([

@@ -76,7 +76,7 @@ describe('a recorded run', () => {
 
   test('only warns of an ambiguous line in canonical syntax, but rejects an ambiguous alternative wording', () => {
     const severities = (head: string, line: string): string[] =>
-      parse(`edition 0.7\n${head}\ncluster of 3\nclient 1 writes x = 7\n${line}`).diagnostics.map(
+      parse(`edition 1.2\n${head}\ncluster of 3\nclient 1 writes x = 7\n${line}`).diagnostics.map(
         (one) => one.severity,
       );
     expect(severities('', 'client 2 reads 7')).toEqual(['error']);

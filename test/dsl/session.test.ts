@@ -364,7 +364,13 @@ slow.test('whatever is typed, fails or is undone, the saved scenario has the sam
         else if (session.offer(line).kind === 'taken') finished(session);
       }
       const { hasEnded, tick } = session.status;
-      if (tick !== null && !hasEnded) feed(session, 'tick 5');
+      // A file goes on after its last line until the operator has sent every request.
+      if (tick !== null && !hasEnded)
+        do feed(session, 'tick 5');
+        while (
+          !session.status.hasEnded &&
+          session.currentRun.scope.world.carefulOperator?.hasBacklog
+        );
       if (tick !== null) expectSaved(session);
     }),
     // The example has two rejected changes. The first makes the session save a recorded run.

@@ -47,8 +47,8 @@ const design =
   () =>
     createDesign(name);
 
-function run(lines: string, library: Library | null, edition = '1.1') {
-  const text = `edition ${edition}; seed 1; cluster of 3; elect 0; tick until all follow 0; ${lines}; no convergence`;
+function run(lines: string, library: Library | null) {
+  const text = `seed 1; cluster of 3; elect 0; tick until all follow 0; ${lines}; no convergence`;
   return runText(text.replaceAll('; ', '\n'), {
     ...(library && { raft: new Adapter(() => connectionTo(library)) }),
   });
@@ -69,7 +69,6 @@ type Case = [
   line: string,
   note: RegExp,
   near: string,
-  edition?: string,
 ];
 
 // prettier-ignore
@@ -98,7 +97,7 @@ const CASES: Case[] = [
   ['accepted order', answering('forgetLeader', () => ({})), 'tick', 'forget leader 1', /still names a leader/, 'step down 0'],
   ['change without effect', answerer, 'tick', 'expect error no-change: add 1 as learner', /library was not asked/, 'expect error no-change: leave joint'],
   ['change without effect', answerer, `${JOINT}; tick 9`, `expect error no-change: ${JOINT}`, /is in force/, 'leave joint; tick 9'],
-  ['reused id', declaring(({ contract }) => ({ contract: { ...contract, ids: 'never-reused' } })), `${ADDED}; remove 3; tick until 3 not in 0.config and 0.oldConfig is {}`, 'expect error refused: add 3 through 0', /never reused/, 'tick 9; add 4; tick 9', '1.0'],
+  ['reused id', declaring(({ contract }) => ({ contract: { ...contract, ids: 'never-reused' } })), `${ADDED}; tick 9; delay next client-request by 15`, 'allow error refused: add 3 through 0; allow error timed-out: remove 3; tick 40', /never reused/, 'add 4; tick 40'],
   ['pending read', answerer, 'cut 1 -> 0; after 3 ticks: campaign 2 by force', 'expect error not-leader: client 1 reads x from 1 without redirects', /pending reads/, 'client 1 reads x from 1; tick 30'],
   ['order without effect', answerer, 'tick', 'expect error leads-already: campaign 0', /no leader to campaign/, 'campaign 1'],
   ['order without effect', answerer, 'tick', 'expect error not-leader: step down 1', /only a leader/, 'step down 0'],
@@ -111,26 +110,25 @@ const CASES: Case[] = [
 const OF_STAND_IN = /^line \d+: `.*?` (?:(?:may )?depends? on|counts|got `|was rejected with)/;
 
 slow.test.each(
-  CASES.map(([row, library, before, line, note, near, edition]) => ({
+  CASES.map(([row, library, before, line, note, near]) => ({
     row,
     library,
     before,
     line,
     note,
     near,
-    edition,
   })),
 )(
   'a line gets a note if Whitewater supplied its result in place of the library ($row): $line',
-  ({ library, before, line, note, near, edition }) => {
+  ({ library, before, line, note, near }) => {
     const notesOf = (last: string): readonly string[] => {
-      const { verdict, failure, skipped, notes } = run(`${before}; ${last}`, library, edition);
+      const { verdict, failure, skipped, notes } = run(`${before}; ${last}`, library);
       expect(verdict, failure?.message ?? skipped?.reason).toBe('passed');
       return notes.filter((text) => OF_STAND_IN.test(text));
     };
     const notes = notesOf(line);
     expect(notes).toEqual([expect.stringMatching(note)]);
-    expect(notes[0]).toContain(`line ${6 + before.split('; ').length}: \`${line.split('; ')[0]}\``);
+    expect(notes[0]).toContain(`line ${5 + before.split('; ').length}: \`${line.split('; ')[0]}\``);
     expect(notesOf(near)).toEqual([]);
   },
 );
@@ -148,18 +146,18 @@ test('a failing check also gets the note that Whitewater corrected the library�
   expect(verdict).toBe('failed');
   expect(notes).toMatchInlineSnapshot(`
     [
-      "line 11: \`check 1.commitIndex is 0\` depends on a corrected commit index: in tick 30, the library reports 0 on n1, and Whitewater counts 3, because its snapshot or its applied entries reach that far; let the adapter report the library’s value in \`own\`, or add \`# keep: REASON\`",
+      "line 10: \`check 1.commitIndex is 0\` depends on a corrected commit index: in tick 30, the library reports 0 on n1, and Whitewater counts 3, because its snapshot or its applied entries reach that far; let the adapter report the library’s value in \`own\`, or add \`# keep: REASON\`",
     ]
   `);
 });
 
 test('the note that the host answered for a library is no warning, and is absent with `keep:` or the built-in Raft', () => {
   const line = 'expect error no-change: add 1 as learner';
-  const { doubts, notes } = run(line, answerer, '1.0');
+  const { doubts, notes } = run(line, answerer);
   expect(doubts).toBeUndefined();
   expect(notes).toMatchInlineSnapshot(`
     [
-      "line 6: \`expect error no-change: add 1 as learner\` got \`no-change\` from the simulated host, not from the library: the configuration would stay the same, so the library was not asked; test that rejection in the library’s own tests, or add \`# keep: REASON\`",
+      "line 5: \`expect error no-change: add 1 as learner\` got \`no-change\` from the simulated host, not from the library: the configuration would stay the same, so the library was not asked; test that rejection in the library’s own tests, or add \`# keep: REASON\`",
     ]
   `);
   expect(run(`${line} # keep: for the built-in Raft`, answerer).notes).toEqual([]);

@@ -1,20 +1,20 @@
 // A line is never data if it reads as a statement.
 
 import { describe, expect, it } from 'vitest';
-import { formatSource, parseFile, printStatements } from '../../dsl/index.ts';
+import { parseFile, printStatements } from '../../dsl/index.ts';
 import { commands } from '../../dsl/statements/kinds.ts';
 import { runScenario } from '../../index.ts';
 import { sampleOf } from '../setup/sweep.ts';
 import { parse, RUNNING_LINES } from './helpers.ts';
 import { ABOVE, fixed, WORDINGS } from './wordings.ts';
 
-const textOf = (edition: string, line: string): string => `edition ${edition}\n${ABOVE}${line}\n`;
+const textOf = (line: string): string => `${ABOVE}${line}\n`;
 const lastLineOf = (text: string): string | undefined =>
   printStatements(parse(text).statements).at(-1);
 
 /** Whether the grammar takes every word after `client` for a command, as it does without signs. */
 function isSentAsCommands(line: string): boolean {
-  const { statements, tests } = parseFile('a.raft', textOf('0.5', line));
+  const { statements, tests } = parseFile('a.raft', `edition 0.5\n${textOf(line)}`);
   const { action } = statements[statements.length - 1];
   return tests.length > 0 && action.kind === 'client' && !/[:;,=.%|>]/.test(line);
 }
@@ -34,11 +34,11 @@ describe('`client` before a statement', () => {
     expect(lines.length).toBeGreaterThan(commands.length / 2);
   });
 
-  it.each(lines)('is an error in edition 1.2, whose fixes are valid: %s', (line) => {
-    const text = textOf('1.2', line);
+  it.each(lines)('is an error whose fixes are valid: %s', (line) => {
+    const text = textOf(line);
     const { diagnostics } = parse(text);
     const [{ message, fixes = [] }] = diagnostics;
-    expect(diagnostics[0]).toMatchObject({ severity: 'error', span: { line: 5 } });
+    expect(diagnostics[0]).toMatchObject({ severity: 'error', span: { line: 4 } });
     expect(message).toContain('this reads as');
     expect(fixes.at(-1)?.text).toMatch(/^client "/);
     for (const fix of fixes) {
@@ -59,7 +59,7 @@ it.each([
   ['client foo at tick 5', 'at tick 5: client foo'],
   ['at tick 5: client remove 2', 'at tick 5: remove 2'],
 ])('the only error of `%s` leads to `%s`', (line, meant) => {
-  const text = textOf('1.2', line);
+  const text = textOf(line);
   const [{ fixes = [] }, ...others] = parse(text).diagnostics;
   expect(others).toEqual([]);
   expect(lastLineOf(fixed(text, fixes.slice(0, 1)))).toBe(meant);
@@ -74,33 +74,10 @@ it.each([
   'client a b c',
   'client first second last',
 ])('`%s` stays data', (line) => {
-  expect(parse(textOf('1.2', line)).diagnostics).toEqual([]);
+  expect(parse(textOf(line)).diagnostics).toEqual([]);
 });
 
 it('the name of a definition stays data', () => {
   const text = 'edition 1.2\ndefine foo\nheal\nend\ncluster of 3\nclient foo';
   expect(parse(text).diagnostics).toEqual([]);
-});
-
-describe('an older edition', () => {
-  const scenario = (line: string): string =>
-    `edition 1.1\ncluster of 3\nelect 0\n${line}\neventually 0 has committed remove\n`;
-
-  it('sends the words, with a warning that does not fail a strict run', () => {
-    const { passed, report, tests } = runScenario(scenario('client remove 2'), { strict: true });
-    expect(passed).toBe(true);
-    expect(report).toContain('this reads as `remove 2`');
-    expect(tests[0].hash).toBe(runScenario(scenario('client "remove" "2"')).tests[0].hash);
-  });
-
-  it('keeps the line when it is formatted', () => {
-    const text = scenario('client remove 2');
-    expect(formatSource('a.raft', text)).toMatchObject({ text });
-  });
-
-  it('still rejects the lines that it has always rejected', () => {
-    expect(parse(textOf('0.7', 'client crash 0')).diagnostics).toMatchObject([
-      { severity: 'error' },
-    ]);
-  });
 });

@@ -12,8 +12,8 @@ const create = await edited('never-check-quorum+no-timers', [
   ['election.ts', 'if (options.checkQuorum) return true;', 'if (options) return true;'],
 ]);
 
-function run(edition: string, lines: string, raft?: Adapter): TestResult {
-  const text = `edition ${edition}; ${lines}`.replaceAll('; ', '\n');
+function run(lines: string, raft?: Adapter): TestResult {
+  const text = lines.replaceAll('; ', '\n');
   return runTest(parseFile('a.raft', text).tests[0], { raft });
 }
 
@@ -26,22 +26,16 @@ function sticky(excludes: ExcludableFault[] = []): Adapter {
   return new Adapter(() => connectionTo(create), amend);
 }
 
-test.each(['0.5', '0.9'])(
-  'edition %s: without pre-vote, `elect` deposes a sticky leader without crashing it',
-  (edition) => {
-    const lines = `cluster of 3 with preVote off; never 0.state is down; ${TAKEOVER}`;
-    expect(run(edition, lines, sticky(['crashes'])).verdict).toBe('passed');
-  },
-);
+test('without pre-vote, `elect` deposes a sticky leader without crashing it', () => {
+  const lines = `cluster of 3 with preVote off; never 0.state is down; ${TAKEOVER}`;
+  expect(run(lines, sticky(['crashes'])).verdict).toBe('passed');
+});
 
-test.each(['0.5', '0.9'])(
-  'edition %s: with pre-vote, `elect` makes a sticky leader step down, or restarts it',
-  (edition) => {
-    const lines = `cluster of 3 with preVote on, checkQuorum off; ${TAKEOVER}`;
-    expect(run(edition, `${lines}; check event stepped-down on 0`).verdict).toBe('passed');
-    expect(run(edition, lines, sticky()).verdict).toBe('passed');
-  },
-);
+test('with pre-vote, `elect` makes a sticky leader step down, or restarts it', () => {
+  const lines = `cluster of 3 with preVote on, checkQuorum off; ${TAKEOVER}`;
+  expect(run(`${lines}; check event stepped-down on 0`).verdict).toBe('passed');
+  expect(run(lines, sticky()).verdict).toBe('passed');
+});
 
 test.each([
   ['model', '', ['crashes']],
@@ -50,14 +44,13 @@ test.each([
   '`elect` fails rather than restart a sticky leader whose %s excludes restarts',
   (_, stage, excludes) => {
     const lines = `${stage}cluster of 3 with preVote on; ${TAKEOVER}`;
-    const { failure } = run('0.9', lines, sticky([...excludes]));
+    const { failure } = run(lines, sticky([...excludes]));
     expect(failure?.why).toContainEqual(expect.stringContaining('nor restart it'));
   },
 );
 
-test('with `within` or in a recorded run, `elect` deposes a sticky leader in edition 0.9, but not in 0.8', () => {
+test('with `within` or in a recorded run, `elect` deposes a sticky leader', () => {
   const lines = `cluster of 3 with preVote off; ${TAKEOVER}`;
-  const verdicts = (text: string) => ['0.8', '0.9'].map((one) => run(one, text, sticky()).verdict);
-  expect(verdicts(`${lines} within 5 timeouts`)).toEqual(['failed', 'passed']);
-  expect(verdicts(`plan; ${lines}; check 1.state is leader`)).toEqual(['failed', 'passed']);
+  for (const text of [`${lines} within 5 timeouts`, `plan; ${lines}; check 1.state is leader`])
+    expect(run(text, sticky()).verdict).toBe('passed');
 });

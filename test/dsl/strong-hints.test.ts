@@ -10,7 +10,7 @@ import { parse, run } from './helpers.ts';
 import { fixed } from './wordings.ts';
 
 const LED = 'cluster of 3; elect 0; tick until all follow 0';
-const textOf = (lines: string): string => `edition 1.1; ${LED}; ${lines}`.replaceAll('; ', '\n');
+const textOf = (lines: string): string => `${LED}; ${lines}`.replaceAll('; ', '\n');
 
 /** The verdict of some lines after their first hint was followed. */
 function followed(lines: string): string {

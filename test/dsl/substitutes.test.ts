@@ -11,16 +11,16 @@ import { parse } from './helpers.ts';
 const WRITTEN = 'elect 0; client 1 writes x = 1; tick until all has applied "x = 1"';
 
 /** `lines` may begin with the options of the cluster. */
-function run(edition: string, lines: string, options: ScenarioOptions = {}) {
+function run(lines: string, options: ScenarioOptions = {}) {
   const [, cluster = '', rest] = /^(?:(with .*?); )?(.*)/.exec(lines)!;
-  const text = `edition ${edition}; seed 1; cluster of 3 ${cluster}; ${WRITTEN}; ${rest}`;
+  const text = `seed 1; cluster of 3 ${cluster}; ${WRITTEN}; ${rest}`;
   const { tests, report } = runScenario(text.replaceAll('; ', '\n'), options);
   if (tests.length === 0) throw new Error(report);
   return tests[0];
 }
 
 function substitutesIn(lines: string, options?: ScenarioOptions): readonly string[] {
-  const { verdict, doubts = [], failure } = run('1.0', lines, options);
+  const { verdict, doubts = [], failure } = run(lines, options);
   expect(verdict, failure?.message).toBe('passed');
   return doubts
     .filter(({ kind }) => kind === 'substitute')
@@ -136,25 +136,20 @@ test('`by index` gets a note if the library uses its lease for every read', () =
   expect(substitutesIn(`with leaseReads on; ${read}`)).toEqual([]);
 });
 
-test('a lease read that uses no lease gets one note in every edition, and fails a strict run since 1.0', () => {
-  for (const edition of ['0.5', '0.9', '1.0']) expect(run(edition, LEASE).notes).toHaveLength(1);
-  expect(run('0.9', LEASE, { strict: true }).verdict).toBe('passed');
-  expect(run('1.0', LEASE, { strict: true }).failure?.doubt).toBe('substitute');
-  expect(run('1.0', LEASE, { plan: true }).notes).toEqual([]);
+test('a lease read that uses no lease gets one note, and fails a strict run', () => {
+  expect(run(LEASE).notes).toHaveLength(1);
+  expect(run(LEASE, { strict: true }).failure?.doubt).toBe('substitute');
+  expect(run(LEASE, { plan: true }).notes).toEqual([]);
 });
 
 describe('a stale read', () => {
   const READ = 'client 1 reads x stale from 2';
   const MISSED = 'isolate 2; client 1 writes x = 2; tick until client 1 is answered';
 
-  slow.test('falls back from a crashed node to another node only before edition 1.0', () => {
+  slow.test('does not fall back from a crashed node to another node', () => {
     const lines = `crash 2; ${READ} expecting 1`;
-    expect(run('1.0', lines).verdict).toBe('failed');
-    expect(run('1.0', lines, { plan: true }).verdict).toBe('failed');
-    expect(run('0.9', lines)).toMatchObject({
-      verdict: 'passed',
-      notes: [expect.stringContaining('`edition 1.0`')],
-    });
+    expect(run(lines).verdict).toBe('failed');
+    expect(run(lines, { plan: true }).verdict).toBe('failed');
   });
 
   test.each([
@@ -164,11 +159,9 @@ describe('a stale read', () => {
     expect(substitutesIn(`${MISSED}; ${lines}`)).toEqual([]);
   });
 
-  test('does not fall back to another node in a recorded run of edition 1.0 either', () => {
-    const hashIn = (edition: string, plan = true) =>
-      run(edition, `crash 2; ${READ}; tick 50`, { plan }).hash;
-    expect(hashIn('1.0')).toBe(hashIn('1.0', false));
-    expect(hashIn('1.0')).not.toBe(hashIn('0.9'));
+  test('does not fall back to another node in a recorded run either', () => {
+    const hashOf = (plan: boolean) => run(`crash 2; ${READ}; tick 50`, { plan }).hash;
+    expect(hashOf(true)).toBe(hashOf(false));
   });
 
   test('is skipped when a recorded run is replayed behind an adapter', () => {
@@ -179,7 +172,7 @@ describe('a stale read', () => {
   });
 
   test('returns the node’s local state behind a black-box adapter', () => {
-    const lines = `edition 1.0; cluster of 3; ${WRITTEN.replace('elect 0; ', '')}; ${MISSED}; ${READ} expecting 1`;
+    const lines = `cluster of 3; ${WRITTEN.replace('elect 0; ', '')}; ${MISSED}; ${READ} expecting 1`;
     const { passed, report } = runScenario(lines.replaceAll('; ', '\n'), {
       adapter: partialAdapter([]),
     });
@@ -191,11 +184,9 @@ describe('a stale read', () => {
   });
 });
 
-test('since edition 1.0, `show trace` says that the host, not the node, keeps a wiped node out', () => {
-  const shown = (edition: string) =>
-    run(edition, 'wipe 1; restart 1; show trace 1').output[0].text[0];
-  expect(shown('1.0')).toContain('is kept out by its host: its disk');
-  expect(shown('0.9')).toContain('refuses to serve: its disk');
+test('`show trace` says that the host, not the node, keeps a wiped node out', () => {
+  const [shown] = run('wipe 1; restart 1; show trace 1').output[0].text;
+  expect(shown).toContain('is kept out by its host: its disk');
 });
 
 test('the error for `start 3` in a cluster of three suggests `add 3`', () => {

@@ -28,9 +28,9 @@ slow.describe('a rejected operation', () => {
   it.each(
     sampleOf(
       [
-        ['change-in-progress', 'add 4; «add 5»; tick 20'],
-        ['change-in-progress', 'add 4; «add 5»'],
-        ['change-in-progress', 'wipe 2; add 4; «add 2»; tick 50'],
+        ['change-in-progress', 'add 4; «allow error timed-out: add 5»; tick 20'],
+        ['change-in-progress', 'add 4; «allow error timed-out: add 5»'],
+        ['change-in-progress', 'wipe 2; add 4; «allow error timed-out: add 2»; tick 50'],
         ['no-change', 'cluster of 3; «add 1»; tick 50'],
         ['no-change', 'when 0.commitIndex is 2: «promote 1»; client a; tick 20'],
         ['no-change', 'after 3 ticks: «add 1»; tick 20'],
@@ -91,6 +91,8 @@ describe('a warning about a line that tests nothing', () => {
         ['unknown-outcome', '«client a»; no convergence'],
         ['unknown-outcome', 'crash 1; «transfer leadership to 1»; tick 50'],
         ['no-effect', '«heal»'],
+        ['no-effect', '«cut 1 <-> 2»; tick 20'],
+        ['no-effect', 'tick 5; «isolate 0»'],
         ['no-effect', '«calm»'],
         ['no-effect', '«release»'],
         ['no-effect', '«settle»'],
@@ -114,6 +116,7 @@ describe('a warning about a line that tests nothing', () => {
         ['cannot-fail', '«check 1.state is leader or 1.state is not leader»'],
         ['cannot-fail', 'client foo; «never 1 has fooo»; tick 9'],
         ['cannot-fail', 'client a; tick until 1 has a; «check 1 has a»'],
+        ['cannot-fail', '«never candidates.term > 1»; tick 50'],
         ['cannot-fail', 'tick 9; «always one leader»'],
       ],
       5,
@@ -134,12 +137,9 @@ describe('a warning about a line that tests nothing', () => {
   slow.it.each(
     sampleOf(
       [
-        ['no-effect', '«cut 1 <-> 2»; tick 20'],
-        ['no-effect', 'tick 5; «isolate 0»'],
         ['no-effect', 'crash 0; «tick 2»; eventually one leader'],
         ['cannot-fail', '«never leader.term > 1000»; crash 0; tick 50'],
         ['cannot-fail', 'tick 5; «check 1.state is not down»'],
-        ['cannot-fail', 'cluster of 3; «never learners.state is leader»; tick 50'],
       ],
       2,
     ),

@@ -48,11 +48,10 @@ export function scenariosOf({ passes, fails, action }: Family): readonly string[
 export function filled(
   scenario: string,
   words: string,
-  edition = '1.0',
 ): { readonly text: string; readonly line: number } {
   const hasCluster = /cluster of|^new: /.test(scenario);
   const whole = hasCluster ? scenario.replace('new: ', '') : `${OPENING}; ${scenario}`;
-  const lines = [`edition ${edition}`, 'no convergence', ...whole.split('; ')];
+  const lines = ['no convergence', ...whole.split('; ')];
   const at = lines.findIndex((line) => line.includes('_'));
   return { text: lines.join('\n').replace('_', () => words), line: at + 1 };
 }

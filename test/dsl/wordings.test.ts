@@ -64,9 +64,9 @@ describe('an alternative wording of a statement', () => {
     passes(`${own}; kill 0; check one node is paused`);
     expect(problems(lines(`${own}; kill the leader`))).toHaveLength(1);
     expect(problems(lines(`${own}; make 0 leader`))).toHaveLength(1);
-    const { tests, diagnostics } = parse(lines(`${LED}; client 1 gets x; eventually 0 has gets`));
-    expect(diagnostics.map(({ severity }) => severity)).toEqual(['warning']);
-    expect(runTest(tests[0]).verdict).toBe('passed');
+    expect(parse(lines(`${LED}; client 1 gets x`)).diagnostics).toMatchObject([
+      { code: 'client-name' },
+    ]);
   });
 
   it('refers in its pattern only to phrases that the grammar defines', () => {
@@ -119,13 +119,8 @@ describe('node selectors', () => {
     'check stateMachine.x is nothing; client 1 writes x = 1; eventually all.stateMachine.x is not nothing; check all.stateMachine.x is 1',
   ])('select the intended nodes: %s', (text) => passes(`${LED}; ${text}`));
 
-  it('`follower` selects all followers with a warning, but only one in edition 0.6', () => {
-    const { tests, diagnostics } = parse(lines(`${LED}; crash follower; check 1 node`));
-    expect(diagnostics.map(({ fixes }) => fixes?.map(({ text }) => text))).toEqual([
-      ['a follower', 'followers'],
-    ]);
-    expect(runTest(tests[0]).verdict).toBe('passed');
-    passes(`edition 0.6; ${LED}; crash follower; check 4 nodes; check not follower in {2}`);
+  it('`follower` selects one follower', () => {
+    passes(`${LED}; crash follower; check 4 nodes; check not follower in {2}`);
   });
 
   it('`crash 2 followers` gets a suggested fix that crashes two of the followers', () => {

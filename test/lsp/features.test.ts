@@ -47,7 +47,7 @@ describe('a run', () => {
     expect(diagnostics).toEqual([]);
     expect(hints).toMatchInlineSnapshot(`
       {
-        "1": "✓ passes in 26 ticks",
+        "1": "✓ passes in 31 ticks",
         "2": "→ tick 0 · no leader · term 0 · commit 0",
         "3": "→ tick 0 · no leader · term 0 · commit 0",
         "4": "→ tick 0 · n0 leads · term 1 · commit 1",
@@ -262,13 +262,9 @@ describe('definitions', () => {
   );
 });
 
-test('a file has the edition of the project around it, and follows its changes', async () => {
+test('a file gets the mistakes of the project’s edition, and follows its changes', async () => {
   const config = 'project/whitewater.config.json';
-  const { file, diagnostics } = await open(
-    'cluster of 5; crash 2; check 2 are down',
-    'project/tests/a.raft',
-  );
-  expect(diagnostics).toMatchObject([{ code: 'ambiguous', severity: 2 }]);
+  const { file } = await open('cluster of 3; run random 5 ticks', 'project/tests/a.raft');
   const withEdition = async (edition: string) => {
     save(config, JSON.stringify({ adapter: './never-started', edition }));
     const changes = [{ uri: client.uriOf(config), type: 2 }];
@@ -276,8 +272,8 @@ test('a file has the edition of the project around it, and follows its changes',
     await client.hints(file);
     return client.diagnostics(file);
   };
-  expect(await withEdition('0.9')).toMatchObject([{ code: 'ambiguous', severity: 1 }]);
   expect(marked(await withEdition('0.9.0'))).toContain('1 edition');
+  expect(await withEdition('0.9')).toEqual([]);
 });
 
 test.each([

@@ -125,9 +125,9 @@ describe('a test at a stage of an unfinished Raft', () => {
     expect(gaps?.map(({ code }) => code)).toContain(`test/stage-${needed}`);
   });
 
-  it('sends its reads through the log, even in edition 0.5', () => {
+  it('sends its reads through the log', () => {
     const raft = partialAdapter(['status', 'messages', 'writes']);
-    const text = 'edition 0.5; cluster of 3; client 1 reads x; tick until client 1 is answered';
+    const text = 'cluster of 3; client 1 reads x; tick until client 1 is answered';
     expect(runText(text, 'persistence', raft).verdict).toBe('passed');
   });
 

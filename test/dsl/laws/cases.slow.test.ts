@@ -1,16 +1,16 @@
-// Examples of each law of conditions: the result in edition 1.2, and the note in edition 1.1.
+// Examples of each law of conditions.
 
 import { expect, it } from 'vitest';
 import { TestRun } from '../../../dsl/index.ts';
 import { parse, run } from '../helpers.ts';
 
-function textOf(edition: string, lines: string): string {
+function textOf(lines: string): string {
   const [first, ...rest] = lines.split('; ');
   const start = first.startsWith('cluster') ? [first] : ['cluster of 3', 'elect 0', first];
-  return [`edition ${edition}`, ...start, ...rest].join('\n');
+  return [...start, ...rest].join('\n');
 }
 
-const runIn = (edition: string, lines: string) => run(textOf(edition, lines));
+const runIn = (lines: string) => run(textOf(lines));
 
 const STALE =
   'cluster of 3 with checkQuorum off; elect 0; isolate 0; tick until leader in {1 2}; remove 0; ' +
@@ -19,45 +19,27 @@ const DEPOSED = 'cluster of 3 with preVote off; elect 0; isolate 2; tick until 2
 const LEARNER = 'tick 9; isolate 2; add 3 as learner; tick until the operator is done';
 
 it.each([
-  ['always leader is 0; crash 1 2; tick 20', 'failed', 'needs a leader'],
-  ['tick 9; always leader hears a quorum; crash 0; tick', 'failed', 'needs a leader'],
-  ['tick 9; always 1 follows leader; crash 0; tick', 'failed', 'needs a leader'],
-  ['tick 9; always 1.leader is leader; crash 0; tick', 'failed', 'needs a leader'],
-  ['never not leader is 0; crash 0; tick', 'failed', 'needs a leader'],
-  ['tick 9; always 0.settledConfig is {0 1 2}; crash 1 2; add 3; tick 5', 'failed', 'settled'],
-  ['crash 1 2; remove 2; tick 2; check not 0.settledConfig is {0 1 2}', 'passed', 'settled'],
-  ['isolate 2; always not {1 2} has foo; client foo; tick 9', 'failed', 'one node of a group'],
+  ['always leader is 0; crash 1 2; tick 20', 'failed'],
+  ['tick 9; always leader hears a quorum; crash 0; tick', 'failed'],
+  ['tick 9; always 1 follows leader; crash 0; tick', 'failed'],
+  ['tick 9; always 1.leader is leader; crash 0; tick', 'failed'],
+  ['never not leader is 0; crash 0; tick', 'failed'],
+  ['tick 9; always 0.settledConfig is {0 1 2}; crash 1 2; add 3; tick 5', 'failed'],
+  ['crash 1 2; remove 2; tick 2; check not 0.settledConfig is {0 1 2}', 'passed'],
+  ['isolate 2; always not {1 2} has foo; client foo; tick 9', 'failed'],
   [
     'never client 1 is answered; client 1 sends a; client 1 sends b; tick 6; crash 0 1; tick 9',
     'failed',
-    'each answer',
   ],
-  [`${STALE}; check exactly one leader`, 'failed', 'removed node'],
-  [`${STALE}; check 2 leaders`, 'passed', 'removed node'],
-  [`${LEARNER}; check all agree on the configuration`, 'failed', 'same learners'],
-  [`${LEARNER}; check 2.config is not 0.config`, 'passed', 'same learners'],
-  [`${DEPOSED}; eventually event stepped-down on 0`, 'passed', 'deposed'],
-  [`${DEPOSED}; never event stepped-down; tick 50`, 'failed', 'deposed'],
-  ['transfer leadership to 1; remove leader; tick 60; check 1 in voters', 'failed', 'looks up'],
-  [
-    'remove leader; remove leader; tick until the operator is done; check 1 voter',
-    'passed',
-    'looks up',
-  ],
-])(
-  '`%s` has %s in edition 1.2, and 1.1 has the other verdict and a note',
-  (lines, verdict, rule) => {
-    const [newer, older] = ['1.2', '1.1'].map((edition) => runIn(edition, lines));
-    expect(newer.verdict).toBe(verdict);
-    expect(newer.notes.filter((note) => note.includes('in edition'))).toEqual([]);
-    expect(older.verdict).toBe(verdict === 'passed' ? 'failed' : 'passed');
-    expect(older.notes.filter((note) => note.includes('in edition 1.2'))).toEqual([
-      expect.stringContaining(rule),
-    ]);
-    // Only `doubts` fail a strict run.
-    expect(older.doubts?.map(({ kind }) => kind) ?? []).not.toContain('ambiguous');
-  },
-);
+  [`${STALE}; check exactly one leader`, 'failed'],
+  [`${STALE}; check 2 leaders`, 'passed'],
+  [`${LEARNER}; check all agree on the configuration`, 'failed'],
+  [`${LEARNER}; check 2.config is not 0.config`, 'passed'],
+  [`${DEPOSED}; eventually event stepped-down on 0`, 'passed'],
+  [`${DEPOSED}; never event stepped-down; tick 50`, 'failed'],
+  ['transfer leadership to 1; remove leader; tick 60; check 1 in voters', 'failed'],
+  ['remove leader; remove leader; tick until the operator is done; check 1 voter', 'passed'],
+])('`%s` has %s', (lines, verdict) => expect(runIn(lines).verdict).toBe(verdict));
 
 it.each([
   'cluster of 3; always leader.term < 5; elect 0; tick 3',
@@ -74,13 +56,9 @@ it.each([
   'remove a follower; remove a follower; tick until the operator is done; check 1 voter',
   'client a; tick 9; wipe 2; add 2; tick until the operator is done; check 2 in voters',
   'transfer leadership to 1; tick until the operator is done; check 1.state is leader',
-])('`%s` passes without a note about a watch or an edition', (lines) => {
-  const { verdict, notes } = runIn('1.2', lines);
+])('`%s` passes without a note about a watch', (lines) => {
+  const { verdict, notes } = runIn(lines);
   expect([verdict, notes.filter((note) => /`(?:always|never)/.test(note))]).toEqual(['passed', []]);
-});
-
-it('two queued removals of a follower get no note in edition 1.1', () => {
-  expect(runIn('1.1', 'remove a follower; remove a follower; tick 60').notes).toEqual([]);
 });
 
 it.each([
@@ -89,19 +67,18 @@ it.each([
   ['always 2.commitIndex > 9 or 0.state is leader; tick 50; crash 2 0; tick 5', 'unknown in 5 of'],
   ['always 0.state is leader; allow error timed-out: remove 0; tick', 'ended before'],
   ['never leader is not 0; crash 1 2; tick 100', 'unknown in'],
-  ['always 0.state is leader; tick; crash 1 2', 'no tick follows line 6'],
+  ['always 0.state is leader; tick; crash 1 2', 'no tick follows line 5'],
   ['always 0.state is leader; remove 0; tick', 'the test ended before `remove n0` did'],
   ['never 1 has committed foo; client foo; tick', '`foo` was on its way'],
   ['never client 2 got not-leader; client 1 sends foo; tick 9', 'client 2 made no request'],
   ['always 1.term is 1 or learners.term > 0; tick 9', '`learners` never matched a node'],
   ['always no learner has foo; client foo; tick 9', '`learners` never matched a node'],
-])('`%s` gets a note, which fails a strict run only in edition 1.2', (lines, reason) => {
-  const [newer, older] = ['1.2', '1.1'].map((edition) => runIn(edition, lines));
-  expect(newer.doubts?.map(({ message }) => message)).toEqual([expect.stringContaining(reason)]);
-  expect(older.notes).toEqual([expect.stringContaining(reason)]);
-  expect([older.verdict, older.doubts]).toEqual(['passed', undefined]);
+])('`%s` gets a note, which fails a strict run', (lines, reason) => {
+  expect(runIn(lines).doubts?.map(({ message }) => message)).toEqual([
+    expect.stringContaining(reason),
+  ]);
   const kept = lines.replace(/(?:always|never) [^;]*/, '$& # keep: on purpose');
-  expect([runIn('1.2', kept).notes, runIn('1.1', kept).notes]).toEqual([[], []]);
+  expect(runIn(kept).notes).toEqual([]);
 });
 
 const TWO_LEADERS = 'cluster of 3 with checkQuorum off; elect 0; isolate 0; tick until 2 leaders';
@@ -120,7 +97,7 @@ it.each([
     'missed a value that n2 applied',
   ],
 ])('`%s` passes with a note, which does not fail a strict run', (lines, reason) => {
-  const { verdict, notes, doubts } = runIn('1.2', lines);
+  const { verdict, notes, doubts } = runIn(lines);
   expect([verdict, notes, doubts]).toEqual([
     'passed',
     [expect.stringContaining(reason)],
@@ -133,22 +110,22 @@ it.each([
   'crash 2; client foo; tick 9; check followers have foo',
   'add 3; tick 30; tick until the operator is done',
 ])('`%s` passes without a note', (lines) => {
-  expect(runIn('1.2', lines)).toMatchObject({ verdict: 'passed', notes: [] });
+  expect(runIn(lines)).toMatchObject({ verdict: 'passed', notes: [] });
 });
 
 it('a watch of the state that its role implies cannot fail', () => {
-  const { doubts } = runIn('1.2', 'always leader.state is leader; crash 0; tick 100');
+  const { doubts } = runIn('always leader.state is leader; crash 0; tick 100');
   expect(doubts?.map(({ message }) => message)).toEqual([expect.stringContaining('selects only')]);
 });
 
 it('a queued change may name a role that no node has yet', () => {
   const lines =
     'add 3 as learner; promote a learner; tick until the operator is done; check 4 voters';
-  expect(runIn('1.2', lines)).toMatchObject({ verdict: 'passed', notes: [] });
+  expect(runIn(lines)).toMatchObject({ verdict: 'passed', notes: [] });
 });
 
 it('a queued change fails at its line if no node gets its role', () => {
-  const { failure } = runIn('1.2', 'add 3; promote a learner');
+  const { failure } = runIn('add 3; promote a learner');
   expect(failure).toMatchObject({
     statement: 'promote a learner',
     message: 'this was never sent, because no node had its role',
@@ -156,7 +133,7 @@ it('a queued change fails at its line if no node gets its role', () => {
 });
 
 it('a copy of a run looks up a queued role in its own cluster', () => {
-  const [test] = parse(textOf('1.2', 'transfer leadership to 1; remove leader; tick 60')).tests;
+  const [test] = parse(textOf('transfer leadership to 1; remove leader; tick 60')).tests;
   const original = new TestRun(test);
   while (original.statements < 4) original.advance(1);
   const copy = original.copy();
@@ -166,7 +143,6 @@ it('a copy of a run looks up a queued role in its own cluster', () => {
 
 it('a failure keeps the note on a wait that was over at once', () => {
   const { verdict, notes } = runIn(
-    '1.2',
     'client a; tick 9; wipe 2; add 2; eventually leader.settledConfig is {0 1 2}; check 2 has a',
   );
   expect(verdict).toBe('failed');
@@ -180,16 +156,5 @@ it.each([
     'write `check 2.state is corrupt`',
   ],
 ])('`%s` fails, and says what to write', (lines, hint) => {
-  expect(runIn('1.2', lines).failure?.why).toContainEqual(expect.stringContaining(hint));
-});
-
-it.each([
-  'eventually operator is done',
-  'tick until the operator is done',
-  'check operator is not done',
-])('`%s` keeps its meaning in edition 1.1 if the test has the key `operator`', (line) => {
-  const [plain, spelt] = [line, line.replace(/(?:the )?operator/, 'stateMachine.operator')].map(
-    (one) => runIn('1.1', `client 1 writes operator = done; ${one}; crash 0`),
-  );
-  expect(plain).toMatchObject({ verdict: 'passed', hash: spelt.hash, notes: [] });
+  expect(runIn(lines).failure?.why).toContainEqual(expect.stringContaining(hint));
 });

@@ -8,7 +8,6 @@ import { type RunOptions, TestRun } from '../../../dsl/index.ts';
 import type { Scope } from '../../../dsl/run/scope.ts';
 import type { Condition } from '../../../dsl/syntax/ast.ts';
 import { startAdapter } from '../../../integrations/node/index.ts';
-import { NEWEST_EDITION } from '../../../sim/index.ts';
 import { Adapter, connectionTo } from '../../../sim/protocol/index.ts';
 import { createDesign } from '../../../tools/designs/designs.ts';
 import { reaches } from '../../setup/sweep.ts';
@@ -74,7 +73,6 @@ export function drawLines(dice: Dice, options: RunOptions, count = 24): string[]
 }
 
 const HEADER = [
-  `edition ${NEWEST_EDITION}`,
   'cluster of 3',
   'no convergence',
   // Without a line that adds it, n3 could not be named.

@@ -9,7 +9,6 @@ import { nodesOf, type Scope } from '../../../dsl/run/scope.ts';
 import type { Condition, Path } from '../../../dsl/syntax/ast.ts';
 import { createRandomPort } from '../../../fuzz/generate/generator.ts';
 import { RandomRun } from '../../../fuzz/index.ts';
-import { EDITIONS, NEWEST_EDITION } from '../../../sim/index.ts';
 import { Adapter, connectionTo } from '../../../sim/protocol/index.ts';
 import { createDesign } from '../../../tools/designs/designs.ts';
 import { tree } from '../helpers.ts';
@@ -76,10 +75,10 @@ export function compareWords(
   { differences, values, cells }: Comparison,
 ): void {
   const run = new TestRun(test, { ...options, trace: true });
-  const scope = { ...run.scope, laterEdition: EDITIONS[NEWEST_EDITION] };
+  const { scope } = run;
   const { world } = scope;
   const settings = { ...world.node(0).options };
-  const counts = new Map(Object.keys(EVENTS).map((name) => [name, totalsOf(name, world)]));
+  const counts = new Map(Object.keys(EVENTS).map((name) => [name, eventCounts(name, world)]));
   const first = world.trace?.count ?? 0;
   const ticks: { tick: number; count: number; answers: Answer[] }[] = [];
   world.listen({
@@ -203,7 +202,7 @@ function* events({ world }: Scope, counts: Map<string, readonly number[]>): Iter
   for (const [name, define] of Object.entries(EVENTS)) {
     if (typeof define === 'string' || world.raft.about.unreported.has(name)) continue;
     const word = `event ${name}`;
-    const now = totalsOf(name, world);
+    const now = eventCounts(name, world);
     for (const [id, count] of now.entries()) {
       yield {
         word,
@@ -221,11 +220,6 @@ function* events({ world }: Scope, counts: Map<string, readonly number[]>): Iter
     }
     counts.set(name, now);
   }
-}
-
-function totalsOf(name: string, world: Scope['world']): readonly number[] {
-  const [[, reported], [, derived]] = eventCounts(name, world);
-  return reported.map((count, id) => count + derived[id]);
 }
 
 const conditions = new Map<string, Condition>();

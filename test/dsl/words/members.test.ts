@@ -4,14 +4,10 @@ import { describe, expect, it } from 'vitest';
 import { run } from '../helpers.ts';
 import { slow } from '../../setup/tier.ts';
 
-describe.each(['0.1', '0.9', '1.0'])('in edition %s', (edition) => {
+describe('the members', () => {
   const failureOf = (nodes: number, lines: string) =>
-    run(
-      `edition ${edition}; cluster of ${nodes}; elect 0; tick until all follow 0; ${lines}`.replaceAll(
-        '; ',
-        '\n',
-      ),
-    ).failure;
+    run(`cluster of ${nodes}; elect 0; tick until all follow 0; ${lines}`.replaceAll('; ', '\n'))
+      .failure;
 
   slow.it.each([
     ['add 3', '3 in voters'],

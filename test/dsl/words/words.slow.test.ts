@@ -58,9 +58,13 @@ it('the manual’s table "Words in awkward states" covers every word of conditio
 });
 
 /** Takes one command through every awkward state. */
-const TOUR = `edition 1.1
-cluster of 3
+const TOUR = `cluster of 3
 elect 0
+tick 5
+pause 1 for 15
+allow error timed-out: transfer leadership to 1
+drop all timeout-now for 15
+tick 30
 add 3 as learner
 tick until 3 follow 0
 reconfigure to {0 4 5} staying joint
