@@ -14,6 +14,8 @@ export interface ClientCluster {
   readonly world: World;
   statement(text: string): void;
   awaitAnswer(name: string, hasEnded: () => boolean, within: number): void;
+  /** @internal */
+  noteSeenAsLost(name: string): void;
   /** Throws a failure. */
   refuse(message: string, expected: string, observed: string): never;
 }
@@ -128,7 +130,9 @@ export class RequestHandle {
   get outcome(): Outcome | undefined {
     const { client, sequence } = this.request;
     const ended = this.cluster.world.clients.get(client)?.ended.slice(this.before) ?? [];
-    return ended.find(({ request }) => request.sequence === sequence)?.outcome;
+    const outcome = ended.find(({ request }) => request.sequence === sequence)?.outcome;
+    if (outcome?.status === 'unknown') this.cluster.noteSeenAsLost(this.name);
+    return outcome;
   }
 
   /** Whether it succeeded. */

@@ -2,6 +2,7 @@
 // methods. A failure is thrown by the call that caused it.
 
 import {
+  failedOn,
   describesTest,
   type Diagnostic,
   type Failure,
@@ -14,6 +15,7 @@ import {
 } from '../dsl/index.ts';
 import { createRandomPort } from '../fuzz/index.ts';
 import {
+  requestName,
   clientReasons,
   explainStall,
   type RuleWarning,
@@ -89,6 +91,8 @@ export class Cluster extends Verbs {
   private readonly warnedInCopies: RuleWarning[] = [];
   /** Whether a statement is being carried out. Conditions and invariants are called then, and may only look. */
   private isBusy = false;
+  /** The requests of which the program has read that they timed out, so that it may expect that. */
+  private readonly seenAsLost = new Set<string>();
   /** What precedes the next statement: `expect error …: ` or `allow error …: `. */
   private prefix = '';
 
@@ -247,6 +251,11 @@ export class Cluster extends Verbs {
     ]);
   }
 
+  /** @internal Called when the program reads the outcome of a request that has timed out. */
+  noteSeenAsLost(name: string): void {
+    this.seenAsLost.add(name);
+  }
+
   private await(
     condition: () => boolean,
     within: number,
@@ -314,7 +323,8 @@ export class Cluster extends Verbs {
   /**
    * Checks on a copy what is checked at the end of every test. All faults end and crashed nodes restart. Then, within 20
    * maximum election timeouts, there must be one leader, equal logs and a successful write, and the clients' answers must
-   * be linearizable. This cluster stays as it is. Errors: throws a `RaftFailure` that says what is missing.
+   * be linearizable. No statement so far may have tested nothing, as a fault that never struck has. This cluster stays as
+   * it is. Errors: throws a `RaftFailure` that says what is missing.
    */
   expectConverges(): void {
     if (this.stopped !== null) throw this.stopped;
@@ -322,8 +332,13 @@ export class Cluster extends Verbs {
     this.busily(() => {
       while (copy?.advance(STRIDE) === false) continue;
     });
-    this.warnedInCopies.push(...(copy?.result().warnings ?? []));
-    if (copy?.hasFailed === true) this.fail(copy.result(), { isFinal: false });
+    if (copy === null) return;
+    const result = copy.result();
+    this.warnedInCopies.push(...(result.warnings ?? []));
+    const untested = (result.untested ?? []).filter(
+      ({ request }) => request === undefined || !this.seenAsLost.has(requestName(request)),
+    );
+    this.fail(failedOn(untested, copy.test, result), { isFinal: false });
   }
 
   /** An independent copy of the cluster in its current state, with the same invariants. */
@@ -331,6 +346,7 @@ export class Cluster extends Verbs {
     const fork = new Cluster(this.session.fork(), { collect: this.collects });
     fork.stopped = fork.lastFailure = this.stopped;
     fork.addedInvariants = this.addedInvariants;
+    for (const name of this.seenAsLost) fork.seenAsLost.add(name);
     return fork;
   }
 

@@ -11,6 +11,7 @@ import {
   type RunOptions,
   runTest,
   strictnessProblems,
+  finished,
   strictResult,
   type TestCase,
   type TestResult,
@@ -132,7 +133,7 @@ export function runScenario(text: string, given: ScenarioOptions = {}): Scenario
       stage: options.stage,
     };
     const plain = withCause(test, runTest(test, run), run);
-    const result = options.strict ? finish(strictResult(test, parsed.tests, plain, run)) : plain;
+    const result = options.strict ? finished(strictResult(test, parsed.tests, plain, run)) : plain;
     RECORDS.set(result, () => record(test, result, run));
     return result;
   });
@@ -154,13 +155,6 @@ export function expectScenario(text: string, options: ScenarioOptions = {}): Sce
   const result = runScenario(text, options);
   if (!result.passed) throw new Error(result.report);
   return result;
-}
-
-function finish(reruns: Generator<undefined, TestResult>): TestResult {
-  for (;;) {
-    const { value } = reruns.next();
-    if (value !== undefined) return value;
-  }
 }
 
 /** Runs the test again, unless it failed with its events. */

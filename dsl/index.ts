@@ -96,6 +96,14 @@ export { Session, type SessionEvent, type SessionSettings } from './session/sess
 export { clusterSetup } from './run/setup.ts';
 export { Meter } from './run/meter.ts';
 export { runTest, TestRun } from './run/test-run.ts';
+export {
+  failedOn,
+  finished,
+  judged,
+  linesInBoth,
+  untestedWithEveryValue,
+} from './untested/verdict.ts';
+export type { UntestedLine } from './untested/untested-lines.ts';
 export { strictResult } from './warnings/strict.ts';
 export { holds } from './conditions/evaluate.ts';
 export { bound } from './run/frames.ts';

@@ -67,7 +67,8 @@ export function* findCause(
   const isAtExpectViolation = first?.span.line === test.expectedViolation?.span.line;
   const canHaveCause =
     (verdict === 'failed' && !isAtExpectViolation) || first?.property !== undefined;
-  if (first === undefined || first.difference !== undefined || !canHaveCause) return result;
+  if (first === undefined || !canHaveCause) return result;
+  if (first.difference !== undefined || first.doubt !== undefined) return result;
   // The Raft does not implement replication yet, so no line of the test is to blame.
   if (first.suggestedStage?.stage === 'elections') return result;
   // Every rerun would repeat the whole exploration, and the scenario that `explore` finds is already minimal.

@@ -9,6 +9,7 @@ import { TestRun } from '../run/test-run.ts';
 import type { Statement } from '../syntax/ast.ts';
 import { eachStatement } from '../syntax/each-statement.ts';
 import type { TestCase } from '../syntax/test-case.ts';
+import { judged, type StartTest } from '../untested/verdict.ts';
 
 /** The cluster after a line. Without a leader, the term and commit index are the highest of any node. */
 export interface ClusterStateAfterLine {
@@ -82,7 +83,17 @@ export function* runLive(
   if (hasEnded) note();
   else if (!isPastLastLine) states.delete(line);
   const live = { states, line, isOverBudget: !hasEnded, spent };
-  return hasEnded && !isIncomplete ? { ...live, result: run.result() } : live;
+  if (!hasEnded || isIncomplete) return live;
+  // A run with other `for` values that is over the budget may have tested the line.
+  const start: StartTest = (other) => {
+    const again = new TestRun(other, options);
+    const advance = (ticks: number): boolean => {
+      if (again.ticks * weight + again.statements > budget) again.interrupt();
+      return again.advance(ticks);
+    };
+    return { advance, result: () => again.result() };
+  };
+  return { ...live, result: yield* judged(test, run.result(), start) };
 }
 
 function stateOf(world: World): ClusterStateAfterLine {

@@ -46,9 +46,9 @@ export class Schedule {
     return this.changes.size === 0 && this.timers.length === 0;
   }
 
-  /** The first statement that has never run. */
-  get waiting(): ScheduledStatement | undefined {
-    return this.timers.find(({ hasRun }) => hasRun !== true);
+  /** The statements that have never run. */
+  get waiting(): readonly ScheduledStatement[] {
+    return this.timers.filter(({ hasRun }) => hasRun !== true);
   }
 
   /** Copies everything to another run. */

@@ -46,6 +46,7 @@ import { showsTrace, waitsForCoverage } from './shows.ts';
 import { markedForRecording } from './actions/orders.ts';
 import type { Wait } from './actions/waits.ts';
 import { Watcher } from './watcher.ts';
+import { finished, judged } from '../untested/verdict.ts';
 
 /** The most steps that one call of `advance` takes. */
 const STEPS_PER_ADVANCE = 10_000;
@@ -60,11 +61,15 @@ const PASSIVE_FAMILIES: ReadonlySet<string | undefined> = new Set([
 
 /**
  * Runs a test. If it fails without a trace, it runs again with one, so that the failure has the events before it. Both runs must
- * come to the same hash.
+ * come to the same hash. Unlike a `TestRun`, it also fails a test that cannot have tested its claim.
  */
 export function runTest(test: TestCase, options: RunOptions = {}): TestResult {
   const result = runOnce(test, options);
-  if (result.failure === undefined || options.trace === true) return result;
+  if (result.failure === undefined)
+    return finished(
+      judged(test, result, (other) => new TestRun(other, { ...options, trace: false })),
+    );
+  if (options.trace === true) return result;
   const traced = runOnce(test, { ...options, trace: true });
   if (traced.hash === result.hash && traced.verdict === result.verdict) return traced;
   const { raft, service } = options;
@@ -150,6 +155,11 @@ export class TestRun {
     else if (startFailure !== null) this.outcome.breakDown(startFailure);
     for (const invariant of options.invariants ?? []) this.watcher.addInvariant(invariant);
     this.watcher.check();
+  }
+
+  /** @internal The test, with all the statements that it has been given. */
+  get test(): TestCase {
+    return this.state.test;
   }
 
   /** Ticks of simulated time so far. */
@@ -482,12 +492,18 @@ export class TestRun {
       this.outcome.warnings.standIns.waited(place, answer);
       if (answer !== 'waiting') {
         this.waiting = null;
-        if (answer === 'over') return;
+        if (answer === 'over') return this.waited(place);
         const { onFailedWait } = this.state.options;
         if (onFailedWait === undefined) this.outcome.fail('failed', place, answer);
         else onFailedWait();
       } else if (world.now >= until || !this.tick()) return;
     }
+  }
+
+  private waited(place: StatementContext): void {
+    const { kind } = place.statement.action;
+    if (kind === 'eventually' || kind === 'tickUntil' || kind === 'clientReads')
+      this.outcome.warnings.untested.passed(place);
   }
 
   /** Whether another tick is allowed. If not, the limit ends the test. */
@@ -517,8 +533,9 @@ export class TestRun {
   private finishStatements(): void {
     const { world, test, options } = this.state;
     options.onLastStatement?.();
-    this.outcome.warnings.end();
     this.watcher.end();
+    this.outcome.operations.endStatements();
+    this.outcome.warnings.end();
     if (this.hasEnded) return;
     if (!test.convergence) world.noteGap(notCheckedGap('convergence', 'turned-off'));
     if (this.hasFailed || !test.convergence) return this.outcome.checkHistory();

@@ -151,6 +151,7 @@ export class Watcher {
   drop(statement: Statement | undefined): void {
     this.watches = this.watches.filter(({ place }) => place.statement !== statement);
     this.outcome.warnings.blindWatches.drop(statement);
+    if (statement !== undefined) this.outcome.warnings.untested.drop(statement);
     this.attach();
   }
 
@@ -175,9 +176,9 @@ export class Watcher {
     this.attach();
   }
 
-  /** Stops watching after the last statement. A scheduled statement that never ran fails the test. */
+  /** Stops watching after the last statement. */
   end(): void {
-    const [missed] = this.eventTriggers;
+    const missed = this.eventTriggers;
     for (const { place, condition, marks } of this.watches.filter((one) => one.isUndecided)) {
       const scope = { world: this.state.world, variables: place.variables };
       this.outcome.warnings.addNeverKnown(
@@ -189,16 +190,15 @@ export class Watcher {
     this.eventTriggers = [];
     this.attach();
     const { now } = this.state.world;
-    if (missed !== undefined)
-      this.failMissedTrigger(missed, `the statements of the test ended at tick ${now}`);
-    const { waiting } = this.schedule;
-    if (waiting === undefined || this.state.isPlan) return;
-    this.outcome.fail('failed', waiting.place, {
-      message: `this never ran, because the test ended before tick ${waiting.tick}`,
-      expected: `tick ${waiting.tick}`,
-      observed: `the statements of the test ended at tick ${now}`,
-      why: [`end the test with \`tick to ${waiting.tick}\``],
-    });
+    for (const trigger of missed) this.noteMissedTrigger(trigger, `the test ended at tick ${now}`);
+    for (const { place, tick } of this.schedule.waiting) {
+      const reason = `the test ended at tick ${now}, before tick ${tick}`;
+      this.outcome.warnings.untested.addMissed(
+        place,
+        reason,
+        `end the test with \`tick to ${tick}\``,
+      );
+    }
   }
 
   /** Checks everything. Called after every event and every statement. */
@@ -231,7 +231,7 @@ export class Watcher {
   }
 
   /**
-   * Runs the scheduled statements after a tick, and reports an `at event` whose tick has passed without its
+   * Runs the scheduled statements after a tick, and notes an `at event` whose tick has passed without its
    * event.
    */
   endOfTick(): void {
@@ -244,9 +244,9 @@ export class Watcher {
     this.eventTriggers = this.eventTriggers.filter((trigger) => trigger !== missed);
     this.attach();
     const wasNow = missed.tick === now;
-    this.failMissedTrigger(
+    this.noteMissedTrigger(
       missed,
-      wasNow ? `tick ${now} had ${eventOrdinal} events` : `it is tick ${now}`,
+      wasNow ? `tick ${now} ended after event ${eventOrdinal}` : 'that tick had passed',
     );
   }
 
@@ -264,14 +264,13 @@ export class Watcher {
     }
   }
 
-  private failMissedTrigger({ place, event, tick }: AtEventTrigger, observed: string): void {
-    if (this.state.isPlan) return;
-    const expected = `event ${event} of tick ${tick}`;
-    this.outcome.fail('failed', place, {
-      message: `${expected} never happened`,
-      expected,
-      observed,
-    });
+  private noteMissedTrigger({ place, event, tick }: AtEventTrigger, observed: string): void {
+    const reason = `event ${event} of tick ${tick} never happened, because ${observed}`;
+    const change =
+      tick > this.state.world.now
+        ? `end the test with \`tick to ${tick}\``
+        : 'name an event that `--trace` shows';
+    this.outcome.warnings.untested.addMissed(place, reason, change);
   }
 
   /** Gives the world only the hooks it needs, because hooks cost time. */

@@ -29,7 +29,7 @@ export const check = statement({
     if (isForCore && !run.world.raft.about.can.has('core')) return run.world.noteGap(NOT_CHECKED);
     const value = holds(condition, run);
     run.outcome.warnings.evaluated(run.place, { condition, asker: 'check', value });
-    if (value) return;
+    if (value) return run.outcome.warnings.untested.passed(run.place);
     const expected = run.outcome.textOf(condition.span, run.place);
     run.fail({
       evidence: evidenceOfAssertion(condition, { kind: 'check', scope: run }),

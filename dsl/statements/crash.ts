@@ -78,6 +78,7 @@ export const crash = statement({
         'delete one of them',
       );
   },
+  strikesOnce: ({ how }) => how === 'before next sync',
   effect: ({ nodes, how }, run) => {
     if (how === null) return [];
     if (how === 'with torn tail')

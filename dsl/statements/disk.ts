@@ -66,6 +66,7 @@ export const diskFails = statement({
       },
     ),
   },
+  strikesOnce: () => true,
   effect: ({ nodes }, run) => syncErrorProbes(nodes, run),
   act: ({ nodes }, run) =>
     actOnPresentAndFutureNodes([nodes], run, (id) => faults.failNextSync(run.world, id)),
@@ -91,6 +92,7 @@ export const diskErrs = statement({
     if (stored && access === 'read')
       by.accept('duplicate', span, 'a read stores nothing', 'delete `after storing it`');
   },
+  strikesOnce: () => true,
   effect: ({ nodes, access }, run) => storageErrorProbes(nodes, access, run),
   act: ({ nodes, access, stored }, run) => injectError(nodes, run, access, !!stored),
 });
@@ -127,6 +129,7 @@ export const diskErrsOnSnapshot = statement({
     ),
   },
   needs: () => ['snapshot-errors'],
+  strikesOnce: () => true,
   effect: ({ nodes, access }, run) => storageErrorProbes(nodes, access, run),
   act: ({ nodes, access }, run) => injectError(nodes, run, access),
 });

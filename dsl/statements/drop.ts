@@ -33,6 +33,7 @@ export const drop = statement({
       'drop next FILTER FOR': 'for just one',
     }),
   },
+  strikesOnce: ({ amount }) => amount.kind !== 'all',
   effect: ({ amount, filter }, run) =>
     amount?.kind === 'all' ? silencedLinkProbes(filter, run) : [],
   act: ({ amount, filter, duration }, run) => {

@@ -17,6 +17,7 @@ export const delayNext = statement({
   help: 'Delays only the next message that is sent, as in `delay next vote-request by 40`. Later ones overtake it.',
   options: { N: 'delays the next N messages', ...MESSAGE_FILTER_HELP },
   example: 'delay next append-request to 2 by 2 timeouts',
+  strikesOnce: () => true,
   effect: ({ filter }, run) => filteredFaultProbes(filter, run, 'it delayed no message'),
   act: (fields, run) => delayOrDuplicateNext('delay', fields, run),
 });
@@ -36,6 +37,7 @@ export const duplicateNext = statement({
     'after N': 'delivers the copy N ticks after the message',
   },
   example: 'duplicate next append-request to 2 after 30',
+  strikesOnce: () => true,
   effect: ({ filter }, run) => filteredFaultProbes(filter, run, 'it duplicated no message'),
   act: (fields, run) => delayOrDuplicateNext('duplicate', fields, run),
 });

@@ -10,6 +10,14 @@ export function printStatements(statements: readonly Statement[], indent = ''): 
   return statements.flatMap(({ action }) => printAction(action, indent));
 }
 
+/** A statement as one line, with `replacement` in the place of one of its parts. */
+export function printWith<Part>(statement: Statement, part: Part, replacement: Part): string {
+  const text = JSON.stringify(statement, (_, value: unknown) =>
+    value === part ? replacement : value,
+  );
+  return printStatements([JSON.parse(text) as Statement])[0];
+}
+
 /** Whether the words so far end in a count of one, as in `1` or `at least 1 node`. */
 function endsInSingularCount(words: readonly string[]): boolean {
   return /(^| )(1|one|no)( [a-z-]*[a-rt-z])?$/.test(words.slice(-2).join(' '));

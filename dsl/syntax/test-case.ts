@@ -72,6 +72,8 @@ export interface TestCase extends Omit<TestTemplate, 'number' | 'loops'> {
   /** The index of this test in its file after `for` lines are expanded, from 0. */
   readonly index: number;
   readonly variables: Variables;
+  /** @internal With `for` lines: the `variables` of all the tests that they make, this one's included. */
+  readonly combinations?: readonly Variables[];
   /** Looks up a definition that is visible in this test. */
   readonly define: (name: string) => Definition | undefined;
   /** The text of this file and of each imported file, by path. */
@@ -330,7 +332,9 @@ export function expandTests(
     const base = shared.name ?? `test at line ${shared.line}`;
     const define = (called: string): Definition | undefined =>
       grouper.definitions.find(called, number);
-    for (const variables of combinationsOf(loops)) {
+    const all = [...combinationsOf(loops)];
+    const varied = all.length > 1 && { combinations: all };
+    for (const variables of all) {
       for (const problem of setupProblems(clusterSetup({ cluster: shared.cluster, variables }))) {
         accept(
           'settings',
@@ -346,7 +350,18 @@ export function expandTests(
       const firstLine = firstLines.get(name.normalize()) ?? shared.line;
       firstLines.set(name.normalize(), firstLine);
       const namesake = firstLine !== shared.line && { namesakeLine: firstLine };
-      tests.push({ ...shared, ...namesake, file, name, index, variables, define, sources, limits });
+      tests.push({
+        ...shared,
+        ...namesake,
+        ...varied,
+        file,
+        name,
+        index,
+        variables,
+        define,
+        sources,
+        limits,
+      });
     }
   }
   return tests;

@@ -28,6 +28,7 @@ import { StandInNotes } from './substitutes/stand-in-notes.ts';
 import { hasFaultAtNextWrite, affectedStateOf } from './targets.ts';
 import { UnseenNotes } from './unseen.ts';
 import { constantIfNeverSent } from './unsent.ts';
+import { UntestedLines } from '../untested/untested-lines.ts';
 
 /**
  * One execution of a statement, in a linked list. `remark` is evaluated only when warnings are listed, because
@@ -54,6 +55,7 @@ export class Warnings {
   standIns: StandInNotes;
   blindWatches: BlindWatches;
   unseen: UnseenNotes;
+  untested: UntestedLines;
   private readonly state: RunState;
   /** The newest execution, at the head of a linked list that copies of the run can share. */
   private last: Execution | null = null;
@@ -89,6 +91,7 @@ export class Warnings {
     this.standIns = new StandInNotes(state);
     this.blindWatches = new BlindWatches(state);
     this.unseen = new UnseenNotes(state);
+    this.untested = new UntestedLines(state);
   }
 
   copyFor(state: RunState): Warnings {
@@ -96,6 +99,7 @@ export class Warnings {
     copy.standIns = this.standIns.copyFor(state);
     copy.blindWatches = new BlindWatches(state, this.blindWatches);
     copy.unseen = new UnseenNotes(state, this.unseen);
+    copy.untested = new UntestedLines(state, this.untested);
     copy.blind = this.blind;
     copy.last = this.last;
     copy.counts = new Map(this.counts);
@@ -122,6 +126,7 @@ export class Warnings {
     const { action } = statement;
     const { previous } = this;
     this.previous = place;
+    this.untested.began(place);
     this.faults?.begin(place);
     this.substitutes?.begin(place);
     this.hasWhenever ||= action.kind === 'whenever';
@@ -208,6 +213,10 @@ export class Warnings {
     this.endedAt = momentOf(this.state.world);
     this.blind = this.blindWatches.end();
     this.unseen.end();
+    this.untested.end(() => [
+      ...this.remarksByStatement().values(),
+      ...(this.faults?.idle() ?? []),
+    ]);
   }
 
   /**
@@ -245,7 +254,13 @@ export class Warnings {
     const found = this.remarksByStatement();
     for (const noted of [...(this.faults?.idle() ?? []), ...this.blind])
       if (!found.has(noted.place.statement)) found.set(noted.place.statement, noted);
-    return this.warningsOf([...found.values(), ...this.substituted()]);
+    const warnings = this.warningsOf([...found.values(), ...this.substituted()]);
+    // With `for` lines, another value may test the line.
+    const untested = this.state.test.variables.size > 0 ? [] : this.untested.list();
+    const further = untested
+      .filter(({ span }) => !warnings.some((one) => one.span === span))
+      .map(({ request: _request, ...warning }) => warning);
+    return [...warnings, ...further].sort((one, other) => one.span.line - other.span.line);
   }
 
   /**

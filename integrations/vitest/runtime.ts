@@ -3,6 +3,8 @@
 import { resolve } from 'node:path';
 import type { TaskMeta } from 'vitest';
 import {
+  finished,
+  judged,
   type Limits,
   parseFile,
   type TestCase,
@@ -239,7 +241,10 @@ async function play(tests: readonly TestCase[], index: number, from: Play): Prom
   const ran = await (known?.settled(runOnce, stop) ?? runOnce());
   const ended = (await known?.noted(test, ran, stop)) ?? ran;
   const { isAccepted = false, reasons = [] } = known?.match(ended, test) ?? {};
-  const examined = isAccepted ? ended : withCause(test, ended, options());
+  const isExempt = known?.isScenario(test) === true;
+  const start = (other: TestCase): TestRun => new TestRun(other, options());
+  const whole = isExempt ? ended : finished(judged(test, ended, start));
+  const examined = isAccepted ? ended : withCause(test, whole, options());
   const result = withOtherLibraryNote(examined, test, raft?.about);
   const { seed, verdict, ticks, hash, output, notes, gaps, warnings } = result;
   const level = result.failure?.level;
@@ -274,15 +279,15 @@ async function play(tests: readonly TestCase[], index: number, from: Play): Prom
 }
 
 /** A page that cannot be written must not hide the failure. */
-async function withPage(finished: FinishedTest, { setup, modules, signal }: Play): Promise<Replay> {
+async function withPage(ran: FinishedTest, { setup, modules, signal }: Play): Promise<Replay> {
   const host = { folder: setup.folder, interrupted: signal ?? new AbortController().signal };
   const hasOwnLimits = Object.keys(setup.limits).length > 0;
   try {
     const keepPage = await createFailurePageWriter(setup, createEngineFrom(modules), host);
-    return (await keepPage?.({ ...finished, hasOwnLimits })) ?? finished.replay;
+    return (await keepPage?.({ ...ran, hasOwnLimits })) ?? ran.replay;
   } catch (error) {
     console.warn(`no page was written: ${(error as Error).message}`);
-    return finished.replay;
+    return ran.replay;
   }
 }
 

@@ -190,6 +190,8 @@ describe('a cluster', () => {
     cluster.fillDisk(3);
     cluster.failNextSync(2);
     cluster.setClock(1, 150);
+    cluster.tick(6);
+    cluster.campaign(2, { force: true });
     cluster.clearFaults();
     cluster.tickUntil('one leader and no candidate', { within: 300 });
     cluster.client(1).write('b', 1).wait();

@@ -47,7 +47,8 @@ test('a failure after `wait for a new leader` suggests working lines if the lead
 
 const isNoted = (line: string): boolean => {
   const text = `cluster of 3; elect 0; ${line}; client 1 writes key = value; client 2 sends foo; tick 5`;
-  return run(lines(text)).notes.some((note) => note.includes('no client'));
+  const { failure, notes } = run(lines(text));
+  return [failure?.message ?? '', ...notes].some((said) => said.includes('no client'));
 };
 
 test.each([
@@ -63,7 +64,7 @@ test.each([
   'never 0.stateMachine.key is "val"',
   'never 0.stateMachine.key in {a b}',
   'never 0.stateMachine.other is 1',
-])('`%s` gets a note that no client sends its command, key or value', (line) => {
+])('`%s` is told that no client sends its command, key or value', (line) => {
   expect(isNoted(line)).toBe(true);
 });
 

@@ -78,7 +78,7 @@ describe('the condition `has`', () => {
 
   test('`has committed` includes entries that were compacted into a snapshot', () => {
     passes(
-      `${LED}; client a; tick until all has applied a; compact 1; check 1.logLength is 0 and 1 has committed a and 1 has not committed b`,
+      `${LED}; client a; tick until all has applied a; compact 1; check 1.logLength is 0 and 1 has committed a; client b; check 1 has not committed b`,
     );
   });
 });

@@ -104,7 +104,7 @@ describe('conditions', () => {
     ['2.config is {2 1 0}', true],
     ['0 has committed foo', true],
     ['0 has Foo', false],
-    ['0 has not applied baz', true],
+    ['0 has not applied baz # keep: nobody sends it', true],
     ['all has applied bar', true],
     ['quorum of all has bar', true],
     ['quorum of {0 1} has not bar', false],
@@ -171,10 +171,14 @@ describe('an action triggered by `when` or `at event`', () => {
 
   it('fails the test if its event never happens', () => {
     const { failure } = run('cluster of 1\nat event 500 of tick 3: crash 0\ntick 5\n');
-    expect(failure?.message).toMatchInlineSnapshot(`"event 500 of tick 3 never happened"`);
+    expect(failure?.message).toMatchInlineSnapshot(
+      `"\`at event 500 of tick 3: crash 0\` never ran: event 500 of tick 3 never happened, because tick 3 ended after event 1"`,
+    );
     expect(
       run('cluster of 1\nat event 1 of tick 9: crash 0\ntick 5\n').failure?.message,
-    ).toMatchInlineSnapshot(`"event 1 of tick 9 never happened"`);
+    ).toMatchInlineSnapshot(
+      `"\`at event 1 of tick 9: crash 0\` never ran: event 1 of tick 9 never happened, because the test ended at tick 5"`,
+    );
   });
 });
 
@@ -317,7 +321,7 @@ describe('golden lines (the expected output of `show`)', () => {
 });
 
 describe('a test run', () => {
-  const text = `seed 9\ndefine go $n\n  tick $n\nend\n${ELECTED}lose 20%\nrepeat 5 times\n  client foo bar\n  go 7\nend\nwhen leader.term > 1: heal\nexpect error not-leader: client 1 sends x to 1 without redirects\ntick until stateMachine.data is bar\n`;
+  const text = `seed 9\ndefine go $n\n  tick $n\nend\n${ELECTED}lose 20%\nrepeat 5 times\n  client foo bar\n  go 7\nend\nwhen leader.term > 1: heal # keep: it may not happen\nexpect error not-leader: client 1 sends x to 1 without redirects\ntick until stateMachine.data is bar\n`;
 
   it('has the same result in steps of any size', () => {
     const test = parse(text).tests[0];

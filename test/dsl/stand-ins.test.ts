@@ -75,7 +75,7 @@ type Case = [
 const CASES: Case[] = [
   ['commit index', forgetful, RESTARTED, 'check 1.commitIndex >= 1.snapshotIndex', /reports 0 on n1, and Whitewater counts 3/, 'check 1.commitIndex <= 1.lastIndex'],
   ['commit index', forgetful, RESTARTED, 'eventually 1.commitIndex is 3', /reports 0/, 'eventually 2.commitIndex is 3'],
-  ['commit index', forgetful, RESTARTED, 'never all.commitIndex is 0', /reports 0/, 'never all.commitIndex is 9'],
+  ['commit index', forgetful, RESTARTED, 'never all.commitIndex is 0; settle', /reports 0/, 'never all.commitIndex is 9; settle'],
   ['commit index', forgetful, RESTARTED, 'when 1.commitIndex is 3: crash 2', /reports 0/, 'when 0.commitIndex is 3: crash 2'],
   ['commit index', forgetful, RESTARTED, 'let $c = 1.commitIndex', /reports 0/, 'let $c = 2.commitIndex'],
   ['commit index', forgetful, RESTARTED, 'mark 1; check marked.commitIndex is 3', /reports 0/, 'mark 1; check marked.term is 1'],

@@ -102,7 +102,7 @@ describe('a scheduled or triggered statement', () => {
     );
     expect(traced('at tick 50: crash 0; tick 9').failure?.why).toMatchInlineSnapshot(`
       [
-        "end the test with \`tick to 50\`",
+        "end the test with \`tick to 50\`, or add \`# keep: REASON\`",
       ]
     `);
   });

@@ -262,6 +262,15 @@ describe('definitions', () => {
   );
 });
 
+test('a line that tested nothing with any `for` value is an error', async () => {
+  const errorsWith = async (values: string) => {
+    const lines = `for $from in ${values}; cluster of 3; elect 0; drop next append-response from $from; crash 2; tick 9`;
+    return (await open(lines)).diagnostics.filter(({ severity }) => severity === 1);
+  };
+  expect(await errorsWith('1 2')).toEqual([]);
+  expect(await errorsWith('0 2')).toMatchObject([{ range: { start: { line: 3 } } }]);
+});
+
 test('a file gets the mistakes of the project’s edition, and follows its changes', async () => {
   const config = 'project/whitewater.config.json';
   const { file } = await open('cluster of 3; run random 5 ticks', 'project/tests/a.raft');

@@ -4,7 +4,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { globSync } from 'tinyglobby';
 import { expect, test } from 'vitest';
 import { readKnownBugList } from '../../apps/system/known/format.ts';
-import { parseFile, runTest } from '../../dsl/index.ts';
+import { parseFile, TestRun } from '../../dsl/index.ts';
 import { createRandomPort } from '../../fuzz/index.ts';
 import { levelOf, NO_OPERATIONS, PROPERTIES } from '../../sim/index.ts';
 import { findingsOf } from '../../tools/implementations/findings.ts';
@@ -36,7 +36,10 @@ slow.test.each(toRun)(
     const { tests, diagnostics } = parseFile(file, readFileSync(file, 'utf8'));
     expect(diagnostics.filter(({ severity }) => severity === 'error')).toEqual([]);
     for (const each of tests) {
-      const { verdict, failure, skipped } = runTest(each, { random });
+      // `runTest` would also demand that each fault strikes, which it need do only on the library.
+      const run = new TestRun(each, { random });
+      while (!run.advance(1_000));
+      const { verdict, failure, skipped } = run.result();
       // Only the library has its own operations.
       if (skipped?.reason === NO_OPERATIONS.reason) continue;
       expect(verdict, failure?.message).toBe('passed');

@@ -3,6 +3,7 @@
 
 import { resolve } from 'node:path';
 import {
+  failedOn,
   chunksOf,
   complete,
   type Completion,
@@ -349,7 +350,8 @@ export class ReplInterpreter {
     if (run === null) throw new UsageError('there is no test yet', 'cluster of 3');
     if (!(await this.runInterruptibly((ticks) => run.advance(ticks))))
       return this.print(['interrupted']);
-    const result = run.result();
+    const ran = run.result();
+    const result = failedOn(ran.untested ?? [], run.test, ran);
     if (result.failure !== undefined) this.raiseStatus(EXIT_STATUS.failed);
     this.print(verdictLines(result, this.tools, this.columns));
   }

@@ -20,6 +20,13 @@ export function seedRangeFailureLines(
   width: number,
 ): string[] {
   if (seeds === undefined || result.failure === undefined) return [];
+  if (
+    result.untested !== undefined &&
+    result.failure.doubt !== undefined &&
+    seeds.passed === 0 &&
+    seeds.last > seeds.first
+  )
+    return [`that is so with every seed from ${seeds.first} to ${seeds.last}`, ''];
   const passed = `seed ${result.seed} failed${seeds.passed === 0 ? '' : ` after ${counted(seeds.passed, 'seed')} had passed`}`;
   if (shrunk === undefined) return [...wrappedWithHangingIndent(passed, width), ''];
   const { before, after, text, command, problem = '' } = shrunk;

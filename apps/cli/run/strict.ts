@@ -1,20 +1,17 @@
-// `run --strict` reruns a passed test with lines left out. This file does that in short time
-// slices, so that signals are handled and progress is shown.
+// `run --strict` reruns a passed test with lines left out, and a line that tested nothing needs the runs
+// with other `for` values. This file makes such runs in short time slices, so that signals are handled and
+// progress is shown.
 
-import type { TestResult } from '../../../dsl/index.ts';
 import { yieldToEventLoop } from '../../system/host.ts';
 import { timeSliced } from '../../system/time-slices.ts';
 
-/**
- * Reruns a test with lines left out, as `--strict` asks, and returns the result. Returns undefined
- * if the signal stopped the reruns.
- */
-export async function runStrictReruns(
-  reruns: Generator<undefined, TestResult>,
+/** Makes the reruns of a test, and returns their result. Returns undefined if the signal stopped them. */
+export async function runStrictReruns<Result>(
+  reruns: Generator<undefined, Result>,
   signal: AbortSignal,
   progress: () => void,
-): Promise<TestResult | undefined> {
-  let result: TestResult | undefined;
+): Promise<Result | undefined> {
+  let result: Result | undefined;
   const slice = timeSliced((steps) => {
     for (let step = 0; step < steps && result === undefined; step += 1)
       result = reruns.next().value;

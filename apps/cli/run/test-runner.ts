@@ -2,7 +2,15 @@
 // known bugs, reruns and cause search.
 
 import { resolve } from 'node:path';
-import { dependsOnSuiteLeniency, type TestCase, type TestResult } from '../../../dsl/index.ts';
+import {
+  dependsOnSuiteLeniency,
+  failedOn,
+  linesInBoth,
+  type TestCase,
+  type TestResult,
+  type UntestedLine,
+  untestedWithEveryValue,
+} from '../../../dsl/index.ts';
 import { counted, grouped, printable, replayOf } from '../../../sim/view/index.ts';
 import type { RunSettings } from '../../system/engine-loader.ts';
 import {
@@ -93,12 +101,22 @@ export class TestRunner {
     const { progress, shrink } = this.tools;
     const { tests } = loaded.parsed;
     if (seeds === undefined)
-      return this.withStrictCheck(await this.runTest(test, loaded), test, tests);
+      return this.withStrictCheck(
+        await this.judged(await this.runTest(test, loaded), test),
+        test,
+        tests,
+      );
+    /** The lines that have tested nothing with any seed so far. */
+    let untested: readonly UntestedLine[] | undefined;
     const runWith = async (seed: number): Promise<TestOutcome> => {
       this.settings = { ...this.settings, seed: String(seed) };
       const outcome = await this.runTest(test, loaded);
       this.tally.countRun(outcome);
       if (outcome.result.skipped !== undefined) return outcome;
+      if (untested?.length !== 0) {
+        const lines = await this.untestedLines(test, outcome.result);
+        untested = linesInBoth(lines, untested ?? lines);
+      }
       this.swept.runs += 1;
       if (test.seed !== null) this.swept.pinned += 1;
       // The reruns of `--strict` try other seeds themselves. So they are needed only for the first
@@ -106,8 +124,18 @@ export class TestRunner {
       const isExamined = seed === seeds.first || outcome.result.doubts !== undefined;
       return isExamined ? this.withStrictCheck(outcome, test, tests) : outcome;
     };
-    if (test.seed !== null) return runWith(seeds.first);
-    const outcome = await runSeedRange(seeds, runWith);
+    const outcome = await (test.seed === null
+      ? runSeedRange(seeds, runWith)
+      : runWith(seeds.first));
+    if (outcome.result.verdict === 'passed' && untested !== undefined && untested.length > 0) {
+      const notes = outcome.seeds === undefined ? outcome.result.notes : [];
+      return {
+        ...outcome,
+        result: failedOn(untested, test, { ...outcome.result, notes }),
+        ...(outcome.seeds && { seeds: { ...outcome.seeds, passed: 0 } }),
+      };
+    }
+    if (test.seed !== null) return outcome;
     const { failure, seed } = outcome.result;
     if (failure === undefined || failure.doubt !== undefined || this.tools.host.interrupted.aborted)
       return outcome;
@@ -117,6 +145,23 @@ export class TestRunner {
     if (dependsOnSuiteLeniency(outcome.result)) return outcome;
     progress.hide();
     return { ...outcome, shrunk: await shrink?.({ ...test, suite: undefined }, seed) };
+  }
+
+  /** Fails a test that has passed, if it cannot have tested its claim. */
+  private async judged(outcome: TestOutcome, test: TestCase): Promise<TestOutcome> {
+    const { result } = outcome;
+    return { ...outcome, result: failedOn(await this.untestedLines(test, result), test, result) };
+  }
+
+  private async untestedLines(
+    test: TestCase,
+    result: TestResult,
+  ): Promise<readonly UntestedLine[]> {
+    const { engine, host, known } = this.tools;
+    if (result.untested === undefined || known?.isScenario(test) === true) return [];
+    const settings = { ...this.settings, trace: false };
+    const reruns = untestedWithEveryValue(test, result, (other) => engine.start(other, settings));
+    return (await runStrictReruns(reruns, host.interrupted, () => undefined)) ?? [];
   }
 
   private async runTest(test: TestCase, { parsed }: LoadedFile): Promise<TestOutcome> {

@@ -1,4 +1,4 @@
-// Checks how the requests of a test end. A rejection fails the test, and an unknown outcome gives a warning.
+// Checks how the requests of a test end. A rejection fails the test, and so does a timeout that nothing expects.
 
 import type { Ask, Ended, Refusal } from '../../../core/client/index.ts';
 import type { NodeId, RequestId } from '../../../core/index.ts';
@@ -8,6 +8,7 @@ import {
   type OrderIncident,
   type Lack,
   refusedText,
+  unfinishedRequests,
 } from '../../../sim/index.ts';
 import type { Warnings } from '../../warnings/warnings.ts';
 import type { Statement, Predicate } from '../../syntax/ast.ts';
@@ -25,6 +26,7 @@ import { requiredPredicates } from '../results/required-predicates.ts';
 import type { Problem } from '../results/result.ts';
 import type { RunState } from '../run.ts';
 import { numberOf, textOf } from '../scope.ts';
+import type { LostRequest } from '../../untested/lost-requests.ts';
 
 /**
  * Tracks each request from its statement to its outcome, so that a rejection that arrives many ticks later is
@@ -38,7 +40,7 @@ export class RequestTracker {
   private readonly warnings: Warnings;
   private pending = new PendingRequests();
   /** Transfers that have begun, and whose target has not led since. */
-  private transfers: readonly { readonly target: NodeId; readonly place: StatementContext }[] = [];
+  private transfers: readonly (LostRequest & { readonly target: NodeId })[] = [];
   /**
    * By client: the last request that a leader legally rejected, until that client succeeds. Used by the suite.
    */
@@ -123,13 +125,17 @@ export class RequestTracker {
       const { place } = asked;
       const { ask } = ended.operation;
       const error = errorOf(ended, asked, world);
-      const { client } = ended.request;
+      const { request, endedAt } = ended;
+      const { client } = request;
+      const made = { place, request, ask, since: asked.since, endedAt };
       if (error === undefined) this.refusals.delete(client);
       else if (ended.outcome.status === 'error' && ended.refusal !== null)
         this.noteRefusal(client, place, ask, { by: ended.answeredBy, answer: ended.refusal });
       if (error === undefined && ask.kind === 'transfer')
-        this.transfers = [...this.transfers, { target: ask.target, place }];
+        this.transfers = [...this.transfers, { ...made, target: ask.target }];
       if (error !== undefined) this.warnings.standIns.rejected(place, error, ended);
+      if (error !== undefined && ended.outcome.status === 'unknown')
+        this.noteLost(made, error, unknownOutcomeText(ended, error));
       if (error === undefined || this.allows(place, client, error)) return;
       if (ended.outcome.status === 'unknown')
         this.warn(place, error, unknownOutcomeText(ended, error));
@@ -164,6 +170,23 @@ export class RequestTracker {
     if (place.allowed?.includes(answer.reason) === true) return;
     const refusal = legalRejectionOf(ask, by, answer, this.state.world);
     if (refusal !== undefined) this.refusals.set(client, refusal);
+  }
+
+  /** Call this after the last statement. Notes the transfers that the operator has given up. */
+  endStatements(): void {
+    const { world } = this.state;
+    const unfinished = this.transfers.length === 0 ? [] : unfinishedRequests(world);
+    for (const transfer of this.transfers) {
+      if (unfinished.includes(transfer.ask) || world.nodes[transfer.target].state === 'leader')
+        continue;
+      const reason = `the transfer was abandoned, and ${endpointName(transfer.target)} never took over`;
+      this.noteLost(transfer, 'timed-out', reason);
+    }
+  }
+
+  private noteLost(lost: LostRequest, error: string, reason: string): void {
+    if (lost.place.allowed?.includes(error) === true) return;
+    this.warnings.untested.addLost(lost, reason, this.hint('allow', error, lost.place));
   }
 
   /** Notes the operations that are still in progress at the end of the test. */

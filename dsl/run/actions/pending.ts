@@ -8,6 +8,8 @@ import type { Problem } from '../results/result.ts';
 /** A request that a statement has made. */
 export interface PendingRequest {
   readonly place: StatementContext;
+  /** The tick of its statement. */
+  readonly since: number;
   /** The log index of the committed configuration when the request was made. */
   readonly configuration: number;
   /** Whether the operator may need two requests: one removes a wiped node, and the next adds it again. */
@@ -50,7 +52,7 @@ export class PendingRequests {
     const configuration = world.checker.committedConfiguration.index;
     const isRejoin =
       world.rejoining.has(client) || world.carefulOperator?.mayRejoin(client) === true;
-    const asked = { place, configuration, isRejoin };
+    const asked = { place, since: world.now, configuration, isRejoin };
     known.asked.set(sequence, [...(known.asked.get(sequence) ?? []), asked]);
     this.clients.set(client, known);
   }

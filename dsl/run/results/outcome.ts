@@ -460,6 +460,9 @@ export class Outcome {
         ? missedAimsOfFaults(test, about, noted)
         : [];
     const gaps = gapsOf(about, [...serverGaps(about, hasSnapshot), ...world.gaps, ...missed]);
+    // The suite's lines were not written for another Raft.
+    const isOwn = test.suite === undefined || world.raft.library === undefined;
+    const untested = verdict === 'passed' && isOwn ? this.warnings.untested.list() : [];
     const random = this.randomTally.activity(world);
     return {
       file: test.file,
@@ -485,6 +488,7 @@ export class Outcome {
       golden: this.golden,
       unshown: this.unshown(),
       ...(warnings.length === 0 ? {} : { doubts: warnings }),
+      ...(untested.length === 0 ? {} : { untested }),
       notes: [
         ...changedRunNotes(test, world.raft.library === undefined),
         ...world.notes,

@@ -26,6 +26,7 @@ import type {
 } from '../../../sim/index.ts';
 import type { Warning } from '../../warnings/warning.ts';
 import type { Span } from '../../syntax/diagnostics.ts';
+import type { UntestedLine } from '../../untested/untested-lines.ts';
 
 /**
  * How a test ended. `failed`: a check, wait or statement failed. `violated`: a safety property was violated, or the
@@ -128,7 +129,7 @@ export interface Failure {
   readonly refusal?: string;
   /** Present if the Raft looks unfinished: the earlier stage at which to test it. */
   readonly suggestedStage?: StageSuggestion;
-  /** The kind of warning that failed a strict run; absent for other failures. */
+  /** The kind of warning that failed a strict run, or a test that cannot have tested its claim; absent for other failures. */
   readonly doubt?: Warning['kind'];
   /** The state of all nodes when the test failed. */
   readonly state: readonly StateRow[];
@@ -305,6 +306,8 @@ export interface TestResult {
    * none, or if the test failed for another reason.
    */
   readonly doubts?: readonly Warning[];
+  /** @internal The lines that certainly tested nothing in this run. Absent if there are none. */
+  readonly untested?: readonly UntestedLine[];
   /** Notes for every report, such as properties that cannot be checked because of a fault. */
   readonly notes: readonly string[];
 }

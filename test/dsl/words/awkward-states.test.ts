@@ -88,7 +88,7 @@ it.each([
   ],
   ['isolate 2; demote 2; tick 9', 'check 2.state is learner', ''],
   [STUCK, 'check leader.voters is {0 1}', ''],
-  ['tick', 'never event node-crashed on leader', '; crash 1'],
+  ['tick', 'never event node-crashed on leader', '; crash 1; tick'],
   ['crash 1', 'check event node-crashed on {1 2}', ''],
 ])(
   'after `%s`, `%s` is rejected as ambiguous, with two lines with different verdicts',
