@@ -11,6 +11,7 @@ import type { TestCase } from '../syntax/test-case.ts';
 import { clientOf } from '../syntax/each-statement.ts';
 import { linesOf } from '../syntax/tokens.ts';
 import { namesCalledBy, DefinitionSet } from './defined.ts';
+import { describesNextTest } from '../syntax/between-tests.ts';
 
 /** Some whole lines: a statement with its block and its golden lines, or lines without a statement. */
 export interface Chunk {
@@ -201,8 +202,13 @@ function headersForNextTest(statements: readonly Statement[]): readonly Statemen
     return action.kind === 'use' ? `use ${action.path.text}` : undefined;
   });
   const last = new Map(names.map((name, at) => [name, at]));
+  // A line such as `no convergence` has ended the test above, unless the next one had begun.
+  const opening = statements.findIndex(
+    ({ action }, at) => at > end && describesNextTest(action.kind),
+  );
+  const first = end < 0 ? 0 : opening < 0 ? Infinity : opening;
   return statements.filter(
-    (_, at) => at > end || (names[at] !== undefined && last.get(names[at]) === at),
+    (_, at) => at >= first || (names[at] !== undefined && last.get(names[at]) === at),
   );
 }
 

@@ -13,8 +13,9 @@ import { type LineReadResult, LineReader } from './line-reader.ts';
 import { repairOldFailureFile } from '../migrations/failure-files.ts';
 import { lineText, type ParsedLine, parseLine } from './parser.ts';
 import { canonicalName } from '../conditions/properties.ts';
-import { USE_OR_DEFINE, isTextWithinLimits } from './source.ts';
+import { isKnownEdition, USE_OR_DEFINE, isTextWithinLimits } from './source.ts';
 import * as t from './tokens.ts';
+import { type Owner, ownersOf } from './between-tests.ts';
 
 /** The formatted text, or the errors that prevented formatting. */
 export type Formatted =
@@ -52,6 +53,8 @@ export function formatSource(path: string, written: string): Formatted {
       : undefined;
     const { parts, comment, ambiguity }: LineReadResult =
       call === undefined ? reader.read(tokens, accept) : { parts: [{ parsed: call, tokens }] };
+    if (!isKnownEdition(parts.at(0)?.parsed, accept))
+      return { ok: false, diagnostics: sink.list() };
     if (ambiguity !== undefined) {
       // Keep an ambiguous line as written. It closes any block that it opens, so one plain statement can
       // represent it in the layout.
@@ -203,20 +206,40 @@ function separateTests(lines: readonly FormattedLine[]): FormattedLine[] {
 /** The offsets of the lines with which tests begin. */
 function testStarts(lines: readonly FormattedLine[]): ReadonlySet<number> {
   const starts = new Set<number>();
+  const owners = ownersByOffset(lines);
   let start: number | null = null;
+  let isUnclear = false;
   lines.forEach(({ action, code, indent }, offset) => {
     if (code === '' || indent > 0) return;
     if (code === 'end' && start !== null) return;
+    const owner = owners.get(offset);
+    // An empty line would decide to which test the line belongs.
+    isUnclear ||= owner === 'unclear';
     if (action?.kind === 'cluster') {
-      starts.add(startOfLeadingComments(lines, start ?? offset));
+      if (!isUnclear) starts.add(startOfLeadingComments(lines, start ?? offset));
       start = null;
-    } else if (action !== null && statementKinds.get(action.kind)?.describe !== undefined) {
+      isUnclear = false;
+    } else if (owner === 'below' || (owner === undefined && isHeader(action))) {
       start ??= offset;
     } else {
       start = null;
     }
   });
   return starts;
+}
+
+function isHeader(action: Action | null): boolean {
+  return action !== null && statementKinds.get(action.kind)?.describe !== undefined;
+}
+
+/** The owners of the lines between two tests. */
+function ownersByOffset(lines: readonly FormattedLine[]): ReadonlyMap<number, Owner> {
+  const statements = lines.flatMap(({ action, indent }, offset) => {
+    if (action === null || indent > 0) return [];
+    const startsParagraph = lines[startOfLeadingComments(lines, offset) - 1] === BLANK_LINE;
+    return { kind: action.kind, startsParagraph, offset };
+  });
+  return new Map([...ownersOf(statements)].map(([at, owner]) => [statements[at].offset, owner]));
 }
 
 function startOfLeadingComments(lines: readonly FormattedLine[], start: number): number {

@@ -197,7 +197,7 @@ export class SourceLoader {
  * Reports an `edition` line with an unknown edition, and returns false. The caller then stops parsing,
  * because the later lines may use newer syntax.
  */
-function isKnownEdition(line: ParsedLine | undefined, accept: ReportDiagnostic): boolean {
+export function isKnownEdition(line: ParsedLine | undefined, accept: ReportDiagnostic): boolean {
   if (line?.kind !== 'statement' || line.statement.action.kind !== 'edition') return true;
   const { text, span } = line.statement.action.name;
   const problems = editionProblems(text);

@@ -27,6 +27,13 @@ import { mergeStrictness } from '../run/results/strictness.ts';
 import { operandText } from './operands.ts';
 import { printStatements } from './printer.ts';
 import { NOWHERE } from './tokens.ts';
+import {
+  describesNextTest,
+  type LineInParagraph,
+  mayStandAboveCluster,
+  ownersOf,
+} from './between-tests.ts';
+import { AMBIGUOUS_LINE_CODE } from './operand-checker.ts';
 
 /** Values of variables by name, without the `$`. */
 export type Variables = ReadonlyMap<string, Operand>;
@@ -155,10 +162,14 @@ export class TestGrouper {
   run(): void {
     const { statements } = this.source;
     const clusters = nextClusterSpans(statements);
+    const owners = ownersOf(linesInParagraphs(this.source));
     for (const [offset, statement] of statements.entries()) {
       const { action, span } = statement;
       const kind = statementKinds.get(action.kind);
-      if (kind?.describe === undefined) {
+      const owner = owners.get(offset);
+      if (owner === 'unclear' || owner === 'stray') this.reportBetweenTests(statement, owner);
+      else if (kind?.isSetting === true && owner === 'below') this.header.settings.push(statement);
+      else if (kind?.describe === undefined) {
         const isInHeader = this.open === null || this.header.lines.has('test');
         const cluster = clusters[offset];
         if (isInHeader && cluster !== undefined) this.addAboveCluster(statement, cluster);
@@ -166,6 +177,7 @@ export class TestGrouper {
       } else {
         kind.describe(action, this, span);
         this.isSettled = false;
+        if (owner === 'above') this.settleHeader(statement);
       }
     }
     this.settleHeader(null);
@@ -213,6 +225,29 @@ export class TestGrouper {
   private closeTest(): void {
     if (this.open !== null) this.templates.push(this.open);
     this.open = null;
+  }
+
+  private reportBetweenTests(statement: Statement, owner: 'unclear' | 'stray'): void {
+    const { span } = statement;
+    const [line] = printStatements([statement]);
+    if (owner === 'stray') {
+      const message = `\`${line}\` belongs above a \`cluster of\`, but ends the test above it`;
+      return this.accept(
+        'lost-header',
+        span,
+        message,
+        'move it above the `cluster of` line of its test',
+      );
+    }
+    const text =
+      'for the test above, put an empty line only below it; for the next test, put one only above it';
+    const message = `\`${line}\` can end the test above it, or begin the next one`;
+    const hasGap = startsParagraph(
+      sourceLinesOf(this.source),
+      span.line - (this.source.linesAbove ?? 0),
+    );
+    const replacements = hasGap ? [] : [`${line}\n`, `\n${line}`];
+    this.accept(AMBIGUOUS_LINE_CODE, span, message, { text, replacements });
   }
 
   /** Handles a statement above its test's `cluster of`. Settings are kept, and anything else is an error. */
@@ -299,6 +334,31 @@ export class TestGrouper {
       this.definitions.add(definition, isTaken && isInside ? from + 1 : from);
     }
   }
+}
+
+function linesInParagraphs(source: ParsedSource): readonly LineInParagraph[] {
+  const { statements, linesAbove = 0 } = source;
+  const lines = sourceLinesOf(source);
+  let hasOpened = false;
+  return statements.map(({ action: { kind }, span: { line } }) => {
+    const isOfWholeText = linesAbove === 0 || line > linesAbove + 1;
+    if (isOfWholeText) return { kind, startsParagraph: startsParagraph(lines, line - linesAbove) };
+    // The REPL keeps no empty lines. There, a test lasts until a line is typed that can only begin one.
+    const opens = describesNextTest(kind);
+    const isFirst = opens && !hasOpened;
+    hasOpened = kind !== 'cluster' && (opens || (hasOpened && mayStandAboveCluster(kind)));
+    return { kind, startsParagraph: isFirst };
+  });
+}
+
+function sourceLinesOf({ text }: ParsedSource): readonly string[] {
+  return text.split(/\r\n|\n|\r/);
+}
+
+function startsParagraph(lines: readonly string[], line: number): boolean {
+  let at = line - 2;
+  while (at >= 0 && /^\s*(?:#|\/\/)/.test(lines[at])) at -= 1;
+  return lines[at]?.trim() === '';
 }
 
 /** For each statement, the next `cluster of`, unless a `test` line comes first. */

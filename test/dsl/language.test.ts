@@ -136,7 +136,7 @@ describe('the parser', () => {
 describe('the tests of a file', () => {
   it('begin with `cluster of`, and headers belong to the next one', () => {
     const { tests } = parse(
-      'cluster of 1\ntick\nno convergence\ntest "b"\nseed 5\ncluster of 2\nexpect violation of log matching\ntick\nno convergence\n',
+      'cluster of 1\ntick\n\nno convergence\ntest "b"\nseed 5\ncluster of 2\nexpect violation of log matching\ntick\nno convergence\n',
     );
     expect(tests.map(({ name, convergence }) => [name, convergence])).toEqual([
       ['test at line 1', true],

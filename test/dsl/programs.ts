@@ -53,6 +53,7 @@ const test: fc.Arbitrary<string[]> = fc
     body: fc.array(statement, { maxLength: 8 }),
   })
   .map((parts) => [
+    '',
     ...(parts.name === undefined ? [] : [`test "${parts.name}"`]),
     ...(parts.seed === undefined ? [] : [`seed ${parts.seed}`]),
     ...(parts.convergence ? [] : ['no convergence']),
