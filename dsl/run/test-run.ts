@@ -3,6 +3,7 @@
 
 import type { ExplorableTest } from '../../sim/explore/index.ts';
 import {
+  checkClientHistory,
   CannotContinue,
   notCheckedGap,
   skipReasonOfError,
@@ -293,6 +294,12 @@ export class TestRun {
   /** Forgets that golden lines differed, which does not end a run. */
   forgive(): void {
     if (!this.hasEnded) this.outcome.clearFailure();
+  }
+
+  /** @internal Ends an open run if the answers that its clients have got so far are not linearizable. */
+  checkHistorySoFar(): void {
+    checkClientHistory(this.state.world);
+    if (this.state.world.halted) this.outcome.reportViolation();
   }
 
   /** Lets an open run end after its last statement, like any other. */

@@ -29,6 +29,8 @@ import {
 import { NEWEST_EDITION } from '../../sim/index.ts';
 import { markedForPlan, type StatementReplacement, replacementTextFor } from './stand-in.ts';
 import { SessionWatches, type WatchChange } from './watches.ts';
+import { describesNextTest } from '../syntax/between-tests.ts';
+import { HistoryWatch } from './history-watch.ts';
 
 /** What a session begins with; also how its tests are run. */
 export interface SessionSettings extends Pick<
@@ -165,6 +167,7 @@ export class Session {
   private events: SessionEvent[] = [];
   private readonly watches = new SessionWatches();
   private parsed: ParsedFile | null = null;
+  private history = new HistoryWatch();
 
   constructor(settings: SessionSettings) {
     this.settings = settings;
@@ -295,6 +298,14 @@ export class Session {
     this.queue = [];
     this.entryStart = null;
     if (ticks > 0) this.keep({ ...entry, ...this.parsedAs(`tick ${ticks}`) });
+    if (!this.history.check(this.run) && entry.test !== null)
+      this.report({
+        kind: 'failed',
+        test: entry.test,
+        result: this.run.result(),
+        standsIn: null,
+        left: 0,
+      });
   }
 
   /** What has happened since the last call. */
@@ -366,6 +377,7 @@ export class Session {
     const first = entries.findIndex(({ begins }) => begins > 0);
     const asPlans = this.testsThatNeedPlan(last);
     let owner = entries[first];
+    const opensTest = testOpeningsOf(entries);
     const lines = entries.flatMap((entry, at) => {
       if (entry.begins > 0) owner = entry;
       // At the end of a file, header lines without a cluster are an error.
@@ -376,7 +388,8 @@ export class Session {
         at === last && planned.indexOf(entry) < 1 ? entry : (entry.standIn ?? entry);
       const isPlan = asPlans.has(owner);
       const line = isPlan ? markedForPlan(text, statements) : text;
-      return entry.begins > 0 ? [...this.headerLines(entry, isPlan), line] : [line];
+      const gap = opensTest.has(entry) ? [''] : [];
+      return [...gap, ...(entry.begins > 0 ? this.headerLines(entry, isPlan) : []), line];
     });
     const isNamed = entries
       .slice(0, first + 1)
@@ -436,6 +449,7 @@ export class Session {
     if (begins > 0 && test !== null) {
       this.run = new TestRun(test, { trace: true, ...this.settings, coverage: true, open: true });
       this.run.continueWith(test, []);
+      this.history = new HistoryWatch();
       this.report({ kind: 'test', test, others: begins - 1 });
       this.watches.mark(this.run.scope);
     } else if (this.run !== null && test !== null && !hadEnded) {
@@ -469,6 +483,7 @@ export class Session {
     for (const { text } of run?.shown.slice(entryStart.shown) ?? []) {
       this.report({ kind: 'shown', lines: text });
     }
+    if (run !== null) this.history.check(run);
     if (run?.hasFailed === true && !entryStart.hadEnded) this.fail(entry, entryStart, run);
     else this.keep(entry);
     this.workSinceCheckpoint += 1 + (run?.ticks ?? 0) - entryStart.tick;
@@ -545,6 +560,7 @@ export class Session {
     this.queue = this.entries.slice(from, length);
     this.entries = this.entries.slice(0, from);
     this.repeated = this.queue.length;
+    this.history = new HistoryWatch();
     this.entryStart = null;
     this.workSinceCheckpoint = 0;
   }
@@ -566,6 +582,19 @@ export class Session {
   private report(event: SessionEvent): void {
     if (this.repeated === 0) this.events.push(event);
   }
+}
+
+/** The first entry of each later test, unless an empty line separates the tests already. */
+function testOpeningsOf(entries: readonly SessionEntry[]): ReadonlySet<SessionEntry> {
+  const openings = new Set<SessionEntry>();
+  let isInTest = false;
+  for (const entry of entries) {
+    if (isInTest && entry.statements.some(({ action }) => describesNextTest(action.kind)))
+      openings.add(entry);
+    if (openings.has(entry) || entry.text.trim() === '') isInTest = false;
+    if (entry.begins > 0 || hasAction(entry)) isInTest = true;
+  }
+  return openings;
 }
 
 function errorsOf({ diagnostics }: ParsedFile): readonly Diagnostic[] {

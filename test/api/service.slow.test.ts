@@ -371,8 +371,9 @@ describe('answers are checked against one copy', () => {
     cluster.partition([0], [1, 2]);
     cluster.elect(1);
     cluster.client(1).send('release a ann', { to: 1 }).value();
-    cluster.expectError('cas-mismatch', () => cluster.client(2).send('acquire a bob', { to: 0 }));
-    const failure = failureOf(() => cluster.expectConverges());
+    const failure = failureOf(() =>
+      cluster.expectError('cas-mismatch', () => cluster.client(2).send('acquire a bob', { to: 0 })),
+    );
     expect(failure.property).toBe('linearizability');
     expect(failure.message.split('\n\n').slice(0, 2).join('\n\n')).toMatchInlineSnapshot(`
       "c2.1 sends "acquire a bob" and gets the mismatch "held", which one copy of the state machine does not explain
