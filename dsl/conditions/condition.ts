@@ -17,7 +17,7 @@ import { compare } from './compare.ts';
 import { bounded, count, numbered } from './count.ts';
 import { event } from './event.ts';
 import { follows } from './follows.ts';
-import { has, quorum } from './has.ts';
+import { has, quorum, quorumWith } from './has.ts';
 import { match } from './match.ts';
 import { message } from './message.ts';
 import { operator } from './operator.ts';
@@ -32,6 +32,7 @@ const kinds = {
   bounded,
   numbered,
   event,
+  quorumWith,
   quorum,
   client,
   message,

@@ -30,6 +30,9 @@ import { namesOf, EXPLAINED_NODES_MAX } from './paths.ts';
 import { comparisonHolds } from './readings.ts';
 import { predicate, type PredicateKind } from './predicate-kind.ts';
 import { rejectWithChoices } from '../syntax/wordings/wording.ts';
+import { type Bound, bound, isWithin } from './bounds.ts';
+import { compare } from './compare.ts';
+import { about, holdsOn, type NodeComparison, nodeComparison } from './each-node.ts';
 
 const NOUNS = [...new Set([...COUNTED_ROLES, ...COUNTED_PLURALS])];
 const STATE_WORDS = [...STATES, 'up', 'running', 'paused', 'leaders', 'followers', 'candidates'];
@@ -39,6 +42,7 @@ const which = asSharedRule(
   optional(
     either({
       in: ['in', { nodes: set }],
+      with: ['have/has', { each: nodeComparison }],
       have: ['have/has', ...syntaxAfterHas],
       are: ['are/is', { not: flag('not') }, { state: name('STATE', 'state', STATE_WORDS) }],
     }),
@@ -48,9 +52,14 @@ const countedNounSyntax = [{ role: name('ROLES', 'role', NOUNS) }, { which }] as
 type CountFields = FieldsOf<typeof countedNounSyntax>;
 
 const countReporting: Pick<PredicateKind<CountFields>, 'observe' | 'explain'> = {
-  observe: (predicate, scope) => [countSentence(predicate, scope)],
-  explain(predicate, scope) {
+  observe: (predicate, scope, marks) => [
+    countSentence(predicate, scope),
+    ...comparisonOf(predicate, scope).flatMap((each) => compare.observe(each, scope, marks)),
+  ],
+  explain(predicate, scope, value) {
     const { world } = scope;
+    const [each] = comparisonOf(predicate, scope);
+    if (each !== undefined) return compare.explain(each, scope, value);
     if (predicate.which?.kind === 'have')
       return {
         facts: whereIsCommand(world, textOf(predicate.which.command, scope)),
@@ -79,8 +88,8 @@ export const count = predicate({
   syntax: [{ count: oneOf('one', 'no') }, { role: name('ROLE', 'role', NOUNS) }, { which }],
   also: {
     'COUNT MACHINES has/have/see~ STORED =/==/is ITEM': rejectWithChoices(
-      'nodes are counted by their commands, and not by their keys',
-      { 'COUNT nodes has applied "STORED = ITEM"': 'if no later write has changed it' },
+      'a key is a part of `stateMachine`',
+      { 'COUNT nodes have stateMachine.STORED = ITEM': '' },
     ),
 
     '[there is | cluster has | we have] (exactly/only one | [a] single) [stable] leader [exists | [is | has been] elected | emerges]':
@@ -143,28 +152,11 @@ export const numbered = predicate({
     countFits(predicate, scope, (nodes) => nodes === numberOf(predicate.amount, scope)),
 });
 
-const OPERATOR_BY_BOUND = {
-  least: '>=',
-  most: '<=',
-  more: '>',
-  fewer: '<',
-  exactly: 'is',
-} as const;
-
 /** The predicate with a bound, such as `at least 3 nodes`. */
 export const bounded = predicate({
   ...countReporting,
   syntax: [
-    {
-      bound: asSharedRule(
-        either({
-          at: ['at', { end: oneOf('least', 'most') }],
-          more: ['more than'],
-          fewer: ['fewer/less than'],
-          exactly: ['exactly'],
-        }),
-      ),
-    },
+    { bound },
     { limit: asSharedRule(either({ one: ['one'], number: [{ amount }] })) },
     ...countedNounSyntax,
   ],
@@ -174,9 +166,7 @@ export const bounded = predicate({
 });
 
 interface CountBound {
-  readonly bound:
-    | { readonly kind: 'at'; readonly end: 'least' | 'most' }
-    | { readonly kind: 'more' | 'fewer' | 'exactly' };
+  readonly bound: Bound;
   readonly limit: { readonly kind: 'one' } | { readonly kind: 'number'; readonly amount: Operand };
 }
 
@@ -186,13 +176,7 @@ export function satisfiesCountBound(
   { bound, limit }: CountBound,
   scope: Scope,
 ): boolean {
-  const sign = OPERATOR_BY_BOUND[bound.kind === 'at' ? bound.end : bound.kind];
-  return comparisonHolds(
-    'number',
-    nodes,
-    sign,
-    limit.kind === 'one' ? 1 : numberOf(limit.amount, scope),
-  );
+  return isWithin(nodes, bound, limit.kind === 'one' ? 1 : numberOf(limit.amount, scope));
 }
 
 function singular(noun: string): string {
@@ -224,6 +208,8 @@ function countClauseTest({ which }: CountFields, scope: Scope): (server: Server)
       const ids = nodesOf(which.nodes, scope);
       return ({ id }) => ids.includes(id);
     }
+    case 'with':
+      return ({ id }) => holdsOn(id, which.each, scope);
     case 'have': {
       const command = textOf(which.command, scope);
       return (server) =>
@@ -248,6 +234,13 @@ function nodesOfCountedNoun({ role, which }: CountFields, scope: Scope): readonl
   return world.nodes.filter(({ core, condition }) =>
     isAny ? condition !== 'absent' : core !== null,
   );
+}
+
+/** The comparison after `have`, asked of the counted nodes. Empty without one, or without such nodes. */
+function comparisonOf(predicate: CountFields, scope: Scope): readonly NodeComparison[] {
+  if (predicate.which?.kind !== 'with') return [];
+  const ids = nodesOfCountedNoun(predicate, scope).map(({ id }) => id);
+  return ids.length === 0 ? [] : [about(ids, predicate.which.each)];
 }
 
 function isNodeInState(state: string, server: Server): boolean {

@@ -1,13 +1,14 @@
-// The predicate on whether an event has happened: `event stepped-down on 2`.
+// The predicate on whether an event has happened: `event stepped-down on 2`, `event elected happened twice`.
 
 import {
   clause,
+  endpointName,
   endpointNames,
   type NodeEventKind,
   type Server,
   whyNoSnapshot,
 } from '../../sim/index.ts';
-import { nodesOf, type Scope } from '../run/scope.ts';
+import { nodesOf, numberOf, type Scope } from '../run/scope.ts';
 import type { Name, Operand } from '../syntax/ast.ts';
 import { operandText, withVariablesResolved } from '../syntax/operands.ts';
 import { after, optional } from '../syntax/parts.ts';
@@ -19,6 +20,11 @@ import {
   rejectWithChoices,
 } from '../syntax/wordings/wording.ts';
 import { type EventCountBaseline, predicate } from './predicate-kind.ts';
+import { either, phrase, sequence, type SyntaxPart } from '../syntax/parts.ts';
+import { count } from '../syntax/values.ts';
+import { bound, isWithin } from './bounds.ts';
+import { EVENT_VERB_HINTS } from './event-verbs.ts';
+import { combineTruths } from './truth.ts';
 
 type EventTally = Pick<Server, 'eventCounts' | 'derivedEventCounts'>;
 
@@ -26,6 +32,8 @@ type EventTally = Pick<Server, 'eventCounts' | 'derivedEventCounts'>;
 export interface EventTallies {
   readonly nodes: readonly EventTally[];
 }
+
+const TIMES = { once: 1, twice: 2 };
 
 const SINCE_TEST_START: EventCountBaseline = new Map();
 
@@ -93,25 +101,70 @@ const hintForCompletionEvent: WordingTranslation = ({ WORD, SUBJECT }) => {
   }
 };
 
+const happened: SyntaxPart<string> = {
+  ...phrase('happened?'),
+  form: 'happened',
+  leaves: (_, found) => found.push({ words: 'happened' }),
+};
+
+/** How often an event has happened: `happened once`, `at least 3 times`. */
+const times = sequence([
+  { happened },
+  { bound: optional(bound) },
+  {
+    limit: either({
+      once: ['once'],
+      twice: ['twice'],
+      number: [{ amount: count('the number of events', 0, Number.MAX_SAFE_INTEGER) }, 'times/time'],
+    }),
+  },
+]);
+
 export const event = predicate({
   syntax: [
     'event',
     { name: name('EVENT', 'event', EVENTS) },
     { on: optional(after('on', selector)) },
+    { times: optional(times) },
   ],
   also: {
     'event EVENT [on/at SUBJECT]': ({ EVENT, SUBJECT }) =>
       `event ${EVENT} ${SUBJECT && `on ${SUBJECT}`}`,
     'event WORD [on/at SUBJECT]': hintForCompletionEvent,
+    ...EVENT_VERB_HINTS,
     'SUBJECT [has] install~/installed/receive~/received [a] snapshot':
       'event snapshot-installed on SUBJECT',
   },
   check: ({ on }, by) => (on === null ? undefined : by.nodesIn(on)),
-  holds: (predicate, { scope, marks }) => nodesWithEvent(predicate, scope, marks).length > 0,
+  holds(predicate, { scope, marks, every }) {
+    const counts = countsOf(predicate, scope, marks);
+    const fits = (count: number): boolean => {
+      if (predicate.times === null) return count > 0;
+      const { bound, limit } = predicate.times;
+      const wanted = limit.kind === 'number' ? numberOf(limit.amount, scope) : TIMES[limit.kind];
+      if (bound !== null) return isWithin(count, bound, wanted);
+      // A wait or a watch must not miss a count that two events of one step have passed.
+      const isFromItsLine = marks.has(predicate.name.text.toLowerCase());
+      return isFromItsLine && wanted > 0 ? count >= wanted : count === wanted;
+    };
+    if (predicate.on === null) return fits(counts.reduce((sum, { count }) => sum + count, 0));
+    const results = counts.map(({ count }) => fits(count));
+    return results.length > 0 && combineTruths(results, { every });
+  },
   observe(predicate, scope, marks) {
     const name = predicate.name.text.toLowerCase();
+    const counts = countsOf(predicate, scope, marks).filter(({ count }) => count > 0);
+    if (predicate.times !== null && counts.length > 0) {
+      const each = counts.map(({ id, count }) => `${timesText(count)} at ${endpointName(id)}`);
+      return [`${name} happened ${each.join(', ')}`];
+    }
     const at = nodesWithEvent(predicate, scope, marks);
-    if (at.length > 0) return [`${name} happened at ${endpointNames(at)}`];
+    if (at.length > 0) {
+      const rest =
+        predicate.on === null ? [] : nodesOf(predicate.on, scope).filter((id) => !at.includes(id));
+      const but = rest.length === 0 ? '' : `, but not at ${endpointNames(rest)}`;
+      return [`${name} happened at ${endpointNames(at)}${but}`];
+    }
     const where =
       predicate.on === null
         ? 'anywhere'
@@ -152,16 +205,32 @@ export const event = predicate({
   },
 });
 
-/** The nodes on which the event has happened since `marks` was recorded. Empty marks mean since the start. */
-function nodesWithEvent(
-  { name, on }: { readonly name: Name; readonly on: Operand | null },
+interface NamedEvent {
+  readonly name: Name;
+  readonly on: Operand | null;
+}
+
+/** How often the event has happened on each of its nodes since `marks` was recorded. Empty marks mean since the start. */
+function countsOf(
+  { name, on }: NamedEvent,
   scope: Scope,
   marks: EventCountBaseline,
-): number[] {
+): readonly { readonly id: number; readonly count: number }[] {
   const kind = name.text.toLowerCase();
   const ids = on === null ? scope.world.nodes.map(({ id }) => id) : nodesOf(on, scope);
   const before = marks.get(kind);
-  return ids.filter((id) => countAt(scope.world.node(id), kind) > (before?.[id] ?? 0));
+  return ids.map((id) => ({
+    id,
+    count: countAt(scope.world.node(id), kind) - (before?.[id] ?? 0),
+  }));
+}
+
+function nodesWithEvent(event: NamedEvent, scope: Scope, marks: EventCountBaseline): number[] {
+  return countsOf(event, scope, marks).flatMap(({ id, count }) => (count > 0 ? id : []));
+}
+
+function timesText(count: number): string {
+  return ['once', 'twice'][count - 1] ?? `${count} times`;
 }
 
 /** How often an event has happened at each node. */

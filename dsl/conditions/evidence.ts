@@ -117,6 +117,8 @@ function evidenceOfPredicate(
     case 'has':
     case 'quorum':
       return evidenceOfCommandStage(predicate.stage, isWanted === (predicate.not === null), claim);
+    case 'quorumWith':
+      return evidenceOfPredicate(predicate.each, isWanted, claim);
     case 'count':
     case 'numbered':
     case 'bounded':
@@ -167,6 +169,7 @@ function evidenceOfCount(
   claim: FailedAssertion,
 ): EvidenceKind {
   const { role, which } = predicate;
+  if (which?.kind === 'with') return evidenceOfPredicate(which.each, isWanted, claim);
   if (which?.kind !== 'have')
     return ROLE.test(which?.kind === 'are' ? which.state.text : role.text) ? 'convention' : 'act';
   const isNone = predicate.kind === 'count' && predicate.count === 'no';

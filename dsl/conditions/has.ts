@@ -16,6 +16,8 @@ import { hasCommandAtStage } from './has-command.ts';
 import { unanimousResult, combineTruths, negatedIf, type Truth } from './truth.ts';
 import { predicate } from './predicate-kind.ts';
 import { rejectWithChoices } from '../syntax/wordings/wording.ts';
+import { compare } from './compare.ts';
+import { holdsOn, nodeComparison } from './each-node.ts';
 
 /** The syntax after `has`, as in `has not committed foo`. */
 export const syntaxAfterHas = [
@@ -64,43 +66,66 @@ export const quorum = predicate({
   syntax: ['quorum of', ...hasPredicateSyntax],
   also: {
     '[a] quorum/majority [of MACHINES] has/have/see~ STORED =/==/is ITEM | STORED =/==/is ITEM on [a] quorum/majority [of MACHINES]':
-      rejectWithChoices('nodes are counted by their commands, and not by their keys', {
-        'quorum of voters has applied "STORED = ITEM"': 'if no later write has changed it',
+      rejectWithChoices('a key is a part of `stateMachine`', {
+        'quorum of voters has stateMachine.STORED = ITEM': '',
       }),
 
     '[a] quorum/majority [of MACHINES] HAVE [STAGE] COMMAND': 'quorum of voters HAVE STAGE COMMAND',
   },
   holds(predicate, { scope }) {
-    const configurations = quorumConfigurations(predicate, scope);
-    if (configurations[0].voters.length === 0) return undefined;
-    const hasQuorum = (ifUnknown: boolean): boolean =>
-      configurations.every((configuration) =>
-        hasMajority(configuration, (id) => nodeHasNamedCommand(id, predicate, scope) ?? ifUnknown),
-      );
-    return negatedIf(predicate.not !== null, unanimousResult([hasQuorum(false), hasQuorum(true)]));
+    const truth = holdsOnQuorum(predicate, scope, (id) =>
+      nodeHasNamedCommand(id, predicate, scope),
+    );
+    return negatedIf(predicate.not !== null, truth);
   },
-  observe(predicate, scope) {
-    const halves = quorumConfigurations(predicate, scope)
-      .flatMap(({ outgoing, voters }) => [outgoing, voters])
-      .flatMap((ids) => (ids.length === 0 ? [] : `{${ids.join(' ')}}`));
-    const isPlain = halves.join() === `{${nodesOf(predicate.selector, scope).join(' ')}}`;
-    const needed = `a quorum is a majority of ${[...new Set(halves)].join(' and of ')}`;
-    return [
-      describeWhoHasCommand(predicate, scope),
-      ...(isPlain || halves.length === 0 ? [] : [needed]),
-    ];
-  },
+  observe: (predicate, scope) => [
+    describeWhoHasCommand(predicate, scope),
+    ...describeQuorum(predicate, scope),
+  ],
 });
+
+/** The predicate on a property of a majority, such as `quorum of voters has config {0 1 2 3}`. */
+export const quorumWith = predicate({
+  syntax: ['quorum of', { selector }, 'has/have', { each: nodeComparison }],
+  check: ({ selector }, by) => by.nodesIn(selector),
+  holds: (predicate, { scope }) =>
+    holdsOnQuorum(predicate, scope, (id) => holdsOn(id, predicate.each, scope)),
+  observe: (predicate, scope, marks) => [
+    ...compare.observe({ ...predicate.each, selector: predicate.selector }, scope, marks),
+    ...describeQuorum(predicate, scope),
+  ],
+  explain: ({ each, selector }, scope, value) =>
+    compare.explain({ ...each, selector }, scope, value),
+});
+
+type QuorumFields = Pick<HasPredicateFields, 'selector'>;
+
+function holdsOnQuorum(predicate: QuorumFields, scope: Scope, test: (id: number) => Truth): Truth {
+  const configurations = quorumConfigurations(predicate, scope);
+  if (configurations[0].voters.length === 0) return undefined;
+  const hasQuorum = (ifUnknown: boolean): boolean =>
+    configurations.every((configuration) =>
+      hasMajority(configuration, (id) => test(id) ?? ifUnknown),
+    );
+  return unanimousResult([hasQuorum(false), hasQuorum(true)]);
+}
+
+/** What a quorum is, unless that is a majority of the selected nodes. */
+function describeQuorum(predicate: QuorumFields, scope: Scope): readonly string[] {
+  const halves = quorumConfigurations(predicate, scope)
+    .flatMap(({ outgoing, voters }) => [outgoing, voters])
+    .flatMap((ids) => (ids.length === 0 ? [] : `{${ids.join(' ')}}`));
+  const isPlain = halves.join() === `{${nodesOf(predicate.selector, scope).join(' ')}}`;
+  if (isPlain || halves.length === 0) return [];
+  return [`a quorum is a majority of ${[...new Set(halves)].join(' and of ')}`];
+}
 
 /**
  * The configurations in each of which `quorum of` needs a majority. For `voters` or `all`, these are the
  * committed configuration and an uncommitted joint one that follows it. Otherwise, the selected nodes are the
  * voters.
  */
-function quorumConfigurations(
-  { selector }: HasPredicateFields,
-  scope: Scope,
-): readonly Configuration[] {
+function quorumConfigurations({ selector }: QuorumFields, scope: Scope): readonly Configuration[] {
   const { world, variables } = scope;
   const isCluster = /^(?:voters|all)$/i.test(
     operandText(withVariablesResolved(selector, variables)),

@@ -15,6 +15,9 @@ export const CONDITION_HELP: Readonly<Record<string, string>> = {
   '2 followers': 'exactly that many members have the role; also `voters`, `learners`',
   'at least 3 nodes': 'that many nodes are up; also `at most`, `more than`, `fewer than`',
   '2 nodes are down': 'that many nodes are in the state; also `have foo`, `in {0 1}`',
+  'at least 3 nodes have config {0 1 2}':
+    'that many nodes have a property with that value; also `have term >= 2`, `have stateMachine.x = 5`',
+  'quorum of voters has config {0 1 2}': 'a majority of the voters has a property with that value',
   'leader in {3 4}': 'the nodes are in a set; also `not in`, `in voters`, `in 0.config`',
   'leader hears a quorum':
     'a reachable majority has answered within the minimum election timeout; also `hears no quorum`',
@@ -24,5 +27,7 @@ export const CONDITION_HELP: Readonly<Record<string, string>> = {
   '0 -> 1 is cut': 'a link is cut now; `was cut` includes earlier cuts',
   'message vote-request to 1 is on its way': 'such a message is in flight or held',
   'event stepped-down on 2':
-    'an event has happened on that node; for a role, on any node that has the role now',
+    'an event has happened on that node, on each node of a group, or without `on`, on any node',
+  'event elected happened at least twice':
+    'it has happened that often; also `once`, `3 times`, `at most`, `more than`, `fewer than`, `exactly`',
 };

@@ -142,15 +142,15 @@ export class ValueGrammar extends EmbeddedActionsParser {
    */
   readonly properties = this.RULE('properties', (): readonly Name[] => {
     const names: Name[] = [];
-    this.AT_LEAST_ONE(() => {
-      const isKey = isStateMachine(this.LA(0).image) || names.at(-1)?.text === OWN;
-      const isPeer = names.length === 1 && nodeProperty(names[0].text)?.ofPeer !== undefined;
-      this.CONSUME(t.Dot);
-      const token = this.CONSUME(isPeer && this.LA(1).tokenType === t.Numeral ? t.Numeral : t.Word);
-      if (isKey) this.authored(token);
-      const text = isKey ? undefined : canonicalName(token.image);
-      names.push({ text: text ?? token.image, span: t.spanOf(token) });
-    });
+    this.AT_LEAST_ONE(() => this.nextSegment(names));
+    return names;
+  });
+
+  /** Like `properties`, without the first dot, as in `2 nodes have stateMachine.x = 5`. */
+  readonly bareProperties = this.RULE('bareProperties', (): readonly Name[] => {
+    const token = this.CONSUME2(t.Word);
+    const names = [{ text: canonicalName(token.image) ?? token.image, span: t.spanOf(token) }];
+    this.MANY(() => this.nextSegment(names));
     return names;
   });
 
@@ -180,6 +180,16 @@ export class ValueGrammar extends EmbeddedActionsParser {
     const span = t.spanBetween(first, this.LA(0));
     return { kind: 'path', selector: canonicalSelector(operand), names, span };
   });
+
+  private nextSegment(names: Name[]): void {
+    const isKey = isStateMachine(this.LA(0).image) || names.at(-1)?.text === OWN;
+    const isPeer = names.length === 1 && nodeProperty(names[0].text)?.ofPeer !== undefined;
+    this.CONSUME(t.Dot);
+    const token = this.CONSUME(isPeer && this.LA(1).tokenType === t.Numeral ? t.Numeral : t.Word);
+    if (isKey) this.authored(token);
+    const text = isKey ? undefined : canonicalName(token.image);
+    names.push({ text: text ?? token.image, span: t.spanOf(token) });
+  }
 
   /** Parses a selector of one word, such as `leader`, or of two, such as `a follower`. */
   private namedNodes(): Operand {

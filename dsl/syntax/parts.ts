@@ -18,8 +18,8 @@ export interface SyntaxPart<T> {
   readonly form: UsageForm;
   /** The token types that this part always starts with, if they are fixed. */
   readonly tokens?: readonly TokenType[];
-  /** Chooses among alternatives with the same first token: returns whether the second token selects this part. */
-  readonly isMeantBy?: (second: IToken) => boolean;
+  /** Chooses among alternatives with the same first token: returns whether the next two tokens select this part. */
+  readonly isMeantBy?: (second: IToken, first: IToken) => boolean;
   /** Returns the function that parses this part at one position in a Chevrotain rule. */
   compile(by: RuleBuilder): () => T;
   /** Appends the keywords and operands of a parsed value to `found`, in source order. */
@@ -126,9 +126,18 @@ function keywordParser(word: string, by: RuleBuilder): () => unknown {
 type FieldSequence = readonly (readonly [field: string, part: SyntaxPart<unknown>])[];
 type Fields = Record<string, unknown>;
 
+const sharedPhrases = new Map<string, SyntaxPart<string>>();
+
+/** Equal words are one part, so that alternatives can begin with the same words. */
+function sharedPhrase(words: string): SyntaxPart<string> {
+  const part = sharedPhrases.get(words) ?? phrase(words);
+  sharedPhrases.set(words, part);
+  return part;
+}
+
 function toFieldSequence(items: SyntaxItems): FieldSequence {
   return items.flatMap((item): FieldSequence =>
-    typeof item === 'string' ? [['', phrase(item)]] : Object.entries(item),
+    typeof item === 'string' ? [['', sharedPhrase(item)]] : Object.entries(item),
   );
 }
 
@@ -196,7 +205,7 @@ function compileSequenceChoice(
     const alternative = { ALT: () => read(current), IGNORE_AMBIGUITIES: offset === last };
     return isMeantBy === undefined
       ? alternative
-      : { ...alternative, GATE: () => isMeantBy(by.next(1)) };
+      : { ...alternative, GATE: () => isMeantBy(by.next(1), by.next()) };
   });
   return (fields) => {
     current = fields;

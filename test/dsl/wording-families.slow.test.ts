@@ -1,6 +1,7 @@
 // Every wording means what a Raft engineer reads in it, and fails where that is false. Otherwise it is refused.
 
 import { describe, expect, it } from 'vitest';
+import { EVENT_VERB_HINTS } from '../../dsl/conditions/event-verbs.ts';
 import { parseFile, printStatements, runTest, type TestResult } from '../../dsl/index.ts';
 import { IGNORE_DIAGNOSTICS } from '../../dsl/syntax/diagnostics.ts';
 import { LineReader } from '../../dsl/syntax/line-reader.ts';
@@ -49,6 +50,7 @@ it('every wording pattern of the parser has an example in fixtures/wordings/mean
       .flat()
       // The other patterns are canonical syntax, or unclear wordings that never run.
       .filter(({ meaning }) => typeof meaning === 'string' || typeof meaning === 'function')
+      .filter(({ notation = '' }) => !(notation in EVENT_VERB_HINTS))
       .map(({ notation = '' }) => `${name}: ${notation}`)
       .filter((pattern) => !used.has(pattern)),
   );

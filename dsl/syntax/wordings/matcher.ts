@@ -45,6 +45,8 @@ export interface SubphraseMatch {
 
 /** The facts about the enclosing file and test that wordings depend on. */
 export interface WordingContext {
+  /** See `MatchedWords`. */
+  readonly isLastResort?: boolean;
   /** Parses lines with the grammar alone, and prints them in standard form. Undefined if any is invalid. */
   standard(text: string): string | undefined;
   /** Whether a client uses this key. */
@@ -200,7 +202,11 @@ export class WordingMatcher {
     const { words, nodes } = this.line;
     return states
       .flatMap((state) =>
-        translateMatch(rule, state, { words: textOfWords(words.slice(at, state.at)), nodes }),
+        translateMatch(rule, state, {
+          words: textOfWords(words.slice(at, state.at)),
+          nodes,
+          isLastResort: this.line.isLastResort,
+        }),
       )
       .flatMap((reading) => {
         const text = check === undefined ? reading.text : check(reading.text, this.line);

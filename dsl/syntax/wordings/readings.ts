@@ -68,6 +68,8 @@ export function readingsOf(text: string, context: WordingContext): readonly Line
   ] as const)
     if (readings.length === 0 && variant !== text)
       readings = readingsOfText(variant, context).map((reading) => ({ ...reading, moved }));
+  if (readings.length === 0 && context.isLastResort !== true)
+    return readingsOf(text, { ...context, isLastResort: true });
   const sure = readings.filter(({ doubt }) => doubt === undefined);
   return sure.length > 0 ? sure : readings;
 }

@@ -17,6 +17,8 @@ export type CapturedPhrases = Readonly<Record<string, string>>;
 export interface MatchedWords {
   readonly words: string;
   readonly nodes: number;
+  /** Whether the line has been matched before, without any reading. */
+  readonly isLastResort?: boolean | undefined;
 }
 
 /** The result of a wording that is ambiguous or has no exact translation: an error with suggested lines. */
