@@ -13,6 +13,7 @@ import { eventCounts } from './event.ts';
 import { nodeProperty } from './properties.ts';
 import { comparisonHolds, propertyGetterOf, literalValues } from './readings.ts';
 import type { EventCountBaseline, EvaluationContext } from './predicate-kind.ts';
+import { absentRoleIn, isOfWholeGroup } from './groups.ts';
 
 /**
  * The kind of statement that evaluates a condition. A condition on several nodes must hold for all of them,
@@ -139,14 +140,19 @@ function evaluateCondition(
     case 'or':
       return condition.terms.some((term) => evaluateCondition(term, question, asker, ifUnknown));
     case 'not': {
-      // In a watch, `not` swaps "any node" and "every node", so `never not all has x` fails if one
-      // node lacks x.
-      const swaps = asker === 'never' || asker === 'always';
-      const inner = swaps ? { ...question, every: !question.every } : question;
+      // `not` swaps "any node" and "every node", so that it covers each node of a group:
+      // `check not {1 2} has x` fails if one of them has x.
+      const inner = { ...question, every: !question.every };
       return !evaluateCondition(condition.term, inner, asker, !ifUnknown);
     }
-    default:
-      return predicateKind(condition).holds(condition, question) ?? ifUnknown;
+    default: {
+      const kind = predicateKind(condition);
+      if (asker === 'always' || asker === 'never')
+        return kind.holds(condition, question) ?? ifUnknown;
+      if (absentRoleIn(condition, question.scope) !== undefined) return ifUnknown;
+      const isWhole = !question.every && isOfWholeGroup(condition, question.scope);
+      return kind.holds(condition, isWhole ? { ...question, every: true } : question) ?? ifUnknown;
+    }
   }
 }
 

@@ -8,15 +8,24 @@ import { predicatesOf } from './condition.ts';
 import { holds } from './evaluate.ts';
 import { namesOf } from './paths.ts';
 import { propertyText, readPath } from './readings.ts';
+import { absentRoleIn } from './groups.ts';
 
 export function pitfallHints(condition: Condition, scope: Scope): readonly string[] {
   const hints = predicatesOf(condition)
     .filter((predicate) => !holds(predicate, scope))
     .flatMap(
       (predicate) =>
-        nonMemberHint(predicate, scope) ?? changeInProgressHint(predicate, scope) ?? [],
+        absentRoleHint(predicate, scope) ??
+        nonMemberHint(predicate, scope) ??
+        changeInProgressHint(predicate, scope) ??
+        [],
     );
   return [...new Set(hints)];
+}
+
+function absentRoleHint(predicate: Predicate, scope: Scope): string | undefined {
+  const role = absentRoleIn(predicate, scope);
+  return role && `the set names \`${role}\`, and no node has that role`;
 }
 
 /** A hint if a predicate on `all` or `running` fails only because of nodes that are not members. */
@@ -50,12 +59,17 @@ function changeInProgressHint(predicate: Predicate, scope: Scope): string | unde
 
 /** The hints for a failed `always`, whose condition is written as `text`. */
 export function alwaysHints(condition: Condition, text: string, scope: Scope): readonly string[] {
-  const { world } = scope;
   if (holds(condition, scope) && 'term' in condition)
     return ['in a watch, one node of a group is enough; to allow some, count them with `at most`'];
   const hints = pitfallHints(condition, scope);
-  if (hints.length > 0 || world.leader() !== undefined) return hints;
-  return holds(condition, { ...scope, isReadOnly: true, skipsAbsent: true }, 'always')
-    ? [`to allow for the ticks without a leader, write \`always no leader or ${text}\``]
-    : [];
+  if (hints.length > 0 || !onlyLacksLeader(condition, scope)) return hints;
+  return [`to allow for the ticks without a leader, write \`always no leader or ${text}\``];
+}
+
+/** Whether an `always` has failed only because there is no leader. */
+export function onlyLacksLeader(condition: Condition, scope: Scope): boolean {
+  return (
+    scope.world.leader() === undefined &&
+    holds(condition, { ...scope, isReadOnly: true, skipsAbsent: true }, 'always')
+  );
 }

@@ -50,6 +50,22 @@ export function nodesOf(selector: Operand, scope: Scope): readonly NodeId[] {
   return all.map((server) => server.id);
 }
 
+/**
+ * A role in a set that stands for certain nodes, as `leader` in `{1 leader}` does, and that no node has.
+ * A plural, as in `{voters learners}`, may stand for none.
+ */
+export function absentRoleOf(selector: Operand, scope: Scope): string | undefined {
+  const operand = withVariablesResolved(selector, scope.variables);
+  if (operand.kind !== 'set' || operand.items.length < 2) return undefined;
+  return operand.items
+    .map((item) => textOf(item, scope).toLowerCase())
+    .find(
+      (word) =>
+        /leader$|^\w+ \w+$|^(?:follower|candidate|voter|learner)$/.test(word) &&
+        nodesMatchingWord(word, scope.world).length === 0,
+    );
+}
+
 /** Like `nodesOf`, but also resolves clients such as `c1`, which can be ends of links. */
 export function endpointsOf(selector: Operand, scope: Scope): readonly Endpoint[] {
   const operand = withVariablesResolved(selector, scope.variables);

@@ -22,7 +22,11 @@ import {
 import { DURATION_HELP } from './shared-options.ts';
 import { undoOnNodes, undoCrash } from '../run/actions/changes.ts';
 import { rejectWithChoices } from '../syntax/wordings/wording.ts';
-import { nodeFaultProbes, counterIncreaseProbe } from '../warnings/effects/on-nodes.ts';
+import {
+  partialStrikeProbes,
+  nodeFaultProbes,
+  counterIncreaseProbe,
+} from '../warnings/effects/on-nodes.ts';
 import { blockedRestartProbes } from '../warnings/substitutes/of-starts.ts';
 
 const part = either({
@@ -93,11 +97,15 @@ export const crash = statement({
           lasts: () => false,
         },
       ];
-    return nodeFaultProbes(nodes, run, {
-      holds: ({ crashesBeforeSync }) => crashesBeforeSync,
-      shownBy: { crashing: ({ disk }) => disk.pending.length > 0 },
-      reason: 'no write followed',
-    });
+    const stops = ({ incarnation, core }: Server): number => incarnation + (core === null ? 1 : 0);
+    return [
+      ...partialStrikeProbes(nodes, run, stops),
+      ...nodeFaultProbes(nodes, run, {
+        holds: ({ crashesBeforeSync }) => crashesBeforeSync,
+        shownBy: { crashing: ({ disk }) => disk.pending.length > 0 },
+        reason: 'no write followed',
+      }),
+    ];
   },
   substitutes: blockedRestartProbes,
   act: ({ nodes, how, kept }, run) => {

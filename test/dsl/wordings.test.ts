@@ -120,7 +120,7 @@ describe('node selectors', () => {
   ])('select the intended nodes: %s', (text) => passes(`${LED}; ${text}`));
 
   it('`follower` selects one follower', () => {
-    passes(`${LED}; crash follower; check 4 nodes; check not follower in {2}`);
+    passes(`${LED}; crash follower; check 4 nodes; check 1.state is down`);
   });
 
   it('`crash 2 followers` gets a suggested fix that crashes two of the followers', () => {
@@ -133,7 +133,7 @@ describe('node selectors', () => {
 describe('the statement `let`', () => {
   it.each([
     'let old = leader; let t = leader.term; crash old; wait for a new leader; check leader is not old and leader.term > t; restart old; eventually old.term > t',
-    'let $rest = followers; let $log = 0.log; let $x = stateMachine.x; crash $rest; check 1 node and 0.log is $log and stateMachine.x is $x',
+    'client 1 writes x = 1; tick 9; let $rest = followers; let $log = 0.log; let $x = stateMachine.x; crash $rest; check 1 node and 0.log is $log and stateMachine.x is $x',
     'client 1 writes x = 5; tick 9; let v = stateMachine.x; client 1 writes x = 6; eventually x is not v; check x is 6',
     'repeat 2 times; let $one = a follower; crash $one; end; check {1 2}.state is down and $one in {2}',
   ])('keeps the value or the nodes from the moment it ran: %s', (text) =>

@@ -14,7 +14,14 @@ import type { Operand } from '../../syntax/ast.ts';
 import { noMatchSentence } from '../../conditions/paths.ts';
 import { operandText, withVariablesResolved } from '../../syntax/operands.ts';
 import type { Problem, Why } from '../results/result.ts';
-import { faultTargetsOf, endpointsOf, includesAllSelector, nodesOf, type Scope } from '../scope.ts';
+import {
+  absentRoleOf,
+  faultTargetsOf,
+  endpointsOf,
+  includesAllSelector,
+  nodesOf,
+  type Scope,
+} from '../scope.ts';
 
 /** Calls `act` on every selected node. Returns a problem only if a selector matches no node. */
 export function actOnNodes(
@@ -41,7 +48,7 @@ export function eachNode(
 ): Problem | undefined {
   // Select all nodes first: crashing the leader must not change which nodes are `followers`.
   const selected = selectors.map((selector) => ({ selector, ids: nodesOf(selector, scope) }));
-  let problem: Problem | undefined;
+  let problem = absentRoleProblem(selectors, scope);
   for (const { selector, ids } of selected) {
     if (ids.length === 0) problem ??= noMatchProblem(selector, scope);
     for (const id of ids) {
@@ -134,5 +141,16 @@ export function unmatchedSelectorProblem(
   scope: Scope,
 ): Problem | undefined {
   const empty = selectors.find((one) => one !== null && endpointsOf(one, scope).length === 0);
-  return empty ? noMatchProblem(empty, scope) : undefined;
+  return empty ? noMatchProblem(empty, scope) : absentRoleProblem(selectors, scope);
+}
+
+export function absentRoleProblem(
+  selectors: readonly (Operand | null)[],
+  scope: Scope,
+): Problem | undefined {
+  for (const selector of selectors) {
+    const text = selector && absentRoleOf(selector, scope);
+    if (selector && text) return noMatchProblem({ kind: 'word', text, span: selector.span }, scope);
+  }
+  return undefined;
 }

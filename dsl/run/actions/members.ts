@@ -5,7 +5,7 @@ import { endpointName } from '../../../sim/index.ts';
 import type { Operand } from '../../syntax/ast.ts';
 import { withVariablesResolved } from '../../syntax/operands.ts';
 import { nodeIndex } from '../../syntax/vocabulary.ts';
-import { noMatchProblem } from './each-node.ts';
+import { absentRoleProblem, noMatchProblem } from './each-node.ts';
 import type { Problem } from '../results/result.ts';
 import { nodesOf, type Scope } from '../scope.ts';
 
@@ -34,7 +34,7 @@ export function eachNodeUntilProblem(
 ): Problem | undefined {
   const ids = nodesOf(nodes, scope);
   if (ids.length === 0) return noMatchProblem(nodes, scope);
-  let problem: Problem | undefined;
+  let problem = absentRoleProblem([nodes], scope);
   for (const id of ids) problem ??= act(id);
   return problem;
 }

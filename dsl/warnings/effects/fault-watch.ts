@@ -91,7 +91,7 @@ export class FaultWatch {
   }
 
   private noteSummary({ place, probe }: OpenProbe, into: Map<Statement, StatementRemark>): void {
-    const remark = into.has(place.statement) ? undefined : probe.summary?.();
+    const remark = into.has(place.statement) ? undefined : probe.summary?.(this.world);
     if (remark !== undefined) into.set(place.statement, { place, remark });
   }
 

@@ -1,9 +1,9 @@
 // Probes that check whether a fault on a node had any effect.
 
-import { FUTURE_NODES, type Server, type World } from '../../../sim/index.ts';
-import { faultTargetsOfEach, type Scope } from '../../run/scope.ts';
+import { endpointNames, FUTURE_NODES, type Server, type World } from '../../../sim/index.ts';
+import { nodesOf, faultTargetsOfEach, type Scope } from '../../run/scope.ts';
 import type { Operand } from '../../syntax/ast.ts';
-import type { Remark } from '../warning.ts';
+import { type Remark, substitutionRemark } from '../warning.ts';
 import { neverTookEffect, type Probe } from './probe.ts';
 
 type NodePredicate = (server: Server, world: World) => boolean;
@@ -81,6 +81,25 @@ export function counterIncreaseProbe(
     },
     otherwise: () => otherwise,
   };
+}
+
+/** For a fault that waits on each of several nodes: a note if `count` has risen only on some of them. */
+export function partialStrikeProbes(
+  selectors: readonly Operand[],
+  scope: Scope,
+  count: (server: Server) => number,
+): readonly Probe[] {
+  const ids = [...new Set(selectors.flatMap((selector) => nodesOf(selector, scope)))];
+  const before = ids.map((id) => count(scope.world.node(id)));
+  const summary = (world: World): Remark | undefined => {
+    const spared = ids.filter((id, at) => count(world.node(id)) === before[at]);
+    if (spared.length === 0 || spared.length === ids.length) return undefined;
+    return substitutionRemark(
+      `never struck ${endpointNames(spared)}`,
+      'name only the nodes that it should strike',
+    );
+  };
+  return ids.length < 2 ? [] : [{ on: {}, summary }];
 }
 
 /** Probes for a fault that takes effect only when a node next starts. */

@@ -6,7 +6,7 @@ import { faults, type Server, type StorageAccess, type World } from '../../../si
 import { includesAllSelector, type Scope } from '../../run/scope.ts';
 import type { Operand } from '../../syntax/ast.ts';
 import type { Remark } from '../warning.ts';
-import { counterIncreaseProbe, faultedNodesFinder } from './on-nodes.ts';
+import { partialStrikeProbes, counterIncreaseProbe, faultedNodesFinder } from './on-nodes.ts';
 import { neverTookEffect, type Probe } from './probe.ts';
 
 const NO_ERROR_RAISED_TEXT = {
@@ -26,7 +26,10 @@ const UNCONFIRMED_ERROR_REMARK: Remark = {
 /** Probes for a failing fsync. The host gets this error, so the adapter need not report it. */
 export function syncErrorProbes(nodes: Operand, scope: Scope): readonly Probe[] {
   const isDue = ({ disk }: Server): boolean => disk.failsNextSync;
-  return [errorRaisedProbe(nodes, 'write', scope, isDue)];
+  return [
+    errorRaisedProbe(nodes, 'write', scope, isDue),
+    ...partialStrikeProbes([nodes], scope, ({ disk }) => disk.errors.raised.write),
+  ];
 }
 
 export function failingDiskProbes(nodes: Operand, scope: Scope): readonly Probe[] {
@@ -53,9 +56,12 @@ export function storageErrorProbes(
         ? neverTookEffect(NO_ERROR_RAISED_TEXT[access])
         : UNCONFIRMED_ERROR_REMARK,
   };
-  return isReported || !includesAllSelector(nodes, scope)
-    ? [effect]
-    : [effect, JOINER_MISSES_ERROR_PROBE];
+  if (isReported)
+    return [
+      effect,
+      ...partialStrikeProbes([nodes], scope, ({ disk }) => disk.errors.raised[access]),
+    ];
+  return includesAllSelector(nodes, scope) ? [effect, JOINER_MISSES_ERROR_PROBE] : [effect];
 }
 
 const JOINER_MISSES_ERROR_PROBE: Probe = {

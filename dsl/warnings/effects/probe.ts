@@ -65,7 +65,7 @@ export interface Probe {
   /** The warning if no handler closes the probe. It is dropped if any execution of the statement took effect. */
   readonly otherwise?: (world: World) => Remark;
   /** A note on what the probe has seen, once the fault or the test has ended. */
-  readonly summary?: () => Remark | undefined;
+  readonly summary?: (world: World) => Remark | undefined;
 }
 
 export function neverTookEffect(reason: string): Remark {
