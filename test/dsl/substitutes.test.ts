@@ -64,7 +64,12 @@ test.each<[lines: string, note: RegExp, nearest: string]>([
   [
     'crash 0; client 1 sends a to 0; eventually client 1 got ok',
     /not by n0/,
+    'isolate 0; client 1 sends a to 0; eventually 1 has a',
+  ],
+  [
     'isolate 0; client 1 sends a to 0; eventually client 1 got ok',
+    /not by n0/,
+    'client 1 sends a to 0; eventually client 1 got ok',
   ],
   [LEASE, /`with leaseReads on`/, `with leaseReads on; ${LEASE}`],
   [

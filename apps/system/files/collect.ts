@@ -9,6 +9,8 @@ import type { CommandHost } from '../host.ts';
 import { displayPathOf } from './port.ts';
 import { FILE_BYTES_MAX, readText } from './read.ts';
 
+const PROGRAM_FILE = /\.(?:[cm]?[jt]sx?|go|rs|py|java|kt|c|cc|cpp|h|sh)$/i;
+
 /** An input file that a path, folder or glob on the command line has selected. */
 export interface InputFile {
   /** The absolute path. */
@@ -124,6 +126,12 @@ async function expandPathArgument(
   if (typed === '') throw new UsageError('a path is empty', 'name a file, a folder or a glob');
   const path = resolve(folder, typed);
   const kind = pathKindOf(path, typed);
+  if (kind === 'file' && PROGRAM_FILE.test(path))
+    throw new UsageError(
+      `${typed} is a program, and not a scenario`,
+      'name a .raft file, or a folder with such files',
+      'a test in TypeScript runs in your own test runner, and an adapter with --adapter',
+    );
   if (kind === 'file') return [path];
   if (kind === 'folder') return filesInFolder(path, typed, endings);
   return filesOfGlob(typed, folder);

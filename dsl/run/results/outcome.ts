@@ -51,6 +51,7 @@ import {
 } from './suite-lines.ts';
 import { firstUnreportedValue, unreportedValueIn } from './unreported-values.ts';
 import { hasAppliedWrite, suggestedStage } from './suggested-stage.ts';
+import { withMeantName } from '../../untested/unused-names.ts';
 
 const ADAPTER_FAULT_HINT = 'this is a fault of the adapter, and says nothing about the library';
 const KIT_FAULT_HINT =
@@ -138,10 +139,11 @@ export class Outcome {
       verdict === 'failed' &&
       place !== null &&
       unreportedValueIn(place.statement, this.state.world);
+    const hinted = place === null ? problem : withMeantName(problem, place, this.state);
     this.recordFailure(
       verdict,
       place,
-      unreported ? { ...unreported, observed: problem.observed } : problem,
+      unreported ? { ...unreported, observed: problem.observed } : hinted,
     );
     this.hasEnded = true;
   }

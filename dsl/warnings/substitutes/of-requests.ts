@@ -3,12 +3,14 @@
 import { NOBODY, type NodeId, type RequestId } from '../../../core/index.ts';
 import { endpointName, isSameRequest, type Server, type World } from '../../../sim/index.ts';
 import type { ClientRequestFields } from '../../run/actions/requests.ts';
-import { nodesOf, numberOf, type Scope } from '../../run/scope.ts';
+import { nodesOf, numberOf, textOf, type Scope } from '../../run/scope.ts';
 import type { Probe, ProbeEvents } from '../effects/probe.ts';
 import { type Remark, substitutionRemark } from '../warning.ts';
+import { requiredPredicates } from '../../run/results/required-predicates.ts';
+import type { Run } from '../../run/run.ts';
 
 /** Warns if another node than the named one responds, after a redirect or a retry. */
-export function otherResponderProbes(fields: ClientRequestFields, scope: Scope): readonly Probe[] {
+export function otherResponderProbes(fields: ClientRequestFields, scope: Run): readonly Probe[] {
   if (fields.to === null || !fields.redirects) return [];
   const [named] = nodesOf(fields.to, scope);
   const own = nextRequest(fields, scope);
@@ -16,7 +18,15 @@ export function otherResponderProbes(fields: ClientRequestFields, scope: Scope):
     if (!isSameRequest(request, own)) return false;
     return answeredBy === named || answeredBy === NOBODY || otherResponderRemark(answeredBy, named);
   };
-  // A write that the named node accepted needs no warning, even if the next leader completes it.
+  const asksForAnswer = requiredPredicates(scope.state.test).some(
+    (one) =>
+      one.kind === 'client' &&
+      (one.number === null ? 0 : numberOf(one.number, scope)) === own.client &&
+      one.asked.kind === 'got' &&
+      textOf(one.asked.answer, scope).toLowerCase() === 'ok',
+  );
+  if (asksForAnswer) return [{ on: { ended } }];
+  // Otherwise, a write that the named node accepted needs no warning, even if the next leader completes it.
   const isAccepted = (world: World): boolean => {
     const { proposals, unplaced } = world.node(named);
     return [proposals, unplaced].some((waiting) =>
