@@ -4,6 +4,7 @@
 //    file.
 // 2. An invalid line is matched against the patterns in `wordings/`. Each match is a reading: a translation
 //    into standard form. The line is accepted if it has exactly one reading, which needs no confirmation.
+//    A line without any reading is tried with its options in another order.
 // 3. `review/` checks the accepted line for a second meaning, as in `check 2 are down`.
 //
 // One step comes before these: a line that names a `let` variable without its `$` is first tried with the
@@ -48,6 +49,7 @@ import {
 } from './wordings/readings.ts';
 import { type AmbiguityFinding, findAmbiguity } from './review/review.ts';
 import { SurroundingLines } from './review/surroundings.ts';
+import { reorderingsOf } from './reordering.ts';
 
 /** One parsed statement, `end` or line of expected output. An alternative wording can expand to several. */
 export interface ParsedWithTokens {
@@ -203,6 +205,9 @@ export class LineReader {
     const [first] = readings;
     if (readings.length === 1 && first.doubt === undefined)
       return this.acceptReading(first, tokens);
+    const isUnread = readings.every(({ doubt }) => doubt !== undefined);
+    const reordered = mayBeWording && !parsed && isUnread && this.reordered(tokens);
+    if (reordered) return reordered;
     const span = t.spanBetween(tokens[0], tokens[tokens.length - 1]);
     const next = Math.max(this.context.nodes, this.afterLearners);
     const suggested = mayBeWording ? suggestionsFor(tokens, next, this.context) : [];
@@ -227,6 +232,19 @@ export class LineReader {
     return {
       parts: parts.map((part) => ({ ...part, parsed: withoutDefinitionName(part.parsed) })),
     };
+  }
+
+  /** Reads a line whose options are in another order than the grammar's. */
+  private reordered(tokens: readonly IToken[]): LineReadResult | undefined {
+    for (const text of reorderingsOf(tokens)) {
+      const [line] = t.linesOf(text);
+      if (parseLine(line.tokens, this.names, this.limits, IGNORE_DIAGNOSTICS) === undefined)
+        continue;
+      const read = this.parseStandardForm(text, tokens);
+      const ambiguity = toAmbiguity(this.review(read, line.tokens), tokens, true);
+      return { ...read, ambiguity };
+    }
+    return undefined;
   }
 
   private acceptReading(reading: LineReading, tokens: readonly IToken[]): LineReadResult {
@@ -418,13 +436,13 @@ function toAmbiguity(
   isReworded: boolean,
 ): LineReadResult['ambiguity'] {
   if (found === undefined) return undefined;
-  const { because: message, choices, readAs, family } = found;
+  const { because: message, choices, readAs, literal, family } = found;
   const span = t.spanBetween(tokens[0], tokens[tokens.length - 1]);
   return {
     code: AMBIGUOUS_LINE_CODE,
     span,
     message,
-    hint: hintFromReadings(choices),
+    hint: { ...hintFromReadings(choices), literal: withCommandQuoted(literal) },
     // That message says already how the line is read.
     ...(family !== 'data' && { readAs }),
     isReworded,
