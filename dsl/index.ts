@@ -25,6 +25,8 @@ export type {
   Path,
   Statement,
 } from './syntax/ast.ts';
+export { withFormerReadings } from './migrations/ambiguous-lines.ts';
+export { repairOldFailureFile } from './migrations/failure-files.ts';
 export { isAmbiguity } from './syntax/ambiguity.ts';
 export type { Family } from './syntax/statement-kind.ts';
 export { type CommandHelp, commands } from './statements/kinds.ts';

@@ -1,6 +1,6 @@
 // `whitewater fmt`: formats `.raft` files in place.
 
-import { isAmbiguity } from '../../dsl/index.ts';
+import { isAmbiguity, type ParsedFile, withFormerReadings } from '../../dsl/index.ts';
 import { type Engine, loadProjectEngine } from '../system/engine-loader.ts';
 import { EXIT_STATUS, type ExitStatus, UsageError } from '../system/exit.ts';
 import { collectFilesOrStdin, type InputFile } from '../system/files/collect.ts';
@@ -9,8 +9,9 @@ import { readText } from '../system/files/read.ts';
 import { replaceFile } from '../system/files/replace.ts';
 import { followSymlinks } from '../system/files/target.ts';
 import { yieldToEventLoop, type CommandHost } from '../system/host.ts';
-import { commandName, counted } from '../../sim/view/index.ts';
+import { printable, commandName, counted } from '../../sim/view/index.ts';
 import { createNamedReporter } from './report/create.ts';
+import { withNeededRelease } from '../system/files/seal.ts';
 
 /**
  * Formats files in place or, with `onlyCheck`, lists those that are not formatted. Standard input
@@ -58,16 +59,21 @@ function formatFile(
     host.err.write(`error: ${read.problem}\n`);
     return 'bad';
   }
-  const formatted = engine.formatSource(file.shown, read.text);
+  const parse = (source: string): ParsedFile =>
+    engine.parseFile(shown, source, createConfinedFileReader(file, host.folder));
+  const { text: clear, resolved } = withFormerReadings(read.text, (source) =>
+    parse(source).diagnostics.filter((one) => one.file === shown),
+  );
+  const formatted = engine.formatSource(file.shown, clear);
   if (!formatted.ok) {
-    const { diagnostics } = formatted;
-    const parsed = { path: shown, diagnostics, sources: new Map([[shown, read.text]]) };
+    const diagnostics = withNeededRelease(shown, clear, formatted.diagnostics);
+    const parsed = { path: shown, diagnostics, sources: new Map([[shown, clear]]) };
     createNamedReporter(host.err, 'text', engine).diagnosed(parsed, []);
     return 'bad';
   }
-  // A line with an ambiguous meaning cannot be formatted, so report it here. Other errors are left
+  // An ambiguous line that has never run cannot be formatted, so report it here. Other errors are left
   // to `whitewater check`.
-  const parsed = engine.parseFile(shown, read.text, createConfinedFileReader(file, host.folder));
+  const parsed = parse(clear);
   const diagnostics = parsed.diagnostics.filter((one) => one.file === shown && isAmbiguity(one));
   if (diagnostics.length > 0)
     createNamedReporter(host.err, 'text', engine).diagnosed({ ...parsed, diagnostics }, []);
@@ -84,6 +90,12 @@ function formatFile(
   } else if (!isSame) {
     if (!onlyCheck && !writeFormattedFile(file, laidOut, host)) return 'bad';
     host.out.write(`${shown}\n`);
+  }
+  for (const { line, before, after } of resolved) {
+    const now = `\`${after.replaceAll('\n', '`, then `')}\``;
+    const verb = onlyCheck ? 'would write' : 'wrote';
+    const note = `\`${before}\` has several meanings; ${verb} ${now}, which is how it has run`;
+    host.err.write(`${shown}:${line}: note: ${printable(note)}\n`);
   }
   return isSame ? 'same' : 'differs';
 }

@@ -28,7 +28,13 @@ const RENAMED_FAULTS: Readonly<Record<string, string>> = {
 };
 
 /** The first edition that rejected each family of ambiguous lines. */
-const REJECTED_SINCE = { other: '0.7', misreading: '1.0', group: '1.1', data: '1.2' } as const;
+const REJECTED_SINCE = {
+  other: '0.7',
+  misreading: '1.0',
+  group: '1.1',
+  data: '1.2',
+  trigger: '2.0',
+} as const;
 
 /** Today's text for a statement below the line `edition`, or undefined if the statement means the same. */
 export function migratedLine(
@@ -37,11 +43,12 @@ export function migratedLine(
   file: { isKey(word: string): boolean },
 ): string | undefined {
   if (statement.action.kind === 'runRandom') return withRenamedFaults(statement);
-  if (!isBefore('1.2', edition) || 'body' in statement.action) return undefined;
+  if (!isBefore('2.0', edition) || 'body' in statement.action) return undefined;
   const [written] = printStatements([statement]);
   let [line] = isBefore('0.6', edition) ? printStatements([withPluralRoles(statement)]) : [written];
   if (isBefore('0.8', edition)) line = line.replace(/(?<=^|: )shut down (?!.* cleanly)/, 'crash ');
-  if (line.includes('operator is') && file.isKey('operator'))
+  line = withEventOnAnyNode(line);
+  if (isBefore('1.2', edition) && line.includes('operator is') && file.isKey('operator'))
     line = line.replaceAll(/(?<=[ (])operator(?= is (?:not )?done\b)/g, 'stateMachine.operator');
   return line === written ? undefined : line;
 }
@@ -74,6 +81,19 @@ function withRenamedFaults(statement: Statement): string | undefined {
     Object.hasOwn(RENAMED_FAULTS, name.toLowerCase()) ? RENAMED_FAULTS[name.toLowerCase()] : name,
   );
   return line === written ? undefined : line;
+}
+
+/** One node was enough for `event elected on {1 2}`. A watch means that in any case. */
+function withEventOnAnyNode(line: string): string {
+  if (/(?:^|: )(?:always|never) /.test(line)) return line;
+  return line.replaceAll(
+    /(?<!not )(event [\w-]+) on \{([^\s{}]+(?: [^\s{}]+)+)\}/g,
+    (_, event: string, nodes: string) =>
+      `(${nodes
+        .split(' ')
+        .map((node) => `${event} on ${node}`)
+        .join(' or ')})`,
+  );
 }
 
 /** `crash follower` crashed all followers. */

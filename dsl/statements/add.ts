@@ -48,12 +48,10 @@ export const add = statement({
     if (node.kind !== 'word' || !/^(?:a )?(?:follower|learner|voter)$/i.test(node.text)) return;
     const message = `\`${node.text}\` names a node that is in the cluster already`;
     const next = by.nodes > 0 ? by.nodes : 3;
-    by.warn(
-      AMBIGUOUS_LINE_CODE,
-      node.span,
-      message,
-      `give a new node the next number, as in \`add ${next}\` or \`add ${next} as learner\``,
-    );
+    by.warn(AMBIGUOUS_LINE_CODE, node.span, message, {
+      text: `give a new node the next number, as in \`add ${next}\` or \`add ${next} as learner\``,
+      replacements: [`${next}`, `${next} as learner`],
+    });
   },
   needs: ({ learner, promote }) => {
     if (promote) return ['changes', 'learners', 'automatic-promotion'];

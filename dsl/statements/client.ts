@@ -10,6 +10,7 @@ import {
 } from '../syntax/operand-checker.ts';
 import { operandText, quotedCommand } from '../syntax/operands.ts';
 import { clientIndex } from '../syntax/vocabulary.ts';
+import type { Hint } from '../syntax/diagnostics.ts';
 
 export const client = statement({
   family: 'clients',
@@ -131,7 +132,7 @@ function warnIfCommandsReadAsSentence(commands: readonly Operand[], by: OperandC
   const what = words.length === 1 ? 'a command' : 'commands';
   const message = `this sends ${words.join(', ')}${commands.length > 3 ? ', …' : ''} as ${what} of the default client`;
   const hint = `a client only makes requests, such as \`client 1 sends foo\`; \`cut c1 <-> all\` cuts it off, and \`check client 1 is answered\` asks about it. ${howToQuote(commands)}`;
-  by.warn(AMBIGUOUS_LINE_CODE, commands[0].span, message, hint.trimEnd());
+  by.warn(AMBIGUOUS_LINE_CODE, commands[0].span, message, withQuotedFix(commands, hint.trimEnd()));
 }
 
 /** The request verb of which `word` is an inflection or a one-letter typo. */
@@ -159,5 +160,13 @@ function warnOfCommands(commands: readonly Operand[], example: string, by: Opera
   const sent = `\`${operandText(name)}\` and \`${operandText(verb)}\``;
   const message = `this sends ${sent} as commands of the default client`;
   const hint = `a request reads like \`${example}\`. ${howToQuote(commands)}`.trimEnd();
-  by.warn(CLIENT_NAME_CODE, name.span, message, hint);
+  by.warn(CLIENT_NAME_CODE, name.span, message, withQuotedFix(commands, hint, example));
+}
+
+/** A hint whose fixes are a request, if there is one, and the commands in quotes. */
+function withQuotedFix(commands: readonly Operand[], text: string, request?: string): Hint {
+  const literal = commands.map(quotedCommand).join(' ');
+  const span = { ...commands[0].span, endColumn: commands[commands.length - 1].span.endColumn };
+  const requests = request === undefined ? [] : [request.replace(/^client /, '')];
+  return { text, span, replacements: [...requests, literal], literal };
 }

@@ -17,6 +17,7 @@ import { NODE_OR_COUNT_CODE } from './node-words.ts';
 import { AMBIGUOUS_LINE_CODE, CLIENT_NAME_CODE } from './operand-checker.ts';
 import type { AmbiguityFamily } from './review/ambiguity-rule.ts';
 import type { TestCase, TestGrouper, TestTemplate } from './test-case.ts';
+import { EDITION_OF_UNDATED_RUNS } from '../migrations/changed-runs.ts';
 
 /** An ambiguous line. */
 export interface Ambiguity {
@@ -110,7 +111,14 @@ export class AmbiguityReporter {
     const severity =
       isRecorded || ranWithWarning(ambiguity.family, writtenIn) ? 'warning' : 'error';
     const read = readAs === undefined || severity === 'error' ? '' : `; ${readAsText(readAs)}`;
-    const diagnostic = makeDiagnostic(severity, file, code, span, `${message}${read}`, hint);
+    const { literal, span: replaced = span } = typeof hint === 'object' ? hint : {};
+    const diagnostic = {
+      ...makeDiagnostic(severity, file, code, span, `${message}${read}`, hint),
+      ...(literal !== undefined &&
+        ranWithWarning(ambiguity.family, writtenIn ?? EDITION_OF_UNDATED_RUNS) && {
+          formerReading: { span: replaced, text: literal },
+        }),
+    };
     this.sink.add(diagnostic);
     return diagnostic;
   }

@@ -23,6 +23,8 @@ export interface Diagnostic {
   readonly hint?: string;
   /** Alternative edits that apply the hint, the likeliest first. */
   readonly fixes?: readonly Fix[];
+  /** @internal For an ambiguous line that used to run with a warning: the edit that keeps that reading. */
+  readonly formerReading?: Fix;
 }
 
 /** An edit that replaces `span` by `text`. An empty span inserts, and an empty text deletes. */
@@ -36,6 +38,8 @@ export interface Hint {
   readonly text: string;
   /** Alternative texts for the diagnostic's span. */
   readonly replacements: readonly string[];
+  /** For an ambiguous line: an unambiguous text that does what the parser has read. */
+  readonly literal?: string | undefined;
   /** The span to replace, if it differs from the diagnostic's span. */
   readonly span?: Span;
 }

@@ -15,6 +15,7 @@ export function checkAmbiguousNodeList(nodes: readonly Operand[], by: OperandChe
   const [first, second] = nodes.map((one) => ('text' in one ? one.text.toLowerCase() : ''));
   if (second === undefined) return;
   const span = { ...nodes[0].span, endColumn: nodes[1].span.endColumn };
+  const literal = `{${first} ${second}}`;
   if (first === 'all' && PLURAL_SELECTOR.test(second) && second !== 'all') {
     // This error makes `LineReader` try the alternative wordings, which accept `all followers`.
     by.accept('wrong-kind', span, `\`all\` includes the ${second}`, didYouMean(second));
@@ -23,7 +24,7 @@ export function checkAmbiguousNodeList(nodes: readonly Operand[], by: OperandChe
     const few = `${NODE_COUNT_WORDS[Number(first) - 1]} ${second}`;
     const isCount = parseCountedRole(few) !== undefined;
     const message = `this names n${first} and ${isPlural ? 'all' : 'a'} ${second}`;
-    const hint = didYouMean(...(isCount ? [few] : []), `{${first} ${second}}`);
+    const hint = { ...didYouMean(...(isCount ? [few] : []), literal), literal };
     by.warn(
       isCount && isPlural && nodes.length === 2 ? NODE_OR_COUNT_CODE : AMBIGUOUS_LINE_CODE,
       span,
@@ -32,7 +33,7 @@ export function checkAmbiguousNodeList(nodes: readonly Operand[], by: OperandChe
     );
   } else if (ROLE.test(first) && nodeIndex(second) !== undefined) {
     const message = `\`${first}\` and \`${second}\` name different nodes here`;
-    by.warn(AMBIGUOUS_LINE_CODE, span, message, didYouMean(second, `{${first} ${second}}`));
+    by.warn(AMBIGUOUS_LINE_CODE, span, message, { ...didYouMean(second, literal), literal });
   }
 }
 
@@ -49,6 +50,10 @@ export function warnOfPluralSelector(node: Operand, by: OperandChecker): void {
     const one = role === undefined ? '0' : `a ${role}`;
     const text = `for one node, name it, as with \`${one}\`; for several, give each a line of its own`;
     const replacements = role === undefined || node.kind === 'variable' ? [] : [one];
-    by.warn(AMBIGUOUS_LINE_CODE, node.span, message, { text, replacements });
+    by.warn(AMBIGUOUS_LINE_CODE, node.span, message, {
+      text,
+      replacements,
+      literal: replacements.at(0),
+    });
   }
 }

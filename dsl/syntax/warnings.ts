@@ -56,8 +56,42 @@ function warnOfUnsentCommand(
   const message = `this asks for a command called \`${text}\`, which no client of this test sends`;
   const advice =
     'selector' in predicate ? meant.replace('NODE', operandText(predicate.selector)) : meant;
-  const hint = `${advice} For the command itself write \`${withQuoted(text, line)}\``;
-  warn('has-stage', asked.command.span, message, hint);
+  const literal = withQuoted(text, line);
+  const other = predicate.kind === 'has' ? intendedLine(predicate, line, sentWords) : undefined;
+  const example =
+    other === undefined ? advice : `${advice.replace(/[.?]$/, '')}, as in \`${other}\`.`;
+  warn('has-stage', asked.command.span, message, {
+    text: `${example} For the command itself write \`${literal}\``,
+    span: line.span,
+    replacements: [...(other === undefined ? [] : [other]), literal],
+    literal,
+  });
+}
+
+/** The line that asks about the node, or a key, instead of a command. */
+function intendedLine(
+  { selector, not, stage, command }: Extract<Predicate, { kind: 'has' }>,
+  line: Statement,
+  sentWords: () => ReadonlySet<string>,
+): string | undefined {
+  const [node, word] = [operandText(selector), operandText(command)];
+  const index = stage === null ? 'lastIndex' : stage === 'applied' ? 'lastApplied' : 'commitIndex';
+  const meanings = [
+    [command.kind === 'list', `${node}.log is${not ? ' not' : ''} ${word}`],
+    [command.kind === 'number', `${node}.${index} ${not ? '<' : '>='} ${word}`],
+    [/^(?:quorum|majority)$/i.test(word), `${node} hears ${not ? 'no' : 'a'} quorum`],
+    [
+      sentWords().has(taggedKey(word)),
+      `${node}.stateMachine.${word} is${not ? '' : ' not'} nothing`,
+    ],
+    [/^(?:crashed|failed|died|stopped)$/i.test(word), `${node}.state is${not ? ' not' : ''} down`],
+  ] as const;
+  const meant = meanings.find(([fits]) => fits)?.[1];
+  const written = [node, 'has', not, stage, word].filter((part) => part !== null).join(' ');
+  const [standard] = printStatements([line]);
+  return meant !== undefined && standard.includes(written)
+    ? standard.replace(written, () => meant)
+    : undefined;
 }
 
 /** A line in standard form, with the `command` of its `has` conditions in quotes. */
@@ -71,13 +105,12 @@ function intendedMeaningHint(
   command: Operand,
   sentWords: () => ReadonlySet<string>,
 ): string | undefined {
-  if (command.kind === 'list')
-    return `for the terms of a log, use \`NODE.log is ${operandText(command)}\`.`;
+  if (command.kind === 'list') return 'for the terms of a log, compare `NODE.log`.';
   if (command.kind === 'number')
     return 'for an index, compare `lastIndex`, `commitIndex` or `lastApplied`.';
   if (command.kind !== 'word') return undefined;
   if (/^(?:quorum|majority)$/i.test(command.text))
-    return 'for contact with the voters, use `NODE hears a quorum`.';
+    return 'for contact with the voters, ask what NODE `hears`.';
   if (/^changed$/i.test(command.text))
     return 'for the next change of leader, write `eventually event elected`.';
   const stage = nearest(command.text, STAGES);

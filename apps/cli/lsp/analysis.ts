@@ -17,7 +17,7 @@ import { createRandomPort } from '../../../fuzz/index.ts';
 import type { EditionName } from '../../../sim/index.ts';
 import { UsageError } from '../../system/exit.ts';
 import { createConfinedFileReader } from '../../system/files/port.ts';
-import { checksumMismatchWarning } from '../../system/files/seal.ts';
+import { checksumMismatchWarning, withNeededRelease } from '../../system/files/seal.ts';
 import { defaultEditionForFile, findEnclosingProject } from '../../system/project-search.ts';
 import type { AnalysisJob, ParsedDocument } from './messages.ts';
 import type { FileDiagnostics } from './diagnostics.ts';
@@ -56,7 +56,7 @@ export function* analyseDocument(
     [file, { uri: diagnostics.uriOf(file), text: parsed.sources.get(file) ?? '' }] as const;
   yield { ...structure, uses: files.asked, files: new Map([...targets].map(described)) };
 
-  const mistakes = parsed.diagnostics.concat(
+  const mistakes = withNeededRelease(path, text, parsed.diagnostics).concat(
     checksumMismatchWarning(path, text) ?? [],
     problem === undefined ? [] : { ...problem, file: path },
   );

@@ -10,7 +10,7 @@ import {
 } from '../../system/files/collect.ts';
 import { createConfinedFileReader } from '../../system/files/port.ts';
 import { type FileReadResult, readText } from '../../system/files/read.ts';
-import { checksumMismatchWarning } from '../../system/files/seal.ts';
+import { checksumMismatchWarning, withNeededRelease } from '../../system/files/seal.ts';
 import type { CommandHost } from '../../system/host.ts';
 import { shellQuoted } from '../../../sim/view/index.ts';
 import { createNamedReporter } from '../report/create.ts';
@@ -39,7 +39,11 @@ export function loadFile(engine: Engine, file: InputFile, folder: string): FileL
   const plain = engine.parseFile(file.shown, read.text, port);
   const parsed = {
     ...plain,
-    diagnostics: plain.diagnostics.concat(checksumMismatchWarning(file.shown, read.text) ?? []),
+    diagnostics: withNeededRelease(
+      file.shown,
+      read.text,
+      plain.diagnostics.concat(checksumMismatchWarning(file.shown, read.text) ?? []),
+    ),
   };
   return { ok: true, loaded: { file, parsed, refusals: port.refusals } };
 }

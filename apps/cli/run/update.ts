@@ -7,6 +7,8 @@ import { followSymlinks } from '../../system/files/target.ts';
 import type { TestOutcome } from '../report/reporter.ts';
 import { applyGoldenUpdates } from './golden.ts';
 import type { LoadedFile } from './load.ts';
+import { repairOldFailureFile } from '../../../dsl/index.ts';
+import { readText } from '../../system/files/read.ts';
 
 /**
  * Rewrites the expected output of `show` statements, and yields each file once it is written.
@@ -18,10 +20,13 @@ export function* rewriteGolden(
   folder: string,
 ): Generator<string> {
   for (const file of new Set(updates.map((update) => update.file))) {
-    const text = parsed.sources.get(file);
-    if (text === undefined) continue;
+    const read = parsed.sources.get(file);
+    if (read === undefined) continue;
     const own = updates.filter((update) => update.file === file);
     const path = resolve(folder, file);
+    // The parser mends the comments of some older files in memory, and that must not reach the file.
+    const stored = readText(path, file);
+    const text = stored.ok && repairOldFailureFile(stored.text) === read ? stored.text : read;
     // Follow a symbolic link only for the file that the user named, not for the files that it uses.
     replaceFile(
       path === named.path ? followSymlinks(path) : path,

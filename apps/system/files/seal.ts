@@ -3,7 +3,7 @@
 // comments and whatever `fmt` changes.
 
 import type { Diagnostic } from '../../../dsl/index.ts';
-import { foldText } from '../../../sim/index.ts';
+import { foldText, isNewerVersion } from '../../../sim/index.ts';
 import { packageVersion } from '../version.ts';
 
 const SEAL_COMMENT_PATTERN = /^(edition [\d.]+\s+)# saved by Whitewater \S+, checksum (\w+)/m;
@@ -33,6 +33,23 @@ export function checksumMismatchWarning(file: string, text: string): Diagnostic 
     message: 'this failure was cut off or changed after it was saved',
     hint: 'restore the file; if you changed it on purpose, delete the comment on its `edition` line',
   };
+}
+
+/** The diagnostics of a file, or one error instead if it has errors and a newer release has saved it. */
+export function withNeededRelease(
+  file: string,
+  text: string,
+  diagnostics: readonly Diagnostic[],
+): readonly Diagnostic[] {
+  const found = /^edition [\d.]+\s+# saved by Whitewater ([\d.]+)/m.exec(text);
+  const hasErrors = diagnostics.some(({ severity }) => severity === 'error');
+  if (found === null || !hasErrors || !isNewerVersion(found[1], packageVersion()))
+    return diagnostics;
+  const line = text.slice(0, found.index).split(/\r\n|\n|\r/).length;
+  const span = { line, column: 1, endLine: line, endColumn: found[0].length + 1 };
+  const message = `this file needs Whitewater ${found[1]} or newer, which has saved it`;
+  const hint = `this is Whitewater ${packageVersion()}; upgrade it to run the file`;
+  return [{ code: 'edition', severity: 'error', file, span, message, hint }];
 }
 
 function checksumOfStatements(text: string): string {

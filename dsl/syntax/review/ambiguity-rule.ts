@@ -41,6 +41,8 @@ export interface PossibleMeanings {
   readonly parsedRemark: string;
   /** An unambiguous line for the parsed meaning. Only needed if the standard form is ambiguous too. */
   readonly parsedLine?: string;
+  /** An unambiguous line that does what was parsed, if `parsedLine` does something more useful. */
+  readonly literalLine?: string;
   /** A line for each other meaning, mapped to its description in the hint. Invalid lines are dropped. */
   readonly others: Readonly<Record<string, string>>;
   /** Rewrites the line, if its wording is beyond doubt although its standard form says something else. */
@@ -62,6 +64,6 @@ export type AmbiguityRule = readonly [
 
 /**
  * The ambiguities in which the parsed meaning is not the likeliest: a misleading wording, a group that a
- * membership change makes unclear, and a statement that would be sent as commands.
+ * membership change makes unclear, a statement that would be sent as commands, and a `when` for an event on a set.
  */
-export type AmbiguityFamily = 'misreading' | 'group' | 'data';
+export type AmbiguityFamily = 'misreading' | 'group' | 'data' | 'trigger';

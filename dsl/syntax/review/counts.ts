@@ -67,6 +67,9 @@ export const NUMBER_AMBIGUITY_RULES: readonly AmbiguityRule[] = [
         others: {
           [suspect.withPhrase(`${number} nodes ${verb === 'lead' ? 'are leaders' : verb}${rest}`)]:
             'to count them',
+          ...(verb === 'follow' && {
+            [suspect.withPhrase(`${number} followers`)]: 'to count them',
+          }),
         },
       },
   ],
@@ -252,8 +255,13 @@ export const NUMBER_AMBIGUITY_RULES: readonly AmbiguityRule[] = [
     ({ standard }, number) =>
       standard.startsWith('at tick') && {
         because: `\`on ${number}\` can be a node or a tick`,
-        parsedRemark: 'for the tick, and name a node inside the statement',
-        others: {},
+        parsedRemark: 'for the tick',
+        others: Object.fromEntries(
+          ['to', 'from', 'through'].map((word) => [
+            `${standard.replace(/^.*?: /, '')} ${word} ${number}`,
+            'for the node',
+          ]),
+        ),
       },
   ],
   [

@@ -53,11 +53,11 @@ export const DROPPED_WORD_RULES: readonly AmbiguityRule[] = [
   [
     'ROLE',
     /^(?:all |every )?(?:crashed|dead|failed|stopped|killed) (follower|leader)/,
-    ({ surroundings, lineNumber }, role) =>
+    ({ surroundings, lineNumber, withPhrase }, role) =>
       !surroundings.crashesOnly(role, lineNumber) && {
         because: `a node that is down has no role, so \`${role}\` selects nothing`,
         parsedRemark: 'for all that are down, and otherwise name the node by its number',
-        others: {},
+        others: role === 'leader' ? { [withPhrase('old-leader')]: 'for the last leader' } : {},
       },
   ],
   [
@@ -69,7 +69,7 @@ export const DROPPED_WORD_RULES: readonly AmbiguityRule[] = [
         parsedRemark: 'for all that are up, and otherwise name them by their numbers',
         others: suspect.surroundings.mentions(/remov|leave/)
           ? { [suspect.withPhrase('{voters learners}')]: 'for the members' }
-          : {},
+          : withoutIsolated(suspect),
       },
   ],
   [
@@ -110,7 +110,7 @@ export const DROPPED_WORD_RULES: readonly AmbiguityRule[] = [
       suspect.conditionUse !== 'wait' && {
         because: '`consistent` can mean equal, or free of conflicts, which every test checks',
         parsedRemark: 'for equal logs',
-        others: {},
+        others: { '# Every test checks safety and linearizability.': 'for logs without conflicts' },
       },
   ],
   [
@@ -303,3 +303,13 @@ export const DROPPED_WORD_RULES: readonly AmbiguityRule[] = [
     },
   ],
 ];
+
+/** The line about all nodes but those that the last `isolate` names by number. */
+function withoutIsolated({ above, context, withPhrase }: PhraseInContext): Record<string, string> {
+  const isolated = above()
+    .findLast((line) => /^isolate [\d {}]+$/.test(line))
+    ?.match(/\d+/g);
+  if (!isolated) return {};
+  const rest = [...Array(context.nodes).keys()].filter((id) => !isolated.includes(`${id}`));
+  return { [withPhrase(`{${rest.join(' ')}}`)]: 'for those that are not isolated' };
+}

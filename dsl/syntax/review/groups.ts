@@ -89,10 +89,13 @@ function localConfigAmbiguity(suspect: PhraseInContext): PossibleMeanings | fals
 }
 
 /** Flags `event snapshot-installed on {3 4}`, which can mean on either node or on both. */
-function eventOnSetAmbiguity(suspect: PhraseInContext): PossibleMeanings | false {
+function eventOnSetAmbiguity(
+  suspect: PhraseInContext,
+  ...uses: PhraseInContext['conditionUse'][]
+): PossibleMeanings | false {
   const { standard, conditionUse, condition } = suspect;
   const [, event, set] = /^(event \S+) on \{(\S+(?: \S+)+)\}$/.exec(standard) ?? [];
-  if (event === undefined || (conditionUse !== 'check' && conditionUse !== 'wait')) return false;
+  if (event === undefined || !uses.includes(conditionUse)) return false;
   if (condition.includes(`not ${standard}`)) return false;
   const joined = (word: string): string =>
     set
@@ -122,6 +125,7 @@ function roleEndingEventAmbiguity(suspect: PhraseInContext): PossibleMeanings | 
     because: `this event ends the role, so \`${role}\` no longer names that node afterwards`,
     parsedRemark: 'for any node',
     parsedLine: suspect.withPhrase(event),
+    literalLine: suspect.withPhrase(`${event} on {${role}}`),
     others: {
       [`let $watched = ${role}\n${suspect.withPhrase(`${event} on $watched`)}`]:
         'for the role at this line',
@@ -173,6 +177,12 @@ export const GROUP_AMBIGUITY_RULES: readonly AmbiguityRule[] = [
       },
   ],
   ['TERM', /\. state\b/, localConfigAmbiguity],
-  ['TERM', /\b(?:event|snapshot)\b/, eventOnSetAmbiguity],
+  ['TERM', /\b(?:event|snapshot)\b/, (suspect) => eventOnSetAmbiguity(suspect, 'check', 'wait')],
   ['TERM', /\bevent\b/, roleEndingEventAmbiguity],
+];
+
+export const TRIGGER_AMBIGUITY_RULE: AmbiguityRule = [
+  'TERM',
+  /\b(?:event|snapshot)\b/,
+  (suspect) => eventOnSetAmbiguity(suspect, 'when'),
 ];

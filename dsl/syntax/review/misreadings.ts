@@ -268,6 +268,7 @@ export const MISLEADING_WORDING_RULES: readonly AmbiguityRule[] = [
         nodeProperty(name)?.sets === 'switch' && {
           because: `\`${name}\` is \`on\` or \`off\`, and never the text \`${word}\``,
           parsedRemark: '',
+          literalLine: suspect.withPhrase(suspect.standard.replace(/\w+$/, '"$&"')),
           parsedLine: suspect.withPhrase(
             suspect.standard.replace(/\w+$/, on === undefined ? 'off' : 'on'),
           ),

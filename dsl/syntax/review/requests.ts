@@ -32,8 +32,25 @@ function wordAsDataAmbiguity(
     because,
     parsedRemark: 'if it is a value',
     parsedLine: suspect.withPhrase(quoted),
-    others: {},
+    others: asEnglish(suspect, word.toLowerCase()),
   };
+}
+
+/** The line for a word that is meant as English, if there is one. */
+function asEnglish(
+  { standard, withPhrase }: PhraseInContext,
+  word: string,
+): Record<string, string> {
+  const last = standard.split('\n').at(-1) ?? '';
+  const [client] = /^client \d+/.exec(last) ?? ['client 0'];
+  const instead = (text: string): string => withPhrase(standard.replace(last, () => text));
+  if (/^(?:again|retry|retries)$/.test(word))
+    return { [instead(`${client} retries`)]: 'to repeat the last request' };
+  if (word === 'twice')
+    return { [instead(`${last}\n${last}`.replaceAll(/twice/gi, '1'))]: 'for two requests' };
+  return word.startsWith('heartbeat')
+    ? { [instead('tick 1 timeout')]: 'to let the leader send heartbeats' }
+    : {};
 }
 
 const RAFT_MESSAGE_WORD =

@@ -19,7 +19,7 @@ import { rejectWithChoices } from '../wordings/wording.ts';
 import { NUMBER_AMBIGUITY_RULES } from './counts.ts';
 import { UNKNOWN_STATEMENT } from './fault-history.ts';
 import { DROPPED_WORD_RULES } from './dropped.ts';
-import { GROUP_AMBIGUITY_RULES } from './groups.ts';
+import { GROUP_AMBIGUITY_RULES, TRIGGER_AMBIGUITY_RULE } from './groups.ts';
 import { MISLEADING_WORDING_RULES } from './misreadings.ts';
 import { readsAsAnswer, REQUEST_AMBIGUITY_RULES } from './requests.ts';
 import { type ParseStandardLine, statementAsDataMeanings } from './statements-as-data.ts';
@@ -41,6 +41,7 @@ const AMBIGUITY_RULES = [
   ...DROPPED_WORD_RULES,
   ...MISLEADING_WORDING_RULES,
   ...GROUP_AMBIGUITY_RULES,
+  TRIGGER_AMBIGUITY_RULE,
 ];
 
 const STATEMENT_FIRST_WORDS: ReadonlySet<string> = new Set([...firstWords, 'end']);
@@ -63,6 +64,8 @@ export interface LineUnderReview {
 export interface AmbiguityFinding {
   readonly because: string;
   readonly readAs: string;
+  /** An unambiguous line that does the same. */
+  readonly literal: string;
   readonly choices: readonly PhraseReading[];
   readonly family: AmbiguityFamily | undefined;
   readonly respell: PossibleMeanings['respell'];
@@ -128,6 +131,7 @@ function findByRules(
 }
 
 function familyOf(suspicion: AmbiguityRule): AmbiguityFamily | undefined {
+  if (suspicion === TRIGGER_AMBIGUITY_RULE) return 'trigger';
   if (GROUP_AMBIGUITY_RULES.includes(suspicion)) return 'group';
   return MISLEADING_WORDING_RULES.includes(suspicion) ? 'misreading' : undefined;
 }
@@ -238,7 +242,7 @@ function statementsAbove(
 }
 
 function toAmbiguityFinding(
-  { because, parsedRemark, parsedLine, others, respell }: PossibleMeanings,
+  { because, parsedRemark, parsedLine, literalLine, others, respell }: PossibleMeanings,
   readAs: string,
   toStandardForm: ToStandardForm,
   family: AmbiguityFamily | undefined,
@@ -256,6 +260,7 @@ function toAmbiguityFinding(
   return {
     because,
     readAs,
+    literal: literalLine ?? parsedLine ?? readAs,
     family,
     respell,
     choices: sorted.map(([text, remark]) => ({ end: 0, text, doubt: { question, remark } })),

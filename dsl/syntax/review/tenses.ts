@@ -118,8 +118,12 @@ export const TENSE_AMBIGUITY_RULES: readonly AmbiguityRule[] = [
         suspect.moved === 'adverb' &&
         (hasNegation({ words: before }) || isCompound) && {
           because: `it is open which part of the line \`${adverb}\` belongs to`,
-          parsedRemark: 'for all of it, and otherwise give each part a line',
-          others: {},
+          parsedRemark: 'for all of it',
+          others: narrowerReadings(
+            suspect.condition,
+            adverb,
+            isCompound && / (?:and|but|,) /.test(before),
+          ),
         }
       );
     },
@@ -141,12 +145,15 @@ export const TENSE_AMBIGUITY_RULES: readonly AmbiguityRule[] = [
   [
     'TERM',
     /^(?:\S+ )?(?:\S+ )?(?:is|are) same$/,
-    ({ standard, words }) =>
+    ({ standard, words, withPhrase }) =>
       /^all\.\S+ is all\./.test(standard) &&
       !words.startsWith('all ') && {
         because: 'this can mean the same on all nodes, or the same as before',
-        parsedRemark: 'for all nodes, and otherwise remember the earlier value with `let`',
-        others: {},
+        parsedRemark: 'for all nodes',
+        others: {
+          [withPhrase(standard.replace(' is all.', ' is marked.'))]:
+            'for the value at an earlier `mark 0`',
+        },
       },
   ],
   ['TERM', /\b(never)\b/, (suspect, word) => futureTenseAmbiguity(suspect, word, true)],
@@ -198,18 +205,6 @@ export const TENSE_AMBIGUITY_RULES: readonly AmbiguityRule[] = [
     'TERM',
     /\b(?:installs?|installed|receives?|received) (?:a )?snapshot$/,
     (suspect) => {
-      const [, nodes = ''] = / on (.*)/.exec(suspect.standard) ?? [];
-      const ids = nodes.startsWith('{') ? nodes.match(/\d+/g) : null;
-      const each = ids?.map((id) => `event snapshot-installed on ${id}`);
-      if (/^(?:\{|all|running|crashed)|s$/.test(nodes) && suspect.conditionUse !== 'never')
-        return {
-          because: 'an event counts if it happens on any of these nodes',
-          parsedRemark: each
-            ? 'for any'
-            : 'for any, and otherwise name each node in a term of its own',
-          ...(each && { parsedLine: suspect.withPhrase(`(${each.join(' or ')})`) }),
-          others: each ? { [suspect.withPhrase(`(${each.join(' and ')})`)]: 'for each' } : {},
-        };
       return (
         suspect.conditionUse === 'wait' &&
         / (?:installed|received) /.test(suspect.words) && {
@@ -288,3 +283,15 @@ export const TENSE_AMBIGUITY_RULES: readonly AmbiguityRule[] = [
     },
   ],
 ];
+
+/** The lines in which `adverb` belongs only to the part of `condition` in which it was written. */
+function narrowerReadings(
+  condition: string,
+  adverb: string,
+  isInLastPart: boolean,
+): Record<string, string> {
+  const [first, ...rest] = condition.split(' and ');
+  if (rest.length === 0) return { [`eventually ${condition}`]: 'if once is enough' };
+  const verbs = isInLastPart ? ['check', adverb] : [adverb, 'check'];
+  return { [`${verbs[0]} ${first}\n${verbs[1]} ${rest.join(' and ')}`]: 'for only one part' };
+}
