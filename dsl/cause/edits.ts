@@ -80,7 +80,15 @@ export class TestEditor {
 
   /** Whether the test gets past the line at `place` when that line is replaced by `text`. */
   *passesAs(place: FileLine, text: string): ProgressTask<boolean> {
-    const edited = this.rewritten([[place, () => text]]);
+    return yield* this.getsPast(place, [{ ...place, text }]);
+  }
+
+  /** Whether the test gets past the line at `place` when some lines are replaced. */
+  *getsPast(
+    place: FileLine,
+    lines: readonly (FileLine & { readonly text: string })[],
+  ): ProgressTask<boolean> {
+    const edited = this.rewritten(lines.map((line) => [line, () => line.text]));
     if (edited === undefined || !('statements' in edited)) return false;
     const result = yield* this.run(edited);
     const failed = fileLineOf(result?.failure);

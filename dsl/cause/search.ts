@@ -21,6 +21,11 @@ import {
   RemovalTrials,
   type ProgressTask,
 } from './trials.ts';
+import { isSavedFile } from '../migrations/changed-runs.ts';
+import type { StatementContext } from '../run/frames.ts';
+import { nodesMatchingWord } from '../run/roles.ts';
+import { otherMeaningsOfAssertion } from './other-claims.ts';
+import { omissionOf, type OtherMeaning, otherMeaningsOfAction } from './other-meanings.ts';
 
 /** Simulated ticks that a search spends on changed tests, unless its options say otherwise. */
 const BUDGET_TICKS = 200_000;
@@ -31,6 +36,8 @@ const BUDGET_TICKS = 200_000;
 const WORK_PER_TICK = { builtIn: 40, adapter: 3, view: 0.1 };
 /** The longest run that is repeated with a trace. A longer trace would fill the memory. */
 export const TRACED_TICKS_MAX = 50_000;
+/** The most single lines that are tried with another meaning. */
+const OTHER_MEANINGS_MAX = 8;
 /** Seeds that show whether a failure is a matter of chance. */
 const ALTERNATIVE_SEEDS = ['1', '2', '3', '4', '5', '6', '7', '8', '9'];
 
@@ -75,7 +82,22 @@ export function* findCause(
   if (explores(test)) return result;
   const options = { ...given, seed: result.seed, trace: false };
   const trace = result.ticks <= TRACED_TICKS_MAX;
-  const original = new TestRun(test, { ...options, trace, record: true });
+  const meanings = new Map<Statement, readonly OtherMeaning[]>();
+  let failedPlace: StatementContext | undefined;
+  const onStatement = (place: StatementContext): void => {
+    const { statement, file } = place;
+    if (file === first.file && statement.span.line === first.span.line) failedPlace = place;
+    if (!meanings.has(statement))
+      meanings.set(statement, otherMeaningsOfAction(place, original.scope.world));
+  };
+  // Nobody has written the lines of a recorded run, and the user has not written those of the suite.
+  const isOwn = !test.plan && test.suite === undefined && !isSavedFile(test);
+  const original: TestRun = new TestRun(test, {
+    ...options,
+    trace,
+    record: true,
+    ...(isOwn && { onStatement }),
+  });
   const { failure, hash } = (yield* new RerunBudget(Infinity).finish(original)) ?? {};
   if (failure === undefined || hash !== result.hash) return result;
   const obstacle = obstacleOf(original.scope.world);
@@ -90,7 +112,16 @@ export function* findCause(
   const raft = options.raft?.remembering?.() ?? options.raft;
   const search = new CauseSearch(test, { ...options, raft }, failure, original, budget);
   const findings = yield* search.findings();
-  const cause = { ...findings, ...describeCause(findings, failure, obstacle) };
+  const { world } = original.scope;
+  const hints = yield* search.otherMeanings(
+    [
+      ...(failedPlace && !failure.property ? otherMeaningsOfAssertion(failedPlace, world) : []),
+      ...[...meanings.values()].flat().reverse(),
+      ...(failedPlace ? omissionOf(failedPlace) : []),
+    ].filter(({ nodes = 0 }) => nodesMatchingWord('all', world).length > nodes),
+  );
+  const words = describeCause(findings, failure, obstacle);
+  const cause = { ...findings, ...words, facts: [...words.facts, ...hints] };
   return { ...result, failure: { ...failure, cause } };
 }
 
@@ -201,6 +232,27 @@ class CauseSearch {
       runs: budget.runs,
       budget: budget.lastTick,
     };
+  }
+
+  /** A hint for the first other meaning of a line, or of all similar lines, with which the test gets further. */
+  *otherMeanings(all: readonly OtherMeaning[]): ProgressTask<Cause['facts']> {
+    const { failure } = this;
+    // A violation is a bug whatever the test has meant, unless it has left two clusters running.
+    const isSplit = failure.property?.name === 'no split brain';
+    const candidates = all.filter(
+      ({ text }) => !failure.property || (isSplit && text.includes('fencing')),
+    );
+    const similar = [...new Set(candidates.map(({ because }) => because))]
+      .map((because) => candidates.filter((one) => one.because === because))
+      .filter(({ length }) => length > 1);
+    const trials = [...candidates.slice(0, OTHER_MEANINGS_MAX).map((one) => [one]), ...similar];
+    for (const lines of trials) {
+      if (!(yield* this.editor.getsPast({ file: failure.file, line: failure.span.line }, lines)))
+        continue;
+      const texts = lines.toReversed().map(({ text, line }) => `\`${text}\` in line ${line}`);
+      return [['hint', `${lines[0].because} write ${texts.join(' and ')}`]];
+    }
+    return [];
   }
 
   private withRoles(...roles: readonly SuspectRole[]): readonly Suspect[] {
