@@ -1,5 +1,5 @@
 import { faults, filterText } from '../../sim/index.ts';
-import { messageCountOf, packetFilter } from '../run/actions/links.ts';
+import { messageCountOf, countedFilter } from '../run/actions/links.ts';
 import { amount, filter, optional, statement } from '../syntax/index.ts';
 import { MESSAGE_FILTER_HELP } from './shared-options.ts';
 import { rejectWithChoices } from '../syntax/wordings/wording.ts';
@@ -32,7 +32,7 @@ export const deliver = statement({
   effect: 'no-fault',
   act: ({ amount, filter }, run) => {
     const { world } = run;
-    const packets = packetFilter(filter, run);
+    const packets = countedFilter(amount, filter, run);
     const wanted = messageCountOf(amount, run);
     const most = Math.min(wanted, DELIVERIES_MAX);
     let delivered = 0;

@@ -1,6 +1,6 @@
 import { faults } from '../../sim/index.ts';
 import { unmatchedSelectorProblem } from '../run/actions/each-node.ts';
-import { messageCountOf, packetFilter } from '../run/actions/links.ts';
+import { messageCountOf, countedFilter } from '../run/actions/links.ts';
 import { amount, duration, filter, statement } from '../syntax/index.ts';
 import { DURATION_HELP, MESSAGE_FILTER_HELP } from './shared-options.ts';
 import { undoMessageRule } from '../run/actions/changes.ts';
@@ -39,7 +39,7 @@ export const drop = statement({
   act: ({ amount, filter, duration }, run) => {
     const problem = unmatchedSelectorProblem([filter.from, filter.to], run);
     if (problem !== undefined) return problem;
-    const packets = packetFilter(filter, run);
+    const packets = countedFilter(amount, filter, run);
     run.watcher.schedule.note(() => [undoMessageRule(packets)], duration, run);
     return faults.addRule(run.world, 'drop', packets, messageCountOf(amount, run));
   },

@@ -1,6 +1,6 @@
 import { faults } from '../../sim/index.ts';
 import { unmatchedSelectorProblem } from '../run/actions/each-node.ts';
-import { packetFilter } from '../run/actions/links.ts';
+import { singleMessageFilter } from '../run/actions/links.ts';
 import type { Problem } from '../run/results/result.ts';
 import { numberOf, type Scope, ticksOf } from '../run/scope.ts';
 import type { MessageFilter, Operand } from '../syntax/ast.ts';
@@ -18,7 +18,8 @@ export const delayNext = statement({
   options: { N: 'delays the next N messages', ...MESSAGE_FILTER_HELP },
   example: 'delay next append-request to 2 by 2 timeouts',
   strikesOnce: () => true,
-  effect: ({ filter }, run) => filteredFaultProbes(filter, run, 'it delayed no message'),
+  effect: ({ filter }, run) =>
+    filteredFaultProbes(singleMessageFilter(filter, run), 'it delayed no message'),
   act: (fields, run) => delayOrDuplicateNext('delay', fields, run),
 });
 
@@ -38,7 +39,8 @@ export const duplicateNext = statement({
   },
   example: 'duplicate next append-request to 2 after 30',
   strikesOnce: () => true,
-  effect: ({ filter }, run) => filteredFaultProbes(filter, run, 'it duplicated no message'),
+  effect: ({ filter }, run) =>
+    filteredFaultProbes(singleMessageFilter(filter, run), 'it duplicated no message'),
   act: (fields, run) => delayOrDuplicateNext('duplicate', fields, run),
 });
 
@@ -57,7 +59,7 @@ function delayOrDuplicateNext(
   if (problem !== undefined) return problem;
   faults.addDetour(scope.world, {
     action,
-    filter: packetFilter(filter, scope),
+    filter: singleMessageFilter(filter, scope),
     remaining: count === null ? 1 : numberOf(count, scope),
     ticks: ticks === null ? 0 : ticksOf(ticks, scope),
   });

@@ -3,6 +3,7 @@
 import { type Endpoint, endpointNames, isClient, FUTURE_NODES } from '../common/endpoint.ts';
 import type { Range } from '../common/latency.ts';
 import type { Packet, PacketKind } from '../common/packet.ts';
+import { isOfTransferHeartbeat } from '../common/transfer-heartbeats.ts';
 
 /** Selects packets. An absent field matches every packet. */
 export interface PacketFilter {
@@ -13,6 +14,8 @@ export interface PacketFilter {
   readonly term?: Range | undefined;
   /** How many log entries a packet carries. `max` may be Infinity. */
   readonly entries?: Range | undefined;
+  /** Leaves out the heartbeats of a snapshot transfer, and their responses. */
+  readonly needsChunk?: true;
 }
 
 /** Whether a list includes an endpoint. A list with the placeholder `FUTURE_NODES` includes every node. */
@@ -27,7 +30,8 @@ export function matches(filter: PacketFilter, packet: Packet): boolean {
     (filter.to === undefined || isAmong(filter.to, packet.to)) &&
     (filter.term === undefined || ('term' in packet && isIn(filter.term, packet.term))) &&
     (filter.entries === undefined ||
-      isIn(filter.entries, 'entries' in packet ? packet.entries.length : 0))
+      isIn(filter.entries, 'entries' in packet ? packet.entries.length : 0)) &&
+    (filter.needsChunk === undefined || !isOfTransferHeartbeat(packet))
   );
 }
 

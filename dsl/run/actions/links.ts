@@ -67,6 +67,26 @@ export function packetFilter(filter: MessageFilter, scope: Scope): PacketFilter 
   };
 }
 
+/**
+ * The filter of a line that picks single messages. A line that names a chunk of a snapshot, or its
+ * response, is not spent on the heartbeats of the transfer.
+ */
+export function singleMessageFilter(filter: MessageFilter, scope: Scope): PacketFilter {
+  const packets = packetFilter(filter, scope);
+  return packets.kind?.startsWith('snapshot-') === true
+    ? { ...packets, needsChunk: true }
+    : packets;
+}
+
+/** The filter of a line that takes `next` or `all` messages. */
+export function countedFilter(
+  amount: Amount | null,
+  filter: MessageFilter,
+  scope: Scope,
+): PacketFilter {
+  return (amount?.kind === 'all' ? packetFilter : singleMessageFilter)(filter, scope);
+}
+
 /** The number of messages that a statement affects: 1 by default, and Infinity for `all`. */
 export function messageCountOf(amount: Amount | null, scope: Scope): number {
   if (amount?.kind === 'all') return Infinity;

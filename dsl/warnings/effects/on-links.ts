@@ -161,19 +161,14 @@ function covers(links: LinkSet, { from, to }: Direction): boolean {
 }
 
 export function messageDelayProbes(filter: MessageFilter, scope: Scope): readonly Probe[] {
-  return filteredFaultProbes(filter, scope, 'it delayed no message');
+  return filteredFaultProbes(packetFilter(filter, scope), 'it delayed no message');
 }
 
 /**
  * Probes for a fault that takes effect as soon as a matching message is sent. `reason` is the warning if none
  * is.
  */
-export function filteredFaultProbes(
-  filter: MessageFilter,
-  scope: Scope,
-  reason: string,
-): readonly Probe[] {
-  const packets = packetFilter(filter, scope);
+export function filteredFaultProbes(packets: PacketFilter, reason: string): readonly Probe[] {
   const lasts = isInUse(packets);
   const effect: Probe = {
     on: {
