@@ -40,6 +40,14 @@ const CORRECTIONS: readonly Correction[] = [
         ? 'a fault for one message of a snapshot no longer strikes a heartbeat'
         : undefined,
   },
+  {
+    release: '2.0.0',
+    edition: '2.0',
+    because: (run, isBuiltIn) =>
+      isBuiltIn && mayHave(run, /\bsnapshot-sent\b/)
+        ? 'a heartbeat no longer counts as the event snapshot-sent'
+        : undefined,
+  },
 ];
 
 /** Whether a run may have a line that matches. The generator may draw any. */

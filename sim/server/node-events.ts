@@ -5,6 +5,7 @@ import { type CoreEvent, type LogIndex, NOBODY, type NodeId } from '../../core/i
 import type { Packet } from '../common/packet.ts';
 import type { World } from '../world.ts';
 import type { Server } from './server.ts';
+import { isOfTransferHeartbeat } from '../common/transfer-heartbeats.ts';
 
 export const HOST_EVENT_KINDS = [
   'vote-granted',
@@ -54,7 +55,7 @@ function eventOf(packet: Packet): NodeEventKind | undefined {
     case 'vote-response':
       return packet.granted ? 'vote-granted' : undefined;
     case 'snapshot-request':
-      return 'snapshot-sent';
+      return isOfTransferHeartbeat(packet) ? undefined : 'snapshot-sent';
     case 'timeout-now':
       return 'timeout-now-sent';
     default:

@@ -317,7 +317,9 @@ export const EVENTS: Readonly<Record<string, Event | string>> = {
   ),
   'learner-caught-up': noted('learner-caught-up'),
   'snapshot-taken': noted('snapshot-taken'),
-  'snapshot-sent': sends(({ kind }) => kind === 'snapshot-request'),
+  'snapshot-sent': sends(
+    (packet) => packet.kind === 'snapshot-request' && (packet.piece !== '' || packet.size === 0),
+  ),
   'snapshot-installed': some(({ event }) => event.change?.kind === 'install'),
   'snapshot-refused': 'No statement damages a snapshot on its way, so no run has this event.',
   'log-compacted': noted('log-compacted'),

@@ -199,7 +199,11 @@ export class TracedCluster {
           this.logs.get(`0 ${offset + 1}@${term}`) ??
           this.extend(node, given, { index: offset + 1, term });
     }
-    const applied = durable === null ? node.snapshot : Number(durable[1]);
+    // A snapshot replaces a durable state machine that is behind it.
+    const kept = Number(durable?.[1]);
+    const covered = typeof node.snapshot === 'number' ? node.snapshot : (log?.base ?? 0);
+    const isBehind = this.isBuiltIn && kept < covered;
+    const applied = durable === null || isBehind ? node.snapshot : kept;
     return {
       state,
       isUp: true,
