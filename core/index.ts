@@ -142,6 +142,7 @@ export {
   type Tally,
   tallyBallots,
 } from './quorum.ts';
+export { NEVER_CONFIRMED_TICKS } from './types.ts';
 export { attach, type AttachOutcome, staleTicks } from './read-only.ts';
 export { readIndex, type ReadManner, type ReadStart } from './reads.ts';
 export {

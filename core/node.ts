@@ -8,6 +8,7 @@ import { LEASE_NEEDS_CHECK_QUORUM, type Options } from './options.ts';
 import type { Ballot } from './quorum.ts';
 import type { PartialSnapshot, Snapshot } from './snapshot.ts';
 import { type LogIndex, NOBODY, type NodeId, type RequestId, type Term } from './types.ts';
+import { NEVER_CONFIRMED_TICKS } from './types.ts';
 
 /** Waits for messages from a leader, and for its election timer. */
 export interface Follower {
@@ -336,8 +337,8 @@ export interface Node {
   /** That leader, if a response took this node out of its term. Otherwise `NOBODY`. */
   withheldFor?: NodeId;
   /**
-   * Ticks since a leader reported a commitIndex that this node has reached, or since it started.
-   * Stale reads report it. 0 for a leader.
+   * Ticks since a leader reported a commitIndex that this node has reached. Stale reads report it.
+   * 0 for a leader. It starts at `NEVER_CONFIRMED_TICKS`, because a node cannot know how long it was down.
    */
   unheardTicks: number;
   role: Role;
@@ -460,7 +461,7 @@ export function restoreNode(
     promisedTicks: options.leaseReads && durable.term > 0 ? options.electionTimeoutTicksMin : 0,
     withheldTicks: 0,
     withheldFor: NOBODY,
-    unheardTicks: 0,
+    unheardTicks: NEVER_CONFIRMED_TICKS,
     role: { kind: 'follower' },
     appliedAtStart: applied,
     owesInstall: durable.applied !== undefined && durable.applied < covered,

@@ -41,3 +41,6 @@ export const NO_REQUEST: RequestId = { client: -1, sequence: 0 };
 export function copyOfRequest(request: RequestId): RequestId {
   return request === NO_REQUEST ? request : { client: request.client, sequence: request.sequence };
 }
+
+/** The staleness of a node whose data no leader has confirmed since it started. It exceeds any useful bound. */
+export const NEVER_CONFIRMED_TICKS = 1_000_000_000;

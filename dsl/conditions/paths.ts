@@ -37,6 +37,7 @@ import {
   propertyValueText,
 } from './readings.ts';
 import type { PredicateExplanation } from './predicate-kind.ts';
+import { NEVER_CONFIRMED_TICKS } from '../../core/index.ts';
 
 /** The most nodes that are explained for one condition. */
 export const EXPLAINED_NODES_MAX = 3;
@@ -128,16 +129,20 @@ export function describePath(path: Path, scope: Scope): string {
   const kind = kindOf(path);
   const readings = readPath(path, scope);
   const name = propertyText(path);
+  const textOf = (reading: NodeValue): string =>
+    name === 'staleness' && Number(reading.value) >= NEVER_CONFIRMED_TICKS
+      ? 'unbounded (no leader has confirmed its data since it started)'
+      : nodeValueText(kind, reading);
   const [only] = readings;
   if (only === undefined) return noMatchSentence(path.selector, scope);
   if (isMarkedPath(path)) return `marked.${name} is ${nodeValueText(kind, only)}`;
   if (readings.length === 1) {
     const whose = only.server === null ? '' : `${endpointName(only.server.id)}.`;
-    return `${whose}${name} is ${nodeValueText(kind, only)}`;
+    return `${whose}${name} is ${textOf(only)}`;
   }
   const groups = new Map<string, number[]>();
   for (const reading of readings) {
-    const words = nodeValueText(kind, reading);
+    const words = textOf(reading);
     groups.set(words, [...(groups.get(words) ?? []), reading.server?.id ?? 0]);
   }
   const parts = [...groups].map(([words, ids]) => `${words} at ${namesOf(ids)}`);

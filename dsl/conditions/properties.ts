@@ -229,7 +229,7 @@ const NODE_STATE_PROPERTIES: readonly (Omit<NodeProperty, 'aliases'> & Partial<P
   {
     name: 'staleness',
     reads: 'number',
-    help: 'ticks since a leader confirmed that its data was up to date; 0 on a leader',
+    help: 'ticks since a leader confirmed that its data was up to date; 0 on a leader, and at least 1,000,000,000 after a start until a leader does',
     needs: 'inner-state',
     read: ({ core }) => (core === null ? undefined : staleTicks(core)),
   },

@@ -48,6 +48,14 @@ const CORRECTIONS: readonly Correction[] = [
         ? 'a heartbeat no longer counts as the event snapshot-sent'
         : undefined,
   },
+  {
+    release: '2.0.0',
+    edition: '2.0',
+    because: (run, isBuiltIn) =>
+      isBuiltIn && mayHave(run, /\breads\b.*\bstale\b|\bstaleness\b/)
+        ? 'a node that has just started no longer reports its data as fresh'
+        : undefined,
+  },
 ];
 
 /** Whether a run may have a line that matches. The generator may draw any. */

@@ -6,6 +6,7 @@ import { commandText } from '../command.ts';
 import { endpointName, positionName } from '../endpoint.ts';
 import { isJoint } from '../majority.ts';
 import { UNREPORTED_TERM } from '../declared/model.ts';
+import { NEVER_CONFIRMED_TICKS } from '../../../core/index.ts';
 
 /** A configuration: `{0 1 2}`, `{0 1 2} to {1 2 3}` while joint, `{0 1 2} with learner 3`. */
 export function configurationText(configuration: Configuration): string {
@@ -70,6 +71,8 @@ export function answerText(answer: Answer): string {
     }
     case 'read': {
       const what = `the value is ${valueText(answer.value)} as of entry ${answer.index}`;
+      if (answer.staleTicks >= NEVER_CONFIRMED_TICKS)
+        return `${what}, which no leader has confirmed`;
       return answer.staleTicks < 0 ? what : `${what}, ${answer.staleTicks} ticks stale or more`;
     }
     case 'accepted':
