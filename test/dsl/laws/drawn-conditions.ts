@@ -53,6 +53,16 @@ function aboutSubject({ pick }: Dice, rest: string): DrawnPredicate {
   return { text: `${subject}${rest}`, about: { subject, of: (node) => `${node}${rest}` } };
 }
 
+function drawEvent({ pick }: Dice): DrawnPredicate {
+  const event = `event ${pick(EVENTS)} on`;
+  const times = pick(['', '', ' at least twice', ' happened more than 2 times']);
+  const subject = pick(SUBJECTS);
+  return {
+    text: `${event} ${subject}${times}`,
+    about: { subject, of: (node) => `${event} ${node}${times}` },
+  };
+}
+
 function draw(dice: Dice): DrawnPredicate {
   const { pick, below } = dice;
   const bound = pick(['', 'at least ', 'at most ']);
@@ -65,7 +75,9 @@ function draw(dice: Dice): DrawnPredicate {
     () => example(dice),
     () => ({ text: `${bound}${below(4)} ${pick(COUNTED_PLURALS)}${clause}` }),
     () => ({ text: `link ${pick(['0', 'leader'])} -> 1 ${pick(['is', 'is not', 'was'])} cut` }),
-    () => ({ text: `event ${pick(EVENTS)}${pick(['', ` on ${pick(SUBJECTS)}`])}` }),
+    () => ({ text: `event ${pick(EVENTS)}` }),
+    () => drawEvent(dice),
+    () => ({ text: `${bound}${below(4)} nodes have ${comparison(dice).slice(1)}` }),
   ])();
 }
 

@@ -76,7 +76,7 @@ const HEADER = [
   'cluster of 3',
   'no convergence',
   // Without a line that adds it, n3 could not be named.
-  'when 0.term > 999: add 3',
+  'when 0.term > 999: add 3  # keep: never runs',
 ];
 
 export function testOf(lines: readonly string[]) {

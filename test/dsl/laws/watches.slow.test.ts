@@ -47,6 +47,8 @@ function maySkip(text: string, scope: Scope): boolean {
   };
   const lacksStage = (nodes: readonly number[]): boolean =>
     /acknowledged/.test(text) ? !hasLeader : /committed|applied/.test(text) && nodes.some(isDown);
+  if ('which' in predicate && predicate.which?.kind === 'with')
+    return cannotRead(predicate.which.each);
   if (!('selector' in predicate)) return lacksStage(NODES);
   if ('names' in predicate)
     return (

@@ -1,0 +1,233 @@
+// No drawn test passes by covering less than its lines say: fewer nodes, another test, or nothing at all.
+
+import { expect, it } from 'vitest';
+import { NEVER_CONFIRMED_TICKS, staleTicks } from '../../../core/index.ts';
+import { formatSource, runTest } from '../../../dsl/index.ts';
+import { EVENTS } from '../../../dsl/syntax/vocabulary.ts';
+import { createCluster } from '../../../index.ts';
+import { sweep } from '../../setup/sweep.ts';
+import { parse } from '../helpers.ts';
+import { drawPredicate } from './drawn-conditions.ts';
+import {
+  type Dice,
+  diceOf,
+  drawLines,
+  finish,
+  lineAt,
+  NODES,
+  observe,
+  passes,
+  start,
+  testOf,
+} from './drawn-runs.ts';
+
+const SEEDS = Array.from({ length: sweep(40, 4) }, (_, seed) => seed + 1);
+
+/** Calls `check` with the dice and the lines of each drawn test. */
+function forEachRun(
+  name: string,
+  check: (dice: Dice, lines: string[], seed: string) => void,
+): void {
+  for (const seed of SEEDS.map(String)) {
+    const dice = diceOf(`${name} ${seed}`);
+    check(dice, drawLines(dice, { seed }), seed);
+  }
+}
+
+it('a check of a group, and its negation, hold for each node of the group', () => {
+  let compared = 0;
+  forEachRun('groups', (dice, lines, seed) => {
+    const drawn = Array.from({ length: 40 }, () => drawPredicate(dice));
+    let last = -1;
+    observe(lines, { seed }, (scope, line) => {
+      if (line === last) return;
+      last = line;
+      for (const { text, about } of drawn) {
+        if (about === undefined) continue;
+        const group = /^\d/.test(about.subject) ? `{${about.subject}}` : about.subject;
+        const each = NODES.filter((node) => passes(`${node} in ${group}`, scope)).map(about.of);
+        // `not all has foo` says that one node lacks it.
+        for (const not of about.subject === 'all' && !text.startsWith('event')
+          ? ['']
+          : ['', 'not ']) {
+          if (!passes(`${not}${text}`, scope)) continue;
+          compared += each.length;
+          expect(
+            each.filter((one) => !passes(`${not}${one}`, scope)),
+            `seed ${seed}: ${not}${text}`,
+          ).toEqual([]);
+        }
+      }
+    });
+  });
+  expect(compared).toBeGreaterThan(100 * SEEDS.length);
+});
+
+it('counts of events and of nodes agree with the conditions on single nodes', () => {
+  forEachRun('counts', (dice, lines, seed) => {
+    const run = start(lines, { seed });
+    finish(run);
+    const { scope } = run;
+    const nodes = NODES.filter((node) => passes(`${node} in all`, scope));
+    for (const event of EVENTS) {
+      const timesOn = (node: number): number => {
+        let times = 0;
+        while (passes(`event ${event} on ${node} more than ${times} times`, scope)) times += 1;
+        expect(passes(`event ${event} on ${node}`, scope)).toBe(times > 0);
+        return times;
+      };
+      const total = nodes.reduce((sum, node) => sum + timesOn(node), 0);
+      expect(passes(`event ${event} happened ${total} times`, scope), event).toBe(true);
+    }
+    for (const claim of [
+      'term is 1',
+      'config is {0 1 2}',
+      `commitIndex >= ${dice.below(6)}`,
+      'state is follower',
+    ]) {
+      const count = nodes.filter((node) => passes(`${node}.${claim}`, scope)).length;
+      expect(passes(`at least ${count} nodes have ${claim}`, scope), claim).toBe(true);
+      expect(passes(`more than ${count} nodes have ${claim}`, scope), claim).toBe(false);
+    }
+  });
+});
+
+it('a line that tests nothing fails a drawn test, wherever it stands', () => {
+  const IDLE = [
+    'never 0 has committed typo',
+    'check no node has stateMachine.typo = 1',
+    'check client 9 is not waiting',
+    'when 0.term > 999: heal',
+    'at tick 99999: heal',
+    'drop next fetch-request',
+    'delay next fetch-response by 3',
+    'disk 0 fails next snapshot load',
+  ];
+  let failed = 0;
+  forEachRun('idle', (dice, lines, seed) => {
+    for (const line of IDLE) {
+      const at = dice.below(lines.length);
+      const { verdict, failure } = runTest(testOf(lines.toSpliced(at, 0, line)).tests[0], { seed });
+      // Only the disk's fault can strike, and only the key can be unknown.
+      if (/^disk|stateMachine/.test(line) && failure?.doubt === undefined) continue;
+      expect([verdict, failure?.span.line], `seed ${seed}: ${line}`).toEqual([
+        'failed',
+        lineAt(at),
+      ]);
+      failed += 1;
+    }
+  });
+  expect(failed).toBeGreaterThan(6 * SEEDS.length);
+});
+
+it('a wait for the operator passes only if the change or the transfer has worked', () => {
+  const ORDERS = [
+    ['remove 2', '2 not in voters'],
+    ['add 3 as learner', '3 in learners'],
+    ['transfer leadership to 1', 'event elected on 1'],
+  ];
+  const verdicts = new Set<string>();
+  forEachRun('orders', (dice, _, seed) => {
+    for (const [order, worked] of ORDERS) {
+      const fault = dice.pick([
+        'tick',
+        'crash 1',
+        'crash 1 2',
+        'isolate 0',
+        'isolate 1',
+        'lose 60%',
+        'pause 1',
+      ]);
+      const lines = ['elect 0', 'tick 5', fault, order, 'eventually the operator is done'];
+      const verdictOf = (more: string[]) =>
+        runTest(testOf([...lines, ...more]).tests[0], { seed }).verdict;
+      verdicts.add(verdictOf([]));
+      if (verdictOf([]) === 'passed')
+        expect(verdictOf([`check ${worked}`]), lines.join('; ')).toBe('passed');
+    }
+  });
+  expect(verdicts).toEqual(new Set(['passed', 'failed']));
+});
+
+it('a fault for one chunk of a snapshot strikes a message with data', () => {
+  forEachRun('chunks', (dice, _, seed) => {
+    const fault = dice.pick([
+      'drop next snapshot-request to 2',
+      'duplicate next snapshot-request to 2 after 2',
+    ]);
+    const behind = [
+      'elect 0',
+      'crash 2',
+      'client a b c',
+      'tick 20',
+      'compact 0',
+      `tick ${3 + dice.below(9)}`,
+    ];
+    const run = start([...behind, 'restart 2', fault, 'tick 40'], { seed });
+    const struck: string[] = [];
+    const note = (packet: object, how: string): void => {
+      if ('piece' in packet && ['dropped', 'replayed'].includes(how))
+        struck.push(packet.piece as string);
+    };
+    run.scope.world.listen({ lost: note, diverted: note, copy: () => null });
+    finish(run);
+    expect(struck, fault).toEqual([expect.stringMatching(/./)]);
+  });
+});
+
+it('a node that has just started is not fresh', () => {
+  let starts = 0;
+  forEachRun('starts', (_, lines, seed) => {
+    const run = start(lines, { seed });
+    run.scope.world.listen({
+      started({ core }) {
+        starts += 1;
+        if (core?.role.kind !== 'leader')
+          expect(staleTicks(core!)).toBeGreaterThanOrEqual(NEVER_CONFIRMED_TICKS);
+      },
+      copy: () => null,
+    });
+    expect(finish(run).verdict).toBe('passed');
+  });
+  expect(starts).toBeGreaterThan(0);
+});
+
+it('a cluster of the API throws at a stale read, after any history', () => {
+  forEachRun('reads', (dice, _, seed) => {
+    const cluster = createCluster({ seed });
+    cluster.elect(0);
+    for (let step = dice.below(40); step >= 0; step -= 1) {
+      cluster
+        .client(1 + dice.below(3))
+        .write('x', step)
+        .value();
+      if (dice.below(2) === 0) cluster.client(4).read('x').value();
+    }
+    cluster.world.node(0).machine.valueOf = () => 'old';
+    expect(() => cluster.client(5).read('x').value()).toThrow('linearizability');
+  });
+});
+
+it('no line moves to another test when tests share a file', () => {
+  const EITHER_END = ['no convergence', 'expect violation of log matching'];
+  const dice = diceOf('files');
+  const some = (lines: readonly string[]): string[] => lines.filter(() => dice.below(3) === 0);
+  const shapeOf = (text: string) =>
+    parse(text).tests.map(({ convergence, expectedViolation, seed, waive, statements }) => [
+      [convergence, expectedViolation?.name, seed !== null, waive],
+      statements.map(({ action }) => action.kind),
+    ]);
+  for (let round = 0; round < 20 * SEEDS.length; round += 1) {
+    const tests = [0, 1, 2].map((at) => {
+      const above = some(EITHER_END);
+      const below = some([...EITHER_END, 'no host help']).filter((line) => !above.includes(line));
+      const header = some(['waive candidate-stays', `test "${at}"`, 'seed 2']);
+      return [...above, ...header, 'cluster of 3', 'tick', ...below].join('\n');
+    });
+    const text = tests.join('\n\n');
+    const formatted = formatSource('a.raft', text);
+    expect(parse(text).diagnostics, text).toEqual([]);
+    expect(shapeOf(text), text).toEqual(tests.flatMap(shapeOf));
+    expect(formatted.ok && shapeOf(formatted.text), text).toEqual(shapeOf(text));
+  }
+});
