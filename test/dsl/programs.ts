@@ -53,10 +53,10 @@ const test: fc.Arbitrary<string[]> = fc
     body: fc.array(statement, { maxLength: 8 }),
   })
   .map((parts) => [
-    '',
     ...(parts.name === undefined ? [] : [`test "${parts.name}"`]),
+    // Below a `seed`, `no convergence` cannot belong to the test above, whatever the empty lines.
     ...(parts.seed === undefined ? [] : [`seed ${parts.seed}`]),
-    ...(parts.convergence ? [] : ['no convergence']),
+    ...(parts.convergence || parts.seed === undefined ? [] : ['no convergence']),
     `cluster of ${parts.size}`,
     ...parts.body.flat(),
   ]);
@@ -73,7 +73,7 @@ const layout = fc.record({
 export const program: fc.Arbitrary<string> = fc
   .array(test, { minLength: 1, maxLength: 3 })
   .chain((tests) => {
-    const lines = tests.flat();
+    const lines = tests.flatMap((one) => one.with(0, `\n${one[0]}`));
     return fc.array(layout, { minLength: lines.length, maxLength: lines.length }).map((layouts) =>
       lines
         .map((text, at) => {
