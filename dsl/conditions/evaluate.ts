@@ -2,7 +2,7 @@
 
 import { NODES_MAX } from '../../sim/index.ts';
 import type { World } from '../../sim/index.ts';
-import { type Scope } from '../run/scope.ts';
+import type { Scope } from '../run/scope.ts';
 import type { Condition, Operand, Predicate } from '../syntax/ast.ts';
 import { withVariablesResolved } from '../syntax/operands.ts';
 import type { Variables } from '../syntax/test-case.ts';

@@ -3,7 +3,6 @@
 import { describe, expect, it } from 'vitest';
 import { parseFile, printStatements } from '../../dsl/index.ts';
 import { commands } from '../../dsl/statements/kinds.ts';
-import { runScenario } from '../../index.ts';
 import { sampleOf } from '../setup/sweep.ts';
 import { parse, RUNNING_LINES } from './helpers.ts';
 import { ABOVE, fixed, WORDINGS } from './wordings.ts';

@@ -3,7 +3,7 @@
 
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { formatSource, parseFile, printStatements, runTest } from '../../dsl/index.ts';
+import { formatSource, parseFile, printStatements } from '../../dsl/index.ts';
 import { leavesOfPattern } from '../../dsl/syntax/wordings/pattern.ts';
 import { allPhrases } from '../../dsl/syntax/wordings/readings.ts';
 import { parse, problems, run, RUNNING_LINES } from './helpers.ts';

@@ -27,11 +27,11 @@ export interface PhraseInContext extends TranslatedWords {
   readonly context: WordingContext;
   readonly surroundings: SurroundingLines;
   /** The test's earlier statements in standard form, with `UNKNOWN` for lines whose effect is not known. */
-  above(): readonly string[];
+  readonly above: () => readonly string[];
   /** The whole line in standard form, with this phrase replaced by `text`. */
-  withPhrase(text: string): string;
+  readonly withPhrase: (text: string) => string;
   /** The whole line in standard form, with the phrase's statement replaced by `text`. */
-  withStatement(text: string): string;
+  readonly withStatement: (text: string) => string;
 }
 
 /** What an ambiguity rule reports: the reason, and the meanings for the hint "write `A` for …, or `B` for …". */
