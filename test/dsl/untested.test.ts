@@ -114,6 +114,7 @@ it.each(
       'always 2.commitIndex < 2; tick; crash 2; client foo; tick 50',
       'never 1.state is leader; client foo; settle',
       'always one leader; tick 5; crash 2',
+      'drop next fetch-request; recover 2 as sole voter; client a; expect violation of no split brain',
       'never 0.state is down; crash followers',
       'client foo; tick 9; always all has foo; compact 1; crash 1',
       'transfer leadership to 1',

@@ -464,7 +464,9 @@ export class Outcome {
     const gaps = gapsOf(about, [...serverGaps(about, hasSnapshot), ...world.gaps, ...missed]);
     // The suite's lines were not written for another Raft.
     const isOwn = test.suite === undefined || world.raft.library === undefined;
-    const untested = verdict === 'passed' && isOwn ? this.warnings.untested.list() : [];
+    // The violation that a test expects ends it in the middle of a step, and is its claim.
+    const isJudged = verdict === 'passed' && isOwn && test.expectedViolation === null;
+    const untested = isJudged ? this.warnings.untested.list() : [];
     const random = this.randomTally.activity(world);
     return {
       file: test.file,
