@@ -49,6 +49,7 @@ function maySkip(text: string, scope: Scope): boolean {
     /acknowledged/.test(text) ? !hasLeader : /committed|applied/.test(text) && nodes.some(isDown);
   if ('which' in predicate && predicate.which?.kind === 'with')
     return cannotRead(predicate.which.each);
+  if (predicate.kind === 'quorumWith') return cannotRead(predicate.each);
   if (!('selector' in predicate)) return lacksStage(NODES);
   if ('names' in predicate)
     return (
