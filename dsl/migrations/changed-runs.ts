@@ -91,7 +91,7 @@ interface DatedTest {
  * Whether Whitewater has saved a test's file, as a failure or a recorded run. A shrunk failure whose `edition`
  * line was deleted has become a written test. Only those of 0.5.0 never had that line.
  */
-function isSavedFile({ file, sources, writtenIn }: DatedTest): boolean {
+export function isSavedFile({ file, sources, writtenIn }: DatedTest): boolean {
   const text = sources.get(file) ?? '';
   if (SAVED_BY.test(text)) return true;
   const broken = OLDER_SHRUNK_FAILURE_HEADER.exec(text)?.[1].toLowerCase();

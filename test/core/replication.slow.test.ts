@@ -9,7 +9,10 @@ it('overtaken acknowledgements do not multiply the requests of a leader', () => 
     'campaign 0',
     'settle',
     'set network.latency to 1..40',
-    ...Array.from({ length: 60 }, (_, client) => `client ${client} sends a without redirects`),
+    ...Array.from(
+      { length: 60 },
+      (_, client) => `allow error timed-out: client ${client} sends a without redirects`,
+    ),
     'eventually 1.lastIndex is 61 within 5000',
     'no convergence',
   ];

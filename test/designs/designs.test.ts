@@ -41,7 +41,7 @@ test.each([
     elect 0
     tick 5
     isolate 2
-    transfer leadership to 2
+    allow error timed-out: transfer leadership to 2
     tick 2
     deliver next client-request from c1 to 0
     tick 40`,

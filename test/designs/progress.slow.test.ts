@@ -9,7 +9,7 @@ import type { Edit } from './planted.ts';
 import { SENDS_ON_HEARTBEATS } from './slow-leader.ts';
 
 const writes = (count: number): string =>
-  `repeat ${count} times; client 1 writes x = 1; end; tick until 1.commitIndex > ${count} within 5000`;
+  `repeat ${count} times; allow error timed-out: client 1 writes x = 1; end; tick until 1.commitIndex > ${count} within 5000`;
 const behindBy = (count: number): string =>
   `cluster of 3; elect 0; crash 2; ${writes(count)}; elect 1; restart 2`;
 

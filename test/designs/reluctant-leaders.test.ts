@@ -64,6 +64,6 @@ test('the target of a leadership transfer may ignore a TimeoutNow that was sent 
     const isOrder = (body: unknown) => JSON.stringify(body).includes('timeout-now');
     return (call) => (call.call === 'step' && isOrder(call.body) ? {} : answer(call));
   };
-  const text = `cluster of 3\nelect 0\ndelay 2 on 0 -> 1\ntick 60\nclient a\ntick until 0 has a\ntransfer leadership to 1\ntick 60`;
+  const text = `cluster of 3\nelect 0\ndelay 2 on 0 -> 1\ntick 60\nclient a\ntick until 0 has a\nallow error timed-out: transfer leadership to 1\ntick 60`;
   expect(runText(declining, text).failure?.message).toBeUndefined();
 });

@@ -144,6 +144,7 @@ describe('a failed check about client writes explains', () => {
     const text = `${LED}client 1 writes X = 5\ntick 5\n`;
     expect(why(`${text}check stateMachine.x is 5\n`)).toMatchInlineSnapshot(`
       [
+        "no client uses the key \`x\`; write \`check stateMachine.X is 5\` if you meant that",
         "there is a key X, but none called x, because case matters in keys",
       ]
     `);

@@ -4,7 +4,7 @@ import { createReadStream, existsSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { Readable } from 'node:stream';
 import { pathToFileURL } from 'node:url';
-import type { TestResult } from '../../../dsl/index.ts';
+import { judged, type TestResult } from '../../../dsl/index.ts';
 import {
   type Engine,
   createEngineFrom,
@@ -260,6 +260,8 @@ async function runTestsUntilFirstFailure(
       );
     let result = await executeTest(engine, test, settings, signal, { progress });
     result = await withFailureCause(engine, test, result, signal, bar);
+    const judging = judged(test, result, (other) => engine.start(other, settings));
+    result = (await runStrictReruns(judging, signal, () => undefined)) ?? result;
     const isStrict = options.strict === true && result.verdict === 'passed';
     if (isStrict) {
       const reruns = engine.strictResult(test, all, result);

@@ -5,6 +5,8 @@ import { type Configuration, configurationOf } from '../../../core/index.ts';
 import {
   clusterSetup,
   findCause,
+  finished,
+  judged,
   parseFile,
   recordingText,
   type RunOptions,
@@ -177,7 +179,8 @@ async function record(
   }, seconds);
   run.interrupt();
   recorder.add(run.takeEvents());
-  return { result: run.result(), recorder };
+  const start = (other: TestCase): TestRun => new TestRun(other, { ...optionsFor(other), seed });
+  return { result: finished(judged(test, run.result(), start)), recorder };
 }
 
 function timerPercentage({ core }: Server): number {

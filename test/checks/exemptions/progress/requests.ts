@@ -116,7 +116,7 @@ const queues = (loses: string) =>
       if (node.now >= 100) queue.push(...node.held.splice(0));
       else if (input.call === 'propose') return (node.held.push(input), {});`,
   );
-const HELD_BACK = `${LED}; set client.timeout to 20; set client.retry to 1000; client 1 sends a to 0; tick 30`;
+const HELD_BACK = `${LED}; set client.timeout to 20; set client.retry to 1000; allow error timed-out: client 1 sends a to 0; tick 30`;
 const options = { failOn: 'act' } as const;
 
 function named<const Of extends Kind, Name extends string>(
