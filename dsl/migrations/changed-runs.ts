@@ -24,21 +24,13 @@ interface Correction {
   because(run: StoredRun, isBuiltIn: boolean): string | undefined;
 }
 
-/** The corrections that change hashes. CHANGELOG.md has the details. */
+/** The corrections that change hashes, those of the most runs first. CHANGELOG.md has the details. */
 const CORRECTIONS: readonly Correction[] = [
   {
     release: '2.0.0',
     edition: '1.2',
     because: ({ edition }, isBuiltIn) =>
       `${isBuiltIn ? 'the built-in Raft, ' : ''}the simulated host and some statements have been corrected since edition ${edition}`,
-  },
-  {
-    release: '2.0.0',
-    edition: '2.0',
-    because: (run, isBuiltIn) =>
-      isBuiltIn && mayHave(run, /\b(?:next|deliver|message)\b.*\bsnapshot-re/)
-        ? 'a fault for one message of a snapshot no longer strikes a heartbeat'
-        : undefined,
   },
   {
     release: '2.0.0',
@@ -56,11 +48,19 @@ const CORRECTIONS: readonly Correction[] = [
         ? 'a node that has just started no longer reports its data as fresh'
         : undefined,
   },
+  {
+    release: '2.0.0',
+    edition: '2.0',
+    because: (run, isBuiltIn) =>
+      isBuiltIn && mayHave(run, /\b(?:next|deliver|message)\b.*\bsnapshot-re/)
+        ? 'a fault for one message of a snapshot no longer strikes a heartbeat'
+        : undefined,
+  },
 ];
 
 /** Whether a run may have a line that matches. The generator may draw any. */
 function mayHave({ text }: StoredRun, line: RegExp): boolean {
-  return text === undefined || line.test(text) || /\brun random\b|^\s*use\b/m.test(text);
+  return text === undefined || line.test(text) || /\brun random\b|^[ \t]*use\b/m.test(text);
 }
 
 /** Why a stored run may differ from the run that was stored, as a clause. Undefined if it is the same. */

@@ -308,13 +308,13 @@ describe('check and fmt', () => {
     expect(await whitewater(folder, ['fmt', '--check', '.'])).toMatchObject({ status: 0, out: '' });
   });
 
-  test('fmt leaves a line with several meanings as it is, and rejects it in edition 0.7', async () => {
+  test('fmt writes the reading with which an ambiguous line ran, and says so', async () => {
     const [folder, text] = [folderWith({}), 'cluster of 5\nsplit 2/3\n'];
-    const old = await whitewater(folder, ['fmt', '-'], text);
-    expect(old).toMatchObject({ status: 0, out: text });
-    expect(old.err).toContain('<stdin>:2:1: warning:');
-    const newest = await whitewater(folder, ['fmt', '-'], `edition 0.7\n${text}`);
-    expect(newest).toMatchObject({ status: 2, out: '' });
+    const undated = await whitewater(folder, ['fmt', '-'], text);
+    expect(undated).toMatchObject({ status: 0, out: 'cluster of 5\npartition 2 | 3\n' });
+    expect(undated.err).toContain('<stdin>:2');
+    const rejected = await whitewater(folder, ['fmt', '-'], `edition 0.7\n${text}`);
+    expect(rejected).toMatchObject({ status: 2, out: '' });
   });
 
   test('fmt - formats standard input to standard output', async () => {

@@ -34,7 +34,7 @@ test('prints a line for each topic, the total, and what to try next', async () =
     5 passed on the built-in Raft  (4 files, default seed 1, <time>)
 
     Next, list the tests of a topic, find a planted bug, or open the playground:
-      whitewater run scenarios/reconfiguration --edition <newest>
+      whitewater run scenarios/reconfiguration
       whitewater fuzz --bail --bug fixtures/bugs/joint-commit-single-config
       whitewater play
     "
@@ -61,11 +61,11 @@ test('shows a syntax error, marks its topic, and exits with 2', async () => {
   expect(status).toBe(2);
 });
 
-test('asks for the newest edition, before the arguments of its user', () => {
+test('passes on the arguments of its user', () => {
   const cwd = folderWith({
     'start.js': readFileSync('bin/start.js', 'utf8'),
     'whitewater.js': "console.log(process.argv.slice(2).join(' '))",
   });
   const { stdout } = spawnSync(process.execPath, ['start.js', '--json'], { cwd, encoding: 'utf8' });
-  expect(stdout.trim()).toBe(`run scenarios --edition ${NEWEST_EDITION} --json`);
+  expect(stdout.trim()).toBe(`run scenarios --json`);
 });

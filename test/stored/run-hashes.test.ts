@@ -83,14 +83,15 @@ describe('a new replay id', () => {
 
 describe('an older replay id', () => {
   test.each(releasesWith('tickets.txt'))(
-    'of %s warns unless it has edition 1.2',
+    'of %s says which correction may have changed its run',
     async (release) => {
       for (const id of released('tickets.txt', release).trim().split('\n')) {
         const read = readTicket(id);
         const edition = read.ok ? (read.spec.edition ?? '') : read.problem;
         const raft = id.includes(':on=') ? '' : 'the built-in Raft, ';
         const warning = `this run may differ from the one that ${release} made, because ${raft}the simulated host and some statements have been corrected since edition ${edition}, so a pass shows no fix`;
-        expect(await warningsOf(id), id).toEqual(Number(edition) >= 1.2 ? [] : [warning]);
+        const later: unknown[] = raft === '' ? [] : [expect.stringContaining('snapshot-sent')];
+        expect(await warningsOf(id), id).toEqual(Number(edition) >= 1.2 ? later : [warning]);
       }
     },
   );
