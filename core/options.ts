@@ -110,6 +110,9 @@ export function completeOptions(given: Partial<Options>): Options {
     leaseDriftPercent: given.leaseDriftPercent ?? rest.leaseDriftPercent,
     maxLeaderTicks: given.maxLeaderTicks ?? rest.maxLeaderTicks,
     memberAfterIndex: given.memberAfterIndex ?? rest.memberAfterIndex,
+    nonVoterBarrier: given.nonVoterBarrier ?? true,
+    leaveStaleSources: given.leaveStaleSources ?? true,
+    steadyTransfers: given.steadyTransfers ?? true,
     ...(given.memberAfterTerm !== undefined && { memberAfterTerm: given.memberAfterTerm }),
   };
 }
