@@ -22,7 +22,7 @@ import { compareReadings, comparesEachNodeWithItself } from './pairs.ts';
 import { kindOf, propertyText, readPath, type NodeValue, readRightSide } from './readings.ts';
 import { combineTruths, type Truth } from './truth.ts';
 import { type EvaluationContext, predicate } from './predicate-kind.ts';
-import { rejectAsInexpressible, rejectWithChoices } from '../syntax/wordings/wording.ts';
+import { rejectWithChoices, type WordingTranslation } from '../syntax/wordings/wording.ts';
 
 /** Built-in names. An unknown word that is close to one of them is taken for a typo, and not for a key. */
 const BUILT_IN_NAMES = [...SELECTOR_WORDS, ...NODE_PROPERTIES.map(({ name }) => name)];
@@ -35,6 +35,17 @@ function translateAllEqual({ SUBJECT, PROPERTY, STORED }: CapturedPhrases): stri
   const path = `${SUBJECT || 'all'}.${PROPERTY || `stateMachine.${STORED}`}`;
   return PROPERTY === 'log' ? undefined : `${path} is ${path}`;
 }
+
+/** Only a count or a quorum can `have config {0 1 2}`. The hint never hides another reading of the line. */
+const hintForPropertyAfterHas: WordingTranslation = (phrases, { isLastResort }) => {
+  const { SUBJECT, HAVE, PROPERTY, COMPARE, BRACES, NUMBER, STATE, NODE } = phrases;
+  if (isLastResort !== true || (HAVE !== 'has' && COMPARE !== '')) return undefined;
+  const items = PROPERTY === 'log' ? `[${BRACES}]` : `{${BRACES}}`;
+  const sign = COMPARE || (HAVE === 'has' ? 'is' : 'is not');
+  return rejectWithChoices('`has` asks for a command here, and a property follows a dot', {
+    [`${SUBJECT}.${PROPERTY} ${sign} ${NUMBER || STATE || NODE || items}`]: '',
+  });
+};
 
 export const compare = predicate({
   syntax: [{ selector }, { names: properties }, { comparison }, { right: comparisonRightSide }],
@@ -94,11 +105,7 @@ export const compare = predicate({
             [`stateMachine.${WORD} ${BE} ${VALUE}`]: 'if it is one',
           })
         : undefined,
-    'PATH BE PATH2 + NUMBER': rejectAsInexpressible(
-      'conditions have no arithmetic',
-      'compare each side with its exact number',
-      'PATH > PATH2',
-    ),
+    'SUBJECT HAVE PROPERTY [COMPARE] (BRACES | NUMBER | STATE | NODE)': hintForPropertyAfterHas,
     'SUBJECT [OF] [config/configuration] BE [in] joint [consensus/config/configuration]': ({
       SUBJECT,
       BE,

@@ -10,6 +10,7 @@ import { sectionHint } from './hints/sections.ts';
 import type { Limits } from './limits.ts';
 import { describeToken } from './parse-errors.ts';
 import { candidatesFor, readStatement } from './read-statement.ts';
+import { arithmeticHint } from './hints/arithmetic.ts';
 import * as t from './tokens.ts';
 
 /** A parsed line: a statement, the `end` of a block, or expected output (`> …`). */
@@ -164,7 +165,9 @@ function hasValidTokens(
   let depth = 0;
   for (const token of tokens) {
     if (token.tokenType === t.Stray) {
-      accept('stray-character', t.spanOf(token), ...strayCharacterError(token.image, tokens));
+      const hint = arithmeticHint(token, tokens, lineText(tokens));
+      if (hint) accept('unclear', t.spanOf(token), 'the language has no arithmetic', hint);
+      else accept('stray-character', t.spanOf(token), ...strayCharacterError(token.image, tokens));
       return false;
     }
     if (token.tokenType === t.OpenText) {

@@ -114,3 +114,28 @@ function expectMeaning(
   if (counterexample === undefined) expect(verdictOf(scenario, '')).not.toMatch(result);
   else expect(verdictOf(counterexample, line)).toMatch(/^(?:failed|stalled)/);
 }
+
+it.each([
+  ['check 1.term = $t + 1', undefined],
+  ['check 1.term >= $t + 1 and one leader', 'check 1.term > $t and one leader'],
+  ['never 1.term <= 0.term - 1', 'never 1.term < 0.term'],
+  ['check 1.term is not $t + 1', undefined],
+  ['let $u = $t + 1', undefined],
+  ['tick 2 * $t', undefined],
+])('`%s` is told that there is no arithmetic', (line, fix) => {
+  const [{ message, fixes }] = parse(`cluster of 3\nlet $t = 0.term\n${line}`).diagnostics;
+  expect([message, fixes?.at(0)?.text]).toEqual([expect.stringContaining('no arithmetic'), fix]);
+});
+
+it('a comparison that needs arithmetic gets the nearest line in words only', () => {
+  const [{ hint }] = parse('cluster of 3\nlet $t = 0.term\ncheck 1.term = $t + 1').diagnostics;
+  expect(hint).toContain('`check 1.term > $t` for any greater number');
+});
+
+it.each([
+  ['never voters have config {0 1 2}', 'never voters.config is {0 1 2}'],
+  ['check all have term >= 2', 'check all.term >= 2'],
+  ['check 0 does not have log [1 1]', 'check 0.log is not [1 1]'],
+])('`%s` gets the line with a dot', (line, fix) => {
+  expect(parse(`cluster of 3\n${line}`).diagnostics).toMatchObject([{ fixes: [{ text: fix }] }]);
+});
