@@ -1,6 +1,7 @@
 import { changeMembers } from '../run/actions/orders.ts';
 import { flag, singleNodeOperand, statement, through } from '../syntax/index.ts';
 import { AMBIGUOUS_LINE_CODE } from '../syntax/operand-checker.ts';
+import { operandText } from '../syntax/operands.ts';
 import { THROUGH_HELP } from './shared-options.ts';
 import { oneChangePerNode, rejectWithChoices } from '../syntax/wordings/wording.ts';
 
@@ -44,14 +45,31 @@ export const add = statement({
     'add/join [a] [new] [voter] NODES [(to/into) cluster] [as [a] voter~/member~/follower~] | [new] NODES join~ [cluster]':
       oneChangePerNode('add', 'in leader.settledConfig'),
   },
-  check: ({ node }, by) => {
+  check: (fields, by, { span, after }) => {
+    const { node } = fields;
     if (node.kind !== 'word' || !/^(?:a )?(?:follower|learner|voter)$/i.test(node.text)) return;
     const message = `\`${node.text}\` names a node that is in the cluster already`;
     const next = by.nodes > 0 ? by.nodes : 3;
-    by.warn(AMBIGUOUS_LINE_CODE, node.span, message, {
-      text: `give a new node the next number, as in \`add ${next}\` or \`add ${next} as learner\``,
-      replacements: [`${next}`, `${next} as learner`],
-    });
+    const text = `give a new node the next number, as in \`add ${next}\` or \`add ${next} as learner\``;
+    const options = [
+      fields.learner ? ' as learner' : '',
+      fields.promote ? ' then promote' : '',
+      fields.through ? ` through ${operandText(fields.through)}` : '',
+    ].join('');
+    // No `let` can follow a colon, and `add a follower and a learner` is more than this statement.
+    const longest = `join the ${node.text}${options}`;
+    const isWholeLine = after === null && span.endColumn - span.column <= longest.length;
+    const lines = [`let $member = ${node.text}`, `add $member${options}`];
+    const hint = isWholeLine && {
+      text: `${text}; for the member, write \`${lines.join('`, then `')}\``,
+      replacements: [`add ${next}`, `add ${next} as learner`].flatMap((line) =>
+        line.endsWith('learner') && fields.learner ? [] : `${line}${options}`,
+      ),
+      span,
+      literal: lines.join('\n'),
+    };
+    const replacements = [`${next}`, `${next} as learner`];
+    by.warn(AMBIGUOUS_LINE_CODE, node.span, message, hint || { text, replacements });
   },
   needs: ({ learner, promote }) => {
     if (promote) return ['changes', 'learners', 'automatic-promotion'];

@@ -22,6 +22,7 @@ import type { DefinitionTable } from './definitions.ts';
 import {
   type ReportDiagnostic,
   type DiagnosticSink,
+  type Hint,
   type Span,
   spellingHint,
 } from './diagnostics.ts';
@@ -100,7 +101,8 @@ export class TestValidator {
         limits,
         this.nodes,
         valuesByParameter(parameters),
-        this.warningsIn(definition.file),
+        (code, span, message, hint) =>
+          this.warningsIn(definition.file)(code, span, message, withoutLet(hint)),
       );
       eachStatement(definition.body, (statement) => checkStatement(statement, inside));
     }
@@ -298,6 +300,12 @@ export class TestValidator {
       accept('golden-seed', span, message, 'put a line such as `seed 42` above the `cluster of`');
     });
   }
+}
+
+/** A definition cannot have a `let`, so `fmt` must not write one there. */
+function withoutLet(hint: string | Hint | undefined): string | Hint | undefined {
+  const needsLet = typeof hint === 'object' && hint.literal?.startsWith('let ') === true;
+  return needsLet ? { ...hint, literal: undefined } : hint;
 }
 
 function usesMark(predicate: Predicate): boolean {

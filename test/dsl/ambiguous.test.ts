@@ -62,6 +62,30 @@ describe('an ambiguous line', () => {
     expect(mended.map((one) => severities(one).length)).toContain(0);
   });
 
+  it.each([
+    ['isolate 0; heal 0 and 1', 'check 0 -> 2 is cut and not 0 -> 1 is cut and not 1 -> 0 is cut'],
+    [
+      'partition 0 4 | 1; heal 1 and 0',
+      'check 1 -> 4 is cut and 0 -> 2 is cut and not 0 -> 1 is cut',
+    ],
+    ['crash a random follower', 'check 4.state is down'],
+    ['client a; tick 9; crash 1; restart 1 from snapshot', 'check 1.logLength is 0 and 1 has a'],
+    ['client 1 reads x stale from 2; check reads are linearizable', 'tick 9'],
+    [
+      'client 1 writes x = 1; client 1 reads x; eventually the write is answered',
+      'check 0.stateMachine.x is 1',
+    ],
+    [
+      'client 1 writes x = 1; client 1 reads x; client 1 sends a; check the read returned 1',
+      'tick',
+    ],
+  ])('has a line that runs for its second meaning: %s', (written, check) => {
+    const text = lines(`cluster of 5; elect 0; ${written}; ${check}`);
+    const [{ fixes = [] }] = parse(text).diagnostics;
+    expect(fixes).toHaveLength(2);
+    expect(run(fixed(text, fixes.slice(1))).failure).toBeUndefined();
+  });
+
   it('is an error whichever edition an option chooses', () => {
     expect(runScenario(lines('cluster of 5; check 2 are down'), { edition: '0.5' }).tests).toEqual(
       [],
@@ -100,7 +124,9 @@ describe('an unambiguous line gets the verdict of its natural meaning', () => {
 it('a check of a key that no client uses gets a "cannot fail" warning', () => {
   const doubtsOf = (key: string): unknown =>
     run(
-      lines(`cluster of 3; client 1 writes x = 1; check all.stateMachine.${key} is not 1; tick 60`),
+      lines(
+        `cluster of 3; client 1 writes x = 1; tick; check all.stateMachine.${key} is not 1; tick 60`,
+      ),
     ).doubts;
   expect(doubtsOf('X')).toMatchObject([{ message: 'cannot fail: no client uses the key `X`' }]);
   expect(doubtsOf('x')).toBeUndefined();

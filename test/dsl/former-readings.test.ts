@@ -22,13 +22,12 @@ async function after(words: readonly string[], text: string) {
 const AMBIGUOUS = readFileSync('fixtures/wordings/ambiguous.txt', 'utf8')
   .split(/\r?\n/)
   .filter((row) => /^[^#]/.test(row))
-  .map((row) => row.split(/ +!(?: |$)/)[0])
-  // This adds a member again, which no line can say without a warning.
-  .filter((line) => line !== 'add a learner');
+  .map((row) => row.split(/ +!(?: |$)/)[0]);
 
 it.each([
   ...sampleOf(AMBIGUOUS, 8, 'slow'),
   'client remove 2',
+  'add 5 as learner; tick 30; add a learner; tick 30',
   'client 1 increments x',
   'check 0.preVote is not true',
   'never event node-crashed on leader; crash 0; tick',
@@ -61,6 +60,14 @@ describe('`fmt`', () => {
       );
     },
   );
+
+  it.each([
+    'define grow; add a learner; end; cluster of 3; grow',
+    'cluster of 3; at tick 5: add a learner',
+    'cluster of 3; add a follower and a learner',
+  ])('writes no `let` where none can stand for the line: %s', async (written) => {
+    expect(await after(['fmt'], lines(written))).toMatchObject({ status: 2, text: lines(written) });
+  });
 
   it('only says so with --check', async () => {
     expect(await after(['fmt', '--check'], TWO)).toMatchObject({ status: 1, text: TWO });

@@ -2,6 +2,7 @@
 // group or several.
 
 import type { PossibleMeanings, PhraseInContext, AmbiguityRule } from './ambiguity-rule.ts';
+import { healingOneLink } from './cut-links.ts';
 
 const numbersIn = (text: string): number[] => (text.match(/\d+/g) ?? []).map(Number);
 const mayBeNodeId = (number: string, { context }: PhraseInContext): boolean =>
@@ -187,12 +188,16 @@ export const NUMBER_AMBIGUITY_RULES: readonly AmbiguityRule[] = [
   [
     'STATEMENT',
     /^(?:heal|reconnect|rejoin) (?:nodes? )?\S+ and (?:node )?\S+$/,
-    ({ standard }) =>
-      /^heal \S+ \S+$/.test(standard) && {
+    ({ standard, above, context, withPhrase }) => {
+      if (!/^heal \S+ \S+$/.test(standard)) return false;
+      const ends = standard.split(' ').slice(1).map(Number);
+      const lines = healingOneLink(ends, above(), context.nodes);
+      return {
         because: 'this can mean one link, but `heal` restores all links of a node',
         parsedRemark: 'for all links of both',
-        others: {},
-      },
+        others: lines === undefined ? {} : { [withPhrase(lines)]: 'for that link' },
+      };
+    },
   ],
   [
     'STATEMENT',

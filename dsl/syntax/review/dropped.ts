@@ -1,6 +1,7 @@
 // Ambiguity rules for words that the standard form drops although they can matter, such as `random` in
 // `crash a random follower`.
 
+import { parseCountedRole } from '../vocabulary.ts';
 import type { PossibleMeanings, PhraseInContext, AmbiguityRule } from './ambiguity-rule.ts';
 
 /** Whether the statement takes its node out of service, so that the next `a follower` picks another node. */
@@ -89,9 +90,11 @@ export const DROPPED_WORD_RULES: readonly AmbiguityRule[] = [
       suspect.standard.includes('follower') &&
       (word === 'random' || !disablesItsNode(suspect)) && {
         because: `\`${suspect.standard}\` always picks by the lowest number, so \`${word}\` has no effect`,
-        parsedRemark:
-          word === 'any' ? 'for one' : 'if that will do, and otherwise name the node by its number',
-        others: word === 'any' ? { [suspect.withPhrase('followers')]: 'for all' } : {},
+        parsedRemark: word === 'any' ? 'for one' : 'if that will do',
+        others:
+          word === 'any'
+            ? { [suspect.withPhrase('followers')]: 'for all' }
+            : withLastNodes(suspect),
       },
   ],
   [
@@ -197,12 +200,20 @@ export const DROPPED_WORD_RULES: readonly AmbiguityRule[] = [
   [
     'STATEMENT',
     /^restart .* (snapshot|log)s?$/,
-    ({ standard }, what) =>
-      !standard.includes('shorter') && {
-        because: `a node restarts from all that is on its disk, and not only from a ${what}`,
-        parsedRemark: 'and take a `snapshot` before the crash if it needs one',
-        others: {},
-      },
+    ({ standard, withPhrase }, what) => {
+      const [, node] = /^restart (\d+)$/.exec(standard) ?? [];
+      const again = `${standard}\ntick until ${node} follows leader\ncompact ${node}\ncrash ${node}\n${standard}`;
+      const hasLine = node !== undefined && what === 'snapshot';
+      return (
+        !standard.includes('shorter') && {
+          because: `a node restarts from all that is on its disk, and not only from a ${what}`,
+          parsedRemark: hasLine
+            ? 'for all of it'
+            : 'and take a `snapshot` before the crash if it needs one',
+          others: hasLine ? { [withPhrase(again)]: 'for a start from only a snapshot' } : {},
+        }
+      );
+    },
   ],
   [
     'STATEMENT',
@@ -228,12 +239,18 @@ export const DROPPED_WORD_RULES: readonly AmbiguityRule[] = [
   [
     'SAFETY',
     /lineariz|los[st]/,
-    ({ surroundings }) =>
-      surroundings.mentions(/\bstale\b|\brecover .* as /) && {
+    ({ surroundings, above }) => {
+      if (!surroundings.mentions(/\bstale\b|\brecover .* as /)) return false;
+      const [, read] =
+        above()
+          .map((line) => /^(client \S+ reads \S+) stale\b/.exec(line))
+          .findLast((match) => match !== null) ?? [];
+      return {
         because: 'this is always checked, but not for stale reads or after `recover`',
         parsedRemark: 'and compare the values that matter',
-        others: {},
-      },
+        others: read === undefined ? {} : { [read]: 'for a read that is checked' },
+      };
+    },
   ],
   [
     'TERM',
@@ -303,6 +320,22 @@ export const DROPPED_WORD_RULES: readonly AmbiguityRule[] = [
     },
   ],
 ];
+
+/** The line with the highest numbers in the place of its followers, apart from a node that was made leader. */
+function withLastNodes({
+  standard,
+  above,
+  context,
+  withPhrase,
+}: PhraseInContext): Record<string, string> {
+  const leader = above()
+    .findLast((line) => /^(?:elect|transfer leadership to) \d+$/.test(line))
+    ?.match(/\d+/)?.[0];
+  const ids = [...Array(context.nodes).keys()].filter((id) => `${id}` !== leader);
+  const last = ids.slice(-(parseCountedRole(standard)?.count ?? 1));
+  const nodes = last.length === 1 ? `${last[0]}` : `{${last.join(' ')}}`;
+  return last.length === 0 ? {} : { [withPhrase(nodes)]: 'to choose by number' };
+}
 
 /** The line about all nodes but those that the last `isolate` names by number. */
 function withoutIsolated({ above, context, withPhrase }: PhraseInContext): Record<string, string> {

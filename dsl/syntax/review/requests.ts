@@ -18,6 +18,30 @@ function lastRequest({ standard, context }: PhraseInContext): { client: string; 
   return { client, request: textOf(context.clients.get(client)) };
 }
 
+/**
+ * The line that asks about a request which its client has followed with another. No condition has its
+ * answer, so the line asks for the effect of a write, or repeats a read.
+ */
+function aboutEarlierRequest(
+  { step, above, withStatement }: PhraseInContext,
+  client: string,
+  fits: (request: string) => boolean,
+): string | undefined {
+  const request = above().findLast((line) => line.startsWith(`client ${client} `) && fits(line));
+  const [, verb, data] =
+    /^client \d+ (writes|cas|sends|reads) (\w+(?: = \w+| from \w+ to \w+)?)(?= |$)/.exec(
+      request ?? '',
+    ) ?? [];
+  if (verb === 'reads') {
+    const [, value] =
+      /^(?:check|eventually) client \d+ got (?!ok$)(\S+)$/.exec(step.standard) ?? [];
+    return value && withStatement(`client ${client} reads ${data} expecting ${value}`);
+  }
+  const answered = new RegExp(`client ${client} (?:got ok|is answered)`);
+  if (verb === undefined || !answered.test(step.standard)) return undefined;
+  return withStatement(step.standard.replace(answered, `at least 1 node has applied "${data}"`));
+}
+
 /** The ambiguity of a word that was parsed as data, but may be meant as English. The hint suggests quotes. */
 function wordAsDataAmbiguity(
   suspect: PhraseInContext,
@@ -155,12 +179,14 @@ export const REQUEST_AMBIGUITY_RULES: readonly AmbiguityRule[] = [
       if (request === '' || fits(request) || request.endsWith(' retries')) return false;
       const [other = client] =
         [...suspect.context.clients].findLast(([, one]) => fits(textOf(one))) ?? [];
+      const line =
+        /\d/.test(suspect.words) || other === client
+          ? aboutEarlierRequest(suspect, client, fits)
+          : suspect.withPhrase(`client ${other}`);
       return {
         because: `this asks about the last request of client ${client}, which is no ${noun}`,
         parsedRemark: 'for that request',
-        others: /\d/.test(suspect.words)
-          ? {}
-          : { [suspect.withPhrase(`client ${other}`)]: `for the ${noun}` },
+        others: line === undefined ? {} : { [line]: `for the ${noun}` },
       };
     },
   ],

@@ -207,6 +207,8 @@ export const TENSE_AMBIGUITY_RULES: readonly AmbiguityRule[] = [
     (suspect) => {
       return (
         suspect.conditionUse === 'wait' &&
+        // An event on a set is ambiguous in both lines, so that comes first.
+        !/ on \{\S+ /.test(suspect.standard) &&
         / (?:installed|received) /.test(suspect.words) && {
           because: 'a wait counts only events that come after it has begun',
           parsedRemark: 'for the next one',
