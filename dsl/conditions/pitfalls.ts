@@ -4,8 +4,10 @@ import { countsAsMember } from '../run/roles.ts';
 import { nodesOf, type Scope } from '../run/scope.ts';
 import type { Condition, Predicate } from '../syntax/ast.ts';
 import { operandText, withVariablesResolved } from '../syntax/operands.ts';
+import { pathText } from '../syntax/values.ts';
 import { predicatesOf } from './condition.ts';
 import { holds } from './evaluate.ts';
+import { comparesWithItself } from './pairs.ts';
 import { namesOf } from './paths.ts';
 import { propertyText, readPath } from './readings.ts';
 import { absentRoleIn } from './groups.ts';
@@ -15,12 +17,18 @@ export function pitfallHints(condition: Condition, scope: Scope): readonly strin
     .filter((predicate) => !holds(predicate, scope))
     .flatMap(
       (predicate) =>
+        selfComparisonHint(predicate, scope) ??
         absentRoleHint(predicate, scope) ??
         nonMemberHint(predicate, scope) ??
         changeInProgressHint(predicate, scope) ??
         [],
     );
   return [...new Set(hints)];
+}
+
+function selfComparisonHint(predicate: Predicate, scope: Scope): string | undefined {
+  if (predicate.kind !== 'compare' || !comparesWithItself(predicate, scope)) return undefined;
+  return `both sides are the same value; remember an earlier one with \`let $before = ${pathText(predicate)}\``;
 }
 
 function absentRoleHint(predicate: Predicate, scope: Scope): string | undefined {

@@ -27,6 +27,7 @@ export const chaos = statement({
       },
     ];
   },
+  strikesOnce: () => true,
   effect: () => [
     {
       on: { crashing: (world) => world.chaos !== null && world.now >= world.chaos.nextAt },

@@ -2,7 +2,7 @@
 
 import type { EditionName } from '../../sim/index.ts';
 import { AmbiguityReporter } from './ambiguity.ts';
-import type { Statement } from './ast.ts';
+import type { Definition, Statement } from './ast.ts';
 import { type Diagnostic, DiagnosticSink } from './diagnostics.ts';
 import { DEFAULT_LIMITS, type Limits } from './limits.ts';
 import { repairOldFailureFile } from '../migrations/failure-files.ts';
@@ -11,6 +11,7 @@ import { parseLine } from './parser.ts';
 import { type FilePort, SourceLoader, type PrecedingSource } from './source.ts';
 import { expandTests, type TestCase, TestGrouper } from './test-case.ts';
 import { linesOf } from './tokens.ts';
+import { withUnusedLines } from './unused.ts';
 import { checkDefinition, TestValidator } from './validate.ts';
 
 /** A file, parsed and checked. */
@@ -55,10 +56,12 @@ export function parseFile(
     checkDefinition(definition, sink.errorsIn(definition.file), all);
   }
   const ambiguous = new AmbiguityReporter(loader, grouper, sink);
+  const called = new Set<Definition['body']>();
   for (const template of grouper.templates) {
     if (sink.isFull) break;
     const found = new TestValidator(template, path, grouper.definitions, all, sink, above).run();
     ambiguous.reportFor(template, found.ambiguities, found.called);
+    for (const { body } of found.called) called.add(body);
   }
   ambiguous.reportRest();
   const tests = sink.failed
@@ -69,7 +72,7 @@ export function parseFile(
     path,
     text,
     diagnostics: sink.list(),
-    tests: failed ? [] : tests,
+    tests: failed ? [] : withUnusedLines(tests, grouper, called),
     statements: source.statements,
     sources: loader.texts,
   };

@@ -69,7 +69,7 @@ export interface StatementKind<T> {
   changes?(fields: T, run: Scope): readonly UndoRecord[];
   /** How to detect that the statement's fault took effect. The test gets a note if it never did. */
   readonly effect?: Effect<T> | undefined;
-  /** Whether the fault waits for one event or message. The test fails if it never strikes. */
+  /** Whether the fault waits for an event, a message or a tick. The test fails if it never strikes. */
   strikesOnce?(fields: T): boolean;
   /** Probes that detect if another node or read method than the named one is used. Called just before `act`. */
   substitutes?(fields: T, run: Run): readonly Probe[];

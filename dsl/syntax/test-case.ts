@@ -88,6 +88,8 @@ export interface TestCase extends Omit<TestTemplate, 'number' | 'loops'> {
   readonly limits: Limits;
   /** The warnings about the test's ambiguous lines. They fail a run with `--strict`. */
   readonly ambiguities?: readonly Diagnostic[] | undefined;
+  /** @internal Its `for` lines whose variable no line uses, and the nearest `define` lines that nothing calls. */
+  readonly unusedLines?: readonly Statement[];
   /** @internal Set for a saved failure. If that has no `stage` line, it was found without `--stage`. */
   readonly isSaved?: true;
   /** @internal The line of an earlier test of this file that has the same name. */

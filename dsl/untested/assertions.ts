@@ -41,6 +41,22 @@ export function isWatch({ kind }: Action): boolean {
   return kind === 'always' || kind === 'never';
 }
 
+/** Statements that let no tick pass, but let the nodes act. */
+const LETS_NODES_ACT: ReadonlySet<Action['kind']> = new Set([
+  'settle',
+  'tickNode',
+  'deliver',
+  'explore',
+  'timeOut',
+  'nominate',
+  'applyNext',
+  'diskCompletes',
+] as const);
+
+export function letsNodesAct({ kind }: Action): boolean {
+  return LETS_NODES_ACT.has(kind);
+}
+
 /** Statements that stop a node or take entries from it, with no tick in between. */
 const TAKES_AWAY: readonly Action['kind'][] = ['crash', 'shutDown', 'wipe', 'compact'];
 

@@ -29,15 +29,28 @@ type IfWorked = boolean | 'either' | undefined;
 
 export function expectsLoss(assertion: PassedAssertion, lost: LostRequest): boolean {
   // Until a tick has passed, no request has worked, so that says nothing.
-  if (assertion.tick <= lost.since) return false;
+  return assertion.tick > lost.since && mayDenySuccess(assertion, lost);
+}
+
+/** Whether a part of an assertion is about what a request does, and may be false once that had worked. */
+export function mayDenySuccess(assertion: PassedAssertion, request: LostRequest): boolean {
+  return holdsIfWorked(assertion, request).some((value) => value === false || value === 'either');
+}
+
+/** Whether a part of an assertion would certainly be false once the request had worked. */
+export function deniesSuccess(assertion: PassedAssertion, request: LostRequest): boolean {
+  return holdsIfWorked(assertion, request).includes(false);
+}
+
+/** For each part of an assertion: whether it would still help it to pass once the request had worked. */
+function holdsIfWorked(assertion: PassedAssertion, lost: LostRequest): readonly IfWorked[] {
   const { place } = assertion;
   const { action } = place.statement;
   if (action.kind === 'clientReads' && action.expecting !== null)
-    return valueIfWorked(textOf(action.key, place), action.expecting, lost.ask, place) === false;
-  return wantedValuesOf(action).some(([predicate, wanted]) => {
-    const value = ifWorked(predicate, lost, assertion);
-    return value !== undefined && value !== wanted;
-  });
+    return [valueIfWorked(textOf(action.key, place), action.expecting, lost.ask, place)];
+  return wantedValuesOf(action).map(([predicate, wanted]) =>
+    negatedIf(!wanted, ifWorked(predicate, lost, assertion)),
+  );
 }
 
 function ifWorked(predicate: Predicate, lost: LostRequest, assertion: PassedAssertion): IfWorked {

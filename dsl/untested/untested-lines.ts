@@ -6,36 +6,27 @@ import type { StatementContext } from '../run/frames.ts';
 import type { RunState } from '../run/run.ts';
 import { explores } from '../run/shows.ts';
 import { statementKinds } from '../statements/kinds.ts';
-import type { Action, Statement } from '../syntax/ast.ts';
+import type { Statement } from '../syntax/ast.ts';
 import { textAt } from '../syntax/diagnostics.ts';
 import type { StatementRemark } from '../warnings/effects/fault-watch.ts';
 import { hasKeepComment, type Remark, type Warning, warningAt } from '../warnings/warning.ts';
 import {
   assertionsUpTo,
   isWatch,
+  letsNodesAct,
   type PassedAssertion,
   testsAtOnce,
   withAssertion,
 } from './assertions.ts';
-import { expectsLoss, type LostRequest } from './lost-requests.ts';
-import { isClientRequest, UsedNames } from './unused-names.ts';
+import { deniesSuccess, expectsLoss, type LostRequest } from './lost-requests.ts';
+import { selfComparisonAdvice } from './self-comparisons.ts';
+import { unstruckFaultAdvice } from './unstruck-faults.ts';
+import { isClientRequest, type UnusedName, UsedNames } from './unused-names.ts';
 
 /** A line that certainly tested nothing. `request` is set if the line's request was lost. */
 export interface UntestedLine extends Warning {
   readonly request?: LostRequest['request'];
 }
-
-/** Statements that let no tick pass, but let the nodes act. */
-const LETS_NODES_ACT: ReadonlySet<Action['kind']> = new Set([
-  'settle',
-  'tickNode',
-  'deliver',
-  'explore',
-  'timeOut',
-  'nominate',
-  'applyNext',
-  'diskCompletes',
-] as const);
 
 /** The most lost requests of a run that are examined. */
 const LOST_REQUESTS_MAX = 100;
@@ -83,10 +74,7 @@ export class UntestedLines {
     if (place.isInside === true) this.hasRun.add(statement);
     if (['when', 'whenever', 'every'].includes(action.kind)) this.scheduled.set(statement, place);
     for (const [line, watch] of this.watches)
-      if (
-        watch.tick !== null &&
-        (LETS_NODES_ACT.has(action.kind) || testsAtOnce(action, line.action))
-      )
+      if (watch.tick !== null && (letsNodesAct(action) || testsAtOnce(action, line.action)))
         this.watches.set(line, { ...watch, tick: null });
     if (!isWatch(action)) return;
     // The rest of its tick follows a watch that begins between two events.
@@ -124,6 +112,13 @@ export class UntestedLines {
     this.missed.set(place.statement, { place, remark: neverRan(reason, change) });
   }
 
+  /** Whether an assertion so far would have been false, had the request worked. */
+  isDenied(lost: LostRequest): boolean {
+    return assertionsUpTo(this.assertions).some(
+      (assertion) => assertion.tick > lost.since && deniesSuccess(assertion, lost),
+    );
+  }
+
   /** Call this after the last statement. `idle` are the faults that have had no effect. */
   end(idle: () => readonly StatementRemark[]): void {
     if (this.isExempt) return;
@@ -134,6 +129,8 @@ export class UntestedLines {
     const knowsNames = !neverRun.some(({ place }) => isClientRequest(place.statement.action));
     const all: (StatementRemark & Pick<UntestedLine, 'request'>)[] = [
       ...(knowsNames ? this.unusedNames(assertions) : []),
+      ...selfComparisons(assertions),
+      ...this.unusedVariables(),
       ...this.unwatched(),
       ...[...neverRun, ...this.neverStruck(idle)].filter((one) => !this.isMissedAim(one)),
       ...this.lost.filter((lost) => !this.isExpected(lost, assertions)),
@@ -152,19 +149,25 @@ export class UntestedLines {
     if (assertions.length === 0) return [];
     const { world, test } = this.state;
     const names = new UsedNames(world, test);
-    const examined = new Map<Statement, unknown>();
-    return assertions.flatMap(({ place }) => {
-      if (examined.get(place.statement) === place.variables) return [];
-      examined.set(place.statement, place.variables);
-      const unused = names.unusedIn(place);
-      if (unused === undefined) return [];
-      const { reason, line, request } = unused;
-      const change =
-        line === undefined
-          ? `correct the name, or make a request such as \`${request}\``
-          : `write \`${line}\` if you meant that`;
-      const hint = `${change}, or ${KEEP}`;
-      return { place, remark: { kind: 'cannot-fail', message: `tests nothing: ${reason}`, hint } };
+    return [
+      ...distinctPlaces(assertions).flatMap((place) => {
+        const remark = unusedRemark('name', names.unusedIn(place));
+        return remark === undefined ? [] : { place, remark };
+      }),
+      ...inEveryExecution(assertions, (place) => unusedRemark('value', names.unusedValueIn(place))),
+    ];
+  }
+
+  private unusedVariables(): readonly StatementRemark[] {
+    const { unusedLines = [], file, variables } = this.state.test;
+    return unusedLines.flatMap((statement) => {
+      if (statement.action.kind !== 'for') return [];
+      const name = `\`$${statement.action.variable.name}\``;
+      const remark = testsNothing(
+        `no line uses ${name}, so every value gives the same run`,
+        `write ${name} where the value belongs, or delete this line`,
+      );
+      return { place: { statement, file, variables }, remark };
     });
   }
 
@@ -197,11 +200,15 @@ export class UntestedLines {
   }
 
   private neverStruck(idle: () => readonly StatementRemark[]): readonly StatementRemark[] {
-    const hint = `move it above the lines that cause what it waits for, or end the test with \`tick 3 timeouts\`, or ${KEEP}`;
+    const { world } = this.state;
     return idle()
       .filter(({ place, remark }) => remark.kind === 'no-effect' && waitsToStrike(place.statement))
       .filter(() => !explores(this.state.test))
-      .map(({ place, remark }) => ({ place, remark: { ...remark, hint } }));
+      .map(({ place, remark }) => {
+        const scope = { world, variables: place.variables, isReadOnly: true } as const;
+        const hint = `${unstruckFaultAdvice(place.statement.action, scope)}, or ${KEEP}`;
+        return { place, remark: { ...remark, hint } };
+      });
   }
 
   /** Another Raft need not send the message, or reach the state, at which a fault is aimed. */
@@ -223,6 +230,55 @@ export class UntestedLines {
       );
     return isRetried === true || assertions.some((assertion) => expectsLoss(assertion, lost));
   }
+}
+
+/** The places of the assertions, without the repetitions of a line whose variables are the same. */
+function distinctPlaces(assertions: readonly PassedAssertion[]): readonly StatementContext[] {
+  const examined = new Map<Statement, unknown>();
+  return assertions.flatMap(({ place }) => {
+    if (examined.get(place.statement) === place.variables) return [];
+    examined.set(place.statement, place.variables);
+    return place;
+  });
+}
+
+/** The assertions that get a remark with all the arguments of their definition. */
+function inEveryExecution(
+  assertions: readonly PassedAssertion[],
+  remarkOn: (place: StatementContext) => Remark | undefined,
+): readonly StatementRemark[] {
+  const tested = new Set<Statement>();
+  const found = distinctPlaces(assertions).flatMap((place) => {
+    const remark = tested.has(place.statement) ? undefined : remarkOn(place);
+    if (remark === undefined) tested.add(place.statement);
+    return remark === undefined ? [] : { place, remark };
+  });
+  return found.filter(({ place }) => !tested.has(place.statement));
+}
+
+function selfComparisons(assertions: readonly PassedAssertion[]): readonly StatementRemark[] {
+  return inEveryExecution(assertions, (place) => {
+    const advice = selfComparisonAdvice(place);
+    return advice === undefined ? advice : testsNothing('it compares a value with itself', advice);
+  });
+}
+
+function unusedRemark(noun: 'name' | 'value', unused: UnusedName | undefined): Remark | undefined {
+  if (unused === undefined) return undefined;
+  const { reason, line, request } = unused;
+  const change =
+    line === undefined
+      ? `correct the ${noun}, or make a request such as \`${request}\``
+      : `write \`${line}\` if you meant that`;
+  return testsNothing(reason, change);
+}
+
+function testsNothing(reason: string, change: string): Remark {
+  return {
+    kind: 'cannot-fail',
+    message: `tests nothing: ${reason}`,
+    hint: `${change}, or ${KEEP}`,
+  };
 }
 
 function waitsToStrike({ action }: Statement): boolean {

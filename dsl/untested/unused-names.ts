@@ -1,4 +1,4 @@
-// Finds a command, key or client that an assertion names, and that no request of the test has.
+// Finds a command, key, value or client that an assertion names, and that no request of the test has.
 
 import { askText, decodeCommand, isReadCommand, type World } from '../../sim/index.ts';
 import { predicatesOf } from '../conditions/condition.ts';
@@ -8,12 +8,15 @@ import { syntaxNodesOf } from '../run/needs/reports-needed.ts';
 import { numberOf, textOf } from '../run/scope.ts';
 import type { Action, Name, Operand, Path, Predicate } from '../syntax/ast.ts';
 import { nearest } from '../syntax/diagnostics.ts';
+import { operandText, withVariablesResolved } from '../syntax/operands.ts';
 import { printWith } from '../syntax/printer.ts';
 import type { TestCase } from '../syntax/test-case.ts';
 import { UNSET_VALUE_WORDS } from '../syntax/vocabulary.ts';
 import { CLIENTS_MAX } from '../syntax/operand-checker.ts';
 import type { Problem } from '../run/results/result.ts';
 import type { RunState } from '../run/run.ts';
+import { whyConstant } from '../warnings/certain.ts';
+import { constantIfValueUnsent } from '../warnings/unsent.ts';
 
 /** A name that no request has. `line` is the assertion with the name that was probably meant. */
 export interface UnusedName {
@@ -27,12 +30,17 @@ export interface UnusedName {
 export class UsedNames {
   private readonly commands = new Set<string>();
   private readonly keys = new Set<string>();
+  private readonly values = new Set<string>();
   private readonly clients = new Set<number>();
+  private readonly world: World;
+  private hasLists = false;
   private readonly hasInitialLogs: boolean;
   /** A custom state machine has keys of its own. */
   private readonly knowsKeys: boolean;
 
-  constructor({ clients, setup }: World, { cluster }: TestCase) {
+  constructor(world: World, { cluster }: TestCase) {
+    const { clients, setup } = world;
+    this.world = world;
     this.hasInitialLogs = cluster.options.some(({ kind }) => kind === 'logs');
     this.knowsKeys = setup.machine === undefined && setup.service === undefined;
     for (const { number, ended, outstanding, queue } of clients.values()) {
@@ -43,7 +51,11 @@ export class UsedNames {
         if (ask.kind !== 'command') continue;
         this.commands.add(askText(ask));
         const command = isReadCommand(ask.command) ? undefined : decodeCommand(ask.command);
-        if (command !== undefined && command.kind !== 'value') this.keys.add(command.key);
+        if (command === undefined) continue;
+        if (command.kind !== 'value') this.keys.add(command.key);
+        if (command.kind === 'cas') this.values.add(command.from).add(command.to);
+        else if (command.kind !== 'delete') this.values.add(command.value);
+        this.hasLists ||= command.kind === 'append';
       }
     }
   }
@@ -61,6 +73,36 @@ export class UsedNames {
     return undefined;
   }
 
+  /**
+   * A value that no request has, if the assertion cannot fail for that reason. Unlike a command, such a
+   * value may be one of several that a condition allows, as in `always 0.stateMachine.x in {nothing 1 2}`.
+   */
+  unusedValueIn(place: StatementContext): UnusedName | undefined {
+    const { action } = place.statement;
+    if (!('condition' in action)) return undefined;
+    const scope = { world: this.world, variables: place.variables, isReadOnly: true } as const;
+    const isSent = (text: string): boolean =>
+      this.values.has(text) || (this.hasLists && text.startsWith('['));
+    const ifUnsent = (predicate: Predicate): ReturnType<typeof constantIfValueUnsent> =>
+      constantIfValueUnsent(predicate, scope, isSent);
+    const [unsent] = predicatesOf(action.condition).flatMap((one) => ifUnsent(one) ?? []);
+    const wanted = action.kind !== 'never';
+    if (!unsent || whyConstant(action.condition, wanted, scope, ifUnsent) === undefined)
+      return undefined;
+    const [value] = unsent.values;
+    const text = textOf(value, place);
+    // Every short number is near every other.
+    const meant = nearest(text, this.values, Math.floor(text.length / 3));
+    const isWritten = syntaxNodesOf(action).includes(value);
+    const key = predicatesOf(action.condition).flatMap(keysReadBy).at(0)?.text ?? 'x';
+    return {
+      reason: unsent.reason,
+      line:
+        meant && isWritten ? printWith(place.statement, value, dataAt(value, meant)) : undefined,
+      request: `client 1 writes ${key} = ${operandText(withVariablesResolved(value, place.variables))}`,
+    };
+  }
+
   private unusedCommand(predicate: Predicate, place: StatementContext): UnusedName | undefined {
     const command = this.commandOf(predicate, place);
     if (command === undefined) return undefined;
@@ -68,13 +110,12 @@ export class UsedNames {
     if (this.commands.has(text) || (this.hasInitialLogs && /^e\d+$/.test(text))) return undefined;
     const whole = [...this.commands].find((one) => one.split(' ').includes(text));
     const meant = whole ?? nearest(text, this.commands);
-    const kind = meant !== undefined && /^[a-z]\w*$/i.test(meant) ? 'word' : 'string';
     return {
       reason:
         whole === undefined
           ? `no client sends \`${text}\``
           : `\`${text}\` is only a part of the command \`${whole}\``,
-      line: meant && printWith(place.statement, command, { kind, text: meant, span: command.span }),
+      line: meant && printWith(place.statement, command, dataAt(command, meant)),
       request: `client ${JSON.stringify(text)}`,
     };
   }
@@ -119,6 +160,11 @@ export class UsedNames {
       request: `client ${client} sends foo`,
     };
   }
+}
+
+/** A text as client data, in the place of another operand. */
+function dataAt({ span }: Operand, text: string): Operand {
+  return { kind: /^[a-z]\w*$/i.test(text) ? 'word' : 'string', text, span };
 }
 
 /** The problem of a check or wait that has failed, with a hint if it probably meant another name. */

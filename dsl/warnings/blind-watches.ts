@@ -1,7 +1,7 @@
 // Finds each `always` and `never` that passed without seeing what it is about.
 
 import type { Ask } from '../../core/client/index.ts';
-import { askText, grouped, unfinishedRequests, type World } from '../../sim/index.ts';
+import { askText, endpointName, grouped, unfinishedRequests, type World } from '../../sim/index.ts';
 import { describeObservedValues, isDecidedByKnownNodes } from '../conditions/evaluate.ts';
 import type { EventCountBaseline } from '../conditions/predicate-kind.ts';
 import { propertyText } from '../conditions/readings.ts';
@@ -10,6 +10,7 @@ import { nodesMatchingWord } from '../run/roles.ts';
 import type { RunState } from '../run/run.ts';
 import { type Scope, textOf } from '../run/scope.ts';
 import type { Action, Condition, Statement } from '../syntax/ast.ts';
+import { letsNodesAct } from '../untested/assertions.ts';
 import { selectorText, whyConstant } from './certain.ts';
 import type { StatementRemark } from './effects/fault-watch.ts';
 import { cannotFail, type Remark } from './warning.ts';
@@ -23,6 +24,10 @@ interface Sight {
   readonly subjects: WatchSubjects;
   /** The roles that the condition names, and that no node has had yet. */
   missingRoles: readonly string[];
+  /** The nodes that the condition is about, and that have not run since its line. */
+  stoppedNodes: readonly number[];
+  /** `progressOf` the world at its line. Null once a tick has passed, or nodes have acted without `settle`. */
+  progress: string | null;
   ticks: number;
   /** The ticks at whose end the condition could not be read. */
   blindTicks: number;
@@ -50,12 +55,26 @@ export class BlindWatches {
     const { kind, place, condition, marks } = watch;
     if (this.state.isPlan || place.isGenerated === true) return;
     const subjects = subjectsOf(condition, place.variables);
-    const seen = { missingRoles: subjects.roles, ticks: 0, blindTicks: 0 };
+    const { world } = this.state;
+    const seen = {
+      missingRoles: subjects.roles,
+      stoppedNodes: stoppedOf(subjects.nodes, world),
+      progress: place.isInside === true ? null : progressOf(world),
+      ticks: 0,
+      blindTicks: 0,
+    };
     this.sights.push({ kind, place, condition, marks, subjects, ...seen });
   }
 
   drop(statement: Statement | undefined): void {
     this.sights = this.sights.filter(({ place }) => place.statement !== statement);
+  }
+
+  /** Call this for each statement that is carried out. */
+  began({ statement: { action } }: StatementContext): void {
+    // To ignore a message that was held back may be just what the watch requires.
+    if (action.kind === 'release' || (action.kind !== 'settle' && letsNodesAct(action)))
+      for (const sight of this.sights) sight.progress = null;
   }
 
   /** Call this for each line of the test that acts on the cluster, and for `settle`. */
@@ -74,6 +93,7 @@ export class BlindWatches {
   afterEvent(): void {
     const { world } = this.state;
     for (const sight of this.sights) {
+      if (sight.stoppedNodes.length > 0) sight.stoppedNodes = stoppedOf(sight.stoppedNodes, world);
       if (sight.missingRoles.length === 0) continue;
       sight.missingRoles = sight.missingRoles.filter(
         (role) => nodesMatchingWord(role, world).length === 0,
@@ -90,6 +110,7 @@ export class BlindWatches {
       // A watch of the leader misses nothing while the cluster is starting.
       if (isFirstLeader && subjects.roles.includes('leader')) sight.ticks = sight.blindTicks = 0;
       sight.ticks += 1;
+      sight.progress = null;
       if (!isDecidedByKnownNodes(condition, this.scopeOf(sight), kind, marks))
         sight.blindTicks += 1;
     }
@@ -99,7 +120,12 @@ export class BlindWatches {
   end(): readonly StatementRemark[] {
     const remarks = this.sights.flatMap((sight) => {
       const remark =
-        this.ofSubjects(sight) ?? this.ofRoleItself(sight) ?? this.ofTicks(sight) ?? this.ofEnd();
+        this.ofSubjects(sight) ??
+        this.ofRoleItself(sight) ??
+        this.ofTicks(sight) ??
+        this.ofStoppedNode(sight) ??
+        this.ofEnd() ??
+        this.ofSettling(sight);
       return remark === undefined ? [] : { place: sight.place, remark };
     });
     this.sights = [];
@@ -150,6 +176,27 @@ export class BlindWatches {
     );
   }
 
+  private ofStoppedNode({ stoppedNodes }: Sight): Remark | undefined {
+    const stateOf = (id: number): string => this.state.world.nodes.at(id)?.state ?? 'absent';
+    // A node that is wiped, corrupt or fenced was told to start, and the claim is that it stays out.
+    const id = stoppedNodes.find((one) => ['down', 'absent'].includes(stateOf(one)));
+    if (id === undefined) return undefined;
+    const state = stateOf(id);
+    const start = state === 'absent' ? 'add' : 'restart';
+    return blind(
+      `${endpointName(id)} was ${state} all the time`,
+      `let it run with \`${start} ${id}\`, or require that it does not with \`always ${id}.state is ${state}\``,
+    );
+  }
+
+  private ofSettling({ progress }: Sight): Remark | undefined {
+    if (progress === null || progress !== progressOf(this.state.world)) return undefined;
+    return blind(
+      'no tick follows it, and no node changed during `settle`, which stops the clocks',
+      'move it above the lines that it should watch, or end the test with `tick 3 timeouts`',
+    );
+  }
+
   private ofEnd(): Remark | undefined {
     const { world } = this.state;
     const ask = unfinishedRequests(world).at(0);
@@ -174,6 +221,24 @@ export class BlindWatches {
   private scopeOf({ place }: Sight): Scope {
     return { world: this.state.world, variables: place.variables };
   }
+}
+
+function stoppedOf(ids: readonly number[], { nodes }: World): readonly number[] {
+  return ids.filter((id) => (nodes.at(id)?.core ?? null) === null);
+}
+
+/** A text that changes with any event, entry or answer, but not with a heartbeat that brings no news. */
+function progressOf({ nodes, clients }: World): string {
+  return JSON.stringify([
+    nodes
+      .filter(({ condition }) => condition !== 'absent')
+      .map(({ state, core, eventCounts }) => [
+        [state, ...eventCounts.values()],
+        core && [core.currentTerm, core.leaderId, core.log.lastIndex],
+        core && [core.commitIndex, core.lastApplied],
+      ]),
+    [...clients.values()].map(({ ended }) => ended.length),
+  ]);
 }
 
 /** A request that is so recent that no node has had the time to answer it. */

@@ -8,12 +8,13 @@ import { predicatesOf } from '../conditions/condition.ts';
 import { type EvaluatedCondition, holds } from '../conditions/evaluate.ts';
 import { isClusterWidePath, nodeWithMostApplied, propertyText } from '../conditions/readings.ts';
 import type { StatementContext } from '../run/frames.ts';
-import { nodesLeftOutOf } from '../run/roles.ts';
+import { nodesLeftOutOf, nodesMatchingWord } from '../run/roles.ts';
 import type { RunState } from '../run/run.ts';
 import { textOf } from '../run/scope.ts';
 import type { Condition, Predicate, Statement } from '../syntax/ast.ts';
 import type { StatementRemark } from './effects/fault-watch.ts';
 import { type Remark, substitutionRemark } from './warning.ts';
+import { subjectsOf } from './watch-subjects.ts';
 
 type Watched = Omit<EvaluatedCondition, 'value'> & { readonly place: StatementContext };
 
@@ -59,7 +60,9 @@ export class UnseenNotes {
       this.ofLeftOutNodes(place, evaluated, isWatch) ??
         (isWatch
           ? undefined
-          : (this.ofRepeatedCommand(place, condition) ?? this.ofStaleValue(condition))),
+          : (this.ofFormerLeader(place, condition) ??
+            this.ofRepeatedCommand(place, condition) ??
+            this.ofStaleValue(condition))),
     );
   }
 
@@ -79,6 +82,22 @@ export class UnseenNotes {
         return leftOutRemark(role, others, world);
     }
     return undefined;
+  }
+
+  /** Once its followers are gone, a leader steps down, and is then all that `followers` selects. */
+  private ofFormerLeader(
+    { variables }: StatementContext,
+    condition: Condition,
+  ): Remark | undefined {
+    const { world } = this.state;
+    if (!subjectsOf(condition, variables).roles.includes('followers')) return undefined;
+    const [only, other] = nodesMatchingWord('followers', world);
+    if (only === undefined || other !== undefined || only.id !== world.checker.lastElected[0])
+      return undefined;
+    return substitutionRemark(
+      `held at tick ${world.now}, when \`followers\` was only ${only.name}, the leader that had stepped down`,
+      'name the nodes by number',
+    );
   }
 
   private ofRepeatedCommand(place: StatementContext, condition: Condition): Remark | undefined {

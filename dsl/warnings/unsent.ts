@@ -1,9 +1,10 @@
 // Finds predicates about a command, key or value that no client has sent. Their result is constant, often due
 // to a typo.
 
+import { satisfiesCountBound } from '../conditions/count.ts';
 import { holds } from '../conditions/evaluate.ts';
 import { propertyText } from '../conditions/readings.ts';
-import { type Scope, textOf } from '../run/scope.ts';
+import { numberOf, type Scope, textOf } from '../run/scope.ts';
 import type { Operand, Predicate } from '../syntax/ast.ts';
 import { withVariablesResolved } from '../syntax/operands.ts';
 import { UNSET_VALUE_WORDS, REQUEST_ERRORS } from '../syntax/vocabulary.ts';
@@ -21,7 +22,7 @@ export function constantIfNeverSent(
   return (
     constantIfCommandUnsent(predicate, scope, sent) ??
     constantIfKeyUnused(predicate, scope, sent) ??
-    constantIfValueUnsent(predicate, scope, sent)
+    constantIfValueUnsent(predicate, scope, (text) => mayHaveBeenWritten(text, sent()))
   );
 }
 
@@ -58,42 +59,59 @@ function constantIfKeyUnused(
 }
 
 /** Handles comparisons with an unsent value, such as `0.stateMachine.x is foo` or `client 1 got foo`. */
-function constantIfValueUnsent(
+export function constantIfValueUnsent(
   predicate: Predicate,
   scope: Scope,
-  sent: () => string,
-): ConstantTruth | undefined {
+  isSent: (value: string) => boolean,
+): (ConstantTruth & { readonly values: readonly Operand[] }) | undefined {
   const asked = hasCustomMachine(scope) ? undefined : valuesAskedFor(predicate, scope);
   const texts = asked?.values.map((value) => textOf(value, scope)) ?? [];
   const mayOccur = (text: string): boolean =>
-    !/^[\w-]+$/.test(text) ||
+    text === '' ||
     isInitialLogCommand(text) ||
     UNSET_VALUE_WORDS.includes(text.toLowerCase()) ||
-    mayHaveBeenWritten(text, sent());
+    isSent(text);
   if (asked === undefined || texts.length === 0 || texts.some(mayOccur)) return undefined;
-  return { value: asked.isDenied, reason: `no client sends \`${texts.join('` or `')}\`` };
+  return { ...asked, reason: `no client sends \`${texts.join('` or `')}\`` };
 }
 
+/** The values that a predicate looks for, and its `value` if none of them ever occurs. */
 function valuesAskedFor(
   predicate: Predicate,
-  { variables }: Scope,
-): { values: readonly Operand[]; isDenied: boolean } | undefined {
+  scope: Scope,
+): { values: readonly Operand[]; value: boolean } | undefined {
+  const { variables } = scope;
+  const counted = 'which' in predicate ? predicate.which : predicate;
+  if (counted !== null && 'each' in counted) {
+    const asked = valuesAskedFor(counted.each, scope);
+    // How many nodes lack a value depends on how many there are.
+    return asked?.value === false
+      ? { ...asked, value: holdsForNoNode(predicate, scope) }
+      : undefined;
+  }
   if (predicate.kind === 'client') {
     if (predicate.asked.kind !== 'got') return undefined;
     const answer = withVariablesResolved(predicate.asked.answer, variables);
     const isOutcome =
       answer.kind === 'word' && ['ok', ...REQUEST_ERRORS].includes(answer.text.toLowerCase());
-    return isOutcome ? undefined : { values: [answer], isDenied: false };
+    return isOutcome ? undefined : { values: [answer], value: false };
   }
   if (predicate.kind !== 'compare' && predicate.kind !== 'among') return undefined;
   if (!/^(stateMachine\.|data$)/i.test(propertyText(predicate))) return undefined;
   if (predicate.kind === 'among') {
     const set = withVariablesResolved(predicate.values, variables);
-    return { values: set.kind === 'set' ? set.items : [set], isDenied: predicate.not };
+    return { values: set.kind === 'set' ? set.items : [set], value: predicate.not };
   }
   const { right, comparison } = predicate;
   if (right.kind === 'path' || (comparison !== 'is' && comparison !== 'is not')) return undefined;
-  return { values: [right], isDenied: comparison === 'is not' };
+  return { values: [right], value: comparison === 'is not' };
+}
+
+/** The result of a count or a quorum if no node has the property. */
+function holdsForNoNode(predicate: Predicate, scope: Scope): boolean {
+  if (predicate.kind === 'count') return predicate.count === 'no';
+  if (predicate.kind === 'numbered') return numberOf(predicate.amount, scope) === 0;
+  return predicate.kind === 'bounded' && satisfiesCountBound(0, predicate, scope);
 }
 
 /** Whether a command is one of `e1`, `e2`, …, which `cluster of … with logs` creates without any client. */
@@ -109,7 +127,7 @@ function hasWords(sent: string, text: string): boolean {
 
 /** Whether a client has sent this value, or appends could have built it from parts. */
 function mayHaveBeenWritten(text: string, sent: string): boolean {
-  if (hasWords(sent, text)) return true;
+  if (!/^[\w-]+$/.test(text) || hasWords(sent, text)) return true;
   return (
     /\bappend\b|\+=/.test(sent) &&
     sent.split(/\s+/).some((word) => word !== '' && text.includes(word))

@@ -13,6 +13,7 @@ import { printStatements } from '../syntax/printer.ts';
 import type { StatementKind } from '../syntax/statement-kind.ts';
 import { BlindWatches } from './blind-watches.ts';
 import { conditionKey, selectorText, whyConstant } from './certain.ts';
+import { EarlyChecks } from './early-checks.ts';
 import { FaultWatch, type StatementRemark } from './effects/fault-watch.ts';
 import type { Effect } from './effects/probe.ts';
 import {
@@ -56,6 +57,7 @@ export class Warnings {
   blindWatches: BlindWatches;
   unseen: UnseenNotes;
   untested: UntestedLines;
+  earlyChecks = new EarlyChecks();
   private readonly state: RunState;
   /** The newest execution, at the head of a linked list that copies of the run can share. */
   private last: Execution | null = null;
@@ -100,6 +102,7 @@ export class Warnings {
     copy.blindWatches = new BlindWatches(state, this.blindWatches);
     copy.unseen = new UnseenNotes(state, this.unseen);
     copy.untested = new UntestedLines(state, this.untested);
+    copy.earlyChecks = new EarlyChecks(this.earlyChecks);
     copy.blind = this.blind;
     copy.last = this.last;
     copy.counts = new Map(this.counts);
@@ -127,6 +130,8 @@ export class Warnings {
     const { previous } = this;
     this.previous = place;
     this.untested.began(place);
+    this.earlyChecks.began(place);
+    this.blindWatches.began(place);
     this.faults?.begin(place);
     this.substitutes?.begin(place);
     this.hasWhenever ||= action.kind === 'whenever';
@@ -179,10 +184,9 @@ export class Warnings {
     this.unseen.evaluated(place, evaluated);
   }
 
-  /** Notes that the outcome of an operation is not known. */
-  addUnknown(place: StatementContext, reason: string, hint: () => string): void {
+  /** Notes that an operation is not known to have worked. */
+  addUnknown(place: StatementContext, message: string, hint: () => string): void {
     if (this.certain.has(place.statement) || this.certain.size >= WARNINGS_MAX) return;
-    const message = `has an unknown outcome: ${reason}`;
     this.certain.set(place.statement, {
       place,
       remark: { kind: 'unknown-outcome', message, hint: hint() },
@@ -254,7 +258,9 @@ export class Warnings {
     const found = this.remarksByStatement();
     for (const noted of [...(this.faults?.idle() ?? []), ...this.blind])
       if (!found.has(noted.place.statement)) found.set(noted.place.statement, noted);
-    const warnings = this.warningsOf([...found.values(), ...this.substituted()]);
+    const warnings = this.warningsOf([...found.values(), ...this.substituted()]).concat(
+      uncalledDefinitionWarnings(this.state),
+    );
     // With `for` lines, another value may test the line.
     const untested = this.state.test.variables.size > 0 ? [] : this.untested.list();
     const further = untested
@@ -383,7 +389,10 @@ export class Warnings {
         counts.has(action.statement) ? undefined : noEffect('its condition never became true');
     }
     let remark: Remark | undefined;
-    if (action.kind === 'check') remark = redundantCheckRemark(place, condition, previous);
+    if (action.kind === 'check')
+      remark =
+        redundantCheckRemark(place, condition, previous) ??
+        this.earlyChecks.remarkOn(place, this.state.world);
     else if ('within' in action && action.kind !== 'aim' && !isWithinZero(action.within))
       remark = this.alreadyTrue(place, condition);
     const since =
@@ -433,6 +442,22 @@ export class Warnings {
           : `wait for something else, or write \`${check}\``,
     };
   }
+}
+
+/** These are only warnings, because another file may `use` this one. */
+function uncalledDefinitionWarnings({ test, isPlan }: RunState): readonly Warning[] {
+  const { unusedLines = [], file, variables } = test;
+  return unusedLines.flatMap((statement) => {
+    const { action } = statement;
+    const place = { statement, file, variables };
+    if (isPlan || action.kind !== 'define' || hasKeepComment(place, test)) return [];
+    const remark = {
+      kind: 'cannot-fail',
+      message: 'has assertions, but no test of this file calls it',
+      hint: `call \`${action.name.text}\` in a test, or add \`# keep: REASON\` if another file does`,
+    } as const;
+    return warningAt(place, remark, test);
+  });
 }
 
 /** `within 0` says that the condition is meant to be true already. */

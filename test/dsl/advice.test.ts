@@ -74,7 +74,7 @@ test.each([
   'never client 1 got not-leader',
   'never client 2 got nothing',
   'check 0.stateMachine.key not in {a value}',
-  'client 3 appends a to x; client 3 appends b to x; never 0.stateMachine.x is ba',
+  'client 3 appends a to x; client 3 appends b to x; never 0.stateMachine.x is "[b a]"',
 ])('`%s` gets no note about an unused value, because a request can produce it', (line) => {
   expect(isNoted(line)).toBe(false);
 });

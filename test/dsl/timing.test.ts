@@ -69,7 +69,7 @@ slow.describe('a statement with a duration or schedule', () => {
     ],
     [
       'chaos leader dies every 10 ticks for 15',
-      'chaos leader dies every 10 ticks; tick 15; chaos leader dies every 999 ticks',
+      'chaos leader dies every 10 ticks; tick 15; chaos leader dies every 999 ticks # keep: ends the chaos',
     ],
     ['every 10 ticks: pause 1 for 4; tick 16; calm', 'tick 10; pause 1 for 4'],
   ])('`%s` has the same trace as its steps written out', (timed, long) => {

@@ -43,6 +43,15 @@ const UNTESTED = [
   ['client 1 writes x = 1; tick 9; «check no node has stateMachine.y = 1»', 'the key `y`'],
   ['client 1 sends a; «tick until client 2 is not waiting»; tick 9', 'client 2 makes no request'],
   ['«never client 2 got not-leader»; client 1 sends a; tick 9', 'client 2 makes no request'],
+  ['client 1 writes x = 1; tick 9; «check stateMachine.x is not 7»', 'no client sends `7`'],
+  ['client 1 writes x = "a b"; «always 0.stateMachine.x not in {a b}»; tick 9', '`a` or `b`'],
+  ['client 1 writes x = 1; «never at least 2 nodes have stateMachine.x = 2»; tick 9', '`2`'],
+  ['client 1 writes x = 1; client 1 reads x; «never client 1 got 2»; tick 9', '`2`'],
+  [`«for $p in on»; ${LED}`, 'no line uses `$p`'],
+  ['«check leader.term >= leader.term»', 'with itself'],
+  ['«never n1.term > 1.currentTerm or 2 leaders»; tick 9', 'with itself'],
+  ['let $old = leader; «check $old.log match»', 'with itself'],
+  ['«chaos leader dies every 200..400 ticks»; tick 20', 'crashed no leader'],
   ['«always 0.state is leader»', 'neither a tick nor a `settle`'],
   ['«never 1.state is leader»; crash 0; eventually 0.state is down', 'neither a tick nor'],
   ['«never 2 has foo»; crash 1; client foo', 'neither a tick nor'],
@@ -90,7 +99,15 @@ describe('a line that certainly tested nothing', () => {
     [TYPO, 'never 2 has committed foo'],
     [NO_REMOVAL, 'allow error timed-out: remove 2'],
     [
-      'client 1 writes key = 1; tick 9; «check stateMachine.keyy is not 2»',
+      '«never 2.stateMachine.x is alise»; client 1 writes x = alice; tick 9',
+      'never 2.stateMachine.x is alice',
+    ],
+    [
+      'let $before = leader.term; «check leader.term >= leader.term»',
+      'check leader.term >= $before',
+    ],
+    [
+      'client 1 writes key = 2; client 1 writes key = 1; tick 9; «check stateMachine.keyy is not 2»',
       'check stateMachine.key is not 2',
     ],
     ['«never client 2 got not-leader»; client 1 sends a; tick 9', 'never client 1 got not-leader'],
@@ -120,7 +137,15 @@ it.each(
       'transfer leadership to 1',
       'crash 1; transfer leadership to 1; tick 2',
       'crash 1 2; client a; tick 490',
-      'client 1 writes x = 1; tick 9; check stateMachine.x is not 7',
+      'client 1 writes x = 1; always 0.stateMachine.x in {nothing 1 2}; tick 9',
+      'client 1 writes x = 1; tick 9; check stateMachine.x is 1 and stateMachine.x is not 7',
+      'client 1 appends a to x; client 2 appends b to x; never stateMachine.x is "[a a]"; tick 9',
+      'check all.term >= all.term and 0.settledConfig is 0.settledConfig',
+      'let $old = leader; check $old.term is 0.term',
+      `define agree $nodes; check $nodes.term is $nodes.term; end; ${LED}; agree 0; agree all`,
+      `for $seed in 1; seed $seed; ${LED}`,
+      `for $n in 2; ${LED}; repeat 1 times; at tick 40: crash {$n}; end; tick 20`,
+      'chaos leader dies every 10..20 ticks; tick until event node-crashed',
       'cluster of 3 with logs [1] [1] [1]; check all has e1',
       'repeat 2 times; when 1.state is down: restart 1; tick 5; end; crash 1; tick',
       'crash 1 2; client foo; tick 600; check 0 has not committed foo',
@@ -148,6 +173,56 @@ it('a test with `for` lines fails only at a line that tested nothing with any va
     `for $index in ${values}; ${LED}; when 1.commitIndex is $index: crash 2; client foo; tick 9`;
   expect(verdictsOf(lines('50 2 60'))).toEqual(['passed', 'passed', 'passed']);
   expect(verdictsOf(lines('50 60'))).toEqual(['failed', 'failed']);
+});
+
+it('a `for` variable that no line uses fails the test with each value', () => {
+  expect(verdictsOf(`for $n in 3 5; for $p in on off; cluster of $n; tick`)).toEqual(
+    Array(4).fill('failed'),
+  );
+});
+
+it.each([
+  ['crash 2; client a; tick 9; drop next snapshot-request to 2; restart 2; tick 20', '`compact 0`'],
+  ['drop next snapshot-response; tick 9', 'needed no snapshot'],
+  [
+    'crash 2; client a b; tick 9; compact 0; tick 5; restart 2; tick 30; drop next snapshot-request; tick 9',
+    'move it above',
+  ],
+])('a fault that met no snapshot says whether one was needed: %s', (lines, advice) => {
+  expect(runAll(textOf(lines))[0].failure?.why).toEqual([expect.stringContaining(advice)]);
+});
+
+it.each([
+  ['check 0.state is leader', []],
+  ['check 0.term > 0', [expect.stringContaining('did not succeed: the transfer was abandoned')]],
+])('an abandoned transfer gets a note unless an assertion expects it: %s', (check, notes) => {
+  const [result] = runAll(textOf(`crash 1; transfer leadership to 1; ${DONE}; ${check}`));
+  expect(result).toMatchObject({ verdict: 'passed', notes });
+});
+
+describe('a definition that no test calls', () => {
+  const FAILOVER = 'define failover; crash leader; eventually one leader; end';
+  const linesOf = (lines: string) =>
+    runAll(textOf(lines)).flatMap(({ doubts = [] }) => doubts.map(({ statement }) => statement));
+
+  it('gets one note, which fails a strict run, if it has an assertion', () => {
+    expect(linesOf(`${FAILOVER}; ${LED}; ${LED}`)).toEqual(['define failover']);
+    expect(linesOf(`${FAILOVER}; define twice; failover; failover; end; ${LED}`)).toEqual([
+      'define twice',
+    ]);
+    expect(resultsOf(`${FAILOVER}; ${LED}`, { strict: true })[0].failure?.span.line).toBe(1);
+  });
+
+  it.each([
+    `${FAILOVER}; ${LED}; ${LED}; failover`,
+    `define failover # keep: for other files; check one leader; end; ${LED}`,
+    `define wait-for-leader; tick until one leader; end; ${LED}`,
+  ])('is not %s', (lines) => expect(linesOf(lines)).toEqual([]));
+
+  it('gets no note in a file that only uses it', () => {
+    const files = { 'common.raft': FAILOVER.replaceAll('; ', '\n') };
+    expect(resultsOf(`use "common.raft"; ${LED}`, { files })[0].notes).toEqual([]);
+  });
 });
 
 it('on another Raft, only a fault that never struck does not fail', () => {

@@ -106,7 +106,7 @@ describe('a warning about a line that tests nothing', () => {
         ['no-effect', 'repeat 3 times; «heal»; tick; end'],
         ['already-true', '«eventually one leader»'],
         ['cannot-fail', '«check all.term >= 0»'],
-        ['cannot-fail', '«check 0.term is 0.term»'],
+        ['cannot-fail', 'let $n = 0; «check 0.term is $n.term»'],
         ['cannot-fail', '«check at most 4 leaders»'],
         ['cannot-fail', '«check 1.state is leader or 1.state is not leader»'],
         ['cannot-fail', 'client a; tick until 1 has a; «check 1 has a»'],

@@ -28,6 +28,12 @@ import type { RunState } from '../run.ts';
 import { numberOf, textOf } from '../scope.ts';
 import type { LostRequest } from '../../untested/lost-requests.ts';
 
+interface Transfer extends LostRequest {
+  readonly target: NodeId;
+  /** Whether the operator had given it up when the last statement ended. */
+  readonly isAbandoned?: true;
+}
+
 /**
  * Tracks each request from its statement to its outcome, so that a rejection that arrives many ticks later is
  * reported at the right line. Requests of recorded and random runs may fail, and are not tracked. Copies of a
@@ -40,7 +46,7 @@ export class RequestTracker {
   private readonly warnings: Warnings;
   private pending = new PendingRequests();
   /** Transfers that have begun, and whose target has not led since. */
-  private transfers: readonly (LostRequest & { readonly target: NodeId })[] = [];
+  private transfers: readonly Transfer[] = [];
   /**
    * By client: the last request that a leader legally rejected, until that client succeeds. Used by the suite.
    */
@@ -88,6 +94,7 @@ export class RequestTracker {
     const { world, isPlan } = this.state;
     if (isPlan || place.isGenerated === true) return;
     this.pending.add(world, client, sequence, place);
+    this.warnings.earlyChecks.requested(place, { client, sequence }, world);
     if (client >= CLIENTS_MAX) this.orders = [...this.orders, { client, sequence, place }];
   }
 
@@ -176,12 +183,12 @@ export class RequestTracker {
   endStatements(): void {
     const { world } = this.state;
     const unfinished = this.transfers.length === 0 ? [] : unfinishedRequests(world);
-    for (const transfer of this.transfers) {
+    this.transfers = this.transfers.flatMap((transfer) => {
       if (unfinished.includes(transfer.ask) || world.nodes[transfer.target].state === 'leader')
-        continue;
-      const reason = `the transfer was abandoned, and ${endpointName(transfer.target)} never took over`;
-      this.noteLost(transfer, 'timed-out', reason);
-    }
+        return transfer;
+      this.noteLost(transfer, 'timed-out', abandonedText(transfer));
+      return this.warnings.untested.isDenied(transfer) ? [] : { ...transfer, isAbandoned: true };
+    });
   }
 
   private noteLost(lost: LostRequest, error: string, reason: string): void {
@@ -197,17 +204,17 @@ export class RequestTracker {
     }
     const isAbort = (predicate: Predicate): boolean =>
       predicate.kind === 'event' && predicate.name.text.toLowerCase() === 'transfer-aborted';
-    for (const { target, place } of this.transfers) {
+    for (const transfer of this.transfers) {
+      const { target, place, isAbandoned } = transfer;
       if (
         place.allowed?.includes('timed-out') === true ||
         requiredPredicates(this.state.test).some(isAbort)
       )
         continue;
-      this.warn(
-        place,
-        'timed-out',
-        `the transfer began, but ${endpointName(target)} had not taken over when the test ended`,
-      );
+      const message = isAbandoned
+        ? `did not succeed: ${abandonedText(transfer)}`
+        : `has an unknown outcome: the transfer began, but ${endpointName(target)} had not taken over when the test ended`;
+      this.warnings.addUnknown(place, message, () => this.hint('allow', 'timed-out', place));
     }
   }
 
@@ -234,7 +241,8 @@ export class RequestTracker {
   }
 
   private warn(place: StatementContext, error: string, reason: string): void {
-    this.warnings.addUnknown(place, reason, () => this.hint('allow', error, place));
+    const message = `has an unknown outcome: ${reason}`;
+    this.warnings.addUnknown(place, message, () => this.hint('allow', error, place));
   }
 
   /** Whether the statement allows an error, or the test requires it: `check client 1 got not-leader`. */
@@ -251,6 +259,10 @@ export class RequestTracker {
       return error === 'timed-out' && (asked.state === 'waiting') !== asked.not;
     });
   }
+}
+
+function abandonedText({ target }: Transfer): string {
+  return `the transfer was abandoned, and ${endpointName(target)} never took over`;
 }
 
 function unknownOutcomeText({ endedAt, refusal }: Ended, error: string): string {

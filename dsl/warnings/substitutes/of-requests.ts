@@ -40,10 +40,11 @@ export function otherResponderProbes(fields: ClientRequestFields, scope: Run): r
 
 function otherResponderRemark(by: NodeId, named: NodeId): Remark {
   const name = endpointName(named);
-  return substitutionRemark(
-    `was answered by ${endpointName(by)}, not by ${name}`,
-    `write \`without redirects\` after the node to ask only ${name}`,
-  );
+  return {
+    kind: 'substitute',
+    message: `was answered by ${endpointName(by)}, not by ${name}`,
+    hint: `if any node may answer, add \`# keep: REASON\`; if the test should fail unless ${name} does, write \`without redirects\` after the node`,
+  };
 }
 
 /** Warns if a lease read falls back to ReadIndex, or if a ReadIndex read is served under a lease. */

@@ -51,6 +51,10 @@ it.each([
   'crash 0 1; never leader is 2; tick 100',
   'crash 1 2; never 3 in voters; allow error timed-out: add 3; tick 30',
   'never 1.state is leader; client foo; settle',
+  'tick 9; never 1.state is candidate; tick 1 3 times; settle',
+  'crash 2; always 2.state is down and 2 in voters; never event node-started on 2; tick 9',
+  'crash 2; never 2.state is leader; tick 9; restart 2; tick 9',
+  'tick 9; wipe 2; never 2.state is leader; restart 2; tick 9',
   'client a; tick 9; crash 1 2; client b; never client is answered; tick 50',
   'never 3 in learners; add 3; tick until the operator is done',
   'remove a follower; remove a follower; tick until the operator is done; check 1 voter',
@@ -72,6 +76,11 @@ it.each([
   ['never 1 has committed foo; client foo; tick', '`foo` was on its way'],
   ['never client 2 got not-leader; client 1 sends foo; tick 9', 'client 2 made no request'],
   ['always 1.term is 1 or learners.term > 0; tick 9', '`learners` never matched a node'],
+  ['crash 2; never 2.state is leader; crash 0; tick 50', 'n2 was down all the time'],
+  ['crash 2; never event elected on {1 2}; tick 9', 'n2 was down all the time'],
+  ['crash 2; always leader is not 2; tick 9', 'n2 was down all the time'],
+  ['never 3.state is leader; tick 9; at tick 99: add 3 # keep: too late', 'n3 was absent'],
+  ['crash 0; tick 100; never event elected; settle', 'no node changed during `settle`'],
   ['always no learner has foo; client foo; tick 9', '`learners` never matched a node'],
 ])('`%s` gets a note, which fails a strict run', (lines, reason) => {
   expect(runIn(lines).doubts?.map(({ message }) => message)).toEqual([
@@ -79,6 +88,29 @@ it.each([
   ]);
   const kept = lines.replace(/(?:always|never) [^;]*/, '$& # keep: on purpose');
   expect(runIn(kept).notes).toEqual([]);
+});
+
+it.each([
+  'transfer leadership to 1; check 0.state is leader',
+  'client 1 sends foo to 0; crash 2; check 0 has not committed foo',
+  'client 1 writes x = 1; check stateMachine.x is nothing',
+  'remove 2; check 3 voters',
+])('`%s` gets a note on its check, which fails a strict run', (lines) => {
+  expect(runIn(`${lines}; tick 50`).doubts).toMatchObject([
+    {
+      statement: lines.split('; ').at(-1),
+      message: expect.stringContaining('too early') as string,
+    },
+  ]);
+  expect(runIn(`${lines} # keep: the state before; tick 50`).notes).toEqual([]);
+});
+
+it.each([
+  'client foo; tick; check 0 has not committed foo',
+  'isolate 2; client foo; settle; check 2 has not foo',
+  'client a; tick 9; client b; check 0 has a and 0.state is leader',
+])('`%s` gets no note on its check', (lines) => {
+  expect(runIn(`${lines}; tick 9`)).toMatchObject({ verdict: 'passed', notes: [] });
 });
 
 const TWO_LEADERS = 'cluster of 3 with checkQuorum off; elect 0; isolate 0; tick until 2 leaders';
@@ -91,6 +123,7 @@ it.each([
     'client 1 writes x = 1; tick 9; isolate 2; client 1 writes x = 2; tick 6; crash 0 1; check stateMachine.x is 1',
     'read n2',
   ],
+  ['crash followers; client foo; eventually followers have foo', '`followers` was only n0'],
   ['client foo; tick 9; isolate 2; client foo; tick 9; check all has foo', '2 were sent'],
   [
     'isolate 2; client 1 writes x = 1; client 1 writes x = 2; tick 12; never 2.stateMachine.x is 1; heal; tick 60',

@@ -99,6 +99,9 @@ it('a line that tests nothing fails a drawn test, wherever it stands', () => {
     'check client 9 is not waiting',
     'when 0.term > 999: heal',
     'at tick 99999: heal',
+    'chaos leader dies every 9000..9999 ticks',
+    'check 1.term >= 1.term',
+    'never 0.stateMachine.x is typo',
     'drop next fetch-request',
     'delay next fetch-response by 3',
     'disk 0 fails next snapshot load',
@@ -117,7 +120,49 @@ it('a line that tests nothing fails a drawn test, wherever it stands', () => {
       failed += 1;
     }
   });
-  expect(failed).toBeGreaterThan(6 * SEEDS.length);
+  expect(failed).toBeGreaterThan(8 * SEEDS.length);
+});
+
+it('a watch of a node gets a note if the node never ran, and no such note otherwise', () => {
+  const seen = new Set<boolean>();
+  forEachRun('stopped', (dice, drawn, seed) => {
+    for (const node of NODES) {
+      const at = dice.below(drawn.length);
+      const watch = dice.pick([`never ${node}.term > 999`, `never event source-lost on ${node}`]);
+      const lines = [...drawn.toSpliced(at, 0, watch), 'tick'];
+      let hasRun = false;
+      let isKeptOut = false;
+      observe(lines, { seed }, ({ world }, line) => {
+        hasRun ||= line >= lineAt(at) && world.node(node).core !== null;
+        isKeptOut = !['down', 'absent'].includes(world.node(node).state);
+      });
+      const { doubts = [] } = finish(start(lines, { seed }));
+      const messages = doubts
+        .filter(({ span }) => span.line === lineAt(at))
+        .map((one) => one.message);
+      if (hasRun) expect(messages.join(), lines.join('; ')).not.toContain('all the time');
+      else if (!isKeptOut) expect(messages, lines.join('; ')).toHaveLength(1);
+      seen.add(hasRun);
+    }
+  });
+  expect(seen).toEqual(new Set([true, false]));
+});
+
+it('a check that a request has not worked gets a note, unless time has passed since', () => {
+  forEachRun('early', (dice, drawn, seed) => {
+    const request = 'allow error timed-out: client 5 sends late';
+    const check = dice.pick(['check 0 has not committed late', 'check no node has applied late']);
+    const at = dice.below(drawn.length);
+    for (const between of [[], ['tick']]) {
+      const lines = [...drawn.slice(0, at), request, ...between, check];
+      const { verdict, doubts = [] } = finish(start(lines, { seed }));
+      if (verdict !== 'passed') continue;
+      expect(
+        doubts.some(({ statement }) => statement === check),
+        lines.join('; '),
+      ).toBe(between.length === 0);
+    }
+  });
 });
 
 it('a wait for the operator passes only if the change or the transfer has worked', () => {
