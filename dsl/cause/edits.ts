@@ -83,7 +83,7 @@ export class TestEditor {
     return yield* this.getsPast(place, [{ ...place, text }]);
   }
 
-  /** Whether the test gets past the line at `place` when some lines are replaced. */
+  /** Whether the test gets past the line at `place`, and has tested it, when some lines are replaced. */
   *getsPast(
     place: FileLine,
     lines: readonly (FileLine & { readonly text: string })[],
@@ -92,7 +92,7 @@ export class TestEditor {
     if (edited === undefined || !('statements' in edited)) return false;
     const result = yield* this.run(edited);
     const failed = fileLineOf(result?.failure);
-    if (failed === undefined) return result?.verdict === 'passed';
+    if (failed === undefined) return result?.verdict === 'passed' && !isInDoubt(place, result);
     return result?.verdict === 'failed' && failed.file === place.file && failed.line > place.line;
   }
 
@@ -141,6 +141,16 @@ export class TestEditor {
     const { cluster, statements, define, sources } = reparsed;
     return { ...test, cluster, statements, define, sources };
   }
+}
+
+/** Whether a run that has passed says that an assertion held for another reason than the one that it names. */
+export function isInDoubt({ file, line }: FileLine, result: TestResult): boolean {
+  const place = file === result.file ? `line ${line}` : `${file}:${line}`;
+  const hasHeld =
+    /^: `.*` (?:held at tick|was already true|cannot fail|comes too early|tests nothing)/;
+  return result.notes.some(
+    (note) => note.startsWith(place) && hasHeld.test(note.slice(place.length)),
+  );
 }
 
 type LineRewrite = readonly [place: FileLine, change: (old: string) => string];

@@ -10,7 +10,7 @@ import { nodesOf, type Scope, textOf } from '../run/scope.ts';
 import type { Condition, Operand, Predicate } from '../syntax/ast.ts';
 import { operandText } from '../syntax/operands.ts';
 import { printStatements } from '../syntax/printer.ts';
-import { wantedValuesOf } from '../untested/assertions.ts';
+import { isWatch, wantedValuesOf } from '../untested/assertions.ts';
 import { type Meaning, type OtherMeaning, setText, withNonMembers } from './other-meanings.ts';
 import { onlyLacksLeader } from '../conditions/pitfalls.ts';
 
@@ -21,6 +21,8 @@ interface Claim {
   readonly text: string;
   /** The value that helps the assertion to pass. */
   readonly wanted: boolean;
+  /** Whether the assertion is an `always` or a `never`. */
+  readonly isWatched: boolean;
   readonly scope: Scope;
 }
 
@@ -38,7 +40,7 @@ export function otherMeaningsOfAssertion(
   const isAlone = action.condition === predicatesOf(action.condition)[0];
   return wantedValuesOf(action).flatMap(([predicate, wanted]) => {
     const text = conditionText(predicate);
-    const claim = { predicate, text, wanted, scope };
+    const claim = { predicate, text, wanted, isWatched: isWatch(action), scope };
     return MEANINGS.flatMap((meaningOf) => meaningOf(claim) ?? []).map((meaning) => {
       const needsParentheses = !isAlone && / (?:and|or) |^not /.test(meaning.text);
       const part = needsParentheses ? `(${meaning.text})` : meaning.text;
@@ -120,17 +122,24 @@ function ofCount({ predicate, text, scope }: Claim): Meaning | undefined {
   return { because, text: text.replace(/\S+$/, `${counted} ${state}`) };
 }
 
-/** Allows for the state in which a predicate cannot be read, or has no subject. */
+/**
+ * Allows for the state in which a predicate cannot be read, or has no subject. Only a watch has other
+ * moments in which to test its claim: a check or a wait would pass because of that very state.
+ */
 function ofUnknown(claim: Claim): Meaning | undefined {
-  const { predicate, text, wanted, scope } = claim;
+  const { predicate, text, wanted, isWatched, scope } = claim;
   const path =
     predicate.kind === 'member' && predicate.group.kind === 'path' ? predicate.group : predicate;
   const subject = 'selector' in path ? path.selector : null;
   if (subject === null || /^(?:stateMachine|marked)$/.test(operandText(subject))) return undefined;
-  const allowing = (because: string, state: string, otherwise = `not ${state}`): Meaning => ({
-    because: `${because}; to allow for that,`,
-    text: wanted ? `${state} or ${text}` : `${otherwise} and ${text}`,
-  });
+  const allowing = (
+    because: string,
+    state: string,
+    otherwise = `not ${state}`,
+  ): Meaning | undefined => {
+    const allowed = wanted ? `${state} or ${text}` : `${otherwise} and ${text}`;
+    return isWatched ? { because: `${because}; to allow for that,`, text: allowed } : undefined;
+  };
   const ids = nodesOf(subject, scope);
   if (ids.length === 0 && operandText(subject) !== 'old-leader') {
     const role = textOf(subject, scope).replace(/s$/, '');

@@ -10,7 +10,7 @@ import { TestRun } from '../run/test-run.ts';
 import type { Statement } from '../syntax/ast.ts';
 import { printStatements } from '../syntax/printer.ts';
 import type { TestCase } from '../syntax/test-case.ts';
-import { TestEditor, type ConfirmedRemoval } from './edits.ts';
+import { TestEditor, type ConfirmedRemoval, isInDoubt } from './edits.ts';
 import { builtInComparisonOf } from './reference.ts';
 import { type CauseData, describeCause } from './sentence.ts';
 import { toBlamedLine, type SuspectRole, BLAME_ORDER, type Suspect } from './suspects.ts';
@@ -349,8 +349,11 @@ class CauseSearch {
     ]);
     const waited = yield* this.budget.finish(run);
     if (waited?.verdict !== 'passed' || waited.ticks === failed.ticks) return null;
+    if (isInDoubt(failedStatement, waited)) return null;
     const ticks = waited.ticks - failed.ticks;
-    const wait = `${action.kind === 'tickUntil' ? 'tick until' : 'eventually'} ${this.failure.expected}`;
+    // In another wording, the text of a condition may reach into its `within`.
+    const claim = this.failure.expected.replace(/\s+within\b[^"]*$/i, '');
+    const wait = `${action.kind === 'tickUntil' ? 'tick until' : 'eventually'} ${claim}`;
     // The length of the whole run is a safe bound for a wait that may need more than the default.
     const within = waited.ticks > 1_000 && action.kind !== 'check' ? ` within ${waited.ticks}` : '';
     const line = `${wait}${within}`;

@@ -99,9 +99,16 @@ export class RemovalTrials {
     return yield* this.budget.finish(new TestRun(test, { ...this.options, ...changes, without }));
   }
 
-  /** Whether a run fails as the test did. */
+  /**
+   * Whether a run fails as the test did. A condition must also have seen the same, apart from the ticks:
+   * `leader is not 0` is false both without a leader and while n0 leads.
+   */
   failsAlike(result: TestResult | null): boolean {
-    return result?.failure !== undefined && isSameFailure(this.failure, result.failure);
+    const seenBy = ({ symptom, observed }: Failure): string =>
+      symptom === undefined ? '' : observed.replaceAll(/\btick \d+/g, '');
+    const other = result?.failure;
+    if (other === undefined || !isSameFailure(this.failure, other)) return false;
+    return seenBy(this.failure) === seenBy(other);
   }
 
   /**

@@ -13,11 +13,7 @@ it.each([
   'remove 1; tick 20; crash a follower; check 1.state is down',
   'remove 1; tick 20; check 2 followers',
   'reconfigure to {0 3 4} staying joint; tick 20; crash 3 4; client foo; tick 5; check quorum of voters has foo',
-  'tick 5; crash 2; check 2.commitIndex is not 7',
   'tick 5; crash 2; check all.commitIndex is not 7',
-  'crash 0; check not leader.term > 1',
-  'tick 5; crash 1 2; allow error timed-out: remove 2; tick 2; check 2 not in 0.settledConfig',
-  'client foo; tick 9; crash 2; check 2 has not applied foo',
   'client foo; tick 9; compact 2; check 2 has not foo',
   'client foo; tick 9; compact 2; check not all.log match',
   'tick 5; add 3; remove 1; tick 60; check 1 in voters',
@@ -61,6 +57,28 @@ it('a hint names all lines that must change together', () => {
   expect(failure?.cause?.facts.at(-1)?.[1]).toContain(
     '`crash followers` in line 3 and `crash followers` in line 5',
   );
+});
+
+it.each([
+  'crash followers; client foo; tick 5; check followers have foo',
+  'isolate 2; client foo; tick 5; check followers have foo',
+  'tick 5; crash 2; check 2.commitIndex is not 7',
+  'client foo; tick 9; crash 2; check 2 has not applied foo',
+  'crash 0 1; eventually leader is not 0 within 5',
+  'tick 5; crash 1 2; allow error timed-out: remove 2; tick 2; check 2 not in 0.settledConfig',
+])('`%s` gets no hint that would pass without testing its claim', (scenario) => {
+  const { failure } = runScenario(`cluster of 3; elect 0; ${scenario}`.replaceAll('; ', '\n'))
+    .tests[0];
+  expect(failure?.cause?.facts.filter(([label]) => label === 'hint')).toEqual([]);
+});
+
+it.each([
+  ['crash 0; eventually leader is not 0 within 5', /^line 5 comes true \d+ ticks later$/],
+  ['crash 0 1; eventually leader is not 0 within 5', /^$/],
+  ['crash 1; eventually leader is not 0 within 5', /same way without its faults/],
+])('`%s` fails in the same way without its faults only if it sees the same', (scenario, blame) => {
+  const text = `cluster of 3; elect 0; tick 5; ${scenario}`.replaceAll('; ', '\n');
+  expect(runScenario(text).tests[0].failure?.cause?.blame ?? '').toMatch(blame);
 });
 
 it('a meaning that does not help gets no hint', () => {
