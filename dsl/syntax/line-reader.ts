@@ -457,7 +457,7 @@ function nodeCountOf({ size, options }: Extract<Action, { kind: 'cluster' }>): n
 
 function clientKeysIn(text: string): ReadonlySet<string> {
   const keys = new Set<string>();
-  for (const [, key] of text.replace(/#.*|^\s*test\b.*/gim, '').matchAll(KEY_AFTER_VERB))
+  for (const [, key] of text.replace(/#.*|^[ \t]*test\b.*/gim, '').matchAll(KEY_AFTER_VERB))
     keys.add(key);
   // Drop keywords that merely follow a verb, such as `is` in `the write is done`.
   for (const word of keys)
