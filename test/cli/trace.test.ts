@@ -139,7 +139,9 @@ describe('a trace for people', () => {
 
 describe('--trace-out', () => {
   test('writes every event of every test, and leaves the report as it is', async () => {
-    const folder = folderWith({ 'a.raft': SHORT.replace('test', 'for $n in 1 2\ntest') });
+    const folder = folderWith({
+      'a.raft': SHORT.replace('test', 'for $n in 1 2 # keep: two tests\ntest'),
+    });
     const args = ['run', 'a.raft', '--trace-out', 'trace.jsonl'];
     const { status, out, err } = await whitewater(folder, args);
     expect({ status, err }).toEqual({ status: 0, err: '' });
