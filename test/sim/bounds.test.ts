@@ -39,12 +39,12 @@ describe('a tick that does not end', () => {
     expect(violations).toHaveLength(1);
   });
 
-  long.it('is stopped after a million events by default', () => {
+  it('is stopped by default once no correct cluster needs so many events', () => {
     const { violation, eventOrdinal } = untilHalted(circling());
     expect(violation?.message).toMatchInlineSnapshot(
-      `"a tick does not end: tick 15 has more than 1,000,000 events"`,
+      `"a tick does not end: tick 15 has more than 20,120 events"`,
     );
-    expect(eventOrdinal).toBe(1_000_000);
+    expect(eventOrdinal).toBe(20_120);
   });
 
   it('is cut off at the event limit, without a violation, if assertions are turned off', () => {
@@ -76,7 +76,7 @@ long.it('a run whose messages multiply from tick to tick ends before memory is f
   const { violation, now } = untilHalted(world);
   expect(violation?.message).toContain(` ${now}`);
   expect(violation?.message).toMatchInlineSnapshot(
-    `"messages multiply without end: 2,000,400 are in flight in tick 20"`,
+    `"messages multiply without end: 200,040 are in flight in tick 19"`,
   );
 });
 
