@@ -11,7 +11,7 @@ export {
   withSavingRelease,
 } from './changed-runs.ts';
 export { hasLinkChecksum, migratedLink } from './links.ts';
-export { CaseConverter, findReplacementViolation } from './lists.ts';
+export { CaseConverter, drawsAlike, findReplacementViolation } from './lists.ts';
 export { carriesRunHash, editionOfVersion, isReplayable, namesPlantedBug } from './replay-ids.ts';
 export {
   FIRST_PROGRESS_RELEASE,

@@ -1,7 +1,12 @@
-// Lists of known bugs of format 1. Their cases lack the circumstances of a failure and the tests in which it is
+// Older lists of known bugs. The cases of format 1 lack the circumstances of a failure and the tests in which it is
 // accepted. Only runs can show those, so such a list is converted by `--update-known`, and not when it is read.
 
 import { type Finding, type FindingPattern, matchesFinding } from '../../sim/index.ts';
+
+/** Whether the rates of one edition hold for another. Edition 2.0 draws from the distributions of 1.2. */
+export function drawsAlike(one: string, other: string): boolean {
+  return one === other || [one, other].every((edition) => ['1.2', '2.0'].includes(edition));
+}
 
 /**
  * Maps a rule to the rules that a newer release may report in its place. Since 0.7.0, if a node

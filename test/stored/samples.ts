@@ -67,9 +67,9 @@ export async function fuzz(
 }
 
 /** The progress file that this version leaves when that campaign is interrupted. */
-export async function newProgress(): Promise<{ name: string; text: string }> {
+export async function newProgress(edition?: '1.2'): Promise<{ name: string; text: string }> {
   const host = hostIn(folderWith({}));
-  await campaign(host, { ticks: '100', out: '.' }, localSetup(host.interrupt));
+  await campaign(host, { ticks: '100', out: '.', edition }, localSetup(host.interrupt));
   const [name] = readdirSync(host.folder);
   return { name, text: readFileSync(join(host.folder, name), 'utf8') };
 }

@@ -130,17 +130,28 @@ describe('a campaign', () => {
   const interrupted = (): string =>
     folderWith({ [OLD_PROGRESS]: released(`campaign/${OLD_PROGRESS}`) });
 
-  slow.test('of 1.2.0 continues in its edition, and in no other', async () => {
-    const name = 'everything-1-2dfa899b.progress.json';
-    const text = readFileSync(`fixtures/released/1.2.0/campaign/${name}`, 'utf8');
-    const { runs } = (JSON.parse(text) as { totals: { runs: number } }).totals;
-    const folder = folderWith({ [name]: text });
-    expect((await fuzz(folder, { edition: '0.6' })).err).toMatchInlineSnapshot(`
+  slow.test(
+    'of 1.2.0 opens only in its edition, and starts again where a correction has changed its runs',
+    async () => {
+      const name = 'everything-1-2dfa899b.progress.json';
+      const text = readFileSync(`fixtures/released/1.2.0/campaign/${name}`, 'utf8');
+      const { runs } = (JSON.parse(text) as { totals: { runs: number } }).totals;
+      const folder = folderWith({ [name]: text });
+      expect((await fuzz(folder, { edition: '0.6' })).err).toMatchInlineSnapshot(`
       "whitewater: the fuzz session in everything-1-<sum>.progress.json was interrupted in edition 1.2
       hint: to continue it, leave out --edition
       or start the fuzz session again with --fresh, or name another folder with --out
       "
     `);
+      const { err } = await fuzz(folder, { runs: runs + 1 });
+      expect(err).toContain(`another hash since the upgrade from Whitewater 1.2.0 to ${VERSION}`);
+    },
+  );
+
+  slow.test('continues in the edition in which it began', async () => {
+    const { name, text } = await newProgress('1.2');
+    const { runs } = (JSON.parse(text) as { totals: { runs: number } }).totals;
+    const folder = folderWith({ [name]: text });
     const [head] = objectsIn(await fuzz(folder, { runs: runs + 1, json: true }));
     expect(head).toMatchObject({ edition: '1.2', resumed: runs });
     expect(readdirSync(folder)).toEqual([]);

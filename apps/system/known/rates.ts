@@ -3,6 +3,7 @@
 // frequent.
 
 import type { TestResult } from '../../../dsl/index.ts';
+import { drawsAlike } from '../../../dsl/migrations/index.ts';
 import {
   acceptingPatternsOf,
   findingName,
@@ -100,7 +101,7 @@ export function recordedRatesFor(
   all: readonly SignatureRates[] | undefined,
   { edition, options }: Pick<SignatureRates, 'edition' | 'options'>,
 ): SignatureRates | undefined {
-  return all?.find((rates) => rates.edition === edition && rates.options === options);
+  return all?.find((rates) => drawsAlike(rates.edition, edition) && rates.options === options);
 }
 
 /**

@@ -168,6 +168,14 @@ describe('a fuzz session', () => {
     expect(counts()).toEqual([[undefined, 30]]);
   });
 
+  test('has the rates of edition 1.2, which draws alike', async () => {
+    const { fuzz } = project();
+    plant(30);
+    await fuzz('-n 2 --edition 1.2 --update-known');
+    expect((await fuzz('-n 1')).whyUnrated).toBeUndefined();
+    expect((await fuzz('-n 1 --edition 1.1')).whyUnrated).toBe('its rates are for edition 1.2');
+  });
+
   test('says that no rates apply to it, with a command that records them', async () => {
     const { fuzz, fuzzing, type, summaryOf } = project();
     plant(30);
