@@ -11,7 +11,12 @@ export {
   withSavingRelease,
 } from './changed-runs.ts';
 export { hasLinkChecksum, migratedLink } from './links.ts';
-export { CaseConverter, drawsAlike, findReplacementViolation } from './lists.ts';
+export {
+  CaseConverter,
+  drawsAlike,
+  findReplacementViolation,
+  predatesNamedTests,
+} from './lists.ts';
 export { carriesRunHash, editionOfVersion, isReplayable, namesPlantedBug } from './replay-ids.ts';
 export {
   FIRST_PROGRESS_RELEASE,

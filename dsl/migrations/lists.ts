@@ -1,11 +1,21 @@
 // Older lists of known bugs. The cases of format 1 lack the circumstances of a failure and the tests in which it is
 // accepted. Only runs can show those, so such a list is converted by `--update-known`, and not when it is read.
 
-import { type Finding, type FindingPattern, matchesFinding } from '../../sim/index.ts';
+import {
+  type Finding,
+  type FindingPattern,
+  isNewerVersion,
+  matchesFinding,
+} from '../../sim/index.ts';
 
 /** Whether the rates of one edition hold for another. Edition 2.0 draws from the distributions of 1.2. */
 export function drawsAlike(one: string, other: string): boolean {
   return one === other || [one, other].every((edition) => ['1.2', '2.0'].includes(edition));
+}
+
+/** Whether a test's `edition` line dates it before lists named the user's tests, so that no list of its time names it. */
+export function predatesNamedTests(writtenIn: string | undefined): boolean {
+  return writtenIn !== undefined && isNewerVersion('1.0', writtenIn);
 }
 
 /**

@@ -3,6 +3,7 @@
 
 import { dirname, relative, resolve } from 'node:path';
 import type { TestCase } from '../../../dsl/index.ts';
+import { predatesNamedTests } from '../../../dsl/migrations/index.ts';
 import { type TestName, type TestBeingMatched } from '../../../sim/index.ts';
 import { STANDARD_INPUT } from '../../../sim/view/index.ts';
 import { withForwardSlashes } from '../files/port.ts';
@@ -14,7 +15,7 @@ const USER_TEST_NAME_PATTERN = /^(\.\.?\/.+?\.raft): (.+)$/is;
 
 /**
  * Describes a test for matching against known bugs. `folder` is the current folder. A test with an
- * added fault, a recorded run and a saved failure are matched as random runs are.
+ * added fault, a recorded run, a saved failure and a test of an edition before 1.0 are matched as random runs are.
  */
 export function describeTestForMatching(test: TestCase, folder: string): TestBeingMatched {
   const { file, sources } = test;
@@ -28,6 +29,7 @@ export function describeTestForMatching(test: TestCase, folder: string): TestBei
   if (
     !isFile ||
     test.plan ||
+    predatesNamedTests(test.writtenIn) ||
     hasStatementChecksum(text) ||
     !isUserWrittenScenario(place.path, text)
   )

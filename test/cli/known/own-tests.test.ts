@@ -61,9 +61,10 @@ describe.each([HARM, VOTE])('%s', (rule) => {
     expect(names()).toEqual([undefined]);
   });
 
-  test('needs its name in a test of an older edition too', async () => {
+  test('needs its name in a test of each edition whose lists had such names', async () => {
     inject(() => [rule]);
-    expect(await project(rule, `edition 0.9\n${mine()}`).run()).toEqual(noted(1, '--update-known'));
+    expect(await project(rule, `edition 1.0\n${mine()}`).run()).toEqual(noted(1, '--update-known'));
+    expect(await project(rule, `edition 0.9\n${mine()}`).run()).toEqual({ status: 0, notes: [] });
   });
 
   test('passes with a note if the list has version 1', async () => {
