@@ -176,11 +176,8 @@ export const PARTS: Record<string, Part> = {
     session(user, 'known', `${FORGETFUL_RUNS} --out known-out`, ...LISTED);
   },
   lists(user) {
-    // Their libraries are not here. On the built-in Raft, a case that was read is reported as stale.
-    // In version 1, that takes a long search if its scenario is in the suite, so a sample has the list with the fewest.
-    const inSuite = (name: string): number =>
-      user.read(`adapters/known/${name}`).split('"whitewater:scenarios/').length;
-    const names = user.list('adapters/known').sort((one, other) => inSuite(one) - inSuite(other));
+    // Their libraries are not here, so this shows only that each list is read. The part `etcd` uses one.
+    const names = user.list('adapters/known');
     for (const name of names) {
       if (name !== names[0] && user.leavesToNewest(name)) continue;
       const list = JSON.parse(user.read(`adapters/known/${name}`)) as object;
