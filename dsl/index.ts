@@ -2,7 +2,7 @@
 // test in the simulator, and `formatSource` formats a text. Help, completion and the language reference are
 // generated from `commands`.
 
-export { randomActivityLine } from './run/random/activity-line.ts';
+export { activityText, randomActivityLine, sumActivity } from './run/random/activity-line.ts';
 export { isFaultOrRequest } from './run/random/is-fault.ts';
 export { causesFault, excludedFaultOf } from './run/needs/excluded-faults.ts';
 export { reachableStatements } from './syntax/each-statement.ts';

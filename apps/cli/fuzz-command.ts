@@ -105,7 +105,6 @@ async function runFuzzSession(
   const signal = host.interrupted;
   const code = testedCodeIdentityOf(options, host.folder);
   const stored = await folder.load({ ...options, edition });
-  const warnings = options.fresh ? [] : folder.warnings();
   const commandWith = (changed: object): string =>
     fuzzCommandLine({
       ...typed,
@@ -117,6 +116,7 @@ async function runFuzzSession(
       ...changed,
     });
   const command = commandWith({});
+  const warnings = options.fresh ? [] : folder.warnings((other) => commandWith({ seed: other }));
   const usual = {
     ...(seed === '1' && { seed: undefined }),
     ...(profile === DEFAULT_PROFILE && { profile: undefined }),

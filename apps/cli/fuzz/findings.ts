@@ -141,6 +141,12 @@ export class SessionBugs {
     return this.reports.filter(({ smallest }) => !isTimeout(smallest)).length;
   }
 
+  /** After `show`: the index of the last run that showed a bug which no earlier run had shown. */
+  lastDiscovery(): number | undefined {
+    const bugs = this.reports.filter(({ smallest }) => !isTimeout(smallest));
+    return bugs.length === 0 ? undefined : Math.max(...bugs.map(({ firstRun }) => firstRun));
+  }
+
   private isNew(bug: Bug): boolean {
     return this.earlier.showing(groupKeyOfBug(bug)) === undefined;
   }

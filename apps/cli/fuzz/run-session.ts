@@ -121,6 +121,7 @@ export async function runSession(
     interrupted,
     status,
     bugs,
+    lastNewBugRun: findings.lastDiscovery(),
     savedFailing,
     milliseconds: Math.round((runner.milliseconds ?? 0) + host.now() - begun),
     searchMilliseconds: Math.round(runner.milliseconds ?? searched - started),

@@ -276,6 +276,18 @@ const FuzzTotalsSchema = strictObjectSchema({
   accepted: CountSchema,
   /** Runs that continued past a known bug and had no other failure. They do not count as passed. */
   continued: CountSchema,
+  /**
+   * What the random runs did. Absent for `fuzz FILE`, and if a version before 2.0.0 made some of the
+   * runs.
+   */
+  activity: optional(
+    strictObjectSchema({
+      faults: CountSchema,
+      elections: optional(CountSchema),
+      membershipChanges: optional(CountSchema),
+      acknowledgedWrites: CountSchema,
+    }),
+  ),
   /** Present if a library applied a write in any run. */
   appliedWrite: optional(Type.Literal(true)),
   /**

@@ -73,6 +73,23 @@ type SessionSettings = Omit<FuzzSession, 'version' | 'edition' | 'tests'> & {
 /** A shard, with the number of runs in the whole fuzz session. */
 type ShardOfSession = Shard & { readonly runs: number };
 
+/**
+ * Sessions with different settings get different file names, so that they can share a folder. The
+ * name has a checksum of these fields, so their order must not change. The first release with
+ * progress files also put its `version` into the checksum.
+ */
+function stemOf(settings: SessionSettings, share?: ShardOfSession, version?: string): string {
+  const { seed, profile, overrides, coverage, audit, bug, implementation, known } = settings;
+  const { failOn, waive, stage, tests } = settings;
+  const key = {
+    ...{ version, seed, profile, overrides, coverage, audit, bug, implementation, known, share },
+    ...{ failOn, waive, stage },
+    tests: tests && [tests.files, tests.suite],
+  };
+  const part = share === undefined ? '' : `-shard-${share.index}-of-${share.count}`;
+  return `${tests ? 'tests' : profile}-${seed}${part}-${jsonChecksumOf(key)}`;
+}
+
 const PROGRESS_FILE_SUFFIX = '.progress.json';
 const START_AFRESH_HINT =
   'start the fuzz session again with --fresh, or name another folder with --out';
@@ -87,25 +104,16 @@ export class FuzzSessionFolder extends FailureFolder {
   /** After `load`: the Whitewater version that saved the progress, if not the running version. */
   upgradedFrom: string | undefined;
   private readonly progressFile: string;
+  /** The name prefix of a session with the same settings and any seed. */
+  private readonly stemFor: (seed: string, version?: string) => string;
 
   /** Creates the folder on disk if it does not exist. */
   constructor(shown: string, current: string, settings: SessionSettings, share?: ShardOfSession) {
     super(shown, current, 'name another folder with --out');
-    // Sessions with different settings get different file names, so that they can share a folder.
-    // The name has a checksum of these fields, so their order must not change.
-    const { seed, profile, overrides, coverage, audit, bug, implementation, known } = settings;
-    const { failOn, waive, stage, tests } = settings;
-    const key = {
-      ...{ seed, profile, overrides, coverage, audit, bug, implementation, known, share },
-      ...{ failOn, waive, stage },
-      tests: tests && [tests.files, tests.suite],
-    };
-    const part = share === undefined ? '' : `-shard-${share.index}-of-${share.count}`;
-    const [stem, oldStem] = [key, { version: FIRST_PROGRESS_RELEASE, ...key }].map(
-      (each) => `${tests ? 'tests' : profile}-${seed}${part}-${jsonChecksumOf(each)}`,
-    );
-    const [name, older] = [`${stem}${PROGRESS_FILE_SUFFIX}`, `${oldStem}${PROGRESS_FILE_SUFFIX}`];
-    this.stem = stem;
+    this.stemFor = (seed, older) => stemOf({ ...settings, seed }, share, older);
+    this.stem = this.stemFor(settings.seed);
+    const name = `${this.stem}${PROGRESS_FILE_SUFFIX}`;
+    const older = `${this.stemFor(settings.seed, FIRST_PROGRESS_RELEASE)}${PROGRESS_FILE_SUFFIX}`;
     this.progressFile = this.has(older) && !this.has(name) ? older : name;
     this.make();
   }
@@ -150,19 +158,21 @@ export class FuzzSessionFolder extends FailureFolder {
 
   /**
    * If this session starts at run 0: a warning for each similar unfinished session that the user
-   * may have meant to resume.
+   * may have meant to resume. `commandFor` gives this session's command line with another seed.
    */
-  warnings(): string[] {
+  warnings(commandFor: (seed: string) => string): string[] {
     if (this.has(this.progressFile)) return [];
     const stem = (name: string): string => name.slice(0, name.lastIndexOf('-'));
     return this.names()
-      .filter(
-        (name) => name.endsWith(PROGRESS_FILE_SUFFIX) && stem(name) === stem(this.progressFile),
-      )
-      .map(
-        (name) =>
-          `this fuzz session starts at run 0, because ${this.shownFile(name)} is for other options, another implementation or a version before 0.5.0`,
-      );
+      .filter((name) => name.endsWith(PROGRESS_FILE_SUFFIX))
+      .flatMap((name) => {
+        if (stem(name) === stem(this.progressFile))
+          return `this fuzz session starts at run 0, because ${this.shownFile(name)} is for other options, another implementation or a version before 0.5.0`;
+        const seed = this.seedOf(name);
+        return seed === undefined
+          ? []
+          : `this fuzz session starts at run 0, and the one with seed ${seed} is unfinished; to continue that: ${commandFor(seed)}`;
+      });
   }
 
   saveProgress(progress: SessionProgress): void {
@@ -172,6 +182,14 @@ export class FuzzSessionFolder extends FailureFolder {
   /** Deletes the progress file, once the fuzz session is finished. */
   forgetProgress(): void {
     this.remove(this.progressFile);
+  }
+
+  /** The seed of a progress file whose session differs from this one only in its seed. */
+  private seedOf(name: string): string | undefined {
+    // A profile and a seed may both contain hyphens, so take the lengths of the other parts from a sample.
+    const [before, after] = this.stemFor('/').split('/');
+    const seed = name.slice(before.length, -(after.length + PROGRESS_FILE_SUFFIX.length));
+    return name === `${this.stemFor(seed)}${PROGRESS_FILE_SUFFIX}` ? seed : undefined;
   }
 
   private refuseJournal(): void {

@@ -19,6 +19,7 @@ import {
   digestOfRun,
   passedRunCount,
   EMPTY_TOTALS,
+  NO_ACTIVITY,
   sumTotals,
 } from './totals.ts';
 
@@ -157,6 +158,7 @@ function totalsOfCrashedRun(
     failed: 1,
     waived: {},
     firstReached: {},
+    ...(variant === undefined && { activity: NO_ACTIVITY }),
     ...(variant?.endsMoment && { moments: 1 }),
     ...(session.known && { signatures: {} }),
   };

@@ -1,7 +1,7 @@
 // The totals of runs, and how they are added up. The sum does not depend on how the runs were
 // grouped, so a fuzz session has the same result on one thread and on many.
 
-import { RANDOM_FAULTS } from '../../../dsl/index.ts';
+import { RANDOM_FAULTS, sumActivity } from '../../../dsl/index.ts';
 import {
   Coverage,
   type CoverageData,
@@ -19,6 +19,8 @@ import type { Bug, FailedRun, FuzzTotals } from './schemas.ts';
 
 /** The most run indexes that are kept for a bug. */
 const RUN_INDEXES_PER_BUG_MAX = 20;
+
+export const NO_ACTIVITY = { faults: 0, acknowledgedWrites: 0 };
 
 export const EMPTY_TOTALS: FuzzTotals = {
   runs: 0,
@@ -83,6 +85,10 @@ export function sumTotals(one: FuzzTotals, other: FuzzTotals): FuzzTotals {
     skipped: one.skipped + other.skipped,
     accepted: one.accepted + other.accepted,
     continued: one.continued + other.continued,
+    ...([one, other].every(({ runs, activity }) => runs === 0 || activity) &&
+      one.runs + other.runs > 0 && {
+        activity: sumActivity(one.activity ?? NO_ACTIVITY, other.activity),
+      }),
     ...((one.appliedWrite ?? other.appliedWrite) && { appliedWrite: true }),
     ...((one.moments ?? other.moments) !== undefined && {
       moments: (one.moments ?? 0) + (other.moments ?? 0),

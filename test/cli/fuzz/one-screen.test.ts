@@ -60,7 +60,7 @@ describe('a fuzz session that passes', () => {
   const waivers = [{ rule: 'vote-cleared', reason: 'it stores that it leads' }];
 
   slow.test.each(['', ' --seed random', ' --shard 1/1'])(
-    'with%s has three lines, and one for its saved scenarios',
+    'with%s has four lines, and one for its saved scenarios',
     async (options) => {
       useOddLibrary('hides-vote', { failOn: 'act', waivers });
       withoutThreads();
@@ -68,7 +68,7 @@ describe('a fuzz session that passes', () => {
       const { out, err, status } = await whitewater(folderWith(FIXED), words);
       expect([status, err]).toEqual([0, '']);
       expect(out).toMatch(options.includes('shard') ? /^✓ 1 run/ : /saved scenarios: .*\n✓ 1 run/);
-      expect(linesOf(out).length).toBeLessThanOrEqual(4);
+      expect(linesOf(out).length).toBeLessThanOrEqual(5);
     },
   );
 
@@ -79,6 +79,7 @@ describe('a fuzz session that passes', () => {
     expect((await whitewater(folderWith(FIXED), words)).out).toMatchInlineSnapshot(`
       "- saved scenarios: 2 passing only by a waiver
       ✓ 1 run on the core 1: 1 passed, 2 saved scenarios passing only by a waiver  (seed 1, hash dc6888827e7a9198, <time>)
+      It had 0 faults, 1 election, 0 membership changes, 11 acknowledged writes.
       Not checked: vote-cleared (waived); learner catch-up (--verbose says why).
       "
     `);

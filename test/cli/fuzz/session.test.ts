@@ -166,6 +166,7 @@ describe('a campaign with invalid files or folders', () => {
     expect(done.out).toMatchInlineSnapshot(`
       "! saved before: found/bad.raft cannot run: found/bad.raft:1:1: there is no command \`clutser\`; restore the file, or move it out of this folder
       ✗ 2 runs on the built-in Raft: 2 passed  (seed 1, hash cbad7288d359705e, <time>)
+      They had 0 faults, 1 election, 0 membership changes, 6 acknowledged writes.
       "
     `);
     expect(done.status).toBe(2);
@@ -195,6 +196,7 @@ describe('a campaign with invalid files or folders', () => {
     expect(done.out).toMatchInlineSnapshot(`
       "! saved before: found/empty.raft cannot run: there are no tests in found/empty.raft; restore the file, or move it out of this folder
       ✗ 2 runs on the built-in Raft: 2 passed  (seed 1, hash cbad7288d359705e, <time>)
+      They had 0 faults, 1 election, 0 membership changes, 6 acknowledged writes.
       "
     `);
     expect(done.status).toBe(2);

@@ -173,6 +173,7 @@ test('a merge runs the scenarios that its folder had before', async () => {
       run     whitewater run found/old.raft
 
     ✗ 7 runs on the built-in Raft: 7 passed, 1 saved scenario still failing  (2 shards, seed 1, hash ba1b0e585967d8c2, <time>)
+    They had 18 faults, 7 elections, 0 membership changes, 1 acknowledged write.
     "
   `);
   expect(merged.status).toBe(1);
@@ -208,6 +209,7 @@ test('a shard that is given twice counts once', async () => {
   expect(status).toBe(0);
   expect(out).toMatchInlineSnapshot(`
     "✓ 7 runs on the built-in Raft: 7 passed  (2 shards, seed 1, hash ba1b0e585967d8c2, <time>)
+    They had 18 faults, 7 elections, 0 membership changes, 1 acknowledged write.
     "
   `);
 });

@@ -59,6 +59,8 @@ export interface FuzzSessionSummary extends ResultCaveats {
   /** For `fuzz FILE`: how many of the tests' fault injection points were tried, out of how many. */
   readonly moments?: InjectionPointCounts | undefined;
   readonly bugs: number;
+  /** The index of the run that found the last new bug. Absent without a bug. */
+  readonly lastNewBugRun?: number | undefined;
   /** How many saved files still fail. */
   readonly savedFailing: number;
   /** How many runs were reported as not deterministic. */
@@ -175,6 +177,7 @@ export function jsonReporter(engine: Engine, { out, codeChanged }: CommandHost):
         skipped,
         accepted,
         continued,
+        activity: totals.activity,
         hash: sessionHashText(totals),
         ...rest,
         raft: testedRaftName(session),

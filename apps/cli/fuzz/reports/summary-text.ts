@@ -1,6 +1,7 @@
 // The text summary at the end of a fuzz session: its counts, and briefly what was not tested.
 
 import { dirname } from 'node:path';
+import { activityText } from '../../../../dsl/index.ts';
 import {
   commandName,
   counted,
@@ -27,6 +28,7 @@ import {
 } from '../../report/known-lines.ts';
 import { briefCommonCauseLines } from '../../report/common-cause.ts';
 import { warningLines } from '../../report/warnings.ts';
+import { runSpecAt } from '../session.ts';
 import { shardText } from '../shard.ts';
 import { REPORT_PHRASES } from '../../report/phrases.ts';
 import type { FuzzSessionStartInfo, FuzzSessionSummary } from './report.ts';
@@ -36,7 +38,7 @@ import { type InjectionPointCounts, formatInjectionPointCounts } from '../varian
 import { stageAdviceLines } from '../../report/suggested-stage.ts';
 
 /** The most lines in the report of a session without failures, warnings and known bugs. */
-const PASSING_REPORT_LINES_MAX = 3;
+const PASSING_REPORT_LINES_MAX = 4;
 
 /** After a report has printed this many lines, its start may have scrolled off the screen. */
 const SCREEN_LINES = 50;
@@ -84,16 +86,16 @@ export function fuzzSummaryLines(summary: FuzzSessionSummary, context: SummaryCo
     ...(head.verbose === true ? [] : briefNotCheckedLines(summary)),
     ...nextStepAdviceLines(summary, context),
   ];
-  const counts = runCountsLine(summary, context);
+  const counts = [runCountsLine(summary, context), ...activityLines(summary)];
   if (summary.moments !== undefined) {
     const moments = injectionProgressLines(summary.moments, summary.interrupted, style);
-    return [...(printed > 0 ? [''] : []), ...before, counts, ...moments, ...notes];
+    return [...(printed > 0 ? [''] : []), ...before, ...counts, ...moments, ...notes];
   }
-  const isBrief = printed < PASSING_REPORT_LINES_MAX - 1 && before.length === 0;
-  if (!isBrief) return [...(printed > 0 ? [''] : []), ...before, counts, ...notes];
-  const last = PASSING_REPORT_LINES_MAX - printed - 2;
+  const isBrief = printed < PASSING_REPORT_LINES_MAX - counts.length && before.length === 0;
+  if (!isBrief) return [...(printed > 0 ? [''] : []), ...before, ...counts, ...notes];
+  const last = PASSING_REPORT_LINES_MAX - printed - counts.length - 1;
   const rest = notes.length > last ? [notes.slice(last).join(' ')] : [];
-  return [counts, ...notes.slice(0, last), ...rest];
+  return [...counts, ...notes.slice(0, last), ...rest];
 }
 
 function runCountsLine(
@@ -130,6 +132,18 @@ function runCountsLine(
   const what = `${mark} ${counted(runs, 'run')} on ${testedRaftName(session)}`;
   const facts = style.faint(`(${sessionDetailLabels(summary, head).join(', ')})`);
   return `${what}${parts.length === 0 ? '' : `: ${parts.join(', ')}`}  ${facts}`;
+}
+
+/** What the runs did, and how long ago the search last paid, which tells whether more runs would. */
+function activityLines({ totals, session, lastNewBugRun }: FuzzSessionSummary): string[] {
+  const { activity, runs } = totals;
+  const sentences = [
+    activity && `${runs === 1 ? 'It' : 'They'} had ${activityText(activity)}.`,
+    lastNewBugRun !== undefined &&
+      runs > 1 &&
+      `Run ${runSpecAt(session, lastNewBugRun).seed} found the last new bug.`,
+  ].filter((sentence) => typeof sentence === 'string');
+  return sentences.length === 0 ? [] : [sentences.join(' ')];
 }
 
 function injectionProgressLines(

@@ -1,6 +1,6 @@
 // The tasks of a fuzz session's threads: make runs, run saved scenarios, and shrink failures.
 
-import type { TestCase, TestResult } from '../../../../dsl/index.ts';
+import { sumActivity, type TestCase, type TestResult } from '../../../../dsl/index.ts';
 import type { Variant } from '../../../../fuzz/index.ts';
 import {
   violatedPropertyOrVerdict,
@@ -39,7 +39,7 @@ import type {
   FuzzTotals,
 } from '../schemas.ts';
 import { replayIdAt } from '../session.ts';
-import { bugFromFailedRun, digestOfRun, EMPTY_TOTALS, sumTotals } from '../totals.ts';
+import { bugFromFailedRun, digestOfRun, EMPTY_TOTALS, NO_ACTIVITY, sumTotals } from '../totals.ts';
 import { findInjectionPointsTask } from '../variants/survey-task.ts';
 import { advanceToEnd } from './finish.ts';
 import { retryShrinkWithShorterRun } from './second-try.ts';
@@ -252,6 +252,7 @@ function totalsOfSingleRun(
     skipped: verdict === 'skipped' ? 1 : 0,
     accepted: isAccepted ? 1 : 0,
     continued: verdict === 'passed' && tolerated.length > 0 ? 1 : 0,
+    ...(variant === undefined && { activity: sumActivity(NO_ACTIVITY, result.random) }),
     ...(result.appliedWrite && { appliedWrite: true }),
     ...(variant?.endsMoment && { moments: 1 }),
     seen: Object.fromEntries(entries.map((entry) => [entry, 1])),
