@@ -30,6 +30,7 @@ import { NEWEST_EDITION } from '../../sim/index.ts';
 import { markedForPlan, type StatementReplacement, replacementTextFor } from './stand-in.ts';
 import { SessionWatches, type WatchChange } from './watches.ts';
 import { describesNextTest } from '../syntax/between-tests.ts';
+import { plainTicksIn, tickAfter, tickLine } from './ticks.ts';
 import { HistoryWatch } from './history-watch.ts';
 
 /** What a session begins with; also how its tests are run. */
@@ -214,11 +215,17 @@ export class Session {
    * `for` lines make several tests, `wanted` names the one to run. The default is the first.
    */
   offer(text: string, wanted?: string): Offer {
+    const last = this.entries.at(-1);
+    const tick = last?.standIn === undefined ? tickAfter(last, text) : undefined;
+    if (tick !== undefined && this.settings.isInteractive !== true && !this.run?.hasEnded) {
+      this.queue = [tick];
+      return { kind: 'taken', statements: tick.statements, warnings: [] };
+    }
     const { above } = this;
     const parsed = this.read(text);
     const diagnostics = errorsOf(parsed);
     if (diagnostics.length > 0) return { kind: 'wrong', diagnostics, linesAbove: above.lines };
-    const pieces = parsedChunksOf(text, parsed, above, this.entries.at(-1)?.test ?? null, wanted);
+    const pieces = parsedChunksOf(text, parsed, above, last?.test ?? null, wanted);
     const next = pieces.findIndex(({ begins }) => begins > 0);
     const ofThisTest = pieces.slice(0, next < 0 ? undefined : next);
     if (this.run?.hasEnded === true && ofThisTest.some(hasAction)) return { kind: 'ended' };
@@ -297,7 +304,7 @@ export class Session {
     this.run.reopen();
     this.queue = [];
     this.entryStart = null;
-    if (ticks > 0) this.keep({ ...entry, ...this.parsedAs(`tick ${ticks}`) });
+    if (ticks > 0) this.keep({ ...entry, ...tickLine(ticks, entry.above.lines + 1) });
     if (!this.history.check(this.run) && entry.test !== null)
       this.report({
         kind: 'failed',
@@ -544,8 +551,9 @@ export class Session {
     const last = this.entries.at(-1);
     const ticks = ticksOf(entry) + (last === undefined ? Infinity : ticksOf(last));
     // Outside the REPL, merge consecutive `tick` lines, because a program may tick a million times.
-    if (this.settings.isInteractive === true || !Number.isFinite(ticks)) this.entries.push(entry);
-    else this.entries.splice(-1, 1, { ...entry, ...this.parsedAs(`tick ${ticks}`) });
+    if (last === undefined || this.settings.isInteractive === true || !Number.isFinite(ticks))
+      this.entries.push(entry);
+    else this.entries.splice(-1, 1, { ...last, ...tickLine(ticks, last.above.lines + 1) });
   }
 
   /**
@@ -638,7 +646,7 @@ function needsFollowingCluster({ action }: Statement): boolean {
 /** The ticks of a plain `tick N`; infinite for everything else. */
 function ticksOf({ text, standIn }: SessionEntry): number {
   if (standIn !== undefined) return Infinity;
-  return Number(/^tick ([0-9]+)$/.exec(text)?.[1] ?? Infinity);
+  return plainTicksIn(text);
 }
 
 /** What the REPL prints after an entry. The responses of a random run are too many to read. */
