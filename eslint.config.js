@@ -1,6 +1,7 @@
-// What the lint refuses: sources of nondeterminism in the pure folders, holes in the types, and
-// leftovers of debugging. The rules that need types are in .oxlintrc.json, and arrows between folders
-// in .dependency-cruiser.cjs. Dead files and exports are found by knip.
+// What the lint refuses: sources of nondeterminism in the pure folders, runs that bypass the
+// runner, holes in the types, and leftovers of debugging. The rules that need types are in
+// .oxlintrc.json, and arrows between folders in .dependency-cruiser.cjs. Dead files and exports are
+// found by knip.
 // test/project/lint.slow.test.ts proves that planted faults are caught.
 
 import { builtinModules } from 'node:module';
@@ -79,6 +80,32 @@ const bannedSyntax = [
   {
     selector: 'MemberExpression[computed=true][object.name="Math"]',
     message: 'Call Math.name in full, so that the banned ones are seen.',
+  },
+];
+
+/** The files that start runs and advance them. All others ask a `Runner`. */
+const RUNNER = ['dsl/run/{runner,slices,test-run}.ts', 'fuzz/run/runner.ts'];
+const RUN_CLASSES = '/^(TestRun|RandomRun|FaultSurveyRun|Shrinker|Session|Attempt)$/';
+const STARTS =
+  'Ask a Runner to start it, so that it gets the Raft, the strictness and the known bugs.';
+
+const secondWays = [
+  ...['callee.name', 'callee.property.name'].map((name) => ({
+    selector: `NewExpression[${name}=${RUN_CLASSES}]`,
+    message: STARTS,
+  })),
+  ...['superClass.name', 'superClass.property.name'].map((name) => ({
+    selector: `:matches(ClassDeclaration, ClassExpression)[${name}=${RUN_CLASSES}]`,
+    message: 'Give the options to a Runner instead of a subclass.',
+  })),
+  {
+    selector: 'MemberExpression[object.name="Meter"][property.name="of"]',
+    message: 'Call `meter` of the Runner.',
+  },
+  {
+    selector:
+      ':matches(WhileStatement, DoWhileStatement)[test.operator="!"][test.argument.callee.property.name="advance"][test.argument.callee.object.type="Identifier"]',
+    message: 'Finish a run with `ended`, `slicesOf` or `runToEnd`.',
   },
 ];
 
@@ -163,6 +190,16 @@ export default defineConfig(
         },
       ],
     },
+  },
+  {
+    files: ['{dsl,fuzz,api}/**/*.ts'],
+    ignores: RUNNER,
+    rules: { 'no-restricted-syntax': ['error', ...bannedSyntax, ...secondWays] },
+  },
+  {
+    files: ['{apps,integrations}/**/*.{ts,tsx}'],
+    ignores: ['apps/web/{build,check}/**'],
+    rules: { 'no-restricted-syntax': ['error', ...secondWays] },
   },
   {
     files: ['sim/**/*.ts'],

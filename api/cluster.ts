@@ -8,12 +8,12 @@ import {
   type Failure,
   type Invariant,
   type Limits,
-  Session,
+  type Session,
   type SessionEvent,
   type Statement,
   type TestResult,
 } from '../dsl/index.ts';
-import { createRandomPort } from '../fuzz/index.ts';
+import { FuzzRunner } from '../fuzz/index.ts';
 import {
   requestName,
   clientReasons,
@@ -51,10 +51,9 @@ const GIVEN = 'statements';
 export function createCluster(options: ClusterOptions = {}): Cluster {
   const setup = clusterSetup(options);
   const { line, seed, edition, adapter, trace, invariants, collect, failOn, waive } = setup;
-  const session = new Session({
+  const session = new FuzzRunner().startSession({
     name: GIVEN,
     limits: NO_LIMITS,
-    random: createRandomPort(),
     seed,
     edition,
     trace,

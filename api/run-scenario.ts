@@ -1,6 +1,6 @@
 // Whole scenarios and plans, run from a program.
 
-import { createRandomPort } from '../fuzz/index.ts';
+import { FuzzRunner } from '../fuzz/index.ts';
 import {
   type Diagnostic,
   type FilePort,
@@ -8,15 +8,11 @@ import {
   type Limits,
   parseFile,
   renderDiagnostic,
-  type RunOptions,
-  runTest,
   strictnessProblems,
   finished,
-  strictResult,
   type TestCase,
   type TestResult,
-  TestRun,
-  withCause,
+  ended,
 } from '../dsl/index.ts';
 import {
   type EditionName,
@@ -116,25 +112,24 @@ export function runScenario(text: string, given: ScenarioOptions = {}): Scenario
   mustBeObject(files, 'files', "{ 'common.raft': 'define …' }");
   const parsed = parseFile(name, text, portOf(files), limits, undefined, edition);
   const raft = implementationOf(options.adapter);
+  const runner = new FuzzRunner({
+    seed: String(options.seed),
+    edition,
+    trace: options.trace,
+    plan: options.plan,
+    invariants: invariants.map(asInvariant),
+    stateMachine: options.stateMachine,
+    service: options.service,
+    workload: options.workload,
+    raft,
+    failOn: options.failOn,
+    waive: options.waive,
+    stage: options.stage,
+  });
   const results = parsed.tests.map((test) => {
-    const run = {
-      seed: String(options.seed),
-      edition,
-      trace: options.trace,
-      plan: options.plan,
-      random: createRandomPort(),
-      invariants: invariants.map(asInvariant),
-      stateMachine: options.stateMachine,
-      service: options.service,
-      workload: options.workload,
-      raft,
-      failOn: options.failOn,
-      waive: options.waive,
-      stage: options.stage,
-    };
-    const plain = withCause(test, runTest(test, run), run);
-    const result = options.strict ? finished(strictResult(test, parsed.tests, plain, run)) : plain;
-    RECORDS.set(result, () => record(test, result, run));
+    const plain = finished(runner.cause(test, runner.run(test)));
+    const result = options.strict ? finished(runner.strict(test, parsed.tests, plain)) : plain;
+    RECORDS.set(result, () => record(test, result, runner));
     return result;
   });
   const { diagnostics } = parsed;
@@ -158,12 +153,11 @@ export function expectScenario(text: string, options: ScenarioOptions = {}): Sce
 }
 
 /** Runs the test again, unless it failed with its events. */
-function record(test: TestCase, result: TestResult, options: RunOptions): RunRecord {
-  const about = { test, result, implementation: implementationText(options) };
+function record(test: TestCase, result: TestResult, runner: FuzzRunner): RunRecord {
+  const about = { test, result, implementation: implementationText(runner.setup) };
   const { events = [], state = [] } = result.failure ?? {};
   if (events.length > 0) return { ...about, nodes: state.length, events };
-  const run = new TestRun(test, { ...options, trace: true });
-  while (!run.advance(result.ticks + 1)) continue;
+  const run = ended(runner.start(test, { trace: true }));
   return { ...about, nodes: run.nodes, events: run.takeEvents() };
 }
 

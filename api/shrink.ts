@@ -1,15 +1,8 @@
 // Shrinks the failure of a cluster. The command line cannot, because a scenario does not hold the
 // user's state machine and invariants.
 
-import {
-  parseFile,
-  printStatements,
-  recordingText,
-  type RunOptions,
-  type TestCase,
-  TestRun,
-} from '../dsl/index.ts';
-import { Shrinker } from '../fuzz/index.ts';
+import { parseFile, recordingText, type RunOptions, ended } from '../dsl/index.ts';
+import { FuzzRunner } from '../fuzz/index.ts';
 import type { RaftFailure } from './failure.ts';
 
 /** The budget of the search, as `Shrinker` counts work. It takes a few seconds. */
@@ -25,15 +18,10 @@ export function shrunkScenario(
   failure: RaftFailure,
 ): string {
   const { stateMachine, service, workload, invariants = [], raft } = options;
-  class OwnRun extends TestRun {
-    constructor(test: TestCase, given: RunOptions = {}) {
-      super(test, { ...given, stateMachine, service, workload, invariants });
-    }
-  }
-  const engine = { parseFile, printStatements, TestRun: OwnRun };
+  const runner = new FuzzRunner({ stateMachine, service, workload, invariants, raft });
   const recording = recordingOf(scenario, options, failure);
-  const shrinker = new Shrinker(engine, recording, { raft, budgetWork: WORK_MAX });
-  while (shrinker.fails && !shrinker.advance(1_000)) continue;
+  const shrinker = runner.startShrinker(recording, { budgetWork: WORK_MAX });
+  if (shrinker.fails) ended(shrinker);
   const { text } = shrinker.best;
   const needed = Object.entries({ stateMachine, service, workload, invariants: invariants.at(0) })
     .filter(([, value]) => value !== undefined)
@@ -48,8 +36,7 @@ function recordingOf(scenario: string, options: RunOptions, failure: RaftFailure
   const [written] = parseFile('cluster.raft', scenario, undefined, limits).tests;
   // A cluster's scenario has no final check, but `expectConverges` may have been what failed.
   for (const test of [written, { ...written, convergence: true }]) {
-    const run = new TestRun(test, { ...options, trace: false, record: true });
-    while (!run.advance(10_000)) continue;
+    const run = ended(new FuzzRunner(options).start(test, { trace: false, record: true }));
     const { verdict, failure: again } = run.result();
     if (verdict !== failure.verdict || again?.property?.name !== failure.property) continue;
     return recordingText(test, run.recording);

@@ -1,4 +1,4 @@
-// The scenario language. `parseFile` turns a text into tests and diagnostics, `runTest` and `TestRun` run a
+// The scenario language. `parseFile` turns a text into tests and diagnostics, a `Runner` runs a
 // test in the simulator, and `formatSource` formats a text. Help, completion and the language reference are
 // generated from `commands`.
 
@@ -71,7 +71,7 @@ export {
   defaultFailOn,
   waiverMistake,
 } from './run/results/strictness.ts';
-export { type CauseOptions, findCause, TRACED_TICKS_MAX, withCause } from './cause/search.ts';
+export type { CauseBudget } from './cause/search.ts';
 export type {
   Cause,
   Failure,
@@ -96,17 +96,19 @@ export { chunksOf, describesTest } from './session/pieces.ts';
 export { complete, type Completion, type Surroundings } from './syntax/completion.ts';
 export { Session, type SessionEvent, type SessionSettings } from './session/session.ts';
 export { clusterSetup } from './run/setup.ts';
-export { Meter } from './run/meter.ts';
-export { runTest, TestRun } from './run/test-run.ts';
+export { TestRun } from './run/test-run.ts';
+export { Runner, type RunnerSetup, runTest } from './run/runner.ts';
 export {
-  failedOn,
-  finished,
-  judged,
-  linesInBoth,
-  untestedWithEveryValue,
-} from './untested/verdict.ts';
+  Attempt,
+  bothEndingsText,
+  isAdapterTimeout,
+  isSameRun,
+  TRACED_TICKS_MAX,
+  whyRunsDiffer,
+} from './run/attempt.ts';
+export { type Advancing, ended, finished, slicesOf } from './run/slices.ts';
+export { failedOn, linesInBoth } from './untested/verdict.ts';
 export type { UntestedLine } from './untested/untested-lines.ts';
-export { strictResult } from './warnings/strict.ts';
 export { holds } from './conditions/evaluate.ts';
 export { bound } from './run/frames.ts';
 export * from './editing/index.ts';

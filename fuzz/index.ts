@@ -1,6 +1,6 @@
 // The fuzzer. A seed determines a run's profile, and with it a stream of statements.
 //
-// - `RandomRun` is one such run, and `createRandomPort` generates the statements of `run random`.
+// - `FuzzRunner` starts all runs. `RandomRun` is one random run, and `createRandomPort` generates the statements of `run random`.
 // - `Hunt` searches for a planted bug, and `Shrinker` minimizes a failing test.
 // - `FaultSurveyRun` finds the moments at which a fault can hit a written test, and `Variants` adds one at each.
 // - `editedScenarios` and `relatedRuns` derive similar tests from a scenario.
@@ -13,6 +13,7 @@ export { pauseScenario } from './generate/pause-scenarios.ts';
 export type { Pace, ProfileOverrides } from './generate/profile.ts';
 export { editedScenarios, type NeighbourScenario, relatedRuns } from './neighbours/neighbours.ts';
 export { RandomRun } from './run/random-run.ts';
+export { FuzzRunner } from './run/runner.ts';
 export { allotShrinkBudgets, CAUSE_SEARCH_BUDGET, secondTryBudget } from './shrink/budget.ts';
 export { shorterRunLike } from './shrink/shorter-run.ts';
 export { libraryNamedInHeader } from './shrink/render.ts';
@@ -31,5 +32,5 @@ export {
 } from './run/replay-id.ts';
 export { canDoFault, isDrawnInEdition, isInFaultModel } from './generate/fault-kinds.ts';
 export { NOT_REACHED } from './variants/assertions.ts';
-export { type FaultSurvey, FaultSurveyRun } from './variants/survey.ts';
+export type { FaultSurvey } from './variants/survey.ts';
 export { type Variant, Variants } from './variants/variants.ts';

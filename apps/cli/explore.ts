@@ -1,18 +1,22 @@
 // `whitewater explore`: tries every short scenario, and saves the shortest one that fails.
 
 import { resolve } from 'node:path';
-import type { TestCase, TestResult, TestRun } from '../../dsl/index.ts';
+import {
+  type TestCase,
+  type TestResult,
+  type TestRun,
+  recordingText,
+  explores,
+  withoutLacks,
+  ended,
+} from '../../dsl/index.ts';
 import {
   defaultScope,
   type Exploration,
   SCOPE_LIMITS,
   type ScopeRejection,
 } from '../../sim/explore/index.ts';
-import {
-  createEngineFrom,
-  loadEngineModules,
-  type EngineModules,
-} from '../system/engine-loader.ts';
+import { loadEngine, type Engine } from '../system/engine-loader.ts';
 import { executeTest, withFailureCause } from '../system/execute.ts';
 import { EXIT_STATUS, type ExitStatus, describeSystemError, UsageError } from '../system/exit.ts';
 import { withFingerprintComment } from '../system/files/fingerprint.ts';
@@ -57,7 +61,7 @@ export interface ExploreFlags extends TestTargetOptions {
 }
 
 interface ExploreContext {
-  readonly modules: EngineModules;
+  readonly engine: Engine;
   readonly typed: ExploreFlags;
   readonly host: CommandHost;
   readonly progress: ProgressDisplay;
@@ -86,11 +90,11 @@ export async function exploreCommand(
       'change its `cluster of` line',
     );
   }
-  const modules = await loadEngineModules(typed, host.folder);
+  const engine = await loadEngine(typed, host.folder);
   const tests =
     path === undefined
-      ? [defaultTestToExplore(modules, typed.nodes)]
-      : (await loadSelectedTests(path, undefined, createEngineFrom(modules), host)).tests;
+      ? [defaultTestToExplore(engine, typed.nodes)]
+      : (await loadSelectedTests(path, undefined, engine, host)).tests;
   if (typed.out !== undefined) {
     const target = checkedOutputPath(typed.out, {
       option: '--out',
@@ -100,7 +104,7 @@ export async function exploreCommand(
     if (target === followSymlinks(resolve(host.folder, tests[0].file)))
       throw new UsageError(`--out ${typed.out} is the file to start from`, 'give another file');
   }
-  const job = { modules, typed, host, progress: await createProgressDisplay(host) };
+  const job = { engine, typed, host, progress: await createProgressDisplay(host) };
   for (const test of tests) {
     if (tests.length > 1) printUnlessJson(job, '', `${test.file}:${test.line}  ${test.name}`);
     const status = await exploreFromTest(withExploreScope(test, job), job);
@@ -118,10 +122,7 @@ export async function exploreCommand(
  * Returns the test that `explore` starts from if no file is given. Pre-vote and check-quorum
  * protect a leader until time passes, so the test turns them off if the implementation allows it.
  */
-function defaultTestToExplore(
-  { parseFile, withoutLacks, raft }: EngineModules,
-  nodes = 3,
-): TestCase {
+function defaultTestToExplore({ parseFile, raft }: Engine, nodes = 3): TestCase {
   const [test] = parseFile(
     'explore',
     `cluster of ${nodes} with preVote off, checkQuorum off`,
@@ -133,13 +134,13 @@ function defaultTestToExplore(
  * Returns the test with the search bounds from `--scope` in its `explore` statements. A test
  * without an `explore` statement gets one at its end.
  */
-function withExploreScope(test: TestCase, { modules, typed }: ExploreContext): TestCase {
+function withExploreScope(test: TestCase, { engine, typed }: ExploreContext): TestCase {
   const plain = { ...test, convergence: false, expectedViolation: null };
-  if (typed.scope === undefined && modules.explores(test)) return plain;
+  if (typed.scope === undefined && explores(test)) return plain;
   const scope =
     typed.scope?.replace(/^\s*explore\b|\s+/g, ' ') ??
-    defaultScope(new modules.TestRun(test, { raft: modules.raft }).scope.world);
-  const { tests, diagnostics } = modules.parseFile('--scope', `cluster of 1\nexplore ${scope}`);
+    defaultScope(engine.runner.start(test).scope.world);
+  const { tests, diagnostics } = engine.parseFile('--scope', `cluster of 1\nexplore ${scope}`);
   const action = tests.at(0)?.statements[0].action;
   if (action === undefined) {
     throw new UsageError(
@@ -149,20 +150,20 @@ function withExploreScope(test: TestCase, { modules, typed }: ExploreContext): T
     );
   }
   const others = test.statements.filter((statement) => statement.action.kind !== 'explore');
-  if (modules.explores({ ...test, statements: others })) {
+  if (explores({ ...test, statements: others })) {
     throw new UsageError(
       '--scope cannot change an `explore` line inside a block',
       'change that line instead',
     );
   }
-  const statements = modules.explores(test)
+  const statements = explores(test)
     ? test.statements.map((one) => (one.action.kind === 'explore' ? { ...one, action } : one))
     : [...others, { action, span: test.clusterSpan }];
   return { ...plain, statements };
 }
 
 async function exploreFromTest(test: TestCase, job: ExploreContext): Promise<ExitStatus> {
-  const { modules, typed, host, progress } = job;
+  const { engine, typed, host, progress } = job;
   const now: { search?: Exploration; refusal?: ScopeRejection; since: number } = {
     since: host.now(),
   };
@@ -177,11 +178,8 @@ async function exploreFromTest(test: TestCase, job: ExploreContext): Promise<Exi
   };
   const onRefusal = (refusal: ScopeRejection): void => void (now.refusal = refusal);
   const explore = { megabytes: typed.memory, worlds: typed.worlds, onStart, onRefusal };
-  const random = modules.createRandomPort();
-  const run = new modules.TestRun(test, {
+  const run = engine.runner.start(test, {
     seed: typed.seed,
-    raft: modules.raft,
-    random,
     record: true,
     explore,
   });
@@ -255,7 +253,7 @@ function reportExploration(
 ): void {
   const { scope, over, status, states, depth, abandoned, bytes, megabytes } = search;
   const milliseconds = job.host.now() - since;
-  const raft = raftName(job.typed, job.modules.raft?.about);
+  const raft = raftName(job.typed, job.engine.raft?.about);
   printUnlessJson(
     job,
     `${search.summary} (on ${raft}, ${formatSearchTimeAndMemory(search, milliseconds)})`,
@@ -289,10 +287,10 @@ async function saveAndReportFailure(
   reportSearch: (more: object) => void,
   job: ExploreContext,
 ): Promise<ExitStatus> {
-  const { modules, typed, host, progress } = job;
-  while (!run.advance(1)) continue;
-  const text = modules.recordingText(test, run.recording, {
-    comments: plantedBugComments(modules),
+  const { engine, typed, host, progress } = job;
+  ended(run);
+  const text = recordingText(test, run.recording, {
+    comments: plantedBugComments(engine),
   });
   const file =
     typed.out ??
@@ -301,7 +299,6 @@ async function saveAndReportFailure(
       host.folder,
       'scenario',
     );
-  const engine = createEngineFrom(modules);
   const [saved] = engine.parseFile(file, text, { read: () => undefined }).tests;
   const replayed = await executeTest(
     engine,

@@ -3,7 +3,6 @@
 import { randomUUID } from 'node:crypto';
 import { mergeStrictness, defaultFailOn } from '../../dsl/index.ts';
 import { testedCodeIdentityOf } from '../system/code/code.ts';
-import { createEngineFrom } from '../system/engine-loader.ts';
 import { EXIT_STATUS, type ExitStatus, UsageError } from '../system/exit.ts';
 import type { CommandHost } from '../system/host.ts';
 import { packageVersion } from '../system/version.ts';
@@ -87,8 +86,8 @@ async function runFuzzSession(
   let options = given;
   const { seed, profile, overrides, coverage = false, jobs, shard, queue } = options;
   const audit = options.checkDeterminism ?? false;
-  const { modules, tested } = subject;
-  const { stage, failOn = defaultFailOn(modules.raft?.about, stage), waive } = options;
+  const { engine, tested } = subject;
+  const { stage, failOn = defaultFailOn(engine.raft?.about, stage), waive } = options;
   const strictness = mergeStrictness({
     failOn: failOn === 'convention' ? undefined : failOn,
     waive,
@@ -98,7 +97,7 @@ async function runFuzzSession(
   const share = shard && { ...shard, runs: options.runs };
   const { files = [], suite = false } = options;
   const tests = fuzzesExistingTests(options)
-    ? await readTestsToFuzz(options, createEngineFrom(modules), host)
+    ? await readTestsToFuzz(options, engine, host)
     : undefined;
   const named = { ...settings, tests: tests && { files, suite } };
   const folder = new FuzzSessionFolder(options.out, host.folder, named, share);
@@ -122,13 +121,13 @@ async function runFuzzSession(
     ...(profile === DEFAULT_PROFILE && { profile: undefined }),
     ...(options.out === 'whitewater-out' && { out: undefined }),
   };
-  const reporter = createFuzzReporter(options, createEngineFrom(modules), host);
+  const reporter = createFuzzReporter(options, engine, host);
   const opened =
     queue && tests === undefined
       ? createLazyWorker(setup, tested, signal)
       : (early ??
         setup.openWorkers(jobs, tested, signal, isBriefSession(options) ? 'brief' : 'long'));
-  const workers = modules.known ? withKnownBugVerification(opened, modules.known, signal) : opened;
+  const workers = engine.known ? withKnownBugVerification(opened, engine.known, signal) : opened;
   const auditors = audit && !queue ? setup.openWorkers(jobs, tested, signal) : null;
   let fleet: QueueAttachment | undefined;
   try {
@@ -213,7 +212,7 @@ async function runFuzzSession(
     fleet?.greet();
     return await runSession({ ...tools, runner, progressStore: folder, saveShard }, before);
   } finally {
-    modules.raft?.end();
+    engine.raft?.end();
     await fleet?.close();
     if (workers !== early) await workers.close();
     await auditors?.close();

@@ -1,8 +1,8 @@
 // Whitewater's checks are only as good as what an adapter reports. So `check-adapter` ends by
 // planting a fault that the checks must notice: nodes restart without the log on their disks.
 
-import { parseFile, type TestResult, TestRun } from '../../dsl/index.ts';
-import { createRandomPort } from '../../fuzz/index.ts';
+import { parseFile, type TestResult, ended } from '../../dsl/index.ts';
+import { FuzzRunner } from '../../fuzz/index.ts';
 import { isReported } from '../../sim/index.ts';
 import {
   Adapter,
@@ -104,8 +104,7 @@ function runScenarioAndEndAdapter(scenario: string, adapter: Adapter): TestResul
   // Turn off the check `confirmed-reads`. It tests the library and not the adapter, and the suite
   // covers it.
   const disabled = ['confirmed-reads'];
-  const run = new TestRun(test, { raft: adapter, random: createRandomPort(), disabled });
-  while (!run.advance(1000));
+  const run = ended(new FuzzRunner({ raft: adapter, disabled }).start(test));
   adapter.end();
   return run.result();
 }

@@ -1,17 +1,11 @@
-// The engine is the interface through which commands parse and run scenarios. Its modules are
-// loaded on first use, which keeps `--help` fast. Tests can supply their own engine.
+// The engine is what a command has loaded: the runner for the Raft under test, the list of known
+// bugs, and the parser with the project's defaults. The simulator is imported on first use, which
+// keeps `--help` fast. Tests can supply their own engine.
 
 import { existsSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { isMainThread } from 'node:worker_threads';
-import type {
-  Diagnostic,
-  FilePort,
-  Formatted,
-  ParsedFile,
-  TestCase,
-  TestResult,
-} from '../../dsl/index.ts';
+import type { TestCase, TestResult } from '../../dsl/index.ts';
 import {
   type Implementation,
   type KnownPattern,
@@ -28,9 +22,8 @@ import { hasStatementChecksum } from './files/seal.ts';
 import type { KnownBugList } from './known/list.ts';
 import { describeTestForMatching } from './known/own-tests.ts';
 import { defaultEditionForFile, findEnclosingProject } from './project-search.ts';
-import { withDefaultRunOptions } from './with-options.ts';
-import type * as Language from '../../dsl/index.ts';
-import type * as Storms from '../../fuzz/index.ts';
+import type * as Dsl from '../../dsl/index.ts';
+import type { FuzzRunner } from '../../fuzz/index.ts';
 
 /** Which Raft a command tests, and how. It is plain data, so it can be sent to a worker thread. */
 export interface EngineOptions extends TestTargetOptions {
@@ -67,7 +60,7 @@ export interface RunSettings {
   /** The seed for tests without a `seed` line. */
   readonly seed: string;
   readonly trace: boolean;
-  /** Whether the first run keeps a trace, so that a failure's report needs no second run. */
+  /** Whether to make only one run, which keeps a trace. No second run confirms its failure. */
   readonly runsOnce?: boolean | undefined;
   /** Whether to skip a test whose faults or cluster size are outside the library's fault model. */
   readonly staysInModel?: boolean | undefined;
@@ -77,8 +70,6 @@ export interface RunSettings {
    * The options with which each worker thread loads its own copy of the simulator and the adapter.
    */
   readonly tested?: EngineOptions | undefined;
-  /** A Raft implementation to use for this run, instead of the one that the command has loaded. */
-  readonly raft?: RaftFactory;
 }
 
 /** A test in progress, which the caller advances step by step. `TestRun` in dsl/ implements it. */
@@ -99,53 +90,28 @@ export interface RunningTest {
 }
 
 /** Parses, formats and runs scenarios against one Raft implementation. */
-export interface Engine {
-  /** The implementation under test. Absent for the built-in Raft. */
+export interface Engine extends Pick<
+  typeof Dsl,
+  'parseFile' | 'renderDiagnostic' | 'formatSource'
+> {
+  /** Makes every run, with the command's Raft, strictness and known bugs. */
+  readonly runner: FuzzRunner;
+  /** The Raft behind `--adapter`, and what it declares. Absent for the built-in Raft. */
+  readonly raft?: RaftFactory | undefined;
   readonly implementation?: Implementation | undefined;
-  /** Ends the adapter's process until it is needed again. */
-  readonly end?: () => void;
-  parseFile(path: string, text: string, files: FilePort): ParsedFile;
-  renderDiagnostic(diagnostic: Diagnostic, source: string): string;
-  formatSource(path: string, text: string): Formatted;
-  start(test: TestCase, settings: RunSettings): RunningTest;
+  /** The name of the planted bug, which is that of its folder. */
+  readonly plantedBug?: string;
+  /** False with `--no-cause`, which turns off the search for a failure's cause. */
+  readonly searchesCause: boolean;
+  /** Overrides the budget of simulated work that the search for a failure's cause may use. */
+  readonly causeWork?: number | undefined;
   /**
-   * Searches for what caused a test's failure, and adds it to the result. Absent with `--no-cause`.
+   * With `--known`: the signatures of the known bugs that apply. Only the main thread also has the
+   * whole list of known bugs, in `known`.
    */
-  readonly findCause?:
-    ((test: TestCase, result: TestResult) => Generator<number, TestResult, void>) | undefined;
-  /**
-   * Applies the checks of `--strict` to a test's result. Only a passed test can get another result.
-   */
-  strictResult(
-    test: TestCase,
-    all: readonly TestCase[],
-    result: TestResult,
-  ): Generator<undefined, TestResult>;
+  readonly patterns?: readonly KnownPattern[];
+  readonly known?: KnownBugList;
 }
-
-/**
- * The exports of the modules `dsl` and `fuzz`, together with the adapter, planted bug and known
- * bugs that the command has loaded.
- */
-export type EngineModules = typeof Language &
-  typeof Storms & {
-    /** The implementation under test. Absent for the built-in Raft. */
-    readonly raft?: RaftFactory;
-    /** The name of the planted bug, which is that of its folder. */
-    readonly plantedBug?: string;
-    /** With a planted bug: starts a test on the built-in Raft without that bug. */
-    readonly twin?: Language.CauseOptions['twin'];
-    /** True with `--no-cause`, which turns off the search for a failure's cause. */
-    readonly skipsCause?: boolean;
-    /** Overrides the budget of simulated work that the search for a failure's cause may use. */
-    readonly causeWork?: number | undefined;
-    /**
-     * With `--known`: the signatures of the known bugs that apply. Only the main thread also has
-     * the whole list of known bugs, in `known`.
-     */
-    readonly patterns?: readonly KnownPattern[];
-    readonly known?: KnownBugList;
-  };
 
 /** Starts the program of `--adapter`. Tests replace `open` with an in-process adapter. */
 export const ADAPTER_LAUNCHER = {
@@ -155,14 +121,6 @@ export const ADAPTER_LAUNCHER = {
 };
 
 /**
- * Loads an `Engine` for the Raft that `tested` names, by default the built-in Raft. Errors: a
- * `UsageError` if the adapter or the planted bug does not work.
- */
-export async function loadEngine(tested?: TestTargetOptions, folder?: string): Promise<Engine> {
-  return createEngineFrom(await loadEngineModules(tested, folder));
-}
-
-/**
  * Loads an `Engine` for the built-in Raft, with the edition of the project that contains `folder`
  * or one of `paths`. Errors: a `UsageError`.
  */
@@ -170,53 +128,29 @@ export async function loadProjectEngine(paths: readonly string[], folder: string
   return loadEngine({ projectEdition: findEnclosingProject(folder, paths)?.edition() }, folder);
 }
 
-/** Wraps loaded modules in the `Engine` interface. */
-export function createEngineFrom(
-  modules: EngineModules,
-  random = modules.createRandomPort(),
-): Engine {
-  const { findCause, twin, formatSource, parseFile, renderDiagnostic, TestRun, raft } = modules;
-  return {
-    implementation: raft?.about,
-    end: () => raft?.end(),
-    parseFile,
-    renderDiagnostic,
-    formatSource,
-    start: (test, settings) => new TestRun(test, { raft, ...settings, random }),
-    findCause: modules.skipsCause
-      ? undefined
-      : (test, result) =>
-          findCause(test, result, { random, raft, twin, budgetWork: modules.causeWork }),
-    strictResult: (test, all, result) =>
-      modules.strictResult(test, all, result, { seed: result.seed, random, raft }),
-  };
-}
-
 /**
- * Imports the modules `dsl` and `fuzz`, and starts the adapter or plants the bug that `options`
- * name. Planting needs Whitewater's sources. `isStopped` is polled while the adapter's answer is
- * late. `signal` aborts the reruns of known bugs. Errors: a `UsageError` if the adapter or the
- * planted bug does not work.
+ * Loads the simulator, and starts the adapter or plants the bug that `options` name. Planting needs
+ * Whitewater's sources. `isStopped` is polled while the adapter's answer is late. `signal` aborts
+ * the reruns of known bugs. Errors: a `UsageError` if the adapter or the planted bug does not work.
  */
-export async function loadEngineModules(
+export async function loadEngine(
   options: EngineOptions = {},
   folder = '.',
   isStopped?: () => boolean,
   signal?: AbortSignal,
-): Promise<EngineModules> {
+): Promise<Engine> {
   const { failOn, waive, stage } = options;
-  let modules = await loadModulesForRaft(options, folder, isStopped);
-  if (failOn !== undefined) modules = withDefaultRunOptions(modules, () => ({ failOn }));
-  if (stage !== undefined) modules = withDefaultRunOptions(modules, () => ({ stage }));
-  modules = await withKnownBugList(modules, options, folder, signal);
-  // Add the waivers only after the scenarios of known bugs have run, because a waiver fixes no bug.
-  if (waive !== undefined) modules = withDefaultRunOptions(modules, () => ({ waive }));
-  const parseFile: EngineModules['parseFile'] = (path, text, files, limits, above) => {
+  // The scenarios of known bugs run on `plain`, which has no waivers, because a waiver fixes no bug.
+  const plain = await loadPlainEngine(options, folder, isStopped);
+  const list = await loadKnownBugs(plain, options, folder, signal);
+  const { patterns } = list;
+  const knownFor = patterns && ((test?: TestCase) => knownBugsApplyingTo(patterns, folder, test));
+  const parseFile: Engine['parseFile'] = (path, text, files, limits, above) => {
     const edition = defaultEditionForFile(options, resolve(folder, path), text);
-    const file = modules.parseFile(path, text, files, limits, above, edition);
+    const file = plain.parseFile(path, text, files, limits, above, edition);
     // A saved failure without a `fail on` line was found with `--fail-on convention`, so rerun it
     // with that setting.
-    const usual = failOn ?? modules.raft?.about.failOn ?? 'convention';
+    const usual = failOn ?? plain.implementation?.failOn ?? 'convention';
     const saved =
       usual !== 'convention' &&
       hasStatementChecksum(file.text) &&
@@ -225,40 +159,31 @@ export async function loadEngineModules(
       stage !== undefined && hasStatementChecksum(file.text) && ({ isSaved: true } as const);
     return { ...file, tests: file.tests.map((test) => ({ ...saved, ...test, ...isSaved })) };
   };
-  return { ...modules, parseFile, skipsCause: options.cause === false };
+  return { ...plain, ...list, parseFile, runner: plain.runner.with({ waive, knownFor }) };
 }
 
-async function withKnownBugList(
-  modules: EngineModules,
+/** Later changes to the returned `patterns` apply from the next run on. */
+async function loadKnownBugs(
+  engine: Engine,
   options: EngineOptions,
   folder: string,
   signal?: AbortSignal,
-): Promise<EngineModules> {
+): Promise<Pick<Engine, 'patterns' | 'known'>> {
   const { known: file, updateKnown = false, verifiesLater = false, patterns } = options;
-  if (patterns !== undefined) return withKnownBugPatterns(modules, patterns, folder);
-  if (file === undefined && !updateKnown) return modules;
+  if (patterns !== undefined) return { patterns };
+  if (file === undefined && !updateKnown) return {};
   try {
     if (file === undefined)
       throw new UsageError('--update-known needs the file to write', 'add --known known.json');
     const { KnownBugList } = await import('./known/list.ts');
-    const known = new KnownBugList(file, options, modules, folder);
+    const known = new KnownBugList(file, options, engine, folder);
     if (updateKnown) await known.beginUpdate(signal);
     else if (!verifiesLater) await known.verify(signal);
-    return { ...withKnownBugPatterns(modules, known.patterns, folder), known };
+    return { patterns: known.patterns, known };
   } catch (error) {
-    modules.raft?.end();
+    engine.raft?.end();
     throw error;
   }
-}
-
-/** Passes the known bugs to every run. Later changes to `patterns` apply from the next run on. */
-function withKnownBugPatterns(
-  modules: EngineModules,
-  patterns: readonly KnownPattern[],
-  folder: string,
-): EngineModules {
-  const shared = (test?: TestCase) => ({ known: knownBugsApplyingTo(patterns, folder, test) });
-  return { ...withDefaultRunOptions(modules, shared), patterns };
 }
 
 /** The known bugs that apply to a run. `test` is absent for a random run. */
@@ -272,34 +197,46 @@ export function knownBugsApplyingTo(
   );
 }
 
-async function loadModulesForRaft(
+/** An engine with the Raft under test and its strictness, but without known bugs and waivers. */
+async function loadPlainEngine(
   tested: EngineOptions,
   folder: string,
   isStopped?: () => boolean,
-): Promise<EngineModules> {
-  const { bug: typedBug, adapter, adapterTimeout, stderrOut, sharesCore = !isMainThread } = tested;
+): Promise<Engine> {
+  const { bug, failOn, stage } = tested;
+  const dsl = await import('../../dsl/index.ts');
+  const planted = bug === undefined ? undefined : await loadPlantedBuild(resolve(folder, bug));
+  const { parseFile, renderDiagnostic, formatSource } = planted ?? dsl;
+  const { FuzzRunner } = planted ?? (await import('../../fuzz/index.ts'));
+  const raft = planted ? undefined : await openAdapterOf(tested, folder, isStopped);
+  return {
+    parseFile,
+    renderDiagnostic,
+    formatSource,
+    runner: new FuzzRunner({ raft, failOn, stage, twin: planted && dsl }),
+    raft,
+    implementation: raft?.about,
+    ...(bug !== undefined && { plantedBug: basename(resolve(folder, bug)) }),
+    searchesCause: tested.cause !== false,
+  };
+}
+
+async function openAdapterOf(
+  tested: EngineOptions,
+  folder: string,
+  isStopped?: () => boolean,
+): Promise<RaftFactory | undefined> {
+  const { adapter, adapterTimeout, stderrOut, project, sharesCore = !isMainThread } = tested;
+  if (adapter === undefined) return undefined;
   const stderrPath = stderrOut && resolve(folder, stderrOut);
-  if (typedBug === undefined) {
-    const real = {
-      ...(await import('../../dsl/index.ts')),
-      ...(await import('../../fuzz/index.ts')),
-    };
-    if (adapter === undefined) return real;
-    const options = { adapter, adapterTimeout, stderrPath, sharesCore, project: tested.project };
-    return {
-      ...real,
-      raft: await ADAPTER_LAUNCHER.open({ ...options, isDebugged: tested.debugger }, isStopped),
-    };
-  }
-  const bug = resolve(folder, typedBug);
+  const options = { adapter, adapterTimeout, stderrPath, sharesCore, project };
+  return ADAPTER_LAUNCHER.open({ ...options, isDebugged: tested.debugger }, isStopped);
+}
+
+async function loadPlantedBuild(bug: string) {
   const { bugHint, loadBug, plantBug } = await loadBugPlantingTool();
   try {
-    const { TestRun } = await import('../../dsl/index.ts');
-    return {
-      ...(await plantBug(loadBug(bug))),
-      plantedBug: basename(bug),
-      twin: (test, options) => new TestRun(test, options),
-    };
+    return await plantBug(loadBug(bug));
   } catch (error) {
     const reason = (error instanceof Error ? error.message : String(error)).replaceAll('\n', '; ');
     throw new UsageError(

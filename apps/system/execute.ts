@@ -1,9 +1,9 @@
 // Runs one test on this thread in short slices, between which signals are handled and progress is
 // shown.
 
-import { type TestCase, type TestResult, TRACED_TICKS_MAX } from '../../dsl/index.ts';
+import type { TestCase, TestResult, Attempt } from '../../dsl/index.ts';
 import type { TraceEvent } from '../../sim/index.ts';
-import { grouped, printable } from '../../sim/view/index.ts';
+import { printable } from '../../sim/view/index.ts';
 import type { Engine, RunningTest, RunSettings } from './engine-loader.ts';
 import { yieldToEventLoop } from './host.ts';
 import { withOtherLibraryNote } from './other-library.ts';
@@ -23,8 +23,8 @@ export interface RunListener {
 }
 
 /**
- * Runs a test to its end, or until `signal` aborts. A failed run without a trace is repeated with
- * tracing on, so that its report can show what led to the failure.
+ * Runs a test to its end, or until `signal` aborts. A failed run is repeated, which confirms the
+ * failure, and gives its report the events that led to it.
  */
 export async function executeTest(
   engine: Engine,
@@ -33,30 +33,53 @@ export async function executeTest(
   signal: AbortSignal,
   listener: RunListener = {},
 ): Promise<TestResult> {
-  const runOnce = async (trace: boolean): Promise<TestResult> => {
-    const ran = await runToEnd(engine.start(test, { ...settings, trace }), signal, listener);
-    const result = withOtherLibraryNote(ran, test, engine.implementation);
-    const { failure, ...rest } = result;
-    if (failure === undefined || engine.implementation === undefined) return result;
-    // Ctrl-C also ends the adapter, which is not a failure. Yield twice, because the first turn of
-    // the event loop may end before signals are read.
-    await yieldToEventLoop();
-    await yieldToEventLoop();
-    return signal.aborted ? { ...rest, verdict: 'interrupted' } : result;
-  };
-  if (settings.runsOnce === true) return runOnce(true);
-  const result = await runOnce(settings.trace);
-  const { failure } = result;
-  const hasEvents = settings.trace || failure === undefined || failure.events.length > 0;
-  if (hasEvents || result.verdict === 'interrupted') return result;
-  if (result.ticks > TRACED_TICKS_MAX) {
-    const most = grouped(TRACED_TICKS_MAX);
-    const note = `no events are shown: the run has more than ${most} ticks; --trace shows them all`;
-    return { ...result, notes: [...result.notes, note] };
+  const { runner, implementation } = engine;
+  const noted = (result: TestResult) => withOtherLibraryNote(result, test, implementation);
+  if (settings.runsOnce === true) {
+    const run = runner.start(test, { ...settings, trace: true });
+    return noted(await runToVerdict(engine, run, signal, listener));
   }
-  listener.failed?.(result);
-  const again = await runOnce(true);
-  return again.verdict === 'interrupted' ? result : again;
+  const failed = (result: TestResult): void => listener.failed?.(noted(result));
+  const attempt = runner.attempt(test, settings);
+  return noted(await executeAttempt(engine, attempt, signal, { ...listener, failed }));
+}
+
+/** Makes the first run of an attempt and, if that fails, the second. */
+export async function executeAttempt(
+  engine: Engine,
+  attempt: Attempt<RunningTest>,
+  signal: AbortSignal,
+  listener: RunListener = {},
+): Promise<TestResult> {
+  const first = await runToVerdict(engine, attempt.run, signal, listener);
+  const again = attempt.repeat(first);
+  if (again === undefined) return attempt.resultOf(first);
+  const { events: _events, ...unheard } = listener;
+  if (listener.events === undefined) listener.failed?.(first);
+  return attempt.resultOf(first, await runToVerdict(engine, again, signal, unheard));
+}
+
+/** Like `runToEnd`, but a failure that Ctrl-C has caused by ending the adapter does not count. */
+export async function runToVerdict(
+  { implementation }: Engine,
+  run: RunningTest,
+  signal: AbortSignal,
+  listener: RunListener = {},
+): Promise<TestResult> {
+  const result = await runToEnd(run, signal, listener);
+  const { failure, ...rest } = result;
+  if (failure === undefined || implementation === undefined) return result;
+  await readSignals();
+  return signal.aborted ? { ...rest, verdict: 'interrupted' } : result;
+}
+
+/**
+ * Lets a pending Ctrl-C arrive. It also ends the adapter, which must not count as a failure. The
+ * first turn of the event loop may end before signals are read.
+ */
+export async function readSignals(): Promise<void> {
+  await yieldToEventLoop();
+  await yieldToEventLoop();
 }
 
 /** Runs a test once, to its end or until `signal` aborts. */
@@ -88,8 +111,8 @@ export async function withFailureCause(
   signal: AbortSignal,
   progress: Pick<ProgressDisplay, 'update'>,
 ): Promise<TestResult> {
-  if (result.failure === undefined || engine.findCause === undefined) return result;
-  const search = engine.findCause(test, result);
+  if (result.failure === undefined || !engine.searchesCause) return result;
+  const search = engine.runner.cause(test, result, { budgetWork: engine.causeWork });
   while (!signal.aborted) {
     const { done, value } = search.next();
     if (done === true) return value;
@@ -105,8 +128,3 @@ export async function withFailureCause(
  */
 export const CONSECUTIVE_TIMEOUTS_MAX = 3;
 export const REPEATED_TIMEOUTS_MESSAGE = `stopped early, because the adapter did not answer in ${CONSECUTIVE_TIMEOUTS_MAX} runs in a row`;
-
-/** Whether a run ended because the implementation did not answer. */
-export function isAdapterTimeout({ verdict, failure }: TestResult): boolean {
-  return verdict === 'stalled' && failure !== undefined && failure.property === undefined;
-}

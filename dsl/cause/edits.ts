@@ -4,8 +4,7 @@
 // can take a node, a variable or a second statement with it. So a report names only confirmed edits.
 
 import type { BlamedLine, Edit, Failure, TestResult } from '../run/results/result.ts';
-import type { RunOptions } from '../run/run-options.ts';
-import { TestRun } from '../run/test-run.ts';
+import type { Runner } from '../run/runner.ts';
 import { parseFile } from '../syntax/parse-file.ts';
 import { printStatements } from '../syntax/printer.ts';
 import type { TestCase } from '../syntax/test-case.ts';
@@ -27,13 +26,13 @@ export interface ConfirmedRemoval extends PreventingRemoval {
 /** Edits the text of one failed test, and runs it. */
 export class TestEditor {
   private readonly test: TestCase;
-  private readonly options: RunOptions;
+  private readonly runner: Runner;
   private readonly trials: RemovalTrials;
   private readonly budget: RerunBudget;
 
-  constructor(test: TestCase, options: RunOptions, trials: RemovalTrials, budget: RerunBudget) {
+  constructor(test: TestCase, runner: Runner, trials: RemovalTrials, budget: RerunBudget) {
     this.test = test;
-    this.options = options;
+    this.runner = runner;
     this.trials = trials;
     this.budget = budget;
   }
@@ -97,7 +96,7 @@ export class TestEditor {
   }
 
   private *run(test: TestCase): ProgressTask<TestResult | null> {
-    return yield* this.budget.finish(new TestRun(test, this.options));
+    return yield* this.budget.finish(this.runner.start(test));
   }
 
   /** Parses the test without these lines and options. Lines are blanked, so the others keep their numbers. */

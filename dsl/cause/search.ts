@@ -2,11 +2,12 @@
 // no other random draw, so the simulator can be asked: without which lines does the test pass?
 
 import { divergenceOf, obstacleOf, stepsTo, type TraceEvent } from '../../sim/index.ts';
+import { endingText, TRACED_TICKS_MAX } from '../run/attempt.ts';
 import { uncheckedAsUnsupported } from '../run/needs/requirements.ts';
 import type { BlamedLine, Cause, Failure, TestResult } from '../run/results/result.ts';
-import type { RunOptions } from '../run/run-options.ts';
+import type { Runner } from '../run/runner.ts';
 import { explores } from '../run/shows.ts';
-import { TestRun } from '../run/test-run.ts';
+import type { TestRun } from '../run/test-run.ts';
 import type { Statement } from '../syntax/ast.ts';
 import { printStatements } from '../syntax/printer.ts';
 import type { TestCase } from '../syntax/test-case.ts';
@@ -34,41 +35,29 @@ const BUDGET_TICKS = 200_000;
  * an adapter, and most in a whole server (`view`).
  */
 const WORK_PER_TICK = { builtIn: 40, adapter: 3, view: 0.1 };
-/** The longest run that is repeated with a trace. A longer trace would fill the memory. */
-export const TRACED_TICKS_MAX = 50_000;
 /** The most single lines that are tried with another meaning. */
 const OTHER_MEANINGS_MAX = 8;
 /** Seeds that show whether a failure is a matter of chance. */
 const ALTERNATIVE_SEEDS = ['1', '2', '3', '4', '5', '6', '7', '8', '9'];
 
-/** The options of the run that failed, and how to search. */
-export interface CauseOptions extends RunOptions {
+/** How long to search. */
+export interface CauseBudget {
   /** The budget for all reruns, in simulated ticks. Default 200,000. */
   readonly budget?: number;
   /** The budget for all reruns, in the units of `ShrinkProgress.work`. Default: a few seconds' worth. */
   readonly budgetWork?: number | undefined;
-  /** Starts a test on the same implementation without a planted bug. */
-  readonly twin?: ((test: TestCase, options: RunOptions) => TestRun) | undefined;
-}
-
-/** Runs `findCause` to completion, without reporting progress. */
-export function withCause(test: TestCase, result: TestResult, options: CauseOptions): TestResult {
-  const search = findCause(test, result, options);
-  for (;;) {
-    const { done, value } = search.next();
-    if (done === true) return value;
-  }
 }
 
 /**
- * Adds `failure.cause` to the result of a test. The answer depends only on the test and the options, because the budget is
+ * Adds `failure.cause` to the result of a test. `runner` has the options of the run that failed. The answer depends only on those and the test, because the budget is
  * in simulated ticks and work. Golden lines that differ, limits, silent adapters, violations that were expected but did not
  * occur, and failures that do not repeat get no cause.
  */
 export function* findCause(
   test: TestCase,
   result: TestResult,
-  given: CauseOptions,
+  runner: Runner,
+  limits: CauseBudget,
 ): ProgressTask<TestResult> {
   const { failure: first, verdict } = result;
   const isAtExpectViolation = first?.span.line === test.expectedViolation?.span.line;
@@ -76,11 +65,12 @@ export function* findCause(
     (verdict === 'failed' && !isAtExpectViolation) || first?.property !== undefined;
   if (first === undefined || !canHaveCause) return result;
   if (first.difference !== undefined || first.doubt !== undefined) return result;
+  if (first.secondRun !== undefined) return result;
   // The Raft does not implement replication yet, so no line of the test is to blame.
   if (first.suggestedStage?.stage === 'elections') return result;
   // Every rerun would repeat the whole exploration, and the scenario that `explore` finds is already minimal.
   if (explores(test)) return result;
-  const options = { ...given, seed: result.seed, trace: false };
+  const options = runner.setup;
   const trace = result.ticks <= TRACED_TICKS_MAX;
   const meanings = new Map<Statement, readonly OtherMeaning[]>();
   let failedPlace: StatementContext | undefined;
@@ -92,25 +82,30 @@ export function* findCause(
   };
   // Nobody has written the lines of a recorded run, and the user has not written those of the suite.
   const isOwn = !test.plan && test.suite === undefined && !isSavedFile(test);
-  const original: TestRun = new TestRun(test, {
-    ...options,
+  const original: TestRun = runner.start(test, {
     trace,
     record: true,
     ...(isOwn && { onStatement }),
   });
-  const { failure, hash } = (yield* new RerunBudget(Infinity).finish(original)) ?? {};
-  if (failure === undefined || hash !== result.hash) return result;
+  const again = yield* new RerunBudget(runner, Infinity).finish(original);
+  if (again === null) return result;
+  const { failure } = again;
+  if (failure === undefined || again.hash !== result.hash) {
+    const note = `no cause was searched for, because a further run ${endingText(again)}`;
+    return { ...result, notes: [...result.notes, note] };
+  }
   const obstacle = obstacleOf(original.scope.world);
-  const ticks = options.budget ?? BUDGET_TICKS;
+  const ticks = limits.budget ?? BUDGET_TICKS;
   const kind = options.raft?.about.server === undefined ? 'adapter' : 'view';
   const perTick = WORK_PER_TICK[options.raft === undefined ? 'builtIn' : kind];
   const budget = new RerunBudget(
+    runner,
     ticks,
-    options.budgetWork ?? perTick * Math.max(ticks, BUDGET_TICKS),
+    limits.budgetWork ?? perTick * Math.max(ticks, BUDGET_TICKS),
   );
   // The failure has just reproduced without a cache, so the reruns can use cached adapter responses.
   const raft = options.raft?.remembering?.() ?? options.raft;
-  const search = new CauseSearch(test, { ...options, raft }, failure, original, budget);
+  const search = new CauseSearch(test, runner.with({ raft }), failure, original, budget);
   const findings = yield* search.findings();
   const { world } = original.scope;
   const hints = yield* search.otherMeanings(
@@ -127,7 +122,7 @@ export function* findCause(
 
 class CauseSearch {
   private readonly test: TestCase;
-  private readonly options: CauseOptions;
+  private readonly runner: Runner;
   private readonly failure: Failure;
   private readonly trials: RemovalTrials;
   private readonly editor: TestEditor;
@@ -140,22 +135,22 @@ class CauseSearch {
 
   constructor(
     test: TestCase,
-    options: CauseOptions,
+    runner: Runner,
     failure: Failure,
     original: TestRun,
     budget: RerunBudget,
   ) {
     this.test = test;
-    this.options = options;
+    this.runner = runner;
     this.failure = failure;
     this.budget = budget;
-    this.trials = new RemovalTrials(test, options, failure, budget);
+    this.trials = new RemovalTrials(test, runner, failure, budget);
     // The editor has its own budget, so that a search that runs out of budget can still confirm its results.
     this.editor = new TestEditor(
       test,
-      options,
+      runner,
       this.trials,
-      new RerunBudget(BUDGET_TICKS, budget.work),
+      new RerunBudget(runner, BUDGET_TICKS, budget.work),
     );
     this.recorded = original.recording.statements;
     const lines = new Set([test.clusterSpan.line, ...this.recorded.map(({ span }) => span.line)]);
@@ -316,7 +311,7 @@ class CauseSearch {
   /** Minimizes the statements that `run random` generated to those that the failure needs, and prints them. */
   private *plan(random: readonly Suspect[]): ProgressTask<readonly string[]> {
     const plan = { ...this.test, statements: this.recorded, plan: true };
-    const trials = new RemovalTrials(plan, this.options, this.failure, this.budget);
+    const trials = new RemovalTrials(plan, this.runner, this.failure, this.budget);
     const generated = trials.suspects.filter(
       ({ line, role }) => role !== 'time' && random.some((each) => each.line === line),
     );
@@ -339,7 +334,7 @@ class CauseSearch {
     const { action, span } = last;
     if (action.kind !== 'check' && action.kind !== 'eventually' && action.kind !== 'tickUntil')
       return null;
-    const run = new TestRun(this.test, { ...this.options, open: true });
+    const run = this.runner.start(this.test, { open: true });
     const failed = yield* this.budget.finish(run);
     if (failed === null) this.untried.push('with more time');
     if (failed === null || !run.reopen()) return null;
@@ -362,7 +357,7 @@ class CauseSearch {
 
   /** The other seeds with which the test passes. */
   private *tryOtherSeeds(): ProgressTask<Cause['seeds']> {
-    const tried = ALTERNATIVE_SEEDS.filter((seed) => seed !== this.options.seed);
+    const tried = ALTERNATIVE_SEEDS.filter((seed) => seed !== this.runner.setup.seed);
     const passing: string[] = [];
     for (const seed of tried) {
       const result = yield* this.trials.run([], { seed });
@@ -393,19 +388,20 @@ class CauseSearch {
     removal: ConfirmedRemoval | undefined,
   ): ProgressTask<readonly TraceEvent[] | undefined> {
     if (removal === undefined || this.failure.events.length === 0) return undefined;
-    const run = new TestRun(removal.edited, { ...this.options, trace: true });
-    return (yield* new RerunBudget(TRACED_TICKS_MAX, this.budget.work).finish(run))?.trace;
+    const run = this.runner.start(removal.edited, { trace: true });
+    return (yield* new RerunBudget(this.runner, TRACED_TICKS_MAX, this.budget.work).finish(run))
+      ?.trace;
   }
 
   /** Runs the test on the plain built-in Raft, with no list of known bugs, and compares the results. */
   private *reference(): ProgressTask<Cause['reference']> {
-    const { twin, raft } = this.options;
+    const { twin, raft } = this.runner.setup;
     if (twin === undefined && raft === undefined) return null;
     const isTwin = twin !== undefined;
-    const options = { ...this.options, known: undefined, raft: undefined, trace: isTwin };
-    const run = twin?.(this.test, options) ?? new TestRun(this.test, options);
+    const options = { known: undefined, raft: undefined, trace: isTwin };
+    const run = this.runner.with({ build: twin }).start(this.test, options);
     const work = WORK_PER_TICK.builtIn * TRACED_TICKS_MAX;
-    const result = yield* new RerunBudget(TRACED_TICKS_MAX, work).finish(run);
+    const result = yield* new RerunBudget(this.runner, TRACED_TICKS_MAX, work).finish(run);
     if (result === null) return null;
     // A recorded run silently drops unsupported options, so list those as not checked.
     const gaps = [

@@ -1,18 +1,17 @@
 // Runs of a failed test with something changed, within a budget.
 
-import { Meter } from '../run/meter.ts';
 import type { Failure, TestResult } from '../run/results/result.ts';
 import type { RunOptions } from '../run/run-options.ts';
+import type { Runner } from '../run/runner.ts';
 import { clusterSetup, setupProblems } from '../run/setup.ts';
-import { TestRun } from '../run/test-run.ts';
+import { SLICE_TICKS } from '../run/slices.ts';
+import type { TestRun } from '../run/test-run.ts';
 import type { TestCase } from '../syntax/test-case.ts';
 import { type Suspect, suspectsOf } from './suspects.ts';
 
 /** A long computation that yields every few hundred ticks, with the percentage of its budget that is spent. */
 export type ProgressTask<Result> = Generator<number, Result, void>;
 
-/** How many ticks a rerun advances before it yields. */
-const SLICE_TICKS = 200;
 /** Limits how many further lines are skipped because a removal makes them fail. */
 const SKIPPED_DEPENDENTS_MAX = 8;
 
@@ -21,13 +20,15 @@ const SKIPPED_DEPENDENTS_MAX = 8;
  * livelock takes none. A statement counts as a tick, and a tick counts once for every five nodes.
  */
 export class RerunBudget {
+  private readonly runner: Runner;
   private readonly ticks: number;
   readonly work: number;
   runs = 0;
   private spent = 0;
   private worked = 0;
 
-  constructor(ticks: number, work = Infinity) {
+  constructor(runner: Runner, ticks: number, work = Infinity) {
+    this.runner = runner;
     this.ticks = ticks;
     this.work = work;
   }
@@ -44,7 +45,7 @@ export class RerunBudget {
   /** Runs to the end. Returns null if the budget ends first. */
   *finish(run: TestRun): ProgressTask<TestResult | null> {
     const { spent, worked } = this;
-    const meter = Meter.of(run.scope.world, this.work - worked);
+    const meter = this.runner.meter(run, this.work - worked);
     this.runs += 1;
     while (!this.isSpent) {
       const hasEnded = run.advance(SLICE_TICKS);
@@ -73,13 +74,13 @@ export class RemovalTrials {
   readonly failedStatement: Suspect | undefined;
   readonly budget: RerunBudget;
   private readonly test: TestCase;
-  private readonly options: RunOptions;
+  private readonly runner: Runner;
   private readonly failure: Failure;
   private readonly cache = new Map<string, PreventingRemoval | null>();
 
-  constructor(test: TestCase, options: RunOptions, failure: Failure, budget: RerunBudget) {
+  constructor(test: TestCase, runner: Runner, failure: Failure, budget: RerunBudget) {
     this.test = test;
-    this.options = options;
+    this.runner = runner;
     this.failure = failure;
     this.budget = budget;
     this.suspects = suspectsOf(test);
@@ -96,7 +97,7 @@ export class RemovalTrials {
     const test = { ...this.test, seed, cluster: { ...cluster, options } };
     if (setupProblems(clusterSetup(test)).length > 0) return null;
     const without = new Set(parts.filter((part) => 'action' in part));
-    return yield* this.budget.finish(new TestRun(test, { ...this.options, ...changes, without }));
+    return yield* this.budget.finish(this.runner.start(test, { ...changes, without }));
   }
 
   /**

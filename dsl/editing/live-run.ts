@@ -3,13 +3,14 @@
 
 import type { World } from '../../sim/index.ts';
 import type { TestResult } from '../run/results/result.ts';
-import type { RunOptions } from '../run/run-options.ts';
+import type { Runner } from '../run/runner.ts';
 import { showsTrace } from '../run/shows.ts';
-import { TestRun } from '../run/test-run.ts';
+import type { Advancing } from '../run/slices.ts';
+import type { TestRun } from '../run/test-run.ts';
 import type { Statement } from '../syntax/ast.ts';
 import { eachStatement } from '../syntax/each-statement.ts';
 import type { TestCase } from '../syntax/test-case.ts';
-import { judged, type StartTest } from '../untested/verdict.ts';
+import { failedOn, untestedWithEveryValue } from '../untested/verdict.ts';
 
 /** The cluster after a line. Without a leader, the term and commit index are the highest of any node. */
 export interface ClusterStateAfterLine {
@@ -30,7 +31,7 @@ export interface LiveRun {
   readonly spent: number;
 }
 
-interface LiveOptions extends Pick<RunOptions, 'random'> {
+interface LiveOptions {
   /** The most steps to run. A step is one statement, or one tick of up to five nodes. */
   readonly budget: number;
   /** Whether the test's later lines are missing. If so, the run stops after the last line, without a verdict. */
@@ -44,10 +45,11 @@ const STEPS_PER_EXPLORE_SLICE = 10_000;
 /** A tick costs this many times more when a trace is recorded, so that the trace cannot fill the memory. */
 const TRACED_TICK_COST = 10;
 
-/** Runs a test on the built-in Raft like `runTest`, but yields between slices and stops at the budget. */
+/** Runs a test like `Runner.run`, but yields between slices and stops at the budget. */
 export function* runLive(
+  runner: Runner,
   test: TestCase,
-  { budget, isIncomplete = false, ...options }: LiveOptions,
+  { budget, isIncomplete = false }: LiveOptions,
 ): Generator<undefined, LiveRun, void> {
   const own = new Set<Statement>();
   eachStatement(test.statements, (statement) => own.add(statement));
@@ -57,8 +59,7 @@ export function* runLive(
   const note = (): void => {
     if (!isPastLastLine) states.set(line, stateOf(run.scope.world));
   };
-  const run: TestRun = new TestRun(test, {
-    ...options,
+  const run: TestRun = runner.start(test, {
     onStatement: ({ statement }) => {
       if (!own.has(statement)) return;
       note();
@@ -85,15 +86,17 @@ export function* runLive(
   const live = { states, line, isOverBudget: !hasEnded, spent };
   if (!hasEnded || isIncomplete) return live;
   // A run with other `for` values that is over the budget may have tested the line.
-  const start: StartTest = (other) => {
-    const again = new TestRun(other, options);
+  const start = (other: TestCase): Advancing & Pick<TestRun, 'result'> => {
+    const again = runner.start(other);
     const advance = (ticks: number): boolean => {
       if (again.ticks * weight + again.statements > budget) again.interrupt();
       return again.advance(ticks);
     };
     return { advance, result: () => again.result() };
   };
-  return { ...live, result: yield* judged(test, run.result(), start) };
+  const result = run.result();
+  const untested = yield* untestedWithEveryValue(test, result, start);
+  return { ...live, result: failedOn(untested, test, result) };
 }
 
 function stateOf(world: World): ClusterStateAfterLine {

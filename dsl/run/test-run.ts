@@ -47,55 +47,15 @@ import { showsTrace, waitsForCoverage } from './shows.ts';
 import { markedForRecording } from './actions/orders.ts';
 import type { Wait } from './actions/waits.ts';
 import { Watcher } from './watcher.ts';
-import { finished, judged } from '../untested/verdict.ts';
 
 /** The most steps that one call of `advance` takes. */
 const STEPS_PER_ADVANCE = 10_000;
-/** How many ticks `runOnce` simulates in each call of `advance`. */
-const TICKS_PER_ADVANCE = 10_000;
 /** Families of statements that wait, check or show. */
 const PASSIVE_FAMILIES: ReadonlySet<string | undefined> = new Set([
   'time',
   'conditions',
   'showing',
 ]);
-
-/**
- * Runs a test. If it fails without a trace, it runs again with one, so that the failure has the events before it. Both runs must
- * come to the same hash. Unlike a `TestRun`, it also fails a test that cannot have tested its claim.
- */
-export function runTest(test: TestCase, options: RunOptions = {}): TestResult {
-  const result = runOnce(test, options);
-  if (result.failure === undefined)
-    return finished(
-      judged(test, result, (other) => new TestRun(other, { ...options, trace: false })),
-    );
-  if (options.trace === true) return result;
-  const traced = runOnce(test, { ...options, trace: true });
-  if (traced.hash === result.hash && traced.verdict === result.verdict) return traced;
-  const { raft, service } = options;
-  const hasService = service !== undefined;
-  // A state machine that is not deterministic fails in another place each time, and says so itself.
-  if (hasService && result.verdict === 'broken') return result;
-  const own = hasService ? 'the state machine, or the simulator,' : 'the simulator';
-  const culprit = raft === undefined ? own : `${nameOf(raft.about)}, or its adapter,`;
-  return {
-    ...result,
-    verdict: 'broken',
-    failure: {
-      ...result.failure,
-      message: `two runs of the same test differ: ${culprit} is not deterministic`,
-      expected: 'the same hash with and without a trace',
-      observed: `hash ${result.hash} without a trace, ${traced.hash} with one`,
-    },
-  };
-}
-
-function runOnce(test: TestCase, options: RunOptions): TestResult {
-  const run = new TestRun(test, options);
-  while (!run.advance(TICKS_PER_ADVANCE)) continue;
-  return run.result();
-}
 
 /**
  * The interpreter for one run of one test. Call `advance` until it returns true, then `result`.

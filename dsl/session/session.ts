@@ -1,6 +1,7 @@
 // A test that grows while it runs, for the REPL and the API. Input arrives piece by piece, and goes to the
 // same interpreter that runs files.
 
+import { Runner } from '../run/runner.ts';
 import type { Statement } from '../syntax/ast.ts';
 import type { Diagnostic } from '../syntax/diagnostics.ts';
 import type { Limits } from '../syntax/limits.ts';
@@ -12,7 +13,7 @@ import { seedText } from '../run/recording.ts';
 import type { TestResult } from '../run/results/result.ts';
 import type { RunOptions } from '../run/run-options.ts';
 import { recordedStrictness, strictnessLines } from '../run/results/strictness.ts';
-import { TestRun } from '../run/test-run.ts';
+import type { TestRun } from '../run/test-run.ts';
 import { shownLines } from '../statements/show.ts';
 import { type AnswerCounts, answerCounts, answersSince } from './answers.ts';
 import {
@@ -368,6 +369,7 @@ export class Session {
 
   /** An independent session in the same state, with the same future. Call it only when the queue is empty. */
   fork(): Session {
+    // eslint-disable-next-line no-restricted-syntax -- The settings already have the runner's options.
     const fork = new Session(this.settings);
     fork.entries = [...this.entries];
     fork.run = this.run?.copy() ?? null;
@@ -454,7 +456,10 @@ export class Session {
     const { statements } = entry.standIn ?? entry;
     const hadEnded = begins === 0 && this.run?.hasEnded === true;
     if (begins > 0 && test !== null) {
-      this.run = new TestRun(test, { trace: true, ...this.settings, coverage: true, open: true });
+      this.run = new Runner({ trace: true, ...this.settings }).start(test, {
+        coverage: true,
+        open: true,
+      });
       this.run.continueWith(test, []);
       this.history = new HistoryWatch();
       this.report({ kind: 'test', test, others: begins - 1 });

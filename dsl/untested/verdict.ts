@@ -2,18 +2,16 @@
 // only if it tested nothing with any of them.
 
 import type { TestResult } from '../run/results/result.ts';
+import { type PausableTask, slicesOf } from '../run/slices.ts';
 import type { TestCase } from '../syntax/test-case.ts';
 import { warningAsNote } from '../warnings/warning.ts';
 import type { UntestedLine } from './untested-lines.ts';
 
 /** Starts a test with the options of the run that is being judged. */
-export type StartTest = (test: TestCase) => {
+type StartTest = (test: TestCase) => {
   advance(ticks: number): boolean;
   result(): TestResult;
 };
-
-/** Ticks after which a run with other values yields to its caller. */
-const SLICE_TICKS = 200;
 
 /**
  * The results with each value of a test's `for` lines. Each of its tests needs all of them, so they
@@ -23,21 +21,12 @@ const resultsByValues = new WeakMap<object, Map<unknown, RunSummary>>();
 
 type RunSummary = Pick<TestResult, 'hash' | 'verdict' | 'untested'>;
 
-/** Turns the result of a run into that of its test. Only a pass can change. */
-export function* judged(
-  test: TestCase,
-  result: TestResult,
-  start: StartTest,
-): Generator<undefined, TestResult> {
-  return failedOn(yield* untestedWithEveryValue(test, result, start), test, result);
-}
-
 /** The lines that tested nothing in a run that has passed, nor with any other `for` value. */
 export function* untestedWithEveryValue(
   test: TestCase,
   result: TestResult,
   start: StartTest,
-): Generator<undefined, readonly UntestedLine[]> {
+): PausableTask<readonly UntestedLine[]> {
   // A known bug may be the reason.
   if (result.verdict !== 'passed' || result.tolerated !== undefined) return [];
   const { combinations, variables } = test;
@@ -51,7 +40,7 @@ export function* untestedWithEveryValue(
     let other = results.get(others);
     if (other === undefined) {
       const run = start({ ...test, variables: others });
-      while (!run.advance(SLICE_TICKS)) yield;
+      yield* slicesOf(run);
       other = summaryOf(run.result());
       if (other.verdict !== 'interrupted') results.set(others, other);
     }
@@ -111,12 +100,4 @@ function summaryOf({ hash, verdict, untested = [] }: TestResult): RunSummary {
 
 function isSameLine(one: UntestedLine, other: UntestedLine): boolean {
   return one.file === other.file && one.span.line === other.span.line;
-}
-
-/** Runs a task that yields to its end. */
-export function finished<Result>(task: Generator<undefined, Result>): Result {
-  for (;;) {
-    const { done, value } = task.next();
-    if (done === true) return value;
-  }
 }

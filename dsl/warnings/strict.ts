@@ -3,10 +3,10 @@
 import { predicatesOf } from '../conditions/condition.ts';
 import type { StatementContext } from '../run/frames.ts';
 import type { TestResult } from '../run/results/result.ts';
-import type { RunOptions } from '../run/run-options.ts';
+import type { Runner } from '../run/runner.ts';
 import type { Scope } from '../run/scope.ts';
 import { explores } from '../run/shows.ts';
-import { TestRun } from '../run/test-run.ts';
+import { type PausableTask, slicesOf } from '../run/slices.ts';
 import type { Action, Statement } from '../syntax/ast.ts';
 import { reachableStatements } from '../syntax/each-statement.ts';
 import type { TestCase } from '../syntax/test-case.ts';
@@ -31,9 +31,6 @@ const OTHER_SEED_COUNT = 100;
 /** No further seed is tried for a line after this many ticks. */
 const TICKS_PER_LINE = 100_000;
 
-/** Work that pauses every few ticks, so that its caller can show progress or stop. */
-type PausableTask<Result> = Generator<undefined, Result>;
-
 /**
  * Turns a test's ordinary result into its strict one. Only a pass can change, and recorded runs never do.
  * `all` are the tests of the file, because a line may matter only for other values of a `for` line.
@@ -42,15 +39,15 @@ export function* strictResult(
   test: TestCase,
   all: readonly TestCase[],
   result: TestResult,
-  options: RunOptions,
+  runner: Runner,
 ): PausableTask<TestResult> {
-  if (result.verdict !== 'passed' || test.plan || options.plan === true) return result;
+  if (result.verdict !== 'passed' || test.plan || runner.setup.plan === true) return result;
   const known = result.doubts ?? [];
   const siblings = all.filter((other) => other !== test && other.line === test.line);
   // Do not rerun a test with `explore`: each removed line would cost a whole exploration.
   const found = explores(test)
     ? []
-    : yield* new StrictReruns(test, siblings, options).warnings(known);
+    : yield* new StrictReruns(test, siblings, runner).warnings(known);
   const ambiguous = (test.ambiguities ?? []).map((one) => ambiguityWarning(one, test));
   const warnings = [...ambiguous, ...known, ...found].sort(
     (one, other) => one.span.line - other.span.line,
@@ -92,7 +89,7 @@ interface RerunVariant {
 
 class StrictReruns {
   private readonly test: TestCase;
-  private readonly options: RunOptions;
+  private readonly runner: Runner;
   private readonly own: RerunVariant;
   private readonly others: readonly RerunVariant[];
   private readonly reach = new ReachedValues();
@@ -106,14 +103,14 @@ class StrictReruns {
   >();
   private ticks = 0;
 
-  constructor(test: TestCase, siblings: readonly TestCase[], options: RunOptions) {
-    const { seed = '1' } = options;
+  constructor(test: TestCase, siblings: readonly TestCase[], runner: Runner) {
+    const { seed = '1' } = runner.setup;
     const seeds = Array.from(
       { length: test.seed === null ? OTHER_SEED_COUNT : 0 },
       (_, at) => `${at + 1}`,
     );
     this.test = test;
-    this.options = { ...options, trace: false };
+    this.runner = runner;
     this.own = { test, seed };
     this.others = [
       ...siblings.map((test) => ({ test, seed })),
@@ -186,11 +183,11 @@ class StrictReruns {
       entry.scopes.set(variables, { world, variables });
       this.executed.set(statement, entry);
     };
-    const run = new TestRun(test, { ...this.options, seed, without, onStatement });
+    const run = this.runner.start(test, { seed, without, onStatement });
     const { world } = run.scope;
     world.listen(behaviour.listenerFor(world));
     this.reach.watch(world);
-    while (!run.advance(CHECKPOINT_TICKS)) {
+    for (const _ of slicesOf(run, CHECKPOINT_TICKS)) {
       if (whole !== undefined && !behaviour.follows(whole)) run.interrupt();
       yield;
     }

@@ -119,6 +119,7 @@ export class Hunt {
   private startClean(isLenient: boolean): CleanRun | null {
     const { clean } = this.options;
     if (clean === undefined) return null;
+    // eslint-disable-next-line no-restricted-syntax -- The caller names the build by its exports.
     return { run: new clean.RandomRun(this.run.spec, { lenient: isLenient }), isLenient };
   }
 
@@ -138,6 +139,7 @@ export class Hunt {
     this.runs += 1;
     const { failOn, waive, stage } = this.options;
     const lenient = clean !== undefined && !assertions;
+    // eslint-disable-next-line no-restricted-syntax -- The caller names the build by its exports.
     return new this.engine.RandomRun(spec, { lenient, failOn, waive, stage });
   }
 }

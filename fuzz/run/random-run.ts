@@ -12,7 +12,8 @@ import {
   strictnessProblems,
   type TestCase,
   type TestResult,
-  TestRun,
+  Runner,
+  type TestRun,
   withoutLacks,
 } from '../../dsl/index.ts';
 import { NEWEST_EDITION, type TraceEvent } from '../../sim/index.ts';
@@ -43,7 +44,7 @@ export class RandomRun {
     this.test =
       options.raft === undefined ? test : withoutLacks(test, options.raft.about, fitsTimeouts);
     const random = createRandomPort(spec.overrides, (fault) => this.faults.add(fault));
-    this.run = new TestRun(this.test, { ...options, random, record: true, skipsLacks: true });
+    this.run = new Runner(options).start(this.test, { random, record: true, skipsLacks: true });
     const { world } = this.run.scope;
     if (this.test !== test) {
       for (const gap of uncheckedAsUnsupported(test, world.raft.about, fitsTimeouts))

@@ -40,6 +40,8 @@ export interface ShrinkOptions extends Strictness {
   readonly budgetWork?: number | undefined;
   /** Add `expect violation of …` to the result, so that it passes while the bug exists. */
   readonly expect?: boolean;
+  /** @internal Makes the runs. Default: a runner for the engine, without options. */
+  readonly runner?: Dsl.Runner;
 }
 
 /** The default of `budgetRuns`. */

@@ -1,7 +1,8 @@
 // Runs drafts within a budget, and decides whether each draft fails in the same way as the original test.
 
 import {
-  Meter,
+  ended,
+  Runner,
   type Operand,
   type RunOptions,
   type Statement,
@@ -93,7 +94,7 @@ export class Reproducer {
   breakdowns = 0;
   /** Whether the last `learn` found the test skipped, for its stage or for a missing feature. */
   isTestSkipped = false;
-  private readonly engine: Engine;
+  private readonly runner: Runner;
   private readonly original: TestCase;
   private readonly options: ShrinkOptions;
   private readonly resultCache = new Map<string, Reproduction | null>();
@@ -117,7 +118,7 @@ export class Reproducer {
   private hasSeenDamage = false;
 
   constructor(engine: Engine, original: TestCase, options: ShrinkOptions) {
-    this.engine = engine;
+    this.runner = options.runner ?? new Runner({ build: engine });
     this.original = original;
     this.options = options;
     this.raft = options.raft?.remembering?.() ?? options.raft;
@@ -335,7 +336,7 @@ export class Reproducer {
     const recovery = this.bounds.recovery + (isPatient ? EXTRA_RECOVERY_WORK : 0);
     const bounds = { ...this.bounds, recovery };
     const options = { lenient, trace, impatient: this.isImpatient };
-    const ending = this.finish(this.engine, draft, bounds, options, onLine);
+    const ending = this.finish(this.runner, draft, bounds, options, onLine);
     const { verdict, failure, skipped } = ending.result;
     const isBreakdown =
       ending.cost !== null &&
@@ -378,12 +379,13 @@ export class Reproducer {
     const { clean } = this.options;
     return (
       clean === undefined ||
-      this.finish(clean, draft, BUG_FREE_RUN_LIMITS, {}).result.verdict === 'passed'
+      this.finish(new Runner({ build: clean }), draft, BUG_FREE_RUN_LIMITS, {}).result.verdict ===
+        'passed'
     );
   }
 
   private finish(
-    engine: Engine,
+    runner: Runner,
     draft: ShrinkDraft,
     bounds: RunCost,
     options: RunOptions,
@@ -407,15 +409,14 @@ export class Reproducer {
     const { isPlan: plan } = this;
     const raft = this.raft && reusingProcessAfterPanic(this.raft, this.survival);
     const given = { ...options, raft, known: this.options.known, plan, seed: draft.seed };
-    const run = new engine.TestRun(this.testOf(draft, bounds.ticks), {
+    const run = runner.start(this.testOf(draft, bounds.ticks), {
       ...given,
       onStatement,
       onLastStatement,
     });
     const { world } = run.scope;
-    const meter = Meter.of(world, bounds.work);
-    while (!run.advance(1_000)) continue;
-    const result = run.result();
+    const meter = runner.meter(run, bounds.work);
+    const result = ended(run).result();
     const work = meter.work + meter.aftermathOf(result);
     this.work += work;
     const line = result.failure?.span.line ?? 0;

@@ -2,7 +2,7 @@
 // chain of faults, each triggered by the one before, has brought the cluster into the state that
 // the bug needs, and no single line of that chain can go. Other draws often get there directly.
 
-import type { TestResult } from '../../dsl/index.ts';
+import { type TestResult, slicesOf } from '../../dsl/index.ts';
 import { bugIdOf, type Finding } from '../../sim/index.ts';
 import type { RandomRun } from '../run/random-run.ts';
 import type { RunSpec } from '../run/spec.ts';
@@ -12,7 +12,6 @@ import { addsNothingToSignature } from './target.ts';
 
 /** The length of the random part of each try. */
 const TICKS = 50;
-const SLICE_TICKS = 100;
 /** Few tries show the same bug, often only one in a hundred, so they get more than the shrinker. */
 const BUDGET_FACTOR = 2;
 
@@ -47,8 +46,8 @@ export function* shorterRunLike(
 }
 
 function* resultOf(run: RandomRun): PausableRuns<TestResult> {
-  do yield null;
-  while (!run.advance(SLICE_TICKS));
+  yield null;
+  for (const _ of slicesOf(run)) yield null;
   return run.result();
 }
 

@@ -5,6 +5,7 @@ import {
   parseFile,
   reachableStatements,
   recordingText,
+  type Runner,
   type RunOptions,
   type TestCase,
   type TestResult,
@@ -13,7 +14,6 @@ import {
 } from '../../dsl/index.ts';
 import { faults, grouped } from '../../sim/index.ts';
 import { streamsOf } from '../generate/dice.ts';
-import { createRandomPort } from '../generate/generator.ts';
 import type { RecordedScript } from '../scenario/index.ts';
 import { isAssertion, withoutAssertion } from './assertions.ts';
 import { type AddedFault, FaultFinder } from './faults.ts';
@@ -50,12 +50,10 @@ export class FaultSurveyRun {
   private readonly timedOut = new Set<number>();
   private course: ReturnType<Timeline['end']> | undefined;
 
-  /** `engine` supplies the `TestRun` class, which may add options or have a planted bug. */
-  constructor(engine: { readonly TestRun: typeof TestRun }, test: TestCase, options: RunOptions) {
+  constructor(runner: Runner, test: TestCase, options: RunOptions) {
     const statements = reachableStatements(test.statements, test.define);
     this.test = test;
-    this.run = new engine.TestRun(test, {
-      random: createRandomPort(),
+    this.run = runner.start(test, {
       ...options,
       plan: true,
       record: true,

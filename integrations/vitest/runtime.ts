@@ -2,29 +2,13 @@
 
 import { resolve } from 'node:path';
 import type { TaskMeta } from 'vitest';
-import {
-  finished,
-  judged,
-  type Limits,
-  parseFile,
-  type TestCase,
-  type TestResult,
-  TestRun,
-  withCause,
-  type Verdict,
-} from '../../dsl/index.ts';
-import { createRandomPort } from '../../fuzz/index.ts';
+import { finished, type Limits, parseFile, type TestCase, type Verdict } from '../../dsl/index.ts';
 import type { Gap, Level, RuleWarning } from '../../sim/index.ts';
 import { buildProject } from '../../apps/system/code/build.ts';
-import {
-  createEngineFrom,
-  knownBugsApplyingTo,
-  loadEngineModules,
-  type EngineModules,
-} from '../../apps/system/engine-loader.ts';
+import { loadEngine, type Engine } from '../../apps/system/engine-loader.ts';
+import { executeTest } from '../../apps/system/execute.ts';
 import { UsageError } from '../../apps/system/exit.ts';
 import { hasStatementChecksum } from '../../apps/system/files/seal.ts';
-import { withOtherLibraryNote } from '../../apps/system/other-library.ts';
 import type { FinishedTest } from '../../apps/system/page/carry.ts';
 import { createFailurePageWriter } from '../../apps/system/page/keep.ts';
 import { defaultEditionForFile } from '../../apps/system/project-search.ts';
@@ -41,9 +25,6 @@ import {
   withoutControlCharacters,
 } from '../../sim/view/index.ts';
 import { errorAt, failureError } from './failure.ts';
-
-/** Ticks after which the worker handles messages of vitest, and Ctrl-C. */
-const PIECE_TICKS = 256;
 
 /** Everything that the tests of a file depend on. Plain data. */
 export interface FileSetup extends TestTargetOptions {
@@ -122,11 +103,11 @@ export function raftFile(setup: FileSetup, startedMs?: () => number | undefined)
   return {
     async run(index, task, signal, skip) {
       await (built ??= build(setup, startedMs, signal));
-      const modules = await modulesFor(setup);
+      const engine = await engineFor(setup);
       try {
-        await play(tests(), index, { setup, modules, task, signal, skip });
+        await play(tests(), index, { setup, engine, task, signal, skip });
       } finally {
-        modules.raft?.end();
+        engine.raft?.end();
       }
     },
     mistake: (found) => mistake(found, setup.folder),
@@ -174,12 +155,9 @@ async function build(
 }
 
 /** Starts the adapter, if there is one. */
-async function modulesFor(setup: FileSetup): Promise<EngineModules> {
+async function engineFor(setup: FileSetup): Promise<Engine> {
   try {
-    return await loadEngineModules(
-      { ...pickTargetOptions(setup), verifiesLater: true },
-      setup.folder,
-    );
+    return await loadEngine({ ...pickTargetOptions(setup), verifiesLater: true }, setup.folder);
   } catch (error) {
     throw explained(error, setup.folder);
   }
@@ -205,47 +183,27 @@ function testsOf(setup: FileSetup): readonly TestCase[] {
 
 interface Play {
   readonly setup: FileSetup;
-  readonly modules: EngineModules;
+  readonly engine: Engine;
   readonly task: Task;
   readonly signal: AbortSignal | undefined;
   readonly skip: Skip | undefined;
 }
 
 async function play(tests: readonly TestCase[], index: number, from: Play): Promise<void> {
-  const {
-    setup,
-    modules: { raft, known, patterns },
-    task,
-    signal,
-    skip,
-  } = from;
+  const { setup, engine, task, signal, skip } = from;
+  const { runner, raft, known } = engine;
   const test = tests[index];
   if (test === undefined) throw new Error(`${setup.path} has no test ${index}`);
-  const { failOn, waive, stage } = setup;
-  const shared = { seed: setup.seed, random: createRandomPort(), failOn, waive, stage, raft };
-  // Which known bugs count can change with a run.
-  const options = () => ({
-    ...shared,
-    known: patterns && knownBugsApplyingTo(patterns, setup.folder, test),
-  });
-  const runOnce = async (): Promise<TestResult> => {
-    const run = new TestRun(test, options());
-    while (signal?.aborted !== true && !run.advance(PIECE_TICKS)) {
-      await new Promise<void>((resume) => setImmediate(resume));
-    }
-    if (signal?.aborted === true) run.interrupt();
-    return run.result();
-  };
+  const { stage } = setup;
   const stop = signal ?? new AbortController().signal;
+  const runOnce = () => executeTest(engine, test, { seed: setup.seed, trace: false }, stop);
   await known?.verifyTest(test, stop);
   const ran = await (known?.settled(runOnce, stop) ?? runOnce());
   const ended = (await known?.noted(test, ran, stop)) ?? ran;
   const { isAccepted = false, reasons = [] } = known?.match(ended, test) ?? {};
   const isExempt = known?.isScenario(test) === true;
-  const start = (other: TestCase): TestRun => new TestRun(other, options());
-  const whole = isExempt ? ended : finished(judged(test, ended, start));
-  const examined = isAccepted ? ended : withCause(test, whole, options());
-  const result = withOtherLibraryNote(examined, test, raft?.about);
+  const whole = isExempt ? ended : finished(runner.judged(test, ended));
+  const result = isAccepted ? ended : finished(runner.cause(test, whole));
   const { seed, verdict, ticks, hash, output, notes, gaps, warnings } = result;
   const level = result.failure?.level;
   task.meta.whitewater = {
@@ -279,11 +237,11 @@ async function play(tests: readonly TestCase[], index: number, from: Play): Prom
 }
 
 /** A page that cannot be written must not hide the failure. */
-async function withPage(ran: FinishedTest, { setup, modules, signal }: Play): Promise<Replay> {
+async function withPage(ran: FinishedTest, { setup, engine, signal }: Play): Promise<Replay> {
   const host = { folder: setup.folder, interrupted: signal ?? new AbortController().signal };
   const hasOwnLimits = Object.keys(setup.limits).length > 0;
   try {
-    const keepPage = await createFailurePageWriter(setup, createEngineFrom(modules), host);
+    const keepPage = await createFailurePageWriter(setup, engine, host);
     return (await keepPage?.({ ...ran, hasOwnLimits })) ?? ran.replay;
   } catch (error) {
     console.warn(`no page was written: ${(error as Error).message}`);

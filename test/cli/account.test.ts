@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { FUZZ_REPORTER_NAMES, REPORTER_NAMES } from '../../apps/cli/run/options.ts';
-import { loadEngineModules } from '../../apps/system/engine-loader.ts';
+import { loadEngine } from '../../apps/system/engine-loader.ts';
 import { slow } from '../setup/tier.ts';
 import { campaign, localSetup } from './fuzz/local-workers.ts';
 import { folderWith, hostIn, whitewater } from './surroundings.ts';
@@ -44,7 +44,7 @@ slow.test.each(FUZZ_REPORTER_NAMES)(
   async (reporter) => {
     const host = hostIn(folderWith({ 'refuses.mjs': REFUSES }));
     const adapter = `"${process.execPath}" "${host.folder}/refuses.mjs"`;
-    const setup = { ...localSetup(undefined, true), loadModules: loadEngineModules };
+    const setup = { ...localSetup(undefined, true), loadEngine };
     await expect(
       campaign(host, { adapter, runs: 5, reporter }, setup),
     ).rejects.toThrowErrorMatchingInlineSnapshot(

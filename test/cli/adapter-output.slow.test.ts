@@ -7,7 +7,7 @@ import { expect, test } from 'vitest';
 import { AdapterFailure } from '../../sim/protocol/index.ts';
 import { AdapterProcess } from '../../apps/system/adapter/process.ts';
 import { crashMessageIn } from '../../apps/system/adapter/standard-error.ts';
-import { loadEngineModules } from '../../apps/system/engine-loader.ts';
+import { loadEngine } from '../../apps/system/engine-loader.ts';
 import { campaign, localSetup } from './fuzz/local-workers.ts';
 import { folderWith, hostIn, whitewater } from './surroundings.ts';
 import { full } from '../setup/tier.ts';
@@ -163,7 +163,7 @@ full.test('run gives up on an adapter that loops', async () => {
 
 full.test('so does a campaign', async () => {
   const { folder, adapter } = project('', 'loop');
-  const setup = { ...localSetup(undefined, true), loadModules: loadEngineModules };
+  const setup = { ...localSetup(undefined, true), loadEngine };
   const { out, err, status } = await campaign(
     hostIn(folder),
     { adapter, adapterTimeout: 0.05, jobs: 1, nodes: '1' },

@@ -11,10 +11,10 @@ import {
   formatSource,
   parseFile,
   renderDiagnostic,
-  strictResult,
   type TestCase,
   type TestResult,
 } from '../../dsl/index.ts';
+import { FuzzRunner } from '../../fuzz/index.ts';
 import type { TraceEvent } from '../../sim/index.ts';
 import type { Engine, RunningTest, RunSettings } from '../../apps/system/engine-loader.ts';
 import type { CommandHost, CommandOutput } from '../../apps/system/host.ts';
@@ -122,13 +122,10 @@ export type Story = (test: TestCase, settings: RunSettings) => Partial<TestResul
 
 /** The real language, with made-up runs of 100 ticks. `advance` returns whether a run has ended. */
 export function engineWith(story: Story, advance?: () => boolean): Engine {
-  return {
-    parseFile,
-    renderDiagnostic,
-    formatSource,
-    strictResult: (test, all, result) => strictResult(test, all, result, {}),
-    start: (test, settings) => new StoryRun(test, settings, story, advance),
-  };
+  const start = (test: TestCase, settings: RunSettings) =>
+    new StoryRun(test, settings, story, advance);
+  const runner = Object.assign(new FuzzRunner(), { start });
+  return { parseFile, renderDiagnostic, formatSource, runner, searchesCause: false };
 }
 
 /** Ticks of a made-up run. */

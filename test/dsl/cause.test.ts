@@ -5,11 +5,13 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import {
   type Cause,
-  type CauseOptions,
   runTest,
   type TestCase,
   TestRun,
-  withCause,
+  finished,
+  Runner,
+  type RunOptions,
+  type CauseBudget,
 } from '../../dsl/index.ts';
 import { createRandomPort } from '../../fuzz/index.ts';
 import { loadBug, plantBug } from '../../tools/detection/planting/index.ts';
@@ -21,9 +23,10 @@ import { slow } from '../setup/tier.ts';
 const CAUSES = join(import.meta.dirname, '../../fixtures/causes');
 const ELECTED = 'cluster of 3\ncampaign 0\nsettle\n';
 
-function causeOf(failing: string | TestCase, options: CauseOptions = {}): Cause {
+function causeOf(failing: string | TestCase, options: RunOptions & CauseBudget = {}): Cause {
   const item = typeof failing === 'string' ? parse(failing).tests[0] : failing;
-  const cause = withCause(item, runTest(item, options), options).failure?.cause;
+  const cause = finished(new Runner(options).cause(item, runTest(item, options), options)).failure
+    ?.cause;
   if (cause === undefined) throw new Error('the test has no cause');
   return cause;
 }
@@ -123,8 +126,8 @@ slow.describe('with a planted bug', () => {
   const plantedCause = async (id: string): Promise<Cause | undefined> => {
     const engine = await plantBug(loadBug(join(BUGS, id)));
     const [item] = parse(cleanTwin(scenarioOf(id))).tests;
-    const twin: CauseOptions['twin'] = (same, options) => new TestRun(same, options);
-    return engine.withCause(item, engine.runTest(item), { twin }).failure?.cause;
+    const runner = new engine.Runner({ twin: { TestRun } });
+    return finished(runner.cause(item, runner.run(item))).failure?.cause;
   };
 
   test('the cause names the first step that differs from a run without the bug', async () => {

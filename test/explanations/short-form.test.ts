@@ -2,7 +2,7 @@
 
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { type Failure, runTest, type RunOptions, withCause } from '../../dsl/index.ts';
+import { type Failure, runTest, type RunOptions, finished, Runner } from '../../dsl/index.ts';
 import { RULES, signatureOf } from '../../sim/index.ts';
 import { Adapter, connectionTo, type HelloAnswer } from '../../sim/protocol/index.ts';
 import { voteRefusalText } from '../../sim/trace/refusals.ts';
@@ -17,7 +17,8 @@ import { long, slow } from '../setup/tier.ts';
 
 function failureOf(lines: string, options: RunOptions = {}): Failure {
   const [item] = parse(lines.replaceAll('; ', '\n')).tests;
-  return withCause(item, runTest(item, options), { ...options, budget: 2_000 }).failure!;
+  return finished(new Runner(options).cause(item, runTest(item, options), { budget: 2_000 }))
+    .failure!;
 }
 
 /** A library with a setting of its own, which panics at its first tick or membership change. */

@@ -1,12 +1,12 @@
 // The edited copies of a scenario, and the random runs with related faults.
 
 import { expect, test } from 'vitest';
-import { parseFile, TestRun } from '../../dsl/index.ts';
+import { parseFile } from '../../dsl/index.ts';
 import {
   editedScenarios,
   type NeighbourScenario,
   relatedRuns,
-  FaultSurveyRun,
+  FuzzRunner,
 } from '../../fuzz/index.ts';
 import { CORE } from '../../sim/index.ts';
 import { slow } from '../setup/tier.ts';
@@ -14,7 +14,7 @@ import { slow } from '../setup/tier.ts';
 const SCENARIO = 'cluster of 3\nelect 0\ncrash 2\nremove 1\ntick 8\nrestart 2\ntick 5\n';
 
 function first(count: number, sequence: typeof editedScenarios, about = CORE.about): string[] {
-  const run = new FaultSurveyRun({ TestRun }, parseFile('a.raft', SCENARIO).tests[0], {});
+  const run = new FuzzRunner().startSurvey(parseFile('a.raft', SCENARIO).tests[0], {});
   while (!run.advance(1_000)) continue;
   const survey = run.survey();
   const all: NeighbourScenario[] = [];

@@ -103,7 +103,7 @@ describe('a work budget', () => {
   it('also stops the copy of the cluster that `recover alone` runs', () => {
     const text = 'cluster of 3 with electionTimeout 5000\ncheck {0 1} recover alone\n';
     const run = new dsl.TestRun(dsl.parseFile('test.raft', text).tests[0]);
-    const meter = dsl.Meter.of(run.scope.world, 1_000);
+    const meter = new dsl.Runner().meter(run, 1_000);
     expect(run.advance(1)).toBe(true);
     expect(run.ticks).toBe(0);
     expect(meter.isExhausted).toBe(true);
@@ -114,7 +114,9 @@ describe('a work budget', () => {
     const text = `cluster of 3\n${'isolate 1\ntick 30\nheal\n'.repeat(5)}check 0.term is 77\n`;
     const [test] = dsl.parseFile('test.raft', text).tests;
     const [bounded, whole] = [3_000, undefined].map(
-      (budgetWork) => dsl.withCause(test, dsl.runTest(test), { budgetWork }).failure?.cause,
+      (budgetWork) =>
+        dsl.finished(new dsl.Runner().cause(test, dsl.runTest(test), { budgetWork })).failure
+          ?.cause,
     );
     expect(bounded?.runs).toBeLessThan(6);
     expect(bounded?.untried).not.toEqual([]);

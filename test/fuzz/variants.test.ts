@@ -1,8 +1,8 @@
 // Variants of a test: copies that each inject one extra fault at one step of its run.
 
 import { describe, expect, test } from 'vitest';
-import { parseFile, type RunOptions, runTest, TestRun } from '../../dsl/index.ts';
-import { type FaultSurvey, FaultSurveyRun, Variants } from '../../fuzz/index.ts';
+import { parseFile, type RunOptions, runTest } from '../../dsl/index.ts';
+import { type FaultSurvey, Variants, FuzzRunner } from '../../fuzz/index.ts';
 import type { TraceEvent } from '../../sim/index.ts';
 import { oddLibrary } from '../cli/odd-library.ts';
 import { slow } from '../setup/tier.ts';
@@ -16,7 +16,7 @@ function testOf(text: string) {
 }
 
 function surveyed(text: string, options: RunOptions = {}): { survey: FaultSurvey; hash: string } {
-  const run = new FaultSurveyRun({ TestRun }, testOf(text), options);
+  const run = new FuzzRunner().startSurvey(testOf(text), options);
   while (!run.advance(1_000)) continue;
   return { survey: run.survey(), hash: run.result().hash };
 }

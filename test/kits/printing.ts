@@ -4,7 +4,7 @@ import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
 import type { TestResult } from '../../dsl/index.ts';
-import { createEngineFrom, loadEngineModules } from '../../apps/system/engine-loader.ts';
+import { loadEngine } from '../../apps/system/engine-loader.ts';
 import { executeTest } from '../../apps/system/execute.ts';
 import { folderWith } from '../cli/surroundings.ts';
 
@@ -37,9 +37,8 @@ export function templateWith(language: string, files: Record<string, Record<stri
  * must panic at `boom`, and end its process at `exit`. Returns the result of the panic.
  */
 export async function expectPrinting(adapter: string): Promise<TestResult> {
-  const modules = await loadEngineModules({ adapter });
-  const engine = createEngineFrom(modules);
-  const [fine, boom, exit] = modules.parseFile('test.raft', TESTS).tests;
+  const engine = await loadEngine({ adapter });
+  const [fine, boom, exit] = engine.parseFile('test.raft', TESTS).tests;
   const { signal } = new AbortController();
   const run = (test = fine, trace = false) =>
     executeTest(engine, test, { seed: '1', trace }, signal);
@@ -58,6 +57,6 @@ export async function expectPrinting(adapter: string): Promise<TestResult> {
     expect((await run(exit)).failure?.observed).toMatch(/^out\nerr/m);
     return panicked;
   } finally {
-    engine.end?.();
+    engine.raft?.end();
   }
 }

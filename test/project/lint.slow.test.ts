@@ -53,6 +53,18 @@ test('apps/cli/ may use what the pure folders must not', async () => {
   expect(await rulesBroken('apps/cli/planted.ts', code)).toEqual([]);
 });
 
+test.each([
+  ['starts a run', 'export const run = new TestRun(test);'],
+  ['starts a run of another build', 'export const run = new build.RandomRun(spec);'],
+  ['carries options in a subclass', 'export class Own extends TestRun {}'],
+  ['meters a run', 'export const meter = Meter.of(world);'],
+  ['advances a run to its end', 'while (!run.advance(100)) continue;'],
+])('only the runner %s', async (_what, code) => {
+  for (const folder of ['dsl', 'fuzz', 'api', 'apps/cli', 'apps/web', 'integrations'])
+    expect(await rulesBroken(`${folder}/planted.ts`, code)).toEqual(['no-restricted-syntax']);
+  expect(await rulesBroken('dsl/run/runner.ts', code)).toEqual([]);
+});
+
 describe('everywhere, the lint refuses', () => {
   test.each<[what: string, code: string, rule: string]>([
     ['any', 'export const all: any = 1;', '@typescript-eslint/no-explicit-any'],

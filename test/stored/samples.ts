@@ -5,8 +5,8 @@ import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { globSync } from 'tinyglobby';
 import { printErrorForUser } from '../../apps/cli/mistakes.ts';
-import { resolveReplayId } from '../../apps/cli/replay-id.ts';
-import { type EngineModules, loadEngineModules } from '../../apps/system/engine-loader.ts';
+import { resolveReplayId } from '../../apps/cli/resolve-replay-id.ts';
+import { type Engine, loadEngine } from '../../apps/system/engine-loader.ts';
 import { packageVersion } from '../../apps/system/version.ts';
 import { readTrace } from '../../apps/web/data/index.ts';
 import { shellQuoted } from '../../sim/view/index.ts';
@@ -76,8 +76,8 @@ export async function newProgress(edition?: '1.2'): Promise<{ name: string; text
 
 /** What the command warns of before it makes the run of a replay id. A library's id is taken to run on that library. */
 export async function warningsOf(id: string): Promise<readonly string[]> {
-  const modules = await loadEngineModules();
+  const engine = await loadEngine();
   const on = /:on=([^:]+)-([^:-]+):/.exec(id);
-  const raft = on && ({ about: { name: on[1], version: on[2] } } as EngineModules['raft']);
-  return resolveReplayId(id, {}, { ...modules, ...(raft && { raft }) }, hostIn('.')).warnings;
+  const raft = on && ({ about: { name: on[1], version: on[2] } } as Engine['raft']);
+  return resolveReplayId(id, {}, { ...engine, ...(raft && { raft }) }, hostIn('.')).warnings;
 }

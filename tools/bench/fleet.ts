@@ -18,7 +18,7 @@ import {
 import type { RunRangeSummary } from '../../apps/cli/fuzz/schemas.ts';
 import { raftIdentityOf } from '../../apps/cli/fuzz/subject.ts';
 import { WORKER_TASKS } from '../../apps/cli/fuzz/threads/tasks.ts';
-import { loadEngineModules } from '../../apps/system/engine-loader.ts';
+import { loadEngine } from '../../apps/system/engine-loader.ts';
 import { RedisAddress } from '../../apps/system/queue/address.ts';
 import { consumeQueueJobs, type QueueJobResult } from '../../apps/system/queue/consumer.ts';
 import { ThreadHeartbeat } from '../../apps/system/workers/index.ts';
@@ -106,13 +106,13 @@ async function compareWorkers(runs: number, rounds: number): Promise<void> {
 
 /** Answers every job at once with the summary of real runs, until the signal comes. */
 async function simulateWorkers(signal: AbortSignal): Promise<void> {
-  const modules = await loadEngineModules();
-  const identity = await raftIdentityOf({ modules, tested: {}, names: { bug: null } });
+  const engine = await loadEngine();
+  const identity = await raftIdentityOf({ engine, tested: {}, names: { bug: null } });
   let sample: RunRangeSummary['totals'] | undefined;
   const work = (data: unknown): Promise<QueueJobResult> => {
     const job = data as Extract<Job, { range: unknown }>;
     sample ??= WORKER_TASKS.batch(
-      modules,
+      engine,
       { ...job, from: 0, to: JOB_RUNS_MAX },
       new ThreadHeartbeat(),
     )?.totals;

@@ -4,7 +4,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { loadEngineModules, type EngineModules } from '../../apps/system/engine-loader.ts';
+import { loadEngine, type Engine } from '../../apps/system/engine-loader.ts';
 import { countStatements } from '../../apps/system/failures/statements.ts';
 import { bugKeyOf } from '../../sim/index.ts';
 import { sumOf } from './measurement.ts';
@@ -106,24 +106,24 @@ async function scenariosIn(out: string, adapter: string): Promise<Scenario[]> {
   const texts = names
     .filter((name) => !name.endsWith('.plan.raft') || !names.includes(name.replace('.plan', '')))
     .map((name) => readFileSync(join(out, name), 'utf8'));
-  const modules = await loadEngineModules({ adapter }, root);
+  const engine = await loadEngine({ adapter }, root);
   try {
     return texts.map((text) => {
-      const bug = bugOf(modules, text, '1');
+      const bug = bugOf(engine, text, '1');
       const seedless = text.replace(/^seed .*\n/m, '');
-      const hits = UNSEEN_SEEDS.filter((seed) => bugOf(modules, seedless, seed) === bug);
+      const hits = UNSEEN_SEEDS.filter((seed) => bugOf(engine, seedless, seed) === bug);
       const isReliable = bug !== undefined && hits.length >= HITS_MIN;
       return { statements: countStatements(text), isReliable, hasSeed: seedless !== text };
     });
   } finally {
-    modules.raft?.end();
+    engine.raft?.end();
   }
 }
 
-function bugOf(modules: EngineModules, text: string, seed: string): string | undefined {
-  const test = modules.parseFile('scenario.raft', text).tests.at(0);
+function bugOf(engine: Engine, text: string, seed: string): string | undefined {
+  const test = engine.parseFile('scenario.raft', text).tests.at(0);
   if (test === undefined) throw new Error(`a saved scenario does not parse:\n${text}`);
-  const run = new modules.TestRun(test, { raft: modules.raft, seed });
+  const run = engine.runner.start(test, { seed });
   while (!run.advance(1_000)) continue;
   const finding = run.result().failure?.finding;
   return finding && bugKeyOf(finding);

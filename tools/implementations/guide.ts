@@ -1,6 +1,6 @@
 // The guide's examples of membership changes and snapshots, which every library must be able to run.
 
-import { createEngineFrom, loadEngineModules } from '../../apps/system/engine-loader.ts';
+import { loadEngine } from '../../apps/system/engine-loader.ts';
 import { runToEnd } from '../../apps/system/execute.ts';
 import { parseFile, type TestCase, type TestResult } from '../../dsl/index.ts';
 import { failureLine } from '../designs/suite.ts';
@@ -29,35 +29,31 @@ const SEEDS = ['1', '2', '3', '4', '5'];
 
 /** The examples that neither pass on a library nor meet a bug of its list, with several seeds. */
 export async function guideProblems(program: Program): Promise<string[]> {
-  const modules = await loadEngineModules({
+  const engine = await loadEngine({
     adapter: program.adapter,
     known: listOf(program),
     verifiesLater: true,
   });
   try {
-    return await exampleProblems(program, modules, SEEDS);
+    return await exampleProblems(program, engine, SEEDS);
   } finally {
-    modules.raft?.end();
+    engine.raft?.end();
   }
 }
 
 /** The same for a library that is running already. */
 export async function exampleProblems(
   { id }: Program,
-  modules: Awaited<ReturnType<typeof loadEngineModules>>,
+  engine: Awaited<ReturnType<typeof loadEngine>>,
   seeds: readonly string[],
 ): Promise<string[]> {
   const { signal } = new AbortController();
   const problems: string[] = [];
   for (const test of guideExamples()) {
     for (const seed of seeds) {
-      const result = await runToEnd(
-        createEngineFrom(modules).start(test, { seed, trace: false }),
-        signal,
-        {},
-      );
+      const result = await runToEnd(engine.runner.start(test, { seed, trace: false }), signal, {});
       const isListed =
-        result.failure !== undefined && modules.known?.match(result).isAccepted === true;
+        result.failure !== undefined && engine.known?.match(result).isAccepted === true;
       const problem = isListed ? undefined : (failureLine(result) ?? needlessSkip(result));
       if (problem !== undefined) problems.push(`on ${id} with seed ${seed}: ${problem}`);
     }

@@ -1,7 +1,7 @@
 // Checks a part of a list, because `suite --known` runs every scenario of every bug.
 
 import { resolve } from 'node:path';
-import { createEngineFrom, loadEngineModules } from '../../apps/system/engine-loader.ts';
+import { loadEngine } from '../../apps/system/engine-loader.ts';
 import { runToEnd } from '../../apps/system/execute.ts';
 import type { KnownBugCase, KnownBugEntry } from '../../apps/system/known/format.ts';
 import { scenarioPathOfCase, bundledScenarioOfCase } from '../../apps/system/known/scenarios.ts';
@@ -27,8 +27,8 @@ function sampledCases({ cases }: KnownBugEntry): KnownBugCase[] {
 export async function sampleProblems(program: Program): Promise<string[]> {
   const list = listOf(program);
   const { adapter } = program;
-  const modules = await loadEngineModules({ adapter, known: list, verifiesLater: true });
-  const { known } = modules;
+  const engine = await loadEngine({ adapter, known: list, verifiesLater: true });
+  const { known } = engine;
   if (known === undefined) throw new Error(`${list} was not loaded`);
   const { signal } = new AbortController();
   const unexplained: string[] = [];
@@ -40,14 +40,14 @@ export async function sampleProblems(program: Program): Promise<string[]> {
     }
     for (const test of suiteTests(SUITE_SAMPLE)) {
       await known.verifyTest(test, signal);
-      const run = createEngineFrom(modules).start(known.inSuite(test), { seed: '1', trace: false });
+      const run = engine.runner.start(known.inSuite(test), { seed: '1', trace: false });
       const result = await runToEnd(run, signal, {});
       if (!['passed', 'skipped'].includes(result.verdict) && !known.match(result).isAccepted)
         unexplained.push(failureLine(result) ?? `why ${test.file} is ${result.verdict}`);
     }
-    ofGuide.push(...(await exampleProblems(program, modules, ['1'])));
+    ofGuide.push(...(await exampleProblems(program, engine, ['1'])));
   } finally {
-    modules.raft?.end();
+    engine.raft?.end();
   }
   unexplained.push(...known.failing().map(({ path }) => `how ${path} ends`));
   return [

@@ -6,7 +6,7 @@ import { cpSync, existsSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { globSync } from 'tinyglobby';
-import { loadEngineModules } from '../../apps/system/engine-loader.ts';
+import { loadEngine } from '../../apps/system/engine-loader.ts';
 import { runToEnd } from '../../apps/system/execute.ts';
 import { LISTS_EDITION } from '../implementations/known.ts';
 import type { Summary } from '../implementations/measure.ts';
@@ -131,11 +131,11 @@ function whitewater(adapter: string, ...words: string[]): Summary {
 }
 
 async function hashesOf(adapter: string): Promise<string[]> {
-  const { RandomRun, raft } = await loadEngineModules({ adapter });
+  const { runner, raft } = await loadEngine({ adapter });
   const hashes = [];
   for (let index = 0; index < HASHED_RUNS; index += 1) {
     const spec = { seed: `1.${index}`, profile: 'everything', overrides: {} } as const;
-    const run = new RandomRun({ ...spec, edition: LISTS_EDITION }, { raft });
+    const run = runner.startRandom({ ...spec, edition: LISTS_EDITION });
     hashes.push((await runToEnd(run, new AbortController().signal, {})).hash);
   }
   raft?.end();

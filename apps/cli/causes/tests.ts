@@ -1,9 +1,15 @@
 // The failures of `run` and `suite`, grouped by their cause.
 
-import { type Failure, printStatements, type TestCase, withValues } from '../../../dsl/index.ts';
+import {
+  type Failure,
+  printStatements,
+  type TestCase,
+  withValues,
+  isAdapterTimeout,
+} from '../../../dsl/index.ts';
 import { bugKeyOfSymptom, signatureOf, symptomOf } from '../../../sim/index.ts';
 import type { Engine, RunSettings } from '../../system/engine-loader.ts';
-import { isAdapterTimeout, runToEnd } from '../../system/execute.ts';
+import { runToEnd } from '../../system/execute.ts';
 import { compareByTestSize } from '../report/by-cause.ts';
 import { type CommonCause, waivableRuleOf } from '../report/common-cause.ts';
 import { failedOnlyByKnownBug, type TestOutcome } from '../report/reporter.ts';
@@ -47,7 +53,7 @@ export class FailuresByCause {
           isAdapterTimeout(outcome.result)
             ? undefined
             : runToEnd(
-                this.engine.start(test, { ...settings, seed, trace: false, raft }),
+                this.engine.runner.start(test, { ...settings, seed, trace: false, raft }),
                 signal,
                 {},
               );

@@ -3,17 +3,13 @@
 import type { TestCase, TestResult } from '../../../dsl/index.ts';
 import { changedRunNotes } from '../../../dsl/migrations/index.ts';
 import type { TraceEvent } from '../../../sim/index.ts';
-import {
-  type Engine,
-  createEngineFrom,
-  loadEngineModules,
-  type EngineModules,
-} from '../../system/engine-loader.ts';
-import { executeTest } from '../../system/execute.ts';
+import { type Engine, loadEngine } from '../../system/engine-loader.ts';
+import { executeTest, runToVerdict } from '../../system/execute.ts';
 import { UsageError } from '../../system/exit.ts';
 import type { CommandHost } from '../../system/host.ts';
 import { loadSelectedTests, testListLines } from '../run/load.ts';
-import { looksLikeReplayId, resolveReplayId } from '../replay-id.ts';
+import { looksLikeReplayId } from '../replay-id.ts';
+import { resolveReplayId } from '../resolve-replay-id.ts';
 import type { DiagramOptions } from './options.ts';
 
 /** The test that a diagram draws. Every call of `run` produces the same events. */
@@ -32,11 +28,11 @@ export async function findTestToDraw(
   options: DiagramOptions,
   host: CommandHost,
 ): Promise<TestToDraw> {
-  const modules = await loadEngineModules(options, host.folder);
-  const replayed = testToDrawFromReplayId(typed, options, modules, host);
+  const engine = await loadEngine(options, host.folder);
+  const replayed = testToDrawFromReplayId(typed, options, engine, host);
   if (replayed !== undefined) return replayed;
-  const subject = await testToDrawFromFile(typed, options, createEngineFrom(modules), host);
-  for (const note of changedRunNotes(subject.test, modules.raft === undefined))
+  const subject = await testToDrawFromFile(typed, options, engine, host);
+  for (const note of changedRunNotes(subject.test, engine.raft === undefined))
     host.err.write(`note: ${note}\n`);
   return subject;
 }
@@ -48,18 +44,15 @@ export async function findTestToDraw(
 function testToDrawFromReplayId(
   typed: string,
   options: DiagramOptions,
-  modules: EngineModules,
+  engine: Engine,
   host: CommandHost,
 ): TestToDraw | undefined {
   if (!looksLikeReplayId(typed)) return undefined;
-  const { spec, compare } = resolveReplayId(typed, options, modules, host);
-  const start = (): InstanceType<EngineModules['RandomRun']> =>
-    new modules.RandomRun(spec, { trace: true, raft: modules.raft });
-  const { test } = start();
-  const engine: Engine = { ...createEngineFrom(modules), start };
-  const subject = createTestToDraw(engine, test, options.seed, host);
+  const { spec, compare } = resolveReplayId(typed, options, engine, host);
+  const { test } = engine.runner.startRandom(spec);
   const run: TestToDraw['run'] = async (events) => {
-    const result = await subject.run(events);
+    const started = engine.runner.startRandom(spec, { trace: true });
+    const result = await runToVerdict(engine, started, host.interrupted, { events });
     if (result.verdict !== 'interrupted') compare(result.hash);
     return result;
   };
@@ -108,7 +101,7 @@ function createTestToDraw(
   seed: string,
   host: CommandHost,
 ): TestToDraw {
-  const settings = { seed, trace: true };
+  const settings = { seed, trace: true, runsOnce: true };
   return {
     test,
     run: (events) => executeTest(engine, test, settings, host.interrupted, { events }),

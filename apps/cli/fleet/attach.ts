@@ -66,7 +66,7 @@ export async function attachToQueue(
         'to wait longer, add --queue-timeout 600',
       ),
   });
-  const patterns = knownBugPatternsForWorkers(subject.modules.patterns);
+  const patterns = knownBugPatternsForWorkers(subject.engine.patterns);
   const head = {
     version: JOB_FORMAT_VERSION,
     identity,

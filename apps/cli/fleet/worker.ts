@@ -2,7 +2,7 @@
 // session that tests the same Raft implementation as the worker.
 
 import { availableParallelism, hostname } from 'node:os';
-import { type EngineOptions, loadEngineModules } from '../../system/engine-loader.ts';
+import { type EngineOptions, loadEngine } from '../../system/engine-loader.ts';
 import { EXIT_STATUS, type ExitStatus, UsageError } from '../../system/exit.ts';
 import { type CommandHost, writeJson } from '../../system/host.ts';
 import { RedisAddress } from '../../system/queue/address.ts';
@@ -42,7 +42,7 @@ export async function workerCommand(
 ): Promise<ExitStatus> {
   const { jobs = availableParallelism(), json = false } = typed;
   const address = new RedisAddress(typed.queue ?? true);
-  const subject = await loadFuzzTarget(typed, host, { loadModules: loadEngineModules });
+  const subject = await loadFuzzTarget(typed, host, { loadEngine });
   const identity = await raftIdentityOf(subject);
   const signal = host.interrupted;
   const card = { name: `${hostname()}/${process.pid}`, jobs, tests: formatRaftIdentity(identity) };

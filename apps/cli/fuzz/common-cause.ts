@@ -22,7 +22,9 @@ export function commonCauseOfRuns(totals: FuzzTotals, context: SessionContext) {
         // Do not rerun a run whose `property` is `stalled`: its adapter did not answer.
         if (engine === undefined || plan === null || property === 'stalled') return undefined;
         const test = engine.parseFile('plan', plan, { read: () => undefined }).tests.at(0);
-        return test && runToEnd(engine.start(test, { seed: '1', trace: false, raft }), signal, {});
+        return (
+          test && runToEnd(engine.runner.start(test, { seed: '1', trace: false, raft }), signal, {})
+        );
       };
       const group = waivableRuleOf(finding) ?? groupKeyOfBug(bug);
       return { bug, group, count: bug.runs, message, finding, evidence, runOn };

@@ -2,7 +2,7 @@
 // and updating the list of known bugs. Other files call the object that does this the `examiner`.
 
 import { atStage, CORE, type RaftFactory, symptomOf } from '../../../sim/index.ts';
-import { type Engine, createEngineFrom, type EngineModules } from '../../system/engine-loader.ts';
+import type { Engine } from '../../system/engine-loader.ts';
 import type { CommandHost } from '../../system/host.ts';
 import type { SignatureRates } from '../../system/known/format.ts';
 import type { KnownBugSummary } from '../../system/known/summary.ts';
@@ -30,8 +30,6 @@ export interface SavedAndKnownBugChecker {
   readonly engine?: Engine;
   /** The adapter's library, on which scenarios run. Absent for the built-in Raft. */
   readonly raft?: RaftFactory | undefined;
-  /** The loaded simulator modules from which `engine` was made. */
-  readonly modules?: EngineModules;
   run(file: string, options?: SavedFileRunOptions): Promise<SavedFileResult>;
   /** Runs the saved scenario of a bug, and returns the outcome and the failure's signature. */
   examine(
@@ -69,22 +67,21 @@ export interface SavedAndKnownBugChecker {
  * `UsageError` if the pages of `--html` cannot be written.
  */
 export async function createLocalBugChecker(
-  { modules }: FuzzTarget,
+  { engine }: FuzzTarget,
   context: { session: FuzzSession; options: FuzzOptions; workers: Workers; host: CommandHost },
 ): Promise<SavedAndKnownBugChecker> {
   const { session, options, workers, host } = context;
-  const { known, raft } = modules;
+  const { known, raft } = engine;
   const rated = session.tests === undefined ? known : undefined;
   const rates = rated?.ratesFor(rateSettingsOf(session));
   const whyUnrated = rated?.whyUnrated(rateSettingsOf(session));
-  const keepPage = await createFailurePageWriter(options, createEngineFrom(modules), host);
+  const keepPage = await createFailurePageWriter(options, engine, host);
   const run = (file: string, more?: SavedFileRunOptions): Promise<SavedFileResult> =>
-    runSavedFile(file, { modules, workers, host, tested: options, ...more });
+    runSavedFile(file, { engine, workers, host, tested: options, ...more });
   return {
     reach: reachableCoverageOf(atStage(raft?.about ?? CORE.about, session.stage), session.edition),
-    engine: createEngineFrom(modules),
+    engine,
     raft,
-    modules,
     run,
     async examine(file, failed, skipsCause) {
       const ran = await run(file, { skipsCause });
@@ -100,7 +97,7 @@ export async function createLocalBugChecker(
       known
         ? newFailuresOfKnownBugs({
             known,
-            engine: createEngineFrom(modules),
+            engine,
             host,
             tested: options,
           })

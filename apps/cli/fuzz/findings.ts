@@ -2,6 +2,12 @@
 // groups, saves and shrinks them.
 
 import { basename } from 'node:path';
+import {
+  bothEndingsText,
+  type TestResult,
+  whyRunsDiffer,
+  isAdapterTimeout,
+} from '../../../dsl/index.ts';
 import { allotShrinkBudgets, BUDGET_RUNS } from '../../../fuzz/index.ts';
 import {
   bugIdOfSymptom,
@@ -25,6 +31,7 @@ import {
 } from '../../system/failures/statements.ts';
 import { mapConcurrentlyUnordered, FailureSaver } from '../../system/failures/triage.ts';
 import { type ProgressDisplay, whileShowingProgress } from '../../system/progress.ts';
+import { packageVersion } from '../../system/version.ts';
 import type { CommonCause } from '../report/common-cause.ts';
 import { stageAdvice, unrefutedStageSuggestion } from '../report/suggested-stage.ts';
 import { commonCauseOfRuns } from './common-cause.ts';
@@ -208,11 +215,38 @@ export class SessionBugs {
     // because version 0.8.0 stored the result of `bugKeyOfSymptom`.
     if (symptom === null || [bugIdOfSymptom(symptom), bugKeyOfSymptom(symptom)].includes(bug.key))
       return { ...report, outcome, signature };
+    const unrepeated =
+      outcome && this.whyNotRepeated(smallest, file === saved.plan, outcome.result);
     const instead = outcome?.result.failure?.message ?? 'it passed';
     return {
       ...report,
-      problem: saved.problem ?? `when ${file} was repeated, it did not show this bug: ${instead}`,
+      problem:
+        unrepeated ??
+        saved.problem ??
+        `when ${file} was repeated, it did not show this bug: ${instead}`,
     };
+  }
+
+  /**
+   * If a bug's scenario does not repeat, both results and the likely reason. `again` is the result
+   * of the shrunk scenario, or else of the recorded run, which must end as `run` did.
+   */
+  private whyNotRepeated(
+    run: FailedRun,
+    isRecorded: boolean,
+    again: TestResult,
+  ): string | undefined {
+    const { session, examiner } = this.context;
+    const { failure } = again;
+    if (failure?.secondRun !== undefined)
+      return `its scenario does not repeat: ${[failure.observed, ...failure.why].join('; ')}`;
+    // The shards of another release may have made other runs.
+    if (!isRecorded || again.hash === run.hash || session.version !== packageVersion())
+      return undefined;
+    const hasTimedOut = isTimeout(run) || isAdapterTimeout(again);
+    const { problem, reason } = whyRunsDiffer({ raft: examiner.raft }, hasTimedOut);
+    const endings = bothEndingsText(run, again);
+    return `its run did not repeat: ${endings}. So ${problem}: ${reason}`;
   }
 
   private showCommonCause(

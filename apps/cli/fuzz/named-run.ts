@@ -3,10 +3,10 @@
 import type { TestResult } from '../../../dsl/index.ts';
 import type { RunSpec } from '../../../fuzz/index.ts';
 import type { TestTargetOptions } from '../../../sim/view/index.ts';
-import type { EngineModules } from '../../system/engine-loader.ts';
+import type { Engine } from '../../system/engine-loader.ts';
 import { UsageError } from '../../system/exit.ts';
 import type { CommandHost } from '../../system/host.ts';
-import { type ResolvedReplayId, resolveReplayId } from '../replay-id.ts';
+import { type ResolvedReplayId, resolveReplayId } from '../resolve-replay-id.ts';
 import { parseRandomRunOptions, type RawRandomRunOptions } from './options.ts';
 import { replayIdOf, runSpecOfSeed } from './run-seed.ts';
 
@@ -33,21 +33,21 @@ export function runSpecIfSeed(word: string, typed: RunToReplayOptions): RunSpec 
 export function resolveSeedOrReplayId(
   word: string,
   typed: RunToReplayOptions,
-  modules: EngineModules,
+  engine: Engine,
   host: CommandHost,
 ): RunToReplay {
   const ofSeed = runSpecIfSeed(word, typed);
-  const named = ofSeed === undefined ? word : replayIdOf(ofSeed, typed, modules.raft, host.folder);
-  const { spec, warnings, compare } = resolveReplayId(named, typed, modules, host);
+  const named = ofSeed === undefined ? word : replayIdOf(ofSeed, typed, engine.raft, host.folder);
+  const { spec, warnings, compare } = resolveReplayId(named, typed, engine, host);
   refuseConflictingRunOptions(spec, typed);
   // `--anyway` replays a library's replay id on the built-in Raft, which is a different run. That
   // run gets its own replay id, so that the commands in its report work without `--anyway`.
-  const isMoved = typed.anyway === true && modules.raft === undefined && named.includes(':on=');
+  const isMoved = typed.anyway === true && engine.raft === undefined && named.includes(':on=');
   const currentIdOf = ({ hash, verdict }: TestResult): string => {
     const whole = verdict === 'interrupted' ? undefined : hash;
     return ofSeed === undefined
-      ? replayIdOf(spec, { ...typed, ...spec }, modules.raft, host.folder, whole)
-      : replayIdOf(ofSeed, typed, modules.raft, host.folder, whole);
+      ? replayIdOf(spec, { ...typed, ...spec }, engine.raft, host.folder, whole)
+      : replayIdOf(ofSeed, typed, engine.raft, host.folder, whole);
   };
   const finish = (result: TestResult): string => {
     if (result.verdict !== 'interrupted') compare(result.hash);

@@ -3,15 +3,11 @@
 
 import { resolve } from 'node:path';
 import type { TestCase, TestResult } from '../../../dsl/index.ts';
+import { createRandomPort } from '../../../fuzz/index.ts';
 import { createAdapterCallSaver } from '../../system/adapter/calls.ts';
 import { resetStderrFile } from '../../system/adapter/stderr-file.ts';
-import {
-  type Engine,
-  type EngineOptions,
-  createEngineFrom,
-  loadEngineModules,
-} from '../../system/engine-loader.ts';
-import { executeTest, withFailureCause, runToEnd } from '../../system/execute.ts';
+import { type EngineOptions, loadEngine } from '../../system/engine-loader.ts';
+import { withFailureCause, runToEnd, executeAttempt } from '../../system/execute.ts';
 import { EXIT_STATUS, type ExitStatus, UsageError } from '../../system/exit.ts';
 import { withFingerprintComment } from '../../system/files/fingerprint.ts';
 import { replaceFile } from '../../system/files/replace.ts';
@@ -71,24 +67,18 @@ export async function replayCommand(
         });
   const saveCalls = createAdapterCallSaver(typed, host);
   resetStderrFile(typed, host.folder);
-  const modules = await loadEngineModules({ ...typed, verifiesLater: true }, host.folder);
-  const { spec, warnings, finish, currentIdOf } = resolveSeedOrReplayId(
-    given,
-    typed,
-    modules,
-    host,
-  );
+  const engine = await loadEngine({ ...typed, verifiesLater: true }, host.folder);
+  const { spec, warnings, finish, currentIdOf } = resolveSeedOrReplayId(given, typed, engine, host);
   // A printed trace cannot be taken back. So first make the run without a trace, and check whether
   // the known bugs that the run matches are fixed, because that would change where the run ends.
-  await modules.known?.settled(
-    () => runToEnd(new modules.RandomRun(spec, { raft: modules.raft }), host.interrupted, {}),
+  await engine.known?.settled(
+    () => runToEnd(engine.runner.startRandom(spec), host.interrupted, {}),
     host.interrupted,
   );
-  const run = new modules.RandomRun(spec, { trace: true, raft: modules.raft });
+  const attempt = engine.runner.attemptRandom(spec, { trace: true });
+  const { run } = attempt;
   const { test } = run;
-  const random = modules.createRandomPort(spec.overrides);
-  const engine: Engine = { ...createEngineFrom(modules, random), start: () => run };
-  const keepPage = await createFailurePageWriter(typed, createEngineFrom(modules), host);
+  const keepPage = await createFailurePageWriter(typed, engine, host);
   const reporterName = typed.json === true ? 'json' : 'text';
   const reporter = createNamedReporter(host.out, reporterName, engine, typed);
   const { implementation } = engine;
@@ -96,14 +86,7 @@ export async function replayCommand(
   const traced =
     typed.traceOut === undefined ? undefined : openOutputFile(typed.traceOut, '--trace-out', host);
   const tracing = new TraceDispatcher(test, typed, reporter, traced?.output);
-  const settings = { seed: spec.seed, trace: true };
-  const result = await executeTest(
-    engine,
-    test,
-    settings,
-    host.interrupted,
-    tracing.listener(host),
-  );
+  const result = await executeAttempt(engine, attempt, host.interrupted, tracing.listener(host));
   const replayId = finish(result);
   const replay = {
     file: test.file,
@@ -114,7 +97,7 @@ export async function replayCommand(
     tested: typed,
   };
   const progress = await createProgressDisplay(host);
-  const known = modules.known?.match(result);
+  const known = engine.known?.match(result);
   const { interrupted } = host;
   // The id dates the saved run. A failure has now been seen with this release. A run that passes keeps the typed
   // id, so that its file goes on saying if it may not be the run that failed.
@@ -147,20 +130,17 @@ export async function replayCommand(
     return findCauseWithAnnouncement(on, failed, ended, { host, progress, isReported });
   };
   const saved = isNews
-    ? await saveRunAsScenario(
-        { plan: plan(), result, file: typed.save },
-        createEngineFrom(modules),
-        host,
-        explain,
-      )
+    ? await saveRunAsScenario({ plan: plan(), result, file: typed.save }, engine, host, explain)
     : undefined;
   // The saved scenario has different line numbers from the random run's own text. The file of
   // `--trace-out` holds the run's own text, so that file needs a result with the run's line
   // numbers.
+  const random = createRandomPort(spec.overrides);
+  const drawing = { ...engine, runner: engine.runner.with({ random, skipsLacks: true }) };
   let own = result;
-  if (isNews && saved === undefined) own = await explain(engine, test, result);
+  if (isNews && saved === undefined) own = await explain(drawing, test, result);
   else if (isNews && traced !== undefined)
-    own = await withFailureCause(engine, test, result, interrupted, progress);
+    own = await withFailureCause(drawing, test, result, interrupted, progress);
   const outcome = outcomeOf(saved?.result ?? own, saved?.test ?? test);
   progress.hide();
   tracing.end(own, replay, engine);
@@ -169,8 +149,7 @@ export async function replayCommand(
   tally.count(outcome);
   if (keepPage === undefined || result.failure === undefined) reporter.tested(outcome);
   else {
-    const finished =
-      saved ?? (await rerunAsScenario(run, replay, createEngineFrom(modules), interrupted));
+    const finished = saved ?? (await rerunAsScenario(run, replay, engine, interrupted));
     reporter.tested({ ...outcome, replay: await keepPage({ ...finished, replay, warnings }) });
   }
   if (typed.json !== true && (result.failure === undefined || typed.verbose === true)) {
@@ -186,8 +165,8 @@ export async function replayCommand(
       writeJson(host.out, { type: 'saved', file: typed.save, statements: countStatements(text) });
     } else host.out.write(`${savedScenarioNotice(typed.save, text, typed)}\n`);
   }
-  await saveCalls?.((raft) => new modules.RandomRun(spec, { raft }));
-  const stale = caveatLines({ gaps: [], knownFindings: modules.known?.summary({}) });
+  await saveCalls?.((raft) => engine.runner.startRandom(spec, { raft }));
+  const stale = caveatLines({ gaps: [], knownFindings: engine.known?.summary({}) });
   for (const line of stale) host.err.write(`${printable(line)}\n`);
   if (result.skipped !== undefined)
     throw new UsageError(`the run was skipped, so nothing was tested: ${result.skipped.reason}`);

@@ -4,11 +4,7 @@ import { resolve } from 'node:path';
 import type { Failure, TestCase } from '../../../dsl/index.ts';
 import { withSavingRelease } from '../../../dsl/migrations/index.ts';
 import { BUDGET_RUNS } from '../../../fuzz/index.ts';
-import {
-  createEngineFrom,
-  loadEngineModules,
-  type EngineModules,
-} from '../../system/engine-loader.ts';
+import { loadEngine, type Engine } from '../../system/engine-loader.ts';
 import { executeTest } from '../../system/execute.ts';
 import { EXIT_STATUS, type ExitStatus, UsageError } from '../../system/exit.ts';
 import { shrinkTest, type ShrunkScenario } from '../../system/failures/shrinking.ts';
@@ -60,8 +56,8 @@ export async function shrinkCommand(
   const started = host.now();
   const budgetRuns = typed.runs ?? BUDGET_RUNS;
   const { seed } = resolveSeedOption(typed.seed);
-  const modules = await loadEngineModules({ ...typed, sharesCore: true }, host.folder);
-  const raft = raftName(typed, modules.raft?.about);
+  const engine = await loadEngine({ ...typed, sharesCore: true }, host.folder);
+  const raft = raftName(typed, engine.raft?.about);
   const file = await findExactlyOneFile(path, host.folder);
   const usual = `${file.shown.replace(/(\.plan)?\.raft$/i, '')}.shrunk.raft`;
   const out = typed.out ?? freeFileName(usual, host.folder, 'scenario');
@@ -76,12 +72,12 @@ export async function shrinkCommand(
     folder: host.folder,
     writes: 'scenario',
   });
-  const loaded = loadTests(createEngineFrom(modules), file, host);
+  const loaded = loadTests(engine, file, host);
   const test = requireSingleTest(loaded);
-  const circumstances = { modules, seed, host };
+  const circumstances = { engine, seed, host };
   const progress = await createProgressDisplay(host);
   const shrunk = await shrinkTest(
-    modules,
+    engine,
     test,
     { seed, budgetRuns },
     createShrinkWatcher(host, progress, budgetRuns),
@@ -117,7 +113,7 @@ function requireSingleTest(loaded: LoadedFile): TestCase {
 
 /** What is needed to rerun the shrunk test. */
 interface RerunContext {
-  readonly modules: EngineModules;
+  readonly engine: Engine;
   readonly seed: string;
   readonly host: CommandHost;
 }
@@ -136,9 +132,8 @@ function nothingToShrinkError(file: string, raft: string, typed: TestTargetOptio
 async function rerunShrunkTest(
   file: string,
   text: string,
-  { modules, seed, host }: RerunContext,
+  { engine, seed, host }: RerunContext,
 ): Promise<Failure | undefined> {
-  const engine = createEngineFrom(modules);
   const test = engine.parseFile(file, text, { read: () => undefined }).tests.at(0);
   if (test === undefined || host.interrupted.aborted) return undefined;
   return (await executeTest(engine, test, { seed, trace: false }, host.interrupted)).failure;

@@ -12,7 +12,7 @@ import {
 import { resetStderrFile } from '../../system/adapter/stderr-file.ts';
 import { loadBugPlantingTool } from '../../system/clone.ts';
 import { checksumOfLibraries, testedCodeIdentityOf } from '../../system/code/code.ts';
-import type { EngineOptions, EngineModules } from '../../system/engine-loader.ts';
+import type { EngineOptions, Engine } from '../../system/engine-loader.ts';
 import type { CommandHost } from '../../system/host.ts';
 import { packageVersion } from '../../system/version.ts';
 import { printable, pickTargetOptions } from '../../../sim/view/index.ts';
@@ -21,7 +21,7 @@ import type { FuzzSession, RaftIdentity } from './schemas.ts';
 import type { FuzzSetup } from './threads/workers.ts';
 
 export interface FuzzTarget {
-  readonly modules: EngineModules;
+  readonly engine: Engine;
   /** The options from which worker threads load the same Raft and the same known bugs. */
   readonly tested: EngineOptions;
   /** The fields of `FuzzSession` that identify the Raft under test and its known bugs. */
@@ -57,7 +57,7 @@ export function prepareFuzzTargetOptions(
 export async function loadFuzzTarget(
   options: EngineOptions,
   host: CommandHost,
-  setup: Pick<FuzzSetup, 'loadModules'>,
+  setup: Pick<FuzzSetup, 'loadEngine'>,
   given = prepareFuzzTargetOptions(options, host),
 ): Promise<FuzzTarget> {
   const { bug = null, project } = given;
@@ -65,13 +65,13 @@ export async function loadFuzzTarget(
   const sources = project?.sources && jsonChecksumOf(code?.files);
   const libraries = code?.libraries && checksumOfLibraries(code.libraries);
   if (bug !== null) host.err.write(`planting ${printable(basename(bug))} …\n`);
-  const modules = await setup.loadModules(
+  const engine = await setup.loadEngine(
     { ...given, updateKnown: options.updateKnown, verifiesLater: true },
     host.folder,
     undefined,
     host.interrupted,
   );
-  const { known, patterns, raft } = modules;
+  const { known, patterns, raft } = engine;
   // A checksum of the known bugs goes into the name of the session's progress file. For a list in
   // format 1, the checksum covers only bugs that are not fixed, so rerun their scenarios first. For
   // later formats, the checksum must not depend on which scenarios have been rerun.
@@ -89,7 +89,7 @@ export async function loadFuzzTarget(
     ...(raft && { implementation: nameOf(raft.about) }),
     ...(listed !== undefined && { known: listed }),
   };
-  return { modules, tested: { ...given, patterns }, names, sources, libraries };
+  return { engine, tested: { ...given, patterns }, names, sources, libraries };
 }
 
 /**
@@ -97,11 +97,11 @@ export async function loadFuzzTarget(
  * queue workers compare them, to make sure that they test the same thing.
  */
 export async function raftIdentityOf(
-  { modules, names }: FuzzTarget,
+  { engine, names }: FuzzTarget,
   version = packageVersion(),
 ): Promise<RaftIdentity> {
   const { bug, implementation } = names;
-  const about = modules.raft?.about;
+  const about = engine.raft?.about;
   const edits = bug === null ? null : (await loadBugPlantingTool()).loadBug(bug).edits;
   const name = bug === null ? (implementation ?? 'the core') : `the bug ${basename(bug)}`;
   const checksum = jsonChecksumOf(

@@ -2,7 +2,7 @@
 // and reruns the result with a trace.
 
 import * as language from '../../../dsl/index.ts';
-import { createRandomPort, Shrinker } from '../../../fuzz/index.ts';
+import { FuzzRunner } from '../../../fuzz/index.ts';
 import { bugIdOfSymptom, type Implementation } from '../../../sim/index.ts';
 import { withScenarioFooter } from '../../system/failures/remarks.ts';
 import { shrinkScenarioText } from '../../system/failures/shrinking.ts';
@@ -186,7 +186,7 @@ async function shrinkScenario(
   const { raft, host, progress, budget } = tools;
   let spent = 0;
   const small = await shrinkScenarioText(
-    { ...language, Shrinker, raft },
+    { runner: new FuzzRunner({ raft }) },
     text,
     { budgetWork },
     {
@@ -217,9 +217,8 @@ function passesWithoutGoroutinePauses(
   const { test } = scenario;
   const statements = test.statements.filter(({ action }) => action.kind !== 'pauseGoroutines');
   if (statements.length === test.statements.length || host.interrupted.aborted) return false;
-  const without = new language.TestRun({ ...test, statements }, { raft, plan: true });
-  while (!without.advance(Infinity)) continue;
-  return without.result().verdict === 'passed';
+  const without = new FuzzRunner({ raft }).start({ ...test, statements }, { plan: true });
+  return language.ended(without).result().verdict === 'passed';
 }
 
 function showsSameBug(text: string, example: ExampleRun, tools: LabRunContext): boolean {
@@ -262,7 +261,6 @@ function findSameBugInResult(
 function runScenarioText(text: string, trace: boolean, { raft, host }: LabRunContext) {
   const test = language.parseFile('scenario.raft', text).tests.at(0);
   if (test === undefined || host.interrupted.aborted) return undefined;
-  const running = new language.TestRun(test, { raft, trace, random: createRandomPort() });
-  while (!running.advance(Infinity)) continue;
+  const running = language.ended(new FuzzRunner({ raft }).start(test, { trace }));
   return { test, result: running.result() };
 }

@@ -10,10 +10,10 @@ import {
   recordingText,
   type TestCase,
   type TestResult,
-  TestRun,
+  type TestRun,
 } from '../../../dsl/index.ts';
 import { storedRunOf, whyRunMayDiffer } from '../../../dsl/migrations/index.ts';
-import { createRandomPort, pauseScenario, RandomRun } from '../../../fuzz/index.ts';
+import { pauseScenario, FuzzRunner } from '../../../fuzz/index.ts';
 import {
   findRule,
   type Implementation,
@@ -24,7 +24,7 @@ import {
   LAB_TOPIC_CODES,
 } from '../../../sim/index.ts';
 import { type Engine, loadEngine, type RunningTest } from '../../system/engine-loader.ts';
-import { runToEnd } from '../../system/execute.ts';
+import { runToEnd, readSignals } from '../../system/execute.ts';
 import { withPauseMoved } from '../../system/failures/places.ts';
 import { type RuleId, whyRuleCannotFail } from '../../system/failures/recheck-run.ts';
 import {
@@ -35,7 +35,7 @@ import {
 import { hasSeedLine, parseScenarioFooter, ruleOfBugKey } from '../../system/failures/remarks.ts';
 import { countStatements } from '../../system/failures/statements.ts';
 import { collectFiles } from '../../system/files/collect.ts';
-import { yieldToEventLoop, type CommandHost } from '../../system/host.ts';
+import type { CommandHost } from '../../system/host.ts';
 import type { ProgressDisplay } from '../../system/progress.ts';
 import { packageRoot } from '../../system/version.ts';
 import { loadFile } from '../run/load.ts';
@@ -80,12 +80,14 @@ export class LabSearch {
   readonly counts = { tests: 0, runs: 0, failed: 0 };
   /** Totals over all runs, from which the budget for shrinking is computed. */
   readonly searched = { runs: 0, failed: 0, ticks: 0 };
+  private readonly runner: FuzzRunner;
   private readonly tools: LabRunContext;
   private bugs: LabBug[] = [];
   private examples = 0;
 
   constructor(tools: LabRunContext) {
     this.tools = tools;
+    this.runner = new FuzzRunner({ raft: tools.raft, failOn: 'act' });
   }
 
   /** The findings so far, in report order. */
@@ -228,9 +230,8 @@ export class LabSearch {
   }
 
   private fuzzRun(seed: string, index: number): RunWithScenarioText {
-    const { raft } = this.tools;
     const spec = { seed: `${seed}.${index}`, overrides: {}, edition: NEWEST_EDITION };
-    const run = new RandomRun({ ...spec, profile: 'everything' }, { raft, failOn: 'act' });
+    const run = this.runner.startRandom({ ...spec, profile: 'everything' });
     return { run, text: () => run.planText() };
   }
 
@@ -258,9 +259,7 @@ export class LabSearch {
   }
 
   private start(test: TestCase, seed: string, plan = false): TestRun {
-    const { raft } = this.tools;
-    const options = { raft, seed, plan, record: true, staysInModel: true };
-    return new TestRun(test, { ...options, failOn: 'act', random: createRandomPort() });
+    return this.runner.start(test, { seed, plan, record: true, staysInModel: true });
   }
 
   /** Runs a test to its end. Undefined if the user interrupted it, which also ends the adapter. */
@@ -270,8 +269,7 @@ export class LabSearch {
     this.searched.runs += 1;
     this.searched.failed += Number(result?.failure !== undefined);
     this.searched.ticks += result?.ticks ?? 0;
-    await yieldToEventLoop();
-    await yieldToEventLoop();
+    await readSignals();
     return interrupted.aborted ? undefined : result;
   }
 

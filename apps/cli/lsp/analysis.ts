@@ -5,7 +5,6 @@ import { dirname, resolve } from 'node:path';
 import {
   type Diagnostic,
   type FilePort,
-  findCause,
   type LiveRun,
   parseFile,
   partBeforeFirstError,
@@ -13,7 +12,7 @@ import {
   structureOf,
   type TestCase,
 } from '../../../dsl/index.ts';
-import { createRandomPort } from '../../../fuzz/index.ts';
+import { FuzzRunner } from '../../../fuzz/index.ts';
 import type { EditionName } from '../../../sim/index.ts';
 import { UsageError } from '../../system/exit.ts';
 import { createConfinedFileReader } from '../../system/files/port.ts';
@@ -64,14 +63,14 @@ export function* analyseDocument(
   const hasErrors = mistakes.some(({ severity }) => severity === 'error');
   const { tests } = hasErrors ? partBeforeFirstError(parsed, files, edition) : parsed;
   const edited = tests.findLast(({ line }) => line <= job.editedLine + 1)?.line;
-  const random = createRandomPort();
+  const runner = new FuzzRunner();
   const failed = new Map<number, { readonly test: TestCase; readonly run: LiveRun }>();
   let left = MAX_STEPS_PER_FILE;
   diagnostics.expect(tests);
   for (const test of tests.toSorted((a, b) => +(b.line === edited) - +(a.line === edited))) {
     if (left <= 0) break;
     const isIncomplete = hasErrors && test.line === tests.at(-1)?.line;
-    const run = yield* runLive(test, { random, isIncomplete, budget: MAX_STEPS_PER_TEST });
+    const run = yield* runLive(runner, test, { isIncomplete, budget: MAX_STEPS_PER_TEST });
     left -= run.spent;
     diagnostics.addRun(test, run);
     if (run.result?.failure !== undefined && !failed.has(test.line))
@@ -82,7 +81,7 @@ export function* analyseDocument(
   for (const { test, run } of [...failed.values()].slice(0, MAX_CAUSE_SEARCHES_PER_FILE)) {
     if (run.result === undefined) continue;
     yield 'show';
-    const search = findCause(test, run.result, { random });
+    const search = runner.cause(test, run.result);
     let step = search.next();
     for (; step.done !== true; step = search.next()) yield;
     diagnostics.addCause(test, step.value);

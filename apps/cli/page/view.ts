@@ -4,14 +4,9 @@ import { createReadStream, existsSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { Readable } from 'node:stream';
 import { pathToFileURL } from 'node:url';
-import { judged, type TestResult } from '../../../dsl/index.ts';
-import {
-  type Engine,
-  createEngineFrom,
-  loadEngineModules,
-  type EngineModules,
-} from '../../system/engine-loader.ts';
-import { executeTest, withFailureCause } from '../../system/execute.ts';
+import type { TestResult } from '../../../dsl/index.ts';
+import { type Engine, loadEngine } from '../../system/engine-loader.ts';
+import { executeTest, withFailureCause, runToVerdict } from '../../system/execute.ts';
 import {
   EXIT_STATUS,
   type ExitStatus,
@@ -192,14 +187,13 @@ async function runTestForViewer(
   options: ViewOptions,
   host: CommandHost,
 ): Promise<ViewedRun> {
-  const modules = await loadEngineModules(options, host.folder);
-  const engine = createEngineFrom(modules);
+  const engine = await loadEngine(options, host.folder);
   try {
     const opened = isSeedOrReplayId(typed, host)
-      ? resolveSeedOrReplayId(typed, options, modules, host)
+      ? resolveSeedOrReplayId(typed, options, engine, host)
       : undefined;
     const finished = opened
-      ? await runReplayId(opened, options, modules, host)
+      ? await runReplayId(opened, options, engine, host)
       : await runTestsUntilFirstFailure(typed, options, engine, host);
     const { result } = finished;
     if (result.skipped !== undefined) {
@@ -219,23 +213,19 @@ async function runTestForViewer(
       warnings: opened?.warnings,
     };
   } finally {
-    engine.end?.();
+    engine.raft?.end();
   }
 }
 
 async function runReplayId(
   { spec, finish }: RunToReplay,
   tested: TestTargetOptions,
-  modules: EngineModules,
+  engine: Engine,
   host: CommandHost,
 ): Promise<FinishedTest> {
-  const run = new modules.RandomRun(spec, { raft: modules.raft });
-  const { test, seed } = run;
-  const engine = createEngineFrom(modules);
-  const settings = { seed, trace: true };
-  const ticket = finish(
-    await executeTest({ ...engine, start: () => run }, test, settings, host.interrupted),
-  );
+  const run = engine.runner.startRandom(spec);
+  const { test } = run;
+  const ticket = finish(await runToVerdict(engine, run, host.interrupted));
   const replay = { file: test.file, seed: null, line: null, name: null, ticket, tested };
   return rerunAsScenario(run, replay, engine, host.interrupted);
 }
@@ -260,11 +250,11 @@ async function runTestsUntilFirstFailure(
       );
     let result = await executeTest(engine, test, settings, signal, { progress });
     result = await withFailureCause(engine, test, result, signal, bar);
-    const judging = judged(test, result, (other) => engine.start(other, settings));
+    const judging = engine.runner.judged(test, result);
     result = (await runStrictReruns(judging, signal, () => undefined)) ?? result;
     const isStrict = options.strict === true && result.verdict === 'passed';
     if (isStrict) {
-      const reruns = engine.strictResult(test, all, result);
+      const reruns = engine.runner.strict(test, all, result);
       result = (await runStrictReruns(reruns, signal, () => undefined)) ?? result;
     }
     bar.hide();

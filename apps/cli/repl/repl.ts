@@ -3,7 +3,7 @@
 
 import { resolve } from 'node:path';
 import { nameOf } from '../../../sim/index.ts';
-import { loadEngine, loadEngineModules } from '../../system/engine-loader.ts';
+import { loadEngine } from '../../system/engine-loader.ts';
 import { EXIT_STATUS, type ExitStatus, UsageError } from '../../system/exit.ts';
 import { type InputFile, findExactlyOneFile } from '../../system/files/collect.ts';
 import { createConfinedFileReader } from '../../system/files/port.ts';
@@ -59,16 +59,14 @@ export async function runRepl(
   streams: ReplStreams = standardStreams(),
 ): Promise<ExitStatus> {
   const { seed } = resolveSeedOption(typed.seed);
-  const modules = await loadEngineModules(typed, host.folder);
+  const engine = await loadEngine(typed, host.folder);
   const file = opening?.file ?? { path: resolve(host.folder, 'prompt'), shown: 'prompt' };
-  const session = new modules.Session({
+  const session = engine.runner.startSession({
     name: file.shown,
     seed,
     edition: defaultEditionForFile(typed, file.path, opening?.text ?? ''),
-    random: modules.createRandomPort(),
     files: createConfinedFileReader(file, host.folder),
     isInteractive: true,
-    raft: modules.raft,
   });
   const prompt = new ReplInterpreter({
     session,
@@ -76,10 +74,10 @@ export async function runRepl(
     style: textStylesFor(host.out),
     tested: typed,
     opensBrowser: streams.isTerminal,
-    renderDiagnostic: modules.renderDiagnostic,
+    renderDiagnostic: engine.renderDiagnostic,
   });
   const history = openHistoryIfEnabled(typed.history, host, streams);
-  const on = modules.raft === undefined ? '' : `, ${nameOf(modules.raft.about)}`;
+  const on = engine.raft === undefined ? '' : `, ${nameOf(engine.raft.about)}`;
   printReplGreeting(history, `${seed}${on}`, opening === null, host, streams);
   if (opening !== null) {
     const { text, test, isKnown } = opening;

@@ -58,11 +58,12 @@ export function findCauseWithAnnouncement(
 ): Promise<TestResult> {
   const { failure } = result;
   const { interrupted } = host;
-  if (failure === undefined || engine.findCause === undefined || interrupted.aborted)
+  if (failure === undefined || !engine.searchesCause || interrupted.aborted)
     return Promise.resolve(result);
   // There is no search to announce: `findCause` makes none if the Raft seems to implement only
-  // elections.
-  if (failure.suggestedStage?.stage === 'elections') return Promise.resolve(result);
+  // elections, or if the failure does not repeat.
+  if (failure.suggestedStage?.stage === 'elections' || failure.secondRun !== undefined)
+    return Promise.resolve(result);
   let due =
     host.now() + (isReported || engine.implementation === undefined ? ANNOUNCE_DELAY_MS : 0);
   const announceIfDue = (): void => {

@@ -4,7 +4,7 @@
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 import { createAdapterCallSaver } from '../../system/adapter/calls.ts';
 import { resetStderrFile } from '../../system/adapter/stderr-file.ts';
-import { createEngineFrom, loadEngineModules } from '../../system/engine-loader.ts';
+import { loadEngine } from '../../system/engine-loader.ts';
 import { EXIT_STATUS, type ExitStatus, UsageError } from '../../system/exit.ts';
 import { collectFiles, collectFilesOrStdin } from '../../system/files/collect.ts';
 import { refuseToOverwriteUserFile } from '../../system/files/target.ts';
@@ -105,20 +105,19 @@ async function runTestFilesOnce(
   const found = paths.includes('-')
     ? await collectFilesOrStdin(paths, host)
     : await collectFiles(paths, host.folder, { picksTests: true });
-  const modules = await loadEngineModules(
+  const engine = await loadEngine(
     { ...options, verifiesLater: true },
     host.folder,
     undefined,
     host.interrupted,
   );
-  const engine = createEngineFrom(modules);
   const awaitsFirst =
     options.bail ?? options.watch ?? explainsOnlyFirstFailure(options, engine.implementation);
   const files =
     options.isSuite && awaitsFirst ? sortCheapestFilesFirst(found, engine.implementation) : found;
   const shrink: RunDependencies['shrink'] = async (test, seed) => {
     const { shrinkFailure } = await import('./shrink-failure.ts');
-    return shrinkFailure(test, seed, { modules, host, tested: options });
+    return shrinkFailure(test, seed, { engine, host, tested: options });
   };
   const keepPage = await createFailurePageWriter(options, engine, host);
   // With `--debugger`, freeze the clock, so that time at a breakpoint brings up no progress bar.
@@ -148,8 +147,8 @@ async function runTestFilesOnce(
     lastFailures,
     // With `--debugger`, known bugs are still accepted, but their scenarios are not rerun, because
     // those runs would hit the breakpoints too.
-    known: options.debugger ? undefined : modules.known,
-    raft: modules.raft,
+    known: options.debugger ? undefined : engine.known,
+    raft: engine.raft,
     commandWith: (tested: TestTargetOptions) => commandLineForSameTests(paths, options, tested),
     secondRun: runInFreshThread,
   };
@@ -160,13 +159,11 @@ async function runTestFilesOnce(
     const { notable } = end;
     if (notable !== undefined) {
       const { test, seed } = notable;
-      await saveCalls?.((raft) =>
-        createEngineFrom({ ...modules, raft }).start(test, { seed, trace: false }),
-      );
+      await saveCalls?.((raft) => engine.runner.start(test, { seed, raft }));
     }
     return end;
   } finally {
-    engine.end?.();
+    engine.raft?.end();
     traced?.close();
     close();
   }

@@ -1,6 +1,6 @@
 // `--check-determinism`: runs a test twice, and finds the first event at which the runs differ.
 
-import type { TestCase, TestResult } from '../../../dsl/index.ts';
+import { type TestCase, type TestResult, isSameRun } from '../../../dsl/index.ts';
 import { endpointName, type TraceEvent } from '../../../sim/index.ts';
 import type { Engine, RunSettings } from '../../system/engine-loader.ts';
 import { executeTest } from '../../system/execute.ts';
@@ -26,8 +26,10 @@ export async function checkDeterminism(
   const { secondRun, settings, signal } = check;
   const order = { path: test.file, sources: test.sources, index: test.index, suite: test.suite };
   const second = await secondRun(order, { ...settings, trace: false }, signal);
-  if (second === undefined || haveSameResult(first, second)) return undefined;
-  const traced = { ...settings, trace: true };
+  if (second === undefined) return undefined;
+  // A fresh thread fails as the first run did, if the state that changes the result is per process.
+  if (haveSameResult(first, second) && first.failure?.secondRun === undefined) return undefined;
+  const traced = { ...settings, trace: true, runsOnce: true };
   const firstTraced = await executeTest(check.engine, test, traced, signal);
   const secondTraced = await secondRun(order, traced, signal);
   return describeRunDivergence(
@@ -43,9 +45,7 @@ function comparableEventsOf({ trace, failure }: ComparableRunResult): readonly T
 }
 
 function haveSameResult(first: ComparableRunResult, second: ComparableRunResult): boolean {
-  return (
-    first.hash === second.hash && first.verdict === second.verdict && first.ticks === second.ticks
-  );
+  return isSameRun(first, second) && first.ticks === second.ticks;
 }
 
 /** Describes how two runs differ: by their first different events, or else by their results. */

@@ -1,12 +1,8 @@
 // `whitewater run`: runs every test of every file, one after the other, and reports it.
 
 import { resolve } from 'node:path';
-import type { TestCase, TestResult } from '../../../dsl/index.ts';
-import {
-  isAdapterTimeout,
-  REPEATED_TIMEOUTS_MESSAGE,
-  CONSECUTIVE_TIMEOUTS_MAX,
-} from '../../system/execute.ts';
+import { type TestCase, type TestResult, isAdapterTimeout } from '../../../dsl/index.ts';
+import { REPEATED_TIMEOUTS_MESSAGE, CONSECUTIVE_TIMEOUTS_MAX } from '../../system/execute.ts';
 import { EXIT_STATUS, type ExitStatus, noTestsError, UsageError } from '../../system/exit.ts';
 import type { InputFile } from '../../system/files/collect.ts';
 import { yieldToEventLoop } from '../../system/host.ts';
@@ -289,7 +285,7 @@ class TestFilesRunner {
     const total = this.tally.tests - this.tally.verdicts.skipped;
     const [tested, signal] = [pickTargetOptions(this.options), host.interrupted];
     return this.causes.commonCause(this.runner.settings, {
-      searches: this.tools.engine.findCause !== undefined,
+      searches: this.tools.engine.searchesCause,
       total,
       unit: 'test',
       appliedWrite: this.tally.appliedWrite,

@@ -3,7 +3,7 @@
 import { createHash } from 'node:crypto';
 import { parse } from 'node:path';
 import type { TestCase } from '../../../dsl/index.ts';
-import type { EngineModules } from '../../system/engine-loader.ts';
+import type { Engine } from '../../system/engine-loader.ts';
 import { UsageError } from '../../system/exit.ts';
 import { FailureFolder } from '../../system/failures/folder.ts';
 import { withScenarioFooter } from '../../system/failures/remarks.ts';
@@ -35,17 +35,17 @@ export async function shrinkFailure(
   test: TestCase,
   seed: string,
   {
-    modules,
+    engine,
     host,
     tested,
   }: {
-    readonly modules: EngineModules;
+    readonly engine: Engine;
     readonly host: CommandHost;
     readonly tested: TestTargetOptions;
   },
 ): Promise<ShrunkFailure | undefined> {
   const progress = await createProgressDisplay(host);
-  const shrunk = await shrinkTest(modules, test, { seed }, createShrinkWatcher(host, progress));
+  const shrunk = await shrinkTest(engine, test, { seed }, createShrinkWatcher(host, progress));
   progress.hide();
   if (shrunk === undefined) return undefined;
   const { before } = shrunk;

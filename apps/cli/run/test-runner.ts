@@ -9,17 +9,11 @@ import {
   type TestCase,
   type TestResult,
   type UntestedLine,
-  untestedWithEveryValue,
+  isAdapterTimeout,
 } from '../../../dsl/index.ts';
 import { counted, grouped, printable, replayOf } from '../../../sim/view/index.ts';
 import type { RunSettings } from '../../system/engine-loader.ts';
-import {
-  executeTest,
-  withFailureCause,
-  isAdapterTimeout,
-  type RunListener,
-  runToEnd,
-} from '../../system/execute.ts';
+import { executeTest, withFailureCause, type RunListener, runToEnd } from '../../system/execute.ts';
 import { UsageError } from '../../system/exit.ts';
 import { internalErrorResult } from '../mistakes.ts';
 import { failureGroupKeyOf } from '../causes/tests.ts';
@@ -159,8 +153,7 @@ export class TestRunner {
   ): Promise<readonly UntestedLine[]> {
     const { engine, host, known } = this.tools;
     if (result.untested === undefined || known?.isScenario(test) === true) return [];
-    const settings = { ...this.settings, trace: false };
-    const reruns = untestedWithEveryValue(test, result, (other) => engine.start(other, settings));
+    const reruns = engine.runner.with(this.settings).untestedLines(test, result);
     return (await runStrictReruns(reruns, host.interrupted, () => undefined)) ?? [];
   }
 
@@ -272,7 +265,7 @@ export class TestRunner {
     if (!settings.trace) return known.settled(run, signal);
     // A printed trace cannot be taken back, so first find out in untraced runs which known bugs
     // apply.
-    const start = () => engine.start(test, { ...settings, trace: false });
+    const start = () => engine.runner.start(test, { ...settings, trace: false });
     await known.settled(() => runToEnd(start(), signal, {}), signal);
     return run();
   }
@@ -320,7 +313,7 @@ export class TestRunner {
       );
     const strict =
       this.lookahead.examinedOf(result) ??
-      (await runStrictReruns(engine.strictResult(test, all, result), host.interrupted, show));
+      (await runStrictReruns(engine.runner.strict(test, all, result), host.interrupted, show));
     return {
       ...outcome,
       result: strict ?? { ...result, verdict: 'interrupted' },

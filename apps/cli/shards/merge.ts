@@ -3,7 +3,7 @@
 
 import { mergeStrictness } from '../../../dsl/index.ts';
 import { untrackedLibraryNote } from '../../system/code/code.ts';
-import { createEngineFrom, type EngineOptions } from '../../system/engine-loader.ts';
+import type { EngineOptions } from '../../system/engine-loader.ts';
 import { type ExitStatus, UsageError } from '../../system/exit.ts';
 import { distinctInexactPanics } from '../../system/known/inexact.ts';
 import { knownBugVerdictsOfShards } from '../../system/known/standing.ts';
@@ -80,7 +80,7 @@ export async function mergeCommand(
       return [plan, shrunk];
     });
   const before = { ...start, earlier: start.earlier.filter((name) => !own.includes(name)) };
-  const reporter = createFuzzReporter(options, createEngineFrom(subject.modules), host);
+  const reporter = createFuzzReporter(options, subject.engine, host);
   const workers = createLazyWorker(setup, subject.tested, host.interrupted);
   try {
     const mergeLine = (given: MergeCommandOptions): string =>
@@ -121,7 +121,7 @@ export async function mergeCommand(
       before,
     );
   } finally {
-    subject.modules.raft?.end();
+    subject.engine.raft?.end();
     await workers.close();
   }
 }

@@ -30,7 +30,8 @@ export async function withConformanceFailureReason(
   { raft, engine, host }: RunDependencies,
 ): Promise<TestResult> {
   const { failure } = result;
-  if (failure === undefined || raft?.about.server === undefined || !engine.findCause) return result;
+  if (failure === undefined || raft?.about.server === undefined || !engine.searchesCause)
+    return result;
   const { asAdapter, findServerViewMismatch } = await import('../causes/declarations.ts');
   const adapter = asAdapter(raft);
   // After a durability failure, skip the conformance check of the adapter's `fixed.noOp`

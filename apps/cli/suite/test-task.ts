@@ -3,10 +3,9 @@
 
 import { dependsOnSuiteLeniency, type TestCase, type TestResult } from '../../../dsl/index.ts';
 import { acceptingPatternsOf, type FindingPattern, findingsOf } from '../../../sim/index.ts';
-import { createEngineFrom, type EngineModules } from '../../system/engine-loader.ts';
+import type { Engine } from '../../system/engine-loader.ts';
 import { executeTest, withFailureCause } from '../../system/execute.ts';
 import { runKnownBugScenario, type KnownScenarioRunSpec } from '../../system/known/scenarios.ts';
-import { withDefaultRunOptions } from '../../system/with-options.ts';
 import type { ThreadHeartbeat } from '../../system/workers/index.ts';
 import { runStrictReruns } from '../run/strict.ts';
 import { fromCloneableTest, type CloneableTest } from './plain-test.ts';
@@ -37,15 +36,14 @@ export interface TestRunResponse {
 
 /** Runs one test in a worker thread. Resolves to null if the thread was stopped. */
 export async function suiteTest(
-  modules: EngineModules,
+  loaded: Engine,
   order: TestRunRequest,
   heartbeat: ThreadHeartbeat,
 ): Promise<TestRunResponse | null> {
   const { seed, known, explains, isStrict, coverage } = order;
   const test = { ...fromCloneableTest(order.test), suite: order.suite };
-  const engine = createEngineFrom(
-    known === undefined ? modules : withDefaultRunOptions(modules, () => ({ known })),
-  );
+  const engine =
+    known === undefined ? loaded : { ...loaded, runner: loaded.runner.with({ known }) };
   const { signal, progress } = signalAndProgressFromHeartbeat(heartbeat);
   const settings = { seed, trace: false, staysInModel: order.suite !== undefined, coverage };
   const result = await executeTest(engine, test, settings, signal, { progress });
@@ -55,7 +53,7 @@ export async function suiteTest(
       update: progress,
     });
   else if (isStrict && result.verdict === 'passed') {
-    const reruns = engine.strictResult(test, testsInSameFile(modules, test), result);
+    const reruns = engine.runner.strict(test, testsInSameFile(engine, test), result);
     examined = await runStrictReruns(reruns, signal, progress);
   }
   return signal.aborted ? null : { result, examined };
@@ -71,13 +69,13 @@ export interface ScenarioRunRequest {
  * Runs the scenario of a known bug in a worker thread. Resolves to null if the thread was stopped.
  */
 export async function listedScenario(
-  modules: EngineModules,
+  engine: Engine,
   order: ScenarioRunRequest,
   heartbeat: ThreadHeartbeat,
 ): Promise<TestResult | null> {
   const test = fromCloneableTest(order.test);
   const { signal, progress } = signalAndProgressFromHeartbeat(heartbeat);
-  const result = await runKnownBugScenario(modules, { test, options: order.options }, signal, {
+  const result = await runKnownBugScenario(engine, { test, options: order.options }, signal, {
     progress,
   });
   return signal.aborted ? null : result;
@@ -110,7 +108,7 @@ function isNewFailure(result: TestResult, known: TestRunRequest['known'] = []): 
   return acceptingPatternsOf(known, findingsOf(result)).at(-1)?.length === 0;
 }
 
-function testsInSameFile(modules: EngineModules, { file, sources }: TestCase): readonly TestCase[] {
+function testsInSameFile(engine: Engine, { file, sources }: TestCase): readonly TestCase[] {
   const files = { read: (path: string) => sources.get(path) };
-  return modules.parseFile(file, sources.get(file) ?? '', files).tests;
+  return engine.parseFile(file, sources.get(file) ?? '', files).tests;
 }

@@ -3,10 +3,10 @@
 // lost message still triggers the bug.
 
 import type { RunOptions, TestCase, TestResult } from '../../../dsl/index.ts';
-import type { FaultSurvey, Variants } from '../../../fuzz/index.ts';
+import { type FaultSurvey, Variants } from '../../../fuzz/index.ts';
 import type { BugReproduction, Variation } from '../../../sim/index.ts';
-import type { EngineModules } from '../engine-loader.ts';
-import { runToEnd } from '../execute.ts';
+import type { Engine } from '../engine-loader.ts';
+import { runToEnd, readSignals } from '../execute.ts';
 import { yieldToEventLoop } from '../host.ts';
 import { timeSliced } from '../time-slices.ts';
 import { RECHECK_BUDGETS } from './budget.ts';
@@ -14,7 +14,7 @@ import { whyRunGivesNoVerdict } from './recheck-run.ts';
 import { type RecheckCounts, RECHECK_INTERRUPTED, type RecheckVerdict } from './recheck.ts';
 
 export interface BugReproductionSearch<Scenario> {
-  readonly modules: EngineModules;
+  readonly engine: Engine;
   readonly scenarios: readonly ParsedBugScenario<Scenario>[];
   reproductionOf(scenario: Scenario, result: TestResult, variation: Variation): BugReproduction;
   readonly signal: AbortSignal;
@@ -49,7 +49,7 @@ export async function recheckWithAddedFaults<Scenario>(
   search: BugReproductionSearch<Scenario>,
   checked: RecheckCounts,
 ): Promise<RecheckVerdict<Scenario>> {
-  const { modules, scenarios, signal } = search;
+  const { scenarios, signal } = search;
   const surveys: CompletedFaultSurvey[] = [];
   const origins = new Map<CompletedFaultSurvey['script'], ParsedBugScenario<Scenario>>();
   for (const one of scenarios) {
@@ -58,7 +58,7 @@ export async function recheckWithAddedFaults<Scenario>(
       origins.set(survey.script, one);
     }
   }
-  const variants = new modules.Variants(surveys, '1');
+  const variants = new Variants(surveys, '1');
   let doubt: RecheckVerdict<Scenario> | undefined;
   let [silent, ticks] = [0, 0];
   for (const at of faultedRunsWithinBudget(variants)) {
@@ -135,7 +135,7 @@ async function surveyTestAndRecovery<Scenario>(
   if (own.outcome === 'skipped') return [];
   const { head, statements } = own.script;
   const text = [head, ...statements.flatMap(({ lines }) => lines), RECOVERY_STATEMENTS].join('\n');
-  const longer = await surveyFaultPoints(parseFirstTest(text, search.modules), options, search);
+  const longer = await surveyFaultPoints(parseFirstTest(text, search.engine), options, search);
   return [
     ...faultPointsFromTick(own, 0),
     ...faultPointsFromTick(longer, statements.at(-1)?.tick ?? 0),
@@ -153,9 +153,9 @@ function faultPointsFromTick(survey: FaultSurvey, tick: number): CompletedFaultS
 export async function surveyFaultPoints(
   test: TestCase,
   options: RunOptions,
-  { modules, signal }: Pick<BugReproductionSearch<unknown>, 'modules' | 'signal'>,
+  { engine, signal }: Pick<BugReproductionSearch<unknown>, 'engine' | 'signal'>,
 ): Promise<FaultSurvey> {
-  const run = new modules.FaultSurveyRun(modules, test, { ...options, raft: modules.raft });
+  const run = engine.runner.startSurvey(test, options);
   const slice = timeSliced((ticks) => run.advance(ticks));
   while (!signal.aborted && !slice()) await yieldToEventLoop();
   return signal.aborted ? { outcome: 'skipped', reason: RECHECK_INTERRUPTED.reason } : run.survey();
@@ -164,18 +164,15 @@ export async function surveyFaultPoints(
 export async function runChangedScenario<Scenario>(
   text: string,
   options: RunOptions,
-  { modules, signal }: BugReproductionSearch<Scenario>,
+  { engine, signal }: BugReproductionSearch<Scenario>,
 ) {
-  const test = parseFirstTest(text, modules);
-  const run = new modules.TestRun(test, { ...options, raft: modules.raft });
+  const test = parseFirstTest(text, engine);
+  const run = engine.runner.start(test, options);
   const result = await runToEnd(run, signal, {});
-  // Ctrl-C also ends the adapter, which must not count as a failure. Yield twice, because the first
-  // turn of the event loop may end before signals are read.
-  await yieldToEventLoop();
-  await yieldToEventLoop();
+  await readSignals();
   return { test, run, result };
 }
 
-function parseFirstTest(text: string, modules: EngineModules): TestCase {
-  return modules.parseFile('variant', text, { read: () => undefined }).tests[0];
+function parseFirstTest(text: string, engine: Engine): TestCase {
+  return engine.parseFile('variant', text, { read: () => undefined }).tests[0];
 }

@@ -2,9 +2,9 @@
 // operation, role or setting. So the bug's scenarios are mutated, and then continued or replaced by
 // random runs with similar faults. These derived scenarios are called neighbours.
 
-import type { NeighbourScenario } from '../../../fuzz/index.ts';
+import { isAdapterTimeout, recordingText } from '../../../dsl/index.ts';
+import { type NeighbourScenario, editedScenarios, relatedRuns } from '../../../fuzz/index.ts';
 import type { Variation } from '../../../sim/index.ts';
-import { isAdapterTimeout } from '../execute.ts';
 import { RECHECK_BUDGETS } from './budget.ts';
 import {
   type BugReproductionSearch,
@@ -24,18 +24,18 @@ export async function recheckWithSimilarScenarios<Scenario>(
   search: BugReproductionSearch<Scenario>,
   checked: RecheckCounts,
 ): Promise<RecheckVerdict<Scenario>> {
-  const { modules, scenarios, signal } = search;
+  const { engine, scenarios, signal } = search;
   const origins = new Map<NeighbourScenario['script'], ParsedBugScenario<Scenario>>();
   for (const one of scenarios) {
     const survey = await surveyFaultPoints(one.test, one.options, search);
     if (survey.outcome !== 'skipped') origins.set(survey.script, one);
   }
-  const sequences = { edits: modules.editedScenarios, related: modules.relatedRuns };
+  const sequences = { edits: editedScenarios, related: relatedRuns };
   const silent: Partial<Record<Variation, number>> = {};
   let doubt: RecheckVerdict<Scenario> | undefined;
   for (const step of ['edits', 'related'] as const) {
     const left = { ...RECHECK_BUDGETS[step] };
-    for (const neighbour of sequences[step]([...origins.keys()], modules.raft?.about)) {
+    for (const neighbour of sequences[step]([...origins.keys()], engine.raft?.about)) {
       if (left.runs <= 0 || left.ticks <= 0) break;
       const origin = origins.get(neighbour.script) ?? scenarios[0];
       const { result, reproduction, ticks, recorded } = await runSimilarScenario(
@@ -79,10 +79,8 @@ async function runSimilarScenario<Scenario>(
   step: Variation,
   search: BugReproductionSearch<Scenario>,
 ) {
-  const { createRandomPort, recordingText } = search.modules;
   const judge = async (impatient: boolean) => {
-    const random = createRandomPort();
-    const options = { known, impatient, random, record: true, skipsLacks: true, staysInModel };
+    const options = { known, impatient, record: true, skipsLacks: true, staysInModel };
     const { test, run, result } = await runChangedScenario(text, options, search);
     const comments = [`${place} with ${what}`];
     const recorded = (): string => recordingText(test, run.recording, { comments });

@@ -1,14 +1,17 @@
 // Shrinks one failure in small steps, so that the caller can show progress and stop at any time.
 
-import { reachableStatements, type TestCase } from '../../../dsl/index.ts';
+import {
+  reachableStatements,
+  type TestCase,
+  recordingText,
+  explores,
+  slicesOf,
+} from '../../../dsl/index.ts';
 import type { ShrinkOptions, ShrinkProgress } from '../../../fuzz/index.ts';
-import type { EngineModules } from '../engine-loader.ts';
+import type { Engine } from '../engine-loader.ts';
 import { yieldToEventLoop } from '../host.ts';
 import type { ShrinkStopReason } from './remarks.ts';
 import { countStatements } from './statements.ts';
-
-/** Ticks between two checks for signals while the original test runs. */
-const TICKS_PER_SIGNAL_CHECK = 2_000;
 
 export interface ShrinkWatcher {
   isStopped(): boolean;
@@ -28,16 +31,12 @@ export interface ShrunkScenario {
 
 /** Shrinks a scenario that uses no other file. Undefined if the scenario does not fail. */
 export async function shrinkScenarioText(
-  modules: Pick<
-    EngineModules,
-    'Shrinker' | 'parseFile' | 'printStatements' | 'TestRun' | 'raft' | 'plantedBug'
-  >,
+  { runner, plantedBug }: Pick<Engine, 'runner' | 'plantedBug'>,
   text: string,
   options: ShrinkOptions,
   watcher: ShrinkWatcher,
 ): Promise<ShrunkScenario | undefined> {
-  const { raft, plantedBug } = modules;
-  const shrinker = new modules.Shrinker(modules, text, { raft, plantedBug, ...options });
+  const shrinker = runner.startShrinker(text, { plantedBug, ...options });
   if (!shrinker.fails) return undefined;
   let isDone = false;
   while (!isDone && !watcher.isStopped()) {
@@ -62,21 +61,19 @@ export async function shrinkScenarioText(
  * the test does not fail, or was stopped before its failure.
  */
 export async function shrinkTest(
-  modules: EngineModules,
+  engine: Engine,
   test: TestCase,
   options: ShrinkOptions & { readonly seed: string },
   watcher: ShrinkWatcher,
 ): Promise<(ShrunkScenario & { readonly before: number }) | undefined> {
-  const { raft } = modules;
-  const random = modules.createRandomPort();
-  const recorded = { seed: options.seed, random, raft, record: true };
-  const run = new modules.TestRun(test, { ...recorded, ignoreExpectedViolation: true });
-  while (!run.advance(TICKS_PER_SIGNAL_CHECK)) {
+  const recorded = { seed: options.seed, record: true, ignoreExpectedViolation: true };
+  const run = engine.runner.start(test, recorded);
+  for (const _ of slicesOf(run)) {
     await yieldToEventLoop();
     if (watcher.isStopped()) return undefined;
   }
   if (run.result().failure === undefined) return undefined;
-  const recording = modules.recordingText(test, run.recording, { withoutExpectation: true });
+  const recording = recordingText(test, run.recording, { withoutExpectation: true });
   // Count the statements as `replay --save` does, but without a `seed` line that only the recording
   // has.
   const before = countStatements(recording) - (test.seed === null ? 1 : 0);
@@ -86,13 +83,13 @@ export async function shrinkTest(
   const isRandom = reachableStatements(test.statements, test.define).some(
     ({ action }) => action.kind === 'runRandom',
   );
-  const isWhole = test.sources.size === 1 && !modules.explores(test) && !isRandom;
+  const isWhole = test.sources.size === 1 && !explores(test) && !isRandom;
   const [text, place] = isWhole ? [own, test.index] : [recording, 0];
   // The shrinker's candidate scenarios have no test name that a list of known bugs could match, so
   // pass them the known bugs that apply to this test.
   const { known } = run.scope.world.setup;
   const shrunk = await shrinkScenarioText(
-    modules,
+    engine,
     text,
     { known, ...options, test: place },
     watcher,

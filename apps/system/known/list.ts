@@ -18,7 +18,7 @@ import {
   type AdapterReport,
   type TestName,
 } from '../../../sim/index.ts';
-import type { EngineOptions, EngineModules } from '../engine-loader.ts';
+import type { EngineOptions, Engine } from '../engine-loader.ts';
 import { UsageError } from '../exit.ts';
 import { type RecheckNextStep, runsNeededToRuleOutBug } from '../failures/recheck.ts';
 import { commandForNextStep } from '../failures/verdict-words.ts';
@@ -112,9 +112,9 @@ export class KnownBugList {
    * Reads a list of known bugs. Errors: a `UsageError` if the list is damaged, or is for another
    * implementation.
    */
-  constructor(shown: string, options: EngineOptions, modules: EngineModules, folder: string) {
+  constructor(shown: string, options: EngineOptions, engine: Engine, folder: string) {
     const { updateKnown: isUpdated = false, failOn, stage } = options;
-    const about = modules.raft?.about;
+    const about = engine.raft?.about;
     this.shown = shown;
     this.tested = options;
     this.folder = resolve(folder);
@@ -143,7 +143,7 @@ export class KnownBugList {
     this.lost = missingAdapterReports(this.file, about);
     const lack = `the adapter does not report ${this.lost.map((one) => `\`${one}\``).join(', ')}`;
     const doubt = this.lost.length === 0 ? undefined : `${lack}, which the list may rely on`;
-    this.scenarios = new KnownBugScenarios(this.path, this.folder, modules);
+    this.scenarios = new KnownBugScenarios(this.path, this.folder, engine);
     const staged = stage && `the stage \`${stage}\` leaves checks out`;
     this.isStaged = stage !== undefined;
     const checks = { implementation: about, ...(failOn && { failOn }) };
@@ -314,7 +314,7 @@ export class KnownBugList {
     const isOpen =
       result.verdict === 'failed' && !matchKnownBugs(patterns, result, place).isAccepted;
     if (isOpen && patterns.length > 0 && this.tested.debugger !== true) {
-      const run = () => rerunWithFinalCheck(scenarios.modules, test, result.seed, patterns, signal);
+      const run = () => rerunWithFinalCheck(scenarios.engine, test, result.seed, patterns, signal);
       const ended = await this.settled(run, signal);
       const { stranded } = ended;
       if (stranded) await this.verifyFindings([...stranded.tolerated, stranded.finding], signal);

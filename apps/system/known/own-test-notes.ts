@@ -12,7 +12,7 @@ import {
   type TestBeingMatched,
 } from '../../../sim/index.ts';
 import { shellQuoted } from '../../../sim/view/index.ts';
-import type { EngineModules } from '../engine-loader.ts';
+import type { Engine } from '../engine-loader.ts';
 import { runToEnd } from '../execute.ts';
 import { type StalledMajority, findStalledMajority } from './stranded.ts';
 
@@ -85,14 +85,14 @@ interface FinalCheckResult extends TestResult {
  * skipped.
  */
 export async function rerunWithFinalCheck(
-  { TestRun, createRandomPort, raft }: EngineModules,
+  { runner }: Engine,
   test: TestCase,
   seed: string,
   patterns: readonly KnownPattern[],
   signal: AbortSignal,
 ): Promise<FinalCheckResult> {
   const known = patternsWithRules(patternsApplyingIn(patterns));
-  const run = new TestRun(test, { seed, raft, known, random: createRandomPort(), open: true });
+  const run = runner.start(test, { seed, known, open: true });
   const failed = await runToEnd(run, signal, {});
   if (failed.verdict !== 'failed' || !run.reopen()) return failed;
   const stranded = findStalledMajority(run.scope.world);

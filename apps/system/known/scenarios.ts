@@ -15,8 +15,8 @@ import {
   type TestBeingMatched,
 } from '../../../sim/index.ts';
 import { type Replay, replayOf } from '../../../sim/view/index.ts';
-import type { EngineModules } from '../engine-loader.ts';
-import { type RunListener, runToEnd } from '../execute.ts';
+import type { Engine } from '../engine-loader.ts';
+import { type RunListener, runToEnd, readSignals } from '../execute.ts';
 import { describeSystemError, UsageError } from '../exit.ts';
 import { FailureFolder } from '../failures/folder.ts';
 import { freeFileName, fileHasText } from '../files/free-name.ts';
@@ -24,7 +24,6 @@ import { makeFolder } from '../files/make-folder.ts';
 import { createConfinedFileReader, displayPathOf, withForwardSlashes } from '../files/port.ts';
 import { readText } from '../files/read.ts';
 import { replaceFile } from '../files/replace.ts';
-import { yieldToEventLoop } from '../host.ts';
 import type { KnownBugCase } from './format.ts';
 import { formatUserTestName, parseUserTestName } from './own-tests.ts';
 import { bundledScenariosFolder, bundledScenarioNameOf } from './suite-tests.ts';
@@ -66,29 +65,29 @@ export interface KnownScenarioRunSpec {
 
 /** Runs a known bug's scenario without the command's waivers, because a waiver fixes no bug. */
 export function runKnownBugScenario(
-  { raft, TestRun, createRandomPort }: EngineModules,
+  { runner }: Engine,
   { test, options }: KnownScenarioRunSpec,
   signal: AbortSignal,
   listener: RunListener = {},
 ): Promise<TestResult> {
-  const run = new TestRun(test, { ...options, waive: undefined, raft, random: createRandomPort() });
+  const run = runner.start(test, { ...options, waive: undefined });
   return runToEnd(run, signal, listener);
 }
 
 export class KnownBugScenarios {
   /** Returns a run's result if a worker thread has made that run in advance. */
   madeAhead: ((run: KnownScenarioRunSpec) => Promise<TestResult | undefined>) | undefined;
-  readonly modules: EngineModules;
+  readonly engine: Engine;
   private readonly list: string;
   private readonly folder: string;
   /** A cache by scenario file: the file's parsed tests, or why the file cannot be run. */
   private readonly files = new Map<string, readonly TestCase[] | string>();
 
   /** Takes the absolute paths of the list of known bugs and of the current folder. */
-  constructor(list: string, folder: string, modules: EngineModules) {
+  constructor(list: string, folder: string, engine: Engine) {
     this.list = list;
     this.folder = folder;
-    this.modules = modules;
+    this.engine = engine;
   }
 
   pathOf(reference: KnownCaseTestReference): string {
@@ -139,7 +138,7 @@ export class KnownBugScenarios {
     if (typeof test === 'string') return undefined;
     const stored = storedRunOf(test, one.edition);
     const release = one.seenWith ?? stored.release;
-    return whyRunMayDiffer({ ...stored, release }, this.modules.raft === undefined);
+    return whyRunMayDiffer({ ...stored, release }, this.engine.raft === undefined);
   }
 
   /**
@@ -191,11 +190,8 @@ export class KnownBugScenarios {
   ): Promise<TestResult> {
     const run = this.runOf(one, found, known, otherSeed);
     const result =
-      (await this.madeAhead?.(run)) ?? (await runKnownBugScenario(this.modules, run, signal));
-    // Ctrl-C also ends the adapter, which is not a failure. Yield twice, because the first turn of
-    // the event loop may end before signals are read.
-    await yieldToEventLoop();
-    await yieldToEventLoop();
+      (await this.madeAhead?.(run)) ?? (await runKnownBugScenario(this.engine, run, signal));
+    await readSignals();
     return result;
   }
 
@@ -245,7 +241,7 @@ export class KnownBugScenarios {
 
   /** Formats one statement as the command `fmt` would. */
   tidy(line: string): string {
-    const formatted = this.modules.formatSource('line.raft', `${line}\n`);
+    const formatted = this.engine.formatSource('line.raft', `${line}\n`);
     return formatted.ok ? formatted.text.trim() : line;
   }
 
@@ -257,7 +253,7 @@ export class KnownBugScenarios {
     // scenario is outside that folder, it may read below the folder of the list of known bugs.
     const root = isAbsolute(displayPathOf(path, this.folder)) ? dirname(this.list) : this.folder;
     const files = createConfinedFileReader({ path }, root);
-    const { tests, diagnostics } = this.modules.parseFile(
+    const { tests, diagnostics } = this.engine.parseFile(
       displayPathOf(path, root),
       read.text,
       files,

@@ -300,7 +300,7 @@ export class KnownBugVerifier {
         for (const other of entries) this.metWithFaults.set(other, { finding, scenario: one });
       return reproductionOfKnownBug(entry, patterns, result, variation);
     };
-    return { modules: this.scenarios.modules, scenarios, reproductionOf, signal };
+    return { engine: this.scenarios.engine, scenarios, reproductionOf, signal };
   }
 
   /**

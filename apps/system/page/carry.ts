@@ -55,7 +55,7 @@ export async function prepareRunForPage(
   const isLost = failure?.property?.source === 'internal' && nodes === 0;
   if (isLost || failure?.events.at(0)?.i === 0) window.add(failure?.events ?? []);
   else {
-    const again = await executeTest(engine, test, { seed, trace: true }, signal, {
+    const again = await executeTest(engine, test, { seed, trace: true, runsOnce: true }, signal, {
       events: async (events, run) => {
         window.add(events);
         ({ nodes } = run);

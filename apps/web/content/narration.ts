@@ -1,7 +1,7 @@
 // A scenario's comments as a story. The comment above some lines is their caption. A comment that
 // starts with "Now you:" is a task, and a line `# goal: CONDITION` in it says when it is done.
 
-import { type Condition, holds, type TestCase } from '../../../dsl/index.ts';
+import { type Condition, holds, type TestCase, slicesOf } from '../../../dsl/index.ts';
 import { eventCount, type Scenario, testOf, tracedRun } from '../fork/scenario.ts';
 
 /** A comment, and the part of the run that it describes. */
@@ -131,10 +131,10 @@ function follow(test: TestCase, seed: string, goal: Condition | undefined): Cour
     };
     run.addInvariant({ name: 'goal', check });
   }
-  while (!run.advance(1)) run.takeEvents();
+  for (const _ of slicesOf(run, 1)) run.takeEvents();
   if (!run.hasEnded) course.starts.push({ line: Infinity, events: eventCount(run) });
   run.close();
-  while (!run.advance(1)) run.takeEvents();
+  for (const _ of slicesOf(run, 1)) run.takeEvents();
   course.total = eventCount(run);
   return course;
 }

@@ -1,5 +1,6 @@
 // A reader who solves a task changes how the story ends, so the lines that expect the old ending must go.
 
+import { ended } from '../../../dsl/index.ts';
 import { type Scenario, testOf, tracedRun } from '../fork/scenario.ts';
 import { toggleLine } from '../fork/switches.ts';
 import { narrate } from './narration.ts';
@@ -18,8 +19,7 @@ export function withNewEnding(scenario: Scenario): string {
     const test = testOf({ ...scenario, text });
     if (typeof test === 'string') break;
     const run = tracedRun(test, scenario.seed, { trace: false });
-    while (!run.advance(1_000)) continue;
-    const { verdict, failure } = run.result();
+    const { verdict, failure } = ended(run).result();
     if (verdict === 'passed' && typeof narrate({ ...scenario, text }).goal?.metAt === 'number')
       return text;
     if (verdict !== 'failed' || failure?.file !== scenario.path) break;

@@ -4,18 +4,14 @@
 import { type Configuration, configurationOf } from '../../../core/index.ts';
 import {
   clusterSetup,
-  findCause,
   finished,
-  judged,
   parseFile,
   recordingText,
-  type RunOptions,
   type TestCase,
   type TestResult,
-  TestRun,
 } from '../../../dsl/index.ts';
 import type { Exploration } from '../../../sim/explore/index.ts';
-import { createRandomPort } from '../../../fuzz/index.ts';
+import { FuzzRunner } from '../../../fuzz/index.ts';
 import type { Server, TraceEvent } from '../../../sim/index.ts';
 import { printable, traceCommandLine, replayOf, testTitle } from '../../../sim/view/index.ts';
 import { GALLERY } from '../content/index.ts';
@@ -77,7 +73,7 @@ export const service: Service = {
   async findCause(seconds) {
     if (lastRun === null) return null;
     const { test, result, events } = lastRun;
-    const search = findCause(test, result, optionsFor(test));
+    const search = runnerFor(test).cause(test, result);
     let step = search.next();
     if (step.done !== true) await repeat(() => (step = search.next()).done === true, seconds);
     const failure = step.done === true ? step.value.failure : undefined;
@@ -121,7 +117,10 @@ export const service: Service = {
     const test = continuedWith(sourceOf(scenario), event, tick, line);
     if (typeof test === 'string') return { summary: `This cannot run: ${test}.`, text: null };
     let search = undefined as Exploration | undefined;
-    const run = new TestRun(test, { record: true, explore: { onStart: (one) => (search = one) } });
+    const run = new FuzzRunner().start(test, {
+      record: true,
+      explore: { onStart: (one) => (search = one) },
+    });
     await repeat(() => run.advance(1), seconds);
     const { failure, notes } = run.result();
     if (search?.status === 'found')
@@ -148,11 +147,8 @@ function firstMembersOf(scenario: Scenario, nodes: number): Configuration | null
   return configurationOf(ids.slice(0, voters), ids.slice(voters));
 }
 
-function optionsFor({ file }: TestCase): RunOptions {
-  return {
-    random: createRandomPort(),
-    ignoreExpectedViolation: GALLERY.some(({ path }) => path === file),
-  };
+function runnerFor({ file }: TestCase): FuzzRunner {
+  return new FuzzRunner({ ignoreExpectedViolation: GALLERY.some(({ path }) => path === file) });
 }
 
 async function record(
@@ -162,7 +158,8 @@ async function record(
 ): Promise<{ result: TestResult; recorder: Recorder }> {
   const onStatement = (): void =>
     recorder.startLine(world.trace?.line ?? 0, world.now, world.trace?.count ?? 0);
-  const run = new TestRun(test, { ...optionsFor(test), seed, trace: true, onStatement });
+  const runner = runnerFor(test);
+  const run = runner.start(test, { seed, trace: true, onStatement });
   const { world } = run.scope;
   const recorder = new Recorder(run.nodes, world.initialConfiguration);
   let taken = 0;
@@ -179,8 +176,7 @@ async function record(
   }, seconds);
   run.interrupt();
   recorder.add(run.takeEvents());
-  const start = (other: TestCase): TestRun => new TestRun(other, { ...optionsFor(other), seed });
-  return { result: finished(judged(test, run.result(), start)), recorder };
+  return { result: finished(runner.judged(test, run.result())), recorder };
 }
 
 function timerPercentage({ core }: Server): number {

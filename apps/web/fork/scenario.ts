@@ -5,9 +5,9 @@ import {
   parseFile,
   type RunOptions,
   type TestCase,
-  TestRun,
+  type TestRun,
 } from '../../../dsl/index.ts';
-import { createRandomPort } from '../../../fuzz/index.ts';
+import { FuzzRunner } from '../../../fuzz/index.ts';
 
 /** Everything that decides a run. */
 export interface Scenario {
@@ -28,10 +28,8 @@ export function testOf({ path, text, files, test }: Scenario): TestCase | string
 
 /** Starts a run that keeps its trace. */
 export function tracedRun(test: TestCase, seed: string, options: RunOptions): TestRun {
-  const random = createRandomPort();
-  return new TestRun(test, {
+  return new FuzzRunner().start(test, {
     seed,
-    random,
     trace: true,
     ignoreExpectedViolation: true,
     ...options,

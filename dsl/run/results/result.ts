@@ -143,6 +143,8 @@ export interface Failure {
   readonly stacks?: readonly NodeStack[];
   /** Where the adapter reported the violation of a rule of its own; absent for other failures. */
   readonly reportedAt?: ReportedAt;
+  /** Present if a second run of the test differed from this one: how that run ended. */
+  readonly secondRun?: { readonly verdict: Verdict; readonly ticks: number; readonly hash: string };
   /** What `findCause` has found; absent without a search. */
   readonly cause?: Cause;
 }

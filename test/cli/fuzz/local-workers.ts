@@ -13,13 +13,13 @@ import {
   THREADED_FUZZ_SETUP,
   type Workers,
 } from '../../../apps/cli/fuzz/threads/workers.ts';
-import { loadEngineModules, type EngineModules } from '../../../apps/system/engine-loader.ts';
+import { loadEngine, type Engine } from '../../../apps/system/engine-loader.ts';
 import { type TaskOutcome, ThreadHeartbeat } from '../../../apps/system/workers/index.ts';
 import type { TestTargetOptions } from '../../../sim/view/index.ts';
 import type { CapturedHost } from '../surroundings.ts';
 
-/** Modules by their bug and whether they search for causes, shared by all test files of a thread. */
-const loaded = new Map<string, Promise<EngineModules>>();
+/** Engines by their bug and whether they search for causes, shared by all test files of a thread. */
+const loaded = new Map<string, Promise<Engine>>();
 
 /**
  * Handles a task before the workers do. Returns the answer, or undefined to leave the task to them.
@@ -29,19 +29,19 @@ export type Before = <Name extends TaskName>(
   order: TaskArgumentsOf<Name>,
 ) => TaskOutcome<TaskResultOf<Name>> | undefined | void;
 
-/** Workers in this thread. With `isFresh`, each group has its own modules, like real threads. */
+/** Workers in this thread. With `isFresh`, each group has its own engine, like real threads. */
 export function localSetup(before: Before = () => undefined, isFresh = false): FuzzSetup {
-  const load = (tested: TestTargetOptions): Promise<EngineModules> => {
+  const load = (tested: TestTargetOptions): Promise<Engine> => {
     const key = JSON.stringify([tested.bug, (tested as { cause?: boolean }).cause]);
-    const known = loaded.get(key) ?? loadEngineModules(tested);
+    const known = loaded.get(key) ?? loadEngine(tested);
     loaded.set(key, known);
     return known;
   };
   return {
-    loadModules: load,
+    loadEngine: load,
     openWorkers: (_jobs, tested, signal) => {
-      const modules = isFresh ? loadEngineModules(tested) : load(tested);
-      const workers = new LocalWorkers(modules, before);
+      const engine = isFresh ? loadEngine(tested) : load(tested);
+      const workers = new LocalWorkers(engine, before);
       signal.addEventListener('abort', () => workers.stop());
       return workers;
     },
@@ -53,22 +53,22 @@ export function withoutThreads(): void {
   const spy = vi
     .spyOn(THREADED_FUZZ_SETUP, 'openWorkers')
     .mockImplementation((_jobs, tested, signal) => {
-      const modules = loadEngineModules(tested);
-      const workers = new LocalWorkers(modules, () => undefined);
+      const engine = loadEngine(tested);
+      const workers = new LocalWorkers(engine, () => undefined);
       signal.addEventListener('abort', () => workers.stop());
-      return Object.assign(workers, { close: async () => void (await modules).raft?.end() });
+      return Object.assign(workers, { close: async () => void (await engine).raft?.end() });
     });
   onTestFinished(() => spy.mockRestore());
 }
 
 class LocalWorkers implements Workers {
-  private readonly modules: Promise<EngineModules>;
+  private readonly engine: Promise<Engine>;
   private readonly before: Before;
   private readonly pulse = new ThreadHeartbeat();
   private turn = 0;
 
-  constructor(modules: Promise<EngineModules>, before: Before) {
-    this.modules = modules;
+  constructor(engine: Promise<Engine>, before: Before) {
+    this.engine = engine;
     this.before = before;
   }
 
@@ -76,7 +76,7 @@ class LocalWorkers implements Workers {
     task: Name,
     order: TaskArgumentsOf<Name>,
   ): Promise<TaskOutcome<TaskResultOf<Name>>> {
-    const modules = await this.modules;
+    const engine = await this.engine;
     this.turn += 1;
     // Every other task waits for three turns, so that later ones finish first.
     for (let turns = this.turn % 2 === 0 ? 1 : 4; turns > 0; turns -= 1) {
@@ -85,7 +85,7 @@ class LocalWorkers implements Workers {
     const taken = this.before(task, order);
     if (taken !== undefined) return taken;
     const asked: TaskRequest = { task, order, tested: {} };
-    const answer = (await doTask(modules, asked, this.pulse)) as TaskResultOf<Name>;
+    const answer = (await doTask(engine, asked, this.pulse)) as TaskResultOf<Name>;
     return { kind: 'answer', answer: structuredClone(answer) };
   }
 

@@ -6,7 +6,7 @@ import { describe, expect, test } from 'vitest';
 import { renderBugReport } from '../../../apps/cli/fuzz/reports/bug-text.ts';
 import { statementLines } from '../../../apps/system/failures/statements.ts';
 import { runCommandLine } from '../../../apps/cli/program.ts';
-import { loadEngineModules } from '../../../apps/system/engine-loader.ts';
+import { loadEngine } from '../../../apps/system/engine-loader.ts';
 import { parseFile } from '../../../dsl/index.ts';
 import { PLAIN } from '../../../sim/view/index.ts';
 import { useOddLibrary } from '../odd-library.ts';
@@ -101,7 +101,7 @@ test('the progress and the time include shrinking', async () => {
   const done = await campaign(
     host,
     { ...options, cause: false, json: true },
-    { ...setup, loadModules: loadEngineModules },
+    { ...setup, loadEngine },
   );
   const { milliseconds, searchMilliseconds } = objectsIn(done).at(-1) ?? {};
   expect(milliseconds).toBeGreaterThan(1e9);

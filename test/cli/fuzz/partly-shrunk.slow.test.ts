@@ -5,7 +5,7 @@ import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { retryShrinkWithShorterRun } from '../../../apps/cli/fuzz/threads/second-try.ts';
 import { shrunkCaption } from '../../../apps/cli/overview/outcome.ts';
-import { loadEngineModules } from '../../../apps/system/engine-loader.ts';
+import { loadEngine } from '../../../apps/system/engine-loader.ts';
 import { countStatements } from '../../../apps/system/failures/statements.ts';
 import { BUDGET_RUNS, secondTryBudget, ticketOf } from '../../../fuzz/index.ts';
 import { long } from '../../setup/tier.ts';
@@ -33,18 +33,18 @@ test('only a long scenario with a fair share of the budget gets a second try', (
 });
 
 long.test('a run that stays long is replaced by a shorter one with the same bug', async () => {
-  const modules = await loadEngineModules({ bug: 'fixtures/bugs/leader-local-read-no-quorum' });
+  const engine = await loadEngine({ bug: 'fixtures/bugs/leader-local-read-no-quorum' });
   const run = { seed: '1.2', profile: 'everything', overrides: {} } as const;
   const spec = { ...run, edition: '1.1', failOn: 'outcome' } as const;
-  const original = new modules.RandomRun(spec);
+  const original = engine.runner.startRandom(spec);
   while (!original.advance(1_000)) continue;
   const text = original.planText([`replay id ${ticketOf('1.1.0', spec)}`]);
   const first = { text, runs: 0, unfinished: 'cut', problem: undefined } as const;
   const watcher = { isStopped: () => false, advanced: () => undefined };
   const order = { text, runs: BUDGET_RUNS, work: 600_000 };
-  const second = await retryShrinkWithShorterRun(first, order, modules, watcher);
+  const second = await retryShrinkWithShorterRun(first, order, engine, watcher);
   expect(countStatements(second.text)).toBeLessThanOrEqual(22);
-  const { failure } = modules.runTest(modules.parseFile('a.raft', second.text).tests[0]);
+  const { failure } = engine.runner.run(engine.parseFile('a.raft', second.text).tests[0]);
   const { rule, facts } = original.result().failure?.finding ?? {};
   expect(failure?.finding).toMatchObject({ rule, facts });
 });

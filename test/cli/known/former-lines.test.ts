@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { globSync } from 'tinyglobby';
 import { expect, test } from 'vitest';
-import { loadEngineModules } from '../../../apps/system/engine-loader.ts';
+import { loadEngine } from '../../../apps/system/engine-loader.ts';
 import {
   KNOWN_BUGS_FILE_FORMAT,
   type KnownBugCase,
@@ -16,6 +16,7 @@ import {
   patternsOfRewordedStatement,
 } from '../../../apps/system/known/former-lines.ts';
 import { KnownBugList } from '../../../apps/system/known/list.ts';
+import { TestRun } from '../../../dsl/index.ts';
 import { findReplacementViolation } from '../../../dsl/migrations/index.ts';
 import { long, slow } from '../../setup/tier.ts';
 import { breakTimers } from '../../sim/broken-timers.ts';
@@ -39,9 +40,9 @@ async function verified(one: KnownBugCase) {
     findings,
   };
   const folder = folderWith({ 'known.json': JSON.stringify(list) });
-  const modules = await loadEngineModules();
-  class TestRun extends modules.TestRun {
-    constructor(...given: ConstructorParameters<typeof modules.TestRun>) {
+  const engine = await loadEngine();
+  class BrokenTimersRun extends TestRun {
+    constructor(...given: ConstructorParameters<typeof TestRun>) {
       super(...given);
       breakTimers(this.scope.world);
     }
@@ -49,7 +50,7 @@ async function verified(one: KnownBugCase) {
   const known = new KnownBugList(
     'known.json',
     { updateKnown: true },
-    { ...modules, TestRun },
+    { ...engine, runner: engine.runner.with({ build: { TestRun: BrokenTimersRun } }) },
     folder,
   );
   await known.verify();

@@ -3,7 +3,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { loadEngineModules } from '../../../apps/system/engine-loader.ts';
+import { loadEngine } from '../../../apps/system/engine-loader.ts';
 import { withStatementChecksum } from '../../../apps/system/files/seal.ts';
 import {
   KNOWN_BUGS_FILE_FORMAT,
@@ -244,7 +244,7 @@ slow.describe('a case is verified when a result relies on it', () => {
 
   test('by fuzz, with any number of threads', async () => {
     const { folder } = project(2, ...findings);
-    const setup = { ...localSetup(undefined, true), loadModules: loadEngineModules };
+    const setup = { ...localSetup(undefined, true), loadEngine };
     const fuzz = async (jobs: number, out: string) => {
       const options = { known: 'k.json', json: true, cause: false, shrink: false };
       const small = { runs: 3, ticks: '5', nodes: '3', jobs, out };

@@ -3,7 +3,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
-import { loadEngineModules } from '../../../apps/system/engine-loader.ts';
+import { loadEngine } from '../../../apps/system/engine-loader.ts';
 import type { KnownBugListFile } from '../../../apps/system/known/format.ts';
 import { cleanTwin, scenarioOf } from '../../bugs/planted.ts';
 import { campaign, localSetup, objectsIn } from '../fuzz/local-workers.ts';
@@ -24,7 +24,7 @@ const COMMON = {
   cause: false,
   shrink: false,
 } as const;
-const SETUP = { ...localSetup(undefined, true), loadModules: loadEngineModules };
+const SETUP = { ...localSetup(undefined, true), loadEngine };
 
 async function fuzz(folder: string, options: Parameters<typeof campaign>[1]) {
   const done = await campaign(hostIn(folder), { ...COMMON, ...options }, SETUP);

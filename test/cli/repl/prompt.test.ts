@@ -14,7 +14,7 @@ import { ReplInterpreter } from '../../../apps/cli/repl/prompt.ts';
 import { replCommand, type ReplFlags } from '../../../apps/cli/repl/repl.ts';
 import { commands, parseFile, Session } from '../../../dsl/index.ts';
 import { createRandomPort } from '../../../fuzz/index.ts';
-import { loadEngineModules } from '../../../apps/system/engine-loader.ts';
+import { loadEngine } from '../../../apps/system/engine-loader.ts';
 import { PLAIN, replCommandLine } from '../../../sim/view/index.ts';
 import { blocksOf } from '../../../tools/docs/pages.ts';
 import { runProcess } from '../built-command.ts';
@@ -23,7 +23,7 @@ import { IS_WINDOWS } from '../../platform.ts';
 import { slow } from '../../setup/tier.ts';
 
 const ELECT = ['cluster of 3', 'set 0.leaderTimeout to 0', 'tick until 0.state is leader'];
-const engine = await loadEngineModules();
+const engine = await loadEngine();
 
 interface Opened {
   readonly prompt: ReplInterpreter;

@@ -4,7 +4,7 @@ import { cpSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { runRangeOfShard } from '../../../apps/cli/fuzz/shard.ts';
-import { loadEngineModules } from '../../../apps/system/engine-loader.ts';
+import { loadEngine } from '../../../apps/system/engine-loader.ts';
 import { campaign, localSetup, objectsIn } from '../fuzz/local-workers.ts';
 import { folderWith, hostIn } from '../surroundings.ts';
 import { filesIn, merge, resultOf, shards } from './sharded.ts';
@@ -111,7 +111,7 @@ long.test(
 );
 
 long.test('known bugs are counted over all shards, and the list must be the same', async () => {
-  const setup = { ...localSetup(undefined, true), loadModules: loadEngineModules };
+  const setup = { ...localSetup(undefined, true), loadEngine };
   const [one, parts] = [folderWith({}), folderWith({})];
   const known = { ...SAME, known: 'known.json', json: true };
   const options = { ...FINDS, ...known, shrink: false };

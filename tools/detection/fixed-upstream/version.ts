@@ -2,7 +2,7 @@
 // after a failure those commands verify the whole list of known bugs, which takes far longer on an old version than the search.
 
 import { join, relative, resolve } from 'node:path';
-import { loadEngineModules, type EngineModules } from '../../../apps/system/engine-loader.ts';
+import { loadEngine, type Engine } from '../../../apps/system/engine-loader.ts';
 import { UsageError } from '../../../apps/system/exit.ts';
 import type { RandomProfile, TestResult } from '../../../dsl/index.ts';
 import { bugIdOf, type EditionName } from '../../../sim/index.ts';
@@ -59,34 +59,34 @@ export class Version {
   /** An adapter that does not fit its library fails everything, which must not pass for a catch. Errors: a `UsageError`. */
   async checkSanity(version: string): Promise<void> {
     const { root, signal } = this.surroundings;
-    const modules = await this.open({ hasList: false });
+    const engine = await this.open({ hasList: false });
     try {
-      const reported = modules.raft?.about.version;
+      const reported = engine.raft?.about.version;
       if (reported?.replace(/\+local$/, '') !== version)
         throw new UsageError(`the adapter for ${this.name} reports version ${String(reported)}`);
-      const [test] = readScenario(SANITY, modules, root).tests;
-      const { verdict, failure } = await runTrial(testTrial(test, root), modules, signal);
+      const [test] = readScenario(SANITY, engine, root).tests;
+      const { verdict, failure } = await runTrial(testTrial(test, root), engine, signal);
       if (verdict === 'passed') return;
       throw new UsageError(
         `${this.name} fails without any fault: ${failure?.message ?? 'the test did not run'}`,
         `whitewater run ${SANITY} --adapter ${this.adapter}`,
       );
     } finally {
-      modules.raft?.end();
+      engine.raft?.end();
     }
   }
 
   async run(file: string): Promise<{ failures: Failure[]; passed: number; tests: number }> {
     const { root, signal } = this.surroundings;
-    const modules = await this.open();
+    const engine = await this.open();
     try {
-      const { tests } = readScenario(file, modules, root);
+      const { tests } = readScenario(file, engine, root);
       const failures: Failure[] = [];
       let passed = 0;
       for (const test of tests) {
         const { verdict, failure, isAccepted } = await runTrial(
           testTrial(test, root),
-          modules,
+          engine,
           signal,
         );
         if (verdict === 'passed') passed += 1;
@@ -95,7 +95,7 @@ export class Version {
       }
       return { failures, passed, tests: tests.length };
     } finally {
-      modules.raft?.end();
+      engine.raft?.end();
     }
   }
 
@@ -111,12 +111,12 @@ export class Version {
   }
 
   async *failures(search: Search): AsyncGenerator<Failure> {
-    const modules = await this.open();
+    const engine = await this.open();
     const reported = new Set<string>();
     try {
-      for (const attempt of this.attempts(search, modules)) {
+      for (const attempt of this.attempts(search, engine)) {
         const { trial } = attempt;
-        const result = await runTrial(attempt, modules, this.surroundings.signal);
+        const result = await runTrial(attempt, engine, this.surroundings.signal);
         if (!FAILED.includes(result.verdict) || result.isAccepted) continue;
         const { finding, message = '' } = result.failure ?? {};
         if ('run' in trial && finding !== undefined) {
@@ -127,28 +127,28 @@ export class Version {
         yield { trial, finding, message };
       }
     } finally {
-      modules.raft?.end();
+      engine.raft?.end();
     }
   }
 
   /** A trial that ends at a known bug has not passed, because it may have ended before the bug. */
   async passes(trial: Trial, search: Search): Promise<boolean> {
-    const modules = await this.open();
+    const engine = await this.open();
     try {
       const wanted = JSON.stringify(trial);
-      const same = this.attempts(search, modules).find(
+      const same = this.attempts(search, engine).find(
         (one) => JSON.stringify(one.trial) === wanted,
       );
-      const result = same && (await runTrial(same, modules, this.surroundings.signal));
+      const result = same && (await runTrial(same, engine, this.surroundings.signal));
       return result?.verdict === 'passed';
     } finally {
-      modules.raft?.end();
+      engine.raft?.end();
     }
   }
 
-  private attempts({ hasSuite, ...session }: Search, modules: EngineModules): Attempt[] {
+  private attempts({ hasSuite, ...session }: Search, engine: Engine): Attempt[] {
     const { root, profile } = this.surroundings;
-    const tests = [...(hasSuite ? suiteTrials(modules, root) : [])].map(([test, attempt]) => {
+    const tests = [...(hasSuite ? suiteTrials(engine, root) : [])].map(([test, attempt]) => {
       const scenario = relative(join(root, 'scenarios'), attempt.path ?? '');
       return { ...attempt, trial: { scenario, test } };
     });
@@ -160,12 +160,12 @@ export class Version {
   }
 
   /** Errors: a `UsageError` if the adapter does not start. */
-  private async open({ hasList = true } = {}): Promise<EngineModules> {
+  private async open({ hasList = true } = {}): Promise<Engine> {
     const { root, known, waive } = this.surroundings;
     const adapter = shellQuoted(resolve(root, this.adapter));
     try {
       const list = hasList && { known, verifiesLater: true };
-      return await loadEngineModules({ adapter, waive, ...list }, root);
+      return await loadEngine({ adapter, waive, ...list }, root);
     } catch (error) {
       if (!(error instanceof UsageError)) throw error;
       throw new UsageError(`cannot test ${this.name}: ${error.message}`, ...error.hint);

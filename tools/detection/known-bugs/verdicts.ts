@@ -1,7 +1,7 @@
 // What a library's list of known bugs says about each fix. It runs only the scenarios of that fix's entry, as `suite` does.
 
 import { join } from 'node:path';
-import { loadEngineModules, type EngineModules } from '../../../apps/system/engine-loader.ts';
+import { loadEngine, type Engine } from '../../../apps/system/engine-loader.ts';
 import { formatRecheckCounts } from '../../../apps/system/failures/verdict-words.ts';
 import { knownBugTitleOf } from '../../../apps/system/known/cases.ts';
 import { readKnownBugList } from '../../../apps/system/known/format.ts';
@@ -32,10 +32,10 @@ export async function judgeVerdicts(job: VerdictJob): Promise<boolean> {
   const { copy, fixes, root, say } = job;
   const { planted, library } = copy;
   const { adapter, switches } = copy.buildSwitchedAdapter();
-  const modules = await loadEngineModules({ adapter }, root);
+  const engine = await loadEngine({ adapter }, root);
   const ask = async (fix: Fix, kind: string, bugs: readonly string[]) => {
     switches.set(bugs);
-    const { answer, why } = await verdictOn(fix, modules, job);
+    const { answer, why } = await verdictOn(fix, engine, job);
     if (kind !== 'without' || answer !== 'found again') say(`${kind} ${fix.id}: ${answer}: ${why}`);
     return answer;
   };
@@ -52,7 +52,7 @@ export async function judgeVerdicts(job: VerdictJob): Promise<boolean> {
       }
     }
   } finally {
-    modules.raft?.end();
+    engine.raft?.end();
   }
   const count = (answers: readonly string[], wanted: Verdict['answer']): number =>
     answers.filter((answer) => answer === wanted).length;
@@ -65,14 +65,14 @@ export async function judgeVerdicts(job: VerdictJob): Promise<boolean> {
   return wrong === 0 && count(on, 'fixed') >= FIXED_MIN * on.length;
 }
 
-async function verdictOn(fix: Fix, modules: EngineModules, job: VerdictJob): Promise<Verdict> {
+async function verdictOn(fix: Fix, engine: Engine, job: VerdictJob): Promise<Verdict> {
   const { copy, root, signal } = job;
   const path = join(root, copy.library.known);
   const file = readKnownBugList(path, copy.library.known);
   const entry = file.findings.findIndex((one) => knownBugTitleOf(one) === fix.bug);
   if (entry < 0) return { answer: 'cannot tell', why: `the list has no entry "${fix.bug}"` };
-  const checks = { implementation: modules.raft?.about };
-  const verifier = new KnownBugVerifier(file, new KnownBugScenarios(path, root, modules), checks);
+  const checks = { implementation: engine.raft?.about };
+  const verifier = new KnownBugVerifier(file, new KnownBugScenarios(path, root, engine), checks);
   // One scenario that shows the bug is enough.
   const isShown = (): boolean => verifier.shown.size > 0;
   await verifier.verify((listed) => listed.entry === entry && !isShown(), signal);

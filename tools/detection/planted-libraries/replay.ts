@@ -2,7 +2,7 @@
 
 import { existsSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
-import { loadEngineModules, type EngineModules } from '../../../apps/system/engine-loader.ts';
+import { loadEngine, type Engine } from '../../../apps/system/engine-loader.ts';
 import type { CommandHost } from '../../../apps/system/host.ts';
 import type { TestCase } from '../../../dsl/index.ts';
 import { printable, shellQuoted } from '../../../sim/view/index.ts';
@@ -25,10 +25,10 @@ export async function replay(
   const { adapter, switches } = copy.buildSwitchedAdapter();
   const { known } = copy.library;
   // Whether the listed bugs still exist is for `npm run implementations` to check.
-  const modules = await loadEngineModules({ adapter, known, verifiesLater: true }, root);
+  const engine = await loadEngine({ adapter, known, verifiesLater: true }, root);
   const run = (test: TestCase, bug?: string): Promise<Outcome> => {
     switches.set(bug);
-    return runTrial(testTrial(test, root), modules, host.interrupted);
+    return runTrial(testTrial(test, root), engine, host.interrupted);
   };
   let adapterWith: ReturnType<typeof keepAdapter> | undefined;
 
@@ -36,7 +36,7 @@ export async function replay(
     const file = relative(root, path);
     const search = `to search for a scenario: npm run planted-libraries -- --only ${id} --judge suite runs --any`;
     if (caught === undefined) return [`${file} has neither "caught" nor "neverCaught"`, search];
-    const test = testOf(caught, modules, root);
+    const test = testOf(caught, engine, root);
     if (typeof test === 'string') return [test, `correct "caught" in ${file}`, search];
     const without = await run(test);
     const loss = lossOf(caught.rule, await run(test, id), without);
@@ -63,7 +63,7 @@ export async function replay(
       host.out.write(`lost ${mutant.id}: ${lines.map((line) => printable(line)).join('\n  ')}\n`);
     }
   } finally {
-    modules.raft?.end();
+    engine.raft?.end();
   }
   const counts = `${due.length - lost} caught, ${lost} lost, ${mutants.length - due.length} never caught`;
   host.out.write(`${copy.library.name}: ${counts}\n`);
@@ -73,7 +73,7 @@ export async function replay(
 /** The test that a catch names, or why there is none. */
 export function testOf(
   { scenario, test }: Catch,
-  language: Pick<EngineModules, 'parseFile'>,
+  language: Pick<Engine, 'parseFile'>,
   root: string,
 ): TestCase | string {
   if (!existsSync(resolve(root, scenario))) return `there is no file ${scenario}`;

@@ -1,6 +1,6 @@
 // Runs the trials of a search on a copy of a library, with any of its bugs switched on.
 
-import { loadEngineModules } from '../../../apps/system/engine-loader.ts';
+import { loadEngine } from '../../../apps/system/engine-loader.ts';
 import { shellQuoted } from '../../../sim/view/index.ts';
 import {
   type FuzzSession,
@@ -37,13 +37,13 @@ export async function openSwitchedSearch(options: SwitchedSearchOptions): Promis
   const { copy, session, known, root, signal } = options;
   const { adapter, switches } = copy.buildSwitchedAdapter();
   // The list is checked on the library for which it was written.
-  const published = await loadEngineModules(
+  const published = await loadEngine(
     { adapter: shellQuoted(copy.buildAdapter('unchanged')), known },
     root,
   );
   // Planting moves the line of a known panic.
   const patterns = published.patterns?.map(({ line: _line, ...pattern }) => pattern);
-  const planted = await loadEngineModules({ adapter, ...(patterns && { patterns }) }, root);
+  const planted = await loadEngine({ adapter, ...(patterns && { patterns }) }, root);
   const trials = session === undefined ? suiteTrials(planted, root) : randomTrials(session);
   const named = (name: string): RunnableTrial => {
     const trial = trials.get(name);

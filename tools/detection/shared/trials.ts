@@ -4,14 +4,9 @@ import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { globSync } from 'tinyglobby';
 import { isInSuite } from '../../../apps/cli/suite/score.ts';
-import {
-  createEngineFrom,
-  type EngineModules,
-  type RunningTest,
-} from '../../../apps/system/engine-loader.ts';
-import { runToEnd } from '../../../apps/system/execute.ts';
+import type { Engine, RunningTest } from '../../../apps/system/engine-loader.ts';
+import { runToEnd, readSignals } from '../../../apps/system/execute.ts';
 import { createConfinedFileReader } from '../../../apps/system/files/port.ts';
-import { yieldToEventLoop } from '../../../apps/system/host.ts';
 import { testToMatchAt } from '../../../apps/system/known/suite-tests.ts';
 import type { ParsedFile, RandomProfile, TestCase, TestResult } from '../../../dsl/index.ts';
 import {
@@ -23,7 +18,7 @@ import {
 } from '../../../sim/index.ts';
 
 export interface RunnableTrial {
-  readonly start: (modules: EngineModules) => RunningTest;
+  readonly start: (engine: Engine) => RunningTest;
   /** The file of a test. A random run has none. */
   readonly path?: string;
 }
@@ -45,7 +40,7 @@ export interface FuzzSession {
 
 export function readScenario(
   file: string,
-  { parseFile }: Pick<EngineModules, 'parseFile'>,
+  { parseFile }: Pick<Engine, 'parseFile'>,
   root: string,
 ): ParsedFile {
   const path = resolve(root, file);
@@ -56,14 +51,14 @@ export function readScenario(
 export function testTrial(test: TestCase, root: string): RunnableTrial {
   return {
     path: resolve(root, test.file),
-    start: (modules) => createEngineFrom(modules).start(test, { seed: '1', trace: false }),
+    start: (engine) => engine.runner.start(test, { seed: '1', trace: false }),
   };
 }
 
-export function suiteTrials(language: EngineModules, root: string): Trials {
+export function suiteTrials(engine: Engine, root: string): Trials {
   const trials: Trials = new Map();
   for (const file of globSync('scenarios/*/**/*.raft', { cwd: root }).sort()) {
-    const { tests } = readScenario(file, language, root);
+    const { tests } = readScenario(file, engine, root);
     for (const test of tests.filter(isInSuite)) {
       // The tests of a `for` line have the same line, and their values at the end of their names.
       const values = / \[.*\]$/.exec(test.name)?.[0] ?? '';
@@ -81,8 +76,7 @@ export function randomTrials(session: FuzzSession): Trials {
     Array.from({ length: runs }, (_, index) => [
       `run ${index}`,
       {
-        start: ({ RandomRun, raft }) =>
-          new RandomRun({ ...spec, seed: `${seed}.${index}` }, { raft }),
+        start: ({ runner }) => runner.startRandom({ ...spec, seed: `${seed}.${index}` }),
       },
     ]),
   );
@@ -91,16 +85,14 @@ export function randomTrials(session: FuzzSession): Trials {
 /** Runs a trial to its end, in this process. Errors: throws if it is interrupted. */
 export async function runTrial(
   { start, path }: RunnableTrial,
-  modules: EngineModules,
+  engine: Engine,
   signal: AbortSignal,
 ): Promise<TrialResult> {
-  const result = await runToEnd(start(modules), signal, {});
-  // Ctrl-C also ends the adapter, which is no finding. One turn may end before signals are read.
-  await yieldToEventLoop();
-  await yieldToEventLoop();
+  const result = await runToEnd(start(engine), signal, {});
+  await readSignals();
   signal.throwIfAborted();
   const place = path === undefined ? undefined : testToMatchAt(path, result.test);
-  const { isAccepted } = matchKnownBugs(modules.patterns ?? [], result, place);
+  const { isAccepted } = matchKnownBugs(engine.patterns ?? [], result, place);
   return { ...result, isAccepted };
 }
 

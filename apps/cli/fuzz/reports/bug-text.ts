@@ -44,11 +44,13 @@ export interface BugTextContent {
   readonly scenario: string | null;
   /** Labelled lines below the scenario. They are never wrapped, because users copy them. */
   readonly facts?: readonly LabelledText[];
+  /** Why a file is missing, is not shrunk, or does not show the bug. */
+  readonly warning?: string | undefined;
   readonly commands: readonly LabelledText[];
 }
 
 export function renderBugReport(bug: BugTextContent, look: ReportLayout): string[] {
-  const { failure, tags, scenario, facts = [], commands } = bug;
+  const { failure, tags, scenario, facts = [], warning, commands } = bug;
   const { style, columns, width = Infinity } = look;
   const short = 'span' in failure ? shortFormOf(failure) : summarizeFailedRun(failure, scenario);
   const title = firstLinesWithEllipsis(
@@ -62,7 +64,7 @@ export function renderBugReport(bug: BugTextContent, look: ReportLayout): string
     .flatMap((sentence) => wrapped(sentence, columns - 2))
     .flatMap((line) => wrappedWithHangingIndent(line, width));
   const hints = 'span' in failure ? failure.why.filter(isAdapterHint) : [];
-  const room = BUG_DESCRIPTION_LINES_MAX - title.length - facts.length;
+  const room = BUG_DESCRIPTION_LINES_MAX - title.length - facts.length - (warning ? 1 : 0);
   const label = (text: string): string => style.faint(text.padEnd(8));
   return [
     ...title.map(style.bad),
@@ -73,6 +75,9 @@ export function renderBugReport(bug: BugTextContent, look: ReportLayout): string
       ...(scenario === null ? [] : ['', ...numberedStatementLines(scenario, bug, short, look)]),
       '',
       ...facts.map(([name, text]) => `${label(name)}${printable(text)}`),
+      ...wrapped(printable(warning ?? ''), columns - 10).flatMap((line, at) =>
+        line === '' ? [] : `${label(at === 0 ? 'warning' : '')}${line}`,
+      ),
       ...commands.map(([name, command]) => `${label(name)}${style.strong(command)}`),
     ]),
   ];

@@ -3,9 +3,9 @@
 
 import { EXIT_STATUS } from '../../../system/exit.ts';
 import type { CommandHost } from '../../../system/host.ts';
-import { counted, grouped } from '../../../../sim/view/index.ts';
+import { counted, grouped, printable, wrapped } from '../../../../sim/view/index.ts';
 import { tooFrequentCountText } from '../../report/known-lines.ts';
-import { escapeMarkdown } from '../../report/markdown-text.ts';
+import { escapeMarkdown, markdownCodeBlock } from '../../report/markdown-text.ts';
 import { alsoFailedLine, failureMarkdownLines } from '../../report/markdown.ts';
 import { renderStepSummary } from '../../report/summary-page.ts';
 import { REPORT_PHRASES } from '../../report/phrases.ts';
@@ -67,10 +67,18 @@ export function markdownReporter(_engine: unknown, host: CommandHost): FuzzRepor
  * The Markdown lines of one bug. If its scenario was not run, because its worker died or `merge`
  * cannot run it, they give only the failure's message and where to find the run.
  */
-function bugMarkdownLines({ outcome, smallest, shrunk, plan, known }: BugReport): string[] {
+function bugMarkdownLines({
+  outcome,
+  smallest,
+  shrunk,
+  plan,
+  known,
+  problem,
+}: BugReport): string[] {
   if (outcome !== null) return failureMarkdownLines(outcome);
   const { property, message, ticket, origin } = smallest;
   const file = shrunk ?? plan ?? known;
+  const warning = problem ? wrapped(printable(`warning: ${problem.split('\n', 1)[0]}`), 100) : [];
   return [
     '',
     `**${escapeMarkdown(property)}**: ${escapeMarkdown(message)}`,
@@ -78,5 +86,6 @@ function bugMarkdownLines({ outcome, smallest, shrunk, plan, known }: BugReport)
     origin === undefined
       ? `- replay id: ${escapeMarkdown(ticket)}`
       : `- from: ${escapeMarkdown(origin)}`,
+    ...(warning.length === 0 ? [] : ['', markdownCodeBlock(warning)]),
   ];
 }

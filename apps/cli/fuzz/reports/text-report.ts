@@ -237,8 +237,8 @@ class FuzzTextReport {
       facts: [
         ...(smallest.origin === undefined ? [] : [['from', smallest.origin] as const]),
         ...(head.known === undefined ? [] : [['finding', smallest.signature] as const]),
-        ...(problem === undefined ? [] : [['warning', problem.split('\n', 1)[0]] as const]),
       ],
+      warning: problem?.split('\n', 1)[0],
       commands: [
         ...(isShrunk ? onFile('view') : []),
         ...(isUnfinished ? onFile('shrink') : []),

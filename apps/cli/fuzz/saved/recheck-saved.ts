@@ -148,13 +148,13 @@ async function recheckVerdictFor(
     },
     signal: host.interrupted,
   });
-  const { modules } = examiner;
-  if (found.answer !== 'fixed' || modules === undefined) return found;
+  const { engine } = examiner;
+  if (found.answer !== 'fixed' || engine === undefined) return found;
   const reproductionOf = (_: string, result: TestResult): BugReproduction =>
-    reproductionOfSavedFailure(isBug, [...met, ...others], modules.patterns ?? [], result);
-  const known = knownBugsApplyingTo(modules.patterns ?? [], host.folder);
+    reproductionOfSavedFailure(isBug, [...met, ...others], engine.patterns ?? [], result);
+  const known = knownBugsApplyingTo(engine.patterns ?? [], host.folder);
   const own = { scenario: file, test: outcome.test, options: { seed: outcome.result.seed, known } };
-  const search = { modules, scenarios: [own], reproductionOf, signal: host.interrupted };
+  const search = { engine, scenarios: [own], reproductionOf, signal: host.interrupted };
   return recheckWithAddedFaults(search, found.checked);
 }
 

@@ -3,9 +3,9 @@
 
 import { mkdirSync } from 'node:fs';
 import { resolve } from 'node:path';
-import type { TestCase, TestResult } from '../../../../dsl/index.ts';
+import { type TestCase, type TestResult, isAdapterTimeout } from '../../../../dsl/index.ts';
 import type { Engine } from '../../../system/engine-loader.ts';
-import { executeTest, isAdapterTimeout } from '../../../system/execute.ts';
+import { executeTest } from '../../../system/execute.ts';
 import { withFingerprintComment } from '../../../system/files/fingerprint.ts';
 import { freeFileName } from '../../../system/files/free-name.ts';
 import { replaceFile } from '../../../system/files/replace.ts';
@@ -43,7 +43,7 @@ export async function saveRunAsScenario(
   const file =
     chosen ?? freeFileName(`${REPLAYS_FOLDER}/${hash}.plan.raft`, host.folder, 'scenario');
   const test = engine.parseFile(file, plan, { read: () => undefined }).tests.at(0);
-  if (test === undefined || isAdapterTimeout(result)) return undefined;
+  if (test === undefined || isAdapterTimeout(result) || result.failure?.secondRun) return undefined;
   const again = await executeTest(engine, test, { seed, trace: false }, host.interrupted);
   if (again.hash !== hash) return undefined;
   if (again.failure === undefined) return undefined;

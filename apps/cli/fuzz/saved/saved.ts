@@ -2,7 +2,7 @@
 
 import { resolve } from 'node:path';
 import type { TestCase, TestResult } from '../../../../dsl/index.ts';
-import { createEngineFrom, type EngineModules } from '../../../system/engine-loader.ts';
+import type { Engine } from '../../../system/engine-loader.ts';
 import { noTestsError } from '../../../system/exit.ts';
 import { type GoroutinePauseMove, withPauseMoved } from '../../../system/failures/places.ts';
 import type { CommandHost } from '../../../system/host.ts';
@@ -39,7 +39,7 @@ export interface SavedFileRunOptions {
 
 /** What is needed to run saved files. */
 export interface SavedFileRunContext extends SavedFileRunOptions {
-  readonly modules: EngineModules;
+  readonly engine: Engine;
   readonly workers: Workers;
   readonly host: CommandHost;
   /** The command-line options that select the Raft under test. */
@@ -53,7 +53,7 @@ export async function runSavedFile(
 ): Promise<SavedFileResult> {
   const { host } = context;
   const found = { path: resolve(host.folder, file), shown: file };
-  const read = loadFile(createEngineFrom(context.modules), found, host.folder);
+  const read = loadFile(context.engine, found, host.folder);
   if (!read.ok) return unreadableFileResult(read.problem);
   const { parsed } = read.loaded;
   const mistake = parsed.diagnostics.find(({ severity }) => severity === 'error');
@@ -67,7 +67,7 @@ export async function runSavedFile(
     const result = await runTestOnWorker(test, index, context);
     if (result === null) break;
     const replay = replayOf(result, test, parsed.tests, context.tested);
-    const known = context.modules.known?.match(result);
+    const known = context.engine.known?.match(result);
     outcomes.push({ known, test, result, replay, sources: parsed.sources });
   }
   // A truncated file may pass, which does not show that the bug is fixed.

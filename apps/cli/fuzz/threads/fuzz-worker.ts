@@ -1,11 +1,11 @@
 // The entry point of a fuzz session's thread. It loads the engine once, and then runs tasks.
 
 import type { KnownPattern } from '../../../../sim/index.ts';
-import { loadEngineModules, type EngineModules } from '../../../system/engine-loader.ts';
+import { loadEngine, type Engine } from '../../../system/engine-loader.ts';
 import { type ThreadHeartbeat, createThreadTaskHandler } from '../../../system/workers/index.ts';
 import { type TaskRequest, doTask, type WarmUpRequest } from './workers.ts';
 
-let modules: Promise<EngineModules> | undefined;
+let engine: Promise<Engine> | undefined;
 /**
  * The known bugs that the current task accepts. They can differ from task to task, because a queue
  * worker serves many sessions.
@@ -15,12 +15,12 @@ let isStopped = (): boolean => false;
 
 export default createThreadTaskHandler(
   async (asked: TaskRequest | WarmUpRequest | 'leave', heartbeat: ThreadHeartbeat) => {
-    if (asked === 'leave') return (await modules)?.raft?.end();
+    if (asked === 'leave') return (await engine)?.raft?.end();
     isStopped = () => heartbeat.isStopped;
     patterns.splice(0, Infinity, ...(asked.tested.patterns ?? []));
     const tested = { ...asked.tested, patterns: asked.tested.patterns && patterns };
-    modules ??= loadEngineModules(tested, undefined, () => isStopped());
-    const loaded = await modules;
+    engine ??= loadEngine(tested, undefined, () => isStopped());
+    const loaded = await engine;
     return 'task' in asked ? doTask(loaded, asked, heartbeat) : null;
   },
 );

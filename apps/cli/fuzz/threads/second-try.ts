@@ -1,8 +1,8 @@
 // If a shrunk scenario is still too long to read, the session finds and shrinks a shorter run with
 // the same bug.
 
-import { secondTryBudget, shorterRunLike } from '../../../../fuzz/index.ts';
-import type { EngineModules } from '../../../system/engine-loader.ts';
+import { secondTryBudget, shorterRunLike, readTicket } from '../../../../fuzz/index.ts';
+import type { Engine } from '../../../system/engine-loader.ts';
 import {
   type ShrunkScenario,
   shrinkScenarioText,
@@ -19,19 +19,14 @@ import type { ShrinkTaskRequest } from '../schemas.ts';
 export async function retryShrinkWithShorterRun(
   first: ShrunkScenario,
   { text, runs, work }: ShrinkTaskRequest,
-  modules: EngineModules,
+  engine: Engine,
   watcher: Omit<ShrinkWatcher, 'advanced'> & { advanced(): void },
 ): Promise<ShrunkScenario> {
   const statements = countStatements(first.text);
   const budgetWork = secondTryBudget(statements, work ?? 0);
-  const read = modules.readTicket(replayIdInComments(text) ?? '');
+  const read = readTicket(replayIdInComments(text) ?? '');
   if (budgetWork === 0 || !read.ok || first.unfinished === 'interrupted') return first;
-  const { raft } = modules;
-  const search = shorterRunLike(
-    read.spec,
-    (spec) => new modules.RandomRun(spec, { raft }),
-    budgetWork,
-  );
+  const search = shorterRunLike(read.spec, (spec) => engine.runner.startRandom(spec), budgetWork);
   let step = search.next();
   for (; step.done !== true; step = search.next()) {
     watcher.advanced();
@@ -39,7 +34,7 @@ export async function retryShrinkWithShorterRun(
   }
   const plan = step.value?.planText();
   if (plan === undefined) return first;
-  const second = await shrinkScenarioText(modules, plan, { budgetRuns: runs, budgetWork }, watcher);
+  const second = await shrinkScenarioText(engine, plan, { budgetRuns: runs, budgetWork }, watcher);
   if (second !== undefined && countStatements(second.text) < statements) return second;
   return watcher.isStopped() ? { ...first, unfinished: 'interrupted' } : first;
 }

@@ -2,7 +2,7 @@
 
 import type { RandomFault, RunOptions, TestResult } from '../../../../dsl/index.ts';
 import { NOT_REACHED, type Variant } from '../../../../fuzz/index.ts';
-import type { EngineModules } from '../../../system/engine-loader.ts';
+import type { Engine } from '../../../system/engine-loader.ts';
 import { plantedBugComments } from '../../../system/failures/remarks.ts';
 import type { FuzzSession } from '../schemas.ts';
 import { replayIdAt, runSpecAt } from '../session.ts';
@@ -23,13 +23,12 @@ export interface SessionRun {
 }
 
 export function startRun(
-  modules: EngineModules,
+  engine: Engine,
   { session, index, variant }: SessionRunRequest,
   options: RunOptions = {},
 ): SessionRun {
-  const { raft } = modules;
-  if (variant !== undefined) return startTestWithAddedFault(modules, variant, { raft, ...options });
-  const run = new modules.RandomRun(runSpecAt(session, index), { raft, ...options });
+  if (variant !== undefined) return startTestWithAddedFault(engine, variant, options);
+  const run = engine.runner.startRandom(runSpecAt(session, index), options);
   return {
     advance: (ticks) => run.advance(ticks),
     result: () => run.result(),
@@ -40,15 +39,15 @@ export function startRun(
 }
 
 function startTestWithAddedFault(
-  modules: EngineModules,
+  engine: Engine,
   variant: Variant,
   options: RunOptions,
 ): SessionRun {
   const { text, staysInModel, origin } = variant;
-  const { tests, diagnostics } = modules.parseFile('variant', text, { read: () => undefined });
+  const { tests, diagnostics } = engine.parseFile('variant', text, { read: () => undefined });
   const test = tests.at(0);
   if (test === undefined) throw new Error(`${origin} is no test: ${diagnostics[0].message}`);
-  const run = new modules.TestRun(test, { ...options, staysInModel });
+  const run = engine.runner.start(test, { ...options, staysInModel });
   return {
     advance: (ticks) => run.advance(ticks),
     result() {
@@ -57,7 +56,7 @@ function startTestWithAddedFault(
       // because all rules were still checked.
       return { ...result, gaps: result.gaps?.filter((gap) => gap.text !== NOT_REACHED) ?? [] };
     },
-    planText: () => [...plantedBugComments(modules).map((line) => `# ${line}`), text].join('\n'),
+    planText: () => [...plantedBugComments(engine).map((line) => `# ${line}`), text].join('\n'),
     faults: new Set(),
   };
 }

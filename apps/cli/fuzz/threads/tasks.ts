@@ -1,7 +1,12 @@
 // The tasks of a fuzz session's threads: make runs, run saved scenarios, and shrink failures.
 
-import { sumActivity, type TestCase, type TestResult } from '../../../../dsl/index.ts';
-import type { Variant } from '../../../../fuzz/index.ts';
+import {
+  type TestCase,
+  type TestResult,
+  isAdapterTimeout,
+  sumActivity,
+} from '../../../../dsl/index.ts';
+import { type Variant, CAUSE_SEARCH_BUDGET } from '../../../../fuzz/index.ts';
 import {
   violatedPropertyOrVerdict,
   type Finding,
@@ -13,11 +18,10 @@ import {
   type TraceEvent,
 } from '../../../../sim/index.ts';
 import { shortFormOf } from '../../../../sim/view/index.ts';
-import { createEngineFrom, type EngineModules } from '../../../system/engine-loader.ts';
+import type { Engine } from '../../../system/engine-loader.ts';
 import {
   executeTest,
   withFailureCause,
-  isAdapterTimeout,
   CONSECUTIVE_TIMEOUTS_MAX,
 } from '../../../system/execute.ts';
 import { withScenarioFooter } from '../../../system/failures/remarks.ts';
@@ -25,7 +29,6 @@ import { shrinkScenarioText } from '../../../system/failures/shrinking.ts';
 import { countStatements } from '../../../system/failures/statements.ts';
 import type { ShrinkReply } from '../../../system/failures/triage.ts';
 import { patternsWithoutSignature, knownSignaturesInRun } from '../../../system/known/rates.ts';
-import { withDefaultRunOptions } from '../../../system/with-options.ts';
 import type { ThreadHeartbeat } from '../../../system/workers/index.ts';
 import { notCheckedCountsOfRun, waiverCountsOfRun } from '../../report/account.ts';
 import { warningCountsOfRun } from '../../report/warnings.ts';
@@ -97,13 +100,13 @@ export const WORKER_TASKS = {
 };
 
 function runBatchTask(
-  modules: EngineModules,
+  engine: Engine,
   order: RunBatchRequest,
   heartbeat: ThreadHeartbeat,
 ): RunBatchResult | null {
   const { campaign: session, from, to, bail, plots } = order;
   // A queue worker lives long, and its adapter may have been rebuilt meanwhile.
-  const name = modules.raft && nameOf(modules.raft.about);
+  const name = engine.raft && nameOf(engine.raft.about);
   if (name !== session.implementation) throw new Error(`the adapter is now ${name ?? 'gone'}`);
   const hashes: string[] = [];
   const findings: Finding[] = [];
@@ -111,9 +114,9 @@ function runBatchTask(
   let silent = 0;
   for (let index = from; index < to && !(bail && totals.failed > 0); index += 1) {
     const one = runRequestAt(order, index);
-    const run = startRun(modules, one, { coverage: session.coverage || plots === true });
+    const run = startRun(engine, one, { coverage: session.coverage || plots === true });
     if (!advanceToEnd(run, heartbeat)) return null;
-    totals = sumTotals(totals, totalsOfSingleRun(one, run, modules.patterns));
+    totals = sumTotals(totals, totalsOfSingleRun(one, run, engine.patterns));
     const result = run.result();
     hashes.push(result.hash);
     findings.push(...findingsOf(result));
@@ -135,13 +138,13 @@ function runRequestAt(
  * order and with a trace, neither of which may change a hash.
  */
 function repeatBatchTask(
-  modules: EngineModules,
+  engine: Engine,
   order: RunBatchRequest,
   heartbeat: ThreadHeartbeat,
 ): readonly string[] | null {
   const hashes: string[] = [];
   for (let index = order.to - 1; index >= order.from; index -= 1) {
-    const run = traceRunTask(modules, runRequestAt(order, index), heartbeat);
+    const run = traceRunTask(engine, runRequestAt(order, index), heartbeat);
     if (run === null) return null;
     hashes.unshift(run.hash);
   }
@@ -149,11 +152,11 @@ function repeatBatchTask(
 }
 
 function traceRunTask(
-  modules: EngineModules,
+  engine: Engine,
   order: SessionRunRequest,
   heartbeat: ThreadHeartbeat,
 ): (Pick<TestResult, 'hash' | 'verdict' | 'ticks'> & { trace: readonly TraceEvent[] }) | null {
-  const run = startRun(modules, order, { coverage: order.session.coverage, trace: true });
+  const run = startRun(engine, order, { coverage: order.session.coverage, trace: true });
   if (!advanceToEnd(run, heartbeat)) return null;
   const { hash, verdict, ticks, trace: events = [] } = run.result();
   return { hash, verdict, ticks, trace: events };
@@ -161,13 +164,16 @@ function traceRunTask(
 
 /** Runs a test as the command `run` does. */
 async function runTestTask(
-  modules: EngineModules,
+  loaded: Engine,
   order: RunTestRequest,
   heartbeat: ThreadHeartbeat,
 ): Promise<TestResult | null> {
   const { path, sources, index, seed, trace: isTraced } = order;
-  const bounded = { ...modules, causeWork: modules.raft && modules.CAUSE_SEARCH_BUDGET };
-  const engine = createEngineFrom(order.skipsCause ? { ...bounded, skipsCause: true } : bounded);
+  const engine = {
+    ...loaded,
+    causeWork: loaded.raft && CAUSE_SEARCH_BUDGET,
+    searchesCause: loaded.searchesCause && order.skipsCause !== true,
+  };
   const files = { read: (name: string) => sources.get(name) };
   const parsed = engine.parseFile(path, sources.get(path) ?? '', files).tests[index];
   if (parsed === undefined) throw new Error(`${path} has no test ${index} in a thread`);
@@ -177,10 +183,15 @@ async function runTestTask(
     heartbeat.beat();
     if (heartbeat.isStopped) stopping.abort();
   };
-  const settings = { seed, trace: isTraced, staysInModel: order.suite !== undefined };
+  const settings = {
+    seed,
+    trace: isTraced,
+    runsOnce: isTraced,
+    staysInModel: order.suite !== undefined,
+  };
   const result = await executeTest(engine, found, settings, stopping.signal, { progress });
   if (result.verdict === 'interrupted') return null;
-  if (isTraced || matchKnownBugs(modules.patterns ?? [], result).isAccepted) return result;
+  if (isTraced || matchKnownBugs(engine.patterns ?? [], result).isAccepted) return result;
   return withFailureCause(engine, found, { ...result, trace: [] }, stopping.signal, {
     update: progress,
   });
@@ -188,7 +199,7 @@ async function runTestTask(
 
 /** Shrinks a failing scenario. If the task is stopped, it returns the smallest scenario so far. */
 async function shrinkScenarioTask(
-  modules: EngineModules,
+  engine: Engine,
   order: ShrinkTaskRequest,
   heartbeat: ThreadHeartbeat,
 ): Promise<ShrinkReply> {
@@ -196,9 +207,9 @@ async function shrinkScenarioTask(
   if (work === 0 || heartbeat.isStopped) return { text: null };
   const budget = { budgetRuns: runs, ...(work !== undefined && { budgetWork: work }) };
   const watcher = { isStopped: () => heartbeat.isStopped, advanced: () => heartbeat.beat() };
-  const first = await shrinkScenarioText(modules, text, budget, watcher);
+  const first = await shrinkScenarioText(engine, text, budget, watcher);
   if (first !== undefined) {
-    const shrunk = await retryShrinkWithShorterRun(first, order, modules, watcher);
+    const shrunk = await retryShrinkWithShorterRun(first, order, engine, watcher);
     return { text: withScenarioFooter(shrunk.text, shrunk), problem: shrunk.problem };
   }
   const problem = 'it was not shrunk, because its recorded run did not fail when it was repeated';
@@ -210,7 +221,7 @@ async function shrinkScenarioTask(
  * time treating the bug as new, and shrinks the failure with at most about `runs` candidate runs.
  */
 async function makeKnownBugExampleTask(
-  modules: EngineModules,
+  engine: Engine,
   order: { session: FuzzSession; index: number; signature: string } & Omit<
     ShrinkTaskRequest,
     'text'
@@ -218,10 +229,10 @@ async function makeKnownBugExampleTask(
   heartbeat: ThreadHeartbeat,
 ): Promise<{ run: FailedRun; shrunk: string | null; acceptedHash: string } | null> {
   const { signature, runs, work } = order;
-  const accepted = startRun(modules, order);
+  const accepted = startRun(engine, order);
   if (!advanceToEnd(accepted, heartbeat)) return null;
-  const known = patternsWithoutSignature(modules.patterns ?? [], signature, accepted.result());
-  const strict = withDefaultRunOptions(modules, () => ({ known }));
+  const known = patternsWithoutSignature(engine.patterns ?? [], signature, accepted.result());
+  const strict = { ...engine, runner: engine.runner.with({ known }) };
   const failing = startRun(strict, order);
   if (!advanceToEnd(failing, heartbeat) || failing.result().failure === undefined) return null;
   const run = describeFailedRun(order, failing);

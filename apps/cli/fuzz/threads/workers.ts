@@ -2,11 +2,7 @@
 // on the calling thread.
 
 import { CHILD_EXIT_GRACE_MS } from '../../../system/adapter/grace.ts';
-import {
-  type EngineOptions,
-  loadEngineModules,
-  type EngineModules,
-} from '../../../system/engine-loader.ts';
+import { type EngineOptions, loadEngine, type Engine } from '../../../system/engine-loader.ts';
 import {
   type TaskOutcome,
   THREAD_SILENCE_TIMEOUT_MS,
@@ -50,12 +46,12 @@ export interface Workers {
 
 /** The functions with which a fuzz session loads the simulator and starts its workers. */
 export interface FuzzSetup {
-  loadModules(
+  loadEngine(
     tested: EngineOptions,
     folder: string,
     isStopped?: undefined,
     signal?: AbortSignal,
-  ): Promise<EngineModules>;
+  ): Promise<Engine>;
   /** Starts the workers, which stop when `signal` aborts. */
   openWorkers(
     jobs: number,
@@ -68,7 +64,7 @@ export interface FuzzSetup {
 }
 
 export const THREADED_FUZZ_SETUP: FuzzSetup = {
-  loadModules: loadEngineModules,
+  loadEngine,
   usefulJobs,
   openWorkers(jobs, tested, signal, workload = 'long') {
     const pool = new WorkerPool<TaskRequest | WarmUpRequest, never>({
@@ -127,15 +123,15 @@ export function createLazyWorker(
 
 /** Runs a task on the calling thread. */
 export function doTask(
-  modules: EngineModules,
+  engine: Engine,
   { task, order }: TaskRequest,
   heartbeat: ThreadHeartbeat,
 ): unknown {
   // The cast is safe, because the type of `Workers.ask` pairs each task with its own arguments.
   const work = WORKER_TASKS[task] as (
-    modules: EngineModules,
+    engine: Engine,
     order: unknown,
     heartbeat: ThreadHeartbeat,
   ) => unknown;
-  return work(modules, order, heartbeat);
+  return work(engine, order, heartbeat);
 }

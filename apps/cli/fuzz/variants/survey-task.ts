@@ -1,7 +1,7 @@
 // The first step of `fuzz FILE…`, called the survey: a thread runs a test unchanged, to find the
 // points at which a fault can be injected.
 
-import { parseFile } from '../../../../dsl/index.ts';
+import { parseFile, isAdapterTimeout } from '../../../../dsl/index.ts';
 import type { FaultSurvey } from '../../../../fuzz/index.ts';
 import {
   type EditionName,
@@ -9,8 +9,7 @@ import {
   findingsOf,
   matchKnownBugs,
 } from '../../../../sim/index.ts';
-import { knownBugsApplyingTo, type EngineModules } from '../../../system/engine-loader.ts';
-import { isAdapterTimeout } from '../../../system/execute.ts';
+import { knownBugsApplyingTo, type Engine } from '../../../system/engine-loader.ts';
 import { testToMatchAt } from '../../../system/known/suite-tests.ts';
 import type { ThreadHeartbeat } from '../../../system/workers/index.ts';
 import { advanceToEnd } from '../threads/finish.ts';
@@ -40,20 +39,20 @@ export interface InjectionPointSearchResult {
 }
 
 export function findInjectionPointsTask(
-  modules: EngineModules,
+  engine: Engine,
   { file, path, sources, index, seed, edition, isOfSuite }: InjectionPointSearchRequest,
   heartbeat: ThreadHeartbeat,
 ): InjectionPointSearchResult | null {
   const testBy = (parse: typeof parseFile) =>
     parse(file, sources.get(file) ?? '', { read: (name) => sources.get(name) }).tests[index];
-  const test = testBy(modules.parseFile);
+  const test = testBy(engine.parseFile);
   const isChosen = edition !== undefined && testBy(parseFile).edition === undefined;
-  const { raft, patterns = [] } = modules;
+  const { patterns = [] } = engine;
   // A list of known bugs never names a test with an added fault, so accept only the known bugs that
   // apply in a random run.
-  const known = modules.patterns && knownBugsApplyingTo(patterns, '.');
-  const options = { seed, raft, known, staysInModel: isOfSuite };
-  const run = new modules.FaultSurveyRun(modules, isChosen ? { ...test, edition } : test, options);
+  const known = engine.patterns && knownBugsApplyingTo(patterns, '.');
+  const options = { seed, known, staysInModel: isOfSuite };
+  const run = engine.runner.startSurvey(isChosen ? { ...test, edition } : test, options);
   if (!advanceToEnd(run, heartbeat)) return null;
   const [made, result] = [run.survey(), run.result()];
   const isKnown = [undefined, testToMatchAt(path, result.test)].some(
