@@ -4,6 +4,7 @@
 import { resolve } from 'node:path';
 import type { TestCase, TestResult } from '../../../dsl/index.ts';
 import { createRandomPort } from '../../../fuzz/index.ts';
+import { nameOf } from '../../../sim/index.ts';
 import { createAdapterCallSaver } from '../../system/adapter/calls.ts';
 import { resetStderrFile } from '../../system/adapter/stderr-file.ts';
 import { type EngineOptions, loadEngine } from '../../system/engine-loader.ts';
@@ -29,6 +30,7 @@ import {
 import { caveatLines } from '../report/account.ts';
 import { findCauseWithAnnouncement, reportsBeforeCauseSearch } from '../report/announce.ts';
 import { openOutputFile, createNamedReporter } from '../report/create.ts';
+import { bundledKnownBugsNotes } from '../report/option-notes.ts';
 import type { TestOutcome } from '../report/reporter.ts';
 import type { TraceOptions } from '../run/options.ts';
 import { ResultTotals } from '../run/tally.ts';
@@ -166,8 +168,10 @@ export async function replayCommand(
     } else host.out.write(`${savedScenarioNotice(typed.save, text, typed)}\n`);
   }
   await saveCalls?.((raft) => engine.runner.startRandom(spec, { raft }));
-  const stale = caveatLines({ gaps: [], knownFindings: engine.known?.summary({}) });
-  for (const line of stale) host.err.write(`${printable(line)}\n`);
+  const library = isNews && !engine.known && implementation ? nameOf(implementation) : undefined;
+  const optionNotes = bundledKnownBugsNotes(library, host.folder);
+  const caveats = caveatLines({ gaps: [], knownFindings: engine.known?.summary({}), optionNotes });
+  for (const line of caveats) host.err.write(`${printable(line)}\n`);
   if (result.skipped !== undefined)
     throw new UsageError(`the run was skipped, so nothing was tested: ${result.skipped.reason}`);
   const { status } = tally.summary(1, interrupted.aborted);

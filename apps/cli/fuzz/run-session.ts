@@ -19,7 +19,7 @@ import {
   pickTargetOptions,
   usedWaivers,
 } from '../../../sim/view/index.ts';
-import { unusedWaiverNotes } from '../report/option-notes.ts';
+import { unusedWaiverNotes, bundledKnownBugsNotes } from '../report/option-notes.ts';
 import { type WarningWithCommand, warningWithCommand } from '../report/warnings.ts';
 import type {
   SessionResults,
@@ -50,6 +50,8 @@ export interface SessionContext {
   readonly host: CommandHost;
   readonly folder: FuzzSessionFolder;
   readonly reporter: FuzzReporter;
+  /** Whether the runs were made by shards, which `merge` combines. */
+  readonly isMerged?: true;
   readonly runner: RangeRunner;
   readonly examiner: SavedAndKnownBugChecker;
   /** Saves the fuzz session's progress for resuming, and deletes it at the end. */
@@ -113,7 +115,12 @@ export async function runSession(
     usage: earlier.unreadable > 0 || hasTestedNothing(totals),
   });
   const waivers = usedWaivers(totals.waived ?? {}, examiner.reach.waivers);
-  const optionNotes = isShard ? [] : unusedWaiverNotes(session.waive ?? [], waivers);
+  const mayBeListed = session.known === undefined && bugs + savedFailing > 0;
+  const isMerged = isShard || context.isMerged === true;
+  const optionNotes = [
+    ...(isShard ? [] : unusedWaiverNotes(session.waive ?? [], waivers)),
+    ...(mayBeListed ? bundledKnownBugsNotes(session.implementation, host.folder, isMerged) : []),
+  ];
   const ending: FuzzSessionSummary = {
     session,
     command,

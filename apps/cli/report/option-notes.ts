@@ -1,6 +1,6 @@
 // Notes for a command's summary about options that had no effect, or that may help.
 
-import { ADAPTER_RULE_PATTERN, type Implementation } from '../../../sim/index.ts';
+import { ADAPTER_RULE_PATTERN } from '../../../sim/index.ts';
 import { shellQuoted, type UsedWaiver } from '../../../sim/view/index.ts';
 import { displayPathOf } from '../../system/files/port.ts';
 import { bundledKnownBugListFor } from '../../system/known/shipped-lists.ts';
@@ -22,14 +22,19 @@ export function unusedWaiverNotes(waive: readonly string[], used: readonly UsedW
 
 /**
  * For a command that failed without `--known`, suggests the list of this library's known bugs that
- * ships with Whitewater. The suggested path is relative to `folder`.
+ * ships with Whitewater. `library` is its name and version, and absent for the built-in Raft. The
+ * suggested path is relative to `folder`.
  */
-export function bundledKnownBugsNotes(about: Implementation | undefined, folder: string): string[] {
-  const path = about && bundledKnownBugListFor(about);
-  if (about === undefined || path === undefined) return [];
+export function bundledKnownBugsNotes(
+  library: string | undefined,
+  folder: string,
+  isMerged = false,
+): string[] {
+  const path = library && bundledKnownBugListFor(library);
+  if (!path) return [];
   const option = `--known ${shellQuoted(displayPathOf(path, folder))}`;
   return [
-    `Whitewater ships a list of the known bugs of ${about.name} ${about.version}; to fail only on other bugs, add ${option}`,
+    `Whitewater ships a list of the known bugs of ${library}; to fail only on other bugs, ${isMerged ? 'give each shard and `merge`' : 'add'} ${option}`,
   ];
 }
 

@@ -38,7 +38,7 @@ import { ResultTotals } from './tally.ts';
 import { TestRunner } from './test-runner.ts';
 import type { RunDependencies } from './tools.ts';
 import { rewriteGolden, withNotRewrittenNote } from './update.ts';
-import { atStage, CORE } from '../../../sim/index.ts';
+import { atStage, CORE, nameOf } from '../../../sim/index.ts';
 import { stageAdvice } from '../report/suggested-stage.ts';
 
 /**
@@ -178,7 +178,9 @@ class TestFilesRunner {
       const optionNotes = [
         ...(this.tally.tests > 0 ? nonSuiteFileNotes([...this.leftOut]) : []),
         ...(hasRun ? unusedWaiverNotes(this.options.waive ?? [], tolerated.waivers ?? []) : []),
-        ...(mayBeListed ? bundledKnownBugsNotes(implementation, this.tools.host.folder) : []),
+        ...(mayBeListed
+          ? bundledKnownBugsNotes(implementation && nameOf(implementation), this.tools.host.folder)
+          : []),
       ];
       reporter.end({
         ...counts,

@@ -115,6 +115,7 @@ export async function mergeCommand(
       {
         ...context,
         commandForAll,
+        isMerged: true,
         runner: runnerFromShardResults(gathered),
         progressStore: NO_PROGRESS_STORE,
       },

@@ -2,18 +2,16 @@
 
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { type Implementation, nameOf } from '../../../sim/index.ts';
 import { packageRoot } from '../version.ts';
 
-interface LibraryRelease {
-  readonly name: string;
-  readonly version: string;
-}
+type LibraryRelease = Pick<Implementation, 'name' | 'version'>;
 
 /**
- * The absolute path of the bundled list of known bugs for exactly this library and version.
- * Undefined if there is none.
+ * The absolute path of the bundled list of known bugs for exactly this library and version, such as
+ * `etcd raft 3.7.0`. Undefined if there is none.
  */
-export function bundledKnownBugListFor({ name, version }: LibraryRelease): string | undefined {
+export function bundledKnownBugListFor(release: string): string | undefined {
   const folder = join(packageRoot(), 'adapters', 'known');
   if (!existsSync(folder)) return undefined;
   const files = readdirSync(folder).filter((file) => file.endsWith('.json'));
@@ -21,7 +19,7 @@ export function bundledKnownBugListFor({ name, version }: LibraryRelease): strin
     .map((file) => join(folder, file))
     .find((path) => {
       const library = readLibraryOfList(path);
-      return library?.name === name && library.version === version;
+      return library !== undefined && nameOf(library) === release;
     });
 }
 
