@@ -4,6 +4,7 @@ import { type Command, InvalidArgumentError, Option } from '@commander-js/extra-
 import type { EvidenceKind, Stage } from '../../sim/index.ts';
 import { UsageError } from '../system/exit.ts';
 import { parseNonEmpty, wholeNumberParser } from './commander.ts';
+import { REPORTER_NAMES } from './run/options.ts';
 
 /** The most runs that `fuzz` and `shrink` make. */
 export const MAX_RUNS_FLAG_VALUE = 1_000_000_000;
@@ -136,4 +137,10 @@ export function parseHtmlFilePath(typed: string): string {
 export function parseOutputFilePath(typed: string): string {
   if (!/\.raft$/i.test(typed)) return parseNonEmpty(typed);
   throw new InvalidArgumentError('That is a scenario. Use another file, such as trace.jsonl.');
+}
+
+export function reporterOption() {
+  return new Option('--reporter <name>', 'format of the report')
+    .choices(REPORTER_NAMES)
+    .conflicts('json');
 }

@@ -1,7 +1,7 @@
 // Every reporter names the level of a finding, and says what was not tested.
 
 import { expect, test } from 'vitest';
-import { FUZZ_REPORTER_NAMES, REPORTER_NAMES } from '../../apps/cli/run/options.ts';
+import { REPORTER_NAMES } from '../../apps/cli/run/options.ts';
 import { loadEngine } from '../../apps/system/engine-loader.ts';
 import { slow } from '../setup/tier.ts';
 import { campaign, localSetup } from './fuzz/local-workers.ts';
@@ -39,7 +39,7 @@ test('--no-cause leaves out the search', async () => {
   );
 });
 
-slow.test.each(FUZZ_REPORTER_NAMES)(
+slow.test.each(REPORTER_NAMES)(
   'a campaign as %s that tested nothing does not pass',
   async (reporter) => {
     const host = hostIn(folderWith({ 'refuses.mjs': REFUSES }));
@@ -52,6 +52,9 @@ slow.test.each(FUZZ_REPORTER_NAMES)(
     );
     if (reporter === 'json')
       expect(host.out.text()).toMatch(/"skipped":5,.*"status":2.*"kind":"skipped"/);
+    else if (reporter === 'junit')
+      expect(host.out.text()).toContain('tests="1" failures="0" errors="1"');
+    else if (reporter === 'tap') expect(host.out.text()).toContain('not ok 1 - fuzz: the session');
     else expect(host.out.text()).toMatchSnapshot();
   },
 );

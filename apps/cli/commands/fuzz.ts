@@ -11,7 +11,6 @@ import {
   type CommandContext,
   wholeNumberParser,
 } from '../commander.ts';
-import { FUZZ_REPORTER_NAMES } from '../run/options.ts';
 import {
   noCauseOption,
   failOnOption,
@@ -26,6 +25,7 @@ import {
   verboseOption,
   waiveOption,
   addRandomRunOptions,
+  reporterOption,
 } from '../shared-options.ts';
 
 const FUZZ_HELP = `
@@ -100,8 +100,8 @@ export function addFuzzCommand({ program, host, onStatus }: CommandContext): voi
     )
     .addOption(adapterTimeoutOption())
     .addOption(plantedBugOption())
-    .addOption(new Option('--json', 'print one JSON object per line').conflicts('reporter'))
-    .addOption(new Option('--reporter <name>', 'format of the report').choices(FUZZ_REPORTER_NAMES))
+    .option('--json', 'print one JSON object per line')
+    .addOption(reporterOption())
     .addOption(noCauseOption())
     .addOption(stageOption())
     .addOption(failOnOption())
@@ -138,8 +138,8 @@ export function addMergeCommand({ program, host, onStatus }: CommandContext): vo
     .addOption(verboseOption())
     .addOption(adapterTimeoutOption())
     .addOption(plantedBugOption())
-    .addOption(new Option('--json', 'print one JSON object per line').conflicts('reporter'))
-    .addOption(new Option('--reporter <name>', 'format of the report').choices(FUZZ_REPORTER_NAMES))
+    .option('--json', 'print one JSON object per line')
+    .addOption(reporterOption())
     .addOption(noCauseOption())
     .addOption(failOnOption('what the shards used'))
     .addOption(waiveOption())

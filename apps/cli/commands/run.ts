@@ -11,7 +11,7 @@ import {
   type CommandContext,
   wholeNumberParser,
 } from '../commander.ts';
-import { REPORTER_NAMES, type SeedRange, TRACE_FORMS } from '../run/options.ts';
+import { type SeedRange, TRACE_FORMS } from '../run/options.ts';
 import {
   callsOutOption,
   noCauseOption,
@@ -24,6 +24,7 @@ import {
   updateKnownBugsOption,
   verboseOption,
   waiveOption,
+  reporterOption,
 } from '../shared-options.ts';
 
 const RULE_COVERAGE_HELP = 'list each rule as on, waived or off, and why';
@@ -126,8 +127,8 @@ function addRunAndSuiteOptions(command: Command<[string[]]>, coverageHelp: strin
       parseOutputFilePath,
     )
     .option('--request <name>', 'show what happened to a request, such as c1.3')
-    .addOption(new Option('--json', 'print one JSON object per line').conflicts('reporter'))
-    .addOption(new Option('--reporter <name>', 'format of the report').choices(REPORTER_NAMES))
+    .option('--json', 'print one JSON object per line')
+    .addOption(reporterOption())
     .option('-o, --output <file>', 'write the report to this file, and text to the terminal')
     .addOption(
       new Option('-w, --watch', 'run again when a test or a source changes').conflicts('output'),

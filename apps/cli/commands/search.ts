@@ -26,6 +26,7 @@ import {
   verboseOption,
   waiveOption,
   addRandomRunOptions,
+  reporterOption,
 } from '../shared-options.ts';
 
 const REPLAY_HELP = `
@@ -57,7 +58,12 @@ export function addReplayCommand({ program, host, onStatus }: CommandContext): v
       parseOutputFilePath,
     )
     .option('--request <name>', 'show what happened to a request, such as c1.3')
-    .addOption(new Option('--repl-on-failure', 'open the REPL at the failure').conflicts('json'))
+    .addOption(
+      new Option('--repl-on-failure', 'open the REPL at the failure').conflicts([
+        'json',
+        'reporter',
+      ]),
+    )
     .addOption(
       editionOption(
         'the edition that generated the seed’s run, such as 0.6 (default: the project’s, or else the newest)',
@@ -67,6 +73,7 @@ export function addReplayCommand({ program, host, onStatus }: CommandContext): v
     .addOption(adapterTimeoutOption())
     .addOption(plantedBugOption())
     .option('--json', 'print one JSON object per line')
+    .addOption(reporterOption())
     .addOption(noCauseOption())
     .addOption(failOnOption('as for `fuzz`, or as recorded in the replay id'))
     .addOption(waiveOption())

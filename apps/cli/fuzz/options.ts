@@ -13,7 +13,7 @@ import type { EngineOptions } from '../../system/engine-loader.ts';
 import { UsageError } from '../../system/exit.ts';
 import type { RedisAddress } from '../../system/queue/address.ts';
 import { parseQueueAddress, type RawQueueOptions } from './queue-options.ts';
-import type { FuzzReporterName } from '../run/options.ts';
+import type { ReporterName } from '../run/options.ts';
 import { resolveSeedOption } from '../run/seed.ts';
 import { runRangeOfShard, parseShardOption, type Shard } from './shard.ts';
 import { commandName, counted, shellQuoted } from '../../../sim/view/index.ts';
@@ -33,7 +33,7 @@ export interface RawFuzzOptions extends RawRandomRunOptions, RawQueueOptions, En
   readonly coverage?: boolean | undefined;
   readonly verbose?: boolean | undefined;
   readonly json?: boolean | undefined;
-  readonly reporter?: FuzzReporterName | undefined;
+  readonly reporter?: ReporterName | undefined;
   /** False for `--no-shrink`. */
   readonly shrink?: boolean | undefined;
   readonly shrinkRuns?: number | undefined;

@@ -30,9 +30,10 @@ import {
 import { caveatLines } from '../report/account.ts';
 import { findCauseWithAnnouncement, reportsBeforeCauseSearch } from '../report/announce.ts';
 import { openOutputFile, createNamedReporter } from '../report/create.ts';
+import { createMarkdownReporter } from '../report/markdown.ts';
 import { bundledKnownBugsNotes } from '../report/option-notes.ts';
 import type { TestOutcome } from '../report/reporter.ts';
-import type { TraceOptions } from '../run/options.ts';
+import { type TraceOptions, type ReportOptions, reporterNameOf } from '../run/options.ts';
 import { ResultTotals } from '../run/tally.ts';
 import { TraceDispatcher } from '../run/tracing.ts';
 import { resolveSeedOrReplayId, runSpecIfSeed } from './named-run.ts';
@@ -42,13 +43,13 @@ import { saveRunAsScenario } from './saved/saved-run.ts';
 import { countStatements } from '../../system/failures/statements.ts';
 
 /** The options of `replay` as typed on the command line. */
-export interface RawReplayOptions extends TraceOptions, EngineOptions, RawRandomRunOptions {
+export interface RawReplayOptions
+  extends TraceOptions, EngineOptions, RawRandomRunOptions, ReportOptions {
   readonly verbose?: boolean | undefined;
   readonly anyway?: boolean | undefined;
   readonly html?: string | undefined;
   readonly save?: string | undefined;
   readonly replOnFailure?: boolean | undefined;
-  readonly json?: boolean | undefined;
 }
 
 /** Runs `whitewater replay`: repeats the random run whose seed or replay id is `word`. */
@@ -81,12 +82,24 @@ export async function replayCommand(
   const { run } = attempt;
   const { test } = run;
   const keepPage = await createFailurePageWriter(typed, engine, host);
-  const reporterName = typed.json === true ? 'json' : 'text';
-  const reporter = createNamedReporter(host.out, reporterName, engine, typed);
+  const format = reporterNameOf(typed);
+  const reporter =
+    format === 'markdown'
+      ? createMarkdownReporter(host.out, host)
+      : createNamedReporter(host.out, format, engine, typed);
+  // A document for a CI server has a summary, and nothing else may be printed among it.
+  const isDocument = format !== 'text' && format !== 'json';
   const { implementation } = engine;
-  reporter.begin({ files: 1, seed: spec.seed, drawn: false, implementation });
+  reporter.begin({
+    files: 1,
+    seed: spec.seed,
+    drawn: false,
+    implementation,
+    ...(isDocument && { bug: typed.bug, stage: spec.stage }),
+  });
   const traced =
     typed.traceOut === undefined ? undefined : openOutputFile(typed.traceOut, '--trace-out', host);
+  const tally = new ResultTotals(host);
   const tracing = new TraceDispatcher(test, typed, reporter, traced?.output);
   const result = await executeAttempt(engine, attempt, host.interrupted, tracing.listener(host));
   const replayId = finish(result);
@@ -108,7 +121,7 @@ export async function replayCommand(
   const isNews = result.failure !== undefined && known?.isAccepted !== true;
   // Suggested commands use the typed seed, which is shorter. `--verbose` shows the replay id.
   const shown =
-    ofSeed === undefined || typed.json === true || typed.verbose === true || typed.anyway === true
+    ofSeed === undefined || format !== 'text' || typed.verbose === true || typed.anyway === true
       ? replay
       : { ...replay, seedOptions: replayFlagsText(spec, typed), ticket: spec.seed };
   const outcomeOf = (ended: TestResult, { sources }: TestCase): TestOutcome => ({
@@ -127,7 +140,7 @@ export async function replayCommand(
     ended,
     reported = ended,
   ) => {
-    if (typed.json === true) return withFailureCause(on, failed, ended, interrupted, progress);
+    if (format !== 'text') return withFailureCause(on, failed, ended, interrupted, progress);
     if (isReported) reporter.failing?.(outcomeOf(reported, failed));
     return findCauseWithAnnouncement(on, failed, ended, { host, progress, isReported });
   };
@@ -147,14 +160,14 @@ export async function replayCommand(
   progress.hide();
   tracing.end(own, replay, engine);
   traced?.close();
-  const tally = new ResultTotals(host);
+  tally.countRun(outcome);
   tally.count(outcome);
   if (keepPage === undefined || result.failure === undefined) reporter.tested(outcome);
   else {
     const finished = saved ?? (await rerunAsScenario(run, replay, engine, interrupted));
     reporter.tested({ ...outcome, replay: await keepPage({ ...finished, replay, warnings }) });
   }
-  if (typed.json !== true && (result.failure === undefined || typed.verbose === true)) {
+  if (format === 'text' && (result.failure === undefined || typed.verbose === true)) {
     const id = savedId === given ? '' : ` Replay id, for bug reports: ${savedId}`;
     host.out.write(
       `${result.failure === undefined ? '' : '\n'}Ran on ${printable(raftName({ ...typed, stage: spec.stage }, implementation))}.${id}\n`,
@@ -163,18 +176,21 @@ export async function replayCommand(
   if (typed.save !== undefined && target !== null && !interrupted.aborted) {
     const text = plan();
     replaceFile(target, withFingerprintComment(text), typed.save);
-    if (typed.json === true) {
+    if (format === 'json') {
       writeJson(host.out, { type: 'saved', file: typed.save, statements: countStatements(text) });
-    } else host.out.write(`${savedScenarioNotice(typed.save, text, typed)}\n`);
+    } else
+      (isDocument ? host.err : host.out).write(`${savedScenarioNotice(typed.save, text, typed)}\n`);
   }
   await saveCalls?.((raft) => engine.runner.startRandom(spec, { raft }));
   const library = isNews && !engine.known && implementation ? nameOf(implementation) : undefined;
   const optionNotes = bundledKnownBugsNotes(library, host.folder);
-  const caveats = caveatLines({ gaps: [], knownFindings: engine.known?.summary({}), optionNotes });
-  for (const line of caveats) host.err.write(`${printable(line)}\n`);
+  const caveats = { knownFindings: engine.known?.summary({}), optionNotes };
+  for (const line of caveatLines({ gaps: [], ...caveats })) host.err.write(`${printable(line)}\n`);
+  const summary = { ...tally.summary(1, interrupted.aborted), ...caveats, runTwice: false };
+  const status = result.skipped === undefined ? summary.status : EXIT_STATUS.usage;
+  if (isDocument) reporter.end({ ...summary, stage: spec.stage, status });
   if (result.skipped !== undefined)
     throw new UsageError(`the run was skipped, so nothing was tested: ${result.skipped.reason}`);
-  const { status } = tally.summary(1, interrupted.aborted);
   if (typed.replOnFailure !== true || status !== EXIT_STATUS.failed) return status;
   const { runRepl } = await import('../repl/repl.ts');
   const text = plan();

@@ -18,7 +18,8 @@ import { buildLabAdapter, type BuiltLabAdapter, CompileError } from './build.ts'
 import { type LabFinding, shrinkAndTraceFinding, isShrinkable } from './finding.ts';
 import { listUncheckedRaftData } from './not-checked.ts';
 import type { LabOptions } from './options.ts';
-import { type FindingReportItem, LabReport, MAX_LAB_SCENARIO_LINES_SHOWN } from './report.ts';
+import { type FindingReportItem, MAX_LAB_SCENARIO_LINES_SHOWN } from './report.ts';
+import { createLabReporter, type LabReporter } from './reporters.ts';
 import { LabResultsFolder } from './results.ts';
 import { LabSearch, searchLabelForFailureRate, type LabRunContext } from './search.ts';
 import { topicOfProblemKey } from './observations.ts';
@@ -36,7 +37,7 @@ interface LabContext extends LabRunContext {
   readonly options: LabOptions;
   readonly built: BuiltLabAdapter;
   readonly results: LabResultsFolder;
-  readonly report: LabReport;
+  readonly report: LabReporter;
 }
 
 export async function labCommand(
@@ -48,7 +49,7 @@ export async function labCommand(
   const results = new LabResultsFolder(folder, options.out, host.folder);
   const built = await buildStudentRaft(resolve(host.folder, folder), results, options, host);
   if (typeof built === 'number') return built;
-  const report = new LabReport(host.out, options);
+  const report = createLabReporter(options, host);
   const shown = results.shown(results.path);
   report.add({
     type: 'build',

@@ -1,4 +1,6 @@
-// The options of `whitewater lab`. `--help` loads this file, so it must import nothing.
+// The options of `whitewater lab`. `--help` loads this file, so it must import only types.
+
+import type { ReportOptions } from '../run/options.ts';
 
 export const COURSE_PARTS = ['A', 'B', 'C', 'D'] as const;
 export type CoursePart = (typeof COURSE_PARTS)[number];
@@ -12,7 +14,7 @@ export const MIN_INSTALLED_GO_MINOR = 21;
 /** The default number of random runs. */
 export const DEFAULT_LAB_RUNS = 400;
 
-export interface LabOptions {
+export interface LabOptions extends ReportOptions {
   readonly part?: CoursePart | undefined;
   readonly hint?: readonly string[] | undefined;
   readonly runs: number;
@@ -20,5 +22,4 @@ export interface LabOptions {
   readonly out?: string | undefined;
   readonly downloadGo?: boolean | undefined;
   readonly verbose?: boolean | undefined;
-  readonly json?: boolean | undefined;
 }

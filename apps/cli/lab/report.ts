@@ -1,5 +1,6 @@
 // The report of `whitewater lab`. The text is rendered from the same objects that `--json` prints.
 
+import type { ExitStatus } from '../../system/exit.ts';
 import { type CommandOutput, proseWrapWidth, writeJson } from '../../system/host.ts';
 import {
   counted,
@@ -11,6 +12,7 @@ import {
   wrapped,
 } from '../../../sim/view/index.ts';
 import { textStylesFor } from '../paint.ts';
+import { reporterNameOf } from '../run/options.ts';
 import type { BuiltLabAdapter } from './build.ts';
 import { type UncheckedRaftData, notCheckedSummarySentence } from './not-checked.ts';
 import { type LabOptions, type CoursePart, COURSE_PARTS } from './options.ts';
@@ -65,7 +67,7 @@ export interface LabSummary {
   readonly stopped: 'interrupted' | 'stuck' | undefined;
   readonly milliseconds: number;
   readonly results: string;
-  readonly status: number;
+  readonly status: ExitStatus;
 }
 
 const COURSE_PART_NAMES = { A: 'elections', B: 'log', C: 'persistence', D: 'snapshots' };
@@ -88,11 +90,12 @@ export class LabReport {
   }
 
   add(item: LabReportItem): void {
-    if (this.options.json) writeJson(this.out, item);
+    if (reporterNameOf(this.options) === 'json') writeJson(this.out, item);
     else this.out.write(`${this.linesOf(item).join('\n')}\n`);
   }
 
-  private linesOf(item: LabReportItem): string[] {
+  /** An item as text. */
+  linesOf(item: LabReportItem): string[] {
     switch (item.type) {
       case 'build':
         return this.buildLines(item);

@@ -5,13 +5,13 @@ import { openOutputStream } from '../../system/files/stream.ts';
 import type { CommandHost, CommandOutput } from '../../system/host.ts';
 import { defuseCiCommands } from '../../system/inert.ts';
 import { textStylesFor } from '../paint.ts';
-import type { ReporterName, RunOptions } from '../run/options.ts';
+import { type ReporterName, type RunOptions, reporterNameOf } from '../run/options.ts';
 import { createAnnotationReporter } from './annotations.ts';
 import { FailureGroupingReporter } from './by-cause.ts';
 import { createJsonReporter } from './json.ts';
 import { JunitReporter } from './junit.ts';
 import { createMarkdownReporter } from './markdown.ts';
-import type { Reporter } from './reporter.ts';
+import type { Reporter, CaseReporter } from './reporter.ts';
 import { StartScreenReporter } from './start-screen.ts';
 import { TapReporter } from './tap.ts';
 import { TextReporter, type TextReporterOptions } from './text.ts';
@@ -32,7 +32,8 @@ export function openReporter(
   host: CommandHost,
   ...others: readonly Reporter[]
 ): ClosableReporter {
-  const { output, json, reporter = json ? 'json' : 'text' } = options;
+  const { output } = options;
+  const reporter = reporterNameOf(options);
   const onOutput = (out: CommandOutput, name: ReporterName): Reporter => {
     if (name === 'markdown') return createMarkdownReporter(out, host);
     const made = createNamedReporter(out, name, engine, {
@@ -77,11 +78,13 @@ export function createNamedReporter(
       });
     case 'json':
       return createJsonReporter(out, codeChanged);
-    case 'junit':
-      return new JunitReporter(out);
-    case 'tap':
-      return new TapReporter(out);
+    default:
+      return createCaseReporter(out, name);
   }
+}
+
+export function createCaseReporter(out: CommandOutput, name: 'junit' | 'tap'): CaseReporter {
+  return name === 'junit' ? new JunitReporter(out) : new TapReporter(out);
 }
 
 /**

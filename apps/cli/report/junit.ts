@@ -14,15 +14,16 @@ import {
   type FileWithDiagnostics,
   failedOnlyByKnownBug,
   isFailure,
-  type Reporter,
-  type RunHeader,
-  type RunSummary,
   type TestOutcome,
+  type CaseHeader,
+  type CaseReporter,
+  type CheckResult,
+  type CommandSummary,
 } from './reporter.ts';
 
 interface JunitCase {
   readonly name: string;
-  readonly outcome: 'passed' | 'failure' | 'error' | 'skipped';
+  readonly outcome: CheckResult['outcome'];
   readonly message: string;
   readonly type: string;
   readonly details: string;
@@ -32,7 +33,7 @@ interface JunitCase {
 
 type TimedJunitCase = JunitCase & { readonly milliseconds: number };
 
-export class JunitReporter implements Reporter {
+export class JunitReporter implements CaseReporter {
   private readonly out: CommandOutput;
   private implementation = 'whitewater';
   private readonly suites = new Map<string, { began: Date; cases: TimedJunitCase[] }>();
@@ -43,8 +44,8 @@ export class JunitReporter implements Reporter {
     this.out = out;
   }
 
-  begin({ implementation }: RunHeader): void {
-    if (implementation !== undefined) this.implementation = nameOf(implementation);
+  begin({ implementation, raft = implementation && nameOf(implementation) }: CaseHeader): void {
+    if (raft !== undefined) this.implementation = raft;
   }
 
   unreadable(file: string, problem: string): void {
@@ -98,7 +99,13 @@ export class JunitReporter implements Reporter {
     });
   }
 
-  end(summary: RunSummary): void {
+  checked({ group, name, outcome, message, details = [] }: CheckResult): void {
+    const text = details.join('\n');
+    const facts = outcome === 'passed' ? message : outcome === 'skipped' ? text : '';
+    this.add(group, { name, outcome, message, type: outcome, details: text, line: 1, facts });
+  }
+
+  end(summary: CommandSummary): void {
     const tooMany = tooManyInconclusiveMessage(summary.suite);
     if (tooMany !== undefined)
       this.add('the suite', { ...junitErrorCase('inconclusive', tooMany, 1), outcome: 'failure' });

@@ -4,7 +4,7 @@
 import type { ParsedFile, TestResult, Verdict } from '../../../dsl/index.ts';
 import type { Implementation, Level, RequestPath, Stage, TraceEvent } from '../../../sim/index.ts';
 import type { SourceFileChange } from '../../system/code/checksums.ts';
-import type { ExitStatus } from '../../system/exit.ts';
+import { EXIT_STATUS, type ExitStatus } from '../../system/exit.ts';
 import type { KnownBugMatchWithTitles } from '../../system/known/list.ts';
 import { SEVERITY_NAMES, type Replay, type TraceStart } from '../../../sim/view/index.ts';
 import type { SeedRange } from '../run/options.ts';
@@ -209,6 +209,38 @@ export interface Reporter {
   failing?(outcome: TestOutcome): void;
   tested(outcome: TestOutcome): void;
   end(summary: RunSummary): void;
+}
+
+/** A result that is not that of one test, such as a whole fuzz session or a finding of `lab`. */
+export interface CheckResult {
+  /** What a test's file is to a test: the name under which similar results are listed. */
+  readonly group: string;
+  readonly name: string;
+  readonly outcome: 'passed' | 'failure' | 'error' | 'skipped';
+  /** What happened, in one line. */
+  readonly message: string;
+  readonly details?: readonly string[] | undefined;
+}
+
+/** The outcome of the check that stands for a whole command. */
+export function outcomeOfStatus(status: ExitStatus): CheckResult['outcome'] {
+  if (status === EXIT_STATUS.ok) return 'passed';
+  if (status === EXIT_STATUS.interrupted) return 'skipped';
+  return status === EXIT_STATUS.failed ? 'failure' : 'error';
+}
+
+/** What the summaries of all commands have in common. */
+export type CommandSummary = ResultCaveats &
+  Pick<RunSummary, 'suite' | 'interrupted' | 'milliseconds' | 'status'>;
+
+/** `raft` names a Raft that this process has not loaded as a library. */
+export type CaseHeader = Partial<RunHeader> & { readonly raft?: string | undefined };
+
+/** Writes a list of test cases for a CI server. Every command that tests a Raft can feed it. */
+export interface CaseReporter extends Reporter {
+  begin(header: CaseHeader): void;
+  checked(check: CheckResult): void;
+  end(summary: CommandSummary): void;
 }
 
 /** Whether a test's outcome makes the command fail. */

@@ -18,16 +18,17 @@ import {
   type FileWithDiagnostics,
   failedOnlyByKnownBug,
   isFailure,
-  type Reporter,
-  type RunHeader,
-  type RunSummary,
   type TestOutcome,
+  type CaseHeader,
+  type CaseReporter,
+  type CheckResult,
+  type CommandSummary,
 } from './reporter.ts';
 
 /** A value in a test point's YAML block. An array becomes a YAML list. */
 type TapYamlValue = string | number | readonly string[];
 
-export class TapReporter implements Reporter {
+export class TapReporter implements CaseReporter {
   private readonly out: CommandOutput;
   private count = 0;
   private hasFailed = false;
@@ -36,9 +37,11 @@ export class TapReporter implements Reporter {
     this.out = out;
   }
 
-  begin({ implementation, bug, stage }: RunHeader): void {
+  begin({ implementation, bug, stage, raft }: CaseHeader): void {
     this.write('TAP version 13');
-    this.write(`# implementation: ${escapeForTap(raftName({ bug, stage }, implementation))}`);
+    this.write(
+      `# implementation: ${escapeForTap(raft ?? raftName({ bug, stage }, implementation))}`,
+    );
   }
 
   unreadable(file: string, problem: string): void {
@@ -119,7 +122,17 @@ export class TapReporter implements Reporter {
     this.point(!isFailure(outcome), name, facts);
   }
 
-  end(summary: RunSummary): void {
+  checked({ group, name, outcome, message, details = [] }: CheckResult): void {
+    if (outcome === 'skipped') {
+      this.count += 1;
+      const title = escapeForTap(`${group}: ${name}`);
+      return this.write(`ok ${this.count} - ${title} # SKIP ${escapeForTap(message)}`);
+    }
+    const facts = { message, ...(details.length > 0 && { details }) };
+    this.point(outcome === 'passed', `${group}: ${name}`, facts);
+  }
+
+  end(summary: CommandSummary): void {
     const tooMany = tooManyInconclusiveMessage(summary.suite);
     if (tooMany !== undefined) this.point(false, 'the suite', { message: tooMany });
     for (const line of caveatSentences(summary)) this.write(`# ${escapeForTap(line)}`);

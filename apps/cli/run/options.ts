@@ -2,13 +2,19 @@
 
 import type { EngineOptions } from '../../system/engine-loader.ts';
 
-/** The values of `--reporter` for `run` and `suite`. */
+/** The values of `--reporter`. */
 export const REPORTER_NAMES = ['text', 'json', 'junit', 'tap', 'markdown'] as const;
 export type ReporterName = (typeof REPORTER_NAMES)[number];
 
-/** The values of `--reporter` for `fuzz`. */
-export const FUZZ_REPORTER_NAMES = ['text', 'json', 'markdown'] as const;
-export type FuzzReporterName = (typeof FUZZ_REPORTER_NAMES)[number];
+/** The options with which every command that tests a Raft chooses its report. */
+export interface ReportOptions {
+  readonly json?: boolean | undefined;
+  readonly reporter?: ReporterName | undefined;
+}
+
+export function reporterNameOf({ json, reporter }: ReportOptions): ReporterName {
+  return reporter ?? (json ? 'json' : 'text');
+}
 
 /** The values of `--trace-form`. */
 export const TRACE_FORMS = ['columns', 'lines'] as const;
@@ -31,7 +37,7 @@ export interface SeedRange {
   readonly last: number;
 }
 
-export interface RunOptions extends TraceOptions, EngineOptions {
+export interface RunOptions extends TraceOptions, EngineOptions, ReportOptions {
   readonly seed: string;
   /** Whether the seed came from `--seed random`, so that the report must name it. */
   readonly isDrawn?: boolean;
@@ -48,8 +54,6 @@ export interface RunOptions extends TraceOptions, EngineOptions {
   readonly grep?: string | undefined;
   readonly bail?: true | undefined;
   readonly update?: true | undefined;
-  readonly json?: true | undefined;
-  readonly reporter?: ReporterName | undefined;
   /** Where the report goes; standard output if undefined. */
   readonly output?: string | undefined;
   /** The folder for the HTML overview and the viewers of failures. */

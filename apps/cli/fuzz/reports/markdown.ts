@@ -3,17 +3,14 @@
 
 import { EXIT_STATUS } from '../../../system/exit.ts';
 import type { CommandHost } from '../../../system/host.ts';
-import { counted, grouped, printable, wrapped } from '../../../../sim/view/index.ts';
-import { tooFrequentCountText } from '../../report/known-lines.ts';
+import { printable, wrapped } from '../../../../sim/view/index.ts';
 import { escapeMarkdown, markdownCodeBlock } from '../../report/markdown-text.ts';
 import { alsoFailedLine, failureMarkdownLines } from '../../report/markdown.ts';
 import { renderStepSummary } from '../../report/summary-page.ts';
-import { REPORT_PHRASES } from '../../report/phrases.ts';
 import type { BugReport, FuzzReporter } from './report.ts';
 import { failingTestsIn } from '../saved/saved.ts';
-import { timedOutRunCount, timedOutText } from '../totals.ts';
+import { sessionResultText } from './result-text.ts';
 import { testedRaftName } from './subject-name.ts';
-import { formatInjectionPointCounts } from '../variants/moments.ts';
 
 /** A reporter that writes its Markdown when the session ends. */
 export function markdownReporter(_engine: unknown, host: CommandHost): FuzzReporter {
@@ -32,28 +29,14 @@ export function markdownReporter(_engine: unknown, host: CommandHost): FuzzRepor
     block: (reports) => bugs.push(...reports),
     coverage: nothing,
     end: (summary) => {
-      const { session, totals, interrupted, status, moments } = summary;
-      const { skipped, accepted, continued } = totals;
-      const isClean = bugs.length + failing.length === 0;
-      const on = ` on ${escapeMarkdown(testedRaftName(session))}`;
-      const count = totals.runs - (isClean ? skipped + accepted + continued : 0);
-      const made = `${counted(count, moments ? 'run' : 'random run')}${on}`;
-      const runs = `${made}${interrupted ? ', interrupted' : ''}`;
       const [first, ...others] = bugs;
       const names = others.map(({ shrunk, plan, known, smallest }) => {
         return shrunk ?? plan ?? known ?? smallest.ticket;
       });
-      const timedOut = timedOutRunCount(totals);
-      const found = `${counted(summary.bugs, 'bug')} found in ${runs}`;
-      const title = [
-        isClean ? `${status === EXIT_STATUS.ok ? '✓' : '✗'} ${runs} passed` : `✗ ${found}`,
-        ...(timedOut > 0 ? [timedOutText(timedOut)] : []),
-        ...[tooFrequentCountText(summary.knownFindings) ?? []].flat(),
-        ...(accepted > 0 ? [`${grouped(accepted)} ${REPORT_PHRASES.endedByKnownBugs}`] : []),
-        ...(continued > 0 ? [`${grouped(continued)} ${REPORT_PHRASES.pastKnownBugs}`] : []),
-        ...(skipped > 0 ? [`${grouped(skipped)} skipped`] : []),
-        ...(moments ? [formatInjectionPointCounts(moments)] : []),
-      ].join(', ');
+      const raft = escapeMarkdown(testedRaftName(summary.session));
+      const isClean = bugs.length + failing.length === 0;
+      const mark = isClean && summary.status === EXIT_STATUS.ok ? '✓' : '✗';
+      const title = `${mark} ${sessionResultText(summary, isClean, raft)}`;
       const blocks = [
         ...(first === undefined ? [] : bugMarkdownLines(first)),
         ...alsoFailedLine([...new Set([...names, ...failing])]),

@@ -7,8 +7,11 @@ import {
   annotateCauseAndWarnings,
   createAnnotationReporter,
 } from '../../report/annotations.ts';
+import { createCaseReporter } from '../../report/create.ts';
 import { REPORT_PHRASES } from '../../report/phrases.ts';
+import { reporterNameOf } from '../../run/options.ts';
 import { withBugAnnouncements } from './announcements.ts';
+import { asTestCases } from './cases.ts';
 import { markdownReporter } from './markdown.ts';
 import type { FuzzOptions } from '../options.ts';
 import { type FuzzReporter, jsonReporter } from './report.ts';
@@ -18,15 +21,17 @@ const FUZZ_REPORTER_FACTORIES = {
   text: textReporter,
   json: jsonReporter,
   markdown: markdownReporter,
+  junit: (_engine: Engine, host: CommandHost) => asTestCases(createCaseReporter(host.out, 'junit')),
+  tap: (_engine: Engine, host: CommandHost) => asTestCases(createCaseReporter(host.out, 'tap')),
 };
 
 export function createFuzzReporter(
-  { json, reporter = json ? 'json' : 'text' }: FuzzOptions,
+  options: FuzzOptions,
   engine: Engine,
   host: CommandHost,
 ): FuzzReporter {
   return withBugAnnouncements(
-    withGitHubAnnotations(FUZZ_REPORTER_FACTORIES[reporter](engine, host), host),
+    withGitHubAnnotations(FUZZ_REPORTER_FACTORIES[reporterNameOf(options)](engine, host), host),
     host,
   );
 }
