@@ -171,7 +171,9 @@ it.each(['act', 'convention'] as const)(
 
 it('a call that both acknowledges and truncates an entry is reported as `acknowledged-entry-removed`', () => {
   let seen = 0;
-  const cuts = (answer: AdapterOutput): AdapterOutput => {
+  const cuts = (answer: AdapterOutput, { call }: Call): AdapterOutput => {
+    // The second run of the failure must do the same.
+    if (call === 'start') seen = 0;
     const all = [...(answer.messages ?? []), ...(answer.messagesAfterWrite ?? [])];
     const isRepeated =
       answer.write === undefined &&
