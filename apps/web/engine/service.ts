@@ -9,9 +9,9 @@ import {
   recordingText,
   type TestCase,
   type TestResult,
+  type Runner,
 } from '../../../dsl/index.ts';
 import type { Exploration } from '../../../sim/explore/index.ts';
-import { FuzzRunner } from '../../../fuzz/index.ts';
 import type { Server, TraceEvent } from '../../../sim/index.ts';
 import { printable, traceCommandLine, replayOf, testTitle } from '../../../sim/view/index.ts';
 import { GALLERY } from '../content/index.ts';
@@ -25,7 +25,7 @@ import {
   offersAt,
   type Scenario as Source,
 } from '../fork/index.ts';
-import { testOf } from '../fork/scenario.ts';
+import { testOf, RUNNER } from '../fork/scenario.ts';
 import { isProbeEndpoint } from '../model/decisive-event.ts';
 import { explain } from '../model/explanation.ts';
 import { Recorder } from '../model/recorder.ts';
@@ -117,7 +117,7 @@ export const service: Service = {
     const test = continuedWith(sourceOf(scenario), event, tick, line);
     if (typeof test === 'string') return { summary: `This cannot run: ${test}.`, text: null };
     let search = undefined as Exploration | undefined;
-    const run = new FuzzRunner().start(test, {
+    const run = RUNNER.start(test, {
       record: true,
       explore: { onStart: (one) => (search = one) },
     });
@@ -147,8 +147,8 @@ function firstMembersOf(scenario: Scenario, nodes: number): Configuration | null
   return configurationOf(ids.slice(0, voters), ids.slice(voters));
 }
 
-function runnerFor({ file }: TestCase): FuzzRunner {
-  return new FuzzRunner({ ignoreExpectedViolation: GALLERY.some(({ path }) => path === file) });
+function runnerFor({ file }: TestCase): Runner {
+  return RUNNER.with({ ignoreExpectedViolation: GALLERY.some(({ path }) => path === file) });
 }
 
 async function record(

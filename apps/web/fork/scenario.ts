@@ -6,8 +6,9 @@ import {
   type RunOptions,
   type TestCase,
   type TestRun,
+  Runner,
 } from '../../../dsl/index.ts';
-import { FuzzRunner } from '../../../fuzz/index.ts';
+import { createRandomPort } from '../../../fuzz/index.ts';
 
 /** Everything that decides a run. */
 export interface Scenario {
@@ -26,9 +27,12 @@ export function testOf({ path, text, files, test }: Scenario): TestCase | string
   return tests.at(test) ?? diagnostics.at(0)?.message ?? `the file has no test ${test + 1}`;
 }
 
+/** The viewer's runner. A `FuzzRunner` would bring the shrinker into the page, which never uses it. */
+export const RUNNER = new Runner({ random: createRandomPort() });
+
 /** Starts a run that keeps its trace. */
 export function tracedRun(test: TestCase, seed: string, options: RunOptions): TestRun {
-  return new FuzzRunner().start(test, {
+  return RUNNER.start(test, {
     seed,
     trace: true,
     ignoreExpectedViolation: true,
