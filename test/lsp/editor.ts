@@ -8,7 +8,15 @@ import type { ClientCapabilities, Diagnostic } from 'vscode-languageserver';
 import { Client } from '../../tools/editors/client.ts';
 import { start } from '../cli/built-command.ts';
 
-export function editorFor(capabilities: ClientCapabilities = {}) {
+const RICH_FORMS: ClientCapabilities = {
+  textDocument: {
+    hover: { contentFormat: ['markdown'] },
+    documentSymbol: { hierarchicalDocumentSymbolSupport: true },
+    codeAction: { codeActionLiteralSupport: { codeActionKind: { valueSet: ['quickfix'] } } },
+  },
+};
+
+export function editorFor(capabilities = RICH_FORMS) {
   const home = realpathSync(mkdtempSync(join(tmpdir(), 'whitewater-')));
   const folder = join(home, 'work space');
   mkdirSync(folder);

@@ -7,7 +7,7 @@ import {
   CompletionItemKind,
   type CompletionList,
   type Hover,
-  type MarkupContent,
+  type MarkupKind,
   type Position,
   type Range,
 } from 'vscode-languageserver/node';
@@ -22,6 +22,7 @@ import {
   completionNamesIn,
   propertyAt,
 } from '../../../dsl/index.ts';
+import { takesMarkdownHovers } from './capabilities.ts';
 import { definitionTextAt } from './navigation.ts';
 import { MAX_DOCUMENT_CHARACTERS, type DocumentVersion } from './workspace.ts';
 
@@ -74,36 +75,48 @@ export function completionsAt(
   return { isIncomplete: true, items };
 }
 
-export function hoverAt({ document, reading }: DocumentVersion, position: Position): Hover | null {
+export function hoverAt(
+  { document, reading }: DocumentVersion,
+  position: Position,
+  client: ClientCapabilities,
+): Hover | null {
+  const markup = takesMarkdownHovers(client) ? MARKDOWN : PLAIN_TEXT;
+  const hover = (...paragraphs: readonly string[]): Hover => ({
+    contents: { kind: markup.kind, value: paragraphs.filter((text) => text !== '').join('\n\n') },
+  });
   const line = documentLineText(document, position.line);
   const definition = definitionTextAt(reading, position);
-  if (definition !== undefined) return { contents: markdownContent(fencedRaftCode(definition)) };
+  if (definition !== undefined) return hover(markup.code(definition));
   const property = propertyAt(line, position.character);
-  if (property !== undefined)
-    return { contents: markdownContent(`\`${property.name}\`: ${property.help}`) };
+  if (property !== undefined) return hover(`\`${property.name}\`: ${property.help}`);
   const command = helpAt(line, position.character);
-  return command === undefined ? null : { contents: statementHelpMarkdown(command) };
+  return command === undefined ? null : hover(...statementHelpParagraphs(command, markup));
 }
 
-function statementHelpMarkdown({
-  usage,
-  help,
-  options,
-  example,
-  forms,
-}: CommandHelp): MarkupContent {
+interface HoverMarkup {
+  readonly kind: MarkupKind;
+  readonly code: (code: string) => string;
+}
+
+const MARKDOWN: HoverMarkup = { kind: 'markdown', code: fencedRaftCode };
+const PLAIN_TEXT: HoverMarkup = { kind: 'plaintext', code: (code) => code };
+
+function statementHelpParagraphs(
+  { usage, help, options, example, forms }: CommandHelp,
+  { code }: HoverMarkup,
+): string[] {
   const listed = (table: Readonly<Record<string, string>>): string =>
     Object.entries(table)
       .map(([words, meaning]) => `- \`${words}\`: ${meaning}`)
       .join('\n');
   const hasCondition = usage.some((form) => form.includes('CONDITION'));
-  return markdownContent(
-    fencedRaftCode(usage.join('\n')),
+  return [
+    code(usage.join('\n')),
     help,
     listed(options),
-    forms.includes(example) ? '' : `For example:\n\n${fencedRaftCode(example)}`,
+    forms.includes(example) ? '' : `For example:\n\n${code(example)}`,
     hasCondition ? `Conditions:\n\n${listed(CONDITION_HELP)}` : '',
-  );
+  ];
 }
 
 /** The quick fixes of all diagnostics that overlap the lines of a range. */
@@ -140,10 +153,6 @@ function documentLineText(document: TextDocument, line: number): string {
     end: { line: line + 1, character: 0 },
   });
   return text.length > MAX_ANALYSED_LINE_LENGTH ? '#' : text.replace(/[\r\n]+$/, '');
-}
-
-function markdownContent(...paragraphs: readonly string[]): MarkupContent {
-  return { kind: 'markdown', value: paragraphs.filter((text) => text !== '').join('\n\n') };
 }
 
 /** Wraps code in a Markdown fence that is longer than any run of backticks in the code. */

@@ -5,15 +5,18 @@ import {
   createConnection,
   DidChangeWatchedFilesNotification,
   type ClientCapabilities,
+  ErrorCodes,
   LSPErrorCodes,
   ResponseError,
   type ServerCapabilities,
   type TextDocumentIdentifier,
   TextDocumentSyncKind,
+  type WorkspaceEdit,
 } from 'vscode-languageserver/node';
 import { TextDocument } from 'vscode-languageserver-textdocument';
 import { PROJECT_FILE_NAME } from '../../system/project-file.ts';
 import { packageVersion } from '../../system/version.ts';
+import { actionsFor, APPLY_EDIT_COMMAND, symbolsFor, takesActionLiterals } from './capabilities.ts';
 import { SEMANTIC_TOKENS_LEGEND, semanticTokensOf } from './colours.ts';
 import { completionsAt, hoverAt, quickFixesIn } from './editing.ts';
 import { formattingEditsFor } from './formatting.ts';
@@ -24,7 +27,6 @@ const LSP_SERVER_CAPABILITIES: ServerCapabilities = {
   textDocumentSync: { openClose: true, change: TextDocumentSyncKind.Incremental },
   completionProvider: { triggerCharacters: ['.'] },
   hoverProvider: true,
-  codeActionProvider: { codeActionKinds: ['quickfix'] },
   documentFormattingProvider: true,
   // Without this, `gq` in Neovim would join the lines like prose.
   documentRangeFormattingProvider: true,
@@ -42,6 +44,10 @@ const hasDiagnosticResults = ({ findings }: DocumentVersion): boolean => finding
 export function startLanguageServer(): void {
   const connection = createConnection(process.stdin, process.stdout);
   let client: ClientCapabilities = {};
+  let isShutDown = false;
+  const refuseAfterShutdown = (): void => {
+    if (isShutDown) throw new ResponseError(ErrorCodes.InvalidRequest, 'the server is shut down');
+  };
   let folders: readonly string[] = [];
   const canRefresh = (): boolean => client.workspace?.inlayHint?.refreshSupport === true;
   const ignore = (): undefined => undefined;
@@ -62,6 +68,7 @@ export function startLanguageServer(): void {
       isKnown: (version: DocumentVersion) => boolean = () => true,
     ) =>
     async (params: Params): Promise<Result | null> => {
+      refuseAfterShutdown();
       const { uri } = params.textDocument;
       let version = workspace.versionOf(uri);
       const asked = version?.document.version;
@@ -81,8 +88,12 @@ export function startLanguageServer(): void {
     folders = workspaceFolders?.map(({ uri }) => uri) ?? (rootUri ? [rootUri] : []);
     workspace.setFolders(folders);
     const serverInfo = { name: 'whitewater', version: packageVersion() };
-    return { capabilities: LSP_SERVER_CAPABILITIES, serverInfo };
+    const fixes: ServerCapabilities = takesActionLiterals(client)
+      ? { codeActionProvider: { codeActionKinds: ['quickfix'] } }
+      : { codeActionProvider: true, executeCommandProvider: { commands: [APPLY_EDIT_COMMAND] } };
+    return { capabilities: { ...LSP_SERVER_CAPABILITIES, ...fixes }, serverInfo };
   });
+  connection.onShutdown(() => void (isShutDown = true));
   connection.onInitialized(() => {
     if (client.workspace?.didChangeWatchedFiles?.dynamicRegistration) {
       const watchers = [{ globPattern: '**/*.raft' }, { globPattern: `**/${PROJECT_FILE_NAME}` }];
@@ -122,18 +133,35 @@ export function startLanguageServer(): void {
       ({ lastReading }) => lastReading !== undefined,
     ),
   );
-  connection.onHover(answering((version, { position }) => hoverAt(version, position), isParsed));
+  connection.onHover(
+    answering((version, { position }) => hoverAt(version, position, client), isParsed),
+  );
   connection.onDefinition(
     answering(({ reading }, { position }) => definitionAt(reading, position), isParsed),
   );
-  connection.onDocumentSymbol(answering(documentSymbolsOf, isParsed));
+  connection.onDocumentSymbol(
+    answering(
+      (version) => symbolsFor(client, version.document.uri, documentSymbolsOf(version)),
+      isParsed,
+    ),
+  );
   connection.onDocumentFormatting(answering(({ document }) => formattingEditsFor(document)));
   connection.onDocumentRangeFormatting(
     answering(({ document }, { range }) => formattingEditsFor(document, range)),
   );
   connection.onCodeAction(
-    answering((version, { range }) => quickFixesIn(version, range, client), hasDiagnosticResults),
+    answering(
+      (version, { range }) => actionsFor(client, quickFixesIn(version, range, client)),
+      hasDiagnosticResults,
+    ),
   );
+  connection.onExecuteCommand(async ({ command, arguments: [edit] = [] }) => {
+    refuseAfterShutdown();
+    if (command !== APPLY_EDIT_COMMAND)
+      throw new ResponseError(ErrorCodes.InvalidParams, `there is no command ${command}`);
+    await connection.workspace.applyEdit({ edit: edit as WorkspaceEdit });
+    return null;
+  });
   connection.languages.semanticTokens.on(answering(({ document }) => semanticTokensOf(document)));
   connection.languages.inlayHint.on(
     answering(
