@@ -33,6 +33,7 @@ export interface Cache {
 
 export interface Workflow {
   readonly events: readonly string[];
+  readonly permissions?: Values;
   readonly mayFail: boolean;
   /** The steps before the action. */
   readonly install: readonly WorkflowStep[];
@@ -41,13 +42,14 @@ export interface Workflow {
 
 /** Reads a workflow with one job, whose last step is the action. */
 export function workflowIn(text: string): Workflow {
-  const { on, jobs } = parse(text) as {
+  const { on, permissions, jobs } = parse(text) as {
     on: object;
+    permissions: Values;
     jobs: Record<string, { steps: WorkflowStep[]; 'continue-on-error'?: boolean }>;
   };
   const [{ steps, 'continue-on-error': mayFail = false }] = Object.values(jobs);
   const [install, action] = [steps.slice(0, -1), steps[steps.length - 1]];
-  return { events: Object.keys(on), mayFail, install, action };
+  return { events: Object.keys(on), permissions, mayFail, install, action };
 }
 
 export class Job {

@@ -60,6 +60,13 @@ test.each(SUPPORTED)('the project for %s is whole', async (name, language) => {
   const [push, nightly] = [PUSH_WORKFLOW_PATH, NIGHTLY_WORKFLOW_PATH].map((file) =>
     workflowIn(textOf(file)),
   );
+  for (const { permissions, install } of [push, nightly]) {
+    expect(permissions).toEqual({ contents: 'read' });
+    expect(install.slice(0, 2)).toMatchObject([
+      { with: { 'persist-credentials': false } },
+      { with: { 'node-version': 24 } },
+    ]);
+  }
   expect(push.events).toEqual(['push', 'pull_request']);
   expect(push.action.with).toMatchObject({
     adapter,

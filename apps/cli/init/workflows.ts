@@ -21,6 +21,7 @@ export function githubWorkflowFiles(
   const push = `# A commit always gets the same result. The nightly workflow searches for rarer bugs.
 name: Whitewater
 on: { push: {}, pull_request: {} }
+permissions: { contents: read }
 jobs:
   raft:
     runs-on: ubuntu-latest
@@ -36,6 +37,7 @@ ${workflowStepsYaml(language, named, [
 # In a public repository, GitHub disables it after 60 days without activity.
 name: Whitewater nightly
 on: { schedule: [{ cron: '0 3 * * *' }], workflow_dispatch: {} }
+permissions: { contents: read }
 jobs:
   search:
     runs-on: ubuntu-latest
@@ -70,9 +72,9 @@ function workflowStepsYaml(
     search,
   ].flat();
   return [
-    'uses: actions/checkout@v6',
+    'uses: actions/checkout@v6\n  with: { persist-credentials: false }',
     // setup-node enables its cache if package.json names npm, and then fails without a lock file.
-    'uses: actions/setup-node@v6\n  with: { node-version: 22, package-manager-cache: false }',
+    'uses: actions/setup-node@v6\n  with: { node-version: 24, package-manager-cache: false }',
     setUp ?? [],
     `name: Install Whitewater
   env:
