@@ -43,6 +43,8 @@ export class RaftFailure extends Error {
     const { verdict, failure, ticks, seed, hash } = failed;
     this.verdict = verdict;
     this.failure = failure;
+    // Test runners print every enumerable property of an error, and the events can have megabytes.
+    Object.defineProperty(this, 'failure', { enumerable: false });
     this.property = failure.property?.name;
     this.expected = failure.expected;
     this.observed = failure.observed;

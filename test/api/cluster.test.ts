@@ -26,6 +26,14 @@ function led(options: ClusterOptions = {}): Cluster {
   return cluster;
 }
 
+it('a failure keeps its events from a test runner, which prints what is enumerable', () => {
+  const cluster = createCluster();
+  cluster.runRandom(50);
+  const thrown = thrownBy(() => cluster.check('9 followers'));
+  expect(thrown.failure.events.length).toBeGreaterThan(100);
+  expect(JSON.stringify(thrown).length).toBeLessThan(2_000);
+});
+
 /** The failure that a call throws. */
 function thrownBy(call: () => unknown): RaftFailure {
   try {
