@@ -5,7 +5,7 @@
 
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { relative } from 'node:path';
+import { isAbsolute, relative } from 'node:path';
 import { globSync } from 'tinyglobby';
 import { loadOrBuildPage } from '../../apps/system/page/built.ts';
 import {
@@ -60,7 +60,9 @@ function node(...words: string[]): void {
 
 /** An install from Git runs no `prepack`. It is known by the folder in which npm was started. */
 function isForAnotherProject(): boolean {
-  return relative('.', process.env.INIT_CWD ?? '.').startsWith('..');
+  const way = relative('.', process.env.INIT_CWD ?? '.');
+  // On Windows, no relative path leads to another drive.
+  return way.startsWith('..') || isAbsolute(way);
 }
 
 keepCurrent('dist/command/main.js', 'dist/build.stamp', buildCommand);
