@@ -23,7 +23,7 @@ import { withFingerprintComment } from '../system/files/fingerprint.ts';
 import { freeFileName } from '../system/files/free-name.ts';
 import { plantedBugComments } from '../system/failures/remarks.ts';
 import { makeFolder } from '../system/files/make-folder.ts';
-import { replaceFile } from '../system/files/replace.ts';
+import { saveOutput } from '../system/files/save-output.ts';
 import { followSymlinks, checkedOutputPath } from '../system/files/target.ts';
 import { yieldToEventLoop, type CommandHost, proseWrapWidth, writeJson } from '../system/host.ts';
 import { createProgressDisplay, type ProgressDisplay, timeLeftText } from '../system/progress.ts';
@@ -325,7 +325,7 @@ async function saveAndReportFailure(
       'give another file by --out',
     );
   }
-  replaceFile(followSymlinks(resolve(host.folder, file)), withFingerprintComment(text), file);
+  saveOutput(file, 'scenario', text, host.folder);
   if (typed.json === true) return EXIT_STATUS.failed;
   const result = await withFailureCause(engine, saved, replayed, host.interrupted, progress);
   progress.hide();

@@ -6,7 +6,7 @@ import { EXIT_STATUS, type ExitStatus, UsageError } from '../system/exit.ts';
 import { collectFilesOrStdin, type InputFile } from '../system/files/collect.ts';
 import { createConfinedFileReader } from '../system/files/port.ts';
 import { readText } from '../system/files/read.ts';
-import { replaceFile } from '../system/files/replace.ts';
+import { editFile } from '../system/files/replace.ts';
 import { followSymlinks } from '../system/files/target.ts';
 import { yieldToEventLoop, type CommandHost } from '../system/host.ts';
 import { printable, commandName, counted } from '../../sim/view/index.ts';
@@ -88,7 +88,7 @@ function formatFile(
     if (host.out.writeCommand === undefined) host.out.write(laidOut);
     else host.out.writeCommand(laidOut);
   } else if (!isSame) {
-    if (!onlyCheck && !writeFormattedFile(file, laidOut, host)) return 'bad';
+    if (!onlyCheck && !writeFormattedFile(file, read.text, laidOut, host)) return 'bad';
     host.out.write(`${shown}\n`);
   }
   for (const { line, before, after } of resolved) {
@@ -104,11 +104,16 @@ function formatFile(
  * Writes the formatted file. Reports an error and returns false if that fails, so that the other
  * files are still formatted.
  */
-function writeFormattedFile({ path, shown }: InputFile, text: string, host: CommandHost): boolean {
+function writeFormattedFile(
+  { path, shown }: InputFile,
+  read: string,
+  text: string,
+  host: CommandHost,
+): boolean {
   try {
     // Follow symbolic links. Searching a folder skips links, so if this path is a link, the user
     // named it explicitly.
-    replaceFile(followSymlinks(path), text, shown);
+    editFile(followSymlinks(path), read, text, shown);
     return true;
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;

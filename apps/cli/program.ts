@@ -115,6 +115,9 @@ export function createProgram(host: CommandHost, onStatus: (status: ExitStatus) 
       const warning = applyProjectFile(command, host.folder);
       if (warning !== undefined) host.err.write(`warning: ${warning}\n`);
     })
+    .hook('preAction', async (_, command) =>
+      (await import('./output-options.ts')).checkFileOptions(command, host.folder),
+    )
     .hook('preAction', async (_, command) => {
       if (command.getOptionValue('adapter') === undefined) return;
       built = await (await import('./build-first.ts')).buildAdapterBeforeCommand(command, host);

@@ -4,6 +4,7 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { STDERR_FILE_HEADING } from '../../apps/system/files/output-mark.ts';
 import { AdapterFailure } from '../../sim/protocol/index.ts';
 import { AdapterProcess } from '../../apps/system/adapter/process.ts';
 import { crashMessageIn } from '../../apps/system/adapter/standard-error.ts';
@@ -64,7 +65,7 @@ test('a report finds the panic between megabytes and a stack, and the file has e
   `);
   expect(out.length).toBeLessThan(5_000);
   // A second run has confirmed the failure.
-  expect(read('all.log') === (LOG + PANIC).repeat(2)).toBe(true);
+  expect(read('all.log') === STDERR_FILE_HEADING + (LOG + PANIC).repeat(2)).toBe(true);
 });
 
 test('`check-adapter` has the option that its reports name', async () => {

@@ -19,6 +19,7 @@ import { FailureFolder } from '../../apps/system/failures/folder.ts';
 import { withFingerprintComment } from '../../apps/system/files/fingerprint.ts';
 import { replaceFile } from '../../apps/system/files/replace.ts';
 import { withStatementChecksum } from '../../apps/system/files/seal.ts';
+import { openOutputStream } from '../../apps/system/files/stream.ts';
 import { whyFileMustBeKept } from '../../apps/system/files/users-work.ts';
 import { packageRoot, packageVersion } from '../../apps/system/version.ts';
 import { shellQuoted } from '../../sim/view/index.ts';
@@ -78,15 +79,24 @@ const USERS_WORK = {
   'notes.txt': 'It printed:\n\n1 passed on the built-in Raft  (1 file, default seed 1, 0.10 s)\n',
 };
 
+/** Files of the user's that begin like an output, or have the name of one. */
+const LOOKALIKES = {
+  'design.mmd': 'sequenceDiagram\n  participant n1\n  participant n2\n  n1->>n2: by hand\n',
+  'junit.xml': '<?xml version="1.0"?><testsuites><testsuite name="pytest"/></testsuites>\n',
+  'server.log': 'panic: no entry 7\n',
+};
+
 test('the definitions have output options', () => {
   expect(OUTPUTS.map(({ name, option }) => `${name} ${option}`)).toEqual(
     expect.arrayContaining(['run --output', 'replay --save', 'view --out', 'repl --history']),
   );
 });
 
-test.each(OUTPUTS)('$name $option leaves a user’s work as it is', async ({ words }) => {
-  const folder = folderWith({ ...USERS_WORK, 'fails.raft': FAILS });
-  for (const [file, text] of Object.entries(USERS_WORK)) {
+test.each(OUTPUTS)('$name $option leaves a user’s work as it is', async ({ option, words }) => {
+  // The history only grows, and any lines may have been typed.
+  const work = { ...USERS_WORK, ...(option !== '--history' && LOOKALIKES) };
+  const folder = folderWith({ ...work, 'fails.raft': FAILS });
+  for (const [file, text] of Object.entries(work)) {
     const { status, out, err } = await whitewater(folder, [...words, file]);
     expect({ file, status, out }).toEqual({ file, status: 2, out: '' });
     expect(err).toContain(file);
@@ -149,7 +159,19 @@ describe('an output may replace', () => {
       const folder = folderWith(files);
       await whitewater(folder, [...line.split(' '), '-o', 'out']);
       expect(read(folder, 'out')).not.toBe('');
-      expect(whyFileMustBeKept(join(folder, 'out'), 'report'), read(folder, 'out')).toBeUndefined();
+      expect(
+        whyFileMustBeKept(join(folder, 'out'), 'report', folder),
+        read(folder, 'out'),
+      ).toBeUndefined();
+      const text = read(folder, 'out');
+      const after = (edited: string): string | undefined => {
+        writeFileSync(join(folder, 'out'), edited);
+        return whyFileMustBeKept(join(folder, 'out'), 'report', folder);
+      };
+      expect(after(text.replaceAll('\n', '\r\n'))).toBeUndefined();
+      expect(after(`${text}My analysis.\n`)).toBe('was edited after Whitewater wrote it');
+      expect(after(`My analysis.\n${text}`)).toBeDefined();
+      expect(after(text.replace(/\d/, 'x'))).toBeDefined();
     },
   );
 
@@ -157,30 +179,35 @@ describe('an output may replace', () => {
     const folder = folderWith({});
     const words = ['suite', ...ARGUMENTS.suite, '--waive', 'two-leaders', '-o', 'out'];
     expect((await whitewater(folder, words)).status).toBe(0);
-    expect(whyFileMustBeKept(join(folder, 'out'), 'report'), read(folder, 'out')).toBeUndefined();
+    expect(
+      whyFileMustBeKept(join(folder, 'out'), 'report', folder),
+      read(folder, 'out'),
+    ).toBeUndefined();
   });
 
-  test('a text report that was cut off before its summary', async () => {
-    const folder = folderWith(files);
-    for (const file of ['fails.raft', 'passes.raft']) {
-      await whitewater(folder, ['run', file, '--no-cause', '-o', 'out']);
-      writeFileSync(join(folder, 'out'), read(folder, 'out').replace(/^\d passed[^]*/m, ''));
-      expect(whyFileMustBeKept(join(folder, 'out'), 'report'), read(folder, 'out')).toBeUndefined();
-    }
-  });
-
-  const old = join(packageRoot(), 'fixtures/outputs/beginnings.json');
-  test.each(Object.entries(JSON.parse(readFileSync(old, 'utf8')) as Record<string, string>))(
-    'the output %s',
-    (_, text) => {
-      expect(whyFileMustBeKept(join(folderWith({ out: text }), 'out'), 'report')).toBeUndefined();
+  test.each(['TAP version 13\n', '{"type":"test"}\n', '✓ a\n'])(
+    'the report %j of a command that was killed',
+    (start) => {
+      const folder = folderWith({});
+      const stream = openOutputStream('out', '--output', folder);
+      stream.write(start);
+      expect(whyFileMustBeKept(join(folder, 'out'), 'report', folder)).toBeUndefined();
+      stream.close();
     },
   );
 
-  test('a log, if it is the adapter’s standard error', () => {
-    const path = join(folderWith({ 'stderr.log': 'panic: no entry 7\n' }), 'stderr.log');
-    expect(whyFileMustBeKept(path, 'log')).toBeUndefined();
-    expect(whyFileMustBeKept(path, 'report')).toBeDefined();
+  test('an unmarked file only in the folders of Whitewater, below the current one', () => {
+    const names = [
+      'a.xml',
+      'whitewater-out/a.xml',
+      'whitewater-pages/b/a.html',
+      'whitewater-out/a.raft',
+    ];
+    const folder = folderWith(Object.fromEntries(names.map((name) => [name, '<testsuites/>\n'])));
+    const isKept = (name: string, current = folder): boolean =>
+      whyFileMustBeKept(join(folder, name), 'report', current) !== undefined;
+    expect(names.map((name) => isKept(name))).toEqual([true, false, false, true]);
+    expect(isKept(names[1], join(folder, 'whitewater-out'))).toBe(true);
   });
 
   test.skipIf(IS_WINDOWS)('nothing of a log to which /dev/stdout leads', async () => {

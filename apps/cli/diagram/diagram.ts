@@ -4,7 +4,7 @@
 import { clusterSetup, type TestResult } from '../../../dsl/index.ts';
 import { isClient, type TraceEvent } from '../../../sim/index.ts';
 import { EXIT_STATUS, type ExitStatus, UsageError } from '../../system/exit.ts';
-import { replaceFile } from '../../system/files/replace.ts';
+import { saveOutput } from '../../system/files/save-output.ts';
 import { checkedOutputPath } from '../../system/files/target.ts';
 import type { CommandHost, CommandOutput } from '../../system/host.ts';
 import {
@@ -82,7 +82,7 @@ export async function diagramCommand(
   const rest = canvas.take();
   if (target === undefined) host.out.write(rest);
   else {
-    replaceFile(target, rest, out ?? '');
+    saveOutput(out ?? target, 'report', rest, host.folder);
     host.err.write(`wrote ${out ?? ''}\n`);
   }
   printTestFailureToStderr(result, host);

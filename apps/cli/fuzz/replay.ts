@@ -10,8 +10,7 @@ import { resetStderrFile } from '../../system/adapter/stderr-file.ts';
 import { type EngineOptions, loadEngine } from '../../system/engine-loader.ts';
 import { withFailureCause, runToEnd, executeAttempt } from '../../system/execute.ts';
 import { EXIT_STATUS, type ExitStatus, UsageError } from '../../system/exit.ts';
-import { withFingerprintComment } from '../../system/files/fingerprint.ts';
-import { replaceFile } from '../../system/files/replace.ts';
+import { saveOutput } from '../../system/files/save-output.ts';
 import { checkedOutputPath } from '../../system/files/target.ts';
 import { type CommandHost, writeJson } from '../../system/host.ts';
 import { rerunAsScenario } from '../../system/page/carry.ts';
@@ -175,7 +174,7 @@ export async function replayCommand(
   }
   if (typed.save !== undefined && target !== null && !interrupted.aborted) {
     const text = plan();
-    replaceFile(target, withFingerprintComment(text), typed.save);
+    saveOutput(typed.save, 'scenario', text, host.folder);
     if (format === 'json') {
       writeJson(host.out, { type: 'saved', file: typed.save, statements: countStatements(text) });
     } else

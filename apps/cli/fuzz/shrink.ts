@@ -12,7 +12,7 @@ import { countStatements } from '../../system/failures/statements.ts';
 import { findExactlyOneFile } from '../../system/files/collect.ts';
 import { withFingerprintComment } from '../../system/files/fingerprint.ts';
 import { freeFileName } from '../../system/files/free-name.ts';
-import { replaceFile } from '../../system/files/replace.ts';
+import { saveOutput } from '../../system/files/save-output.ts';
 import { followSymlinks, checkedOutputPath } from '../../system/files/target.ts';
 import { type CommandHost, writeJson } from '../../system/host.ts';
 import { createProgressDisplay, secondsText } from '../../system/progress.ts';
@@ -67,7 +67,7 @@ export async function shrinkCommand(
       'give another file, so that what it says is not lost',
     );
   }
-  const target = checkedOutputPath(out, {
+  checkedOutputPath(out, {
     option: '--out',
     folder: host.folder,
     writes: 'scenario',
@@ -90,7 +90,7 @@ export async function shrinkCommand(
   const { problem } = shrunk;
   const text = withSavingRelease(shrunk.text, packageVersion());
   if (problem !== undefined) host.err.write(`warning: ${printable(problem)}\n`);
-  replaceFile(target, withFingerprintComment(text), out);
+  saveOutput(out, 'scenario', text, host.folder);
   const failure = typed.json === true ? undefined : await rerunShrunkTest(out, text, circumstances);
   const milliseconds = host.now() - started;
   const ending = { file: file.shown, out, ...shrunk, text, budgetRuns };

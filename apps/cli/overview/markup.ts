@@ -3,6 +3,7 @@
 
 import { basename } from 'node:path';
 import { printable, shortened } from '../../../sim/view/index.ts';
+import { withoutAdapterArguments } from '../../system/files/adapter-arguments.ts';
 
 /** Inserted texts are cut to this length, because a library can put megabytes into one message. */
 const INSERTED_TEXT_LENGTH_MAX = 4_000;
@@ -27,7 +28,7 @@ export function markup(pieces: TemplateStringsArray, ...parts: readonly MarkupPa
 function htmlOf(part: MarkupPart): string {
   if (part === undefined || part === false) return '';
   if (typeof part === 'object') return 'html' in part ? part.html : part.map(htmlOf).join('');
-  const text = String(part);
+  const text = withoutAdapterArguments(String(part));
   const short =
     text.length > INSERTED_TEXT_LENGTH_MAX ? shortened(text, INSERTED_TEXT_LENGTH_MAX) : text;
   return printable(short).replace(/[&<>"]/g, (sign) => `&#${sign.charCodeAt(0)};`);
@@ -46,7 +47,7 @@ export function relativeUrlOf(file: string): string {
 /** Renders a command line, with a button that copies it. */
 export function renderCopyableCommand(line: string): Markup {
   // Each word gets a span, or a browser would also break the line after the dashes of a flag.
-  const words = line
+  const words = withoutAdapterArguments(line)
     .split(/( +)/)
     .map((word, at) => (at % 2 ? word : markup`<span>${word}</span>`));
   return markup`<div class="command"><code>${words}</code><button type="button">Copy</button></div>`;

@@ -2,7 +2,7 @@
 
 import { resolve } from 'node:path';
 import type { GoldenUpdate } from '../../../dsl/index.ts';
-import { replaceFile } from '../../system/files/replace.ts';
+import { changedMeanwhileError, editFile } from '../../system/files/replace.ts';
 import { followSymlinks } from '../../system/files/target.ts';
 import type { TestOutcome } from '../report/reporter.ts';
 import { applyGoldenUpdates } from './golden.ts';
@@ -12,7 +12,7 @@ import { readText } from '../../system/files/read.ts';
 
 /**
  * Rewrites the expected output of `show` statements, and yields each file once it is written.
- * Throws a `UsageError` if a file cannot be written.
+ * Throws a `UsageError` if a file cannot be written, or has changed while its tests ran.
  */
 export function* rewriteGolden(
   { parsed, file: named }: LoadedFile,
@@ -26,11 +26,13 @@ export function* rewriteGolden(
     const path = resolve(folder, file);
     // The parser mends the comments of some older files in memory, and that must not reach the file.
     const stored = readText(path, file);
-    const text = stored.ok && repairOldFailureFile(stored.text) === read ? stored.text : read;
+    if (!stored.ok || ![stored.text, repairOldFailureFile(stored.text)].includes(read))
+      throw changedMeanwhileError(file);
     // Follow a symbolic link only for the file that the user named, not for the files that it uses.
-    replaceFile(
+    editFile(
       path === named.path ? followSymlinks(path) : path,
-      applyGoldenUpdates(file, text, own),
+      stored.text,
+      applyGoldenUpdates(file, stored.text, own),
       file,
     );
     yield file;

@@ -2,14 +2,13 @@
 // makes many runs in one adapter process, so the run is repeated in a fresh process. Piping the
 // file into the adapter then reproduces that run.
 
-import { truncateSync } from 'node:fs';
 import type { RaftFactory } from '../../../sim/index.ts';
 import { printable } from '../../../sim/view/index.ts';
 import type { EngineOptions, RunningTest } from '../engine-loader.ts';
 import { runToEnd } from '../execute.ts';
-import { describeSystemError, UsageError } from '../exit.ts';
+import { UsageError } from '../exit.ts';
+import { openOutputStream } from '../files/stream.ts';
 import { checkedOutputPath } from '../files/target.ts';
-import { openToWrite } from '../files/write.ts';
 import type { CommandHost } from '../host.ts';
 
 /**
@@ -29,7 +28,7 @@ export function createAdapterCallSaver(
   if (file === undefined) return undefined;
   if (adapter === undefined)
     throw new UsageError('--calls-out saves the calls of an adapter', 'name it with --adapter');
-  const path = checkedOutputPath(file, {
+  checkedOutputPath(file, {
     option: '--calls-out',
     folder: host.folder,
     writes: 'report',
@@ -37,18 +36,20 @@ export function createAdapterCallSaver(
   return async (start) => {
     if (host.interrupted.aborted) return;
     const { openAdapter, commandWithInputFile } = await import('./command.ts');
-    const opened = openToWrite(path, { existing: 'append' });
-    let problem: string | undefined;
+    let opened = openOutputStream(file, '--calls-out', host.folder);
+    let problem: UsageError | undefined;
     const onCalls = (bytes: Uint8Array, areFirst: boolean): void => {
       try {
         // After a timeout, a new adapter process gets all calls again, so the file starts over.
-        // Truncate by path, because Windows cannot truncate through a descriptor that appends.
-        if (areFirst) truncateSync(path);
+        if (areFirst) {
+          opened.close();
+          opened = openOutputStream(file, '--calls-out', host.folder);
+        }
         opened.write(bytes);
       } catch (error) {
         // Report a write error after the run, because throwing here would count as a failure of the
         // run.
-        problem ??= describeSystemError(error, 'write');
+        problem ??= error as UsageError;
       }
     };
     const raft = openAdapter({ adapter, adapterTimeout, onCalls });
@@ -56,7 +57,7 @@ export function createAdapterCallSaver(
       raft.end();
       opened.close();
     });
-    if (problem !== undefined) throw new UsageError(`cannot write ${file}: ${problem}`);
+    if (problem !== undefined) throw problem;
     if (host.interrupted.aborted) return;
     host.err.write(
       `saved the calls of ${printable(`"${test}" with seed ${seed}`)}; to repeat them:\n  ${printable(commandWithInputFile(adapter, file))}\n`,

@@ -2,7 +2,7 @@
 
 import type { EngineOptions } from '../engine-loader.ts';
 import { UsageError } from '../exit.ts';
-import { isLogFileName, STDERR_FILE_HEADING } from '../files/own-output.ts';
+import { STDERR_FILE_HEADING } from '../files/output-mark.ts';
 import { replaceFile } from '../files/replace.ts';
 import { checkedOutputPath } from '../files/target.ts';
 
@@ -17,9 +17,7 @@ export function resetStderrFile(
   if (stderrOut === undefined) return undefined;
   if (adapter === undefined)
     throw new UsageError('--stderr-out keeps the output of an adapter', 'name it with --adapter');
-  const path = checkedOutputPath(stderrOut, { option: '--stderr-out', folder, writes: 'log' });
-  // An adapter can print anything, so only the file's name or a heading can later show that
-  // Whitewater wrote the file.
-  replaceFile(path, isLogFileName(path) ? '' : STDERR_FILE_HEADING, stderrOut);
+  const path = checkedOutputPath(stderrOut, { option: '--stderr-out', folder, writes: 'report' });
+  replaceFile(path, STDERR_FILE_HEADING, stderrOut);
   return path;
 }

@@ -18,7 +18,7 @@ export function freeFileName(
   const mayReplace = (path: string): boolean =>
     typeof replaces === 'function'
       ? replaces(path)
-      : whyFileMustBeKept(path, replaces) === undefined;
+      : whyFileMustBeKept(path, replaces, folder) === undefined;
   for (let count = 1; ; count++) {
     const name = count === 1 ? wanted : numberedFileName(wanted, count);
     const path = resolve(folder, name);

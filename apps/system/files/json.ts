@@ -13,13 +13,31 @@ interface JsonMistake {
 export function parseJson(
   text: string,
 ): { readonly ok: true; readonly value: unknown } | ({ readonly ok: false } & JsonMistake) {
+  let mistake: { offset: number; problem: string } | undefined;
   try {
-    return { ok: true, value: JSON.parse(text) };
+    const value: unknown = JSON.parse(text);
+    mistake = findTooDeepNesting(text);
+    if (mistake === undefined) return { ok: true, value };
   } catch {
-    const { offset, problem } = describeJsonMistakeAt(text, validJsonPrefixLength(text));
-    const lines = text.slice(0, offset).split(/\r\n|\n|\r/);
-    return { ok: false, line: lines.length, column: lines[lines.length - 1].length + 1, problem };
+    mistake = describeJsonMistakeAt(text, validJsonPrefixLength(text));
   }
+  const { offset, problem } = mistake;
+  const lines = text.slice(0, offset).split(/\r\n|\n|\r/);
+  return { ok: false, line: lines.length, column: lines[lines.length - 1].length + 1, problem };
+}
+
+/** Far more than any of our formats has, and little enough for code that recurses. */
+const JSON_DEPTH_MAX = 100;
+
+function findTooDeepNesting(json: string): { offset: number; problem: string } | undefined {
+  let [depth, isInString] = [0, false];
+  for (const { 0: sign, index: offset } of json.matchAll(/\\.|["[\]{}]/g)) {
+    if (sign === '"') isInString = !isInString;
+    else if (!isInString) depth += '[{'.includes(sign) ? 1 : -1;
+    if (depth > JSON_DEPTH_MAX)
+      return { offset, problem: `it is nested more than ${JSON_DEPTH_MAX} levels deep` };
+  }
+  return undefined;
 }
 
 function describeJsonMistakeAt(text: string, offset: number): { offset: number; problem: string } {

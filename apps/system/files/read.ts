@@ -52,8 +52,8 @@ export function readText(
 const O_READ_NONBLOCK = constants.O_RDONLY | (constants.O_NONBLOCK ?? 0);
 
 function fileTooLargeMessage(shown: string, size: number): string {
-  const millions = (bytes: number): string => `${(bytes / 1_000_000).toFixed(0)} MB`;
-  return `${shown} has ${millions(size)}; a file has at most ${millions(FILE_BYTES_MAX)}`;
+  const grouped = (bytes: number): string => bytes.toLocaleString('en-US');
+  return `${shown} has ${grouped(size)} bytes; a file has at most ${grouped(FILE_BYTES_MAX)}`;
 }
 
 /**

@@ -59,7 +59,9 @@ export function refuseToOverwriteUserFile(
   { option, folder, writes }: OutputCheckOptions,
 ): void {
   const path = resolve(folder, typed);
-  const work = isStreamPath(path) ? undefined : whyFileMustBeKept(followSymlinks(path), writes);
+  const work = isStreamPath(path)
+    ? undefined
+    : whyFileMustBeKept(followSymlinks(path), writes, folder);
   if (work === undefined) return;
   // With `-o tests/*.raft`, the user forgot the report's name and the shell put a test in its
   // place. So do not suggest another .raft name.
@@ -69,7 +71,7 @@ export function refuseToOverwriteUserFile(
     : unusedNumberedName(typed, folder);
   throw new UsageError(
     `${printable(typed)} ${work}, so ${option} does not write to it`,
-    `name another file, as in ${option} ${printable(shellQuoted(other))}`,
+    `name another file, as in ${option} ${printable(shellQuoted(other))}${isMisplaced ? '' : ', or delete that one'}`,
   );
 }
 

@@ -11,13 +11,15 @@ import {
   rmSync,
   type Stats,
   writeFileSync,
+  writeSync,
 } from 'node:fs';
 import { UsageError } from '../exit.ts';
+import { freeDraftPath } from './drafts.ts';
 
 /**
  * What becomes of a file that is there. It keeps its mode in every case.
  * - `create`: it is an error.
- * - `replace`: `close` replaces it in one step, so an interruption leaves the old or the new text.
+ * - `replace`: `close` replaces it in one step, so even a power cut leaves the old or the new text.
  * - `truncate`, `append`: it is written in place, and may be a device or a pipe.
  *
  * The first two never follow a symbolic link. The others do, so they are only for the user's paths.
@@ -32,12 +34,16 @@ interface WriteOptions {
   readonly mode?: number;
   /** The stats of a file that the new file will replace later, and whose mode and owner it gets. */
   readonly accessOf?: Stats | undefined;
-  /** Whether `close` waits for the disk. */
+  /** Whether `close` waits for the disk. It always does before it replaces a file. */
   readonly syncs?: boolean;
+  /** Called just before a file is replaced. If it throws, the file stays. */
+  readonly beforeReplacing?: (() => void) | undefined;
 }
 
 interface WritableFile {
   write(data: string | Uint8Array): void;
+  /** Writes over earlier bytes of a regular file. */
+  overwrite(text: string, position: number): void;
   close(): void;
   /** Closes the file after an error, and removes it if it is new. */
   abandon(): void;
@@ -53,9 +59,7 @@ export function openToWrite(path: string, options: WriteOptions): WritableFile {
   const { existing, shown = path, mode, syncs = false } = options;
   const isDraft = existing === 'replace';
   const old = isDraft ? requireRegularFile(path, shown) : options.accessOf;
-  const opened = isDraft ? `${path}.${process.pid}.tmp` : path;
-  // A killed process with the same pid may have left this temporary file behind.
-  if (isDraft) rmSync(opened, { force: true });
+  const opened = isDraft ? freeDraftPath(path) : path;
   const descriptor = openSync(
     opened,
     OPEN_FLAGS_BY_POLICY[existing],
@@ -69,10 +73,12 @@ export function openToWrite(path: string, options: WriteOptions): WritableFile {
   };
   return {
     write: (data) => writeFileSync(descriptor, data),
+    overwrite: (text, position) => void writeSync(descriptor, text, position),
     close() {
       if (old !== undefined) copyOwnerAndMode(old, descriptor);
-      if (syncs) fsyncSync(descriptor);
+      if (syncs || (isDraft && old !== undefined)) fsyncSync(descriptor);
       release();
+      options.beforeReplacing?.();
       if (isDraft) renameSync(opened, path);
     },
     abandon() {

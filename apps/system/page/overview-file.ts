@@ -7,7 +7,8 @@
 import { lstatSync, readFileSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { printable } from '../../../sim/view/index.ts';
-import { replaceFile } from '../files/replace.ts';
+import { saveOutput } from '../files/save-output.ts';
+import { whyFileMustBeKept } from '../files/users-work.ts';
 import type { CommandHost } from '../host.ts';
 import { makePagesFolder } from './write.ts';
 
@@ -40,23 +41,24 @@ export function writeOverviewFile(
   makePagesFolder(pages, folder);
   const pathOf = (file: string): string => resolve(folder, pages, file);
   const write = (file: string, text: string): void =>
-    replaceFile(pathOf(file), text, join(pages, file));
+    saveOutput(join(pages, file), 'report', text, folder);
+  const read = (file: string): ReturnType<typeof readOverviewAt> =>
+    readOverviewAt(pathOf(file), folder);
   const own = overviewFileNameFor(label.kind);
-  const [index, side] = [INDEX_FILE_NAME, own].map((file) => readOverviewAt(pathOf(file)));
+  const [index, side] = [INDEX_FILE_NAME, own].map(read);
   const file = index === 'foreign' ? own : INDEX_FILE_NAME;
   if (index === 'foreign') {
     const way = side === 'foreign' ? 'name another folder with --html' : `see ${join(pages, own)}`;
-    const text = `${join(pages, INDEX_FILE_NAME)} is not an overview of Whitewater, so it was left as it is; ${way}`;
+    const text = `${join(pages, INDEX_FILE_NAME)} is not marked as an unedited overview of Whitewater, so it was left as it is; ${way}`;
     err.write(`warning: ${printable(text)}\n`);
     if (side === 'foreign') return undefined;
   }
   if (typeof index === 'object' && index.label.kind !== label.kind) {
     const aside = overviewFileNameFor(index.label.kind);
-    if (readOverviewAt(pathOf(aside)) !== 'foreign')
-      write(aside, index.text.replace(/<aside>.*<\/aside>/, ''));
+    if (read(aside) !== 'foreign') write(aside, index.text.replace(/<aside>.*<\/aside>/, ''));
   }
   const neighbours = OVERVIEW_COMMANDS.filter((kind) => kind !== label.kind).flatMap((kind) => {
-    const other = readOverviewAt(pathOf(overviewFileNameFor(kind)));
+    const other = read(overviewFileNameFor(kind));
     return typeof other === 'object' ? { ...other.label, file: overviewFileNameFor(kind) } : [];
   });
   const json = JSON.stringify(label).replaceAll('>', '\\u003e');
@@ -71,13 +73,15 @@ function overviewFileNameFor(kind: OverviewMetadata['kind']): string {
 
 /**
  * Reads the overview page at a path. Returns `nothing` if the path is unused, and `foreign` if it
- * holds anything else.
+ * holds anything else, or an overview that may have been edited.
  */
 function readOverviewAt(
   path: string,
+  folder: string,
 ): 'nothing' | 'foreign' | { label: OverviewMetadata; text: string } {
   const stats = lstatSync(path, { throwIfNoEntry: false });
   if (stats === undefined) return 'nothing';
+  if (whyFileMustBeKept(path, 'report', folder) !== undefined) return 'foreign';
   try {
     const text = stats.isFile() ? readFileSync(path, 'utf8') : '';
     if (!text.startsWith(OVERVIEW_HTML_PREFIX)) return 'foreign';

@@ -4,10 +4,10 @@ import { createHash } from 'node:crypto';
 import { basename, dirname, join, resolve } from 'node:path';
 import { type CarriedRun, packRun, RUN_SLOT } from '../../web/data/index.ts';
 import { describeSystemError, UsageError } from '../exit.ts';
+import { withoutAdapterArguments } from '../files/adapter-arguments.ts';
 import { freeFileName } from '../files/free-name.ts';
 import { makeFolder } from '../files/make-folder.ts';
-import { replaceFile } from '../files/replace.ts';
-import { followSymlinks } from '../files/target.ts';
+import { saveOutput } from '../files/save-output.ts';
 import { loadOrBuildPage } from './built.ts';
 
 /** The folder for HTML pages, unless the user names another. */
@@ -45,7 +45,7 @@ export function makePagesFolder(pages: string, folder: string): void {
 
 /**
  * Writes the viewer with an embedded run to `file`, and creates missing folders. `file` is relative
- * to `folder`, and is overwritten without a check. Errors: a `UsageError`.
+ * to `folder`. Errors: a `UsageError`, also if the file is the user's work.
  */
 export async function writeViewerPage(
   run: CarriedRun,
@@ -54,9 +54,10 @@ export async function writeViewerPage(
 ): Promise<void> {
   const template = (await loadOrBuildPage('viewer')).get('index.html') ?? '';
   makePagesFolder(dirname(file), folder);
-  replaceFile(
-    followSymlinks(resolve(folder, file)),
-    template.replace(RUN_SLOT, await packRun(run)),
-    file,
-  );
+  const shared = {
+    ...run,
+    reproduce: withoutAdapterArguments(run.reproduce),
+    notices: run.notices.map(withoutAdapterArguments),
+  };
+  saveOutput(file, 'report', template.replace(RUN_SLOT, await packRun(shared)), folder);
 }

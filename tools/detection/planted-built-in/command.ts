@@ -13,7 +13,7 @@ import {
 import { resolveSeedOption } from '../../../apps/cli/run/seed.ts';
 import { isTicketSeed } from '../../../fuzz/index.ts';
 import { EXIT_STATUS, type ExitStatus, UsageError } from '../../../apps/system/exit.ts';
-import { replaceFile } from '../../../apps/system/files/replace.ts';
+import { saveOutput } from '../../../apps/system/files/save-output.ts';
 import { checkedOutputPath } from '../../../apps/system/files/target.ts';
 import type { CommandHost } from '../../../apps/system/host.ts';
 import { createProgressDisplay } from '../../../apps/system/progress.ts';
@@ -196,7 +196,12 @@ async function runBenchmark(
     if (page !== undefined && interrupted.aborted) {
       host.err.write(`${out ?? ''} was not written, because some bugs were not searched for\n`);
     } else if (page !== undefined) {
-      replaceFile(page, await pageOf(rows, unusableBugs, options.command), out ?? page);
+      saveOutput(
+        out ?? page,
+        'report',
+        await pageOf(rows, unusableBugs, options.command),
+        host.folder,
+      );
     }
     return status;
   } finally {
