@@ -45,9 +45,19 @@ export function started(folder: string, line: string | string[], env = {}): Star
 }
 
 /** A worker whose jobs come back one or two seconds after its death. */
-export function worker({ url }: RedisServer, ...words: string[]): Started {
+export function worker(redis: RedisServer, ...words: string[]): Started {
+  return workerIn(folderWith({}), redis, ...words);
+}
+
+/** The files of a project, whose only source is `raft.txt`. */
+export function projectOf(adapter: string): Record<string, string> {
+  const project = JSON.stringify({ adapter, sources: ['raft.txt'] });
+  return { 'whitewater.config.json': project, 'raft.txt': 'today' };
+}
+
+export function workerIn(folder: string, { url }: RedisServer, ...words: string[]): Started {
   const common = ['worker', '--queue', url, '--queue-timeout', '6', '--jobs', '1'];
-  return started(folderWith({}), [...common, ...words]);
+  return started(folder, [...common, ...words]);
 }
 
 /** The command of `core-program.ts`. */

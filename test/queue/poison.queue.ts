@@ -9,7 +9,7 @@ import { Adapter, type Call, connectionTo } from '../../sim/protocol/index.ts';
 import { resultOf } from '../cli/shards/sharded.ts';
 import { folderWith, until } from '../cli/surroundings.ts';
 import { answerer } from '../protocol/core-adapter.ts';
-import { coreProgram, started, startedRedis, worker } from './fleet.ts';
+import { coreProgram, projectOf, started, startedRedis, workerIn } from './fleet.ts';
 
 /** The seed that the first node of run 1.2 gets. */
 function poisonedSeed(): string {
@@ -32,10 +32,10 @@ test.each([
   const redis = await startedRedis();
   const folder = folderWith({});
   const sign = join(folder, 'poisoned');
-  const tested = ['--adapter', coreProgram(poisonedSeed(), sign)];
+  const tested = projectOf(coreProgram(poisonedSeed(), sign));
   const words = `fuzz --queue ${redis.url} --runs ${runs} --ticks 10 --json --no-shrink`.split(' ');
-  const command = started(folder, [...words, ...tested]);
-  let working = worker(redis, ...tested);
+  const command = started(folderWith(tested), words);
+  let working = workerIn(folderWith(tested), redis);
   for (;;) {
     await until(() => existsSync(sign) || command.child.exitCode !== null);
     if (!existsSync(sign)) break;
@@ -45,7 +45,7 @@ test.each([
       process.kill(Number(child.toString()), 'SIGKILL');
     } else {
       working.child.kill('SIGKILL');
-      working = worker(redis, ...tested);
+      working = workerIn(folderWith(tested), redis);
     }
   }
   const lines = resultOf(await command.ended);

@@ -5,14 +5,14 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { filesIn, resultOf } from '../cli/shards/sharded.ts';
 import { folderWith } from '../cli/surroundings.ts';
-import { coreProgram, started, startedRedis, worker } from './fleet.ts';
+import { coreProgram, projectOf, started, startedRedis, worker, workerIn } from './fleet.ts';
 
 test('with an adapter, findings, coverage, known bugs, --bail and every reporter', async () => {
   const redis = await startedRedis();
-  const tested = ['--adapter', coreProgram('faulty')];
-  const working = worker(redis, ...tested);
-  const [one, fleet] = [folderWith({}), folderWith({})];
-  const common = [...'fuzz --runs 16 --ticks 40 --no-cause'.split(' '), ...tested];
+  const tested = projectOf(coreProgram('faulty'));
+  const working = workerIn(folderWith(tested), redis);
+  const [one, fleet] = [folderWith(tested), folderWith(tested)];
+  const common = 'fuzz --runs 16 --ticks 40 --no-cause'.split(' ');
   const both = async (line: string) => {
     const words = [...common, ...line.split(' ')];
     const ends = await Promise.all([

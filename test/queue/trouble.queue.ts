@@ -1,13 +1,23 @@
 // Passwords and TLS work, and what does not work gets a sentence that says what to do.
 
 import { execFileSync } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Queue, Worker } from 'bullmq';
 import { expect, onTestFinished, test } from 'vitest';
 import type { QueueWorkerInfo } from '../../apps/system/queue/roster.ts';
 import { filesIn } from '../cli/shards/sharded.ts';
 import { folderWith, whitewater } from '../cli/surroundings.ts';
-import { clientOf, coreProgram, reservedRedis, started, startedRedis, worker } from './fleet.ts';
+import {
+  clientOf,
+  coreProgram,
+  projectOf,
+  reservedRedis,
+  started,
+  startedRedis,
+  worker,
+  workerIn,
+} from './fleet.ts';
 
 const SECRET = 'hunter2';
 const SMALL = '--runs 4 --ticks 10';
@@ -66,18 +76,20 @@ test('a password and TLS work from the environment, and the password appears now
   expect(await refusal(`fuzz --queue ${url.replace('rediss', 'redis')}`)).toMatch(/with TLS/);
 
   // The adapter prints its environment.
-  const folder = folderWith({ 'loud.sh': `env >&2\nexec ${coreProgram()}\n` });
+  const folder = folderWith({
+    'loud.sh': `env >&2\nexec ${coreProgram()}\n`,
+    ...projectOf('sh loud.sh'),
+  });
   const trust = { NODE_EXTRA_CA_CERTS: certificate };
-  const adapter = ['--adapter', 'sh loud.sh'];
-  const words = [...`fuzz --queue ${url} --ticks 10 --out .`.split(' '), ...adapter];
+  const words = `fuzz --queue ${url} --ticks 10 --out .`.split(' ');
   const interrupted = started(folder, [...words, '--runs', '4'], trust);
   await interrupted.says(/waiting for a worker/);
   interrupted.child.kill('SIGINT');
   await interrupted.ended;
   const progress = filesIn(folder);
   const env = { ...trust, WHITEWATER_QUEUE: url };
-  const working = started(folder, ['worker', '-j', '1', '--stderr-out', 'log', ...adapter], env);
-  const line = [...`fuzz --queue --json --out . ${SMALL}`.split(' '), ...adapter];
+  const working = started(folder, ['worker', '-j', '1', '--stderr-out', 'log'], env);
+  const line = `fuzz --queue --json --out . ${SMALL}`;
   const done = await started(folder, line, env).ended;
   expect(done).toMatchObject({
     status: 0,
@@ -120,9 +132,32 @@ test('a Redis that stays away ends the command', async () => {
   });
 });
 
+test('no worker answers for other code', async () => {
+  const redis = await startedRedis();
+  const adapter = coreProgram();
+  const line = `fuzz --queue ${redis.url} --runs 1 --ticks 10 --fresh`;
+  const fuzz = (files: Record<string, string>) => started(folderWith(files), line).ended;
+  const refused = (text: string) => ({ status: 2, err: expect.stringContaining(text) as unknown });
+  const [today, home] = [projectOf(adapter), folderWith(projectOf(adapter))];
+  const working = workerIn(home, redis);
+  expect(await fuzz(today)).toMatchObject({ status: 0 });
+  expect(await fuzz({ ...today, 'raft.txt': 'tomorrow' })).toMatchObject(refused('other sources'));
+  const withFlag = projectOf(adapter.replace(' ', ' --no-warnings '));
+  expect(await fuzz(withFlag)).toMatchObject(refused('other sources'));
+  writeFileSync(join(home, 'raft.txt'), 'tomorrow');
+  expect(await fuzz(today)).toMatchObject(refused('raft.txt has changed since the worker began'));
+  working.child.kill('SIGTERM');
+
+  const unlisted = refused('a queue needs the sources');
+  expect(await fuzz({ 'whitewater.config.json': JSON.stringify({ adapter }) })).toMatchObject(
+    unlisted,
+  );
+  expect(await worker(redis, '--adapter', adapter).ended).toMatchObject(unlisted);
+});
+
 test('a worker with another implementation takes nothing, and is named', async () => {
   const redis = await startedRedis();
-  const other = worker(redis, '--adapter', coreProgram(), '--queue-timeout', '600');
+  const other = workerIn(folderWith(projectOf(coreProgram())), redis, '--queue-timeout', '600');
   await other.says(/^worker \S+ tests /);
   expect(await refusal(`fuzz --queue ${redis.url} --queue-timeout 1`)).toMatch(
     /for 1 second, there was no worker for the core .*\nhint: start one .*\na worker there tests something else: /,

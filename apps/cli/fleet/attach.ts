@@ -8,7 +8,6 @@ import { commandLineWithOptions } from '../command-line.ts';
 import { runnerSettingsOf } from '../fuzz/options.ts';
 import type { SessionContext } from '../fuzz/run-session.ts';
 import {
-  codeChecksumOf,
   raftIdentityOf,
   formatRaftIdentity,
   portableSession,
@@ -16,6 +15,7 @@ import {
 } from '../fuzz/subject.ts';
 import { RedisQueueRunner } from './fleet-runner.ts';
 import { knownBugPatternsForWorkers, queueNameOf, JOB_FORMAT_VERSION } from './jobs.ts';
+import { sharedCodeChecksumOf } from './same-code.ts';
 import { queueTimeoutMsOf } from '../fuzz/queue-options.ts';
 
 export interface QueueAttachment {
@@ -42,6 +42,7 @@ export async function attachToQueue(
   }: Pick<SessionContext, 'session' | 'options' | 'host' | 'reporter' | 'variants'>,
 ): Promise<QueueAttachment> {
   const { adapter, adapterTimeout, bug, project, builtIn } = options;
+  const sources = sharedCodeChecksumOf(subject, host.folder);
   const identity = await raftIdentityOf(subject);
   const worker = { queue: address.again, adapter, adapterTimeout, bug, project, builtIn };
   const start = `start one on each machine: ${commandLineWithOptions(`${commandName()} worker`, worker)}`;
@@ -70,7 +71,7 @@ export async function attachToQueue(
   const head = {
     version: JOB_FORMAT_VERSION,
     identity,
-    sources: codeChecksumOf(subject),
+    sources,
     ...runnerSettingsOf(portableSession(session), options),
     patterns,
   } as const;

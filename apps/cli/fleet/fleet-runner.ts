@@ -156,7 +156,7 @@ export class RedisQueueRunner implements RangeRunner {
 function invalidQueueDataError(message: string): UsageError {
   return new UsageError(
     message,
-    'give all workers the same build of Whitewater, and let nothing else write to its keys in Redis',
+    'give all workers the same code and the same build of Whitewater, and let nothing else write to its keys in Redis',
     'then repeat this command, and it continues',
   );
 }

@@ -38,7 +38,7 @@ const JobVersionSchema = Type.Literal(JOB_FORMAT_VERSION);
 const SharedJobFieldsSchema = strictObjectSchema({
   version: JobVersionSchema,
   identity: RaftIdentitySchema,
-  /** A checksum of the project's `sources` and libraries, if the project has any. */
+  /** A checksum of the adapter's code and commands. Absent without an adapter. */
   sources: optional(StringSchema),
   ...RunnerSettingsSchema.properties,
   /**
@@ -127,7 +127,7 @@ export function whyJobIsRefused(
   const job = data as Job;
   const [theirs, ours] = [job.identity, own].map(formatRaftIdentity);
   if (theirs !== ours) return `it is for ${theirs}, but the worker tests ${ours}`;
-  if (sources !== undefined && (job.sources ?? sources) !== sources)
+  if (job.sources !== sources)
     return 'the worker was started with other sources; give it the same code, and start it again';
   if ('shrink' in job) return undefined;
   const runs = job.range.to - job.range.from;

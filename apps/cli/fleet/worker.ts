@@ -2,6 +2,7 @@
 // session that tests the same Raft implementation as the worker.
 
 import { availableParallelism, hostname } from 'node:os';
+import { formatFileChanges } from '../../system/code/checksums.ts';
 import { type EngineOptions, loadEngine } from '../../system/engine-loader.ts';
 import { EXIT_STATUS, type ExitStatus, UsageError } from '../../system/exit.ts';
 import { type CommandHost, writeJson } from '../../system/host.ts';
@@ -9,12 +10,7 @@ import { RedisAddress } from '../../system/queue/address.ts';
 import { consumeQueueJobs, type QueueJobResult } from '../../system/queue/consumer.ts';
 import { ProcessPool } from '../../system/workers/index.ts';
 import { counted, printable } from '../../../sim/view/index.ts';
-import {
-  codeChecksumOf,
-  raftIdentityOf,
-  formatRaftIdentity,
-  loadFuzzTarget,
-} from '../fuzz/subject.ts';
+import { raftIdentityOf, formatRaftIdentity, loadFuzzTarget } from '../fuzz/subject.ts';
 import type { FaultedTestSource } from '../fuzz/summary.ts';
 import { ThreadRunner } from '../fuzz/threads/thread-runner.ts';
 import {
@@ -29,6 +25,7 @@ import {
   type WorkerResult,
   JOB_FORMAT_VERSION,
 } from './jobs.ts';
+import { sharedCodeChecksumOf } from './same-code.ts';
 import { queueTimeoutMsOf, type RawQueueOptions } from '../fuzz/queue-options.ts';
 
 export interface WorkerCommandOptions extends RawQueueOptions, EngineOptions {
@@ -43,6 +40,7 @@ export async function workerCommand(
   const { jobs = availableParallelism(), json = false } = typed;
   const address = new RedisAddress(typed.queue ?? true);
   const subject = await loadFuzzTarget(typed, host, { loadEngine });
+  const sources = sharedCodeChecksumOf(subject, host.folder);
   const identity = await raftIdentityOf(subject);
   const signal = host.interrupted;
   const card = { name: `${hostname()}/${process.pid}`, jobs, tests: formatRaftIdentity(identity) };
@@ -79,12 +77,13 @@ export async function workerCommand(
     done.runs += summary?.totals.runs ?? 0;
     return summary && { version: JOB_FORMAT_VERSION, summary };
   };
+  const refuse = (refused: string): QueueJobResult => {
+    note(`refused a job: ${refused}`);
+    return { refused };
+  };
   const work = async (data: unknown): Promise<QueueJobResult> => {
-    const refused = whyJobIsRefused(data, identity, codeChecksumOf(subject));
-    if (refused !== undefined) {
-      note(`refused a job: ${refused}`);
-      return { refused };
-    }
+    const refused = whyJobIsRefused(data, identity, sources);
+    if (refused !== undefined) return refuse(refused);
     const { profile, seed, tests } = (data as Job).campaign;
     const faults = tests ? 'tests with one more fault' : `profile ${profile}`;
     const line = `works on a fuzz session: ${faults}, seed ${seed}`;
@@ -94,6 +93,9 @@ export async function workerCommand(
       stop();
       throw workerFailureError(error);
     });
+    // Each new process of the adapter loads the code that is there by then.
+    const change = formatFileChanges(host.codeChanged?.() ?? []);
+    if (change !== undefined) return refuse(`${change} since the worker began; start it again`);
     return answer && { answer };
   };
   const onReady = (): void =>

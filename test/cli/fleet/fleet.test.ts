@@ -63,11 +63,11 @@ async function sessionWith(runs: number, poisoned: readonly number[]) {
   return { ...sum.totals, widest };
 }
 
-test('a worker refuses a job for other sources, if both sides list theirs', () => {
+test('a worker refuses a job for other sources, or for unknown ones', () => {
   const refuses = (theirs?: string, own?: string): boolean =>
     whyJobIsRefused({ ...JOB, sources: theirs }, HEAD.identity, own) !== undefined;
-  expect(refuses('a', 'b')).toBe(true);
-  expect([refuses('a', 'a'), refuses('a'), refuses(undefined, 'b')]).not.toContain(true);
+  expect([refuses('a', 'b'), refuses('a'), refuses(undefined, 'b')]).not.toContain(false);
+  expect([refuses('a', 'a'), refuses()]).not.toContain(true);
 });
 
 test('only a bounded window of jobs is handed out, however many runs there are', async () => {
