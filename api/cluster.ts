@@ -25,6 +25,7 @@ import {
 import { implementationOf } from './adapter.ts';
 import { mustBeText } from './arguments.ts';
 import { ClientHandle, type RequestHandle, requestMadeBy } from './clients.ts';
+import { raftName } from '../sim/view/index.ts';
 import { RaftFailure, ScenarioError } from './failure.ts';
 import { implementationText, RECORDS, type RunRecord } from './record.ts';
 import { type ClusterOptions, clusterSetup } from './setup.ts';
@@ -103,6 +104,11 @@ export class Cluster extends Verbs {
     RECORDS.set(this, () => this.record());
     // An invariant may be violated from the beginning.
     this.takeEvents();
+  }
+
+  /** The Raft that runs, such as `the built-in Raft`. */
+  get raft(): string {
+    return raftName({}, this.session.settings.raft?.about);
   }
 
   // ——— doing ———
@@ -443,7 +449,7 @@ export class Cluster extends Verbs {
       state: stateRows(world),
       events: world.trace?.events ?? [],
     };
-    return new RaftFailure({ verdict: 'failed', failure, ticks, seed, hash });
+    return new RaftFailure({ verdict: 'failed', failure, ticks, seed, hash, raft: this.raft });
   }
 
   /** Returns what was shown, and throws or keeps what failed. */
@@ -460,7 +466,7 @@ export class Cluster extends Verbs {
   private fail(result: TestResult, { isFinal }: { readonly isFinal: boolean }): void {
     const { failure } = result;
     if (failure === undefined) return;
-    const thrown = new RaftFailure({ ...result, failure });
+    const thrown = new RaftFailure({ ...result, failure, raft: this.raft });
     if (isFinal) this.stopped = thrown;
     this.take(thrown);
   }

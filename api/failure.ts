@@ -16,6 +16,8 @@ const COLUMNS = 100;
 /** A failure, and the run it belongs to. */
 export interface FailedRun extends Pick<TestResult, 'verdict' | 'ticks' | 'seed' | 'hash'> {
   readonly failure: Failure;
+  /** The Raft that ran, such as `the built-in Raft`. */
+  readonly raft?: string;
 }
 
 /** A cluster violated a property, or something failed. The message is the report. */
@@ -56,11 +58,11 @@ export class RaftFailure extends Error {
 }
 
 /** The report of a failure: what went wrong, why, the state of all nodes, and the events before it. */
-export function failureText({ failure, seed, hash }: FailedRun): string {
+export function failureText({ failure, seed, hash, raft }: FailedRun): string {
   const sections = [
     [printable(failure.cause?.sentence ?? withoutStack(failure.message))],
     ...failureSections(failure, { columns: COLUMNS }),
-    [`seed ${seed}, hash ${hash}`],
+    [`seed ${seed}, hash ${hash}${raft === undefined ? '' : `, on ${printable(raft)}`}`],
   ];
   return sections.map((lines) => lines.join('\n')).join('\n\n');
 }

@@ -24,7 +24,7 @@ import {
   type Strictness,
   type Workload,
 } from '../sim/index.ts';
-import { grouped, indented, printable, ruleNotes } from '../sim/view/index.ts';
+import { grouped, indented, printable, raftName, ruleNotes } from '../sim/view/index.ts';
 import { type AdapterOption, implementationOf } from './adapter.ts';
 import { mustBeObject, mustBeText, withDefaults } from './arguments.ts';
 import { failureText } from './failure.ts';
@@ -88,6 +88,8 @@ export interface ScenarioResult {
   readonly tests: readonly TestResult[];
   /** Mistakes in the text, and warnings. */
   readonly diagnostics: readonly Diagnostic[];
+  /** The Raft that ran, such as `the built-in Raft`. */
+  readonly raft: string;
   /** All of it as text: a line for each test, with the reasons for each failure. */
   readonly report: string;
 }
@@ -142,7 +144,9 @@ export function runScenario(text: string, given: ScenarioOptions = {}): Scenario
       ? []
       : [`${name} has no test: begin one with \`cluster of 3\``]),
   ];
-  return { passed, tests: results, diagnostics, report: lines.join('\n') };
+  const tested = raftName({ stage: options.stage }, raft?.about);
+  if (results.length > 0) lines.push(`on ${printable(tested)}`);
+  return { passed, tests: results, diagnostics, raft: tested, report: lines.join('\n') };
 }
 
 /** Runs the text of a scenario or of a plan. Errors: throws an `Error` with the report unless everything passed. */

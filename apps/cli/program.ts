@@ -111,9 +111,8 @@ export function createProgram(host: CommandHost, onStatus: (status: ExitStatus) 
     .hook('preAction', (_, command) => validateStageOption(command.getOptionValue('stage')))
     .hook('preAction', async (_, command) => {
       if (!command.options.some(({ long }) => long === '--adapter')) return;
-      const { applyProjectFile } = await import('./project-options.ts');
-      const warning = applyProjectFile(command, host.folder);
-      if (warning !== undefined) host.err.write(`warning: ${warning}\n`);
+      const { applyProjectFile, scenarioPathsOf } = await import('./project-options.ts');
+      applyProjectFile(command, host.folder, await scenarioPathsOf(command, host.folder));
     })
     .hook('preAction', async (_, command) =>
       (await import('./output-options.ts')).checkFileOptions(command, host.folder),

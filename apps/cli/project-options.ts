@@ -4,8 +4,10 @@ import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 import { type EditionName } from '../../sim/index.ts';
 import { shellQuoted, type TestTargetOptions } from '../../sim/view/index.ts';
 import { UsageError } from '../system/exit.ts';
+import { collectFiles } from '../system/files/collect.ts';
+import { chooseRaft, type RaftRequest } from '../system/project-choice.ts';
 import { PROJECT_FILE_NAME, readProjectFile } from '../system/project-file.ts';
-import { findEnclosingProject, outsideProjectWarning } from '../system/project-search.ts';
+import { findEnclosingProject } from '../system/project-search.ts';
 import { looksLikeReplayId } from './replay-id.ts';
 import { applyProjectStage } from './project-stage.ts';
 
@@ -21,46 +23,50 @@ const REPLAY_ID_COMMANDS = ['replay', 'view', 'diagram'];
 const SCENARIO_COMMANDS = ['run', 'fuzz', 'repl', 'shrink', 'explore', 'view', 'diagram'];
 
 /**
- * Applies the project file to a command that takes `--adapter`. Returns a warning to print, if any.
+ * The scenario files that a command's arguments select. A folder or a glob can reach into a project.
+ * The command itself reports an argument that selects nothing.
+ */
+export async function scenarioPathsOf(
+  command: CommandUnknownOpts,
+  folder: string,
+): Promise<string[]> {
+  if (!SCENARIO_COMMANDS.includes(command.name())) return [];
+  const paths = [...command.args];
+  for (const typed of command.args) {
+    try {
+      for (const { path } of await collectFiles([typed], folder)) paths.push(path);
+    } catch (error) {
+      if (!(error instanceof UsageError)) throw error;
+    }
+  }
+  return paths;
+}
+
+/**
+ * Applies the project file to a command that takes `--adapter`, and runs the scenarios in `paths`.
  * Throws a `UsageError` if the file is invalid, or the command runs in the wrong folder.
  */
-export function applyProjectFile(command: CommandUnknownOpts, folder: string): string | undefined {
-  const typed: TargetFlags = command.opts();
-  const near = findEnclosingProject(
-    folder,
-    SCENARIO_COMMANDS.includes(command.name()) ? command.args : [],
-  );
-  const isBuiltIn = typed.adapter === undefined && targetsBuiltInRaft(command, typed);
-  const isChosen = isBuiltIn || typed.adapter !== undefined;
-  if (!isChosen && near?.folder !== '')
-    return isViewOfJsonlFile(command)
-      ? undefined
-      : outsideProjectWarning(near, folder, 'add --built-in');
-  if (near === undefined) return undefined;
-  if (isBuiltIn) {
-    // Set `--built-in`, so that suggested commands do not test the project's library either.
-    command.setOptionValue('builtIn', true);
-  } else if (!isChosen) applyProjectAdapter(command, typed, folder);
-  // The project's edition applies whichever Raft is tested, so that a seed draws the same run.
-  if (typed.edition === undefined) applyProjectEdition(command, near.edition());
-  return undefined;
-}
-
-function applyProjectEdition(command: CommandUnknownOpts, edition: EditionName | undefined): void {
-  if (command.name() !== 'suite') command.setOptionValue('projectEdition', edition);
-  // For `suite`, set the project's edition as if the user had typed `--edition`. The `run` and
-  // `view` commands that its report suggests then include the flag, which the suite's files need.
-  else if (edition !== undefined) command.setOptionValue('edition', edition);
-}
-
-function applyProjectAdapter(
+export function applyProjectFile(
   command: CommandUnknownOpts,
-  typed: TargetFlags,
   folder: string,
+  paths: readonly string[] = SCENARIO_COMMANDS.includes(command.name()) ? command.args : [],
 ): void {
+  // A recorded trace needs no Raft.
+  if (isViewOfJsonlFile(command)) return;
+  const typed: TargetFlags = command.opts();
   const takesKnown = command.options.some(({ long }) => long === '--known');
   const usesKnown = takesKnown && typed.known === undefined;
-  const project = readProjectFile(folder, usesKnown && typed.updateKnown !== true);
+  const { builtIn, project, projectEdition } = chooseRaft({
+    folder,
+    paths,
+    asked: askedRaft(command, typed),
+    needsEdition: typed.edition === undefined,
+    needsKnown: usesKnown && typed.updateKnown !== true,
+    howToAsk: 'add --built-in',
+  });
+  if (builtIn === true) command.setOptionValue('builtIn', true);
+  if (projectEdition !== undefined) applyProjectEdition(command, projectEdition);
+  if (project === undefined) return;
   command.setOptionValue('adapter', project.adapter).setOptionValue('project', project);
   applyProjectStage(command, project, folder);
   if (!usesKnown) return;
@@ -69,6 +75,13 @@ function applyProjectAdapter(
     throw new UsageError('--update-known needs the file to write', hint);
   }
   command.setOptionValue('known', project.known);
+}
+
+function applyProjectEdition(command: CommandUnknownOpts, edition: EditionName): void {
+  if (command.name() !== 'suite') command.setOptionValue('projectEdition', edition);
+  // For `suite`, set the project's edition as if the user had typed `--edition`. The `run` and
+  // `view` commands that its report suggests then include the flag, which the suite's files need.
+  else command.setOptionValue('edition', edition);
 }
 
 /**
@@ -95,13 +108,17 @@ function isViewOfJsonlFile(command: CommandUnknownOpts): boolean {
   return command.name() === 'view' && command.args[0].endsWith('.jsonl');
 }
 
-function targetsBuiltInRaft(
+function askedRaft(
   command: CommandUnknownOpts,
-  { builtIn, bug, anyway }: TargetFlags,
-): boolean {
-  if (builtIn === true || anyway === true || bug !== undefined) return true;
+  { adapter, builtIn, bug, anyway }: TargetFlags,
+): RaftRequest['asked'] {
+  if (adapter !== undefined) return 'adapter';
   const word = command.args.at(0)?.trim() ?? '';
-  return (
-    REPLAY_ID_COMMANDS.includes(command.name()) && looksLikeReplayId(word) && !word.includes(':on=')
-  );
+  const isIdOfBuiltIn =
+    REPLAY_ID_COMMANDS.includes(command.name()) &&
+    looksLikeReplayId(word) &&
+    !word.includes(':on=');
+  return builtIn === true || anyway === true || bug !== undefined || isIdOfBuiltIn
+    ? 'built-in'
+    : undefined;
 }

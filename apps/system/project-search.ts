@@ -4,8 +4,7 @@
 import { realpathSync } from 'node:fs';
 import { dirname, join, relative, resolve, sep } from 'node:path';
 import type { EditionName } from '../../sim/index.ts';
-import { printable, shellQuoted, type TestTargetOptions } from '../../sim/view/index.ts';
-import { UsageError } from './exit.ts';
+import type { TestTargetOptions } from '../../sim/view/index.ts';
 import { withForwardSlashes } from './files/port.ts';
 import { hasProjectFile, PROJECT_FILE_NAME, readProjectEdition } from './project-file.ts';
 import { packageRoot } from './version.ts';
@@ -13,7 +12,7 @@ import { packageRoot } from './version.ts';
 /** Where `init` writes a project unless it is told otherwise. */
 export const DEFAULT_ADAPTER_FOLDER = 'whitewater-adapter';
 
-interface EnclosingProject {
+export interface EnclosingProject {
   /** The project's folder, relative to the current folder. Empty if they are the same. */
   readonly folder: string;
   /** The project file, relative to the current folder. */
@@ -27,14 +26,17 @@ export function findEnclosingProject(
   current: string,
   paths: readonly string[] = [],
 ): EnclosingProject | undefined {
-  for (const start of [current, ...paths]) {
-    const root = enclosingProjectRoot(resolve(current, start));
-    if (root === undefined) continue;
+  return findProjectsOf(current, ['.']).at(0) ?? findProjectsOf(current, paths).at(0);
+}
+
+/** The innermost project around each of `paths`, without duplicates. */
+export function findProjectsOf(current: string, paths: readonly string[]): EnclosingProject[] {
+  const roots = paths.flatMap((path) => enclosingProjectRoot(resolve(current, path)) ?? []);
+  return [...new Set(roots)].map((root) => {
     const folder = withForwardSlashes(relative(current, root));
     const file = withForwardSlashes(join(folder, PROJECT_FILE_NAME));
     return { folder, file, edition: () => readProjectEdition(root, file) };
-  }
-  return undefined;
+  });
 }
 
 function enclosingProjectRoot(path: string): string | undefined {
@@ -44,30 +46,6 @@ function enclosingProjectRoot(path: string): string | undefined {
     // The path is a file, or a folder that this user may not enter.
   }
   return dirname(path) === path ? undefined : enclosingProjectRoot(dirname(path));
-}
-
-/**
- * The warning that a command tests the built-in Raft although a project is nearby. Call it if no
- * Raft was named and the current folder has no project file. Errors: a `UsageError` if the command
- * runs inside a project.
- */
-export function outsideProjectWarning(
-  near: EnclosingProject | undefined,
-  current: string,
-  howToChoose: string,
-): string | undefined {
-  const project = near ?? findEnclosingProject(current, [DEFAULT_ADAPTER_FOLDER]);
-  if (project === undefined) return undefined;
-  const go = `run it in the project’s folder (cd ${shellQuoted(project.folder)})`;
-  const choose = `to test the built-in Raft, ${howToChoose}`;
-  // Only a command inside a project is an error. Tests in a folder next to a
-  // project may have nothing to do with that project.
-  if (near === undefined) {
-    const warning = `this tests the built-in Raft, not the one in ${printable(project.file)}`;
-    return `${warning}\nhint: ${printable(go)}; ${choose}`;
-  }
-  const why = `${project.file} names the Raft to test, but counts only in its own folder`;
-  throw new UsageError(`nothing was tested: ${why}`, go, choose);
 }
 
 /** Matches the `plan` line that marks a recorded run. */

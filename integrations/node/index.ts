@@ -10,6 +10,9 @@ import {
 import { openAdapter } from '../../apps/system/adapter/command.ts';
 import { createConfinedFileReader, displayPathOf } from '../../apps/system/files/port.ts';
 import { readText } from '../../apps/system/files/read.ts';
+import { hasStatementChecksum } from '../../apps/system/files/seal.ts';
+import { defaultEditionForFile } from '../../apps/system/project-search.ts';
+import { projectOfFile, withHintsInErrors } from './project.ts';
 
 export { type PageOptions, writePage } from './page.ts';
 
@@ -18,8 +21,10 @@ type Command = string | readonly string[];
 
 /** How a file is run. Its name, and the files it can use, depend on where it is. */
 export interface FileOptions extends Omit<ScenarioOptions, 'name' | 'files' | 'adapter'> {
-  /** Another Raft implementation for the nodes: as in `runScenario`, or the command of an adapter. */
+  /** Another Raft implementation for the nodes: as in `runScenario`, or the command of an adapter. Default: that of the project file in `folder`, or else the built-in Raft. */
   readonly adapter?: AdapterOption | Command;
+  /** Tests the built-in Raft, whatever a project file names. */
+  readonly builtIn?: boolean;
   /** The folder that paths in reports and in `use` are relative to, and that `use` cannot leave. Default: the current one. */
   readonly folder?: string;
 }
@@ -32,27 +37,54 @@ export function startAdapter(command: Command, { timeout }: { readonly timeout?:
   return openAdapter({ adapter: command, adapterTimeout: timeout });
 }
 
-/** Runs a `.raft` file. Errors: throws an `Error` only if the file cannot be read; see `runScenario` for mistakes in it. */
+/**
+ * Runs a `.raft` file. Errors: throws an `Error` only if the file cannot be read, or its Raft cannot be started; see
+ * `runScenario` for mistakes in it.
+ */
 export function runFile(path: string, options: FileOptions = {}): ScenarioResult {
-  const { adapter } = options;
-  if (typeof adapter === 'string' || Array.isArray(adapter)) {
-    const started = startAdapter(adapter as Command);
-    try {
-      return runFile(path, { ...options, adapter: started });
-    } finally {
-      started.end();
-    }
-  }
-  const { folder = '.', ...rest } = options as FileOptions & { readonly adapter?: AdapterOption };
+  const { folder = '.', adapter, builtIn = false, ...rest } = options;
+  if (typeof builtIn !== 'boolean') throw new TypeError('builtIn must be true or false');
+  if (builtIn && adapter !== undefined) throw new TypeError('give either adapter or builtIn');
   const root = resolve(folder);
   const file = { path: resolve(path) };
   const name = displayPathOf(file.path, root);
   const read = readText(file.path, name);
   if (!read.ok) throw new Error(read.problem);
   const files = createConfinedFileReader(file, root);
-  const result = runScenario(read.text, { ...rest, name, files });
+  const isChosen = builtIn || adapter !== undefined;
+  const project = isChosen ? undefined : withHintsInErrors(() => projectOfFile(file.path, root));
+  const edition = defaultEditionForFile(
+    { edition: rest.edition, projectEdition: project?.edition?.value },
+    file.path,
+    read.text,
+  );
+  // A saved failure keeps the stage at which it was found.
+  const stage = rest.stage ?? (hasStatementChecksum(read.text) ? undefined : project?.stage?.value);
+  const command = isCommand(adapter) ? adapter : project?.adapter;
+  const started =
+    command === undefined
+      ? undefined
+      : withHintsInErrors(() => openAdapter({ adapter: command, project }));
+  let result: ScenarioResult;
+  try {
+    const raft = isCommand(adapter) ? started : (started ?? adapter);
+    result = runScenario(read.text, {
+      ...rest,
+      name,
+      files,
+      ...(edition && { edition }),
+      ...(stage && { stage }),
+      ...(raft !== undefined && { adapter: raft }),
+    });
+  } finally {
+    started?.end();
+  }
   if (files.refusals.length === 0) return result;
   return { ...result, report: [...files.refusals, result.report].join('\n') };
+}
+
+function isCommand(adapter: FileOptions['adapter']): adapter is Command {
+  return typeof adapter === 'string' || Array.isArray(adapter);
 }
 
 /** Runs a `.raft` file. Errors: throws an `Error` with the report unless everything passed. */

@@ -1,23 +1,23 @@
 // The plugin: which files are tests, the test module of each file, and which tests run again when a file changes.
 
-import { join, resolve } from 'node:path';
+import { join, relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 // Adds what vitest configures to the type of a plugin.
 import type {} from 'vitest/config';
 import type { Vite } from 'vitest/node';
 import { parseFile } from '../../dsl/index.ts';
-import { setCommandShell } from '../../sim/view/index.ts';
+import { commandShell, setCommandShell, shellQuoted } from '../../sim/view/index.ts';
 import { UsageError } from '../../apps/system/exit.ts';
 import { createConfinedFileReader, displayPathOf } from '../../apps/system/files/port.ts';
 import { readText } from '../../apps/system/files/read.ts';
 import { hasStatementChecksum } from '../../apps/system/files/seal.ts';
-import { hasProjectFile, PROJECT_FILE_NAME } from '../../apps/system/project-file.ts';
+import { PROJECT_FILE_NAME } from '../../apps/system/project-file.ts';
 import { defaultEditionForFile } from '../../apps/system/project-search.ts';
 import { invocationCommandFor, detectShell } from '../../apps/system/started.ts';
 import { packageRoot } from '../../apps/system/version.ts';
 import { RUNTIME, STARTED, type TestModule, testModule, unreadableModule, USED } from './module.ts';
 import { type CheckedOptions, checkOptions, type WhitewaterOptions } from './options.ts';
-import { type ProjectUse, projectUse } from './project.ts';
+import { folderOfRun, type ProjectUse, projectUse } from './project.ts';
 import { UseGraph } from './use-graph.ts';
 
 export type { WhitewaterOptions };
@@ -33,16 +33,18 @@ const OUT_FOLDER = 'whitewater-out';
 export function whitewater(options: WhitewaterOptions = {}): Vite.Plugin {
   const checked = checkOptions(options);
   const uses = new UseGraph();
-  const warned = new Set<string>();
   let isVitest = false;
   return {
     name: 'whitewater',
     enforce: 'pre',
-    configureVitest({ vitest, project }) {
+    configureVitest(context) {
+      const { vitest, project } = context;
       isVitest = true;
-      const { include, exclude } = project.config;
-      include.push(...checked.include);
-      // Saved failures belong to `fuzz`, and may be those of another library. The list may be vitest's shared default.
+      keepOutOfCache(context);
+      // The lists may be vitest's defaults, which all projects share.
+      const { exclude } = project.config;
+      const include = (project.config.include = [...project.config.include, ...checked.include]);
+      // Saved failures belong to `fuzz`, and may be those of another library.
       if (!include.some((glob) => glob.includes(OUT_FOLDER)))
         project.config.exclude = [...exclude, `**/${OUT_FOLDER}/**/*.raft`];
       // All test files of a run share one build. The key is no part of the user's types.
@@ -61,17 +63,29 @@ export function whitewater(options: WhitewaterOptions = {}): Vite.Plugin {
     load(id) {
       if (id.endsWith(USED)) return 'export {};';
       if (!isVitest || !SCENARIO.test(id)) return null;
-      const { module, asked = new Set(), sources = [], warning } = moduleOf(id, checked);
-      if (warning !== undefined && !warned.has(warning)) {
-        warned.add(warning);
-        console.warn(`whitewater: warning: ${warning}`);
-      }
-      const project = hasProjectFile('.') ? [resolve(PROJECT_FILE_NAME)] : [];
-      for (const path of [...asked, ...sources, ...project]) this.addWatchFile(path);
+      // One plugin can serve several projects of vitest.
+      const { root } = this.environment.config;
+      const loaded = moduleOf(id, folderOfRun(root, checked), checked);
+      const { module, asked = new Set(), sources = [] } = loaded;
+      // A project file counts as soon as it is there.
+      const projects = [root, '.'].map((folder) => resolve(folder, PROJECT_FILE_NAME));
+      for (const path of [...asked, ...sources, ...projects]) this.addWatchFile(path);
       uses.set(id, asked);
       return module;
     },
   };
+}
+
+/**
+ * Vitest can cache modules on disk, by the text of their file. The module of a scenario also depends
+ * on the project file, the options and the files that it uses.
+ */
+function keepOutOfCache(context: object): void {
+  type Define = (keyOf: (module: { readonly id: string }) => false | undefined) => void;
+  const hooks: Partial<Record<string, Define>> = { ...context };
+  // The second name is that of vitest 4. Its first releases have no such cache.
+  const define = hooks.defineCacheKeyGenerator ?? hooks.experimental_defineCacheKeyGenerator;
+  define?.(({ id }) => (SCENARIO.test(id) ? false : undefined));
 }
 
 /** The built runtime is bundled beside this file. In the sources, vitest compiles it. */
@@ -80,14 +94,13 @@ function runtimePath(): string {
   return fileURLToPath(new URL(file, import.meta.url));
 }
 
-interface Loaded extends Partial<Pick<ProjectUse, 'sources' | 'warning'>> {
+interface Loaded extends Partial<Pick<ProjectUse, 'sources'>> {
   readonly module: TestModule;
   /** The scenario files that it uses. */
   readonly asked?: ReadonlySet<string>;
 }
 
-function moduleOf(path: string, options: CheckedOptions): Loaded {
-  const folder = process.cwd();
+function moduleOf(path: string, folder: string, options: CheckedOptions): Loaded {
   const shown = displayPathOf(path, folder);
   const read = readText(path, shown);
   if (!read.ok) return { module: unreadableModule(path, read.problem) };
@@ -100,7 +113,10 @@ function moduleOf(path: string, options: CheckedOptions): Loaded {
   }
   const { include: _include, ...given } = options;
   setCommandShell(detectShell());
-  const command = invocationCommandFor(folder, join(packageRoot(), 'bin/whitewater.js'));
+  const program = invocationCommandFor(folder, join(packageRoot(), 'bin/whitewater.js'));
+  const way = relative('.', folder);
+  const then = commandShell() === 'sh' ? ' &&' : ';';
+  const command = way === '' ? program : `cd ${shellQuoted(way)}${then} ${program}`;
   // A saved failure keeps the stage at which it was found.
   const stage =
     given.stage ?? (hasStatementChecksum(read.text) ? undefined : use.tested.project?.stage?.value);

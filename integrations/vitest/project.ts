@@ -3,40 +3,40 @@
 import { resolve } from 'node:path';
 import { BuildRecordStore } from '../../apps/system/code/build-record.ts';
 import { sourcePathsOf } from '../../apps/system/code/code.ts';
-import { readProjectFile } from '../../apps/system/project-file.ts';
-import { findEnclosingProject, outsideProjectWarning } from '../../apps/system/project-search.ts';
-import type { TestTargetOptions } from '../../sim/view/index.ts';
+import { chooseRaft, type RaftChoice } from '../../apps/system/project-choice.ts';
+import { hasProjectFile } from '../../apps/system/project-file.ts';
 import type { CheckedOptions } from './options.ts';
-
-const CHOOSE = 'pass `builtIn: true` to whitewater()';
 
 export interface ProjectUse {
   /** Takes the place of the plugin's options. */
-  readonly tested: Pick<
-    TestTargetOptions,
-    'adapter' | 'builtIn' | 'known' | 'project' | 'projectEdition'
-  >;
+  readonly tested: RaftChoice;
   /** The absolute paths of the adapter's sources. */
   readonly sources: readonly string[];
-  readonly warning?: string | undefined;
+}
+
+/** The folder of the run: the root of vitest's project if its project file is used, or else the current one. */
+export function folderOfRun(root: string, options: CheckedOptions): string {
+  return askedRaft(options) === undefined && hasProjectFile(root) ? resolve(root) : process.cwd();
 }
 
 /** Errors: a `UsageError` for a mistake in the project file, or if vitest runs outside its folder. */
 export function projectUse(path: string, folder: string, options: CheckedOptions): ProjectUse {
-  const near = findEnclosingProject(folder, [path]);
-  const projectEdition = near?.edition();
-  // The printed commands must test the same Raft.
-  const ignoring = { tested: { projectEdition, builtIn: near !== undefined }, sources: [] };
-  if (options.adapter !== undefined || options.builtIn) return ignoring;
-  if (near?.folder !== '')
-    return { ...ignoring, warning: outsideProjectWarning(near, folder, CHOOSE) };
-  const project = readProjectFile(folder, true);
-  const { adapter, known } = project;
+  const tested = chooseRaft({
+    folder,
+    paths: [path],
+    asked: askedRaft(options),
+    needsEdition: true,
+    needsKnown: true,
+    howToAsk: 'pass `builtIn: true` to whitewater()',
+  });
+  if (tested.project === undefined) return { tested, sources: [] };
   // Each run builds, so a file that each build writes would start runs for ever.
   const generated = new BuildRecordStore(folder).read()?.generated ?? [];
-  const sources = sourcePathsOf(project, folder).filter((file) => !generated.includes(file));
-  return {
-    tested: { adapter, known, project, projectEdition },
-    sources: sources.map((file) => resolve(folder, file)),
-  };
+  const sources = sourcePathsOf(tested.project, folder).filter((file) => !generated.includes(file));
+  return { tested, sources: sources.map((file) => resolve(folder, file)) };
+}
+
+function askedRaft({ adapter, builtIn }: CheckedOptions): 'adapter' | 'built-in' | undefined {
+  if (adapter !== undefined) return 'adapter';
+  return builtIn ? 'built-in' : undefined;
 }

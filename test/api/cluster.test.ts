@@ -708,7 +708,8 @@ describe('a custom state machine', () => {
     );
     expect(report).toMatchInlineSnapshot(`
       "passed  scenario.raft:1  test at line 1  (70 ticks, seed 1, hash ad746a89cc32259b)
-        note: linearizability is not checked: the check knows only the built-in state machine"
+        note: linearizability is not checked: the check knows only the built-in state machine
+      on the built-in Raft"
     `);
     expect(passed, report).toBe(true);
   });
@@ -765,7 +766,10 @@ describe('runScenario', () => {
     const good = runScenario('cluster of 3\ntick until one leader\n', { name: 'a.raft', seed: 4 });
     expect(good.passed).toBe(true);
     expect(good.report).toMatchInlineSnapshot(
-      `"passed  a.raft:1  test at line 1  (26 ticks, seed 4, hash f04e73cfe1d6ecb9)"`,
+      `
+      "passed  a.raft:1  test at line 1  (26 ticks, seed 4, hash f04e73cfe1d6ecb9)
+      on the built-in Raft"
+    `,
     );
     const bad = runScenario('for $n in 1 3\ncluster of $n\ntick 30\ncheck leader.term is 7\n');
     expect(bad.passed).toBe(false);

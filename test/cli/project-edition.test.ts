@@ -152,14 +152,14 @@ describe('outside the project’s folder', () => {
     `);
   });
 
-  test('the folder in which `init` was typed gets a warning', async () => {
+  test('in the folder in which `init` was typed, the command stops', async () => {
     const config = '{ "adapter": "./odd", "edition": "0.9" }';
     const files = {
       [`whitewater-adapter/${PROJECT_FILE_NAME}`]: config,
       'b.raft': 'cluster of 1\n',
     };
     const { status, err } = await typed(folderWith(files), 'run b.raft');
-    expect([status, err.includes(`whitewater-adapter/${PROJECT_FILE_NAME}`)]).toEqual([0, true]);
+    expect([status, err.includes(`whitewater-adapter/${PROJECT_FILE_NAME}`)]).toEqual([2, true]);
   });
 
   test.each([undefined, '0.9'])('choosing a Raft says nothing, in edition %s', async (edition) => {

@@ -134,6 +134,32 @@ describe('the Raft that runs', () => {
     expect(await raftOf(project('not even JSON'), line)).toBe(raft);
   });
 
+  test.each([
+    ['whitewater-adapter', 'run vote.raft'],
+    ['whitewater-adapter', 'fuzz --runs 1'],
+    ['inner', 'run .'],
+    ['inner', 'run "**/*.raft"'],
+  ])('is not the built-in one beside a project in %s: %s', async (name, line) => {
+    const inner = {
+      [`${name}/${PROJECT_FILE_NAME}`]: '{ "adapter": "./odd" }',
+      [`${name}/a.raft`]: TESTS['vote.raft'],
+    };
+    const folder = folderWith({ 'vote.raft': TESTS['vote.raft'], ...inner });
+    const { status, out, err } = await whitewater(folder, splitCommandIntoWords(line));
+    expect([status, out]).toEqual([2, '']);
+    expect(err).toContain(`(cd ${name})`);
+    expect(await raftOf(folder, 'run . --built-in')).toBe(BUILT_IN);
+  });
+
+  test('is not the outer project’s for a test of an inner one, but shares the outer tests', async () => {
+    useOddLibrary('hides-vote', ODD);
+    const file = '{ "adapter": "./odd" }';
+    const inner = { [`inner/${PROJECT_FILE_NAME}`]: file, 'inner/a.raft': TESTS['vote.raft'] };
+    const folder = folderWith({ ...TESTS, [PROJECT_FILE_NAME]: file, ...inner });
+    expect((await whitewater(folder, ['run', '.'])).err).toContain('(cd inner)');
+    expect(await raftOf(join(folder, 'inner'), 'run ../vote.raft --no-cause')).toBe('odd 1');
+  });
+
   test('a library’s replay id runs on the project’s adapter', async () => {
     useOddLibrary('hides-vote', ODD);
     const line = `replay ${ticketOf('0.5.0', spec, 'odd 1')} --no-cause`;

@@ -93,11 +93,9 @@ test('`init` prints and writes one command a line', async () => {
   setCommandShell('windows');
   vi.stubEnv('PATH', folder);
   const { out } = await whitewater(folder, ['init', 'ts', 'my raft']);
-  expect(out).toContain('\n  cd "my raft"\n  npm install\n  npm run build\n  whitewater ');
+  expect(out).toContain('\n  cd "my raft"\n  npm install\n  whitewater ');
   const layout = { below: 'kit', readme: 'README.md' };
-  const guide = newProjectFiles(KIT_LANGUAGES.typescript, 'win32', false, layout).get(
-    'kit/WHITEWATER.md',
-  );
+  const guide = newProjectFiles(KIT_LANGUAGES.typescript, 'win32', layout).get('kit/WHITEWATER.md');
   expect(guide).toContain('$ pushd kit\n$ npm install\n$ popd\n');
 });
 
@@ -130,9 +128,13 @@ test('`init` names the programs of Windows, but not in the workflow', () => {
   const [there, here] = (['win32', 'linux'] as const).map((os) =>
     newProjectFiles(KIT_LANGUAGES.go, os),
   );
+  const workflows = [...here.keys()].filter((path) => path.endsWith('.yml'));
   expect([...here.keys()].filter((path) => there.get(path) !== here.get(path))).toEqual([
+    ...workflows,
     'WHITEWATER.md',
+    'whitewater.config.json',
   ]);
+  for (const path of workflows) expect(there.get(path)).toMatch(/ adapter: bin\/adapter$/m);
 });
 
 describe.skipIf(IS_WINDOWS)('with a script in the place of cmd.exe', () => {

@@ -59,7 +59,7 @@ export async function lintWorkflows(shell: Shell): Promise<void> {
 /** Runs the workflows that `init` writes, which use the action. */
 export async function checkAction(shell: Shell): Promise<void> {
   const project = shell.in('project');
-  const said = await project.run('whitewater init javascript . --config');
+  const said = await project.run('whitewater init javascript .');
   project.write(PROJECT_FILE_NAME, projectFileText({ adapter: ADAPTER }));
   await project.run(/npm pack .*/.exec(said)?.[0] ?? 'false');
   const [push, nightly] = WORKFLOWS.map((file) =>

@@ -40,7 +40,7 @@ export async function checkKit(language: string, shell: Shell): Promise<void> {
 }
 
 async function checkServer(language: string, shell: Shell): Promise<void> {
-  const said = await shell.run(`whitewater init ${language} with-server --server --config --json`);
+  const said = await shell.run(`whitewater init ${language} with-server --server --json`);
   const { next, programs } = JSON.parse(said) as Written;
   assert.match(await shell.run(next), PASSED);
   await checkFirstTest(shell.in('with-server'), programs[0]);
@@ -89,7 +89,7 @@ interface Written {
 }
 
 async function initIn(shell: Shell, language: string): Promise<Written & { project: Shell }> {
-  const said = await shell.run(`whitewater init ${language} --config --json`);
+  const said = await shell.run(`whitewater init ${language} --json`);
   return { ...(JSON.parse(said) as Written), project: shell.in('whitewater-adapter') };
 }
 

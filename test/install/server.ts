@@ -37,7 +37,7 @@ restart 1
 
 /** Both transports must give the same runs, and two usual bugs must be found. */
 export async function checkExpress(shell: Shell): Promise<void> {
-  await shell.run('whitewater init typescript with-express --server --config');
+  await shell.run('whitewater init typescript with-express --server');
   const project = shell.in('with-express');
   const read = (file: string): string => readFileSync(project.path(file), 'utf8');
   await project.run('npm install --omit=dev --no-audit express@5 axios@1');

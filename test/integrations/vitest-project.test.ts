@@ -7,7 +7,8 @@ import { expect, test, vi } from 'vitest';
 import { ADAPTER_LAUNCHER } from '../../apps/system/engine-loader.ts';
 import { PROJECT_FILE_NAME } from '../../apps/system/project-file.ts';
 import { checkOptions, type WhitewaterOptions } from '../../integrations/vitest/options.ts';
-import { projectUse } from '../../integrations/vitest/project.ts';
+import { whitewater as plugin } from '../../integrations/vitest/plugin.ts';
+import { folderOfRun, projectUse } from '../../integrations/vitest/project.ts';
 import { raftFile } from '../../integrations/vitest/runtime.ts';
 import { useOddLibrary } from '../cli/odd-library.ts';
 import { folderWith, until, whitewater } from '../cli/surroundings.ts';
@@ -90,6 +91,35 @@ test('a known bug of the project does not fail', async () => {
   printed.mockRestore();
 });
 
+test('it stops beside the folder that `init` writes, and at a test of another project', () => {
+  for (const files of [{}, { [PROJECT_FILE_NAME]: '{ "adapter": "a" }' }])
+    expect(() => use(folderWith({ ...files, [`tests/${PROJECT_FILE_NAME}`]: '' }))).toThrow(
+      'tests/',
+    );
+  const beside = folderWith({ [`whitewater-adapter/${PROJECT_FILE_NAME}`]: '' });
+  expect(() => use(beside)).toThrow('whitewater-adapter/');
+});
+
+test('the root of a project of vitest counts, if its project file is used', () => {
+  const root = project({});
+  expect(folderOfRun(root, checkOptions({}))).toBe(root);
+  expect(folderOfRun(root, checkOptions({ adapter: './other' }))).toBe(process.cwd());
+  expect(folderOfRun(folderWith({}), checkOptions({}))).toBe(process.cwd());
+});
+
+test.each(['defineCacheKeyGenerator', 'experimental_defineCacheKeyGenerator'])(
+  'scenarios stay out of the cache of %s, and out of other projects',
+  (hook) => {
+    const [shared, define] = [['**/*.test.ts'], vi.fn<(keyOf: (of: object) => unknown) => void>()];
+    const config = { include: shared, exclude: [] };
+    const context = { vitest: { config: { reporters: [] } }, project: { config }, [hook]: define };
+    plugin().configureVitest?.(context as never);
+    const [[keyOf]] = define.mock.calls;
+    expect([keyOf({ id: '/a.raft' }), keyOf({ id: '/a.ts' })]).toEqual([false, undefined]);
+    expect([shared, config.include]).toEqual([['**/*.test.ts'], ['**/*.test.ts', '**/*.raft']]);
+  },
+);
+
 test('in a subfolder, it stops', () => {
   expect(() => use(join(project({}), 'tests'))).toThrow(`../${PROJECT_FILE_NAME}`);
 });
@@ -97,7 +127,7 @@ test('in a subfolder, it stops', () => {
 test.each([{ builtIn: true }, { adapter: './other' }])('%j takes only the edition', (options) => {
   for (const edition of [undefined, '0.8']) {
     expect(use(join(project({ edition }), 'tests'), options)).toEqual({
-      tested: { projectEdition: edition, builtIn: true },
+      tested: { projectEdition: edition, builtIn: 'builtIn' in options || undefined },
       sources: [],
     });
   }

@@ -28,7 +28,7 @@ type Files = Readonly<Record<string, string>>;
 
 /** Also asserts that the files that were there have not changed. */
 async function init(language: string, own: Files, folder = folderWith(own)) {
-  const { out, err } = await whitewater(folder, ['init', language, '.', '--config', '--json']);
+  const { out, err } = await whitewater(folder, ['init', language, '.', '--json']);
   expect(out, err).not.toBe('');
   for (const [file, text] of Object.entries(own))
     expect(readFileSync(join(folder, file), 'utf8')).toBe(text);
@@ -113,10 +113,10 @@ slow.test.each([{}, { 'package.json': '{}' }])(
   },
 );
 
-test('without a project file, the adapter keeps the path that scripts name', async () => {
+test('beside other code, the project file names the adapter in the subfolder', async () => {
   const folder = folderWith({ 'node.py': 'mine' });
   await whitewater(folder, ['init', 'python', '.']);
-  expect(existsSync(join(folder, 'adapter.py'))).toBe(true);
+  expect(readProjectFile(folder, false).adapter).toContain('whitewater-adapter/adapter.py');
 });
 
 test('the kit of a separate project in the subfolder is not reused', async () => {
@@ -131,7 +131,7 @@ test('it prints what to add, and how to reach the library', async () => {
     'go.work': 'use .\n',
     '.gitignore': '/whitewater-out\r\n',
   };
-  const { out } = await whitewater(folderWith(own), ['init', 'go', '.', '--config']);
+  const { out } = await whitewater(folderWith(own), ['init', 'go', '.']);
   expect(out.slice(out.indexOf('Left as they were'), out.indexOf('The CI'))).toMatchSnapshot();
 });
 

@@ -37,8 +37,6 @@ const old = (language: string, release: string, kind = 'library'): Files =>
   OLD.find((one) => one.language === language && one.release === release && one.kind === kind)!
     .files;
 const today = (name: string): Files => Object.fromEntries(newProjectFiles(KIT_LANGUAGES[name]));
-const todayWithConfig = (): Files =>
-  Object.fromEntries(newProjectFiles(KIT_LANGUAGES.typescript, process.platform, true));
 const update = (folder: string, ...words: string[]) =>
   whitewater(folder, ['init', '--update', ...words]);
 const changed = (files: Files, change: (text: string) => string): Files =>
@@ -83,7 +81,7 @@ slow.test.each(
       : KIT_LANGUAGES[name];
     const below = kind.endsWith('subfolder') ? 'whitewater-adapter' : '';
     const readme = kind.endsWith('README') ? 'ADAPTER.md' : 'README.md';
-    const fresh = Object.fromEntries(newProjectFiles(language, 'linux', true, { below, readme }));
+    const fresh = Object.fromEntries(newProjectFiles(language, 'linux', { below, readme }));
     const isKit = (file: string) => isKitPath(language, file.replace('whitewater-adapter/', ''));
     const after = filesIn(folder);
     expect(only(after, (file) => !isKit(file))).toEqual(only(before, (file) => !isKit(file)));
@@ -110,7 +108,7 @@ slow.describe('a built project', () => {
   };
   const projects = [
     ...OLD.filter(({ language, files }) => language === 'typescript' && PROJECT_FILE_NAME in files),
-    { release: 'today', kind: 'library', files: todayWithConfig() },
+    { release: 'today', kind: 'library', files: today('typescript') },
   ].filter(({ kind }) => !kind.startsWith('server') && !kind.endsWith('README'));
 
   slow.test.each(projects)('of $release keeps tsc’s copy of the kit: $kind', async (project) => {
@@ -127,7 +125,7 @@ slow.describe('a built project', () => {
 
   slow.test('may have any output folder, and is still refused if its kit was edited', async () => {
     const config = JSON.stringify({ adapter: 'node lib/src/adapter.js' });
-    const folder = built({ ...todayWithConfig(), [PROJECT_FILE_NAME]: config }, '', 'lib');
+    const folder = built({ ...today('typescript'), [PROJECT_FILE_NAME]: config }, '', 'lib');
     expect((await update(folder)).status).toBe(0);
     appendFileSync(join(folder, 'kit/plain.mjs'), '// mine\n');
     expect((await update(folder)).err).toContain('edited: kit/plain.mjs\n');

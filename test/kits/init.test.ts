@@ -12,6 +12,7 @@ import {
 import { NIGHTLY_WORKFLOW_PATH, PUSH_WORKFLOW_PATH } from '../../apps/cli/init/workflows.ts';
 import { ADAPTER_REPORTS } from '../../sim/index.ts';
 import { folderWith, whitewater } from '../cli/surroundings.ts';
+import { readProjectFile } from '../../apps/system/project-file.ts';
 import { workflowIn } from '../install/runner.ts';
 import { afterStep } from '../../tools/kits/steps.ts';
 import { lastLines } from '../excerpts.ts';
@@ -56,7 +57,7 @@ test.each(SUPPORTED)('the project for %s is whole', async (name, language) => {
   );
   const reportsWrites = /reports.*writes/i;
   expect([blackBox, full].map((text) => reportsWrites.test(text))).toEqual([false, true]);
-  const { adapter } = language.programs[0];
+  expect(readProjectFile(folder, false).adapter).toBe(language.programs[0].adapter);
   const [push, nightly] = [PUSH_WORKFLOW_PATH, NIGHTLY_WORKFLOW_PATH].map((file) =>
     workflowIn(textOf(file)),
   );
@@ -69,14 +70,13 @@ test.each(SUPPORTED)('the project for %s is whole', async (name, language) => {
   }
   expect(push.events).toEqual(['push', 'pull_request']);
   expect(push.action.with).toMatchObject({
-    adapter,
     seed: 1,
     runs: 200,
     minutes: 360,
     cache: false,
   });
   expect(nightly).toMatchObject({ events: ['schedule', 'workflow_dispatch'], mayFail: false });
-  expect(nightly.action.with).toMatchObject({ adapter, 'one-more-fault': 15 });
+  expect(nightly.action.with).toMatchObject({ 'one-more-fault': 15 });
   expect(nightly.action.with).not.toHaveProperty('seed');
 });
 
@@ -116,19 +116,14 @@ test('it says what to type next', async () => {
   install(GO);
   const { status, out, err } = await whitewater(folderWith({}), ['init', 'go', 'my raft']);
   expect({ status, err }).toEqual({ status: 0, err: '' });
-  expect(out).toContain(
-    '\n  cd "my raft" && go build -o bin/adapter && whitewater check-adapter bin/adapter\n',
-  );
+  expect(out).toContain('\n  cd "my raft" && whitewater check-adapter\n');
 });
 
-test('only --config writes the project file, which then names the adapter for all', async () => {
+test('it writes the project file, which names the adapter for all', async () => {
   install(GO);
   const folder = folderWith({});
   const textOf = (file: string) => readFileSync(join(folder, file), 'utf8');
-  expect((await whitewater(folder, ['init', 'go', 'plain'])).out).toContain('With --config');
-  expect(existsSync(join(folder, 'plain/whitewater.config.json'))).toBe(false);
-
-  const { out } = await whitewater(folder, ['init', 'go', 'new', '--config']);
+  const { out } = await whitewater(folder, ['init', 'go', 'new']);
   expect(out).toContain(' && whitewater check-adapter\n');
   expect(textOf('new/whitewater.config.json')).toMatchInlineSnapshot(`
     "{
@@ -142,10 +137,9 @@ test('only --config writes the project file, which then names the adapter for al
   for (const file of [PUSH_WORKFLOW_PATH, NIGHTLY_WORKFLOW_PATH])
     expect(workflowIn(textOf(`new/${file}`)).action.with).not.toHaveProperty('adapter');
 
-  // The flag can be added afterwards, but it needs a language.
-  expect((await whitewater(folder, ['init', 'go', 'plain', '--config'])).status).toBe(0);
-  expect(textOf('plain/whitewater.config.json')).toBe(textOf('new/whitewater.config.json'));
-  expect((await whitewater(folder, ['init', '--config'])).status).toBe(2);
+  // The manual of 1.2.0 has this flag.
+  expect((await whitewater(folder, ['init', 'go', 'old', '--config'])).status).toBe(0);
+  expect(textOf('old/whitewater.config.json')).toBe(textOf('new/whitewater.config.json'));
 });
 
 test('other files stay, and a second init changes nothing', async () => {
@@ -183,9 +177,14 @@ test.each(['cobol', 'constructor'])('%s has no kit', async (name) => {
   expect(err).toMatchSnapshot();
 });
 
-test('without a project file, the first test, the guide and the workflow name no edition', () => {
+test('the project file, the first test, the guide and the workflow name no edition', () => {
   const files = newProjectFiles(KIT_LANGUAGES.python);
-  for (const file of [FIRST_TEST_PATH, PROJECT_GUIDE_FILE, PUSH_WORKFLOW_PATH])
+  for (const file of [
+    'whitewater.config.json',
+    FIRST_TEST_PATH,
+    PROJECT_GUIDE_FILE,
+    PUSH_WORKFLOW_PATH,
+  ])
     expect(files.get(file), file).not.toMatch(/edition/i);
 });
 
@@ -197,7 +196,7 @@ test.each([
 ])('the workflows of %j have %s', async (files, version) => {
   install(GO);
   const folder = folderWith(files);
-  await whitewater(folder, ['init', 'go', '.', '--config']);
+  await whitewater(folder, ['init', 'go', '.']);
   for (const file of [PUSH_WORKFLOW_PATH, NIGHTLY_WORKFLOW_PATH])
     expect(readFileSync(join(folder, file), 'utf8')).toContain(version);
 });

@@ -47,7 +47,7 @@ describe('a run', () => {
     expect(diagnostics).toEqual([]);
     expect(hints).toMatchInlineSnapshot(`
       {
-        "1": "✓ passes in 31 ticks",
+        "1": "✓ passes in 31 ticks on the built-in Raft",
         "2": "→ tick 0 · no leader · term 0 · commit 0",
         "3": "→ tick 0 · no leader · term 0 · commit 0",
         "4": "→ tick 0 · n0 leads · term 1 · commit 1",
@@ -76,7 +76,7 @@ describe('a run', () => {
     expect(diagnostics[0].relatedInformation).toMatchObject([
       { location: { uri: client.uriOf(file), range: { start: { line: 4 } } } },
     ]);
-    expect([hints[1], hints[9]]).toEqual(['✗ fails', undefined]);
+    expect([hints[1], hints[9]]).toEqual(['✗ fails on the built-in Raft', undefined]);
   });
 
   test('shows the values of `for` that fail', async () => {
@@ -85,7 +85,7 @@ describe('a run', () => {
     );
     expect([hints[1], hints[6].slice(2, 8)]).toMatchInlineSnapshot(`
       [
-        "✗ 2 of 3 fail",
+        "✗ 2 of 3 fail on the built-in Raft",
         "tick 2",
       ]
     `);

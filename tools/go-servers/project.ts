@@ -20,7 +20,7 @@ export function buildProject(folder: string, { files, edits }: Variant): void {
 /** Replaces the folder, and plants no bug. */
 export function writeProject(folder: string, { files, edits }: Variant): void {
   rmSync(folder, { recursive: true, force: true });
-  execFileSync(process.execPath, [COMMAND, 'init', 'go', folder, '--server', '--config']);
+  execFileSync(process.execPath, [COMMAND, 'init', 'go', folder, '--server']);
   for (const [to, from] of Object.entries(files)) {
     copyFileSync(join(FIXTURES, from), join(folder, to));
   }

@@ -1,13 +1,15 @@
 // Declares `init` and `check-adapter`, the commands that connect a Raft library.
 
+import { Option } from '@commander-js/extra-typings';
 import { adapterTimeoutOption, parseNonEmpty, type CommandContext } from '../commander.ts';
 import { stageOption, stderrOutOption } from '../shared-options.ts';
 
 const INIT_HELP = `
 The project includes a small example Raft, so it runs without changes. In a folder
-of your own, no file is changed: \`init\` prints what to add to them. With --config,
-or if your code is in its way, the kit goes into a subfolder there. The exit status
-is 1 if a tool that the project needs is missing or too old.
+of your own, no file is changed: \`init\` prints what to add to them. If it has code,
+the kit goes into a subfolder there. Commands in the project's folder then build and
+test the adapter that whitewater.config.json names. The exit status is 1 if a tool that
+the project needs is missing or too old.
 
 In place of a language, \`tutorial\` and \`skeleton\` write the TypeScript projects of
 the first two guides: a small Raft to break, and an empty one to fill in.
@@ -18,9 +20,9 @@ changes none of your files, and stops if a file of the kit was edited.
 Examples:
   whitewater init
   whitewater init skeleton my-raft
-  whitewater init go --config
-  whitewater init rust . --config
-  whitewater init python test/raft-adapter --config
+  whitewater init go
+  whitewater init rust .
+  whitewater init python test/raft-adapter
   whitewater init --update`;
 
 export function addInitCommand({ program, host, onStatus }: CommandContext): void {
@@ -28,16 +30,14 @@ export function addInitCommand({ program, host, onStatus }: CommandContext): voi
     .command('init')
     .description(
       'Writes a first test. With a language, it writes a project that connects a Raft implementation ' +
-        'to Whitewater: the kit of that language, an adapter, a first test and CI workflows',
+        'to Whitewater: the kit of that language, an adapter, a project file, a first test and CI workflows',
     )
     .summary('write a first test, or an adapter for your Raft implementation')
     .argument('[language]', 'go, rust, java, python, typescript or c')
     .argument('[folder]', 'where to write it', parseNonEmpty, 'whitewater-adapter')
     .option('--server', 'for a Raft that opens its own sockets (go, python or typescript)')
-    .option(
-      '--config',
-      'also write whitewater.config.json, so that commands build and test the adapter',
-    )
+    // The manuals of earlier releases have this flag in their commands. It has no effect.
+    .addOption(new Option('--config').hideHelp())
     .option('--update', 'replace the project’s kit with that of this release')
     .option('--json', 'print one JSON object')
     .addHelpText('after', INIT_HELP)

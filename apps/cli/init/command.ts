@@ -37,24 +37,13 @@ import { checkBuildTool } from './toolchain.ts';
 import { fileHasExactText, writeProject } from './write.ts';
 
 export interface InitOptions {
-  readonly config?: true | undefined;
   readonly server?: true | undefined;
   readonly json?: true | undefined;
 }
 
 /** Runs `init` without a language, which writes a first test for the built-in Raft. */
-export function initFirstTestCommand(
-  { config, server, json }: InitOptions,
-  host: CommandHost,
-): ExitStatus {
+export function initFirstTestCommand({ server, json }: InitOptions, host: CommandHost): ExitStatus {
   if (server) throw serverUnsupportedError('--server needs a language');
-  if (config) {
-    throw new UsageError(
-      '--config needs a language, because the file names an adapter',
-      `type ${commandName()} init LANGUAGE --config, with one of: ${Object.keys(KIT_LANGUAGES).join(', ')}`,
-      `if you have an adapter, save this as ${PROJECT_FILE_NAME}: { "adapter": "./my-adapter" }`,
-    );
-  }
   const files = firstTestFiles();
   const next = `${commandName()} run ${FIRST_TEST_PATH}`;
   writeProject({ path: host.folder, shown: 'this folder' }, files, `to run it: ${next}`);
@@ -71,7 +60,7 @@ export function initFirstTestCommand(
     `  ${strong(`${commandName()} view ${FIRST_TEST_PATH}`)}`,
     '',
     `To test your own Raft, name its language (${Object.keys(KIT_LANGUAGES).join(', ')}):`,
-    `  ${strong(`${commandName()} init LANGUAGE --config`)}`,
+    `  ${strong(`${commandName()} init LANGUAGE`)}`,
   ];
   host.out.write(`${lines.join('\n')}\n`);
   return status;
@@ -84,24 +73,24 @@ export function initFirstTestCommand(
 export function initCommand(
   typed: string,
   folder: string,
-  { config, server, json }: InitOptions,
+  { server, json }: InitOptions,
   host: CommandHost,
 ): ExitStatus {
   const name = resolveLanguageName(typed);
   const path = resolve(host.folder, folder);
   const chosen = server ? requireServerKit(name) : KIT_LANGUAGES[name];
   warnOfUnsupportedOs(chosen, server ? `${name} with --server` : name, host);
-  const layout = chooseKitLayout(path, chosen, config === true);
+  const layout = chooseKitLayout(path, chosen);
   const { below } = layout;
   const language = withKitInSubfolder(below, withCommandsForPlatform(process.platform, chosen));
   const setUp = chosen.ownSetUp?.(path) ?? chosen.setUp;
-  const all = newProjectFiles({ ...chosen, setUp }, process.platform, config, layout);
+  const all = newProjectFiles({ ...chosen, setUp }, process.platform, layout);
   const isKept = (file: string): boolean =>
     existsSync(join(path, file)) && !fileHasExactText(join(path, file), all.get(file) ?? '');
   const kept = [...new Set([...all.keys(), '.gitignore'])].filter(isKept);
   const files = new Map([...all].filter(([file]) => !kept.includes(file)));
   const additions = linesToAddToExistingFiles(path, all, language, layout);
-  const hint = `name a new folder: ${commandName()} init ${name} ${freeAdapterFolderName(host.folder)}${server ? ' --server' : ''}${config ? ' --config' : ''}`;
+  const hint = `name a new folder: ${commandName()} init ${name} ${freeAdapterFolderName(host.folder)}${server ? ' --server' : ''}`;
   writeProject({ path, shown: path === host.folder ? 'this folder' : folder }, files, hint);
 
   const tools = language.tools.map(checkBuildTool);
@@ -132,9 +121,7 @@ export function initCommand(
   const style = textStylesFor(host.out);
   const rows = [
     ...programs.map((program) => [program.edit, `the adapter for ${program.for}`]),
-    ...(config
-      ? [[PROJECT_FILE_NAME, 'the adapter that commands in this folder build and test']]
-      : []),
+    [PROJECT_FILE_NAME, 'the adapter that commands in this folder build and test'],
     [FIRST_TEST_PATH, 'a first test'],
     [posix.join(below, layout.readme), 'how to replace the example with your library'],
     [posix.join(below, PROJECT_GUIDE_FILE), 'the commands to run, and the CI workflows'],
@@ -172,12 +159,6 @@ export function initCommand(
       : addition(linesToImportUserLibrary(path, language, below), 'To use your library, add')),
     'The CI workflows install Whitewater from a file. Create it in the project’s folder, and commit it:',
     `  ${style.strong(pack)}`,
-    ...(config
-      ? []
-      : [
-          '',
-          `With --config, init also writes ${PROJECT_FILE_NAME}, so that commands need no --adapter and no build.`,
-        ]),
   ];
   host.out.write(`${lines.join('\n')}\n`);
   for (const problem of problems) host.err.write(`whitewater: ${problem}\n`);

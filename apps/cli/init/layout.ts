@@ -19,16 +19,10 @@ import { fileHasExactText, isPathTaken, readTextIfPossible } from './write.ts';
 export const FALLBACK_README_NAME = 'ADAPTER.md';
 
 /**
- * Chooses whether the kit goes into `folder` itself or into a subfolder. A conflict with an
- * existing file forces a subfolder. Other existing code does so only with a project file
- * (`hasConfig`), because without one the user's scripts name the adapter by a fixed path such as
- * `adapter.py`.
+ * Chooses whether the kit goes into `folder` itself or into a subfolder. Existing code, or a conflict
+ * with an existing file, forces a subfolder.
  */
-export function chooseKitLayout(
-  folder: string,
-  language: KitLanguage,
-  hasConfig: boolean,
-): KitLayout {
+export function chooseKitLayout(folder: string, language: KitLanguage): KitLayout {
   const has = (...path: string[]): boolean => existsSync(join(folder, ...path));
   // If the path is not a folder, `writeProject` reports the error later.
   if (!has('.') || !statSync(folder).isDirectory()) return TOP_LEVEL_LAYOUT;
@@ -47,7 +41,7 @@ export function chooseKitLayout(
   const hasKitBelow =
     has(DEFAULT_ADAPTER_FOLDER, language.kitFile) &&
     !isSeparateProject(join(folder, DEFAULT_ADAPTER_FOLDER));
-  if (!clashes && !hasKitBelow && !(hasConfig && hasSourceFiles(folder))) return here;
+  if (!clashes && !hasKitBelow && !hasSourceFiles(folder)) return here;
 
   for (let count = 1; ; count++) {
     const below = count === 1 ? DEFAULT_ADAPTER_FOLDER : `${DEFAULT_ADAPTER_FOLDER}-${count}`;

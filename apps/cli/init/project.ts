@@ -54,7 +54,6 @@ export const TOP_LEVEL_LAYOUT: KitLayout = { below: '', readme: 'README.md' };
 export function newProjectFiles(
   language: KitLanguage,
   platform = process.platform,
-  hasConfig = false,
   layout = TOP_LEVEL_LAYOUT,
 ): Map<string, string> {
   const { below } = layout;
@@ -81,16 +80,13 @@ export function newProjectFiles(
     ...(below === ''
       ? [['.gitignore', `${language.ignored.join('\n')}\n${GITIGNORE_OUTPUT_LINES}`] as const]
       : []),
-    ...githubWorkflowFiles(
-      language,
-      hasConfig && adapter === onLinux.adapter ? { build: install } : onLinux,
-    ),
+    ...githubWorkflowFiles(language, adapter === onLinux.adapter ? { build: install } : onLinux),
     ...firstTestFiles(),
     [
       posix.join(below, PROJECT_GUIDE_FILE),
-      renderProjectGuide(withKitInSubfolder(below, here), hasConfig, layout),
+      renderProjectGuide(withKitInSubfolder(below, here), layout),
     ],
-    ...(hasConfig ? [[PROJECT_FILE_NAME, projectFileText(config)] as const] : []),
+    [PROJECT_FILE_NAME, projectFileText(config)],
   ]);
 }
 
@@ -146,8 +142,8 @@ export function firstTestFiles(): Map<string, string> {
 }
 
 /** The arguments of the `whitewater` commands that test an adapter, in the recommended order. */
-export function adapterTestCommands({ adapter }: ExampleAdapter, hasConfig = false): string[] {
-  if (hasConfig) return ['check-adapter', 'run scenarios', 'suite', 'fuzz --minutes 5'];
+export function adapterTestCommands({ adapter }: ExampleAdapter, isOfProject = false): string[] {
+  if (isOfProject) return ['check-adapter', 'run scenarios', 'suite', 'fuzz --minutes 5'];
   const option = `--adapter ${shellQuoted(adapter)}`;
   return [
     `check-adapter ${shellQuoted(adapter)}`,
@@ -159,35 +155,28 @@ export function adapterTestCommands({ adapter }: ExampleAdapter, hasConfig = fal
 
 /**
  * Returns the commands that the user must type before testing the example adapter `programs[at]`.
- * With a project file, Whitewater builds the first adapter itself, so only its install step is
- * left.
+ * If the project file names it, Whitewater builds it, so only the install step is left.
  */
 export function buildStepsBeforeTests(
   language: KitLanguage,
   at: number,
-  hasConfig: boolean,
+  isOfProject: boolean,
   below: string,
 ): string[] {
-  const step =
-    hasConfig && at === 0 ? language.commands(below).install : language.programs[at].build;
+  const step = isOfProject ? language.commands(below).install : language.programs[at].build;
   return step === undefined ? [] : splitChainedCommands(step);
 }
 
-function renderProjectGuide(language: KitLanguage, hasConfig: boolean, layout: KitLayout): string {
+function renderProjectGuide(language: KitLanguage, layout: KitLayout): string {
   const { programs } = language;
   const { readme } = layout;
   const [up, where] =
     layout.below === '' ? ['', ''] : ['../', ' Type all commands in the folder above this one.'];
-  const [named, accept] = hasConfig
-    ? [
-        `[${PROJECT_FILE_NAME}](${up}${PROJECT_FILE_NAME}) names the first adapter below, so commands in its\nfolder need no \`--adapter\`. They first run its \`build\`, if it has one, and \`--watch\` follows its \`sources\`.\nTo use another adapter, put its commands there.\n\n`,
-        `add \`"known": "known.json"\` to \`${PROJECT_FILE_NAME}\`.\nThen add \`--update-known\``,
-      ]
-    : ['', 'add `--known known.json --update-known`'];
+  const named = `[${PROJECT_FILE_NAME}](${up}${PROJECT_FILE_NAME}) names the first adapter below, so commands in its\nfolder need no \`--adapter\`. They first run its \`build\`, if it has one, and \`--watch\` follows its \`sources\`.\nTo use another adapter, put its commands there.\n\n`;
   const sections = programs.map((program, at) => {
-    const checks = adapterTestCommands(program, hasConfig && at === 0);
+    const checks = adapterTestCommands(program, at === 0);
     const commands = [
-      buildStepsBeforeTests(language, at, hasConfig, layout.below),
+      buildStepsBeforeTests(language, at, at === 0, layout.below),
       checks.map((one) => `whitewater ${one}`),
     ];
     const lines = commands.flat().map((command) => `$ ${command}\n`);
@@ -221,7 +210,8 @@ The project has two workflows for GitHub Actions. Both use the adapter in \`${pr
 Both install Whitewater from \`${packageTarballName()}\`, so commit that file. To create it, run
 \`npm pack FOLDER\`, where FOLDER is Whitewater's package.
 
-If your library has bugs that you cannot fix yet, ${accept} to \`suite\` and
+If your library has bugs that you cannot fix yet, add \`"known": "known.json"\` to \`${PROJECT_FILE_NAME}\`.
+Then add \`--update-known\` to \`suite\` and
 \`fuzz\`, and commit the files that they write. CI then fails only on other bugs. See \`docs/ci.md\` in
 Whitewater's package.
 `;

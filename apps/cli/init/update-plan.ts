@@ -89,7 +89,7 @@ function kitFilesOfThisRelease(kit: InstalledKit): Map<string, string> {
   const layout = has(FALLBACK_README_NAME)
     ? { ...TOP_LEVEL_LAYOUT, readme: FALLBACK_README_NAME }
     : TOP_LEVEL_LAYOUT;
-  const project = newProjectFiles(variant, process.platform, false, layout);
+  const project = newProjectFiles(variant, process.platform, layout);
   // A shim is a file outside the kit's folders that only re-exports the kit. A user's file could
   // have the same name, so write a shim only if the installed kit evidently includes it.
   const isWanted = (file: string): boolean =>

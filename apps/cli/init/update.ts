@@ -27,16 +27,14 @@ type KitWithLanguageName = InstalledKit & { readonly name: string };
 /** Runs `init --update`. `words` are a language and a folder, and either can be left out. */
 export async function updateKitCommand(
   words: readonly string[],
-  { config, server, json }: InitOptions,
+  { server, json }: InitOptions,
   host: CommandHost,
 ): Promise<ExitStatus> {
-  if (config ?? server) {
-    const flag = config ? '--config' : '--server';
+  if (server)
     throw new UsageError(
-      `--update replaces only the kit, so it takes no ${flag}`,
-      `leave out ${flag}`,
+      '--update replaces only the kit, so it takes no --server',
+      'leave out --server',
     );
-  }
   const hasLanguage =
     words.length > 1 ||
     Object.hasOwn({ ...KIT_LANGUAGES, ...LANGUAGE_ALIASES }, words.at(0)?.toLowerCase() ?? '');
@@ -104,7 +102,7 @@ function findKitsToUpdate(
   throw new UsageError(
     `found no kit${named === undefined ? '' : ` for ${named}`} in ${folderNameForMessage(folder, host)}`,
     `name the folder that init wrote: ${commandName()} init --update LANGUAGE FOLDER`,
-    `to start a project: ${commandName()} init LANGUAGE --config`,
+    `to start a project: ${commandName()} init LANGUAGE`,
   );
 }
 

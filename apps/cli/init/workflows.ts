@@ -7,7 +7,7 @@ export const PUSH_WORKFLOW_PATH = '.github/workflows/whitewater.yml';
 export const NIGHTLY_WORKFLOW_PATH = '.github/workflows/whitewater-nightly.yml';
 
 /**
- * The inputs that a workflow must pass to Whitewater's GitHub action if there is no project file.
+ * The inputs that a workflow must pass to Whitewater's GitHub action besides the project file.
  */
 interface GitHubActionInputs {
   readonly build?: string | undefined;

@@ -3,6 +3,9 @@
 import type { Failure, ClusterStateAfterLine, LiveRun, TestCase } from '../../../dsl/index.ts';
 import { counted, reportFactsOf, grouped, printable } from '../../../sim/view/index.ts';
 
+/** The editor starts no adapter, so a verdict must not look like one about the project's Raft. */
+const WHERE = 'on the built-in Raft';
+
 /** Counts the runs of one test. A test with `for` lines has one run per combination of values. */
 export interface TestRunCounts {
   readonly all: number;
@@ -31,12 +34,12 @@ export function verdictHintText(
   shown: LiveRun,
 ): string | undefined {
   const { result, isOverBudget } = shown;
-  if (failed > 0) return all === 1 ? '✗ fails' : `✗ ${failed} of ${all} fail`;
+  if (failed > 0) return `${all === 1 ? '✗ fails' : `✗ ${failed} of ${all} fail`} ${WHERE}`;
   if (isOverBudget) return 'stopped';
   if (result === undefined) return undefined;
   if (result.skipped !== undefined) return `skipped: ${result.skipped.reason}`;
-  if (all === 1) return `✓ passes in ${counted(result.ticks, 'tick')}`;
-  return passed === all ? `✓ all ${all} pass` : `${passed} of ${all} pass so far`;
+  if (all === 1) return `✓ passes in ${counted(result.ticks, 'tick')} ${WHERE}`;
+  return passed === all ? `✓ all ${all} pass ${WHERE}` : `${passed} of ${all} pass so far`;
 }
 
 /**

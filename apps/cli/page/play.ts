@@ -50,7 +50,9 @@ export async function playCommand(
   url.hash = fragment;
   if (options.json) writeJson(host.out, { type: 'playground', url, ...(problem && { warnings }) });
   else host.out.write(`${url.href}\n`);
-  host.err.write('The playground is at this address, for this machine only. Ctrl-C ends it.\n');
+  host.err.write(
+    'The playground is at this address, for this machine only. It runs the built-in Raft. Ctrl-C ends it.\n',
+  );
   if (options.open) openBrowser(url.href);
   if (!host.interrupted.aborted) await once(host.interrupted, 'abort');
   server.close().closeAllConnections();

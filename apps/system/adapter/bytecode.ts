@@ -11,14 +11,14 @@ import { basename, delimiter, dirname, join, parse, resolve } from 'node:path';
 const BYTECODE_SEARCH_DEPTH = 2;
 
 /**
- * If the command runs Python, deletes stale bytecode below the current folder, the script's folder
+ * If the command runs Python, deletes stale bytecode below the `folder` in which it starts, the script's folder
  * and the folders of PYTHONPATH.
  */
-export function dropStaleBytecodeForCommand(command: readonly string[]): void {
+export function dropStaleBytecodeForCommand(command: readonly string[], folder = '.'): void {
   const scripts = command.filter((word) => word.endsWith('.py'));
   if (scripts.length === 0 && !command.some((word) => /^py(thon|py)/.test(basename(word)))) return;
   const paths = (process.env.PYTHONPATH ?? '').split(delimiter);
-  const roots = ['.', ...scripts.map(dirname), ...paths].map((path) => resolve(path));
+  const roots = ['.', ...scripts.map(dirname), ...paths].map((path) => resolve(folder, path));
   for (const root of new Set(roots)) dropStaleBytecodeBelow(root, BYTECODE_SEARCH_DEPTH);
 }
 

@@ -3,7 +3,7 @@
 // to run a script, but every word is escaped for cmd.exe.
 
 import { existsSync } from 'node:fs';
-import { basename } from 'node:path';
+import { basename, resolve } from 'node:path';
 import { parse } from 'shell-quote';
 import { Adapter, AdapterFailure } from '../../../sim/protocol/index.ts';
 import { commandShell, type Project, shellQuoted } from '../../../sim/view/index.ts';
@@ -62,12 +62,14 @@ function startAdapter(
   const { isDebugged = false } = processOptions;
   const command = isDebugged ? withDebuggerFlag(words) : words;
   const silenceMs = isDebugged ? Infinity : adapterTimeout * 1000;
-  dropStaleBytecodeForCommand(words);
+  const cwd = project?.folder;
+  dropStaleBytecodeForCommand(words, cwd);
   try {
     const opened = new Adapter(
       () =>
         new AdapterProcess(command, silenceMs, isStopped, {
           onWarning: warnOnce,
+          cwd,
           ...processOptions,
         }),
     );
@@ -78,7 +80,7 @@ function startAdapter(
     return opened;
   } catch (error) {
     if (!(error instanceof AdapterFailure)) throw error;
-    const missing = project && whyAdapterSeemsUnbuilt(error, command);
+    const missing = project && whyAdapterSeemsUnbuilt(error, command, cwd);
     if (missing !== undefined) {
       const first = project?.build ? 'start the built adapter by hand' : 'build the adapter';
       const hint = `${first}, or correct its command in that line`;
@@ -100,12 +102,17 @@ function startAdapter(
 function whyAdapterSeemsUnbuilt(
   failure: AdapterFailure,
   [, ...words]: readonly string[],
+  folder = '.',
 ): string | undefined {
   const { kind, message, lastOutput } = failure;
   if (kind !== 'exited') return undefined;
   if (lastOutput === '') return message;
   const script = words.find((word) => /\.([cm]?[jt]s|jar|py|sh)$/.test(word));
-  if (script === undefined || existsSync(script) || !lastOutput.includes(basename(script)))
+  if (
+    script === undefined ||
+    existsSync(resolve(folder, script)) ||
+    !lastOutput.includes(basename(script))
+  )
     return undefined;
   return `there is no file ${script}`;
 }

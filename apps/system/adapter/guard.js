@@ -52,7 +52,7 @@ const nodeOutputPath = isDebugged ? '' : uniqueTempPath;
 // killed adapter cannot.
 const scratchFolder = `${uniqueTempPath}-scratch`;
 
-const [interval, grace, log, thread, program, ...parameters] = process.argv.slice(2);
+const [interval, grace, log, cwd, thread, program, ...parameters] = process.argv.slice(2);
 let keptStderr = '';
 let stderrCharCount = 0;
 let isLoggingStderr = log !== '';
@@ -87,7 +87,12 @@ env.WHITEWATER_SCRATCH = scratchFolder;
 // follow that restart.
 env.PYTHONHASHSEED ??= '0';
 // Give the adapter its own process group, except on Windows, which has no process groups.
-const adapter = spawn(program, parameters, { stdio: [3, 1, 'pipe'], detached: !isWindows, env });
+const adapter = spawn(program, parameters, {
+  stdio: [3, 1, 'pipe'],
+  detached: !isWindows,
+  cwd,
+  env,
+});
 adapter.stderr.setEncoding('utf8').on('data', recordStderr);
 adapter.once('error', ({ code, message }) => reportEndAndExit({ error: code ?? message }));
 adapter.once('exit', killAdapterProcesses);

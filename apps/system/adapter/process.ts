@@ -73,6 +73,8 @@ interface GuardStatusLine extends Partial<AdapterExit> {
 
 /** Optional listeners, logs and settings for an adapter's process. */
 export interface AdapterProcessOptions {
+  /** The folder in which the adapter starts. Default: the current one. */
+  readonly cwd?: string | undefined;
   /** The path of a file to which the adapter's standard error is appended. */
   readonly stderrPath?: string | undefined;
   /**
@@ -140,6 +142,7 @@ export class AdapterProcess implements Connection {
       String(intervalMs),
       String(CHILD_EXIT_GRACE_MS),
       processOptions.stderrPath ?? '',
+      processOptions.cwd ?? '.',
     ];
     const { isDebugged = false } = processOptions;
     this.pipes =

@@ -45,6 +45,8 @@ export interface TestTargetOptions extends Strictness {
 export interface Project {
   readonly adapter: string;
   readonly known?: string | undefined;
+  /** The absolute path of the folder in which the adapter starts. Default: the current one. */
+  readonly folder?: string;
   /** The line of `adapter` in the project file, from 1. */
   readonly line: number;
   /** The command that builds the adapter. */
