@@ -18,6 +18,7 @@ import { packageRoot } from '../../apps/system/version.ts';
 import { RUNTIME, STARTED, type TestModule, testModule, unreadableModule, USED } from './module.ts';
 import { type CheckedOptions, checkOptions, type WhitewaterOptions } from './options.ts';
 import { folderOfRun, type ProjectUse, projectUse } from './project.ts';
+import { workerSharingIn } from './shared-workers.ts';
 import { UseGraph } from './use-graph.ts';
 
 export type { WhitewaterOptions };
@@ -47,8 +48,12 @@ export function whitewater(options: WhitewaterOptions = {}): Vite.Plugin {
       // Saved failures belong to `fuzz`, and may be those of another library.
       if (!include.some((glob) => glob.includes(OUT_FOLDER)))
         project.config.exclude = [...exclude, `**/${OUT_FOLDER}/**/*.raft`];
-      // All test files of a run share one build. The key is no part of the user's types.
-      const onTestRunStart = (): void => project.provide(STARTED as never, Date.now() as never);
+      const shareWorkers = workerSharingIn(project, (path) => SCENARIO.test(path));
+      const onTestRunStart: typeof shareWorkers = (files) => {
+        shareWorkers(files);
+        // All test files of a run share one build. The key is no part of the user's types.
+        project.provide(STARTED as never, Date.now() as never);
+      };
       vitest.config.reporters.push({ onTestRunStart });
       // Vitest would run only the changed file again, and not the tests that use it.
       (vitest.config.watchTriggerPatterns ??= []).push({

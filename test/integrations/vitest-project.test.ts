@@ -10,6 +10,7 @@ import { checkOptions, type WhitewaterOptions } from '../../integrations/vitest/
 import { whitewater as plugin } from '../../integrations/vitest/plugin.ts';
 import { folderOfRun, projectUse } from '../../integrations/vitest/project.ts';
 import { raftFile } from '../../integrations/vitest/runtime.ts';
+import { workerSharingIn } from '../../integrations/vitest/shared-workers.ts';
 import { useOddLibrary } from '../cli/odd-library.ts';
 import { folderWith, until, whitewater } from '../cli/surroundings.ts';
 import { slow } from '../setup/tier.ts';
@@ -119,6 +120,24 @@ test.each(['defineCacheKeyGenerator', 'experimental_defineCacheKeyGenerator'])(
     expect([shared, config.include]).toEqual([['**/*.test.ts'], ['**/*.test.ts', '**/*.raft']]);
   },
 );
+
+test('scenarios share their workers, but never with other tests', () => {
+  const [own, other, serial] = [2, 2, 1].map((maxWorkers) => ({
+    config: { isolate: true, maxWorkers },
+  }));
+  const onStart = workerSharingIn(own as never, (path) => path.endsWith('.raft'));
+  const isolatesWith = (project: object, moduleId: string): boolean => {
+    onStart([
+      { project: own, moduleId: 'a.raft' },
+      { project, moduleId },
+    ] as never);
+    return own.config.isolate;
+  };
+  expect(isolatesWith(own, 'b.raft')).toBe(false);
+  expect(isolatesWith(own, 'b.test.ts')).toBe(true);
+  expect(isolatesWith(other, 'b.test.ts')).toBe(false);
+  expect(isolatesWith(serial, 'b.test.ts')).toBe(true);
+});
 
 test('in a subfolder, it stops', () => {
   expect(() => use(join(project({}), 'tests'))).toThrow(`../${PROJECT_FILE_NAME}`);
