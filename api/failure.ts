@@ -55,6 +55,11 @@ export class RaftFailure extends Error {
     this.seed = seed;
     this.hash = hash;
   }
+
+  /** All but `failure`. Without this method, vitest 4 also prints what is not enumerable. */
+  toJSON(): object {
+    return Object.fromEntries(Object.entries(this));
+  }
 }
 
 /** The report of a failure: what went wrong, why, the state of all nodes, and the events before it. */

@@ -31,6 +31,8 @@ it('a failure keeps its events from a test runner, which prints what is enumerab
   cluster.runRandom(50);
   const thrown = thrownBy(() => cluster.check('9 followers'));
   expect(thrown.failure.events.length).toBeGreaterThan(100);
+  expect(Object.keys(thrown)).not.toContain('failure');
+  expect(thrown.toJSON()).toMatchObject({ verdict: 'failed', hash: cluster.hash });
   expect(JSON.stringify(thrown).length).toBeLessThan(2_000);
 });
 
