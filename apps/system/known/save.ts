@@ -6,7 +6,8 @@ import { existsSync, rmSync } from 'node:fs';
 import { shellQuoted } from '../../../sim/view/index.ts';
 import { describeSystemError, UsageError } from '../exit.ts';
 import { freeFileName, fileHasText } from '../files/free-name.ts';
-import { replaceFile } from '../files/replace.ts';
+import { readText } from '../files/read.ts';
+import { editFile, replaceFile } from '../files/replace.ts';
 import { followSymlinks } from '../files/target.ts';
 import { writeText } from '../files/write.ts';
 import { type KnownBugListFile, readKnownBugList } from './format.ts';
@@ -33,8 +34,11 @@ export function saveKnownBugList(
     const file = followSymlinks(path);
     whileHoldingFileLock(file, shown, () => {
       const isNew = read === undefined && !existsSync(path);
-      const list = isNew ? ours : mergeKnownBugLists(read, ours, readKnownBugList(path, shown));
-      replaceFile(file, serializeKnownBugList(list), shown);
+      if (isNew) return replaceFile(file, serializeKnownBugList(ours), shown);
+      // The lock does not hold back an editor.
+      const stored = readText(file, shown);
+      const list = mergeKnownBugLists(read, ours, readKnownBugList(path, shown));
+      editFile(file, stored.ok ? stored.text : '', serializeKnownBugList(list), shown);
     });
   } catch (error) {
     if (!(error instanceof ListMergeConflict || error instanceof UsageError)) throw error;
