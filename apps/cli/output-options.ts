@@ -11,7 +11,7 @@ import { followSymlinks, isStreamPath } from '../system/files/target.ts';
 
 /** Throws a `UsageError` if two options name one file. */
 export function checkFileOptions(command: CommandUnknownOpts, folder: string): void {
-  const optionsByFile = new Map<string, string | undefined>();
+  const optionsByFile = new Map<string, string>();
   for (const option of command.options) {
     const typed = command.getOptionValue(option.attributeName());
     if (!option.flags.endsWith('<file>') || typeof typed !== 'string') continue;
@@ -21,13 +21,14 @@ export function checkFileOptions(command: CommandUnknownOpts, folder: string): v
       command.setOptionValue('output', undefined);
     const file = identityOfFile(path);
     if (file === undefined) continue;
-    if (optionsByFile.has(file)) {
+    const [earlier, name] = [optionsByFile.get(file), `--${option.name()}`];
+    if (earlier !== undefined) {
       throw new UsageError(
-        `${optionsByFile.get(file)} and ${option.long} both name ${printable(typed)}`,
+        `${earlier} and ${name} both name ${printable(typed)}`,
         'give each its own file',
       );
     }
-    optionsByFile.set(file, option.long);
+    optionsByFile.set(file, name);
   }
 }
 

@@ -1,7 +1,7 @@
 // Fills in a command's options from the project file, whitewater.config.json, before it runs.
 
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
-import { type EditionName } from '../../sim/index.ts';
+import type { EditionName } from '../../sim/index.ts';
 import { shellQuoted, type TestTargetOptions } from '../../sim/view/index.ts';
 import { UsageError } from '../system/exit.ts';
 import { collectFiles } from '../system/files/collect.ts';
