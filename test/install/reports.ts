@@ -38,6 +38,7 @@ export async function checkTap(shell: Shell): Promise<void> {
     await shell.run(`whitewater ${words} --reporter tap >report.tap`, status);
     assert.match(await proved(status), verdict, words);
   }
+  await shell.run('rm report.tap');
   const long = shell.start(
     'exec whitewater run passes.raft endless.raft --reporter tap -o report.tap',
   );

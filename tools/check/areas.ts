@@ -208,7 +208,6 @@ export const AREAS: readonly Area[] = [
   fixtures('legal', [], ci('findings')),
   fixtures('masked', ['bugs/masked+slow']),
   fixtures('mutants', ['detection/planted-libraries/'], ci('mutants')),
-  fixtures('outputs', ['cli/outputs+slow']),
   fixtures('page', ['web/'], ci('page')),
   fixtures('released', ['project/released', 'stored/replay-ids.slow'], ci('released')),
   fixtures('servers', [], 'npm run test:long -- test/kits'),

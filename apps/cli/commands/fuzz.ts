@@ -154,9 +154,9 @@ export function addMergeCommand({ program, host, onStatus }: CommandContext): vo
 
 const WORKER_HELP = `
 A worker serves every \`fuzz --queue\` that has its version of Whitewater and
-tests the same code. For that, an adapter must be in whitewater.config.json, with
-its "sources". Start and stop a worker at any time. It needs the packages bullmq
-and ioredis.
+tests the same code. For that, an adapter must be in whitewater.config.json,
+with its "sources". Start and stop a worker at any time. It needs the packages
+bullmq and ioredis.
 
 Examples:
   whitewater worker --queue redis://queue.example`;

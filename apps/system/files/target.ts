@@ -5,7 +5,7 @@ import { dirname, resolve } from 'node:path';
 import { printable, shellQuoted } from '../../../sim/view/index.ts';
 import { describeSystemError, UsageError } from '../exit.ts';
 import { freeFileName, unusedNumberedName } from './free-name.ts';
-import { type OutputKind, whyFileMustBeKept } from './users-work.ts';
+import { type OutputKind, UNMARKED_FILE, whyFileMustBeKept } from './users-work.ts';
 import { requireRegularFile } from './write.ts';
 
 interface OutputOption {
@@ -71,7 +71,8 @@ export function refuseToOverwriteUserFile(
     : unusedNumberedName(typed, folder);
   throw new UsageError(
     `${printable(typed)} ${work}, so ${option} does not write to it`,
-    `name another file, as in ${option} ${printable(shellQuoted(other))}${isMisplaced ? '' : ', or delete that one'}`,
+    `name another file, as in ${option} ${printable(shellQuoted(other))}`,
+    work === UNMARKED_FILE ? 'if it is an output of a release before 2.0.0, delete it' : undefined,
   );
 }
 

@@ -16,6 +16,8 @@ export type OutputKind = 'report' | 'scenario' | 'history';
 /** The folders that only Whitewater and its action fill. Outputs before 2.0.0 have no mark. */
 const OWN_FOLDERS = ['whitewater-out', 'whitewater-pages'];
 
+export const UNMARKED_FILE = 'exists, and is not marked as an output of Whitewater';
+
 const HEAD_BYTES = 16_384;
 
 /**
@@ -48,7 +50,7 @@ export function whyFileMustBeKept(
   if (kind === 'history' && !/^\s*[{<#/]|\n\r?\n/.test(head)) return undefined;
   const folders = relative(folder, dirname(path)).split(sep);
   if (folders.some((name) => OWN_FOLDERS.includes(name))) return undefined;
-  return 'exists, and is not marked as an output of Whitewater';
+  return UNMARKED_FILE;
 }
 
 /**
