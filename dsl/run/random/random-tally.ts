@@ -7,7 +7,7 @@ import type { StatementContext } from '../frames.ts';
 import type { RandomActivity } from '../results/result.ts';
 import { isFault } from './is-fault.ts';
 
-type Counts = Omit<Required<RandomActivity>, 'faults'>;
+type Counts = Readonly<Record<Exclude<keyof RandomActivity, 'faults'>, number>>;
 
 /** How far the world had come when it was last counted. */
 interface Reading {

@@ -244,9 +244,9 @@ export interface RandomActivity {
   /** Faults of nodes, the network, disks and clocks that were injected. Repairs do not count. */
   readonly faults: number;
   /** Elections that a node won. Absent if the adapter does not report the status of nodes. */
-  readonly elections?: number;
+  readonly elections?: number | undefined;
   /** Committed membership changes. Absent if the adapter does not report disk writes. */
-  readonly membershipChanges?: number;
+  readonly membershipChanges?: number | undefined;
   /** Commands for which a client got a successful response. */
   readonly acknowledgedWrites: number;
 }
