@@ -153,7 +153,10 @@ class OperationAssembler {
     }
     for (const operation of operations) {
       operation.returnedAt = event.stamp.time;
-      if (type === 'fail') operation.outcome = 'fail';
+      if (type !== 'fail') continue;
+      operation.outcome = 'fail';
+      if (event.doubtfulReason !== undefined)
+        operation.doubtfulFailure = { reason: event.doubtfulReason, line: event.stamp.line };
     }
     if (type === 'fail' && event.foundNoKey && operations.length === 1)
       convertToNilRead(operations[0]);
@@ -304,7 +307,11 @@ class OperationAssembler {
     }
     if (call.kind === 'read') {
       // A read of nil must say so explicitly, because a missing value can mean that the file is damaged.
-      if (value === undefined) return remarks.refuse(at, 'the value of this read is missing');
+      if (value === undefined)
+        return remarks.refuse(
+          at,
+          'the value of this read is missing; if its key had none, write the value null',
+        );
       operation.result = this.valueOf(value, 'the value of a read');
       operation.stale ||= event.stale;
     } else if (value !== undefined && value.kind !== 'nil') {

@@ -3,7 +3,8 @@
 // "Faster linearizability checking via P-compositionality".
 
 import { findRevisionContradiction } from './contradictions.ts';
-import { type InitialValueKind, startStatesOf } from './model.ts';
+import { firstUnexplained } from './log-order.ts';
+import { type InitialValueKind, OPERATION_ROLE, REJECTED, startStatesOf } from './model.ts';
 import { affectsLinearizability, type HistoryOperation } from './operation.ts';
 import { isRegister, prepareModel } from './prepare.ts';
 import { type StepBudget, search, searchLikelyOrders, type Verdict } from './search.ts';
@@ -55,12 +56,74 @@ export function checkHistoryFrom(
   operations: readonly HistoryOperation[],
   budget: number,
 ): HistoryCheck {
+  return checkKeys(operations, budget, (group, remaining) =>
+    checkKey(group, first, remaining, budget),
+  );
+}
+
+/**
+ * Like `checkHistory`, but first tries the order of the updates in `log`, which takes one pass. That order is
+ * only a guess: it is verified, and a key that it does not explain is searched.
+ */
+export function checkHistoryAlongLog(
+  operations: readonly HistoryOperation[],
+  log: readonly HistoryOperation[],
+  budget: number,
+): HistoryCheck {
+  return checkKeys(operations, budget, (group, remaining) => {
+    const suspect = firstUnexplainedByLog(group, log);
+    if (suspect === undefined) return 'linearizable';
+    const plain = suspect.outcome === 'ok' && findWindowWithoutSearch(group, suspect, 'nil');
+    return plain || checkKey(group, 'nil', remaining, budget);
+  });
+}
+
+/** The first operation on one key that has no place among the updates of a log. */
+function firstUnexplainedByLog(
+  all: readonly HistoryOperation[],
+  log: readonly HistoryOperation[],
+): HistoryOperation | undefined {
+  const { checked, model } = prepareModel(all.filter(affectsLinearizability));
+  const positions = new Map(checked.map((operation, position) => [operation, position]));
+  const isObserver = (position: number): boolean =>
+    model.roles[position] === OPERATION_ROLE.observer;
+  const updates = [...new Set(log)]
+    .flatMap((operation) => positions.get(operation) ?? [])
+    .filter((position) => !isObserver(position));
+  let state = model.initial;
+  let next = 0;
+  return firstUnexplained(
+    checked.filter(({ outcome }) => outcome !== 'unknown'),
+    {
+      nextInvokedAt: () => (next < updates.length ? checked[updates[next]].invokedAt : undefined),
+      advance() {
+        const position = updates[next++];
+        const after = model.step(state, position);
+        if (after === REJECTED) return [];
+        state = after;
+        return [checked[position]];
+      },
+      explains(operation) {
+        const position = positions.get(operation) ?? -1;
+        return isObserver(position) && model.step(state, position) === state;
+      },
+    },
+  );
+}
+
+type KeyResult = ViolationWindow | Exclude<Verdict, 'violated'>;
+
+function checkKeys(
+  operations: readonly HistoryOperation[],
+  budget: number,
+  check: (group: readonly HistoryOperation[], remaining: StepBudget) => KeyResult,
+): HistoryCheck {
   const groups = groupOperationsByKey(operations);
   const remaining = { left: budget };
   let verdict: Verdict = 'linearizable';
   let window: ViolationWindow | undefined;
   for (const group of groups) {
-    const result = checkKey(group, first, remaining, budget);
+    const result = check(group, remaining);
     if (result === 'linearizable') continue;
     verdict = result === 'unknown' ? result : 'violated';
     window = result === 'unknown' ? undefined : result;
@@ -90,7 +153,7 @@ function checkKey(
   first: InitialValueKind,
   remaining: StepBudget,
   windowSteps: number,
-): ViolationWindow | Exclude<Verdict, 'violated'> {
+): KeyResult {
   const { checked, model } = prepareModel(all.filter(affectsLinearizability));
   const starts = startStatesOf(model, first);
   if (!isRegister(checked)) {

@@ -5,7 +5,13 @@
 
 export { INITIAL_VALUE_PROCESS } from './assemble.ts';
 export { type OperationWords, windowLines, windowSentence } from './explain.ts';
-export { checkHistoryFrom, checkHistory, HISTORY_STEPS_MAX, type HistoryCheck } from './check.ts';
+export {
+  checkHistoryAlongLog,
+  checkHistoryFrom,
+  checkHistory,
+  HISTORY_STEPS_MAX,
+  type HistoryCheck,
+} from './check.ts';
 export { firstUnexplained, type LogModel } from './log-order.ts';
 export type { HistoryCall, HistoryOperation, HistoryOutcome, HistoryValue } from './operation.ts';
 export {
@@ -16,5 +22,5 @@ export {
   type Unchecked,
 } from './read-history.ts';
 export type { HistoryFile } from './source.ts';
-export { valueFound } from './operation.ts';
+export { valueFound, valueWritten } from './operation.ts';
 export type { ViolationWindow } from './window.ts';

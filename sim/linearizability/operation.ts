@@ -101,6 +101,8 @@ export interface HistoryOperation {
    * lease.
    */
   readonly implied?: true;
+  /** @internal Set if the file says `fail`, but with a reason such as a timeout, which leaves the outcome open. */
+  readonly doubtfulFailure?: { readonly reason: string; readonly line: number };
 }
 
 /**

@@ -15,6 +15,7 @@ import { etcdEvents, isEtcdRequest } from './read-etcd.ts';
 import {
   type ParsedEvent,
   FUNCTION_BY_SPELLING,
+  IRRELEVANT_FIELD,
   readEvent,
   type EventStamp,
 } from './read-event.ts';
@@ -22,7 +23,16 @@ import { hasSuccess, isUnanswered, readOutput } from './read-output.ts';
 import { type ReadDiagnostics, fieldPhrase } from './remarks.ts';
 
 /** The known fields of a Porcupine record. `Metadata` only serves Porcupine's visualization. */
-const PORCUPINE_RECORD_FIELDS = ['clientid', 'input', 'call', 'output', 'return', 'metadata'];
+const PORCUPINE_RECORD_FIELDS = [
+  'clientid',
+  'input',
+  'call',
+  'calltime',
+  'output',
+  'return',
+  'returntime',
+  'metadata',
+];
 
 /**
  * Whether the values are Porcupine records. A vote of the first three decides, so one damaged record cannot
@@ -35,7 +45,12 @@ export function arePorcupineRecords(forms: readonly ParsedValue[]): boolean {
 
 function isPorcupineRecord(form: ParsedValue): boolean {
   if (fieldOf(form, 'type') !== undefined) return false;
-  return ['input', 'call'].every((name) => fieldOf(form, name) !== undefined);
+  return fieldOf(form, 'input') !== undefined && timeFieldOf(form, 'call') !== undefined;
+}
+
+/** The field `call` or `return`. Most languages reserve one of these words, so `return_time` counts too. */
+function timeFieldOf(record: ParsedValue, name: string): ParsedValue | undefined {
+  return fieldOf(record, name) ?? fieldOf(record, `${name}time`);
 }
 
 /** The client of a record. Porcupine needs it only for drawing, so it may be missing. */
@@ -72,7 +87,11 @@ export function readPorcupineRecords(
     const origin = `${shown}, time ${span.join('-')}`;
     const [call, end] = span.map((time) => ({ time: ranks.get(time) ?? 0, line, origin }));
     for (const { name, field, form } of fieldsOf(record))
-      if (!PORCUPINE_RECORD_FIELDS.includes(field) && form.kind !== 'nil')
+      if (
+        !PORCUPINE_RECORD_FIELDS.includes(field) &&
+        !IRRELEVANT_FIELD.test(field) &&
+        form.kind !== 'nil'
+      )
         remarks.ignore(form.at, fieldPhrase(name));
     return eventsOf(record, call, end, flagged, remarks);
   });
@@ -84,7 +103,7 @@ function callAndReturnTimes(
 ): readonly bigint[] | undefined {
   const span: bigint[] = [];
   for (const name of ['Call', 'Return']) {
-    const form = fieldOf(record, name.toLowerCase());
+    const form = timeFieldOf(record, name.toLowerCase());
     if (form === undefined || !('text' in form) || !/^-?\d{1,20}$/.test(form.text)) {
       const message = `an operation needs \`${name}\`, a time as a whole number`;
       return remarks.refuse(form?.at ?? record.at, message);

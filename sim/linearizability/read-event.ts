@@ -41,6 +41,8 @@ export interface ParsedEvent {
   versions: Versions | undefined;
   /** Whether the operation failed because its key does not exist. */
   foundNoKey?: true;
+  /** The reason for a failure, if it suggests that the outcome is not known. */
+  doubtfulReason?: string;
   /** Extra fields that are copied from a call to its operation. */
   marks?: Pick<HistoryOperation, 'request' | 'keysOnly' | 'implied'>;
 }
@@ -69,8 +71,11 @@ const COMMON_FIELDS = ['process', 'type', 'f', 'key', 'value'];
  */
 export const ORDER_FIELDS = ['time', 'index', 'timestamp'];
 
-/** Fields that say where or how fast an operation ran, which no verdict depends on. */
-const IRRELEVANT_FIELD = /^(?:node|latency|duration)$/;
+/** Comments, and fields that say where or how fast an operation ran, which no verdict depends on. */
+export const IRRELEVANT_FIELD = /^(?:node|latency|duration|comment)$/;
+
+/** Matches the reasons for a failure after which a client cannot know whether its operation took effect. */
+const OPEN_ENDED_REASON = /time[-_ ]?out|timed[-_ ]?out|deadline|unknown|indeterminate/i;
 
 /**
  * Matches the fields that give the reason for a failure. The event's type, not this reason, decides the
@@ -174,12 +179,15 @@ export function readFields(
     else if (isOrdered && ORDER_FIELDS.includes(field)) continue;
     else if (isAnswered) readField(name, form, event, remarks);
     else if (FAILURE_REASON_FIELD.test(field) && isMissingKey(form)) event.foundNoKey = true;
-    else if (
-      !FAILURE_REASON_FIELD.test(field) &&
-      !KEY_NAMES.includes(field) &&
-      isNonZeroValue(form)
-    )
-      remarks.ignore(form.at, fieldPhrase(name));
+    else if (FAILURE_REASON_FIELD.test(field)) {
+      const reason = keywordOrStringOf(form.kind === 'list' ? form.items.at(0) : form) ?? '';
+      if (OPEN_ENDED_REASON.test(reason)) event.doubtfulReason = reason;
+    } else if (!KEY_NAMES.includes(field) && isNonZeroValue(form)) {
+      // An unknown outcome allows everything, whatever else the event says.
+      if (event.type === 'info')
+        remarks.ignoreHarmless(form.at, `${fieldPhrase(name)} of an unknown result`);
+      else remarks.ignore(form.at, fieldPhrase(name));
+    }
   }
 }
 

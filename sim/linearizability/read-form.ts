@@ -187,7 +187,9 @@ function readEdnToken(cursor: ParseCursor): ParsedValue {
   if (token.startsWith(':') && token.length > 1) {
     return { kind: 'keyword', text: token.slice(1), at };
   }
-  return { kind: 'plain', text: normalizedInteger(token), at };
+  // In EDN, 4.0 is not 4.
+  const decimal = normalizedDecimal(token)?.replace(/^-?\d+$/, '$&.0');
+  return { kind: 'plain', text: decimal ?? normalizedInteger(token), at };
 }
 
 /** Matches JSON's booleans and numbers, and the `NaN` and `Infinity` that Python writes. */
@@ -201,7 +203,7 @@ function readJsonToken(cursor: ParseCursor): ParsedValue | undefined {
   if (token === 'null') return { kind: 'nil', at };
   // JSON has one kind of number, so 4.0 is 4.
   if (JSON_NUMBER_OR_BOOLEAN.test(token))
-    return { kind: 'plain', text: normalizedInteger(token.replace(/\.0+$/, '')), at };
+    return { kind: 'plain', text: normalizedDecimal(token) ?? normalizedInteger(token), at };
   return recordSyntaxError(
     cursor,
     at,
@@ -216,4 +218,32 @@ function normalizedInteger(text: string): string {
   if (whole === null) return text;
   const [, sign, digits] = whole;
   return sign === '-' && digits !== '0' ? `-${digits}` : digits;
+}
+
+/** A number with a fraction or an exponent. Four digits of an exponent are more than any float has. */
+const DECIMAL = /^(?=[^.eE]*[.eE])([+-]?)(\d+)(?:\.(\d*))?(?:[eE]([+-]?\d{1,4}))?$/;
+
+/** The most zeros that are written out beside the digits of a number. Any double that is whole has fewer. */
+const PADDING_MAX = { before: 5, after: 308 };
+
+/**
+ * One spelling for a number with a fraction or an exponent, so that `1.50` equals `1.5`, and `1e-07` equals `1e-7`.
+ * It works on the digits, which a double would round. Undefined for any other text.
+ */
+function normalizedDecimal(text: string): string | undefined {
+  const found = DECIMAL.exec(text);
+  if (found === null) return undefined;
+  const [, sign, whole, fraction = '', exponent = '0'] = found;
+  const all = [...`${whole}${fraction}`];
+  const first = all.findIndex((digit) => digit !== '0');
+  if (first < 0) return '0';
+  const digits = all.slice(first, all.findLastIndex((digit) => digit !== '0') + 1).join('');
+  /** How many of the digits come before the point. */
+  const point = whole.length - first + Number(exponent);
+  const withPoint = (at: number): string =>
+    at >= digits.length ? digits.padEnd(at, '0') : `${digits.slice(0, at)}.${digits.slice(at)}`;
+  const minus = sign === '-' ? sign : '';
+  if (-point > PADDING_MAX.before || point - digits.length > PADDING_MAX.after)
+    return `${minus}${withPoint(1)}e${point - 1}`;
+  return `${minus}${point > 0 ? withPoint(point) : `0.${'0'.repeat(-point)}${digits}`}`;
 }

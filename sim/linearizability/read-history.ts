@@ -3,10 +3,11 @@
 
 import { assembleOperations, INITIAL_VALUE_PROCESS } from './assemble.ts';
 import { type ParseCursor, fieldOf, type ParsedValue, type ParseProblem } from './form.ts';
-import type { HistoryOperation } from './operation.ts';
+import type { HistoryOperation, HistoryValue } from './operation.ts';
 import { arePorcupineRecords, clientOf, readPorcupineRecords } from './read-calls.ts';
 import { type ParsedEvent, ORDER_FIELDS, readEvent } from './read-event.ts';
 import { readForm } from './read-form.ts';
+import { saysWhetherKeyExists } from './read-output.ts';
 import { type Occurrences, ReadDiagnostics, fieldPhrase } from './remarks.ts';
 import { type HistoryFile, HistorySource } from './source.ts';
 
@@ -19,6 +20,8 @@ export interface Unchecked {
   readonly line: number;
   /** The file that `line` is in, if the history has several files. */
   readonly file?: string;
+  /** Set if ignoring the feature cannot change the verdict. */
+  readonly harmless?: true;
 }
 
 /** A history, or what is wrong with its text. Lines and columns count from 1. */
@@ -83,12 +86,18 @@ export function readHistoryFiles(
   const remarks = new ReadDiagnostics();
   const { events, unit } = eventsOf(forms, source, remarks);
   const start = initial === undefined ? undefined : initialForm(initial);
-  const all = assembleOperations(events, { keyed, initial: start, anyInitial }, remarks);
+  const assembled = assembleOperations(events, { keyed, initial: start, anyInitial }, remarks);
   if (remarks.problem !== undefined) return failedRead(source, remarks.problem);
   const listed = (occurrences: Occurrences): Unchecked[] =>
     [...occurrences]
       .sort(([, a], [, b]) => a.at - b.at)
-      .map(([what, { count, at }]) => ({ what, count, ...source.placeOf(at) }));
+      .map(([what, { count, at }]) => ({
+        what,
+        count,
+        ...source.placeOf(at),
+        ...(remarks.harmless.has(what) && { harmless: true }),
+      }));
+  const all = isEmptyTextNil(forms, assembled) ? assembled.map(withEmptyTextAsNil) : assembled;
   const operations = ignoreNilReads ? all.map(staleIfNil) : all;
   const lack = whyNoEvidence(events, operations, arePorcupineRecords(forms));
   if (lack !== undefined) remarks.skip(events.at(0)?.at ?? 0, `any result, because ${lack}`);
@@ -122,7 +131,7 @@ function whyNoEvidence(
 
 /** The client ids in a file of timestamped Porcupine records. Undefined for any other text. */
 export function clientsIn(text: string): ReadonlySet<string> | undefined {
-  if (!/["':]call\b/i.test(text)) return undefined;
+  if (!/["':]call(?:[-_]?time)?\b/i.test(text)) return undefined;
   const { forms } = new HistorySource([{ name: '', text }]).read();
   if (!arePorcupineRecords(forms)) return undefined;
   return new Set(forms.map(clientOf).map((client) => ('text' in client ? client.text : '')));
@@ -183,6 +192,29 @@ function initialForm(text: string): ParsedValue {
   return form !== undefined && cursor.at >= cursor.text.length
     ? form
     : { kind: 'text', text, at: 0 };
+}
+
+/**
+ * Porcupine's key-value model has no nil: a missing key reads as "". That holds for a history of its records
+ * unless an `Output` tells the two apart.
+ */
+function isEmptyTextNil(
+  forms: readonly ParsedValue[],
+  operations: readonly HistoryOperation[],
+): boolean {
+  return (
+    arePorcupineRecords(forms) &&
+    !forms.some((record) => saysWhetherKeyExists(fieldOf(record, 'output'))) &&
+    operations.every(({ versions }) => versions === undefined)
+  );
+}
+
+function withEmptyTextAsNil(operation: HistoryOperation): HistoryOperation {
+  const convert = (value: HistoryValue): HistoryValue => (value === '""' ? null : value);
+  let { call } = operation;
+  if (call.kind === 'write') call = { ...call, value: convert(call.value) };
+  if (call.kind === 'cas') call = { ...call, from: convert(call.from), to: convert(call.to) };
+  return { ...operation, call, result: convert(operation.result) };
 }
 
 function staleIfNil(operation: HistoryOperation): HistoryOperation {

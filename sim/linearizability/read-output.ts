@@ -48,6 +48,16 @@ export function hasSuccess(output: ParsedValue | undefined): boolean {
   );
 }
 
+/** Whether an `Output` tells a missing key from an empty value: by a flag, by an error, or with null. */
+export function saysWhetherKeyExists(output: ParsedValue | undefined): boolean {
+  return fieldsOf(output).some(
+    ({ field, form }) =>
+      KEY_EXISTS_FIELD.test(field) ||
+      (ERROR_FIELD.test(field) && isMissingKey(form)) ||
+      (field === 'value' && form.kind === 'nil'),
+  );
+}
+
 /**
  * Reads an operation's outcome. `usesSuccess`: whether any operation with the same function has a true success
  * flag.
@@ -63,10 +73,12 @@ export function readOutput(
   const fields: ParsedValue[] = [];
   let isUnknown = false;
   let isMissing = false;
+  let hasGoodStatus = false;
   let succeeded = true;
   let unsuccessful: { readonly name: string; readonly form: ParsedValue } | undefined;
   for (const { name, field, label, form } of fieldsOf(output)) {
     if (isRead && ERROR_FIELD.test(field) && isMissingKey(form)) isMissing = true;
+    else if (field === 'status' && NO_ERROR.test(plainWord(form))) hasGoodStatus = true;
     else if (isFailure(field, form)) isUnknown = true;
     else if (ERROR_FIELD.test(field) || (UNKNOWN_RESULT_FIELD.test(field) && !isNonZeroValue(form)))
       continue;
@@ -84,7 +96,7 @@ export function readOutput(
     if (isConditional(call)) succeeded = false;
     else if (!usesSuccess && fieldOf(output, 'unknown') !== undefined) {
       // As in Porcupine's model of etcd: `Unknown` reports failures, and the flag is only for a cas.
-    } else if (!usesSuccess && !isUpdate) remarks.ignore(form.at, fieldPhrase(name));
+    } else if (!usesSuccess && !isUpdate) remarks.ignoreHarmless(form.at, fieldPhrase(name));
     else {
       isUnknown = true;
       // The false flag is ambiguous: for a read it may mean a missing key, and a flag that is never true may be
@@ -93,6 +105,8 @@ export function readOutput(
         remarks.skip(form.at, `the result of a ${call.f} whose \`${name}\` is false`);
     }
   }
+  // Go's `omitempty` leaves out an empty value, so a read that reports nothing but its success has found none.
+  isMissing ||= isRead && hasGoodStatus && fields.length === 0;
   const value = isMissing ? nil(output.at) : isRead ? fieldOf(output, 'value') : undefined;
   return { type: isUnknown ? 'info' : 'ok', succeeded, value, fields };
 }
@@ -124,7 +138,7 @@ function noteIgnoredReturnValue(
   const isEcho =
     value !== undefined && 'text' in value && 'text' in form && value.text === form.text;
   if (f !== 'scan' && isNonZeroValue(form) && !isEcho)
-    remarks.ignore(form.at, 'the value that an update returns');
+    remarks.ignore(form.at, 'the value that an update returns in its `Output`');
 }
 
 function isFailure(field: string, form: ParsedValue): boolean {

@@ -14,8 +14,10 @@ export class ReadDiagnostics {
    * linearizable.
    */
   readonly unchecked: Occurrences = new Map();
-  /** Fields whose meaning is not known. The verdict is that of the history without them. */
+  /** Input whose meaning is not known. The operations are those of the history without it. */
   readonly ignored: Occurrences = new Map();
+  /** Those of `ignored` that cannot change the verdict. */
+  readonly harmless = new Set<string>();
   /** The number of successful scans, such as range reads, which do not become operations. */
   scans = 0;
 
@@ -30,6 +32,11 @@ export class ReadDiagnostics {
 
   ignore(at: number, what: string): void {
     add(this.ignored, at, what);
+  }
+
+  ignoreHarmless(at: number, what: string): void {
+    this.ignore(at, what);
+    this.harmless.add(what);
   }
 }
 

@@ -29,6 +29,11 @@ export function addHistoryCommand({ program, host, onStatus }: CommandContext): 
     .option('--initial <value>', 'the value of every key at the start (default: nil)')
     .option('--any-initial', 'each key can have any value at the start')
     .option('--ignore-nil-reads', 'ignore reads that return nil, as Knossos does')
+    .option(
+      '--ignore <name>',
+      'this unknown field does not matter; can be repeated',
+      (name, earlier: readonly string[] | undefined) => [...(earlier ?? []), name],
+    )
     .option('--json', 'print one JSON object per line')
     .addHelpText('after', HISTORY_HELP)
     .action(async (paths, options) => {

@@ -21,6 +21,7 @@ export interface HistoryFlags {
   readonly initial?: string | undefined;
   readonly anyInitial?: true | undefined;
   readonly ignoreNilReads?: true | undefined;
+  readonly ignore?: readonly string[] | undefined;
   readonly json?: true | undefined;
 }
 
@@ -53,7 +54,7 @@ export async function historyCommand(
     if (host.interrupted.aborted) return EXIT_STATUS.interrupted;
     const outcome = readAndCheckHistory(
       history,
-      { keyed, initial, anyInitial, ignoreNilReads },
+      { keyed, initial, anyInitial, ignoreNilReads, ignore: typed.ignore ?? [] },
       budget,
     );
     tally[outcome.kind === 'checked' ? outcome.verdict : 'unreadable'] += 1;
@@ -96,20 +97,16 @@ function writeHistoryReport(
   if (initial !== undefined) facts.push(`--initial ${printable(shellQuoted(initial))}`);
   if (anyInitial) facts.push('--any-initial');
   if (ignoreNilReads) facts.push('--ignore-nil-reads');
-  const [mark, said] = {
-    linearizable:
-      unchecked.length === 0
-        ? [style.good('✓'), 'linearizable']
-        : [
-            style.remark('?'),
-            style.remark('unknown: no violation in the parts that can be checked'),
-          ],
-    violated: [style.bad('✗'), style.bad('not linearizable')],
-    unknown: [
-      style.remark('?'),
-      style.remark(`unknown: the budget of ${counted(budget, 'step')} ended`),
-    ],
+  const whyUnknown = {
+    linearizable: 'no violation in the parts that can be checked',
+    violated: 'not linearizable, unless what is ignored explains that',
+    unknown: `the budget of ${counted(budget, 'step')} ended`,
   }[verdict];
+  const [mark, said] = {
+    linearizable: [style.good('✓'), 'linearizable'],
+    violated: [style.bad('✗'), style.bad('not linearizable')],
+    unknown: [style.remark('?'), style.remark(`unknown: ${whyUnknown}`)],
+  }[outcome.verdict];
   host.out.write(
     `${mark} ${printable(history.shown)}: ${said}  ${style.faint(`(${facts.join(', ')})`)}\n`,
   );
@@ -118,7 +115,10 @@ function writeHistoryReport(
     ...formatSkippedInput('ignored', ignored),
   ])
     host.out.write(`    ${printable(line)}\n`);
-  if (window === undefined) return;
+  if (window === undefined) {
+    if (hint !== undefined) host.out.write(`    hint: ${printable(hint)}\n`);
+    return;
+  }
   const lines = [`${windowSentence(window, unit)}.`, '', ...windowLines(window, unit)];
   if (hint !== undefined) lines.push('', `hint: ${hint}`);
   const shown = lines.map((line) => (line === '' ? '' : `    ${printable(line)}`));

@@ -5,11 +5,13 @@ import {
   checkHistoryFrom,
   type HistoryCheck,
   type HistoryFile,
+  type HistoryOperation,
   type HistoryReadOptions,
   readHistoryFiles,
   INITIAL_VALUE_PROCESS,
   type Unchecked,
   valueFound,
+  valueWritten,
   type ViolationWindow,
 } from '../../../sim/linearizability/index.ts';
 import { shellQuoted } from '../../../sim/view/index.ts';
@@ -28,6 +30,9 @@ export interface CheckedHistory {
   readonly unit: string;
   readonly unchecked: readonly Unchecked[];
   readonly ignored: readonly Unchecked[];
+  /** Whether something in `ignored` could change the verdict. */
+  readonly isInDoubt: boolean;
+  readonly operations: readonly HistoryOperation[];
   /**
    * `unknownResults` counts operations that may or may not have taken effect. `readsLeftOut` counts
    * answered reads whose values are not checked.
@@ -36,7 +41,7 @@ export interface CheckedHistory {
   readonly readsLeftOut: number;
   /**
    * The checker's verdict, except that `linearizable` becomes `unknown` if parts of the history
-   * were not checked.
+   * were not checked, and so does any verdict that `isInDoubt`.
    */
   readonly verdict: HistoryCheck['verdict'];
   readonly hint?: string | undefined;
@@ -47,9 +52,14 @@ export type HistoryOutcome =
   | CheckedHistory
   | { readonly kind: 'unreadable'; readonly message: string; readonly place: object };
 
+interface HistoryOptions extends HistoryReadOptions {
+  /** The names of the fields and processes that the user has declared irrelevant. */
+  readonly ignore: readonly string[];
+}
+
 export function readAndCheckHistory(
   history: HistoryInputFiles,
-  options: HistoryReadOptions,
+  options: HistoryOptions,
   budget: number,
 ): HistoryOutcome {
   const files: HistoryFile[] = [];
@@ -65,28 +75,37 @@ export function readAndCheckHistory(
     files.push({ name: file.shown, text: read.text });
   }
   const attempt = (tried: HistoryReadOptions): HistoryOutcome =>
-    checkHistoryFiles(files, tried, budget);
+    checkHistoryFiles(files, { ...options, ...tried }, budget);
   const first = attempt(options);
   if (first.kind === 'unreadable') return first;
   const outcome = { ...first, ignored: [...first.ignored, ...ignoredEtcdWatchFiles(history)] };
-  if (outcome.check.window === undefined) return outcome;
+  if (outcome.check.window === undefined || outcome.isInDoubt) return outcome;
   const isPart =
     files.length === 1 && outcome.unit === 'events' && isSingleClientFile(history.files[0]);
   const hint = isPart
     ? 'if other clients have files of their own, name the folder that has all of them'
-    : (nilOrInitialValueHint(outcome.check.window, options, attempt) ??
+    : (doubtfulFailureHint(outcome.check.window, outcome.operations, options, budget) ??
+      nilOrInitialValueHint(outcome.check.window, options, attempt) ??
       anyInitialHint(outcome.check.window, options, attempt));
   return { ...outcome, hint };
 }
 
 function ignoredEtcdWatchFiles({ watches = [] }: HistoryInputFiles): readonly Unchecked[] {
   if (watches.length === 0) return [];
-  return [{ what: 'files with watches', count: watches.length, line: 1, file: watches[0].shown }];
+  return [
+    {
+      what: 'files with watches',
+      count: watches.length,
+      line: 1,
+      file: watches[0].shown,
+      harmless: true,
+    },
+  ];
 }
 
 function checkHistoryFiles(
   files: readonly HistoryFile[],
-  options: HistoryReadOptions,
+  options: HistoryOptions,
   budget: number,
 ): HistoryOutcome {
   const read = readHistoryFiles(files, options);
@@ -100,10 +119,11 @@ function checkHistoryFiles(
     ({ process, implied }) => process !== INITIAL_VALUE_PROCESS && !implied,
   );
   const unknownResults = recorded.filter(({ outcome }) => outcome === 'unknown').length;
-  const first = options.anyInitial === true ? 'open' : 'nil';
-  const check = { ...checkHistoryFrom(first, operations, budget), operations: recorded.length };
-  const verdict =
-    check.verdict === 'linearizable' && unchecked.length > 0 ? 'unknown' : check.verdict;
+  const check = { ...checkFrom(options, operations, budget), operations: recorded.length };
+  const doubts = ignored.filter((one) => !one.harmless && !options.ignore.includes(nameIn(one)));
+  const isInDoubt = doubts.length > 0;
+  const isPartial = check.verdict === 'linearizable' && unchecked.length > 0;
+  const verdict = isInDoubt || isPartial ? 'unknown' : check.verdict;
   return {
     kind: 'checked',
     check,
@@ -113,7 +133,54 @@ function checkHistoryFiles(
     unknownResults,
     readsLeftOut,
     verdict,
+    isInDoubt,
+    operations,
+    ...(isInDoubt && { hint: ignoreHint(doubts) }),
   };
+}
+
+function checkFrom(
+  { anyInitial }: HistoryReadOptions,
+  operations: readonly HistoryOperation[],
+  budget: number,
+): HistoryCheck {
+  return checkHistoryFrom(anyInitial === true ? 'open' : 'nil', operations, budget);
+}
+
+/** The field or process that a remark is about, as `--ignore` names it. */
+function nameIn({ what }: Unchecked): string {
+  return /`(.*?)`/.exec(what)?.[1] ?? '';
+}
+
+/** The most flags that the hint of `--ignore` spells out. */
+const IGNORE_FLAGS_MAX = 12;
+
+function ignoreHint(doubts: readonly Unchecked[]): string {
+  const names = [...new Set(doubts.map(nameIn))].slice(0, IGNORE_FLAGS_MAX);
+  const flags = names.map((name) => `--ignore ${shellQuoted(name)}`).join(' ');
+  return `correct the file; or, if what is ignored says nothing about results or their order, add ${flags}`;
+}
+
+/** Returns a hint if the history is linearizable once failures such as timeouts count as unknown results. */
+function doubtfulFailureHint(
+  { culprit, key }: ViolationWindow,
+  operations: readonly HistoryOperation[],
+  options: HistoryReadOptions,
+  budget: number,
+): string | undefined {
+  const suspects = operations.filter(
+    (one) => one.doubtfulFailure && one.key === key && one.call.kind !== 'read',
+  );
+  const likeliest = suspects.findLast(
+    (one) => one.invokedAt < culprit.returnedAt && valueWritten(one) === valueFound(culprit),
+  );
+  const failure = (likeliest ?? suspects.at(0))?.doubtfulFailure;
+  if (failure === undefined) return undefined;
+  const opened = operations.map((one) =>
+    one.doubtfulFailure ? { ...one, outcome: 'unknown' as const } : one,
+  );
+  if (checkFrom(options, opened, budget).verdict !== 'linearizable') return undefined;
+  return `line ${failure.line} is a \`fail\` with the reason \`${failure.reason.slice(0, 40)}\`, but such an operation may still take effect; there is no violation if these have the type \`info\``;
 }
 
 /**
