@@ -379,7 +379,8 @@ export class Cluster extends Verbs {
   }
 
   /**
-   * What was done so far, as a scenario that comes to the same hash. Save it as a `.raft` file to run or shrink it. If the
+   * What was done so far, as a scenario with the same run. It has the final check wherever `expectConverges` was called,
+   * and otherwise comes to the same hash. Save it as a `.raft` file to run or shrink it. If the
    * last statement failed, it fails again; earlier failures are comments. Custom state machines and invariants are missing.
    * If a membership change is still queued, the scenario goes on until the operator has sent it.
    */

@@ -33,9 +33,8 @@ export function shrunkScenario(
 /** The statements that the scenario carries out, with each random choice as a line. */
 function recordingOf(scenario: string, options: RunOptions, failure: RaftFailure): string {
   const limits = { statements: Number.MAX_SAFE_INTEGER, ticks: Number.MAX_SAFE_INTEGER };
-  const [written] = parseFile('cluster.raft', scenario, undefined, limits).tests;
-  // A cluster's scenario has no final check, but `expectConverges` may have been what failed.
-  for (const test of [written, { ...written, convergence: true }]) {
+  const { tests } = parseFile('cluster.raft', scenario, undefined, limits);
+  for (const test of tests) {
     const run = ended(new FuzzRunner(options).start(test, { trace: false, record: true }));
     const { verdict, failure: again } = run.result();
     if (verdict !== failure.verdict || again?.property?.name !== failure.property) continue;

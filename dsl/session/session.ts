@@ -113,6 +113,8 @@ export interface SessionStatus {
 interface SessionEntry extends ParsedChunk {
   /** What replaces this entry in the scenario, if it failed and the test continued. */
   readonly standIn?: StatementReplacement;
+  /** Set if the final check has run on a copy after this entry. */
+  readonly isChecked?: true;
 }
 
 /** The state of the run when an entry began to execute. */
@@ -259,9 +261,7 @@ export class Session {
       (entry) => entry.begins > 0 && entry.test?.clusterSpan.line === test.clusterSpan.line,
     );
     const next = this.queue.findIndex(({ begins }, at) => at > begin && begins > 0);
-    const end = this.queue.findLastIndex(
-      (entry, at) => at < next && (entry.begins > 0 || hasAction(entry)),
-    );
+    const end = this.queue.findLastIndex((entry, at) => at < next && isStep(entry));
     this.entries = this.queue.slice(0, begin);
     this.queue = this.queue.slice(begin, next < 0 ? undefined : end + 1);
     return offer;
@@ -360,8 +360,14 @@ export class Session {
     return this.watches.clear();
   }
 
-  /** A copy of the run that goes on to the end of the test, with the final recovery; null without a cluster. */
+  /**
+   * A copy of the run that goes on to the end of the test, with the final recovery; null without a cluster.
+   * From now on, `scenario` has that check too.
+   */
   toTheEnd(): TestRun | null {
+    const last = this.entries.findLastIndex(isStep);
+    if (this.run?.hasEnded === false && this.run.test.convergence)
+      this.entries[last] = { ...this.entries[last], isChecked: true };
     const copy = this.run?.copy() ?? null;
     copy?.close();
     return copy;
@@ -376,30 +382,51 @@ export class Session {
     return fork;
   }
 
-  /** The session as a scenario file, whose last test replays with the current hash. Null if there is no test. */
-  scenario(): string | null {
+  /** Whether the last test of `scenario` goes on with the final check, which changes its hash. */
+  get endsWithFinalCheck(): boolean {
+    return this.entries.findLast(isStep)?.isChecked === true;
+  }
+
+  /**
+   * The session as a scenario file that checks what the session has checked. Null if there is no test. A test
+   * has the final check if that has run after its last statement. Each earlier final check becomes a further
+   * test, with the statements up to there, unless `earlierChecks` is `left-out`.
+   */
+  scenario(earlierChecks: 'kept' | 'left-out' = 'kept'): string | null {
     const { entries } = this;
     if (!entries.some(({ begins }) => begins > 0)) return null;
-    const last = entries.findLastIndex((entry) => entry.begins > 0 || hasAction(entry));
+    const last = entries.findLastIndex(isStep);
     const begin = entries.findLastIndex(({ begins }) => begins > 0);
     const planned = entries.slice(begin).filter(({ standIn }) => standIn?.needsPlan === true);
     const first = entries.findIndex(({ begins }) => begins > 0);
     const asPlans = this.testsThatNeedPlan(last);
-    let owner = entries[first];
     const opensTest = testOpeningsOf(entries);
-    const lines = entries.flatMap((entry, at) => {
-      if (entry.begins > 0) owner = entry;
-      // At the end of a file, header lines without a cluster are an error.
-      if (at > last && entry.statements.some(needsFollowingCluster)) return [];
-      // If the last action failed, keep its original text, so that the file reproduces the failure. That does
-      // not work if an earlier failure has added a `plan` line, which would skip it.
-      const { text, statements } =
-        at === last && planned.indexOf(entry) < 1 ? entry : (entry.standIn ?? entry);
-      const isPlan = asPlans.has(owner);
-      const line = isPlan ? markedForPlan(text, statements) : text;
-      const gap = opensTest.has(entry) ? [''] : [];
-      return [...gap, ...(entry.begins > 0 ? this.headerLines(entry, isPlan) : []), line];
-    });
+    // At the end of a file, header lines without a cluster are an error.
+    const kept = entries.filter(
+      (entry, at) => at <= last || !entry.statements.some(needsFollowingCluster),
+    );
+    const linesOf = (test: readonly SessionEntry[]): readonly string[] => {
+      const isPlan = test.some((entry) => asPlans.has(entry));
+      const isChecked = test.findLast(isStep)?.isChecked === true;
+      return test.flatMap((entry) => {
+        // If the last action failed, keep its original text, so that the file reproduces the failure. That does
+        // not work if an earlier failure has added a `plan` line, which would skip it.
+        const { text, statements } =
+          entry === entries[last] && planned.indexOf(entry) < 1 ? entry : (entry.standIn ?? entry);
+        const line = isPlan ? markedForPlan(text, statements) : text;
+        const gap = opensTest.has(entry) ? [''] : [];
+        const header = entry.begins > 0 ? this.headerLines(entry, isPlan, isChecked) : [];
+        return [...gap, ...header, line];
+      });
+    };
+    const lines = splitIntoTests(kept).flatMap((test) => [
+      ...linesOf(test),
+      ...(earlierChecks === 'kept' ? earlierCheckedParts(test) : []).flatMap((part) => [
+        '',
+        '# The same test, up to a point at which the session ran the final check.',
+        ...linesOf(part).filter((line, at) => at > 0 || line !== ''),
+      ]),
+    ]);
     const isNamed = entries
       .slice(0, first + 1)
       .some(({ statements }) => statements.some(({ action }) => action.kind === 'edition'));
@@ -420,8 +447,12 @@ export class Session {
     return found;
   }
 
-  /** The header lines that a test needs, besides its own, to come to the same hash. */
-  private headerLines({ test }: SessionEntry, isPlan: boolean): readonly string[] {
+  /** The header lines that a test needs, besides its own, to run as it has in the session. */
+  private headerLines(
+    { test }: SessionEntry,
+    isPlan: boolean,
+    isChecked: boolean,
+  ): readonly string[] {
     const { failOn, waive, stage } = recordedStrictness(this.settings, this.settings.raft?.about);
     return [
       ...strictnessLines({
@@ -430,7 +461,7 @@ export class Session {
         waive: waive?.filter((rule) => test?.waive?.includes(rule) !== true),
       }),
       ...(test?.seed === null ? [`seed ${seedText(this.settings.seed ?? '1')}`] : []),
-      ...(test?.convergence === true ? ['no convergence'] : []),
+      ...(test?.convergence === true && !isChecked ? ['no convergence'] : []),
       ...(isPlan ? ['plan'] : []),
     ];
   }
@@ -605,9 +636,38 @@ function testOpeningsOf(entries: readonly SessionEntry[]): ReadonlySet<SessionEn
     if (isInTest && entry.statements.some(({ action }) => describesNextTest(action.kind)))
       openings.add(entry);
     if (openings.has(entry) || entry.text.trim() === '') isInTest = false;
-    if (entry.begins > 0 || hasAction(entry)) isInTest = true;
+    if (isStep(entry)) isInTest = true;
   }
   return openings;
+}
+
+/** The entries of each test. A test begins with the first line that describes it, such as `seed`. */
+function splitIntoTests(entries: readonly SessionEntry[]): readonly (readonly SessionEntry[])[] {
+  const tests: SessionEntry[][] = [[]];
+  let hasBegun = false;
+  for (const entry of entries) {
+    if (hasBegun && entry.statements.some(({ action }) => describesNextTest(action.kind))) {
+      tests.push([]);
+      hasBegun = false;
+    }
+    tests[tests.length - 1].push(entry);
+    hasBegun ||= entry.begins > 0;
+  }
+  return tests;
+}
+
+/**
+ * For each final check before a test's last statement: the entries up to there, without those that a file has
+ * only once.
+ */
+function earlierCheckedParts(test: readonly SessionEntry[]): readonly (readonly SessionEntry[])[] {
+  const isRepeatable = ({ statements }: SessionEntry): boolean =>
+    statements.some(({ action }) => !['edition', 'test', 'define', 'use'].includes(action.kind));
+  return test
+    .slice(0, test.findLastIndex(isStep))
+    .flatMap(({ isChecked }, at) =>
+      isChecked ? [test.slice(0, at + 1).filter(isRepeatable)] : [],
+    );
 }
 
 function errorsOf({ diagnostics }: ParsedFile): readonly Diagnostic[] {
@@ -637,6 +697,11 @@ function hasAction({ statements }: ParsedChunk): boolean {
   return statements.some((statement) => !isHeader(statement) && statement.action.kind !== 'show');
 }
 
+/** Whether a piece begins a test or acts in it. */
+function isStep(chunk: ParsedChunk): boolean {
+  return chunk.begins > 0 || hasAction(chunk);
+}
+
 function countsForUndo({ statements }: ParsedChunk): boolean {
   return statements.some(({ action }) => action.kind !== 'show');
 }
@@ -649,8 +714,8 @@ function needsFollowingCluster({ action }: Statement): boolean {
 }
 
 /** The ticks of a plain `tick N`; infinite for everything else. */
-function ticksOf({ text, standIn }: SessionEntry): number {
-  if (standIn !== undefined) return Infinity;
+function ticksOf({ text, standIn, isChecked }: SessionEntry): number {
+  if (standIn !== undefined || isChecked) return Infinity;
   return plainTicksIn(text);
 }
 

@@ -197,7 +197,10 @@ export class ReplInterpreter {
       case 'text':
         return this.print((this.scenario() ?? '').trimEnd().split('\n'));
       case 'view':
-        return (await import('./view.ts')).viewScenario(this.scenario() ?? '', this.tools);
+        return (await import('./view.ts')).viewScenario(
+          this.scenario('left-out') ?? '',
+          this.tools,
+        );
       case 'save':
         return this.print(saveScenario(rest, this.scenario(), this.tools));
       case 'load':
@@ -365,8 +368,8 @@ export class ReplInterpreter {
     await this.offer(read.text.replace(/\s+$/, ''));
   }
 
-  private scenario(): string | null {
-    const text = this.session.scenario();
+  private scenario(earlierChecks?: 'left-out'): string | null {
+    const text = this.session.scenario(earlierChecks);
     if (text === null) throw new UsageError('there is no test yet', 'cluster of 3');
     return text;
   }

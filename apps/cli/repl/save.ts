@@ -1,5 +1,5 @@
 // The REPL's `save`: writes the statements that were typed and not undone to a file. Running that
-// file gives the same hash as the session.
+// file checks what the session has checked. Without a final check, it also gives the same hash.
 
 import { parseFile } from '../../../dsl/index.ts';
 import { UsageError } from '../../system/exit.ts';
@@ -18,9 +18,11 @@ export function saveScenario(
 ): readonly string[] {
   const file = /^"(.*)"$/.exec(typed)?.[1] ?? typed;
   if (file === '') throw new UsageError('`save` needs a file', 'save my-test.raft');
-  const { hash } = session.status;
+  const ending = session.endsWithFinalCheck
+    ? 'with the final check'
+    : `hash ${session.status.hash}`;
   const path = checkedOutputPath(file, { option: 'save', folder: host.folder, writes: 'scenario' });
-  const text = withFingerprintComment(`# typed in the REPL; hash ${hash}\n${scenario ?? ''}`);
+  const text = withFingerprintComment(`# typed in the REPL; ${ending}\n${scenario ?? ''}`);
   replaceFile(path, text, file);
   const shown = displayPathOf(path, host.folder);
   const found = { path, shown };
@@ -34,7 +36,7 @@ export function saveScenario(
     ];
   }
   return [
-    `saved ${file} (${lines} lines, hash ${hash}); run it with`,
+    `saved ${file} (${lines} lines, ${ending}); run it with`,
     `  ${commandName()} run ${shellQuoted(file)}${targetFlagsText(tested)}`,
   ];
 }
