@@ -266,6 +266,7 @@ export {
 export { openOperationNotes } from './server/own-operations.ts';
 export { ADDABLE_CAPABILITIES, asOfEdition } from './common/declared/additions.ts';
 export {
+  findLibrarySetting,
   whySettingUnsupported,
   SETTING_MAX,
   valueOfSetting,

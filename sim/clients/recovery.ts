@@ -163,6 +163,7 @@ function beginGeneration(world: World, { survivors, source, stateOf }: Recovery)
   for (const server of survivors) {
     server.disk.wiped = false;
     server.disk.format(stateOf(server));
+    server.hasStartedAsItIs = false;
   }
   for (const listener of world.on.recovered) listener.recovered(source, voters);
   for (const { options } of world.nodes) options.memberAfterIndex = 0;

@@ -114,7 +114,7 @@ export function reportUnreachable(world: World, id: NodeId, peer: NodeId): boole
 export function chooseSetting(world: World, id: NodeId, name: string, value: number): void {
   const { about } = world.raft;
   const lack = whySettingUnsupported(about, name, value);
-  if (lack !== undefined) throw new Unsupported(lack.reason);
+  if (lack !== undefined) throw Unsupported.ofSetting(name, lack.reason);
   if (findLibrarySetting(about, name)?.shared === true)
     throw new Unsupported(
       `its \`${name}\` is the same for all nodes, so only \`cluster of\` can set it`,
@@ -123,6 +123,7 @@ export function chooseSetting(world: World, id: NodeId, name: string, value: num
   const key = name.toLowerCase();
   const others = [...server.ownSettings].filter(([other]) => other.toLowerCase() !== key);
   server.ownSettings = new Map([...others, [name, value]]);
+  server.hasStartedAsItIs = false;
   const verb = key === 'refusesconnections' ? 'now has' : 'will start with';
   world.noteFault(id, `setting ${key} ${value}`, `${verb} ${name} ${value}`);
   noteSetting(world, name, value);

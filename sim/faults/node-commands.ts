@@ -154,10 +154,11 @@ export function setOptions(world: World, id: NodeId, options: Partial<Options>):
   if (problems.length > 0) return problems;
   const lacking = unsupportedOptionChange(before, changed, world.raft.about);
   if (server.core === null && lacking !== undefined)
-    throw new Unsupported(`its \`${lacking}\` cannot change`);
+    throw Unsupported.ofSetting(lacking, `its \`${lacking}\` cannot change`);
   if (server.core !== null)
     world.raft.setOptions(server.core, startOptionsOf(world, { options: changed }));
   Object.assign(server.options, derived, options);
+  server.hasStartedAsItIs = false;
   const values = Object.entries(options).map(([name, value]) => `${name} ${value}`);
   world.noteFault(id, `options ${JSON.stringify(options)}`, `is set to ${values.join(', ')}`);
   for (const listener of world.on.optionsChanged) listener.optionsChanged(server, before);

@@ -59,6 +59,7 @@ export function wipe(world: World, id: NodeId): boolean {
   if (server.core !== null) crashNode(world, server, 'its disk is wiped');
   world.noteFault(id, 'wipe', 'loses its whole disk');
   server.disk.wipe();
+  server.hasStartedAsItIs = false;
   server.condition = 'wiped';
   server.since = world.now;
   server.reason = 'its disk was wiped';

@@ -278,7 +278,8 @@ export class AdapterRaft implements Raft {
   setOptions(node: Node, options: Options): void {
     if (!this.about.can.has('changing-options')) throw Unsupported.of('changing-options');
     const lacking = unsupportedOptionChange(node.options, options, this.about);
-    if (lacking !== undefined) throw new Unsupported(`its \`${lacking}\` cannot change`);
+    if (lacking !== undefined)
+      throw Unsupported.ofSetting(lacking, `its \`${lacking}\` cannot change`);
     const refused = callLibrary(node, {
       call: 'configure',
       options: adapterOptionsOf(options, this.adapter.hello),

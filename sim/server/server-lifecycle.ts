@@ -27,6 +27,7 @@ import { errorsAtStart } from './failing-disk.ts';
 import { afterBoot } from './injected-errors.ts';
 import { startOptionsOf } from './new-identity.ts';
 import { countEvent } from './node-events.ts';
+import { failureOfRefusedRestart } from './refused-restart.ts';
 import { reportDiscarded } from './send-reports.ts';
 import { NEVER_HELD_UP, type Server } from './server.ts';
 import { customMachineOf, StateMachine } from './state-machine.ts';
@@ -82,14 +83,20 @@ function run(world: World, server: Server, durable: DurableState): void {
   server.downTicks += Math.max(world.now - server.since, server.incarnation > 1 ? 1 : 0);
   server.choices = kitChoicesOf(world, server);
   const failing = errorsAtStart(world, server);
-  const core = world.raft.restoreNode(
-    server.id,
-    startOptionsOf(world, server),
-    server.initialConfiguration,
-    withApplied(durable, applied?.index, stored),
-    { ...bootParametersOf(world, server), appliedMembers: applied?.members, failing },
-  );
+  let core: Node;
+  try {
+    core = world.raft.restoreNode(
+      server.id,
+      startOptionsOf(world, server),
+      server.initialConfiguration,
+      withApplied(durable, applied?.index, stored),
+      { ...bootParametersOf(world, server), appliedMembers: applied?.members, failing },
+    );
+  } catch (error) {
+    throw failureOfRefusedRestart(world, server, error) ?? error;
+  }
   server.core = core;
+  server.hasStartedAsItIs = true;
   server.condition = 'up';
   server.since = world.now;
   server.reason = '';

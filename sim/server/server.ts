@@ -186,6 +186,8 @@ export class Server {
   reason = '';
   /** Times the node was started. */
   incarnation = 0;
+  /** @internal Whether the node has started before with its present settings, and with this disk. */
+  hasStartedAsItIs = false;
   /**
    * @internal For a wiped node: the peers that know its new identity, each with the last message id before it
    * learnt that. Replaced, never changed.

@@ -15,12 +15,17 @@ import { slow } from '../setup/tier.ts';
 import { changing, type Habit, libraryWith } from './habits.ts';
 
 const LED = 'cluster of 3; elect 0; tick 5';
+/** A refusal to restart is no failure once the node has other settings. */
+const CHANGED = `${LED}; setting cache is 1 on all`;
 const REASON = 'it cannot restart';
 
 const neverRestarts: Habit = (inner, { term }) => (term > 0 ? () => ({ refused: REASON }) : inner);
 
 function adapterWith(...habits: Habit[]): Adapter {
-  return new Adapter(() => connectionTo(() => libraryWith([neverRestarts, ...habits])));
+  const settings = [{ name: 'cache', min: 0, max: 1, usual: 0 }];
+  return new Adapter(() =>
+    connectionTo(() => libraryWith([neverRestarts, ...habits], [], { settings })),
+  );
 }
 
 function run(lines: string, options: RunOptions = {}): TestResult {
@@ -35,21 +40,24 @@ describe.each<[string, RunOptions]>([
   ['a random run', { skipsLacks: true }],
 ])('%s in which the adapter refuses a call that the run needs', (_, options) => {
   test.each([
-    ['a statement', 'crash 1; restart 1; tick 9', 5],
-    ['a statement within a tick', 'crash 1; client a; when 0 has applied a: restart 1; tick 9', 7],
-    ['a search', 'explore 1 crash', 4],
+    ['a statement', 'crash 1; restart 1; tick 9', 6],
+    ['a statement within a tick', 'crash 1; client a; when 0 has applied a: restart 1; tick 9', 8],
+    ['a search', 'explore 1 crash', 5],
   ])('ends as skipped, with the reason and line, if that happens in %s', (_, lines, line) => {
-    const { verdict, skipped, ticks } = run(`${LED}; ${lines}; no convergence`, options);
+    const { verdict, skipped, ticks } = run(`${CHANGED}; ${lines}; no convergence`, options);
     expect([verdict, skipped]).toEqual(['skipped', { reason: REASON, line, tick: ticks }]);
   });
 
   test('ends as skipped if that happens in the final check', () => {
-    expect(run(`${LED}; crash 1`, options).verdict).toBe('skipped');
+    expect(run(`${CHANGED}; crash 1`, options).verdict).toBe('skipped');
   });
 
   test('ends as skipped if that happens only in the copied world of `recover alone`', () => {
-    const { skipped } = run(`${LED}; crash 1; check {0 1} recover alone; no convergence`, options);
-    expect(skipped).toMatchObject({ reason: REASON, line: 5 });
+    const { skipped } = run(
+      `${CHANGED}; crash 1; check {0 1} recover alone; no convergence`,
+      options,
+    );
+    expect(skipped).toMatchObject({ reason: REASON, line: 6 });
   });
 
   test('ends as skipped if that happens only in the copied world of the final check’s reads', () => {
@@ -61,6 +69,37 @@ describe.each<[string, RunOptions]>([
       ...options,
     });
     expect([verdict, skipped?.reason]).toEqual(['skipped', REASON]);
+  });
+});
+
+describe('a node that refuses to restart', () => {
+  test.each<[string, string, RunOptions]>([
+    ['in a statement', 'crash 1; restart 1; no convergence', {}],
+    ['in a recorded run', 'crash 1; restart 1; no convergence', { plan: true }],
+    ['in the final check', 'crash 1', {}],
+    ['after another node got new settings', 'setting cache is 1 on 2; crash 1; restart 1', {}],
+    ['at any strictness', 'crash 1; restart 1', { failOn: 'outcome' }],
+  ])('fails %s', (_, lines, options) => {
+    expect(run(`${LED}; ${lines}`, options)).toMatchObject({
+      verdict: 'violated',
+      failure: {
+        message: `n1 refuses to restart from its own intact disk: ${REASON}`,
+        finding: { rule: 'crash' },
+      },
+    });
+  });
+
+  test('fails once it has started with its new settings', () => {
+    const lines =
+      'cluster of 3; setting cache is 1 on 1; crash 1; restart 1; elect 0; tick 5; crash 1';
+    expect(run(lines).verdict).toBe('violated');
+  });
+
+  test.each([
+    ['its options have changed', 'crash 1; set 1.heartbeatTicks to 3; restart 1'],
+    ['it was removed', 'remove 1; tick 20; crash 1; restart 1'],
+  ])('is no failure if %s', (_, lines) => {
+    expect(run(`${LED}; ${lines}`).skipped?.reason).toBe(REASON);
   });
 });
 
@@ -103,7 +142,7 @@ test('a recorded run skips an unsupported statement, lists it as not checked, an
 });
 
 test('an unmet expectation still fails a test that the adapter later cannot continue', () => {
-  const lines = `${LED}; show state; > something else; crash 1; restart 1`;
+  const lines = `${CHANGED}; show state; > something else; crash 1; restart 1`;
   expect(run(`seed 1; ${lines}`).verdict).toBe('failed');
 });
 
@@ -113,7 +152,7 @@ test('the history is still checked for linearizability if the adapter cannot con
   });
   const { failure } = run(
     'cluster of 3 with checkQuorum off; elect 0; tick 5; cut 0 <-> {1 2}; tick 5 timeouts; client 1 writes x = 1 to 1; tick until client 1 is answered; ' +
-      'client 2 reads x from 0; tick until client 2 is answered; crash 2; restart 2',
+      'client 2 reads x from 0; tick until client 2 is answered; setting cache is 1 on 2; crash 2; restart 2',
     { raft: adapterWith(readsAtOnce), failOn: 'outcome' },
   );
   expect(failure?.finding?.property).toBe('linearizability');
@@ -151,6 +190,7 @@ test('after the adapter refuses a restart, a cluster’s `tick` throws even if t
 test('after the adapter refuses a restart, a World and its copies throw instead of advancing', () => {
   const world = new World({ nodes: 3, seed: '1', raft: adapterWith().begin() });
   while (world.now < 50) world.tick();
+  faults.chooseSetting(world, 0, 'cache', 1);
   faults.crash(world, 0);
   expect(() => faults.restart(world, 0)).toThrow(CannotContinue);
   for (const one of [world, world.copy()]) {
@@ -184,7 +224,7 @@ slow.test(
 
 test('a sweep over seeds does not count a skipped run as passed, and tries the other seeds', async () => {
   const { seeds, result } = await runSeedRange({ first: 1, last: 3 }, (seed) => {
-    const result = run(seed === 2 ? `${LED}; crash 1` : LED, { seed: String(seed) });
+    const result = run(seed === 2 ? `${CHANGED}; crash 1` : LED, { seed: String(seed) });
     return Promise.resolve({ result } as TestOutcome);
   });
   expect(seeds).toEqual({ first: 1, last: 3, passed: 2 });

@@ -750,7 +750,7 @@ typedef struct ww_output {
   // The library's own description of its state, if it has changed.
   const char *view;
   // Why the library rejected the call, without changing anything. If it rejects `start`, the test
-  // is skipped.
+  // is skipped, or fails if a member cannot restart.
   const char *refused;
   // The message of the library's panic or exception. Whitewater stops the node.
   const char *panic;

@@ -913,7 +913,7 @@ export interface Output {
   view?: string;
   /**
    * Why the library rejected the call, without changing anything. If it rejects `start`, the test
-   * is skipped.
+   * is skipped, or fails if a member cannot restart.
    */
   refused?: string;
   /** The message of the library’s panic or exception. Whitewater stops the node. */
@@ -1003,7 +1003,7 @@ export interface NodeOutput {
   view?: string;
   /**
    * Why the library rejected the call, without changing anything. If it rejects `start`, the test
-   * is skipped.
+   * is skipped, or fails if a member cannot restart.
    */
   refused?: string;
   /** The message of the library’s panic or exception. Whitewater stops the node. */

@@ -877,7 +877,7 @@ class Output(TypedDict, total=False):
     # The library’s own description of its state, if it has changed.
     view: str
     # Why the library rejected the call, without changing anything. If it rejects `start`, the test
-    # is skipped.
+    # is skipped, or fails if a member cannot restart.
     refused: str
     # The message of the library’s panic or exception. Whitewater stops the node.
     panic: str
@@ -952,7 +952,7 @@ class NodeOutput(_NodeOutput, total=False):
     # The library’s own description of its state, if it has changed.
     view: str
     # Why the library rejected the call, without changing anything. If it rejects `start`, the test
-    # is skipped.
+    # is skipped, or fails if a member cannot restart.
     refused: str
     # The message of the library’s panic or exception. Whitewater stops the node.
     panic: str

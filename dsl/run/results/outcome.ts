@@ -61,6 +61,16 @@ const WALL_TIME_HINT = 'this is a limit in wall time, so it does not count as a 
 const HUNG_ADAPTER_HINT =
   'if it loops or waits for ever, `run --debugger` lets a debugger hold it; if it is only slow, raise --adapter-timeout';
 
+const UNKNOWN_LINEARIZABILITY: Problem = {
+  headline: 'Linearizability is unknown',
+  message: 'the search for an order of the clients’ requests has given up',
+  expected: 'an order of all requests that explains every answer',
+  observed: 'the order of the log does not, and no other was found or ruled out',
+  why: [
+    'an answer may be wrong; to decide that, repeat the test with fewer clients, more keys or fewer ticks',
+  ],
+};
+
 /** A linked list of client requests, newest first, each with the statement that made it. */
 interface RequestListNode {
   readonly client: number;
@@ -312,7 +322,7 @@ export class Outcome {
     const crash = {
       said: ownWords,
       message,
-      expected: 'an answer to every call',
+      expected: failure.expected,
       observed: lastOutput,
     };
     const problem = {
@@ -389,8 +399,9 @@ export class Outcome {
   /** The last check of a test: whether the clients' history is linearizable. */
   checkHistory(): void {
     this.operations.end();
-    checkClientHistory(this.state.world);
+    const verdict = checkClientHistory(this.state.world);
     if (this.state.world.halted) this.reportViolation();
+    else if (verdict === 'unknown') this.fail('failed', null, UNKNOWN_LINEARIZABILITY);
     else this.end();
   }
 

@@ -189,6 +189,13 @@ export class Unsupported extends Error {
   capability?: Capability;
   /** The report that the adapter does not provide, if that is the cause. */
   report?: AdapterReport;
+  /** @internal The option or the library's own setting that cannot have a value, if that is the cause. */
+  setting?: string;
+
+  /** @internal */
+  static ofSetting(setting: string, reason: string): Unsupported {
+    return Object.assign(new Unsupported(reason), { setting });
+  }
 
   static of(capability: Capability): Unsupported {
     return Object.assign(new Unsupported(`it cannot ${CAPABILITIES[capability]}`), { capability });
@@ -209,6 +216,8 @@ export class ImplementationFailure extends Error {
   panic: Panic | undefined;
   /** @internal A short description of the failure, if it was not a crash. */
   headline: string | undefined;
+  /** @internal What the implementation should have done. */
+  expected = 'an answer to every call';
   /** Whether the fault is known to be in the adapter's own code, so that it says nothing about the library. */
   isOfAdapter = false;
   /** @internal Whether that code is Whitewater's kit. */

@@ -79,7 +79,7 @@ export const NOT_CHECKED_REASONS = {
   'still-busy': 'the cluster was still committing or electing when the check ended',
   'long-command': 'the library rejects a command that is longer than any that has succeeded',
   'no-model': 'the check has no model of these requests',
-  'too-long': 'the search would take too long',
+  'too-long': 'the search has given up',
   'unseen-wait': 'the node may have been waiting for a message that was lost or late',
   'not-promised': 'the implementation does not promise it',
   'unknown-leader':
@@ -212,10 +212,12 @@ export class CannotContinue extends Unsupported {
 /** Converts an `Unsupported` that was thrown during a run into the reason for a skip. */
 export function skipReasonOfError(error: Unsupported): Lack {
   if (error instanceof CannotContinue) return error.lack;
-  const { message: reason, capability, report } = error;
+  const { message: reason, capability, report, setting } = error;
   if (report !== undefined) return { code: `needs-${report}`, reason };
   if (error instanceof OutsideModel) return { code: `model-${error.departure}`, reason };
   if (capability !== undefined) return { code: `needs-${capability}`, reason };
+  if (setting !== undefined)
+    return { code: `setting-${setting}`, reason, general: `its \`${setting}\` cannot be chosen` };
   return { code: 'refused', reason, general: 'it refused to do what was asked' };
 }
 

@@ -212,7 +212,7 @@ const output = {
   view: Type.Optional(text('The library’s own description of its state, if it has changed.')),
   refused: Type.Optional(
     text(
-      'Why the library rejected the call, without changing anything. If it rejects `start`, the test is skipped.',
+      'Why the library rejected the call, without changing anything. If it rejects `start`, the test is skipped, or fails if a member cannot restart.',
     ),
   ),
   panic: Type.Optional(

@@ -63,7 +63,7 @@ public final class Adapter {
 
   /**
    * Answers calls until standard input ends, and then exits. The starter makes a node from what its
-   * disk holds. If it throws a {@link Refusal}, the test is skipped.
+   * disk holds. If it throws a {@link Refusal}, the test is skipped, or fails at a restart.
    *
    * <p>An exception is reported as an error of the adapter if the adapter's code has thrown it.
    * That is the class that calls this method, and the packages in {@code own}.

@@ -1481,7 +1481,7 @@ public final class Protocol {
 
     /**
      * Why the library rejected the call, without changing anything. If it rejects {@code start},
-     * the test is skipped.
+     * the test is skipped, or fails if a member cannot restart.
      */
     public String refused;
 

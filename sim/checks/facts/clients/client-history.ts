@@ -5,7 +5,13 @@ import { type Entry, type LogIndex, NOBODY, type RequestId } from '../../../../c
 import { decodeCommand, listItemText } from '../../../common/command.ts';
 import { clientName, endpointName, requestName } from '../../../common/endpoint.ts';
 import { notCheckedGap } from '../../../common/findings/gaps.ts';
-import { checkHistory, windowLines, windowSentence } from '../../../linearizability/index.ts';
+import {
+  checkHistory,
+  checkHistoryAlongLog,
+  HISTORY_STEPS_MAX,
+  windowLines,
+  windowSentence,
+} from '../../../linearizability/index.ts';
 import type {
   HistoryCall,
   HistoryOperation,
@@ -23,8 +29,8 @@ import { type HistoryRequest, staleReadHeadline } from '../report-texts.ts';
 import { withServerSemantics } from './server-history.ts';
 import { checkServiceHistory } from './service-history.ts';
 
-/** The budget of the linearizability search for one test. Beyond it, the history is reported as not checked. */
-const LINEARIZABILITY_STEPS_MAX = 2_000_000;
+/** The budgets of a test's two searches for a linearization: by the clients' history alone, and with the log. */
+export const SEARCH_STEPS_MAX = { alone: 2_000_000, withLog: HISTORY_STEPS_MAX };
 
 /** A violation of linearizability. It has `facts` if a node was seen to allow a read at too low an index. */
 export type WrongAnswer = Breach;
@@ -271,28 +277,61 @@ function withoutMixedKeys(
   return rest;
 }
 
-/** Checks, at the end of a test, that some order of all requests explains every response. */
-export function checkClientHistory(world: World): void {
-  if (!world.checker.checks('linearizability') || world.halted) return;
-  if (world.setup.service !== undefined) return checkServiceHistory(world, world.setup.service);
-  if (world.setup.machine !== undefined) {
-    world.suspend('linearizability', 'the check knows only the built-in state machine', 'no-model');
-    return;
+/**
+ * The operations in the order in which their requests were committed. A request that is several operations, as
+ * on a server without sessions, has one for each of its entries.
+ */
+function inLogOrder(
+  { checker, checks }: World,
+  asked: readonly HistoryRequest[],
+): readonly HistoryOperation[] {
+  const { committed, committedIndex, seen } = checker;
+  const entries =
+    checks.commands?.all.map(({ entry }) => entry) ??
+    Array.from(
+      { length: committedIndex },
+      (_, at) => seen.withChain(at + 1, committed.chain[at + 1])?.entry,
+    );
+  const left = new Map<string, HistoryOperation[]>();
+  for (const { request, operation } of asked.filter((one) => one.operation.outcome !== 'fail')) {
+    const name = requestName(request);
+    left.set(name, [...(left.get(name) ?? []), operation]);
   }
+  return entries.flatMap((entry) => (entry && left.get(requestName(entry.request))?.shift()) ?? []);
+}
+
+/**
+ * Checks, at the end of a test, that some order of all requests explains every response. Returns `unknown` if
+ * the search has given up.
+ */
+export function checkClientHistory(world: World): 'unknown' | undefined {
+  if (!world.checker.checks('linearizability') || world.halted) return undefined;
+  if (world.setup.service !== undefined) checkServiceHistory(world, world.setup.service);
+  else if (world.setup.machine === undefined) return checkKeyValueHistory(world);
+  else
+    world.suspend('linearizability', 'the check knows only the built-in state machine', 'no-model');
+  return undefined;
+}
+
+function checkKeyValueHistory(world: World): 'unknown' | undefined {
   const asked = historyRequestsOf(world);
   const operations = withoutMixedKeys(
     world,
     asked.map(({ operation }) => operation),
   );
-  const result = checkHistory(operations, LINEARIZABILITY_STEPS_MAX);
+  let result = checkHistory(operations, SEARCH_STEPS_MAX.alone);
+  // Many writes with unknown outcomes make the search explode. The log says which of them took effect.
+  if (result.verdict === 'unknown')
+    result = checkHistoryAlongLog(operations, inLogOrder(world, asked), SEARCH_STEPS_MAX.withLog);
   if (result.verdict === 'unknown') {
     world.notes.push(
-      `linearizability is not checked: it would take more than ${LINEARIZABILITY_STEPS_MAX} steps`,
+      `linearizability is not checked: it would take more than ${SEARCH_STEPS_MAX.withLog} steps`,
     );
     world.noteGap(notCheckedGap('linearizability', 'too-long'));
+    return 'unknown';
   }
   const { window } = result;
-  if (window === undefined) return;
+  if (window === undefined) return undefined;
   const known = new Map(asked.map((each) => [each.operation, each]));
   const words: OperationWords = {
     name: (operation) => nameOf(operation, known),
@@ -315,6 +354,7 @@ export function checkClientHistory(world: World): void {
     why: [orderSentence(window, words)],
     ...(blamed === undefined ? {} : { request: blamed.request }),
   });
+  return undefined;
 }
 
 function nameOf(
