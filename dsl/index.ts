@@ -112,3 +112,4 @@ export type { UntestedLine } from './untested/untested-lines.ts';
 export { holds } from './conditions/evaluate.ts';
 export { bound } from './run/frames.ts';
 export * from './editing/index.ts';
+export { failedIfSkipUnexplained } from './run/results/unexplained-skip.ts';

@@ -1,21 +1,20 @@
 import { CAPABILITIES, ADAPTER_REPORTS } from '../../sim/index.ts';
-import { name, statement } from '../syntax/index.ts';
+import { either, name, statement, userDefinedName } from '../syntax/index.ts';
+
+const need = either({
+  setting: ['setting', { name: userDefinedName }],
+  capability: [
+    { name: name('CAPABILITY', 'capability', [...Object.keys(CAPABILITIES), ...ADAPTER_REPORTS]) },
+  ],
+});
 
 export const needs = statement({
   family: 'files and tests',
-  syntax: [
-    'needs',
-    {
-      capability: name('CAPABILITY', 'capability', [
-        ...Object.keys(CAPABILITIES),
-        ...ADAPTER_REPORTS,
-      ]),
-    },
-  ],
-  help: 'Skips the next test if the implementation lacks a capability, or its adapter lacks a report.',
+  syntax: ['needs', { need }],
+  help: 'Skips the next test if the implementation lacks a capability, a report of its adapter, or a setting with the test’s value.',
   example: 'needs pre-vote',
-  describe: ({ capability }, { header }, span) => {
-    header.needs.push(capability);
+  describe: ({ need: { kind, name } }, { header }, span) => {
+    header.needs.push({ ...name, kind });
     header.lines.set('needs', span);
   },
 });

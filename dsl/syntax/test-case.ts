@@ -62,10 +62,15 @@ export interface TestTemplate extends Strictness {
   readonly plan: boolean;
   /** The property of `expect violation of`, as written. */
   readonly expectedViolation: { readonly name: string; readonly span: Span } | null;
-  /** The capabilities that the test's `needs` lines require of the implementation. */
-  readonly needs: readonly Name[];
+  /** What the test's `needs` lines require of the implementation. */
+  readonly needs: readonly Need[];
   /** The citation from the `source` line, such as "paper 5.4.2". */
   readonly source?: string | undefined;
+}
+
+/** The name in a `needs` line. A setting is an option of Raft, or one of a library's own. */
+export interface Need extends Name {
+  readonly kind: 'capability' | 'setting';
 }
 
 /**
@@ -113,7 +118,7 @@ class TestHeader {
   readonly loops: Loop[] = [];
   convergence = true;
   expectedViolation: TestTemplate['expectedViolation'] = null;
-  readonly needs: Name[] = [];
+  readonly needs: Need[] = [];
   failOn: EvidenceKind | undefined;
   readonly waive: string[] = [];
   stage: Stage | undefined;

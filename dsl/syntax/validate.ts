@@ -89,7 +89,7 @@ export class TestValidator {
     this.nodes = template.plan ? limits.nodes : this.nodeCountOf(size, variables);
     if (template.seed !== null) checkSeed(template.seed, head);
     this.checkExpectedViolation(accept);
-    for (const need of template.needs)
+    for (const need of template.needs.filter(({ kind }) => kind === 'capability'))
       head.oneOf(need, [...Object.keys(CAPABILITIES), ...ADAPTER_REPORTS], 'capability');
     const check = new OperandChecker(accept, limits, this.nodes, variables, this.warningsIn(file));
     this.walk(template.statements, file, check, []);

@@ -58,6 +58,7 @@ fi
 hold_annotations() {
   local line
   while IFS= read -r line || [[ -n $line ]]; do
+    [[ $line != *'only the random tests of the suite can run'* ]] || touch "$scratch/black-box"
     if [[ $line == ::* ]]; then printf '%s\n' "$line" >>"$scratch/annotations"; else printf '%s\n' "$line" >&2; fi
   done
 }
@@ -73,6 +74,11 @@ part() {
     cat "$report"
   elif [[ $1 == suite ]]; then
     { whitewater "$@" "${options[@]}" --output "$report" 2>&1 >&3 3>&- | hold_annotations; } 3>&1 || ended=$?
+    if ((ended == 2)) && [[ -f $scratch/black-box ]]; then
+      printf '### %s: left out, because only its random tests can run on this adapter. The log says what to add.\n\n' \
+        "$title" >>"$scratch/summary.md"
+      return
+    fi
   else
     whitewater "$@" "${options[@]}" --output "$report" || ended=$?
   fi

@@ -16,6 +16,7 @@ import { defaultEditionForFile } from '../../apps/system/project-search.ts';
 import { invocationCommandFor, detectShell } from '../../apps/system/started.ts';
 import { packageRoot } from '../../apps/system/version.ts';
 import { RUNTIME, STARTED, type TestModule, testModule, unreadableModule, USED } from './module.ts';
+import { failsIfNothingRan } from './nothing-ran.ts';
 import { type CheckedOptions, checkOptions, type WhitewaterOptions } from './options.ts';
 import { folderOfRun, type ProjectUse, projectUse } from './project.ts';
 import { workerSharingIn } from './shared-workers.ts';
@@ -55,6 +56,9 @@ export function whitewater(options: WhitewaterOptions = {}): Vite.Plugin {
         project.provide(STARTED as never, Date.now() as never);
       };
       vitest.config.reporters.push({ onTestRunStart });
+      // Each project has a plugin of its own, but all share the reporters.
+      if (!vitest.config.reporters.includes(failsIfNothingRan))
+        vitest.config.reporters.push(failsIfNothingRan);
       // Vitest would run only the changed file again, and not the tests that use it.
       (vitest.config.watchTriggerPatterns ??= []).push({
         pattern: SCENARIO,

@@ -2,7 +2,14 @@
 
 import { resolve } from 'node:path';
 import type { TaskMeta } from 'vitest';
-import { finished, type Limits, parseFile, type TestCase, type Verdict } from '../../dsl/index.ts';
+import {
+  failedIfSkipUnexplained,
+  finished,
+  type Limits,
+  parseFile,
+  type TestCase,
+  type Verdict,
+} from '../../dsl/index.ts';
 import type { Gap, Level, RuleWarning } from '../../sim/index.ts';
 import { buildProject } from '../../apps/system/code/build.ts';
 import { loadEngine, type Engine } from '../../apps/system/engine-loader.ts';
@@ -203,7 +210,8 @@ async function play(tests: readonly TestCase[], index: number, from: Play): Prom
   const { isAccepted = false, reasons = [] } = known?.match(ended, test) ?? {};
   const isExempt = known?.isScenario(test) === true;
   const whole = isExempt ? ended : finished(runner.judged(test, ended));
-  const result = isAccepted ? ended : finished(runner.cause(test, whole));
+  const examined = isAccepted ? ended : finished(runner.cause(test, whole));
+  const result = failedIfSkipUnexplained(test, examined);
   const { seed, verdict, ticks, hash, output, notes, gaps, warnings } = result;
   const level = result.failure?.level;
   task.meta.whitewater = {

@@ -1,9 +1,11 @@
 // The steps of the GitHub action, around a stand-in for the command. `check:install` runs them with the real one.
 
 import { readFileSync } from 'node:fs';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { ADAPTER_LAUNCHER } from '../../apps/system/engine-loader.ts';
 import { type Cache, Job } from '../install/runner.ts';
 import { Shell } from '../install/shell.ts';
+import { partialAdapter } from '../protocol/partial-adapter.ts';
 import { slow } from '../setup/tier.ts';
 import { folderWith, whitewater } from './surroundings.ts';
 
@@ -125,6 +127,22 @@ describe.skipIf(process.platform === 'win32')('the action', () => {
     const files = { 'whitewater.config.json': project, 'known.json': 'whitewater known findings' };
     const { log } = await ran(repository(files, { suite: 'echo "$@"' }), inputs);
     expect(log).toContain(` ${words} `);
+  });
+
+  slow.test('leaves out the suite on a black box, on which `suite` exits with 2', async () => {
+    const spy = vi
+      .spyOn(ADAPTER_LAUNCHER, 'open')
+      .mockImplementation(async () => partialAdapter([]));
+    onTestFinished(() => spy.mockRestore());
+    const suite = (...topics: string[]) =>
+      whitewater(folderWith({}), ['suite', ...topics, '--adapter', './black-box', '--jobs', '1']);
+    const random = 'random/plain-raft.raft';
+    expect(await suite(random)).toMatchObject({ status: 0, err: '' });
+    const { status, err } = await suite('commit/figure-8.raft', random);
+    expect([status, err]).toEqual([2, expect.stringContaining('add `status` to `reports`')]);
+    const job = await ran(repository({ said: err }, { suite: 'cat said >&2; return 2' }));
+    expect([job.status, job.summary]).toEqual([0, expect.stringContaining('The suite: left out')]);
+    expect((await ran(repository({}, { suite: 'return 2' }))).status).toBe(2);
   });
 
   test('annotates the suite last, and keeps its status and its other output', async () => {

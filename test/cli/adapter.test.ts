@@ -33,8 +33,8 @@ const QUIET = 'cluster of 1\nno convergence\ntick 3\n';
 const FILES = {
   'adapter.mjs': ADAPTER,
   'a.raft': `test "quiet"\n${QUIET}`,
-  'b.raft': 'cluster of 1\ncampaign 0\n',
-  'c.raft': 'cluster of 2\nstep down leader\n',
+  'b.raft': 'needs campaign\ncluster of 1\ncampaign 0\n',
+  'c.raft': 'needs step-down\ncluster of 2\nstep down leader\n',
 };
 const COMMAND = `"${process.execPath}" adapter.mjs`;
 
@@ -55,14 +55,14 @@ slow.test('reports for programs name the implementation and what was skipped', a
   const json = await tested(['run', 'a.raft', 'b.raft', '--json']);
   const [first, , skipped] = json.out.split('\n').map((line) => JSON.parse(line || '{}') as object);
   expect(first).toMatchObject({ type: 'implementation', name: 'still raft', version: '1.2' });
-  expect(skipped).toMatchObject({ verdict: 'skipped', skipped: { line: 2 } });
+  expect(skipped).toMatchObject({ verdict: 'skipped', skipped: { line: 1 } });
   const tap = await tested(['run', 'b.raft', 'a.raft', '--reporter', 'tap']);
   expect(tap.out).toContain('# implementation: still raft 1.2\n');
   expect(tap.out).toMatchSnapshot();
   const junit = await tested(['run', 'a.raft', 'b.raft', '--reporter', 'junit']);
   expect(junit.out).toContain('<property name="implementation" value="still raft 1.2"/>');
   expect(linesWith(junit.out, '<skipped ')).toMatchInlineSnapshot(
-    `"      <skipped message="line 2: it cannot start an election when told to (to declare it: \`campaign\` in \`can\`)"/>"`,
+    `"      <skipped message="line 1: it cannot start an election when told to (to declare it: \`campaign\` in \`can\`)"/>"`,
   );
 });
 

@@ -59,7 +59,8 @@ export async function checkSteps(language: string, shell: Shell): Promise<void> 
   for (const report of [undefined, ...ADAPTER_REPORTS]) {
     if (report !== undefined) takeStep(project, programs[0], report);
     await checkAdapter(project, programs[0]);
-    await project.run(`whitewater suite ${options}`);
+    // On a black box, only the random tests can run.
+    await project.run(`whitewater suite ${report === undefined ? 'random ' : ''}${options}`);
     await project.run(`whitewater fuzz ${options} --runs 50 --seed 1`);
   }
   if (language === 'typescript') await checkExpress(shell);

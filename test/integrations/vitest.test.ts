@@ -226,10 +226,19 @@ describe('a test that does not pass', () => {
     expect(task.meta).toMatchObject({ whitewater: { verdict: 'violated', raft: 'odd 1' } });
   });
 
-  test('is skipped if the library cannot run it', async () => {
+  test('fails if the library cannot run it', async () => {
+    useOddLibrary('hides-vote');
+    const sources = [[setup.path, 'cluster of 3 with noOp off\n']] as const;
+    const file = raftFile({ ...setup, sources, adapter: './odd' });
+    await expect(file.run(0, { meta: {} }, undefined, () => undefined)).rejects.toThrow(
+      '`needs setting noOp`',
+    );
+  });
+
+  test('is skipped if it says what it needs', async () => {
     useOddLibrary('hides-vote');
     const reasons: string[] = [];
-    const sources = [[setup.path, 'cluster of 3 with noOp off\n']] as const;
+    const sources = [[setup.path, 'needs setting noOp\ncluster of 3 with noOp off\n']] as const;
     const file = raftFile({ ...setup, sources, adapter: './odd' });
     await file.run(0, { meta: {} }, undefined, (reason) => reasons.push(reason));
     expect(reasons).toEqual([expect.stringContaining('noOp')]);

@@ -1,7 +1,12 @@
 // `whitewater run`: runs every test of every file, one after the other, and reports it.
 
 import { resolve } from 'node:path';
-import { type TestCase, type TestResult, isAdapterTimeout } from '../../../dsl/index.ts';
+import {
+  failedIfSkipUnexplained,
+  type TestCase,
+  type TestResult,
+  isAdapterTimeout,
+} from '../../../dsl/index.ts';
 import { REPEATED_TIMEOUTS_MESSAGE, CONSECUTIVE_TIMEOUTS_MAX } from '../../system/execute.ts';
 import { EXIT_STATUS, type ExitStatus, noTestsError, UsageError } from '../../system/exit.ts';
 import type { InputFile } from '../../system/files/collect.ts';
@@ -147,7 +152,7 @@ class TestFilesRunner {
     let status: ExitStatus = EXIT_STATUS.usage;
     try {
       await this.runAll().finally(() => this.reportLaterCauses());
-      mistake = this.nothingRan();
+      mistake = this.nothingRan() ?? (this.stopped ? undefined : this.score.onlyRandomTestsError());
       const state = () => ({ share: 1, facts: 'looking for a common cause of the failures' });
       const isSlow = implementation !== undefined && this.tally.failures > 0;
       commonCause = await (isSlow
@@ -387,9 +392,10 @@ class TestFilesRunner {
       if (this.stopped) this.tally.notRun += 1;
       else {
         const test = await this.prepared(picked);
-        const outcome = await this.runner.run(test, loaded);
+        const ran = await this.runner.run(test, loaded);
+        const outcome = { ...ran, result: failedIfSkipUnexplained(test, ran.result) };
         const { file, parsed } = loaded;
-        const { seed, skipped } = outcome.result;
+        const { seed, skipped } = ran.result;
         if (skipped === undefined) {
           this.unansweredInARow = isAdapterTimeout(outcome.result) ? this.unansweredInARow + 1 : 0;
           if (this.failed === undefined) this.notable = { test, seed };

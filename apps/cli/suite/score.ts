@@ -16,6 +16,8 @@ import {
   type Lack,
   ADAPTER_REPORTS,
 } from '../../../sim/index.ts';
+import { commandName } from '../../../sim/view/index.ts';
+import { UsageError } from '../../system/exit.ts';
 import { type NotCheckedCount, isUnreachedStateGap, isSkippedTestGap } from '../report/account.ts';
 import {
   failedOnlyByKnownBug,
@@ -25,6 +27,8 @@ import {
   type TestOutcome,
   type TopicResultCounts,
 } from '../report/reporter.ts';
+
+const RANDOM_TOPIC = 'random';
 
 const ZERO_TEST_COUNTS = { passed: 0, failed: 0, known: 0, skipped: 0, inconclusive: 0 };
 
@@ -109,6 +113,24 @@ export class SuiteScore {
     );
     const { failures, inconclusive, missedAims } = this;
     return { topics: [...this.topics.values()], failures, inconclusive, missedAims, lacks };
+  }
+
+  /**
+   * An error if tests of other topics were asked for, but only those of the topic `random` could run. They
+   * show no more than `fuzz` does, so their success must not pass for that of the suite.
+   */
+  onlyRandomTestsError(): UsageError | undefined {
+    const { topics, failures, lacks } = this.summary();
+    const others = topics.filter(({ topic }) => topic !== RANDOM_TOPIC);
+    const hasRun = others.some((one) => one.passed + one.known + one.inconclusive > 0);
+    if (others.length === 0 || hasRun || failures.length > 0) return undefined;
+    const [lack] = lacks;
+    return new UsageError(
+      // The GitHub action looks for these words.
+      'only the random tests of the suite can run on this adapter',
+      ...(lack === undefined ? [] : [`the most tests are skipped because ${lack.reason}`]),
+      `until then, use \`${commandName()} fuzz\`, or \`${commandName()} suite ${RANDOM_TOPIC}\``,
+    );
   }
 
   /**

@@ -3,6 +3,7 @@
 
 import { DEFAULT_OPTIONS, type Options } from '../../../core/index.ts';
 import {
+  findLibrarySetting,
   findProperty,
   type Gap,
   type Implementation,
@@ -53,8 +54,13 @@ export function* missingFeaturesFor(
   const at = ({ line }: Span, lacks: readonly (Lack | undefined)[]) =>
     lacks.flatMap((lack) => (lack === undefined ? [] : { ...lack, line }));
   yield* at(test.clusterSpan, [whyTestExceedsStage(test, about)]);
-  for (const { text, span } of test.needs)
-    yield* at(span, missing([text.toLowerCase() as Requirement]));
+  for (const { kind, text, span } of test.needs)
+    yield* at(
+      span,
+      kind === 'setting'
+        ? [whyNeededSettingIsMissing(text, test, about)]
+        : missing([text.toLowerCase() as Requirement]),
+    );
   if (isPlan) {
     const hasLogs = test.cluster.options.some(({ kind }) => kind === 'logs');
     if (hasLogs) yield* at(test.clusterSpan, missing(['given-logs']));
@@ -102,6 +108,34 @@ export function skipReasonFor(...given: Parameters<typeof missingFeaturesFor>) {
   if (given[1].stage === undefined) return lacks.next().value;
   const all = [...lacks];
   return all.find(isSkippedForStage) ?? all.at(0);
+}
+
+/** For `needs setting`: why the implementation lacks a setting, or the value in the test's `cluster of` line. */
+function whyNeededSettingIsMissing(
+  name: string,
+  test: TestCase,
+  about: Implementation,
+): Lack | undefined {
+  const { options = {}, ownSettings = [] } = setupFor(test, about);
+  const inCluster = [
+    ...unsupportedOptions(options, about, true),
+    ...[...ownSettings].map(([own, value]) => whySettingUnsupported(about, own, value)),
+  ].find((lack) => lack !== undefined && isLackOfSetting(lack.code, name));
+  if (inCluster !== undefined || nodeProperty(name)?.sets !== undefined) return inCluster;
+  return findLibrarySetting(about, name) ? undefined : whySettingUnsupported(about, name, 0);
+}
+
+/** The name that `needs setting` takes for the code of a skip. Undefined if no setting is the reason. */
+export function settingOfLack(code: string): string | undefined {
+  // One setting stands for both ends of the range of election timeouts.
+  return /^(?:option|setting)-(.+?)(?:TicksMin|TicksMax)?$/.exec(code)?.[1];
+}
+
+/** Whether the code of a skip is about the setting with this name, in any of its spellings. */
+export function isLackOfSetting(code: string, name: string): boolean {
+  const lacking = settingOfLack(code)?.toLowerCase();
+  const option = settingOfLack(`option-${nodeProperty(name)?.name ?? name}`);
+  return lacking === name.toLowerCase() || lacking === option?.toLowerCase();
 }
 
 function withWorkaround(lack: Lack | undefined, action: Action): Lack | undefined {
@@ -273,7 +307,7 @@ function whySetupUnsupported(
   const { learners = 0, options = {}, logs = [] } = setup;
   return (
     firstUnmetRequirement(learners > 0 ? ['learners'] : [], about) ??
-    whyOptionsUnsupported(options, about, scales) ??
+    unsupportedOptions(options, about, scales).next().value ??
     (about.server && setup.sessionsMax !== undefined ? NO_STATE_MACHINE_CONTROL : undefined) ??
     stageSkipReason(about, logs.length > 0 ? 'restarts' : undefined) ??
     firstUnmetRequirement(logs.length > 0 ? ['given-logs'] : [], about) ??
@@ -287,11 +321,11 @@ function whySetupUnsupported(
   );
 }
 
-function whyOptionsUnsupported(
+function* unsupportedOptions(
   options: Partial<Options>,
   about: Implementation,
   scales: boolean,
-): Lack | undefined {
+): Generator<Lack, undefined> {
   for (const [name, value] of Object.entries(options)) {
     const option = name as keyof Options;
     if (about.options === null || about.options.has(option)) continue;
@@ -302,10 +336,9 @@ function whyOptionsUnsupported(
     if (isDouble && scales) continue;
     if (value !== (about.fixed[option] ?? DEFAULT_OPTIONS[option])) {
       const reason = `its \`${name}\` cannot be ${typeof value === 'boolean' ? (value ? 'on' : 'off') : value}`;
-      return { code: `option-${name}`, reason, general: `its \`${name}\` cannot be chosen` };
+      yield { code: `option-${name}`, reason, general: `its \`${name}\` cannot be chosen` };
     }
   }
-  return undefined;
 }
 
 /** Finds an event or property in the statement's conditions that the implementation does not report. */
