@@ -43,7 +43,7 @@ function recordIfWarning(world: World, violation: Violation): boolean {
     property,
     rule,
     evidence,
-    guardsSafety: guardsSafety(declared, hasLeases),
+    guardsSafety: guardsSafety(declared, evidence, hasLeases),
     tick,
     message,
     ...(onlyWarns && { onlyWarns }),

@@ -51,9 +51,9 @@ export function evidenceOf(violation: Pick<Violation, 'rule' | 'evidence'>): Evi
   return violation.evidence ?? findRule(violation.rule)?.evidence ?? 'outcome';
 }
 
-export function guardsSafety(rule: Rule, hasLeases = false): boolean {
-  const { evidence, guardsSafety: guards } = rule;
-  return evidence === 'act' || guards === true || (guards === 'with-leases' && hasLeases);
+/** Whether a warning is about safety. `evidence` is that of its violation, which may differ from the rule's. */
+export function guardsSafety(rule: Rule, evidence: EvidenceKind, hasLeases: boolean): boolean {
+  return [rule.evidence, evidence].includes('act') || (rule.guardsLeases === true && hasLeases);
 }
 
 /** Why a rule cannot be waived; undefined if it can. */

@@ -58,10 +58,17 @@ interface RuleDeclaration<Code extends string, State, ExemptionName extends stri
    */
   readonly evidence: EvidenceKind;
   /**
-   * For a convention: whether Raft's safety depends on it, always or only with lease reads. Implied for every
-   * `act`.
+   * For a convention: the part of it that no correct Raft breaks, as a clause for the manual. The `Breach` then
+   * has the evidence `act`.
    */
-  readonly guardsSafety?: boolean | 'with-leases';
+  readonly isActIf?: string;
+  /**
+   * For a convention: whether safety depends on it in the paper's design, although other designs do without.
+   * It is then a bug in `lab`, whose course prescribes that design.
+   */
+  readonly paperReliesOnIt?: true;
+  /** For a convention: whether lease reads depend on it. */
+  readonly guardsLeases?: true;
   /**
    * The codes of conventions that detect the same bug earlier. This rule stays silent if the run has already
    * ended, or if one of them was accepted as a known bug.
@@ -117,12 +124,15 @@ export function rule<
 }
 
 /** The fields that a related rule inherits from this one, for use as `...like(firstRule)`. */
-export function like({ property, evidence, guardsSafety, source, needs, reports, parts }: Rule) {
+export function like(first: Rule) {
+  const { property, evidence, paperReliesOnIt, guardsLeases, source, needs, reports, parts } =
+    first;
   return {
     property,
     evidence,
     source,
-    ...(guardsSafety !== undefined && { guardsSafety }),
+    ...(paperReliesOnIt && { paperReliesOnIt }),
+    ...(guardsLeases && { guardsLeases }),
     ...(needs && { needs }),
     ...(reports && { reports }),
     ...(parts && { parts }),

@@ -17,6 +17,8 @@ import {
   ELECT,
   instead,
   LED,
+  misreads,
+  truncateLast,
   onTick,
   PLAIN,
   takesSnapshotsWith,
@@ -129,6 +131,66 @@ it.each<[string, Case, string]>([
   ],
 ])('with `--fail-on act`, a run fails only if a node acts unsafely: %s', (_name, one, end) => {
   expect(run(one, 'act')[0]).toBe(end);
+});
+
+/** n1 has sent n0 its vote, and stores another. */
+const changesVoteTo = (candidate: number): Case => ({
+  given: `${PLAIN}; campaign 0; hold vote-response; settle`,
+  bug: onTick(1, (node, out) => {
+    node.votedFor = candidate;
+    out.write.needed = true;
+  }),
+});
+
+it.each<[string, Case]>([
+  [
+    'old-leader-obeyed',
+    {
+      given: `${PLAIN}; ${ELECT}; cut 2 -> {0 1}; campaign 2; settle`,
+      lines: 'client 1 sends a to 0; tick 3',
+      bug: misreads('append-request', (node, { term }) => ({ term: node.id === 2 ? 2 : term })),
+    },
+  ],
+  ['vote-in-old-term', CASES['vote-in-old-term']],
+  ['restart-loses-term', CASES['restart-loses-term']],
+  ['restart-loses-vote', CASES['restart-loses-vote']],
+  ['vote-changed', changesVoteTo(2)],
+  [
+    'leader-replaces-entries',
+    {
+      given: `cluster of 5; ${ELECT}; isolate 2 3 4; client 1 sends a to 0; tick 4`,
+      bug: onTick(0, (node, out) => {
+        truncateLast(node, out);
+        core.propose(node, 'b', { client: 2, sequence: 1 }, out);
+      }),
+    },
+  ],
+])('%s fails by default where no correct Raft breaks it', (code, one) => {
+  expect(run(one, 'act')[0]).toBe(`${code} (act)`);
+});
+
+it.each<[string, Case]>([
+  ['old-leader-obeyed', CASES['old-leader-obeyed']],
+  ['vote-changed', changesVoteTo(1)],
+  ['restart-loses-vote', { ...CASES['restart-loses-vote'], lines: 'crash 0; restart 0' }],
+  ...(
+    [
+      'leader-replaces-entries',
+      'learner-campaigns',
+      'match-not-acknowledged',
+      'no-leader-committed',
+      'non-member-campaigns',
+      'not-acknowledged',
+      'other-entry-committed',
+      'uncommitted-entry-applied',
+      'vote-cleared',
+    ] as const
+  ).map((code): [string, Case] => [code, CASES[code]]),
+])('where a correct design may break it, %s is a warning, and not about safety', (rule, one) => {
+  const { warnings } = runCase(one, 'fast', { failOn: 'act' });
+  expect(warnings).toContainEqual(
+    expect.objectContaining({ rule, evidence: 'convention', guardsSafety: false }),
+  );
 });
 
 /** The built-in Raft behind an adapter that changes its answers. */

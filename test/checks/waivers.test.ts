@@ -38,14 +38,6 @@ it('a copied world inherits the rules’ state and used exemptions, and changes 
   expect([world.checks.rules.states, world.checks.rules.waived]).toEqual([states, []]);
 });
 
-it.each(['learner-campaigns', 'non-member-campaigns', 'vote-cleared', 'vote-changed'] as const)(
-  'the warning %s is about safety, whether the rule says so itself or inherits that',
-  (rule) => {
-    const { warnings } = runCase(CASES[rule], 'fast', { failOn: 'act' });
-    expect(warnings).toContainEqual(expect.objectContaining({ rule, guardsSafety: true }));
-  },
-);
-
 describe('a rule that needs a capability', () => {
   it('is off if the implementation lacks it, and the rule coverage says why', () => {
     const declares = lacking('timeouts');

@@ -64,7 +64,7 @@ test('a stage explains a skip', () => {
 
 test('`run` exits with 2 if one test of several cannot run, and with 0 once the test says why', async () => {
   const cannotRun = 'cluster of 3 with setting cache 1\n';
-  const statusWith = async (text: string): Promise<number> =>
+  const statusWith = async (text: string): Promise<number | null> =>
     (await whitewater(folderWith({ 'a.raft': 'cluster of 1\n', 'b.raft': text }), ['run'])).status;
   expect(await statusWith(cannotRun)).toBe(2);
   expect(await statusWith(`needs setting cache\n${cannotRun}`)).toBe(0);

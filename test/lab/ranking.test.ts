@@ -15,9 +15,8 @@ import { hostIn } from '../cli/surroundings.ts';
 /** A run that a rule has ended, or with `~` one that went on past the rule. */
 function resultOf(code: string): TestResult {
   const rule = code.replace('~', '');
-  const { property, evidence, ...rest } = findRule(rule)!;
-  const guardsSafety = 'guardsSafety' in rest && rest.guardsSafety === true;
-  const warnings = [{ property, rule, evidence, guardsSafety, message: rule }];
+  const { property, evidence } = findRule(rule)!;
+  const warnings = [{ property, rule, evidence, guardsSafety: false, message: rule }];
   const failure = {
     property: { name: property },
     message: rule,

@@ -61,9 +61,9 @@ function exemptionRows(): Cells[] {
   );
 }
 
-function evidenceText({ evidence, guardsSafety = false }: Rule): string {
-  if (guardsSafety === false) return evidence;
-  return `${evidence}${guardsSafety === true ? '†' : '‡'}`;
+function evidenceText({ evidence, isActIf, guardsLeases }: Rule): string {
+  if (isActIf !== undefined) return `${evidence}; act if ${isActIf}`;
+  return guardsLeases ? `${evidence}‡` : evidence;
 }
 
 /** The other reports include `status`, so only the last one is named. */

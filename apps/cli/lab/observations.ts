@@ -101,7 +101,8 @@ function problemsOfFailure(result: TestResult, failure: Failure): RunProblem[] {
  * `outcome`: the course does not require such things as prompt answers to clients.
  */
 function problemsOfWarning(warning: RuleWarning): RunProblem[] {
-  const { rule, message, guardsSafety } = warning;
+  const { rule, message } = warning;
+  const guardsSafety = warning.guardsSafety || findRule(rule)?.paperReliesOnIt === true;
   const topic = labTopicOf([rule]) ?? (guardsSafety ? rule : undefined);
   if (topic === undefined || (!guardsSafety && findRule(rule)?.evidence === 'outcome')) return [];
   const level = guardsSafety ? 'bug' : 'warning';
@@ -125,7 +126,7 @@ function symptomOfWarning({ property, rule, evidence, message }: RuleWarning): S
 
 function ruleGuardsSafety(code: string): boolean {
   const rule = findRule(code);
-  return rule?.evidence !== 'convention' || rule.guardsSafety === true;
+  return rule?.evidence !== 'convention' || rule.paperReliesOnIt === true;
 }
 
 function slugify(text: string): string {

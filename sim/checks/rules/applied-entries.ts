@@ -17,7 +17,7 @@ export const uncommittedEntryApplied = rule({
   code: 'uncommitted-entry-applied',
   headline: 'Uncommitted entry applied',
   evidence: 'convention',
-  guardsSafety: true,
+  paperReliesOnIt: true,
   says: 'A node applies only what it knows to be committed.',
   source: 'paper 5.3',
   reports: ['status', 'writes'],

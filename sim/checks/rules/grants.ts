@@ -1,6 +1,7 @@
 import { endpointName, positionName } from '../../common/endpoint.ts';
 import type { Server } from '../../server/server.ts';
 import { type GrantedVote, isCandidateLogBehind } from '../facts/elections/receivers.ts';
+import { hasStoredLaterTerm } from '../facts/elections/votes.ts';
 import { type Breach, rule } from '../rule.ts';
 
 /**
@@ -89,17 +90,21 @@ export const voteInOldTerm = rule({
   code: 'vote-in-old-term',
   headline: 'Vote in an earlier term',
   evidence: 'convention',
-  guardsSafety: true,
+  paperReliesOnIt: true,
+  isActIf: 'it grants a vote that can still decide that term, although it has stored a later one',
   says: 'A node rejects a RequestVote of an earlier term.',
   source: 'paper 5.1',
   reports: ['status', 'messages'],
   on: {
     granted(check, server, grant) {
-      if (grant.requests.at(-1)?.objection === 'old-term')
-        check.fail(
-          server.id,
-          wrongTermBreach(server, grant, 'it was in a later term when the request arrived'),
-        );
+      if (grant.requests.at(-1)?.objection !== 'old-term') return;
+      const isUnsafe =
+        hasStoredLaterTerm(server, grant.term) &&
+        !check.ledger.wasElected(grant.candidate, grant.term);
+      check.fail(server.id, {
+        ...wrongTermBreach(server, grant, 'it was in a later term when the request arrived'),
+        ...(isUnsafe && { evidence: 'act' }),
+      });
     },
   },
 });

@@ -18,7 +18,7 @@ export const leaderHeedsCandidate = rule({
   code: 'leader-heeds-candidate',
   headline: 'Leader deposed by a disruptive candidate',
   evidence: 'convention',
-  guardsSafety: 'with-leases',
+  guardsLeases: true,
   says: 'A leader with check-quorum ignores unforced campaigns.',
   source: 'thesis 4.2.3',
   reports: ['status', 'messages'],

@@ -8,15 +8,17 @@ import {
   STORING_NEWER_TERM_EXEMPTION,
   termAfterPendingWrites,
 } from '../facts/elections/hidden-terms.ts';
+import { hasStoredEntry } from '../facts/replication/disks.ts';
 import { logText } from '../facts/replication/logs.ts';
-import { type Breach, rule } from '../rule.ts';
+import { type Breach, type Check, rule } from '../rule.ts';
 
 export const leaderReplacesEntries = rule({
   property: 'leader-append-only',
   code: 'leader-replaces-entries',
   headline: 'Leader overwrites its own log',
   evidence: 'convention',
-  guardsSafety: true,
+  paperReliesOnIt: true,
+  isActIf: 'it replaces an entry that a follower has stored and acknowledged to it',
   says: 'A leader only appends to its log.',
   source: 'paper Figure 3',
   reports: ['status', 'writes'],
@@ -31,7 +33,8 @@ export const leaderReplacesEntries = rule({
       const deferred = { id, term, code: 'leader-replaces-entries', breach };
       if (termAfterPendingWrites(check, server) > term && deferForNewerLeader(check, deferred))
         return check.exempt('during-write');
-      check.fail(id, breach);
+      const isUnsafe = wasReplicated(check, server, node, from);
+      check.fail(id, { ...breach, ...(isUnsafe && { evidence: 'act' }) });
     },
     // A node that has just won may have lost the entries before its victory. So this check runs after
     // `entryRemoved`, whose rules report first.
@@ -82,6 +85,27 @@ export const leaderDropsClaimedEntry = rule({
     },
   },
 });
+
+/**
+ * Whether a follower has stored and acknowledged the entry that a leader replaces by one of its own. A leader
+ * may take back an entry that has never left it, as after a failed write. And an entry of a later term shows
+ * only that its status is late.
+ */
+function wasReplicated(
+  { world: { nodes, evidence } }: Check,
+  server: Server,
+  { id, currentTerm, log }: NodeView,
+  index: LogIndex,
+): boolean {
+  const replaced = server.disk.writtenAt(index);
+  if (replaced === undefined || log.termAt(index) !== currentTerm) return false;
+  return nodes.some(
+    (peer) =>
+      peer !== server &&
+      hasStoredEntry(peer, replaced) &&
+      evidence.acknowledgedIn(id, currentTerm, peer.id) >= index,
+  );
+}
 
 function ledTermBeforeCall({ currentTerm }: NodeView, { role, term }: Before): boolean {
   return role === 'leader' && term === currentTerm;

@@ -5,7 +5,7 @@ export const noLeaderCommitted = rule({
   code: 'no-leader-committed',
   headline: 'Commit that no leader made',
   evidence: 'convention',
-  guardsSafety: true,
+  paperReliesOnIt: true,
   says: 'The first node to commit an entry is a leader.',
   source: 'paper 5.3',
   exemptions: {

@@ -21,7 +21,7 @@ export const notAcknowledged = rule({
   code: 'not-acknowledged',
   headline: 'Commit before a quorum has acknowledged',
   evidence: 'convention',
-  guardsSafety: true,
+  paperReliesOnIt: true,
   says: 'A leader commits only what a quorum has acknowledged.',
   source: 'paper 5.3',
   exemptions: {

@@ -1,7 +1,10 @@
+import type { Term } from '../../../core/index.ts';
 import type { NodeView } from '../../common/node-view.ts';
+import type { Server } from '../../server/server.ts';
 import type { World } from '../../world.ts';
+import { hasStoredLaterTerm } from '../facts/elections/votes.ts';
 import type { LeaderRequest } from '../facts/replication/backlog.ts';
-import { rule } from '../rule.ts';
+import { type Check, rule } from '../rule.ts';
 import { holdUpExemptions, currentHoldUpExemption } from '../hold-ups.ts';
 
 export const oldLeaderObeyed = rule({
@@ -9,7 +12,8 @@ export const oldLeaderObeyed = rule({
   code: 'old-leader-obeyed',
   headline: 'Deposed leader obeyed',
   evidence: 'convention',
-  guardsSafety: true,
+  paperReliesOnIt: true,
+  isActIf: 'it changes its log for an AppendEntries, although it has stored a later term',
   says: 'AppendEntries and InstallSnapshot of earlier terms change nothing.',
   source: 'paper 5.1',
   exemptions: {
@@ -38,6 +42,8 @@ export const oldLeaderObeyed = rule({
         else if (holdUp && check.ledger.backlog.hasRequest(id, follows)) check.exempt(holdUp);
         else
           return check.fail(id, {
+            ...(fact === 'entries' &&
+              storesOldEntries(check, server, node, term, follows) && { evidence: 'act' }),
             facts: [fact],
             about: { term },
             message: `${name} is in term ${before.term}, but obeys a request of term ${term}`,
@@ -48,6 +54,26 @@ export const oldLeaderObeyed = rule({
     },
   },
 });
+
+/**
+ * Whether only the old request can have changed the log. The other effects harm nobody by themselves: an old
+ * leader's snapshot and commit index cover only committed entries, and a success that carries the node's own
+ * term deposes that leader.
+ */
+function storesOldEntries(
+  { ledger }: Check,
+  server: Server,
+  { log }: NodeView,
+  term: Term,
+  follows: CallEffect['follows'],
+): boolean {
+  return (
+    log.lastTerm <= term &&
+    hasStoredLaterTerm(server, term) &&
+    !server.hasStorageError &&
+    !ledger.backlog.hasRequest(server.id, follows)
+  );
+}
 
 /** A change or acknowledgement that a node makes in the call that delivers a request of an earlier term. */
 interface CallEffect {

@@ -29,7 +29,7 @@ export const learnerCampaigns = rule({
   code: 'learner-campaigns',
   headline: 'Learner campaigns',
   evidence: 'convention',
-  guardsSafety: true,
+  paperReliesOnIt: true,
   says: 'A learner does not campaign once it knows that its demotion is committed.',
   source: 'thesis 4.2.1',
   reports: ['status', 'writes'],

@@ -10,7 +10,7 @@ export const otherEntryCommitted = rule({
   code: 'other-entry-committed',
   headline: 'Two entries committed at one index',
   evidence: 'convention',
-  guardsSafety: true,
+  paperReliesOnIt: true,
   says: 'All nodes commit the same entry at an index.',
   source: 'paper 5.4',
   reports: ['status', 'writes'],

@@ -42,7 +42,7 @@ export const matchNotAcknowledged = rule({
   code: 'match-not-acknowledged',
   headline: 'Leader counts entries that were not acknowledged',
   evidence: 'convention',
-  guardsSafety: true,
+  paperReliesOnIt: true,
   says: 'Above the commit index, matchIndex covers only acknowledged entries.',
   source: 'paper Figure 2',
   on: {

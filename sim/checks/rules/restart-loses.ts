@@ -1,21 +1,31 @@
+import { mayVote } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import type { Server } from '../../server/server.ts';
-import { hasLostVote, type TermAndVotedFor, voteText } from '../facts/elections/votes.ts';
-import { type Breach, rule } from '../rule.ts';
+import {
+  hasLostVote,
+  hasVotedForOther,
+  type TermAndVotedFor,
+  voteText,
+} from '../facts/elections/votes.ts';
+import { type Breach, type Check, rule } from '../rule.ts';
 
 export const restartLosesTerm = rule({
   property: 'term-and-vote-monotone',
   code: 'restart-loses-term',
   headline: 'Term lost in a restart',
   evidence: 'convention',
-  guardsSafety: true,
+  paperReliesOnIt: true,
+  isActIf: 'it has sent another node its vote of the lost term',
   says: 'A node restarts in its stored term or a later one.',
   source: 'paper Figure 2',
   reports: ['status', 'writes'],
   on: {
     restarted(check, server, node, durable) {
       if (node.currentTerm < durable.term)
-        check.fail(server.id, lostInRestartBreach(server, node, durable));
+        check.fail(server.id, {
+          ...lostInRestartBreach(server, node, durable),
+          ...(canVoteAgain(check, server, node, durable) && { evidence: 'act' }),
+        });
     },
   },
 });
@@ -25,13 +35,17 @@ export const restartLosesVote = rule({
   code: 'restart-loses-vote',
   headline: 'Vote lost in a restart',
   evidence: 'convention',
-  guardsSafety: true,
+  paperReliesOnIt: true,
+  isActIf: 'it has sent that vote to another node',
   says: 'A node that restarts in the same term has its stored vote.',
   source: 'paper Figure 2',
   on: {
     restarted(check, server, node, durable) {
       if (hasLostVote(node, durable))
-        check.fail(server.id, lostInRestartBreach(server, node, durable));
+        check.fail(server.id, {
+          ...lostInRestartBreach(server, node, durable),
+          ...(canVoteAgain(check, server, node, durable) && { evidence: 'act' }),
+        });
     },
   },
 });
@@ -56,6 +70,17 @@ export const startsWithDamagedVote = rule({
     },
   },
 });
+
+/** Whether a voter has forgotten a vote that it has sent. A damaged disk is for `starts-with-damaged-vote`. */
+function canVoteAgain(
+  { ledger }: Check,
+  { id, disk }: Server,
+  { configuration }: NodeView,
+  { term }: TermAndVotedFor,
+): boolean {
+  const isIntact = disk.damage.termAndVote === null;
+  return isIntact && mayVote(configuration, id) && hasVotedForOther(ledger, id, term);
+}
 
 function lostInRestartBreach({ name }: Server, node: NodeView, durable: TermAndVotedFor): Breach {
   const expected = `term ${durable.term} with ${voteText(durable.votedFor)}`;

@@ -29,7 +29,7 @@ export const voteCleared = rule({
   code: 'vote-cleared',
   headline: 'Vote forgotten within its term',
   evidence: 'convention',
-  guardsSafety: true,
+  paperReliesOnIt: true,
   says: 'A voter keeps its vote until the term ends.',
   source: 'paper Figure 2',
   exemptions: { 'unsent-vote': UNSENT_VOTE_EXEMPTION, removed: REMOVED_VOTER_EXEMPTION },
@@ -55,6 +55,7 @@ export const voteChanged = rule({
   ...like(voteCleared),
   code: 'vote-changed',
   headline: 'Vote changed within its term',
+  isActIf: 'it has sent its vote to one node, and stores a vote for a third',
   says: 'Within a term, a vote changes only to the winner.',
   exemptions: { 'unsent-vote': UNSENT_VOTE_EXEMPTION },
   on: {
@@ -71,7 +72,16 @@ export const voteChanged = rule({
         before.votedFor === NOBODY
           ? isRemoved(ledger, server)
           : isVoteForOrWinner(ledger, given, before);
-      if (wasKept) check.fail(server.id, lostVoteBreach(server, given, now));
+      if (!wasKept) return;
+      // A candidate may give up its own vote, and a vote for itself only keeps a node from voting again.
+      const isUnsafe =
+        now === server.disk &&
+        before.votedFor !== NOBODY &&
+        ![sent, now.votedFor].includes(server.id);
+      check.fail(server.id, {
+        ...lostVoteBreach(server, given, now),
+        ...(isUnsafe && { evidence: 'act' }),
+      });
     },
   },
 });

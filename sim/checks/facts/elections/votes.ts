@@ -133,3 +133,16 @@ export function isVoteForOrWinner(
 export function voteText(votedFor: NodeId): string {
   return votedFor === NOBODY ? 'no vote' : `a vote for ${endpointName(votedFor)}`;
 }
+
+/**
+ * Whether a node has left a term for good. A later term in its status alone does not show that: its write may
+ * fail, or the status may show the term that a pre-vote asks for.
+ */
+export function hasStoredLaterTerm({ disk }: Server, term: Term): boolean {
+  return disk.term > term;
+}
+
+/** Whether a node has sent its vote of a term to another node, which may count on it. */
+export function hasVotedForOther({ votes }: Ledger, id: NodeId, term: Term): boolean {
+  return (votes[id].get(term) ?? id) !== id;
+}
