@@ -231,6 +231,21 @@ it.each(['act', 'convention'] as const)(
   },
 );
 
+it('a library that restarts without the vote that it has sent fails by default', () => {
+  const forgets = (answer: AdapterOutput, call: Call): AdapterOutput =>
+    call.call === 'start' && call.term > 0
+      ? {
+          ...answer,
+          status: { role: 'follower', term: call.term, vote: -1, leader: -1, commit: 0 },
+        }
+      : answer;
+  const after = (node: number): string[] =>
+    runAdapter(`${LED}; crash ${node}; restart ${node}; no convergence`, 'act', forgets);
+  expect(after(1)).toEqual(['vote-cleared (act)']);
+  // Nobody else counts on a vote for itself.
+  expect(after(0)).toEqual(['passed', 'warns of vote-cleared (convention)']);
+});
+
 it('a call that both acknowledges and truncates an entry is reported as `acknowledged-entry-removed`', () => {
   let seen = 0;
   const cuts = (answer: AdapterOutput, { call }: Call): AdapterOutput => {

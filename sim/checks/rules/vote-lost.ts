@@ -30,6 +30,7 @@ export const voteCleared = rule({
   headline: 'Vote forgotten within its term',
   evidence: 'convention',
   paperReliesOnIt: true,
+  isActIf: 'it restarts without a vote that it has sent and stored',
   says: 'A voter keeps its vote until the term ends.',
   source: 'paper Figure 2',
   exemptions: { 'unsent-vote': UNSENT_VOTE_EXEMPTION, removed: REMOVED_VOTER_EXEMPTION },
@@ -46,7 +47,18 @@ export const voteCleared = rule({
       if (given === undefined) return check.exempt('unsent-vote');
       if (!isVoteForOrWinner(ledger, given, before)) return;
       if (isRemoved(ledger, server)) return check.exempt('removed');
-      check.fail(id, lostVoteBreach(server, given, now));
+      // A library's mirror starts with the vote on its disk, so `restart-loses-vote` cannot see this. A node
+      // that knows the term's leader may keep that in place of its vote.
+      const isLostInRestart =
+        server.since === check.world.now &&
+        core?.leaderId === NOBODY &&
+        given !== id &&
+        disk.term === now.term &&
+        disk.votedFor === given;
+      check.fail(id, {
+        ...lostVoteBreach(server, given, now),
+        ...(isLostInRestart && { evidence: 'act' }),
+      });
     },
   },
 });
