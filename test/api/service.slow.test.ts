@@ -151,10 +151,11 @@ describe('a correct service', () => {
     const cluster = clusterOf(Spy);
     cluster.do('keep 2 clients busy for 10');
     cluster.runRandom(150);
+    const scenario = cluster.scenario();
     cluster.expectConverges();
     expect([...seen].sort()).toEqual(['a', 'acquire', 'b', 'release']);
     const options = { service: () => new Locks(), workload };
-    const [result] = runScenario(cluster.scenario(), options).tests;
+    const [result] = runScenario(scenario, options).tests;
     expect(result).toMatchObject({ verdict: 'passed', hash: cluster.hash });
     expect(result.notes.join()).not.toContain('linearizability');
   });
