@@ -1,7 +1,7 @@
 // The lists in `adapters/known/`, and the command that shows each of their entries.
 
 import { readFileSync } from 'node:fs';
-import { resolve } from 'node:path';
+import { posix, resolve } from 'node:path';
 import { displayPathOf } from '../../apps/system/files/port.ts';
 import {
   type KnownBugCase,
@@ -92,7 +92,7 @@ export function demonstrationOf(entry: Listed): Demonstration {
   const toOutcome = [...adapter, '--fail-on', 'outcome'];
   if (shownBy !== undefined) {
     const [name, impact] = shownBy;
-    const file = `${program.folder}/findings/${name}`;
+    const file = posix.join(program.folder, 'findings', name);
     return { file, target: file, options: impact ? toOutcome : adapter, impact };
   }
   const worst = IMPACTS.flatMap((impact) => cases.filter(({ rule }) => impactOf(rule) === impact));

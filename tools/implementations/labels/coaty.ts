@@ -25,6 +25,7 @@ export const COATY: Labels = {
       'counted elsewhere',
       "It is inherited from etcd's raft, and counts as [A sole voter can lose an acknowledged write](../etcd/BUGS.md#a-sole-voter-can-lose-an-acknowledged-write).",
     ],
+    shownBy: ['../../etcd/findings/sole-voter.raft'],
   },
   'The last voter can be removed': {
     found: 'not recorded',
