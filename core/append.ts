@@ -124,7 +124,7 @@ function acknowledge(node: Node, request: AppendRequest, matched: LogIndex, out:
 }
 
 /** Whether a refusal need not wait for a snapshot that is being written. It promises nothing. */
-function keepsContact({ options, stableTerm, currentTerm }: Node): boolean {
+function keepsContact({ stableTerm, currentTerm }: Node): boolean {
   return stableTerm === currentTerm;
 }
 

@@ -2,7 +2,7 @@
 
 import type { Entry, LogIndex } from '../../core/index.ts';
 import { commandText, type Server, type World } from '../../sim/index.ts';
-import { type Scope } from '../run/scope.ts';
+import type { Scope } from '../run/scope.ts';
 import { entriesOf } from './properties.ts';
 import type { Truth } from './truth.ts';
 

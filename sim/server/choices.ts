@@ -1,7 +1,7 @@
 // The behaviour of the operating system under a whole server, such as whether it splits streams. A test can
 // set each choice. Otherwise the seed draws it for each start of each node.
 
-import { type OsChoice, type KitChoices } from '../common/declared/choices.ts';
+import type { OsChoice, KitChoices } from '../common/declared/choices.ts';
 import { valueOfSetting } from '../common/declared/own-settings.ts';
 import { drawChance, saltOf } from '../common/determinism/random.ts';
 import type { Packet } from '../common/packet.ts';

@@ -4,7 +4,7 @@
 import { dirname, relative, resolve } from 'node:path';
 import type { TestCase } from '../../../dsl/index.ts';
 import { predatesNamedTests } from '../../../dsl/migrations/index.ts';
-import { type TestName, type TestBeingMatched } from '../../../sim/index.ts';
+import type { TestName, TestBeingMatched } from '../../../sim/index.ts';
 import { STANDARD_INPUT } from '../../../sim/view/index.ts';
 import { withForwardSlashes } from '../files/port.ts';
 import { hasStatementChecksum } from '../files/seal.ts';

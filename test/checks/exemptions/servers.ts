@@ -20,7 +20,7 @@ export const SERVERS = {
       lines: RIVALS,
       library: viewedServer({ repliesWithOldTerm: true, bug: 'votes twice' }),
       mistake: 'votes again in the term of the request',
-      failsBy: 'two-votes',
+      failsBy: 'vote-changed',
     },
   },
   'term-not-durable/server-rejects': {

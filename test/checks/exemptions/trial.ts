@@ -1,7 +1,7 @@
 // A trial is a scenario and the Raft that runs it. Each exemption has a legal trial and a faulty one.
 
 import { parseFile, type RunOptions, runTest, type TestResult } from '../../../dsl/index.ts';
-import { type ExemptionId, type RuleCode } from '../../../sim/index.ts';
+import type { ExemptionId, RuleCode } from '../../../sim/index.ts';
 import { Adapter, connectionTo } from '../../../sim/protocol/index.ts';
 import { createDesign } from '../../../tools/designs/designs.ts';
 import type { Answerer } from '../../../tools/designs/raft/index.ts';
