@@ -1,4 +1,4 @@
-// With power cuts, the example server of 1.0 needs three writes per save, and two saves per vote. Its disk is idle between elections.
+// This server needs three syncs per save, and two saves per vote. Its disk is idle between elections.
 
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
@@ -9,7 +9,7 @@ const read = (name: string): string => readFileSync(new URL(name, EXAMPLE), 'utf
 
 function run(server: string) {
   const folder = folderWith({
-    'server.mjs': server,
+    'server.mjs': server.replace('fs.writeFileSync(', 'for (let i = 0; i < 3; i++) $&'),
     'adapter.mjs': read('adapter.mjs')
       .replace('../kit/', new URL('../../adapters/javascript/kit/', import.meta.url).href)
       .replace('const about = {', '$& powerCuts: true,'),

@@ -43,6 +43,7 @@ long.describe('a campaign on threads', () => {
     const audited = await runProcess(folderWith({}), [...words, '--check-determinism']);
     expect(audited.out).toMatchInlineSnapshot(`
       "✓ 24 runs on the built-in Raft: 24 passed, each made twice with the same hash  (seed 1, hash 45fe9d59b429f0de, <time>)
+      They had 67 faults, 11 elections, 0 membership changes, 9 acknowledged writes.
       "
     `);
     expect(audited.status).toBe(0);
@@ -71,7 +72,7 @@ long.describe('a campaign on threads', () => {
       expect([null, 0, 130]).toContain(status);
     }
     const last = await runProcess(folder, words);
-    expect(lastLines(last.out).split('  ')[0]).toMatchInlineSnapshot(
+    expect(lastLines(last.out, 2).split('  ')[0]).toMatchInlineSnapshot(
       `"✓ 24 runs on the built-in Raft: 24 passed"`,
     );
     const whole = {

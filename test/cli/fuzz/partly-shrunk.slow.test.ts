@@ -34,7 +34,7 @@ test('only a long scenario with a fair share of the budget gets a second try', (
 
 long.test('a run that stays long is replaced by a shorter one with the same bug', async () => {
   const engine = await loadEngine({ bug: 'fixtures/bugs/leader-local-read-no-quorum' });
-  const run = { seed: '1.2', profile: 'everything', overrides: {} } as const;
+  const run = { seed: '1.20', profile: 'everything', overrides: {} } as const;
   const spec = { ...run, edition: '1.1', failOn: 'outcome' } as const;
   const original = engine.runner.startRandom(spec);
   while (!original.advance(1_000)) continue;

@@ -148,6 +148,7 @@ describe('a fuzz session', () => {
         if that rise is harmless, record it: fuzz with --update-known and --runs 30
 
         ✗ 8 runs on the built-in Raft: 8 went on past known bugs, 1 known signature too frequent  …
+        They had 31 faults, 5 elections, 0 membership changes, 12 acknowledged writes.
         "
       `);
     for (const other of ['--edition 0.7', '--clients 2', '--fail-on act'])

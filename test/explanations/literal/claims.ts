@@ -6,6 +6,7 @@ export interface Tested {
   readonly verdict: string;
   readonly failure?: {
     readonly line: number;
+    readonly message?: string;
     readonly refusal?: string;
     readonly finding?: { readonly property: string; readonly rule: string };
   };
@@ -77,7 +78,8 @@ function tagClaims(sentence: string, lines: readonly string[]): Claim[] {
   const holds = (now: Tested, before: Tested): boolean => {
     const { failure } = now;
     if (does.startsWith('passes')) return passes(now);
-    if (does === 'cannot run this test') return now.verdict === 'skipped';
+    if (does === 'cannot run this test')
+      return failure?.message?.includes('cannot run the test') === true;
     if (does === 'breaks the same rule') return isAlike(now, before);
     if (does === 'fails at the same line') return failure?.line === before.failure?.line;
     if (rule !== undefined) return failure?.finding?.rule === rule && !isAlike(now, before);
