@@ -75,9 +75,11 @@ export const MANUAL_PARTS: Record<string, Part> = {
 export const PARTS: Record<string, Part> = {
   ...MANUAL_PARTS,
   scenarios(user) {
-    withoutRepeats(user, () =>
-      verdicts(user, 'scenario', 'run scenarios random.plan.raft random-faults.raft'),
-    );
+    const line = 'run scenarios random.plan.raft random-faults.raft';
+    withoutRepeats(user, () => verdicts(user, 'scenario', line));
+    // The status depends on which scenarios a sample has.
+    const status = `exit status of ${line}`;
+    if (user.leavesToNewest(status)) Reflect.deleteProperty(user.observed.results, status);
     verdicts(user, 'scenario', 'run failing.raft --trace-out new.jsonl');
     user.whitewater('check mistaken.raft');
     user.whitewater('shrink failing.raft --runs 20');
