@@ -11,6 +11,7 @@ import {
   listUncheckedRaftData,
   notCheckedSummarySentence,
 } from '../../apps/cli/lab/not-checked.ts';
+import { whyPartsAreTooFew } from '../../apps/cli/lab/search.ts';
 import { buildFailureTimeline } from '../../apps/cli/lab/timeline.ts';
 import { findingsFromTrialRuns } from '../../apps/cli/lab/trials.ts';
 import { StudentWording } from '../../apps/cli/lab/wording.ts';
@@ -42,6 +43,19 @@ test('what is not checked belongs to the tested parts', () => {
   expect(notCheckedSummarySentence(notChecked, ['votedFor'])).toMatchInlineSnapshot(
     `"Not checked: votes; what RPCs and replies say. Whitewater cannot read your votedFor."`,
   );
+});
+
+test.each([
+  ['C', 'A', 'C'],
+  ['D', 'C', 'D'],
+  ['B', 'B', undefined],
+  ['A', 'D', undefined],
+  [undefined, 'C', 'D'],
+  [undefined, 'D', undefined],
+])('a failure of part %s that passes in part %s still needs part %s', (then, now, needed) => {
+  const rate = then ? { count: 1, runs: 1, options: `lab, part ${then}, edition 1.2` } : undefined;
+  const reason = whyPartsAreTooFew(rate, { version: `part ${now}` });
+  expect(reason?.match(/--part (\w)/)?.[1]).toBe(needed);
 });
 
 test('each kind of failure in a trial run is a finding, unless a scenario shows it', () => {

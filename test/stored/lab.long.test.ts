@@ -11,11 +11,11 @@ import { folderOf, released, VERSION } from './samples.ts';
 const PASSING = 'lab/failures/vote-not-saved.raft';
 
 /** The course of a corpus still has the panic, but saves its votes now. */
-async function labOf(release: string) {
+async function labOf(release: string, ...more: readonly string[]) {
   const folder = folderOf(release, 'lab');
   execFileSync('tar', ['xzf', `fixtures/released/${release}/course.tar.gz`, '-C', folder]);
   const objects = objectsOf(
-    await whitewater(folder, 'lab course --runs 2 --out lab --json'.split(' ')),
+    await whitewater(folder, [...'lab course --runs 2 --out lab --json'.split(' '), ...more]),
   );
   return { folder, of: (type: string) => objects.filter((one) => one.type === type) };
 }
@@ -37,4 +37,11 @@ test('a failure of 1.2.0 that passes is fixed', async () => {
   const { folder, of } = await labOf('1.2.0');
   expect(of('fixed')).toMatchObject([{ id: 'vote-not-saved' }]);
   expect(existsSync(join(folder, PASSING))).toBe(false);
+});
+
+test('a failure is not called fixed if fewer parts are tested than when it failed', async () => {
+  const { folder, of } = await labOf('1.2.0', '--part', 'A');
+  const reason: unknown = expect.stringContaining('`--part D`');
+  expect(of('saved')[0].undecided).toContainEqual({ id: 'vote-not-saved', file: PASSING, reason });
+  expect([of('fixed'), existsSync(join(folder, PASSING))]).toEqual([[], true]);
 });

@@ -32,7 +32,12 @@ import {
   recheckBug,
   unlessRunMayDiffer,
 } from '../../system/failures/recheck.ts';
-import { hasSeedLine, parseScenarioFooter, ruleOfBugKey } from '../../system/failures/remarks.ts';
+import {
+  type FuzzSessionBugRate,
+  hasSeedLine,
+  parseScenarioFooter,
+  ruleOfBugKey,
+} from '../../system/failures/remarks.ts';
 import { countStatements } from '../../system/failures/statements.ts';
 import { collectFiles } from '../../system/files/collect.ts';
 import type { CommandHost } from '../../system/host.ts';
@@ -48,6 +53,7 @@ import {
   groupBugsIntoFindings,
   withExampleRunAdded,
 } from './found.ts';
+import { COURSE_PARTS } from './options.ts';
 import { MAX_LAB_SCENARIO_LINES_SHOWN } from './report.ts';
 import {
   failedSuiteAssertion,
@@ -148,6 +154,8 @@ export class LabSearch {
     const result = answer.answer === 'still-fails' ? answer.shown?.result : undefined;
     const observation = result && sameIn(result);
     if (result && observation) this.keep({ observation, result, ...scenario }, 0);
+    const reason = answer.answer === 'fixed' ? whyPartsAreTooFew(rate, raft.about) : undefined;
+    if (reason !== undefined) return { answer: 'cannot-tell', reason };
     return unlessRunMayDiffer(answer, whyRunMayDiffer(storedRunOf(saved), false));
   }
 
@@ -297,6 +305,22 @@ export class LabSearch {
  */
 export function searchLabelForFailureRate({ version }: Implementation): string {
   return `lab, ${version}, edition ${NEWEST_EDITION}`;
+}
+
+/**
+ * Why a saved failure that passes may still be there, if fewer parts are tested now than when it last
+ * failed. The same scenario then checks less: before part C, nothing looks at what `persist` saves.
+ * A file that does not name its parts may need all of them.
+ */
+export function whyPartsAreTooFew(
+  rate: FuzzSessionBugRate | undefined,
+  { version }: Pick<Implementation, 'version'>,
+): string | undefined {
+  const [then, now] = [rate?.options ?? '', version].map(
+    (label) => COURSE_PARTS.find((part) => label.includes(`part ${part}`)) ?? 'D',
+  );
+  if (now >= then) return undefined;
+  return `it may need a part that is not tested now, so only \`--part ${then}\` can show that it is fixed`;
 }
 
 /**
