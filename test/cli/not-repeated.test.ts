@@ -1,15 +1,19 @@
 // A failure that does not repeat is still a failure, with both results and the likely reason.
 
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { ADAPTER_LAUNCHER } from '../../apps/system/engine-loader.ts';
+import type { BuiltLabAdapter } from '../../apps/cli/lab/build.ts';
+import { LabSearch } from '../../apps/cli/lab/search.ts';
+import { describeFinding } from '../../apps/cli/lab/story.ts';
+import { ADAPTER_LAUNCHER, loadEngine } from '../../apps/system/engine-loader.ts';
 import { Attempt, parseFile, runTest, type TestResult } from '../../dsl/index.ts';
 import { raftFile } from '../../integrations/vitest/runtime.ts';
 import type { RaftFactory } from '../../sim/index.ts';
 import { Adapter, connectionTo } from '../../sim/protocol/index.ts';
+import { reported } from '../lab/examples.ts';
 import { answerer } from '../protocol/core-adapter.ts';
 import { withoutThreads } from './fuzz/local-workers.ts';
 import { objectsOf } from './odd-library.ts';
-import { failureOf, folderWith, resultOf, whitewater } from './surroundings.ts';
+import { failureOf, folderWith, hostIn, resultOf, whitewater } from './surroundings.ts';
 
 const TEXT = 'cluster of 3\ntick until one leader\ntick 5\n';
 const BOTH_RESULTS = /the first run ended as violated .* the second ended as passed/s;
@@ -68,6 +72,19 @@ describe('a failure that does not repeat', () => {
     const words = ['run', 'a.raft', '--check-determinism', '--json', '--adapter', 'slips'];
     const ended = await whitewater(folderOnSlippingLibrary(), words);
     expect(objectsOf(ended).at(-1)).toMatchObject({ different: 1, status: 3 });
+  });
+
+  test('is a bug with both results in `lab`', async () => {
+    const [raft, host] = [slippingOnce()(), hostIn('/')];
+    const progress = { update: () => undefined, hide: () => undefined };
+    const search = new LabSearch({ engine: await loadEngine(), raft, host, progress });
+    await search.repeat(TEST, TEXT, 'old-term-obeyed', 0);
+    const finding = await reported(search.found[0], raft);
+    const built = { timing: { timeoutMs: 300 } } as BuiltLabAdapter;
+    const said = describeFinding(finding, built, 5).happened.join(' ');
+    expect([finding.level, finding.scenario]).toEqual(['bug', undefined]);
+    expect(said).toMatch(BOTH_RESULTS);
+    expect(said).toMatch(REASON);
   });
 
   test('fails in vitest', async () => {

@@ -5,7 +5,7 @@ import { type LabFinding, shrinkAndTraceFinding } from '../../apps/cli/lab/findi
 import type { ExampleRun, FindingExamples } from '../../apps/cli/lab/found.ts';
 import type { LabRunContext } from '../../apps/cli/lab/search.ts';
 import { problemsInRun } from '../../apps/cli/lab/observations.ts';
-import { parseFile, runTest } from '../../dsl/index.ts';
+import { parseFile, Runner } from '../../dsl/index.ts';
 import type { RaftFactory } from '../../sim/index.ts';
 import { hostIn } from '../cli/surroundings.ts';
 
@@ -13,10 +13,12 @@ export const NO_SEARCH: SearchTotals = { runs: 0, failed: 0, ticks: 0 };
 
 /** The failure of a scenario. */
 export function exampleOf(text: string, raft: RaftFactory): ExampleRun {
-  const result = runTest(parseFile('a.raft', text).tests[0], { raft });
+  const [test] = parseFile('a.raft', text).tests;
+  const runner = new Runner({ raft });
+  const result = runner.run(test);
   const observation = problemsInRun(result).find(({ wasTolerated }) => !wasTolerated);
   if (observation === undefined) throw new Error(`the scenario has ${result.verdict}:\n${text}`);
-  return { index: 1, observation, result, text };
+  return { index: 1, observation, result, text, restart: () => runner.start(test) };
 }
 
 export function reported(

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import type { BuiltLabAdapter } from '../../apps/cli/lab/build.ts';
 import { problemsInRun } from '../../apps/cli/lab/observations.ts';
 import { describeFinding } from '../../apps/cli/lab/story.ts';
-import { parseFile, runTest } from '../../dsl/index.ts';
+import { parseFile, Runner } from '../../dsl/index.ts';
 import { NEWEST_EDITION } from '../../sim/index.ts';
 import { loadBug, plantInCore } from '../../tools/detection/planting/index.ts';
 import { BUGS } from '../bugs/planted.ts';
@@ -18,7 +18,9 @@ const TEXT = `edition ${NEWEST_EDITION}\ncluster of 4 with preVote off\npartitio
 
 test('a finding has no scenario if another one ends its run first, but names that one and has a timeline', async () => {
   const raft = coreAdapter(await plantInCore(loadBug(join(BUGS, 'quorum-too-small'))));
-  const whole = runTest(parseFile('a.raft', TEXT).tests[0], { raft, failOn: 'outcome' });
+  const [scenario] = parseFile('a.raft', TEXT).tests;
+  const runner = new Runner({ raft, failOn: 'outcome' });
+  const whole = runner.run(scenario);
   const [observation] = problemsInRun(whole).filter(({ key }) => key === 'two-leaders');
   const { warnings: all = [] } = whole;
   const storyWith = async (warnings: typeof all) => {
@@ -28,6 +30,7 @@ test('a finding has no scenario if another one ends its run first, but names tha
       result: { ...whole, warnings },
       text: TEXT,
       isSmall: true,
+      restart: () => runner.start(scenario),
     };
     const finding = await reported({ runs: 1, examples: [example] }, raft);
     return describeFinding(finding, BUILT, 5);

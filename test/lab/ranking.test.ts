@@ -34,7 +34,11 @@ function findingsAfter(counts: Record<string, number>): string[] {
   for (const [index, [code, runs]] of Object.entries(counts).entries()) {
     const result = resultOf(code);
     const [observation] = problemsInRun(result);
-    bugs = withExampleRunAdded(bugs, { index, observation, result, text: 'cluster of 3\n' }, runs);
+    bugs = withExampleRunAdded(
+      bugs,
+      { index, observation, result, text: 'cluster of 3\n', restart: () => expect.unreachable() },
+      runs,
+    );
   }
   return groupBugsIntoFindings(bugs, 100).map(
     ({ runs, examples }) => `${examples[0].observation.key} ${runs}`,

@@ -2,12 +2,7 @@
 // groups, saves and shrinks them.
 
 import { basename } from 'node:path';
-import {
-  bothEndingsText,
-  type TestResult,
-  whyRunsDiffer,
-  isAdapterTimeout,
-} from '../../../dsl/index.ts';
+import { type TestResult, isAdapterTimeout } from '../../../dsl/index.ts';
 import { allotShrinkBudgets, BUDGET_RUNS } from '../../../fuzz/index.ts';
 import {
   bugIdOfSymptom,
@@ -30,6 +25,7 @@ import {
   countStatements,
 } from '../../system/failures/statements.ts';
 import { mapConcurrentlyUnordered, FailureSaver } from '../../system/failures/triage.ts';
+import { unrepeatedRunText } from '../../system/failures/unrepeated.ts';
 import { type ProgressDisplay, whileShowingProgress } from '../../system/progress.ts';
 import { packageVersion } from '../../system/version.ts';
 import type { CommonCause } from '../report/common-cause.ts';
@@ -244,9 +240,7 @@ export class SessionBugs {
     if (!isRecorded || again.hash === run.hash || session.version !== packageVersion())
       return undefined;
     const hasTimedOut = isTimeout(run) || isAdapterTimeout(again);
-    const { problem, reason } = whyRunsDiffer({ raft: examiner.raft }, hasTimedOut);
-    const endings = bothEndingsText(run, again);
-    return `its run did not repeat: ${endings}. So ${problem}: ${reason}`;
+    return unrepeatedRunText([run, again], examiner.raft, hasTimedOut);
   }
 
   private showCommonCause(

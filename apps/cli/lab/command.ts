@@ -110,9 +110,7 @@ async function testStudentRaft(lab: LabContext) {
   const { host, options, progress, report, results } = lab;
   const search = new LabSearch(lab);
   const saved = await rerunSavedFailures(search, lab);
-  await search.runSuite(options.seed);
-  await search.runExtraScenarios(options.seed);
-  await search.runRandom(options.seed, options.runs);
+  await search.run(options.seed, options.runs);
   progress.hide();
   const isInterrupted = (): boolean => host.interrupted.aborted;
   const { found } = search;
@@ -238,7 +236,14 @@ function saveAndDescribeFinding(
         }
       : inSuite !== undefined && level !== 'warning'
         ? { run: line('suite', inSuite, { seed }) }
-        : {};
+        : finding.unrepeated === undefined
+          ? {}
+          : {
+              check: commandLineWithOptions(`${commandName()} fuzz`, {
+                checkDeterminism: true,
+                adapter,
+              }),
+            };
   return {
     type: 'finding',
     id: key,

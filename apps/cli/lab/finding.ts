@@ -4,9 +4,11 @@
 import * as language from '../../../dsl/index.ts';
 import { FuzzRunner } from '../../../fuzz/index.ts';
 import { bugIdOfSymptom, type Implementation } from '../../../sim/index.ts';
+import { readSignals, runToEnd } from '../../system/execute.ts';
 import { withScenarioFooter } from '../../system/failures/remarks.ts';
 import { shrinkScenarioText } from '../../system/failures/shrinking.ts';
 import { countStatements } from '../../system/failures/statements.ts';
+import { unrepeatedRunText } from '../../system/failures/unrepeated.ts';
 import type { ShrinkBudget } from './budget.ts';
 import { hasNoEffectOnCourseRaft } from './course-lines.ts';
 import type { ExampleRun, FindingExamples } from './found.ts';
@@ -34,6 +36,8 @@ export interface LabFinding extends RunProblem {
   /** The replayed test, which fails at the masking finding that `hiddenBy` names. */
   readonly hidingTest?: language.TestCase;
   readonly inSuite?: string | undefined;
+  /** If the failure's run did not repeat: both results, and the likely reason. */
+  readonly unrepeated?: string;
 }
 
 interface LabShrinkContext extends LabRunContext {
@@ -88,7 +92,22 @@ export async function shrinkAndTraceFinding(
     return { ...observation, runs, result, scenario: { text: kept, test } };
   }
   const [{ observation, result, inSuite }] = examples;
+  const unrepeated = await whyRunDoesNotRepeat(examples[0], tools);
+  if (unrepeated !== undefined) return { ...observation, runs, result, unrepeated };
   return { ...observation, runs, result, inSuite, ...findMaskingFinding(examples[0], tools) };
+}
+
+/** Makes the run of a failure that has no scenario again. Undefined if it ends as it did before. */
+async function whyRunDoesNotRepeat(
+  { observation, result, restart }: ExampleRun,
+  { raft, host: { interrupted } }: LabRunContext,
+): Promise<string | undefined> {
+  const isInterrupted = (): boolean => interrupted.aborted;
+  if (observation.level === 'warning' || isInterrupted()) return undefined;
+  const again = await runToEnd(restart(), interrupted, {});
+  await readSignals();
+  if (isInterrupted() || language.isSameRun(result, again)) return undefined;
+  return unrepeatedRunText([result, again], raft, [result, again].some(language.isAdapterTimeout));
 }
 
 /**

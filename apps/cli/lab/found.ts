@@ -3,6 +3,7 @@
 
 import type { TestResult } from '../../../dsl/index.ts';
 import { type RunsOfOneBug, bugIdOfSymptom, mergeGroupsByName } from '../../../sim/index.ts';
+import type { RunningTest } from '../../system/engine-loader.ts';
 import { groupBugsWorstFirst, isCommonCause } from '../../system/failures/ranking.ts';
 import { countStatements } from '../../system/failures/statements.ts';
 import type { RunProblem } from './observations.ts';
@@ -13,6 +14,8 @@ export interface ExampleRun {
   readonly index: number;
   readonly observation: RunProblem;
   readonly result: TestResult;
+  /** Starts the same run again. Unlike a run of `text`, it must come to the same hash. */
+  readonly restart: () => RunningTest;
   /** The text of a scenario that reproduces the run. */
   readonly text: string;
   /** Whether `text` is already shrunk. */

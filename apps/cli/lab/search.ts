@@ -1,29 +1,17 @@
 // The search of `lab`. It runs the saved failures, the suite and random runs, and keeps the
 // shortest scenarios that show each bug.
 
-import { join } from 'node:path';
-import {
-  excludedFaultOf,
-  missingFeaturesFor,
-  parseFile,
-  reachableStatements,
-  recordingText,
-  type TestCase,
-  type TestResult,
-  type TestRun,
-} from '../../../dsl/index.ts';
+import { parseFile, type TestCase, type TestResult } from '../../../dsl/index.ts';
 import { storedRunOf, whyRunMayDiffer } from '../../../dsl/migrations/index.ts';
-import { pauseScenario, FuzzRunner } from '../../../fuzz/index.ts';
 import {
   findRule,
   type Implementation,
-  isOutsideFaultModel,
   NEWEST_EDITION,
   type RaftFactory,
   ADAPTER_REPORTS,
   LAB_TOPIC_CODES,
 } from '../../../sim/index.ts';
-import { type Engine, loadEngine, type RunningTest } from '../../system/engine-loader.ts';
+import type { Engine } from '../../system/engine-loader.ts';
 import { runToEnd, readSignals } from '../../system/execute.ts';
 import { withPauseMoved } from '../../system/failures/places.ts';
 import { type RuleId, whyRuleCannotFail } from '../../system/failures/recheck-run.ts';
@@ -39,13 +27,9 @@ import {
   ruleOfBugKey,
 } from '../../system/failures/remarks.ts';
 import { countStatements } from '../../system/failures/statements.ts';
-import { collectFiles } from '../../system/files/collect.ts';
 import type { CommandHost } from '../../system/host.ts';
 import type { ProgressDisplay } from '../../system/progress.ts';
-import { packageRoot } from '../../system/version.ts';
-import { loadFile } from '../run/load.ts';
-import { isInSuite, suiteTopicAndFileOf } from '../suite/score.ts';
-import { EXTRA_LAB_SCENARIOS } from './drills.ts';
+import { suiteTopicAndFileOf } from '../suite/score.ts';
 import {
   type LabBug,
   type ExampleRun,
@@ -55,6 +39,7 @@ import {
 } from './found.ts';
 import { COURSE_PARTS } from './options.ts';
 import { MAX_LAB_SCENARIO_LINES_SHOWN } from './report.ts';
+import { LabRuns, type PlannedRun, type StartedRun } from './runs.ts';
 import {
   failedSuiteAssertion,
   MESSAGE_LIVELOCK_RULE,
@@ -69,31 +54,24 @@ export interface LabRunContext {
   readonly progress: ProgressDisplay;
 }
 
-interface RunWithScenarioText {
-  readonly run: RunningTest;
-  /** Returns a scenario that reproduces the run. Call it after the run has ended. */
-  readonly text: () => string;
+/** A run that has ended. */
+interface FinishedRun extends Pick<ExampleRun, 'result' | 'restart'> {
+  readonly text: StartedRun['text'];
 }
-
-/**
- * The kinds of statement that only assert. They are dropped when a run is saved as a scenario: they
- * do not affect the run, and outside the suite a failed assertion would end the run early.
- */
-const ASSERTION_STATEMENT_KINDS = ['check', 'always', 'never', 'show'];
 
 export class LabSearch {
   /** The numbers of tests and of random runs so far, and how many of both showed a bug. */
   readonly counts = { tests: 0, runs: 0, failed: 0 };
   /** Totals over all runs, from which the budget for shrinking is computed. */
   readonly searched = { runs: 0, failed: 0, ticks: 0 };
-  private readonly runner: FuzzRunner;
+  private readonly runs: LabRuns;
   private readonly tools: LabRunContext;
   private bugs: LabBug[] = [];
   private examples = 0;
 
   constructor(tools: LabRunContext) {
     this.tools = tools;
-    this.runner = new FuzzRunner({ raft: tools.raft, failOn: 'act' });
+    this.runs = new LabRuns(tools.raft);
   }
 
   /** The findings so far, in report order. */
@@ -125,7 +103,6 @@ export class LabSearch {
     const { raft, host } = this.tools;
     const { key, rate } = parseScenarioFooter(text);
     const sameIn = (result: TestResult) => problemsInRun(result).find((one) => one.topic === topic);
-    let scenario = { text, isSmall: isShrunkEnough(text) };
     const answer = await recheckBug({
       rule: key === undefined ? ruleToRecheckForTopic(topic, raft.about) : ruleOfBugKey(key),
       // `lab` also reports rules that only warn, so all rules count here.
@@ -135,13 +112,16 @@ export class LabSearch {
       textOf: () => text,
       run: async (_, seed, move) => {
         const own = move ? parseFile(saved.file, withPauseMoved(text, move)).tests[0] : saved;
-        if (!this.canRun({ ...own, plan: false })) return 'it needs a part that is not tested';
+        if (!this.runs.canRun({ ...own, plan: false })) return 'it needs a part that is not tested';
         const test = seed === undefined ? own : { ...own, seed: null };
-        const run = this.start(test, seed ?? '1', true);
-        const result = await this.finish(run);
-        if (seed !== undefined || move)
-          scenario = { text: recordedScenarioText(test, run), isSmall: false };
-        return result ?? 'the command was interrupted';
+        const ran = await this.finish(this.runs.ofTest(test, seed ?? '1', true));
+        if (ran === undefined) return 'the command was interrupted';
+        const observation = sameIn(ran.result);
+        if (observation === undefined) return ran.result;
+        const isAsSaved = seed === undefined && move === undefined;
+        const scenario = isAsSaved ? { text, isSmall: isShrunkEnough(text) } : { text: ran.text() };
+        this.keep({ ...ran, observation, ...scenario }, 0);
+        return ran.result;
       },
       shows: (result) => sameIn(result) !== undefined,
       isMetElsewhere: false,
@@ -151,31 +131,39 @@ export class LabSearch {
       },
       signal: host.interrupted,
     });
-    const result = answer.answer === 'still-fails' ? answer.shown?.result : undefined;
-    const observation = result && sameIn(result);
-    if (result && observation) this.keep({ observation, result, ...scenario }, 0);
     const reason = answer.answer === 'fixed' ? whyPartsAreTooFew(rate, raft.about) : undefined;
     if (reason !== undefined) return { answer: 'cannot-tell', reason };
     return unlessRunMayDiffer(answer, whyRunMayDiffer(storedRunOf(saved), false));
   }
 
-  async runSuite(seed: string): Promise<void> {
-    const { host, progress } = this.tools;
-    const engine = await loadEngine();
-    const files = await collectFiles([join(packageRoot(), 'scenarios')], host.folder);
-    const tests = files
-      .map((file) => loadFile(engine, file, host.folder))
-      .flatMap((read) => (read.ok ? read.loaded.parsed.tests : []))
-      .filter((test) => isInSuite(test) && this.canRun(test));
-    for (const [done, given] of tests.entries()) {
-      progress.update(done / tests.length, () => `${done} of ${tests.length} tests of the suite`);
-      const test = { ...given, suite: { knownLines: [] } };
+  /** Makes the runs of the suite, of the extra scenarios, and then `runs` random runs. */
+  async run(seed: string, runs: number): Promise<void> {
+    const { engine, host } = this.tools;
+    const suite = await this.runs.ofSuite(engine, host.folder, seed);
+    const extra = this.runs.ofExtraScenarios(seed);
+    await this.make(suite, suite.length, 'tests', 'tests of the suite');
+    await this.make(extra, extra.length, 'tests', 'extra tests');
+    await this.make(this.runs.random(seed, runs), runs, 'runs', 'random runs');
+  }
+
+  /** Makes the `total` runs of a source, until the search stops. */
+  private async make(
+    source: Iterable<PlannedRun>,
+    total: number,
+    counter: 'tests' | 'runs',
+    name: string,
+  ): Promise<void> {
+    let done = 0;
+    for (const planned of source) {
       if (this.hasStopped) return;
-      const run = this.start(test, seed);
-      const result = await this.finish(run);
-      if (result === undefined) return;
-      if (result.ticks > 0 || result.verdict !== 'skipped') this.counts.tests += 1;
-      await this.countTest(test, run, result);
+      this.tools.progress.update(done / total, () => `${done} of ${total} ${name}`);
+      const ran = await this.finish(planned);
+      if (ran === undefined) return;
+      done += 1;
+      const { ofSuite } = planned;
+      const { verdict, ticks } = ran.result;
+      if (verdict !== 'skipped' || (ofSuite !== undefined && ticks > 0)) this.counts[counter] += 1;
+      await (ofSuite === undefined ? this.count(ran) : this.countTest(ofSuite, ran));
     }
   }
 
@@ -184,12 +172,11 @@ export class LabSearch {
    * time limits are tighter than the course's, and some statements assume one design. So the test
    * is rerun without the failed statement, to see whether the cluster recovers.
    */
-  private async countTest(test: TestCase, run: TestRun, result: TestResult): Promise<void> {
+  private async countTest(test: TestCase, ran: FinishedRun): Promise<void> {
     const inSuite = `${suiteTopicAndFileOf(test, this.tools.host.folder).scenario}:${test.line}`;
-    const { failure, verdict } = result;
-    if (verdict !== 'failed' || failure === undefined)
-      return this.count(result, () => recordedScenarioText(test, run), inSuite);
-    const text = recordedScenarioText(test, run, failure.span.line);
+    const { failure, verdict } = ran.result;
+    if (verdict !== 'failed' || failure === undefined) return this.count(ran, inSuite);
+    const text = ran.text(failure.span.line);
     const before = this.counts.failed;
     await this.countPlan(text, inSuite);
     const isForOneDesign = test.cluster.options.some(
@@ -198,94 +185,31 @@ export class LabSearch {
     if (this.counts.failed > before || isForOneDesign || failure.statement.startsWith('eventually'))
       return;
     this.counts.failed += 1;
-    this.keep({ observation: failedSuiteAssertion(result, failure), result, text, inSuite }, 1);
+    this.keep({ ...ran, observation: failedSuiteAssertion(ran.result, failure), text, inSuite }, 1);
   }
 
   private async countPlan(text: string, inSuite?: string): Promise<void> {
-    const result = await this.finish(this.start(parseFile('plan.raft', text).tests[0], '1'));
-    if (result !== undefined) await this.count(result, () => text, inSuite);
+    const ran = await this.finish(this.runs.ofTest(parseFile('plan.raft', text).tests[0], '1'));
+    if (ran !== undefined) await this.count({ ...ran, text: () => text }, inSuite);
   }
 
-  async runExtraScenarios(seed: string): Promise<void> {
-    const tests = EXTRA_LAB_SCENARIOS.flatMap((text) => parseFile('drill.raft', text).tests);
-    for (const test of tests.filter((one) => this.canRun(one))) {
-      if (this.hasStopped) return;
-      const run = this.start(test, seed, true);
-      const result = await this.finish(run);
-      if (result === undefined || result.verdict === 'skipped') continue;
-      this.counts.tests += 1;
-      await this.count(result, () => recordedScenarioText(test, run));
-    }
-  }
-
-  /**
-   * Makes the random runs. If the adapter can pause goroutines, every second run is a short
-   * scenario with pauses. The others are the runs of `whitewater fuzz`.
-   */
-  async runRandom(seed: string, runs: number): Promise<void> {
-    const { raft, progress } = this.tools;
-    const kinds = (raft.about.places ?? []).length > 0 ? 2 : 1;
-    for (let done = 0; done < runs && !this.hasStopped; done += 1) {
-      progress.update(done / runs, () => `${done} of ${runs} random runs`);
-      const index = Math.floor(done / kinds);
-      const { run, text } =
-        done % kinds === 0 ? this.fuzzRun(seed, index) : this.pauseRun(seed, index);
-      const result = await this.finish(run);
-      if (result === undefined) return;
-      if (result.verdict !== 'skipped') this.counts.runs += 1;
-      await this.count(result, text);
-    }
-  }
-
-  private fuzzRun(seed: string, index: number): RunWithScenarioText {
-    const spec = { seed: `${seed}.${index}`, overrides: {}, edition: NEWEST_EDITION };
-    const run = this.runner.startRandom({ ...spec, profile: 'everything' });
-    return { run, text: () => run.planText() };
-  }
-
-  private pauseRun(seed: string, index: number): RunWithScenarioText {
-    const [test] = parseFile(
-      'pauses.raft',
-      pauseScenario(seed, index, this.tools.raft.about),
-    ).tests;
-    const run = this.start(test, seed);
-    return { run, text: () => recordedScenarioText(test, run) };
-  }
-
-  /** Whether a test needs only the course's fault model and the parts that are tested. */
-  private canRun(test: TestCase): boolean {
-    const { about } = this.tools.raft;
-    const hasLogs = test.cluster.options.some(({ kind }) => kind === 'logs');
-    return (
-      test.expectedViolation === null &&
-      !(hasLogs && isOutsideFaultModel(about, 'crashes')) &&
-      missingFeaturesFor(test, about, test.plan).next().done === true &&
-      reachableStatements(test.statements, test.define).every(
-        ({ action }) => !excludedFaultOf(action, about),
-      )
-    );
-  }
-
-  private start(test: TestCase, seed: string, plan = false): TestRun {
-    return this.runner.start(test, { seed, plan, record: true, staysInModel: true });
-  }
-
-  /** Runs a test to its end. Undefined if the user interrupted it, which also ends the adapter. */
-  private async finish(run: RunningTest): Promise<TestResult | undefined> {
+  /** Makes a run. Undefined if the user interrupted it, which also ends the adapter. */
+  private async finish(planned: PlannedRun): Promise<FinishedRun | undefined> {
     const { interrupted } = this.tools.host;
+    const { run, text } = planned.start();
     const result = await runToEnd(run, interrupted, {});
     this.searched.runs += 1;
-    this.searched.failed += Number(result?.failure !== undefined);
-    this.searched.ticks += result?.ticks ?? 0;
+    this.searched.failed += Number(result.failure !== undefined);
+    this.searched.ticks += result.ticks;
     await readSignals();
-    return interrupted.aborted ? undefined : result;
+    return interrupted.aborted ? undefined : { result, text, restart: () => planned.start().run };
   }
 
-  private async count(result: TestResult, textOf: () => string, inSuite?: string): Promise<void> {
-    const observations = problemsInRun(result);
+  private async count(ran: FinishedRun, inSuite?: string): Promise<void> {
+    const observations = problemsInRun(ran.result);
     if (observations.length === 0) return;
-    const text = textOf();
-    for (const observation of observations) this.keep({ observation, result, text, inSuite }, 1);
+    const text = ran.text();
+    for (const observation of observations) this.keep({ ...ran, observation, text, inSuite }, 1);
     if (observations.some(({ level }) => level === 'bug')) this.counts.failed += 1;
     else if (
       observations.some(({ rule }) => rule === MESSAGE_LIVELOCK_RULE) &&
@@ -349,16 +273,4 @@ function ruleToRecheckForTopic(topic: string, implementation: Implementation): R
     ? rules.find((rule) => whyRuleCannotFail(rule, { implementation, failOn: 'convention' }))
     : undefined;
   return off ?? { property: rules.at(0)?.property ?? 'convergence', rule: '' };
-}
-
-function recordedScenarioText(
-  test: TestCase,
-  { recording }: TestRun,
-  withoutLine?: number,
-): string {
-  const statements = recording.statements.filter(
-    ({ action, span }) =>
-      !ASSERTION_STATEMENT_KINDS.includes(action.kind) && span.line !== withoutLine,
-  );
-  return recordingText(test, { ...recording, statements });
 }

@@ -64,6 +64,7 @@ export function describeFinding(
       ...describeWhatHappened(finding, wording),
       ...pauseDescriptions(result.failure?.events ?? [], wording),
       ...(finding.needsPause === true ? [LOCKING_BUG_EXPLANATION] : []),
+      ...(finding.unrepeated === undefined ? [] : [finding.unrepeated]),
       ...(hiddenBy === undefined
         ? []
         : [
