@@ -3,7 +3,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { THREADED_FUZZ_SETUP } from '../../apps/cli/fuzz/threads/workers.ts';
+import { type TaskArgumentsOf, THREADED_FUZZ_SETUP } from '../../apps/cli/fuzz/threads/workers.ts';
 import { runCommandLine } from '../../apps/cli/program.ts';
 import { slow } from '../setup/tier.ts';
 import { type Before, localSetup } from './fuzz/local-workers.ts';
@@ -46,7 +46,14 @@ slow.test('failures with their causes', async () => {
 });
 
 slow.test('a list is written, and verified by the threads', async () => {
-  const tasks = spyOnWorkers();
+  const listed: string[] = [];
+  spyOnWorkers((_task, order) => {
+    const {
+      runsOnce,
+      test: { file },
+    } = order as TaskArgumentsOf<'attempt'>;
+    if (runsOnce) listed.push(file);
+  });
   const folder = folderWith({ 'own.raft': 'cluster of 1\ncheck 0.term is 9\n' });
   const known = [...BUG, '--known', 'k.json'];
   await whitewater(folder, ['run', 'own.raft', ...known, '--update-known']);
@@ -61,7 +68,7 @@ slow.test('a list is written, and verified by the threads', async () => {
   }
   expect(ends[1]).toEqual(ends[0]);
   expect([ends[1].list === before, ends[1].checked.status]).toEqual([false, 0]);
-  expect(tasks).toContain('listedScenario');
+  expect(listed).toContain('own.raft');
 });
 
 test('`run` takes --jobs too, and uses no thread without it', async () => {
@@ -77,7 +84,7 @@ test('`run` takes --jobs too, and uses no thread without it', async () => {
   const one = await whitewater(folder, words);
   expect(tasks).toEqual([]);
   expect(await whitewater(folder, [...words, '--jobs', '2'])).toEqual(one);
-  expect(tasks).toEqual(['suiteTest', 'suiteTest']);
+  expect(tasks).toEqual(['attempt', 'attempt']);
 });
 
 test('a thread that is lost costs no result', async () => {

@@ -24,14 +24,13 @@ export async function checkDeterminism(
   check: DeterminismCheck,
 ): Promise<RunDivergence | undefined> {
   const { secondRun, settings, signal } = check;
-  const order = { path: test.file, sources: test.sources, index: test.index, suite: test.suite };
-  const second = await secondRun(order, { ...settings, trace: false }, signal);
+  const second = await secondRun(test, { ...settings, trace: false }, signal);
   if (second === undefined) return undefined;
   // A fresh thread fails as the first run did, if the state that changes the result is per process.
   if (haveSameResult(first, second) && first.failure?.secondRun === undefined) return undefined;
   const traced = { ...settings, trace: true, runsOnce: true };
   const firstTraced = await executeTest(check.engine, test, traced, signal);
-  const secondTraced = await secondRun(order, traced, signal);
+  const secondTraced = await secondRun(test, traced, signal);
   return describeRunDivergence(
     { ...first, trace: comparableEventsOf(firstTraced) },
     { ...second, trace: comparableEventsOf(secondTraced ?? second) },

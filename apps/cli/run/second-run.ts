@@ -1,9 +1,9 @@
 // The second run of `--check-determinism`. It uses a new thread, so that no state of the first run
 // can affect it.
 
-import type { TestResult } from '../../../dsl/index.ts';
+import type { TestCase, TestResult } from '../../../dsl/index.ts';
 import type { RunSettings } from '../../system/engine-loader.ts';
-import type { RunTestRequest } from '../fuzz/threads/tasks.ts';
+import { attemptOn } from '../fuzz/threads/attempt.ts';
 
 /** The fields of a result by which two runs are compared. */
 export type ComparableRunResult = Pick<
@@ -13,23 +13,26 @@ export type ComparableRunResult = Pick<
 
 /** Runs a test in isolation from its first run. Resolves to undefined if it is interrupted. */
 export type RunTestInIsolation = (
-  order: Pick<RunTestRequest, 'path' | 'sources' | 'index' | 'suite'>,
+  test: TestCase,
   settings: RunSettings,
   signal: AbortSignal,
 ) => Promise<ComparableRunResult | undefined>;
 
 /** Runs a test in a new worker thread. Rejects if the thread fails or hangs. */
 export const runInFreshThread: RunTestInIsolation = async (
-  order,
-  { seed, trace, tested = {} },
+  test,
+  { seed, trace, staysInModel, runsOnce = false, tested = {} },
   signal,
 ) => {
   const { THREADED_FUZZ_SETUP } = await import('../fuzz/threads/workers.ts');
   if (signal.aborted) return undefined;
   const workers = THREADED_FUZZ_SETUP.openWorkers(1, tested, signal);
   try {
-    const answered = await workers.ask('test', { ...order, seed, trace });
-    if (answered.kind === 'answer') return answered.answer ?? undefined;
+    const answered = await attemptOn(workers, test, {
+      settings: { seed, trace, staysInModel },
+      runsOnce,
+    });
+    if (answered.kind === 'answer') return answered.answer?.result;
     throw answered.kind === 'lost' ? answered.error : new Error('the second run hangs');
   } finally {
     await workers.close();

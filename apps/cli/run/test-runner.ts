@@ -22,7 +22,7 @@ import { failedOnlyByKnownBug, type TestOutcome } from '../report/reporter.ts';
 import { explainsOnlyFirstFailure, withConformanceFailureReason } from '../suite/first-failure.ts';
 import type { TestRunsInThreads } from '../suite/lookahead.ts';
 import { suiteTopicAndFileOf } from '../suite/score.ts';
-import { testForCauseSearch } from '../suite/test-task.ts';
+import { testForCauseSearch } from '../fuzz/threads/attempt.ts';
 import { checkDeterminism } from './determinism.ts';
 import { defersCauseSearches, DeferredCauseSearches } from './later-causes.ts';
 import type { LoadedFile } from './load.ts';

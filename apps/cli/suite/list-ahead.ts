@@ -5,9 +5,9 @@
 import type { TestResult } from '../../../dsl/index.ts';
 import type { KnownBugList } from '../../system/known/list.ts';
 import type { KnownScenarioRunSpec } from '../../system/known/scenarios.ts';
+import { attemptOn } from '../fuzz/threads/attempt.ts';
 import type { Workers } from '../fuzz/threads/workers.ts';
 import { awaitThreadAnswer } from './answer.ts';
-import { toCloneableTest } from './plain-test.ts';
 
 export class KnownBugRunsInThreads {
   private readonly workers: Workers;
@@ -45,11 +45,10 @@ export class KnownBugRunsInThreads {
   }
 
   private async order({ test, options }: KnownScenarioRunSpec): Promise<TestResult | undefined> {
-    const answered = await this.workers.ask('listedScenario', {
-      test: toCloneableTest(test),
-      options,
-    });
-    return answered.kind === 'answer' ? (answered.answer ?? undefined) : undefined;
+    const { seed, ...setup } = options;
+    const settings = { seed, trace: false };
+    const answered = await attemptOn(this.workers, test, { settings, setup, runsOnce: true });
+    return answered.kind === 'answer' ? answered.answer?.result : undefined;
   }
 }
 

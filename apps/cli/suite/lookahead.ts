@@ -8,6 +8,7 @@ import { resolve } from 'node:path';
 import type { TestCase, TestResult } from '../../../dsl/index.ts';
 import { pickTargetOptions } from '../../../sim/view/index.ts';
 import { knownBugsApplyingTo } from '../../system/engine-loader.ts';
+import { type AttemptAnswer, type AttemptOptions, attemptOn } from '../fuzz/threads/attempt.ts';
 import type { Workers } from '../fuzz/threads/workers.ts';
 import { defersCauseSearches } from '../run/later-causes.ts';
 import type { RunOptions } from '../run/options.ts';
@@ -16,8 +17,6 @@ import { wasSkippedBeforeStart } from '../run/sweep.ts';
 import { awaitThreadAnswer } from './answer.ts';
 import { explainsOnlyFirstFailure } from './first-failure.ts';
 import { KnownBugRunsInThreads } from './list-ahead.ts';
-import { toCloneableTest } from './plain-test.ts';
-import type { TestRunResponse, TestRunRequest } from './test-task.ts';
 
 /**
  * Without `--jobs`, threads start only after this delay, because each has to compile the simulator
@@ -37,10 +36,16 @@ interface RunPosition {
   readonly round: number;
 }
 
+/** A test as the command runs it, and how. */
+interface PlannedRun {
+  readonly test: TestCase;
+  readonly options: AttemptOptions;
+}
+
 interface RequestedRun extends RunPosition {
   readonly inputs: string;
   /** The thread's answer, which is undefined if the thread failed or was stopped. */
-  readonly answer: Promise<TestRunResponse | undefined>;
+  readonly answer: Promise<AttemptAnswer | undefined>;
 }
 
 export class TestRunsInThreads {
@@ -172,7 +177,7 @@ export class TestRunsInThreads {
       this.asked.push({
         ...place,
         inputs: runInputsKey(order),
-        answer: this.ask(workers, { ...order, test: toCloneableTest(test) }, place),
+        answer: this.ask(workers, order, place),
       });
     }
     if (this.next.test >= tests.length) this.list?.askRest();
@@ -180,11 +185,11 @@ export class TestRunsInThreads {
 
   private async ask(
     workers: Workers,
-    order: TestRunRequest,
+    order: PlannedRun,
     { test }: RunPosition,
-  ): Promise<TestRunResponse | undefined> {
+  ): Promise<AttemptAnswer | undefined> {
     this.unanswered += 1;
-    const answered = await workers.ask('suiteTest', order);
+    const answered = await attemptOn(workers, order.test, order.options);
     this.unanswered -= 1;
     const answer = answered.kind === 'answer' ? (answered.answer ?? undefined) : undefined;
     // With `--seeds`, request no more seeds of a test once it is skipped or shows a new failure.
@@ -196,17 +201,25 @@ export class TestRunsInThreads {
     return answer;
   }
 
-  private orderOf(test: TestCase, round: number): Omit<TestRunRequest, 'test'> {
+  private orderOf(test: TestCase, round: number): PlannedRun {
     const { known, host } = this.tools;
     const { seed, seeds, isSuite, strict = false, updateKnown = false } = this.options;
-    return {
-      seed: seeds === undefined ? seed : String(seeds.first + round),
-      suite: isSuite && (known?.inSuite(test).suite ?? { knownLines: [] }),
+    const suite = isSuite && (known?.inSuite(test).suite ?? { knownLines: [] });
+    const options = {
+      settings: {
+        seed: seeds === undefined ? seed : String(seeds.first + round),
+        trace: false,
+        staysInModel: isSuite === true,
+        coverage: isSuite === true && this.options.coverage === true,
+      },
       // Clear the `test` field of each known bug. Rerunning a known bug's scenario fills in that
       // field, and this change must not invalidate a result that a thread computed in advance.
-      known:
-        known &&
-        knownBugsApplyingTo(known.patterns, host.folder, test).map((one) => ({ ...one, test: '' })),
+      setup: known && {
+        known: knownBugsApplyingTo(known.patterns, host.folder, test).map((one) => ({
+          ...one,
+          test: '',
+        })),
+      },
       // Skip the cause search for a failure that the list of known bugs is about to accept.
       explains:
         !updateKnown &&
@@ -214,8 +227,8 @@ export class TestRunsInThreads {
         !defersCauseSearches(this.options) &&
         known?.isScenario(test) !== true,
       isStrict: strict && !updateKnown && round === 0,
-      coverage: isSuite === true && this.options.coverage === true,
     };
+    return { test: { ...test, suite }, options };
   }
 }
 
@@ -240,8 +253,11 @@ function compareRunPositions(one: RunPosition, other: RunPosition): number {
  * Returns a key for the inputs of a run that can change while the suite runs, such as the known
  * bugs. A result that a thread computed in advance is discarded if its key no longer matches.
  */
-function runInputsKey({ suite, known }: Omit<TestRunRequest, 'test'>): string {
+function runInputsKey({ test: { suite }, options: { setup } }: PlannedRun): string {
   // Leave out the code location of a known bug that is a panic. A panic ends the run whether or not
   // it is a known bug, so the location cannot change the run.
-  return JSON.stringify([suite, known?.map(({ site: _site, line: _line, ...rest }) => rest)]);
+  return JSON.stringify([
+    suite,
+    setup?.known?.map(({ site: _site, line: _line, ...rest }) => rest),
+  ]);
 }

@@ -16,7 +16,7 @@ import {
 } from '../../../sim/index.ts';
 import { type Replay, replayOf } from '../../../sim/view/index.ts';
 import type { Engine } from '../engine-loader.ts';
-import { type RunListener, runToEnd, readSignals } from '../execute.ts';
+import { runToEnd, readSignals } from '../execute.ts';
 import { describeSystemError, UsageError } from '../exit.ts';
 import { FailureFolder } from '../failures/folder.ts';
 import { freeFileName, fileHasText } from '../files/free-name.ts';
@@ -60,18 +60,7 @@ export function scenarioPathOfCase(list: string, { scenario }: KnownCaseTestRefe
 /** The test and the options with which a known bug's scenario is to be run. */
 export interface KnownScenarioRunSpec {
   readonly test: TestCase;
-  readonly options: Pick<RunOptions, 'seed' | 'edition' | 'known'>;
-}
-
-/** Runs a known bug's scenario without the command's waivers, because a waiver fixes no bug. */
-export function runKnownBugScenario(
-  { runner }: Engine,
-  { test, options }: KnownScenarioRunSpec,
-  signal: AbortSignal,
-  listener: RunListener = {},
-): Promise<TestResult> {
-  const run = runner.start(test, { ...options, waive: undefined });
-  return runToEnd(run, signal, listener);
+  readonly options: Pick<RunOptions, 'edition' | 'known' | 'waive'> & { readonly seed: string };
 }
 
 export class KnownBugScenarios {
@@ -190,7 +179,8 @@ export class KnownBugScenarios {
   ): Promise<TestResult> {
     const run = this.runOf(one, found, known, otherSeed);
     const result =
-      (await this.madeAhead?.(run)) ?? (await runKnownBugScenario(this.engine, run, signal));
+      (await this.madeAhead?.(run)) ??
+      (await runToEnd(this.engine.runner.start(run.test, run.options), signal, {}));
     await readSignals();
     return result;
   }
@@ -210,6 +200,8 @@ export class KnownBugScenarios {
         seed: otherSeed ?? one.seed ?? '1',
         edition: one.edition ?? EDITION_OF_UNDATED_RUNS,
         known: known.rules,
+        // The command's waivers do not apply, because a waiver fixes no bug.
+        waive: undefined,
       },
     };
   }

@@ -187,7 +187,7 @@ describe('a campaign with invalid files or folders', () => {
       hanging,
     );
     expect(done.out).toMatchSnapshot();
-    expect([done.status, asked.slice(0, 3)]).toEqual([1, ['test', 'test', 'batch']]);
+    expect([done.status, asked.slice(0, 3)]).toEqual([1, ['attempt', 'attempt', 'batch']]);
   });
 
   test('reports a saved file without a test', async () => {

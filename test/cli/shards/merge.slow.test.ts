@@ -51,7 +51,7 @@ test('a merge reports and saves what one machine does, with every reporter', asy
     const merged = await merge(parts, names, { ...SAME, reporter, out }, setup);
     expect([alone.status, merged.status]).toEqual([1, 1]);
     // The shards have made the runs and shrunk the plans.
-    expect([...tasks]).toEqual(['test']);
+    expect([...tasks]).toEqual(['attempt']);
     expect(filesIn(parts, out)).toEqual(filesIn(one, out));
     // A merge knows only the options that shaped the runs.
     const [ours, theirs] = [merged, alone].map(({ out }) => ({

@@ -3,7 +3,6 @@
 // after the known bugs that it matched are verified, so it equals the answer with a fully verified
 // list.
 
-import type { TestResult } from '../../../../dsl/index.ts';
 import {
   type Finding,
   findingsOf,
@@ -12,6 +11,7 @@ import {
   matchesFinding,
 } from '../../../../sim/index.ts';
 import type { KnownBugList } from '../../../system/known/list.ts';
+import type { AttemptAnswer } from '../threads/attempt.ts';
 import type { RunBatchResult } from '../threads/tasks.ts';
 import type { TaskName, Workers } from '../threads/workers.ts';
 import type { InjectionPointSearchResult } from '../variants/survey-task.ts';
@@ -44,7 +44,7 @@ function findingsInTaskResult(task: TaskName, answer: unknown): readonly Finding
   if (answer === null) return [];
   if (task === 'survey') return (answer as InjectionPointSearchResult).findings;
   if (task === 'batch') return (answer as RunBatchResult).findings ?? [];
-  return task === 'test' ? findingsOf(answer as TestResult) : [];
+  return task === 'attempt' ? findingsOf((answer as AttemptAnswer).result) : [];
 }
 
 /**
@@ -86,8 +86,8 @@ function findingsToVerify(
     return totals.failed > 0 ? 'all' : findings;
   }
   if (task === 'survey') return findingsInTaskResult(task, answer);
-  if (answer !== null && task === 'test') {
-    const result = answer as TestResult;
+  if (answer !== null && task === 'attempt') {
+    const { result } = answer as AttemptAnswer;
     return result.failure === undefined || known.match(result).isAccepted
       ? findingsOf(result)
       : 'all';

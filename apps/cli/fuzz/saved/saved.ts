@@ -2,6 +2,7 @@
 
 import { resolve } from 'node:path';
 import type { TestCase, TestResult } from '../../../../dsl/index.ts';
+import { CAUSE_SEARCH_BUDGET } from '../../../../fuzz/index.ts';
 import type { Engine } from '../../../system/engine-loader.ts';
 import { noTestsError } from '../../../system/exit.ts';
 import { type GoroutinePauseMove, withPauseMoved } from '../../../system/failures/places.ts';
@@ -10,6 +11,7 @@ import { replayOf, type TestTargetOptions } from '../../../../sim/view/index.ts'
 import { internalErrorResult, unfinishedTestResult } from '../../mistakes.ts';
 import { isFailure, type TestOutcome } from '../../report/reporter.ts';
 import { loadFile } from '../../run/load.ts';
+import { attemptOn } from '../threads/attempt.ts';
 import type { Workers } from '../threads/workers.ts';
 
 /** The outcome of a test from a saved scenario file, with the test itself. */
@@ -63,8 +65,8 @@ export async function runSavedFile(
   }
   if (parsed.tests.length === 0) return unreadableFileResult(noTestsError([file]).message);
   const outcomes: SavedTestOutcome[] = [];
-  for (const [index, test] of parsed.tests.entries()) {
-    const result = await runTestOnWorker(test, index, context);
+  for (const test of parsed.tests) {
+    const result = await runTestOnWorker(test, context);
     if (result === null) break;
     const replay = replayOf(result, test, parsed.tests, context.tested);
     const known = context.engine.known?.match(result);
@@ -95,20 +97,31 @@ function unreadableFileResult(
  * null if the command is interrupted.
  */
 async function runTestOnWorker(
-  test: TestCase,
-  index: number,
-  { workers, host, seed, move, skipsCause }: SavedFileRunContext,
+  saved: TestCase,
+  { engine, workers, host, seed: given, move, skipsCause }: SavedFileRunContext,
 ): Promise<TestResult | null> {
   if (host.interrupted.aborted) return null;
-  const { file: path } = test;
-  const sources = new Map(test.sources);
-  if (move !== undefined) sources.set(path, withPauseMoved(sources.get(path) ?? '', move));
-  const seeded = { seed: seed ?? DEFAULT_TEST_SEED, replacesSeed: seed !== undefined };
-  const order = { path, sources, index, ...seeded, trace: false, skipsCause };
-  const answered = await workers.ask('test', order);
-  if (answered.kind === 'answer') return answered.answer;
-  if (answered.kind === 'lost') return internalErrorResult(test, seeded.seed, answered.error, host);
-  return unfinishedTestResult(test, seeded.seed, 'the run hangs: it stays inside one tick', [
+  const moved = move === undefined ? saved : testWithPauseMoved(saved, move, engine);
+  const test = given === undefined ? moved : { ...moved, seed: null };
+  const seed = given ?? DEFAULT_TEST_SEED;
+  const answered = await attemptOn(workers, test, {
+    settings: { seed, trace: false },
+    explains: skipsCause !== true,
+    causeWork: engine.raft && CAUSE_SEARCH_BUDGET,
+  });
+  if (answered.kind === 'answer')
+    return answered.answer?.examined ?? answered.answer?.result ?? null;
+  if (answered.kind === 'lost') return internalErrorResult(test, seed, answered.error, host);
+  return unfinishedTestResult(test, seed, 'the run hangs: it stays inside one tick', [
     'its thread gave no sign of life for too long and was ended',
   ]);
+}
+
+function testWithPauseMoved(
+  { file, sources, index }: TestCase,
+  move: GoroutinePauseMove,
+  engine: Engine,
+): TestCase {
+  const text = withPauseMoved(sources.get(file) ?? '', move);
+  return engine.parseFile(file, text, { read: (path) => sources.get(path) }).tests[index];
 }

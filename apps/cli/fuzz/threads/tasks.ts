@@ -1,12 +1,7 @@
-// The tasks of a fuzz session's threads: make runs, run saved scenarios, and shrink failures.
+// The tasks of all commands' threads: make random runs, run tests, and shrink failures.
 
-import {
-  type TestCase,
-  type TestResult,
-  isAdapterTimeout,
-  sumActivity,
-} from '../../../../dsl/index.ts';
-import { type Variant, CAUSE_SEARCH_BUDGET } from '../../../../fuzz/index.ts';
+import { type TestResult, isAdapterTimeout, sumActivity } from '../../../../dsl/index.ts';
+import type { Variant } from '../../../../fuzz/index.ts';
 import {
   violatedPropertyOrVerdict,
   type Finding,
@@ -19,11 +14,7 @@ import {
 } from '../../../../sim/index.ts';
 import { shortFormOf } from '../../../../sim/view/index.ts';
 import type { Engine } from '../../../system/engine-loader.ts';
-import {
-  executeTest,
-  withFailureCause,
-  CONSECUTIVE_TIMEOUTS_MAX,
-} from '../../../system/execute.ts';
+import { CONSECUTIVE_TIMEOUTS_MAX } from '../../../system/execute.ts';
 import { withScenarioFooter } from '../../../system/failures/remarks.ts';
 import { shrinkScenarioText } from '../../../system/failures/shrinking.ts';
 import { countStatements } from '../../../system/failures/statements.ts';
@@ -32,7 +23,6 @@ import { patternsWithoutSignature, knownSignaturesInRun } from '../../../system/
 import type { ThreadHeartbeat } from '../../../system/workers/index.ts';
 import { notCheckedCountsOfRun, waiverCountsOfRun } from '../../report/account.ts';
 import { warningCountsOfRun } from '../../report/warnings.ts';
-import { listedScenario, suiteTest } from '../../suite/test-task.ts';
 import type {
   FailedRun,
   FuzzSession,
@@ -44,6 +34,7 @@ import type {
 import { replayIdAt } from '../session.ts';
 import { bugFromFailedRun, digestOfRun, EMPTY_TOTALS, NO_ACTIVITY, sumTotals } from '../totals.ts';
 import { findInjectionPointsTask } from '../variants/survey-task.ts';
+import { attemptTask } from './attempt.ts';
 import { advanceToEnd } from './finish.ts';
 import { retryShrinkWithShorterRun } from './second-try.ts';
 import { type SessionRunRequest, type SessionRun, startRun } from './start-run.ts';
@@ -65,24 +56,6 @@ export interface RunBatchResult {
   readonly isSilent?: boolean;
 }
 
-/** A request to run one test of a file. Plain data. */
-export interface RunTestRequest {
-  readonly path: string;
-  /** The text of the file and of every file that it imports with `use`, by path. */
-  readonly sources: ReadonlyMap<string, string>;
-  /** The test's index in the file. */
-  readonly index: number;
-  readonly suite?: TestCase['suite'];
-  /** The seed for a test without a `seed` line. */
-  readonly seed: string;
-  /** Whether the result includes all trace events, and not only those that led to a failure. */
-  readonly trace: boolean;
-  /** Whether `seed` is used even for a test that has a `seed` line. */
-  readonly replacesSeed?: boolean;
-  /** Leaves out the search for the cause of a failure. */
-  readonly skipsCause?: boolean | undefined;
-}
-
 /**
  * The tasks that a worker thread can run, by name. A task that is stopped early returns null,
  * except that the shrinking task returns its best result so far.
@@ -91,12 +64,10 @@ export const WORKER_TASKS = {
   batch: runBatchTask,
   repeat: repeatBatchTask,
   trace: traceRunTask,
-  test: runTestTask,
+  attempt: attemptTask,
   shrink: shrinkScenarioTask,
   example: makeKnownBugExampleTask,
   survey: findInjectionPointsTask,
-  suiteTest,
-  listedScenario,
 };
 
 function runBatchTask(
@@ -160,41 +131,6 @@ function traceRunTask(
   if (!advanceToEnd(run, heartbeat)) return null;
   const { hash, verdict, ticks, trace: events = [] } = run.result();
   return { hash, verdict, ticks, trace: events };
-}
-
-/** Runs a test as the command `run` does. */
-async function runTestTask(
-  loaded: Engine,
-  order: RunTestRequest,
-  heartbeat: ThreadHeartbeat,
-): Promise<TestResult | null> {
-  const { path, sources, index, seed, trace: isTraced } = order;
-  const engine = {
-    ...loaded,
-    causeWork: loaded.raft && CAUSE_SEARCH_BUDGET,
-    searchesCause: loaded.searchesCause && order.skipsCause !== true,
-  };
-  const files = { read: (name: string) => sources.get(name) };
-  const parsed = engine.parseFile(path, sources.get(path) ?? '', files).tests[index];
-  if (parsed === undefined) throw new Error(`${path} has no test ${index} in a thread`);
-  const found = { ...parsed, suite: order.suite, ...(order.replacesSeed && { seed: null }) };
-  const stopping = new AbortController();
-  const progress = (): void => {
-    heartbeat.beat();
-    if (heartbeat.isStopped) stopping.abort();
-  };
-  const settings = {
-    seed,
-    trace: isTraced,
-    runsOnce: isTraced,
-    staysInModel: order.suite !== undefined,
-  };
-  const result = await executeTest(engine, found, settings, stopping.signal, { progress });
-  if (result.verdict === 'interrupted') return null;
-  if (isTraced || matchKnownBugs(engine.patterns ?? [], result).isAccepted) return result;
-  return withFailureCause(engine, found, { ...result, trace: [] }, stopping.signal, {
-    update: progress,
-  });
 }
 
 /** Shrinks a failing scenario. If the task is stopped, it returns the smallest scenario so far. */
