@@ -5,7 +5,7 @@ import { EXIT_STATUS, type ExitStatus, noTestsError } from '../system/exit.ts';
 import { collectFilesOrStdin } from '../system/files/collect.ts';
 import { yieldToEventLoop, type CommandHost, maxLineWidth, writeJson } from '../system/host.ts';
 import { counted, wrappedWithHangingIndent } from '../../sim/view/index.ts';
-import { combineWithAnnotations, createNamedReporter } from './report/create.ts';
+import { openReporter } from './report/create.ts';
 import { hasErrors, loadFile } from './run/load.ts';
 
 /** Prints the diagnostics of `.raft` files, and returns the exit status. */
@@ -16,10 +16,7 @@ export async function checkFilesCommand(
 ): Promise<ExitStatus> {
   const files = await collectFilesOrStdin(paths, host);
   const engine = await loadProjectEngine(paths, host.folder);
-  const reporter = combineWithAnnotations(
-    host,
-    createNamedReporter(host.out, json ? 'json' : 'text', engine),
-  );
+  const { reporter } = openReporter({ json }, engine, host);
   let tests = 0;
   let bad = 0;
   let defining = 0;

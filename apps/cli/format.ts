@@ -10,7 +10,7 @@ import { editFile } from '../system/files/replace.ts';
 import { followSymlinks } from '../system/files/target.ts';
 import { yieldToEventLoop, type CommandHost } from '../system/host.ts';
 import { printable, commandName, counted } from '../../sim/view/index.ts';
-import { createNamedReporter } from './report/create.ts';
+import { createTextReporter } from './report/create.ts';
 import { withNeededRelease } from '../system/files/seal.ts';
 
 /**
@@ -68,7 +68,7 @@ function formatFile(
   if (!formatted.ok) {
     const diagnostics = withNeededRelease(shown, clear, formatted.diagnostics);
     const parsed = { path: shown, diagnostics, sources: new Map([[shown, clear]]) };
-    createNamedReporter(host.err, 'text', engine).diagnosed(parsed, []);
+    createTextReporter(host.err, engine).diagnosed(parsed, []);
     return 'bad';
   }
   // An ambiguous line that has never run cannot be formatted, so report it here. Other errors are left
@@ -76,7 +76,7 @@ function formatFile(
   const parsed = parse(clear);
   const diagnostics = parsed.diagnostics.filter((one) => one.file === shown && isAmbiguity(one));
   if (diagnostics.length > 0)
-    createNamedReporter(host.err, 'text', engine).diagnosed({ ...parsed, diagnostics }, []);
+    createTextReporter(host.err, engine).diagnosed({ ...parsed, diagnostics }, []);
   if (diagnostics.some(({ severity }) => severity === 'error')) return 'bad';
   // Git may check a file out with CRLF, so all lines get the line ending of the first.
   const ending = /\r?\n/.exec(read.text)?.[0] ?? '\n';

@@ -36,6 +36,7 @@ import {
   THREADED_FUZZ_SETUP,
   type Workers,
 } from './fuzz/threads/workers.ts';
+import { openReportOutputs } from './report/outputs.ts';
 
 /** Runs a fuzz session, or goes on with one that was interrupted. */
 export async function fuzzCommand(
@@ -121,7 +122,8 @@ async function runFuzzSession(
     ...(profile === DEFAULT_PROFILE && { profile: undefined }),
     ...(options.out === 'whitewater-out' && { out: undefined }),
   };
-  const reporter = createFuzzReporter(options, engine, host);
+  const outputs = openReportOutputs(options, host);
+  const reporter = createFuzzReporter(outputs, engine, host);
   const opened =
     queue && tests === undefined
       ? createLazyWorker(setup, tested, signal)
@@ -216,6 +218,7 @@ async function runFuzzSession(
     await fleet?.close();
     if (workers !== early) await workers.close();
     await auditors?.close();
+    outputs.close();
   }
 }
 

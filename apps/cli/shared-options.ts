@@ -144,3 +144,10 @@ export function reporterOption() {
     .choices(REPORTER_NAMES)
     .conflicts('json');
 }
+
+export const OUTPUT_HELP = 'write the report to this file, and text to the terminal';
+
+/** `--output` for a command that also has `--out` or `--save`, where `-o` could mean either. */
+export function outputOption() {
+  return new Option('--output <file>', OUTPUT_HELP).argParser(parseOutputFilePath);
+}

@@ -1,8 +1,11 @@
 // Every command that tests a Raft has the same reporters, and names a shipped list of known bugs.
 
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import type { LabReportItem } from '../../apps/cli/lab/report.ts';
 import { createLabReporter } from '../../apps/cli/lab/reporters.ts';
+import { openReportOutputs } from '../../apps/cli/report/outputs.ts';
 import { REPORTER_NAMES, type ReporterName } from '../../apps/cli/run/options.ts';
 import { slow } from '../setup/tier.ts';
 import { withoutThreads } from './fuzz/local-workers.ts';
@@ -22,7 +25,7 @@ async function typed(...lines: readonly string[]) {
   const folder = folderWith({});
   let ended = { status: null as number | null, out: '', err: '' };
   for (const line of lines) ended = await whitewater(folder, line.split(' '));
-  return ended;
+  return { ...ended, folder };
 }
 
 /** Whether a report is whole, and says that something failed. */
@@ -59,6 +62,22 @@ describe.each(REPORTER_NAMES)('--reporter %s', (reporter) => {
     expect((out + err).replaceAll('\\', '')).toMatch(SHIPPED);
   });
 
+  slow.test.each([
+    ['fuzz', [`${FUZZ} ${flag} --output report`]],
+    ['replay', [`${REPLAY} ${flag} --output report`]],
+    ['merge', [`${FUZZ} --shard 1/1 --out part`, `${MERGE} ${flag} --output report`]],
+  ])('goes into the file of `%s --output`, and text to the terminal', async (_command, lines) => {
+    useOddLibrary('hides-vote');
+    const { status, out, folder } = await typed(...lines);
+    const report = readFileSync(join(folder, 'report'), 'utf8');
+    expect([status, saysFailed(reporter, report), saysFailed('text', out)]).toEqual([
+      1,
+      true,
+      true,
+    ]);
+    expect(out).not.toMatch(/^(\{|<\?xml|TAP|###)/m);
+  });
+
   test.each([FUZZ, REPLAY])('reports that `%s` passes on the built-in Raft', async (line) => {
     const { status, out } = await typed(line.replace('--adapter odd', flag));
     expect([status, saysFailed(reporter, out)]).toEqual([0, false]);
@@ -69,7 +88,7 @@ describe.each(REPORTER_NAMES)('--reporter %s', (reporter) => {
     ['warning', 0, false],
   ] as const)('reports a %s of lab', (level, status, fails) => {
     const host = hostIn('/');
-    const report = createLabReporter({ runs: 0, seed: '1', reporter }, host);
+    const report = createLabReporter(openReportOutputs({ reporter }, host), { runs: 0, seed: '1' });
     const part = { part: 'A', results: 'out' };
     const story = { title: 'Two leaders', happened: [], commands: {}, scenario: [], timeline: [] };
     const counts = { tests: 1, runs: 0, failed: status, bugs: status, warnings: 1 - status };
@@ -99,3 +118,21 @@ slow.test('a bug that --update-known has listed is skipped, not failed', async (
   const xml = readXml(out);
   expect([status, xml.count('failure'), xml.count('skipped')]).toEqual([0, 0, 1]);
 });
+
+test.each(['fuzz --runs 1', 'replay 1.0', 'lab'])(
+  '`%s --output` keeps a file of the user',
+  async (line) => {
+    const folder = folderWith({ 'notes.txt': 'mine\n' });
+    const { status, out, err } = await whitewater(folder, [
+      ...line.split(' '),
+      '--output',
+      'notes.txt',
+    ]);
+    expect([status, out, readFileSync(join(folder, 'notes.txt'), 'utf8')]).toEqual([
+      2,
+      '',
+      'mine\n',
+    ]);
+    expect(err).toContain('notes.txt');
+  },
+);

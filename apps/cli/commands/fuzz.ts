@@ -25,6 +25,7 @@ import {
   verboseOption,
   waiveOption,
   addRandomRunOptions,
+  outputOption,
   reporterOption,
 } from '../shared-options.ts';
 
@@ -102,6 +103,7 @@ export function addFuzzCommand({ program, host, onStatus }: CommandContext): voi
     .addOption(plantedBugOption())
     .option('--json', 'print one JSON object per line')
     .addOption(reporterOption())
+    .addOption(outputOption())
     .addOption(noCauseOption())
     .addOption(stageOption())
     .addOption(failOnOption())
@@ -140,6 +142,7 @@ export function addMergeCommand({ program, host, onStatus }: CommandContext): vo
     .addOption(plantedBugOption())
     .option('--json', 'print one JSON object per line')
     .addOption(reporterOption())
+    .addOption(outputOption())
     .addOption(noCauseOption())
     .addOption(failOnOption('what the shards used'))
     .addOption(waiveOption())

@@ -8,7 +8,7 @@ import {
   COURSE_PARTS,
   DEFAULT_LAB_RUNS,
 } from '../lab/options.ts';
-import { MAX_RUNS_FLAG_VALUE, reporterOption } from '../shared-options.ts';
+import { MAX_RUNS_FLAG_VALUE, outputOption, reporterOption } from '../shared-options.ts';
 
 const LAB_HELP = `
 It needs Go 1.${MIN_INSTALLED_GO_MINOR} or newer (https://go.dev/dl), whatever your go.mod says.
@@ -55,6 +55,7 @@ export function addLabCommand({ program, host, onStatus }: CommandContext): void
     .option('--verbose', 'also show what was inferred about your code, and more of each failure')
     .option('--json', 'print one JSON object per line')
     .addOption(reporterOption())
+    .addOption(outputOption())
     .addHelpText('after', LAB_HELP)
     .action(async (folder, typed) => {
       const { labCommand } = await import('../lab/command.ts');

@@ -25,6 +25,7 @@ import {
   verboseOption,
   waiveOption,
   reporterOption,
+  OUTPUT_HELP,
 } from '../shared-options.ts';
 
 const RULE_COVERAGE_HELP = 'list each rule as on, waived or off, and why';
@@ -129,7 +130,7 @@ function addRunAndSuiteOptions(command: Command<[string[]]>, coverageHelp: strin
     .option('--request <name>', 'show what happened to a request, such as c1.3')
     .option('--json', 'print one JSON object per line')
     .addOption(reporterOption())
-    .option('-o, --output <file>', 'write the report to this file, and text to the terminal')
+    .option('-o, --output <file>', OUTPUT_HELP)
     .addOption(
       new Option('-w, --watch', 'run again when a test or a source changes').conflicts('output'),
     )

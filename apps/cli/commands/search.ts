@@ -26,6 +26,7 @@ import {
   verboseOption,
   waiveOption,
   addRandomRunOptions,
+  outputOption,
   reporterOption,
 } from '../shared-options.ts';
 
@@ -74,6 +75,7 @@ export function addReplayCommand({ program, host, onStatus }: CommandContext): v
     .addOption(plantedBugOption())
     .option('--json', 'print one JSON object per line')
     .addOption(reporterOption())
+    .addOption(outputOption())
     .addOption(noCauseOption())
     .addOption(failOnOption('as for `fuzz`, or as recorded in the replay id'))
     .addOption(waiveOption())

@@ -54,7 +54,7 @@ export async function attachToQueue(
     note,
     onWorker(change, { name, jobs }) {
       const workers = dispatcher.workers.size;
-      reporter.worker?.({ change, name, jobs, workers });
+      reporter.worker({ change, name, jobs, workers });
       note(
         `worker ${name} ${change} with ${counted(jobs, 'job')}; ${counted(workers, 'worker')} now`,
       );

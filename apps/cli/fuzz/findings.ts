@@ -89,7 +89,7 @@ export class SessionBugs {
     try {
       if (this.isNew(bug)) this.triage.record(bug.first);
     } finally {
-      this.context.reporter.failed?.(bug.first);
+      this.context.reporter.failed(bug.first);
     }
   }
 
@@ -131,7 +131,7 @@ export class SessionBugs {
           );
           isShown ||= family.includes(bug);
         }
-        if (!isShown) reporter.waiting?.(report);
+        if (!isShown) reporter.waiting(report);
       }
     };
     if (order.length > 0) await whileShowingProgress(this.bar, state, showAll);
@@ -139,7 +139,7 @@ export class SessionBugs {
     this.reports.sort((one, other) => one.smallest.index - other.smallest.index);
     for (const report of this.reports) {
       if (report.known === null) this.failures.push(report.outcome);
-      reporter.bug?.(report);
+      reporter.bug(report);
     }
     return this.reports.filter(({ smallest }) => !isTimeout(smallest)).length;
   }
@@ -268,7 +268,7 @@ export class SessionBugs {
       message: isOther ? message : (failure?.message ?? message),
       smallest: { place: file ?? report.smallest.ticket, statements },
     };
-    reporter.commonCause?.(this.commonCause);
+    reporter.commonCause(this.commonCause);
   }
 
   /**
@@ -324,7 +324,7 @@ export class SessionBugs {
     };
     this.bar.hide();
     for (const block of groupBugsIntoReportBlocks(shown, ({ smallest }) => smallest, settingsOf))
-      reporter.block?.(block);
+      reporter.block(block);
   }
 
   private sizeOf({ shrunk, plan, known }: BugReport): number {

@@ -13,7 +13,7 @@ import type { EngineOptions } from '../../system/engine-loader.ts';
 import { UsageError } from '../../system/exit.ts';
 import type { RedisAddress } from '../../system/queue/address.ts';
 import { parseQueueAddress, type RawQueueOptions } from './queue-options.ts';
-import type { ReporterName } from '../run/options.ts';
+import type { ReportOptions } from '../run/options.ts';
 import { resolveSeedOption } from '../run/seed.ts';
 import { runRangeOfShard, parseShardOption, type Shard } from './shard.ts';
 import { commandName, counted, shellQuoted } from '../../../sim/view/index.ts';
@@ -21,7 +21,8 @@ import { commandLineWithOptions } from '../command-line.ts';
 import type { FuzzSession, RunRange, RunnerSettings } from './schemas.ts';
 
 /** The options of `fuzz` as typed on the command line, before defaults and validation. */
-export interface RawFuzzOptions extends RawRandomRunOptions, RawQueueOptions, EngineOptions {
+export interface RawFuzzOptions
+  extends RawRandomRunOptions, RawQueueOptions, EngineOptions, ReportOptions {
   readonly profile: string;
   readonly seed: string;
   readonly runs?: number | undefined;
@@ -32,8 +33,6 @@ export interface RawFuzzOptions extends RawRandomRunOptions, RawQueueOptions, En
   readonly html?: string | undefined;
   readonly coverage?: boolean | undefined;
   readonly verbose?: boolean | undefined;
-  readonly json?: boolean | undefined;
-  readonly reporter?: ReporterName | undefined;
   /** False for `--no-shrink`. */
   readonly shrink?: boolean | undefined;
   readonly shrinkRuns?: number | undefined;

@@ -12,31 +12,22 @@ import { withFailureCause, runToEnd, executeAttempt } from '../../system/execute
 import { EXIT_STATUS, type ExitStatus, UsageError } from '../../system/exit.ts';
 import { saveOutput } from '../../system/files/save-output.ts';
 import { checkedOutputPath } from '../../system/files/target.ts';
-import { type CommandHost, writeJson } from '../../system/host.ts';
+import type { CommandHost } from '../../system/host.ts';
 import { rerunAsScenario } from '../../system/page/carry.ts';
 import { createFailurePageWriter } from '../../system/page/keep.ts';
 import { createProgressDisplay } from '../../system/progress.ts';
-import {
-  commandName,
-  grouped,
-  printable,
-  shellQuoted,
-  raftName,
-  type TestTargetOptions,
-  pickTargetOptions,
-  targetFlagsText,
-} from '../../../sim/view/index.ts';
+import { printable, pickTargetOptions } from '../../../sim/view/index.ts';
 import { caveatLines } from '../report/account.ts';
 import { findCauseWithAnnouncement, reportsBeforeCauseSearch } from '../report/announce.ts';
-import { openOutputFile, createNamedReporter } from '../report/create.ts';
-import { createMarkdownReporter } from '../report/markdown.ts';
 import { bundledKnownBugsNotes } from '../report/option-notes.ts';
+import { openOutputFile } from '../report/outputs.ts';
 import type { TestOutcome } from '../report/reporter.ts';
-import { type TraceOptions, type ReportOptions, reporterNameOf } from '../run/options.ts';
+import { type TraceOptions, type ReportOptions, printsText } from '../run/options.ts';
 import { ResultTotals } from '../run/tally.ts';
 import { TraceDispatcher } from '../run/tracing.ts';
 import { resolveSeedOrReplayId, runSpecIfSeed } from './named-run.ts';
 import type { RawRandomRunOptions } from './options.ts';
+import { ReplayReport } from './reports/replay-report.ts';
 import { replayFlagsText } from './run-seed.ts';
 import { saveRunAsScenario } from './saved/saved-run.ts';
 import { countStatements } from '../../system/failures/statements.ts';
@@ -81,25 +72,12 @@ export async function replayCommand(
   const { run } = attempt;
   const { test } = run;
   const keepPage = await createFailurePageWriter(typed, engine, host);
-  const format = reporterNameOf(typed);
-  const reporter =
-    format === 'markdown'
-      ? createMarkdownReporter(host.out, host)
-      : createNamedReporter(host.out, format, engine, typed);
-  // A document for a CI server has a summary, and nothing else may be printed among it.
-  const isDocument = format !== 'text' && format !== 'json';
+  const report = new ReplayReport(spec, typed, engine, host);
   const { implementation } = engine;
-  reporter.begin({
-    files: 1,
-    seed: spec.seed,
-    drawn: false,
-    implementation,
-    ...(isDocument && { bug: typed.bug, stage: spec.stage }),
-  });
   const traced =
     typed.traceOut === undefined ? undefined : openOutputFile(typed.traceOut, '--trace-out', host);
   const tally = new ResultTotals(host);
-  const tracing = new TraceDispatcher(test, typed, reporter, traced?.output);
+  const tracing = new TraceDispatcher(test, typed, report.live, traced?.output);
   const result = await executeAttempt(engine, attempt, host.interrupted, tracing.listener(host));
   const replayId = finish(result);
   const replay = {
@@ -118,9 +96,9 @@ export async function replayCommand(
   const savedId = result.failure === undefined ? replayId : currentIdOf(result);
   const plan = (): string => run.planText([`replay id ${savedId}`]);
   const isNews = result.failure !== undefined && known?.isAccepted !== true;
-  // Suggested commands use the typed seed, which is shorter. `--verbose` shows the replay id.
+  // The text's suggested commands use the typed seed, which is shorter. `--verbose` shows the replay id.
   const shown =
-    ofSeed === undefined || format !== 'text' || typed.verbose === true || typed.anyway === true
+    ofSeed === undefined || typed.verbose === true || typed.anyway === true
       ? replay
       : { ...replay, seedOptions: replayFlagsText(spec, typed), ticket: spec.seed };
   const outcomeOf = (ended: TestResult, { sources }: TestCase): TestOutcome => ({
@@ -130,7 +108,7 @@ export async function replayCommand(
     result: ended,
     sources,
     path: tracing.path,
-    replay: shown,
+    replay,
   });
   const isReported = reportsBeforeCauseSearch(typed);
   const explain: Parameters<typeof saveRunAsScenario>[3] = (
@@ -139,8 +117,8 @@ export async function replayCommand(
     ended,
     reported = ended,
   ) => {
-    if (format !== 'text') return withFailureCause(on, failed, ended, interrupted, progress);
-    if (isReported) reporter.failing?.(outcomeOf(reported, failed));
+    if (!printsText(typed)) return withFailureCause(on, failed, ended, interrupted, progress);
+    if (isReported) report.live.failing?.({ ...outcomeOf(reported, failed), replay: shown });
     return findCauseWithAnnouncement(on, failed, ended, { host, progress, isReported });
   };
   const saved = isNews
@@ -161,24 +139,20 @@ export async function replayCommand(
   traced?.close();
   tally.countRun(outcome);
   tally.count(outcome);
-  if (keepPage === undefined || result.failure === undefined) reporter.tested(outcome);
-  else {
+  let paged: TestOutcome['replay'] | undefined;
+  if (keepPage !== undefined && result.failure !== undefined) {
     const finished = saved ?? (await rerunAsScenario(run, replay, engine, interrupted));
-    reporter.tested({ ...outcome, replay: await keepPage({ ...finished, replay, warnings }) });
+    paged = await keepPage({ ...finished, replay, warnings });
   }
-  if (format === 'text' && (result.failure === undefined || typed.verbose === true)) {
-    const id = savedId === given ? '' : ` Replay id, for bug reports: ${savedId}`;
-    host.out.write(
-      `${result.failure === undefined ? '' : '\n'}Ran on ${printable(raftName({ ...typed, stage: spec.stage }, implementation))}.${id}\n`,
-    );
-  }
+  report.tested(
+    { ...outcome, replay: paged ?? replay },
+    { ...outcome, replay: paged ?? shown },
+    savedId === given ? undefined : savedId,
+  );
   if (typed.save !== undefined && target !== null && !interrupted.aborted) {
     const text = plan();
     saveOutput(typed.save, 'scenario', text, host.folder);
-    if (format === 'json') {
-      writeJson(host.out, { type: 'saved', file: typed.save, statements: countStatements(text) });
-    } else
-      (isDocument ? host.err : host.out).write(`${savedScenarioNotice(typed.save, text, typed)}\n`);
+    report.saved(typed.save, countStatements(text));
   }
   await saveCalls?.((raft) => engine.runner.startRandom(spec, { raft }));
   const library = isNews && !engine.known && implementation ? nameOf(implementation) : undefined;
@@ -187,7 +161,7 @@ export async function replayCommand(
   for (const line of caveatLines({ gaps: [], ...caveats })) host.err.write(`${printable(line)}\n`);
   const summary = { ...tally.summary(1, interrupted.aborted), ...caveats, runTwice: false };
   const status = result.skipped === undefined ? summary.status : EXIT_STATUS.usage;
-  if (isDocument) reporter.end({ ...summary, stage: spec.stage, status });
+  report.end({ ...summary, stage: spec.stage, status });
   if (result.skipped !== undefined)
     throw new UsageError(`the run was skipped, so nothing was tested: ${result.skipped.reason}`);
   if (typed.replOnFailure !== true || status !== EXIT_STATUS.failed) return status;
@@ -197,12 +171,4 @@ export async function replayCommand(
   const opening = { file, text, test: 0, isKnown: true };
   const opened = await runRepl(opening, { ...pickTargetOptions(typed), seed: spec.seed }, host);
   return opened === EXIT_STATUS.interrupted ? opened : status;
-}
-
-function savedScenarioNotice(file: string, plan: string, tested: TestTargetOptions): string {
-  return [
-    `saved ${file}: ${grouped(countStatements(plan))} statements; to run it, and to shrink it:`,
-    `  ${commandName()} run ${shellQuoted(file)}${targetFlagsText(tested)}`,
-    `  ${commandName()} shrink ${shellQuoted(file)}${targetFlagsText(tested)}`,
-  ].join('\n');
 }

@@ -12,6 +12,7 @@ import { parseScenarioFooter, type FuzzSessionBugRate } from '../../system/failu
 import type { CommandHost } from '../../system/host.ts';
 import { createProgressDisplay } from '../../system/progress.ts';
 import { commandLineWithOptions } from '../command-line.ts';
+import { openReportOutputs, refuseToOverwriteReport } from '../report/outputs.ts';
 import { loadFile } from '../run/load.ts';
 import { ShrinkBudget } from './budget.ts';
 import { buildLabAdapter, type BuiltLabAdapter, CompileError } from './build.ts';
@@ -47,9 +48,12 @@ export async function labCommand(
 ): Promise<ExitStatus> {
   const started = host.now();
   const results = new LabResultsFolder(folder, options.out, host.folder);
+  refuseToOverwriteReport(options, host);
   const built = await buildStudentRaft(resolve(host.folder, folder), results, options, host);
   if (typeof built === 'number') return built;
-  const report = createLabReporter(options, host);
+  const [engine, progress] = [await loadEngine(), await createProgressDisplay(host)];
+  const outputs = openReportOutputs(options, host);
+  const report = createLabReporter(outputs, options);
   const shown = results.shown(results.path);
   report.add({
     type: 'build',
@@ -58,7 +62,6 @@ export async function labCommand(
     results: shown,
   });
   const raft = openAdapter({ adapter: [built.adapter], sharesCore: true });
-  const [engine, progress] = [await loadEngine(), await createProgressDisplay(host)];
   try {
     const totals = await testStudentRaft({
       engine,
@@ -78,6 +81,7 @@ export async function labCommand(
   } finally {
     progress.hide();
     raft.end();
+    outputs.close();
   }
 }
 

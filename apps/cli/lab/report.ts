@@ -1,7 +1,7 @@
 // The report of `whitewater lab`. The text is rendered from the same objects that `--json` prints.
 
 import type { ExitStatus } from '../../system/exit.ts';
-import { type CommandOutput, proseWrapWidth, writeJson } from '../../system/host.ts';
+import { type CommandOutput, proseWrapWidth } from '../../system/host.ts';
 import {
   counted,
   indented,
@@ -12,7 +12,6 @@ import {
   wrapped,
 } from '../../../sim/view/index.ts';
 import { textStylesFor } from '../paint.ts';
-import { reporterNameOf } from '../run/options.ts';
 import type { BuiltLabAdapter } from './build.ts';
 import { type UncheckedRaftData, notCheckedSummarySentence } from './not-checked.ts';
 import { type LabOptions, type CoursePart, COURSE_PARTS } from './options.ts';
@@ -90,8 +89,7 @@ export class LabReport {
   }
 
   add(item: LabReportItem): void {
-    if (reporterNameOf(this.options) === 'json') writeJson(this.out, item);
-    else this.out.write(`${this.linesOf(item).join('\n')}\n`);
+    this.out.write(`${this.linesOf(item).join('\n')}\n`);
   }
 
   /** An item as text. */

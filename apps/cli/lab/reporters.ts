@@ -1,75 +1,71 @@
-// Creates the report of `lab` that `--reporter` selects. Those for a CI server quote the text report.
+// Creates the reporter of `lab`. The reports for a CI server quote its text.
 
-import type { CommandHost } from '../../system/host.ts';
-import { createCaseReporter } from '../report/create.ts';
-import { escapeMarkdown, markdownCodeBlock } from '../report/markdown-text.ts';
-import { type CaseReporter, outcomeOfStatus } from '../report/reporter.ts';
-import { renderStepSummary } from '../report/summary-page.ts';
-import { reporterNameOf } from '../run/options.ts';
+import { writeJson } from '../../system/host.ts';
+import { broadcastTo, plainOutput, type ReportOutputs } from '../report/outputs.ts';
+import type { CaseReporter } from '../report/reporter.ts';
 import type { LabOptions } from './options.ts';
-import { LabReport, type LabReportItem } from './report.ts';
+import { LabReport } from './report.ts';
 
 export type LabReporter = Pick<LabReport, 'add'>;
-type TextOf = (item: LabReportItem) => string[];
 
 const GROUP = 'lab';
 const OUTCOME_BY_LEVEL = { bug: 'failure', error: 'error', warning: 'skipped' } as const;
 
-export function createLabReporter(options: LabOptions, host: CommandHost): LabReporter {
-  const name = reporterNameOf(options);
-  if (name === 'text' || name === 'json') return new LabReport(host.out, options);
-  const plain = { write: () => undefined, ready: async () => undefined };
-  const text = new LabReport({ ...plain, terminal: false, columns: 100, colours: 0 }, options);
-  const textOf: TextOf = (item) => text.linesOf(item).filter((line, at) => at > 0 || line !== '');
-  return name === 'markdown'
-    ? asMarkdown(textOf, host)
-    : asTestCases(textOf, createCaseReporter(host.out, name));
+export function createLabReporter(
+  { text, json, cases }: ReportOutputs,
+  options: LabOptions,
+): LabReporter {
+  return broadcastTo<LabReporter>([
+    ...json.map((out): LabReporter => ({ add: (item) => writeJson(out, item) })),
+    ...text.map((out) => new LabReport(out, options)),
+    asTestCases(cases, options),
+  ]);
 }
 
 /** One case for each finding and each fixed bug, and one for the whole search. */
-function asTestCases(textOf: TextOf, cases: CaseReporter): LabReporter {
-  const notes: string[] = [];
+function asTestCases(cases: CaseReporter, options: LabOptions): LabReporter {
+  const text = new LabReport(
+    plainOutput(() => undefined),
+    options,
+  );
+  const opening: string[] = [];
   return {
     add(item) {
-      const details = textOf(item);
-      if (item.type === 'build') cases.begin({ raft: `the Raft in ${item.raftFolder}` });
-      if (item.type === 'build' || item.type === 'saved') notes.push(...details);
-      else if (item.type === 'summary') {
-        const { status, stopped, milliseconds } = item;
-        const message = details.join(' ');
-        cases.checked({
-          group: GROUP,
-          name: 'the search',
-          outcome: outcomeOfStatus(status),
-          message,
-        });
-        const interrupted = stopped === 'interrupted';
-        cases.end({ gaps: [], optionNotes: [notes.join(' ')], interrupted, milliseconds, status });
-      } else {
-        const check = { group: GROUP, name: item.id };
-        if (item.type === 'fixed')
-          cases.checked({ ...check, outcome: 'passed', message: details[0] });
-        else
-          cases.checked({
-            ...check,
-            outcome: OUTCOME_BY_LEVEL[item.level],
-            message: item.title,
-            details,
+      const lines = text.linesOf(item).filter((line, at) => at > 0 || line !== '');
+      const [message, ...rest] = lines;
+      switch (item.type) {
+        case 'build':
+          opening.push(...lines);
+          return cases.begin({ raft: `the Raft in ${item.raftFolder}` });
+        case 'saved':
+          return void opening.push(...lines);
+        case 'fixed':
+          return cases.checked({ group: GROUP, name: item.id, outcome: 'passed', message });
+        case 'finding': {
+          const { id: name, level, title, file } = item;
+          const outcome = OUTCOME_BY_LEVEL[level];
+          return cases.checked({
+            group: GROUP,
+            name,
+            file,
+            outcome,
+            message: title,
+            details: lines,
           });
+        }
+        case 'summary': {
+          const { status, stopped, milliseconds } = item;
+          const notes = [...rest, ...opening];
+          const verdict = { group: GROUP, name: 'the search', title: message, message, notes };
+          return cases.end({
+            verdict,
+            gaps: [],
+            interrupted: stopped === 'interrupted',
+            milliseconds,
+            status,
+          });
+        }
       }
-    },
-  };
-}
-
-function asMarkdown(textOf: TextOf, host: CommandHost): LabReporter {
-  const blocks: string[] = [];
-  return {
-    add(item) {
-      const lines = textOf(item);
-      if (item.type !== 'summary') return void blocks.push('', markdownCodeBlock(lines));
-      const [title, ...rest] = lines.map((line) => escapeMarkdown(line));
-      const all = [...rest.map((line) => `- ${line}`), ...blocks];
-      host.out.write(renderStepSummary({ title, blocks: all, account: { gaps: [] } }, host));
     },
   };
 }

@@ -14,7 +14,7 @@ import {
   type RunSummary,
   type TestOutcome,
 } from '../report/reporter.ts';
-import type { RunOptions } from '../run/options.ts';
+import { printsText, type RunOptions } from '../run/options.ts';
 import { capitalized, REPORT_PHRASES } from '../report/phrases.ts';
 import type {
   BugCard,
@@ -96,8 +96,7 @@ export class OverviewReporter implements Reporter {
   end(summary: RunSummary): void {
     const { options, host } = this.tools;
     const path = writeOverview(this.overview(summary), this.pages, host);
-    const { json, reporter = json ? 'json' : 'text', output } = options;
-    const out = reporter === 'text' || output !== undefined ? host.out : host.err;
+    const out = printsText(options) ? host.out : host.err;
     if (path !== undefined) out.write(`Overview: ${shellQuoted(path)}\n`);
   }
 

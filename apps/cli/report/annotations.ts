@@ -13,9 +13,9 @@ import {
   tooManyInconclusiveMessage,
 } from './inconclusive.ts';
 import {
+  type CaseReporter,
   type FileWithDiagnostics,
   isFailure,
-  type Reporter,
   type TestOutcome,
 } from './reporter.ts';
 import { warningCommandLabel, warningLabel, warningText } from './warnings.ts';
@@ -31,7 +31,7 @@ interface Annotation {
 }
 
 /** A reporter that writes annotations. It does nothing outside GitHub Actions. */
-export function createAnnotationReporter(host: CommandHost): Reporter {
+export function createAnnotationReporter(host: CommandHost): CaseReporter {
   const nothing = (): void => undefined;
   return {
     begin: nothing,
@@ -40,6 +40,10 @@ export function createAnnotationReporter(host: CommandHost): Reporter {
     diagnosed: (parsed) => annotateDiagnostics(host, parsed),
     traced: nothing,
     tested: (outcome) => annotateFailure(host, outcome),
+    checked: ({ name, outcome, message, details = [] }) => {
+      if (outcome === 'failure' || outcome === 'error')
+        writeGitHubAnnotation(host, { title: name, lines: [message, ...details] });
+    },
     end: (summary) => {
       annotateCauseAndWarnings(host, summary);
       const tooMany = tooManyInconclusiveMessage(summary.suite);
@@ -50,7 +54,7 @@ export function createAnnotationReporter(host: CommandHost): Reporter {
 }
 
 /** Annotates the common cause of many failures, and each rule that warned. */
-export function annotateCauseAndWarnings(
+function annotateCauseAndWarnings(
   host: CommandHost,
   { commonCause, ruleWarnings = [] }: ResultCaveats,
 ): void {
@@ -115,7 +119,7 @@ function annotateFailure(host: CommandHost, outcome: TestOutcome): void {
  * Writes one annotation. A file outside the repository, such as a scenario of the suite, is named
  * in the message instead of the `file` property.
  */
-export function writeGitHubAnnotation(
+function writeGitHubAnnotation(
   { workspace, folder, err }: CommandHost,
   annotation: Annotation,
 ): void {

@@ -10,6 +10,7 @@ import { caveatSentences, NOT_CHECKED_LABELS } from './account.ts';
 import { renderFailure } from './failure.ts';
 import { inconclusiveText, tooManyInconclusiveMessage } from './inconclusive.ts';
 import {
+  checkOfCommand,
   knownBugText,
   type FileWithDiagnostics,
   failedOnlyByKnownBug,
@@ -106,6 +107,8 @@ export class JunitReporter implements CaseReporter {
   }
 
   end(summary: CommandSummary): void {
+    const whole = checkOfCommand(summary);
+    if (whole !== undefined) this.checked(whole);
     const tooMany = tooManyInconclusiveMessage(summary.suite);
     if (tooMany !== undefined)
       this.add('the suite', { ...junitErrorCase('inconclusive', tooMany, 1), outcome: 'failure' });

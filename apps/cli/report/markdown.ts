@@ -1,5 +1,5 @@
 // The Markdown report for a CI job's summary: at most 15 lines, and a collapsed list of caveats. It
-// describes the first failed test, for a reader who does not know that test.
+// describes the first failure, for a reader who does not know its test.
 
 import { type Step, withStageName } from '../../../sim/index.ts';
 import { EXIT_STATUS } from '../../system/exit.ts';
@@ -18,15 +18,23 @@ import {
 } from '../../../sim/view/index.ts';
 import { markdownInlineCode, escapeMarkdown, markdownCodeBlock } from './markdown-text.ts';
 import { REPORT_PHRASES } from './phrases.ts';
-import { isFailure, type Reporter, type RunSummary, type TestOutcome } from './reporter.ts';
+import {
+  type CaseReporter,
+  type CheckResult,
+  isFailure,
+  type RunSummary,
+  type TestOutcome,
+} from './reporter.ts';
 import { suiteSummaryLines } from './suite.ts';
 import { unreachedStatesSuffix } from './summary-line.ts';
 import { renderStepSummary } from './summary-page.ts';
 
-/** A reporter that writes Markdown when the run ends. */
-export function createMarkdownReporter(out: CommandOutput, host: CommandHost): Reporter {
+/** A reporter that writes Markdown when the command ends. */
+export function createMarkdownReporter(out: CommandOutput, host: CommandHost): CaseReporter {
   const problems: string[] = [];
-  const failed: TestOutcome[] = [];
+  /** The failures by name, each with its report. Only the first report is shown. */
+  const failed: { readonly name: string; readonly lines: () => string[] }[] = [];
+  const remarks: string[] = [];
   let tested = '';
   return {
     begin: (header) => {
@@ -40,30 +48,42 @@ export function createMarkdownReporter(out: CommandOutput, host: CommandHost): R
     },
     traced: () => undefined,
     tested: (outcome) => {
-      if (isFailure(outcome)) failed.push(outcome);
+      const name = `${outcome.result.file}:${outcome.result.line}`;
+      if (isFailure(outcome)) failed.push({ name, lines: () => failureMarkdownLines(outcome) });
+    },
+    checked: (check) => {
+      const { name, file = name, outcome, message } = check;
+      if (outcome === 'failure' || outcome === 'error')
+        failed.push({ name: file, lines: () => checkMarkdownLines(check) });
+      else remarks.push(`- ${markdownInlineCode(name)}: ${escapeMarkdown(message)}`);
     },
     end: (summary) => {
-      const [first, ...others] = failed;
-      const [problem] = problems;
-      const title = withStageName(
-        `${markdownReportTitle(summary, failed.length)}${tested}`,
-        summary.stage,
-      );
+      const title =
+        summary.verdict === undefined
+          ? withStageName(`${markdownReportTitle(summary, failed.length)}${tested}`, summary.stage)
+          : escapeMarkdown(summary.verdict.title);
       const blocks = [
-        ...(problem === undefined ? [] : ['', escapeMarkdown(problem)]),
-        ...(first === undefined ? [] : failureMarkdownLines(first)),
-        ...alsoFailedLine(others.map(({ result }) => `${result.file}:${result.line}`)),
-        ...suiteSection(summary),
+        ...problems.slice(0, 1).flatMap((problem) => ['', escapeMarkdown(problem)]),
+        ...(failed.at(0)?.lines() ?? []),
+        ...alsoFailedLine(failed.slice(1).map(({ name }) => name)),
+        ...remarks,
+        ...codeSection(summary.verdict?.notes.map(printable) ?? []),
+        ...codeSection(
+          summary.suite ? suiteSummaryLines(summary.suite, PLAIN, 120).slice(0, -1) : [],
+        ),
       ];
       out.write(renderStepSummary({ title, blocks, account: summary }, host));
     },
   };
 }
 
-function suiteSection({ suite }: RunSummary): string[] {
-  return suite === undefined
-    ? []
-    : ['', markdownCodeBlock(suiteSummaryLines(suite, PLAIN, 120).slice(0, -1))];
+function codeSection(lines: readonly string[]): string[] {
+  return lines.length === 0 ? [] : ['', markdownCodeBlock(lines)];
+}
+
+function checkMarkdownLines({ name, message, details = [] }: CheckResult): string[] {
+  const lines = details.flatMap((text) => text.split('\n')).map(printable);
+  return ['', `**${escapeMarkdown(name)}**: ${escapeMarkdown(message)}`, ...codeSection(lines)];
 }
 
 function markdownReportTitle(summary: RunSummary, failed: number): string {
@@ -83,7 +103,7 @@ function markdownReportTitle(summary: RunSummary, failed: number): string {
 }
 
 /** What happened in a test that failed, in at most 13 lines. */
-export function failureMarkdownLines({ result, replay, difference }: TestOutcome): string[] {
+function failureMarkdownLines({ result, replay, difference }: TestOutcome): string[] {
   const { failure, test, verdict } = result;
   const again = `- see it again: ${markdownInlineCode(traceCommandLine(replay))}`;
   if (failure === undefined) {
@@ -119,7 +139,7 @@ function timelineStepLine({ tick, text }: Step): string {
 }
 
 /** The "also failed" line, which names up to three more failures. */
-export function alsoFailedLine(names: readonly string[]): string[] {
+function alsoFailedLine(names: readonly string[]): string[] {
   if (names.length === 0) return [];
   const more = names.length > 3 ? [`${grouped(names.length - 3)} more`] : [];
   return [`- also failed: ${[...names.slice(0, 3).map(markdownInlineCode), ...more].join(', ')}`];

@@ -220,23 +220,45 @@ export interface CheckResult {
   /** What happened, in one line. */
   readonly message: string;
   readonly details?: readonly string[] | undefined;
+  /** The file that shows a failure, which names it in a short list. */
+  readonly file?: string | undefined;
 }
 
-/** The outcome of the check that stands for a whole command. */
-export function outcomeOfStatus(status: ExitStatus): CheckResult['outcome'] {
+/** The check that stands for a whole search. Its outcome follows from the exit status. */
+export interface SearchVerdict extends Omit<CheckResult, 'outcome'> {
+  /** The headline of a report, with its mark. */
+  readonly title: string;
+  /** What a reader must know besides the message, as lines. */
+  readonly notes: readonly string[];
+}
+
+/** The summary of `fuzz`, `merge` or `lab`, which count runs instead of tests. */
+export type SearchSummary = ResultCaveats &
+  Pick<RunSummary, 'interrupted' | 'milliseconds' | 'status'> & {
+    readonly verdict: SearchVerdict;
+    readonly suite?: undefined;
+  };
+
+export type CommandSummary = (RunSummary & { readonly verdict?: undefined }) | SearchSummary;
+
+/** The check that stands for a whole command. Undefined if its tests say it all. */
+export function checkOfCommand(summary: CommandSummary): CheckResult | undefined {
+  const { verdict, status } = summary;
+  if (verdict === undefined) return undefined;
+  const message = [verdict.message, ...verdict.notes].join(' ');
+  return { ...verdict, message, outcome: outcomeOfStatus(status) };
+}
+
+function outcomeOfStatus(status: ExitStatus): CheckResult['outcome'] {
   if (status === EXIT_STATUS.ok) return 'passed';
   if (status === EXIT_STATUS.interrupted) return 'skipped';
   return status === EXIT_STATUS.failed ? 'failure' : 'error';
 }
 
-/** What the summaries of all commands have in common. */
-export type CommandSummary = ResultCaveats &
-  Pick<RunSummary, 'suite' | 'interrupted' | 'milliseconds' | 'status'>;
-
 /** `raft` names a Raft that this process has not loaded as a library. */
 export type CaseHeader = Partial<RunHeader> & { readonly raft?: string | undefined };
 
-/** Writes a list of test cases for a CI server. Every command that tests a Raft can feed it. */
+/** Writes JUnit, TAP, Markdown or annotations for a CI server. Every command that tests a Raft feeds it. */
 export interface CaseReporter extends Reporter {
   begin(header: CaseHeader): void;
   checked(check: CheckResult): void;

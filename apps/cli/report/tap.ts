@@ -14,6 +14,7 @@ import {
   tooManyInconclusiveMessage,
 } from './inconclusive.ts';
 import {
+  checkOfCommand,
   knownBugText,
   type FileWithDiagnostics,
   failedOnlyByKnownBug,
@@ -133,6 +134,8 @@ export class TapReporter implements CaseReporter {
   }
 
   end(summary: CommandSummary): void {
+    const whole = checkOfCommand(summary);
+    if (whole !== undefined) this.checked(whole);
     const tooMany = tooManyInconclusiveMessage(summary.suite);
     if (tooMany !== undefined) this.point(false, 'the suite', { message: tooMany });
     for (const line of caveatSentences(summary)) this.write(`# ${escapeForTap(line)}`);

@@ -19,7 +19,8 @@ import {
 } from '../../../sim/view/index.ts';
 import { commandLineWithOptions } from '../command-line.ts';
 import { printErrorForUser } from '../mistakes.ts';
-import { openOutputFile, openReporter } from '../report/create.ts';
+import { openReporter } from '../report/create.ts';
+import { openOutputFile } from '../report/outputs.ts';
 import { sortCheapestFilesFirst } from '../suite/cheap-first.ts';
 import { explainsOnlyFirstFailure } from '../suite/first-failure.ts';
 import { runsLastFailuresFirst, withRememberedFailures } from '../suite/remembered-failures.ts';

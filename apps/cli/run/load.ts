@@ -13,7 +13,7 @@ import { type FileReadResult, readText } from '../../system/files/read.ts';
 import { checksumMismatchWarning, withNeededRelease } from '../../system/files/seal.ts';
 import type { CommandHost } from '../../system/host.ts';
 import { shellQuoted } from '../../../sim/view/index.ts';
-import { createNamedReporter } from '../report/create.ts';
+import { createTextReporter } from '../report/create.ts';
 
 /** A file that was read and parsed; it may still have errors. */
 export interface LoadedFile {
@@ -54,7 +54,7 @@ export function loadTests(engine: Engine, file: InputFile, host: CommandHost): L
   if (!read.ok) throw new UsageError(read.problem);
   const { parsed, refusals } = read.loaded;
   if (parsed.diagnostics.length + refusals.length > 0) {
-    createNamedReporter(host.err, 'text', engine).diagnosed(parsed, refusals);
+    createTextReporter(host.err, engine).diagnosed(parsed, refusals);
   }
   if (hasErrors(parsed)) throw new UsageError(`${file.shown} has errors, so its tests cannot run`);
   if (parsed.tests.length === 0) throw noTestsError([file.shown]);

@@ -10,10 +10,17 @@ export type ReporterName = (typeof REPORTER_NAMES)[number];
 export interface ReportOptions {
   readonly json?: boolean | undefined;
   readonly reporter?: ReporterName | undefined;
+  /** Where the report goes; standard output if undefined. */
+  readonly output?: string | undefined;
 }
 
 export function reporterNameOf({ json, reporter }: ReportOptions): ReporterName {
   return reporter ?? (json ? 'json' : 'text');
+}
+
+/** Whether standard output gets text, so that other lines for the reader may go there too. */
+export function printsText(options: ReportOptions): boolean {
+  return reporterNameOf(options) === 'text' || options.output !== undefined;
 }
 
 /** The values of `--trace-form`. */
@@ -54,8 +61,6 @@ export interface RunOptions extends TraceOptions, EngineOptions, ReportOptions {
   readonly grep?: string | undefined;
   readonly bail?: true | undefined;
   readonly update?: true | undefined;
-  /** Where the report goes; standard output if undefined. */
-  readonly output?: string | undefined;
   /** The folder for the HTML overview and the viewers of failures. */
   readonly html?: string | undefined;
   /** `--coverage`: list each rule as checked, waived or off. */

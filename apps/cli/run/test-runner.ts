@@ -26,7 +26,7 @@ import { testForCauseSearch } from '../fuzz/threads/attempt.ts';
 import { checkDeterminism } from './determinism.ts';
 import { defersCauseSearches, DeferredCauseSearches } from './later-causes.ts';
 import type { LoadedFile } from './load.ts';
-import { type RunOptions, reporterNameOf } from './options.ts';
+import { printsText, type RunOptions } from './options.ts';
 import { runStrictReruns } from './strict.ts';
 import { runSeedRange } from './sweep.ts';
 import type { ResultTotals } from './tally.ts';
@@ -282,10 +282,10 @@ export class TestRunner {
     if (result.failure === undefined) return result;
     if (this.later !== undefined && !isFirst) return this.later.defer(test, result);
     const { engine, host, progress } = this.tools;
-    const { isSuite, output } = this.options;
+    const { isSuite } = this.options;
     const searched = testForCauseSearch(test, result);
     const isAnnounced = !isSuite || (isFirst && this.later === undefined);
-    if (isAnnounced && (reporterNameOf(this.options) === 'text' || output !== undefined)) {
+    if (isAnnounced && printsText(this.options)) {
       const isReported = reportsBeforeCauseSearch(this.options);
       return findCauseWithAnnouncement(engine, searched, result, { host, progress, isReported });
     }

@@ -25,13 +25,18 @@ export class TraceDispatcher {
   readonly path: RequestPath | undefined;
   private readonly test: TestCase;
   private readonly isPrinted: boolean;
-  private readonly reporter: Reporter;
+  private readonly reporter: Pick<Reporter, 'traced'>;
   private readonly file: CommandOutput | undefined;
   private start: TraceStart | undefined;
   private events = 0;
 
   /** `file` is the output of `--trace-out`. */
-  constructor(test: TestCase, options: TraceOptions, reporter: Reporter, file?: CommandOutput) {
+  constructor(
+    test: TestCase,
+    options: TraceOptions,
+    reporter: Pick<Reporter, 'traced'>,
+    file?: CommandOutput,
+  ) {
     this.test = test;
     this.isPrinted = options.trace === true || options.traceForm !== undefined;
     this.reporter = reporter;

@@ -30,6 +30,7 @@ import {
   type FuzzTarget,
 } from '../fuzz/subject.ts';
 import { type FuzzSetup, createLazyWorker, THREADED_FUZZ_SETUP } from '../fuzz/threads/workers.ts';
+import { openReportOutputs } from '../report/outputs.ts';
 import type { ShardFile, ShardedSession } from './format.ts';
 import {
   type GatheredShards,
@@ -41,7 +42,7 @@ import {
 import { runRangeOfShard } from '../fuzz/shard.ts';
 
 export type MergeCommandOptions = EngineOptions &
-  Pick<RawFuzzOptions, 'out' | 'html' | 'json' | 'reporter' | 'verbose'>;
+  Pick<RawFuzzOptions, 'out' | 'html' | 'json' | 'reporter' | 'output' | 'verbose'>;
 
 const NO_PROGRESS_STORE = { saveProgress: () => undefined, forgetProgress: () => undefined };
 
@@ -80,7 +81,8 @@ export async function mergeCommand(
       return [plan, shrunk];
     });
   const before = { ...start, earlier: start.earlier.filter((name) => !own.includes(name)) };
-  const reporter = createFuzzReporter(options, subject.engine, host);
+  const outputs = openReportOutputs(options, host);
+  const reporter = createFuzzReporter(outputs, subject.engine, host);
   const workers = createLazyWorker(setup, subject.tested, host.interrupted);
   try {
     const mergeLine = (given: MergeCommandOptions): string =>
@@ -124,6 +126,7 @@ export async function mergeCommand(
   } finally {
     subject.engine.raft?.end();
     await workers.close();
+    outputs.close();
   }
 }
 

@@ -4,7 +4,7 @@
 
 import type { TestResult } from '../../../dsl/index.ts';
 import { type Implementation, isServer } from '../../../sim/index.ts';
-import type { RunOptions } from '../run/options.ts';
+import { reporterNameOf, type RunOptions } from '../run/options.ts';
 import type { RunDependencies } from '../run/tools.ts';
 
 /**
@@ -15,9 +15,8 @@ export function explainsOnlyFirstFailure(
   options: RunOptions,
   about: Implementation | undefined,
 ): boolean {
-  const { isSuite, json, reporter = json ? 'json' : 'text' } = options;
-  if (isSuite !== true || about === undefined) return false;
-  return about.server !== undefined || (isServer(about) && reporter === 'text');
+  if (options.isSuite !== true || about === undefined) return false;
+  return about.server !== undefined || (isServer(about) && reporterNameOf(options) === 'text');
 }
 
 /**

@@ -83,7 +83,7 @@ test('without the implementation, a merge lacks only the steps of each bug', asy
   const again = await merge(parts, names, { reporter: 'markdown' });
   expect(again.status).toBe(1);
   expect(again.out).toMatch(
-    /\*\*(commit-durability|elected-by-quorum)\*\*: .*\n- scenario: found\/\1.*\n- replay id: /,
+    /\*\*(commit-durability|elected-by-quorum)\/.*\*\*: .*\n\n```text\nreplay id: .*\nscenario: found\/\1/,
   );
 
   writeFileSync(join(parts, 'found/older.raft'), 'cluster of 1\ncheck no leader\n');

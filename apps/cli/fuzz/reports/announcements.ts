@@ -4,7 +4,7 @@
 import { counted, wrappedWithHangingIndent, printable } from '../../../../sim/view/index.ts';
 import { partlyShrunkLabel } from '../../../system/failures/remarks.ts';
 import { statementLines } from '../../../system/failures/statements.ts';
-import { type CommandHost, proseWrapWidth } from '../../../system/host.ts';
+import { type CommandOutput, proseWrapWidth } from '../../../system/host.ts';
 import { textStylesFor } from '../../paint.ts';
 import { headlineWithFacts } from './bug-text.ts';
 import type { BugReport, FuzzReporter, FuzzSessionStartInfo } from './report.ts';
@@ -16,7 +16,8 @@ import { runSpecAt } from '../session.ts';
 const ANNOUNCED_BUGS_PER_RULE_MAX = 25;
 const ANNOUNCED_STATEMENTS_MAX = 25;
 
-export function withBugAnnouncements(reporter: FuzzReporter, { err }: CommandHost): FuzzReporter {
+/** `printsBugs` says that the terminal gets the report of each bug as soon as its turn comes. */
+export function bugAnnouncer(err: CommandOutput, printsBugs: boolean): Partial<FuzzReporter> {
   const style = textStylesFor(err);
   const write = (...lines: string[]): void => err.write(`${lines.join('\n')}\n`);
   const bugsByRule = new Map<string, number>();
@@ -54,24 +55,19 @@ export function withBugAnnouncements(reporter: FuzzReporter, { err }: CommandHos
   };
 
   return {
-    ...reporter,
     begin(given) {
       head = given;
-      reporter.begin(given);
     },
     failed(run) {
       // Announce nothing in `merge`: the shards have announced their bugs, and the report follows
       // at once.
       if (head.merged === undefined) found(run);
-      reporter.failed?.(run);
     },
     waiting(report) {
       if (head.merged === undefined) shrunk(report);
     },
     block(reports) {
-      // Announce the shrunk scenarios, unless the wrapped reporter prints these bugs immediately.
-      if (head.merged === undefined && !reporter.streams) reports.forEach(shrunk);
-      reporter.block?.(reports);
+      if (head.merged === undefined && !printsBugs) reports.forEach(shrunk);
     },
   };
 }

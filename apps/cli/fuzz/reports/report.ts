@@ -3,13 +3,12 @@
 // the coverage, and the end.
 
 import { bugKeyOfSymptom } from '../../../../sim/index.ts';
-import type { Engine } from '../../../system/engine-loader.ts';
 import type { ExitStatus } from '../../../system/exit.ts';
 import type { SavedBug } from '../../../system/failures/triage.ts';
-import { type CommandHost, writeJson } from '../../../system/host.ts';
+import { type CommandHost, type CommandOutput, writeJson } from '../../../system/host.ts';
 import type { ResultCaveats } from '../../report/account.ts';
 import type { CommonCause } from '../../report/common-cause.ts';
-import { createNamedReporter } from '../../report/create.ts';
+import { createJsonReporter } from '../../report/json.ts';
 import type { MissingCoverage } from '../coverage.ts';
 import type { FuzzOptions } from '../options.ts';
 import type { SavedBugVerdict } from '../saved/recheck-saved.ts';
@@ -78,44 +77,45 @@ export interface FuzzSessionSummary extends ResultCaveats {
   readonly overview?: string | undefined;
 }
 
-/** Receives the events of a fuzz session, and writes its report. */
+/** Receives the events of a fuzz session. The reporter of one format may leave out some. */
 export interface FuzzReporter {
-  /** Whether the reporter prints each group of bugs as soon as `block` is called with it. */
-  readonly streams?: true;
   begin(head: FuzzSessionStartInfo): void;
   saved(file: string, run: SavedFileResult): void;
   /** Called when all saved files have run, before the session's own runs. */
-  savedDone?(): void;
+  savedDone(): void;
   /**
    * Called after the runs, for each saved failure that now passes with its saved seed. `answer`
    * says whether the bug is fixed.
    */
-  rechecked?(saved: SavedTestOutcome, answer: SavedBugVerdict): void;
+  rechecked(saved: SavedTestOutcome, answer: SavedBugVerdict): void;
   /** Called with the first failed run of each bug. */
-  failed?(run: FailedRun): void;
+  failed(run: FailedRun): void;
   differed(ticket: string, run: NondeterministicRun): void;
   /** Called when a queue worker joins or leaves. A message on standard error says so too. */
-  worker?(event: { change: string; name: string; jobs: number; workers: number }): void;
+  worker(event: { change: string; name: string; jobs: number; workers: number }): void;
   /** Called before the bugs are reported, if many failures share one cause. */
-  commonCause?(cause: CommonCause): void;
+  commonCause(cause: CommonCause): void;
   /**
    * Called with a group of bugs that violate the same rule and need the same cluster options, the
    * smallest bug first. Groups come worst first, each as soon as it and all earlier groups are
    * ready.
    */
-  block?(reports: readonly BugReport[]): void;
+  block(reports: readonly BugReport[]): void;
   /** Called when a bug is shrunk, but cannot be reported until other bugs are shrunk too. */
-  waiting?(report: BugReport): void;
+  waiting(report: BugReport): void;
   /** Called again for each bug when all are ready, in the order of their smallest runs. */
-  bug?(report: BugReport): void;
+  bug(report: BugReport): void;
   coverage(totals: FuzzTotals, uncovered: MissingCoverage): void;
   end(summary: FuzzSessionSummary): void;
 }
 
 /** The reporter of `fuzz --json`, which writes one JSON object per line. */
-export function jsonReporter(engine: Engine, { out, codeChanged }: CommandHost): FuzzReporter {
+export function jsonReporter(
+  out: CommandOutput,
+  codeChanged: CommandHost['codeChanged'],
+): Partial<FuzzReporter> {
   const line = (value: object): void => writeJson(out, value);
-  const tests = createNamedReporter(out, 'json', engine);
+  const tests = createJsonReporter(out);
   return {
     begin: ({ session, runs, timeMs, jobs, out: folder, resumed, warnings, ...head }) => {
       // JSON has no Infinity, so a missing limit is written as null.

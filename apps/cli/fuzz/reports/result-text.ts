@@ -6,17 +6,14 @@ import { REPORT_PHRASES } from '../../report/phrases.ts';
 import { timedOutRunCount, timedOutText } from '../totals.ts';
 import { formatInjectionPointCounts } from '../variants/moments.ts';
 import type { FuzzSessionSummary } from './report.ts';
+import { testedRaftName } from './subject-name.ts';
 
-/** `isClean` says that no run and no saved scenario has failed. `raft` is the name to print. */
-export function sessionResultText(
-  summary: FuzzSessionSummary,
-  isClean: boolean,
-  raft: string,
-): string {
+/** `isClean` says that no run and no saved scenario has failed. */
+export function sessionResultText(summary: FuzzSessionSummary, isClean: boolean): string {
   const { totals, interrupted, moments } = summary;
   const { skipped, accepted, continued } = totals;
   const count = totals.runs - (isClean ? skipped + accepted + continued : 0);
-  const made = `${counted(count, moments ? 'run' : 'random run')} on ${raft}`;
+  const made = `${counted(count, moments ? 'run' : 'random run')} on ${testedRaftName(summary.session)}`;
   const runs = `${made}${interrupted ? ', interrupted' : ''}`;
   const timedOut = timedOutRunCount(totals);
   return [

@@ -25,10 +25,10 @@ import type { Engine } from '../../../system/engine-loader.ts';
 import { isRecordedRunFile } from '../../../system/failures/folder.ts';
 import { hasSeedLine, partlyShrunkLabel } from '../../../system/failures/remarks.ts';
 import { formatRecheckCounts } from '../../../system/failures/verdict-words.ts';
-import { type CommandHost, maxLineWidth } from '../../../system/host.ts';
+import { type CommandOutput, maxLineWidth } from '../../../system/host.ts';
 import { textStylesFor } from '../../paint.ts';
 import { type CommonCause, commonCauseLines } from '../../report/common-cause.ts';
-import { createNamedReporter } from '../../report/create.ts';
+import { createTextReporter } from '../../report/create.ts';
 import { type ReportLayout, reportLayoutFor } from '../../report/failure.ts';
 import type { Reporter } from '../../report/reporter.ts';
 import { isCoverageMissing, type MissingCoverage } from '../coverage.ts';
@@ -51,11 +51,10 @@ import type {
 import { testedRaftName } from './subject-name.ts';
 import { type SavedScenarioCounts, fuzzSummaryLines } from './summary-text.ts';
 
-export function textReporter(engine: Engine, host: CommandHost): FuzzReporter {
+export function textReporter(out: CommandOutput, engine: Engine): Partial<FuzzReporter> {
   let report: FuzzTextReport;
   return {
-    streams: true,
-    begin: (head) => void (report = new FuzzTextReport(head, engine, host)),
+    begin: (head) => void (report = new FuzzTextReport(head, engine, out)),
     saved: (file, run) => report.saved(file, run),
     savedDone: () => report.savedDone(),
     rechecked: (saved, answer) => report.rechecked(saved, answer),
@@ -69,7 +68,7 @@ export function textReporter(engine: Engine, host: CommandHost): FuzzReporter {
 
 class FuzzTextReport {
   private readonly head: FuzzSessionStartInfo;
-  private readonly host: CommandHost;
+  private readonly out: CommandOutput;
   private readonly look: ReportLayout;
   private readonly width: number;
   /** The reporter of `run`, which prints a failure's full report for `--verbose`. */
@@ -81,12 +80,12 @@ class FuzzTextReport {
   private readonly others = { fixed: 0, passing: 0, waived: 0, skipped: 0 };
   private printed = 0;
 
-  constructor(head: FuzzSessionStartInfo, engine: Engine, host: CommandHost) {
+  constructor(head: FuzzSessionStartInfo, engine: Engine, out: CommandOutput) {
     this.head = head;
-    this.host = host;
-    this.look = reportLayoutFor(host.out, textStylesFor(host.out));
-    this.width = maxLineWidth(host.out);
-    this.tests = createNamedReporter(host.out, 'text', engine, { verbose: true });
+    this.out = out;
+    this.look = reportLayoutFor(out, textStylesFor(out));
+    this.width = maxLineWidth(out);
+    this.tests = createTextReporter(out, engine, { verbose: true });
     const { session, isDrawn, resumed, verbose } = head;
     if (verbose === true) this.print(...wrapped(printable(sessionSettingsText(head)), this.width));
     // Print a randomly chosen seed at once, in case the session is killed.
@@ -138,7 +137,7 @@ class FuzzTextReport {
     const mark = waived + skipped === 0 ? good('✓') : remark('-');
     // Bypass `print`, so that this line is not counted in `printed`. A session without failures
     // then still gets the brief form of the summary.
-    this.host.out.write(`${mark} saved scenarios: ${parts.join(', ')}\n`);
+    this.out.write(`${mark} saved scenarios: ${parts.join(', ')}\n`);
   }
 
   rechecked(saved: SavedTestOutcome, recheck: SavedBugVerdict): void {
@@ -342,7 +341,7 @@ class FuzzTextReport {
 
   private print(...lines: readonly string[]): void {
     this.printed += lines.length;
-    this.host.out.write(`${lines.join('\n')}\n`);
+    this.out.write(`${lines.join('\n')}\n`);
   }
 }
 

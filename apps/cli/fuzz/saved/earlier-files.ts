@@ -69,7 +69,7 @@ export class PreviouslySavedScenarios {
         if (!this.byGroup.has(group)) this.byGroup.set(group, outcome);
       }
     }
-    this.context.reporter.savedDone?.();
+    this.context.reporter.savedDone();
   }
 
   /** Rechecks each saved failure that now passes, and reports whether its bug is fixed. */
@@ -93,7 +93,7 @@ export class PreviouslySavedScenarios {
       );
       if (answer.answer === 'still-fails' && answer.shown !== undefined)
         this.failingOnOtherSeeds += 1;
-      this.context.reporter.rechecked?.(outcome, answer);
+      this.context.reporter.rechecked(outcome, answer);
     }
   }
 

@@ -16,7 +16,7 @@ import { bundledScenariosFolder } from '../../../system/known/suite-tests.ts';
 import { createProgressDisplay } from '../../../system/progress.ts';
 import { packageRoot } from '../../../system/version.ts';
 import { hasErrors, loadFile, pickTests } from '../../run/load.ts';
-import { createNamedReporter } from '../../report/create.ts';
+import { createTextReporter } from '../../report/create.ts';
 import { isInSuite } from '../../suite/score.ts';
 import type { FuzzOptions } from '../options.ts';
 import { jsonChecksumOf } from '../progress/progress-file.ts';
@@ -91,7 +91,7 @@ function loadTestsOfFile(
   if (!read.ok) throw new UsageError(read.problem);
   const { parsed, refusals } = read.loaded;
   if (parsed.diagnostics.length + refusals.length > 0)
-    createNamedReporter(host.err, 'text', engine).diagnosed(parsed, refusals);
+    createTextReporter(host.err, engine).diagnosed(parsed, refusals);
   if (hasErrors(parsed)) throw new UsageError(`${file.shown} has errors, so its tests cannot run`);
   return pickTests(read.loaded);
 }
