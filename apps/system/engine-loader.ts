@@ -14,7 +14,7 @@ import {
   patternsWithRules,
   type TraceEvent,
 } from '../../sim/index.ts';
-import type { TestTargetOptions } from '../../sim/view/index.ts';
+import { pickTargetOptions, type TestTargetOptions } from '../../sim/view/index.ts';
 import type { openAdapter } from './adapter/command.ts';
 import { loadBugPlantingTool } from './clone.ts';
 import { UsageError } from './exit.ts';
@@ -53,6 +53,20 @@ export interface EngineOptions extends TestTargetOptions {
    * known bugs again.
    */
   readonly patterns?: readonly KnownPattern[] | undefined;
+}
+
+/**
+ * The options from which a thread loads the same Raft as its command, whose current folder is `folder`.
+ * They name no list of known bugs, because threads get its patterns instead.
+ */
+export function engineOptionsForThreads(options: EngineOptions, folder: string): EngineOptions {
+  const { bug, cause } = options;
+  return {
+    ...pickTargetOptions(options),
+    known: undefined,
+    bug: bug && resolve(folder, bug),
+    cause,
+  };
 }
 
 /** Options of one run. */

@@ -1,7 +1,7 @@
 // Loads and identifies the subject of a fuzz session: the built-in Raft, a planted bug or an
 // adapter, together with its list of known bugs.
 
-import { basename, resolve } from 'node:path';
+import { basename } from 'node:path';
 import {
   type Capability,
   type Implementation,
@@ -12,10 +12,14 @@ import {
 import { resetStderrFile } from '../../system/adapter/stderr-file.ts';
 import { loadBugPlantingTool } from '../../system/clone.ts';
 import { checksumOfLibraries, testedCodeIdentityOf } from '../../system/code/code.ts';
-import type { EngineOptions, Engine } from '../../system/engine-loader.ts';
+import {
+  type Engine,
+  type EngineOptions,
+  engineOptionsForThreads,
+} from '../../system/engine-loader.ts';
 import type { CommandHost } from '../../system/host.ts';
 import { packageVersion } from '../../system/version.ts';
-import { printable, pickTargetOptions } from '../../../sim/view/index.ts';
+import { printable } from '../../../sim/view/index.ts';
 import { jsonChecksumOf } from './progress/progress-file.ts';
 import type { FuzzSession, RaftIdentity } from './schemas.ts';
 import type { FuzzSetup } from './threads/workers.ts';
@@ -45,9 +49,8 @@ export function prepareFuzzTargetOptions(
   options: EngineOptions,
   { folder }: CommandHost,
 ): EngineOptions {
-  const bug = options.bug === undefined ? undefined : resolve(folder, options.bug);
   const stderrOut = resetStderrFile(options, folder);
-  return { stderrOut, ...pickTargetOptions(options), bug, cause: options.cause };
+  return { stderrOut, ...engineOptionsForThreads(options, folder), known: options.known };
 }
 
 /**

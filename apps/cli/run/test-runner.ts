@@ -1,7 +1,6 @@
 // Takes one test of `run` or `suite` from its first run to its outcome. That covers its seeds,
 // known bugs, reruns and cause search.
 
-import { resolve } from 'node:path';
 import {
   dependsOnSuiteLeniency,
   failedOn,
@@ -12,7 +11,7 @@ import {
   isAdapterTimeout,
 } from '../../../dsl/index.ts';
 import { counted, grouped, printable, replayOf } from '../../../sim/view/index.ts';
-import type { RunSettings } from '../../system/engine-loader.ts';
+import { engineOptionsForThreads, type RunSettings } from '../../system/engine-loader.ts';
 import { executeTest, withFailureCause, type RunListener, runToEnd } from '../../system/execute.ts';
 import { UsageError } from '../../system/exit.ts';
 import { internalErrorResult } from '../mistakes.ts';
@@ -69,20 +68,11 @@ export class TestRunner {
     this.later = defersCauseSearches(options)
       ? new DeferredCauseSearches(tools, reportsBeforeCauseSearch(options))
       : undefined;
-    const { seed, trace, traceForm, traceOut, request, bug, adapter, adapterTimeout } = options;
+    const { seed, trace, traceForm, traceOut, request } = options;
     const isTraced = [trace, traceForm, traceOut, request].some((option) => option !== undefined);
-    const folder = bug && resolve(tools.host.folder, bug);
     const tested = {
+      ...engineOptionsForThreads(options, tools.host.folder),
       patterns: tools.known?.patterns,
-      cause: false,
-      bug: folder,
-      adapter,
-      adapterTimeout,
-      edition: options.edition,
-      projectEdition: options.projectEdition,
-      failOn: options.failOn,
-      waive: options.waive,
-      stage: options.stage,
     };
     const { debugger: runsOnce, isSuite: staysInModel } = options;
     const coverage = options.isSuite === true && options.coverage === true;

@@ -1,6 +1,6 @@
 // Waits for the result of a run that a worker thread makes in advance.
 
-import { yieldToEventLoop } from '../../system/host.ts';
+import { readSignals } from '../../system/execute.ts';
 
 /**
  * Resolves to a worker thread's answer, or to undefined as soon as `signal` is aborted. After an
@@ -16,9 +16,6 @@ export async function awaitThreadAnswer<Answer>(
     signal.addEventListener('abort', abort, { once: true });
     void asked.then(resolve).finally(() => signal.removeEventListener('abort', abort));
   });
-  // Ctrl-C also kills the thread's adapter, which must not be reported as a failure. Yield twice,
-  // because the first turn of the event loop may end before signals are delivered.
-  await yieldToEventLoop();
-  await yieldToEventLoop();
+  await readSignals();
   return signal.aborted ? undefined : answer;
 }

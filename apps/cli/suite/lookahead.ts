@@ -4,10 +4,8 @@
 // So neither the number of jobs nor a failed thread affects the report or the list of known bugs.
 
 import { availableParallelism } from 'node:os';
-import { resolve } from 'node:path';
 import type { TestCase, TestResult } from '../../../dsl/index.ts';
-import { pickTargetOptions } from '../../../sim/view/index.ts';
-import { knownBugsApplyingTo } from '../../system/engine-loader.ts';
+import { engineOptionsForThreads, knownBugsApplyingTo } from '../../system/engine-loader.ts';
 import { type AttemptAnswer, type AttemptOptions, attemptOn } from '../fuzz/threads/attempt.ts';
 import type { Workers } from '../fuzz/threads/workers.ts';
 import { defersCauseSearches } from '../run/later-causes.ts';
@@ -136,16 +134,9 @@ export class TestRunsInThreads {
   private async start(test: TestCase, seed: string): Promise<void> {
     const { THREADED_FUZZ_SETUP } = await import('../fuzz/threads/workers.ts');
     const { host, known } = this.tools;
-    const { bug, cause, seeds } = this.options;
-    // The threads get no list of known bugs here, because each request to run a test carries its
-    // own.
-    const tested = {
-      ...pickTargetOptions(this.options),
-      known: undefined,
-      bug: bug && resolve(host.folder, bug),
-      cause,
-    };
-    const workload = seeds === undefined ? 'varied' : 'long';
+    // Each request to run a test carries its own known bugs.
+    const tested = engineOptionsForThreads(this.options, host.folder);
+    const workload = this.options.seeds === undefined ? 'varied' : 'long';
     this.workers = THREADED_FUZZ_SETUP.openWorkers(this.jobs, tested, host.interrupted, workload);
     for await (const tests of this.allTests()) {
       this.tests.push(...tests);
