@@ -1,5 +1,6 @@
 // Creates the reporter of `lab`. The reports for a CI server quote its text.
 
+import { EXIT_STATUS } from '../../system/exit.ts';
 import { writeJson } from '../../system/host.ts';
 import { broadcastTo, plainOutput, type ReportOutputs } from '../report/outputs.ts';
 import type { CaseReporter } from '../report/reporter.ts';
@@ -56,7 +57,8 @@ function asTestCases(cases: CaseReporter, options: LabOptions): LabReporter {
         case 'summary': {
           const { status, stopped, milliseconds } = item;
           const notes = [...rest, ...opening];
-          const verdict = { group: GROUP, name: 'the search', title: message, message, notes };
+          const title = status === EXIT_STATUS.ok ? message : `✗ ${message}`;
+          const verdict = { group: GROUP, name: 'the search', title, message, notes };
           return cases.end({
             verdict,
             gaps: [],
