@@ -7,9 +7,9 @@ import { printable } from '../../sim/view/index.ts';
 import { tryStat } from '../system/code/checksums.ts';
 import { UsageError } from '../system/exit.ts';
 import { openDescriptorOf } from '../system/files/stream.ts';
-import { followSymlinks, isStreamPath } from '../system/files/target.ts';
+import { followSymlinks, isStreamPath, refuseToOverwriteUserFile } from '../system/files/target.ts';
 
-/** Throws a `UsageError` if two options name one file. */
+/** Throws a `UsageError` if two options name one file, or if a report or trace would replace the user's work. */
 export function checkFileOptions(command: CommandUnknownOpts, folder: string): void {
   const optionsByFile = new Map<string, string>();
   for (const option of command.options) {
@@ -29,6 +29,14 @@ export function checkFileOptions(command: CommandUnknownOpts, folder: string): v
       );
     }
     optionsByFile.set(file, name);
+  }
+  for (const [option, name] of Object.entries({
+    '--output': 'output',
+    '--trace-out': 'traceOut',
+  })) {
+    const typed = command.getOptionValue(name);
+    if (typeof typed === 'string')
+      refuseToOverwriteUserFile(typed, { option, folder, writes: 'report' });
   }
 }
 

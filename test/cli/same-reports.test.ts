@@ -118,21 +118,3 @@ slow.test('a bug that --update-known has listed is skipped, not failed', async (
   const xml = readXml(out);
   expect([status, xml.count('failure'), xml.count('skipped')]).toEqual([0, 0, 1]);
 });
-
-test.each(['fuzz --runs 1', 'replay 1.0', 'lab'])(
-  '`%s --output` keeps a file of the user',
-  async (line) => {
-    const folder = folderWith({ 'notes.txt': 'mine\n' });
-    const { status, out, err } = await whitewater(folder, [
-      ...line.split(' '),
-      '--output',
-      'notes.txt',
-    ]);
-    expect([status, out, readFileSync(join(folder, 'notes.txt'), 'utf8')]).toEqual([
-      2,
-      '',
-      'mine\n',
-    ]);
-    expect(err).toContain('notes.txt');
-  },
-);

@@ -105,8 +105,10 @@ test.each(OUTPUTS)('$name $option leaves a user’s work as it is', async ({ opt
   }
 });
 
-// The others need a queue, a terminal or a failure that takes a search.
-test.each(OUTPUTS.filter(({ name }) => !['worker', 'repl', 'explore', 'merge'].includes(name)))(
+// The others need a queue, a terminal, a course or a failure that takes a search.
+test.each(
+  OUTPUTS.filter(({ name }) => !['worker', 'repl', 'explore', 'merge', 'lab'].includes(name)),
+)(
   '$name $option replaces an empty file and its own output, through a link and with the same mode',
   async ({ name, words }) => {
     const [file, link] = ['a', 'b'].map((stem) => `${stem}.${name === 'view' ? 'html' : 'txt'}`);

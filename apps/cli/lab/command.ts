@@ -12,7 +12,7 @@ import { parseScenarioFooter, type FuzzSessionBugRate } from '../../system/failu
 import type { CommandHost } from '../../system/host.ts';
 import { createProgressDisplay } from '../../system/progress.ts';
 import { commandLineWithOptions } from '../command-line.ts';
-import { openReportOutputs, refuseToOverwriteReport } from '../report/outputs.ts';
+import { openReportOutputs } from '../report/outputs.ts';
 import { loadFile } from '../run/load.ts';
 import { ShrinkBudget } from './budget.ts';
 import { buildLabAdapter, type BuiltLabAdapter, CompileError } from './build.ts';
@@ -48,7 +48,6 @@ export async function labCommand(
 ): Promise<ExitStatus> {
   const started = host.now();
   const results = new LabResultsFolder(folder, options.out, host.folder);
-  refuseToOverwriteReport(options, host);
   const built = await buildStudentRaft(resolve(host.folder, folder), results, options, host);
   if (typeof built === 'number') return built;
   const [engine, progress] = [await loadEngine(), await createProgressDisplay(host)];

@@ -2,7 +2,6 @@
 // its outputs here, so `--json`, `--reporter` and `--output` mean the same in all of them.
 
 import { openOutputStream } from '../../system/files/stream.ts';
-import { refuseToOverwriteUserFile } from '../../system/files/target.ts';
 import type { CommandHost, CommandOutput } from '../../system/host.ts';
 import { defuseCiCommands } from '../../system/inert.ts';
 import {
@@ -55,12 +54,6 @@ export function openReportOutputs(options: ReportOptions, host: CommandHost): Re
     ]),
     close: () => file?.close(),
   };
-}
-
-/** Throws a `UsageError` if `--output` names a file of the user, before a slow step that precedes the report. */
-export function refuseToOverwriteReport({ output }: ReportOptions, { folder }: CommandHost): void {
-  if (output !== undefined)
-    refuseToOverwriteUserFile(output, { option: '--output', folder, writes: 'report' });
 }
 
 /** One reporter that passes each call on to all `reporters` that have the method, in order. */

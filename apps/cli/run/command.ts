@@ -7,7 +7,6 @@ import { resetStderrFile } from '../../system/adapter/stderr-file.ts';
 import { loadEngine } from '../../system/engine-loader.ts';
 import { EXIT_STATUS, type ExitStatus, UsageError } from '../../system/exit.ts';
 import { collectFiles, collectFilesOrStdin } from '../../system/files/collect.ts';
-import { refuseToOverwriteUserFile } from '../../system/files/target.ts';
 import type { CommandHost } from '../../system/host.ts';
 import { createFailurePageWriter } from '../../system/page/keep.ts';
 import { createProgressDisplay } from '../../system/progress.ts';
@@ -60,10 +59,6 @@ export async function runCommand(
   if (options.debugger && options.adapter === undefined)
     throw new UsageError('--debugger is for an adapter', 'name it with --adapter');
   parseRequestOption(options);
-  const outputs = { '--output': options.output, '--trace-out': options.traceOut };
-  for (const [option, typed] of Object.entries(outputs))
-    if (typed !== undefined)
-      refuseToOverwriteUserFile(typed, { option, folder: host.folder, writes: 'report' });
   // This call only validates `--calls-out`, so that a mistake is reported before watching begins.
   createAdapterCallSaver(options, host);
   resetStderrFile(options, host.folder);
