@@ -35,7 +35,7 @@ test('prints a line for each topic, the total, and what to try next', async () =
 
     Next, list the tests of a topic, find a planted bug, or open the playground:
       whitewater run scenarios/reconfiguration
-      whitewater fuzz --bail --bug fixtures/bugs/joint-commit-single-config
+      whitewater fuzz --bail --seed 4 --bug fixtures/bugs/joint-commit-single-config
       whitewater play
     "
   `);

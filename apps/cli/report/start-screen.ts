@@ -80,7 +80,7 @@ export class StartScreenReporter implements Reporter {
       '',
       'Next, list the tests of a topic, find a planted bug, or open the playground:',
       `  ${commandName()} run scenarios/reconfiguration`,
-      `  ${commandName()} fuzz --bail --bug ${DEMO_PLANTED_BUG_PATH}`,
+      `  ${commandName()} fuzz --bail --seed 4 --bug ${DEMO_PLANTED_BUG_PATH}`,
       `  ${commandName()} play`,
     ];
     this.out.write(`${lines.join('\n')}\n`);

@@ -15,7 +15,7 @@ import {
   visit,
 } from './harness.ts';
 
-const README_ID = '2.0.0:everything:1.9:bug=joint-commit-single-config:run=60b9cb:8393';
+const READ_FAILURE_ID = '2.0.0:everything:1.9:bug=joint-commit-single-config:run=60b9cb:8393';
 const TITLE = 'a write waits for a slow link, while the only other link of the leader is cut';
 /** The faults begin in tick 60, after idle ticks, and the check fails in tick 64. */
 const BAD_LINKS = `test "${TITLE}"
@@ -99,9 +99,12 @@ for (const [name, device] of Object.entries({ desktop: DESKTOP, phone: PHONE }))
   );
 
   fullCheck(
-    `a ${name} opens the README’s failure on the ticks of its read`,
+    `a ${name} opens a failed read on its ticks`,
     async (page) => {
-      await visit(page, viewerOf(README_ID, '--bug', 'fixtures/bugs/joint-commit-single-config'));
+      await visit(
+        page,
+        viewerOf(READ_FAILURE_ID, '--bug', 'fixtures/bugs/joint-commit-single-config'),
+      );
       await assertContrast(page);
       await showsTicks(page, '86', '89');
       assert.deepEqual(await page.locator('.conflicting text').allTextContents(), ['✕ read of y']);
