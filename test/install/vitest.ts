@@ -140,7 +140,7 @@ async function checkAdapter(project: Shell): Promise<void> {
   const own = project.in('own');
   const adapter = 'node ../node_modules/whitewater/adapters/javascript/main.mjs';
   own.write('a.raft', 'test "written"\ncluster of 1\n');
-  own.write('b.raft', 'test "skipped"\ncluster of 2\nstep down leader\n');
+  own.write('b.raft', 'test "skipped"\nneeds step-down\ncluster of 2\nstep down leader\n');
   own.write('whitewater-out/c.raft', 'test "saved"\ncluster of 1\n');
   const run = async (options: object): Promise<string[]> => {
     const plugin = `whitewater(${JSON.stringify({ adapter, ...options })})`;
