@@ -33,7 +33,9 @@ test.each([
 });
 
 test('the README shows all of its replay, in 24 lines of 100 columns', () => {
-  const [, shown] = /^\$ .* replay 1\.9 .*\n([^]*?)\n```/m.exec(readFileSync('README.md', 'utf8'))!;
+  const [, shown] = /^\$ .* replay 4\.13 .*\n([^]*?)\n```/m.exec(
+    readFileSync('README.md', 'utf8'),
+  )!;
   const lines = shown.split('\n');
   expect(shown).not.toContain('…');
   expect(lines.length).toBeLessThanOrEqual(24);
