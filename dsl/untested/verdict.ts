@@ -4,7 +4,7 @@
 import type { TestResult } from '../run/results/result.ts';
 import { type PausableTask, slicesOf } from '../run/slices.ts';
 import type { TestCase } from '../syntax/test-case.ts';
-import { warningAsNote } from '../warnings/warning.ts';
+import { warningAsFailure, warningAsNote } from '../warnings/warning.ts';
 import type { UntestedLine } from './untested-lines.ts';
 
 /** Starts a test with the options of the run that is being judged. */
@@ -66,7 +66,6 @@ export function failedOn(
 ): TestResult {
   const [first, ...others] = lines;
   if (first === undefined) return result;
-  const { kind, file, span, statement, message, hint } = first;
   const replaced = (result.doubts ?? [])
     .filter((doubt) => lines.some((line) => isSameLine(line, doubt)))
     .map((doubt) => warningAsNote(doubt, test));
@@ -77,20 +76,7 @@ export function failedOn(
       ...others.map((line) => warningAsNote(line, test)),
       ...result.notes.filter((note) => !replaced.includes(note)),
     ],
-    failure: {
-      level: 'expectation',
-      doubt: kind,
-      headline: 'The test cannot have tested its claim',
-      file,
-      span,
-      statement,
-      message: `\`${statement}\` ${message}`,
-      expected: '',
-      observed: '',
-      why: [hint],
-      state: [],
-      events: [],
-    },
+    failure: { ...warningAsFailure(first), headline: 'The test cannot have tested its claim' },
   };
 }
 

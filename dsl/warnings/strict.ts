@@ -20,6 +20,7 @@ import {
   warningAt,
   hasKeepComment,
   noEffect,
+  warningAsFailure,
   warningAsNote,
 } from './warning.ts';
 import { ReachedValues } from './reach.ts';
@@ -54,7 +55,6 @@ export function* strictResult(
   );
   const [first, ...others] = warnings;
   if (first === undefined) return result;
-  const { kind, file, span, statement, message, hint } = first;
   const noted = known.map((warning) => warningAsNote(warning, test));
   return {
     ...result,
@@ -64,19 +64,7 @@ export function* strictResult(
       ...result.notes.filter((note) => !noted.includes(note)),
       ...others.map((warning) => warningAsNote(warning, test)),
     ],
-    failure: {
-      level: 'expectation',
-      doubt: kind,
-      file,
-      span,
-      statement,
-      message: `\`${statement}\` ${message}`,
-      expected: '',
-      observed: '',
-      why: [hint],
-      state: [],
-      events: [],
-    },
+    failure: warningAsFailure(first),
   };
 }
 

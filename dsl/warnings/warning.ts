@@ -2,6 +2,7 @@
 // cannot fail.
 
 import type { StatementContext } from '../run/frames.ts';
+import type { Failure } from '../run/results/result.ts';
 import { type Diagnostic, type Span, textAt } from '../syntax/diagnostics.ts';
 import type { TestCase } from '../syntax/test-case.ts';
 
@@ -56,6 +57,23 @@ export function warningAsNote(
 ): string {
   const place = file === test.file ? `line ${span.line}` : `${file}:${span.line}`;
   return `${place}: \`${statement}\` ${message}; ${hint}`;
+}
+
+/** A warning as the failure of a test. */
+export function warningAsFailure({ kind, file, span, statement, message, hint }: Warning): Failure {
+  return {
+    level: 'expectation',
+    doubt: kind,
+    file,
+    span,
+    statement,
+    message: `\`${statement}\` ${message}`,
+    expected: '',
+    observed: '',
+    why: [hint],
+    state: [],
+    events: [],
+  };
 }
 
 /** The remark that a statement changed nothing. */
