@@ -31,18 +31,18 @@ import { isBriefSession } from './fuzz/threads/useful-jobs.ts';
 import { readTestsToFuzz, planFaultInjectionRuns } from './fuzz/variants/tests.ts';
 import { withKnownBugVerification } from './fuzz/known/verifying.ts';
 import {
-  type FuzzSetup,
+  type SessionSetup,
   createLazyWorker,
-  THREADED_FUZZ_SETUP,
+  THREADED_SETUP,
   type Workers,
-} from './fuzz/threads/workers.ts';
+} from './session/workers.ts';
 import { openReportOutputs } from './report/outputs.ts';
 
 /** Runs a fuzz session, or goes on with one that was interrupted. */
 export async function fuzzCommand(
   typed: RawFuzzOptions,
   host: CommandHost,
-  setup: FuzzSetup = THREADED_FUZZ_SETUP,
+  setup: SessionSetup = THREADED_SETUP,
 ): Promise<ExitStatus> {
   // `--edition` applies only to the generated runs. Saved failures keep their own edition.
   const { edition, ...options } = readFuzzOptions(typed);
@@ -75,7 +75,7 @@ interface FuzzCommandContext {
   readonly options: Omit<FuzzOptions, 'edition'>;
   readonly edition: FuzzOptions['edition'];
   readonly host: CommandHost;
-  readonly setup: FuzzSetup;
+  readonly setup: SessionSetup;
   /** The worker threads, if they were started before the implementation was loaded. */
   readonly early: Workers | undefined;
 }

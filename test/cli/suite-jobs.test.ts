@@ -3,7 +3,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { type TaskArgumentsOf, THREADED_FUZZ_SETUP } from '../../apps/cli/fuzz/threads/workers.ts';
+import { type TaskArgumentsOf, THREADED_SETUP } from '../../apps/cli/session/workers.ts';
 import { runCommandLine } from '../../apps/cli/program.ts';
 import { slow } from '../setup/tier.ts';
 import { type Before, localSetup } from './fuzz/local-workers.ts';
@@ -20,7 +20,7 @@ function spyOnWorkers(before: Before = () => undefined): string[] {
     return before(task, order);
   });
   const spy = vi
-    .spyOn(THREADED_FUZZ_SETUP, 'openWorkers')
+    .spyOn(THREADED_SETUP, 'openWorkers')
     .mockImplementation((...given) => setup.openWorkers(...given));
   onTestFinished(() => spy.mockRestore());
   return tasks;

@@ -17,7 +17,7 @@ import {
 } from '../../apps/cli/fleet/jobs.ts';
 import type { RunRangeSummary } from '../../apps/cli/fuzz/schemas.ts';
 import { raftIdentityOf } from '../../apps/cli/fuzz/subject.ts';
-import { WORKER_TASKS } from '../../apps/cli/fuzz/threads/tasks.ts';
+import { WORKER_TASKS } from '../../apps/cli/fuzz/threads/batch.ts';
 import { loadEngine } from '../../apps/system/engine-loader.ts';
 import { RedisAddress } from '../../apps/system/queue/address.ts';
 import { consumeQueueJobs, type QueueJobResult } from '../../apps/system/queue/consumer.ts';

@@ -104,7 +104,7 @@ export const AREAS: readonly Area[] = [
   },
   {
     name: 'threads and processes',
-    paths: ['apps/system/workers/', 'apps/cli/fuzz/threads/', 'apps/cli/main.ts'],
+    paths: ['apps/system/workers/', 'apps/cli/session/', 'apps/cli/main.ts'],
     guards: ['cli/workers/pool.slow', 'cli/fuzz/command.slow'],
     longer: ['npm run test:slow -- test/cli'],
   },

@@ -17,7 +17,7 @@ import {
   type TaskRequest,
   threadPoolOptionsFor,
   workersFromPool,
-} from '../fuzz/threads/workers.ts';
+} from '../session/workers.ts';
 import {
   type Job,
   whyJobIsRefused,

@@ -22,7 +22,7 @@ import {
 } from './saved/saved.ts';
 import type { FailedRun, FuzzSession, FuzzTotals } from './schemas.ts';
 import type { FuzzTarget } from './subject.ts';
-import type { TaskResultOf, TaskArgumentsOf, Workers } from './threads/workers.ts';
+import type { TaskResultOf, TaskArgumentsOf, Workers } from '../session/workers.ts';
 
 export interface SavedAndKnownBugChecker {
   readonly reach: ReachableCoverage;

@@ -22,7 +22,7 @@ import { packageVersion } from '../../system/version.ts';
 import { printable } from '../../../sim/view/index.ts';
 import { jsonChecksumOf } from './progress/progress-file.ts';
 import type { FuzzSession, RaftIdentity } from './schemas.ts';
-import type { FuzzSetup } from './threads/workers.ts';
+import type { SessionSetup } from '../session/workers.ts';
 
 export interface FuzzTarget {
   readonly engine: Engine;
@@ -60,7 +60,7 @@ export function prepareFuzzTargetOptions(
 export async function loadFuzzTarget(
   options: EngineOptions,
   host: CommandHost,
-  setup: Pick<FuzzSetup, 'loadEngine'>,
+  setup: Pick<SessionSetup, 'loadEngine'>,
   given = prepareFuzzTargetOptions(options, host),
 ): Promise<FuzzTarget> {
   const { bug = null, project } = given;

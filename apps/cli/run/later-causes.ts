@@ -6,7 +6,7 @@ import { grouped } from '../../../sim/view/index.ts';
 import { withFailureCause } from '../../system/execute.ts';
 import { printFailureHeadline } from '../report/announce.ts';
 import type { TestOutcome } from '../report/reporter.ts';
-import { testForCauseSearch } from '../fuzz/threads/attempt.ts';
+import { testForCauseSearch } from '../session/attempt.ts';
 import type { RunOptions } from './options.ts';
 import type { RunDependencies } from './tools.ts';
 

@@ -22,7 +22,7 @@ import {
   bundledKnownBugsNotes,
 } from '../report/option-notes.ts';
 import { failedOnlyByKnownBug, isFailure, type TestOutcome } from '../report/reporter.ts';
-import { TestRunsInThreads } from '../suite/lookahead.ts';
+import { TestRunsInThreads } from './lookahead.ts';
 import {
   isInSuite,
   suiteTopicAndFileOf,

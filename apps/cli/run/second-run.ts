@@ -3,7 +3,7 @@
 
 import type { TestCase, TestResult } from '../../../dsl/index.ts';
 import type { RunSettings } from '../../system/engine-loader.ts';
-import { attemptOn } from '../fuzz/threads/attempt.ts';
+import { attemptOn } from '../session/attempt.ts';
 
 /** The fields of a result by which two runs are compared. */
 export type ComparableRunResult = Pick<
@@ -24,9 +24,9 @@ export const runInFreshThread: RunTestInIsolation = async (
   { seed, trace, staysInModel, runsOnce = false, tested = {} },
   signal,
 ) => {
-  const { THREADED_FUZZ_SETUP } = await import('../fuzz/threads/workers.ts');
+  const { THREADED_SETUP } = await import('../session/workers.ts');
   if (signal.aborted) return undefined;
-  const workers = THREADED_FUZZ_SETUP.openWorkers(1, tested, signal);
+  const workers = THREADED_SETUP.openWorkers(1, tested, signal);
   try {
     const answered = await attemptOn(workers, test, {
       settings: { seed, trace, staysInModel },

@@ -29,7 +29,7 @@ import {
   loadFuzzTarget,
   type FuzzTarget,
 } from '../fuzz/subject.ts';
-import { type FuzzSetup, createLazyWorker, THREADED_FUZZ_SETUP } from '../fuzz/threads/workers.ts';
+import { type SessionSetup, createLazyWorker, THREADED_SETUP } from '../session/workers.ts';
 import { openReportOutputs } from '../report/outputs.ts';
 import type { ShardFile, ShardedSession } from './format.ts';
 import {
@@ -50,7 +50,7 @@ export async function mergeCommand(
   paths: readonly string[],
   typed: MergeCommandOptions,
   host: CommandHost,
-  setup: FuzzSetup = THREADED_FUZZ_SETUP,
+  setup: SessionSetup = THREADED_SETUP,
 ): Promise<ExitStatus> {
   const gathered = await gatherShards(paths, host, typed);
   const { whole, shards, all, warnings } = gathered;

@@ -8,11 +8,11 @@ import {
   type TaskRequest,
   doTask,
   type TaskArgumentsOf,
-  type FuzzSetup,
+  type SessionSetup,
   type TaskName,
-  THREADED_FUZZ_SETUP,
+  THREADED_SETUP,
   type Workers,
-} from '../../../apps/cli/fuzz/threads/workers.ts';
+} from '../../../apps/cli/session/workers.ts';
 import { loadEngine, type Engine } from '../../../apps/system/engine-loader.ts';
 import { type TaskOutcome, ThreadHeartbeat } from '../../../apps/system/workers/index.ts';
 import type { TestTargetOptions } from '../../../sim/view/index.ts';
@@ -30,7 +30,7 @@ export type Before = <Name extends TaskName>(
 ) => TaskOutcome<TaskResultOf<Name>> | undefined | void;
 
 /** Workers in this thread. With `isFresh`, each group has its own engine, like real threads. */
-export function localSetup(before: Before = () => undefined, isFresh = false): FuzzSetup {
+export function localSetup(before: Before = () => undefined, isFresh = false): SessionSetup {
   const load = (tested: TestTargetOptions): Promise<Engine> => {
     const key = JSON.stringify([tested.bug, (tested as { cause?: boolean }).cause]);
     const known = loaded.get(key) ?? loadEngine(tested);
@@ -51,7 +51,7 @@ export function localSetup(before: Before = () => undefined, isFresh = false): F
 /** For the rest of this test, command lines use such workers. A new thread would compile the simulator again. */
 export function withoutThreads(): void {
   const spy = vi
-    .spyOn(THREADED_FUZZ_SETUP, 'openWorkers')
+    .spyOn(THREADED_SETUP, 'openWorkers')
     .mockImplementation((_jobs, tested, signal) => {
       const engine = loadEngine(tested);
       const workers = new LocalWorkers(engine, () => undefined);
@@ -109,7 +109,7 @@ export interface Done {
 export async function campaign(
   host: CapturedHost,
   options: Partial<Parameters<typeof fuzzCommand>[0]>,
-  setup: FuzzSetup = localSetup(),
+  setup: SessionSetup = localSetup(),
 ): Promise<Done> {
   const typed = { profile: 'everything', seed: '1', out: 'found', jobs: 2, ...options };
   const status = await fuzzCommand(typed, host, setup);

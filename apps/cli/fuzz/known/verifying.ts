@@ -11,9 +11,9 @@ import {
   matchesFinding,
 } from '../../../../sim/index.ts';
 import type { KnownBugList } from '../../../system/known/list.ts';
-import type { AttemptAnswer } from '../threads/attempt.ts';
-import type { RunBatchResult } from '../threads/tasks.ts';
-import type { TaskName, Workers } from '../threads/workers.ts';
+import type { AttemptAnswer } from '../../session/attempt.ts';
+import type { RunBatchResult } from '../threads/batch.ts';
+import type { TaskName, Workers } from '../../session/workers.ts';
 import type { InjectionPointSearchResult } from '../variants/survey-task.ts';
 
 export function withKnownBugVerification(

@@ -19,7 +19,7 @@ import { type FuzzSessionFolder, runSpecAt } from '../session.ts';
 import type { FaultedTestSource } from '../summary.ts';
 import { ThreadRunner } from '../threads/thread-runner.ts';
 import { digestOfRun, EMPTY_TOTALS, sumTotals } from '../totals.ts';
-import type { Workers } from '../threads/workers.ts';
+import type { Workers } from '../../session/workers.ts';
 
 /** How many finished runs a resumed session repeats to check that the code has not changed. */
 const RUNS_REPEATED_ON_RESUME = 5;

@@ -11,8 +11,8 @@ import { replayOf, type TestTargetOptions } from '../../../../sim/view/index.ts'
 import { internalErrorResult, unfinishedTestResult } from '../../mistakes.ts';
 import { isFailure, type TestOutcome } from '../../report/reporter.ts';
 import { loadFile } from '../../run/load.ts';
-import { attemptOn } from '../threads/attempt.ts';
-import type { Workers } from '../threads/workers.ts';
+import { attemptOn } from '../../session/attempt.ts';
+import type { Workers } from '../../session/workers.ts';
 
 /** The outcome of a test from a saved scenario file, with the test itself. */
 export type SavedTestOutcome = TestOutcome & { readonly test: TestCase };

@@ -22,8 +22,8 @@ import {
   faultedTestsInRange,
   type FaultedTestSource,
 } from '../summary.ts';
-import type { RunBatchResult, RunBatchRequest } from './tasks.ts';
-import type { Workers } from './workers.ts';
+import type { RunBatchResult, RunBatchRequest } from './batch.ts';
+import type { Workers } from '../../session/workers.ts';
 
 /**
  * The most runs, and roughly the most ticks, in a range that is sent to a thread. Runs are sent in

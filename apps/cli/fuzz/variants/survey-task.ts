@@ -12,7 +12,7 @@ import {
 import { knownBugsApplyingTo, type Engine } from '../../../system/engine-loader.ts';
 import { testToMatchAt } from '../../../system/known/suite-tests.ts';
 import type { ThreadHeartbeat } from '../../../system/workers/index.ts';
-import { advanceToEnd } from '../threads/finish.ts';
+import { advanceToEnd } from '../../session/finish.ts';
 
 /** Asks a thread to run one test unchanged, and to find where faults can be injected. */
 export interface InjectionPointSearchRequest {

@@ -22,7 +22,7 @@ import type { FuzzOptions } from '../options.ts';
 import { jsonChecksumOf } from '../progress/progress-file.ts';
 import type { FuzzedTestsInfo } from '../schemas.ts';
 import { crashOrHangText } from '../summary.ts';
-import type { Workers } from '../threads/workers.ts';
+import type { Workers } from '../../session/workers.ts';
 import { type SkippedTest, formatSkippedTest } from './moments.ts';
 import type { InjectionPointSearchResult } from './survey-task.ts';
 

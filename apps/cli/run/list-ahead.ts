@@ -5,9 +5,9 @@
 import type { TestResult } from '../../../dsl/index.ts';
 import type { KnownBugList } from '../../system/known/list.ts';
 import type { KnownScenarioRunSpec } from '../../system/known/scenarios.ts';
-import { attemptOn } from '../fuzz/threads/attempt.ts';
-import type { Workers } from '../fuzz/threads/workers.ts';
-import { awaitThreadAnswer } from './answer.ts';
+import { attemptOn } from '../session/attempt.ts';
+import type { Workers } from '../session/workers.ts';
+import { awaitThreadAnswer } from '../session/answer.ts';
 
 export class KnownBugRunsInThreads {
   private readonly workers: Workers;

@@ -1,16 +1,16 @@
 // If a shrunk scenario is still too long to read, the session finds and shrinks a shorter run with
 // the same bug.
 
-import { secondTryBudget, shorterRunLike, readTicket } from '../../../../fuzz/index.ts';
-import type { Engine } from '../../../system/engine-loader.ts';
+import { secondTryBudget, shorterRunLike, readTicket } from '../../../fuzz/index.ts';
+import type { Engine } from '../../system/engine-loader.ts';
 import {
   type ShrunkScenario,
   shrinkScenarioText,
   type ShrinkWatcher,
-} from '../../../system/failures/shrinking.ts';
-import { countStatements } from '../../../system/failures/statements.ts';
-import { replayIdInComments } from '../../../system/other-library.ts';
-import type { ShrinkTaskRequest } from '../schemas.ts';
+} from '../../system/failures/shrinking.ts';
+import { countStatements } from '../../system/failures/statements.ts';
+import { replayIdInComments } from '../../system/other-library.ts';
+import type { ShrinkTaskRequest } from '../fuzz/schemas.ts';
 
 /**
  * If the shrunk scenario `first` is still long, searches for a shorter random run with the same

@@ -1,7 +1,7 @@
 // Converts a parsed test to and from data without functions, which can be sent to a worker thread.
 // The thread then need not read the test's file again.
 
-import { reachableStatements, type TestCase } from '../../../../dsl/index.ts';
+import { reachableStatements, type TestCase } from '../../../dsl/index.ts';
 
 export interface CloneableTest extends Omit<TestCase, 'define'> {
   /** The `define` blocks that the test calls, by name. */

@@ -1,8 +1,8 @@
 // The worker threads of a fuzz session. Whitewater's own tests replace them with stand-ins that run
 // on the calling thread.
 
-import { CHILD_EXIT_GRACE_MS } from '../../../system/adapter/grace.ts';
-import { type EngineOptions, loadEngine, type Engine } from '../../../system/engine-loader.ts';
+import { CHILD_EXIT_GRACE_MS } from '../../system/adapter/grace.ts';
+import { type EngineOptions, loadEngine, type Engine } from '../../system/engine-loader.ts';
 import {
   type TaskOutcome,
   THREAD_SILENCE_TIMEOUT_MS,
@@ -10,9 +10,9 @@ import {
   WorkerPool,
   threadEntryUrl,
   type ThreadWorkload,
-} from '../../../system/workers/index.ts';
-import { WORKER_TASKS } from './tasks.ts';
-import { usefulJobs } from './useful-jobs.ts';
+} from '../../system/workers/index.ts';
+import { WORKER_TASKS } from '../fuzz/threads/batch.ts';
+import { usefulJobs } from '../fuzz/threads/useful-jobs.ts';
 
 type WorkerTasks = typeof WORKER_TASKS;
 export type TaskName = keyof WorkerTasks;
@@ -45,7 +45,7 @@ export interface Workers {
 }
 
 /** The functions with which a fuzz session loads the simulator and starts its workers. */
-export interface FuzzSetup {
+export interface SessionSetup {
   loadEngine(
     tested: EngineOptions,
     folder: string,
@@ -63,7 +63,7 @@ export interface FuzzSetup {
   readonly usefulJobs?: typeof usefulJobs;
 }
 
-export const THREADED_FUZZ_SETUP: FuzzSetup = {
+export const THREADED_SETUP: SessionSetup = {
   loadEngine,
   usefulJobs,
   openWorkers(jobs, tested, signal, workload = 'long') {
@@ -86,7 +86,7 @@ export function threadPoolOptionsFor({ adapter, adapterTimeout = 0 }: EngineOpti
   // Double the adapter's grace period, because a stopped thread must first notice that it should
   // end its adapter.
   const graceMs = adapter === undefined ? 0 : 2 * CHILD_EXIT_GRACE_MS;
-  return { worker: threadEntryUrl('fuzz-worker', import.meta.url), patienceMs, graceMs };
+  return { worker: threadEntryUrl('session-worker', import.meta.url), patienceMs, graceMs };
 }
 
 /**
@@ -109,7 +109,7 @@ export function workersFromPool(
  * elsewhere, by shards or a queue's workers.
  */
 export function createLazyWorker(
-  setup: FuzzSetup,
+  setup: SessionSetup,
   tested: EngineOptions,
   signal: AbortSignal,
 ): Workers {

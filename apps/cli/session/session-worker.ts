@@ -1,8 +1,8 @@
 // The entry point of a fuzz session's thread. It loads the engine once, and then runs tasks.
 
-import type { KnownPattern } from '../../../../sim/index.ts';
-import { loadEngine, type Engine } from '../../../system/engine-loader.ts';
-import { type ThreadHeartbeat, createThreadTaskHandler } from '../../../system/workers/index.ts';
+import type { KnownPattern } from '../../../sim/index.ts';
+import { loadEngine, type Engine } from '../../system/engine-loader.ts';
+import { type ThreadHeartbeat, createThreadTaskHandler } from '../../system/workers/index.ts';
 import { type TaskRequest, doTask, type WarmUpRequest } from './workers.ts';
 
 let engine: Promise<Engine> | undefined;

@@ -1,7 +1,7 @@
 // Drives a run on a worker thread, and regularly tells the main thread that it is not hung.
 
-import { type Advancing, slicesOf } from '../../../../dsl/index.ts';
-import type { ThreadHeartbeat } from '../../../system/workers/index.ts';
+import { type Advancing, slicesOf } from '../../../dsl/index.ts';
+import type { ThreadHeartbeat } from '../../system/workers/index.ts';
 
 /** Advances a run to its end. Returns false if the thread was asked to stop. */
 export function advanceToEnd(run: Advancing, heartbeat: ThreadHeartbeat): boolean {

@@ -6,17 +6,17 @@ import {
   type RunOptions,
   type TestCase,
   type TestResult,
-} from '../../../../dsl/index.ts';
+} from '../../../dsl/index.ts';
 import {
   acceptingPatternsOf,
   type FindingPattern,
   findingsOf,
   patternsApplyingIn,
-} from '../../../../sim/index.ts';
-import type { Engine, RunSettings } from '../../../system/engine-loader.ts';
-import { executeTest, runToVerdict, withFailureCause } from '../../../system/execute.ts';
-import type { TaskOutcome, ThreadHeartbeat } from '../../../system/workers/index.ts';
-import { runStrictReruns } from '../../run/strict.ts';
+} from '../../../sim/index.ts';
+import type { Engine, RunSettings } from '../../system/engine-loader.ts';
+import { executeTest, runToVerdict, withFailureCause } from '../../system/execute.ts';
+import type { TaskOutcome, ThreadHeartbeat } from '../../system/workers/index.ts';
+import { runStrictReruns } from '../run/strict.ts';
 import { type CloneableTest, fromCloneableTest, toCloneableTest } from './plain-test.ts';
 import type { Workers } from './workers.ts';
 

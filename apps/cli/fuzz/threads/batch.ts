@@ -34,9 +34,9 @@ import type {
 import { replayIdAt } from '../session.ts';
 import { bugFromFailedRun, digestOfRun, EMPTY_TOTALS, NO_ACTIVITY, sumTotals } from '../totals.ts';
 import { findInjectionPointsTask } from '../variants/survey-task.ts';
-import { attemptTask } from './attempt.ts';
-import { advanceToEnd } from './finish.ts';
-import { retryShrinkWithShorterRun } from './second-try.ts';
+import { attemptTask } from '../../session/attempt.ts';
+import { advanceToEnd } from '../../session/finish.ts';
+import { retryShrinkWithShorterRun } from '../../session/second-try.ts';
 import { type SessionRunRequest, type SessionRun, startRun } from './start-run.ts';
 
 /**

@@ -6,14 +6,14 @@
 import { availableParallelism } from 'node:os';
 import type { TestCase, TestResult } from '../../../dsl/index.ts';
 import { engineOptionsForThreads, knownBugsApplyingTo } from '../../system/engine-loader.ts';
-import { type AttemptAnswer, type AttemptOptions, attemptOn } from '../fuzz/threads/attempt.ts';
-import type { Workers } from '../fuzz/threads/workers.ts';
-import { defersCauseSearches } from '../run/later-causes.ts';
-import type { RunOptions } from '../run/options.ts';
-import type { RunDependencies } from '../run/tools.ts';
-import { wasSkippedBeforeStart } from '../run/sweep.ts';
-import { awaitThreadAnswer } from './answer.ts';
-import { explainsOnlyFirstFailure } from './first-failure.ts';
+import { type AttemptAnswer, type AttemptOptions, attemptOn } from '../session/attempt.ts';
+import type { Workers } from '../session/workers.ts';
+import { defersCauseSearches } from './later-causes.ts';
+import type { RunOptions } from './options.ts';
+import type { RunDependencies } from './tools.ts';
+import { wasSkippedBeforeStart } from './sweep.ts';
+import { awaitThreadAnswer } from '../session/answer.ts';
+import { explainsOnlyFirstFailure } from '../suite/first-failure.ts';
 import { KnownBugRunsInThreads } from './list-ahead.ts';
 
 /**
@@ -132,12 +132,12 @@ export class TestRunsInThreads {
    * the later files.
    */
   private async start(test: TestCase, seed: string): Promise<void> {
-    const { THREADED_FUZZ_SETUP } = await import('../fuzz/threads/workers.ts');
+    const { THREADED_SETUP } = await import('../session/workers.ts');
     const { host, known } = this.tools;
     // Each request to run a test carries its own known bugs.
     const tested = engineOptionsForThreads(this.options, host.folder);
     const workload = this.options.seeds === undefined ? 'varied' : 'long';
-    this.workers = THREADED_FUZZ_SETUP.openWorkers(this.jobs, tested, host.interrupted, workload);
+    this.workers = THREADED_SETUP.openWorkers(this.jobs, tested, host.interrupted, workload);
     for await (const tests of this.allTests()) {
       this.tests.push(...tests);
       this.advanceTo(test, seed);
