@@ -47,12 +47,9 @@ slow.test('failures with their causes', async () => {
 
 slow.test('a list is written, and verified by the threads', async () => {
   const listed: string[] = [];
-  spyOnWorkers((_task, order) => {
-    const {
-      runsOnce,
-      test: { file },
-    } = order as TaskArgumentsOf<'attempt'>;
-    if (runsOnce) listed.push(file);
+  spyOnWorkers((task, order) => {
+    const { run } = order as TaskArgumentsOf<'once'>;
+    if (task === 'once' && 'test' in run) listed.push(run.test.file);
   });
   const folder = folderWith({ 'own.raft': 'cluster of 1\ncheck 0.term is 9\n' });
   const known = [...BUG, '--known', 'k.json'];

@@ -6,7 +6,6 @@ import { expect, test } from 'vitest';
 import { FailureFolder } from '../../apps/system/failures/folder.ts';
 import { groupBugsIntoReportBlocks, bySeverity } from '../../apps/system/failures/ranking.ts';
 import { parseScenarioFooter, withScenarioFooter } from '../../apps/system/failures/remarks.ts';
-import { mapConcurrentlyUnordered } from '../../apps/system/failures/triage.ts';
 import {
   findRule,
   mergeGroupsByName,
@@ -94,20 +93,6 @@ test('bugs are reported together if they violate the same rule and need the same
     ['e'],
     ['panic'],
   ]);
-});
-
-test('`resultsAsReady` yields finished results without waiting for an earlier, slower one', async () => {
-  let release = (): void => undefined;
-  const slow = new Promise<void>((resolve) => (release = resolve));
-  const order: string[] = [];
-  const work = async (item: string) => (item === 'slow' ? slow : undefined);
-  for await (const [item] of mapConcurrentlyUnordered(['slow', 'a', 'b'], work, {
-    width: 2,
-    stop: release,
-  })) {
-    if (order.push(item) === 2) release();
-  }
-  expect(order).toEqual(['a', 'b', 'slow']);
 });
 
 test('a scenario is saved only if it parses in its own edition', () => {

@@ -17,7 +17,7 @@ import {
 } from '../../apps/cli/fleet/jobs.ts';
 import type { RunRangeSummary } from '../../apps/cli/fuzz/schemas.ts';
 import { raftIdentityOf } from '../../apps/cli/fuzz/subject.ts';
-import { WORKER_TASKS } from '../../apps/cli/fuzz/threads/batch.ts';
+import { runBatchTask } from '../../apps/cli/fuzz/threads/batch.ts';
 import { loadEngine } from '../../apps/system/engine-loader.ts';
 import { RedisAddress } from '../../apps/system/queue/address.ts';
 import { consumeQueueJobs, type QueueJobResult } from '../../apps/system/queue/consumer.ts';
@@ -111,7 +111,7 @@ async function simulateWorkers(signal: AbortSignal): Promise<void> {
   let sample: RunRangeSummary['totals'] | undefined;
   const work = (data: unknown): Promise<QueueJobResult> => {
     const job = data as Extract<Job, { range: unknown }>;
-    sample ??= WORKER_TASKS.batch(
+    sample ??= runBatchTask(
       engine,
       { ...job, from: 0, to: JOB_RUNS_MAX },
       new ThreadHeartbeat(),

@@ -24,12 +24,13 @@ import {
   statementLines,
   countStatements,
 } from '../../system/failures/statements.ts';
-import { mapConcurrentlyUnordered, FailureSaver } from '../../system/failures/triage.ts';
+import { FailureSaver } from '../../system/failures/triage.ts';
 import { unrepeatedRunText } from '../../system/failures/unrepeated.ts';
 import { type ProgressDisplay, whileShowingProgress } from '../../system/progress.ts';
 import { packageVersion } from '../../system/version.ts';
 import type { CommonCause } from '../report/common-cause.ts';
 import { stageAdvice, unrefutedStageSuggestion } from '../report/suggested-stage.ts';
+import { RunPool, sourceOf } from '../session/pool.ts';
 import { commonCauseOfRuns } from './common-cause.ts';
 import type { BugReport } from './reports/report.ts';
 import type { SessionContext } from './run-session.ts';
@@ -107,34 +108,32 @@ export class SessionBugs {
     // The report begins with the common cause.
     const order = [...new Set([cause?.cases[0].bug ?? [], families].flat(2))];
     const ready = new Map<Bug, BugReport>();
-    const pool = { width: Math.max(options.jobs, runner.width), stop: () => runner.stop() };
+    const pool = new RunPool(sourceOf(order), {
+      width: Math.max(options.jobs, runner.width),
+      make: (bug) => this.reportOf(bug, totals),
+      stop: () => runner.stop(),
+    });
     const verb = options.shrink === false ? 'explaining' : 'shrinking';
     const state = () => ({
       share: ready.size / order.length,
       facts: `${verb} failures: ${ready.size} of ${order.length} done`,
     });
-    const showAll = async (): Promise<void> => {
-      for await (const [bug, report] of mapConcurrentlyUnordered(
-        order,
-        (one) => this.reportOf(one, totals),
-        pool,
-      )) {
-        ready.set(bug, report);
-        this.bar.hide();
-        if (cause?.cases[0].bug === bug) cause = void this.showCommonCause(cause, report, totals);
-        let isShown = false;
-        while (cause === undefined && families.at(0)?.every((one) => ready.has(one))) {
-          const family = families.shift() ?? [];
-          await this.showFamily(
-            family.flatMap((one) => ready.get(one) ?? []),
-            before.earlier,
-          );
-          isShown ||= family.includes(bug);
-        }
-        if (!isShown) reporter.waiting(report);
+    const show = async (report: BugReport, bug: Bug): Promise<void> => {
+      ready.set(bug, report);
+      this.bar.hide();
+      if (cause?.cases[0].bug === bug) cause = void this.showCommonCause(cause, report, totals);
+      let isShown = false;
+      while (cause === undefined && families.at(0)?.every((one) => ready.has(one))) {
+        const family = families.shift() ?? [];
+        await this.showFamily(
+          family.flatMap((one) => ready.get(one) ?? []),
+          before.earlier,
+        );
+        isShown ||= family.includes(bug);
       }
+      if (!isShown) reporter.waiting(report);
     };
-    if (order.length > 0) await whileShowingProgress(this.bar, state, showAll);
+    if (order.length > 0) await whileShowingProgress(this.bar, state, () => pool.asReady(show));
     this.smalls.sort((one, other) => one.index - other.index);
     this.reports.sort((one, other) => one.smallest.index - other.smallest.index);
     for (const report of this.reports) {

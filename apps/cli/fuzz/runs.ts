@@ -1,26 +1,23 @@
-// Hands out the runs of a fuzz session in ranges. Ranges finish in any order, but are counted in
-// the order of their indexes. The saved progress therefore always covers runs 0 to N, and an
-// interruption loses only the ranges that were not counted yet.
+// The source of a fuzz session: its seeds or variants, in ranges. They are counted in order, so the saved
+// progress always covers runs 0 to N, and an interruption loses only the ranges that were not counted yet.
 
 import type { ShrinkReply } from '../../system/failures/triage.ts';
+import { type Executor, RunPool, type RunSource } from '../session/pool.ts';
 import type { RunRange, ShrinkTaskRequest, RunRangeSummary, FuzzTotals } from './schemas.ts';
 import { endsSession } from './summary.ts';
 
 /** Milliseconds between two checks of the time limit, for a runner that may be slow to answer. */
 const TIME_LIMIT_POLL_MS = 100;
 
-/** Makes ranges of a fuzz session's runs: on threads, from shards, or on a queue's workers. */
-export interface RangeRunner {
-  /** How many ranges of runs may be in progress at the same time. */
-  readonly width: number;
+/**
+ * Makes ranges of a fuzz session's runs: on threads, from shards, or on a queue's workers. The answer is
+ * null if the range was interrupted or withdrawn.
+ */
+export interface RangeRunner extends Executor<RunRange, RunRangeSummary | null> {
   /** How many of the remaining runs to put into the next range, at least 1. */
   sizeOf(left: RunRange, counted: FuzzTotals): number;
-  /** Makes the runs of a range. Returns null if the range was interrupted or withdrawn. */
-  make(range: RunRange): Promise<RunRangeSummary | null>;
   /** Shrinks the recorded run in `order`. `index` is that run's number in the session. */
   shrink(order: ShrinkTaskRequest, index: number): Promise<ShrinkReply>;
-  /** Stops all runs and shrinking in progress, because the fuzz session cannot go on. */
-  stop(): void;
   /** Cancels the ranges of runs in progress. Without this method, the session waits for them. */
   withdraw?(): void;
   /** A status for the progress bar, such as the number of workers. */
@@ -49,50 +46,22 @@ export async function makeRuns(
   { runner, range, bail, totals, isOver, signal }: MakeRunsOptions,
   count: (summary: RunRangeSummary) => void,
 ): Promise<void> {
-  const failure = new AbortController();
-  const waiting = new Map<number, RunRangeSummary>();
-  let [next, given, limit] = [range.from, range.from, range.to];
-  let underWay = 0;
-  let wake = (): void => undefined;
-
-  const take = async (part: RunRange): Promise<void> => {
-    const made = await runner.make(part);
-    if (failure.signal.aborted) return;
-    // Runs are counted in order, so no run after a missing range can count.
-    if (made === null) limit = Math.min(limit, part.from);
-    else waiting.set(part.from, made);
-    for (let summary = waiting.get(next); summary && next < limit; summary = waiting.get(next)) {
-      waiting.delete(next);
-      next += summary.totals.runs;
-      if (endsSession(summary, bail)) limit = next;
-      count(summary);
-    }
-    if (next >= limit) runner.withdraw?.();
-  };
-  const begin = (): void => {
+  let [given, limit] = [range.from, range.to];
+  const source: RunSource<RunRange> = () => {
+    if (given >= limit || signal.aborted || isOver()) return undefined;
     const from = given;
     given = Math.min(limit, from + runner.sizeOf({ from, to: limit }, totals()));
-    underWay += 1;
-    void take({ from, to: given })
-      .catch((error: unknown) => {
-        failure.abort(error);
-        runner.stop();
-      })
-      .finally(() => {
-        underWay -= 1;
-        wake();
-      });
+    return { from, to: given };
   };
-  const mayBegin = (): boolean =>
-    underWay < runner.width && given < limit && !signal.aborted && !failure.signal.aborted;
-
+  const take = (made: RunRangeSummary | null, { from }: RunRange): void => {
+    if (from >= limit) return;
+    const next = from + (made?.totals.runs ?? 0);
+    // No run after a missing range can count.
+    if (made === null || endsSession(made, bail)) limit = next;
+    if (made !== null) count(made);
+    if (next >= limit) runner.withdraw?.();
+  };
   const timer =
     runner.withdraw && setInterval(() => isOver() && runner.withdraw?.(), TIME_LIMIT_POLL_MS);
-  for (;;) {
-    while (mayBegin() && !isOver()) begin();
-    if (underWay === 0) break;
-    await new Promise<void>((resolve) => (wake = resolve));
-  }
-  clearInterval(timer);
-  failure.signal.throwIfAborted();
+  await new RunPool(source, runner).inOrder(take).finally(() => clearInterval(timer));
 }

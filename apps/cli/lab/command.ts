@@ -1,7 +1,8 @@
 // `whitewater lab`: builds a student's Raft, reruns the saved failures, searches for new ones, and
 // reports.
 
-import { join, resolve } from 'node:path';
+import { availableParallelism } from 'node:os';
+import { join, resolve, sep } from 'node:path';
 import { bugKeyOfSymptom } from '../../../sim/index.ts';
 import { commandName, printable, shellQuoted } from '../../../sim/view/index.ts';
 import { adapterCommandForPath, openAdapter } from '../../system/adapter/command.ts';
@@ -14,15 +15,17 @@ import { createProgressDisplay } from '../../system/progress.ts';
 import { commandLineWithOptions } from '../command-line.ts';
 import { openReportOutputs } from '../report/outputs.ts';
 import { loadFile } from '../run/load.ts';
+import { THREADED_SETUP } from '../session/workers.ts';
 import { ShrinkBudget } from './budget.ts';
 import { buildLabAdapter, type BuiltLabAdapter, CompileError } from './build.ts';
 import { type LabFinding, shrinkAndTraceFinding, isShrinkable } from './finding.ts';
+import type { FindingExamples } from './found.ts';
 import { listUncheckedRaftData } from './not-checked.ts';
 import type { LabOptions } from './options.ts';
 import { type FindingReportItem, MAX_LAB_SCENARIO_LINES_SHOWN } from './report.ts';
 import { createLabReporter, type LabReporter } from './reporters.ts';
 import { LabResultsFolder } from './results.ts';
-import { LabSearch, searchLabelForFailureRate, type LabRunContext } from './search.ts';
+import { LAB_FAIL_ON, LabSearch, searchLabelForFailureRate, type LabRunContext } from './search.ts';
 import { topicOfProblemKey } from './observations.ts';
 import { describeFinding, findingTitleOf } from './story.ts';
 import { chooseGoToolchain } from './toolchain.ts';
@@ -60,7 +63,7 @@ export async function labCommand(
     raftFolder: results.shown(built.raftFolder),
     results: shown,
   });
-  const raft = openAdapter({ adapter: [built.adapter], sharesCore: true });
+  const raft = openAdapter({ adapter: [built.adapter] });
   try {
     const totals = await testStudentRaft({
       engine,
@@ -113,7 +116,7 @@ async function testStudentRaft(lab: LabContext) {
   const { host, options, progress, report, results } = lab;
   const search = new LabSearch(lab);
   const saved = await rerunSavedFailures(search, lab);
-  await search.run(options.seed, options.runs);
+  await searchOnThreads(search, lab);
   progress.hide();
   const isInterrupted = (): boolean => host.interrupted.aborted;
   const { found } = search;
@@ -137,8 +140,7 @@ async function testStudentRaft(lab: LabContext) {
   );
   for (const item of inTrials) report.add(item);
   const budget = new ShrinkBudget(search.searched, found.filter(isShrinkable));
-  for (const one of found) {
-    const finding = await shrinkAndTraceFinding(one, { ...lab, budget });
+  for await (const finding of shrunkFindings(found, budget, lab)) {
     progress.hide();
     const { tests, runs } = search.counts;
     const rate = {
@@ -166,6 +168,30 @@ async function testStudentRaft(lab: LabContext) {
         : undefined,
     status: isInterrupted() ? EXIT_STATUS.interrupted : worst,
   };
+}
+
+async function searchOnThreads(search: LabSearch, lab: LabContext): Promise<void> {
+  const { built, host, options } = lab;
+  const jobs = availableParallelism();
+  const adapter = adapterCommandForPath(built.adapter.replaceAll(sep, '/'));
+  const tested = { adapter, failOn: LAB_FAIL_ON } as const;
+  const workers = THREADED_SETUP.openWorkers(jobs, tested, host.interrupted, 'brief');
+  await search.run(options.seed, options.runs, workers, jobs).finally(() => workers.close());
+}
+
+/** No thread starts after the search, so this one may now share a core with its adapter, which is faster. */
+async function* shrunkFindings(
+  found: readonly FindingExamples[],
+  budget: ShrinkBudget,
+  lab: LabContext,
+): AsyncGenerator<LabFinding> {
+  if (found.length === 0) return;
+  const raft = openAdapter({ adapter: [lab.built.adapter], sharesCore: true });
+  try {
+    for (const one of found) yield await shrinkAndTraceFinding(one, { ...lab, raft, budget });
+  } finally {
+    raft.end();
+  }
 }
 
 /**

@@ -1,4 +1,4 @@
-// The runs of `lab`: the tests of the suite, the extra scenarios, and the random runs.
+// The source of `lab`: the tests of the suite, the extra scenarios, and the random runs.
 
 import { join } from 'node:path';
 import {
@@ -8,28 +8,21 @@ import {
   reachableStatements,
   recordingText,
   type TestCase,
-  type TestRun,
 } from '../../../dsl/index.ts';
-import { FuzzRunner, pauseScenario } from '../../../fuzz/index.ts';
-import { isOutsideFaultModel, NEWEST_EDITION, type RaftFactory } from '../../../sim/index.ts';
-import type { Engine, RunningTest } from '../../system/engine-loader.ts';
+import { pauseScenario } from '../../../fuzz/index.ts';
+import { type Implementation, isOutsideFaultModel, NEWEST_EDITION } from '../../../sim/index.ts';
+import type { Engine } from '../../system/engine-loader.ts';
 import { collectFiles } from '../../system/files/collect.ts';
 import { packageRoot } from '../../system/version.ts';
 import { loadFile } from '../run/load.ts';
+import type { MadeRun, OnceOrder } from '../session/once.ts';
+import { fromCloneableTest, toCloneableTest } from '../session/run-order.ts';
 import { isInSuite } from '../suite/score.ts';
 import { EXTRA_LAB_SCENARIOS } from './drills.ts';
 
-/** A run that can be started more than once. */
-export interface PlannedRun {
-  start(): StartedRun;
+export interface PlannedRun extends OnceOrder {
   /** The test, if it is one of the suite. */
   readonly ofSuite?: TestCase;
-}
-
-export interface StartedRun {
-  readonly run: RunningTest;
-  /** Returns a scenario that reproduces the run, without one of its lines. Call it after the run has ended. */
-  readonly text: (withoutLine?: number) => string;
 }
 
 /**
@@ -39,12 +32,10 @@ export interface StartedRun {
 const ASSERTION_STATEMENT_KINDS = ['check', 'always', 'never', 'show'];
 
 export class LabRuns {
-  private readonly raft: RaftFactory;
-  private readonly runner: FuzzRunner;
+  private readonly about: Implementation;
 
-  constructor(raft: RaftFactory) {
-    this.raft = raft;
-    this.runner = new FuzzRunner({ raft, failOn: 'act' });
+  constructor(about: Implementation) {
+    this.about = about;
   }
 
   async ofSuite(engine: Engine, folder: string, seed: string): Promise<PlannedRun[]> {
@@ -70,7 +61,7 @@ export class LabRuns {
    * pauses. The others are the runs of `whitewater fuzz`.
    */
   *random(seed: string, runs: number): Generator<PlannedRun> {
-    const { about } = this.raft;
+    const { about } = this;
     const kinds = (about.places ?? []).length > 0 ? 2 : 1;
     for (let done = 0; done < runs; done += 1) {
       const index = Math.floor(done / kinds);
@@ -81,17 +72,13 @@ export class LabRuns {
   }
 
   ofTest(test: TestCase, seed: string, plan = false): PlannedRun {
-    return {
-      start: () => {
-        const run = this.runner.start(test, { seed, plan, record: true, staysInModel: true });
-        return { run, text: (withoutLine) => recordedScenarioText(test, run, withoutLine) };
-      },
-    };
+    const options = { seed, plan, record: true, staysInModel: true };
+    return { run: { test: toCloneableTest(test) }, options };
   }
 
   /** Whether a test needs only the course's fault model and the parts that are tested. */
   canRun(test: TestCase): boolean {
-    const { about } = this.raft;
+    const { about } = this;
     const hasLogs = test.cluster.options.some(({ kind }) => kind === 'logs');
     return (
       test.expectedViolation === null &&
@@ -104,28 +91,21 @@ export class LabRuns {
   }
 
   private ofSeed(seed: string): PlannedRun {
-    return {
-      start: () => {
-        const run = this.runner.startRandom({
-          seed,
-          overrides: {},
-          edition: NEWEST_EDITION,
-          profile: 'everything',
-        });
-        return { run, text: () => run.planText() };
-      },
-    };
+    const spec = { seed, overrides: {}, edition: NEWEST_EDITION, profile: 'everything' } as const;
+    return { run: { spec }, options: { record: true } };
   }
 }
 
-function recordedScenarioText(
-  test: TestCase,
-  { recording }: TestRun,
+/** A scenario that reproduces a run, without one of its lines. */
+export function scenarioTextOf(
+  { run }: PlannedRun,
+  { recording, plan = '' }: MadeRun,
   withoutLine?: number,
 ): string {
+  if (!('test' in run) || recording === undefined) return plan;
   const statements = recording.statements.filter(
     ({ action, span }) =>
       !ASSERTION_STATEMENT_KINDS.includes(action.kind) && span.line !== withoutLine,
   );
-  return recordingText(test, { ...recording, statements });
+  return recordingText(fromCloneableTest(run.test), { ...recording, statements });
 }

@@ -29,6 +29,10 @@ import {
 import { countStatements } from '../../system/failures/statements.ts';
 import type { CommandHost } from '../../system/host.ts';
 import type { ProgressDisplay } from '../../system/progress.ts';
+import { type MadeRun, madeRunOf, onceOn } from '../session/once.ts';
+import { RunPool, sourceOf } from '../session/pool.ts';
+import { startRun } from '../session/run-order.ts';
+import type { Workers } from '../session/workers.ts';
 import { suiteTopicAndFileOf } from '../suite/score.ts';
 import {
   type LabBug,
@@ -39,7 +43,7 @@ import {
 } from './found.ts';
 import { COURSE_PARTS } from './options.ts';
 import { MAX_LAB_SCENARIO_LINES_SHOWN } from './report.ts';
-import { LabRuns, type PlannedRun, type StartedRun } from './runs.ts';
+import { LabRuns, type PlannedRun, scenarioTextOf } from './runs.ts';
 import {
   failedSuiteAssertion,
   MESSAGE_LIVELOCK_RULE,
@@ -54,9 +58,13 @@ export interface LabRunContext {
   readonly progress: ProgressDisplay;
 }
 
+/** A run of the search goes on past a broken convention, to find what that leads to. */
+export const LAB_FAIL_ON = 'act';
+
 /** A run that has ended. */
 interface FinishedRun extends Pick<ExampleRun, 'result' | 'restart'> {
-  readonly text: StartedRun['text'];
+  /** A scenario that reproduces the run, without one of its lines. */
+  readonly text: (withoutLine?: number) => string;
 }
 
 export class LabSearch {
@@ -66,12 +74,15 @@ export class LabSearch {
   readonly searched = { runs: 0, failed: 0, ticks: 0 };
   private readonly runs: LabRuns;
   private readonly tools: LabRunContext;
+  private readonly engine: Engine;
   private bugs: LabBug[] = [];
   private examples = 0;
 
   constructor(tools: LabRunContext) {
     this.tools = tools;
-    this.runs = new LabRuns(tools.raft);
+    const { engine, raft } = tools;
+    this.engine = { ...engine, runner: engine.runner.with({ raft, failOn: LAB_FAIL_ON }) };
+    this.runs = new LabRuns(raft.about);
   }
 
   /** The findings so far, in report order. */
@@ -136,35 +147,37 @@ export class LabSearch {
     return unlessRunMayDiffer(answer, whyRunMayDiffer(storedRunOf(saved), false));
   }
 
-  /** Makes the runs of the suite, of the extra scenarios, and then `runs` random runs. */
-  async run(seed: string, runs: number): Promise<void> {
-    const { engine, host } = this.tools;
-    const suite = await this.runs.ofSuite(engine, host.folder, seed);
-    const extra = this.runs.ofExtraScenarios(seed);
-    await this.make(suite, suite.length, 'tests', 'tests of the suite');
-    await this.make(extra, extra.length, 'tests', 'extra tests');
-    await this.make(this.runs.random(seed, runs), runs, 'runs', 'random runs');
-  }
-
-  /** Makes the `total` runs of a source, until the search stops. */
-  private async make(
-    source: Iterable<PlannedRun>,
-    total: number,
-    counter: 'tests' | 'runs',
-    name: string,
-  ): Promise<void> {
+  /** Makes the runs of the suite, of the extra scenarios, and then `runs` random runs, on `jobs` workers. */
+  async run(seed: string, runs: number, workers: Workers, jobs: number): Promise<void> {
+    const { engine, host, progress } = this.tools;
+    const tests = [
+      ...(await this.runs.ofSuite(engine, host.folder, seed)),
+      ...this.runs.ofExtraScenarios(seed),
+    ];
+    const sources = [sourceOf(tests), sourceOf(this.runs.random(seed, runs))];
+    const pool = new RunPool(() => (this.hasStopped ? undefined : (sources[0]() ?? sources[1]())), {
+      width: 2 * jobs,
+      make: ({ run, options }) => onceOn(workers, { run, options }),
+      stop: () => workers.stop(),
+    });
     let done = 0;
-    for (const planned of source) {
-      if (this.hasStopped) return;
-      this.tools.progress.update(done / total, () => `${done} of ${total} ${name}`);
-      const ran = await this.finish(planned);
-      if (ran === undefined) return;
+    await pool.inOrder(async (made, planned) => {
+      await readSignals();
+      // This thread makes a run that a worker has lost, so that no run goes missing.
+      const ran = this.hasStopped ? undefined : await this.finish(planned, made);
+      if (ran === undefined) return workers.stop();
+      const counter = done < tests.length ? 'tests' : 'runs';
       done += 1;
       const { ofSuite } = planned;
       const { verdict, ticks } = ran.result;
       if (verdict !== 'skipped' || (ofSuite !== undefined && ticks > 0)) this.counts[counter] += 1;
       await (ofSuite === undefined ? this.count(ran) : this.countTest(ofSuite, ran));
-    }
+      progress.update(done / (tests.length + runs), () =>
+        counter === 'tests'
+          ? `${done} of ${tests.length} tests`
+          : `${done - tests.length} of ${runs} random runs`,
+      );
+    });
   }
 
   /**
@@ -193,16 +206,27 @@ export class LabSearch {
     if (ran !== undefined) await this.count({ ...ran, text: () => text }, inSuite);
   }
 
-  /** Makes a run. Undefined if the user interrupted it, which also ends the adapter. */
-  private async finish(planned: PlannedRun): Promise<FinishedRun | undefined> {
-    const { interrupted } = this.tools.host;
-    const { run, text } = planned.start();
-    const result = await runToEnd(run, interrupted, {});
+  /** Counts a run, which this thread makes unless a worker has. Undefined if the user interrupted it. */
+  private async finish(planned: PlannedRun, ofWorker?: MadeRun): Promise<FinishedRun | undefined> {
+    const made = ofWorker ?? (await this.make(planned));
+    if (made === undefined) return undefined;
+    const { result } = made;
     this.searched.runs += 1;
     this.searched.failed += Number(result.failure !== undefined);
     this.searched.ticks += result.ticks;
+    return {
+      result,
+      text: (withoutLine) => scenarioTextOf(planned, made, withoutLine),
+      restart: () => startRun(this.engine, planned.run, planned.options).run,
+    };
+  }
+
+  private async make({ run, options }: PlannedRun): Promise<MadeRun | undefined> {
+    const { interrupted } = this.tools.host;
+    const started = startRun(this.engine, run, options);
+    await runToEnd(started.run, interrupted, {});
     await readSignals();
-    return interrupted.aborted ? undefined : { result, text, restart: () => planned.start().run };
+    return interrupted.aborted ? undefined : madeRunOf(started, options);
   }
 
   private async count(ran: FinishedRun, inSuite?: string): Promise<void> {

@@ -5,7 +5,8 @@
 import type { TestResult } from '../../../dsl/index.ts';
 import type { KnownBugList } from '../../system/known/list.ts';
 import type { KnownScenarioRunSpec } from '../../system/known/scenarios.ts';
-import { attemptOn } from '../session/attempt.ts';
+import { onceOn } from '../session/once.ts';
+import { toCloneableTest } from '../session/run-order.ts';
 import type { Workers } from '../session/workers.ts';
 import { awaitThreadAnswer } from '../session/answer.ts';
 
@@ -45,10 +46,7 @@ export class KnownBugRunsInThreads {
   }
 
   private async order({ test, options }: KnownScenarioRunSpec): Promise<TestResult | undefined> {
-    const { seed, ...setup } = options;
-    const settings = { seed, trace: false };
-    const answered = await attemptOn(this.workers, test, { settings, setup, runsOnce: true });
-    return answered.kind === 'answer' ? answered.answer?.result : undefined;
+    return (await onceOn(this.workers, { run: { test: toCloneableTest(test) }, options }))?.result;
   }
 }
 

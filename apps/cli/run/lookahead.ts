@@ -1,12 +1,13 @@
-// Implements `--jobs` for `suite` and `run`. The main thread goes through the tests one by one,
-// while worker threads run upcoming tests speculatively. The main thread uses a worker's result
-// only if the known bugs for that test have not changed since, and otherwise runs the test itself.
-// So neither the number of jobs nor a failed thread affects the report or the list of known bugs.
+// The source of `run` and `suite`: each test of the files, with each seed. With `--jobs`, the pool runs
+// upcoming tests on threads. The main thread uses such a result only if the known bugs for that test
+// have not changed since, and otherwise runs the test itself. So neither the number of jobs nor a
+// failed thread affects the report or the list of known bugs.
 
 import { availableParallelism } from 'node:os';
 import type { TestCase, TestResult } from '../../../dsl/index.ts';
 import { engineOptionsForThreads, knownBugsApplyingTo } from '../../system/engine-loader.ts';
 import { type AttemptAnswer, type AttemptOptions, attemptOn } from '../session/attempt.ts';
+import { RunPool } from '../session/pool.ts';
 import type { Workers } from '../session/workers.ts';
 import { defersCauseSearches } from './later-causes.ts';
 import type { RunOptions } from './options.ts';
@@ -41,9 +42,8 @@ interface PlannedRun {
 }
 
 interface RequestedRun extends RunPosition {
+  readonly planned: PlannedRun;
   readonly inputs: string;
-  /** The thread's answer, which is undefined if the thread failed or was stopped. */
-  readonly answer: Promise<AttemptAnswer | undefined>;
 }
 
 export class TestRunsInThreads {
@@ -55,13 +55,11 @@ export class TestRunsInThreads {
   private readonly examined = new WeakMap<TestResult, TestResult>();
   private readonly tests: TestCase[] = [];
   private workers: Workers | undefined;
-  /** The runs that were sent to threads, in order, from the current run on. */
-  private asked: RequestedRun[] = [];
+  /** An answer is undefined if its thread failed or was stopped. */
+  private pool: RunPool<RequestedRun, AttemptAnswer | undefined> | undefined;
   private next: RunPosition = { test: 0, round: 0 };
-  private unanswered = 0;
   /** Runs the scenarios of known bugs in advance. Undefined until all tests are read. */
   private list: KnownBugRunsInThreads | undefined;
-  private isClosed = false;
 
   constructor(
     options: RunOptions,
@@ -88,8 +86,9 @@ export class TestRunsInThreads {
     if (this.jobs === 1 || host.now() < this.startsAt || interrupted.aborted) return undefined;
     if (this.workers === undefined) await this.start(test, seed);
     const asked = this.advanceTo(test, seed);
-    if (asked === undefined || asked.inputs !== runInputsKey(this.orderOf(test, asked.round)))
-      return undefined;
+    if (asked === undefined) return undefined;
+    const { inputs, round } = asked.order;
+    if (inputs !== runInputsKey(this.orderOf(test, round))) return undefined;
     const answer = await awaitThreadAnswer(asked.answer, interrupted);
     if (answer === undefined) return undefined;
     if (answer.examined !== undefined) this.examined.set(answer.result, answer.examined);
@@ -106,7 +105,7 @@ export class TestRunsInThreads {
   }
 
   async close(): Promise<void> {
-    this.isClosed = true;
+    this.pool?.close();
     this.workers?.stop();
     await this.workers?.close();
   }
@@ -115,16 +114,15 @@ export class TestRunsInThreads {
    * Drops the requests for runs before the given test and seed, and sends more upcoming runs to the
    * worker threads. Returns the request for the given run, if there is one.
    */
-  private advanceTo(test: TestCase, seed: string): RequestedRun | undefined {
+  private advanceTo(test: TestCase, seed: string) {
     const place = {
       test: this.tests.findIndex(({ file, index }) => file === test.file && index === test.index),
       round: this.options.seeds === undefined ? 0 : Number(seed) - this.options.seeds.first,
     };
     if (place.test < 0) return undefined;
-    this.asked = this.asked.filter((one) => compareRunPositions(one, place) >= 0);
     if (compareRunPositions(this.next, place) < 0) this.next = place;
-    this.askMore();
-    return this.asked.find((one) => compareRunPositions(one, place) === 0);
+    const first = this.pool?.skip((one) => compareRunPositions(one, place) < 0);
+    return first && compareRunPositions(first.order, place) === 0 ? first : undefined;
   }
 
   /**
@@ -137,58 +135,47 @@ export class TestRunsInThreads {
     // Each request to run a test carries its own known bugs.
     const tested = engineOptionsForThreads(this.options, host.folder);
     const workload = this.options.seeds === undefined ? 'varied' : 'long';
-    this.workers = THREADED_SETUP.openWorkers(this.jobs, tested, host.interrupted, workload);
+    const workers = THREADED_SETUP.openWorkers(this.jobs, tested, host.interrupted, workload);
+    this.workers = workers;
+    this.pool = new RunPool(() => this.nextRun(), {
+      // The second run keeps a thread busy if it finishes the first while the main thread is occupied.
+      width: 2 * this.jobs,
+      aheadMax: WAITING_RESULTS_MAX * this.jobs,
+      make: (run) => this.ask(workers, run),
+      stop: () => workers.stop(),
+    });
     for await (const tests of this.allTests()) {
       this.tests.push(...tests);
       this.advanceTo(test, seed);
     }
     // Only `suite` reruns the scenarios of all known bugs.
     if (known !== undefined && this.options.isSuite)
-      this.list = new KnownBugRunsInThreads(known, this.workers, host.interrupted);
+      this.list = new KnownBugRunsInThreads(known, workers, host.interrupted);
   }
 
-  /**
-   * Sends upcoming runs to the worker threads, up to two per thread. The second run keeps a thread
-   * busy if it finishes the first while the main thread is occupied.
-   */
-  private askMore(): void {
-    const { workers, tests, jobs, options, tools } = this;
-    if (workers === undefined || this.isClosed || tools.host.interrupted.aborted) return;
-    const hasRoom = (): boolean =>
-      this.unanswered < 2 * jobs && this.asked.length < WAITING_RESULTS_MAX * jobs;
-    while (this.next.test < tests.length && (this.asked.length === 0 || hasRoom())) {
-      const place = this.next;
-      const test = tests[place.test];
-      const { first = 0, last = 0 } = (test.seed === null ? options.seeds : undefined) ?? {};
-      const isLast = first + place.round >= last;
-      this.next = isLast
-        ? { test: place.test + 1, round: 0 }
-        : { ...place, round: place.round + 1 };
-      const order = this.orderOf(test, place.round);
-      this.asked.push({
-        ...place,
-        inputs: runInputsKey(order),
-        answer: this.ask(workers, order, place),
-      });
-    }
-    if (this.next.test >= tests.length) this.list?.askRest();
+  private nextRun(): RequestedRun | undefined {
+    if (this.tools.host.interrupted.aborted) return undefined;
+    const place = this.next;
+    const test = this.tests.at(place.test);
+    if (test === undefined) return void this.list?.askRest();
+    const { first = 0, last = 0 } = (test.seed === null ? this.options.seeds : undefined) ?? {};
+    const isLast = first + place.round >= last;
+    this.next = isLast ? { test: place.test + 1, round: 0 } : { ...place, round: place.round + 1 };
+    const planned = this.orderOf(test, place.round);
+    return { ...place, planned, inputs: runInputsKey(planned) };
   }
 
   private async ask(
     workers: Workers,
-    order: PlannedRun,
-    { test }: RunPosition,
+    { test, planned }: RequestedRun,
   ): Promise<AttemptAnswer | undefined> {
-    this.unanswered += 1;
-    const answered = await attemptOn(workers, order.test, order.options);
-    this.unanswered -= 1;
+    const answered = await attemptOn(workers, planned.test, planned.options);
     const answer = answered.kind === 'answer' ? (answered.answer ?? undefined) : undefined;
     // With `--seeds`, request no more seeds of a test once it is skipped or shows a new failure.
     const endsSeries =
       answer !== undefined &&
       (wasSkippedBeforeStart(answer.result) || answer.examined?.failure !== undefined);
     if (endsSeries && this.next.test === test) this.next = { test: test + 1, round: 0 };
-    this.askMore();
     return answer;
   }
 

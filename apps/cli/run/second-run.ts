@@ -21,7 +21,7 @@ export type RunTestInIsolation = (
 /** Runs a test in a new worker thread. Rejects if the thread fails or hangs. */
 export const runInFreshThread: RunTestInIsolation = async (
   test,
-  { seed, trace, staysInModel, runsOnce = false, tested = {} },
+  { seed, trace, staysInModel, runsOnce, tested = {} },
   signal,
 ) => {
   const { THREADED_SETUP } = await import('../session/workers.ts');
@@ -29,8 +29,7 @@ export const runInFreshThread: RunTestInIsolation = async (
   const workers = THREADED_SETUP.openWorkers(1, tested, signal);
   try {
     const answered = await attemptOn(workers, test, {
-      settings: { seed, trace, staysInModel },
-      runsOnce,
+      settings: { seed, trace, staysInModel, runsOnce },
     });
     if (answered.kind === 'answer') return answered.answer?.result;
     throw answered.kind === 'lost' ? answered.error : new Error('the second run hangs');

@@ -1,5 +1,5 @@
-// The one task with which a thread runs a written test: a test of `run` or `suite`, a saved failure,
-// the scenario of a known bug, or the second run of `--check-determinism`.
+// The task that takes a written test to its verdict and its cause: a test of `run` or `suite`, a saved
+// failure, or the second run of `--check-determinism`.
 
 import {
   dependsOnSuiteLeniency,
@@ -14,19 +14,17 @@ import {
   patternsApplyingIn,
 } from '../../../sim/index.ts';
 import type { Engine, RunSettings } from '../../system/engine-loader.ts';
-import { executeTest, runToVerdict, withFailureCause } from '../../system/execute.ts';
+import { executeTest, withFailureCause } from '../../system/execute.ts';
 import type { TaskOutcome, ThreadHeartbeat } from '../../system/workers/index.ts';
 import { runStrictReruns } from '../run/strict.ts';
-import { type CloneableTest, fromCloneableTest, toCloneableTest } from './plain-test.ts';
+import { type CloneableTest, fromCloneableTest, toCloneableTest } from './run-order.ts';
 import type { Workers } from './workers.ts';
 
 /** How a thread runs a test, as plain data. The thread already knows the Raft under test. */
 export interface AttemptOptions extends Pick<Engine, 'causeWork'> {
-  readonly settings: Pick<RunSettings, 'seed' | 'trace' | 'staysInModel' | 'coverage'>;
+  readonly settings: Pick<RunSettings, 'seed' | 'trace' | 'staysInModel' | 'coverage' | 'runsOnce'>;
   /** Replaces options of the thread's runner, also in the reruns. */
-  readonly setup?: Pick<RunOptions, 'known' | 'waive' | 'edition'> | undefined;
-  /** Whether no second run confirms a failure. */
-  readonly runsOnce?: boolean;
+  readonly setup?: Pick<RunOptions, 'known'> | undefined;
   /** Whether to search for the cause of a failure that is not a known bug. */
   readonly explains?: boolean;
   /** Whether to make the reruns of `--strict` for a test that passes. */
@@ -53,13 +51,11 @@ export async function attemptTask(
   order: AttemptOptions & { readonly test: CloneableTest },
   heartbeat: ThreadHeartbeat,
 ): Promise<AttemptAnswer | null> {
-  const { settings, setup = {}, causeWork, runsOnce, explains, isStrict } = order;
+  const { settings, setup = {}, causeWork, explains, isStrict } = order;
   const test = fromCloneableTest(order.test);
   const engine = { ...loaded, causeWork, runner: loaded.runner.with(setup) };
   const { signal, progress } = signalAndProgressFromHeartbeat(heartbeat);
-  const { trace, ...ended } = await (runsOnce
-    ? runToVerdict(engine, engine.runner.start(test, settings), signal, { progress })
-    : executeTest(engine, test, settings, signal, { progress }));
+  const { trace, ...ended } = await executeTest(engine, test, settings, signal, { progress });
   if (ended.verdict === 'interrupted') return null;
   // The run that confirms a failure has a trace, which is slow to send to another thread.
   const result = settings.trace && trace !== undefined ? { ...ended, trace } : ended;

@@ -1,4 +1,4 @@
-// The entry point of a fuzz session's thread. It loads the engine once, and then runs tasks.
+// The entry point of a session's thread. It loads the engine once, and then runs tasks.
 
 import type { KnownPattern } from '../../../sim/index.ts';
 import { loadEngine, type Engine } from '../../system/engine-loader.ts';

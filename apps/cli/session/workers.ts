@@ -1,4 +1,4 @@
-// The worker threads of a fuzz session. Whitewater's own tests replace them with stand-ins that run
+// The worker threads of all commands. Whitewater's own tests replace them with stand-ins that run
 // on the calling thread.
 
 import { CHILD_EXIT_GRACE_MS } from '../../system/adapter/grace.ts';
@@ -11,8 +11,26 @@ import {
   threadEntryUrl,
   type ThreadWorkload,
 } from '../../system/workers/index.ts';
-import { WORKER_TASKS } from '../fuzz/threads/batch.ts';
+import { makeKnownBugExampleTask, repeatBatchTask, runBatchTask } from '../fuzz/threads/batch.ts';
 import { usefulJobs } from '../fuzz/threads/useful-jobs.ts';
+import { findInjectionPointsTask } from '../fuzz/variants/survey-task.ts';
+import { attemptTask } from './attempt.ts';
+import { onceTask } from './once.ts';
+import { shrinkScenarioTask } from './shrink.ts';
+
+/**
+ * The tasks that a worker thread can run, by name. A task that is stopped early returns null,
+ * except that the shrinking task returns its best result so far.
+ */
+const WORKER_TASKS = {
+  once: onceTask,
+  attempt: attemptTask,
+  batch: runBatchTask,
+  repeat: repeatBatchTask,
+  shrink: shrinkScenarioTask,
+  example: makeKnownBugExampleTask,
+  survey: findInjectionPointsTask,
+};
 
 type WorkerTasks = typeof WORKER_TASKS;
 export type TaskName = keyof WorkerTasks;
@@ -44,7 +62,7 @@ export interface Workers {
   close(): Promise<void>;
 }
 
-/** The functions with which a fuzz session loads the simulator and starts its workers. */
+/** The functions with which a session loads the simulator and starts its workers. */
 export interface SessionSetup {
   loadEngine(
     tested: EngineOptions,
@@ -78,7 +96,7 @@ export const THREADED_SETUP: SessionSetup = {
   },
 };
 
-/** The pool options for the threads of a fuzz session. */
+/** The pool options for the threads of a session. */
 export function threadPoolOptionsFor({ adapter, adapterTimeout = 0 }: EngineOptions) {
   // Wait longer than the adapter's timeout and its retry before a thread counts as hung, so that a
   // slow adapter is reported as the adapter's timeout.

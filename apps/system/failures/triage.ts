@@ -117,37 +117,3 @@ export class FailureSaver<Run extends FailedRunRecord> {
     );
   }
 }
-
-/**
- * Starts `work` on the items in order, at most `width` at a time, and yields each result as soon as
- * it is ready. If the work or the caller throws, it calls `stop` and waits for all started work.
- */
-export async function* mapConcurrentlyUnordered<Item, Result>(
-  items: readonly Item[],
-  work: (item: Item) => Promise<Result>,
-  { width, stop }: { readonly width: number; readonly stop: () => void },
-): AsyncGenerator<readonly [Item, Result]> {
-  const underWay = new Map<Item, Promise<readonly [Item, Result]>>();
-  let next = 0;
-  const fill = (): void => {
-    for (; underWay.size < width && next < items.length; next += 1) {
-      const item = items[next];
-      const done = work(item).then((result) => [item, result] as const);
-      // `Promise.race` below receives the error, but may start too late to prevent an unhandled
-      // rejection.
-      done.catch(() => undefined);
-      underWay.set(item, done);
-    }
-  };
-  try {
-    for (fill(); underWay.size > 0;) {
-      const ready = await Promise.race(underWay.values());
-      underWay.delete(ready[0]);
-      fill();
-      yield ready;
-    }
-  } finally {
-    if (underWay.size > 0) stop();
-    await Promise.allSettled(underWay.values());
-  }
-}

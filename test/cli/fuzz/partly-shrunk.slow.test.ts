@@ -3,7 +3,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
-import { retryShrinkWithShorterRun } from '../../../apps/cli/session/second-try.ts';
+import { retryShrinkWithShorterRun } from '../../../apps/cli/session/shrink.ts';
 import { shrunkCaption } from '../../../apps/cli/overview/outcome.ts';
 import { loadEngine } from '../../../apps/system/engine-loader.ts';
 import { countStatements } from '../../../apps/system/failures/statements.ts';

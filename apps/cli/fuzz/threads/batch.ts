@@ -1,4 +1,4 @@
-// The tasks of all commands' threads: make random runs, run tests, and shrink failures.
+// The tasks with which a thread makes a range of a fuzz session's runs, and counts them.
 
 import { type TestResult, isAdapterTimeout, sumActivity } from '../../../../dsl/index.ts';
 import type { Variant } from '../../../../fuzz/index.ts';
@@ -10,15 +10,11 @@ import {
   matchKnownBugs,
   nameOf,
   symptomOf,
-  type TraceEvent,
 } from '../../../../sim/index.ts';
 import { shortFormOf } from '../../../../sim/view/index.ts';
 import type { Engine } from '../../../system/engine-loader.ts';
 import { CONSECUTIVE_TIMEOUTS_MAX } from '../../../system/execute.ts';
-import { withScenarioFooter } from '../../../system/failures/remarks.ts';
-import { shrinkScenarioText } from '../../../system/failures/shrinking.ts';
 import { countStatements } from '../../../system/failures/statements.ts';
-import type { ShrinkReply } from '../../../system/failures/triage.ts';
 import { patternsWithoutSignature, knownSignaturesInRun } from '../../../system/known/rates.ts';
 import type { ThreadHeartbeat } from '../../../system/workers/index.ts';
 import { notCheckedCountsOfRun, waiverCountsOfRun } from '../../report/account.ts';
@@ -31,13 +27,11 @@ import type {
   ShrinkTaskRequest,
   FuzzTotals,
 } from '../schemas.ts';
-import { replayIdAt } from '../session.ts';
+import { replayIdAt, runSpecAt } from '../session.ts';
 import { bugFromFailedRun, digestOfRun, EMPTY_TOTALS, NO_ACTIVITY, sumTotals } from '../totals.ts';
-import { findInjectionPointsTask } from '../variants/survey-task.ts';
-import { attemptTask } from '../../session/attempt.ts';
 import { advanceToEnd } from '../../session/finish.ts';
-import { retryShrinkWithShorterRun } from '../../session/second-try.ts';
-import { type SessionRunRequest, type SessionRun, startRun } from './start-run.ts';
+import { type RunOrder, type StartedRun, startRun } from '../../session/run-order.ts';
+import { shrinkScenarioTask } from '../../session/shrink.ts';
 
 /**
  * A request to make a range of runs. For `fuzz FILE`, `variants` has each run's test, with its
@@ -45,6 +39,17 @@ import { type SessionRunRequest, type SessionRun, startRun } from './start-run.t
  */
 export type RunBatchRequest = RunnerSettings &
   RunRange & { readonly variants?: readonly Variant[] | undefined };
+
+/** One run of a fuzz session. For `fuzz FILE`, `variant` is its test with the added fault. */
+interface SessionRunRequest {
+  readonly session: FuzzSession;
+  readonly index: number;
+  readonly variant?: Variant | undefined;
+}
+
+export function runOrderOf({ session, index, variant }: SessionRunRequest): RunOrder {
+  return variant === undefined ? { spec: runSpecAt(session, index) } : { variant };
+}
 
 /** The results of a range of runs, with each run's hash in order for the determinism check. */
 export interface RunBatchResult {
@@ -56,21 +61,7 @@ export interface RunBatchResult {
   readonly isSilent?: boolean;
 }
 
-/**
- * The tasks that a worker thread can run, by name. A task that is stopped early returns null,
- * except that the shrinking task returns its best result so far.
- */
-export const WORKER_TASKS = {
-  batch: runBatchTask,
-  repeat: repeatBatchTask,
-  trace: traceRunTask,
-  attempt: attemptTask,
-  shrink: shrinkScenarioTask,
-  example: makeKnownBugExampleTask,
-  survey: findInjectionPointsTask,
-};
-
-function runBatchTask(
+export function runBatchTask(
   engine: Engine,
   order: RunBatchRequest,
   heartbeat: ThreadHeartbeat,
@@ -85,8 +76,8 @@ function runBatchTask(
   let silent = 0;
   for (let index = from; index < to && !(bail && totals.failed > 0); index += 1) {
     const one = runRequestAt(order, index);
-    const run = startRun(engine, one, { coverage: session.coverage || plots === true });
-    if (!advanceToEnd(run, heartbeat)) return null;
+    const run = startRun(engine, runOrderOf(one), { coverage: session.coverage || plots === true });
+    if (!advanceToEnd(run.run, heartbeat)) return null;
     totals = sumTotals(totals, totalsOfSingleRun(one, run, engine.patterns));
     const result = run.result();
     hashes.push(result.hash);
@@ -108,55 +99,26 @@ function runRequestAt(
  * Repeats a batch for the determinism check, and returns the hashes. The runs are made in reverse
  * order and with a trace, neither of which may change a hash.
  */
-function repeatBatchTask(
+export function repeatBatchTask(
   engine: Engine,
   order: RunBatchRequest,
   heartbeat: ThreadHeartbeat,
 ): readonly string[] | null {
   const hashes: string[] = [];
   for (let index = order.to - 1; index >= order.from; index -= 1) {
-    const run = traceRunTask(engine, runRequestAt(order, index), heartbeat);
-    if (run === null) return null;
-    hashes.unshift(run.hash);
+    const options = { coverage: order.campaign.coverage, trace: true };
+    const { run } = startRun(engine, runOrderOf(runRequestAt(order, index)), options);
+    if (!advanceToEnd(run, heartbeat)) return null;
+    hashes.unshift(run.result().hash);
   }
   return hashes;
-}
-
-function traceRunTask(
-  engine: Engine,
-  order: SessionRunRequest,
-  heartbeat: ThreadHeartbeat,
-): (Pick<TestResult, 'hash' | 'verdict' | 'ticks'> & { trace: readonly TraceEvent[] }) | null {
-  const run = startRun(engine, order, { coverage: order.session.coverage, trace: true });
-  if (!advanceToEnd(run, heartbeat)) return null;
-  const { hash, verdict, ticks, trace: events = [] } = run.result();
-  return { hash, verdict, ticks, trace: events };
-}
-
-/** Shrinks a failing scenario. If the task is stopped, it returns the smallest scenario so far. */
-async function shrinkScenarioTask(
-  engine: Engine,
-  order: ShrinkTaskRequest,
-  heartbeat: ThreadHeartbeat,
-): Promise<ShrinkReply> {
-  const { text, runs, work } = order;
-  if (work === 0 || heartbeat.isStopped) return { text: null };
-  const budget = { budgetRuns: runs, ...(work !== undefined && { budgetWork: work }) };
-  const watcher = { isStopped: () => heartbeat.isStopped, advanced: () => heartbeat.beat() };
-  const first = await shrinkScenarioText(engine, text, budget, watcher);
-  if (first !== undefined) {
-    const shrunk = await retryShrinkWithShorterRun(first, order, engine, watcher);
-    return { text: withScenarioFooter(shrunk.text, shrunk), problem: shrunk.problem };
-  }
-  const problem = 'it was not shrunk, because its recorded run did not fail when it was repeated';
-  return { text: null, ...(!watcher.isStopped() && { problem }) };
 }
 
 /**
  * Makes an example of a known bug's signature. It repeats a run that showed the signature, this
  * time treating the bug as new, and shrinks the failure with at most about `runs` candidate runs.
  */
-async function makeKnownBugExampleTask(
+export async function makeKnownBugExampleTask(
   engine: Engine,
   order: { session: FuzzSession; index: number; signature: string } & Omit<
     ShrinkTaskRequest,
@@ -165,12 +127,12 @@ async function makeKnownBugExampleTask(
   heartbeat: ThreadHeartbeat,
 ): Promise<{ run: FailedRun; shrunk: string | null; acceptedHash: string } | null> {
   const { signature, runs, work } = order;
-  const accepted = startRun(engine, order);
-  if (!advanceToEnd(accepted, heartbeat)) return null;
+  const accepted = startRun(engine, runOrderOf(order));
+  if (!advanceToEnd(accepted.run, heartbeat)) return null;
   const known = patternsWithoutSignature(engine.patterns ?? [], signature, accepted.result());
   const strict = { ...engine, runner: engine.runner.with({ known }) };
-  const failing = startRun(strict, order);
-  if (!advanceToEnd(failing, heartbeat) || failing.result().failure === undefined) return null;
+  const failing = startRun(strict, runOrderOf(order));
+  if (!advanceToEnd(failing.run, heartbeat) || failing.result().failure === undefined) return null;
   const run = describeFailedRun(order, failing);
   const acceptedHash = accepted.result().hash;
   if (runs === 0) return { run, shrunk: null, acceptedHash };
@@ -184,7 +146,7 @@ async function makeKnownBugExampleTask(
 
 function totalsOfSingleRun(
   order: SessionRunRequest,
-  run: SessionRun,
+  run: StartedRun,
   patterns: readonly KnownPattern[] = [],
 ): FuzzTotals {
   const { session, index, variant } = order;
@@ -218,20 +180,20 @@ function totalsOfSingleRun(
     ...(coverage && {
       firstReached: Object.fromEntries(Object.keys(coverage.situations).map((id) => [id, index])),
     }),
-    faults: Object.fromEntries([...run.faults].map((kind) => [kind, 1])),
+    faults: Object.fromEntries([...(run.faults ?? [])].map((kind) => [kind, 1])),
   };
 }
 
 function describeFailedRun(
   { session, index, variant }: SessionRunRequest,
-  run: SessionRun,
+  run: StartedRun,
 ): FailedRun {
   const result = run.result();
   const { verdict, ticks, hash, failure } = result;
   const property = violatedPropertyOrVerdict(result);
   const message = failure?.message ?? verdict;
   const ticket = replayIdAt(session, index, hash);
-  const plan = run.planText(`${property}: ${message}`);
+  const plan = run.planText?.([`${property}: ${message}`, `replay id ${ticket}`]) ?? '';
   const { signature } = symptomOf(result, session);
   const statements = countStatements(plan);
   const { level, evidence, finding } = failure ?? {};

@@ -22,7 +22,8 @@ import {
   faultedTestsInRange,
   type FaultedTestSource,
 } from '../summary.ts';
-import type { RunBatchResult, RunBatchRequest } from './batch.ts';
+import { onceOn } from '../../session/once.ts';
+import { type RunBatchResult, type RunBatchRequest, runOrderOf } from './batch.ts';
 import type { Workers } from '../../session/workers.ts';
 
 /**
@@ -145,13 +146,12 @@ export class ThreadRunner implements RangeRunner {
   ): Promise<RunDivergence> {
     const { campaign: session } = this.search;
     const order = { session, index, variant: this.threads.variants?.at(index) };
-    const one = await this.threads.workers.ask('trace', order);
-    const other = await this.threads.auditors?.ask('trace', order);
-    const runs = [one, other].flatMap((each) => (each?.kind === 'answer' && each.answer) || []);
-    const [a, b] = runs;
-    if (a !== undefined && b !== undefined && a.hash !== b.hash) {
-      return describeRunDivergence(a, b);
-    }
+    const { workers, auditors } = this.threads;
+    const traced = { run: runOrderOf(order), options: { coverage: session.coverage, trace: true } };
+    const one = await onceOn(workers, traced);
+    const other = auditors && (await onceOn(auditors, traced));
+    if (one && other && one.result.hash !== other.result.hash)
+      return describeRunDivergence(one.result, other.result);
     const which = order.variant
       ? `of ${order.variant.origin}`
       : `with seed ${runSpecAt(session, index).seed}`;

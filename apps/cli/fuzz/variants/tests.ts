@@ -9,7 +9,6 @@ import { checkAdapterLine, counted, reproduceCommandLine } from '../../../../sim
 import type { Engine } from '../../../system/engine-loader.ts';
 import { REPEATED_TIMEOUTS_MESSAGE, CONSECUTIVE_TIMEOUTS_MAX } from '../../../system/execute.ts';
 import { noTestsError, UsageError } from '../../../system/exit.ts';
-import { mapConcurrentlyUnordered } from '../../../system/failures/triage.ts';
 import { collectFiles, type InputFile } from '../../../system/files/collect.ts';
 import type { CommandHost } from '../../../system/host.ts';
 import { bundledScenariosFolder } from '../../../system/known/suite-tests.ts';
@@ -17,6 +16,7 @@ import { createProgressDisplay } from '../../../system/progress.ts';
 import { packageRoot } from '../../../system/version.ts';
 import { hasErrors, loadFile, pickTests } from '../../run/load.ts';
 import { createTextReporter } from '../../report/create.ts';
+import { RunPool, sourceOf } from '../../session/pool.ts';
 import { isInSuite } from '../../suite/score.ts';
 import type { FuzzOptions } from '../options.ts';
 import { jsonChecksumOf } from '../progress/progress-file.ts';
@@ -143,30 +143,27 @@ async function findInjectionPointsOfTests(
 ): Promise<FaultSurvey[]> {
   const { options, workers, host } = surveying;
   const bar = await createProgressDisplay(host);
-  const surveys = new Map<TestToFuzz, FaultSurvey>();
-  const pool = { width: options.jobs, stop: () => workers.stop() };
+  const surveys: FaultSurvey[] = [];
+  const pool = new RunPool(sourceOf(given), {
+    width: options.jobs,
+    make: (test) => findInjectionPointsOnWorker(test, surveying),
+    stop: () => workers.stop(),
+  });
   let silent = 0;
-  try {
-    for await (const [test, made] of mapConcurrentlyUnordered(
-      given,
-      (one) => findInjectionPointsOnWorker(one, surveying),
-      pool,
-    )) {
-      if (made === null) return [];
-      surveys.set(test, made.survey);
-      if (made.survey.outcome !== 'skipped') silent = made.isSilent ? silent + 1 : 0;
-      if (silent === CONSECUTIVE_TIMEOUTS_MAX)
-        throw new UsageError(
-          REPEATED_TIMEOUTS_MESSAGE,
-          `to check the adapter, type ${checkAdapterLine(options)}`,
-        );
-      const facts = `running each test as it is: ${surveys.size} of ${given.length} done`;
-      bar.update(surveys.size / given.length, () => facts);
-    }
-  } finally {
-    bar.hide();
-  }
-  return given.flatMap((test) => surveys.get(test) ?? []);
+  const take = (made: InjectionPointSearchResult | null): void => {
+    if (made === null) return pool.close();
+    surveys.push(made.survey);
+    if (made.survey.outcome !== 'skipped') silent = made.isSilent ? silent + 1 : 0;
+    if (silent === CONSECUTIVE_TIMEOUTS_MAX)
+      throw new UsageError(
+        REPEATED_TIMEOUTS_MESSAGE,
+        `to check the adapter, type ${checkAdapterLine(options)}`,
+      );
+    const facts = `running each test as it is: ${surveys.length} of ${given.length} done`;
+    bar.update(surveys.length / given.length, () => facts);
+  };
+  await pool.inOrder(take).finally(() => bar.hide());
+  return surveys;
 }
 
 /**

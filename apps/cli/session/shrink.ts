@@ -1,5 +1,4 @@
-// If a shrunk scenario is still too long to read, the session finds and shrinks a shorter run with
-// the same bug.
+// The task that shrinks a failure.
 
 import { secondTryBudget, shorterRunLike, readTicket } from '../../../fuzz/index.ts';
 import type { Engine } from '../../system/engine-loader.ts';
@@ -8,9 +7,31 @@ import {
   shrinkScenarioText,
   type ShrinkWatcher,
 } from '../../system/failures/shrinking.ts';
+import { withScenarioFooter } from '../../system/failures/remarks.ts';
 import { countStatements } from '../../system/failures/statements.ts';
+import type { ShrinkReply } from '../../system/failures/triage.ts';
 import { replayIdInComments } from '../../system/other-library.ts';
+import type { ThreadHeartbeat } from '../../system/workers/index.ts';
 import type { ShrinkTaskRequest } from '../fuzz/schemas.ts';
+
+/** Shrinks a failing scenario. If the task is stopped, it returns the smallest scenario so far. */
+export async function shrinkScenarioTask(
+  engine: Engine,
+  order: ShrinkTaskRequest,
+  heartbeat: ThreadHeartbeat,
+): Promise<ShrinkReply> {
+  const { text, runs, work } = order;
+  if (work === 0 || heartbeat.isStopped) return { text: null };
+  const budget = { budgetRuns: runs, ...(work !== undefined && { budgetWork: work }) };
+  const watcher = { isStopped: () => heartbeat.isStopped, advanced: () => heartbeat.beat() };
+  const first = await shrinkScenarioText(engine, text, budget, watcher);
+  if (first !== undefined) {
+    const shrunk = await retryShrinkWithShorterRun(first, order, engine, watcher);
+    return { text: withScenarioFooter(shrunk.text, shrunk), problem: shrunk.problem };
+  }
+  const problem = 'it was not shrunk, because its recorded run did not fail when it was repeated';
+  return { text: null, ...(!watcher.isStopped() && { problem }) };
+}
 
 /**
  * If the shrunk scenario `first` is still long, searches for a shorter random run with the same
