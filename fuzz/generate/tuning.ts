@@ -101,6 +101,8 @@ const TUNING_0_5 = {
   aimsAtStaleLeaders: false,
   /** Clients read from a library that reports its writes but has no ReadIndex. */
   readsWithoutReadIndex: false,
+  /** A run whose seed collides with that of an earlier run of its session takes another seed. */
+  avoidsEqualSeeds: false,
 };
 
 export type Tuning = Readonly<typeof TUNING_0_5>;
@@ -196,6 +198,8 @@ const TUNING_1_2: Tuning = {
   peerLosesSourcePercent: 70,
 };
 
+const TUNING_2_0: Tuning = { ...TUNING_1_2, avoidsEqualSeeds: true };
+
 export const TUNINGS: Readonly<Record<EditionName, Tuning>> = {
   '0.1': TUNING_0_5,
   '0.5': TUNING_0_5,
@@ -206,7 +210,7 @@ export const TUNINGS: Readonly<Record<EditionName, Tuning>> = {
   '1.0': TUNING_1_0,
   '1.1': TUNING_1_1,
   '1.2': TUNING_1_2,
-  '2.0': TUNING_1_2,
+  '2.0': TUNING_2_0,
 };
 
 export function tuningOf({ edition }: World): Tuning {

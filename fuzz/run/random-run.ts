@@ -21,7 +21,7 @@ import { createRandomPort } from '../generate/generator.ts';
 import { drawProfile, profileLines } from '../generate/profile.ts';
 import { TUNINGS } from '../generate/tuning.ts';
 import { profileWithinFaultModel } from '../generate/within-model.ts';
-import { type RunSpec, specText } from './spec.ts';
+import { drawingSeedOf, type RunSpec, specText } from './spec.ts';
 import { withoutUnreportedFaults } from '../generate/unreported.ts';
 
 export class RandomRun {
@@ -88,11 +88,11 @@ export class RandomRun {
    * Everything that happened, as a scenario with the same hash. `comments` are written at the top.
    */
   planText(comments: readonly string[] = []): string {
-    const { seed, profile, overrides } = this.spec;
+    const { profile, overrides } = this.spec;
     const { world } = this.run.scope;
     const { edition, raft } = world;
     const drawn = withoutUnreportedFaults(
-      drawProfile(seed, [profile], 1, overrides, edition, raft.about),
+      drawProfile(drawingSeedOf(this.spec), [profile], 1, overrides, edition, raft.about),
       world,
     );
     const lines = profileLines(profileWithinFaultModel(raft.about, edition, drawn, [profile]));

@@ -26,6 +26,7 @@ import { drawInitialLogs } from '../generate/initial-logs.ts';
 import { drawSettingValue } from '../generate/own-settings.ts';
 import { drawPace, type ProfileOverrides } from '../generate/profile.ts';
 import { type Distribution, type Tuning, TUNINGS } from '../generate/tuning.ts';
+import { distinctSeedOf } from './distinct-seeds.ts';
 
 /** Settings that the user fixes instead of drawing them from the seed. An override changes no other draw. */
 export interface Overrides extends ProfileOverrides {
@@ -58,9 +59,15 @@ export function isProfile(word: string): word is RandomProfile {
   return (RANDOM_PROFILES as readonly string[]).includes(word);
 }
 
+/** The seed in the `seed` line of a run's scenario. */
+export function drawingSeedOf({ seed, edition = NEWEST_EDITION }: RunSpec): string {
+  return TUNINGS[edition].avoidsEqualSeeds ? distinctSeedOf(seed) : seed;
+}
+
 /** The scenario of a run. Each setting has its own stream, so overriding one changes no other. */
 export function specText(spec: RunSpec, about?: Implementation): string {
-  const { seed, profile, overrides, edition = NEWEST_EDITION } = spec;
+  const { profile, overrides, edition = NEWEST_EDITION } = spec;
+  const seed = drawingSeedOf(spec);
   const dice = streamsOf(seed, 'cluster');
   const pace = overrides.pace ?? drawPace(seed);
   const tuning = TUNINGS[edition];
