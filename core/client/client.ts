@@ -106,15 +106,18 @@ export interface Patience {
 }
 
 const REDIRECTS_MAX = 10;
+const ENDED_MAX = 1000;
 
 /** One client. `copy` makes another one that continues in the same way. */
 export class Client {
   readonly number: number;
   queue: { operation: Operation; sequence: number; submittedAt: number }[] = [];
   outstanding: Outstanding | null = null;
+  /** The latest outcomes, oldest first. */
   ended: Ended[] = [];
   /** The node that sent the last response, or that a refusal named as the leader. */
   likelyLeader: NodeId = NOBODY;
+  private readonly endedMax: number;
   private lastSequence = 0;
   /** The highest sequence number that has been sent. */
   private lastStarted = 0;
@@ -123,9 +126,13 @@ export class Client {
   /** For a change or a transfer: the node of each attempt that was not refused, and `NOBODY` for those before a `retry`. Replaced, never changed. */
   private unrefused: readonly NodeId[] = [];
 
-  /** `number` identifies the client's session. No other client of the cluster may ever use it. */
-  constructor(number: number) {
+  /**
+   * `number` identifies the client's session. No other client of the cluster may ever use it.
+   * `endedMax`: how many outcomes stay in `ended`.
+   */
+  constructor(number: number, endedMax = ENDED_MAX) {
     this.number = number;
+    this.endedMax = endedMax;
   }
 
   /** The sequence number of the last queued operation. 0 before the first. */
@@ -154,7 +161,7 @@ export class Client {
     return sequence;
   }
 
-  /** The latest outcome of a request. Undefined while it is in progress. */
+  /** The latest outcome of a request. Undefined while it is in progress, or no longer in `ended`. */
   outcomeOf(sequence: number): Ended | undefined {
     return this.ended.findLast((ended) => ended.request.sequence === sequence);
   }
@@ -225,7 +232,7 @@ export class Client {
   }
 
   copy(): Client {
-    const copy = new Client(this.number);
+    const copy = new Client(this.number, this.endedMax);
     copy.queue = this.queue.slice();
     copy.outstanding = this.outstanding === null ? null : copyOf(this.outstanding);
     copy.ended = this.ended.slice();
@@ -316,7 +323,7 @@ export class Client {
     this.outstanding = null;
     const refusal = outstanding.refused?.answer ?? null;
     const ended = { request, operation, submittedAt, endedAt: now, answeredBy, outcome, refusal };
-    this.ended.push(ended);
+    if (this.ended.push(ended) > this.endedMax) this.ended.shift();
     out.ended.push(ended);
   }
 }

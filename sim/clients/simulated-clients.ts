@@ -35,7 +35,7 @@ const NODE_IDS_BY_COUNT: (readonly NodeId[] | undefined)[] = [];
 export function clientOf(world: World, number: number): Client {
   let client = world.clients.get(number);
   if (client === undefined) {
-    client = new Client(number);
+    client = new Client(number, Infinity);
     world.clients.set(number, client);
   }
   return client;

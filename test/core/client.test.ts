@@ -113,3 +113,15 @@ test('the outcome of a retried request is that of the retry', () => {
   client.receive(0, { client: 1, sequence }, { ok: false, reason: 'leads-already' }, 11, ...rest);
   expect(client.outcomeOf(sequence)?.outcome.status).toBe('ok');
 });
+
+test('a client and its copy keep only the latest outcomes', () => {
+  let client = new Client(1);
+  const out: Outbox = { requests: [], ended: [] };
+  for (let now = 0; now <= 1200; now++) {
+    if (now === 1100) client = client.copy();
+    client.submit({ ask: PROMOTE, to: 0, redirects: true }, now);
+    client.advance(now, [0], { timeout: 1, retry: 5, pause: 2 }, out);
+  }
+  expect(out.ended).toHaveLength(1200);
+  expect(client.ended).toEqual(out.ended.slice(200));
+});
