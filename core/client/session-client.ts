@@ -26,8 +26,8 @@ export class SessionClient {
   /** Carries out the first operation of the queue, or first asks for its session. */
   private sender = new Client(NO_SESSION);
   private session = NO_SESSION;
-  /** When the cluster last showed that it has the session. */
-  private confirmedAt = -Infinity;
+  /** When the cluster last showed that it has the session. Null if there is none. */
+  private confirmedAt: number | null = null;
 
   /** Queues an operation. Returns its sequence number. */
   submit(operation: Operation, now: number): number {
@@ -51,7 +51,7 @@ export class SessionClient {
       const next = this.queue.at(0);
       if (next === undefined) return;
       // A command in an expired session would end as unknown, so an idle client checks its session.
-      const isSure = now - this.confirmedAt <= patience.retry;
+      const isSure = this.confirmedAt !== null && now - this.confirmedAt <= patience.retry;
       this.prepare(next, !isSure && needsSession(next.operation));
     }
     const own: Outbox = { requests: [], ended: [] };
@@ -96,7 +96,7 @@ export class SessionClient {
       this.confirmedAt = endedAt;
       return true;
     }
-    if ('reason' in outcome && outcome.reason === 'session-expired') this.confirmedAt = -Infinity;
+    if ('reason' in outcome && outcome.reason === 'session-expired') this.confirmedAt = null;
     else if (outcome.status === 'ok' && needsSession(operation)) this.confirmedAt = endedAt;
     out.ended.push({ ...last, operation: this.queue.shift()?.operation ?? operation });
     return true;
