@@ -16,13 +16,10 @@ import { changed, Changes, type ChangeWait } from './changes.ts';
 import type { Contacts } from './contacts.ts';
 import { proposeNote } from './notes.ts';
 import { Reads } from './reads.ts';
-import { isIssuedUpTo } from './sessions.ts';
 import type { CompleteSettings, Position } from './settings.ts';
 import { settled } from './synchronous.ts';
 import { failureOf, type OnError, rejected, type Reply, Waiting } from './waiting.ts';
 
-/** With three bytes for each character, such a command fits into gRPC's limit of 4 MB. */
-const COMMAND_SIZE_MAX = 1_000_000;
 /** The most characters in commands that are not yet committed and written. They share a record. */
 const BACKLOG_SIZE_MAX = 64_000_000;
 
@@ -151,7 +148,7 @@ export class Requests {
     if (log.lastIndex - commitIndex >= this.settings.requestsMax)
       return refused('too many uncommitted entries');
     if (ask.kind === 'session') return this.beginSession(ask, out);
-    const refusal = this.refusalOf(request, ask.command);
+    const refusal = this.refusalOf(ask.command);
     if (refusal !== undefined) {
       // An earlier copy of the request may have been applied.
       const earlier = this.applier.resultOf(request);
@@ -185,11 +182,8 @@ export class Requests {
   }
 
   /** The answer to a command that must stay out of the log. */
-  private refusalOf({ client }: RequestId, command: string): Answer | undefined {
-    const { machine, commandSizeMax } = this.settings;
-    const { log } = this.node;
-    const most =
-      commandSizeMax ?? (isIssuedUpTo(client, log.lastIndex) ? COMMAND_SIZE_MAX : Infinity);
+  private refusalOf(command: string): Answer | undefined {
+    const { machine, commandSizeMax: most } = this.settings;
     if (command.length > most) {
       const problem = `the command has ${command.length} characters, and commandSizeMax is ${most}`;
       return rejected(`${problem}: send the data in parts`);

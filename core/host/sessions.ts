@@ -23,7 +23,7 @@ export interface StoredSessions {
 }
 
 /** Whether an entry up to `index` can have issued this number. */
-export function isIssuedUpTo(client: number, index: LogIndex): boolean {
+function isIssuedUpTo(client: number, index: LogIndex): boolean {
   return client > ISSUED_BASE && client <= ISSUED_BASE + index;
 }
 

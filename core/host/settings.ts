@@ -63,8 +63,8 @@ export interface HostSettings {
   /** The most sessions that the cluster keeps open. The leader's value counts. Default 10,000. */
   readonly sessionsMax?: number;
   /**
-   * The most characters in a command. The bus must carry a message with one. Default: 1,000,000 in
-   * a session that the cluster has issued, and no limit for a client that chose its own number.
+   * The most characters in a command. The bus must carry a message with one. Default 1,000,000,
+   * which fits into gRPC's limit of 4 MB with three bytes for each character.
    */
   readonly commandSizeMax?: number;
   /** Refuse a change if its voters would have no quorum without the silent ones. Default true. */
@@ -82,7 +82,7 @@ export interface HostSettings {
   readonly onError?: (error: unknown) => void;
 }
 
-type WithoutDefault = 'clock' | 'snapshotEvery' | 'snapshotKeep' | 'commandSizeMax';
+type WithoutDefault = 'clock' | 'snapshotEvery' | 'snapshotKeep';
 
 export type CompleteSettings = Required<Omit<HostSettings, WithoutDefault>> & {
   readonly [Name in WithoutDefault]: HostSettings[Name];
@@ -116,7 +116,7 @@ export function completeSettings(given: HostSettings): CompleteSettings {
     snapshotLogSizeMin: given.snapshotLogSizeMin ?? 1_000_000,
     snapshotKeep: given.snapshotKeep ?? undefined,
     sessionsMax: given.sessionsMax ?? 10_000,
-    commandSizeMax: given.commandSizeMax ?? undefined,
+    commandSizeMax: given.commandSizeMax ?? 1_000_000,
     refusesUnsafeChanges: given.refusesUnsafeChanges ?? true,
     requestsMax: given.requestsMax ?? 1000,
     requestTicks: given.requestTicks ?? 10 * options.electionTimeoutTicksMax,

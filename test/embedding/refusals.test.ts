@@ -74,7 +74,7 @@ describe('a change of the members', () => {
 });
 
 describe('a request', () => {
-  it('with an oversized command is refused, by default only in an issued session', () => {
+  it('with an oversized command is refused, whoever has chosen the client number', () => {
     const cluster = new Hosts({ founders: [0] }).tick(30);
     const large = command('x'.repeat(1_000_001));
     expect(cluster.client().run(large)).toEqual({
@@ -83,7 +83,7 @@ describe('a request', () => {
       value:
         'the command has 1000001 characters, and commandSizeMax is 1000000: send the data in parts',
     });
-    expect(cluster.ask(large, ID)).toMatchObject({ ok: true });
+    expect(cluster.ask(large, ID)).toMatchObject({ isFinal: true });
     cluster.start(0, { commandSizeMax: 2 });
     cluster.tick(30);
     expect(cluster.ask(command('abc'))).toMatchObject({ isFinal: true });
