@@ -92,7 +92,7 @@ export class Host {
     this.applier = new Applier(machine, membersOf(founders), state);
     const { index: applied, term: appliedTerm } = this.applier.position;
     this.node = restoreNode(id, options, founders, { ...state, applied, appliedTerm });
-    this.writer = new Writer(this.node, owner, records.at(-1)?.checksum);
+    this.writer = new Writer(this.node, this.settings, owner, records.at(-1)?.checksum);
     this.jobs = new Jobs(this.settings.onError);
     this.contacts = new Contacts(this.node);
     const parts = [this.node, this.applier, this.contacts, this.settings] as const;

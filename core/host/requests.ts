@@ -20,9 +20,6 @@ import type { CompleteSettings, Position } from './settings.ts';
 import { settled } from './synchronous.ts';
 import { failureOf, type OnError, rejected, type Reply, Waiting } from './waiting.ts';
 
-/** The most characters in commands that are not yet committed and written. They share a record. */
-const BACKLOG_SIZE_MAX = 64_000_000;
-
 type Wait = Exclude<ChangeWait, Undecided> | ({ readonly kind: 'command' } & Position);
 type Undecided = Extract<ChangeWait, { kind: 'undecided' }>;
 
@@ -172,13 +169,14 @@ export class Requests {
   }
 
   private isBacklogFull(command: string): boolean {
+    const { requestsMax, backlogSizeMax } = this.settings;
     // The limit on their number is enough for small commands.
-    if (command.length * this.settings.requestsMax <= BACKLOG_SIZE_MAX) return false;
+    if (command.length * requestsMax <= backlogSizeMax) return false;
     const { log, commitIndex, stableIndex } = this.node;
     const backlog = log.entriesFrom(
       Math.max(log.baseIndex, Math.min(commitIndex, stableIndex)) + 1,
     );
-    return backlog.reduce((size, entry) => size + entry.command.length, 0) > BACKLOG_SIZE_MAX;
+    return backlog.reduce((size, entry) => size + entry.command.length, 0) > backlogSizeMax;
   }
 
   /** The answer to a command that must stay out of the log. */

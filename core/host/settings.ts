@@ -55,11 +55,15 @@ export interface HostSettings {
   readonly snapshotEvery?: number;
   /** By that default, a smaller snapshot counts as this many characters. Default 1,000,000. */
   readonly snapshotLogSizeMin?: number;
+  /** By that default, so many characters of a snapshot get their checksum in a tick. Default 2,000,000. */
+  readonly snapshotSizePerTick?: number;
   /**
    * At least this many entries that a snapshot covers stay in the log. Default 100, and without
    * `snapshotEvery` fewer if they are large.
    */
   readonly snapshotKeep?: number;
+  /** A slower checkpoint counts as a stalled disk. Default: 50 of the longest election timeouts. */
+  readonly checkpointTicks?: number;
   /** The most sessions that the cluster keeps open. The leader's value counts. Default 10,000. */
   readonly sessionsMax?: number;
   /**
@@ -71,6 +75,10 @@ export interface HostSettings {
   readonly refusesUnsafeChanges?: boolean;
   /** The most requests in progress, and the most uncommitted entries. Default 1,000. */
   readonly requestsMax?: number;
+  /** The most characters in commands that are not yet committed and written. Default 64,000,000. */
+  readonly backlogSizeMax?: number;
+  /** The most messages that wait for one write. Older ones are lost. Default 1,000. */
+  readonly heldMessagesMax?: number;
   /** Ticks until the host gives up on a request. Default: ten of the longest election timeouts. */
   readonly requestTicks?: number;
   /** Called with each event of the core, such as a committed configuration. */
@@ -92,10 +100,14 @@ export type CompleteSettings = Required<Omit<HostSettings, WithoutDefault>> & {
 const LEAST = {
   snapshotEvery: 0,
   snapshotLogSizeMin: 1,
+  snapshotSizePerTick: 1,
   snapshotKeep: 0,
+  checkpointTicks: 1,
   sessionsMax: 1,
   commandSizeMax: 0,
   requestsMax: 1,
+  backlogSizeMax: 0,
+  heldMessagesMax: 1,
   requestTicks: 1,
 } as const;
 
@@ -114,11 +126,15 @@ export function completeSettings(given: HostSettings): CompleteSettings {
     clock: given.clock ?? undefined,
     snapshotEvery: given.snapshotEvery ?? undefined,
     snapshotLogSizeMin: given.snapshotLogSizeMin ?? 1_000_000,
+    snapshotSizePerTick: given.snapshotSizePerTick ?? 2_000_000,
     snapshotKeep: given.snapshotKeep ?? undefined,
+    checkpointTicks: given.checkpointTicks ?? 50 * options.electionTimeoutTicksMax,
     sessionsMax: given.sessionsMax ?? 10_000,
     commandSizeMax: given.commandSizeMax ?? 1_000_000,
     refusesUnsafeChanges: given.refusesUnsafeChanges ?? true,
     requestsMax: given.requestsMax ?? 1000,
+    backlogSizeMax: given.backlogSizeMax ?? 64_000_000,
+    heldMessagesMax: given.heldMessagesMax ?? 1000,
     requestTicks: given.requestTicks ?? 10 * options.electionTimeoutTicksMax,
     onEvent: given.onEvent ?? (() => undefined),
     onError: given.onError ?? (() => undefined),

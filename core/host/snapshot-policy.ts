@@ -21,8 +21,6 @@ const ENTRY_OVERHEAD = 100;
 const KEPT = 100;
 /** A leader waits for a lagging follower until the log is this many times as large as is due. */
 const OVERDUE = 4;
-/** How many characters are summed in a tick. A large state at once would hold up heartbeats. */
-const SUMMED_PER_TICK = 2_000_000;
 
 export class SnapshotPolicy {
   private readonly node: Node;
@@ -65,12 +63,14 @@ export class SnapshotPolicy {
     const needed = this.neededAfter();
     this.restart();
     this.begun = { index: this.applier.position.index, data, sum: new TextSum(data), needed };
-    const isAtOnce = data.length <= SUMMED_PER_TICK || this.settings.snapshotEvery !== undefined;
-    if (isAtOnce) this.advance(Infinity, out);
+    // The checksum of a large state would hold up heartbeats.
+    const { snapshotSizePerTick, snapshotEvery } = this.settings;
+    if (data.length <= snapshotSizePerTick || snapshotEvery !== undefined)
+      this.advance(Infinity, out);
   }
 
   tick(out: Output): void {
-    this.advance(SUMMED_PER_TICK, out);
+    this.advance(this.settings.snapshotSizePerTick, out);
   }
 
   private advance(count: number, out: Output): void {

@@ -4,12 +4,7 @@
 import type { LogIndex, Node, Write, WritePosition } from '../index.ts';
 import type { Outgoing } from './messenger.ts';
 import { sealed, type StoredRecord } from './records.ts';
-
-/** A stalled disk must not fill the memory. Older messages are lost, which Raft tolerates. */
-const HELD_MAX = 1000;
-
-/** A checkpoint may take this many of the longest election timeouts. A longer one is a stall. */
-const CHECKPOINT_TIMEOUTS = 50;
+import type { CompleteSettings } from './settings.ts';
 
 export interface Batch {
   position: WritePosition;
@@ -21,6 +16,7 @@ export interface Batch {
 
 export class Writer {
   private readonly node: Node;
+  private readonly settings: CompleteSettings;
   private readonly owner: string;
   private lastChecksum: number | undefined;
   /** What the store is writing, and what has changed since it began. */
@@ -30,8 +26,14 @@ export class Writer {
   private beganAt = 0;
   private checkpointAt = -Infinity;
 
-  constructor(node: Node, owner: string, lastChecksum: number | undefined) {
+  constructor(
+    node: Node,
+    settings: CompleteSettings,
+    owner: string,
+    lastChecksum: number | undefined,
+  ) {
     this.node = node;
+    this.settings = settings;
     this.owner = owner;
     this.lastChecksum = lastChecksum;
   }
@@ -43,7 +45,7 @@ export class Writer {
 
   tick(): void {
     this.ticks += 1;
-    const most = CHECKPOINT_TIMEOUTS * this.node.options.electionTimeoutTicksMax;
+    const most = this.settings.checkpointTicks;
     if (this.current?.needsCheckpoint === true && this.ticks - this.beganAt <= most)
       this.checkpointAt = this.ticks;
   }
@@ -66,7 +68,9 @@ export class Writer {
   /** Keeps a message until all writes so far are durable. Returns false if they already are. */
   hold(outgoing: Outgoing): boolean {
     const batch = this.next ?? this.current;
-    if (batch !== null && batch.held.push(outgoing) > HELD_MAX) batch.held.shift();
+    // A stalled disk must not fill the memory, and Raft tolerates lost messages.
+    if (batch !== null && batch.held.push(outgoing) > this.settings.heldMessagesMax)
+      batch.held.shift();
     return batch !== null;
   }
 
