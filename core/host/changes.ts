@@ -41,10 +41,12 @@ export class Changes {
     this.settings = settings;
   }
 
+  /** `waited`: for how many ticks the request has been undecided. */
   begin(
     leader: Leader,
     request: RequestId,
     change: MemberChange,
+    waited: number,
     out: Output,
   ): Answer | ChangeWait {
     const { node, applier } = this;
@@ -74,8 +76,14 @@ export class Changes {
       return rejected(`n${reused} was a member before, and ids are never reused: choose a new id`);
     const why = this.dangerOf(members);
     if (why !== undefined) {
-      // A new leader may not have heard from a healthy peer yet.
-      if (leader.ticks < node.options.electionTimeoutTicksMin) return { kind: 'undecided', change };
+      // The leader may not have heard from a healthy node yet, because one of the two is new.
+      const timeout = node.options.electionTimeoutTicksMin;
+      const isAsking = members.voters
+        .filter((id) => !isMember(configuration, id))
+        .map((id) => this.contacts.probes.ask(id, out))
+        .includes(undefined);
+      if ((isAsking && waited < timeout) || leader.ticks < timeout)
+        return { kind: 'undecided', change };
       return onceApplied(proposeNote(node, request, { refused: why }, out), rejected(why));
     }
     const outcome = changeConfiguration(node, members, request, out);
@@ -106,7 +114,7 @@ export class Changes {
     const silent = this.contacts.missingFromQuorum(wanted).map((id) => `n${id}`);
     if (silent.length === 0) return undefined;
     const [verb, them] = silent.length === 1 ? ['has', 'it'] : ['have', 'them'];
-    return `the voters {${wanted.join(' ')}} would have no quorum, because ${silent.join(' and ')} ${verb} been silent for an election timeout: start ${them} again, or remove ${them} first`;
+    return `the voters {${wanted.join(' ')}} would have no quorum, because ${silent.join(' and ')} ${verb} been silent for an election timeout: start ${them}, or leave ${them} out`;
   }
 }
 

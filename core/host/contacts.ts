@@ -1,21 +1,25 @@
 // When a node last heard from each peer, and what a leader concludes from that.
 
 import { majorityOf, type Node, type NodeId } from '../index.ts';
+import { Probes } from './probes.ts';
 
 /** A peer that copies a large state can be silent for this many of the longest timeouts. */
 const PAUSE_MAX = 5;
 
 export class Contacts {
+  readonly probes: Probes;
   private readonly node: Node;
   private readonly heardAt = new Map<NodeId, number>();
   private ticks = 0;
 
   constructor(node: Node) {
     this.node = node;
+    this.probes = new Probes(node);
   }
 
   tick(): void {
     this.ticks += 1;
+    this.probes.tick();
   }
 
   hear(peer: NodeId): void {
@@ -27,16 +31,15 @@ export class Contacts {
     return this.silenceOf(peer) < PAUSE_MAX * this.node.options.electionTimeoutTicksMax;
   }
 
-  /**
-   * Those of `voters` that have been silent for an election timeout, if the others are no quorum.
-   * Otherwise none. A node that is being added counts as alive, because it cannot have answered.
-   */
+  /** Whether another node has been silent for an election timeout, or was never heard. */
+  isSilent(peer: NodeId): boolean {
+    const { id, options } = this.node;
+    return peer !== id && this.silenceOf(peer) >= options.electionTimeoutTicksMin;
+  }
+
+  /** Those of `voters` that are silent, if the others are no quorum. Otherwise none. */
   missingFromQuorum(voters: readonly NodeId[]): NodeId[] {
-    const { id, role, options } = this.node;
-    const isPeer = (one: NodeId): boolean => role.kind === 'leader' && role.targets.includes(one);
-    const silent = voters.filter(
-      (one) => one !== id && isPeer(one) && this.silenceOf(one) >= options.electionTimeoutTicksMin,
-    );
+    const silent = voters.filter((one) => this.isSilent(one));
     return voters.length - silent.length < majorityOf(voters) ? silent : [];
   }
 

@@ -149,7 +149,9 @@ export class Host {
     if (message.to !== this.node.id) return;
     this.call((node, out) => {
       this.contacts.hear(message.from);
-      step(node, this.messenger.admit(message, respond), out);
+      const admitted = this.messenger.admit(message, respond);
+      if (this.contacts.probes.take(admitted, out)) this.requests.reconsider(out);
+      else step(node, admitted, out);
     });
   }
 

@@ -62,8 +62,10 @@ export class Requests {
 
   /** Looks again at the changes that the leader could not decide. */
   reconsider(out: Output): void {
-    for (const { wait, reply } of this.undecided) {
-      const begun = this.begin(wait.request, { kind: 'change', change: wait.change }, out);
+    for (const waiter of this.undecided) {
+      const { wait, reply } = waiter;
+      const ask = { kind: 'change', change: wait.change } as const;
+      const begun = this.begin(wait.request, ask, this.undecided.ageOf(waiter), out);
       if (!('ok' in begun) && begun.kind === 'undecided') continue;
       this.undecided.forget(wait);
       if ('ok' in begun) reply(begun);
@@ -117,7 +119,7 @@ export class Requests {
 
   private take(request: RequestId, ask: Written, reply: Reply, out: Output): void {
     if (ask.kind === 'command' && this.joins(request, reply)) return;
-    const begun = this.begin(request, ask, out);
+    const begun = this.begin(request, ask, 0, out);
     if ('ok' in begun) reply(begun);
     else if (begun.kind === 'undecided') this.undecided.add({ ...begun, request }, reply);
     else this.logged.add({ ...begun, request }, reply);
@@ -138,10 +140,15 @@ export class Requests {
     return false;
   }
 
-  private begin(request: RequestId, ask: Written, out: Output): Answer | Wait | Undecided {
+  private begin(
+    request: RequestId,
+    ask: Written,
+    waited: number,
+    out: Output,
+  ): Answer | Wait | Undecided {
     const { role, leaderId, log, commitIndex } = this.node;
     if (role.kind !== 'leader') return { ok: false, reason: 'not-leader', leader: leaderId };
-    if (ask.kind === 'change') return this.changes.begin(role, request, ask.change, out);
+    if (ask.kind === 'change') return this.changes.begin(role, request, ask.change, waited, out);
     if (log.lastIndex - commitIndex >= this.settings.requestsMax)
       return refused('too many uncommitted entries');
     if (ask.kind === 'session') return this.beginSession(ask, out);

@@ -29,6 +29,11 @@ export class Waiting<Wait> {
     return this.waiters.values();
   }
 
+  /** For how many ticks a request has waited. */
+  ageOf({ since }: Waiter<Wait>): number {
+    return this.ticks - since;
+  }
+
   add(wait: Wait, reply: Reply): void {
     this.waiters.set(wait, { wait, reply, since: this.ticks, others: [] });
   }

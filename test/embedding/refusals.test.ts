@@ -30,12 +30,33 @@ describe('a change of the members', () => {
     expect(cluster.ask(command('a'))).toMatchObject({ ok: true });
   });
 
-  it('may remove the silent voter, or add a node that has not started', () => {
-    for (const kind of ['remove', 'add', 'add-learner'] as const) {
+  it('may remove the silent voter, or add a learner that has not started', () => {
+    for (const kind of ['remove', 'add-learner', 'add-then-promote'] as const) {
       const { cluster, dead } = withOneDead();
       cluster.send(change({ kind, node: kind === 'remove' ? dead : 3 }));
       expect(cluster.hosts[cluster.leader].status.configurationIndex).toBe(2);
     }
+  });
+
+  it.each(['add', 'replace', 'set'] as const)('by %s needs its new voter to run', (kind) => {
+    const { cluster, dead, alive } = withOneDead();
+    const wanted = {
+      add: change({ kind: 'add', node: 3 }),
+      replace: change({ kind: 'replace', node: alive, by: 3 }),
+      set: change({ kind: 'set', voters: [cluster.leader, dead, 3] }),
+    }[kind];
+    expect(cluster.ask(wanted)).toMatchObject({
+      isFinal: true,
+      why: expect.stringContaining(`n${dead} and n3 have been silent`) as unknown,
+    });
+    expect(cluster.ask(command('a'))).toMatchObject({ ok: true });
+    cluster.start(3);
+    expect(cluster.ask(wanted)).toMatchObject({ kind: 'changed' });
+  });
+
+  it('may add a voter that has not started, if the others are a quorum', () => {
+    const cluster = new Hosts().tick(50);
+    expect(cluster.ask(change({ kind: 'add', node: 3 }))).toMatchObject({ kind: 'changed' });
   });
 
   it('is not checked if the setting is off', () => {
