@@ -12,10 +12,12 @@ import {
   type NodeId,
   type RequestId,
   type Snapshot,
+  type Term,
 } from '../index.ts';
-import { noteIn } from './notes.ts';
+import { noteIn, textOf, valueIn } from './notes.ts';
+import { LOST } from './session-rows.ts';
 import { Sessions, type StoredSessions } from './sessions.ts';
-import type { Position, StateMachine } from './settings.ts';
+import type { CompleteSettings, Position, StateMachine } from './settings.ts';
 import { checkSynchronous, settled } from './synchronous.ts';
 
 /** `unknown`: the sessions no longer have the result of this request. */
@@ -26,22 +28,26 @@ const DONE: Applied = { outcome: 'done', value: '' };
 export class Applier {
   /** The last entry that the state contains. */
   position: Position = { index: 0, term: 0 };
-  sessions = new Sessions();
+  sessions: Sessions;
   private readonly isDurable: boolean;
   /** What is committed but not applied, in order, each with the tick in which it arrived. */
   private queue: { readonly item: Entry | Snapshot; readonly since: number }[] = [];
   private ticks = 0;
   private readonly machine: StateMachine;
+  private readonly responsesSizeMax: number;
   private readonly usedIds: Set<NodeId>;
 
   /**
    * Errors: throws if the state machine is asynchronous, or is durable and does not fit the log. It
    * is then unchanged.
    */
-  constructor(machine: StateMachine, founders: readonly NodeId[], state: DurableState) {
+  constructor(settings: CompleteSettings, founders: readonly NodeId[], state: DurableState) {
+    const { machine, responsesSizeMax } = settings;
     const { applied } = machine;
     const { snapshot, entries } = state;
     this.machine = machine;
+    this.responsesSizeMax = responsesSizeMax;
+    this.sessions = new Sessions(responsesSizeMax);
     this.usedIds = new Set(founders);
     this.isDurable = applied !== undefined;
     checkSynchronous(machine);
@@ -60,6 +66,11 @@ export class Applier {
   /** For how long the state has lacked something that the node knows to be committed. */
   get lagTicks(): number {
     return this.ticks - (this.queue.at(0)?.since ?? this.ticks);
+  }
+
+  /** Whether the state has all entries of the terms before this one. */
+  hasReached(term: Term): boolean {
+    return this.position.term >= term;
   }
 
   tick(): void {
@@ -97,15 +108,14 @@ export class Applier {
     const data: unknown = settled('snapshot', this.machine.snapshot());
     if (typeof data !== 'string') throw new TypeError('machine.snapshot must return a string');
     const header = { ...this.sessions.stored(), usedIds: [...this.usedIds] };
-    return `${JSON.stringify(header)}\n${data}`;
+    return `${textOf(header, this.sessions.isUpgraded)}\n${data}`;
   }
 
   /** The result of a request. Undefined if it has not been applied, or has no session. */
   resultOf(request: RequestId): Result | undefined {
-    const known = this.sessions.check(request);
-    if (known.kind === 'fresh') return undefined;
-    if (known.kind === 'expired' || known.response === '?') return 'unknown';
-    const { response } = known;
+    const response = this.sessions.responseTo(request);
+    if (response === undefined) return undefined;
+    if (response === LOST) return 'unknown';
     return { outcome: response.startsWith('!') ? 'mismatch' : 'done', value: response.slice(1) };
   }
 
@@ -117,9 +127,12 @@ export class Applier {
     const { index, term, kind, configuration, request } = entry;
     this.position = { index, term };
     if (configuration !== null) for (const id of membersOf(configuration)) this.usedIds.add(id);
-    const { sessionsMax, refused = '' } = noteIn(entry);
+    const { rules, session, sessionsMax, refused = '' } = noteIn(entry);
+    if (rules !== undefined) this.sessions.adopt(rules);
+    if (session !== undefined)
+      return { outcome: 'done', value: `${this.sessions.open(index, session.capacity)}` };
     if (sessionsMax !== undefined)
-      return { outcome: 'done', value: `${this.sessions.open(index, sessionsMax)}` };
+      return { outcome: 'done', value: `${this.sessions.older.open(index, sessionsMax)}` };
     // A change enters its session with its first entry, because C-new may not name the request.
     const known = this.resultOf(request);
     if (known !== undefined) return known;
@@ -136,10 +149,10 @@ export class Applier {
   private readHeader({ index, term, data, configuration }: Snapshot): string {
     const end = data.indexOf('\n');
     try {
-      const { usedIds = membersOf(configuration), ...sessions } = JSON.parse(
+      const { usedIds = membersOf(configuration), ...sessions } = valueIn(
         end < 0 ? data : data.slice(0, end),
       ) as StoredSessions & { usedIds?: NodeId[] };
-      this.sessions = new Sessions(sessions);
+      this.sessions = new Sessions(this.responsesSizeMax, sessions);
       for (const id of usedIds) this.usedIds.add(id);
     } catch (cause) {
       const problem = `the snapshot at index ${index} was not taken by a Host`;
@@ -151,7 +164,7 @@ export class Applier {
 }
 
 function responseOf(result: Result): string {
-  if (result === 'unknown') return '?';
+  if (result === 'unknown') return LOST;
   return `${result.outcome === 'done' ? '=' : '!'}${result.value}`;
 }
 

@@ -18,13 +18,16 @@ import type { Applier } from './applier.ts';
 import type { Contacts } from './contacts.ts';
 import { proposeNote } from './notes.ts';
 import type { CompleteSettings, Position } from './settings.ts';
+import type { Upgrade } from './upgrade.ts';
 import { rejected } from './waiting.ts';
 
 /** What a change waits for: its entry, the entry that records its refusal, or news of peers. */
 export type ChangeWait =
   | ({ readonly kind: 'change'; readonly change: MemberChange } & Position)
   | ({ readonly kind: 'no-change'; readonly refusal: Answer } & Position)
-  | { readonly kind: 'undecided'; readonly change: MemberChange };
+  | typeof UNDECIDED;
+
+export const UNDECIDED = { kind: 'undecided' } as const;
 
 const EXPIRED: Answer = { ok: false, reason: 'session-expired' };
 
@@ -33,12 +36,20 @@ export class Changes {
   private readonly applier: Applier;
   private readonly contacts: Contacts;
   private readonly settings: CompleteSettings;
+  private readonly upgrade: Upgrade;
 
-  constructor(node: Node, applier: Applier, contacts: Contacts, settings: CompleteSettings) {
+  constructor(
+    node: Node,
+    applier: Applier,
+    contacts: Contacts,
+    settings: CompleteSettings,
+    upgrade: Upgrade,
+  ) {
     this.node = node;
     this.applier = applier;
     this.contacts = contacts;
     this.settings = settings;
+    this.upgrade = upgrade;
   }
 
   /** `waited`: for how many ticks the request has been undecided. */
@@ -67,25 +78,17 @@ export class Changes {
     if (earlier?.outcome === 'mismatch' && earlier.value !== '') return rejected(earlier.value);
     if (earlier?.outcome === 'mismatch') return { ok: false, reason: 'no-change', configuration };
     if (earlier !== undefined) return changed(change, configuration, index) ?? EXPIRED;
-    if (this.isBeingRefused(request)) return { kind: 'undecided', change };
+    if (this.isBeingRefused(request)) return UNDECIDED;
     const members = membersAfter(configuration, change);
     const reused = [...members.voters, ...members.learners].find(
       (id) => applier.hasBeenMember(id) && !isMember(configuration, id),
     );
     if (reused !== undefined)
       return rejected(`n${reused} was a member before, and ids are never reused: choose a new id`);
-    const why = this.dangerOf(members);
-    if (why !== undefined) {
-      // The leader may not have heard from a healthy node yet, because one of the two is new.
-      const timeout = node.options.electionTimeoutTicksMin;
-      const isAsking = members.voters
-        .filter((id) => !isMember(configuration, id))
-        .map((id) => this.contacts.probes.ask(id, out))
-        .includes(undefined);
-      if ((isAsking && waited < timeout) || leader.ticks < timeout)
-        return { kind: 'undecided', change };
+    const why = this.objectionTo(members, leader, waited, out);
+    if (why === UNDECIDED) return why;
+    if (typeof why === 'string')
       return onceApplied(proposeNote(node, request, { refused: why }, out), rejected(why));
-    }
     const outcome = changeConfiguration(node, members, request, out);
     if (outcome.ok) return { kind: 'change', change, index: outcome.index, term: outcome.term };
     if (outcome.reason !== 'no-change') return outcome;
@@ -104,6 +107,28 @@ export class Changes {
           request.client === client &&
           request.sequence === sequence,
       );
+  }
+
+  private objectionTo(
+    members: Members,
+    leader: Leader,
+    waited: number,
+    out: Output,
+  ): string | typeof UNDECIDED | undefined {
+    const { configuration, options } = this.node;
+    const { isDone: isUpgraded } = this.upgrade;
+    const danger = this.dangerOf(members);
+    if (danger === undefined && !isUpgraded) return undefined;
+    const added = [...members.voters, ...members.learners].filter(
+      (id) => !isMember(configuration, id),
+    );
+    const releases = added.map((id) => this.contacts.probes.ask(id, out));
+    if (isUpgraded && releases.includes('older'))
+      return `n${added[releases.indexOf('older')]} runs a release before 2.0, and this cluster has been upgraded: upgrade that node first`;
+    // The leader may not have heard from a healthy node yet, because one of the two is new.
+    const timeout = options.electionTimeoutTicksMin;
+    if (releases.includes(undefined) && waited < timeout) return UNDECIDED;
+    return danger !== undefined && leader.ticks < timeout ? UNDECIDED : danger;
   }
 
   /** Why the cluster would stop with these members. etcd's strict reconfiguration check. */

@@ -84,12 +84,12 @@ export class Host {
    */
   constructor(settings: HostSettings) {
     this.settings = completeSettings(settings);
-    const { id, machine, store, bus, options } = this.settings;
+    const { id, store, bus, options } = this.settings;
     const founders = configurationOf(this.settings.founders, this.settings.learners);
     const owner = ownerOf(id, founders);
     const records = store.read();
     const state = stateIn(records, owner);
-    this.applier = new Applier(machine, membersOf(founders), state);
+    this.applier = new Applier(this.settings, membersOf(founders), state);
     const { index: applied, term: appliedTerm } = this.applier.position;
     this.node = restoreNode(id, options, founders, { ...state, applied, appliedTerm });
     this.writer = new Writer(this.node, this.settings, owner, records.at(-1)?.checksum);

@@ -2,12 +2,12 @@
 // it has no I/O, clock or randomness of its own. See docs/internals/embedding.md.
 //
 // host.ts passes each input to the core, and hands the output to four parts: writer.ts stores,
-// messenger.ts sends, applier.ts applies, and requests.ts answers clients, with reads.ts and
-// changes.ts. snapshot-policy.ts keeps the log short. settings.ts and records.ts check what a node
+// messenger.ts sends, applier.ts applies, and requests.ts answers clients, with reads.ts,
+// changes.ts and upgrade.ts. snapshot-policy.ts keeps the log short. settings.ts and records.ts check what a node
 // starts with.
 
 export { Host, type HostStatus } from './host.ts';
 export { FIRST_RECORD, type StoredRecord } from './records.ts';
 export type { HostSettings, StateMachine, Store } from './settings.ts';
-export { noteIn } from './notes.ts';
+export { noteIn, valueIn } from './notes.ts';
 export { Sessions, type StoredSessions } from './sessions.ts';

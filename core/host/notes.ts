@@ -10,11 +10,36 @@ import {
   type RequestId,
 } from '../index.ts';
 
+/**
+ * Begins a note or a snapshot that a host of 1.2 would misread. It is no JSON, so that host stops,
+ * and its error quotes these words.
+ */
+const NEEDS_UPGRADE = 'needs 2.0 ';
+
+/** Ends the rules of 1.2, or changes a limit afterwards. */
+export interface Rules {
+  readonly chosenMax: number;
+  /** So many of the most recently used sessions of 1.2 stay open. */
+  readonly keeps: number;
+}
+
 export interface Note {
+  readonly rules?: Rules;
   /** Issues a session. The leader's limit is in the log, so that all nodes expire the same ones. */
+  readonly session?: { readonly capacity: number };
+  /** Issues a session as 1.2 does. */
   readonly sessionsMax?: number;
   /** Why the entry's request, a membership change, is refused. */
   readonly refused?: string;
+}
+
+export function textOf(value: object, needsUpgrade: boolean): string {
+  return (needsUpgrade ? NEEDS_UPGRADE : '') + JSON.stringify(value);
+}
+
+/** The inverse of `textOf`. */
+export function valueIn(text: string): unknown {
+  return JSON.parse(text.startsWith(NEEDS_UPGRADE) ? text.slice(NEEDS_UPGRADE.length) : text);
 }
 
 export function proposeNote(
@@ -23,9 +48,9 @@ export function proposeNote(
   note: Note,
   out: Output,
 ): ProposalOutcome {
-  return appendNote(node, request, JSON.stringify(note), out);
+  return appendNote(node, request, textOf(note, note.rules !== undefined), out);
 }
 
 export function noteIn({ kind, command }: Pick<Entry, 'kind' | 'command'>): Note {
-  return kind === 'no-op' && command !== '' ? (JSON.parse(command) as Note) : {};
+  return kind === 'no-op' && command !== '' ? (valueIn(command) as Note) : {};
 }

@@ -3,6 +3,7 @@
 import type { Answer, Ask, SessionAsk } from '../client/index.ts';
 import {
   type Entry,
+  type Leader,
   NO_REQUEST,
   type Node,
   type Output,
@@ -12,16 +13,17 @@ import {
   transferLeadership,
 } from '../index.ts';
 import type { Applier, Result } from './applier.ts';
-import { changed, Changes, type ChangeWait } from './changes.ts';
+import { changed, Changes, type ChangeWait, UNDECIDED } from './changes.ts';
 import type { Contacts } from './contacts.ts';
 import { proposeNote } from './notes.ts';
 import { Reads } from './reads.ts';
 import type { CompleteSettings, Position } from './settings.ts';
 import { settled } from './synchronous.ts';
-import { failureOf, type OnError, rejected, type Reply, Waiting } from './waiting.ts';
+import { Upgrade } from './upgrade.ts';
+import { failureOf, type OnError, refused, rejected, type Reply, Waiting } from './waiting.ts';
 
 type Wait = Exclude<ChangeWait, Undecided> | ({ readonly kind: 'command' } & Position);
-type Undecided = Extract<ChangeWait, { kind: 'undecided' }>;
+type Undecided = typeof UNDECIDED;
 
 export class Requests {
   readonly reads: Reads;
@@ -29,10 +31,14 @@ export class Requests {
   private readonly applier: Applier;
   private readonly settings: CompleteSettings;
   private readonly onError: OnError;
+  private readonly upgrade: Upgrade;
   private readonly changes: Changes;
   /** Those that wait for an entry. */
   private readonly logged = new Waiting<Wait & { readonly request: RequestId }>();
-  private readonly undecided = new Waiting<Undecided & { readonly request: RequestId }>();
+  private readonly undecided = new Waiting<{
+    readonly request: RequestId;
+    readonly ask: Written;
+  }>();
 
   constructor(
     node: Node,
@@ -46,7 +52,8 @@ export class Requests {
     this.settings = settings;
     this.onError = onError;
     this.reads = new Reads(node, applier, settings, onError);
-    this.changes = new Changes(node, applier, contacts, settings);
+    this.upgrade = new Upgrade(node, applier, contacts, settings);
+    this.changes = new Changes(node, applier, contacts, settings, this.upgrade);
   }
 
   serve(request: RequestId, ask: Ask | SessionAsk, reply: Reply, out: Output): void {
@@ -60,12 +67,11 @@ export class Requests {
     else this.take(ask.kind === 'session' ? NO_REQUEST : request, ask, reply, out);
   }
 
-  /** Looks again at the changes that the leader could not decide. */
+  /** Looks again at the requests that the leader could not decide. */
   reconsider(out: Output): void {
     for (const waiter of this.undecided) {
       const { wait, reply } = waiter;
-      const ask = { kind: 'change', change: wait.change } as const;
-      const begun = this.begin(wait.request, ask, this.undecided.ageOf(waiter), out);
+      const begun = this.begin(wait.request, wait.ask, this.undecided.ageOf(waiter), out);
       if (!('ok' in begun) && begun.kind === 'undecided') continue;
       this.undecided.forget(wait);
       if ('ok' in begun) reply(begun);
@@ -121,7 +127,7 @@ export class Requests {
     if (ask.kind === 'command' && this.joins(request, reply)) return;
     const begun = this.begin(request, ask, 0, out);
     if ('ok' in begun) reply(begun);
-    else if (begun.kind === 'undecided') this.undecided.add({ ...begun, request }, reply);
+    else if (begun.kind === 'undecided') this.undecided.add({ request, ask }, reply);
     else this.logged.add({ ...begun, request }, reply);
   }
 
@@ -148,10 +154,12 @@ export class Requests {
   ): Answer | Wait | Undecided {
     const { role, leaderId, log, commitIndex } = this.node;
     if (role.kind !== 'leader') return { ok: false, reason: 'not-leader', leader: leaderId };
+    const doubt = this.upgrade.admit(role, request, out);
+    if (doubt !== undefined) return doubt;
     if (ask.kind === 'change') return this.changes.begin(role, request, ask.change, waited, out);
     if (log.lastIndex - commitIndex >= this.settings.requestsMax)
       return refused('too many uncommitted entries');
-    if (ask.kind === 'session') return this.beginSession(ask, out);
+    if (ask.kind === 'session') return this.beginSession(role, ask, waited, out);
     const refusal = this.refusalOf(ask.command);
     if (refusal !== undefined) {
       // An earlier copy of the request may have been applied.
@@ -163,15 +171,23 @@ export class Requests {
     return outcome.ok ? { kind: 'command', index: outcome.index, term: outcome.term } : outcome;
   }
 
-  private beginSession({ previous }: SessionAsk, out: Output): Answer | Wait {
+  private beginSession(
+    leader: Leader,
+    { previous }: SessionAsk,
+    waited: number,
+    out: Output,
+  ): Answer | Wait | Undecided {
+    const { node, upgrade } = this;
+    const { sessions } = this.applier;
+    const isSoon = upgrade.advance(leader, out) === 'soon';
+    if (isSoon && waited < node.options.electionTimeoutTicksMin) return UNDECIDED;
     // If this leader is out of date, the next command ends as unknown, which is safe.
-    if (previous !== undefined && this.applier.sessions.isOpen(previous))
+    if (previous !== undefined && sessions.isGood(previous))
       return this.answerOf({ outcome: 'done', value: `${previous}` });
-    const { role } = this.node;
-    if (role.kind === 'leader' && role.transfer !== null)
-      return { ok: false, reason: 'transfer-in-progress', target: role.transfer.target };
-    const { sessionsMax } = this.settings;
-    const outcome = proposeNote(this.node, NO_REQUEST, { sessionsMax }, out);
+    if (leader.transfer !== null)
+      return { ok: false, reason: 'transfer-in-progress', target: leader.transfer.target };
+    const session = { capacity: this.settings.sessionsMax };
+    const outcome = proposeNote(node, NO_REQUEST, { session }, out);
     return outcome.ok ? { kind: 'command', index: outcome.index, term: outcome.term } : outcome;
   }
 
@@ -210,7 +226,3 @@ export class Requests {
 
 /** What goes through the log. */
 type Written = Extract<Ask, { kind: 'command' | 'change' }> | SessionAsk;
-
-function refused(why: string): Answer {
-  return { ok: false, reason: 'refused', why };
-}

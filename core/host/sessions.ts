@@ -1,96 +1,122 @@
-// The replicated client sessions, which let a command take effect once (thesis section 6.3).
+// The replicated client sessions, which let a command take effect once (thesis section 6.3). Which
+// sessions are open follows from the log alone.
 //
-// The cluster issues a session through the log, and its number follows from the entry's index. So
-// an issued number that is not in the table has expired, and nothing of it needs to be kept. A
-// client may also choose its own number. Then only a list of all forgotten numbers can tell an
-// expired session from a new one.
+// The cluster issues a session through the log, with a number from a range of its own. So such a
+// number that is not in the table has expired, and nothing of it needs to be kept. A client may also
+// choose its own number. Then only a list of all forgotten numbers can tell an expired session from
+// a new one.
 
-import { type LogIndex, type RequestId, type SessionCheck, SessionTable } from '../index.ts';
+import type { LogIndex, RequestId } from '../index.ts';
+import type { Rules } from './notes.ts';
+import { OLDER_BASE, OlderSessions } from './older-sessions.ts';
+import { LOST, type Row, SessionRows } from './session-rows.ts';
 
-/** Not a setting, because nodes with different values would apply different commands. */
-const SELF_CHOSEN_MAX = 1000;
-/** An issued number is this plus an index. It is part of the stored log, so it can never change. */
-const ISSUED_BASE = 7_000_000_000_000_000;
-/** Snapshots contain the last response of each session. Beyond this sum, the oldest ones expire. */
-const RESPONSES_SIZE_MAX = 16_000_000;
+/** Until the log sets another limit. Every release has this one. */
+export const CHOSEN_SESSIONS_MAX = 1000;
 
-type Row = readonly [client: number, sequence: number, response: string];
+/** The first numbers of two ranges of `SPAN` numbers. Stored logs depend on all three. */
+const ISSUED = Number.MIN_SAFE_INTEGER;
+const SPAN = 2 ** 51;
+const LENT = ISSUED + SPAN;
 
-/** The sessions in a snapshot. `issued` is missing until the cluster has issued one. */
+/** The sessions in a snapshot. A sequence of 0 in `sessions` marks a forgotten client. */
 export interface StoredSessions {
   readonly sessions: readonly Row[];
   readonly issued?: { readonly newest: number; readonly sessions: readonly Row[] };
-}
-
-/** Whether an entry up to `index` can have issued this number. */
-function isIssuedUpTo(client: number, index: LogIndex): boolean {
-  return client > ISSUED_BASE && client <= ISSUED_BASE + index;
+  /** Missing until the cluster is upgraded. */
+  readonly chosenMax?: number;
 }
 
 export class Sessions {
-  private readonly selfChosen: SessionTable;
-  /** By number. The least recently used session comes first. */
-  private readonly issued: Map<number, Row>;
-  private newest: number;
-  private responsesSize = 0;
+  /** Whether the log has ended the rules of 1.2. */
+  isUpgraded: boolean;
+  chosenMax: number;
+  readonly older: OlderSessions;
+  private readonly issued = new SessionRows();
+  private readonly chosen = new SessionRows();
+  private readonly forgotten = new Set<number>();
+  private readonly responsesSizeMax: number;
 
-  constructor({ sessions, issued }: StoredSessions = { sessions: [] }) {
-    this.selfChosen = SessionTable.of(SELF_CHOSEN_MAX, sessions);
-    this.issued = new Map(issued?.sessions.map((row) => [row[0], row]));
-    this.newest = issued?.newest ?? ISSUED_BASE;
-    for (const [, , response] of this.issued.values()) this.responsesSize += response.length;
-  }
-
-  /** Issues the session of the entry at `index`, and ends the oldest ones beyond `capacity`. */
-  open(index: LogIndex, capacity: number): number {
-    this.newest = ISSUED_BASE + index;
-    this.issued.set(this.newest, [this.newest, 0, '']);
-    this.expireUntil(() => this.issued.size <= capacity);
-    return this.newest;
-  }
-
-  isOpen(client: number): boolean {
-    return this.issued.has(client);
-  }
-
-  check(request: RequestId): SessionCheck {
-    if (request.sequence === 0 || !isIssuedUpTo(request.client, this.newest - ISSUED_BASE))
-      return this.selfChosen.check(request);
-    const row = this.issued.get(request.client);
-    if (row === undefined || request.sequence < row[1]) return { kind: 'expired' };
-    return request.sequence > row[1] ? { kind: 'fresh' } : { kind: 'duplicate', response: row[2] };
-  }
-
-  /** Stores the response to a request that `check` has found fresh. */
-  record(request: RequestId, response: string): void {
-    const { client, sequence } = request;
-    if (sequence === 0 || !this.issued.has(client)) {
-      this.selfChosen.record(request, response);
-      return;
+  constructor(responsesSizeMax: number, stored: StoredSessions = { sessions: [] }) {
+    this.responsesSizeMax = responsesSizeMax;
+    this.isUpgraded = stored.chosenMax !== undefined;
+    this.chosenMax = stored.chosenMax ?? CHOSEN_SESSIONS_MAX;
+    for (const row of stored.sessions) {
+      if (row[1] === 0) this.forgotten.add(row[0]);
+      else this.chosen.put(row);
     }
-    // Deleting it first moves it to the end, because a map keeps the order of insertion.
-    this.delete(client);
-    this.issued.set(client, [client, sequence, response]);
-    this.responsesSize += response.length;
-    this.expireUntil(() => this.responsesSize <= RESPONSES_SIZE_MAX || this.issued.size === 1);
+    for (const row of stored.issued?.sessions ?? []) this.issued.put(row);
+    this.older = new OlderSessions(this.issued, stored.issued?.newest ?? OLDER_BASE);
+  }
+
+  adopt({ chosenMax, keeps }: Rules): void {
+    // Nodes may disagree about the other sessions of 1.2.
+    if (!this.isUpgraded) this.issued.endWhile(() => this.issued.size > keeps);
+    this.isUpgraded = true;
+    this.chosenMax = chosenMax;
+    this.forgetOldest();
+  }
+
+  /**
+   * Issues the session of the entry at `index`, and ends the oldest ones beyond `capacity`. Before
+   * the upgrade, it only lends a number, which every release takes for one that a client has chosen.
+   */
+  open(index: LogIndex, capacity: number): number {
+    const client = numberOf(index, this.isUpgraded);
+    if (!this.isUpgraded) return client;
+    this.issued.put([client, 0, '']);
+    this.issued.endWhile(() => this.issued.size > capacity);
+    return client;
+  }
+
+  /** Whether an idle client should go on with this number, and needs no new one. */
+  isGood(client: number): boolean {
+    if (this.isUpgraded) return client < LENT && this.issued.has(client);
+    return client >= LENT && client < LENT + SPAN && this.chosen.has(client);
+  }
+
+  /** The response to a request, which may be `LOST`. Undefined if the request is yet to be applied. */
+  responseTo({ client, sequence }: RequestId): string | undefined {
+    if (sequence === 0) return undefined;
+    const isIssued = this.isIssued(client);
+    const row = (isIssued ? this.issued : this.chosen).get(client);
+    if (row === undefined) return isIssued || this.forgotten.has(client) ? LOST : undefined;
+    const [, last, response] = row;
+    if (sequence !== last) return sequence > last ? undefined : LOST;
+    return response;
+  }
+
+  /** Stores the response to a request that had none. */
+  record({ client, sequence }: RequestId, response: string): void {
+    if (sequence === 0) return;
+    const row: Row = [client, sequence, response];
+    const isIssued = this.isIssued(client);
+    if (isIssued && !this.isUpgraded) return this.older.record(row);
+    const rows = isIssued ? this.issued : this.chosen;
+    rows.put(row);
+    rows.dropResponsesBeyond(this.responsesSizeMax);
+    if (!isIssued) this.forgetOldest();
   }
 
   stored(): StoredSessions {
-    const sessions = this.selfChosen.entries();
-    if (this.newest === ISSUED_BASE) return { sessions };
-    return { sessions, issued: { newest: this.newest, sessions: [...this.issued.values()] } };
+    const { newest } = this.older;
+    const gone = [...this.forgotten].map((client): Row => [client, 0, '']);
+    const sessions = [...this.chosen.all(), ...gone];
+    const issued = { newest, sessions: this.issued.all() };
+    if (this.isUpgraded) return { sessions, issued, chosenMax: this.chosenMax };
+    return newest === OLDER_BASE ? { sessions } : { sessions, issued };
   }
 
-  private expireUntil(fits: () => boolean): void {
-    if (fits()) return;
-    for (const client of this.issued.keys()) {
-      this.delete(client);
-      if (fits()) return;
-    }
+  private isIssued(client: number): boolean {
+    return (this.isUpgraded && client < LENT) || this.older.hasIssued(client);
   }
 
-  private delete(client: number): void {
-    this.responsesSize -= this.issued.get(client)?.[2].length ?? 0;
-    this.issued.delete(client);
+  private forgetOldest(): void {
+    for (const client of this.chosen.endWhile(() => this.chosen.size > this.chosenMax))
+      this.forgotten.add(client);
   }
+}
+
+function numberOf(index: LogIndex, isUpgraded: boolean): number {
+  return (isUpgraded ? ISSUED : LENT) + (index % SPAN);
 }

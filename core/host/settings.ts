@@ -12,6 +12,7 @@ import {
   type Options,
 } from '../index.ts';
 import type { StoredRecord } from './records.ts';
+import { CHOSEN_SESSIONS_MAX } from './sessions.ts';
 
 export type { Position, StateMachine };
 
@@ -64,8 +65,15 @@ export interface HostSettings {
   readonly snapshotKeep?: number;
   /** A slower checkpoint counts as a stalled disk. Default: 50 of the longest election timeouts. */
   readonly checkpointTicks?: number;
-  /** The most sessions that the cluster keeps open. The leader's value counts. Default 10,000. */
+  /** The most issued sessions that stay open. The leader's value counts. Default 10,000. */
   readonly sessionsMax?: number;
+  /** Likewise for clients that choose their own number. Default 1,000. */
+  readonly chosenSessionsMax?: number;
+  /**
+   * The most characters in the last responses of each of those two kinds of sessions. A node drops
+   * the oldest beyond that, and a retry of such a request ends as unknown. Default 16,000,000.
+   */
+  readonly responsesSizeMax?: number;
   /**
    * The most characters in a command. The bus must carry a message with one. Default 1,000,000,
    * which fits into gRPC's limit of 4 MB with three bytes for each character.
@@ -104,6 +112,8 @@ const LEAST = {
   snapshotKeep: 0,
   checkpointTicks: 1,
   sessionsMax: 1,
+  chosenSessionsMax: 1,
+  responsesSizeMax: 0,
   commandSizeMax: 0,
   requestsMax: 1,
   backlogSizeMax: 0,
@@ -130,6 +140,8 @@ export function completeSettings(given: HostSettings): CompleteSettings {
     snapshotKeep: given.snapshotKeep ?? undefined,
     checkpointTicks: given.checkpointTicks ?? 50 * options.electionTimeoutTicksMax,
     sessionsMax: given.sessionsMax ?? 10_000,
+    chosenSessionsMax: given.chosenSessionsMax ?? CHOSEN_SESSIONS_MAX,
+    responsesSizeMax: given.responsesSizeMax ?? 16_000_000,
     commandSizeMax: given.commandSizeMax ?? 1_000_000,
     refusesUnsafeChanges: given.refusesUnsafeChanges ?? true,
     requestsMax: given.requestsMax ?? 1000,

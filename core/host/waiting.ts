@@ -78,6 +78,11 @@ export class Waiting<Wait> {
   }
 }
 
+/** A refusal after which the client should ask again. */
+export function refused(why: string): Answer {
+  return { ok: false, reason: 'refused', why };
+}
+
 /** A refusal after which it is useless to ask again. */
 export function rejected(why: string): Answer {
   return { ok: false, reason: 'refused', why, isFinal: true };

@@ -41,10 +41,10 @@ it('an idle client keeps a session that is still open, without an entry', () => 
   expect(cluster.hosts[0].status.lastIndex).toBe(lastIndex + 1);
 });
 
-it('large responses expire the oldest sessions', () => {
+it('large responses push the oldest ones out', () => {
   const value = 'x'.repeat(6e6);
   const machine = Object.assign(new List(), { apply: () => ({ outcome: 'done', value }) as const });
-  const cluster = new Hosts({ founders: [0], machine, snapshotEvery: 9 }).tick(30);
+  const cluster = new Hosts({ founders: [0], machine, snapshotEvery: 10 }).tick(30);
   for (let count = 0; count < 4; count++) cluster.client().run(command('a'));
   expect(Math.round(snapshotSize(cluster.tick()) / value.length)).toBe(2);
 });

@@ -18,12 +18,15 @@ export function inSession(request: RequestId, issued: readonly number[]): Reques
 
 /** The sessions of a snapshot and a log, oldest first. */
 export function issuedIn(
-  { issued }: StoredSessions,
+  stored: StoredSessions,
   log: readonly Pick<Entry, 'index' | 'kind' | 'command'>[] = [],
 ): number[] {
-  const stored = issued?.sessions.map(([client]) => client) ?? [];
-  const logged = log
-    .filter((entry) => noteIn(entry).sessionsMax !== undefined)
-    .map(({ index }) => new Sessions().open(index, 1));
-  return [...new Set([...stored, ...logged])].sort((one, other) => one - other);
+  const sessions = new Sessions(0, stored);
+  for (const entry of log) {
+    const { rules, session } = noteIn(entry);
+    if (rules !== undefined) sessions.adopt(rules);
+    if (session !== undefined) sessions.open(entry.index, session.capacity);
+  }
+  const clients = sessions.stored().issued?.sessions.map(([client]) => client) ?? [];
+  return [...new Set(clients)].sort((one, other) => one - other);
 }

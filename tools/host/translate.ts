@@ -1,6 +1,6 @@
 // Between the data of the built-in Raft and that of the adapter protocol.
 
-import type { StoredSessions } from '../../core/host/index.ts';
+import { type StoredSessions, valueIn } from '../../core/host/index.ts';
 import {
   type Configuration,
   configurationOf,
@@ -46,11 +46,11 @@ export function durableFrom(start: Start): DurableState {
 }
 
 function issuedOnDisk({ snapshot, entries }: Start): number[] {
-  const header = snapshot ? snapshotFrom({ ...snapshot, data: '' }).data : '{}';
+  const header = snapshot ? snapshotFrom({ ...snapshot, data: '' }).data : '{"sessions":[]}';
   const log = entries.map(
     ({ index, kind, data = '' }) => ({ index, kind: kind ?? 'command', command: data }) as const,
   );
-  return issuedIn(JSON.parse(header) as StoredSessions, log);
+  return issuedIn(valueIn(header) as StoredSessions, log);
 }
 
 /** A command begins with its request id, as in `3.17 foo`. */

@@ -1,0 +1,70 @@
+// A table of sessions, in the order of their last use. Each has its last request, and the response
+// to it. Nodes may differ in which responses they still have, so no decision may depend on those.
+
+/** A response that this node no longer has. */
+export const LOST = '?';
+
+export type Row = readonly [client: number, sequence: number, response: string];
+
+export class SessionRows {
+  /** The characters in all responses. */
+  responsesSize = 0;
+  private readonly sequences = new Map<number, number>();
+  private readonly responses = new Map<number, string>();
+
+  get size(): number {
+    return this.sequences.size;
+  }
+
+  has(client: number): boolean {
+    return this.sequences.has(client);
+  }
+
+  get(client: number): Row | undefined {
+    const sequence = this.sequences.get(client);
+    if (sequence === undefined) return undefined;
+    return [client, sequence, this.responses.get(client) ?? LOST];
+  }
+
+  /** Makes a session the most recently used one. */
+  put([client, sequence, response]: Row): void {
+    // Deleting it first moves it to the end, because a map keeps the order of insertion.
+    this.delete(client);
+    this.sequences.set(client, sequence);
+    this.responses.set(client, response);
+    this.responsesSize += response.length;
+  }
+
+  /** Ends the least recently used sessions while there are too many. Returns their clients. */
+  endWhile(areTooMany: () => boolean): number[] {
+    const ended: number[] = [];
+    while (areTooMany()) {
+      const [client] = this.sequences.keys();
+      this.delete(client);
+      ended.push(client);
+    }
+    return ended;
+  }
+
+  /** Drops the oldest responses, but never the newest. Their sessions stay. */
+  dropResponsesBeyond(size: number): void {
+    while (this.responsesSize > size && this.responses.size > 1) {
+      const [client] = this.responses.keys();
+      this.dropResponse(client);
+    }
+  }
+
+  all(): Row[] {
+    return [...this.sequences.keys()].map((client) => this.get(client) as Row);
+  }
+
+  private delete(client: number): void {
+    this.dropResponse(client);
+    this.sequences.delete(client);
+  }
+
+  private dropResponse(client: number): void {
+    this.responsesSize -= this.responses.get(client)?.length ?? 0;
+    this.responses.delete(client);
+  }
+}
