@@ -130,7 +130,7 @@ export class Applier {
     const { rules, session, sessionsMax, refused = '' } = noteIn(entry);
     if (rules !== undefined) this.sessions.adopt(rules);
     if (session !== undefined)
-      return { outcome: 'done', value: `${this.sessions.open(index, session.capacity)}` };
+      return { outcome: 'done', value: `${this.sessions.open(index, session)}` };
     if (sessionsMax !== undefined)
       return { outcome: 'done', value: `${this.sessions.older.open(index, sessionsMax)}` };
     // A change enters its session with its first entry, because C-new may not name the request.

@@ -23,10 +23,17 @@ export interface Rules {
   readonly keeps: number;
 }
 
+/** Issues a session. */
+export interface SessionNote {
+  /** The leader's limit is in the log, so that all nodes expire the same sessions. */
+  readonly capacity: number;
+  /** A random part of its number. */
+  readonly drawn: number;
+}
+
 export interface Note {
   readonly rules?: Rules;
-  /** Issues a session. The leader's limit is in the log, so that all nodes expire the same ones. */
-  readonly session?: { readonly capacity: number };
+  readonly session?: SessionNote;
   /** Issues a session as 1.2 does. */
   readonly sessionsMax?: number;
   /** Why the entry's request, a membership change, is refused. */

@@ -17,7 +17,8 @@ import { changed, Changes, type ChangeWait, UNDECIDED } from './changes.ts';
 import type { Contacts } from './contacts.ts';
 import { proposeNote } from './notes.ts';
 import { Reads } from './reads.ts';
-import type { CompleteSettings, Position } from './settings.ts';
+import { SPAN } from './sessions.ts';
+import { type CompleteSettings, drawBelow, type Position } from './settings.ts';
 import { settled } from './synchronous.ts';
 import { Upgrade } from './upgrade.ts';
 import { failureOf, type OnError, refused, rejected, type Reply, Waiting } from './waiting.ts';
@@ -186,7 +187,7 @@ export class Requests {
       return this.answerOf({ outcome: 'done', value: `${previous}` });
     if (leader.transfer !== null)
       return { ok: false, reason: 'transfer-in-progress', target: leader.transfer.target };
-    const session = { capacity: this.settings.sessionsMax };
+    const session = { capacity: this.settings.sessionsMax, drawn: drawBelow(this.settings, SPAN) };
     const outcome = proposeNote(node, NO_REQUEST, { session }, out);
     return outcome.ok ? { kind: 'command', index: outcome.index, term: outcome.term } : outcome;
   }

@@ -7,7 +7,7 @@
 // a new one.
 
 import type { LogIndex, RequestId } from '../index.ts';
-import type { Rules } from './notes.ts';
+import type { Rules, SessionNote } from './notes.ts';
 import { OLDER_BASE, OlderSessions } from './older-sessions.ts';
 import { LOST, type Row, SessionRows } from './session-rows.ts';
 
@@ -16,7 +16,7 @@ export const CHOSEN_SESSIONS_MAX = 1000;
 
 /** The first numbers of two ranges of `SPAN` numbers. Stored logs depend on all three. */
 const ISSUED = Number.MIN_SAFE_INTEGER;
-const SPAN = 2 ** 51;
+export const SPAN = 2 ** 51;
 const LENT = ISSUED + SPAN;
 
 /** The sessions in a snapshot. A sequence of 0 in `sessions` marks a forgotten client. */
@@ -61,8 +61,10 @@ export class Sessions {
    * Issues the session of the entry at `index`, and ends the oldest ones beyond `capacity`. Before
    * the upgrade, it only lends a number, which every release takes for one that a client has chosen.
    */
-  open(index: LogIndex, capacity: number): number {
-    const client = numberOf(index, this.isUpgraded);
+  open(index: LogIndex, { capacity, drawn }: SessionNote): number {
+    // Another cluster, or a restored backup, has the same indexes. Within one log, they keep the
+    // numbers apart even if `random` repeats itself.
+    const client = (this.isUpgraded ? ISSUED : LENT) + ((drawn + index) % SPAN);
     if (!this.isUpgraded) return client;
     this.issued.put([client, 0, '']);
     this.issued.endWhile(() => this.issued.size > capacity);
@@ -115,8 +117,4 @@ export class Sessions {
     for (const client of this.chosen.endWhile(() => this.chosen.size > this.chosenMax))
       this.forgotten.add(client);
   }
-}
-
-function numberOf(index: LogIndex, isUpgraded: boolean): number {
-  return (isUpgraded ? ISSUED : LENT) + (index % SPAN);
 }

@@ -41,7 +41,7 @@ export interface HostSettings {
   readonly machine: StateMachine;
   readonly store: Store;
   readonly bus: MessageBus;
-  /** Like `Math.random`. It must give other numbers after a restart, because they name reads. */
+  /** Like `Math.random`. Each start needs other numbers, because they name reads and sessions. */
   readonly random: () => number;
   readonly options?: Partial<Options>;
   /**

@@ -25,7 +25,7 @@ export function issuedIn(
   for (const entry of log) {
     const { rules, session } = noteIn(entry);
     if (rules !== undefined) sessions.adopt(rules);
-    if (session !== undefined) sessions.open(entry.index, session.capacity);
+    if (session !== undefined) sessions.open(entry.index, session);
   }
   const clients = sessions.stored().issued?.sessions.map(([client]) => client) ?? [];
   return [...new Set(clients)].sort((one, other) => one - other);
