@@ -4,6 +4,7 @@
 
 import type { Applied } from '../client/index.ts';
 import {
+  dataChecksumOf,
   type DurableState,
   type Entry,
   Log,
@@ -16,12 +17,20 @@ import {
 } from '../index.ts';
 import { noteIn, textOf, valueIn } from './notes.ts';
 import { LOST } from './session-rows.ts';
-import { Sessions, type StoredSessions } from './sessions.ts';
+import { Sessions, type StoredSessions, TAKEN } from './sessions.ts';
 import type { CompleteSettings, Position, StateMachine } from './settings.ts';
 import { checkSynchronous, settled } from './synchronous.ts';
 
 /** `unknown`: the sessions no longer have the result of this request. */
-export type Result = Applied | 'unknown';
+export type Result = Applied | 'unknown' | { readonly outcome: 'refused'; readonly value: string };
+
+/** The digest of every membership change, because its entries do not show what was asked for. */
+export const CHANGE = -1;
+
+/** What tells a command from another one with the same request id. */
+export function digestOf(command: string): number {
+  return dataChecksumOf(command) >>> 0;
+}
 
 const DONE: Applied = { outcome: 'done', value: '' };
 
@@ -112,10 +121,11 @@ export class Applier {
   }
 
   /** The result of a request. Undefined if it has not been applied, or has no session. */
-  resultOf(request: RequestId): Result | undefined {
-    const response = this.sessions.responseTo(request);
+  resultOf(request: RequestId, digest: number): Result | undefined {
+    const response = this.sessions.responseTo(request, digest);
     if (response === undefined) return undefined;
     if (response === LOST) return 'unknown';
+    if (response === TAKEN) return { outcome: 'refused', value: takenText(request) };
     return { outcome: response.startsWith('!') ? 'mismatch' : 'done', value: response.slice(1) };
   }
 
@@ -134,11 +144,12 @@ export class Applier {
     if (sessionsMax !== undefined)
       return { outcome: 'done', value: `${this.sessions.older.open(index, sessionsMax)}` };
     // A change enters its session with its first entry, because C-new may not name the request.
-    const known = this.resultOf(request);
+    const digest = kind === 'command' ? digestOf(entry.command) : CHANGE;
+    const known = this.resultOf(request, digest);
     if (known !== undefined) return known;
     const unchanged: Applied = { outcome: 'mismatch', value: refused };
     const result = kind === 'command' ? execute() : kind === 'no-op' ? unchanged : DONE;
-    this.sessions.record(request, responseOf(result));
+    this.sessions.record(request, digest, responseOf(result));
     return result;
   }
 
@@ -166,6 +177,10 @@ export class Applier {
 function responseOf(result: Result): string {
   if (result === 'unknown') return LOST;
   return `${result.outcome === 'done' ? '=' : '!'}${result.value}`;
+}
+
+function takenText({ client, sequence }: RequestId): string {
+  return `client ${client} has used the sequence number ${sequence} for another request: give each start of a client a new number, or use SessionClient`;
 }
 
 function checked(result: Partial<Applied> | undefined, index: LogIndex): Applied {

@@ -14,7 +14,7 @@ import {
   recordRequest,
   type RequestId,
 } from '../index.ts';
-import type { Applier } from './applier.ts';
+import { type Applier, CHANGE } from './applier.ts';
 import type { Contacts } from './contacts.ts';
 import { proposeNote } from './notes.ts';
 import type { CompleteSettings, Position } from './settings.ts';
@@ -73,8 +73,9 @@ export class Changes {
     if (change.kind === 'add-then-promote' && configuration.staged.includes(change.node))
       return { kind: 'change', change, ...applier.position };
     // A late copy of a request must not undo the changes that followed it.
-    const earlier = applier.resultOf(request);
+    const earlier = applier.resultOf(request, CHANGE);
     if (earlier === 'unknown') return EXPIRED;
+    if (earlier?.outcome === 'refused') return rejected(earlier.value);
     if (earlier?.outcome === 'mismatch' && earlier.value !== '') return rejected(earlier.value);
     if (earlier?.outcome === 'mismatch') return { ok: false, reason: 'no-change', configuration };
     if (earlier !== undefined) return changed(change, configuration, index) ?? EXPIRED;

@@ -8,11 +8,12 @@ import {
   type Node,
   type Output,
   propose,
+  type ProposalOutcome,
   type RequestId,
   type Snapshot,
   transferLeadership,
 } from '../index.ts';
-import type { Applier, Result } from './applier.ts';
+import { type Applier, digestOf, type Result } from './applier.ts';
 import { changed, Changes, type ChangeWait, UNDECIDED } from './changes.ts';
 import type { Contacts } from './contacts.ts';
 import { proposeNote } from './notes.ts';
@@ -23,7 +24,9 @@ import { settled } from './synchronous.ts';
 import { Upgrade } from './upgrade.ts';
 import { failureOf, type OnError, refused, rejected, type Reply, Waiting } from './waiting.ts';
 
-type Wait = Exclude<ChangeWait, Undecided> | ({ readonly kind: 'command' } & Position);
+type Wait =
+  | Exclude<ChangeWait, Undecided>
+  | ({ readonly kind: 'command'; readonly command: string } & Position);
 type Undecided = typeof UNDECIDED;
 
 export class Requests {
@@ -97,7 +100,7 @@ export class Requests {
       if (wait.kind === 'no-change') return null;
       if (wait.kind === 'change')
         return changed(wait.change, configuration, configurationIndex) ?? null;
-      const result = this.applier.resultOf(wait.request);
+      const result = this.applier.resultOf(wait.request, digestOf(wait.command));
       return result === undefined ? null : this.answerOf(result);
     });
   }
@@ -125,7 +128,7 @@ export class Requests {
   }
 
   private take(request: RequestId, ask: Written, reply: Reply, out: Output): void {
-    if (ask.kind === 'command' && this.joins(request, reply)) return;
+    if (ask.kind === 'command' && this.joins(request, ask.command, reply)) return;
     const begun = this.begin(request, ask, 0, out);
     if ('ok' in begun) reply(begun);
     else if (begun.kind === 'undecided') this.undecided.add({ request, ask }, reply);
@@ -135,11 +138,16 @@ export class Requests {
   /**
    * Lets a retry wait for the entry of the first attempt. Copies would slow a busy cluster down.
    */
-  private joins({ client, sequence }: RequestId, reply: Reply): boolean {
+  private joins({ client, sequence }: RequestId, command: string, reply: Reply): boolean {
     if (sequence === 0 || this.node.role.kind !== 'leader') return false;
     for (const { wait } of this.logged) {
       const isSame = wait.request.client === client && wait.request.sequence === sequence;
-      if (isSame && wait.kind === 'command' && wait.term === this.node.currentTerm) {
+      if (
+        isSame &&
+        wait.kind === 'command' &&
+        wait.command === command &&
+        wait.term === this.node.currentTerm
+      ) {
         this.logged.join(wait, reply);
         return true;
       }
@@ -164,12 +172,11 @@ export class Requests {
     const refusal = this.refusalOf(ask.command);
     if (refusal !== undefined) {
       // An earlier copy of the request may have been applied.
-      const earlier = this.applier.resultOf(request);
+      const earlier = this.applier.resultOf(request, digestOf(ask.command));
       return earlier === undefined ? refusal : this.answerOf(earlier);
     }
     if (this.isBacklogFull(ask.command)) return refused('too much uncommitted data');
-    const outcome = propose(this.node, ask.command, request, out);
-    return outcome.ok ? { kind: 'command', index: outcome.index, term: outcome.term } : outcome;
+    return waitFor(propose(this.node, ask.command, request, out), ask.command);
   }
 
   private beginSession(
@@ -188,8 +195,7 @@ export class Requests {
     if (leader.transfer !== null)
       return { ok: false, reason: 'transfer-in-progress', target: leader.transfer.target };
     const session = { capacity: this.settings.sessionsMax, drawn: drawBelow(this.settings, SPAN) };
-    const outcome = proposeNote(node, NO_REQUEST, { session }, out);
-    return outcome.ok ? { kind: 'command', index: outcome.index, term: outcome.term } : outcome;
+    return waitFor(proposeNote(node, NO_REQUEST, { session }, out), '');
   }
 
   private isBacklogFull(command: string): boolean {
@@ -221,9 +227,15 @@ export class Requests {
 
   private answerOf(result: Result): Answer {
     if (result === 'unknown') return { ok: false, reason: 'session-expired' };
+    if (result.outcome === 'refused') return rejected(result.value);
     return { ok: true, kind: 'applied', result, ...this.applier.position };
   }
 }
 
 /** What goes through the log. */
 type Written = Extract<Ask, { kind: 'command' | 'change' }> | SessionAsk;
+
+function waitFor(outcome: ProposalOutcome, command: string): Answer | Wait {
+  if (!outcome.ok) return outcome;
+  return { kind: 'command', command, index: outcome.index, term: outcome.term };
+}

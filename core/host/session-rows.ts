@@ -4,33 +4,35 @@
 /** A response that this node no longer has. */
 export const LOST = '?';
 
-export type Row = readonly [client: number, sequence: number, response: string];
+/** `digest` tells the request from another with the same id. Releases before 2.0 store none. */
+export type Row = readonly [client: number, sequence: number, response: string, digest?: number];
 
 export class SessionRows {
   /** The characters in all responses. */
   responsesSize = 0;
-  private readonly sequences = new Map<number, number>();
+  private readonly requests = new Map<number, { sequence: number; digest: number | undefined }>();
   private readonly responses = new Map<number, string>();
 
   get size(): number {
-    return this.sequences.size;
+    return this.requests.size;
   }
 
   has(client: number): boolean {
-    return this.sequences.has(client);
+    return this.requests.has(client);
   }
 
   get(client: number): Row | undefined {
-    const sequence = this.sequences.get(client);
-    if (sequence === undefined) return undefined;
-    return [client, sequence, this.responses.get(client) ?? LOST];
+    const request = this.requests.get(client);
+    if (request === undefined) return undefined;
+    const row = [client, request.sequence, this.responses.get(client) ?? LOST] as const;
+    return request.digest === undefined ? row : [...row, request.digest];
   }
 
   /** Makes a session the most recently used one. */
-  put([client, sequence, response]: Row): void {
+  put([client, sequence, response, digest]: Row): void {
     // Deleting it first moves it to the end, because a map keeps the order of insertion.
     this.delete(client);
-    this.sequences.set(client, sequence);
+    this.requests.set(client, { sequence, digest });
     this.responses.set(client, response);
     this.responsesSize += response.length;
   }
@@ -39,7 +41,7 @@ export class SessionRows {
   endWhile(areTooMany: () => boolean): number[] {
     const ended: number[] = [];
     while (areTooMany()) {
-      const [client] = this.sequences.keys();
+      const [client] = this.requests.keys();
       this.delete(client);
       ended.push(client);
     }
@@ -55,12 +57,12 @@ export class SessionRows {
   }
 
   all(): Row[] {
-    return [...this.sequences.keys()].map((client) => this.get(client) as Row);
+    return [...this.requests.keys()].map((client) => this.get(client) as Row);
   }
 
   private delete(client: number): void {
     this.dropResponse(client);
-    this.sequences.delete(client);
+    this.requests.delete(client);
   }
 
   private dropResponse(client: number): void {

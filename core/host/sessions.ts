@@ -14,6 +14,9 @@ import { LOST, type Row, SessionRows } from './session-rows.ts';
 /** Until the log sets another limit. Every release has this one. */
 export const CHOSEN_SESSIONS_MAX = 1000;
 
+/** In place of a response: the id belongs to another request. */
+export const TAKEN = 'taken';
+
 /** The first numbers of two ranges of `SPAN` numbers. Stored logs depend on all three. */
 const ISSUED = Number.MIN_SAFE_INTEGER;
 export const SPAN = 2 ** 51;
@@ -77,21 +80,22 @@ export class Sessions {
     return client >= LENT && client < LENT + SPAN && this.chosen.has(client);
   }
 
-  /** The response to a request, which may be `LOST`. Undefined if the request is yet to be applied. */
-  responseTo({ client, sequence }: RequestId): string | undefined {
+  /** The response to a request, or `LOST`, or `TAKEN`. Undefined if it is yet to be applied. */
+  responseTo({ client, sequence }: RequestId, digest: number): string | undefined {
     if (sequence === 0) return undefined;
     const isIssued = this.isIssued(client);
     const row = (isIssued ? this.issued : this.chosen).get(client);
     if (row === undefined) return isIssued || this.forgotten.has(client) ? LOST : undefined;
-    const [, last, response] = row;
+    const [, last, response, lastDigest] = row;
     if (sequence !== last) return sequence > last ? undefined : LOST;
-    return response;
+    if (lastDigest === undefined) return LOST;
+    return lastDigest === digest ? response : TAKEN;
   }
 
   /** Stores the response to a request that had none. */
-  record({ client, sequence }: RequestId, response: string): void {
+  record({ client, sequence }: RequestId, digest: number, response: string): void {
     if (sequence === 0) return;
-    const row: Row = [client, sequence, response];
+    const row: Row = [client, sequence, response, digest];
     const isIssued = this.isIssued(client);
     if (isIssued && !this.isUpgraded) return this.older.record(row);
     const rows = isIssued ? this.issued : this.chosen;
