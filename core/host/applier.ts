@@ -126,7 +126,9 @@ export class Applier {
     if (response === undefined) return undefined;
     if (response === LOST) return 'unknown';
     if (response === TAKEN) return { outcome: 'refused', value: takenText(request) };
-    return { outcome: response.startsWith('!') ? 'mismatch' : 'done', value: response.slice(1) };
+    const value = response.slice(1);
+    if (response.startsWith('#')) return { outcome: 'refused', value };
+    return { outcome: response.startsWith('!') ? 'mismatch' : 'done', value };
   }
 
   hasBeenMember(id: NodeId): boolean {
@@ -137,19 +139,22 @@ export class Applier {
     const { index, term, kind, configuration, request } = entry;
     this.position = { index, term };
     if (configuration !== null) for (const id of membersOf(configuration)) this.usedIds.add(id);
-    const { rules, session, sessionsMax, refused = '' } = noteIn(entry);
+    const { rules, session, sessionsMax, refused = '', ...note } = noteIn(entry);
     if (rules !== undefined) this.sessions.adopt(rules);
     if (session !== undefined)
       return { outcome: 'done', value: `${this.sessions.open(index, session)}` };
     if (sessionsMax !== undefined)
       return { outcome: 'done', value: `${this.sessions.older.open(index, sessionsMax)}` };
     // A change enters its session with its first entry, because C-new may not name the request.
-    const digest = kind === 'command' ? digestOf(entry.command) : CHANGE;
+    const digest = kind === 'command' ? digestOf(entry.command) : (note.digest ?? CHANGE);
     const known = this.resultOf(request, digest);
     if (known !== undefined) return known;
-    const unchanged: Applied = { outcome: 'mismatch', value: refused };
+    const unchanged: Result = {
+      outcome: digest === CHANGE ? 'mismatch' : 'refused',
+      value: refused,
+    };
     const result = kind === 'command' ? execute() : kind === 'no-op' ? unchanged : DONE;
-    this.sessions.record(request, digest, responseOf(result));
+    this.sessions.record(request, digest, responseOf(result, this.sessions.isUpgraded));
     return result;
   }
 
@@ -174,8 +179,10 @@ export class Applier {
   }
 }
 
-function responseOf(result: Result): string {
+function responseOf(result: Result, isUpgraded: boolean): string {
   if (result === 'unknown') return LOST;
+  // In a snapshot, 1.2 would take this mark for a success.
+  if (result.outcome === 'refused' && isUpgraded) return `#${result.value}`;
   return `${result.outcome === 'done' ? '=' : '!'}${result.value}`;
 }
 

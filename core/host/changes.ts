@@ -19,7 +19,7 @@ import type { Contacts } from './contacts.ts';
 import { proposeNote } from './notes.ts';
 import type { CompleteSettings, Position } from './settings.ts';
 import type { Upgrade } from './upgrade.ts';
-import { rejected } from './waiting.ts';
+import { NOT_YET, rejected } from './waiting.ts';
 
 /** What a change waits for: its entry, the entry that records its refusal, or news of peers. */
 export type ChangeWait =
@@ -66,15 +66,14 @@ export class Changes {
     if (index > applier.position.index) {
       // A new leader cannot tell yet whether its last change is long complete.
       const isInherited = node.log.termAt(index) !== node.currentTerm;
-      return isInherited
-        ? { ok: false, reason: 'no-commit-in-term' }
-        : { ok: false, reason: 'change-in-progress', index };
+      return isInherited ? NOT_YET : { ok: false, reason: 'change-in-progress', index };
     }
     if (change.kind === 'add-then-promote' && configuration.staged.includes(change.node))
       return { kind: 'change', change, ...applier.position };
     // A late copy of a request must not undo the changes that followed it.
     const earlier = applier.resultOf(request, CHANGE);
-    if (earlier === 'unknown') return EXPIRED;
+    // The entry that issues its session may not be applied yet.
+    if (earlier === 'unknown') return applier.hasReached(node.currentTerm) ? EXPIRED : NOT_YET;
     if (earlier?.outcome === 'refused') return rejected(earlier.value);
     if (earlier?.outcome === 'mismatch' && earlier.value !== '') return rejected(earlier.value);
     if (earlier?.outcome === 'mismatch') return { ok: false, reason: 'no-change', configuration };

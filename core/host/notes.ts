@@ -36,8 +36,10 @@ export interface Note {
   readonly session?: SessionNote;
   /** Issues a session as 1.2 does. */
   readonly sessionsMax?: number;
-  /** Why the entry's request, a membership change, is refused. */
+  /** Why the entry's request is refused. */
   readonly refused?: string;
+  /** That of the refused command. A membership change has none. */
+  readonly digest?: number;
 }
 
 export function textOf(value: object, needsUpgrade: boolean): string {

@@ -22,8 +22,20 @@ import { SPAN } from './sessions.ts';
 import { type CompleteSettings, drawBelow, type Position } from './settings.ts';
 import { settled } from './synchronous.ts';
 import { Upgrade } from './upgrade.ts';
-import { failureOf, type OnError, refused, rejected, type Reply, Waiting } from './waiting.ts';
+import {
+  failureOf,
+  NOT_YET,
+  type OnError,
+  refused,
+  rejected,
+  type Reply,
+  Waiting,
+} from './waiting.ts';
 
+/** A refusal's reason goes into the log, so the bus must carry it. */
+const REASON_SIZE_MAX = 1000;
+
+type Refusal = Exclude<Result, 'unknown'>;
 type Wait =
   | Exclude<ChangeWait, Undecided>
   | ({ readonly kind: 'command'; readonly command: string } & Position);
@@ -170,11 +182,7 @@ export class Requests {
       return refused('too many uncommitted entries');
     if (ask.kind === 'session') return this.beginSession(role, ask, waited, out);
     const refusal = this.refusalOf(ask.command);
-    if (refusal !== undefined) {
-      // An earlier copy of the request may have been applied.
-      const earlier = this.applier.resultOf(request, digestOf(ask.command));
-      return earlier === undefined ? refusal : this.answerOf(earlier);
-    }
+    if (refusal !== undefined) return this.refuse(request, ask.command, refusal, out);
     if (this.isBacklogFull(ask.command)) return refused('too much uncommitted data');
     return waitFor(propose(this.node, ask.command, request, out), ask.command);
   }
@@ -209,20 +217,38 @@ export class Requests {
     return backlog.reduce((size, entry) => size + entry.command.length, 0) > backlogSizeMax;
   }
 
-  /** The answer to a command that must stay out of the log. */
-  private refusalOf(command: string): Answer | undefined {
+  /** The result of a command that must stay out of the log. */
+  private refusalOf(command: string): Refusal | undefined {
     const { machine, commandSizeMax: most } = this.settings;
     if (command.length > most) {
       const problem = `the command has ${command.length} characters, and commandSizeMax is ${most}`;
-      return rejected(`${problem}: send the data in parts`);
+      return { outcome: 'refused', value: `${problem}: send the data in parts` };
     }
     try {
       const value = settled('rejects', machine.rejects?.(command));
-      return value === undefined ? undefined : this.answerOf({ outcome: 'mismatch', value });
+      return value === undefined ? undefined : { outcome: 'mismatch', value };
     } catch (error) {
       this.onError(error);
-      return rejected(failureOf('rejects', error));
+      return { outcome: 'refused', value: failureOf('rejects', error).slice(0, REASON_SIZE_MAX) };
     }
+  }
+
+  private refuse(
+    request: RequestId,
+    command: string,
+    refusal: Refusal,
+    out: Output,
+  ): Answer | Wait {
+    const { node, applier } = this;
+    if (request.sequence === 0) return this.answerOf(refusal);
+    const digest = digestOf(command);
+    // An earlier copy of the request may have been applied.
+    const earlier = applier.resultOf(request, digest);
+    if (earlier === 'unknown' && !applier.hasReached(node.currentTerm)) return NOT_YET;
+    if (earlier !== undefined || refusal.outcome === 'mismatch')
+      return this.answerOf(earlier ?? refusal);
+    // Another leader may take a copy that this one refuses. Only the log can tell which came first.
+    return waitFor(proposeNote(node, request, { refused: refusal.value, digest }, out), command);
   }
 
   private answerOf(result: Result): Answer {

@@ -15,7 +15,7 @@ import type { Contacts } from './contacts.ts';
 import { proposeNote } from './notes.ts';
 import { OLDER_BASE } from './older-sessions.ts';
 import type { CompleteSettings, Position } from './settings.ts';
-import { refused } from './waiting.ts';
+import { NOT_YET, refused } from './waiting.ts';
 
 /** `done` also if the entry is only in the log. `soon`: it waits for an answer or a commit. */
 type Progress = 'done' | 'soon' | 'blocked';
@@ -66,7 +66,7 @@ export class Upgrade {
     const mayBeOlder = client > OLDER_BASE && client <= OLDER_BASE + node.log.lastIndex;
     if (mayBeOlder || chosenMax !== this.settings.chosenSessionsMax) this.advance(leader, out);
     if (!mayBeOlder || sequence === 0 || isUpgraded || this.isProposed) return undefined;
-    if (!applier.hasReached(node.currentTerm)) return { ok: false, reason: 'no-commit-in-term' };
+    if (!applier.hasReached(node.currentTerm)) return NOT_YET;
     if (!older.hasIssued(client)) return undefined;
     if (!older.isOpenOnAll(client)) return { ok: false, reason: 'session-expired' };
     // Its response could end this session on some nodes only.

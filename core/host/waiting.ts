@@ -78,6 +78,9 @@ export class Waiting<Wait> {
   }
 }
 
+/** A new leader cannot decide before it has applied the entries of earlier terms. */
+export const NOT_YET: Answer = { ok: false, reason: 'no-commit-in-term' };
+
 /** A refusal after which the client should ask again. */
 export function refused(why: string): Answer {
   return { ok: false, reason: 'refused', why };
