@@ -22,7 +22,7 @@ export const copyOf = <Value>(value: Value): Value => JSON.parse(JSON.stringify(
 export const command = (text: string): Ask => ({ kind: 'command', command: text });
 export const READ: Ask = { kind: 'read', query: '', manner: 'index' };
 
-/** Appends each command to a list, and answers with its place there, from 1. */
+/** Appends each command to a list, and answers with its place there, from 1. `large9` pads that to 9 characters. */
 export class List implements StateMachine {
   items: string[] = [];
   applied?: { index: number; term: number };
@@ -33,7 +33,8 @@ export class List implements StateMachine {
 
   apply({ command: text, index, term }: Entry) {
     if (this.applied) this.applied = { index, term };
-    return { outcome: 'done', value: `${this.items.push(text)}` } as const;
+    const size = Number(/^large(\d+)/.exec(text)?.[1] ?? 0);
+    return { outcome: 'done', value: `${this.items.push(text)}`.padEnd(size) } as const;
   }
 
   read = (): string => this.items.join(' ');
@@ -62,6 +63,8 @@ export class Hosts {
   /** How much longer than usual a write takes. */
   writeTicks: (record: StoredRecord, id: number) => number = () => 0;
   readonly events: (CoreEvent & { id: number; at: number })[] = [];
+  /** By node: the code of its next start, if that is not today's. */
+  readonly releases: (typeof Host | undefined)[] = [];
   private readonly settings: Partial<HostSettings>;
 
   constructor(settings: Partial<HostSettings> = {}, durable: number[] = [], seed = 1) {
@@ -82,7 +85,7 @@ export class Hosts {
     this.writes[id] = undefined;
     const disk = (this.disks[id] ??= [FIRST_RECORD]);
     if (this.machines.at(id)?.applied === undefined) this.machines[id] = new List();
-    this.hosts[id] = new Host({
+    this.hosts[id] = new (this.releases[id] ?? Host)({
       id,
       founders: [0, 1, 2],
       random: this.random,
@@ -135,6 +138,16 @@ export class Hosts {
       .length;
   }
 
+  /** Transfers the leadership. */
+  elect(id: number): this {
+    for (let tries = 0; this.leader !== id; tries++) {
+      if (tries === 20) throw new Error(`n${id} is not elected`);
+      if (this.leader >= 0) this.send({ kind: 'transfer', target: id });
+      this.tick(8);
+    }
+    return this;
+  }
+
   isolate(id: number): void {
     this.passes = ({ from, to }) => from !== id && to !== id;
   }
@@ -153,8 +166,7 @@ export class Hosts {
   }
 
   /** A client with an issued session. `run` carries out one operation. */
-  client(patience = { timeout: 300, retry: 20, pause: 2 }) {
-    const client = new SessionClient();
+  client(patience = { timeout: 300, retry: 20, pause: 2 }, client = new SessionClient()) {
     const inbox: ((out: SessionOutbox) => void)[] = [];
     const outcomes: Outcome[] = [];
     const nodes = [0, 1, 2].filter((id) => id in this.hosts);
@@ -164,6 +176,8 @@ export class Hosts {
       /** The delivery of each request so far, to repeat it. */
       sent: [] as (() => void)[],
       hears: true,
+      /** The cluster that gets its requests. */
+      cluster: this as Hosts,
       submit: (ask: Ask) => client.submit({ ask, to: null, redirects: true }, this.now),
       step: (): void => {
         const out: SessionOutbox = { requests: [], ended: [] };
@@ -172,7 +186,7 @@ export class Hosts {
         outcomes.push(...out.ended.map(({ outcome }) => outcome));
         for (const { to, request, ask } of copyOf(out.requests)) {
           const deliver = (): void =>
-            this.hosts[to].serve(request, ask, (answer) => {
+            driver.cluster.hosts[to].serve(request, ask, (answer) => {
               if (answer === null) return;
               inbox.push((own) =>
                 client.receive(to, request, answer, this.now, nodes, patience, own),
@@ -184,7 +198,10 @@ export class Hosts {
       },
       finish: (): Outcome => {
         const { length } = outcomes;
-        for (driver.step(); outcomes.length === length; driver.step()) this.tick();
+        for (driver.step(); outcomes.length === length; driver.step()) {
+          this.tick();
+          if (driver.cluster !== this) driver.cluster.tick();
+        }
         return outcomes[length];
       },
       run: (ask: Ask): Outcome => (driver.submit(ask), driver.finish()),

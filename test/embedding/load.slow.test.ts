@@ -81,8 +81,8 @@ describe('a large command', () => {
 
   it('is refused for now if too many wait for the disk', () => {
     const cluster = new Hosts({ founders: [0], machine: counter('') }).tick(30);
-    const huge = command('x'.repeat(33e6));
-    expect([1, 2, 3].flatMap(() => cluster.send(huge))).toEqual([
+    const largest = command('x'.repeat(1e6));
+    expect(Array.from({ length: 66 }, () => cluster.send(largest)).flat()).toEqual([
       { ok: false, reason: 'refused', why: 'too much uncommitted data' },
     ]);
   });

@@ -21,6 +21,7 @@ import {
   PARTS,
 } from './parts.ts';
 import { packProjects, PROJECTS } from './projects.ts';
+import { writeHostCode } from './record-host.ts';
 import { writeServerData } from './record-servers.ts';
 import { interruptSession, writeAdapterSessions, writeShards } from './record-sessions.ts';
 import { writeServerProjects } from './server-projects.ts';
@@ -64,6 +65,7 @@ export async function record(project: string): Promise<string> {
   await writeStored(user);
   writeServerData(user);
   writeHostData(user);
+  writeHostCode(project, user.path('host-code.mjs'));
   writeKnown(user);
   writeShards(user);
   writeLab(user);
