@@ -9,5 +9,5 @@
 export { Host, type HostStatus } from './host.ts';
 export { FIRST_RECORD, type StoredRecord } from './records.ts';
 export type { HostSettings, StateMachine, Store } from './settings.ts';
-export { noteIn, valueIn } from './notes.ts';
+export { noteIn } from './notes.ts';
 export { Sessions, type StoredSessions } from './sessions.ts';

@@ -49,7 +49,6 @@ const HELLO: HelloAnswer = {
     { name: 'snapshotEvery', min: 0, max: 100, usual: 0 },
     { name: 'snapshotLogSizeMin', min: 300, max: 5000, usual: 5000 },
     { name: 'snapshotKeep', min: 0, max: 100, usual: 2 },
-    { name: 'issuedSessions', min: 0, max: 1, usual: 0, shared: true },
     // Many tests of the suite make such a change on purpose.
     { name: 'refusesUnsafeChanges', min: 0, max: 1, usual: 0 },
   ],

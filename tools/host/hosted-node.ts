@@ -5,7 +5,6 @@ import type { Answer, Ask } from '../../core/client/index.ts';
 import { Host, type StateMachine, type StoredRecord } from '../../core/host/index.ts';
 import * as core from '../../core/index.ts';
 import type { AdapterOutput, Call } from '../../sim/protocol/index.ts';
-import { inSession, issuedIn } from './issued-sessions.ts';
 import { LogWatcher } from './log-watcher.ts';
 import { durableFrom, entryTo, messageTo, requestIn, settingsOf, snapshotTo } from './translate.ts';
 
@@ -27,8 +26,6 @@ export class HostedNode {
   private offered = { index: 0, data: '' };
   /** Whether the host's own policy wants a snapshot now. */
   private readonly isSnapshotDue: () => boolean;
-  private readonly usesIssuedSessions: boolean;
-  private isOpeningSession = false;
   /** What was reported last. */
   private status = '';
   private applied: core.LogIndex;
@@ -40,13 +37,7 @@ export class HostedNode {
     this.memory = new LogWatcher(state);
     this.disk = new LogWatcher(state);
     this.storedSnapshot = state.snapshot?.index ?? 0;
-    const {
-      snapshotEvery = 0,
-      issuedSessions,
-      refusesUnsafeChanges,
-      ...policy
-    } = settingsOf(start);
-    this.usesIssuedSessions = issuedSessions === 1;
+    const { snapshotEvery = 0, refusesUnsafeChanges, ...policy } = settingsOf(start);
     let seed = start.seed;
     this.host = new Host({
       id: start.id,
@@ -127,7 +118,7 @@ export class HostedNode {
         this.failsWrite = true;
         return;
       case 'propose':
-        return this.propose(call.data);
+        return this.serve('propose', call.data, { kind: 'command', command: call.data });
       case 'read': {
         const manner = call.lease === true ? 'lease' : 'index';
         return this.serve('read', call.request, { kind: 'read', query: '', manner });
@@ -168,26 +159,9 @@ export class HostedNode {
     }
   }
 
-  /** A client without its session is refused, and tries again once the cluster has issued it. */
-  private propose(command: string): void {
-    const own = requestIn(command);
-    const { sessions } = this.host['applier'];
-    const id = this.usesIssuedSessions ? inSession(own, issuedIn(sessions.stored())) : own;
-    if (id !== undefined) return this.serve('propose', command, { kind: 'command', command }, id);
-    this.output.refused = 'no session yet';
-    if (this.isOpeningSession) return;
-    this.isOpeningSession = true;
-    this.host.serve(core.NO_REQUEST, { kind: 'session' }, () => (this.isOpeningSession = false));
-  }
-
-  private serve(
-    call: 'propose' | 'read' | 'change',
-    request: string,
-    ask: Ask,
-    id = requestIn(request),
-  ): void {
+  private serve(call: 'propose' | 'read' | 'change', request: string, ask: Ask): void {
     const first = this.output;
-    this.host.serve(id, ask, (answer: Answer | null) => {
+    this.host.serve(requestIn(request), ask, (answer: Answer | null) => {
       const { output } = this;
       if (answer === null) {
         // The outcome of any other request is unknown, for which the protocol has no report.

@@ -1,6 +1,5 @@
 // Between the data of the built-in Raft and that of the adapter protocol.
 
-import { type StoredSessions, valueIn } from '../../core/host/index.ts';
 import {
   type Configuration,
   configurationOf,
@@ -15,7 +14,6 @@ import {
   type Snapshot,
 } from '../../core/index.ts';
 import type { AdapterOutput, Call } from '../../sim/protocol/index.ts';
-import { inSession, issuedIn } from './issued-sessions.ts';
 
 type Start = Call<'start'>;
 type Members = Start['members'];
@@ -31,11 +29,9 @@ export function settingsOf({ settings = [] }: Start): Partial<Record<string, num
 /** The disk of a node. `state` has the base of its log. */
 export function durableFrom(start: Start): DurableState {
   const { term, vote, state, snapshot, entries: given } = start;
-  const issued = settingsOf(start).issuedSessions === 1 ? issuedOnDisk(start) : undefined;
   const base = state === undefined ? LOG_START : (JSON.parse(state) as LogBase);
   const entries: Entry[] = [];
-  for (const entry of given)
-    entries.push(entryFrom((entries.at(-1) ?? base).checksum, entry, issued));
+  for (const entry of given) entries.push(entryFrom((entries.at(-1) ?? base).checksum, entry));
   return {
     term,
     votedFor: vote,
@@ -45,21 +41,13 @@ export function durableFrom(start: Start): DurableState {
   };
 }
 
-function issuedOnDisk({ snapshot, entries }: Start): number[] {
-  const header = snapshot ? snapshotFrom({ ...snapshot, data: '' }).data : '{"sessions":[]}';
-  const log = entries.map(
-    ({ index, kind, data = '' }) => ({ index, kind: kind ?? 'command', command: data }) as const,
-  );
-  return issuedIn(valueIn(header) as StoredSessions, log);
-}
-
 /** A command begins with its request id, as in `3.17 foo`. */
 export function requestIn(command: string): RequestId {
   const match = /^(-?\d+)\.(\d+) /.exec(command);
   return match === null ? NO_REQUEST : { client: Number(match[1]), sequence: Number(match[2]) };
 }
 
-function entryFrom(previous: number, entry: ProtocolEntry, issued?: readonly number[]): Entry {
+function entryFrom(previous: number, entry: ProtocolEntry): Entry {
   const request = requestIn(entry.data ?? '');
   const { index, term, kind = 'command', data: command = '', members } = entry;
   const configuration = members === undefined ? null : configurationFrom(members);
@@ -67,7 +55,7 @@ function entryFrom(previous: number, entry: ProtocolEntry, issued?: readonly num
     kind,
     command,
     configuration,
-    request: (issued && inSession(request, issued)) ?? request,
+    request,
   });
 }
 
