@@ -78,7 +78,7 @@ export class Changes {
     if (earlier?.outcome === 'mismatch' && earlier.value !== '') return rejected(earlier.value);
     if (earlier?.outcome === 'mismatch') return { ok: false, reason: 'no-change', configuration };
     if (earlier !== undefined) return changed(change, configuration, index) ?? EXPIRED;
-    if (this.isBeingRefused(request)) return UNDECIDED;
+    if (this.isInFlight(request)) return UNDECIDED;
     const members = membersAfter(configuration, change);
     const reused = [...members.voters, ...members.learners].find(
       (id) => applier.hasBeenMember(id) && !isMember(configuration, id),
@@ -95,18 +95,12 @@ export class Changes {
     return onceApplied(recordRequest(node, request, out), outcome);
   }
 
-  /** Whether the refusal of an earlier copy of this request is in the log, but not yet applied. */
-  private isBeingRefused({ client, sequence }: RequestId): boolean {
+  /** Whether an unapplied entry has this id or a later one. A configuration would ignore that. */
+  private isInFlight({ client, sequence }: RequestId): boolean {
     if (sequence === 0) return false;
     return this.node.log
       .entriesFrom(this.applier.position.index + 1)
-      .some(
-        ({ kind, command, request }) =>
-          kind === 'no-op' &&
-          command !== '' &&
-          request.client === client &&
-          request.sequence === sequence,
-      );
+      .some(({ request }) => request.client === client && request.sequence >= sequence);
   }
 
   private objectionTo(

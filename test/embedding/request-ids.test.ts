@@ -54,8 +54,9 @@ describe('an id that is used for another request', () => {
       [command('a'), add],
     ]) {
       const cluster = new Hosts({ founders: [0] }).tick(30);
-      cluster.ask(first, ID);
-      expect(cluster.ask(second, ID)).toMatchObject(TAKEN);
+      cluster.send(first, ID);
+      for (const request of [ID, ID]) expect(cluster.ask(second, request)).toMatchObject(TAKEN);
+      expect(cluster.hosts[0].status.configuration.learners).toEqual(first === add ? [3] : []);
     }
   });
 });
