@@ -105,6 +105,8 @@ export interface Patience {
   readonly reportsRejections?: boolean;
 }
 
+export const TIMED_OUT: Outcome = { status: 'unknown', reason: 'timed-out', value: '' };
+
 const REDIRECTS_MAX = 10;
 const ENDED_MAX = 1000;
 
@@ -183,8 +185,7 @@ export class Client {
     if (outstanding === null) {
       this.startNext(now, nodes, patience, out);
     } else if (now - outstanding.submittedAt >= patience.timeout) {
-      const outcome: Outcome = { status: 'unknown', reason: 'timed-out', value: '' };
-      this.end(outstanding, outcome, NOBODY, now, out);
+      this.end(outstanding, TIMED_OUT, NOBODY, now, out);
       this.startNext(now, nodes, patience, out);
     } else if (outstanding.operation.redirects && now >= outstanding.retryAt) {
       // There was no response, or the node knew no leader, so ask another one.

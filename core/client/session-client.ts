@@ -2,8 +2,15 @@
 // command, and again after that session has expired. It keeps nothing of a request that has ended.
 // `Client` finds the leader and repeats each request.
 
-import type { NodeId, RequestId } from '../index.ts';
-import { Client, type Ended, type Operation, type Outbox, type Patience } from './client.ts';
+import { NOBODY, type NodeId, type RequestId } from '../index.ts';
+import {
+  Client,
+  type Ended,
+  type Operation,
+  type Outbox,
+  type Patience,
+  TIMED_OUT,
+} from './client.ts';
 import type { Answer, Ask, Request, SessionAsk } from './protocol.ts';
 
 /** Like `Outbox`, but a request may ask for a session. */
@@ -48,6 +55,7 @@ export class SessionClient {
    */
   advance(now: number, nodes: readonly NodeId[], patience: Patience, out: SessionOutbox): void {
     if (this.sender.outstanding === null) {
+      this.endOverdue(now, patience, out);
       const next = this.queue.at(0);
       if (next === undefined) return;
       // A command in an expired session would end as unknown, so an idle client checks its session.
@@ -73,6 +81,16 @@ export class SessionClient {
     const own: Outbox = { requests: [], ended: [] };
     this.sender.receive(from, request, answer, now, nodes, patience, own);
     if (this.passOn(own, out)) this.advance(now, nodes, patience, out);
+  }
+
+  /** Otherwise, the queue would grow for ever while the cluster is down or too slow. */
+  private endOverdue(now: number, { timeout }: Patience, out: SessionOutbox): void {
+    const count = this.queue.findIndex(({ submittedAt }) => now - submittedAt < timeout);
+    for (const { sequence, ...queued } of this.queue.splice(0, count < 0 ? Infinity : count)) {
+      const request = { client: this.session, sequence };
+      const end = { endedAt: now, answeredBy: NOBODY, outcome: TIMED_OUT, refusal: null };
+      out.ended.push({ request, ...queued, ...end });
+    }
   }
 
   private prepare(next: Queued, opens: boolean): void {

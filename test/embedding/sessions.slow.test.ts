@@ -133,3 +133,14 @@ it('under random faults and with different limits, no command takes effect twice
   }
   expect([...seen]).toEqual(expect.arrayContaining(['ok', 'session-expired']));
 });
+
+it('a client keeps no operation beyond its timeout, however many wait', () => {
+  const cluster = new Hosts().tick(50);
+  const client = cluster.client({ timeout: 10, retry: 5, pause: 1 });
+  client.hears = false;
+  for (let time = 0; time < 100; time++, cluster.tick()) {
+    for (const text of 'abcde') client.submit(command(text));
+    client.step();
+  }
+  expect(client.outcomes).toHaveLength(5 * 90);
+});
