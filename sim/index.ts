@@ -188,6 +188,30 @@ export type { Chance } from './network/chances.ts';
 export { directionsOf, linksInheritingFaults, type Link, linkKey } from './network/link.ts';
 export type { Network, Rule, Sending } from './network/network.ts';
 export { filterText, matches, type PacketFilter } from './network/packet-filter.ts';
+export {
+  type ClientKnowledge,
+  errorNameIn,
+  requestOfLastCall,
+  type WorkloadAnswer,
+  type WorkloadRead,
+} from './server/service/answers.ts';
+export {
+  type AppliedCommand,
+  BrokenInvariant,
+  type CommandInvariant,
+  complaintOf,
+  type Sometimes,
+} from './server/service/command-checks.ts';
+export { culpritLines } from './server/service/culprit.ts';
+export { pathTo } from './server/service/step.ts';
+export {
+  neverDoneNotes,
+  outcomeRows,
+  type ServiceTally,
+  serviceTallyOf,
+  sumServiceTallies,
+  unreachedIn,
+} from './server/service/tally.ts';
 export { ServiceMistake } from './server/service/mistake.ts';
 export { Service, type StateMachineFactory } from './server/service/service.ts';
 export { drawRequest, type Workload } from './server/service/workload.ts';
@@ -319,3 +343,4 @@ export {
   suggestNextReport,
   uncheckedProperties,
 } from './checks/unreported.ts';
+export { OWN_INVARIANT_SOURCE } from './common/findings/properties.ts';

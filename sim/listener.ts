@@ -166,6 +166,8 @@ export interface WorldView {
   /** The Raft implementation that all nodes run. */
   readonly raft: { readonly about: Implementation };
   readonly nodes: readonly Server[];
+  /** The user's service, if the nodes run one. */
+  readonly setup: { readonly service?: object };
   /** The number of disaster recoveries so far. */
   readonly generation: number;
   /** The trace event that caused the current event; -1 for none. */

@@ -27,14 +27,14 @@ export function tickLoad(world: World): void {
   }
 }
 
-function nextAsk({ setup, seed }: World, client: number, ordinal: number, isRead: boolean): Ask {
-  const { workload, service } = setup;
+function nextAsk(world: World, client: number, ordinal: number, isRead: boolean): Ask {
+  const { workload, service } = world.setup;
   if (workload === undefined && service === undefined) {
     if (isRead) return { kind: 'read', query: LOAD_KEY, manner: 'index' };
     return commandAsk({ kind: 'write', key: LOAD_KEY, value: `v${client}-${ordinal}` });
   }
-  const key = { seed, client, ordinal };
+  const key = { seed: world.seed, client, ordinal };
   if (isRead && workload?.query !== undefined)
-    return { kind: 'read', query: drawRequest(workload, 'query', key), manner: 'index' };
-  return { kind: 'command', command: drawRequest(workload, 'command', key) };
+    return { kind: 'read', query: drawRequest(world, 'query', key), manner: 'index' };
+  return { kind: 'command', command: drawRequest(world, 'command', key) };
 }

@@ -7,7 +7,7 @@ import {
   type RunFindings,
 } from '../common/findings/finding.ts';
 import { panicTemplateOf } from '../common/findings/panic-message.ts';
-import { findProperty } from '../common/findings/properties.ts';
+import { findProperty, OWN_INVARIANT_SOURCE } from '../common/findings/properties.ts';
 import type { EvidenceKind } from '../common/findings/strictness.ts';
 import { inFormerWords } from './former-words.ts';
 import { isRecognizableInAnyTest } from './same-finding.ts';
@@ -20,7 +20,7 @@ export interface RunOutcome extends RunFindings {
 
 interface FailureSummary extends Pick<Symptom, 'level' | 'evidence' | 'finding'> {
   readonly message: string;
-  readonly property?: { readonly name: string } | undefined;
+  readonly property?: { readonly name: string; readonly source?: string } | undefined;
 }
 
 /** The summary of a failure that is kept for grouping after its run is discarded. */
@@ -52,14 +52,22 @@ export function symptomOf(result: RunOutcome, session: { readonly known?: string
     session.known !== undefined && finding !== undefined && isRecognizableInAnyTest(finding);
   const signature = isCase
     ? findingName(finding)
-    : signatureOf(violatedPropertyOrVerdict(result), message);
+    : isOwnInvariant(failure)
+      ? `invariant: ${failure?.property?.name}`
+      : signatureOf(violatedPropertyOrVerdict(result), message);
   return { verdict, level, evidence, finding, signature };
 }
 
 /** The id of the property that the run violated, or else the run's verdict. */
 export function violatedPropertyOrVerdict({ failure, verdict }: RunOutcome): string {
   const property = failure?.property;
+  if (isOwnInvariant(failure)) return 'invariant';
   return property === undefined ? verdict : (findProperty(property.name)?.id ?? 'assertion');
+}
+
+/** The sentence of a user's invariant may differ in each run, so its name stands for the bug. */
+function isOwnInvariant(failure: FailureSummary | undefined): boolean {
+  return failure?.property?.source === OWN_INVARIANT_SOURCE;
 }
 
 /** The id that all failures of one bug share, and no other failure has. */

@@ -1,5 +1,6 @@
 // A listener that records what happens in a world as trace events, each with its cause, its text and its data.
 
+import { errorNameIn } from '../server/service/answers.ts';
 import type { Ended } from '../../core/client/index.ts';
 import type { CoreEvent, Entry, LogIndex, NodeId } from '../../core/index.ts';
 import {
@@ -236,7 +237,7 @@ export class Tracer extends TraceLog implements Listener {
 
   requestEnded({ request, outcome, submittedAt }: Ended): void {
     const { status } = outcome;
-    const reason = outcome.status === 'ok' ? 'done' : outcome.reason;
+    const reason = outcome.status === 'ok' ? 'done' : errorNameIn(this.world, outcome.reason);
     this.record({
       kind: 'client',
       node: clientEndpoint(request.client),

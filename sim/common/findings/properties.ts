@@ -279,3 +279,6 @@ const PROPERTY_ALIASES: Readonly<Record<string, PropertyId>> = {
 function normalise(name: string): string {
   return name.trim().toLowerCase().replaceAll('-', ' ').replace(/\s+/g, ' ');
 }
+
+/** The `source` of a violated property that is one of the user's invariants. */
+export const OWN_INVARIANT_SOURCE = 'the test';

@@ -3,14 +3,7 @@
 
 import type { Applied, StateMachine } from '../../../core/client/index.ts';
 import type { Entry } from '../../../core/index.ts';
-import {
-  isThenable,
-  messageOf,
-  ServiceMistake,
-  shown,
-  shownValue,
-  thrownMistake,
-} from './mistake.ts';
+import { isThenable, ServiceMistake, shown, shownValue, thrownMistake } from './mistake.ts';
 
 export type Position = Pick<Entry, 'index' | 'term'>;
 
@@ -48,28 +41,19 @@ export class Instance {
     return { outcome, value };
   }
 
-  read(query: string): Reply {
-    let text: unknown;
-    try {
-      text = this.machine.read(query);
-    } catch (error) {
-      return { isRefused: true, text: messageOf(error) };
-    }
-    if (typeof text === 'string') return { isRefused: false, text };
-    throw wrongResult('read', `read(${shown(query)})`, 'a string', text);
+  read(query: string): string {
+    const call = (): string => `read(${shown(query)})`;
+    const text: unknown = this.call('read', call, () => this.machine.read(query));
+    if (typeof text === 'string') return text;
+    throw wrongResult('read', call(), 'a string', text);
   }
 
   /** Undefined if the command may enter the log. */
-  rejects(command: string): Reply | undefined {
-    let text: unknown;
-    try {
-      text = this.machine.rejects?.(command);
-    } catch (error) {
-      return { isRefused: true, text: messageOf(error) };
-    }
-    if (text === undefined) return undefined;
-    if (typeof text === 'string') return { isRefused: false, text };
-    throw wrongResult('rejects', `rejects(${shown(command)})`, 'a string or undefined', text);
+  rejects(command: string): string | undefined {
+    const call = (): string => `rejects(${shown(command)})`;
+    const text: unknown = this.call('rejects', call, () => this.machine.rejects?.(command));
+    if (text === undefined || typeof text === 'string') return text;
+    throw wrongResult('rejects', call(), 'a string or undefined', text);
   }
 
   snapshot(): string {

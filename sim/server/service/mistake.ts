@@ -54,9 +54,9 @@ export function afterCommands({ count }: { readonly count: number }): string {
 const SHOWN_MAX = 120;
 
 /** A text in quotes, cut to the part around `offset` if it is long. */
-export function shown(text: string, offset = 0): string {
-  const from = text.length <= SHOWN_MAX ? 0 : Math.max(0, offset - SHOWN_MAX / 2);
-  const to = from + SHOWN_MAX;
+export function shown(text: string, offset = 0, most = SHOWN_MAX): string {
+  const from = text.length <= most ? 0 : Math.max(0, offset - most / 2);
+  const to = from + most;
   const part = `${from > 0 ? '…' : ''}${text.slice(from, to)}${to < text.length ? '…' : ''}`;
   // Most snapshots are JSON, which is hard to read with its quotes escaped.
   return /^[^'\\\p{C}]*"[^'\\\p{C}]*$/u.test(part) ? `'${part}'` : JSON.stringify(part);

@@ -40,8 +40,8 @@ export function readProbe(query: string): Probe {
   return {
     name: () => `read(${shown(query)})`,
     run: (instance) => {
-      const { isRefused, text: value } = instance.read(query);
-      return { kind: isRefused ? 'throws' : 'done', value, text: instance.snapshot() };
+      const value = instance.read(query);
+      return { kind: 'done', value, text: instance.snapshot() };
     },
   };
 }
@@ -50,10 +50,10 @@ export function rejectsProbe(command: string): Probe {
   return {
     name: () => `rejects(${shown(command)})`,
     run: (instance) => {
-      const reply = instance.rejects(command);
+      const value = instance.rejects(command);
       const text = instance.snapshot();
-      if (reply === undefined) return { kind: 'accepts', value: '', text };
-      return { kind: reply.isRefused ? 'throws' : 'mismatch', value: reply.text, text };
+      if (value === undefined) return { kind: 'accepts', value: '', text };
+      return { kind: 'mismatch', value, text };
     },
   };
 }
@@ -98,7 +98,7 @@ export function contrast(seen: Observation, other: Observation): string {
   return `${verb} ${shown(text, firstDifference(text, other.text))}`;
 }
 
-function firstDifference(one: string, other: string): number {
+export function firstDifference(one: string, other: string): number {
   let offset = 0;
   while (offset < one.length && one[offset] === other[offset]) offset += 1;
   return offset;

@@ -17,7 +17,7 @@ import {
   rejectsProbe,
   SNAPSHOT_PROBE,
 } from './observation.ts';
-import type { Service } from './service.ts';
+import type { Service, ServiceCall } from './service.ts';
 import { eventsOf, type Life, relived, type Step } from './step.ts';
 
 /** Errors: all methods throw a `ServiceMistake` if the state machine breaks its contract. */
@@ -43,7 +43,19 @@ export class Replica {
     return this.instance.machine;
   }
 
+  /** Calls `look` while another object stands for this copy's. */
+  showing<Result>(other: Instance, look: () => Result): Result {
+    const { made } = this;
+    this.made = other;
+    try {
+      return look();
+    } finally {
+      this.made = made;
+    }
+  }
+
   apply(entry: Entry): Applied {
+    this.noteCall('apply', entry.command);
     const step = this.service.next(this.step, this.text, entry);
     const probe = applyProbe(entry);
     const seen = observe(probe, this.instance);
@@ -56,12 +68,14 @@ export class Replica {
   }
 
   read(query: string): Reply {
+    this.noteCall('read', query);
     const { kind, value } = this.look('read', readProbe(query));
     return { isRefused: kind === 'throws', text: value };
   }
 
   rejects(command: string): Reply | undefined {
     if (!this.service.canReject) return undefined;
+    this.noteCall('rejects', command);
     const { kind, value } = this.look('rejects', rejectsProbe(command));
     if (kind === 'accepts') return undefined;
     if (kind === 'mismatch' && !this.rejected.has(command)) this.rejected.set(command, this.step);
@@ -101,6 +115,11 @@ export class Replica {
 
   private get instance(): Instance {
     return (this.made ??= relived(this.service, eventsOf(this.life)));
+  }
+
+  private noteCall(method: ServiceCall['method'], text: string): void {
+    this.service.lastCall = { replica: this, after: this.step, method, text };
+    this.service.requests.add(text);
   }
 
   /** Makes a call that must change nothing. */

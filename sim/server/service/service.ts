@@ -13,14 +13,37 @@
 import type { StateMachine } from '../../../core/client/index.ts';
 import type { Entry } from '../../../core/index.ts';
 import { foldNumber, foldText } from '../../common/determinism/hash.ts';
+import {
+  BrokenInvariant,
+  type CommandChecks,
+  commandLines,
+  complaintOf,
+  isReachedBy,
+} from './command-checks.ts';
 import { diagnose, replayed } from './diagnose.ts';
 import { Instance } from './instance.ts';
 import { ServiceMistake, shown } from './mistake.ts';
-import { applyProbe, brief, isSame, observe, SNAPSHOT_PROBE } from './observation.ts';
+import {
+  applyProbe,
+  brief,
+  isSame,
+  type Observation,
+  observe,
+  SNAPSHOT_PROBE,
+} from './observation.ts';
+import type { Replica } from './replica.ts';
 import { type Copies, relived, type Step } from './step.ts';
 
 /** A function that returns a new, empty state machine, of the type that `Host` takes. */
 export type StateMachineFactory = () => StateMachine;
+
+/** A command or a query that a node has given to its copy, which was in the state `after`. */
+export interface ServiceCall {
+  readonly replica: Replica;
+  readonly after: Step;
+  readonly method: 'apply' | 'read' | 'rejects';
+  readonly text: string;
+}
 
 /** Copies of a world share the service. What it remembers depends only on the commands. */
 export class Service implements Copies {
@@ -28,15 +51,26 @@ export class Service implements Copies {
   readonly root: Step;
   readonly emptyText: string;
   readonly canReject: boolean;
+  /** The name of the state machine's class, by which tests name the service. */
+  readonly name: string;
+  /** By the name of each `sometimes`: whether a command has reached it. */
+  readonly reached: Map<string, boolean>;
+  /** All commands and queries so far, and the last call, for reports and for the shrinker. */
+  readonly requests = new Set<string>();
+  lastCall: ServiceCall | undefined;
+  private readonly checks: CommandChecks;
   private readonly factory: StateMachineFactory;
   private readonly made = new WeakSet<object>();
   private readonly steps = new Map<string, Step>();
   private reference: { readonly instance: Instance; readonly step: Step } | null;
 
   /** Errors: throws a `ServiceMistake` unless `factory` returns new and equal state machines. */
-  constructor(factory: StateMachineFactory) {
+  constructor(factory: StateMachineFactory, checks: CommandChecks = {}) {
     this.factory = factory;
+    this.checks = checks;
+    this.reached = new Map(checks.sometimes?.map(({ name }) => [name, false]));
     const instance = new Instance(factory);
+    this.name = classNameOf(instance.machine);
     this.made.add(instance.machine);
     this.emptyText = instance.snapshot();
     this.canReject = instance.machine.rejects !== undefined;
@@ -94,12 +128,36 @@ export class Service implements Copies {
     const first = probe.run(instance);
     const step = { id, count: parent.count + 1, parent, entry, seen: brief(first) };
     this.reference = { instance, step };
-    const seen = observe(probe, this.restored(parent, text));
+    const copy = this.restored(parent, text);
+    const seen = observe(probe, copy);
     if (!isSame(seen, first))
       throw diagnose(this, { step: parent, text, probe, seen, first: step.seen });
     this.checkRestore(parent, text, step, first.text);
+    this.checkCommand({ ...parent, text }, entry, first, copy);
     this.steps.set(id, step);
     return step;
+  }
+
+  /** Runs the user's own checks on throwaway copies. Errors: throws a `BrokenInvariant`. */
+  private checkCommand(
+    parent: Step & { readonly text: string },
+    { command }: Entry,
+    seen: Observation,
+    { machine: after }: Instance,
+  ): void {
+    const { invariants = [], sometimes = [] } = this.checks;
+    const open = sometimes.filter(({ name }) => this.reached.get(name) === false);
+    if (invariants.length + open.length === 0) return;
+    const { machine: before } = this.restored(parent, parent.text);
+    const outcome = seen.kind === 'done' ? 'done' : 'mismatch';
+    const applied = { command, outcome, value: seen.value, before, after } as const;
+    for (const invariant of invariants) {
+      const { name } = invariant;
+      const complaint = complaintOf(name, () => invariant.afterCommand(applied));
+      if (complaint !== undefined)
+        throw new BrokenInvariant(name, complaint, commandLines(command, parent, seen));
+    }
+    for (const point of open) this.reached.set(point.name, isReachedBy(point, applied));
   }
 
   /** Restores a state over the one before it, as a node does that has missed one command. */
@@ -109,6 +167,16 @@ export class Service implements Copies {
     const seen = observe(SNAPSHOT_PROBE, relived(this, [before, life]));
     if (seen.text !== text) throw diagnose(this, { step, text, probe: SNAPSHOT_PROBE, seen, life });
   }
+}
+
+/** The first class that has `apply`, so that a subclass with a bug or with its fix is the same service. */
+function classNameOf(machine: object): string {
+  let name = '';
+  for (let at: unknown = machine; (at = Object.getPrototypeOf(at)) !== null;) {
+    const prototype = at as { readonly apply?: unknown; readonly constructor?: { name?: string } };
+    if (prototype.apply !== undefined) name = prototype.constructor?.name ?? '';
+  }
+  return name === '' || name === 'Object' ? 'anonymous' : name;
 }
 
 /** A hash of all commands so far, which does not depend on what other copies of the world did. */

@@ -58,6 +58,7 @@ export interface ShownFailure extends Ending {
   readonly doubt?: string;
   readonly inFinalCheck?: true;
   readonly evidence?: string;
+  readonly isOfService?: true;
   readonly headline?: string;
   readonly story?: string;
   readonly after?: readonly Tolerated[];
@@ -131,6 +132,7 @@ export function symptomSentenceOf({
 
 /** The timeline of a failure for a report, in at most five steps. */
 export function reportTimelineOf(failure: ShownFailure): readonly Step[] {
+  if (failure.isOfService) return [];
   const steps = failure.cause?.steps ?? stepsTo(failure);
   const { events } = failure;
   return steps.map((step) => {
@@ -182,7 +184,7 @@ export function failureSections(
   const topic = property === undefined ? { statement } : { property: property.name };
   // Omit the node states for a wrong answer to a client. It is found at the end of the run, when they have long
   // changed.
-  const showsState = state.length > 0 && request === undefined;
+  const showsState = state.length > 0 && request === undefined && !failure.isOfService;
   const libraryFacts = (): readonly LabelledFact[] => {
     if (detail === 'all') return allLogs(failure.events);
     const until = request === undefined ? undefined : way.at(-1)?.tick;
