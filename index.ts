@@ -19,6 +19,7 @@ export {
   type MessageChoice,
   type NodeSelector,
   type NodeView,
+  type Outcome,
   RaftFailure,
   type RaftOptions,
   type RequestHandle,
@@ -26,16 +27,23 @@ export {
   ScenarioError,
   type ScenarioOptions,
   type ScenarioResult,
+  type ServiceOptions,
   type TickSpan,
   type TraceChoice,
 } from './api/index.ts';
-export type { Outcome } from './core/client/index.ts';
 export {
+  type AppliedCommand,
+  type ClientKnowledge,
+  type CommandInvariant,
   defineStateMachine,
   type MachineDefinition,
   type OwnStateMachine,
+  type ServiceTally,
+  type Sometimes,
   type StateRow,
   type TraceEvent,
   type TraceKind,
   type Workload,
+  type WorkloadAnswer,
+  type WorkloadRead,
 } from './sim/index.ts';

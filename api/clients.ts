@@ -1,9 +1,9 @@
 // Clients of a cluster. Each has one request in progress and a queue. Sending takes no time; the answer arrives while ticks
 // pass.
 
-import type { Client, Outcome } from '../core/client/index.ts';
+import type { Client, Outcome as ClientOutcome } from '../core/client/index.ts';
 import type { RequestId } from '../core/index.ts';
-import { clientOf, requestName, type World } from '../sim/index.ts';
+import { clientOf, errorNameIn, requestName, type World } from '../sim/index.ts';
 import { type NodeSelector, valueWord } from './words.ts';
 
 /** The request that repeats the last one. */
@@ -110,6 +110,10 @@ function asked({ ended, outstanding, queue }: Client): number {
   return ended.length + (outstanding === null ? 0 : 1) + queue.length;
 }
 
+/** How a request ended. If a service refuses a command, the reason is `mismatch`, as in its `apply`. */
+export type Outcome =
+  ClientOutcome | { readonly status: 'error'; readonly reason: 'mismatch'; readonly value: string };
+
 /** A request. Reading its properties takes no time. */
 export class RequestHandle {
   /** Its name in reports: `c1.3`, or `operator.1` for a membership change. */
@@ -132,7 +136,8 @@ export class RequestHandle {
     const ended = this.cluster.world.clients.get(client)?.ended.slice(this.before) ?? [];
     const outcome = ended.find(({ request }) => request.sequence === sequence)?.outcome;
     if (outcome?.status === 'unknown') this.cluster.noteSeenAsLost(this.name);
-    return outcome;
+    if (outcome?.status !== 'error') return outcome;
+    return { ...outcome, reason: errorNameIn(this.cluster.world, outcome.reason) };
   }
 
   /** Whether it succeeded. */

@@ -19,6 +19,8 @@ import {
   clientReasons,
   explainStall,
   type RuleWarning,
+  type ServiceTally,
+  serviceTallyOf,
   stateRows,
   type World,
 } from '../sim/index.ts';
@@ -49,19 +51,16 @@ const GIVEN = 'statements';
  * Creates a cluster. Its nodes have started, and no tick has passed. Errors: throws a `RangeError` that lists what is wrong
  * with the options, and a `TypeError` for unknown options and values of the wrong type.
  */
-export function createCluster(options: ClusterOptions = {}): Cluster {
-  const setup = clusterSetup(options);
-  const { line, seed, edition, adapter, trace, invariants, collect, failOn, waive } = setup;
+export function createCluster<Machine>(options: ClusterOptions<Machine> = {}): Cluster<Machine> {
+  const setup = clusterSetup(options as ClusterOptions);
+  const { line, seed, edition, adapter, trace, ownCode, collect, failOn, waive } = setup;
   const session = new FuzzRunner().startSession({
     name: GIVEN,
     limits: NO_LIMITS,
     seed,
     edition,
     trace,
-    invariants: invariants.map(asInvariant),
-    stateMachine: setup.stateMachine,
-    service: setup.service,
-    workload: setup.workload,
+    ...ownCode,
     raft: implementationOf(adapter),
     failOn,
     waive,
@@ -76,7 +75,7 @@ export function createCluster(options: ClusterOptions = {}): Cluster {
  * effect at once. After a failed check or statement, the cluster can continue. After a violation it stops for good, and can
  * only be looked at.
  */
-export class Cluster extends Verbs {
+export class Cluster<Machine = unknown> extends Verbs<Machine> {
   /** What failed, in order. Empty unless the cluster collects failures. */
   readonly failures: RaftFailure[] = [];
   /** The parser's warnings about the statements so far. */
@@ -317,7 +316,7 @@ export class Cluster extends Verbs {
   }
 
   /** Adds an invariant, which is checked now and after every event. */
-  invariant(name: string, check: ClusterInvariant['check']): void {
+  invariant(name: string, check: ClusterInvariant<Machine>['check']): void {
     const run = this.session.currentRun;
     const invariant = asInvariant({ name, check });
     this.addedInvariants = [...this.addedInvariants, invariant];
@@ -347,8 +346,8 @@ export class Cluster extends Verbs {
   }
 
   /** An independent copy of the cluster in its current state, with the same invariants. */
-  fork(): Cluster {
-    const fork = new Cluster(this.session.fork(), { collect: this.collects });
+  fork(): Cluster<Machine> {
+    const fork = new Cluster<Machine>(this.session.fork(), { collect: this.collects });
     fork.stopped = fork.lastFailure = this.stopped;
     fork.addedInvariants = this.addedInvariants;
     for (const name of this.seenAsLost) fork.seenAsLost.add(name);
@@ -373,6 +372,11 @@ export class Cluster extends Verbs {
     return all.filter(({ rule }, at) => all.findIndex((one) => one.rule === rule) === at);
   }
 
+  /** With a service: how its commands have ended so far, and for each `sometimes`, 1 if it was reached, or else 0. */
+  get tally(): ServiceTally | undefined {
+    return serviceTallyOf(this.world);
+  }
+
   /** Whether a violation has stopped it for good. */
   get hasStopped(): boolean {
     return this.stopped !== null;
@@ -381,7 +385,7 @@ export class Cluster extends Verbs {
   /**
    * What was done so far, as a scenario with the same run. It has the final check wherever `expectConverges` was called,
    * and otherwise comes to the same hash. Save it as a `.raft` file to run or shrink it. If the
-   * last statement failed, it fails again; earlier failures are comments. Custom state machines and invariants are missing.
+   * last statement failed, it fails again; earlier failures are comments. It only names a service, and an invariant that broke.
    * If a membership change is still queued, the scenario goes on until the operator has sent it.
    */
   scenario(): string {
@@ -390,7 +394,7 @@ export class Cluster extends Verbs {
 
   /**
    * A short scenario with the same failure as the last one. It takes some seconds. Replay it with
-   * `runScenario`, and the same state machine, workload and invariants. Errors: throws if nothing
+   * `runScenario`, and the service and the invariant that it names. Errors: throws if nothing
    * has failed, or if `scenario` does not repeat the failure.
    */
   shrink(): string {

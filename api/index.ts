@@ -23,3 +23,5 @@ export {
 } from './views.ts';
 export type { LinkChoice, NodeSelector, Span as TickSpan } from './words.ts';
 export { recordOf } from './record.ts';
+export type { Outcome } from './clients.ts';
+export { ownCodeOptions, type ServiceOptions } from './service.ts';

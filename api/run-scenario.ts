@@ -20,20 +20,17 @@ import {
   editionProblems,
   type MachineDefinition,
   type RuleWaiver,
-  type StateMachineFactory,
   type Strictness,
-  type Workload,
 } from '../sim/index.ts';
 import { grouped, indented, printable, raftName, ruleNotes } from '../sim/view/index.ts';
 import { type AdapterOption, implementationOf } from './adapter.ts';
 import { mustBeObject, mustBeText, withDefaults } from './arguments.ts';
 import { failureText } from './failure.ts';
 import { implementationText, RECORDS, type RunRecord } from './record.ts';
-import { checkServiceOptions } from './service.ts';
-import { asInvariant, type ClusterInvariant } from './views.ts';
+import { ownCodeOptions, type ServiceOptions } from './service.ts';
 
 /** How a scenario is run. */
-export interface ScenarioOptions extends Strictness {
+export interface ScenarioOptions<Machine = unknown> extends Strictness, ServiceOptions<Machine> {
   /** Its path in reports. Default `scenario.raft`. */
   readonly name?: string;
   /** The seed of tests without a `seed` line. Default '1'. */
@@ -48,14 +45,8 @@ export interface ScenarioOptions extends Strictness {
   readonly plan?: boolean;
   /** Fails on lines without effect and checks that cannot fail, as `run --strict` does. Default false. */
   readonly strict?: boolean;
-  /** Custom invariants, which are checked after every event. */
-  readonly invariants?: readonly ClusterInvariant[];
   /** A custom state machine, from `defineStateMachine`. Linearizability is not checked then. */
   readonly stateMachine?: MachineDefinition;
-  /** Creates your state machine, of the type that `Host` takes, for each node. */
-  readonly service?: StateMachineFactory;
-  /** Draws your state machine's commands and queries for `run random` and `keep … busy`. */
-  readonly workload?: Workload;
   readonly limits?: Partial<Limits>;
   /** Another Raft implementation for the nodes. What it cannot do is skipped. */
   readonly adapter?: AdapterOption;
@@ -70,6 +61,7 @@ const DEFAULTS = {
   plan: false,
   strict: false,
   invariants: [],
+  sometimes: undefined,
   stateMachine: undefined,
   service: undefined,
   workload: undefined,
@@ -98,13 +90,21 @@ export interface ScenarioResult {
  * Runs the text of a scenario or of a plan. Mistakes and failures in it are in the result: see `passed` and `report`. Errors:
  * throws a `TypeError` when the text is not a string, and for unknown options.
  */
-export function runScenario(text: string, given: ScenarioOptions = {}): ScenarioResult {
+export function runScenario<Machine>(
+  text: string,
+  given: ScenarioOptions<Machine> = {},
+): ScenarioResult {
   mustBeText(text, 'a scenario', "'cluster of 3'");
-  const options = withDefaults(given, DEFAULTS, 'the options of a scenario', "{ seed: '7' }");
-  const { name, files, invariants, limits } = options;
+  const options = withDefaults(
+    given as ScenarioOptions,
+    DEFAULTS,
+    'the options of a scenario',
+    "{ seed: '7' }",
+  );
+  const { name, files, limits } = options;
   const edition = normalizeEditionName(options.edition);
   mustBeObject(limits, 'limits', '{ ticks: 1000 }');
-  checkServiceOptions(options);
+  const ownCode = ownCodeOptions(options);
   const problems = [
     ...limitProblems(limits),
     ...editionProblems(edition),
@@ -119,10 +119,7 @@ export function runScenario(text: string, given: ScenarioOptions = {}): Scenario
     edition,
     trace: options.trace,
     plan: options.plan,
-    invariants: invariants.map(asInvariant),
-    stateMachine: options.stateMachine,
-    service: options.service,
-    workload: options.workload,
+    ...ownCode,
     raft,
     failOn: options.failOn,
     waive: options.waive,
@@ -150,7 +147,10 @@ export function runScenario(text: string, given: ScenarioOptions = {}): Scenario
 }
 
 /** Runs the text of a scenario or of a plan. Errors: throws an `Error` with the report unless everything passed. */
-export function expectScenario(text: string, options: ScenarioOptions = {}): ScenarioResult {
+export function expectScenario<Machine>(
+  text: string,
+  options: ScenarioOptions<Machine> = {},
+): ScenarioResult {
   const result = runScenario(text, options);
   if (!result.passed) throw new Error(result.report);
   return result;

@@ -1,18 +1,65 @@
 // The options that put the user's own service on the nodes.
 
-import type { MachineDefinition, StateMachineFactory, Workload } from '../sim/index.ts';
+import type { StateMachine } from '../core/client/index.ts';
+import type { RunOptions } from '../dsl/index.ts';
+import type { CommandInvariant, MachineDefinition, Sometimes, Workload } from '../sim/index.ts';
 import { described, mustBeObject } from './arguments.ts';
+import { asInvariant, type ClusterInvariant } from './views.ts';
 
-interface ServiceOptions {
-  readonly stateMachine: MachineDefinition | undefined;
-  readonly service: StateMachineFactory | undefined;
-  readonly workload: Workload | undefined;
+/** Your own code in a run. The module that a project file names as its `service` exports these. */
+export interface ServiceOptions<Machine = unknown> {
+  /** Creates your state machine, of the type that `Host` takes, for each node. */
+  readonly service?: (() => Machine & StateMachine) | undefined;
+  /** Draws your state machine's commands and queries for random runs and busy clients. */
+  readonly workload?: Workload | undefined;
+  /** Custom invariants: `check` runs after every event, and `afterCommand` once for each command of a service. */
+  readonly invariants?: readonly (ClusterInvariant<Machine> | CommandInvariant<Machine>)[];
+  /** What the service's commands must do at least once in a fuzz session. */
+  readonly sometimes?: readonly Sometimes<Machine>[] | undefined;
 }
+
+type OwnCode = ServiceOptions & { readonly stateMachine?: MachineDefinition | undefined };
 
 const EXAMPLE = 'service: () => new Locks()';
 
-/** Errors: throws a `TypeError` if the state machine or the workload has the wrong form. */
-export function checkServiceOptions({ stateMachine, service, workload }: ServiceOptions): void {
+/** The user's code in the form that runs take. Errors: throws a `TypeError` if a part has the wrong form. */
+export function ownCodeOptions(given: OwnCode) {
+  checkServiceOptions(given);
+  const { stateMachine, service, workload, invariants = [], sometimes } = given;
+  const hasMachine = service !== undefined;
+  checkNamedFunctions('invariants', invariants, ['afterCommand', 'check'], hasMachine);
+  checkNamedFunctions('sometimes', sometimes ?? [], ['afterCommand'], hasMachine);
+  const checks = invariants.map((one) => ('check' in one ? asInvariant(one) : one));
+  return { stateMachine, service, workload, invariants: checks, sometimes } satisfies RunOptions;
+}
+
+function checkNamedFunctions(
+  option: string,
+  list: unknown,
+  functions: readonly string[],
+  hasMachine: boolean,
+): void {
+  const form = `${option} must be a list such as [{ name: 'a name', ${functions[0]}: ({ before, command, after }) => … }]`;
+  if (!Array.isArray(list)) throw new TypeError(`${form} (got ${described(list)})`);
+  const names = new Set<string>();
+  for (const item of list as unknown[]) {
+    const { name } = (typeof item === 'object' ? (item ?? {}) : {}) as { name?: unknown };
+    if (typeof name !== 'string' || name === '')
+      throw new TypeError(`${form} (got ${described(item)} in it, with no name)`);
+    const own = functions.filter((one) => one in (item as object));
+    if (own.length !== 1 || typeof (item as Record<string, unknown>)[own[0]] !== 'function')
+      throw new TypeError(`"${name}" in ${option} needs one function: ${functions.join(' or ')}`);
+    if (own[0] === 'afterCommand' && !hasMachine)
+      throw new TypeError(
+        `"${name}" in ${option} needs the option service, whose commands it sees`,
+      );
+    if (names.has(name) && option === 'sometimes')
+      throw new TypeError(`${option} has "${name}" twice: give each its own name`);
+    names.add(name);
+  }
+}
+
+function checkServiceOptions({ stateMachine, service, workload }: OwnCode): void {
   if (stateMachine !== undefined) checkDefinition(stateMachine);
   if (service !== undefined && typeof service !== 'function') {
     throw new TypeError(

@@ -8,19 +8,16 @@ import {
   type MachineDefinition,
   setupProblems,
   type EvidenceKind,
-  type StateMachineFactory,
-  type Workload,
 } from '../sim/index.ts';
 import type { AdapterOption } from './adapter.ts';
 import { described, mustBeObject, withDefaults } from './arguments.ts';
-import { checkServiceOptions } from './service.ts';
-import type { ClusterInvariant } from './views.ts';
+import { ownCodeOptions, type ServiceOptions } from './service.ts';
 
 /** Options of the Raft implementation. `DEFAULT_OPTIONS` of `whitewater/core` has the defaults. */
 export type RaftOptions = Partial<Omit<Options, 'memberAfterIndex' | 'memberAfterTerm' | AlwaysOn>>;
 
 /** How a cluster begins. */
-export interface ClusterOptions {
+export interface ClusterOptions<Machine = unknown> extends ServiceOptions<Machine> {
   /** The number of voters. Default 3; at most 1,001 with the learners. */
   readonly nodes?: number;
   /** The number of learners. Default 0. */
@@ -43,12 +40,6 @@ export interface ClusterOptions {
   readonly trace?: boolean;
   /** A custom state machine, from `defineStateMachine`. */
   readonly stateMachine?: MachineDefinition;
-  /** Creates your state machine, of the type that `Host` takes, for each node. */
-  readonly service?: StateMachineFactory;
-  /** Draws your state machine's commands and queries for `runRandom`. */
-  readonly workload?: Workload;
-  /** Custom invariants, which are checked after every event. */
-  readonly invariants?: readonly ClusterInvariant[];
   /** Keeps failures in `failures` instead of throwing them. Default false. */
   readonly collect?: boolean;
   /** The weakest evidence that fails. Default: the adapter's, or 'convention'. */
@@ -72,6 +63,7 @@ const DEFAULTS = {
   service: undefined,
   workload: undefined,
   invariants: [],
+  sometimes: undefined,
   collect: false,
   failOn: undefined,
   waive: undefined,
@@ -89,7 +81,7 @@ export function clusterSetup(given: ClusterOptions) {
   if (typeof seed !== 'string' && typeof seed !== 'number') {
     throw new TypeError(`a seed must be a string or a number (got ${described(seed)})`);
   }
-  checkServiceOptions(options);
+  const ownCode = ownCodeOptions(options);
   const problems = setupProblems({
     nodes,
     learners,
@@ -110,7 +102,7 @@ export function clusterSetup(given: ClusterOptions) {
     ...raftSettings(raft),
   ];
   const line = `cluster of ${nodes}${settings.length === 0 ? '' : ` with ${settings.join(', ')}`}`;
-  return { ...options, seed: String(seed), line };
+  return { ...options, seed: String(seed), line, ownCode };
 }
 
 /** Options have the same names in the language. Their order does not depend on how they are written. */

@@ -1,5 +1,4 @@
-// Shrinks the failure of a cluster. The command line cannot, because a scenario does not hold the
-// user's state machine and invariants.
+// Shrinks the failure of a cluster, with that cluster's state machine and invariants.
 
 import { parseFile, recordingText, type RunOptions, ended } from '../dsl/index.ts';
 import { FuzzRunner } from '../fuzz/index.ts';
@@ -22,12 +21,7 @@ export function shrunkScenario(
   const recording = recordingOf(scenario, options, failure);
   const shrinker = runner.startShrinker(recording, { budgetWork: WORK_MAX });
   if (shrinker.fails) ended(shrinker);
-  const { text } = shrinker.best;
-  const needed = Object.entries({ stateMachine, service, workload, invariants: invariants.at(0) })
-    .filter(([, value]) => value !== undefined)
-    .map(([name]) => name);
-  if (needed.length === 0) return text;
-  return `# For runScenario or runFile, with the cluster's options: ${needed.join(', ')}.\n${text}`;
+  return shrinker.best.text;
 }
 
 /** The statements that the scenario carries out, with each random choice as a line. */

@@ -35,7 +35,7 @@ export interface MessageChoice {
  * The statements. They take effect at once; only `settle` and `deliver` let messages arrive. Errors: each throws a
  * `RaftFailure` if no node matches.
  */
-export abstract class Verbs extends ClusterView {
+export abstract class Verbs<Machine> extends ClusterView<Machine> {
   /** Runs statements of the scenario language. Returns what `show` printed. */
   abstract do(statements: string): readonly string[];
 

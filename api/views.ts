@@ -25,7 +25,7 @@ export interface LogEntry {
 export type Members = Configuration;
 
 /** One node. */
-export class NodeView {
+export class NodeView<Machine = unknown> {
   /** Its number, from 0. */
   readonly id: number;
   private readonly cluster: { readonly world: World };
@@ -121,8 +121,8 @@ export class NodeView {
    * The node's own object of your state machine, which you must not change, or the state of one
    * from `defineStateMachine`. Undefined for the built-in one, and if the node is down.
    */
-  get machineState(): unknown {
-    return this.isUp ? this.server.machine.ownState : undefined;
+  get machineState(): Machine | undefined {
+    return this.isUp ? (this.server.machine.ownState as Machine) : undefined;
   }
 
   private get server(): Server {
@@ -135,7 +135,7 @@ function numberOrNone(id: number): number | undefined {
 }
 
 /** A cluster, to look at. */
-export abstract class ClusterView {
+export abstract class ClusterView<Machine = unknown> {
   /** The simulated world, for what no property offers. */
   abstract get world(): World;
 
@@ -150,18 +150,18 @@ export abstract class ClusterView {
   }
 
   /** All nodes that were ever started, by number. */
-  get nodes(): readonly NodeView[] {
+  get nodes(): readonly NodeView<Machine>[] {
     const present = this.world.nodes.filter(({ condition }) => condition !== 'absent');
     return present.map(({ id }) => new NodeView(this, id));
   }
 
   /** The node with this number. Errors: throws a `RangeError` if there is none. */
-  node(id: number): NodeView {
+  node(id: number): NodeView<Machine> {
     return new NodeView(this, this.world.node(id).id);
   }
 
   /** The running leader with the highest term; undefined if there is none. */
-  get leader(): NodeView | undefined {
+  get leader(): NodeView<Machine> | undefined {
     const leader = this.world.leader();
     return leader === undefined ? undefined : new NodeView(this, leader.id);
   }
@@ -188,7 +188,7 @@ export abstract class ClusterView {
 }
 
 /** A world, as invariants see it. */
-class WorldView extends ClusterView {
+class WorldView<Machine> extends ClusterView<Machine> {
   override readonly world: World;
 
   constructor(world: World) {
@@ -198,37 +198,28 @@ class WorldView extends ClusterView {
 }
 
 /** A custom property, checked after every event until the end of the test, the final recovery included. */
-export interface ClusterInvariant {
+export interface ClusterInvariant<Machine = unknown> {
   readonly name: string;
   /**
    * Returns what is wrong, in a sentence, or nothing. It can also throw, so `expect` and `assert` work. It must not change
    * the cluster.
    */
-  check(cluster: ClusterView): string | undefined | void;
+  check(cluster: ClusterView<Machine>): string | undefined | void;
 }
 
 /** The invariant in the form that runs take. */
-export function asInvariant(own: ClusterInvariant): Invariant {
+export function asInvariant<Machine>(own: ClusterInvariant<Machine>): Invariant {
   if (typeof own.check !== 'function') {
     throw new TypeError(`the invariant ${own.name} needs a function that checks a cluster`);
   }
-  let view: WorldView | null = null;
+  let view: WorldView<Machine> | null = null;
   return {
     name: own.name,
     check(world) {
       if (view?.world !== world) view = new WorldView(world);
-      return sentenceOf(own.name, own.check(view) ?? undefined);
+      return own.check(view);
     },
   };
-}
-
-/** What an invariant returned, as a sentence. Programs without types may return anything. */
-function sentenceOf(name: string, said: unknown): string | undefined {
-  if (said === undefined) return undefined;
-  if (said === '') return `${name} does not hold`;
-  if (typeof said === 'string') return said;
-  const what = isPromise(said) ? 'a promise' : `a ${typeof said}`;
-  return `the invariant returned ${what}; it must return a string that says what is wrong, or undefined`;
 }
 
 /** Whether a value is a promise. */

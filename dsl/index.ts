@@ -2,6 +2,7 @@
 // test in the simulator, and `formatSource` formats a text. Help, completion and the language reference are
 // generated from `commands`.
 
+export { missingOwnCode, ownCodeLines } from './run/needs/own-code.ts';
 export { activityText, randomActivityLine, sumActivity } from './run/random/activity-line.ts';
 export { isFaultOrRequest } from './run/random/is-fault.ts';
 export { causesFault, excludedFaultOf } from './run/needs/excluded-faults.ts';

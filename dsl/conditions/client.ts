@@ -7,6 +7,7 @@ import {
   askText,
   clause,
   clientName,
+  errorNameIn,
   requestName,
   whyClientsWait,
   type World,
@@ -18,7 +19,7 @@ import { CLIENTS_MAX } from '../syntax/operand-checker.ts';
 import { withVariablesResolved, valueText } from '../syntax/operands.ts';
 import { either, flag, oneOf, optional, asSharedRule } from '../syntax/parts.ts';
 import { count, valueWithPlaceholder } from '../syntax/values.ts';
-import { UNSET_VALUE_WORDS, REQUEST_ERRORS } from '../syntax/vocabulary.ts';
+import { namesError, UNSET_VALUE_WORDS, REQUEST_ERRORS } from '../syntax/vocabulary.ts';
 import { predicate } from './predicate-kind.ts';
 
 export const client = predicate({
@@ -62,7 +63,11 @@ export const client = predicate({
       return (
         last !== undefined &&
         !(isWaiting && every) &&
-        matchesExpectedAnswer(withVariablesResolved(asked.answer, scope.variables), last)
+        matchesExpectedAnswer(
+          withVariablesResolved(asked.answer, scope.variables),
+          last,
+          scope.world,
+        )
       );
     }
     // Like an event, an answer counts for `never` from its line on.
@@ -76,7 +81,7 @@ export const client = predicate({
     const client = scope.world.clients.get(id);
     const last = client?.ended.at(-1);
     const next = client?.outstanding ?? client?.queue[0];
-    const ended = last === undefined ? [] : [requestOutcomeSentence(last)];
+    const ended = last === undefined ? [] : [requestOutcomeSentence(last, scope.world)];
     if (next === undefined)
       return last === undefined ? [`${clientName(id)} has made no request`] : ended;
     return [
@@ -117,25 +122,30 @@ function hasPendingRequest({ outstanding, queue }: Client): boolean {
   return outstanding !== null || queue.length > 0;
 }
 
-/** Whether a finished request matches the operand of `got`: an error name, `ok`, or the value of a read. */
-function matchesExpectedAnswer(answer: Operand, { outcome, operation }: Ended): boolean {
+/** Whether a finished request matches the operand of `got`: an error name, `ok`, or the value of a read or of a service's command. */
+function matchesExpectedAnswer(
+  answer: Operand,
+  { outcome, operation }: Ended,
+  { setup }: World,
+): boolean {
   const word = answer.kind === 'word' ? answer.text.toLowerCase() : '';
-  if (outcome.status !== 'ok') return outcome.reason === word;
+  if (outcome.status !== 'ok') return namesError(word, outcome.reason);
   if (word === 'ok') return true;
   return (
-    operation.ask.kind === 'read' &&
+    (operation.ask.kind === 'read' || setup.service !== undefined) &&
     outcome.value === (UNSET_VALUE_WORDS.includes(word) ? '' : valueText(answer))
   );
 }
 
 /** A sentence for reports on how and when a request ended. */
-export function requestOutcomeSentence({
-  request,
-  operation: { ask },
-  outcome,
-  endedAt,
-}: Ended): string {
-  const success = ask.kind === 'read' ? `returned ${outcome.value || 'nothing'}` : 'succeeded';
-  const how = outcome.status === 'ok' ? success : `ended with ${outcome.reason}`;
+export function requestOutcomeSentence(
+  { request, operation: { ask }, outcome, endedAt }: Ended,
+  world: World,
+): string {
+  const hasValue =
+    ask.kind === 'read' || (ask.kind === 'command' && world.setup.service !== undefined);
+  const success = hasValue ? `returned ${outcome.value || 'nothing'}` : 'succeeded';
+  const how =
+    outcome.status === 'ok' ? success : `ended with ${errorNameIn(world, outcome.reason)}`;
   return `${requestName(request)} (${askText(ask)}) ${how} at tick ${endedAt}`;
 }

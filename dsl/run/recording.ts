@@ -13,6 +13,8 @@ import { withValues } from './with-values.ts';
 /** The statements that a run carried out. */
 export interface Recording extends Strictness {
   readonly seed: string;
+  /** The `needs` lines that name the user's service and broken invariant. */
+  readonly needs?: readonly string[];
   readonly statements: readonly Statement[];
 }
 
@@ -36,6 +38,7 @@ export function recordingText(
   const lines = [
     ...comments.flatMap(commentLines),
     `edition ${test.writtenIn ?? NEWEST_EDITION}`,
+    ...(recording.needs ?? []),
     ...strictnessLines(recording),
     'plan',
     `seed ${seedText(recording.seed)}`,

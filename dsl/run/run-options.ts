@@ -2,11 +2,13 @@
 
 import type { Exploration, ExploreOptions, ScopeRejection } from '../../sim/explore/index.ts';
 import type {
+  CommandInvariant,
   EditionName,
   EvidenceKind,
   FindingPattern,
   MachineDefinition,
   RaftFactory,
+  Sometimes,
   Stage,
   StateMachineFactory,
   Workload,
@@ -20,7 +22,7 @@ import type { RandomPort } from './random/random-port.ts';
 export interface Invariant {
   readonly name: string;
   /** Returns what is wrong, in a sentence, or throws it; otherwise undefined. Must not change the world. */
-  check(world: World): string | undefined;
+  check(world: World): unknown;
 }
 
 export interface RunOptions {
@@ -78,7 +80,9 @@ export interface RunOptions {
   /** The Raft implementation that all nodes run. Without it, they run the built-in Raft. */
   readonly raft?: RaftFactory | undefined;
   /** Custom invariants. */
-  readonly invariants?: readonly Invariant[];
+  readonly invariants?: readonly (Invariant | CommandInvariant)[];
+  /** What the commands of a service must do at least once in a fuzz session, for `TestResult.service`. */
+  readonly sometimes?: readonly Sometimes[] | undefined;
   /** A custom state machine for all nodes. */
   readonly stateMachine?: MachineDefinition | undefined;
   /**

@@ -32,6 +32,7 @@ import {
   setupFor,
   reportThatEnablesTest,
 } from './needs/requirements.ts';
+import { missingOwnCode, ownCodeLines } from './needs/own-code.ts';
 import { type Frame, frameOf, FrameStack, type StatementContext } from './frames.ts';
 import { eventTallies } from './results/early-events.ts';
 import { Outcome } from './results/outcome.ts';
@@ -111,10 +112,13 @@ export class TestRun {
     if (copied !== undefined) return;
     const { raft, startFailure } = this.state.world;
     const lack = skipReasonFor(test, raft.about, this.state.isPlan);
-    if (lack !== undefined)
+    const missing = missingOwnCode(test, options);
+    if (missing !== undefined) this.outcome.fail('broken', null, missing);
+    else if (lack !== undefined)
       this.outcome.skip(lack, reportThatEnablesTest(test, raft.about, this.state.isPlan));
     else if (startFailure !== null) this.outcome.breakDown(startFailure);
-    for (const invariant of options.invariants ?? []) this.watcher.addInvariant(invariant);
+    for (const invariant of options.invariants ?? [])
+      if ('check' in invariant) this.watcher.addInvariant(invariant);
     this.watcher.check();
   }
 
@@ -178,7 +182,8 @@ export class TestRun {
   get recording(): Recording {
     const { setup, raft } = this.state.world;
     const strictness = recordedStrictness(setup, raft.about);
-    return { seed: this.seed, ...strictness, statements: this.recorded };
+    const needs = ownCodeLines(setup.service, this.outcome.failure);
+    return { seed: this.seed, needs, ...strictness, statements: this.recorded };
   }
 
   /** The result of the test. Its verdict is final only after it has ended. */
@@ -575,13 +580,17 @@ function initialRunState(test: TestCase, options: RunOptions, seed: string): Run
     needsWholeCalls: true,
     off: PROPERTIES.map(({ id }) => id).filter((id) => disabled.includes(id)),
     ...(stateMachine === undefined ? {} : { machine: stateMachine }),
-    ...(service === undefined ? {} : { service: new Service(service) }),
+    ...(service === undefined ? {} : { service: new Service(service, commandChecksOf(options)) }),
     ...(workload === undefined ? {} : { workload }),
     ...(raft === undefined ? {} : { raft: raft.begin() }),
   });
   const frames = new FrameStack([frameOf(test.statements, test.file, test.variables)]);
   const isPlan = options.plan === true || test.plan;
   return { test, frames, options, isPlan, world, randomRuns: 0 };
+}
+
+function commandChecksOf({ invariants = [], sometimes }: RunOptions) {
+  return { invariants: invariants.filter((one) => 'afterCommand' in one), sometimes };
 }
 
 function copyRunState(state: RunState): RunState {

@@ -1,6 +1,7 @@
 // Evaluates `always`, `never`, `when`, `whenever` and custom invariants after every event, and runs the
 // statement of `at event` just before its event.
 
+import { complaintOf, culpritLines } from '../../sim/index.ts';
 import {
   type AssertionKind,
   isDecidedByKnownNodes,
@@ -206,8 +207,14 @@ export class Watcher {
     if (!this.hasConditions || this.isInside || this.state.world.halted) return;
     for (const invariant of this.invariants) {
       if (this.outcome.failure !== null) return;
-      const problem = invariantFailureOf(invariant, this.state);
-      if (problem !== undefined) return this.outcome.violateInvariant(invariant.name, problem);
+      const { world } = this.state;
+      const complaint = (): string | undefined =>
+        complaintOf(invariant.name, () => invariant.check(world));
+      const sentence = complaint();
+      if (sentence === undefined) continue;
+      const { service } = world.setup;
+      const why = service && culpritLines(service, () => complaint() === undefined);
+      return this.outcome.violateInvariant(invariant.name, sentence, why);
     }
     for (const watch of this.watches) {
       if (this.outcome.failure !== null) return;
@@ -364,14 +371,5 @@ export class Watcher {
     this.isInside = false;
     world.cause = cause;
     if (trace !== null) trace.line = line;
-  }
-}
-
-/** What an invariant returns or throws. */
-function invariantFailureOf(invariant: Invariant, { world }: RunState): string | undefined {
-  try {
-    return invariant.check(world);
-  } catch (error) {
-    return error instanceof Error ? error.message : String(error);
   }
 }

@@ -18,7 +18,7 @@ export function answersSince(counts: AnswerCounts, world: World): readonly strin
   const ended = [...world.clients]
     .flatMap(([number, client]) => client.ended.slice(counts.get(number) ?? 0))
     .sort((one, other) => one.endedAt - other.endedAt);
-  const lines = ended.slice(0, ANSWERS_MAX).map(requestOutcomeSentence);
+  const lines = ended.slice(0, ANSWERS_MAX).map((one) => requestOutcomeSentence(one, world));
   const more = ended.length - lines.length;
   return more === 0 ? lines : [...lines, `… ${grouped(more)} more`];
 }

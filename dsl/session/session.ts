@@ -32,6 +32,7 @@ import { markedForPlan, type StatementReplacement, replacementTextFor } from './
 import { SessionWatches, type WatchChange } from './watches.ts';
 import { describesNextTest } from '../syntax/between-tests.ts';
 import { plainTicksIn, tickAfter, tickLine } from './ticks.ts';
+import { quoted } from '../syntax/operands.ts';
 import { HistoryWatch } from './history-watch.ts';
 
 /** What a session begins with; also how its tests are run. */
@@ -45,6 +46,7 @@ export interface SessionSettings extends Pick<
   | 'stateMachine'
   | 'service'
   | 'workload'
+  | 'sometimes'
   | 'trace'
   | 'failOn'
   | 'waive'
@@ -454,7 +456,10 @@ export class Session {
     isChecked: boolean,
   ): readonly string[] {
     const { failOn, waive, stage } = recordedStrictness(this.settings, this.settings.raft?.about);
+    const isStated = (line: string): boolean =>
+      test?.needs.some(({ kind, text }) => line === `needs ${kind} ${quoted(text)}`) === true;
     return [
+      ...(this.run?.recording.needs ?? []).filter((line) => !isStated(line)),
       ...strictnessLines({
         stage: test?.stage === undefined ? stage : undefined,
         failOn: test?.failOn === undefined ? failOn : undefined,

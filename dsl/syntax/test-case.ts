@@ -70,7 +70,7 @@ export interface TestTemplate extends Strictness {
 
 /** The name in a `needs` line. A setting is an option of Raft, or one of a library's own. */
 export interface Need extends Name {
-  readonly kind: 'capability' | 'setting';
+  readonly kind: 'capability' | 'setting' | 'service' | 'invariant';
 }
 
 /**

@@ -69,6 +69,7 @@ export const EVENTS: readonly string[] = [...HOST_EVENT_KINDS, ...CORE_EVENT_KIN
 export const REQUEST_ERRORS: readonly string[] = [
   'not-leader',
   'cas-mismatch',
+  'mismatch',
   'timed-out',
   'superseded',
   'session-expired',
@@ -83,6 +84,11 @@ export const REQUEST_ERRORS: readonly string[] = [
   'leads-already',
   'refused',
 ];
+
+/** Whether a test names this error. The mismatch of a compare-and-set is a mismatch like that of a service. */
+export function namesError(word: string, error: string | undefined): boolean {
+  return word === error || (word.endsWith('mismatch') && error?.endsWith('mismatch') === true);
+}
 
 /** The words for the value of a key that was never written. */
 export const UNSET_VALUE_WORDS: readonly string[] = ['nothing', 'nil'];

@@ -46,7 +46,7 @@ function randomFailureOf(cluster: Cluster): RaftFailure {
 
 function sendAll(cluster: Cluster, ...commands: string[]): void {
   for (const command of commands)
-    cluster.allowError('cas-mismatch', () => cluster.client(1).send(command)).wait();
+    cluster.allowError('mismatch', () => cluster.client(1).send(command)).wait();
 }
 
 /** Has every optional part, and keeps its position in its snapshot. */
@@ -109,9 +109,7 @@ describe('a correct service', () => {
   it('keeps a rejected command out of the log', () => {
     const cluster = clusterOf(FullLocks);
     cluster.elect(0);
-    const request = cluster.expectError('cas-mismatch', () =>
-      cluster.client(1).send('release b bob'),
-    );
+    const request = cluster.expectError('mismatch', () => cluster.client(1).send('release b bob'));
     expect(request.outcome?.value).toBe('bob keeps b');
     expect(cluster.node(0).log.map(({ kind }) => kind)).not.toContain('command');
     cluster.expectConverges();
@@ -124,7 +122,7 @@ describe('a correct service', () => {
     cluster.recover(2);
     cluster.elect(2);
     cluster.client(1).send('acquire a ann', { to: 2 }).value();
-    cluster.expectError('cas-mismatch', () => cluster.client(2).send('release b bob', { to: 0 }));
+    cluster.expectError('mismatch', () => cluster.client(2).send('release b bob', { to: 0 }));
     const failure = failureOf(() => cluster.client(2).send('acquire a bob', { to: 0 }).wait());
     expect(failure.property).toBe('no split brain');
   });
@@ -158,32 +156,6 @@ describe('a correct service', () => {
     const [result] = runScenario(scenario, options).tests;
     expect(result).toMatchObject({ verdict: 'passed', hash: cluster.hash });
     expect(result.notes.join()).not.toContain('linearizability');
-  });
-
-  it('refuses a query if read throws, goes on, and notes it', () => {
-    const read = (): never => {
-      throw new Error('no such lock');
-    };
-    const cluster = createCluster(locksWith({ read }));
-    const request = cluster.expectError('refused', () => cluster.client(1).read('z'));
-    expect(request.outcome).toEqual({
-      status: 'error',
-      reason: 'refused',
-      value: 'machine.read has failed: no such lock',
-    });
-    expect(cluster.client(1).send('acquire a ann').value()).toBe('token 1');
-    cluster.expectConverges();
-    expect(cluster.notes.join()).toContain('"z": no such lock');
-  });
-
-  it('refuses a command if rejects throws, goes on, and notes it', () => {
-    const rejects = (command: string): undefined => void JSON.parse(command);
-    const cluster = createCluster(locksWith({ rejects }));
-    const request = cluster.expectError('refused', () => cluster.client(1).send('{'));
-    expect(request.outcome?.value).toContain('machine.rejects has failed: ');
-    expect(cluster.client(2).read('a').value()).toBe('free');
-    cluster.expectConverges();
-    expect(cluster.notes.join()).toContain('rejects threw');
   });
 
   long.it.each([
@@ -354,7 +326,7 @@ describe('a faulty service fails with its cause', () => {
     expect(failure.message.split('\n\n').slice(0, 2).join('\n\n')).toMatchInlineSnapshot(`
       "the state machine's restore keeps some of the old state
 
-      line 5    tick 1000
+      line 4    allow error mismatch: client 1 sends "release a ann"
       expected  after 2 commands, snapshot() returns '{"owners":[],"token":1}'
       observed  on a copy that had a state of its own when it was restored, it returns
                   '{"owners":[["a","ann"]],"token":1}'
@@ -373,7 +345,7 @@ describe('answers are checked against one copy', () => {
     cluster.elect(1);
     cluster.client(1).send('release a ann', { to: 1 }).value();
     const failure = failureOf(() =>
-      cluster.expectError('cas-mismatch', () => cluster.client(2).send('acquire a bob', { to: 0 })),
+      cluster.expectError('mismatch', () => cluster.client(2).send('acquire a bob', { to: 0 })),
     );
     expect(failure.property).toBe('linearizability');
     expect(failure.message.split('\n\n').slice(0, 2).join('\n\n')).toMatchInlineSnapshot(`
@@ -462,6 +434,8 @@ describe('bad input', () => {
   const owners = new Map<string, string>();
   it.each<[string, object]>([
     ['apply throws: out of order', locksWith({ apply: fail })],
+    ['read throws: out of order', locksWith({ read: fail })],
+    ['rejects throws: out of order', locksWith({ rejects: fail })],
     ['restore throws: out of order', locksWith({ restore: fail })],
     ['apply returns a promise', locksWith({ apply: () => Promise.resolve() })],
     ['read returns a promise', locksWith({ read: () => Promise.resolve('') })],

@@ -14,6 +14,7 @@ import type { Warnings } from '../../warnings/warnings.ts';
 import type { Statement, Predicate } from '../../syntax/ast.ts';
 import { textAt } from '../../syntax/diagnostics.ts';
 import { CLIENTS_MAX } from '../../syntax/operand-checker.ts';
+import { namesError } from '../../syntax/vocabulary.ts';
 import type { StatementContext } from '../frames.ts';
 import {
   type LegalRejection,
@@ -247,7 +248,7 @@ export class RequestTracker {
 
   /** Whether the statement allows an error, or the test requires it: `check client 1 got not-leader`. */
   private allows(place: StatementContext, client: number, error: string): boolean {
-    if (place.allowed?.includes(error) === true) return true;
+    if (place.allowed?.some((word) => namesError(word, error)) === true) return true;
     return requiredPredicates(this.state.test).some((predicate) => {
       if (
         predicate.kind !== 'client' ||
@@ -255,7 +256,7 @@ export class RequestTracker {
       )
         return false;
       const { asked } = predicate;
-      if (asked.kind === 'got') return textOf(asked.answer, place).toLowerCase() === error;
+      if (asked.kind === 'got') return namesError(textOf(asked.answer, place).toLowerCase(), error);
       return error === 'timed-out' && (asked.state === 'waiting') !== asked.not;
     });
   }

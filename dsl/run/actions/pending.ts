@@ -1,7 +1,15 @@
 // The requests that statements have made and that have not ended, so that each outcome is reported at its line.
 
 import type { Ended } from '../../../core/client/index.ts';
-import { askText, clientOf, endpointName, refusedText, type World } from '../../../sim/index.ts';
+import {
+  askText,
+  clientOf,
+  endpointName,
+  errorNameIn,
+  refusedText,
+  type World,
+} from '../../../sim/index.ts';
+import { quoted } from '../../syntax/operands.ts';
 import type { StatementContext } from '../frames.ts';
 import type { Problem } from '../results/result.ts';
 
@@ -98,7 +106,7 @@ export function errorOf(
   { configuration }: Pick<PendingRequest, 'configuration'>,
   world: World,
 ): string | undefined {
-  if (outcome.status !== 'ok') return outcome.reason;
+  if (outcome.status !== 'ok') return errorNameIn(world, outcome.reason);
   // A client that retried and got `no-change` reports success, since an earlier attempt may have made the
   // change. The simulator can see whether the configuration really changed.
   const isUnchanged = world.checker.committedConfiguration.index === configuration;
@@ -114,7 +122,9 @@ export function rejectedRequestProblem(
   const reason =
     refusal?.reason === error
       ? refusedText(refusal)
-      : `the value is ${outcome.value === '' ? 'unset' : outcome.value}`;
+      : error === 'mismatch'
+        ? `the service answered ${quoted(outcome.value)}`
+        : `the value is ${outcome.value === '' ? 'unset' : outcome.value}`;
   const { ask } = operation;
   const isFirstStep = isRejoin && ask.kind === 'change' && ask.change.kind === 'remove';
   const step = isFirstStep ? ', which this line sends first because that node was wiped,' : '';

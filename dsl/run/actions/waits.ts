@@ -5,6 +5,7 @@ import {
   askText,
   clientOf,
   endpointName,
+  errorNameIn,
   grouped,
   whyValue,
   requestName,
@@ -25,7 +26,7 @@ import { earlyEventHints } from '../results/early-events.ts';
 import type { Problem } from '../results/result.ts';
 import type { Run } from '../run.ts';
 import { waitLimitOf } from '../scope.ts';
-import { UNSET_VALUE_WORDS } from '../../syntax/vocabulary.ts';
+import { namesError, UNSET_VALUE_WORDS } from '../../syntax/vocabulary.ts';
 
 /**
  * A blocked statement's poll function, called after every tick until it returns `over` or a problem. The world
@@ -85,7 +86,7 @@ export function untilRejected(error: string, awaited: AwaitedResponse): Wait {
   return untilAnswered(awaited, error, (answered, world) => {
     const { outcome } = answered;
     const refusal = errorOf(answered, awaited, world);
-    if (refusal === error) return 'over';
+    if (namesError(error, refusal)) return 'over';
     // Some libraries shut a node down when it is removed. A timeout on such a node counts as `not-leader`.
     const asked = world.nodes.at(answered.operation.to ?? world.nodes.length);
     const hasLeft = asked?.condition === 'down' && asked.reason === STOPPED_AT_REMOVAL;
@@ -161,7 +162,7 @@ const REDIRECT_HINT =
 /** Describes how a request ended, as in "c1.1 (foo) succeeded: n0, the leader, answered it". */
 function requestOutcomeText({ request, operation, outcome }: Ended, world: World): string {
   const what = `${requestName(request)} (${askText(operation.ask)})`;
-  if (outcome.status !== 'ok') return `${what} ended with ${outcome.reason}`;
+  if (outcome.status !== 'ok') return `${what} ended with ${errorNameIn(world, outcome.reason)}`;
   const { likelyLeader } = clientOf(world, request.client);
   const role = world.leader()?.id === likelyLeader ? ', the leader,' : '';
   return `${what} succeeded: ${endpointName(likelyLeader)}${role} answered it`;

@@ -54,13 +54,15 @@ export function* missingFeaturesFor(
   const at = ({ line }: Span, lacks: readonly (Lack | undefined)[]) =>
     lacks.flatMap((lack) => (lack === undefined ? [] : { ...lack, line }));
   yield* at(test.clusterSpan, [whyTestExceedsStage(test, about)]);
-  for (const { kind, text, span } of test.needs)
+  for (const { kind, text, span } of test.needs) {
+    if (kind === 'service' || kind === 'invariant') continue;
     yield* at(
       span,
       kind === 'setting'
         ? [whyNeededSettingIsMissing(text, test, about)]
         : missing([text.toLowerCase() as Requirement]),
     );
+  }
   if (isPlan) {
     const hasLogs = test.cluster.options.some(({ kind }) => kind === 'logs');
     if (hasLogs) yield* at(test.clusterSpan, missing(['given-logs']));

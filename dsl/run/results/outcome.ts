@@ -2,6 +2,7 @@
 
 import {
   answersTo,
+  BrokenInvariant,
   CannotContinue,
   checkClientHistory,
   clientOf,
@@ -13,7 +14,11 @@ import {
   type Lack,
   skipReasonOfError,
   nameOf,
+  neverDoneNotes,
   openOperationNotes,
+  requestOfLastCall,
+  serviceTallyOf,
+  OWN_INVARIANT_SOURCE,
   OwnCodeFailure,
   ServiceMistake,
   type PropertyId,
@@ -277,6 +282,8 @@ export class Outcome {
   /** Ends the test after an exception. */
   breakDown(error: unknown): void {
     this.hasBrokenDown = true;
+    if (error instanceof BrokenInvariant)
+      return this.violateInvariant(error.invariant, error.message, error.why);
     if (error instanceof ImplementationFailure) return this.reportImplementation(error);
     if (error instanceof CannotContinue && error !== this.state.world.startFailure)
       return this.abandon(error.lack);
@@ -295,12 +302,13 @@ export class Outcome {
       );
     }
     this.failure = null;
-    this.fail('broken', this.state.frames.current(), {
+    const isOfCall = error instanceof ServiceMistake && error.details.headline === undefined;
+    this.fail('broken', this.placeOfCall(isOfCall), {
       headline: isCustom ? 'Error in the state machine' : 'Error in Whitewater',
       message: isCustom ? observed : `the simulator failed: ${observed}`,
       expected: `no failure in ${isCustom ? 'the state machine' : 'Whitewater'}`,
       observed,
-      ...(error instanceof ServiceMistake && error.details),
+      ...(error instanceof ServiceMistake && { ...error.details, isOfService: true }),
     });
   }
 
@@ -440,12 +448,18 @@ export class Outcome {
     this.recordFailure(verdict, at, problem, { id, property: { name, statement, source }, world });
   }
 
-  /** Ends the test because a custom invariant does not hold. */
-  violateInvariant(name: string, message: string): void {
+  /** Ends the test because a custom invariant does not hold. `why` shows the command that broke it, if one did. */
+  violateInvariant(name: string, message: string, why: readonly string[] = []): void {
     const headline = `Invariant violated: ${name}`;
-    const problem = { headline, message, expected: name, observed: message, isOfCluster: true };
-    const property = { name, statement: 'a custom invariant', source: 'the test' };
-    this.recordFailure('violated', this.state.frames.current(), problem, { property });
+    const problem = {
+      headline,
+      message,
+      expected: name,
+      observed: message,
+      ...(why.length > 0 ? { why, isOfService: true as const } : { isOfCluster: true }),
+    };
+    const property = { name, statement: 'a custom invariant', source: OWN_INVARIANT_SOURCE };
+    this.recordFailure('violated', this.placeOfCall(why.length > 0), problem, { property });
     this.hasEnded = true;
   }
 
@@ -479,6 +493,7 @@ export class Outcome {
     const isJudged = verdict === 'passed' && isOwn && test.expectedViolation === null;
     const untested = isJudged ? this.warnings.untested.list() : [];
     const random = this.randomTally.activity(world);
+    const service = serviceTallyOf(world);
     return {
       file: test.file,
       test: test.name,
@@ -499,6 +514,7 @@ export class Outcome {
       ...(options.trace === true ? { trace: world.trace?.events ?? [] } : {}),
       ...(world.coverage === null ? {} : { coverage: world.coverage.coverage.toJSON() }),
       ...(random && { random }),
+      ...(service && { service }),
       output: this.output,
       golden: this.golden,
       unshown: this.unshown(),
@@ -508,6 +524,7 @@ export class Outcome {
         ...changedRunNotes(test, world.raft.library === undefined),
         ...world.notes,
         ...this.hostNotes(),
+        ...(service && random && verdict === 'passed' ? neverDoneNotes(service) : []),
         ...(verdict === 'failed' ? this.operations.unsentNotes() : []),
         ...(this.failure?.finding?.rule === 'operation-hangs' ? [] : openOperationNotes(world)),
         ...noted.map((warning) => warningAsNote(warning, test)),
@@ -518,7 +535,8 @@ export class Outcome {
   /** For a violation, a note on the settings and host behaviours that the bug may depend on. */
   private hostNotes(): readonly string[] {
     const { hostTraits } = this.state.world;
-    if (this.failure?.property === undefined || hostTraits.length === 0) return [];
+    const isOfRaft = this.failure?.property !== undefined && this.failure.isOfService !== true;
+    if (!isOfRaft || hostTraits.length === 0) return [];
     return [`this run has these settings and host behaviours: ${hostTraits.join('; ')}`];
   }
 
@@ -598,6 +616,7 @@ export class Outcome {
       ...(property === undefined ? {} : { property }),
       ...(difference === undefined ? {} : { difference }),
       ...(request === undefined ? {} : { request }),
+      ...(problem.isOfService && { isOfService: true }),
       ...(problem.panic && { panic: problem.panic }),
       ...(stacks.length > 0 && { stacks }),
       ...(problem.reportedAt && { reportedAt: problem.reportedAt }),
@@ -607,8 +626,14 @@ export class Outcome {
     if (suggested !== undefined) this.failure = { ...this.failure, suggestedStage: suggested };
   }
 
+  /** The line that sent what the service has failed on, if it has, or else the current line. */
+  private placeOfCall(isOfCall: boolean): StatementContext | null {
+    const request = isOfCall ? requestOfLastCall(this.state.world) : undefined;
+    return (request && this.placeOfRequest({ request })) ?? this.state.frames.current();
+  }
+
   /** The statement of the request that a violation is about. */
-  private placeOfRequest({ request }: Violation): StatementContext | undefined {
+  private placeOfRequest({ request }: Pick<Violation, 'request'>): StatementContext | undefined {
     if (request === undefined) return undefined;
     for (let known = this.lastRequest; known !== null; known = known.before) {
       const isSame = known.client === request.client && known.sequence === request.sequence;

@@ -23,6 +23,7 @@ import type {
   RenderedClause,
   Tolerated,
   TraceEvent,
+  ServiceTally,
 } from '../../../sim/index.ts';
 import type { Warning } from '../../warnings/warning.ts';
 import type { Span } from '../../syntax/diagnostics.ts';
@@ -67,6 +68,8 @@ export interface Problem {
   readonly node?: number;
   /** Whether the state of the cluster explains the problem, so that the report contains its diagnosis. */
   readonly isOfCluster?: boolean;
+  /** See `Failure`. */
+  readonly isOfService?: true;
   /** Golden lines and what was printed instead, see `goldenDifference`. */
   readonly difference?: readonly string[];
   /** If an operation was rejected, the error as `expect error` names it. */
@@ -83,6 +86,8 @@ export interface Problem {
 
 /** Why a test did not pass, with everything a report needs. */
 export interface Failure {
+  /** Set if the cause is in the user's own code, so that a report leaves out what Raft did. */
+  readonly isOfService?: true;
   /** The failure's severity. Absent if the test reached a limit, or Whitewater itself failed. */
   readonly level?: Level;
   /** How directly the failure shows. Present only for a violated rule or a failed assertion. */
@@ -297,6 +302,8 @@ export interface TestResult {
   readonly coverage?: CoverageData;
   /** What `run random` did. Absent if no such line has begun. */
   readonly random?: RandomActivity;
+  /** With a service: how its commands ended, and which `sometimes` they reached. */
+  readonly service?: ServiceTally;
   /** What `show` printed, in order. */
   readonly output: readonly { readonly line: number; readonly text: readonly string[] }[];
   /** Golden lines that differ from what `show` printed: what `--update` would write. */
