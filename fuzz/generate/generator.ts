@@ -52,6 +52,7 @@ import {
 } from './unreported.ts';
 import { tuningOf } from './tuning.ts';
 import { diversifyNodes } from './unlike-nodes.ts';
+import { Workers } from './workers.ts';
 import { needsWorkload, WorkloadStream } from './workload.ts';
 
 /** How many kinds of faults to try when one is not possible now, before time passes instead. */
@@ -104,7 +105,9 @@ export function createRandomPort(
       const avoids = avoidsInvalidRequests(seed, order.words, world);
       const final = { ...possible, avoidsInvalidRequests: avoids };
       const generator = new Generator(order, seed, final, onFault);
-      return needsWorkload(world) ? new WorkloadStream(generator, seed) : generator;
+      if (!needsWorkload(world)) return generator;
+      const workers = new Workers(seed, order.words.join() === 'commands');
+      return new WorkloadStream(generator, seed, workers);
     },
   };
 }

@@ -1,8 +1,13 @@
 // Replaces the key-value requests of a random run by the user's commands and queries. Each keeps
 // its client, its node and its moment, so the sequences that aim requests at a fault still do.
+// Workers add requests during the waits. Every request is a plain line, so a recorded run needs no
+// workload.
 
 import type { RandomStream, Statement } from '../../dsl/index.ts';
 import { drawRequest, type NodeEvent, type World } from '../../sim/index.ts';
+import { numberIn } from '../scenario/index.ts';
+import { statementOf, tickTo } from './statements.ts';
+import type { Workers } from './workers.ts';
 
 /** Whether the requests of this world must come from a workload. */
 export function needsWorkload({ setup }: World): boolean {
@@ -13,12 +18,15 @@ export class WorkloadStream implements RandomStream {
   private readonly inner: RandomStream;
   private readonly seed: string;
   /** How many requests have been drawn. */
-  private count: number;
+  private count = 0;
+  private readonly workers: Workers;
+  /** The end of the generator's last wait. Until then, it is the workers' turn. */
+  private waitsUntil = 0;
 
-  constructor(inner: RandomStream, seed: string, count = 0) {
+  constructor(inner: RandomStream, seed: string, workers: Workers) {
     this.inner = inner;
     this.seed = seed;
-    this.count = count;
+    this.workers = workers;
   }
 
   get isAiming(): boolean {
@@ -26,8 +34,28 @@ export class WorkloadStream implements RandomStream {
   }
 
   next(world: World): Statement | null | 'busy' {
-    const statement = this.inner.next(world);
-    return statement === null || statement === 'busy' ? statement : this.own(statement, world);
+    const { now } = world;
+    while (now >= this.waitsUntil) {
+      const statement = this.inner.next(world);
+      if (statement === null || statement === 'busy') return statement;
+      if (!this.takesOver(statement, now)) return this.own(statement, world);
+    }
+    const next = this.workers.next(world);
+    if (typeof next === 'string') return this.own(statementOf(next), world);
+    return tickTo(Math.min(next, this.waitsUntil));
+  }
+
+  /** Whether the workers carry out this statement. */
+  private takesOver({ action }: Statement, now: number): boolean {
+    if (action.kind === 'calm') this.workers.keepBusy(0, now);
+    if (action.kind === 'keepBusy') {
+      const ticks = numberIn(action.duration) ?? Infinity;
+      this.workers.keepBusy(numberIn(action.clients) ?? 0, now + ticks);
+      return true;
+    }
+    if (action.kind === 'tickTo') this.waitsUntil = numberIn(action.time) ?? 0;
+    if (action.kind === 'tick') this.waitsUntil = now + (numberIn(action.count) ?? 0);
+    return this.waitsUntil > now;
   }
 
   aimAt(event: NodeEvent, world: World): readonly Statement[] {
@@ -35,7 +63,10 @@ export class WorkloadStream implements RandomStream {
   }
 
   copy(): WorkloadStream {
-    return new WorkloadStream(this.inner.copy(), this.seed, this.count);
+    const copy = new WorkloadStream(this.inner.copy(), this.seed, this.workers.copy());
+    copy.count = this.count;
+    copy.waitsUntil = this.waitsUntil;
+    return copy;
   }
 
   private own(statement: Statement, world: World): Statement {
@@ -47,7 +78,7 @@ export class WorkloadStream implements RandomStream {
     const { client, to, redirects } = action;
     const key = { seed: this.seed, client: Number(client.text), ordinal: ++this.count };
     const drawn = (kind: 'command' | 'query') =>
-      ({ kind: 'string', text: drawRequest(workload, kind, key), span }) as const;
+      ({ kind: 'string', text: drawRequest(world, kind, key), span }) as const;
     if (action.kind === 'clientReads' && workload?.query !== undefined)
       return { action: { ...action, key: drawn('query') }, span };
     const command = drawn('command');

@@ -67,6 +67,7 @@ export function ticketOf(
   if (failOn !== 'convention') parts.push(`fail-on=${failOn}`);
   parts.push(...waive.map((rule) => `waive=${rule}`));
   if (implementation !== undefined) parts.push(`on=${wordOf(implementation)}`);
+  if (spec.service !== undefined) parts.push(`service=${wordOf(spec.service)}`);
   if (bug !== undefined) parts.push(`bug=${wordOf(bug)}`);
   if (hash !== undefined && carriesRunHash(version))
     parts.push(`run=${hash.slice(0, SHORT_HASH_DIGITS)}`);
@@ -151,10 +152,12 @@ function readParts([
   let edition = editionOfVersion(version);
   let failOn: EvidenceKind | undefined;
   let stage: Stage | undefined;
+  let service: string | undefined;
   const waive: string[] = [];
   for (const part of rest) {
     const [name, value = ''] = part.split('=');
     if (name === 'on') tested.implementation = value;
+    else if (name === 'service') service = value;
     else if (name === 'run') tested.hash = value;
     else if (name === 'bug') tested.bug = value;
     else if (name === 'edition' && isEdition(value)) edition = value;
@@ -170,7 +173,7 @@ function readParts([
     }
   }
   if (branches.length > 0) overrides.branches = branches;
-  const spec = { seed, profile, overrides, edition };
+  const spec = { seed, profile, overrides, edition, ...(service !== undefined && { service }) };
   if (tested.implementation !== undefined) failOn ??= 'convention';
   return {
     ok: true,

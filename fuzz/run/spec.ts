@@ -53,6 +53,8 @@ export interface RunSpec extends Strictness {
   readonly overrides: Overrides;
   /** The edition of the generator. Default: the newest. */
   readonly edition?: EditionName | undefined;
+  /** The name of the user's service, if the nodes run one. */
+  readonly service?: string | undefined;
 }
 
 export function isProfile(word: string): word is RandomProfile {
@@ -79,7 +81,9 @@ export function specText(spec: RunSpec, about?: Implementation): string {
   const timing = excludes('timing-faults')
     ? { ...USUAL_TIMING, shortest: delays }
     : drawTiming(dice, isFixed && tuning.fitsTimeouts, excludes('disk-faults'), about);
-  const lacksLogs = about?.server !== undefined && !about.can.has('given-logs');
+  // The commands of a given log would mean nothing to a service.
+  const lacksLogs =
+    spec.service !== undefined || (about?.server !== undefined && !about.can.has('given-logs'));
   const options = [
     ...learnersOption(
       dice,
@@ -106,6 +110,7 @@ export function specText(spec: RunSpec, about?: Implementation): string {
       ? []
       : paddingSetting(dice, tuning)),
     ...clientSettings(dice),
+    ...(spec.service === undefined || overrides.ticks !== undefined ? [] : calmPhase(dice)),
     ...runRandomLines(
       profile,
       overrides.ticks ??
@@ -151,6 +156,15 @@ function runRandomLines(
     from = tick;
   }
   return [...lines, lineOf(ticks - from)];
+}
+
+/**
+ * Many bugs of a service need a long series of commands that succeed, which faults seldom allow. So
+ * some runs begin with clients alone, and their faults then meet a large state.
+ */
+function calmPhase(dice: RandomStreams): string[] {
+  if (!dice('calm phase').chance(CALM_PHASE_PERCENT)) return [];
+  return [`run random ${dice('calm ticks').pick([150, 300, 600])} ticks with commands`];
 }
 
 function learnersOption(dice: RandomStreams, given: number | undefined, percent: number): string[] {
@@ -230,6 +244,7 @@ interface Timing {
 
 const USUAL_TIMING = { options: [], lines: [], heartbeat: 2 };
 const USUAL_TIMEOUT = 10;
+const CALM_PHASE_PERCENT = 20;
 
 /**
  * Draws latencies and timeouts that still let elections succeed: a round trip and its disk writes fit into the

@@ -1,12 +1,20 @@
 // Writes the result as a file: comments that say what fails and where, the header lines that the test needs, and the test.
 
-import { type Failure, quoted, seedText, strictnessLines, tokensIn } from '../../dsl/index.ts';
+import {
+  type Failure,
+  ownCodeLines,
+  quoted,
+  seedText,
+  strictnessLines,
+  tokensIn,
+} from '../../dsl/index.ts';
 import {
   type EditionName,
   findRule,
   type Implementation,
   nameOf,
   type Strictness,
+  type World,
 } from '../../sim/index.ts';
 import { actionOf, actionText, type ScenarioLine } from '../scenario/index.ts';
 import { draftText, sizeOf } from './draft.ts';
@@ -32,6 +40,7 @@ const PHRASE_MAX = 200;
 const FAILED_ON = '# Failed on ';
 const BUILT_IN = 'the built-in Raft';
 const WITH_BUG = `${BUILT_IN} with the planted bug `;
+const WITH_SERVICE = ' with a service';
 const NEEDS_SEED_COMMENT = '# It needs this seed: with some others, the bug did not show.';
 const MAY_NEED_SEED_COMMENT =
   '# It may need this seed: shrinking ended before it had tried others.';
@@ -39,13 +48,14 @@ const MAY_NEED_SEED_COMMENT =
 /** Prints the best draft as a scenario file, with a comment on how it failed in `ending`. */
 export function renderShrunkFile(
   best: BestDraft,
-  ending: Omit<DraftRunResult, 'work'>,
+  ending: Omit<DraftRunResult, 'work'> & { readonly world: World },
   header: Header,
 ): Shrunk {
   const { draft, isFile, sample } = best;
   const { failure } = ending.result;
   const needsSeed = sample?.isReliable !== true;
   const violated = header.expect ? failure?.property?.name.toLowerCase() : undefined;
+  const isOnHost = ending.world.setup.service !== undefined && header.library === undefined;
   const before = isFile ? [] : ['plan'];
   const seed = [
     sample === null ? MAY_NEED_SEED_COMMENT : NEEDS_SEED_COMMENT,
@@ -54,9 +64,10 @@ export function renderShrunkFile(
   const after = violated === undefined ? [] : [`expect violation of ${violated}`];
   const lines = [
     ...comment(oneLine(failureSentenceOf(ending), SENTENCE_MAX)),
-    `${FAILED_ON}${libraryName(header)}`,
+    `${FAILED_ON}${libraryName(header)}${isOnHost ? WITH_SERVICE : ''}`,
     `edition ${header.edition}`,
     `test ${quoted(oneLine(titleOf(failure, ending.failedLine?.text), PHRASE_MAX) || 'Failure')}`,
+    ...ownCodeLines(ending.world.setup.service, failure),
     ...strictnessLines(header.strictness),
     ...before,
     ...(needsSeed ? seed : []),
@@ -84,7 +95,7 @@ export function libraryNamedInHeader(text: string): string | undefined {
     .findLast((each) => each.startsWith(FAILED_ON));
   const named = line?.slice(FAILED_ON.length).trim();
   // Leaving out a planted bug is like fixing it, so that is no other library.
-  return named?.startsWith(WITH_BUG) === true ? BUILT_IN : named;
+  return named?.startsWith(`${BUILT_IN} with `) === true ? BUILT_IN : named;
 }
 
 function libraryName({ library, plantedBug }: Header): string {

@@ -9,6 +9,7 @@ import {
   type TestCase,
 } from '../../dsl/index.ts';
 import type { RaftFactory, PanicSurvival, World } from '../../sim/index.ts';
+import { partsIn } from '../scenario/index.ts';
 import { type ShrinkDraft, draftText } from './draft.ts';
 import { BUDGET_RUNS, type Engine, type ShrinkOptions } from './options.ts';
 import { type DraftRunResult, type TargetFailure, targetFailureOf } from './target.ts';
@@ -116,6 +117,11 @@ export class Reproducer {
   private survival: PanicSurvival | undefined;
   private hasOutlivedPanic = false;
   private hasSeenDamage = false;
+  /**
+   * With a service: the commands and queries that a draft may use. Any other text, such as what is
+   * left of a line without some words, could fail for ever, whatever the user fixes.
+   */
+  private requests: Set<string> | undefined;
 
   constructor(engine: Engine, original: TestCase, options: ShrinkOptions) {
     this.runner = options.runner ?? new Runner({ build: engine });
@@ -132,6 +138,15 @@ export class Reproducer {
   /** Whether the original test ends with a cluster that does not recover. */
   get isStall(): boolean {
     return this.target?.isStall ?? false;
+  }
+
+  get hasService(): boolean {
+    return this.requests !== undefined;
+  }
+
+  /** Lets drafts use these commands too. */
+  allowRequests(texts: Iterable<string>): void {
+    for (const text of texts) this.requests?.add(text);
   }
 
   get isFrugal(): boolean {
@@ -177,11 +192,13 @@ export class Reproducer {
   }
 
   /** Runs the original test and remembers how it fails. Null when it does not fail as it should. */
-  learn(draft: ShrinkDraft): DraftRunResult | null {
+  learn(draft: ShrinkDraft): FinishedDraftRun | null {
     this.bounds = UNBOUNDED;
     this.isImpatient = false;
     this.resultCache.clear();
     let ending = this.run(draft);
+    const { service } = ending.world.setup;
+    this.requests = service && new Set([...service.requests, ...quotedTextsIn(draft)]);
     this.isTestSkipped = ending.result.verdict === 'skipped';
     this.target = targetFailureOf(ending, this.options);
     // Rerun a failed check with a trace, which is needed to tell why it failed.
@@ -367,6 +384,8 @@ export class Reproducer {
   private hitIn(ending: FinishedDraftRun): Reproduction | null {
     const { target } = this;
     if (ending.cost === null || target?.shows(ending) !== true) return null;
+    for (const text of ending.world.setup.service?.requests ?? [])
+      if (this.requests?.has(text) === false) return null;
     return {
       ...ending.cost,
       at: ending.at,
@@ -448,6 +467,10 @@ export class Reproducer {
       },
     };
   }
+}
+
+function quotedTextsIn({ lines }: ShrinkDraft): string[] {
+  return partsIn(lines).flatMap((part) => (part.kind === 'string' ? part.text : []));
 }
 
 function reusingProcessAfterPanic(

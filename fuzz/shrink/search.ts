@@ -149,7 +149,8 @@ export class ShrinkSearch {
   /** Drops the `plan` line from now on, if the current draft fails just as reliably without it. */
   *becomeFile(): PausableRuns<void> {
     const { reproducer, current, best, isReliable } = this;
-    if (best.isFile) return;
+    // The fix of a service often refuses a command, which only a recorded run allows.
+    if (best.isFile || reproducer.hasService) return;
     reproducer.isPlan = false;
     try {
       if (!this.fails(current)) return;

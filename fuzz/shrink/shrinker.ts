@@ -5,6 +5,7 @@
 import {
   type Failure,
   mergeStrictness,
+  missingOwnCode,
   recordedStrictness,
   type TestCase,
 } from '../../dsl/index.ts';
@@ -14,10 +15,9 @@ import { DEFAULT_SEED, type ShrinkDraft, sizeOf } from './draft.ts';
 import { flatten } from './flatten.ts';
 import type { Engine, ShrinkOptions } from './options.ts';
 import { type Header, renderShrunkFile } from './render.ts';
-import { Reproducer } from './reproducer.ts';
+import { type FinishedDraftRun, Reproducer } from './reproducer.ts';
 import { type BestDraft, ShrinkSearch, type PausableRuns } from './search.ts';
 import { allPasses, type ShrinkStatus } from './stages.ts';
-import type { DraftRunResult } from './target.ts';
 
 /** The smallest test so far. */
 export interface Shrunk {
@@ -50,7 +50,7 @@ const ADAPTER_FAILURES_IN_A_ROW_MAX = 8;
 /**
  * Makes a failing test smaller. Call `advance` until it returns true; `best` is available at any
  * time. The result does not depend on how the runs are divided into calls. The constructor throws
- * if the text has errors or no such test.
+ * if the text has errors or no such test, or if the test needs code that the runner lacks.
  */
 export class Shrinker {
   private readonly engine: Engine;
@@ -79,6 +79,8 @@ export class Shrinker {
     if (test === undefined) {
       throw new RangeError(diagnostics[0]?.message ?? 'there is no such test in the text');
     }
+    const missing = missingOwnCode(test, options.runner?.setup ?? {});
+    if (missing !== undefined) throw new RangeError(missing.message);
     const edition = test.writtenIn ?? NEWEST_EDITION;
     const library = options.raft?.about;
     const strictness = recordedStrictness(mergeStrictness(options, test), library);
@@ -239,7 +241,7 @@ export class Shrinker {
     return this.breakdown !== undefined;
   }
 
-  private keep(best: BestDraft, ending: DraftRunResult): void {
+  private keep(best: BestDraft, ending: FinishedDraftRun): void {
     this.confirmed = best;
     const shrunk = renderShrunkFile(best, ending, this.header);
     if (this.engine.parseFile('test.raft', shrunk.text).tests.length === 1) this.shrunk = shrunk;

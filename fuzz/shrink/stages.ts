@@ -18,6 +18,7 @@ import {
   removeLargeChunks,
   removeTail,
 } from './passes/remove-lines.ts';
+import { replayCommands } from './passes/replay-commands.ts';
 import { makeSeedIndependent } from './passes/remove-seed.ts';
 import { makeTimesRelative, shortenTimes } from './passes/shorten-times.ts';
 import { removeNodes, removeNonTimingOptions, shrinkCluster } from './passes/shrink-cluster.ts';
@@ -79,6 +80,7 @@ export function* allPasses(search: ShrinkSearch, status: ShrinkStatus): ShrinkPa
 
 function* reduce(search: ShrinkSearch, status: ShrinkStatus): ShrinkPass {
   status.phase = 'remove statements';
+  yield* replayCommands(search);
   yield* removeTail(search);
   yield* removeLinesAfterStall(search);
   yield* replacePrefixWithState(search);

@@ -6,6 +6,7 @@ import {
   bugIdOf,
   type Finding,
   findProperty,
+  OWN_INVARIANT_SOURCE,
   type PropertyId,
   type World,
 } from '../../sim/index.ts';
@@ -104,7 +105,9 @@ function propertyOf({ failure }: TestResult): PropertyId | undefined {
 
 /**
  * The verdict and the message, without numbers, because these may change when a test gets smaller.
+ * The sentence of a user's invariant may change in any way.
  */
 function messageOf({ verdict, failure }: TestResult): string {
+  if (failure?.property?.source === OWN_INVARIANT_SOURCE) return failure.property.name;
   return `${verdict}: ${(failure?.message ?? '').replace(/\d+/g, 'N')}`;
 }

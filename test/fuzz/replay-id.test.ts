@@ -54,6 +54,7 @@ const SPEC: Required<RunSpec> = {
   failOn: 'outcome',
   waive: ['vote-cleared'],
   stage: 'replication',
+  service: 'Locks',
 };
 
 describe('a replay id', () => {
