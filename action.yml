@@ -1,5 +1,5 @@
 name: Whitewater
-description: Tests a Raft implementation with scenarios and random faults
+description: Tests a Raft implementation or a service with scenarios and random faults
 inputs:
   adapter:
     description: The program that runs your implementation, with its arguments (default is the one in `whitewater.config.json`)

@@ -253,7 +253,7 @@ function reportExploration(
 ): void {
   const { scope, over, status, states, depth, abandoned, bytes, megabytes } = search;
   const milliseconds = job.host.now() - since;
-  const raft = raftName(job.typed, job.engine.raft?.about);
+  const raft = raftName({ ...job.typed, service: job.engine.service }, job.engine.raft?.about);
   printUnlessJson(
     job,
     `${search.summary} (on ${raft}, ${formatSearchTimeAndMemory(search, milliseconds)})`,

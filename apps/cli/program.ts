@@ -118,7 +118,8 @@ export function createProgram(host: CommandHost, onStatus: (status: ExitStatus) 
       (await import('./output-options.ts')).checkFileOptions(command, host.folder),
     )
     .hook('preAction', async (_, command) => {
-      if (command.getOptionValue('adapter') === undefined) return;
+      if ((command.getOptionValue('adapter') ?? command.getOptionValue('project')) === undefined)
+        return;
       built = await (await import('./build-first.ts')).buildAdapterBeforeCommand(command, host);
     })
     .hook('postAction', () => built?.warnIfChanged())

@@ -2,7 +2,7 @@
 
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 import type { EditionName } from '../../sim/index.ts';
-import { shellQuoted, type TestTargetOptions } from '../../sim/view/index.ts';
+import { commandName, shellQuoted, type TestTargetOptions } from '../../sim/view/index.ts';
 import { UsageError } from '../system/exit.ts';
 import { collectFiles } from '../system/files/collect.ts';
 import { chooseRaft, type RaftRequest } from '../system/project-choice.ts';
@@ -13,6 +13,7 @@ import { applyProjectStage } from './project-stage.ts';
 
 type TargetFlags = TestTargetOptions & {
   readonly anyway?: boolean;
+  readonly suite?: boolean;
   readonly updateKnown?: boolean;
 };
 
@@ -67,6 +68,8 @@ export function applyProjectFile(
   if (builtIn === true) command.setOptionValue('builtIn', true);
   if (projectEdition !== undefined) applyProjectEdition(command, projectEdition);
   if (project === undefined) return;
+  if (project.service !== undefined && (command.name() === 'suite' || typed.suite === true))
+    throw onlyForRaftsError('the suite');
   command.setOptionValue('adapter', project.adapter).setOptionValue('project', project);
   applyProjectStage(command, project, folder);
   if (!usesKnown) return;
@@ -101,7 +104,15 @@ export function readProjectAdapter(
     );
   }
   const project = readProjectFile(folder, false);
+  if (project.adapter === undefined) throw onlyForRaftsError('`check-adapter`');
   return { adapter: project.adapter, project };
+}
+
+function onlyForRaftsError(what: string): UsageError {
+  return new UsageError(
+    `${what} is for a Raft implementation, but ${PROJECT_FILE_NAME} names a service`,
+    `to test the service, type ${commandName()} fuzz`,
+  );
 }
 
 function isViewOfJsonlFile(command: CommandUnknownOpts): boolean {
@@ -117,7 +128,7 @@ function askedRaft(
   const isIdOfBuiltIn =
     REPLAY_ID_COMMANDS.includes(command.name()) &&
     looksLikeReplayId(word) &&
-    !word.includes(':on=');
+    !/:(on|service)=/.test(word);
   return builtIn === true || anyway === true || bug !== undefined || isIdOfBuiltIn
     ? 'built-in'
     : undefined;

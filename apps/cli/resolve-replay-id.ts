@@ -34,7 +34,7 @@ export interface ResolvedReplayId {
 export function resolveReplayId(
   replayId: string,
   tested: TestTargetOptions & { readonly anyway?: boolean | undefined },
-  { raft }: Pick<Engine, 'raft'>,
+  { raft, service }: Pick<Engine, 'raft' | 'service'>,
   { err, folder }: CommandHost,
 ): ResolvedReplayId {
   const read = readTicket(replayId);
@@ -55,6 +55,12 @@ export function resolveReplayId(
     const which = spec.stage === undefined ? 'without a stage' : `at the stage ${spec.stage}`;
     throw new UsageError(`this replay id names a run ${which}`, 'leave out --stage');
   }
+  if (spec.service !== (service && wordOf(service)) && tested.anyway !== true) {
+    throw new UsageError(
+      `this run needs ${spec.service === undefined ? 'no service' : `the service ${spec.service}`}, but here is ${service ?? 'none'}`,
+      'replay it in the folder of the project that made it, without --built-in',
+    );
+  }
   const used = raft === undefined ? undefined : wordOf(nameOf(raft.about));
   if (made !== undefined && used === undefined && tested.anyway !== true) {
     const replay = `${commandName()} replay ${shellQuoted(replayId.trim())}`;
@@ -64,6 +70,10 @@ export function resolveReplayId(
       `to compare, run the same seed on the built-in Raft: ${replay} --anyway`,
     );
   }
+  if (spec.service !== undefined && service === undefined)
+    warnings.push(
+      `this replay id was made with the service ${spec.service}, so this is another run`,
+    );
   const builtIn = 'the built-in Raft';
   const otherRaft = `this replay id was made with ${made ?? builtIn}, and this is ${used ?? builtIn}`;
   if ((made === undefined) !== (used === undefined))

@@ -113,6 +113,8 @@ export interface Engine extends Pick<
   /** The Raft behind `--adapter`, and what it declares. Absent for the built-in Raft. */
   readonly raft?: RaftFactory | undefined;
   readonly implementation?: Implementation | undefined;
+  /** The name of the project's service, which `runner` puts on the nodes. */
+  readonly service?: string | undefined;
   /** The name of the planted bug, which is that of its folder. */
   readonly plantedBug?: string;
   /** False with `--no-cause`, which turns off the search for a failure's cause. */
@@ -143,7 +145,7 @@ export async function loadProjectEngine(paths: readonly string[], folder: string
 }
 
 /**
- * Loads the simulator, and starts the adapter or plants the bug that `options` name. Planting needs
+ * Loads the simulator, and loads the service, starts the adapter or plants the bug that `options` name. Planting needs
  * Whitewater's sources. `isStopped` is polled while the adapter's answer is late. `signal` aborts
  * the reruns of known bugs. Errors: a `UsageError` if the adapter or the planted bug does not work.
  */
@@ -217,7 +219,11 @@ async function loadPlainEngine(
   folder: string,
   isStopped?: () => boolean,
 ): Promise<Engine> {
-  const { bug, failOn, stage } = tested;
+  const { bug, failOn, stage, project } = tested;
+  const service =
+    project?.service === undefined
+      ? undefined
+      : await (await import('./service-loader.ts')).loadService(project, project.service, folder);
   const dsl = await import('../../dsl/index.ts');
   const planted = bug === undefined ? undefined : await loadPlantedBuild(resolve(folder, bug));
   const { parseFile, renderDiagnostic, formatSource } = planted ?? dsl;
@@ -227,9 +233,10 @@ async function loadPlainEngine(
     parseFile,
     renderDiagnostic,
     formatSource,
-    runner: new FuzzRunner({ raft, failOn, stage, twin: planted && dsl }),
+    runner: new FuzzRunner({ ...service?.options, raft, failOn, stage, twin: planted && dsl }),
     raft,
     implementation: raft?.about,
+    ...(service && { service: service.name }),
     ...(bug !== undefined && { plantedBug: basename(resolve(folder, bug)) }),
     searchesCause: tested.cause !== false,
   };

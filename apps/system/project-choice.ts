@@ -1,4 +1,4 @@
-// Decides which Raft is tested, for the command, vitest and `runFile`. The built-in Raft runs only
+// Decides which Raft or service is tested, for the command, vitest and `runFile`. The built-in Raft runs only
 // if the user asks for it, or if no project is near.
 
 import { resolve } from 'node:path';
@@ -27,7 +27,7 @@ export interface RaftRequest {
   readonly howToAsk: string;
 }
 
-/** The options that the choice adds to the user's. It has a `project` if that one's Raft is tested. */
+/** The options that the choice adds to the user's. It has a `project` if that one's Raft or service is tested. */
 export type RaftChoice = Pick<
   TestTargetOptions,
   'adapter' | 'builtIn' | 'known' | 'project' | 'projectEdition'

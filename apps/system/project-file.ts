@@ -1,4 +1,4 @@
-// whitewater.config.json, in which a project names its Raft once. The file names programs to run,
+// whitewater.config.json, in which a project names its Raft or its service once. The file names programs to run,
 // so it is read only from the current folder, and only by a command that the user typed.
 
 import { existsSync, lstatSync } from 'node:fs';
@@ -24,6 +24,7 @@ export const PROJECT_FILE_NAME = 'whitewater.config.json';
 /** Each key of the project file, with an example value that error messages show. */
 const EXAMPLE_VALUES_BY_KEY = {
   adapter: '"./my-adapter --flag"',
+  service: '"./service.mjs"',
   build: '"make adapter"',
   sources: '["src/**/*.c", "Makefile"]',
   edition: `"${NEWEST_EDITION}"`,
@@ -92,16 +93,26 @@ export function readProjectFile(folder: string, needsKnown: boolean): Project {
     optional('adapter', parseStringEntry),
     optional('known', parseStringEntry),
   ];
-  if (adapter === undefined)
-    throw projectFileError(1, '"adapter" is missing', PROJECT_FILE_EXAMPLE_HINT);
+  const service = optional('service', parseStringEntry);
+  const tested = adapter ?? service;
+  if (tested === undefined) {
+    const hint = `to test a service instead, ${exampleValueHint('service')}`;
+    throw projectFileError(1, '"adapter" is missing', PROJECT_FILE_EXAMPLE_HINT, hint);
+  }
+  const ofRafts = (['adapter', 'stage'] as const).flatMap((key) => found.get(key) ?? []).at(0);
+  if (service !== undefined && ofRafts !== undefined) {
+    const message = `a service runs on the built-in Raft, so its project has no "${ofRafts.key}"`;
+    throw projectFileError(ofRafts.line, message, 'delete that key, or "service"');
+  }
   if (needsKnown && known !== undefined && !existsSync(resolve(folder, known.value))) {
     const hint = 'correct the name, or create the list: add --update-known to `suite` or `fuzz`';
     throw projectFileError(known.line, `there is no file ${known.value}`, hint);
   }
   return {
-    adapter: adapter.value,
+    adapter: adapter?.value,
+    ...(service && { service: service.value }),
     known: known?.value,
-    line: adapter.line,
+    line: tested.line,
     build: optional('build', parseStringEntry),
     sources: optional('sources', parseSourcesEntry),
     edition: optional('edition', parseEditionEntry),
@@ -184,7 +195,7 @@ function parseStringEntry({ key, value, line }: ProjectFileEntry): {
   readonly line: number;
 } {
   if (isNonBlankString(value)) return { value, line };
-  const isUnset = key !== 'adapter' && (value === null || value === '');
+  const isUnset = key !== 'adapter' && key !== 'service' && (value === null || value === '');
   const hint = isUnset ? `delete that key, or ${exampleValueHint(key)}` : exampleValueHint(key);
   throw projectFileError(line, `"${key}" must be one string that is not empty`, hint);
 }

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # What the GitHub action does in the folder of a project: builds and checks its adapter, and runs the
 # suite, the project's own tests and random runs. Scenarios that earlier runs saved in whitewater-out
-# come before those. Each failure gets a page in whitewater-pages.
+# come before those. A service has no adapter, and no use for the suite. Each failure gets a page in whitewater-pages.
 #
 #   test-adapter.sh ADAPTER [MINUTES [BUILD-COMMAND [KNOWN-FINDINGS]]]
 #
@@ -45,8 +45,12 @@ if [[ -z ${tests[*]:-} && -d scenarios && $(whitewater check scenarios 2>&1) != 
 fi
 
 # Without an adapter and a project file, this ends the job before it could test the built-in Raft.
-whitewater check-adapter ${adapter:+"$adapter"}
-status=$?
+status=0 suite=--suite
+if [[ -z $adapter ]] && grep -qs '"service"[[:space:]]*:' whitewater.config.json; then
+  suite=
+else
+  whitewater check-adapter ${adapter:+"$adapter"} || status=$?
+fi
 if ((status > 1)); then
   echo '### ✗ The adapter does not work, so nothing ran. The log says why.' | say
   exit "$status"
@@ -89,7 +93,7 @@ part() {
   failed=$((ended > failed ? ended : failed))
 }
 
-part 'The suite' suite ${WHITEWATER_SUITE_EDITION:+--edition "$WHITEWATER_SUITE_EDITION"}
+test -z "$suite" || part 'The suite' suite ${WHITEWATER_SUITE_EDITION:+--edition "$WHITEWATER_SUITE_EDITION"}
 if [[ -n ${tests[*]:-} ]]; then
   part 'Your tests' run "${tests[@]}"
 else
@@ -98,13 +102,13 @@ fi
 # A cancelled job leaves its progress in the cache, and that may be the progress of another commit.
 part 'Random runs' fuzz --fresh --minutes "$minutes" ${WHITEWATER_RUNS:+--runs "$WHITEWATER_RUNS"} \
   --seed "${WHITEWATER_SEED:-random}"
-if [[ -n ${WHITEWATER_ONE_MORE_FAULT:-} ]]; then
+if [[ -n ${WHITEWATER_ONE_MORE_FAULT:-} && -n $suite${tests[*]:-} ]]; then
   # With a folder of its own, it does not report the bugs of the random runs again.
-  part 'One more fault' fuzz --suite ${tests[@]+"${tests[@]}"} --fresh --minutes "$WHITEWATER_ONE_MORE_FAULT" \
+  part 'One more fault' fuzz $suite ${tests[@]+"${tests[@]}"} --fresh --minutes "$WHITEWATER_ONE_MORE_FAULT" \
     --seed "${WHITEWATER_SEED:-random}" --out whitewater-out/one-more-fault
 fi
 test ! -f "$scratch/annotations" || cat "$scratch/annotations" >&2
-if ((failed == 1)); then
+if ((failed == 1)) && [[ -n $suite ]]; then
   echo "To accept a failure until it is fixed, repeat it with \`$accept\`." \
     >>"$scratch/summary.md"
 fi

@@ -20,7 +20,10 @@ export { type PageOptions, writePage } from './page.ts';
 type Command = string | readonly string[];
 
 /** How a file is run. Its name, and the files it can use, depend on where it is. */
-export interface FileOptions extends Omit<ScenarioOptions, 'name' | 'files' | 'adapter'> {
+export interface FileOptions<Machine = unknown> extends Omit<
+  ScenarioOptions<Machine>,
+  'name' | 'files' | 'adapter'
+> {
   /** Another Raft implementation for the nodes: as in `runScenario`, or the command of an adapter. Default: that of the project file in `folder`, or else the built-in Raft. */
   readonly adapter?: AdapterOption | Command;
   /** Tests the built-in Raft, whatever a project file names. */
@@ -41,7 +44,7 @@ export function startAdapter(command: Command, { timeout }: { readonly timeout?:
  * Runs a `.raft` file. Errors: throws an `Error` only if the file cannot be read, or its Raft cannot be started; see
  * `runScenario` for mistakes in it.
  */
-export function runFile(path: string, options: FileOptions = {}): ScenarioResult {
+export function runFile<Machine>(path: string, options: FileOptions<Machine> = {}): ScenarioResult {
   const { folder = '.', adapter, builtIn = false, ...rest } = options;
   if (typeof builtIn !== 'boolean') throw new TypeError('builtIn must be true or false');
   if (builtIn && adapter !== undefined) throw new TypeError('give either adapter or builtIn');
@@ -52,7 +55,9 @@ export function runFile(path: string, options: FileOptions = {}): ScenarioResult
   if (!read.ok) throw new Error(read.problem);
   const files = createConfinedFileReader(file, root);
   const isChosen = builtIn || adapter !== undefined;
-  const project = isChosen ? undefined : withHintsInErrors(() => projectOfFile(file.path, root));
+  const project = isChosen
+    ? undefined
+    : withHintsInErrors(() => projectOfFile(file.path, root, rest.service !== undefined));
   const edition = defaultEditionForFile(
     { edition: rest.edition, projectEdition: project?.edition?.value },
     file.path,
@@ -88,7 +93,10 @@ function isCommand(adapter: FileOptions['adapter']): adapter is Command {
 }
 
 /** Runs a `.raft` file. Errors: throws an `Error` with the report unless everything passed. */
-export function expectFile(path: string, options: FileOptions = {}): ScenarioResult {
+export function expectFile<Machine>(
+  path: string,
+  options: FileOptions<Machine> = {},
+): ScenarioResult {
   const result = runFile(path, options);
   if (!result.passed) throw new Error(result.report);
   return result;

@@ -11,7 +11,11 @@ const ASK_FOR_BUILT_IN = 'pass `builtIn: true`';
  * The project whose Raft a file tests, if its options name none. Errors: a `UsageError` if a project
  * is near whose Raft cannot be tested from here.
  */
-export function projectOfFile(path: string, folder: string): Project | undefined {
+export function projectOfFile(
+  path: string,
+  folder: string,
+  hasService: boolean,
+): Project | undefined {
   const { project } = chooseRaft({
     folder,
     paths: [path],
@@ -20,6 +24,16 @@ export function projectOfFile(path: string, folder: string): Project | undefined
     needsKnown: false,
     howToAsk: ASK_FOR_BUILT_IN,
   });
+  if (project?.service !== undefined) {
+    if (hasService) return project;
+    // An import is asynchronous.
+    throw projectFileError(
+      project.line,
+      'nothing was tested: runFile does not import the service',
+      `pass its exports: \`const { service, workload, invariants } = await import(${JSON.stringify(project.service)})\`; or use the plugin in whitewater/vitest`,
+      `to test the built-in Raft, ${ASK_FOR_BUILT_IN}`,
+    );
+  }
   if (project?.build === undefined) return project;
   // A build is asynchronous, and without one the program may be that of older code.
   throw projectFileError(

@@ -219,7 +219,7 @@ async function play(tests: readonly TestCase[], index: number, from: Play): Prom
     verdict,
     ticks,
     hash,
-    raft: raftName({ stage }, raft?.about),
+    raft: raftName({ stage, service: engine.service }, raft?.about),
     ...(level && { level }),
     ...(gaps && { gaps }),
     ...(warnings && { warnings }),

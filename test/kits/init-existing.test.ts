@@ -63,7 +63,7 @@ slow.test.each(
     const { adapter, build, edition, sources = [] } = readProjectFile(folder, false);
     expect(edition).toBeUndefined();
     expect(adapter).toContain(below);
-    expect(splitCommandIntoWords(build?.value ?? adapter).join(' ')).toContain(below.slice(0, -1));
+    expect(splitCommandIntoWords(build?.value ?? adapter!).join(' ')).toContain(below.slice(0, -1));
     checkSourcePatterns(sources, folder);
     const isCode = (file: string) =>
       !/\.(md|raft|yml)$|\.gitignore$|(config|kit)\.json$|rustfmt/.test(file);

@@ -20,6 +20,7 @@ changes none of your files, and stops if a file of the kit was edited.
 Examples:
   whitewater init
   whitewater init skeleton my-raft
+  whitewater init service
   whitewater init go
   whitewater init rust .
   whitewater init python test/raft-adapter
@@ -30,11 +31,17 @@ export function addInitCommand({ program, host, onStatus }: CommandContext): voi
     .command('init')
     .description(
       'Writes a first test. With a language, it writes a project that connects a Raft implementation ' +
-        'to Whitewater: the kit of that language, an adapter, a project file, a first test and CI workflows',
+        'to Whitewater: the kit of that language, an adapter, a project file, a first test and CI workflows. ' +
+        'With `service`, it writes a project that tests your own state machine',
     )
-    .summary('write a first test, or an adapter for your Raft implementation')
-    .argument('[language]', 'go, rust, java, python, typescript or c')
-    .argument('[folder]', 'where to write it', parseNonEmpty, 'whitewater-adapter')
+    .summary('write a first test, or a project for your Raft or your service')
+    .argument('[language]', 'go, rust, java, python, typescript or c; or service')
+    .argument(
+      '[folder]',
+      'where to write it; a service goes into the current folder',
+      parseNonEmpty,
+      'whitewater-adapter',
+    )
     .option('--server', 'for a Raft that opens its own sockets (go, python or typescript)')
     // The manuals of earlier releases have this flag in their commands. It has no effect.
     .addOption(new Option('--config').hideHelp())
@@ -45,6 +52,11 @@ export function addInitCommand({ program, host, onStatus }: CommandContext): voi
       if (typed.update) {
         const { updateKitCommand } = await import('../init/update.ts');
         onStatus(await updateKitCommand(args, typed, host));
+        return;
+      }
+      if (language === 'service') {
+        const { initServiceCommand } = await import('../init/service.ts');
+        onStatus(initServiceCommand(args.at(1) ?? '.', typed, host));
         return;
       }
       const { initFirstTestCommand, initCommand } = await import('../init/command.ts');

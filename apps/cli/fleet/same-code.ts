@@ -7,11 +7,12 @@ import { PROJECT_FILE_NAME } from '../../system/project-file.ts';
 import { codeChecksumOf, type FuzzTarget } from '../fuzz/subject.ts';
 
 /**
- * A checksum of an adapter's code and commands. Undefined without an adapter. Errors: a `UsageError`
+ * A checksum of a service's code, or of an adapter's code and commands. Undefined without either. Errors: a `UsageError`
  * if nothing lists the code: neither `hello` nor the files in a command show what a program loads.
  */
 export function sharedCodeChecksumOf(subject: FuzzTarget, folder: string): string | undefined {
   const { adapter, project } = subject.tested;
+  if (project?.service !== undefined) return codeChecksumOf(subject);
   if (adapter === undefined) return undefined;
   if (project?.sources === undefined) {
     const sources = '"sources": ["src"]';

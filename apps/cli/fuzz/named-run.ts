@@ -37,7 +37,7 @@ export function resolveSeedOrReplayId(
   host: CommandHost,
 ): RunToReplay {
   const ofSeed = runSpecIfSeed(word, typed);
-  const named = ofSeed === undefined ? word : replayIdOf(ofSeed, typed, engine.raft, host.folder);
+  const named = ofSeed === undefined ? word : replayIdOf(ofSeed, typed, engine, host.folder);
   const { spec, warnings, compare } = resolveReplayId(named, typed, engine, host);
   refuseConflictingRunOptions(spec, typed);
   // `--anyway` replays a library's replay id on the built-in Raft, which is a different run. That
@@ -46,8 +46,8 @@ export function resolveSeedOrReplayId(
   const currentIdOf = ({ hash, verdict }: TestResult): string => {
     const whole = verdict === 'interrupted' ? undefined : hash;
     return ofSeed === undefined
-      ? replayIdOf(spec, { ...typed, ...spec }, engine.raft, host.folder, whole)
-      : replayIdOf(ofSeed, typed, engine.raft, host.folder, whole);
+      ? replayIdOf(spec, { ...typed, ...spec }, engine, host.folder, whole)
+      : replayIdOf(ofSeed, typed, engine, host.folder, whole);
   };
   const finish = (result: TestResult): string => {
     if (result.verdict !== 'interrupted') compare(result.hash);

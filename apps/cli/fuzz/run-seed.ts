@@ -4,7 +4,7 @@
 import { basename, resolve } from 'node:path';
 import { mergeStrictness, defaultFailOn } from '../../../dsl/index.ts';
 import { type RunSpec, ticketOf } from '../../../fuzz/index.ts';
-import { nameOf, NEWEST_EDITION, type RaftFactory } from '../../../sim/index.ts';
+import { nameOf, NEWEST_EDITION } from '../../../sim/index.ts';
 import {
   commandName,
   grouped,
@@ -13,6 +13,7 @@ import {
   type TestTargetOptions,
   targetFlagsText,
 } from '../../../sim/view/index.ts';
+import type { Engine } from '../../system/engine-loader.ts';
 import { UsageError } from '../../system/exit.ts';
 import { packageVersion } from '../../system/version.ts';
 import { commandLineWithOptions } from '../command-line.ts';
@@ -49,7 +50,7 @@ export function runSpecOfSeed(
 export function replayIdOf(
   spec: RunSpec,
   { bug, failOn, waive, stage }: TestTargetOptions,
-  raft: RaftFactory | undefined,
+  { raft, service }: Pick<Engine, 'raft' | 'service'>,
   folder: string,
   hash?: string,
 ): string {
@@ -60,7 +61,7 @@ export function replayIdOf(
   });
   return ticketOf(
     packageVersion(),
-    { ...spec, ...strictness },
+    { ...spec, ...strictness, service },
     raft && nameOf(raft.about),
     bug && basename(resolve(folder, bug)),
     hash,

@@ -129,6 +129,8 @@ const FuzzSessionSchema = strictObjectSchema({
   bug: orNull(Type.String({ pattern: '^[\\w-]+$' })),
   /** Name and version of the implementation, unless it is the built-in Raft. */
   implementation: Type.Optional(StringSchema),
+  /** The name of the service that the nodes run. */
+  service: Type.Optional(StringSchema),
   /** A checksum of the known bugs that the session accepts. Absent without `--known`. */
   known: Type.Optional(ChecksumSchema),
   /** The effective `--fail-on`, including the adapter's default. Absent for `convention`. */
@@ -286,6 +288,16 @@ const FuzzTotalsSchema = strictObjectSchema({
       elections: optional(CountSchema),
       membershipChanges: optional(CountSchema),
       acknowledgedWrites: CountSchema,
+    }),
+  ),
+  /** With a service: how its commands ended, and how many runs reached each `sometimes`. */
+  service: optional(
+    strictObjectSchema({
+      commands: Type.Record(
+        StringSchema,
+        strictObjectSchema({ done: CountSchema, mismatch: CountSchema, unknown: CountSchema }),
+      ),
+      sometimes: CountsByNameSchema,
     }),
   ),
   /** Present if a library applied a write in any run. */

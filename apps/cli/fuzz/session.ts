@@ -23,8 +23,18 @@ import { EMPTY_TOTALS } from './totals.ts';
 
 /** The seed and options of a session's run number `index`, which counts from 0. */
 export function runSpecAt(session: FuzzSession, index: number): RunSpec {
-  const { seed, profile, overrides, edition, failOn = 'convention', waive, stage } = session;
-  return { seed: `${seed}.${index}`, profile, overrides, edition, failOn, waive, stage };
+  const {
+    seed,
+    profile,
+    overrides,
+    edition,
+    failOn = 'convention',
+    waive,
+    stage,
+    service,
+  } = session;
+  const spec = { seed: `${seed}.${index}`, profile, overrides, edition, failOn, waive, stage };
+  return service === undefined ? spec : { ...spec, service };
 }
 
 /** The replay id of a session's run number `index`. `hash` is that of the run, if it has ended. */
@@ -80,11 +90,12 @@ type ShardOfSession = Shard & { readonly runs: number };
  */
 function stemOf(settings: SessionSettings, share?: ShardOfSession, version?: string): string {
   const { seed, profile, overrides, coverage, audit, bug, implementation, known } = settings;
-  const { failOn, waive, stage, tests } = settings;
+  const { failOn, waive, stage, tests, service } = settings;
   const key = {
     ...{ version, seed, profile, overrides, coverage, audit, bug, implementation, known, share },
     ...{ failOn, waive, stage },
     tests: tests && [tests.files, tests.suite],
+    service,
   };
   const part = share === undefined ? '' : `-shard-${share.index}-of-${share.count}`;
   return `${tests ? 'tests' : profile}-${seed}${part}-${jsonChecksumOf(key)}`;

@@ -1,7 +1,7 @@
 // `whitewater shrink`: makes any failing test small.
 
 import { resolve } from 'node:path';
-import type { Failure, TestCase } from '../../../dsl/index.ts';
+import { type Failure, missingOwnCode, type TestCase } from '../../../dsl/index.ts';
 import { withSavingRelease } from '../../../dsl/migrations/index.ts';
 import { BUDGET_RUNS } from '../../../fuzz/index.ts';
 import { loadEngine, type Engine } from '../../system/engine-loader.ts';
@@ -57,7 +57,7 @@ export async function shrinkCommand(
   const budgetRuns = typed.runs ?? BUDGET_RUNS;
   const { seed } = resolveSeedOption(typed.seed);
   const engine = await loadEngine({ ...typed, sharesCore: true }, host.folder);
-  const raft = raftName(typed, engine.raft?.about);
+  const raft = raftName({ ...typed, service: engine.service }, engine.raft?.about);
   const file = await findExactlyOneFile(path, host.folder);
   const usual = `${file.shown.replace(/(\.plan)?\.raft$/i, '')}.shrunk.raft`;
   const out = typed.out ?? freeFileName(usual, host.folder, 'scenario');
@@ -74,6 +74,8 @@ export async function shrinkCommand(
   });
   const loaded = loadTests(engine, file, host);
   const test = requireSingleTest(loaded);
+  const missing = missingOwnCode(test, engine.runner.setup);
+  if (missing !== undefined) throw new UsageError(missing.message, ...missing.why);
   const circumstances = { engine, seed, host };
   const progress = await createProgressDisplay(host);
   const shrunk = await shrinkTest(

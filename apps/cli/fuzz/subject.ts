@@ -29,7 +29,7 @@ export interface FuzzTarget {
   /** The options from which worker threads load the same Raft and the same known bugs. */
   readonly tested: EngineOptions;
   /** The fields of `FuzzSession` that identify the Raft under test and its known bugs. */
-  readonly names: Pick<FuzzSession, 'bug' | 'implementation' | 'known'>;
+  readonly names: Pick<FuzzSession, 'bug' | 'implementation' | 'service' | 'known'>;
   /** A checksum of the project's `sources`, with which shards and workers compare their code. */
   readonly sources?: string | undefined;
   /** A checksum of the libraries outside the project's folder. */
@@ -65,7 +65,8 @@ export async function loadFuzzTarget(
 ): Promise<FuzzTarget> {
   const { bug = null, project } = given;
   const code = project && testedCodeIdentityOf(given, host.folder);
-  const sources = project?.sources && jsonChecksumOf(code?.files);
+  const hasSources = (project?.sources ?? project?.service) !== undefined;
+  const sources = hasSources ? jsonChecksumOf(code?.files) : undefined;
   const libraries = code?.libraries && checksumOfLibraries(code.libraries);
   if (bug !== null) host.err.write(`planting ${printable(basename(bug))} …\n`);
   const engine = await setup.loadEngine(
@@ -90,6 +91,7 @@ export async function loadFuzzTarget(
   const names = {
     bug,
     ...(raft && { implementation: nameOf(raft.about) }),
+    ...(engine.service !== undefined && { service: engine.service }),
     ...(listed !== undefined && { known: listed }),
   };
   return { engine, tested: { ...given, patterns }, names, sources, libraries };
@@ -103,10 +105,11 @@ export async function raftIdentityOf(
   { engine, names }: FuzzTarget,
   version = packageVersion(),
 ): Promise<RaftIdentity> {
-  const { bug, implementation } = names;
+  const { bug, implementation, service } = names;
   const about = engine.raft?.about;
   const edits = bug === null ? null : (await loadBugPlantingTool()).loadBug(bug).edits;
-  const name = bug === null ? (implementation ?? 'the core') : `the bug ${basename(bug)}`;
+  const own = service === undefined ? implementation : `the service ${service}`;
+  const name = bug === null ? (own ?? 'the core') : `the bug ${basename(bug)}`;
   const checksum = jsonChecksumOf(
     [name, about === undefined ? null : declarationsForChecksum(about, version), edits],
     (_key, value) => (value instanceof Set ? [...(value as Set<string>)].sort() : value),

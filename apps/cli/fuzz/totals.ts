@@ -10,6 +10,7 @@ import {
   grouped,
   isTimeout,
   mergeGroupsByName,
+  sumServiceTallies,
 } from '../../../sim/index.ts';
 import { distinctInexactPanics } from '../../system/known/inexact.ts';
 import { mergeSignatureTallies } from '../../system/known/rates.ts';
@@ -89,6 +90,9 @@ export function sumTotals(one: FuzzTotals, other: FuzzTotals): FuzzTotals {
       one.runs + other.runs > 0 && {
         activity: sumActivity(one.activity ?? NO_ACTIVITY, other.activity),
       }),
+    ...((one.service ?? other.service) && {
+      service: sumServiceTallies(one.service, other.service),
+    }),
     ...((one.appliedWrite ?? other.appliedWrite) && { appliedWrite: true }),
     ...((one.moments ?? other.moments) !== undefined && {
       moments: (one.moments ?? 0) + (other.moments ?? 0),

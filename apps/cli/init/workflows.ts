@@ -15,7 +15,7 @@ interface GitHubActionInputs {
 }
 
 export function githubWorkflowFiles(
-  language: KitLanguage,
+  language: Pick<KitLanguage, 'setUp'>,
   named: GitHubActionInputs,
 ): [path: string, text: string][] {
   const push = `# A commit always gets the same result. The nightly workflow searches for rarer bugs.
@@ -59,7 +59,7 @@ export function packageTarballName(): string {
  * installed Whitewater package, so that the action and the CLI have the same version.
  */
 function workflowStepsYaml(
-  { setUp }: KitLanguage,
+  { setUp }: Pick<KitLanguage, 'setUp'>,
   { build, adapter }: GitHubActionInputs,
   search: string[],
 ): string {

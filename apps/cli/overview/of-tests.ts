@@ -120,7 +120,8 @@ export class OverviewReporter implements Reporter {
       isPassed: summary.status === EXIT_STATUS.ok,
       title: testOverviewTitle(counts, summary),
       facts: [
-        testedName(options, engine.implementation) ?? 'the built-in Raft',
+        testedName({ ...options, service: engine.service }, engine.implementation) ??
+          'the built-in Raft',
         ...(summary.stage ? [`stage ${summary.stage}`] : []),
         counted(summary.files, 'file'),
         seeds

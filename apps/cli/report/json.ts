@@ -39,8 +39,8 @@ export function createJsonReporter(
   let raft = '';
   const line = (value: object): void => writeJson(out, value);
   return {
-    begin: ({ implementation, bug }) => {
-      raft = raftName({ bug }, implementation);
+    begin: ({ implementation, bug, service }) => {
+      raft = raftName({ bug, service }, implementation);
       if (implementation === undefined) return;
       const { name, version } = implementation;
       const unchecked = uncheckedProperties(implementation).map(({ id }) => id);

@@ -38,7 +38,7 @@ export function createMarkdownReporter(out: CommandOutput, host: CommandHost): C
   let tested = '';
   return {
     begin: (header) => {
-      tested = ` on ${escapeMarkdown(raftName({ bug: header.bug }, header.implementation))}`;
+      tested = ` on ${escapeMarkdown(raftName({ bug: header.bug, service: header.service }, header.implementation))}`;
     },
     unreadable: (file, problem) => problems.push(`${file}: ${problem}`),
     diagnosed: ({ diagnostics }) => {

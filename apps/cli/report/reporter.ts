@@ -19,6 +19,8 @@ export interface RunHeader {
   readonly drawn: boolean;
   /** The library under test, as its adapter declares it. Absent for the built-in Raft. */
   readonly implementation?: Implementation | undefined;
+  /** The name of the service that the nodes run. */
+  readonly service?: string | undefined;
   /** The folder of a planted bug. */
   readonly bug?: string | undefined;
   /** The value of `--stage`. A test can declare an earlier stage. */

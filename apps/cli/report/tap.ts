@@ -38,10 +38,10 @@ export class TapReporter implements CaseReporter {
     this.out = out;
   }
 
-  begin({ implementation, bug, stage, raft }: CaseHeader): void {
+  begin({ implementation, bug, service, stage, raft }: CaseHeader): void {
     this.write('TAP version 13');
     this.write(
-      `# implementation: ${escapeForTap(raft ?? raftName({ bug, stage }, implementation))}`,
+      `# implementation: ${escapeForTap(raft ?? raftName({ bug, service, stage }, implementation))}`,
     );
   }
 

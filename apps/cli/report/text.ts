@@ -132,7 +132,9 @@ export class TextReporter implements Reporter {
 
   begin(header: RunHeader): void {
     this.seed = printable(header.seed);
-    this.raft = printable(raftName({ bug: header.bug }, header.implementation));
+    this.raft = printable(
+      raftName({ bug: header.bug, service: header.service }, header.implementation),
+    );
     this.implementation = header.implementation;
     if (header.implementation !== undefined) {
       const unchecked = uncheckedProperties(header.implementation).map(({ name }) => name);

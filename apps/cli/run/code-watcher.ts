@@ -11,7 +11,7 @@ import {
   metadataStampsOf,
   tryStat,
 } from '../../system/code/checksums.ts';
-import { librariesOfTestedRaft, sourcePathsOf } from '../../system/code/code.ts';
+import { librariesOfTestedRaft, serviceFilesOf, sourcePathsOf } from '../../system/code/code.ts';
 import { existingFilesAmong, programPathsInCommand } from '../../system/code/named-files.ts';
 import {
   excludePatternsIn,
@@ -74,7 +74,8 @@ export class CodeWatcher {
     this.programs = adapter === undefined || project?.build ? [] : programPathsInCommand(adapter);
     this.tested = tested;
     const patterns = includePatternsIn(project?.sources ?? []).map(({ value }) => value);
-    const files = [...this.projectFile, ...this.programs, ...this.programFiles()];
+    const imported = project && !project.build ? serviceFilesOf(project, this.folder) : [];
+    const files = [...this.projectFile, ...this.programs, ...this.programFiles(), ...imported];
     // Do not watch excluded folders, as in `!**/target`: they may hold thousands of files.
     const skipped = excludePatternsIn(project?.sources ?? []).flatMap(
       (pattern) => /^\*\*\/([\w.-]+)(?:\/\*\*)?$/.exec(pattern)?.[1] ?? [],

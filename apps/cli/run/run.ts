@@ -145,6 +145,7 @@ class TestFilesRunner {
       drawn: isDrawn,
       implementation: implementation && this.aboutAt(this.options.stage),
       bug,
+      service: this.tools.engine.service,
       stage: this.options.stage,
     });
     let mistake: UsageError | undefined;

@@ -82,7 +82,10 @@ export class TraceDispatcher {
       verdict,
       ticks,
       hash,
-      implementation: testedName(replay.tested, engine.implementation),
+      implementation: testedName(
+        { ...replay.tested, service: engine.service },
+        engine.implementation,
+      ),
       reproduce: reproduceCommandLine(replay),
       scenario: sources.get(file),
       line,

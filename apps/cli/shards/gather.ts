@@ -172,7 +172,8 @@ function missingShardsError(
       ? ` and ${grouped(missing.length - LISTED_SHARDS_MAX)} more`
       : '';
   const needed = placeholderOptionsOf(whole);
-  const isOfProject = project !== undefined && needed.adapter !== undefined;
+  const isOfProject =
+    project !== undefined && (needed.adapter ?? whole.campaign.service) !== undefined;
   const tested = isOfProject
     ? { known: project.known === undefined ? needed.known : undefined }
     : { ...needed, builtIn: builtIn ?? project !== undefined };

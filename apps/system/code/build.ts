@@ -50,7 +50,9 @@ const USE_BUILD_SCRIPT_HINT = 'put the commands into a script or a Makefile, and
 export async function buildProject(project: Project, host: BuildHost): Promise<FileChecksums> {
   const { build, sources } = project;
   const { folder } = host;
-  withProjectFileLineInErrors(project.line, () => splitCommandIntoWords(project.adapter));
+  const { adapter } = project;
+  if (adapter !== undefined)
+    withProjectFileLineInErrors(project.line, () => splitCommandIntoWords(adapter));
   if (sources !== undefined) checkSourcePatterns(sources, folder);
   const built = await (build && new AdapterBuilder(project, build, host).update());
   const files = built ?? sourceChecksumsOf(project, folder);

@@ -11,6 +11,7 @@ import {
   type FileChecksums,
   contentChecksumsOf,
 } from './checksums.ts';
+import { filesOfModule } from './imports.ts';
 import { type ExternalLibraries, findExternalLibraries } from './libraries.ts';
 import { filesNamedInCommand } from './named-files.ts';
 import { sourceFiles } from './sources.ts';
@@ -33,7 +34,16 @@ export interface TestedCodeIdentity {
 /** The paths of the project's `sources` and of its libraries' files, relative to `folder`. */
 export function sourcePathsOf(project: Project, folder: string): string[] {
   const sources = sourceFiles(project.sources ?? [], folder);
-  return [...new Set([...sources, ...findExternalLibraries(project, sources, folder).files])];
+  // With a build, the module is its output, and no source.
+  const imported = project.build === undefined ? serviceFilesOf(project, folder) : [];
+  return [
+    ...new Set([...sources, ...imported, ...findExternalLibraries(project, sources, folder).files]),
+  ];
+}
+
+/** The module of the project's service, and the files that it imports. */
+export function serviceFilesOf({ service }: Project, folder: string): string[] {
+  return service === undefined ? [] : filesOfModule(service, folder);
 }
 
 export function librariesOfTestedRaft(
@@ -49,6 +59,8 @@ export function librariesOfTestedRaft(
  * none, except the file of a planted bug.
  */
 function testedCodeFiles({ adapter, project, bug }: TestTargetOptions, folder: string): string[] {
+  if (project?.service !== undefined)
+    return [...sourceFiles(project.sources ?? [], folder), ...serviceFilesOf(project, folder)];
   if (project?.sources !== undefined) return sourceFiles(project.sources, folder);
   if (adapter !== undefined) return filesNamedInCommand(adapter, folder);
   return bug === undefined ? [] : [join(bug, 'bug.json')];

@@ -73,7 +73,10 @@ export async function prepareRunForPage(
     changedRunNotes(test, engine.implementation === undefined),
   ];
   notices.push(...notes.flat().map(noticeOf));
-  const implementation = testedName(replay.tested, engine.implementation);
+  const implementation = testedName(
+    { ...replay.tested, service: engine.service },
+    engine.implementation,
+  );
   // The viewer simulates for a limited time, so it might not reach the end of a long run.
   const isLong = window.count > EVENTS_MAX;
   // The viewer can rerun a test only if, among other things, no option or project set its edition.

@@ -35,7 +35,7 @@ export interface TestTargetOptions extends Strictness {
   readonly projectEdition?: EditionName | undefined;
   /** The path of the list of known bugs. */
   readonly known?: string | undefined;
-  /** The project file, if `adapter` is from there. */
+  /** The project file, if `adapter` or a service is from there. */
   readonly project?: Project | undefined;
   /** Whether a command needs `--built-in`, because a project file would otherwise select an adapter. */
   readonly builtIn?: boolean | undefined;
@@ -43,11 +43,13 @@ export interface TestTargetOptions extends Strictness {
 
 /** What a project file says. */
 export interface Project {
-  readonly adapter: string;
+  /** It has either the command of an adapter, or the path of the module of a service. */
+  readonly adapter?: string | undefined;
+  readonly service?: string | undefined;
   readonly known?: string | undefined;
   /** The absolute path of the folder in which the adapter starts. Default: the current one. */
   readonly folder?: string;
-  /** The line of `adapter` in the project file, from 1. */
+  /** The line of `adapter` or `service` in the project file, from 1. */
   readonly line: number;
   /** The command that builds the adapter. */
   readonly build?: ValueWithLine<string> | undefined;
@@ -192,17 +194,24 @@ export function checkAdapterLine(tested: TestTargetOptions): string {
   return `${commandName()} check-adapter${named}${stage === undefined ? '' : ` --stage ${stage}`}`;
 }
 
+/** `service` is the name of the service that the nodes run. */
+type NamedTarget = TestTargetOptions & { readonly service?: string | undefined };
+
 /**
- * The name of the library or planted bug under test; null for the built-in Raft. `about` describes an adapter's
+ * The name of the library, service or planted bug under test; null for the built-in Raft. `about` describes an adapter's
  * library.
  */
-export function testedName({ bug }: TestTargetOptions = {}, about?: Implementation): string | null {
+export function testedName(
+  { bug, service }: NamedTarget = {},
+  about?: Implementation,
+): string | null {
+  if (service !== undefined) return `service ${service}`;
   if (about !== undefined) return nameOf(about);
   return bug === undefined ? null : `planted bug ${bug.match(/[^\\/]+/g)?.at(-1) ?? bug}`;
 }
 
 /** The Raft that ran, for a summary: `etcd raft 3.7.0`, `the built-in Raft` or `the planted bug NAME`, with its stage. */
-export function raftName(tested: TestTargetOptions, about: Implementation | undefined): string {
+export function raftName(tested: NamedTarget, about: Implementation | undefined): string {
   const name = about === undefined ? `the ${testedName(tested) ?? 'built-in Raft'}` : nameOf(about);
   return withStageName(name, tested.stage);
 }

@@ -72,6 +72,7 @@ export function renderBugReport(bug: BugTextContent, look: ReportLayout): string
       ...firstLinesWithEllipsis(story, room),
       ...hints.flatMap((hint) => wrapped(hint, columns - 2)),
       ...('span' in failure ? lastTimelineLines(failure, room - story.length, look) : []),
+      ...('span' in failure && failure.isOfService ? serviceFactLines(failure, look) : []),
       ...(scenario === null ? [] : ['', ...numberedStatementLines(scenario, bug, short, look)]),
       '',
       ...facts.map(([name, text]) => `${label(name)}${printable(text)}`),
@@ -81,6 +82,13 @@ export function renderBugReport(bug: BugTextContent, look: ReportLayout): string
       ...commands.map(([name, command]) => `${label(name)}${style.strong(command)}`),
     ]),
   ];
+}
+
+/** The call in which a service has failed, which takes the place of the timeline. */
+function serviceFactLines({ property, expected, observed, why }: Failure, look: ReportLayout) {
+  const facts: LabelledText[] = why.map((text) => ['why', text]);
+  if (property === undefined) facts.unshift(['expected', expected], ['observed', observed]);
+  return renderFacts(facts, look.columns, look.style, look.width);
 }
 
 /** The last steps of a failure's timeline that fit whole into `room` lines. */

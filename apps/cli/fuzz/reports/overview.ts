@@ -52,7 +52,9 @@ function buildSessionOverview(
   const points = SITUATIONS.filter(
     ({ id }) => examiner.reach.situations.includes(id) || firstReached?.[id] !== undefined,
   );
-  const tested = session.implementation ?? testedName({ bug: session.bug ?? undefined });
+  const tested =
+    session.implementation ??
+    testedName({ bug: session.bug ?? undefined, service: session.service });
   return {
     kind: 'fuzz',
     isPassed: summary.status === EXIT_STATUS.ok,

@@ -36,16 +36,16 @@ export class ReplayReport {
     engine: Engine,
     host: CommandHost,
   ) {
-    const { implementation } = engine;
+    const { implementation, service } = engine;
     this.typed = typed;
     this.host = host;
-    this.raft = raftName({ ...typed, stage }, implementation);
+    this.raft = raftName({ ...typed, stage, service }, implementation);
     this.outputs = openReportOutputs(typed, host);
     const { text, json, cases } = this.outputs;
     this.text = broadcastTo<Reporter>(text.map((out) => createTextReporter(out, engine, typed)));
     this.json = broadcastTo<Reporter>(json.map((out) => createJsonReporter(out)));
     const live = broadcastTo<Reporter>([this.json, this.text]);
-    const header = { files: 1, seed, drawn: false, implementation };
+    const header = { files: 1, seed, drawn: false, implementation, service };
     live.begin(header);
     cases.begin({ ...header, bug: typed.bug, stage });
     this.live = live;

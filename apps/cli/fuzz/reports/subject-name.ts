@@ -10,7 +10,8 @@ export function testedRaftName(session: FuzzSession): string {
   return withStageName(raftNameWithoutStage(session), session.stage);
 }
 
-function raftNameWithoutStage({ bug, implementation }: FuzzSession): string {
+function raftNameWithoutStage({ bug, implementation, service }: FuzzSession): string {
+  if (service !== undefined) return `the service ${printable(service)}`;
   if (implementation !== undefined) return printable(implementation);
   return bug === null ? 'the built-in Raft' : `the planted bug ${printable(basename(bug))}`;
 }

@@ -2,6 +2,7 @@
 
 import { dirname } from 'node:path';
 import { activityText } from '../../../../dsl/index.ts';
+import { unreachedIn } from '../../../../sim/index.ts';
 import {
   commandName,
   counted,
@@ -32,6 +33,7 @@ import { runSpecAt } from '../session.ts';
 import { shardText } from '../shard.ts';
 import { REPORT_PHRASES } from '../../report/phrases.ts';
 import type { FuzzSessionStartInfo, FuzzSessionSummary } from './report.ts';
+import { serviceLines } from './service-lines.ts';
 import { testedRaftName } from './subject-name.ts';
 import { sessionHashText, passedRunCount, timedOutRunCount, timedOutText } from '../totals.ts';
 import { type InjectionPointCounts, formatInjectionPointCounts } from '../variants/moments.ts';
@@ -69,6 +71,7 @@ export function fuzzSummaryLines(summary: FuzzSessionSummary, context: SummaryCo
       ? [...exemptionLines(summary), ...caveatLines(summary)]
       : caveatLines({ gaps: [], knownFindings, optionNotes: summary.optionNotes });
   const before = [
+    ...serviceLines(summary.totals, style),
     ...tooFrequentBugBlocks(knownFindings).flatMap(([title, ...rest]) => [
       style.bad(`✗ ${title}`),
       ...rest,
@@ -109,6 +112,7 @@ function runCountsLine(
   const passed = passedRunCount(totals);
   const risen = tooFrequentCountText(summary.knownFindings);
   const warned = summary.ruleWarnings?.length ?? 0;
+  const unreached = totals.failed > 0 ? 0 : unreachedIn(totals.service).length;
   const files = (count: number): string => counted(count, 'saved scenario');
   const parts = [
     passed > 0 && style.good(`${grouped(passed)} passed`),
@@ -119,6 +123,7 @@ function runCountsLine(
     skipped > 0 && style.remark(`${grouped(skipped)} skipped`),
     warned > 0 && style.remark(`${counted(warned, 'rule')} warned`),
     risen !== undefined && style.bad(risen),
+    unreached > 0 && style.bad(`${grouped(unreached)} \`sometimes\` never reached`),
     savedFailing > 0 && style.bad(`${files(savedFailing)} ${REPORT_PHRASES.stillFailing}`),
     saved.fixed > 0 && style.good(`${files(saved.fixed)} fixed`),
     saved.passing > 0 && style.remark(`${files(saved.passing)} ${REPORT_PHRASES.passingNow}`),

@@ -162,6 +162,7 @@ function totalsOfSingleRun(
     accepted: isAccepted ? 1 : 0,
     continued: verdict === 'passed' && tolerated.length > 0 ? 1 : 0,
     ...(variant === undefined && { activity: sumActivity(NO_ACTIVITY, result.random) }),
+    ...(result.service && { service: result.service }),
     ...(result.appliedWrite && { appliedWrite: true }),
     ...(variant?.endsMoment && { moments: 1 }),
     seen: Object.fromEntries(entries.map((entry) => [entry, 1])),
