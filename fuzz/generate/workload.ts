@@ -14,6 +14,14 @@ export function needsWorkload({ setup }: World): boolean {
   return setup.workload !== undefined || setup.service !== undefined;
 }
 
+/** How many requests may wait in a client's queue. They were drawn before the answers that they follow. */
+const QUEUED_MAX = 2;
+
+function isBehindBacklog({ action }: Statement, { clients }: World): boolean {
+  if (!('client' in action && 'redirects' in action)) return false;
+  return (clients.get(Number(action.client.text))?.queue.length ?? 0) >= QUEUED_MAX;
+}
+
 export class WorkloadStream implements RandomStream {
   private readonly inner: RandomStream;
   private readonly seed: string;
@@ -38,7 +46,8 @@ export class WorkloadStream implements RandomStream {
     while (now >= this.waitsUntil) {
       const statement = this.inner.next(world);
       if (statement === null || statement === 'busy') return statement;
-      if (!this.takesOver(statement, now)) return this.own(statement, world);
+      if (!this.takesOver(statement, now) && !isBehindBacklog(statement, world))
+        return this.own(statement, world);
     }
     const next = this.workers.next(world);
     if (typeof next === 'string') return this.own(statementOf(next), world);
