@@ -86,14 +86,16 @@ function listOf<Item>(read: Reader<Item>, isValid: (items: Item[]) => boolean): 
 }
 
 function recordOf<Fields>(shape: Shape<Fields>): Reader<Fields> {
+  const readers = Object.entries<Reader>(shape);
   return (value) => {
     if (!isRecord(value)) return undefined;
-    const fields = Object.entries<Reader>(shape)
-      .filter(([field]) => !isLeftOut(value, field))
-      .map(([field, read]) => [field, read(value[field])]);
-    return fields.every(([, read]) => read !== undefined)
-      ? (Object.fromEntries(fields) as Fields)
-      : undefined;
+    const fields: Record<string, unknown> = {};
+    for (const [field, read] of readers) {
+      if (isLeftOut(value, field)) continue;
+      fields[field] = read(value[field]);
+      if (fields[field] === undefined) return undefined;
+    }
+    return fields as Fields;
   };
 }
 
