@@ -8,6 +8,6 @@
 
 export { Host, type HostStatus } from './host.ts';
 export { FIRST_RECORD, type StoredRecord } from './records.ts';
-export type { HostSettings, StateMachine, Store } from './settings.ts';
+export { type HostSettings, isNodeId, type StateMachine, type Store } from './settings.ts';
 export { noteIn } from './notes.ts';
 export { Sessions, type StoredSessions } from './sessions.ts';

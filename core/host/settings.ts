@@ -19,8 +19,8 @@ export type { Position, StateMachine };
 /** The disk of one node: a list of records, which are plain data that JSON can hold. */
 export interface Store {
   /**
-   * The records, oldest first. Sync them first: a killed process can leave one that is readable but
-   * not durable. Must throw if one that was reported as durable is missing.
+   * The records, oldest first. A crash or a failed sync can leave one that is readable but not
+   * durable, so first write that again, and sync it. Must throw if a durable one is missing.
    */
   read(): readonly StoredRecord[];
   /**

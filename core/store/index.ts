@@ -6,3 +6,5 @@
 
 export { type FileStore, openStore, type StoreSettings } from './file-store.ts';
 export type { Done, Files } from './files.ts';
+export { pathsOf } from './format.ts';
+export { inspect } from './inspect.ts';

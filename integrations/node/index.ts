@@ -1,4 +1,4 @@
-// Scenarios in files, for programs that run on Node. `whitewater` itself reads no files, because it runs in browsers, too.
+// Scenarios in files and real clusters, for programs that run on Node. `whitewater` itself reads no files, because it runs in browsers, too.
 
 import { resolve } from 'node:path';
 import {
@@ -14,6 +14,7 @@ import { hasStatementChecksum } from '../../apps/system/files/seal.ts';
 import { defaultEditionForFile } from '../../apps/system/project-search.ts';
 import { projectOfFile, withHintsInErrors } from './project.ts';
 
+export * from './cluster/index.ts';
 export { type PageOptions, writePage } from './page.ts';
 
 /** A program with its arguments: quoted as for a shell, which it does not pass through, or as a list. */

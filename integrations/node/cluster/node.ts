@@ -1,0 +1,159 @@
+// One real node: a host with a file store, a TCP bus and a timer.
+
+import { Host, type HostSettings, type HostStatus } from '../../../core/host/index.ts';
+import { completeOptions, type CoreEvent } from '../../../core/index.ts';
+import type { StoreSettings } from '../../../core/store/index.ts';
+import { type BusSettings, TcpBus } from './bus.ts';
+import { openFileStore } from './store.ts';
+import { LINE_MAX } from './wire.ts';
+
+/** Those of a host, a store and a bus. `folder`, `id`, `founders` and `machine` are required. */
+export interface NodeSettings
+  extends
+    Omit<HostSettings, 'store' | 'bus' | 'random' | 'clock'>,
+    StoreSettings,
+    Omit<BusSettings, 'folder'> {
+  /** The milliseconds of a tick, the same on all nodes. An election takes 10 to 20 ticks. Default 50. */
+  readonly tickMs?: number;
+}
+
+/** A node that `startNode` has started. */
+export interface RunningNode {
+  /** The `host:port` that it listens on. */
+  readonly address: string;
+  readonly status: HostStatus;
+  /**
+   * Settles when the node has released its port and its folder. It rejects if the state machine or the
+   * disk has failed, which ends the process unless you handle it.
+   */
+  readonly stopped: Promise<void>;
+  /** Returns `stopped`. A node can also just be killed. */
+  stop(): Promise<void>;
+}
+
+/** With few requests in flight to a follower, a busy leader sends many entries in each. */
+const OPTIONS = { inflightMax: 2, batchEntriesMax: 256 };
+
+/**
+ * Starts a node, or restarts it from its folder. It keeps the process alive until it stops.
+ * Errors: rejects if the node must not or cannot start, and says what to do.
+ */
+export async function startNode(settings: NodeSettings): Promise<RunningNode> {
+  const { folder, isNew, addresses, key, listen, log = console.error, ...others } = settings;
+  const { tickMs = 50, ...own } = others;
+  const { id } = own;
+  const options = { ...OPTIONS, ...own.options };
+  checkSettings({ ...settings, tickMs, options });
+  const bus = new TcpBus({ id, folder, addresses, key, listen, log });
+  const store = await openFileStore({ id, folder, isNew: isNew ?? false });
+  let clock: NodeJS.Timeout | undefined;
+  let end: (failure?: { error: unknown }) => void;
+  const stopped = new Promise<{ error: unknown } | undefined>((resolve) => (end = resolve)).then(
+    async (failure) => {
+      clearInterval(clock);
+      await Promise.all([bus.close(), store.close()]);
+      if (failure !== undefined) throw failure.error;
+    },
+  );
+  let host: Host;
+  /** The error with which the host stops goes to `stopped`, and not to a socket's or a file's callback. */
+  const guarded =
+    <Inputs extends unknown[]>(call: (...inputs: Inputs) => void) =>
+    (...inputs: Inputs): void => {
+      try {
+        call(...inputs);
+      } catch (error) {
+        if (host.status.role !== 'stopped') throw error;
+      }
+    };
+  const stop = (): Promise<void> => {
+    end();
+    host.stop();
+    return stopped;
+  };
+  try {
+    host = new Host({
+      ...own,
+      options,
+      store: {
+        read: () => store.read(),
+        write: (record, done) => store.write(record, guarded(done)),
+      },
+      bus: {
+        send: (from, to, message, onResponse) => bus.send(from, to, message, guarded(onResponse)),
+        cancel: (request) => bus.cancel(request),
+      },
+      random: Math.random,
+      clock: () => performance.now() / tickMs,
+      onEvent(event) {
+        const news = newsOf(event);
+        if (news !== undefined) log(`n${id} ${news}`);
+        own.onEvent?.(event);
+      },
+      onError(error) {
+        if (host.status.role === 'stopped') end({ error });
+        else if (own.onError === undefined) log(`n${id} goes on after an error: ${String(error)}`);
+        own.onError?.(error);
+      },
+    });
+    const address = await bus.listen({
+      receive: guarded(host.receive.bind(host)),
+      serve: guarded(host.serve.bind(host)),
+      stepDown: guarded(() => host.stepDown()),
+      get status() {
+        return host.status;
+      },
+    });
+    const { term, lastIndex } = host.status;
+    const start = `n${id} starts in term ${term} with the log up to entry ${lastIndex}, on ${address}`;
+    log([start, ...store.repairs].join('; '));
+    let ledTerm = 0;
+    const tick = (): void => {
+      host.tick();
+      const { role, term } = host.status;
+      if (role !== 'leader' || term === ledTerm) return;
+      ledTerm = term;
+      log(`n${id} leads term ${term}`);
+    };
+    clock = setInterval(guarded(tick), tickMs);
+    return {
+      address,
+      stopped,
+      stop,
+      get status() {
+        return host.status;
+      },
+    };
+  } catch (error) {
+    await Promise.all([bus.close(), store.close()]);
+    throw error;
+  }
+}
+
+/** The host checks the rest. */
+function checkSettings(settings: NodeSettings & { tickMs: number }): void {
+  const { tickMs, isNew = false, commandSizeMax = 1_000_000, options = {} } = settings;
+  if (!Number.isInteger(tickMs) || tickMs < 1)
+    throw new RangeError(`tickMs must be a whole number of at least 1 (got ${tickMs})`);
+  if (typeof isNew !== 'boolean')
+    throw new TypeError(`isNew must be true or false (got ${JSON.stringify(isNew)})`);
+  const supplied = ['store', 'bus', 'random', 'clock'].find((name) => name in settings);
+  if (supplied !== undefined)
+    throw new TypeError(`startNode supplies the ${supplied}. To use your own, create a Host`);
+  const { batchSizeMax, batchEntriesMax, snapshotChunkSize } = completeOptions(options);
+  // JSON needs up to six characters for one, and an entry has other fields too.
+  const longest =
+    6 * (commandSizeMax + Math.max(batchSizeMax, snapshotChunkSize)) + 500 * batchEntriesMax;
+  if (longest > LINE_MAX) {
+    throw new RangeError(
+      `a message could have ${longest} characters, and a line can have ${LINE_MAX}. Lower commandSizeMax, or the sizes in options`,
+    );
+  }
+}
+
+function newsOf(event: CoreEvent): string | undefined {
+  if (event.kind === 'campaign-started' && !event.pre) return `campaigns in term ${event.term}`;
+  if (event.kind === 'snapshot-taken') return `takes a snapshot up to entry ${event.index}`;
+  if (event.kind === 'snapshot-installed') return `installs a snapshot up to ${event.index}`;
+  return undefined;
+}
