@@ -1,16 +1,18 @@
 // `npm run bench -- service --etcd PROGRAM`: writes per second of the example server and of etcd.
+// `--beside DIR` adds the example of another built clone, and `--etcd none` leaves etcd out.
 // Each measurement has a new cluster of three processes on loopback, which syncs every write.
 
 import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
-import { progress, wholeNumber } from '../processes.ts';
+import { progress, root, wholeNumber } from '../processes.ts';
 import { table } from '../report.ts';
 import { etcdAt } from './etcd.ts';
-import { example } from './example.ts';
+import { exampleIn } from './example.ts';
 import type { Service, Start } from './service.ts';
 
 const KEYS = 1000;
@@ -20,6 +22,8 @@ const WARM_UP_SECONDS = 3;
 
 interface Measured {
   readonly rate: number;
+  /** Microseconds of CPU time for each write, of the servers and of the clients. */
+  readonly cpu: readonly number[];
   /** In milliseconds, ascending. */
   readonly latencies: Float64Array;
   readonly incidents: readonly string[];
@@ -38,6 +42,17 @@ async function fill(service: Service, megabytes: number): Promise<void> {
   for (let at = 0; at * FILLER.length < megabytes * 1e6; at++)
     await writer.write(`big${at}`, FILLER);
   writer.close();
+}
+
+/** In microseconds, of the servers and of this process. Only Linux tells the first. */
+function cpuTimes(): number[] {
+  const ticks = children.map(({ pid = 0 }) => {
+    if (!existsSync(`/proc/${pid}/stat`)) return NaN;
+    const fields = readFileSync(`/proc/${pid}/stat`, 'utf8').replace(/.*\) /, '').split(' ');
+    return Number(fields[11]) + Number(fields[12]);
+  });
+  const { user, system } = process.cpuUsage();
+  return [10_000 * ticks.reduce((sum, each) => sum + each), user + system];
 }
 
 /** Each client writes one value after the other. */
@@ -59,8 +74,11 @@ async function load(service: Service, clients: number, seconds: number): Promise
     }
     writer.close();
   };
+  const warm = sleep(1000 * WARM_UP_SECONDS).then(cpuTimes);
   await Promise.all(Array.from({ length: clients }, loop));
+  const before = await warm;
   return {
+    cpu: cpuTimes().map((time, at) => (time - before[at]) / latencies.length),
     rate: latencies.length / seconds,
     latencies: Float64Array.from(latencies).sort(),
     incidents: [`${failed} writes failed`, ...service.incidents()],
@@ -71,16 +89,19 @@ async function stopAll(): Promise<void> {
   for (const child of children.splice(0)) if (child.kill('SIGKILL')) await once(child, 'exit');
 }
 
-function cellsOf({ rate, latencies, incidents }: Measured): string[] {
+function cellsOf({ rate, cpu, latencies, incidents }: Measured): string[] {
   const at = (share: number): string =>
     `${(latencies.at(Math.floor((latencies.length - 1) * share)) ?? NaN).toFixed(1)} ms`;
-  return [rate.toFixed(0), at(0.5), at(0.99), at(1), incidents.join(', ')];
+  const times = `${cpu.map((time) => time.toFixed(0)).join(' + ')} µs`;
+  return [rate.toFixed(0), times, at(0.5), at(0.99), at(1), incidents.join(', ')];
 }
 
 try {
   const { values } = parseArgs({
     options: {
       etcd: { type: 'string', default: 'etcd' },
+      beside: { type: 'string' },
+      rounds: { type: 'string', default: '1' },
       clients: { type: 'string', default: '32' },
       seconds: { type: 'string', default: '40' },
       megabytes: { type: 'string', default: '0,3,30' },
@@ -88,6 +109,7 @@ try {
   });
   const clients = wholeNumber('--clients', values.clients);
   const seconds = wholeNumber('--seconds', values.seconds);
+  const rounds = wholeNumber('--rounds', values.rounds);
   const sizes = values.megabytes
     .split(',')
     .map((text) => (text === '0' ? 0 : wholeNumber('--megabytes', text)));
@@ -97,16 +119,28 @@ try {
     await fill(service, megabytes);
     return load(service, clients, seconds).finally(stopAll);
   };
-  const rows = [['state', 'server', 'ratio', 'writes/s', 'median', '99%', 'longest', 'incidents']];
+  const servers = new Map([['example', exampleIn(root)]]);
+  if (values.beside !== undefined) servers.set('beside', exampleIn(resolve(values.beside)));
+  if (values.etcd !== 'none') servers.set('etcd', etcdAt(values.etcd));
+  const rows = [
+    ['state', 'server', 'ratio', 'writes/s', 'CPU/write', 'median', '99%', 'longest', 'incidents'],
+  ];
   for (const megabytes of sizes) {
-    const theirs = await measure('etcd', etcdAt(values.etcd), megabytes);
-    const ours = await measure('example', example, megabytes);
-    rows.push(
-      [`${megabytes} MB`, 'etcd', '', ...cellsOf(theirs)],
-      ['', 'example', (ours.rate / theirs.rate).toFixed(2), ...cellsOf(ours)],
-    );
+    for (let round = 0; round < rounds; round++) {
+      const results = new Map<string, Measured>();
+      for (const [name, start] of round % 2 === 0 ? [...servers].reverse() : servers)
+        results.set(name, await measure(name, start, megabytes));
+      const ours = results.get('example')?.rate ?? NaN;
+      for (const [name, result] of results) {
+        const ratio = name === 'example' ? '' : (ours / result.rate).toFixed(2);
+        rows.push([`${megabytes} MB`, name, ratio, ...cellsOf(result)]);
+      }
+    }
   }
   console.log(table(rows).join('\n'));
+  console.log(
+    "ratio: the example's writes/s to this server's. CPU/write: the servers + the clients.",
+  );
   process.exit(0);
 } catch (error) {
   progress(`bench: ${(error as Error).message}`);
