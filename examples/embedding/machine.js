@@ -1,12 +1,15 @@
 // The replicated state machine: named lists to which clients append.
 
-import { LIST_MAX, STATE_MAX, STATE_MAX_1 } from './settings.js';
-
 /** @import { Applied } from 'whitewater/client' */
 /** @import { Entry } from 'whitewater/core' */
 
-/** The most that a client adds to a snapshot for ever, if it chooses its own session number. */
-const SESSION_SIZE = 40;
+/** The largest list, and about the largest state, in characters of JSON. */
+const LIST_MAX = 500_000;
+const STATE_MAX = 128_000_000;
+/** For a command of version 1. A node that replays its log must reject the same ones again. */
+const STATE_MAX_1 = 4_000_000;
+/** What each command counts besides its text. Stored states depend on this number. */
+const OVERHEAD = 40;
 
 /** The third part of a command. One without it is of version 1. */
 const VERSION = 2;
@@ -83,7 +86,7 @@ export class Machine {
     const list = this.#lists.get(name) ?? [];
     const before = this.#lengths.get(list) ?? JSON.stringify(list).length;
     const length = before + JSON.stringify(value).length + (list.length > 0 ? 1 : 0);
-    const added = JSON.stringify([name, value]).length + SESSION_SIZE;
+    const added = JSON.stringify([name, value]).length + OVERHEAD;
     const size = this.#size === null ? null : this.#size + added;
     const most = version === VERSION ? STATE_MAX : STATE_MAX_1;
     const fits = size === null || (size <= most && length <= LIST_MAX);

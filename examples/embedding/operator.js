@@ -1,15 +1,15 @@
-// The operator's tools. They sign their requests with the key in the cluster's folder.
+// The operator's commands.
 
-import { RemoteClient } from './client.js';
-import { askOnce, nodesIn, OPERATOR } from './network.js';
-import { readId } from './settings.js';
-import { Signer } from './signer.js';
+import { RequestError } from 'whitewater/node';
+import { leaderIn, RemoteClient } from './client.js';
+import { readNumber } from './settings.js';
 
 /** @import { HostStatus } from 'whitewater/core' */
+/** @import { ClusterClient } from 'whitewater/node' */
 
 const USAGE = `usage: node operator.js FOLDER COMMAND
   status      shows each node's role, log and configuration
-  add ID      adds a node as a learner; start it with \`node server.js ID FOLDER\`
+  add ID      adds a node as a learner; start it with \`node server.js ID FOLDER --new\`
   promote ID  makes a learner a voter, if it has caught up
   remove ID   removes a member, whose id can never be used again
   step-down   makes the leader a follower`;
@@ -21,68 +21,56 @@ const CHANGES = /** @type {const} */ ({
 });
 
 const [folder = '', command = '', ...rest] = process.argv.slice(2);
-const id = readId(rest.join(' '));
+const id = readNumber(rest.join(' '));
 const isChange = command === 'add' || command === 'promote' || command === 'remove';
 if (isChange ? id === null : !['status', 'step-down'].includes(command) || rest.length > 0)
   fail(USAGE, 2);
-const nodes = nodesIn(folder);
-const statuses = await Promise.all(nodes.map((node) => ask(node, '{"kind":"status"}')));
-if (statuses.every((status) => status === null))
-  fail(`no node responds in ${folder}; start one with \`node server.js ID ${folder}\``);
-const leaders = statuses.flatMap((status) => (status?.role === 'leader' ? [status] : []));
-const leader = leaders.sort((a, b) => b.term - a.term).at(0);
 const SEE = `see \`node operator.js ${folder} status\``;
 
-if (isChange && id !== null) await change(CHANGES[command], id);
-else if (command === 'step-down') await stepDown();
-else
-  for (const [offset, node] of nodes.entries()) console.log(`n${node} ${textOf(statuses[offset])}`);
+await operate().catch((/** @type {Error} */ { message }) => fail(message));
 
-/** @param {(typeof CHANGES)[keyof typeof CHANGES]} words @param {number} node */
-async function change({ kind, done, needless }, node) {
-  const client = new RemoteClient(folder, await openSigner());
-  // After an attempt at a node that is down, the client could no longer trust a rejection.
-  const outcome = await client.change({ kind, node }, leader?.id);
-  client.close();
-  if (outcome.status === 'ok') return console.log(`n${node} ${done}`);
-  if (outcome.status === 'unknown')
-    fail(`no leader has confirmed the change, which may or may not take effect; ${SEE}`);
-  /** @type {Record<string, string>} */
-  const reasons = {
-    'no-change': `n${node} ${needless}`,
-    'no-voters': `n${node} is the last voter`,
-    'not-caught-up': `n${node} has not caught up with the leader`,
-    'change-in-progress': 'another change is in progress',
-    refused: outcome.value,
-  };
-  fail(`nothing has changed: ${reasons[outcome.reason] ?? outcome.reason}; ${SEE}`);
-}
-
-async function stepDown() {
-  if (leader === undefined) fail(`no leader responds; ${SEE}`);
-  const before = await ask(leader.id, (await openSigner()).sign(`${OPERATOR}{"kind":"step-down"}`));
-  if (before === null) fail(`n${leader.id} has not confirmed that it steps down; ${SEE}`);
+async function operate() {
+  const { cluster } = new RemoteClient(folder);
+  const statuses = await cluster.statuses();
+  const lines = [...statuses.values()].map(textOf);
+  if (statuses.size === 0)
+    fail(`no node has started in ${folder}; start one with \`node server.js ID ${folder}\``);
+  if ([...statuses.values()].every((status) => typeof status === 'string'))
+    fail(['no node responds:', ...lines].join('\n  '));
+  if (isChange && id !== null) return change(cluster, CHANGES[command], id);
+  if (command === 'status') return console.log(lines.join('\n'));
+  const leader = leaderIn(statuses) ?? fail(`no leader responds; ${SEE}`);
+  await cluster.stepDown(leader.id);
   console.log(`n${leader.id} no longer leads term ${leader.term}`);
 }
 
-/** A node's status. Another node may have its port by now. @param {number} node @param {string} line */
-async function ask(node, line) {
-  const status = await askOnce(folder, node, line);
-  return status?.id === node && status.configuration ? /** @type {HostStatus} */ (status) : null;
+/** @param {ClusterClient} cluster @param {(typeof CHANGES)[keyof typeof CHANGES]} words @param {number} node */
+async function change(cluster, { kind, done, needless }, node) {
+  try {
+    await cluster.change({ kind, node });
+    console.log(`n${node} ${done}`);
+  } catch (error) {
+    if (!(error instanceof RequestError)) throw error;
+    if (error.status === 'unknown') fail(`${error.message}; ${SEE}`);
+    /** @type {Record<string, string>} */
+    const reasons = {
+      'no-change': `n${node} ${needless}`,
+      'no-voters': `n${node} is the last voter`,
+      'not-caught-up': `n${node} has not caught up with the leader`,
+      'change-in-progress': 'another change is in progress',
+    };
+    fail(`nothing has changed: ${reasons[error.reason] ?? (error.value || error.reason)}; ${SEE}`);
+  }
 }
 
-function textOf(/** @type {HostStatus | null} */ status) {
-  if (status === null) return 'does not respond';
-  const { role, term, lastIndex, commitIndex, configuration, configurationIndex } = status;
+function textOf(/** @type {HostStatus | string} */ status) {
+  if (typeof status === 'string') return status;
+  const { id, role, term, lastIndex, commitIndex, configuration, configurationIndex } = status;
   const lists = /** @type {const} */ (['voters', 'outgoing', 'learners'])
     .filter((name) => configuration[name].length > 0)
     .map((name) => `${name} {${configuration[name].join(' ')}}`);
   const note = configurationIndex > commitIndex ? ' (not known to be committed)' : '';
-  return `${role}, term ${term}, committed ${commitIndex} of ${lastIndex}, ${lists.join(', ')}${note}`;
-}
-
-function openSigner() {
-  return Signer.open(folder).catch(({ message }) => fail(message));
+  return `n${id} ${role}, term ${term}, committed ${commitIndex} of ${lastIndex}, ${lists.join(', ')}${note}`;
 }
 
 /** @returns {never} */

@@ -11,9 +11,8 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { setTimeout } from 'node:timers';
 import { fileURLToPath } from 'node:url';
-import { RemoteClient } from './client.js';
-import { askOnce } from './network.js';
-import { MEMBERS } from './settings.js';
+import { leaderIn, RemoteClient } from './client.js';
+import { FOUNDERS } from './settings.js';
 
 /** @import { ChildProcess } from 'node:child_process' */
 /** @import { HostStatus as Status } from 'whitewater/core' */
@@ -44,7 +43,7 @@ process.exit(0);
 
 async function play() {
   console.log(`three processes start, with their files in ${folder}`);
-  for (const id of MEMBERS) start(id);
+  for (const id of FOUNDERS) start(id, '--new');
   const first = await leader();
   console.log(`n${first.id} leads term ${first.term}; a client appends 1 to 30`);
   await appendUpTo(30);
@@ -65,13 +64,13 @@ async function play() {
 
   console.log('all three are killed with SIGKILL in the middle of a request');
   const cutOff = client.append(LIST, `${acknowledged + 1}`);
-  await Promise.all(MEMBERS.map(kill));
-  const torn = MEMBERS[0];
+  await Promise.all(FOUNDERS.map(kill));
+  const torn = FOUNDERS[0];
   console.log(`n${torn} also gets half a write at the end of its file, as after a power failure`);
   appendFileSync(join(folder, `n${torn}`, 'state.log'), '0badc0de [{"kind":"append","term":9,');
 
   console.log('all three restart');
-  for (const id of MEMBERS) start(id);
+  for (const id of FOUNDERS) start(id);
   const outcome = await cutOff;
   console.log(`the interrupted request ends: ${outcome.status}`);
   if (outcome.status === 'ok') acknowledged += 1;
@@ -89,7 +88,7 @@ async function play() {
 
 /** @param {number} old @param {number} id */
 async function replace(old, id) {
-  start(id);
+  start(id, '--new');
   await operate('add', `${id}`);
   await caughtUp(id);
   await operate('promote', `${id}`);
@@ -130,9 +129,10 @@ async function appendUpTo(/** @type {number} */ last) {
   }
 }
 
-function start(/** @type {number} */ id) {
+/** @param {number} id @param {string[]} flags */
+function start(id, ...flags) {
   // `fork` opens a channel to the new process, which ends when this process ends.
-  running.set(id, fork(server, [`${id}`, folder]));
+  running.set(id, fork(server, [`${id}`, folder, ...flags]));
 }
 
 /** Kills a node and waits until its process has ended. */
@@ -148,10 +148,8 @@ async function kill(/** @type {number} */ id) {
 /** Waits for a leader. @returns {Promise<Status>} */
 async function leader() {
   for (;;) {
-    const all = await Promise.all([...running.keys()].map(statusOf));
-    const leaders = all.filter((status) => status?.role === 'leader');
-    const [newest] = leaders.sort((a, b) => (b?.term ?? 0) - (a?.term ?? 0));
-    if (newest !== null && newest !== undefined) return newest;
+    const newest = leaderIn(await client.cluster.statuses());
+    if (newest !== undefined) return newest;
     await sleep(20);
   }
 }
@@ -160,15 +158,10 @@ async function leader() {
 async function caughtUp(/** @type {number} */ id) {
   const { lastApplied } = await leader();
   for (;;) {
-    const status = await statusOf(id);
-    if (status !== null && status.lastApplied >= lastApplied) return;
+    const status = (await client.cluster.statuses()).get(id);
+    if (typeof status === 'object' && status.lastApplied >= lastApplied) return;
     await sleep(20);
   }
-}
-
-/** Requests the state of a node. Null if it does not respond. @returns {Promise<Status | null>} */
-function statusOf(/** @type {number} */ id) {
-  return /** @type {Promise<Status | null>} */ (askOnce(folder, id, '{"kind":"status"}'));
 }
 
 function cleanUp() {

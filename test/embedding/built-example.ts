@@ -15,16 +15,7 @@ export function useExample(): void {
   beforeAll(async () => {
     mkdirSync(home);
     writeFileSync(join(home, 'package.json'), '{ "type": "module" }');
-    const names = [
-      'run',
-      'server',
-      'storage',
-      'client',
-      'operator',
-      'signer',
-      'machine',
-      'requests',
-    ];
+    const names = ['run', 'server', 'operator'];
     await build({
       entryPoints: names.map((name) => `examples/embedding/${name}.js`),
       outdir: home,
@@ -32,10 +23,7 @@ export function useExample(): void {
       splitting: true,
       platform: 'node',
       format: 'esm',
-      alias: Object.fromEntries([
-        ['whitewater/core', resolve('api/public/core.ts')],
-        ['whitewater/client', resolve('core/client/index.ts')],
-      ]),
+      alias: { 'whitewater/node': resolve('integrations/node/cluster/index.ts') },
     });
   });
   afterAll(() => rmSync(home, { recursive: true, force: true }));

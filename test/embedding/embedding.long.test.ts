@@ -5,7 +5,7 @@ import { spawnSync } from 'node:child_process';
 import { mkdirSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { kill, start, stopAll } from './attacks.ts';
+import { kill, start, stopAll } from './servers.ts';
 import { home, useExample } from './built-example.ts';
 import { needsUnix } from '../setup/unix.ts';
 
@@ -39,6 +39,19 @@ describe('three processes over TCP and files', () => {
     expect(readdirSync(temporary)).toEqual([]);
   });
 
+  it('keep their folder while they are paused, but not after they are killed', async () => {
+    // Longer than the path of a socket may be.
+    const folder = join(home, 'long'.repeat(30));
+    const { child } = await start(0, folder, '--new');
+    child.kill('SIGSTOP');
+    expect((await start(0, folder)).output).toContain(
+      'n0 does not start: another process is using',
+    );
+    await kill(child);
+    expect((await start(0, folder)).port).toBeGreaterThan(0);
+    expect(readdirSync(join(folder, 'n0'))).toHaveLength(2);
+  });
+
   it('keep out a member whose folder is gone, and tell the operator what cannot be done', async () => {
     const folder = join(home, 'operated');
     const operate = (...words: string[]): string => {
@@ -49,13 +62,18 @@ describe('three processes over TCP and files', () => {
       );
       return `${String(status)} ${(stdout + stderr).split(/[;\n]/)[0]}`;
     };
-    expect(operate('status')).toContain('1 no node responds');
-    const servers = await Promise.all([0, 1, 2].map((id) => start(id, folder)));
+    expect(operate('status')).toContain('1 no node has started');
+    const servers = await Promise.all([0, 1, 2].map((id) => start(id, folder, '--new')));
     await kill(servers[0].child);
     rmSync(join(folder, 'n0'), { recursive: true });
     const again = await start(0, folder);
     expect(again.port).toBe(0);
     expect(again.output).toContain(`node operator.js ${folder} remove 0`);
+    // Without its mark, it looks like any empty folder.
+    rmSync(join(folder, 'synced/n0'));
+    expect((await start(0, folder)).output).toContain(
+      'If n0 has never run, start it once with `--new`',
+    );
     const commands = ['remove 0', 'add 0', 'promote 3', 'add 3', 'promote 3', 'add x'];
     expect(commands.map((words) => operate(...words.split(' ')))).toMatchInlineSnapshot(`
       [

@@ -1,22 +1,32 @@
-// The files of the example server, damaged in every way.
+// The files of a real node, damaged in every way.
 
-import { appendFileSync, cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import {
+  appendFileSync,
+  chmodSync,
+  cpSync,
+  existsSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
 import { crc32 } from 'node:zlib';
 import { globSync } from 'tinyglobby';
-import { describe, expect, it } from 'vitest';
-import type { StateMachine, Store, StoredRecord } from '../../core/host/index.ts';
+import { afterAll, describe, expect, it } from 'vitest';
+import { FIRST_RECORD, type StateMachine, type StoredRecord } from '../../core/host/index.ts';
+import { openFileStore } from '../../integrations/node/cluster/index.ts';
 import { sampleOf } from '../setup/sweep.ts';
 import { slow } from '../setup/tier.ts';
 import { needsUnix } from '../setup/unix.ts';
-import { load } from './attacks.ts';
-import { home, useExample } from './built-example.ts';
 import { command, Hosts } from './hosts.ts';
 
 needsUnix('sockets');
-useExample();
 
-type Storage = Store & { recover(): Promise<string[]>; close(): void };
+const home = mkdtempSync(join(tmpdir(), 'whitewater-store-'));
+afterAll(() => rmSync(home, { recursive: true, force: true }));
 
 let folders = 0;
 
@@ -27,16 +37,16 @@ class Files {
   readonly mark = join(this.cluster, 'synced', 'n0');
 
   /** Opens the node's folder, and writes records. Returns those that it had before. */
-  async open(records: readonly StoredRecord[] = []): Promise<readonly StoredRecord[]> {
-    const { openStorage } = await load<{ openStorage: (folder: string) => Promise<Storage> }>(
-      'storage.js',
-    );
-    const storage = await openStorage(this.folder);
-    await storage.recover();
+  async open(
+    records: readonly StoredRecord[] = [],
+    isNew = false,
+  ): Promise<readonly StoredRecord[]> {
+    const storage = await openFileStore({ folder: this.cluster, id: 0, isNew });
+    const before = storage.read();
     for (const record of records)
       expect(await new Promise((done) => storage.write(record, done))).toBeUndefined();
-    storage.close();
-    return storage.read();
+    await storage.close();
+    return before;
   }
 
   contents(): string[] {
@@ -47,7 +57,7 @@ class Files {
 
   async expectRefusal(): Promise<void> {
     const before = this.contents();
-    await expect(this.open()).rejects.toThrow(`node operator.js ${this.cluster} remove 0`);
+    await expect(this.open()).rejects.toThrow('remove n0 from the cluster');
     expect(this.contents()).toEqual(before);
   }
 }
@@ -61,7 +71,7 @@ function recordsAfter(commands: string): StoredRecord[] {
 
 async function written(records = recordsAfter('abé')): Promise<Files> {
   const files = new Files();
-  await files.open(records);
+  await files.open(records, true);
   return files;
 }
 
@@ -160,7 +170,7 @@ it.each(['before', 'after'])(
     writeFileSync(files.mark, `${crc32(both).toString(16).padStart(8, '0')} ${both}\n`);
     cpSync(next.log, when === 'before' ? `${files.log}.new` : files.log);
     expect(await files.open()).toEqual(expected);
-    expect(existsSync(`${files.log}.removed-1`)).toBe(when === 'before');
+    expect(existsSync(`${files.log}.new`)).toBe(false);
   },
 );
 
@@ -170,11 +180,54 @@ it.each(['folder', 'log', 'mark'] as const)('a node whose %s is gone is refused'
   await files.expectRefusal();
 });
 
-it('so is one from before 1.1 that has left only its port', async () => {
-  const files = await withoutMark(recordsAfter('a'));
+it('an empty folder is refused and not created, unless the node is new', async () => {
+  const files = new Files();
+  await expect(files.open()).rejects.toThrow('If n0 has never run, start it once with `isNew`');
+  expect(existsSync(files.cluster)).toBe(false);
+  // The first start may have failed for another reason.
+  for (const isNew of [true, true, false])
+    expect(await files.open([], isNew)).toEqual([FIRST_RECORD]);
+});
+
+it('a node that has run is not new, even if its log is gone', async () => {
+  const files = await written();
+  await expect(files.open([], true)).rejects.toThrow('n0 is not new');
   rmSync(files.folder, { recursive: true });
-  writeFileSync(`${files.folder}.port`, '0');
-  await files.expectRefusal();
+  await expect(files.open([], true)).rejects.toThrow('shows that this node has run before');
+});
+
+it('only the owner can read the files, also those that an older release wrote', async () => {
+  const files = await written();
+  const paths = [files.folder, files.log, join(files.cluster, 'synced'), files.mark];
+  const modes = (): number[] => paths.map((path) => statSync(path).mode & 0o777);
+  expect(statSync(files.cluster).mode & 0o777).toBe(0o700);
+  expect(modes()).toEqual([0o700, 0o600, 0o700, 0o600]);
+  for (const path of paths) chmodSync(path, 0o755);
+  await files.open();
+  expect(modes()).toEqual([0o700, 0o600, 0o700, 0o600]);
+});
+
+it('a store returns its later records to the next host, and closes after its write', async () => {
+  const files = new Files();
+  const [record] = recordsAfter('aé');
+  const store = await openFileStore({ folder: files.cluster, id: 0, isNew: true });
+  await new Promise((done) => store.write(record, done));
+  expect(store.read()).toEqual([record]);
+  const outcomes: unknown[] = [];
+  store.write(record, (error) => outcomes.push(error));
+  await store.close();
+  expect(outcomes).toEqual([undefined]);
+  expect(() => store.read()).toThrow('the store is closed');
+});
+
+slow.it('of several that open a folder at once, one gets it', async () => {
+  const { cluster: folder } = await written();
+  for (let round = 0; round < 5; round++) {
+    const all = await Promise.allSettled([1, 2, 3].map(() => openFileStore({ folder, id: 0 })));
+    const opened = all.filter((each) => each.status === 'fulfilled');
+    expect(opened).toHaveLength(1);
+    await opened[0].value.close();
+  }
 });
 
 it('an older copy of a log is refused, even if it is longer', async () => {
@@ -189,7 +242,9 @@ slow.it.each(
     expandDirectories: false,
   }).sort(),
 )('%s opens with its list and its sessions', async (source) => {
-  const { Machine } = await load<{ Machine: new () => StateMachine }>('machine.js');
+  const { Machine } = (await import(resolve('examples/embedding/machine.js'))) as {
+    Machine: new () => StateMachine;
+  };
   const files = new Files();
   cpSync(source, files.cluster, { recursive: true });
   const records = await files.open();

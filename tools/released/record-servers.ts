@@ -30,7 +30,9 @@ function copyWithEarlySnapshots(user: Workspace): string {
   cpSync(join(user.project, EXAMPLE), user.path(`project/${EXAMPLE}`), { recursive: true });
   writeFileSync(user.path('project/package.json'), '{ "type": "module" }\n');
   const server = `project/${EXAMPLE}/server.js`;
-  const edited = user.read(server).replace('new Host({', '$& snapshotEvery: 25, snapshotKeep: 5,');
+  // servers.mjs starts the nodes as it does on stored data, without `--new`.
+  const settings = 'isNew: true, snapshotEvery: 25, snapshotKeep: 5,';
+  const edited = user.read(server).replace('isNew,', settings);
   writeFileSync(user.path(server), edited);
   return user.path('project');
 }
