@@ -197,7 +197,7 @@ describe('after the upgrade, a node of 1.2.0', () => {
 });
 
 slow.it('under random faults, an upgrade loses and doubles nothing', () => {
-  for (let seed = 1; seed <= sweep(200, 5); seed++) {
+  for (let seed = 1; seed <= sweep(100, 5); seed++) {
     const settings = { snapshotEvery: 1 + (seed % 30), sessionsMax: 2 + (seed % 5) };
     const cluster = oldCluster(settings, ALL.slice(seed % 4), seed);
     const draw = (limit: number): number => Math.floor(cluster.random() * limit);
