@@ -41,7 +41,7 @@ const arrows = {
   client: ['core'],
   host: ['core', 'client'],
   store: ['core', 'host'],
-  sim: ['core', 'client', 'linearizability'],
+  sim: ['core', 'client', 'host', 'store', 'linearizability'],
   explore: ['core', 'client', 'sim'],
   dsl: ['core', 'client', 'sim', 'explore'],
   fuzz: ['core', 'client', 'sim', 'dsl'],

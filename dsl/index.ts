@@ -14,6 +14,7 @@ export {
   missingFeaturesFor,
   withoutLacks,
 } from './run/needs/requirements.ts';
+export { implementationOf } from './run/needs/host.ts';
 export type {
   Action,
   Amount,

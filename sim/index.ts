@@ -212,6 +212,7 @@ export {
   sumServiceTallies,
   unreachedIn,
 } from './server/service/tally.ts';
+export { HOST } from './server/host/settings.ts';
 export { ServiceMistake } from './server/service/mistake.ts';
 export { Service, type StateMachineFactory } from './server/service/service.ts';
 export { drawRequest, type Workload } from './server/service/workload.ts';

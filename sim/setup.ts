@@ -124,6 +124,8 @@ export interface WorldSetup {
   readonly machine?: MachineDefinition;
   /** @internal The same for a state machine that `Host` takes, whose answers are checked. */
   readonly service?: Service;
+  /** @internal The service runs on `Host`, with its client library and its file store. */
+  readonly usesHost?: boolean;
   /** @internal Draws the requests of random runs and busy clients. */
   readonly workload?: Workload;
 }

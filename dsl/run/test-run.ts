@@ -9,6 +9,7 @@ import {
   skipReasonOfError,
   Convergence,
   faults,
+  HOST,
   IS_PLANTED,
   nameOf,
   findProperty,
@@ -25,6 +26,7 @@ import type { Action, Statement } from '../syntax/ast.ts';
 import { parseStatement } from '../syntax/parse-file.ts';
 import type { TestCase } from '../syntax/test-case.ts';
 import { excludedFaultOf, excludedFaultOfUserLine } from './needs/excluded-faults.ts';
+import { usesHost } from './needs/host.ts';
 import {
   skipReasonFor,
   whyGeneratedUnsupported,
@@ -237,6 +239,11 @@ export class TestRun {
     this.watcher.check();
   }
 
+  /** @internal */
+  get invariants(): readonly Invariant[] {
+    return this.watcher.invariants;
+  }
+
   /** Gives more statements to an open run that has none left. `test` is the extended test that contains them. */
   continueWith(test: TestCase, statements: readonly Statement[]): void {
     this.state.test = test;
@@ -418,7 +425,8 @@ export class TestRun {
     if (!isRandom && (isOnCluster || action.kind === 'settle') && place.isInside !== true)
       outcome.warnings.blindWatches.acted(place, action);
     const mayBeSkipped = isRandom || state.options.open;
-    const mayLackFeatures = (state.options.raft ?? state.world.setup.stage) !== undefined;
+    const { stage, usesHost: isOnHost } = state.world.setup;
+    const mayLackFeatures = (state.options.raft ?? stage ?? isOnHost) !== undefined;
     const findLack = isRandom ? whyGeneratedUnsupported : whyUserLineUnsupported;
     const lack =
       mayBeSkipped === true && mayLackFeatures
@@ -559,8 +567,10 @@ function initialRunState(test: TestCase, options: RunOptions, seed: string): Run
   if (service !== undefined && raft?.about.server !== undefined)
     throw new RangeError(`${nameOf(raft.about)} is a whole server, with its own state machine`);
   const expected = test.expectedViolation?.name.toLowerCase();
+  const isOnHost = service !== undefined && usesHost(test, options);
   const world = new World({
-    ...setupFor(test, raft?.about),
+    ...setupFor(test, isOnHost ? HOST : raft?.about),
+    ...(isOnHost && { usesHost: true }),
     seed,
     edition: test.edition ?? options.edition,
     ...(raft !== undefined && librarySettingsOf(test)),

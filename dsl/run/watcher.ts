@@ -57,7 +57,7 @@ export class Watcher {
   private aimed: AimedEvents | null = null;
   private watches: readonly WatchedCondition[] = [];
   private eventTriggers: readonly AtEventTrigger[] = [];
-  private invariants: readonly Invariant[] = [];
+  invariants: readonly Invariant[] = [];
   /** Whether a triggered statement is running. Nothing is checked meanwhile, so triggers cannot nest. */
   private isInside = false;
 

@@ -33,6 +33,7 @@ import { SessionWatches, type WatchChange } from './watches.ts';
 import { describesNextTest } from '../syntax/between-tests.ts';
 import { plainTicksIn, tickAfter, tickLine } from './ticks.ts';
 import { quoted } from '../syntax/operands.ts';
+import { whyNotOnHost } from '../run/needs/host.ts';
 import { HistoryWatch } from './history-watch.ts';
 
 /** What a session begins with; also how its tests are run. */
@@ -45,6 +46,7 @@ export interface SessionSettings extends Pick<
   | 'invariants'
   | 'stateMachine'
   | 'service'
+  | 'keepsSimulatedHost'
   | 'workload'
   | 'sometimes'
   | 'trace'
@@ -156,7 +158,7 @@ const CHECKPOINT_SPACING_PER_ENTRY = 1 / 4;
  * out becomes `tick 50`.
  */
 export class Session {
-  readonly settings: SessionSettings;
+  settings: SessionSettings;
   /** The input that has been executed. */
   private entries: SessionEntry[] = [];
   /** The input that is accepted, but has not finished executing. */
@@ -239,7 +241,8 @@ export class Session {
     if (repeated.length > 0) {
       return { kind: 'wrong', diagnostics: repeated, linesAbove: above.lines };
     }
-    this.queue = [...pieces];
+    if (ofThisTest.some((piece) => this.exceedsHost(piece))) this.moveToSimulatedHost();
+    this.queue = [...this.queue, ...pieces];
     return {
       kind: 'taken',
       statements: pieces.flatMap(({ statements }) => statements),
@@ -469,6 +472,19 @@ export class Session {
       ...(test?.convergence === true && !isChecked ? ['no convergence'] : []),
       ...(isPlan ? ['plan'] : []),
     ];
+  }
+
+  private exceedsHost({ test, statements }: SessionEntry): boolean {
+    if (test === null || this.run?.scope.world.setup.usesHost !== true) return false;
+    return whyNotOnHost({ ...test, statements }) !== undefined;
+  }
+
+  /** Queues the test so far again, to run as its scenario would once that has a line which `Host` lacks. */
+  private moveToSimulatedHost(): void {
+    const { invariants } = this.currentRun;
+    this.settings = { ...this.settings, invariants, keepsSimulatedHost: true };
+    this.checkpoints = [];
+    this.goBackTo(this.entries.length);
   }
 
   /** The text above the next piece. */

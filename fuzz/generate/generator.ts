@@ -301,6 +301,9 @@ export class Generator implements RandomStream {
     const { action } = statement;
     const isPlainRead = action.kind === 'clientReads' && action.how === null;
     if (isPlainRead && !drawsReads(world.raft.about, world.edition)) return null;
+    // Even a line that is skipped would move the recorded run to the simulated host.
+    const { about } = world.raft;
+    if (about.isHost === true && whyGeneratedUnsupported(action, about)) return null;
     if (needsMissingReport(statement, world, this.order.words)) return null;
     if (isOutsideModelOrStage(statement, world, this.order.words)) return null;
     return this.profile.keepsOrder ? withoutReordering(statement) : statement;

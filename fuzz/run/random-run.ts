@@ -3,6 +3,7 @@
 
 import {
   uncheckedAsUnsupported,
+  implementationOf,
   mergeStrictness,
   parseFile,
   type RandomFault,
@@ -39,14 +40,14 @@ export class RandomRun {
     const { failOn: _failOn, waive: _waive, stage: _stage, ...rest } = given;
     const spec = { ...rest, ...strictness };
     this.spec = spec;
-    const test = testOf(specText(spec, options.raft?.about));
+    const about = implementationOf({ ...options, ...strictness });
+    const test = testOf(specText(spec, about));
     const { fitsTimeouts } = TUNINGS[spec.edition ?? NEWEST_EDITION];
-    this.test =
-      options.raft === undefined ? test : withoutLacks(test, options.raft.about, fitsTimeouts);
+    this.test = about === undefined ? test : withoutLacks(test, about, fitsTimeouts);
     const random = createRandomPort(spec.overrides, (fault) => this.faults.add(fault));
     this.run = new Runner(options).start(this.test, { random, record: true, skipsLacks: true });
     const { world } = this.run.scope;
-    if (this.test !== test) {
+    if (options.raft !== undefined) {
       for (const gap of uncheckedAsUnsupported(test, world.raft.about, fitsTimeouts))
         world.noteGap(gap);
     }

@@ -83,7 +83,9 @@ export function specText(spec: RunSpec, about?: Implementation): string {
     : drawTiming(dice, isFixed && tuning.fitsTimeouts, excludes('disk-faults'), about);
   // The commands of a given log would mean nothing to a service.
   const lacksLogs =
-    spec.service !== undefined || (about?.server !== undefined && !about.can.has('given-logs'));
+    spec.service !== undefined ||
+    about?.isHost === true ||
+    (about?.server !== undefined && !about.can.has('given-logs'));
   const options = [
     ...learnersOption(
       dice,
@@ -218,7 +220,7 @@ function drawLimitOptions(dice: RandomStreams, tuning: Tuning): string[] {
 function hostOptions(dice: RandomStreams, about: Implementation, tuning: Tuning): string[] {
   const chosen = (about.settings ?? []).flatMap((setting) => {
     const own = dice(`setting ${setting.name}`);
-    const value = own.chance(tuning.ownSettingPercent)
+    const value = own.chance(setting.percent ?? tuning.ownSettingPercent)
       ? drawSettingValue(own, setting)
       : setting.usual;
     return value === setting.usual ? [] : `setting ${setting.name} ${value}`;

@@ -6,6 +6,7 @@ import {
   type Operation,
   type Outbox,
   type Patience,
+  SessionClient,
 } from '../../core/client/index.ts';
 import type { NodeId, RequestId } from '../../core/index.ts';
 import {
@@ -13,13 +14,18 @@ import {
   clientNumber,
   isProbe,
   FIRST_OPERATOR_CLIENT,
+  PROBE_CLIENT,
 } from '../common/endpoint.ts';
+import { saltOf } from '../common/determinism/random.ts';
 import { NEVER } from '../common/latency.ts';
 import type { ClientResponse } from '../common/packet.ts';
 import { send } from '../send.ts';
+import { clientSettingOf } from '../server/host/settings.ts';
 import { noteRefusal } from '../server/last-refusal.ts';
 import type { Server } from '../server/server.ts';
 import type { World } from '../world.ts';
+import { clientOfFormerCluster } from './former-cluster.ts';
+import { HostClient, type Library, type SimulatedRequest } from './host-client.ts';
 
 /** Ticks that a client waits before it retries after a temporary rejection. */
 const RETRY_PAUSE_TICKS = 2;
@@ -35,10 +41,25 @@ const NODE_IDS_BY_COUNT: (readonly NodeId[] | undefined)[] = [];
 export function clientOf(world: World, number: number): Client {
   let client = world.clients.get(number);
   if (client === undefined) {
-    client = new Client(number, Infinity);
+    client = usesLibrary(world, number) ? hostClientOf(world, number) : new Client(number, Infinity);
     world.clients.set(number, client);
   }
   return client;
+}
+
+/** Operators and the checks' own clients choose their numbers, also on a `Host`. */
+function usesLibrary({ setup }: World, number: number): boolean {
+  return setup.usesHost === true && number < PROBE_CLIENT;
+}
+
+function hostClientOf({ setup, seed, now }: World, number: number): HostClient {
+  const isUpTo = (name: 'plainClients' | 'formerClients'): boolean =>
+    number > 0 && number <= clientSettingOf(name, setup.ownSettings);
+  let library: Library = new SessionClient();
+  if (isUpTo('plainClients')) library = new Client(number);
+  else if (isUpTo('formerClients'))
+    library = clientOfFormerCluster(saltOf(seed, `former cluster/${number}`), now);
+  return new HostClient(number, library, clientSettingOf('clientRestarts', setup.ownSettings));
 }
 
 /** Adds an operation to a client's queue. Returns the sequence number. */
@@ -64,11 +85,18 @@ export function retryLast(world: World, number: number): number {
 
 /** Sends the request that a client is waiting for, if any, to one more node. */
 export function repeatRequest(world: World, number: number, to: NodeId): void {
-  const outstanding = world.clients.get(number)?.outstanding ?? null;
-  if (outstanding === null) return;
-  const { request, operation } = outstanding;
-  const from = clientEndpoint(number);
-  send(world, { kind: 'client-request', from, to, id: 0, request, ask: operation.ask });
+  const client = world.clients.get(number);
+  if (client === undefined || client.outstanding === null) return;
+  const { request, operation } = client.outstanding;
+  const sent = client instanceof HostClient ? client.sent : null;
+  sendRequest(world, { to, request, ask: operation.ask, sent });
+}
+
+function sendRequest(world: World, { to, request, ask, sent }: SimulatedRequest): void {
+  const from = clientEndpoint(request.client);
+  if (!sent) return send(world, { kind: 'client-request', from, to, id: 0, request, ask });
+  world.history.noteName(sent, request);
+  send(world, { kind: 'client-request', from, to, id: 0, request, ask, sent });
 }
 
 /** Starts a client's next queued operation, unless one is outstanding. */
@@ -91,11 +119,14 @@ function advance(world: World, client: Client): void {
 }
 
 /** Gives a response to its client. The operator of a written test first filters the answers to its orders. */
-export function deliverToClient(world: World, { from, to, request, answer }: ClientResponse): void {
+export function deliverToClient(world: World, response: ClientResponse): void {
+  const { from, to, request, answer, sent } = response;
   const client = clientOf(world, clientNumber(to));
   const { outstanding } = client;
   const { carefulOperator } = world;
   if (!answer.ok) noteRefusal(world, from, request, answer);
+  if (client instanceof HostClient)
+    return client.hears(request) && sent ? receive(world, client, from, sent.request, answer) : undefined;
   if (carefulOperator === null || outstanding?.request.sequence !== request.sequence)
     return receive(world, client, from, request, answer);
   const meant = carefulOperator.interpret(client, from, answer);
@@ -141,14 +172,14 @@ function emptyOutbox(world: World, client: Client, out: Outbox): void {
     world.hash.addText(ended.outcome.status);
     for (const listener of world.on.requestEnded) listener.requestEnded(ended);
   }
-  for (const { to, request, ask } of out.requests) {
+  for (const attempt of out.requests) {
+    const { to, request } = attempt;
     const seen = world.carefulOperator?.beforeAttempt(client);
     if (seen !== undefined) return receive(world, client, to, request, seen);
     if (client.outstanding?.attempts === 1) {
       for (const listener of world.on.requestSent) listener.requestSent(client.number);
     }
-    const from = clientEndpoint(client.number);
-    send(world, { kind: 'client-request', from, to, id: 0, request, ask });
+    sendRequest(world, attempt);
   }
 }
 
@@ -173,14 +204,15 @@ function isPresent({ condition }: Server): boolean {
 }
 
 /** A client's timeouts. The checks' own clients never give up, because each check has its own deadline. */
-function clientTimeoutsOf({ settings, network }: World, { number }: Client): Patience {
+function clientTimeoutsOf({ settings, network }: World, client: Client): Patience {
+  const { number } = client;
   const { clientTimeout, clientRetry, diskLatency } = settings;
   if (!isProbe(number))
     return {
       timeout: clientTimeout,
       retry: clientRetry,
       pause: RETRY_PAUSE_TICKS,
-      reportsRejections: true,
+      reportsRejections: !(client instanceof HostClient),
     };
   const retry = Math.max(
     PROBE_RETRY_TICKS,

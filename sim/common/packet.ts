@@ -1,9 +1,15 @@
 // The packets of the simulated network: Raft messages, and the requests and responses of clients.
 
-import type { Answer, Ask } from '../../core/client/index.ts';
+import type { Answer, Ask, SessionAsk } from '../../core/client/index.ts';
 import type { Entry, Message, MessageId, NodeId, RequestId, Term } from '../../core/index.ts';
 import { MESSAGE_KINDS } from '../../core/index.ts';
 import type { Endpoint } from './endpoint.ts';
+
+/** What the client library has sent to a `Host`, if that differs from the test's name and words for it. */
+export interface SentRequest {
+  readonly request: RequestId;
+  readonly ask: Ask | SessionAsk;
+}
 
 export interface ClientRequest {
   readonly kind: 'client-request';
@@ -12,6 +18,7 @@ export interface ClientRequest {
   id: MessageId;
   readonly request: RequestId;
   readonly ask: Ask;
+  readonly sent?: SentRequest;
 }
 
 export interface ClientResponse {
@@ -21,6 +28,7 @@ export interface ClientResponse {
   id: MessageId;
   readonly request: RequestId;
   readonly answer: Answer;
+  readonly sent?: SentRequest;
 }
 
 /** A library-specific message that is not one of Raft's RPCs. */

@@ -16,12 +16,12 @@ export function isOfTransferHeartbeat(packet: Packet): boolean {
 /** Call this with the output of a node that has handled a leader's request. */
 export function noteResponseTo(request: Packet, out: Output): void {
   if (request.kind !== 'snapshot-request' || !isOfTransferHeartbeat(request)) return;
+  for (const message of [...out.messages, ...out.messagesAfterWrite]) noteResponse(request, message);
+}
+
+export function noteResponse(request: Packet, response: Packet): void {
+  if (request.kind !== 'snapshot-request' || response.kind !== 'snapshot-response') return;
   // A response that reports the installed snapshot is an acknowledgement, whatever has caused it.
-  for (const message of [...out.messages, ...out.messagesAfterWrite])
-    if (
-      message.kind === 'snapshot-response' &&
-      message.matchIndex === 0 &&
-      message.term === request.term
-    )
-      responses.add(message);
+  if (isOfTransferHeartbeat(request) && response.matchIndex === 0 && response.term === request.term)
+    responses.add(response);
 }

@@ -82,6 +82,9 @@ export function crashKeeping(world: World, id: NodeId, kept: WriteParts): boolea
     throw new Unsupported(
       `its \`writeOrder\` is \`${writeOrder}\`, so no crash leaves only these parts`,
     );
+  // The write of a `Host` is atomic, so any part stands for all of it.
+  const isAnyKept = Object.entries(kept).some(([name, part]) => part && all[name as keyof WriteParts]);
+  if (isAnyKept) server.host?.storeWrite();
   splitWrite(disk, kept);
   const write = disk.completeWrite();
   if (write === undefined) return false;

@@ -24,6 +24,7 @@ import type { Stored } from '../common/library.ts';
 import type { Packet } from '../common/packet.ts';
 import { Damage } from './damage.ts';
 import type { LastAppliedEntry, StoredMachine } from './durable-machine.ts';
+import type { NodeFolder } from './host/node-folder.ts';
 import type { StorageAccess } from '../common/library.ts';
 import { withErrorCounted, ERROR_FLAGS, NO_ERRORS } from './injected-errors.ts';
 
@@ -76,6 +77,11 @@ export class Disk {
   applied: LastAppliedEntry | null = null;
   /** @internal */
   storedMachine: StoredMachine | null = null;
+  /**
+   * @internal The files of a `Host`. The other fields then say what it has been told is durable, and its files
+   * are held to that. Null until it starts, and after `format`.
+   */
+  folder: NodeFolder | null = null;
   /**
    * Whether the library reports its writes separately from its in-memory log, so that the stored snapshot may
    * be ahead of the stored log.
@@ -231,6 +237,7 @@ export class Disk {
 
   /** Replaces the disk's content at once, for initial logs, a repair or a disaster recovery. */
   format(state: DurableState): void {
+    this.folder = null;
     this.term = state.term;
     this.votedFor = state.votedFor;
     this.snapshot = state.snapshot;
@@ -385,6 +392,7 @@ export class Disk {
   copy(): Disk {
     const copy = Object.assign(new Disk(), this);
     copy.damage = this.damage.copy();
+    copy.folder = this.folder?.copy() ?? null;
     copy.entries = this.entries.slice();
     // Not `map`: in optimized code, V8 would return another kind of array, which slows down every reader.
     copy.pending = this.pending.slice();

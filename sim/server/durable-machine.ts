@@ -48,6 +48,7 @@ export function lastAppliedIn(
 
 /** Whether a durable state machine has a store of its own, which may be ahead of the log or behind it. */
 export function hasSeparateMachineStore({ setup, raft }: World): boolean {
+  if (setup.usesHost === true && setup.service?.isDurable === true) return true;
   return setup.hasDurableMachines === true && raft.library === undefined;
 }
 

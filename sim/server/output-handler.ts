@@ -22,6 +22,8 @@ import { deriveConfigurationEvent, deriveRoleEvents } from './derived-events.ts'
 import { queueWrite } from './disk-bandwidth.ts';
 import type { PendingWrite } from './disk.ts';
 import { failsSlowly, keepWritesFailing } from './failing-disk.ts';
+import type { HostedNode } from './host/hosted-node.ts';
+import { failHostWrite, isOfHost, reportHostError } from './host/lifecycle.ts';
 import { dutiesAfterOutput, dutiesBeforeWriteConfirmation } from './host-duties.ts';
 import { countEvent, noteTruncation } from './node-events.ts';
 import { handleLibraryNotices } from './notices.ts';
@@ -33,7 +35,8 @@ import {
   takeReadOutcome,
 } from './request-handler.ts';
 import { takeServerAnswers } from './server-answers.ts';
-import { crashNode, restoreMachine, retire } from './server-lifecycle.ts';
+import { crashNode, restoreMachine, retire, storeUnconfirmedWrite } from './server-lifecycle.ts';
+import { messageOf } from './service/mistake.ts';
 import type { Server } from './server.ts';
 import { isSnapshotWanted } from './snapshot-policy.ts';
 
@@ -103,6 +106,7 @@ export function afterCall(world: World, server: Server, core: Node, peer: NodeId
       on.changed[offset].changed(server, core, before, changedFrom, peer);
     }
   }
+  if (server.host !== null) return finishHostCall(world, server, core, server.host);
   if (!out.isEmpty) return carryOutOutput(world, server, core);
   // A library may have changed its log only in memory.
   if (library !== undefined) {
@@ -112,6 +116,23 @@ export function afterCall(world: World, server: Server, core: Node, peer: NodeId
     if (server.core !== core) return;
   }
   if (isSnapshotWanted(world, server, core)) dutiesAfterOutput(world, server, core);
+}
+
+/** Lets a `Host` carry out the core's output, and begins the write that it asks for. */
+function finishHostCall(world: World, server: Server, core: Node, host: HostedNode): void {
+  const { lastApplied } = server.machine;
+  try {
+    host.finish();
+  } catch (error) {
+    if (!isOfHost(error)) throw error;
+    world.out.clear();
+    const index = server.disk.firstDamagedIn((at) => core.log.entryAt(at));
+    if (index === server.machine.lastApplied + 1) retireForCorruptEntry(world, server, { index });
+    else reportHostError(world, `${server.name} stops`, messageOf(error));
+    return;
+  }
+  if (!world.out.isEmpty) carryOutOutput(world, server, core);
+  else if (server.machine.lastApplied !== lastApplied) dutiesAfterOutput(world, server, core);
 }
 
 /**
@@ -146,6 +167,11 @@ function failLoad(world: World, server: Server): void {
 /** Installs a snapshot. The state machine is restored first, before the checks see the new log. */
 function install(world: World, server: Server, core: Node, snapshot: Snapshot): void {
   const { before } = world;
+  if (server.host !== null) {
+    // A `Host` restores its state machine by itself.
+    for (const listener of world.on.restoring) listener.restoring(server, snapshot);
+    return replaceLog(world, server, core, snapshot);
+  }
   if (server.applier.isSlow) answerSkippedChanges(world, server, before.commitIndex);
   restoreMachine(world, server, snapshot);
   server.applier.beginAt(snapshot.index);
@@ -346,7 +372,10 @@ export function completeDueWrites(
     }
     const failsAll = disk.failingSince >= 0 && world.raft.library === undefined;
     if (disk.failsNextSync || failsAll) {
-      if (disk.storesFailingWrite) storeUnconfirmedWrite(world, server, server.core);
+      const isStored =
+        server.host === null ? disk.storesFailingWrite : failHostWrite(world, server, server.host);
+      disk.storesFailingWrite = false;
+      if (isStored) storeUnconfirmedWrite(world, server, server.core);
       for (const listener of world.on.writeFailed) listener.writeFailed(server);
       disk.raise('write');
       crashNode(world, server, 'a write failed, and nothing can be said of what is on the disk');
@@ -356,17 +385,6 @@ export function completeDueWrites(
     completeWrite(world, server, server.core);
     world.afterEvent?.();
   }
-}
-
-/**
- * Stores the oldest write although it fails. The node gets no confirmation, and its waiting messages are not
- * sent.
- */
-function storeUnconfirmedWrite(world: World, server: Server, core: Node): void {
-  server.disk.storesFailingWrite = false;
-  const write = server.disk.completeWrite();
-  if (write === undefined) return;
-  for (const listener of world.on.written) listener.written(server, core, write);
 }
 
 function completeWrite(world: World, server: Server, core: Node): void {
@@ -421,7 +439,7 @@ function fitsChecksum({ log }: Node, entry: Entry): boolean {
   return previous === undefined || entry.checksum === checksumAfter(previous, entry);
 }
 
-function retireForCorruptEntry(world: World, server: Server, { index }: Entry): void {
+function retireForCorruptEntry(world: World, server: Server, { index }: Pick<Entry, 'index'>): void {
   crashNode(world, server, `it read entry ${index} to apply it`);
   const reason = `its entry ${index} does not fit its checksum`;
   retire(world, server, { condition: 'corrupt', during: 'apply', reason });

@@ -42,6 +42,7 @@ export function serveRequest(
   core: Node,
   packet: ClientRequest,
 ): void {
+  if (server.host !== null) return server.host.serve(packet);
   if (world.raft.about.server !== undefined && forwardToWholeServer(world, server, core, packet))
     return;
   const { ask } = packet;

@@ -24,6 +24,7 @@ import {
   storeMachine,
 } from './durable-machine.ts';
 import { errorsAtStart } from './failing-disk.ts';
+import { crashHost, failToOpenStore, reportHostError, startHost } from './host/lifecycle.ts';
 import { afterBoot } from './injected-errors.ts';
 import { startOptionsOf } from './new-identity.ts';
 import { countEvent } from './node-events.ts';
@@ -54,6 +55,7 @@ export function startNode(world: World, server: Server): void {
     for (const listener of world.on.rejoinedUnsafely) listener.rejoinedUnsafely(server);
     world.noteHost('a node comes back with an empty disk');
   }
+  if (world.setup.usesHost === true) return runHost(world, server);
   const { brokenIndex } = server.disk;
   const durable = readDisk(world, server);
   if (durable !== undefined && brokenIndex > 0)
@@ -67,6 +69,7 @@ export function startNode(world: World, server: Server): void {
 /** Fails a start of the built-in Raft with an injected storage error. The host tries again in the next tick. */
 function failStart(world: World, server: Server, access: 'read' | 'load'): void {
   const what = access === 'read' ? 'read its disk' : 'load its snapshot';
+  if (access === 'read') failToOpenStore(world, server);
   server.disk.raise(access);
   server.restartAt = world.now + 1;
   server.condition = 'down';
@@ -74,13 +77,50 @@ function failStart(world: World, server: Server, access: 'read' | 'load'): void 
   world.noteFault(server.id, `${access}-fails`, `cannot ${what}, and tries again in the next tick`);
 }
 
+/** Only the host and its store decide whether the node starts. */
+function runHost(world: World, server: Server): void {
+  const { disk } = server;
+  if (disk.failsNextLoad && disk.snapshot !== null) return failStart(world, server, 'load');
+  const { brokenIndex, syncedIndex } = disk;
+  const verdict = disk.inspect();
+  const host = startHost(world, server);
+  if (typeof host === 'string') {
+    if (verdict.ok) return reportHostError(world, `${server.name} does not start`, host);
+    const reason = damageText(verdict);
+    return retire(world, server, { condition: 'corrupt', during: 'start', reason });
+  }
+  const core = host.host.node;
+  const missing = core.log.lastIndex < syncedIndex ? core.log.lastIndex + 1 : brokenIndex;
+  if (missing > 0) world.checks.rules.startsDamaged(server, missing);
+  if (world.halted) return;
+  server.downTicks += downTicksOf(world, server);
+  server.host = host;
+  bringUp(world, server, core);
+  if (hasSeparateMachineStore(world)) world.noteHost('state machines are durable');
+  for (const listener of world.on.started) listener.started(server, core);
+  countEvent(world, server, 'node-started');
+}
+
+/** A restart takes at least one tick of the node's clock, so that two incarnations never see the same time. */
+function downTicksOf({ now }: World, { since, incarnation }: Server): number {
+  return Math.max(now - since, incarnation > 1 ? 1 : 0);
+}
+
+function bringUp({ now }: World, server: Server, core: Node): void {
+  server.core = core;
+  server.hasStartedAsItIs = true;
+  server.condition = 'up';
+  server.since = now;
+  server.reason = '';
+  server.roleSince = now;
+}
+
 function run(world: World, server: Server, durable: DurableState): void {
   const applied = world.raft.about.can.has('durable-state-machine')
     ? lastAppliedIn(server, durable)
     : undefined;
   const stored = hasSeparateMachineStore(world) ? storedMachineOf(world, server) : undefined;
-  // A restart takes at least one tick of the node's clock, so that two incarnations never see the same time.
-  server.downTicks += Math.max(world.now - server.since, server.incarnation > 1 ? 1 : 0);
+  server.downTicks += downTicksOf(world, server);
   server.choices = kitChoicesOf(world, server);
   const failing = errorsAtStart(world, server);
   let core: Node;
@@ -95,12 +135,7 @@ function run(world: World, server: Server, durable: DurableState): void {
   } catch (error) {
     throw failureOfRefusedRestart(world, server, error) ?? error;
   }
-  server.core = core;
-  server.hasStartedAsItIs = true;
-  server.condition = 'up';
-  server.since = world.now;
-  server.reason = '';
-  server.roleSince = world.now;
+  bringUp(world, server, core);
   const { sessionsMax } = world.setup;
   const machine = customMachineOf(world.setup);
   if (stored !== undefined) openMachine(world, server, core, stored);
@@ -292,18 +327,33 @@ export const STOPPED_AT_REMOVAL = 'it stops, because it was removed';
 /** The `Server.reason` of a node after a clean shutdown. */
 export const SHUT_DOWN = 'it was shut down';
 
+/**
+ * Stores the oldest write although it fails. The node gets no confirmation, and its waiting messages are not
+ * sent.
+ */
+export function storeUnconfirmedWrite(world: World, server: Server, core: Node): void {
+  const write = server.disk.completeWrite();
+  if (write === undefined) return;
+  for (const listener of world.on.written) listener.written(server, core, write);
+}
+
 /** Crashes a node, which loses its memory and its pending writes. `isTorn` leaves a part of the oldest write. */
 export function crashNode(world: World, server: Server, reason: string, isTorn = false): void {
+  const { host } = server;
+  if (host !== null && crashHost(host, isTorn))
+    storeUnconfirmedWrite(world, server, host.host.node);
   const text = reason === CRASHED_BY_SCENARIO ? 'crashes' : `crashes: ${reason}`;
   world.noteFault(server.id, 'crash', reason === SHUT_DOWN ? 'has shut down' : text);
   for (const listener of world.on.crashing) listener.crashing(server);
   countEvent(world, server, 'node-crashed');
+  if (host !== null) server.machine.lastApplied = host.position.index;
   if (server.core !== null && hasSeparateMachineStore(world)) storeMachine(server, server.core);
   else if (server.core !== null && world.setup.hasDurableMachines === true)
     recordLastApplied(server, server.core);
   if (server.core !== null) world.raft.stopNode(server.core);
   server.termAtCrash = server.core?.currentTerm ?? server.termAtCrash;
   server.core = null;
+  server.host = null;
   server.condition = 'down';
   server.since = world.now;
   server.reason = reason;
@@ -325,8 +375,9 @@ export function crashNode(world: World, server: Server, reason: string, isTorn =
     world.remark('note', `the disk of ${server.name} keeps some of what was not synced`);
   const { writeOrder = HELLO_DEFAULTS.writeOrder } = world.raft.about;
   const isAtomic = writeOrder === 'atomic';
-  // For a whole server, only its files tear, because it recovers its log from them.
-  server.disk.losePending(isTorn && world.raft.about.server === undefined, isAtomic);
+  // For a whole server or a `Host`, only its files tear, because it recovers its log from them.
+  const hasFiles = world.raft.about.server !== undefined || host !== null;
+  server.disk.losePending(isTorn && !hasFiles, isAtomic);
   dropPendingRequests(server);
   server.machine = new StateMachine(world.setup.sessionsMax, customMachineOf(world.setup));
 }

@@ -20,6 +20,7 @@ import type { KitChoices } from '../common/declared/choices.ts';
 import { completeOptions } from '../../core/index.ts';
 import { Applier } from './applier.ts';
 import { Disk } from './disk.ts';
+import type { HostedNode } from './host/hosted-node.ts';
 import { type GoroutinePauses, NO_PAUSES } from './goroutine-pauses.ts';
 import { endpointName } from '../common/endpoint.ts';
 import type { ClientRequest, Travelling } from '../common/packet.ts';
@@ -68,6 +69,8 @@ export interface PendingRead {
   readonly manner: ReadManner;
   /** The index that must be applied before the read is answered; -1 until the node has confirmed it. */
   readIndex: LogIndex;
+  /** @internal The id that a `Host` has given it. */
+  readonly id?: RequestId;
 }
 
 /** A node's latest rejection of a vote request. For diagnosis. */
@@ -180,6 +183,8 @@ export class Server {
 
   /** The running Raft node; null unless `condition` is `up`. */
   core: Node | null = null;
+  /** @internal The `Host` around `core`, if the world runs those. The world copies it. */
+  host: HostedNode | null = null;
   condition: Condition = 'down';
   /** The tick in which `condition` began. `reason` says why. */
   since = 0;

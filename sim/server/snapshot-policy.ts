@@ -32,9 +32,9 @@ export function snapshotByPolicy(world: World, server: Server, core: Node): void
   if (isDue) snapshotNow(world, server, core);
   // Writing the snapshot may have crashed the node.
   if (server.core !== core) return;
-  if (designOf(world.raft.about).snapshots === 'library') {
+  if (server.host !== null || designOf(world.raft.about).snapshots === 'library') {
     // Compact even if no snapshot is due, because the library may only now have stored one that was offered
-    // earlier.
+    // earlier. A `Host` also takes snapshots by its own policy.
     const upTo = (core.snapshot?.index ?? 0) - snapshotKeep;
     if (upTo > core.log.baseIndex) compactByPolicy(world, server, core, upTo);
   } else if (isDue) compactByPolicy(world, server, core, core.lastApplied - snapshotKeep);
@@ -73,6 +73,7 @@ export function snapshotNow(world: World, server: Server, core: Node): boolean {
   }
   const isAsked = isSnapshotWanted(world, server, core);
   return world.call(server, core, (out) => {
+    if (server.host !== null) return server.host.takeSnapshot();
     const state = server.machine.toText() + ' '.repeat(paddingOf(world, server));
     const snapshot = world.raft.takeSnapshot(core, state, out);
     if (snapshot === null) return false;

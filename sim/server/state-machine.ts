@@ -68,6 +68,7 @@ export class StateMachine {
   /** What each session, and the value of the last command, add to the digest. */
   private sessionDigests = new Map<number, number>();
   private dataDigest = 0;
+  private hostDigest = 0;
   /**
    * A cache for the client of the last command: its session's digest is `lastDigest`, and stale in
    * `sessionDigests`.
@@ -114,6 +115,20 @@ export class StateMachine {
       result = this.own === null ? this.execute(entry.command) : this.executeOwn(this.own, entry);
     this.noteSession(request, result === DONE ? '' : responseOf(result));
     return result;
+  }
+
+  /** @internal Carries out a command for a `Host`, which has its own sessions. */
+  applyCommand(entry: Entry): Applied {
+    return this.replica === null
+      ? this.execute(entry.command)
+      : this.executeOnReplica(this.replica, entry);
+  }
+
+  /** @internal Notes how far a `Host` has applied, and the hash of its sessions. */
+  followHost(lastApplied: number, digest: number): void {
+    this.lastApplied = lastApplied;
+    this.digest ^= this.hostDigest ^ digest;
+    this.hostDigest = digest;
   }
 
   /** What the sessions remember of a request; undefined if it has not been applied. */

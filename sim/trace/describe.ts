@@ -113,8 +113,12 @@ function fullDetails(packet: Packet): string {
     case 'fetch-response':
       return fetchText(packet);
     case 'client-request':
+      if (packet.sent?.ask.kind === 'session')
+        return `${requestName(packet.request)} asks for a session`;
       return `${requestName(packet.request)} ${askText(packet.ask)}`;
     case 'client-response':
+      if (packet.sent?.ask.kind === 'session' && packet.answer.ok)
+        return `${requestName(packet.request)} has a session`;
       return `${requestName(packet.request)} ${answerText(packet.answer)}`;
   }
 }

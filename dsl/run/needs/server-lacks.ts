@@ -11,8 +11,9 @@ export const NO_STATE_MACHINE_CONTROL: Lack = {
 
 export function whyUnsupportedOnServer(
   action: Action,
-  { server }: Implementation,
+  { server, isHost }: Implementation,
 ): Lack | undefined {
+  if (isHost === true) return missingHostFeature(action);
   return server && missingServerFeature(action, server);
 }
 
@@ -43,6 +44,20 @@ export function whyRestartUnsupported(
     code: 'server-in-memory',
     reason: 'it keeps its state in memory, so no node can restart',
   };
+}
+
+const FAULTS_BEYOND_HOST = ['recoveries', 'read-only-peers', 'weak-sources', 'returning-members'];
+
+function missingHostFeature(action: Action): Lack | undefined {
+  if ('statement' in action) return missingHostFeature(action.statement.action);
+  if (['pauseApply', 'applyNext', 'applyLags', 'retryReads'].includes(action.kind))
+    return { code: 'host-itself', reason: 'it applies entries and asks for reads by itself' };
+  const isLacking = ({ text }: { readonly text: string }): boolean => FAULTS_BEYOND_HOST.includes(text.toLowerCase());
+  if (action.kind === 'runRandom' && action.faults.some(isLacking))
+    return { code: 'host-faults', reason: 'it cannot have all of these faults' };
+  if (action.kind !== 'set' || action.target.names.at(0)?.text.toLowerCase() !== 'noop')
+    return undefined;
+  return { code: 'option-noOp', reason: 'its `noOp` cannot be chosen' };
 }
 
 function missingServerFeature(action: Action, server: WholeServer): Lack | undefined {

@@ -104,6 +104,8 @@ export interface Implementation {
   readonly design?: Design;
   /** Library-specific settings, besides the options that all implementations share. */
   readonly settings?: readonly OwnSetting[];
+  /** @internal Whether the nodes run `Host`, and not the simulated host. */
+  readonly isHost?: boolean;
   /** @internal Whether this is a server whose kit supports the operating-system behaviours in `choices.ts`. */
   readonly hasChoices?: boolean;
   /** @internal Whether this is a server whose kit runs its threads one at a time. */

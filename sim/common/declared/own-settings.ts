@@ -13,6 +13,8 @@ export interface OwnSetting {
   readonly shared?: boolean;
   /** If set, only written scenarios change the setting, and random runs keep the default. */
   readonly scripted?: boolean;
+  /** @internal How many random runs begin with another value, if not as many as for other settings. */
+  readonly percent?: number | undefined;
 }
 
 /** The highest value that a setting may have. */

@@ -59,6 +59,7 @@ export class Service implements Copies {
   readonly requests = new Set<string>();
   lastCall: ServiceCall | undefined;
   private readonly checks: CommandChecks;
+  readonly isDurable: boolean;
   private readonly factory: StateMachineFactory;
   private readonly made = new WeakSet<object>();
   private readonly steps = new Map<string, Step>();
@@ -74,6 +75,7 @@ export class Service implements Copies {
     this.made.add(instance.machine);
     this.emptyText = instance.snapshot();
     this.canReject = instance.machine.rejects !== undefined;
+    this.isDurable = instance.machine.applied !== undefined;
     const seen = brief({ kind: 'snapshot', value: '', text: this.emptyText });
     this.root = { id: '0', count: 0, parent: null, entry: null, seen };
     this.steps.set(this.root.id, this.root);

@@ -21,6 +21,7 @@ import type {
   ViolationWindow,
 } from '../../../linearizability/index.ts';
 import { leasesAllReads } from '../../../common/declared/implementation.ts';
+import type { SentRequest } from '../../../common/packet.ts';
 import type { Listener } from '../../../listener.ts';
 import type { Step } from '../../../server/service/step.ts';
 import type { World } from '../../../world.ts';
@@ -69,6 +70,8 @@ export class ClientHistory implements Listener {
   attempts = new Map<string, { readonly taken: number; readonly indexes: readonly LogIndex[] }>();
   /** @internal For a user's service: the state after the last command that any node has applied. */
   lastStep: Step | null = null;
+  /** The test's names for the commands that the client library has sent to a `Host`. */
+  private names = new Map<string, RequestId>();
   /** How many invocations and completions there have been. */
   private count = 0;
   private readonly world: World;
@@ -86,6 +89,18 @@ export class ClientHistory implements Listener {
       committedIndex: checker.committedIndex,
       answers: evidence.answers,
     });
+  }
+
+  /** @internal */
+  noteName({ request, ask }: SentRequest, name: RequestId): void {
+    if (ask.kind !== 'command') return;
+    const key = keyOf(request, ask.command);
+    if (!this.names.has(key)) this.names.set(key, name);
+  }
+
+  /** @internal */
+  nameOf({ request, command }: Entry): RequestId | undefined {
+    return this.names.size === 0 ? undefined : this.names.get(keyOf(request, command));
   }
 
   attempted(request: RequestId): void {
@@ -121,10 +136,15 @@ export class ClientHistory implements Listener {
     copy.records = this.records.slice();
     copy.sendings = new Map(this.sendings);
     copy.attempts = new Map(this.attempts);
+    copy.names = new Map(this.names);
     copy.lastStep = this.lastStep;
     copy.count = this.count;
     return copy;
   }
+}
+
+function keyOf({ client, sequence }: RequestId, command: string): string {
+  return `${client}.${sequence} ${command}`;
 }
 
 /**

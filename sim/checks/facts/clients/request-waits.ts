@@ -175,9 +175,10 @@ export function updateCommandWait(
 /** Lets a retry wait for an uncommitted entry of its request, if the leader has appended one. */
 export function awaitsEarlierAttempt(node: NodeView, open: UnansweredRequest): boolean {
   const { log, commitIndex, currentTerm: term } = node;
+  const { request } = ('sent' in open.packet && open.packet.sent) || open.packet;
   const entry = log
     .entriesFrom(Math.max(commitIndex, log.baseIndex) + 1)
-    .find((one) => one.term === term && isSameRequest(one.request, open.packet.request));
+    .find((one) => one.term === term && isSameRequest(one.request, request));
   if (entry !== undefined) open.wait = { for: 'commit', index: entry.index, term };
   return entry !== undefined;
 }

@@ -34,6 +34,7 @@ import { FactTracker } from '../fact-tracker.ts';
 type Response = Extract<Packet, { kind: 'client-response' | 'read-response' }>;
 
 const WAIT_FOR_LEADER: RequestWait = { for: 'leader' };
+const WAIT_FOR_DECISION: RequestWait = { for: 'commit', index: NEVER, term: NEVER };
 
 /**
  * The exemptions for requests that a former leader has dropped. Its host rejects the reads that it
@@ -69,7 +70,8 @@ export class UnansweredRequestTracker extends FactTracker {
       wait = role.kind === 'leader' ? healthyLinksWait(this.world, core, term) : UNKNOWN_WAIT;
     } else if (role.kind !== 'leader') {
       wait = waitEndedOnArrival(server, 'it was not the leader, and did not ask one');
-    } else if (kind === 'command') wait = { for: 'commit', index: log.lastIndex + 1, term };
+    } else if (server.host !== null && mayAskPeersFirst(packet)) wait = WAIT_FOR_DECISION;
+    else if (kind === 'command') wait = { for: 'commit', index: log.lastIndex + 1, term };
     else if (kind === 'read') wait = { for: 'quorum', term, configuration, after };
     else wait = waitEndedOnArrival(server, 'a leader accepts or rejects it by itself');
     const bySender = (this.open[packet.to] ??= new Map<Endpoint, UnansweredRequest[]>());
@@ -297,6 +299,12 @@ export class UnansweredRequestTracker extends FactTracker {
     copy.newestAnswered = this.newestAnswered.map((answered) => answered.slice());
     return copy;
   }
+}
+
+/** Before it changes the members or issues a session, a `Host` may wait for its peers to answer a probe. */
+function mayAskPeersFirst(packet: ClientOrReadRequest): boolean {
+  if (packet.kind !== 'client-request') return false;
+  return packet.ask.kind === 'change' || packet.sent?.ask.kind === 'session';
 }
 
 /** Whether a forwarded read lacks the id of the client's request. */

@@ -31,7 +31,8 @@ export class SnapshotTracker extends FactTracker {
   private excess: ({ readonly from: LogIndex; readonly limit: number } | undefined)[] = [];
 
   snapshotTaken(server: Server, _core: NodeView, snapshot: Snapshot, state: string): void {
-    const index = server.machine.lastApplied;
+    // A `Host` may finish a snapshot some ticks after it has copied the state.
+    const index = server.host === null ? server.machine.lastApplied : snapshot.index;
     const known = this.taken.get(index) ?? [];
     const hash = foldText(0, state);
     if (!known.some((taken) => taken.hash === hash)) {
@@ -76,7 +77,9 @@ export class SnapshotTracker extends FactTracker {
     const { lastApplied, log } = node;
     const { snapshotEvery, snapshotKeep } = this.world.settings;
     const limit = snapshotEvery + snapshotKeep;
-    const stored = logBaseAfterPendingWrites(disk);
+    // A `Host` begins a write only when the last one is durable.
+    const isBusy = server.host !== null && disk.pending.length > 0;
+    const stored = isBusy ? log.base : logBaseAfterPendingWrites(disk);
     const length = lastApplied - Math.min(log.baseIndex, stored.index);
     if (length <= limit || disk.isSpoilt) {
       this.excess[id] = undefined;

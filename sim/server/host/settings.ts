@@ -1,0 +1,92 @@
+// What the checks and the generator know about `Host`, and the settings that a test can choose for it.
+
+import type { HostSettings } from '../../../core/host/index.ts';
+import { DEFAULT_OPTIONS } from '../../../core/index.ts';
+import type { Capability, Implementation } from '../../common/declared/implementation.ts';
+import {
+  type OwnSetting,
+  type SettingValues,
+  valueOfSetting,
+} from '../../common/declared/own-settings.ts';
+import { CORE } from '../../common/raft.ts';
+
+/** Stands for the default of `Host`. */
+const DEFAULT = -1;
+
+/**
+ * Each limit of `Host`, in a range that a short run can reach. The least values still let the final check's
+ * requests through.
+ */
+const LIMITS = (
+  [
+    ['sessionsMax', 1, 8, 25],
+    ['chosenSessionsMax', 1, 8, 25],
+    ['responsesSizeMax', 0, 60],
+    ['commandSizeMax', 10, 30, 6],
+    ['backlogSizeMax', 0, 100],
+    ['heldMessagesMax', 10, 30],
+    ['requestsMax', 8, 20],
+    ['requestTicks', 80, 200],
+    ['checkpointTicks', 1, 100],
+    ['snapshotEvery', 1, 30, 15],
+    ['snapshotKeep', 0, 20],
+    ['snapshotLogSizeMin', 1, 3000],
+    ['snapshotSizePerTick', 20, 500],
+  ] satisfies [keyof HostSettings, min: number, max: number, percent?: number][]
+).map(([name, min, max, percent = 40]): OwnSetting => ({ name, min, max, usual: DEFAULT, percent }));
+
+const SWITCH: OwnSetting = { name: 'refusesUnsafeChanges', min: 0, max: 1, usual: 1 };
+
+/** How the clients of a test behave. */
+const CLIENT_SETTINGS = {
+  /** The clients up to this number choose their own number, as a plain `Client` does. */
+  plainClients: { max: 4, percent: 20 },
+  /** The clients up to this number have a session of an earlier cluster. */
+  formerClients: { max: 4, percent: 30 },
+  /** Each client restarts after this many requests. */
+  clientRestarts: { max: 6, percent: 30 },
+};
+
+function clientSetting(name: keyof typeof CLIENT_SETTINGS): OwnSetting {
+  return { name, min: 0, usual: 0, shared: true, ...CLIENT_SETTINGS[name] };
+}
+
+const LACKS: readonly Capability[] = ['read-only-peers', 'recovery', 'reused-ids', 'slow-apply'];
+
+/** `Host`, as far as it differs from the built-in Raft in the simulated host. */
+export const HOST: Implementation = {
+  ...CORE.about,
+  name: 'Host',
+  isHost: true,
+  can: new Set([...CORE.about.can].filter((one) => !LACKS.includes(one))),
+  fixed: { noOp: true },
+  options: new Set(Object.keys(DEFAULT_OPTIONS).filter((name) => name !== 'noOp')),
+  writeOrder: 'atomic',
+  settings: [
+    ...LIMITS,
+    SWITCH,
+    clientSetting('plainClients'),
+    clientSetting('formerClients'),
+    clientSetting('clientRestarts'),
+  ],
+};
+
+export function clientSettingOf(
+  name: keyof typeof CLIENT_SETTINGS,
+  chosen: SettingValues | undefined,
+): number {
+  return valueOfSetting(clientSetting(name), chosen);
+}
+
+/** The settings of `Host` that a test has chosen. `sessions` is the option of `cluster of`. */
+export function chosenLimits(
+  chosen: SettingValues,
+  sessions: number | undefined,
+): Partial<HostSettings> {
+  const limits = LIMITS.map((limit) => [limit.name, valueOfSetting(limit, chosen)] as const);
+  return {
+    ...(sessions !== undefined && { sessionsMax: sessions, chosenSessionsMax: sessions }),
+    ...Object.fromEntries(limits.filter(([, value]) => value !== DEFAULT)),
+    refusesUnsafeChanges: valueOfSetting(SWITCH, chosen) === 1,
+  };
+}
