@@ -10,7 +10,6 @@ import type { Range } from './common/latency.ts';
 import type { SettingValues } from './common/declared/own-settings.ts';
 import type { Raft } from './common/raft.ts';
 import type { EvidenceKind } from './common/findings/strictness.ts';
-import type { MachineDefinition } from './server/custom-state-machine.ts';
 import type { Service } from './server/service/service.ts';
 import type { Workload } from './server/service/workload.ts';
 import { PROPERTIES, type PropertyId } from './common/findings/properties.ts';
@@ -118,11 +117,7 @@ export interface WorldSetup {
   readonly expected?: PropertyId | undefined;
   /** The codes of the rules that the user waives, in addition to the adapter's waivers. */
   readonly waive?: readonly string[] | undefined;
-  /**
-   * The state machine of all nodes, instead of the built-in one. Linearizability is not checked.
-   */
-  readonly machine?: MachineDefinition;
-  /** @internal The same for a state machine that `Host` takes, whose answers are checked. */
+  /** @internal The user's state machine, which replaces the built-in one on all nodes. */
   readonly service?: Service;
   /** @internal The service runs on `Host`, with its client library and its file store. */
   readonly usesHost?: boolean;

@@ -98,3 +98,8 @@ export interface RunOptions {
   /** More statements may follow: the run waits after the last one until it is closed. */
   readonly open?: boolean;
 }
+
+/** The user's state machine, in whichever form it was given. */
+export function serviceOf({ service, stateMachine }: RunOptions): StateMachineFactory | undefined {
+  return service ?? stateMachine?.service;
+}

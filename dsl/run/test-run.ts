@@ -42,7 +42,7 @@ import type { Recording } from './recording.ts';
 import { withValues } from './with-values.ts';
 import { mergeStrictness, recordedStrictness } from './results/strictness.ts';
 import type { Problem, TestResult } from './results/result.ts';
-import type { Invariant, RunOptions } from './run-options.ts';
+import { type Invariant, type RunOptions, serviceOf } from './run-options.ts';
 import type { RunState } from './run.ts';
 import { StatementRun, type SharedRunParts } from './run-at-place.ts';
 import { type Scope, textOf } from './scope.ts';
@@ -563,11 +563,12 @@ function seedOf(test: TestCase, options: RunOptions): string {
 }
 
 function initialRunState(test: TestCase, options: RunOptions, seed: string): RunState {
-  const { stateMachine, service, workload, raft, disabled = [] } = options;
+  const { workload, raft, disabled = [] } = options;
+  const service = serviceOf(options);
   if (service !== undefined && raft?.about.server !== undefined)
     throw new RangeError(`${nameOf(raft.about)} is a whole server, with its own state machine`);
   const expected = test.expectedViolation?.name.toLowerCase();
-  const isOnHost = service !== undefined && usesHost(test, options);
+  const isOnHost = usesHost(test, options);
   const world = new World({
     ...setupFor(test, isOnHost ? HOST : raft?.about),
     ...(isOnHost && { usesHost: true }),
@@ -589,7 +590,6 @@ function initialRunState(test: TestCase, options: RunOptions, seed: string): Run
     staysInModel: options.staysInModel,
     needsWholeCalls: true,
     off: PROPERTIES.map(({ id }) => id).filter((id) => disabled.includes(id)),
-    ...(stateMachine === undefined ? {} : { machine: stateMachine }),
     ...(service === undefined ? {} : { service: new Service(service, commandChecksOf(options)) }),
     ...(workload === undefined ? {} : { workload }),
     ...(raft === undefined ? {} : { raft: raft.begin() }),

@@ -22,7 +22,7 @@ export class HistoryWatch {
     const { world } = run.scope;
     const { records } = world.history;
     // The check has no model of a `stateMachine`.
-    if (run.hasEnded || world.setup.machine !== undefined) return true;
+    if (run.hasEnded) return true;
     for (; this.seen < records.length; this.seen += 1)
       if (this.mayBeWrong(records[this.seen].ended, world)) this.isInDoubt = true;
     if (!this.isInDoubt || this.spent + records.length > CHECKED_PER_ANSWER * records.length)

@@ -42,7 +42,7 @@ export class UsedNames {
     const { clients, setup } = world;
     this.world = world;
     this.hasInitialLogs = cluster.options.some(({ kind }) => kind === 'logs');
-    this.knowsKeys = setup.machine === undefined && setup.service === undefined;
+    this.knowsKeys = setup.service === undefined;
     for (const { number, ended, outstanding, queue } of clients.values()) {
       for (const { operation } of [...ended, ...queue, ...(outstanding ? [outstanding] : [])]) {
         const { ask } = operation;

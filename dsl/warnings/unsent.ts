@@ -135,5 +135,5 @@ function mayHaveBeenWritten(text: string, sent: string): boolean {
 }
 
 function hasCustomMachine({ world: { setup } }: Scope): boolean {
-  return setup.machine !== undefined || setup.service !== undefined;
+  return setup.service !== undefined;
 }

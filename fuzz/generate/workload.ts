@@ -11,7 +11,7 @@ import type { Workers } from './workers.ts';
 
 /** Whether the requests of this world must come from a workload. */
 export function needsWorkload({ setup }: World): boolean {
-  return setup.workload !== undefined || setup.service !== undefined;
+  return setup.workload !== undefined || setup.service?.needsWorkload === true;
 }
 
 /** How many requests may wait in a client's queue. They were drawn before the answers that they follow. */

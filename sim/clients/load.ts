@@ -29,7 +29,7 @@ export function tickLoad(world: World): void {
 
 function nextAsk(world: World, client: number, ordinal: number, isRead: boolean): Ask {
   const { workload, service } = world.setup;
-  if (workload === undefined && service === undefined) {
+  if (workload === undefined && service?.needsWorkload !== true) {
     if (isRead) return { kind: 'read', query: LOAD_KEY, manner: 'index' };
     return commandAsk({ kind: 'write', key: LOAD_KEY, value: `v${client}-${ordinal}` });
   }

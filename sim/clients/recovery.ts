@@ -127,7 +127,7 @@ function restartAll(world: World, recovery: Recovery): void {
 function suspendChecksForRecovery(world: World, why: string): void {
   const { rules } = world.checks;
   const voided = VOIDED_BY_RECOVERY.filter((property) => world.checker.checks(property));
-  if (world.setup.machine === undefined) checkClientHistory(world);
+  checkClientHistory(world);
   for (const rule of [
     'stale-read',
     'unexplained-answer',

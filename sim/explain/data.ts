@@ -7,7 +7,7 @@ import { askText } from '../common/text/describe-requests.ts';
 import { positionName } from '../common/endpoint.ts';
 import { internalStateOf } from '../common/node-view.ts';
 import { isRunning, type Server } from '../server/server.ts';
-import { customMachineOf, StateMachine } from '../server/state-machine.ts';
+import { StateMachine } from '../server/state-machine.ts';
 import type { World } from '../world.ts';
 import { requestOutcomeClause } from './clients.ts';
 import { type Clause, clause, type Reason, oneReasonPerClause } from './reason.ts';
@@ -18,7 +18,7 @@ import { applyLagClause } from './unreported.ts';
 export function whyValue(world: World, id: NodeId, key: string | null): readonly Reason[] {
   const server = world.node(id);
   // Only the built-in state machine has keys.
-  if (!isRunning(server) || customMachineOf(world.setup) !== undefined) return [];
+  if (!isRunning(server) || world.setup.service !== undefined) return [];
   if (server.hasOpaqueDisk) return oneReasonPerClause(applyLagClause(world, server));
   const { lastApplied: applied } = server.machine;
   const { committedIndex: committed } = world.checker;

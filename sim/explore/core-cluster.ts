@@ -78,7 +78,6 @@ export function canUseFastMode({
     // If a rule is waived or only warns, its consequences may show only in state machines and clients.
     failOn === 'convention' &&
     (setup.waive ?? []).length === 0 &&
-    setup.machine === undefined &&
     setup.service === undefined &&
     settings.snapshotEvery === 0 &&
     generation === 0 &&

@@ -1,7 +1,7 @@
-// User-defined state machines, which replace the built-in key-value store. They are pure functions over plain
-// data, so the world can copy, hash, snapshot and restore them without their help.
+// `defineStateMachine`: a service in the form of pure functions over plain data, which need no `snapshot` or
+// `restore` of their own.
 
-import type { Applied } from '../../core/client/index.ts';
+import type { Applied, StateMachine } from '../../core/client/index.ts';
 
 /**
  * A state machine for `createCluster` or `runScenario`. States are plain data: what
@@ -25,11 +25,10 @@ export interface OwnStateMachine<State> {
   read?(state: State, query: string): string;
 }
 
-/** A user-defined state machine with the type of its state erased. See `defineStateMachine`. */
+/** The result of `defineStateMachine`. */
 export interface MachineDefinition {
-  readonly initial: unknown;
-  apply(state: unknown, command: string): { readonly state: unknown; readonly result: Applied };
-  read(state: unknown, query: string): string;
+  /** The same state machine, as the option `service` and `Host` take it. */
+  readonly service: () => StateMachine;
 }
 
 /** The user's code, such as a state machine, has thrown or has broken its contract. */
@@ -37,78 +36,52 @@ export class OwnCodeFailure extends Error {
   override readonly name = 'OwnCodeFailure';
 }
 
+const STATE = Symbol('state');
+
 /**
- * Wraps a user-defined state machine for the simulator.
+ * Makes a service of pure functions.
  * Errors: throws if `initial` is not plain data.
  */
 export function defineStateMachine<State>(own: OwnStateMachine<State>): MachineDefinition {
-  stateText(own.initial);
-  mustBePlain(own.initial);
-  // The casts are safe: every state comes from these functions, directly or through JSON.
-  return {
-    initial: own.initial,
-    apply(state, command) {
-      const {
-        state: next,
-        answer = '',
-        mismatch = false,
-      } = checkApplyResult(own.apply(state as State, command));
-      return { state: next, result: { outcome: mismatch ? 'mismatch' : 'done', value: answer } };
+  const initial = plainText(own.initial);
+  return { service: () => machineOf(own, initial) };
+}
+
+/** The state of a machine that `defineStateMachine` has made. Undefined for any other. */
+export function plainStateOf(machine: StateMachine): unknown {
+  return (machine as { [STATE]?: unknown })[STATE];
+}
+
+function machineOf<State>(own: OwnStateMachine<State>, initial: string): StateMachine {
+  let text = initial;
+  const machine = {
+    [STATE]: JSON.parse(text) as State,
+    apply({ command }: { readonly command: string }): Applied {
+      const { state, answer = '', mismatch } = checkApplyResult(own.apply(machine[STATE], command));
+      if (stateText(machine[STATE]) !== text)
+        throw new TypeError('it has changed the state that it was given, but must return a new one');
+      if (typeof answer !== 'string')
+        throw new TypeError(`its answer must be a string, but is ${kindOf(answer)}`);
+      text = plainText(state);
+      machine[STATE] = state;
+      return { outcome: mismatch === true ? 'mismatch' : 'done', value: answer };
     },
-    read: (state, query) => own.read?.(state as State, query) ?? '',
+    read: (query: string): string => own.read?.(machine[STATE], query) ?? '',
+    snapshot: (): string => stateText(machine[STATE]),
+    restore(data: string): void {
+      text = data;
+      machine[STATE] = JSON.parse(data) as State;
+    },
   };
+  return machine;
 }
 
-/** The state of a user-defined state machine. `text` is its JSON, for hashes and snapshots. */
-export interface CustomMachineState {
-  readonly definition: MachineDefinition;
-  readonly state: unknown;
-  readonly text: string;
-}
-
-/** The state before the first command. */
-export function initialState(definition: MachineDefinition): CustomMachineState {
-  return { definition, state: definition.initial, text: stateText(definition.initial) };
-}
-
-/** Parses a state from the JSON in a snapshot. */
-export function restoredState(definition: MachineDefinition, text: string): CustomMachineState {
-  return { definition, state: JSON.parse(text) as unknown, text };
-}
-
-/** Applies a command. Errors: throws `OwnCodeFailure` when the functions throw, or change what they were given. */
-export function appliedState(
-  { definition, state, text }: CustomMachineState,
-  command: string,
-): { readonly after: CustomMachineState; readonly result: Applied } {
-  const applied = callUserCode(`apply ${JSON.stringify(command)}`, () =>
-    definition.apply(state, command),
-  );
-  if (stateText(state) !== text) {
-    throw new OwnCodeFailure(
-      `the state machine changed the state it was given when it applied ${JSON.stringify(command)}; copies and snapshots share states, so \`apply\` must return a new one`,
-    );
-  }
-  const after = { definition, state: applied.state, text: stateText(applied.state) };
-  mustBePlain(applied.state);
-  mustBeText(applied.result.value, 'apply', command);
-  return { after, result: applied.result };
-}
-
-/** Answers a read. Errors: throws `OwnCodeFailure` when the function throws. */
-export function readState({ definition, state }: CustomMachineState, query: string): string {
-  const answer = callUserCode(`read ${JSON.stringify(query)}`, () => definition.read(state, query));
-  mustBeText(answer, 'read', query);
-  return answer;
-}
-
-function callUserCode<Result>(what: string, call: () => Result): Result {
-  try {
-    return call();
-  } catch (error) {
-    const message = error instanceof Error ? error.message : String(error);
-    throw new OwnCodeFailure(`the state machine could not ${what}: ${message}`);
-  }
+/** Throws if a state would not survive a round trip through JSON. A `Map`, for example, would come back empty. */
+function plainText(state: unknown): string {
+  const text = stateText(state);
+  const problem = jsonProblemIn(state, '');
+  if (problem !== undefined) throw notPlainDataError(problem);
+  return text;
 }
 
 function stateText(state: unknown): string {
@@ -127,20 +100,6 @@ function checkApplyResult<Result extends object>(applied: Result): Result {
   const returned: unknown = applied;
   if (typeof returned === 'object' && returned !== null && 'state' in returned) return applied;
   throw new TypeError(`it must return { state, answer } at once, and returned ${kindOf(returned)}`);
-}
-
-function mustBeText(answer: unknown, what: string, about: string): void {
-  if (typeof answer === 'string') return;
-  const call = `${what} ${JSON.stringify(about)}`;
-  throw new OwnCodeFailure(
-    `the state machine must answer with a text, but ${call} answered with ${kindOf(answer)}`,
-  );
-}
-
-/** Throws if a state would not survive a round trip through JSON. A `Map`, for example, would come back empty. */
-function mustBePlain(state: unknown): void {
-  const problem = jsonProblemIn(state, '');
-  if (problem !== undefined) throw notPlainDataError(problem);
 }
 
 /** Describes the first part of a value that JSON cannot hold; undefined if there is none. */

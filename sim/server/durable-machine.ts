@@ -5,7 +5,7 @@
 import type { ConfigurationAt, DurableState, LogIndex, Node, Term } from '../../core/index.ts';
 import type { World } from '../world.ts';
 import type { Server } from './server.ts';
-import { customMachineOf, StateMachine } from './state-machine.ts';
+import { StateMachine } from './state-machine.ts';
 
 /** The last entry that a durable state machine has applied, and the configuration at that entry. */
 export interface LastAppliedEntry {
@@ -79,7 +79,7 @@ export function storeMachine({ disk, machine, generation }: Server, core: Node):
 export function storedMachineOf({ setup }: World, { disk, generation }: Server): StoredMachine {
   if (disk.storedMachine?.generation === generation) return disk.storedMachine;
   return {
-    machine: new StateMachine(setup.sessionsMax, customMachineOf(setup)),
+    machine: new StateMachine(setup.sessionsMax, setup.service),
     term: 0,
     generation,
   };

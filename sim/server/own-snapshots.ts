@@ -5,7 +5,7 @@ import type { Entry, Node } from '../../core/index.ts';
 import type { World } from '../world.ts';
 import { answerApplied, answerReads } from './request-handler.ts';
 import type { Server } from './server.ts';
-import { customMachineOf, StateMachine } from './state-machine.ts';
+import { StateMachine } from './state-machine.ts';
 
 /**
  * Replaces a state machine by one that has applied these commands, and answers the clients that wait for
@@ -22,7 +22,7 @@ export function restoreCommands(
   const count = entries.length === 1 ? '1 command' : `${entries.length} commands`;
   trace?.note(server.id, 'note', `loads a snapshot of ${count}`);
   checks.rules.restoringCommands(server, entries.length);
-  const machine = (server.machine = new StateMachine(setup.sessionsMax, customMachineOf(setup)));
+  const machine = (server.machine = new StateMachine(setup.sessionsMax, setup.service));
   for (const entry of entries) {
     if (world.halted) return;
     checks.commands?.applying(server, entry, true);

@@ -25,8 +25,6 @@ import { isProbe } from '../common/endpoint.ts';
 import { type ClientRequest, isSameRequest, type Packet } from '../common/packet.ts';
 import { UNPLACED } from '../common/raft.ts';
 import { markRejectedByHost } from '../common/stand-ins.ts';
-import { shown } from './service/mistake.ts';
-import type { Replica } from './service/replica.ts';
 import { send } from '../send.ts';
 import { isFormerMember } from './active-configurations.ts';
 import { learnNewIdentity } from './new-identity.ts';
@@ -75,29 +73,14 @@ function isRejected(
 ): boolean {
   const { machine } = server;
   if (role.kind !== 'leader' || isProbe(packet.request.client)) return false;
-  const text = commandText(command);
-  const reply = machine.replica?.rejects(text);
-  if (reply === undefined) return false;
-  const refusal = reply.isRefused ? noteException(world, 'rejects', text, reply.text) : undefined;
+  const value = machine.replica?.rejects(commandText(command));
+  if (value === undefined) return false;
   // The command may be a retry, which is rejected only because its first attempt took effect.
-  const earlier = machine.resultFor(packet.request);
-  const result = earlier ?? { outcome: 'mismatch', value: reply.text };
+  const result = machine.resultFor(packet.request) ?? { outcome: 'mismatch', value };
   if (result.outcome === 'expired')
     answer(world, server, packet, { ok: false, reason: 'session-expired' });
-  else if (earlier === undefined && refusal !== undefined) answer(world, server, packet, refusal);
   else answer(world, server, packet, { ok: true, kind: 'applied', result, index: 0, term: 0 });
   return true;
-}
-
-/**
- * Notes that the user's state machine has thrown, and returns the refusal that `Host` would send.
- * No request of a random run has to succeed, so nothing else would show the exception.
- */
-function noteException(world: World, method: string, argument: string, message: string): Answer {
-  const what = `the state machine's ${method} threw, and the request was refused`;
-  world.note(what, `${shown(argument)}: ${message}`);
-  const why = `machine.${method} has failed: ${message}`;
-  return { ok: false, reason: 'refused', why, isFinal: true };
 }
 
 function serveCommand(
@@ -351,27 +334,9 @@ function answerRead(
   age: number,
 ): void {
   const { lastApplied: index, replica } = server.machine;
-  const value =
-    replica === null
-      ? (server.machine.valueOf(query) ?? '')
-      : readOrRefuse(world, server, packet, replica, query);
-  if (value === undefined) return;
+  const isHidden = replica !== null && isProbe(packet.request.client);
+  const value = isHidden ? '' : (server.machine.valueOf(query) ?? '');
   answer(world, server, packet, { ok: true, kind: 'read', value, index, staleTicks: age });
-}
-
-/** The answer of the user's state machine. If `read` throws, refuses the query as `Host` does. */
-function readOrRefuse(
-  world: World,
-  server: Server,
-  packet: ClientRequest,
-  replica: Replica,
-  query: string,
-): string | undefined {
-  if (isProbe(packet.request.client)) return '';
-  const { isRefused, text } = replica.read(query);
-  if (!isRefused) return text;
-  answer(world, server, packet, noteException(world, 'read', query, text));
-  return undefined;
 }
 
 /** Answers the clients that wait for an applied entry's index, or for the membership change that it completes. */

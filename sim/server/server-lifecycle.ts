@@ -31,7 +31,7 @@ import { countEvent } from './node-events.ts';
 import { failureOfRefusedRestart } from './refused-restart.ts';
 import { reportDiscarded } from './send-reports.ts';
 import { NEVER_HELD_UP, type Server } from './server.ts';
-import { customMachineOf, StateMachine } from './state-machine.ts';
+import { StateMachine } from './state-machine.ts';
 
 /** Starts a node from its disk, unless the node is fenced, or its disk is wiped or corrupt. */
 export function startNode(world: World, server: Server): void {
@@ -136,10 +136,9 @@ function run(world: World, server: Server, durable: DurableState): void {
     throw failureOfRefusedRestart(world, server, error) ?? error;
   }
   bringUp(world, server, core);
-  const { sessionsMax } = world.setup;
-  const machine = customMachineOf(world.setup);
+  const { sessionsMax, service } = world.setup;
   if (stored !== undefined) openMachine(world, server, core, stored);
-  else if (core.snapshot === null) server.machine = new StateMachine(sessionsMax, machine);
+  else if (core.snapshot === null) server.machine = new StateMachine(sessionsMax, service);
   else restoreMachine(world, server, core.snapshot);
   if (applied !== undefined) resumeMachine(world, server, durable, applied.index);
   server.applier.beginAt(server.machine.lastApplied);
@@ -207,7 +206,7 @@ export function sendApplyLimit(world: World, server: Server, core: Node): void {
 export function restoreMachine(world: World, server: Server, snapshot: Snapshot): void {
   for (const listener of world.on.restoring) listener.restoring(server, snapshot);
   if (world.halted) return;
-  server.machine = StateMachine.ofText(snapshot.data, customMachineOf(world.setup), server.machine);
+  server.machine = StateMachine.ofText(snapshot.data, world.setup.service, server.machine);
 }
 
 function bootParametersOf(world: World, server: Server): Boot {
@@ -379,5 +378,5 @@ export function crashNode(world: World, server: Server, reason: string, isTorn =
   const hasFiles = world.raft.about.server !== undefined || host !== null;
   server.disk.losePending(isTorn && !hasFiles, isAtomic);
   dropPendingRequests(server);
-  server.machine = new StateMachine(world.setup.sessionsMax, customMachineOf(world.setup));
+  server.machine = new StateMachine(world.setup.sessionsMax, world.setup.service);
 }

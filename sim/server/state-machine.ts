@@ -14,30 +14,11 @@ import {
 import { isProbe } from '../common/endpoint.ts';
 import { foldNumber, foldText } from '../common/determinism/hash.ts';
 import { Replica } from './service/replica.ts';
-import { Service } from './service/service.ts';
-import {
-  appliedState,
-  initialState,
-  type MachineDefinition,
-  type CustomMachineState,
-  OwnCodeFailure,
-  readState,
-  restoredState,
-} from './custom-state-machine.ts';
+import type { Service } from './service/service.ts';
+import { plainStateOf } from './custom-state-machine.ts';
 
 /** The result of applying an entry. `expired`: the client's session has expired, so the entry had no effect. */
 export type ApplyResult = Applied | { readonly outcome: 'expired'; readonly value: string };
-
-/** A user-defined state machine, in either form. */
-export type CustomMachine = MachineDefinition | Service;
-
-/** The user-defined state machine of a world; undefined if it has the built-in one. */
-export function customMachineOf(setup: {
-  readonly machine?: MachineDefinition;
-  readonly service?: Service;
-}): CustomMachine | undefined {
-  return setup.service ?? setup.machine;
-}
 
 const DONE: Applied = { outcome: 'done', value: '' };
 const EXPIRED: ApplyResult = { outcome: 'expired', value: '' };
@@ -75,29 +56,25 @@ export class StateMachine {
    */
   private lastClient = -1;
   private lastDigest = 0;
-  /** The user-defined state machine that replaces `keys`; null for the built-in one. */
-  private own: CustomMachineState | null = null;
-  /** @internal The same for a state machine that `Host` takes. At most one of the two is set. */
+  /** @internal The user's state machine, which replaces `keys`; null for the built-in one. */
   replica: Replica | null = null;
 
-  constructor(sessionsMax = SESSIONS_DEFAULT, definition: CustomMachine | null = null) {
+  constructor(sessionsMax = SESSIONS_DEFAULT, service?: Service) {
     this.sessions = new SessionTable(sessionsMax);
-    if (definition instanceof Service) this.takeReplica(new Replica(definition));
-    else if (definition !== null) this.takeOwn(initialState(definition));
+    if (service !== undefined) this.takeReplica(new Replica(service));
   }
 
   /** The value of a key, or undefined if it has none. A user-defined machine gets the key as a query. */
   valueOf(key: string): string | undefined {
-    if (this.replica === null)
-      return this.own === null ? this.keys.get(key) : readState(this.own, key);
-    const { isRefused, text } = this.replica.read(key);
-    if (!isRefused) return text;
-    throw new OwnCodeFailure(`the state machine could not read ${JSON.stringify(key)}: ${text}`);
+    return this.replica === null ? this.keys.get(key) : this.replica.read(key);
   }
 
   /** The state of a user-defined machine; undefined with the built-in one. */
   get ownState(): unknown {
-    return this.replica === null ? this.own?.state : this.replica.machine;
+    if (this.replica === null) return undefined;
+    const { machine } = this.replica;
+    const state = plainStateOf(machine);
+    return state === undefined ? machine : state;
   }
 
   /** Applies one entry. A duplicate request has no effect, and returns its original result. */
@@ -109,15 +86,12 @@ export class StateMachine {
     const check = this.sessions.check(request);
     if (check.kind === 'duplicate') return resultOf(check.response);
     if (check.kind === 'expired') return EXPIRED;
-    let result: Applied;
-    if (this.replica !== null) result = this.executeOnReplica(this.replica, entry);
-    else
-      result = this.own === null ? this.execute(entry.command) : this.executeOwn(this.own, entry);
+    const result = this.applyCommand(entry);
     this.noteSession(request, result === DONE ? '' : responseOf(result));
     return result;
   }
 
-  /** @internal Carries out a command for a `Host`, which has its own sessions. */
+  /** @internal Carries out a command without asking the sessions. A `Host` has its own. */
   applyCommand(entry: Entry): Applied {
     return this.replica === null
       ? this.execute(entry.command)
@@ -144,17 +118,17 @@ export class StateMachine {
     const { capacity } = this.sessions;
     const sessions = this.sessions.entries();
     const keys = [...this.keys];
-    const own = this.replica?.toText() ?? this.own?.text;
+    const own = this.replica?.toText();
     return JSON.stringify({ data, lastApplied, effects, keys, capacity, sessions, own });
   }
 
   /**
-   * The inverse of `toText`, for the same definition. The result takes over the user's object from
+   * The inverse of `toText`, for the same service. The result takes over the user's object from
    * `replaced`, which must not be used again.
    */
   static ofText(
     text: string,
-    definition: CustomMachine | null = null,
+    service?: Service,
     replaced?: StateMachine,
   ): StateMachine {
     const read = JSON.parse(text) as {
@@ -177,11 +151,11 @@ export class StateMachine {
       machine.sessionDigests.set(session[0], sessionDigest(...session));
     }
     machine.digest = machine.wholeDigest();
-    if (definition instanceof Service) {
-      const replica = replaced?.replica ?? new Replica(definition);
+    if (service !== undefined) {
+      const replica = replaced?.replica ?? new Replica(service);
       replica.restore(read.own ?? '');
       machine.takeReplica(replica);
-    } else if (definition !== null) machine.takeOwn(restoredState(definition, read.own ?? 'null'));
+    }
     return machine;
   }
 
@@ -203,26 +177,11 @@ export class StateMachine {
   }
 
   private executeOnReplica(replica: Replica, entry: Entry): Applied {
+    // A write of the checks' own client only tests for progress, so the user's machine never sees it.
     if (isProbe(entry.request.client)) return DONE;
     const before = replica.step;
     const result = replica.apply({ ...entry, command: commandText(entry.command) });
     this.digest ^= foldText(4, before.id) ^ foldText(4, replica.step.id);
-    this.noteData(result.value);
-    return result;
-  }
-
-  /** Replaces the state of the user-defined machine, and updates the digest. */
-  private takeOwn(own: CustomMachineState): void {
-    if (this.own !== null) this.digest ^= foldText(4, this.own.text);
-    this.own = own;
-    this.digest ^= foldText(4, own.text);
-  }
-
-  private executeOwn(own: CustomMachineState, { command, request }: Entry): Applied {
-    // A write of the checks' own client only tests for progress, so the user's machine never sees it.
-    if (isProbe(request.client)) return DONE;
-    const { after, result } = appliedState(own, commandText(command));
-    this.takeOwn(after);
     this.noteData(result.value);
     return result;
   }

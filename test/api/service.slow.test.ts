@@ -340,7 +340,7 @@ describe('answers are checked against one copy', () => {
   it('a deposed leader must not reject by its stale state', () => {
     const cluster = clusterOf(StaleRejects, { raft: { checkQuorum: false } });
     cluster.elect(0);
-    sendAll(cluster, 'acquire a ann');
+    cluster.client(2).send('acquire a ann').value();
     cluster.partition([0], [1, 2]);
     cluster.elect(1);
     cluster.client(1).send('release a ann', { to: 1 }).value();
@@ -392,6 +392,7 @@ describe('answers are checked against one copy', () => {
   it('a command with an unknown outcome may take effect later', () => {
     const cluster = clusterOf(Locks, { raft: { checkQuorum: false } });
     cluster.elect(0);
+    sendAll(cluster, 'acquire b bob');
     cluster.do('hold append-response\nset client.timeout to 5');
     const request = cluster.client(1).send('acquire a ann', { to: 0 });
     expect(request.wait().status).toBe('unknown');
@@ -417,7 +418,7 @@ describe('bad input', () => {
     ['service throws: out of order', { service: fail }],
     ['write service: () =>', { stateMachine: shared }],
     ['write service: () =>', { stateMachine: () => new Locks() }],
-    ['either service or', { ...locksWith({}), stateMachine: { apply: fail } }],
+    ['either service or', { ...locksWith({}), stateMachine: defineStateMachine({ initial: 0, apply: fail }) }],
     ['restore must be a function', locksWith({ restore: undefined })],
     ['apply must not be async', locksWith({ apply: async () => undefined })],
     ['snapshot must return a string', locksWith({ snapshot: () => ({}) })],

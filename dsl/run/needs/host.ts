@@ -2,14 +2,14 @@
 
 import { HOST, type Implementation } from '../../../sim/index.ts';
 import type { TestCase } from '../../syntax/test-case.ts';
-import type { RunOptions } from '../run-options.ts';
+import { type RunOptions, serviceOf } from '../run-options.ts';
 import { missingFeaturesFor } from './requirements.ts';
 
 /** What a random run with these options is drawn for. Undefined for the built-in Raft in the simulated host. */
 export function implementationOf(options: RunOptions): Implementation | undefined {
-  const { raft, service, stateMachine, stage } = options;
+  const { raft, stage } = options;
   if (raft !== undefined) return raft.about;
-  return (service ?? stateMachine) === undefined || stage !== undefined ? undefined : HOST;
+  return serviceOf(options) === undefined || stage !== undefined ? undefined : HOST;
 }
 
 export function usesHost(test: TestCase, options: RunOptions): boolean {

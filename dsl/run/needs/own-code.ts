@@ -5,7 +5,7 @@ import { OWN_INVARIANT_SOURCE, Service } from '../../../sim/index.ts';
 import { quoted } from '../../syntax/operands.ts';
 import type { Need, TestCase } from '../../syntax/test-case.ts';
 import type { Failure, Problem } from '../results/result.ts';
-import type { RunOptions } from '../run-options.ts';
+import { type RunOptions, serviceOf } from '../run-options.ts';
 
 /** The `needs` lines of a saved run that has ended in `failure`. */
 export function ownCodeLines(
@@ -22,8 +22,10 @@ export function ownCodeLines(
 /** Why a test cannot run with this service and these invariants. Undefined if it can. */
 export function missingOwnCode(
   { needs }: TestCase,
-  { service: factory, invariants = [] }: RunOptions,
+  options: RunOptions,
 ): (Problem & { readonly why: readonly string[] }) | undefined {
+  const { invariants = [] } = options;
+  const factory = serviceOf(options);
   const service = factory && needs.length > 0 ? new Service(factory) : undefined;
   const names = invariants.map(({ name }) => name);
   const isMissing = ({ kind, text }: Need): boolean =>

@@ -27,6 +27,7 @@ import { type ApplyResult, StateMachine } from '../state-machine.ts';
 import type { Draw } from './files.ts';
 import type { NodeFolder } from './node-folder.ts';
 import { type HostStart, RecordedHost, type Surroundings } from './recorded-host.ts';
+import { largestCommand } from './settings.ts';
 
 /** On the network, a forwarded read has the name of its client's request, and `sent` is the host's id of it. */
 type Carried = Message & { readonly sent?: RequestId };
@@ -214,12 +215,20 @@ export class HostedNode implements Surroundings {
   send(message: Message): MessageId {
     const { world } = this;
     const id = world.nextMessageId();
-    if (message.kind !== 'read-request') send(world, { ...message, id });
+    if (message.kind === 'append-request' && !this.fitsBus(message.entries))
+      world.remark('note', `the bus drops a message of ${this.server.name} that is too large`);
+    else if (message.kind !== 'read-request') send(world, { ...message, id });
     else {
       const request = this.readOf(message.request)?.packet.request ?? message.request;
       send(world, { ...message, id, request, sent: message.request } as Carried);
     }
     return id;
+  }
+
+  private fitsBus(entries: readonly Entry[]): boolean {
+    if (entries.length === 0) return true;
+    const most = largestCommand(this.world.setup.ownSettings);
+    return entries.every(({ kind, command }) => kind !== 'command' || command.length <= most);
   }
 
   respond(request: Message, response: Message): void {
@@ -265,7 +274,7 @@ export class HostedNode implements Surroundings {
 
   rejects(command: string): string | undefined {
     if (this.isServingProbe) return undefined;
-    return this.server.machine.replica?.rejects(commandText(command))?.text;
+    return this.server.machine.replica?.rejects(commandText(command));
   }
 
   snapshot(): string {

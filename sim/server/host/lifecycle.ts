@@ -26,7 +26,7 @@ export function startHost(world: World, server: Server): HostedNode | string {
   try {
     const host = new HostedNode(world, server, {
       settings: {
-        ...chosenLimits(server.ownSettings, setup.sessionsMax),
+        ...chosenLimits(server.ownSettings, setup),
         id: server.id,
         founders: initialConfiguration.voters,
         learners: initialConfiguration.learners,

@@ -9,6 +9,7 @@ import {
   valueOfSetting,
 } from '../../common/declared/own-settings.ts';
 import { CORE } from '../../common/raft.ts';
+import type { WorldSetup } from '../../setup.ts';
 
 /** Stands for the default of `Host`. */
 const DEFAULT = -1;
@@ -22,7 +23,6 @@ const LIMITS = (
     ['sessionsMax', 1, 8, 25],
     ['chosenSessionsMax', 1, 8, 25],
     ['responsesSizeMax', 0, 60],
-    ['commandSizeMax', 10, 30, 6],
     ['backlogSizeMax', 0, 100],
     ['heldMessagesMax', 10, 30],
     ['requestsMax', 8, 20],
@@ -35,7 +35,8 @@ const LIMITS = (
   ] satisfies [keyof HostSettings, min: number, max: number, percent?: number][]
 ).map(([name, min, max, percent = 40]): OwnSetting => ({ name, min, max, usual: DEFAULT, percent }));
 
-const SWITCH: OwnSetting = { name: 'refusesUnsafeChanges', min: 0, max: 1, usual: 1 };
+const COMMAND_SIZE = { name: 'commandSizeMax', min: 10, max: 30, usual: DEFAULT, percent: 8 };
+const SWITCH: OwnSetting = { name: 'refusesUnsafeChanges', min: 0, max: 1, usual: 1, percent: 40 };
 
 /** How the clients of a test behave. */
 const CLIENT_SETTINGS = {
@@ -64,6 +65,7 @@ export const HOST: Implementation = {
   writeOrder: 'atomic',
   settings: [
     ...LIMITS,
+    COMMAND_SIZE,
     SWITCH,
     clientSetting('plainClients'),
     clientSetting('formerClients'),
@@ -78,15 +80,27 @@ export function clientSettingOf(
   return valueOfSetting(clientSetting(name), chosen);
 }
 
-/** The settings of `Host` that a test has chosen. `sessions` is the option of `cluster of`. */
+export function refusesUnsafeChanges(chosen: SettingValues): boolean {
+  return valueOfSetting(SWITCH, chosen) === 1;
+}
+
+/** What the bus carries: the `commandSizeMax` in `cluster of`. A node's own setting can only be lower. */
+export function largestCommand(ofCluster: SettingValues | undefined): number {
+  const most = ofCluster === undefined ? DEFAULT : valueOfSetting(COMMAND_SIZE, ofCluster);
+  return most === DEFAULT ? Infinity : most;
+}
+
+/** The settings of `Host` that a test has chosen for a node. */
 export function chosenLimits(
   chosen: SettingValues,
-  sessions: number | undefined,
+  { sessionsMax: sessions, ownSettings }: WorldSetup,
 ): Partial<HostSettings> {
   const limits = LIMITS.map((limit) => [limit.name, valueOfSetting(limit, chosen)] as const);
+  const size = Math.min(largestCommand(chosen), largestCommand(ownSettings));
   return {
     ...(sessions !== undefined && { sessionsMax: sessions, chosenSessionsMax: sessions }),
     ...Object.fromEntries(limits.filter(([, value]) => value !== DEFAULT)),
-    refusesUnsafeChanges: valueOfSetting(SWITCH, chosen) === 1,
+    ...(size < Infinity && { commandSizeMax: size }),
+    refusesUnsafeChanges: refusesUnsafeChanges(chosen),
   };
 }

@@ -7,12 +7,6 @@ import { isThenable, ServiceMistake, shown, shownValue, thrownMistake } from './
 
 export type Position = Pick<Entry, 'index' | 'term'>;
 
-/** What `read` or `rejects` says. If it throws, the request is refused, and `text` says why. */
-export interface Reply {
-  readonly isRefused: boolean;
-  readonly text: string;
-}
-
 const METHODS = ['apply', 'read', 'snapshot', 'restore'] as const;
 
 export class Instance {

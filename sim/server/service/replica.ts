@@ -3,7 +3,7 @@
 import type { Applied, StateMachine } from '../../../core/client/index.ts';
 import type { Entry } from '../../../core/index.ts';
 import { diagnose, repeatedResult } from './diagnose.ts';
-import type { Instance, Reply } from './instance.ts';
+import type { Instance } from './instance.ts';
 import { afterCommands, REJECTS_ADVICE, ServiceMistake, shown } from './mistake.ts';
 import {
   applyProbe,
@@ -67,19 +67,18 @@ export class Replica {
     return { outcome: seen.kind === 'done' ? 'done' : 'mismatch', value: seen.value };
   }
 
-  read(query: string): Reply {
+  read(query: string): string {
     this.noteCall('read', query);
-    const { kind, value } = this.look('read', readProbe(query));
-    return { isRefused: kind === 'throws', text: value };
+    return this.look('read', readProbe(query)).value;
   }
 
-  rejects(command: string): Reply | undefined {
+  rejects(command: string): string | undefined {
     if (!this.service.canReject) return undefined;
     this.noteCall('rejects', command);
     const { kind, value } = this.look('rejects', rejectsProbe(command));
     if (kind === 'accepts') return undefined;
-    if (kind === 'mismatch' && !this.rejected.has(command)) this.rejected.set(command, this.step);
-    return { isRefused: kind === 'throws', text: value };
+    if (!this.rejected.has(command)) this.rejected.set(command, this.step);
+    return value;
   }
 
   /** The state as text for `restore`: the user's snapshot, and the name of its step. */

@@ -20,6 +20,7 @@ import {
   complaintOf,
   isReachedBy,
 } from './command-checks.ts';
+import { plainStateOf } from '../custom-state-machine.ts';
 import { diagnose, replayed } from './diagnose.ts';
 import { Instance } from './instance.ts';
 import { ServiceMistake, shown } from './mistake.ts';
@@ -51,6 +52,9 @@ export class Service implements Copies {
   readonly root: Step;
   readonly emptyText: string;
   readonly canReject: boolean;
+  readonly isDurable: boolean;
+  /** Whether random runs need a workload. `defineStateMachine` also takes their usual requests, as text. */
+  readonly needsWorkload: boolean;
   /** The name of the state machine's class, by which tests name the service. */
   readonly name: string;
   /** By the name of each `sometimes`: whether a command has reached it. */
@@ -59,7 +63,6 @@ export class Service implements Copies {
   readonly requests = new Set<string>();
   lastCall: ServiceCall | undefined;
   private readonly checks: CommandChecks;
-  readonly isDurable: boolean;
   private readonly factory: StateMachineFactory;
   private readonly made = new WeakSet<object>();
   private readonly steps = new Map<string, Step>();
@@ -75,6 +78,7 @@ export class Service implements Copies {
     this.made.add(instance.machine);
     this.emptyText = instance.snapshot();
     this.canReject = instance.machine.rejects !== undefined;
+    this.needsWorkload = plainStateOf(instance.machine) === undefined;
     this.isDurable = instance.machine.applied !== undefined;
     const seen = brief({ kind: 'snapshot', value: '', text: this.emptyText });
     this.root = { id: '0', count: 0, parent: null, entry: null, seen };

@@ -326,10 +326,8 @@ function inLogOrder(
  */
 export function checkClientHistory(world: World): 'unknown' | undefined {
   if (!world.checker.checks('linearizability') || world.halted) return undefined;
-  if (world.setup.service !== undefined) checkServiceHistory(world, world.setup.service);
-  else if (world.setup.machine === undefined) return checkKeyValueHistory(world);
-  else
-    world.suspend('linearizability', 'the check knows only the built-in state machine', 'no-model');
+  if (world.setup.service === undefined) return checkKeyValueHistory(world);
+  checkServiceHistory(world, world.setup.service);
   return undefined;
 }
 

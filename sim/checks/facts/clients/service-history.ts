@@ -5,6 +5,7 @@ import type { Ended } from '../../../../core/client/index.ts';
 import type { Entry } from '../../../../core/index.ts';
 import { commandText } from '../../../common/command.ts';
 import { endpointName, isProbe, requestName } from '../../../common/endpoint.ts';
+import { isSameRequest } from '../../../common/packet.ts';
 import { firstUnexplained, type LogModel } from '../../../linearizability/index.ts';
 import type { Listener } from '../../../listener.ts';
 import { afterCommands, REJECTS_ADVICE, shown } from '../../../server/service/mistake.ts';
@@ -40,7 +41,27 @@ export function checkServiceHistory(world: World, service: Service): void {
   const log = pathTo(world.history.lastStep ?? service.root).map(({ entry }) => entry);
   const model = new ServiceModel(new Replica(service), log, answers, invocations);
   const culprit = firstUnexplained(answers, model);
-  if (culprit !== undefined) world.checks.rules.answeredWrongly(breachOf(world, culprit, model));
+  const breach = culprit ? breachOf(world, culprit, model) : appliedAfterRefusal(world, log);
+  if (breach !== undefined) world.checks.rules.answeredWrongly(breach);
+}
+
+/** A command whose client was told that it is useless to ask again, but which is in the applied history. */
+function appliedAfterRefusal({ history }: World, log: readonly Entry[]): Breach | undefined {
+  for (const { ended } of history.records) {
+    const { request, outcome, refusal, answeredBy, endedAt } = ended;
+    if (outcome.status !== 'error' || refusal?.reason !== 'refused' || !refusal.isFinal) continue;
+    const entry = log.find((one) => isSameRequest(one.request, request));
+    if (entry === undefined) continue;
+    return {
+      message: `${requestName(request)} sends ${shown(entry.command)} and is refused for good, but takes effect`,
+      expected: 'no effect of a command that has got a final refusal',
+      observed: `it is applied at index ${entry.index}`,
+      about: { requests: [request] },
+      request,
+      why: [`${endpointName(answeredBy)} refused it in tick ${endedAt}: ${refusal.why}`],
+    };
+  }
+  return undefined;
 }
 
 /** The answers to check, and by the name of each request, when it was first sent. */
@@ -111,13 +132,10 @@ class ServiceModel implements LogModel<Answer> {
 
   explains({ ended: { operation, outcome } }: Answer): boolean {
     const { ask } = operation;
-    if (ask.kind === 'read') {
-      const { isRefused, text } = this.replica.read(ask.query);
-      return !isRefused && text === outcome.value;
-    }
+    if (ask.kind === 'read') return this.replica.read(ask.query) === outcome.value;
     // The text of a rejection may change. That the command never takes effect, `Replica` checks.
     if (ask.kind !== 'command' || outcome.status === 'ok') return false;
-    return this.replica.rejects(commandText(ask.command))?.isRefused === false;
+    return this.replica.rejects(commandText(ask.command)) !== undefined;
   }
 
   /** What the copy says instead of an answer, as a clause. */
@@ -129,8 +147,7 @@ class ServiceModel implements LogModel<Answer> {
       const what = answer.ended.outcome.status === 'ok' ? 'apply' : 'apply or reject';
       return `does not ${what} that command while the request is in progress`;
     }
-    const { isRefused, text } = this.replica.read(ask.query);
-    const last = `${isRefused ? 'throws' : 'answers'} ${shown(text)}`;
+    const last = `answers ${shown(this.replica.read(ask.query))}`;
     return `never gives that answer while the request is in progress; at its end, ${afterCommands(this)}, the copy ${last}`;
   }
 }
