@@ -71,6 +71,13 @@ export function librarySettingsOf(test: {
   };
 }
 
+/** Before 2.0, no client asked for a session. That takes a round trip, which would shift every later line. */
+export function hostSettingsOf(test: {
+  readonly writtenIn?: EditionName | undefined;
+}): Partial<WorldSetup> {
+  return isBefore('2.0', test.writtenIn) ? { hasPlainClients: true } : {};
+}
+
 function isBefore(later: EditionName, edition: EditionName | undefined): boolean {
   return edition !== undefined && isNewerVersion(later, edition);
 }

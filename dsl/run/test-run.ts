@@ -20,7 +20,7 @@ import {
   Unsupported,
   World,
 } from '../../sim/index.ts';
-import { librarySettingsOf } from '../migrations/scenarios.ts';
+import { hostSettingsOf, librarySettingsOf } from '../migrations/scenarios.ts';
 import { statementKinds } from '../statements/kinds.ts';
 import type { Action, Statement } from '../syntax/ast.ts';
 import { parseStatement } from '../syntax/parse-file.ts';
@@ -571,7 +571,7 @@ function initialRunState(test: TestCase, options: RunOptions, seed: string): Run
   const isOnHost = usesHost(test, options);
   const world = new World({
     ...setupFor(test, isOnHost ? HOST : raft?.about),
-    ...(isOnHost && { usesHost: true }),
+    ...(isOnHost && { usesHost: true, ...hostSettingsOf(test) }),
     seed,
     edition: test.edition ?? options.edition,
     ...(raft !== undefined && librarySettingsOf(test)),

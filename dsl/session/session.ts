@@ -476,7 +476,13 @@ export class Session {
 
   private exceedsHost({ test, statements }: SessionEntry): boolean {
     if (test === null || this.run?.scope.world.setup.usesHost !== true) return false;
-    return whyNotOnHost({ ...test, statements }) !== undefined;
+    // Whether an `add` reuses an id depends on the lines above it.
+    const adds = statements.some(({ action }) => ['add', 'replace'].includes(action.kind));
+    const above = adds
+      ? this.entries.slice(this.entries.findLastIndex(({ begins }) => begins > 0))
+      : [];
+    const all = [...above.flatMap((entry) => entry.statements), ...statements];
+    return whyNotOnHost({ ...test, statements: all }) !== undefined;
   }
 
   /** Queues the test so far again, to run as its scenario would once that has a line which `Host` lacks. */

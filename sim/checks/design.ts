@@ -34,6 +34,10 @@ export const DESIGN_TRAITS = {
     has: ({ can }: Implementation) => can.has('core'),
     otherwise: 'Whitewater does this itself for a library, so the library cannot break it',
   },
+  host: {
+    has: ({ isHost }: Implementation) => isHost === true,
+    otherwise: 'only `Host` promises this',
+  },
   'opaque-writes': {
     has: (about: Implementation) => !isReported(about, 'writes'),
     otherwise: 'its log is known, so the rules about entries cover this',

@@ -31,7 +31,7 @@ export function clientOfFormerCluster(salt: Salt, now: number): SessionClient {
   for (let tick = now - TICKS_MAX; tick < now && out.ended.length === 0; tick++) {
     host.tick();
     client.advance(tick, [0], PATIENCE, out);
-    for (let next; (next = out.requests.shift()); ) {
+    for (let next; (next = out.requests.shift());) {
       const { request, ask } = next;
       host.serve(request, ask, (answer) => {
         if (answer !== null) client.receive(0, request, answer, tick, [0], PATIENCE, out);

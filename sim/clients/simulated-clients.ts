@@ -41,7 +41,9 @@ const NODE_IDS_BY_COUNT: (readonly NodeId[] | undefined)[] = [];
 export function clientOf(world: World, number: number): Client {
   let client = world.clients.get(number);
   if (client === undefined) {
-    client = usesLibrary(world, number) ? hostClientOf(world, number) : new Client(number, Infinity);
+    client = usesLibrary(world, number)
+      ? hostClientOf(world, number)
+      : new Client(number, Infinity);
     world.clients.set(number, client);
   }
   return client;
@@ -56,7 +58,7 @@ function hostClientOf({ setup, seed, now }: World, number: number): HostClient {
   const isUpTo = (name: 'plainClients' | 'formerClients'): boolean =>
     number > 0 && number <= clientSettingOf(name, setup.ownSettings);
   let library: Library = new SessionClient();
-  if (isUpTo('plainClients')) library = new Client(number);
+  if (setup.hasPlainClients === true || isUpTo('plainClients')) library = new Client(number);
   else if (isUpTo('formerClients'))
     library = clientOfFormerCluster(saltOf(seed, `former cluster/${number}`), now);
   return new HostClient(number, library, clientSettingOf('clientRestarts', setup.ownSettings));
@@ -126,7 +128,9 @@ export function deliverToClient(world: World, response: ClientResponse): void {
   const { carefulOperator } = world;
   if (!answer.ok) noteRefusal(world, from, request, answer);
   if (client instanceof HostClient)
-    return client.hears(request) && sent ? receive(world, client, from, sent.request, answer) : undefined;
+    return client.hears(request) && sent
+      ? receive(world, client, from, sent.request, answer)
+      : undefined;
   if (carefulOperator === null || outstanding?.request.sequence !== request.sequence)
     return receive(world, client, from, request, answer);
   const meant = carefulOperator.interpret(client, from, answer);

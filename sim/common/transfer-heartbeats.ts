@@ -16,7 +16,8 @@ export function isOfTransferHeartbeat(packet: Packet): boolean {
 /** Call this with the output of a node that has handled a leader's request. */
 export function noteResponseTo(request: Packet, out: Output): void {
   if (request.kind !== 'snapshot-request' || !isOfTransferHeartbeat(request)) return;
-  for (const message of [...out.messages, ...out.messagesAfterWrite]) noteResponse(request, message);
+  for (const message of [...out.messages, ...out.messagesAfterWrite])
+    noteResponse(request, message);
 }
 
 export function noteResponse(request: Packet, response: Packet): void {

@@ -83,7 +83,9 @@ export function crashKeeping(world: World, id: NodeId, kept: WriteParts): boolea
       `its \`writeOrder\` is \`${writeOrder}\`, so no crash leaves only these parts`,
     );
   // The write of a `Host` is atomic, so any part stands for all of it.
-  const isAnyKept = Object.entries(kept).some(([name, part]) => part && all[name as keyof WriteParts]);
+  const isAnyKept = Object.entries(kept).some(
+    ([name, part]) => part && all[name as keyof WriteParts],
+  );
   if (isAnyKept) server.host?.storeWrite();
   splitWrite(disk, kept);
   const write = disk.completeWrite();

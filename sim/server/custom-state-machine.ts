@@ -59,9 +59,13 @@ function machineOf<State>(own: OwnStateMachine<State>, initial: string): StateMa
     apply({ command }: { readonly command: string }): Applied {
       const { state, answer = '', mismatch } = checkApplyResult(own.apply(machine[STATE], command));
       if (stateText(machine[STATE]) !== text)
-        throw new TypeError('it has changed the state that it was given, but must return a new one');
+        throw new OwnCodeFailure(
+          `the state machine changed the state it was given when it applied ${JSON.stringify(command)}, but \`apply\` must return a new one`,
+        );
       if (typeof answer !== 'string')
-        throw new TypeError(`its answer must be a string, but is ${kindOf(answer)}`);
+        throw new OwnCodeFailure(
+          `the state machine must answer with a text, but apply ${JSON.stringify(command)} answered with ${kindOf(answer)}`,
+        );
       text = plainText(state);
       machine[STATE] = state;
       return { outcome: mismatch === true ? 'mismatch' : 'done', value: answer };
@@ -99,7 +103,9 @@ function stateText(state: unknown): string {
 function checkApplyResult<Result extends object>(applied: Result): Result {
   const returned: unknown = applied;
   if (typeof returned === 'object' && returned !== null && 'state' in returned) return applied;
-  throw new TypeError(`it must return { state, answer } at once, and returned ${kindOf(returned)}`);
+  throw new OwnCodeFailure(
+    `the state machine's apply must return { state, answer } at once, and returned ${kindOf(returned)}`,
+  );
 }
 
 /** Describes the first part of a value that JSON cannot hold; undefined if there is none. */

@@ -439,7 +439,11 @@ function fitsChecksum({ log }: Node, entry: Entry): boolean {
   return previous === undefined || entry.checksum === checksumAfter(previous, entry);
 }
 
-function retireForCorruptEntry(world: World, server: Server, { index }: Pick<Entry, 'index'>): void {
+function retireForCorruptEntry(
+  world: World,
+  server: Server,
+  { index }: Pick<Entry, 'index'>,
+): void {
   crashNode(world, server, `it read entry ${index} to apply it`);
   const reason = `its entry ${index} does not fit its checksum`;
   retire(world, server, { condition: 'corrupt', during: 'apply', reason });

@@ -126,11 +126,7 @@ export class StateMachine {
    * The inverse of `toText`, for the same service. The result takes over the user's object from
    * `replaced`, which must not be used again.
    */
-  static ofText(
-    text: string,
-    service?: Service,
-    replaced?: StateMachine,
-  ): StateMachine {
+  static ofText(text: string, service?: Service, replaced?: StateMachine): StateMachine {
     const read = JSON.parse(text) as {
       data: string | null;
       lastApplied: number;

@@ -701,7 +701,7 @@ describe('a custom state machine', () => {
     expect(cluster.leader?.machineState).toEqual({ sum: 4 });
   });
 
-  it('works in scenarios, whose notes say what is not checked', () => {
+  it('works in scenarios, whose answers are checked', () => {
     const text =
       'cluster of 3\ntick until one leader\nclient 2 3\ntick 20\nexpect error cas-mismatch: client 1 writes x = 5\ntick 20\n';
     const { passed, report } = runScenario(
@@ -709,8 +709,7 @@ describe('a custom state machine', () => {
       { stateMachine: counter },
     );
     expect(report).toMatchInlineSnapshot(`
-      "passed  scenario.raft:1  test at line 1  (70 ticks, seed 1, hash ad746a89cc32259b)
-        note: linearizability is not checked: the check knows only the built-in state machine
+      "passed  scenario.raft:1  test at line 1  (74 ticks, seed 1, hash 432d55e2833a544f)
       on the built-in Raft"
     `);
     expect(passed, report).toBe(true);
@@ -725,7 +724,7 @@ describe('a custom state machine', () => {
     });
     const cluster = led({ stateMachine: throwing });
     const failure = thrownBy(() => cluster.client(1).send('go').wait());
-    expect(failure.message).toMatchSnapshot();
+    expect(failure.message).toContain("the state machine's apply throws: out of order");
     const changing = defineStateMachine<string[]>({
       initial: [],
       apply: (state, command) => {

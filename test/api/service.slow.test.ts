@@ -349,12 +349,12 @@ describe('answers are checked against one copy', () => {
     );
     expect(failure.property).toBe('linearizability');
     expect(failure.message.split('\n\n').slice(0, 2).join('\n\n')).toMatchInlineSnapshot(`
-      "c2.1 sends "acquire a bob" and gets the mismatch "held", which one copy of the state machine does not explain
+      "c2.2 sends "acquire a bob" and gets the mismatch "held", which one copy of the state machine does not explain
 
       violates  linearizability (M. Herlihy, J. Wing, 1990), at line 9
       level     user-visible failure
       observed  that copy does not apply or reject that command while the request is in progress
-      why       c2.1 was sent in tick 47, and answered by n0 in tick 49
+      why       c2.2 was sent in tick 56, and answered by n0 in tick 60
                 a leader calls rejects on its own state, which may be stale, so rejects may turn down
                   only what no later state accepts; test all other conditions in apply"
     `);
@@ -418,7 +418,10 @@ describe('bad input', () => {
     ['service throws: out of order', { service: fail }],
     ['write service: () =>', { stateMachine: shared }],
     ['write service: () =>', { stateMachine: () => new Locks() }],
-    ['either service or', { ...locksWith({}), stateMachine: defineStateMachine({ initial: 0, apply: fail }) }],
+    [
+      'either service or',
+      { ...locksWith({}), stateMachine: defineStateMachine({ initial: 0, apply: fail }) },
+    ],
     ['restore must be a function', locksWith({ restore: undefined })],
     ['apply must not be async', locksWith({ apply: async () => undefined })],
     ['snapshot must return a string', locksWith({ snapshot: () => ({}) })],

@@ -4,6 +4,7 @@ import * as core from '../../core/index.ts';
 import { parseFile, type RunOptions, type TestResult, TestRun } from '../../dsl/index.ts';
 import {
   CORE,
+  defineStateMachine,
   type Implementation,
   type PropertyId,
   type AdapterReport,
@@ -35,11 +36,15 @@ export interface Case {
   readonly adapter?: (answer: object, call: Call) => object;
   /** Set if it needs a whole server with a view. */
   readonly server?: Shape;
+  /** Set if it needs `Host`. */
+  readonly isOnHost?: boolean;
   /** Set if its adapter reports only this. */
   readonly reports?: readonly AdapterReport[];
   /** The built-in Raft's own assertions stop the run. Otherwise only the rules can find the bug. */
   readonly isStrict?: boolean;
 }
+
+const STATELESS = defineStateMachine({ initial: 0, apply: (state) => ({ state }) });
 
 export type Path = 'fast' | 'general' | 'adapter';
 
@@ -79,6 +84,7 @@ export function runCase(one: Case, path: Path = 'fast', options: RunOptions = {}
   let hasBegun = false;
   const run: TestRun = new TestRun(tests[0], {
     raft,
+    ...(one.isOnHost && { stateMachine: STATELESS }),
     plan: true,
     lenient: one.isStrict !== true,
     disabled: one.off ?? [],

@@ -1,6 +1,11 @@
 // Which host runs the user's service: `Host`, unless the test needs something that only the simulated one has.
 
-import { HOST, type Implementation } from '../../../sim/index.ts';
+import { HOST, type Implementation, Unsupported } from '../../../sim/index.ts';
+import type { Operand } from '../../syntax/ast.ts';
+import { reachableStatements } from '../../syntax/each-statement.ts';
+import { operandText } from '../../syntax/operands.ts';
+import { nodeIndex } from '../../syntax/vocabulary.ts';
+import { clusterSetup } from '../setup.ts';
 import type { TestCase } from '../../syntax/test-case.ts';
 import { type RunOptions, serviceOf } from '../run-options.ts';
 import { missingFeaturesFor } from './requirements.ts';
@@ -20,5 +25,20 @@ export function usesHost(test: TestCase, options: RunOptions): boolean {
 /** The first thing that a test needs and `Host` lacks. */
 export function whyNotOnHost(test: TestCase): string | undefined {
   const lacks = [...missingFeaturesFor(test, HOST, false)];
-  return lacks.find(({ code }) => !code.startsWith('setting-'))?.reason;
+  const lack = lacks.find(({ code }) => !code.startsWith('setting-'));
+  return lack?.reason ?? (reusesId(test) ? Unsupported.of('reused-ids').message : undefined);
+}
+
+/** Whether a line adds a node that was a member before. A recorded run has such lines only to be refused. */
+function reusesId(test: TestCase): boolean {
+  if (test.plan) return false;
+  const { nodes, learners = 0 } = clusterSetup(test);
+  const idOf = (node: Operand): number => nodeIndex(operandText(node)) ?? NaN;
+  const gone = new Set<number>();
+  return reachableStatements(test.statements, test.define).some(({ action }) => {
+    if (action.kind === 'remove' || action.kind === 'replace') gone.add(idOf(action.node));
+    if (action.kind !== 'add' && action.kind !== 'replace') return false;
+    const id = idOf(action.kind === 'add' ? action.node : action.by);
+    return id < nodes + learners || (id >= 0 && gone.has(id));
+  });
 }

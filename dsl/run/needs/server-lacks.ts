@@ -52,7 +52,8 @@ function missingHostFeature(action: Action): Lack | undefined {
   if ('statement' in action) return missingHostFeature(action.statement.action);
   if (['pauseApply', 'applyNext', 'applyLags', 'retryReads'].includes(action.kind))
     return { code: 'host-itself', reason: 'it applies entries and asks for reads by itself' };
-  const isLacking = ({ text }: { readonly text: string }): boolean => FAULTS_BEYOND_HOST.includes(text.toLowerCase());
+  const isLacking = ({ text }: { readonly text: string }): boolean =>
+    FAULTS_BEYOND_HOST.includes(text.toLowerCase());
   if (action.kind === 'runRandom' && action.faults.some(isLacking))
     return { code: 'host-faults', reason: 'it cannot have all of these faults' };
   if (action.kind !== 'set' || action.target.names.at(0)?.text.toLowerCase() !== 'noop')

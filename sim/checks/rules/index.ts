@@ -57,6 +57,7 @@ export * from './heeds-candidate.ts';
 export * from './new-term.ts';
 export * from './steps-down-with-quorum.ts';
 export * from './impossible-changes.ts';
+export * from './unsafe-change.ts';
 export * from './orders-non-voter.ts';
 export * from './promoted-too-early.ts';
 export * from './snapshot-content.ts';

@@ -30,8 +30,7 @@ export function hostedRaft(world: World): Raft {
     compactLog: (node, upTo) => steer(node, (own, out) => core.compactLog(own, upTo, out)),
     campaign: (node, manner) => steer(node, (own, out) => core.campaign(own, manner, out)),
     forgetLeader: (node) => steer(node, core.forgetLeader),
-    reportUnreachable: (node, peer) =>
-      steer(node, (own) => core.reportUnreachable(own, peer)),
+    reportUnreachable: (node, peer) => steer(node, (own) => core.reportUnreachable(own, peer)),
     setElectionTimeout: (node, ticks) => steer(node, (own) => core.setElectionTimeout(own, ticks)),
     setOptions: (node, options) => steer(node, (own) => CORE.setOptions(own, options)),
     damageEntry: (node, entry) => steer(node, (own) => CORE.damageEntry(own, entry)),

@@ -33,7 +33,13 @@ const LIMITS = (
     ['snapshotLogSizeMin', 1, 3000],
     ['snapshotSizePerTick', 20, 500],
   ] satisfies [keyof HostSettings, min: number, max: number, percent?: number][]
-).map(([name, min, max, percent = 40]): OwnSetting => ({ name, min, max, usual: DEFAULT, percent }));
+).map(([name, min, max, percent = 40]): OwnSetting => ({
+  name,
+  min,
+  max,
+  usual: DEFAULT,
+  percent,
+}));
 
 const COMMAND_SIZE = { name: 'commandSizeMax', min: 10, max: 30, usual: DEFAULT, percent: 8 };
 const SWITCH: OwnSetting = { name: 'refusesUnsafeChanges', min: 0, max: 1, usual: 1, percent: 40 };
@@ -58,6 +64,7 @@ const LACKS: readonly Capability[] = ['read-only-peers', 'recovery', 'reused-ids
 export const HOST: Implementation = {
   ...CORE.about,
   name: 'Host',
+  version: 'of whitewater/core',
   isHost: true,
   can: new Set([...CORE.about.can].filter((one) => !LACKS.includes(one))),
   fixed: { noOp: true },

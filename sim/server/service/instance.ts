@@ -3,6 +3,7 @@
 
 import type { Applied, StateMachine } from '../../../core/client/index.ts';
 import type { Entry } from '../../../core/index.ts';
+import { OwnCodeFailure } from '../custom-state-machine.ts';
 import { isThenable, ServiceMistake, shown, shownValue, thrownMistake } from './mistake.ts';
 
 export type Position = Pick<Entry, 'index' | 'term'>;
@@ -70,6 +71,7 @@ export class Instance {
     try {
       return run();
     } catch (error) {
+      if (error instanceof OwnCodeFailure) throw error;
       throw thrownMistake(`the state machine's ${method}`, call(), error);
     }
   }

@@ -65,6 +65,14 @@ export const MEMBERS = {
       out.messages.push({ kind: 'timeout-now', from: 0, to: 3, id: 0, term: 1 }),
     ),
   },
+  'unsafe-change': {
+    given: 'cluster of 3; elect 0; crash 1; tick 30',
+    lines: 'add 3; crash 3; tick 30',
+    isOnHost: true,
+    hostBug({ nodes: [{ host }] }) {
+      host!.host['host']['contacts'].missingFromQuorum = () => [];
+    },
+  },
   'promoted-too-early': {
     given: `cluster of 1 with jointConsensus off; ${ELECT}; add 1 as learner; isolate 1; tick 9`,
     bug: changesTo([0, 1]),
