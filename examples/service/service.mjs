@@ -6,15 +6,14 @@ export const service = () => new Locks();
 
 const pick = (random, items) => items[Math.floor(random() * items.length)];
 const LOCKS = ['a', 'b', 'c'];
+const isGrant = ({ command, outcome }) => command.startsWith('acquire') && outcome === 'done';
 
 export const workload = {
   command(random, client, { now, answers }) {
-    const won = answers.filter(
-      (one) => one.command.startsWith('acquire') && one.outcome === 'done',
-    );
-    if (won.length === 0 || random() < 0.5) return `acquire ${pick(random, LOCKS)} ${now}`;
+    const grants = answers.filter(isGrant);
+    if (grants.length === 0 || random() < 0.5) return `acquire ${pick(random, LOCKS)} ${now}`;
     // Mostly the newest token, and sometimes an older one.
-    const { command, value } = random() < 0.8 ? won.at(-1) : pick(random, won);
+    const { command, value } = random() < 0.8 ? grants.at(-1) : pick(random, grants);
     return `release ${command.split(' ')[1]} ${value}`;
   },
   query: (random) => pick(random, LOCKS),
@@ -23,10 +22,10 @@ export const workload = {
 export const invariants = [
   {
     name: 'tokens grow',
-    afterCommand({ before, command, outcome, value, after }) {
-      if (!command.startsWith('acquire') || outcome !== 'done') return;
-      if (Number(value) <= before.lastToken || Number(value) !== after.lastToken)
-        return `token ${value} follows token ${before.lastToken}`;
+    afterCommand({ command, outcome, value, earlier }) {
+      const last = earlier.findLast(isGrant)?.value ?? 0;
+      if (isGrant({ command, outcome }) && Number(value) <= Number(last))
+        return `token ${value} follows token ${last}`;
     },
   },
   {
@@ -38,6 +37,15 @@ export const invariants = [
         if (after.holders.get(lock)?.token !== token && !(lock === named && mayEnd))
           return `token ${token} has lost ${lock}`;
       }
+    },
+  },
+  {
+    name: 'a free lock is granted, for 30 ticks',
+    afterCommand({ before, command, outcome, after }) {
+      const [verb, lock, now] = command.split(' ');
+      if (verb !== 'acquire' || before.holders.get(lock)?.until > Number(now)) return;
+      if (outcome !== 'done' || after.holders.get(lock).until !== Number(now) + 30)
+        return `${lock} was free`;
     },
   },
   {
@@ -53,9 +61,7 @@ export const sometimes = [
   {
     name: 'a lease runs out',
     afterCommand: ({ before, command, outcome }) =>
-      command.startsWith('acquire') &&
-      outcome === 'done' &&
-      before.holders.has(command.split(' ')[1]),
+      isGrant({ command, outcome }) && before.holders.has(command.split(' ')[1]),
   },
   { name: 'a stale token is refused', afterCommand: ({ value }) => value === 'stale token' },
 ];

@@ -13,11 +13,14 @@ import {
 } from './mistake.ts';
 import { firstDifference, type Observation } from './observation.ts';
 
-/** A command that was applied, with its result. `before` and `after` are copies of the state machine. */
+/** A command that was applied, with its result. */
 export interface AppliedCommand<Machine = unknown> extends Applied {
   readonly command: string;
+  /** Copies of the state machine. */
   readonly before: Machine;
   readonly after: Machine;
+  /** All commands before this one, in the order of the log. */
+  readonly earlier: readonly (Applied & { readonly command: string })[];
 }
 
 /** An invariant that is checked once for each command, in the order of the log. */

@@ -14,6 +14,7 @@ import type { StateMachine } from '../../../core/client/index.ts';
 import type { Entry } from '../../../core/index.ts';
 import { foldNumber, foldText } from '../../common/determinism/hash.ts';
 import {
+  type AppliedCommand,
   BrokenInvariant,
   type CommandChecks,
   commandLines,
@@ -33,7 +34,7 @@ import {
   SNAPSHOT_PROBE,
 } from './observation.ts';
 import type { Replica } from './replica.ts';
-import { type Copies, relived, type Step } from './step.ts';
+import { type Copies, pathTo, relived, type Step } from './step.ts';
 
 /** A function that returns a new, empty state machine, of the type that `Host` takes. */
 export type StateMachineFactory = () => StateMachine;
@@ -155,8 +156,15 @@ export class Service implements Copies {
     const open = sometimes.filter(({ name }) => this.reached.get(name) === false);
     if (invariants.length + open.length === 0) return;
     const { machine: before } = this.restored(parent, parent.text);
-    const outcome = seen.kind === 'done' ? 'done' : 'mismatch';
-    const applied = { command, outcome, value: seen.value, before, after } as const;
+    let earlier: AppliedCommand['earlier'] | undefined;
+    const applied: AppliedCommand = {
+      ...resultOf(command, seen),
+      before,
+      after,
+      get earlier() {
+        return (earlier ??= pathTo(parent).map((one) => resultOf(one.entry.command, one.seen)));
+      },
+    };
     for (const invariant of invariants) {
       const { name } = invariant;
       const complaint = complaintOf(name, () => invariant.afterCommand(applied));
@@ -173,6 +181,10 @@ export class Service implements Copies {
     const seen = observe(SNAPSHOT_PROBE, relived(this, [before, life]));
     if (seen.text !== text) throw diagnose(this, { step, text, probe: SNAPSHOT_PROBE, seen, life });
   }
+}
+
+function resultOf(command: string, { kind, value }: Observation) {
+  return { command, outcome: kind === 'done' ? 'done' : 'mismatch', value } as const;
 }
 
 /** The first class that has `apply`, so that a subclass with a bug or with its fix is the same service. */
