@@ -99,7 +99,8 @@ export function resolveReplayId(
     if (expected === undefined || hash.startsWith(expected)) return;
     const upgrade = version === packageVersion() ? '' : ', Whitewater';
     const cause =
-      why ?? `the Raft${upgrade}, the checks or the list of known bugs must have changed`;
+      why ??
+      `the ${service === undefined ? 'Raft' : 'service'}${upgrade}, the checks or the list of known bugs must have changed`;
     const warning = `this is another run than the replay id names, whose hash begins with ${expected}, so a pass shows no fix; ${cause}`;
     expected = undefined;
     warnings.push(warning);

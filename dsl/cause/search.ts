@@ -66,6 +66,8 @@ export function* findCause(
   if (first === undefined || !canHaveCause) return result;
   if (first.difference !== undefined || first.doubt !== undefined) return result;
   if (first.secondRun !== undefined) return result;
+  // The report has the command that a service fails on. Any edit only changes whether a run gets there.
+  if (first.isOfService) return result;
   // The Raft does not implement replication yet, so no line of the test is to blame.
   if (first.suggestedStage?.stage === 'elections') return result;
   // Every rerun would repeat the whole exploration, and the scenario that `explore` finds is already minimal.

@@ -1,7 +1,6 @@
 // The steps of a fuzz session, wherever its runs are made: run the saved scenarios, make the runs,
 // and then shrink and report the bugs.
 
-import { unreachedIn } from '../../../sim/index.ts';
 import { REPEATED_TIMEOUTS_MESSAGE } from '../../system/execute.ts';
 import { EXIT_STATUS, type ExitStatus, UsageError } from '../../system/exit.ts';
 import { FailureFolder } from '../../system/failures/folder.ts';
@@ -36,6 +35,7 @@ import type { SavedAndKnownBugChecker } from './examiner.ts';
 import { SessionBugs } from './findings.ts';
 import type { FuzzOptions } from './options.ts';
 import type { FuzzReporter, FuzzSessionSummary } from './reports/report.ts';
+import { missedSometimes } from './reports/service-lines.ts';
 import { withSampledRuns } from './progress/resume.ts';
 import { findRateIncreases, missingRatesAdvice } from './known/rises.ts';
 import { makeRuns, type RangeRunner } from './runs.ts';
@@ -110,7 +110,7 @@ export async function runSession(
     internal: different.length > 0,
     failed:
       isUncovered ||
-      (!isShard && session.tests === undefined && unreachedIn(totals.service).length > 0) ||
+      missedSometimes(totals, session, isShard).length > 0 ||
       (risen.length > 0 && known?.recorded === undefined) ||
       earlier.failingOnOtherSeeds > 0 ||
       (totals.failed + savedFailing > 0 && !isListed),

@@ -146,10 +146,8 @@ async function missingOptionsFor(
   const isSame =
     formatRaftIdentity(await raftIdentityOf(subject, whole.identity.version)) === theirs;
   if (isSame && subject.names.known === whole.campaign.known) return null;
-  if (whole.campaign.service !== undefined && !isSame) {
-    const hint = 'merge them in the folder of their project';
-    throw new UsageError(`the shards tested ${theirs}, but this command tests ${ours}`, hint);
-  }
+  const { service } = whole.campaign;
+  if (service !== undefined && !isSame) return `a project file that names the service ${service}`;
   const needed = commandLineWithOptions('', {
     ...placeholderOptionsOf(whole),
     builtIn: project !== undefined,

@@ -41,7 +41,7 @@ export function missingOwnCode(
   return {
     headline: 'The test cannot run',
     isOfService: true,
-    span,
+    span: { ...span, column: 1 },
     message: `nothing was tested: this test needs the ${kind} ${quoted(text)}`,
     expected: `the ${kind} ${quoted(text)}`,
     observed: present.length === 0 ? `no ${kind}` : `only ${present.map(quoted).join(', ')}`,

@@ -37,7 +37,9 @@ export function* simplifyLines(search: ShrinkSearch): ShrinkPass {
 /** Returns whether the line has become simpler. */
 function* simplifyLine({ current, reproducer }: ShrinkSearch, at: number): ShrinkPass<boolean> {
   const old = current.lines[at];
-  const texts = reproducer.isFrugal ? cheapSimplifications(old) : simplerTexts(old);
+  // The requests to a service keep their client and their text.
+  const isCheap = reproducer.isFrugal || (reproducer.hasService && verbOf(old) === 'client');
+  const texts = isCheap ? cheapSimplifications(old) : simplerTexts(old);
   for (const line of parseValidLines(current, [...plainerTexts(old), ...texts])) {
     // Skip a shorthand whose standard form has more words: it parses, but is no easier to read.
     if (wordsIn(actionText(line.action)).length > wordsIn(line.text).length) continue;

@@ -2,9 +2,25 @@
 
 import { neverDoneNotes, outcomeRows, unreachedIn } from '../../../../sim/index.ts';
 import { counted, printable, renderTable, type Style } from '../../../../sim/view/index.ts';
-import type { FuzzTotals } from '../schemas.ts';
+import type { FuzzSession, FuzzTotals } from '../schemas.ts';
 
-export function serviceLines({ service, failed }: FuzzTotals, style: Style): string[] {
+/**
+ * The `sometimes` that fail a session. A failure ends its run, so it may be all that keeps the runs
+ * from getting further. `fuzz FILE` draws no commands, and a shard has only some of the runs.
+ */
+export function missedSometimes(
+  { service, failed }: FuzzTotals,
+  { tests }: FuzzSession,
+  isShard: boolean,
+): string[] {
+  return failed > 0 || tests !== undefined || isShard ? [] : unreachedIn(service);
+}
+
+export function serviceLines(
+  { service, failed }: FuzzTotals,
+  missed: readonly string[],
+  style: Style,
+): string[] {
   if (service === undefined) return [];
   const [titles = [], ...rows] = outcomeRows(service);
   const columns = titles.map((title, at) => ({
@@ -12,22 +28,21 @@ export function serviceLines({ service, failed }: FuzzTotals, style: Style): str
     cell: (row: readonly string[]): string => printable(row.at(at) ?? ''),
     align: at === 0 ? ('left' as const) : ('right' as const),
   }));
-  const points = Object.entries(service.sometimes).map(([name, runs]) =>
-    runs > 0
-      ? `sometimes ${printable(name)}: ${counted(runs, 'run')}`
-      : style.bad(`sometimes ${printable(name)}: never reached`),
-  );
+  const points = Object.entries(service.sometimes).flatMap(([name, runs]) => {
+    const label = `sometimes ${printable(name)}`;
+    if (missed.includes(name)) return style.bad(`${label}: never reached`);
+    return runs > 0 ? `${label}: ${counted(runs, 'run')}` : [];
+  });
   const hints = [
-    ...neverDoneNotes(service),
-    ...(unreachedIn(service).length > 0
+    ...(failed > 0 ? [] : neverDoneNotes(service)),
+    ...(missed.length > 0
       ? ['no command did what a `sometimes` asks for: make the workload lead there, or add --runs']
       : []),
   ];
-  return [
+  const lines = [
     ...(rows.length > 0 ? renderTable(columns, rows, style) : []),
     ...points,
-    // A failure ends its run, so it may be all that keeps the runs from getting further.
-    ...(failed > 0 ? [] : hints.map((hint) => style.remark(`hint: ${printable(hint)}`))),
-    '',
+    ...hints.map((hint) => style.remark(`hint: ${printable(hint)}`)),
   ];
+  return lines.length > 0 ? [...lines, ''] : [];
 }

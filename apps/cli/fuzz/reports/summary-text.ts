@@ -2,7 +2,6 @@
 
 import { dirname } from 'node:path';
 import { activityText } from '../../../../dsl/index.ts';
-import { unreachedIn } from '../../../../sim/index.ts';
 import {
   commandName,
   counted,
@@ -33,7 +32,7 @@ import { runSpecAt } from '../session.ts';
 import { shardText } from '../shard.ts';
 import { REPORT_PHRASES } from '../../report/phrases.ts';
 import type { FuzzSessionStartInfo, FuzzSessionSummary } from './report.ts';
-import { serviceLines } from './service-lines.ts';
+import { missedSometimes, serviceLines } from './service-lines.ts';
 import { testedRaftName } from './subject-name.ts';
 import { sessionHashText, passedRunCount, timedOutRunCount, timedOutText } from '../totals.ts';
 import { type InjectionPointCounts, formatInjectionPointCounts } from '../variants/moments.ts';
@@ -66,12 +65,13 @@ export interface SummaryContext {
 export function fuzzSummaryLines(summary: FuzzSessionSummary, context: SummaryContext): string[] {
   const { head, printed, style, width } = context;
   const { knownFindings, ruleWarnings, commonCause } = summary;
+  const missed = missedSometimes(summary.totals, summary.session, head.shard !== undefined);
   const account =
     head.verbose === true
       ? [...exemptionLines(summary), ...caveatLines(summary)]
       : caveatLines({ gaps: [], knownFindings, optionNotes: summary.optionNotes });
   const before = [
-    ...serviceLines(summary.totals, style),
+    ...serviceLines(summary.totals, missed, style),
     ...tooFrequentBugBlocks(knownFindings).flatMap(([title, ...rest]) => [
       style.bad(`✗ ${title}`),
       ...rest,
@@ -112,7 +112,7 @@ function runCountsLine(
   const passed = passedRunCount(totals);
   const risen = tooFrequentCountText(summary.knownFindings);
   const warned = summary.ruleWarnings?.length ?? 0;
-  const unreached = totals.failed > 0 ? 0 : unreachedIn(totals.service).length;
+  const unreached = missedSometimes(totals, session, head.shard !== undefined).length;
   const files = (count: number): string => counted(count, 'saved scenario');
   const parts = [
     passed > 0 && style.good(`${grouped(passed)} passed`),
