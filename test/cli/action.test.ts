@@ -129,6 +129,16 @@ describe.skipIf(process.platform === 'win32')('the action', () => {
     expect(log).toContain(` ${words} `);
   });
 
+  slow.test('tests a service without `check-adapter` and the suite', async () => {
+    const files = { 'whitewater.config.json': '{ "service": "./a.mjs" }' };
+    const answers = { 'check-adapter': 'return 2', suite: 'return 2', fuzz: 'echo "$@"' };
+    const inputs = { adapter: '', tests: 'a.raft', 'one-more-fault': '5' };
+    const { log, status } = await ran(repository(files, answers), inputs);
+    expect(log).toContain(' fuzz --fresh ');
+    expect(log).toContain(' fuzz a.raft --fresh ');
+    expect(status).toBe(0);
+  });
+
   slow.test('leaves out the suite on a black box, on which `suite` exits with 2', async () => {
     const spy = vi
       .spyOn(ADAPTER_LAUNCHER, 'open')

@@ -259,6 +259,11 @@ export const REQUEST_REFUSALS: Readonly<
     meaning: 'The key held another value, which is in the response.',
     scenarios: ['clients/cas'],
   },
+  mismatch: {
+    meaning:
+      'The `apply` or `rejects` of [your service](../testing-your-service.md) refused the command. Its reason is in the response.',
+    scenarios: [],
+  },
   'timed-out': {
     meaning:
       '**Outcome unknown.** A retry with the same sequence number takes effect at most once.',
