@@ -136,7 +136,10 @@ const TABLES: Readonly<Record<string, () => string>> = {
       })
       .join('\n')}\n`,
   'cluster options': () =>
-    words('option', 'meaning', documented('api/setup.ts', /readonly (\w+)\?:/)),
+    words('option', 'meaning', {
+      ...documented('api/setup.ts', /readonly (\w+)\?:/),
+      ...documented('api/service.ts', /readonly (\w+)\?:/),
+    }),
   'cluster methods': () => `${codes(Object.keys(documented('api/verbs.ts', /(\w+)\(/)))}.\n`,
   'exit status': () =>
     table(
