@@ -31,7 +31,7 @@ const LOOPBACK = '127.0.0.1';
 export class Directory {
   private readonly folder: string;
   private readonly addresses: (() => Addresses) | undefined;
-  private knownKey: Buffer | undefined;
+  private knownKey: Uint8Array | undefined;
 
   /** Errors: throws for invalid settings. */
   constructor({ folder, addresses, key }: ClusterSettings) {
@@ -47,7 +47,7 @@ export class Directory {
   }
 
   /** On one machine, the key is there only once a node has started. */
-  key(): Buffer {
+  key(): Uint8Array {
     return (this.knownKey ??= readKey(this.folder));
   }
 

@@ -15,7 +15,7 @@ const HANDSHAKES_MAX = 2000;
 const QUIET_MS = 1000;
 
 export interface ListenerSettings {
-  readonly key: Buffer;
+  readonly key: Uint8Array;
   readonly greeting: string;
   /** Returns what is wrong with a line, if anything. */
   readonly take: (line: string, respond: (line: string) => void) => string | undefined;
