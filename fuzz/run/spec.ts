@@ -86,6 +86,7 @@ export function specText(spec: RunSpec, about?: Implementation): string {
     spec.service !== undefined ||
     about?.isHost === true ||
     (about?.server !== undefined && !about.can.has('given-logs'));
+  const isCalm = hasCalmPhase(spec, dice);
   const options = [
     ...learnersOption(
       dice,
@@ -93,12 +94,12 @@ export function specText(spec: RunSpec, about?: Implementation): string {
       tuning.learnersPercent,
     ),
     ...drawProtocolOptions(dice),
-    ...drawLimitOptions(dice, tuning),
+    ...(isCalm ? [] : drawLimitOptions(dice, tuning)),
     ...(excludes('crashes') || excludes('clients') || lacksLogs
       ? []
       : logsOption(dice, profile, size)),
     ...timing.options,
-    ...hostOptions(dice, asOfEdition(staged, edition), tuning),
+    ...(isCalm ? [] : hostOptions(dice, asOfEdition(staged, edition), tuning)),
   ];
   const lines = [
     `edition ${edition}`,
@@ -112,7 +113,7 @@ export function specText(spec: RunSpec, about?: Implementation): string {
       ? []
       : paddingSetting(dice, tuning)),
     ...clientSettings(dice),
-    ...(spec.service === undefined || overrides.ticks !== undefined ? [] : calmPhase(dice)),
+    ...(isCalm ? [`run random ${dice('calm ticks').pick(CALM_TICKS)} ticks with commands`] : []),
     ...runRandomLines(
       profile,
       overrides.ticks ??
@@ -162,11 +163,12 @@ function runRandomLines(
 
 /**
  * Many bugs of a service need a long series of commands that succeed, which faults seldom allow. So
- * some runs begin with clients alone, and their faults then meet a large state.
+ * some runs begin with clients alone, and their faults then meet a large state. These runs keep the
+ * default limits, because small ones refuse many commands.
  */
-function calmPhase(dice: RandomStreams): string[] {
-  if (!dice('calm phase').chance(CALM_PHASE_PERCENT)) return [];
-  return [`run random ${dice('calm ticks').pick([150, 300, 600])} ticks with commands`];
+function hasCalmPhase({ service, overrides }: RunSpec, dice: RandomStreams): boolean {
+  const isPossible = service !== undefined && overrides.ticks === undefined;
+  return isPossible && dice('calm phase').chance(CALM_PHASE_PERCENT);
 }
 
 function learnersOption(dice: RandomStreams, given: number | undefined, percent: number): string[] {
@@ -247,6 +249,7 @@ interface Timing {
 const USUAL_TIMING = { options: [], lines: [], heartbeat: 2 };
 const USUAL_TIMEOUT = 10;
 const CALM_PHASE_PERCENT = 20;
+const CALM_TICKS = [150, 300, 600];
 
 /**
  * Draws latencies and timeouts that still let elections succeed: a round trip and its disk writes fit into the
