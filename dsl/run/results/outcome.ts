@@ -629,7 +629,8 @@ export class Outcome {
   /** The line that sent what the service has failed on, if it has, or else the current line. */
   private placeOfCall(isOfCall: boolean): StatementContext | null {
     const request = isOfCall ? requestOfLastCall(this.state.world) : undefined;
-    return (request && this.placeOfRequest({ request })) ?? this.state.frames.current();
+    const place = request && this.placeOfRequest({ request });
+    return place === undefined || place.isGenerated ? this.state.frames.current() : place;
   }
 
   /** The statement of the request that a violation is about. */

@@ -1,6 +1,6 @@
 // What the clients of a service have been told.
 
-import type { Ended, Outcome } from '../../../core/client/index.ts';
+import type { Ended, Operation, Outcome } from '../../../core/client/index.ts';
 import type { RequestId } from '../../../core/index.ts';
 import { commandText } from '../../common/command.ts';
 import { isProbe } from '../../common/endpoint.ts';
@@ -55,16 +55,20 @@ function told(outcome: Outcome): Pick<WorkloadAnswer, 'outcome' | 'value'> {
   return { outcome: 'unknown', value: '' };
 }
 
-/** The request in progress that has led to the last call of the state machine. */
+/**
+ * The open request that has led to the last call of the state machine, unless several could have.
+ * It may still be queued here, if a copy of the world has made that call.
+ */
 export function requestOfLastCall({ setup, clients }: World): RequestId | undefined {
   const text = setup.service?.lastCall?.text;
-  for (const { outstanding } of clients.values()) {
-    const ask = outstanding?.operation.ask;
-    const asked =
-      ask?.kind === 'command' ? commandText(ask.command) : ask?.kind === 'read' && ask.query;
-    if (asked === text) return outstanding?.request;
-  }
-  return undefined;
+  const fits = ({ operation: { ask } }: { readonly operation: Operation }): boolean =>
+    text === (ask.kind === 'command' ? commandText(ask.command) : ask.kind === 'read' && ask.query);
+  const found = [...clients.values()].flatMap(({ number: client, outstanding, queue }) =>
+    outstanding !== null && fits(outstanding)
+      ? outstanding.request
+      : queue.filter(fits).map(({ sequence }) => ({ client, sequence })),
+  );
+  return found.length === 1 ? found[0] : undefined;
 }
 
 /** What tests and reports call an error. A service has no compare-and-set: its `apply` says `mismatch`. */
