@@ -52,7 +52,7 @@ const GIVEN = 'statements';
  * with the options, and a `TypeError` for unknown options and values of the wrong type.
  */
 export function createCluster<Machine>(options: ClusterOptions<Machine> = {}): Cluster<Machine> {
-  const setup = clusterSetup(options as ClusterOptions);
+  const setup = clusterSetup(options);
   const { line, seed, edition, adapter, trace, ownCode, collect, failOn, waive } = setup;
   const session = new FuzzRunner().startSession({
     name: GIVEN,

@@ -94,6 +94,7 @@ export {
   askText,
   refusedText,
   configurationText,
+  errorNameIn,
 } from './common/text/describe-requests.ts';
 export {
   entriesText,
@@ -190,7 +191,6 @@ export type { Network, Rule, Sending } from './network/network.ts';
 export { filterText, matches, type PacketFilter } from './network/packet-filter.ts';
 export {
   type ClientKnowledge,
-  errorNameIn,
   requestOfLastCall,
   type WorkloadAnswer,
   type WorkloadRead,

@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs';
 import nodeModule from 'node:module';
 import { extname, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { ownCodeOptions, type ServiceOptions } from '../../api/service.ts';
+import { ownCodeOptions } from '../../api/index.ts';
 import { nearest } from '../../dsl/index.ts';
 import { Service } from '../../sim/index.ts';
 import { printable, type Project } from '../../sim/view/index.ts';
@@ -57,7 +57,7 @@ export async function loadService(project: Project, module: string, current: str
     }
   }
   try {
-    const options = ownCodeOptions(exported as ServiceOptions);
+    const options = ownCodeOptions(exported);
     if (options.service === undefined) throw new TypeError('service is undefined');
     return { name: new Service(options.service).name, options };
   } catch (error) {

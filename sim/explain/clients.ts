@@ -5,6 +5,7 @@ import type { NodeId } from '../../core/index.ts';
 import { clientEndpoint, FIRST_OPERATOR_CLIENT } from '../common/endpoint.ts';
 import { internalStateOf, type NodeView } from '../common/node-view.ts';
 import { isSameRequest } from '../common/packet.ts';
+import { errorNameIn } from '../common/text/describe-requests.ts';
 import { changesNotInEffect } from '../server/active-configurations.ts';
 import type { World } from '../world.ts';
 import { cutEvent, nodeObstacle } from './links.ts';
@@ -68,7 +69,7 @@ export function explainMembership(world: World): readonly Reason[] {
     ...(leader === undefined ? [] : leaderConfigurationReasons(world, leader.core)),
     ...ended
       .slice(-FINISHED_REQUESTS_LISTED)
-      .map((each) => [requestOutcomeClause(each), ...abortedTransferReason(world, each)]),
+      .map((each) => [requestOutcomeClause(each, world), ...abortedTransferReason(world, each)]),
     ...whyClientsWait(world, operators),
   ];
 }
@@ -125,11 +126,18 @@ function leaderConfigurationReasons(world: World, leader: NodeView): readonly Re
 }
 
 /** The clause that says how a client request ended. */
-export function requestOutcomeClause(ended: Ended): Clause {
+export function requestOutcomeClause(ended: Ended, world: World): Clause {
+  const { outcome } = ended;
+  const error = outcome.status === 'ok' ? undefined : errorNameIn(world, outcome.reason);
   const isTransfer = ended.operation.ask.kind === 'transfer' && ended.outcome.status === 'ok';
-  return clause(isTransfer ? 'transfer-began' : 'ended', [], ended, {
-    kind: 'client',
-    node: clientEndpoint(ended.request.client),
-    tick: ended.endedAt,
-  });
+  return clause(
+    isTransfer ? 'transfer-began' : 'ended',
+    [],
+    { ...ended, error },
+    {
+      kind: 'client',
+      node: clientEndpoint(ended.request.client),
+      tick: ended.endedAt,
+    },
+  );
 }

@@ -134,7 +134,7 @@ function clausesForUnloggedCommand(world: World, command: string): readonly Clau
   const isIt = ({ operation }: { operation: { ask: Ask } }): boolean =>
     askText(operation.ask) === command;
   const facts = clients.flatMap(({ number: client, ended, queue }) => [
-    ...ended.filter(isIt).map(requestOutcomeClause),
+    ...ended.filter(isIt).map((one) => requestOutcomeClause(one, world)),
     ...queue
       .filter(isIt)
       .map(({ operation: { ask }, sequence }) =>

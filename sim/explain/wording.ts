@@ -323,8 +323,11 @@ const REQUEST_CLAUSE_TEXTS = {
     `${isBack ? `the link from ${endpointName(node)} back to it` : `its link to ${endpointName(node)}`} has been cut since tick ${tick}`,
   proposed: ([node]: NodeNames, { index }: NumberFields<'index'>) =>
     `${node} proposed it as entry ${index}, and has not applied that yet`,
-  ended: (_: NodeNames, { request, operation, outcome, endedAt }: Ended) =>
-    `${requestText(request, operation.ask)} ${outcome.status === 'ok' ? `succeeded in tick ${endedAt}` : `ended in tick ${endedAt}: ${outcome.reason}`}`,
+  ended: (
+    _: NodeNames,
+    { request, operation, error, endedAt }: Ended & { readonly error: string | undefined },
+  ) =>
+    `${requestText(request, operation.ask)} ${error === undefined ? `succeeded in tick ${endedAt}` : `ended in tick ${endedAt}: ${error}`}`,
   'transfer-began': (_: NodeNames, { request, operation, endedAt }: Ended) =>
     `${requestText(request, operation.ask)} was accepted in tick ${endedAt}, which means only that the transfer began`,
   'transfer-given-up': ([node, target]: NodeNames, { tick }: TickField) =>

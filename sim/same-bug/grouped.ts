@@ -53,7 +53,7 @@ export function symptomOf(result: RunOutcome, session: { readonly known?: string
   const signature = isCase
     ? findingName(finding)
     : isOwnInvariant(failure)
-      ? `invariant: ${failure?.property?.name}`
+      ? `invariant: ${failure?.property?.name ?? ''}`
       : signatureOf(violatedPropertyOrVerdict(result), message);
   return { verdict, level, evidence, finding, signature };
 }

@@ -15,7 +15,7 @@ export interface OwnStateMachine<State> {
   /**
    * Returns the state after a command, and the answer for the client (default ''). It must not change
    * `state`. `command` is the text that was sent: `client 1 writes x = 5` sends `x = 5`. With `mismatch`, the
-   * client gets `cas-mismatch` and the answer, but the returned state still takes effect.
+   * client gets `mismatch` and the answer, but the returned state still takes effect.
    */
   apply(
     state: State,

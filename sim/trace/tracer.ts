@@ -1,6 +1,6 @@
 // A listener that records what happens in a world as trace events, each with its cause, its text and its data.
 
-import { errorNameIn } from '../server/service/answers.ts';
+import { errorNameIn } from '../common/text/describe-requests.ts';
 import type { Ended } from '../../core/client/index.ts';
 import type { CoreEvent, Entry, LogIndex, NodeId } from '../../core/index.ts';
 import {

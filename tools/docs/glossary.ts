@@ -256,13 +256,9 @@ export const REQUEST_REFUSALS: Readonly<
     scenarios: ['clients/superseded'],
   },
   'cas-mismatch': {
-    meaning: 'The key held another value, which is in the response.',
-    scenarios: ['clients/cas'],
-  },
-  mismatch: {
     meaning:
-      'The `apply` or `rejects` of [your service](../testing-your-service.md) refused the command. Its reason is in the response.',
-    scenarios: [],
+      'The key held another value, which is in the response. If [your service](../testing-your-service.md) refuses a command, the error is `mismatch`.',
+    scenarios: ['clients/cas'],
   },
   'timed-out': {
     meaning:

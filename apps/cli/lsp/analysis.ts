@@ -8,6 +8,7 @@ import {
   type LiveRun,
   parseFile,
   partBeforeFirstError,
+  missingOwnCode,
   runLive,
   structureOf,
   type TestCase,
@@ -61,7 +62,9 @@ export function* analyseDocument(
   );
   diagnostics.addMistakes(mistakes, [...files.refusals], structure.references);
   const hasErrors = mistakes.some(({ severity }) => severity === 'error');
-  const { tests } = hasErrors ? partBeforeFirstError(parsed, files, edition) : parsed;
+  const readable = hasErrors ? partBeforeFirstError(parsed, files, edition) : parsed;
+  // The editor loads no service, so it has no verdict for a test that needs one.
+  const tests = readable.tests.filter((test) => missingOwnCode(test, {}) === undefined);
   const edited = tests.findLast(({ line }) => line <= job.editedLine + 1)?.line;
   const runner = new FuzzRunner();
   const failed = new Map<number, { readonly test: TestCase; readonly run: LiveRun }>();
@@ -69,7 +72,7 @@ export function* analyseDocument(
   diagnostics.expect(tests);
   for (const test of tests.toSorted((a, b) => +(b.line === edited) - +(a.line === edited))) {
     if (left <= 0) break;
-    const isIncomplete = hasErrors && test.line === tests.at(-1)?.line;
+    const isIncomplete = hasErrors && test.line === readable.tests.at(-1)?.line;
     const run = yield* runLive(runner, test, { isIncomplete, budget: MAX_STEPS_PER_TEST });
     left -= run.spent;
     diagnostics.addRun(test, run);

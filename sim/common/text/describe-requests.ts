@@ -123,3 +123,11 @@ export function refusedText(refusal: Refusal): string {
       return 'its session is over, so whether it was done before is unknown';
   }
 }
+
+/** What tests and reports call an error. A service has no compare-and-set: its `apply` says `mismatch`. */
+export function errorNameIn<Reason extends string>(
+  { setup }: { readonly setup: { readonly service?: object } },
+  reason: Reason,
+): Reason | 'mismatch' {
+  return reason === 'cas-mismatch' && setup.service !== undefined ? 'mismatch' : reason;
+}

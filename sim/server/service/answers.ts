@@ -70,11 +70,3 @@ export function requestOfLastCall({ setup, clients }: World): RequestId | undefi
   );
   return found.length === 1 ? found[0] : undefined;
 }
-
-/** What tests and reports call an error. A service has no compare-and-set: its `apply` says `mismatch`. */
-export function errorNameIn<Reason extends string>(
-  { setup }: { readonly setup: { readonly service?: object } },
-  reason: Reason,
-): Reason | 'mismatch' {
-  return reason === 'cas-mismatch' && setup.service !== undefined ? 'mismatch' : reason;
-}

@@ -1,6 +1,6 @@
 // The tasks with which a thread makes a range of a fuzz session's runs, and counts them.
 
-import { type TestResult, isAdapterTimeout, sumActivity } from '../../../../dsl/index.ts';
+import { isAdapterTimeout, sumActivity } from '../../../../dsl/index.ts';
 import type { Variant } from '../../../../fuzz/index.ts';
 import {
   violatedPropertyOrVerdict,
