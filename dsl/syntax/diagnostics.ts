@@ -1,5 +1,6 @@
 // Errors and warnings about a scenario file: collecting them, printing them, and suggesting corrections.
 
+import leven from 'leven';
 import { cellsOf } from '../../sim/index.ts';
 
 /** A stretch of source text. Lines and columns are from 1, columns count UTF-16 code units; the end is exclusive. */
@@ -265,26 +266,12 @@ export function suggestion(word: string, candidates: readonly string[]): string 
   return spellingHint(word, candidates)?.text;
 }
 
-/** The edit distance, counting a swap of neighbours as one edit. May return `bound` for any greater distance. */
+/** The edit distance, counting one swap of neighbours as one edit. May return `bound` for any greater distance. */
 function editDistance(a: string, b: string, bound: number): number {
   if (Math.abs(a.length - b.length) >= bound) return bound;
-  let beforePrevious: number[] = [];
-  let previous = Array.from({ length: b.length + 1 }, (_, offset) => offset);
-  for (let row = 1; row <= a.length; row += 1) {
-    const current = [row];
-    for (let column = 1; column <= b.length; column += 1) {
-      const same = a[row - 1] === b[column - 1];
-      let cost = Math.min(
-        (previous[column] ?? bound) + 1,
-        (current[column - 1] ?? bound) + 1,
-        (previous[column - 1] ?? bound) + (same ? 0 : 1),
-      );
-      const swapped = a[row - 1] === b[column - 2] && a[row - 2] === b[column - 1];
-      if (swapped) cost = Math.min(cost, (beforePrevious[column - 2] ?? bound) + 1);
-      current.push(cost);
-    }
-    beforePrevious = previous;
-    previous = current;
-  }
-  return previous[b.length] ?? bound;
+  const plain = leven(a, b);
+  // A swap replaces two edits, so it saves at most one.
+  if (plain < 2 || plain > bound) return plain;
+  const swaps = [...a.slice(1)].map((next, at) => a.slice(0, at) + next + a[at] + a.slice(at + 2));
+  return Math.min(plain, ...swaps.map((swapped) => 1 + leven(swapped, b)));
 }

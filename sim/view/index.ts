@@ -2,6 +2,7 @@
 // supplies the colours.
 
 export { rateText, renderCoverage } from './text/coverage.ts';
+export { decoderFor } from './text/decoding.ts';
 export * from './diagram/index.ts';
 export { EventStream } from './text/events.ts';
 export { renderFacts } from './text/facts.ts';

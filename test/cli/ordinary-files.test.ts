@@ -3,7 +3,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { decodeFileText } from '../../apps/system/files/read.ts';
+import { decodeFileText, decodeForeignText } from '../../apps/system/files/read.ts';
 import { readTrace } from '../../apps/web/data/index.ts';
 import { fuzz, newProgress, released, VERSION } from '../stored/samples.ts';
 import { folderWith, whitewater } from './surroundings.ts';
@@ -54,7 +54,7 @@ test.each([
 
 test('a foreign byte does not change the characters around it', () => {
   const bytes = Buffer.concat([Buffer.from('ä🌊'), Buffer.from('©\xff', 'latin1')]);
-  expect(decodeFileText(bytes, 'a', 'latin1')).toEqual({ ok: true, text: 'ä🌊©ÿ' });
+  expect(decodeForeignText(bytes, 'a')).toEqual({ ok: true, text: 'ä🌊\uFFFD\uFFFD' });
 });
 
 test('a search finds endings in capitals', async () => {

@@ -235,3 +235,9 @@ describe('histories with call and return timestamps', () => {
     expect(status).toBe(2);
   });
 });
+
+test('two values that differ only in a foreign byte are not taken for equal', async () => {
+  const text = lines(...done('write', 'café'), ...done('read', 'cafè'));
+  const { status, out } = await history({ h: Buffer.from(text, 'latin1') });
+  expect([status, out]).toEqual([1, expect.stringMatching(/unknown[^]*not `UTF-8`/)]);
+});

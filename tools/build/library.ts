@@ -10,7 +10,13 @@ export const COMMON = {
   bundle: true,
   platform: 'node',
   target: 'node20',
-  alias: { chevrotain: './node_modules/chevrotain/lib/chevrotain.min.mjs' },
+  // These packages have many files, of which we need few. With a path, every bundle takes those in.
+  alias: {
+    chevrotain: './node_modules/chevrotain/lib/chevrotain.min.mjs',
+    diff: './node_modules/diff/libesm/diff/array.js',
+    'jsonc-parser': './node_modules/jsonc-parser/lib/esm/main.js',
+    '@exodus/bytes': './node_modules/@exodus/bytes',
+  },
   logLevel: 'warning',
 } satisfies BuildOptions;
 

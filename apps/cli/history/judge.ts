@@ -114,7 +114,8 @@ function checkHistoryFiles(
     const message = `${file}:${line}:${column}: ${read.message}`;
     return { kind: 'unreadable', message, place: { file, line, column } };
   }
-  const { operations, unit, unchecked, ignored = [], readsLeftOut = 0 } = read;
+  const { operations, unit, unchecked, readsLeftOut = 0 } = read;
+  const ignored = [...(read.ignored ?? []), ...undecodedValues(files, operations)];
   const recorded = operations.filter(
     ({ process, implied }) => process !== INITIAL_VALUE_PROCESS && !implied,
   );
@@ -137,6 +138,22 @@ function checkHistoryFiles(
     operations,
     ...(isInDoubt && { hint: ignoreHint(doubts) }),
   };
+}
+
+/** All invalid bytes decode alike, so two keys or values with such a byte may only seem equal. */
+function undecodedValues(
+  files: readonly HistoryFile[],
+  operations: readonly HistoryOperation[],
+): readonly Unchecked[] {
+  const file = files.find(({ text }) => text.includes('\uFFFD'));
+  if (file === undefined) return [];
+  const { length: count } = operations.filter(({ key, call, result }) =>
+    JSON.stringify([key, call, result]).includes('\uFFFD'),
+  );
+  if (count < 2) return [];
+  const line = file.text.slice(0, file.text.indexOf('\uFFFD')).split('\n').length;
+  const what = 'bytes in keys or values that are not `UTF-8`';
+  return [{ what, count, line, ...(files.length > 1 && { file: file.name }) }];
 }
 
 function checkFrom(

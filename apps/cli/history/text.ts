@@ -2,7 +2,7 @@
 
 import { gunzipSync } from 'node:zlib';
 import {
-  decodeFileText,
+  decodeForeignText,
   FILE_BYTES_MAX,
   type FileReadResult,
   readText,
@@ -43,8 +43,7 @@ function decodeHistoryBytes(bytes: Buffer, shown: string): FileReadResult {
   }
   if (plain.toString('latin1', 257, 262) === 'ustar' && plain.includes(0))
     return { ok: false, problem: `${shown} is a tar archive; unpack it, and name the folder` };
-  // A log can contain any bytes, and we never write it back, so Latin-1 is a safe fallback.
-  return decodeFileText(plain, shown, 'latin1');
+  return decodeForeignText(plain, shown);
 }
 
 function describeGzipError({ code }: NodeJS.ErrnoException, shown: string): FileReadResult {

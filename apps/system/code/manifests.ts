@@ -1,13 +1,8 @@
 // How each language's manifest, such as go.mod or Cargo.toml, refers to a library by its path.
 
-import {
-  dependenciesInPom,
-  xmlElementContents,
-  localMavenRepository,
-  readPom,
-  POM_SOURCE_ROOT_TAGS,
-} from './pom.ts';
+import { dependenciesInPom, localMavenRepository, readPom, POM_SOURCE_ROOT_TAGS } from './pom.ts';
 import { firstCapturesOf, readTextOrEmpty } from './tree.ts';
+import { textsIn } from './xml.ts';
 
 export interface ManifestKind {
   readonly names: readonly string[];
@@ -73,12 +68,15 @@ export const MANIFEST_KINDS: readonly ManifestKind[] = [
     names: ['pom.xml'],
     code: '*.{java,kt,scala,proto}',
     skipped: ['**/target'],
-    paths: (file) =>
-      xmlElementContents(readPom(file), `${POM_SOURCE_ROOT_TAGS}|source|module|systemPath`),
-    unplaced: (file) =>
-      dependenciesInPom(readPom(file), localMavenRepository()).flatMap((one) =>
-        one.isInstalled ? one.name : [],
-      ),
+    paths(file) {
+      const pom = readPom(file);
+      return pom ? textsIn(pom, [...POM_SOURCE_ROOT_TAGS, 'source', 'module', 'systemPath']) : [];
+    },
+    unplaced(file) {
+      const pom = readPom(file);
+      const used = pom ? dependenciesInPom(pom, localMavenRepository()) : [];
+      return used.flatMap((one) => (one.isInstalled ? one.name : []));
+    },
   },
   {
     names: ['CMakeLists.txt'],

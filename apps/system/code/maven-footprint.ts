@@ -8,7 +8,6 @@ import type { BuildFileSet, BuildInputs } from './footprint.ts';
 import { programOnPath } from './named-files.ts';
 import {
   dependenciesInPom,
-  xmlElementContents,
   localMavenRepository,
   possiblePathsInPom,
   readPom,
@@ -16,18 +15,13 @@ import {
   POM_SOURCE_ROOT_TAGS,
 } from './pom.ts';
 import { allFilesUnder, folderAndAncestors, isWithinFolder, readTextOrEmpty } from './tree.ts';
+import { elementsIn, textsIn, withoutElements, type XmlElement } from './xml.ts';
 
 const MAVEN_PACKAGE_COMMAND_PATTERN = /^mvn(?: -[qBo]| -DskipTests| -P ?[\w,-]+| -f \S+)* package$/;
 const PREDICTABLE_PLUGIN_PATTERN = /^maven-(resources|compiler|surefire|jar|shade)-plugin$/;
-/**
- * If a pom matches any of these patterns, the pom alone does not say what the build reads or
- * writes.
- */
-const UNPREDICTABLE_POM_PATTERNS = [
-  /<(parent|modules|extensions|activation|filtering|annotationProcessor\w*|output\w+)>/,
-  /<version>\s*([[(]|LATEST|RELEASE)/,
-  /\$\{/,
-];
+const UNPREDICTABLE_TAG_PATTERN =
+  /^(parent|modules|extensions|activation|filtering|annotationProcessor\w*|output\w+)$/;
+const OPEN_VERSION_PATTERN = /^([[(]|LATEST|RELEASE)/;
 /** Matches the metadata of a remote snapshot, which Maven checks for updates every day. */
 const REMOTE_SNAPSHOT_PATTERN = /-SNAPSHOT[\\/]maven-metadata-(?!local\.)/;
 /** Matches the options that may move Maven's local repository, such as another settings file. */
@@ -56,6 +50,7 @@ export function mavenBuildFileSet(
 
 function mavenInputsOf(path: string, target: string): BuildInputs | undefined {
   const [pom, root] = [readPom(path), dirname(path)];
+  if (pom === undefined) return undefined;
   const artifacts = isSelfContainedPom(pom, root) ? mavenDependencyFiles(pom) : undefined;
   if (artifacts === undefined) return undefined;
   const named = ['src', ...possiblePathsInPom(pom)].flatMap((word) =>
@@ -71,12 +66,20 @@ function mavenInputsOf(path: string, target: string): BuildInputs | undefined {
   return { files, fetched: artifacts.fetched, variables: MAVEN_ENVIRONMENT_VARIABLES };
 }
 
-function isSelfContainedPom(pom: string, root: string): boolean {
-  const plugins = xmlElementContents(pom, 'plugin').flatMap((one) =>
-    xmlElementContents(one, 'artifactId'),
+/** Whether an element keeps the pom alone from saying what the build reads or writes. */
+function isUnpredictable({ name, text }: XmlElement): boolean {
+  return (
+    UNPREDICTABLE_TAG_PATTERN.test(name) ||
+    (name === 'version' && OPEN_VERSION_PATTERN.test(text)) ||
+    text.includes('${')
   );
-  const roots = xmlElementContents(pom, POM_SOURCE_ROOT_TAGS);
-  const movesTarget = pom.replace(/<(\w*esources)>[^]*?<\/\1>/g, '').includes('<directory>');
+}
+
+function isSelfContainedPom(pom: XmlElement, root: string): boolean {
+  const plugins = elementsIn(pom, ['plugin']).flatMap((one) => textsIn(one, ['artifactId']));
+  const roots = textsIn(pom, POM_SOURCE_ROOT_TAGS);
+  const movesTarget =
+    textsIn(withoutElements(pom, ['resources', 'testResources']), ['directory']).length > 0;
   const options = [
     MAVEN_ENVIRONMENT_VARIABLES.map((name) => process.env[name]),
     readTextOrEmpty(join(homedir(), '.mavenrc')),
@@ -84,7 +87,7 @@ function isSelfContainedPom(pom: string, root: string): boolean {
   return (
     !movesTarget &&
     plugins.every((name) => PREDICTABLE_PLUGIN_PATTERN.test(name)) &&
-    !UNPREDICTABLE_POM_PATTERNS.some((pattern) => pattern.test(pom)) &&
+    !elementsIn(pom).some(isUnpredictable) &&
     // A folder that is absolute, or that contains the module, also holds files that are not inputs.
     ![...roots, ...possiblePathsInPom(pom)].some(
       (one) => isAbsolute(one) || isWithinFolder(resolve(root, one), root),
@@ -98,9 +101,11 @@ function isSelfContainedPom(pom: string, root: string): boolean {
  * The files of every version of every dependency, direct or indirect, since only Maven knows which
  * version it takes.
  */
-function mavenDependencyFiles(pom: string): { installed: string[]; fetched: string[] } | undefined {
+function mavenDependencyFiles(
+  pom: XmlElement,
+): { installed: string[]; fetched: string[] } | undefined {
   const repository = localMavenRepository();
-  const always = dependenciesInPom(pom.replace(/<profiles>[^]*<\/profiles>/, ''), repository);
+  const always = dependenciesInPom(withoutElements(pom, ['profiles']), repository);
   if (!always.every(({ folder }) => existsSync(folder))) return undefined;
   const found = { installed: [] as string[], fetched: [] as string[] };
   const artifacts = new Map(dependenciesInPom(pom, repository).map((one) => [one.name, one]));
@@ -111,10 +116,11 @@ function mavenDependencyFiles(pom: string): { installed: string[]; fetched: stri
     found[isInstalled ? 'installed' : 'fetched'].push(
       ...files.filter((file) => /\.(jar|pom)$/.test(file)),
     );
-    const needed = files
-      .filter((file) => file.endsWith('.pom'))
-      .flatMap((file) => dependenciesInPom(readPom(file), repository, name.split(':')[0]));
-    for (const one of needed) artifacts.set(one.name, one);
+    for (const own of files.filter((file) => file.endsWith('.pom')).map(readPom)) {
+      if (own === undefined) return undefined;
+      for (const one of dependenciesInPom(own, repository, name.split(':')[0]))
+        artifacts.set(one.name, one);
+    }
   }
   return found;
 }

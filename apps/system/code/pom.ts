@@ -5,9 +5,10 @@ import { homedir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { programOnPath } from './named-files.ts';
 import { firstCapturesOf, readTextOrEmpty } from './tree.ts';
+import { elementsIn, readXml, textsIn, withoutElements, type XmlElement } from './xml.ts';
 
-/** The elements of a pom.xml that name a folder of sources or resources, separated by `|`. */
-export const POM_SOURCE_ROOT_TAGS = 'root|compileSourceRoot|sourceDirectory|directory';
+/** The elements of a pom.xml that name a folder of sources or resources. */
+export const POM_SOURCE_ROOT_TAGS = ['root', 'compileSourceRoot', 'sourceDirectory', 'directory'];
 
 export interface MavenArtifact {
   /** The Maven coordinates without a version: `GROUP:ARTIFACT`. */
@@ -18,32 +19,30 @@ export interface MavenArtifact {
   readonly isInstalled: boolean;
 }
 
-/** Reads a pom, drops its comments and descriptive elements, and substitutes its own properties. */
-export function readPom(path: string): string {
-  const pom = withoutXmlElements(
-    readXmlWithoutComments(path),
-    'name|description|url|scm|licenses|developers',
-  );
-  const properties = xmlElementContents(pom, 'properties').join('');
-  return pom.replace(/\$\{([\w.-]+)\}/g, (whole, name: string) => {
-    if (/^(project\.)?basedir$/.test(name)) return '.';
-    return xmlElementContents(properties, name).at(0) ?? whole;
-  });
-}
+const DESCRIPTIVE_TAGS = ['name', 'description', 'url', 'scm', 'licenses', 'developers'];
 
-/** The content of each element with one of `names`, which are separated by `|`. */
-export function xmlElementContents(xml: string, names: string): string[] {
-  const element = new RegExp(`<(?:${names})(?:\\s[^>]*)?>([^]*?)</(?:${names})>`, 'g');
-  return firstCapturesOf(xml, element).map((text) => text.trim());
+/** Reads a pom without its descriptive elements, and substitutes its own properties. Undefined if it is malformed. */
+export function readPom(path: string): XmlElement | undefined {
+  const whole = readXml(path);
+  if (whole === undefined) return undefined;
+  const pom = withoutElements(whole, DESCRIPTIVE_TAGS);
+  const properties = elementsIn(pom, ['properties']).flatMap(({ children }) => children);
+  const valueOf = (reference: string, key: string): string =>
+    /^(project\.)?basedir$/.test(key)
+      ? '.'
+      : (properties.find(({ name }) => name === key)?.text ?? reference);
+  const substituted = ({ name, text, children }: XmlElement): XmlElement => ({
+    name,
+    text: text.replace(/\$\{([\w.-]+)\}/g, valueOf),
+    children: children.map(substituted),
+  });
+  return substituted(pom);
 }
 
 /** Every word in a pom.xml that could be a path relative to the pom's folder. */
-export function possiblePathsInPom(pom: string): string[] {
-  const texts = firstCapturesOf(
-    withoutXmlElements(pom, 'groupId|artifactId|finalName'),
-    />([^<]+)</g,
-  );
-  const words = texts.flatMap((text) => [text.trim(), ...text.split(/[\s=:;,@]+/)]);
+export function possiblePathsInPom(pom: XmlElement): string[] {
+  const texts = textsIn(withoutElements(pom, ['groupId', 'artifactId', 'finalName']));
+  const words = texts.flatMap((text) => [text, ...text.split(/[\s=:;,@]+/)]);
   return [...new Set(words)].filter((word) => /\w|\.\./.test(word));
 }
 
@@ -51,16 +50,20 @@ export function possiblePathsInPom(pom: string): string[] {
  * A pom's dependencies, without those for tests, and the parent and imported poms that choose their
  * versions.
  */
-export function dependenciesInPom(pom: string, repository: string, ownGroup = ''): MavenArtifact[] {
-  const used = withoutXmlElements(pom, 'dependencyManagement|build|reporting');
-  const imported = xmlElementContents(pom, 'dependency').filter((one) => one.includes('>import<'));
-  return [...xmlElementContents(used, 'dependency|parent'), ...imported]
-    .filter((one) => !one.includes('<scope>test<'))
+export function dependenciesInPom(
+  pom: XmlElement,
+  repository: string,
+  ownGroup = '',
+): MavenArtifact[] {
+  const used = withoutElements(pom, ['dependencyManagement', 'build', 'reporting']);
+  const hasScope = (one: XmlElement, scope: string): boolean =>
+    textsIn(one, ['scope']).includes(scope);
+  const imported = elementsIn(pom, ['dependency']).filter((one) => hasScope(one, 'import'));
+  return [...elementsIn(used, ['dependency', 'parent']), ...imported]
+    .filter((one) => !hasScope(one, 'test'))
     .map((one) => {
-      const own = withoutXmlElements(one, 'exclusions');
-      const [typed, id] = ['groupId', 'artifactId'].map((key) =>
-        xmlElementContents(own, key).join(''),
-      );
+      const own = withoutElements(one, ['exclusions']);
+      const [typed, id] = ['groupId', 'artifactId'].map((key) => textsIn(own, [key]).join(''));
       const group = typed === '${project.groupId}' ? ownGroup : typed;
       const folder = join(repository, ...group.split('.'), id);
       const isInstalled = readTextOrEmpty(join(folder, 'maven-metadata-local.xml')) !== '';
@@ -78,17 +81,9 @@ export function localMavenRepository(): string {
   const { MAVEN_ARGS = '', MAVEN_OPTS = '' } = process.env;
   const [named = '${user.home}/.m2/repository'] = [
     ...firstCapturesOf(`${MAVEN_ARGS} ${MAVEN_OPTS}`, /-Dmaven\.repo\.local=(\S+)/g),
-    ...mavenSettingsFiles().flatMap((file) =>
-      xmlElementContents(readXmlWithoutComments(file), 'localRepository'),
-    ),
+    ...mavenSettingsFiles()
+      .flatMap((file) => readXml(file) ?? [])
+      .flatMap((settings) => textsIn(settings, ['localRepository'])),
   ];
   return named.replace('${user.home}', homedir());
-}
-
-function readXmlWithoutComments(path: string): string {
-  return readTextOrEmpty(path).replace(/<!--[^]*?-->/g, '');
-}
-
-function withoutXmlElements(xml: string, names: string): string {
-  return xml.replace(new RegExp(`<(${names})>[^]*?</\\1>`, 'g'), '');
 }

@@ -12,7 +12,7 @@ import {
 } from '../files/fingerprint.ts';
 import { freeFileName } from '../files/free-name.ts';
 import { makeFolder } from '../files/make-folder.ts';
-import { decodeFileText, readText } from '../files/read.ts';
+import { decodeForeignText, readText } from '../files/read.ts';
 import { replaceFile } from '../files/replace.ts';
 import {
   checksumMismatchWarning,
@@ -140,7 +140,7 @@ export class FailureFolder {
     if (file === null || !this.has(basename(file))) return null;
     const name = basename(file);
     try {
-      const read = decodeFileText(readFileSync(join(this.path, name)), name, 'latin1');
+      const read = decodeForeignText(readFileSync(join(this.path, name)), name);
       return read.ok ? read.text : '';
     } catch (error) {
       const problem = `cannot read ${this.shownFile(name)}: ${describeSystemError(error)}`;

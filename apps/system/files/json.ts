@@ -1,6 +1,8 @@
 // Parses JSON that people edit, and locates mistakes. Node gives a position for only some mistakes,
 // and before version 22 never a line.
 
+import { parse, type ParseError, printParseErrorCode } from 'jsonc-parser';
+
 /** Why a text is not JSON, and where. Lines and columns count from 1. */
 interface JsonMistake {
   readonly line: number;
@@ -19,7 +21,7 @@ export function parseJson(
     mistake = findTooDeepNesting(text);
     if (mistake === undefined) return { ok: true, value };
   } catch {
-    mistake = describeJsonMistakeAt(text, validJsonPrefixLength(text));
+    mistake = findTooDeepNesting(text) ?? findSyntaxError(text);
   }
   const { offset, problem } = mistake;
   const lines = text.slice(0, offset).split(/\r\n|\n|\r/);
@@ -40,39 +42,25 @@ function findTooDeepNesting(json: string): { offset: number; problem: string } |
   return undefined;
 }
 
-function describeJsonMistakeAt(text: string, offset: number): { offset: number; problem: string } {
+const PROBLEMS: Partial<Record<string, string>> = {
+  CommaExpected: 'a comma is missing',
+  ColonExpected: 'a colon is missing',
+  InvalidCommentToken: 'comments are not allowed',
+  UnexpectedEndOfString: 'the line ends inside a value',
+  InvalidEscapeCharacter: 'a backslash in this text must be written twice',
+};
+
+function findSyntaxError(text: string): { offset: number; problem: string } {
+  const errors: ParseError[] = [];
+  parse(text, errors, { disallowComments: true });
+  const [{ offset, length, error }] = errors;
   const end = text.slice(0, offset).trimEnd().length;
   if (offset === text.length)
     return { offset: end, problem: end === 0 ? 'the file is empty' : 'the file ends too early' };
-  const found = String.fromCodePoint(text.codePointAt(offset) ?? 0);
+  const found = text.slice(offset, offset + Math.min(length, 40));
   if (text[end - 1] === ',' && ']}'.includes(found))
     return { offset: end - 1, problem: `a comma must not come before ${found}` };
-  if (/^\/[/*]/.test(text.slice(offset, offset + 2)))
-    return { offset, problem: 'comments are not allowed' };
-  if (/[\r\n]/.test(found)) return { offset, problem: 'the line ends inside a value' };
-  const isSeparable = isJsonPrefix(`${text.slice(0, offset)},${found}`);
-  if (isSeparable && '"{['.includes(found)) return { offset: end, problem: 'a comma is missing' };
-  return { offset, problem: `${JSON.stringify(found)} is not expected here` };
-}
-
-/** The length of the longest prefix of a text that could still become valid JSON. */
-function validJsonPrefixLength(text: string): number {
-  let [low, high] = [0, text.length];
-  while (low < high) {
-    const middle = Math.ceil((low + high) / 2);
-    if (isJsonPrefix(text.slice(0, middle))) low = middle;
-    else high = middle - 1;
-  }
-  return low;
-}
-
-function isJsonPrefix(start: string): boolean {
-  try {
-    JSON.parse(start);
-    return true;
-  } catch (error) {
-    const { message } = error as Error;
-    const position = / at position (\d+)(?: \(line \d+ column \d+\))?$/.exec(message)?.[1];
-    return message === 'Unexpected end of JSON input' || Number(position) >= start.length;
-  }
+  const code = printParseErrorCode(error);
+  const problem = PROBLEMS[code] ?? `${JSON.stringify(found)} is not expected here`;
+  return { offset: code === 'CommaExpected' ? end : offset, problem };
 }

@@ -1,7 +1,7 @@
 // Reads one file, after checking its size, kind and encoding.
 
-import { isUtf8 } from 'node:buffer';
 import { closeSync, constants, fstatSync, openSync, readFileSync } from 'node:fs';
+import { decoderFor } from '../../../sim/view/index.ts';
 import { describeSystemError } from '../exit.ts';
 
 /** The largest file that is read, in bytes. */
@@ -14,12 +14,6 @@ export type FileReadResult =
 
 /** Turns the bytes of a file into its text. `shown` is the file's name for error messages. */
 export type FileDecoder = (bytes: Buffer, shown: string) => FileReadResult;
-
-/**
- * How to treat bytes that are not UTF-8: refuse the file, or read them as Latin-1. A file that may
- * be rewritten must be refused, since a wrong guess would damage it.
- */
-type InvalidUtf8Policy = 'refused' | 'latin1';
 
 /** Reads a file. Never throws. `shown` is the path as messages write it. */
 export function readText(
@@ -56,55 +50,28 @@ function fileTooLargeMessage(shown: string, size: number): string {
   return `${shown} has ${grouped(size)} bytes; a file has at most ${grouped(FILE_BYTES_MAX)}`;
 }
 
-/**
- * Decodes UTF-8, or UTF-16 with a byte order mark, as Windows PowerShell writes it. A binary file
- * is refused with a message that names it, and is not shown as garbage.
- */
-export function decodeFileText(
-  bytes: Buffer,
-  shown: string,
-  foreign: InvalidUtf8Policy = 'refused',
-): FileReadResult {
-  const encoding = BYTE_ORDER_MARKS.get(bytes.toString('hex', 0, 2));
-  if (encoding !== undefined) return decodeUtf16File(bytes, shown, encoding);
-  if (bytes.includes(0)) {
-    const isUnmarked = /^(?:(?:[^\0]\0){4}|(?:\0[^\0]){4})/.test(bytes.toString('latin1', 0, 8));
-    return isUnmarked
-      ? failedRead(`${shown} seems to be UTF-16 without a byte order mark; save it as UTF-8`)
-      : failedRead(`${shown} is not a text file: it has bytes of value 0`);
-  }
-  if (isUtf8(bytes)) return { ok: true, text: new TextDecoder().decode(bytes) };
-  const letters = bytes.toString('latin1');
-  if (foreign === 'latin1')
-    return { ok: true, text: letters.replace(UTF8_SEQUENCE_PATTERN, decodeAsUtf8IfValid) };
-  const line = letters.split('\n').findIndex((each) => !isUtf8(Buffer.from(each, 'latin1'))) + 1;
-  return failedRead(
-    `${shown} is not a text file: its bytes are not UTF-8, first in line ${line}; save it as UTF-8`,
-  );
-}
-
-const BYTE_ORDER_MARKS = new Map([
-  ['fffe', 'utf-16le'],
-  ['feff', 'utf-16be'],
-]);
-
-/** Matches the bytes of one multi-byte UTF-8 character, in a text that was decoded as Latin-1. */
-const UTF8_SEQUENCE_PATTERN =
-  /[\xc2-\xdf][\x80-\xbf]|[\xe0-\xef][\x80-\xbf]{2}|[\xf0-\xf4][\x80-\xbf]{3}/g;
-
-function decodeAsUtf8IfValid(letters: string): string {
-  const bytes = Buffer.from(letters, 'latin1');
-  return isUtf8(bytes) ? bytes.toString() : letters;
-}
-
-function decodeUtf16File(bytes: Buffer, shown: string, encoding: string): FileReadResult {
-  const problem = `${shown} is not a text file: it begins like UTF-16, but is cut off, damaged or in another encoding; save it as UTF-8`;
+/** Decodes a file that may be rewritten. An invalid byte is refused, because the rewrite would lose it. */
+export function decodeFileText(bytes: Buffer, shown: string): FileReadResult {
+  const read = decodeForeignText(bytes, shown);
+  if (!read.ok || !read.text.includes('\uFFFD')) return read;
   try {
-    const text = new TextDecoder(encoding, { fatal: true }).decode(bytes);
-    return text.includes('\0') ? failedRead(problem) : { ok: true, text };
+    return { ok: true, text: decoderFor(bytes, true).decode(bytes) };
   } catch {
-    return failedRead(problem);
+    const line = read.text.slice(0, read.text.indexOf('\uFFFD')).split('\n').length;
+    const encoding = decoderFor(bytes).encoding.toUpperCase();
+    return failedRead(
+      `${shown} is not a text file: its bytes are not ${encoding}, first in line ${line}; save it as UTF-8`,
+    );
   }
+}
+
+/** Decodes a file that is only read, such as a log. An invalid byte becomes U+FFFD. */
+export function decodeForeignText(bytes: Buffer, shown: string): FileReadResult {
+  const text = decoderFor(bytes).decode(bytes);
+  if (!text.includes('\0')) return { ok: true, text };
+  return failedRead(
+    `${shown} is not a text file: it has bytes of value 0; if it is UTF-16, save it as UTF-8`,
+  );
 }
 
 function failedRead(problem: string): FileReadResult {

@@ -10,7 +10,6 @@ export {
   scenarioOf,
   unpackRun,
 } from './carried.ts';
-export { decoderFor } from './encoding.ts';
 export { EVENTS_MAX, EventWindow } from './event-window.ts';
 export { readTrace } from './trace-file.ts';
 export {

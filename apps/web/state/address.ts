@@ -2,9 +2,9 @@
 
 import { effect, signal } from '@preact/signals';
 import { GALLERY, STORIES } from '../content/index.ts';
+import { decoderFor } from '../../../sim/view/index.ts';
 import {
   decodeLink,
-  decoderFor,
   encodeLink,
   type Link,
   otherRunSentence,

@@ -1,5 +1,6 @@
 // Golden lines: compares what `show` printed when the file was last updated with what it prints now.
 
+import { diffArrays } from 'diff';
 import type { GoldenLine } from '../../syntax/ast.ts';
 import type { Span } from '../../syntax/diagnostics.ts';
 import type { GoldenUpdate } from './result.ts';
@@ -43,8 +44,8 @@ export function firstDifference(
 /** Equal lines that are kept around a difference. */
 const DIFF_CONTEXT_LINES = 3;
 
-/** The largest table for a diff. Beyond it, all old lines are shown as removed and all new ones as added. */
-const DIFF_TABLE_CELLS_MAX = 1_000_000;
+/** The most changed lines of a diff. Beyond that, all old lines are shown as removed and all new ones as added. */
+const DIFF_EDITS_MAX = 2_000;
 
 /**
  * Golden lines and shown lines in one list. Golden lines that were not shown begin with `- `, and new lines with `+ `. Equal lines
@@ -56,51 +57,15 @@ export function goldenDifference(
 ): readonly string[] {
   const before = golden.map(({ text }) => text);
   const after = shown.map((line) => line.trimEnd());
-  let same = 0;
-  while (same < Math.min(before.length, after.length) && before[same] === after[same]) same += 1;
-  const head = before.slice(0, same).map((line) => `  ${line}`);
-  return trimDiffContext([...head, ...lineDiff(before.slice(same), after.slice(same))]);
-}
-
-/** Merges two lists along their longest common subsequence. */
-function lineDiff(before: readonly string[], after: readonly string[]): readonly string[] {
-  const width = after.length + 1;
-  const all = [...before.map((line) => `- ${line}`), ...after.map((line) => `+ ${line}`)];
-  if (before.length * after.length > DIFF_TABLE_CELLS_MAX) return all;
-  // For each pair of positions, the length of the longest common subsequence of what follows.
-  const lengths = new Int32Array((before.length + 1) * width);
-  for (let one = before.length - 1; one >= 0; one -= 1) {
-    for (let other = after.length - 1; other >= 0; other -= 1) {
-      lengths[one * width + other] =
-        before[one] === after[other]
-          ? (lengths[(one + 1) * width + other + 1] ?? 0) + 1
-          : Math.max(
-              lengths[(one + 1) * width + other] ?? 0,
-              lengths[one * width + other + 1] ?? 0,
-            );
-    }
-  }
-  const lines: string[] = [];
-  let one = 0;
-  let other = 0;
-  while (one < before.length || other < after.length) {
-    if (one < before.length && before[one] === after[other]) {
-      lines.push(`  ${before[one] ?? ''}`);
-      one += 1;
-      other += 1;
-    } else if (
-      one < before.length &&
-      (other === after.length ||
-        (lengths[(one + 1) * width + other] ?? 0) >= (lengths[one * width + other + 1] ?? 0))
-    ) {
-      lines.push(`- ${before[one] ?? ''}`);
-      one += 1;
-    } else {
-      lines.push(`+ ${after[other] ?? ''}`);
-      other += 1;
-    }
-  }
-  return lines;
+  const parts = diffArrays(before, after, { maxEditLength: DIFF_EDITS_MAX }) ?? [
+    { value: before, added: false, removed: true },
+    { value: after, added: true, removed: false },
+  ];
+  return trimDiffContext(
+    parts.flatMap(({ value, added, removed }) =>
+      value.map((line) => `${added ? '+' : removed ? '-' : ' '} ${line}`),
+    ),
+  );
 }
 
 /** Omits equal lines that are far from every difference. */

@@ -1,6 +1,7 @@
 // Makes texts from scenarios safe to draw. Characters that are invisible or could control the
 // terminal are replaced by a visible sign.
 
+import { wrapAnsi } from 'fast-wrap-ansi';
 import { cellsOf } from '../../index.ts';
 
 export { cellsOf };
@@ -30,32 +31,10 @@ export function printable(text: string): string {
  * at spaces, and inside words that are longer than a line.
  */
 export function hardWrapped(text: string, cells: number, later = cells): string[] {
-  let most = Math.max(2, cells);
-  const lines: string[] = [];
-  let line = '';
-  let width = 0;
-  const flush = (): void => {
-    if (line === '') return;
-    lines.push(line);
-    most = Math.max(2, later);
-    line = '';
-    width = 0;
-  };
-  for (const word of text.split(' ')) {
-    const needed = cellsOf(word);
-    if (line !== '' && width + 1 + needed <= most) {
-      line += ` ${word}`;
-      width += 1 + needed;
-      continue;
-    }
-    flush();
-    for (const character of word) {
-      const own = cellsOf(character);
-      if (width + own > most) flush();
-      line += character;
-      width += own;
-    }
-  }
-  flush();
-  return lines.length === 0 ? [''] : lines;
+  const linesOf = (part: string, width: number): string[] =>
+    wrapAnsi(part, Math.max(2, width), { hard: true }).split('\n');
+  const whole = text.normalize().trim();
+  const lines = linesOf(whole, cells);
+  if (later === cells || lines.length === 1) return lines;
+  return [lines[0], ...linesOf(whole.slice(lines[0].length), later)];
 }

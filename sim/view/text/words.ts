@@ -1,5 +1,6 @@
 // Number formatting and line wrapping for all reports.
 
+import { wrapAnsi } from 'fast-wrap-ansi';
 import { grouped } from '../../index.ts';
 import { hardWrapped, cellsOf } from './printable.ts';
 
@@ -32,23 +33,11 @@ export function shortened(text: string, width: number): string {
 }
 
 /**
- * Breaks a text into lines of at most `width` characters at spaces. A longer word gets a line of
+ * Breaks a text into lines of at most `width` cells at spaces. A longer word gets a line of
  * its own.
  */
 export function wrapped(text: string, width: number): string[] {
-  if (text.length <= width) return [text];
-  const lines: string[] = [];
-  let line = '';
-  for (const word of text.split(' ')) {
-    if (line !== '' && line.length + 1 + word.length > width) {
-      lines.push(line);
-      line = word;
-    } else {
-      line = line === '' ? word : `${line} ${word}`;
-    }
-  }
-  lines.push(line);
-  return lines;
+  return text.length <= width ? [text] : wrapAnsi(text, width).split('\n');
 }
 
 /**
