@@ -6,6 +6,7 @@ import { join, resolve } from 'node:path';
 import { buildSync } from 'esbuild';
 import { packageVersion } from '../../apps/system/version.ts';
 import { licencesOf } from '../build/index.ts';
+import { COMMON } from '../build/library.ts';
 
 const ROOT = resolve(import.meta.dirname, '../..');
 const SOURCES = join(ROOT, 'integrations/editors/vscode');
@@ -24,6 +25,7 @@ const { metafile } = buildSync({
   outdir: join(STAGE, 'dist'),
   outExtension: { '.js': '.cjs' },
   bundle: true,
+  alias: COMMON.alias,
   minifyWhitespace: true,
   platform: 'node',
   target: 'node20',
