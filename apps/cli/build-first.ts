@@ -1,39 +1,21 @@
 // Builds the project's adapter before a command runs, and reports afterwards whether the code under
 // test changed in the meantime.
 
-import { resolve } from 'node:path';
-import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 import { printable, type TestTargetOptions } from '../../sim/view/index.ts';
 import {
-  type SourceFileChange,
   fileChangesBetween,
   formatFileChanges,
   contentChecksumsOf,
   metadataStampsOf,
 } from '../system/code/checksums.ts';
 import { existingFilesAmong, programPathsInCommand } from '../system/code/named-files.ts';
-import type { CommandHost } from '../system/host.ts';
+import type { CommandHost, SourceFileChange } from '../system/host.ts';
 
 /** Detects changes to the code under test since the command began. */
 export interface CodeChangeDetector {
   readonly codeChanged: NonNullable<CommandHost['codeChanged']>;
   /** Prints a warning if the code has changed. Call it when the command has ended. */
   readonly warnIfChanged: () => void;
-}
-
-/**
- * Builds the project's adapter before a command runs, and returns a way to detect later changes to
- * its code. With `--watch`, or for `view` on a recorded trace, it builds nothing and returns
- * undefined. Throws a `UsageError` if the build fails.
- */
-export async function buildAdapterBeforeCommand(
-  command: CommandUnknownOpts,
-  host: CommandHost,
-): Promise<CodeChangeDetector | undefined> {
-  const options: TestTargetOptions & { readonly watch?: boolean } = command.opts();
-  // Do not build for `--watch`, which builds before each of its runs and survives a failed build.
-  if (options.watch === true || (await isViewOfRecordedTrace(command, host))) return;
-  return buildAndTrackCode(options, host);
 }
 
 /**
@@ -87,14 +69,4 @@ function trackProgramChanges(
   const describe = project?.build === undefined ? metadataStampsOf : contentChecksumsOf;
   const before = describe(programs, folder);
   return () => fileChangesBetween(before, describe(programs, folder));
-}
-
-/** Whether the command is `view` on a recorded trace, which needs no adapter. */
-async function isViewOfRecordedTrace(
-  command: CommandUnknownOpts,
-  { folder }: CommandHost,
-): Promise<boolean> {
-  if (command.name() !== 'view') return false;
-  const { isRecordedTraceFile } = await import('./page/view.ts');
-  return isRecordedTraceFile(resolve(folder, command.args[0]));
 }

@@ -4,8 +4,14 @@ import { once } from 'node:events';
 import { statSync } from 'node:fs';
 import type { WriteStream } from 'node:tty';
 import { EXIT_STATUS, describeSystemError } from '../system/exit.ts';
-import { decodeFileText, type FileDecoder, type FileReadResult } from '../system/files/read.ts';
-import type { ColourLevel, CommandHost, CommandOutput } from '../system/host.ts';
+import { decodeFileText } from '../system/files/read.ts';
+import type {
+  ColourLevel,
+  CommandHost,
+  CommandOutput,
+  FileDecoder,
+  FileReadResult,
+} from '../system/host.ts';
 import { defuseCiCommands } from '../system/inert.ts';
 
 /** Options that are needed before the command line is parsed. */

@@ -120,7 +120,9 @@ export function createProgram(host: CommandHost, onStatus: (status: ExitStatus) 
     .hook('preAction', async (_, command) => {
       if ((command.getOptionValue('adapter') ?? command.getOptionValue('project')) === undefined)
         return;
-      built = await (await import('./build-first.ts')).buildAdapterBeforeCommand(command, host);
+      built = await (
+        await import('./arguments/build-first.ts')
+      ).buildAdapterBeforeCommand(command, host);
     })
     .hook('postAction', () => built?.warnIfChanged())
     .showSuggestionAfterError(true)

@@ -6,7 +6,8 @@ import { commandName, shellQuoted, type TestTargetOptions } from '../../sim/view
 import { UsageError } from '../system/exit.ts';
 import { collectFiles } from '../system/files/collect.ts';
 import { chooseRaft, type RaftRequest } from '../system/project-choice.ts';
-import { PROJECT_FILE_NAME, readProjectFile } from '../system/project-file.ts';
+import { readProjectFile } from '../system/project-file.ts';
+import { PROJECT_FILE_NAME } from '../system/files/users-work.ts';
 import { findEnclosingProject } from '../system/project-search.ts';
 import { looksLikeReplayId } from './replay-id.ts';
 import { applyProjectStage } from './project-stage.ts';

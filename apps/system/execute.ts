@@ -4,7 +4,7 @@
 import type { TestCase, TestResult, Attempt } from '../../dsl/index.ts';
 import type { TraceEvent } from '../../sim/index.ts';
 import { printable } from '../../sim/view/index.ts';
-import type { Engine, RunningTest, RunSettings } from './engine-loader.ts';
+import type { RunningTest, RunSettings, BareEngine } from './runs/engine.ts';
 import { yieldToEventLoop } from './host.ts';
 import { withOtherLibraryNote } from './other-library.ts';
 import type { ProgressDisplay } from './progress.ts';
@@ -27,7 +27,7 @@ export interface RunListener {
  * failure, and gives its report the events that led to it.
  */
 export async function executeTest(
-  engine: Engine,
+  engine: BareEngine,
   test: TestCase,
   settings: RunSettings,
   signal: AbortSignal,
@@ -46,7 +46,7 @@ export async function executeTest(
 
 /** Makes the first run of an attempt and, if that fails, the second. */
 export async function executeAttempt(
-  engine: Engine,
+  engine: BareEngine,
   attempt: Attempt<RunningTest>,
   signal: AbortSignal,
   listener: RunListener = {},
@@ -61,7 +61,7 @@ export async function executeAttempt(
 
 /** Like `runToEnd`, but a failure that Ctrl-C has caused by ending the adapter does not count. */
 export async function runToVerdict(
-  { implementation }: Engine,
+  { implementation }: BareEngine,
   run: RunningTest,
   signal: AbortSignal,
   listener: RunListener = {},
@@ -105,7 +105,7 @@ export async function runToEnd(
  * first. `progress` is told what share of the search's budget is spent.
  */
 export async function withFailureCause(
-  engine: Engine,
+  engine: BareEngine,
   test: TestCase,
   result: TestResult,
   signal: AbortSignal,

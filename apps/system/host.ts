@@ -1,9 +1,6 @@
 // A command's environment as one object: current folder, outputs, clock and signals. Tests supply
 // their own. It is unrelated to the simulated host around a Raft library.
 
-import type { SourceFileChange } from './code/checksums.ts';
-import type { FileDecoder, FileReadResult } from './files/read.ts';
-
 /** Standard output or standard error. */
 export interface CommandOutput {
   /** Writes text, after defusing anything that a CI system would obey as a command: see `inert`. */
@@ -86,3 +83,16 @@ export interface CommandHost {
 export function yieldToEventLoop(): Promise<void> {
   return new Promise((resolve) => setImmediate(resolve));
 }
+
+export interface SourceFileChange {
+  readonly file: string;
+  readonly how: 'has changed' | 'was added' | 'was removed';
+}
+
+/** A file's text, or why it cannot be read. */
+export type FileReadResult =
+  | { readonly ok: true; readonly text: string }
+  | { readonly ok: false; readonly problem: string; readonly isTooLarge?: true };
+
+/** Turns the bytes of a file into its text. `shown` is the file's name for error messages. */
+export type FileDecoder = (bytes: Buffer, shown: string) => FileReadResult;

@@ -18,8 +18,7 @@ import type { Project } from '../../sim/view/index.ts';
 import { UsageError } from './exit.ts';
 import { parseJson } from './files/json.ts';
 import { readText } from './files/read.ts';
-
-export const PROJECT_FILE_NAME = 'whitewater.config.json';
+import { PROJECT_FILE_NAME } from './files/users-work.ts';
 
 /** Each key of the project file, with an example value that error messages show. */
 const EXAMPLE_VALUES_BY_KEY = {

@@ -6,7 +6,8 @@ import { dirname, join, relative, resolve, sep } from 'node:path';
 import type { EditionName } from '../../sim/index.ts';
 import type { TestTargetOptions } from '../../sim/view/index.ts';
 import { withForwardSlashes } from './files/port.ts';
-import { hasProjectFile, PROJECT_FILE_NAME, readProjectEdition } from './project-file.ts';
+import { hasProjectFile, readProjectEdition } from './project-file.ts';
+import { PROJECT_FILE_NAME } from './files/users-work.ts';
 import { packageRoot } from './version.ts';
 
 /** Where `init` writes a project unless it is told otherwise. */

@@ -11,7 +11,7 @@ import { UsageError } from '../../apps/system/exit.ts';
 import { createConfinedFileReader, displayPathOf } from '../../apps/system/files/port.ts';
 import { readText } from '../../apps/system/files/read.ts';
 import { hasStatementChecksum } from '../../apps/system/files/seal.ts';
-import { PROJECT_FILE_NAME } from '../../apps/system/project-file.ts';
+import { PROJECT_FILE_NAME } from '../../apps/system/files/users-work.ts';
 import { defaultEditionForFile } from '../../apps/system/project-search.ts';
 import { invocationCommandFor, detectShell } from '../../apps/system/started.ts';
 import { packageRoot } from '../../apps/system/version.ts';

@@ -2,7 +2,7 @@
 
 import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { PROJECT_FILE_NAME } from '../../apps/system/project-file.ts';
+import { PROJECT_FILE_NAME } from '../../apps/system/files/users-work.ts';
 import { folderWith } from './surroundings.ts';
 
 export const PROJECT = {

@@ -14,7 +14,8 @@ import {
 import { findExternalLibraries } from '../../apps/system/code/libraries.ts';
 import { mavenBuildFileSet } from '../../apps/system/code/maven-footprint.ts';
 import { tscBuildFileSet } from '../../apps/system/code/tsc-footprint.ts';
-import { PROJECT_FILE_NAME, readProjectFile } from '../../apps/system/project-file.ts';
+import { readProjectFile } from '../../apps/system/project-file.ts';
+import { PROJECT_FILE_NAME } from '../../apps/system/files/users-work.ts';
 import { edit } from './built-project.ts';
 import { folderWith } from './surroundings.ts';
 

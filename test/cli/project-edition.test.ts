@@ -5,7 +5,7 @@ import { join, resolve } from 'node:path';
 import { describe, expect, test, vi } from 'vitest';
 import { splitCommandIntoWords } from '../../apps/system/adapter/command.ts';
 import { ADAPTER_LAUNCHER } from '../../apps/system/engine-loader.ts';
-import { PROJECT_FILE_NAME } from '../../apps/system/project-file.ts';
+import { PROJECT_FILE_NAME } from '../../apps/system/files/users-work.ts';
 import { defaultEditionForFile } from '../../apps/system/project-search.ts';
 import { ticketOf } from '../../fuzz/index.ts';
 import { runScenario } from '../../index.ts';

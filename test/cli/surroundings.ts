@@ -16,7 +16,8 @@ import {
 } from '../../dsl/index.ts';
 import { FuzzRunner } from '../../fuzz/index.ts';
 import type { TraceEvent } from '../../sim/index.ts';
-import type { Engine, RunningTest, RunSettings } from '../../apps/system/engine-loader.ts';
+import type { Engine } from '../../apps/system/engine-loader.ts';
+import type { RunningTest, RunSettings } from '../../apps/system/runs/engine.ts';
 import type { CommandHost, CommandOutput } from '../../apps/system/host.ts';
 import { removeLater } from '../setup/remove-later.ts';
 

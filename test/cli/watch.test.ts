@@ -7,7 +7,7 @@ import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { runCommandLine } from '../../apps/cli/program.ts';
 import { ADAPTER_LAUNCHER } from '../../apps/system/engine-loader.ts';
 import { withForwardSlashes } from '../../apps/system/files/port.ts';
-import { PROJECT_FILE_NAME } from '../../apps/system/project-file.ts';
+import { PROJECT_FILE_NAME } from '../../apps/system/files/users-work.ts';
 import { slow } from '../setup/tier.ts';
 import { buildsIn, builtProject, edit, PROJECT } from './built-project.ts';
 import { objectsOf, useOddLibrary } from './odd-library.ts';

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import type { TaskMeta } from 'vitest';
 import { expect, test, vi } from 'vitest';
 import { ADAPTER_LAUNCHER } from '../../apps/system/engine-loader.ts';
-import { PROJECT_FILE_NAME } from '../../apps/system/project-file.ts';
+import { PROJECT_FILE_NAME } from '../../apps/system/files/users-work.ts';
 import { checkOptions, type WhitewaterOptions } from '../../integrations/vitest/options.ts';
 import { whitewater as plugin } from '../../integrations/vitest/plugin.ts';
 import { folderOfRun, projectUse } from '../../integrations/vitest/project.ts';

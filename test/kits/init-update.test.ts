@@ -19,7 +19,7 @@ import { checkInstalledKits } from '../../apps/cli/init/check-kits.ts';
 import { shortTextChecksum, isKitPath, type KitManifest } from '../../apps/cli/init/kit.ts';
 import { withServerExample, KIT_LANGUAGES } from '../../apps/cli/init/languages.ts';
 import { newProjectFiles } from '../../apps/cli/init/project.ts';
-import { PROJECT_FILE_NAME } from '../../apps/system/project-file.ts';
+import { PROJECT_FILE_NAME } from '../../apps/system/files/users-work.ts';
 import { packageRoot, packageVersion } from '../../apps/system/version.ts';
 import { start } from '../cli/built-command.ts';
 import { folderWith, hostIn, whitewater } from '../cli/surroundings.ts';

@@ -8,7 +8,8 @@ import {
   isAdapterTimeout,
 } from '../../../dsl/index.ts';
 import { bugKeyOfSymptom, signatureOf, symptomOf } from '../../../sim/index.ts';
-import type { Engine, RunSettings } from '../../system/engine-loader.ts';
+import type { Engine } from '../../system/engine-loader.ts';
+import type { RunSettings } from '../../system/runs/engine.ts';
 import { runToEnd } from '../../system/execute.ts';
 import { compareByTestSize } from '../report/by-cause.ts';
 import { type CommonCause, waivableRuleOf } from '../report/common-cause.ts';

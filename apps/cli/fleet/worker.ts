@@ -3,7 +3,8 @@
 
 import { availableParallelism, hostname } from 'node:os';
 import { formatFileChanges } from '../../system/code/checksums.ts';
-import { type EngineOptions, loadEngine } from '../../system/engine-loader.ts';
+import { loadEngine } from '../../system/engine-loader.ts';
+import type { EngineOptions } from '../../system/runs/engine.ts';
 import { EXIT_STATUS, type ExitStatus, UsageError } from '../../system/exit.ts';
 import { type CommandHost, writeJson } from '../../system/host.ts';
 import { RedisAddress } from '../../system/queue/address.ts';
@@ -13,11 +14,7 @@ import { counted, printable } from '../../../sim/view/index.ts';
 import { raftIdentityOf, formatRaftIdentity, loadFuzzTarget } from '../fuzz/subject.ts';
 import type { FaultedTestSource } from '../fuzz/summary.ts';
 import { ThreadRunner } from '../fuzz/threads/thread-runner.ts';
-import {
-  type TaskRequest,
-  threadPoolOptionsFor,
-  workersFromPool,
-} from '../session/workers.ts';
+import { type TaskRequest, threadPoolOptionsFor, workersFromPool } from '../session/workers.ts';
 import {
   type Job,
   whyJobIsRefused,

@@ -9,7 +9,7 @@ import {
   type NumberOverride,
   type Overrides,
 } from '../../../fuzz/index.ts';
-import type { EngineOptions } from '../../system/engine-loader.ts';
+import type { EngineOptions } from '../../system/runs/engine.ts';
 import { UsageError } from '../../system/exit.ts';
 import type { RedisAddress } from '../../system/queue/address.ts';
 import { parseQueueAddress, type RawQueueOptions } from './queue-options.ts';

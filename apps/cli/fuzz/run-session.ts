@@ -28,7 +28,8 @@ import type {
   RunRangeSummary,
   FuzzTotals,
 } from './schemas.ts';
-import { type FuzzSessionFolder, replayIdAt } from './session.ts';
+import type { FuzzSessionFolder } from './session.ts';
+import { replayIdAt } from '../session/run-ids.ts';
 import { isCoverageMissing, missingCoverageIn, ruleCoverageIn } from './coverage.ts';
 import { PreviouslySavedScenarios } from './saved/earlier-files.ts';
 import type { SavedAndKnownBugChecker } from './examiner.ts';

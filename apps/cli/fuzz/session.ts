@@ -2,13 +2,11 @@
 // index. To resume after an interruption, it is therefore enough to know how many runs are done,
 // and their totals.
 
-import { basename } from 'node:path';
 import {
   FIRST_PROGRESS_RELEASE,
   JOURNAL_FILE,
   releaseOfOpenJournal,
 } from '../../../dsl/migrations/index.ts';
-import { type RunSpec, ticketOf, variantIdOf } from '../../../fuzz/index.ts';
 import { NEWEST_EDITION } from '../../../sim/index.ts';
 import { UsageError } from '../../system/exit.ts';
 import { type BugFiles, FailureFolder, bugFileNamesFor } from '../../system/failures/folder.ts';
@@ -20,36 +18,6 @@ import type { FuzzOptions } from './options.ts';
 import { jsonChecksumOf, serializeProgress } from './progress/progress-file.ts';
 import type { FailedRun, FuzzSession, SessionProgress, FuzzedTestsInfo } from './schemas.ts';
 import { EMPTY_TOTALS } from './totals.ts';
-
-/** The seed and options of a session's run number `index`, which counts from 0. */
-export function runSpecAt(session: FuzzSession, index: number): RunSpec {
-  const {
-    seed,
-    profile,
-    overrides,
-    edition,
-    failOn = 'convention',
-    waive,
-    stage,
-    service,
-  } = session;
-  const spec = { seed: `${seed}.${index}`, profile, overrides, edition, failOn, waive, stage };
-  return service === undefined ? spec : { ...spec, service };
-}
-
-/** The replay id of a session's run number `index`. `hash` is that of the run, if it has ended. */
-export function replayIdAt(session: FuzzSession, index: number, hash?: string): string {
-  const { version, implementation, bug, tests } = session;
-  if (tests !== undefined)
-    return variantIdOf(version, runSpecAt(session, index).seed, tests.checksum);
-  return ticketOf(
-    version,
-    runSpecAt(session, index),
-    implementation,
-    bug === null ? undefined : basename(bug),
-    hash,
-  );
-}
 
 /** A `fuzz` command line with only the options that decide how often a bug occurs. */
 export function runOptionsText({

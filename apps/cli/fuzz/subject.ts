@@ -12,11 +12,8 @@ import {
 import { resetStderrFile } from '../../system/adapter/stderr-file.ts';
 import { loadBugPlantingTool } from '../../system/clone.ts';
 import { checksumOfLibraries, testedCodeIdentityOf } from '../../system/code/code.ts';
-import {
-  type Engine,
-  type EngineOptions,
-  engineOptionsForThreads,
-} from '../../system/engine-loader.ts';
+import type { Engine } from '../../system/engine-loader.ts';
+import { type EngineOptions, engineOptionsForThreads } from '../../system/runs/engine.ts';
 import type { CommandHost } from '../../system/host.ts';
 import { packageVersion } from '../../system/version.ts';
 import { printable } from '../../../sim/view/index.ts';

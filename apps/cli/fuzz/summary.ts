@@ -13,7 +13,7 @@ import type {
   RunRangeSummary,
   FuzzTotals,
 } from './schemas.ts';
-import { runSpecAt, replayIdAt } from './session.ts';
+import { runSpecAt, replayIdAt } from '../session/run-ids.ts';
 import {
   bugFromFailedRun,
   digestOfRun,

@@ -6,8 +6,7 @@ import { clientsIn } from '../../../sim/linearizability/index.ts';
 import { STANDARD_INPUT } from '../../../sim/view/index.ts';
 import { UsageError } from '../../system/exit.ts';
 import { collectFiles, type InputFile } from '../../system/files/collect.ts';
-import type { FileReadResult } from '../../system/files/read.ts';
-import type { CommandHost } from '../../system/host.ts';
+import type { CommandHost, FileReadResult } from '../../system/host.ts';
 import { GZIP_EXTENSION, readHistoryFileText, readHistoryFromStdin } from './text.ts';
 
 /** The file extensions that a folder is searched for. */

@@ -1,13 +1,8 @@
 // Reads the text of a history file, which may be compressed with gzip.
 
 import { gunzipSync } from 'node:zlib';
-import {
-  decodeForeignText,
-  FILE_BYTES_MAX,
-  type FileReadResult,
-  readText,
-} from '../../system/files/read.ts';
-import type { CommandHost } from '../../system/host.ts';
+import { decodeForeignText, FILE_BYTES_MAX, readText } from '../../system/files/read.ts';
+import type { CommandHost, FileReadResult } from '../../system/host.ts';
 
 /**
  * Matches the extension `.gz`. Whether a file is decompressed depends on its first bytes, and not

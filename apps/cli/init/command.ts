@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs';
 import { join, posix, resolve } from 'node:path';
 import { EXIT_STATUS, type ExitStatus, UsageError } from '../../system/exit.ts';
 import { type CommandHost, writeJson } from '../../system/host.ts';
-import { PROJECT_FILE_NAME } from '../../system/project-file.ts';
+import { PROJECT_FILE_NAME } from '../../system/files/users-work.ts';
 import { DEFAULT_ADAPTER_FOLDER } from '../../system/project-search.ts';
 import { invocationCommandFor } from '../../system/started.ts';
 import { packageRoot } from '../../system/version.ts';

@@ -5,7 +5,7 @@ import { commandName, printable } from '../../../sim/view/index.ts';
 import { EXIT_STATUS, type ExitStatus, UsageError } from '../../system/exit.ts';
 import { displayPathOf } from '../../system/files/port.ts';
 import { type CommandHost, writeJson } from '../../system/host.ts';
-import { PROJECT_FILE_NAME } from '../../system/project-file.ts';
+import { PROJECT_FILE_NAME } from '../../system/files/users-work.ts';
 import { packageVersion } from '../../system/version.ts';
 import { type InitOptions, resolveLanguageName } from './command.ts';
 import {

@@ -1,6 +1,6 @@
 // `whitewater view`: writes one run as an HTML file, and opens it.
 
-import { createReadStream, existsSync, statSync } from 'node:fs';
+import { createReadStream, existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { Readable } from 'node:stream';
 import { pathToFileURL } from 'node:url';
@@ -48,6 +48,7 @@ import {
 import { DEFAULT_PROFILE, parseRandomRunOptions } from '../fuzz/options.ts';
 import { isRunSeed } from '../fuzz/run-seed.ts';
 import { looksLikeReplayId } from '../replay-id.ts';
+import { isRecordedTraceFile } from '../common/trace-file.ts';
 
 export interface ViewOptions extends RunToReplayOptions {
   readonly seed: string;
@@ -147,15 +148,6 @@ function rejectPage(typed: string, { folder }: CommandHost): void {
     'open it in a browser: it contains the release that wrote it, so its run has not changed',
     'to make the run with this release, type the command that the page shows',
   );
-}
-
-/**
- * Whether a file is a recorded trace. A scenario can have any extension, so the content decides.
- */
-export function isRecordedTraceFile(path: string): boolean {
-  if (/\.raft$/i.test(path) || !existsSync(path) || !statSync(path).isFile()) return false;
-  const read = readText(path, path);
-  return !read.ok || !/^[ \t]*cluster\s+of\b/im.test(read.text);
 }
 
 async function loadTraceForViewer(

@@ -3,7 +3,7 @@
 
 import type { ParsedFile, TestResult, Verdict } from '../../../dsl/index.ts';
 import type { Implementation, Level, RequestPath, Stage, TraceEvent } from '../../../sim/index.ts';
-import type { SourceFileChange } from '../../system/code/checksums.ts';
+import type { SourceFileChange } from '../../system/host.ts';
 import { EXIT_STATUS, type ExitStatus } from '../../system/exit.ts';
 import type { KnownBugMatchWithTitles } from '../../system/known/list.ts';
 import { SEVERITY_NAMES, type Replay, type TraceStart } from '../../../sim/view/index.ts';

@@ -6,7 +6,7 @@ import {
   type Style,
   type TestTargetOptions,
 } from '../../../sim/view/index.ts';
-import { PROJECT_FILE_NAME } from '../../system/project-file.ts';
+import { PROJECT_FILE_NAME } from '../../system/files/users-work.ts';
 
 export interface StageAdvice extends StageSuggestion {
   /** The current command line with the suggested `--stage`. */

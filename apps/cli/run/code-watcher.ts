@@ -19,7 +19,7 @@ import {
   NON_SOURCE_FOLDERS,
 } from '../../system/code/sources.ts';
 import { isWithinFolder } from '../../system/code/tree.ts';
-import { PROJECT_FILE_NAME } from '../../system/project-file.ts';
+import { PROJECT_FILE_NAME } from '../../system/files/users-work.ts';
 import { nearestExistingPath, PathWatcher, type WatchListener } from './place-watcher.ts';
 
 /** The directory tree in which the files of a glob pattern can be. */

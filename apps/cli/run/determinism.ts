@@ -2,7 +2,8 @@
 
 import { type TestCase, type TestResult, isSameRun } from '../../../dsl/index.ts';
 import { endpointName, type TraceEvent } from '../../../sim/index.ts';
-import type { Engine, RunSettings } from '../../system/engine-loader.ts';
+import type { Engine } from '../../system/engine-loader.ts';
+import type { RunSettings } from '../../system/runs/engine.ts';
 import { executeTest } from '../../system/execute.ts';
 import type { RunDivergence } from '../report/reporter.ts';
 import type { ComparableRunResult, RunTestInIsolation } from './second-run.ts';

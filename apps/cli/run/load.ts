@@ -9,9 +9,9 @@ import {
   findExactlyOneFile,
 } from '../../system/files/collect.ts';
 import { createConfinedFileReader } from '../../system/files/port.ts';
-import { type FileReadResult, readText } from '../../system/files/read.ts';
+import { readText } from '../../system/files/read.ts';
 import { checksumMismatchWarning, withNeededRelease } from '../../system/files/seal.ts';
-import type { CommandHost } from '../../system/host.ts';
+import type { CommandHost, FileReadResult } from '../../system/host.ts';
 import { shellQuoted } from '../../../sim/view/index.ts';
 import { createTextReporter } from '../report/create.ts';
 

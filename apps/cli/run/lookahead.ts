@@ -5,7 +5,8 @@
 
 import { availableParallelism } from 'node:os';
 import type { TestCase, TestResult } from '../../../dsl/index.ts';
-import { engineOptionsForThreads, knownBugsApplyingTo } from '../../system/engine-loader.ts';
+import { knownBugsApplyingTo } from '../../system/engine-loader.ts';
+import { engineOptionsForThreads } from '../../system/runs/engine.ts';
 import { type AttemptAnswer, type AttemptOptions, attemptOn } from '../session/attempt.ts';
 import { RunPool } from '../session/pool.ts';
 import type { Workers } from '../session/workers.ts';

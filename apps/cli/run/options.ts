@@ -1,6 +1,6 @@
 // The options of `run` and `replay`.
 
-import type { EngineOptions } from '../../system/engine-loader.ts';
+import type { EngineOptions } from '../../system/runs/engine.ts';
 
 /** The values of `--reporter`. */
 export const REPORTER_NAMES = ['text', 'json', 'junit', 'tap', 'markdown'] as const;

@@ -3,7 +3,8 @@
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 import { UsageError } from '../../system/exit.ts';
 import type { CommandHost } from '../../system/host.ts';
-import { hasProjectFile, PROJECT_FILE_NAME } from '../../system/project-file.ts';
+import { hasProjectFile } from '../../system/project-file.ts';
+import { PROJECT_FILE_NAME } from '../../system/files/users-work.ts';
 import { applyProjectFile } from '../project-options.ts';
 import type { RunOptions } from './options.ts';
 

@@ -2,7 +2,7 @@
 // can affect it.
 
 import type { TestCase, TestResult } from '../../../dsl/index.ts';
-import type { RunSettings } from '../../system/engine-loader.ts';
+import type { RunSettings } from '../../system/runs/engine.ts';
 import { attemptOn } from '../session/attempt.ts';
 
 /** The fields of a result by which two runs are compared. */

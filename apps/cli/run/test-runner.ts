@@ -11,7 +11,7 @@ import {
   isAdapterTimeout,
 } from '../../../dsl/index.ts';
 import { counted, grouped, printable, replayOf } from '../../../sim/view/index.ts';
-import { engineOptionsForThreads, type RunSettings } from '../../system/engine-loader.ts';
+import { engineOptionsForThreads, type RunSettings } from '../../system/runs/engine.ts';
 import { executeTest, withFailureCause, type RunListener, runToEnd } from '../../system/execute.ts';
 import { UsageError } from '../../system/exit.ts';
 import { internalErrorResult } from '../mistakes.ts';

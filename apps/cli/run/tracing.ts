@@ -3,7 +3,8 @@
 
 import { clusterSetup, type TestCase, type TestResult } from '../../../dsl/index.ts';
 import { RequestPath, requestNamed, type TraceEvent } from '../../../sim/index.ts';
-import type { Engine, RunningTest } from '../../system/engine-loader.ts';
+import type { Engine } from '../../system/engine-loader.ts';
+import type { RunningTest } from '../../system/runs/engine.ts';
 import type { RunListener } from '../../system/execute.ts';
 import { UsageError } from '../../system/exit.ts';
 import { type CommandHost, type CommandOutput, writeJson } from '../../system/host.ts';

@@ -7,7 +7,7 @@ import { printable } from '../../../sim/view/index.ts';
 import { untrackedLibraryNote } from '../../system/code/code.ts';
 import { EXIT_STATUS, type ExitStatus, UsageError } from '../../system/exit.ts';
 import type { CommandHost, CommandOutput } from '../../system/host.ts';
-import { PROJECT_FILE_NAME } from '../../system/project-file.ts';
+import { PROJECT_FILE_NAME } from '../../system/files/users-work.ts';
 import { buildAndTrackCode } from '../build-first.ts';
 import { printErrorForUser } from '../mistakes.ts';
 import { CodeWatcher } from './code-watcher.ts';

@@ -13,7 +13,8 @@ import {
   findingsOf,
   patternsApplyingIn,
 } from '../../../sim/index.ts';
-import type { Engine, RunSettings } from '../../system/engine-loader.ts';
+import type { Engine } from '../../system/engine-loader.ts';
+import type { RunSettings } from '../../system/runs/engine.ts';
 import { executeTest, withFailureCause } from '../../system/execute.ts';
 import type { TaskOutcome, ThreadHeartbeat } from '../../system/workers/index.ts';
 import { runStrictReruns } from '../run/strict.ts';

@@ -9,7 +9,8 @@ import {
   type TestResult,
 } from '../../../dsl/index.ts';
 import { NOT_REACHED, type RunSpec, type Variant } from '../../../fuzz/index.ts';
-import type { Engine, RunningTest } from '../../system/engine-loader.ts';
+import type { Engine } from '../../system/engine-loader.ts';
+import type { RunningTest } from '../../system/runs/engine.ts';
 import { plantedBugComments } from '../../system/failures/remarks.ts';
 
 /** A written test, a random run, or a test with one added fault. */

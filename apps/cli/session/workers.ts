@@ -2,7 +2,8 @@
 // on the calling thread.
 
 import { CHILD_EXIT_GRACE_MS } from '../../system/adapter/grace.ts';
-import { type EngineOptions, loadEngine, type Engine } from '../../system/engine-loader.ts';
+import { loadEngine, type Engine } from '../../system/engine-loader.ts';
+import type { EngineOptions } from '../../system/runs/engine.ts';
 import {
   type TaskOutcome,
   THREAD_SILENCE_TIMEOUT_MS,

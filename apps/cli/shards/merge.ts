@@ -3,7 +3,7 @@
 
 import { mergeStrictness } from '../../../dsl/index.ts';
 import { untrackedLibraryNote } from '../../system/code/code.ts';
-import type { EngineOptions } from '../../system/engine-loader.ts';
+import type { EngineOptions } from '../../system/runs/engine.ts';
 import { type ExitStatus, UsageError } from '../../system/exit.ts';
 import { distinctInexactPanics } from '../../system/known/inexact.ts';
 import { knownBugVerdictsOfShards } from '../../system/known/standing.ts';

@@ -3,9 +3,10 @@
 // failures.
 
 import type { TestResult } from '../../../dsl/index.ts';
-import { type Implementation, isServer } from '../../../sim/index.ts';
+import { type Implementation, isServer, type RaftFactory } from '../../../sim/index.ts';
 import { reporterNameOf, type RunOptions } from '../run/options.ts';
-import type { RunDependencies } from '../run/tools.ts';
+import type { Engine } from '../../system/engine-loader.ts';
+import type { CommandHost } from '../../system/host.ts';
 
 /**
  * Whether the suite searches only for the first failure's cause, as it does on a server. With a
@@ -26,7 +27,7 @@ export function explainsOnlyFirstFailure(
 export async function withConformanceFailureReason(
   result: TestResult,
   { stage }: RunOptions,
-  { raft, engine, host }: RunDependencies,
+  { raft, engine, host }: { raft?: RaftFactory | undefined; engine: Engine; host: CommandHost },
 ): Promise<TestResult> {
   const { failure } = result;
   if (failure === undefined || raft?.about.server === undefined || !engine.searchesCause)

@@ -4,7 +4,7 @@
 
 import type { RaftFactory } from '../../../sim/index.ts';
 import { printable } from '../../../sim/view/index.ts';
-import type { EngineOptions, RunningTest } from '../engine-loader.ts';
+import type { EngineOptions, RunningTest } from '../runs/engine.ts';
 import { runToEnd } from '../execute.ts';
 import { UsageError } from '../exit.ts';
 import { openOutputStream } from '../files/stream.ts';

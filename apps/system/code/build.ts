@@ -11,7 +11,6 @@ import { projectFileError } from '../project-file.ts';
 import { type BuildFailure, type BuildHost, runBuild } from './build-process.ts';
 import { BuildRecordStore, type LastBuildInfo } from './build-record.ts';
 import {
-  type SourceFileChange,
   fileChangesBetween,
   checksumOfData,
   type FileChecksums,
@@ -19,6 +18,7 @@ import {
   metadataStampsOf,
   tryStat,
 } from './checksums.ts';
+import type { SourceFileChange } from '../host.ts';
 import { sourcePathsOf } from './code.ts';
 import {
   setDatesToCtime,

@@ -3,14 +3,10 @@
 import { createHash } from 'node:crypto';
 import { closeSync, openSync, readSync, type Stats, statSync } from 'node:fs';
 import { resolve } from 'node:path';
+import type { SourceFileChange } from '../host.ts';
 
 /** Maps each file's path, as messages show it, to a string that changes when the file does. */
 export type FileChecksums = Readonly<Record<string, string>>;
-
-export interface SourceFileChange {
-  readonly file: string;
-  readonly how: 'has changed' | 'was added' | 'was removed';
-}
 
 /** Two writes within this many milliseconds can get the same timestamp from a file system. */
 const TIMESTAMP_RESOLUTION_MS = 2_000;

@@ -3,7 +3,7 @@
 import { join, posix } from 'node:path';
 import type { Project, TestTargetOptions } from '../../../sim/view/index.ts';
 import { splitCommandIntoWords } from '../adapter/command.ts';
-import { PROJECT_FILE_NAME } from '../project-file.ts';
+import { PROJECT_FILE_NAME } from '../files/users-work.ts';
 import {
   fileChangesBetween,
   formatFileChanges,

@@ -5,7 +5,7 @@
 import type { RunOptions, TestCase, TestResult } from '../../../dsl/index.ts';
 import { type FaultSurvey, Variants } from '../../../fuzz/index.ts';
 import type { BugReproduction, Variation } from '../../../sim/index.ts';
-import type { Engine } from '../engine-loader.ts';
+import type { BareEngine } from '../runs/engine.ts';
 import { runToEnd, readSignals } from '../execute.ts';
 import { yieldToEventLoop } from '../host.ts';
 import { timeSliced } from '../time-slices.ts';
@@ -14,7 +14,7 @@ import { whyRunGivesNoVerdict } from './recheck-run.ts';
 import { type RecheckCounts, RECHECK_INTERRUPTED, type RecheckVerdict } from './recheck.ts';
 
 export interface BugReproductionSearch<Scenario> {
-  readonly engine: Engine;
+  readonly engine: BareEngine;
   readonly scenarios: readonly ParsedBugScenario<Scenario>[];
   reproductionOf(scenario: Scenario, result: TestResult, variation: Variation): BugReproduction;
   readonly signal: AbortSignal;
@@ -173,6 +173,6 @@ export async function runChangedScenario<Scenario>(
   return { test, run, result };
 }
 
-function parseFirstTest(text: string, engine: Engine): TestCase {
+function parseFirstTest(text: string, engine: BareEngine): TestCase {
   return engine.parseFile('variant', text, { read: () => undefined }).tests[0];
 }

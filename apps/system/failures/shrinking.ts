@@ -8,7 +8,7 @@ import {
   slicesOf,
 } from '../../../dsl/index.ts';
 import type { ShrinkOptions, ShrinkProgress } from '../../../fuzz/index.ts';
-import type { Engine } from '../engine-loader.ts';
+import type { BareEngine } from '../runs/engine.ts';
 import { yieldToEventLoop } from '../host.ts';
 import type { ShrinkStopReason } from './remarks.ts';
 import { countStatements } from './statements.ts';
@@ -31,7 +31,7 @@ export interface ShrunkScenario {
 
 /** Shrinks a scenario that uses no other file. Undefined if the scenario does not fail. */
 export async function shrinkScenarioText(
-  { runner, plantedBug }: Pick<Engine, 'runner' | 'plantedBug'>,
+  { runner, plantedBug }: Pick<BareEngine, 'runner' | 'plantedBug'>,
   text: string,
   options: ShrinkOptions,
   watcher: ShrinkWatcher,
@@ -61,7 +61,7 @@ export async function shrinkScenarioText(
  * the test does not fail, or was stopped before its failure.
  */
 export async function shrinkTest(
-  engine: Engine,
+  engine: BareEngine,
   test: TestCase,
   options: ShrinkOptions & { readonly seed: string },
   watcher: ShrinkWatcher,

@@ -3,17 +3,10 @@
 import { closeSync, constants, fstatSync, openSync, readFileSync } from 'node:fs';
 import { decoderFor } from '../../../sim/view/index.ts';
 import { describeSystemError } from '../exit.ts';
+import type { FileReadResult, FileDecoder } from '../host.ts';
 
 /** The largest file that is read, in bytes. */
 export const FILE_BYTES_MAX = 10_000_000;
-
-/** A file's text, or why it cannot be read. */
-export type FileReadResult =
-  | { readonly ok: true; readonly text: string }
-  | { readonly ok: false; readonly problem: string; readonly isTooLarge?: true };
-
-/** Turns the bytes of a file into its text. `shown` is the file's name for error messages. */
-export type FileDecoder = (bytes: Buffer, shown: string) => FileReadResult;
 
 /** Reads a file. Never throws. `shown` is the path as messages write it. */
 export function readText(

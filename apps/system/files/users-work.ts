@@ -3,7 +3,6 @@
 import { closeSync, openSync, readSync, statSync } from 'node:fs';
 import { basename, dirname, relative, sep } from 'node:path';
 import { describeSystemError } from '../exit.ts';
-import { PROJECT_FILE_NAME } from '../project-file.ts';
 import { hasFingerprint, matchesItsFingerprint } from './fingerprint.ts';
 import { readOutputMark } from './output-mark.ts';
 import { readText } from './read.ts';
@@ -88,3 +87,5 @@ function readHeadAndMark(path: string): {
     closeSync(descriptor);
   }
 }
+
+export const PROJECT_FILE_NAME = 'whitewater.config.json';

@@ -18,7 +18,7 @@ import {
   type AdapterReport,
   type TestName,
 } from '../../../sim/index.ts';
-import type { EngineOptions, Engine } from '../engine-loader.ts';
+import type { EngineOptions, BareEngine } from '../runs/engine.ts';
 import { UsageError } from '../exit.ts';
 import { type RecheckNextStep, runsNeededToRuleOutBug } from '../failures/recheck.ts';
 import { commandForNextStep } from '../failures/verdict-words.ts';
@@ -112,7 +112,7 @@ export class KnownBugList {
    * Reads a list of known bugs. Errors: a `UsageError` if the list is damaged, or is for another
    * implementation.
    */
-  constructor(shown: string, options: EngineOptions, engine: Engine, folder: string) {
+  constructor(shown: string, options: EngineOptions, engine: BareEngine, folder: string) {
     const { updateKnown: isUpdated = false, failOn, stage } = options;
     const about = engine.raft?.about;
     this.shown = shown;

@@ -12,7 +12,7 @@ import {
   type TestBeingMatched,
 } from '../../../sim/index.ts';
 import { shellQuoted } from '../../../sim/view/index.ts';
-import type { Engine } from '../engine-loader.ts';
+import type { BareEngine } from '../runs/engine.ts';
 import { runToEnd } from '../execute.ts';
 import { type StalledMajority, findStalledMajority } from './stranded.ts';
 
@@ -85,7 +85,7 @@ interface FinalCheckResult extends TestResult {
  * skipped.
  */
 export async function rerunWithFinalCheck(
-  { runner }: Engine,
+  { runner }: BareEngine,
   test: TestCase,
   seed: string,
   patterns: readonly KnownPattern[],

@@ -15,7 +15,7 @@ import {
   type TestBeingMatched,
 } from '../../../sim/index.ts';
 import { type Replay, replayOf } from '../../../sim/view/index.ts';
-import type { Engine } from '../engine-loader.ts';
+import type { BareEngine } from '../runs/engine.ts';
 import { runToEnd, readSignals } from '../execute.ts';
 import { describeSystemError, UsageError } from '../exit.ts';
 import { FailureFolder } from '../failures/folder.ts';
@@ -66,14 +66,14 @@ export interface KnownScenarioRunSpec {
 export class KnownBugScenarios {
   /** Returns a run's result if a worker thread has made that run in advance. */
   madeAhead: ((run: KnownScenarioRunSpec) => Promise<TestResult | undefined>) | undefined;
-  readonly engine: Engine;
+  readonly engine: BareEngine;
   private readonly list: string;
   private readonly folder: string;
   /** A cache by scenario file: the file's parsed tests, or why the file cannot be run. */
   private readonly files = new Map<string, readonly TestCase[] | string>();
 
   /** Takes the absolute paths of the list of known bugs and of the current folder. */
-  constructor(list: string, folder: string, engine: Engine) {
+  constructor(list: string, folder: string, engine: BareEngine) {
     this.list = list;
     this.folder = folder;
     this.engine = engine;

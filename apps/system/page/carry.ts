@@ -17,7 +17,7 @@ import {
   recordedOf,
   scenarioOf,
 } from '../../web/data/index.ts';
-import type { Engine } from '../engine-loader.ts';
+import type { BareEngine } from '../runs/engine.ts';
 import { executeTest, withFailureCause } from '../execute.ts';
 import { UsageError } from '../exit.ts';
 import { otherLibraryNote } from '../other-library.ts';
@@ -43,7 +43,7 @@ export interface FinishedTest {
 /** The data that a test's page embeds. Runs the test again if the result lacks its events. */
 export async function prepareRunForPage(
   finished: FinishedTest,
-  engine: Engine,
+  engine: BareEngine,
   signal: AbortSignal,
 ): Promise<CarriedRun> {
   const { test, result, replay, hasOwnLimits = false } = finished;
@@ -136,7 +136,7 @@ function withStrictnessLines(
 export async function rerunAsScenario(
   run: RandomRun,
   replay: Replay,
-  engine: Engine,
+  engine: BareEngine,
   signal: AbortSignal,
 ): Promise<FinishedTest> {
   const { tests } = engine.parseFile('ticket.raft', run.planText(), { read: () => undefined });

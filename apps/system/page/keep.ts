@@ -1,7 +1,7 @@
 // `--html DIR`: writes an HTML page with the viewer for each failed test.
 
 import type { Replay } from '../../../sim/view/index.ts';
-import type { Engine } from '../engine-loader.ts';
+import type { BareEngine } from '../runs/engine.ts';
 import type { CommandHost } from '../host.ts';
 import type { FinishedTest } from './carry.ts';
 
@@ -17,7 +17,7 @@ export type FailurePageWriter = (finished: FinishedTest) => Promise<Replay>;
  */
 export async function createFailurePageWriter(
   { html: pages }: { readonly html?: string | undefined },
-  engine: Engine,
+  engine: BareEngine,
   { folder, interrupted }: Pick<CommandHost, 'folder' | 'interrupted'>,
 ): Promise<FailurePageWriter | undefined> {
   if (pages === undefined) return undefined;

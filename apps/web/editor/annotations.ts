@@ -7,7 +7,7 @@ import { switchesOf } from '../fork/switches.ts';
 import { lastLineOf, mainStarts } from '../model/queries.ts';
 import { isRecorded, opened, switchLine } from '../state/session.ts';
 import { shown } from '../state/versions.ts';
-import { classes } from '../ui/common.tsx';
+import { classes } from '../common/classes.ts';
 
 interface LineNote {
   readonly line: number;

@@ -3,13 +3,7 @@
 import type { ComponentChildren, RefObject } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { Run } from '../engine/protocol.ts';
-
-/** The names whose values are true, for a `class` attribute. */
-export function classes(names: Readonly<Record<string, boolean>>): string {
-  return Object.keys(names)
-    .filter((name) => names[name])
-    .join(' ');
-}
+import { classes } from '../common/classes.ts';
 
 /** The size of an element in pixels, and `zoom`, the user's text size relative to the default. */
 export function useSize(element: RefObject<Element | null>): {

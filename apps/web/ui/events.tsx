@@ -9,7 +9,8 @@ import { filtered, filterText, logCount, showsLogs, showsRepeats } from '../stat
 import { tab } from '../state/preferences.ts';
 import { newsAfter, related, row, select, selected } from '../state/time.ts';
 import { run, timeline } from '../state/versions.ts';
-import { classes, IconButton, pressable, useSize } from './common.tsx';
+import { IconButton, pressable, useSize } from './common.tsx';
+import { classes } from '../common/classes.ts';
 import { topsOf } from './row-heights.ts';
 
 /** Rows that exist beyond each edge. */

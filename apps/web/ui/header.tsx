@@ -23,7 +23,8 @@ import {
 } from '../state/session.ts';
 import { goToOutcome } from '../state/time.ts';
 import { run, shown } from '../state/versions.ts';
-import { classes, CopyButton, IconButton, verdictSign, verdictText } from './common.tsx';
+import { CopyButton, IconButton, verdictSign, verdictText } from './common.tsx';
+import { classes } from '../common/classes.ts';
 import { download } from './dialogs.tsx';
 
 export function Header() {

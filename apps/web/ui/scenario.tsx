@@ -7,7 +7,8 @@ import { mountEditor } from '../editor/editor.ts';
 import { activity, diagnostics, draft, isRecorded, isStale } from '../state/session.ts';
 import { currentLine } from '../state/time.ts';
 import { timeline } from '../state/versions.ts';
-import { classes, Prose } from './common.tsx';
+import { Prose } from './common.tsx';
+import { classes } from '../common/classes.ts';
 import { TestPicker } from './header.tsx';
 
 const PROBLEMS_MAX = 3;

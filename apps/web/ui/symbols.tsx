@@ -7,7 +7,7 @@ import { isRunning } from '../model/status.ts';
 import type { Flight, NodeState } from '../model/timeline.ts';
 import { hasFailedYet, newsAfter, nodes, select } from '../state/time.ts';
 import { run, timeline } from '../state/versions.ts';
-import { classes } from './common.tsx';
+import { classes } from '../common/classes.ts';
 
 const LETTERS = new Map([
   ['leader', 'L'],

@@ -19,7 +19,8 @@ import {
   timeline,
   versions,
 } from '../state/versions.ts';
-import { classes, pressable, Prose, verdictSign, verdictText } from './common.tsx';
+import { pressable, Prose, verdictSign, verdictText } from './common.tsx';
+import { classes } from '../common/classes.ts';
 import { versionName } from './controls.tsx';
 import { Stacks } from './stacks.tsx';
 

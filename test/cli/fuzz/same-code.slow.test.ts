@@ -7,7 +7,7 @@ import { serializeProgress } from '../../../apps/cli/fuzz/progress/progress-file
 import { parseProgressFile } from '../../../apps/cli/fuzz/progress/read-progress.ts';
 import { runCommandLine } from '../../../apps/cli/program.ts';
 import { ADAPTER_LAUNCHER } from '../../../apps/system/engine-loader.ts';
-import { PROJECT_FILE_NAME } from '../../../apps/system/project-file.ts';
+import { PROJECT_FILE_NAME } from '../../../apps/system/files/users-work.ts';
 import { builtProject, edit } from '../built-project.ts';
 import { objectsOf, oddLibrary, useOddLibrary } from '../odd-library.ts';
 import { folderWith, hostIn, whitewater } from '../surroundings.ts';

@@ -15,7 +15,8 @@ import type { KnownBugSummary, RateRiseWithExample } from '../../../system/known
 import { commandLineWithOptions } from '../../command-line.ts';
 import type { SessionContext } from '../run-session.ts';
 import type { FuzzSession, FuzzTotals } from '../schemas.ts';
-import { fileNamesOfFailedRun, replayIdAt } from '../session.ts';
+import { fileNamesOfFailedRun } from '../session.ts';
+import { replayIdAt } from '../../session/run-ids.ts';
 
 /**
  * The settings under which a list of known bugs records rates: the edition and the options, because

@@ -10,12 +10,13 @@ import {
 } from '../../../system/code/code.ts';
 import type { CommandHost } from '../../../system/host.ts';
 import { createProgressDisplay } from '../../../system/progress.ts';
-import { PROJECT_FILE_NAME } from '../../../system/project-file.ts';
+import { PROJECT_FILE_NAME } from '../../../system/files/users-work.ts';
 import { packageVersion } from '../../../system/version.ts';
 import type { FuzzOptions } from '../options.ts';
 import { makeRuns } from '../runs.ts';
 import type { FuzzSession, SessionProgress, HashedRunRange, RunRangeSummary } from '../schemas.ts';
-import { type FuzzSessionFolder, runSpecAt } from '../session.ts';
+import type { FuzzSessionFolder } from '../session.ts';
+import { runSpecAt } from '../../session/run-ids.ts';
 import type { FaultedTestSource } from '../summary.ts';
 import { ThreadRunner } from '../threads/thread-runner.ts';
 import { digestOfRun, EMPTY_TOTALS, sumTotals } from '../totals.ts';

@@ -10,7 +10,7 @@ import { headlineWithFacts } from './bug-text.ts';
 import type { BugReport, FuzzReporter, FuzzSessionStartInfo } from './report.ts';
 import { replayCommandForSeed } from '../run-seed.ts';
 import type { FailedRun } from '../schemas.ts';
-import { runSpecAt } from '../session.ts';
+import { runSpecAt } from '../../session/run-ids.ts';
 
 /** The most bugs announced per rule. If every panic message differs, each run is a new bug. */
 const ANNOUNCED_BUGS_PER_RULE_MAX = 25;

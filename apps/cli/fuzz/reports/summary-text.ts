@@ -28,7 +28,7 @@ import {
 } from '../../report/known-lines.ts';
 import { briefCommonCauseLines } from '../../report/common-cause.ts';
 import { warningLines } from '../../report/warnings.ts';
-import { runSpecAt } from '../session.ts';
+import { runSpecAt } from '../../session/run-ids.ts';
 import { shardText } from '../shard.ts';
 import { REPORT_PHRASES } from '../../report/phrases.ts';
 import type { FuzzSessionStartInfo, FuzzSessionSummary } from './report.ts';

@@ -36,7 +36,7 @@ import { replayCommandForSeed } from '../run-seed.ts';
 import type { SavedBugVerdict } from '../saved/recheck-saved.ts';
 import { failingTestsIn, type SavedTestOutcome, type SavedFileResult } from '../saved/saved.ts';
 import type { NondeterministicRun, FuzzTotals } from '../schemas.ts';
-import { runSpecAt } from '../session.ts';
+import { runSpecAt } from '../../session/run-ids.ts';
 import { shardText } from '../shard.ts';
 import { formatSkippedTest } from '../variants/moments.ts';
 import { REPORT_PHRASES } from '../../report/phrases.ts';

@@ -27,7 +27,7 @@ import type {
   ShrinkTaskRequest,
   FuzzTotals,
 } from '../schemas.ts';
-import { replayIdAt, runSpecAt } from '../session.ts';
+import { replayIdAt, runSpecAt } from '../../session/run-ids.ts';
 import { bugFromFailedRun, digestOfRun, EMPTY_TOTALS, NO_ACTIVITY, sumTotals } from '../totals.ts';
 import { advanceToEnd } from '../../session/finish.ts';
 import { type RunOrder, type StartedRun, startRun } from '../../session/run-order.ts';

@@ -13,7 +13,7 @@ import type {
   RunRangeSummary,
   FuzzTotals,
 } from '../schemas.ts';
-import { runSpecAt } from '../session.ts';
+import { runSpecAt } from '../../session/run-ids.ts';
 import type { RangeRunner } from '../runs.ts';
 import {
   crashOrHangText,

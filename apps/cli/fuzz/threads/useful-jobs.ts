@@ -3,7 +3,8 @@
 // that compilation delays them.
 
 import { availableParallelism } from 'node:os';
-import type { FuzzOptions } from '../options.ts';
+import type { Overrides } from '../../../../fuzz/index.ts';
+import type { RunRange } from '../schemas.ts';
 
 /**
  * How many runs of average length it takes for one more thread to pay off, even if no core is free
@@ -13,7 +14,13 @@ const RUNS_TO_JUSTIFY_THREAD = 2_000;
 const TYPICAL_RUN_TICKS = 250;
 const TYPICAL_RUN_MS = 5;
 
-type SessionSize = Pick<FuzzOptions, 'jobs' | 'adapter' | 'range' | 'timeMs' | 'overrides'>;
+interface SessionSize {
+  readonly jobs: number;
+  readonly adapter?: string | undefined;
+  readonly range: RunRange;
+  readonly timeMs: number;
+  readonly overrides: Overrides;
+}
 
 /**
  * The number of threads to use, at most `jobs`. A short session on the built-in Raft leaves half of

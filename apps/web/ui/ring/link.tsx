@@ -6,7 +6,7 @@ import { slownessText } from '../../model/slow-links.ts';
 import { linkKey } from '../../model/timeline.ts';
 import { row } from '../../state/time.ts';
 import { timeline } from '../../state/versions.ts';
-import { classes } from '../common.tsx';
+import { classes } from '../../common/classes.ts';
 import { openLinkMenu } from '../menu.tsx';
 import { bearing, distance, type Spot } from './geometry.ts';
 

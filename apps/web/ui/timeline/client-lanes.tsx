@@ -6,7 +6,7 @@ import type { ClientRequest } from '../../model/timeline.ts';
 import { accusedRequests, clients } from '../../state/clients.ts';
 import { row, select } from '../../state/time.ts';
 import { timeline } from '../../state/versions.ts';
-import { classes } from '../common.tsx';
+import { classes } from '../../common/classes.ts';
 import { fitted, textWidth } from '../text-width.ts';
 import { sizeOf, slotsOf } from './bar-labels.ts';
 import { CLIENT_LANE, laneY, pixelOf, placeOf, type Viewport } from './viewport.ts';
