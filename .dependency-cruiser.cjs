@@ -112,7 +112,7 @@ const GENERATORS = '^tools/(docs|kits)/';
 /** The readers of older data. It is a door of its own, because it does not load the parser. */
 const MIGRATIONS = '^dsl/migrations/index\\.ts$';
 /** What the command and the page exchange. */
-const WEB_DATA = '^apps/web/data/index\\.ts$';
+const WEB_DATA = '^apps/page-data/index\\.ts$';
 
 const pure = Object.keys(arrows);
 const top = ['cli', 'web', 'integrations', 'adapters', 'tools'];

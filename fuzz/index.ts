@@ -15,7 +15,7 @@ export { editedScenarios, type NeighbourScenario, relatedRuns } from './neighbou
 export { RandomRun } from './run/random-run.ts';
 export { FuzzRunner } from './run/runner.ts';
 export { allotShrinkBudgets, CAUSE_SEARCH_BUDGET, secondTryBudget } from './shrink/budget.ts';
-export { shorterRunLike } from './shrink/shorter-run.ts';
+export { shorterRunLike } from './run/shorter-run.ts';
 export { libraryNamedInHeader } from './shrink/render.ts';
 export { BUDGET_RUNS, type Engine as ShrinkEngine, type ShrinkOptions } from './shrink/options.ts';
 export { Shrinker, type ShrinkProgress, type Shrunk } from './shrink/shrinker.ts';

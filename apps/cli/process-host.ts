@@ -3,7 +3,7 @@
 import { once } from 'node:events';
 import { statSync } from 'node:fs';
 import type { WriteStream } from 'node:tty';
-import { EXIT_STATUS, describeSystemError } from '../system/exit.ts';
+import { EXIT_STATUS, describeSystemError } from '../system/common/exit.ts';
 import { decodeFileText } from '../system/files/read.ts';
 import type {
   ColourLevel,
@@ -11,8 +11,8 @@ import type {
   CommandOutput,
   FileDecoder,
   FileReadResult,
-} from '../system/host.ts';
-import { defuseCiCommands } from '../system/inert.ts';
+} from '../system/common/host.ts';
+import { defuseCiCommands } from '../system/common/inert.ts';
 
 /** Options that are needed before the command line is parsed. */
 interface ProcessHostOptions {

@@ -11,7 +11,7 @@ import { openAdapter } from '../../apps/system/adapter/command.ts';
 import { createConfinedFileReader, displayPathOf } from '../../apps/system/files/port.ts';
 import { readText } from '../../apps/system/files/read.ts';
 import { hasStatementChecksum } from '../../apps/system/files/seal.ts';
-import { defaultEditionForFile } from '../../apps/system/project-search.ts';
+import { defaultEditionForFile } from '../../apps/system/project/project-search.ts';
 import { projectOfFile, withHintsInErrors } from './project.ts';
 
 export * from './cluster/index.ts';

@@ -3,8 +3,8 @@
 import { type Cluster, recordOf, type ScenarioResult } from '../../api/index.ts';
 import type { TestResult } from '../../dsl/index.ts';
 import { writeViewerPage } from '../../apps/system/page/write.ts';
-import { packageVersion } from '../../apps/system/version.ts';
-import { EventWindow, recordedOf, scenarioOf } from '../../apps/web/data/index.ts';
+import { packageVersion } from '../../apps/system/common/version.ts';
+import { EventWindow, recordedOf, scenarioOf } from '../../apps/page-data/index.ts';
 
 /** What the header of a page says. */
 export interface PageOptions {

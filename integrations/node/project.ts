@@ -1,8 +1,8 @@
 // What the project file means for `runFile`.
 
-import { UsageError } from '../../apps/system/exit.ts';
-import { chooseRaft } from '../../apps/system/project-choice.ts';
-import { projectFileError } from '../../apps/system/project-file.ts';
+import { UsageError } from '../../apps/system/common/exit.ts';
+import { chooseRaft } from '../../apps/system/project/project-choice.ts';
+import { projectFileError } from '../../apps/system/project/project-file.ts';
 import type { Project } from '../../sim/view/index.ts';
 
 const ASK_FOR_BUILT_IN = 'pass `builtIn: true`';

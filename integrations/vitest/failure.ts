@@ -2,7 +2,7 @@
 
 import { resolve } from 'node:path';
 import type { TestCase, TestResult } from '../../dsl/index.ts';
-import { defuseCiCommands } from '../../apps/system/inert.ts';
+import { defuseCiCommands } from '../../apps/system/common/inert.ts';
 import {
   failureSections,
   grouped,

@@ -1,7 +1,7 @@
 // Vitest passes a run whose tests were all skipped. But then no Raft was tested, so the run must fail.
 
 import type { Reporter } from 'vitest/node';
-import { EXIT_STATUS } from '../../apps/system/exit.ts';
+import { EXIT_STATUS } from '../../apps/system/common/exit.ts';
 // Adds the result of a scenario to the type of a task.
 import type {} from './runtime.ts';
 

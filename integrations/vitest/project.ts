@@ -3,8 +3,8 @@
 import { resolve } from 'node:path';
 import { BuildRecordStore } from '../../apps/system/code/build-record.ts';
 import { sourcePathsOf } from '../../apps/system/code/code.ts';
-import { chooseRaft, type RaftChoice } from '../../apps/system/project-choice.ts';
-import { hasProjectFile } from '../../apps/system/project-file.ts';
+import { chooseRaft, type RaftChoice } from '../../apps/system/project/project-choice.ts';
+import { hasProjectFile } from '../../apps/system/project/project-file.ts';
 import type { CheckedOptions } from './options.ts';
 
 export interface ProjectUse {

@@ -12,15 +12,15 @@ import {
 } from '../../dsl/index.ts';
 import type { Gap, Level, RuleWarning } from '../../sim/index.ts';
 import { buildProject } from '../../apps/system/code/build.ts';
-import { loadEngine, type Engine } from '../../apps/system/engine-loader.ts';
-import { executeTest } from '../../apps/system/execute.ts';
-import { UsageError } from '../../apps/system/exit.ts';
+import { loadEngine, type Engine } from '../../apps/engine/load.ts';
+import { executeTest } from '../../apps/system/runs/execute.ts';
+import { UsageError } from '../../apps/system/common/exit.ts';
 import { hasStatementChecksum } from '../../apps/system/files/seal.ts';
 import type { FinishedTest } from '../../apps/system/page/carry.ts';
 import { createFailurePageWriter } from '../../apps/system/page/keep.ts';
-import { defaultEditionForFile } from '../../apps/system/project-search.ts';
-import { detectShell } from '../../apps/system/started.ts';
-import { defuseCiCommands } from '../../apps/system/inert.ts';
+import { defaultEditionForFile } from '../../apps/system/project/project-search.ts';
+import { detectShell } from '../../apps/system/common/started.ts';
+import { defuseCiCommands } from '../../apps/system/common/inert.ts';
 import {
   raftName,
   type Replay,

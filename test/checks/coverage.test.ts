@@ -4,7 +4,7 @@ import { resolve } from 'node:path';
 import { expect, it } from 'vitest';
 import { CORE, EXEMPTIONS, type RuleCoverage, RULES, rulesOff, WAIVERS } from '../../sim/index.ts';
 import { reachableCoverageOf, ruleCoverageIn } from '../../apps/cli/fuzz/coverage.ts';
-import { EMPTY_TOTALS, sumTotals } from '../../apps/cli/fuzz/totals.ts';
+import { EMPTY_TOTALS, sumTotals } from '../../apps/cli/session/totals.ts';
 import type { TestOutcome } from '../../apps/cli/report/reporter.ts';
 import { ResultTotals } from '../../apps/cli/run/tally.ts';
 import type { TestResult } from '../../dsl/index.ts';

@@ -1,8 +1,8 @@
 // Every reporter names the level of a finding, and says what was not tested.
 
 import { expect, test } from 'vitest';
-import { REPORTER_NAMES } from '../../apps/cli/run/options.ts';
-import { loadEngine } from '../../apps/system/engine-loader.ts';
+import { REPORTER_NAMES } from '../../apps/cli/common/run-options.ts';
+import { loadEngine } from '../../apps/engine/load.ts';
 import { slow } from '../setup/tier.ts';
 import { campaign, localSetup } from './fuzz/local-workers.ts';
 import { folderWith, hostIn, whitewater } from './surroundings.ts';

@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { ADAPTER_LAUNCHER } from '../../apps/system/engine-loader.ts';
+import { ADAPTER_LAUNCHER } from '../../apps/engine/load.ts';
 import { type Cache, Job } from '../install/runner.ts';
 import { Shell } from '../install/shell.ts';
 import { partialAdapter } from '../protocol/partial-adapter.ts';

@@ -8,7 +8,7 @@ import { STDERR_FILE_HEADING } from '../../apps/system/files/output-mark.ts';
 import { AdapterFailure } from '../../sim/protocol/index.ts';
 import { AdapterProcess } from '../../apps/system/adapter/process.ts';
 import { crashMessageIn } from '../../apps/system/adapter/standard-error.ts';
-import { loadEngine } from '../../apps/system/engine-loader.ts';
+import { loadEngine } from '../../apps/engine/load.ts';
 import { campaign, localSetup } from './fuzz/local-workers.ts';
 import { folderWith, hostIn, whitewater } from './surroundings.ts';
 import { full } from '../setup/tier.ts';

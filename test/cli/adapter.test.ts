@@ -8,7 +8,7 @@ import { runFile, startAdapter } from '../../integrations/node/index.ts';
 import { CORE } from '../../sim/index.ts';
 import { runCommandLine } from '../../apps/cli/program.ts';
 import { splitCommandIntoWords } from '../../apps/system/adapter/command.ts';
-import { executeTest } from '../../apps/system/execute.ts';
+import { executeTest } from '../../apps/system/runs/execute.ts';
 import { slow } from '../setup/tier.ts';
 import { engineWith, failureOf, folderWith, hostIn, whitewater } from './surroundings.ts';
 import { linesWith } from '../excerpts.ts';

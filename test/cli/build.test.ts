@@ -4,7 +4,7 @@ import { existsSync, readFileSync, rmSync, statSync, utimesSync, writeFileSync }
 import { join } from 'node:path';
 import { beforeEach, describe, expect, test, vi } from 'vitest';
 import { runCommandLine } from '../../apps/cli/program.ts';
-import { ADAPTER_LAUNCHER } from '../../apps/system/engine-loader.ts';
+import { ADAPTER_LAUNCHER } from '../../apps/engine/load.ts';
 import { slow } from '../setup/tier.ts';
 import { buildsIn, builtProject, edit } from './built-project.ts';
 import { objectsOf, oddLibrary, useOddLibrary } from './odd-library.ts';

@@ -2,7 +2,7 @@
 
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { defuseCiCommands } from '../../apps/system/inert.ts';
+import { defuseCiCommands } from '../../apps/system/common/inert.ts';
 import { start } from './built-command.ts';
 import { folderWith } from './surroundings.ts';
 import { sampleOf, sweep } from '../setup/sweep.ts';

@@ -1,7 +1,7 @@
 // Habits from other tools get the line to type, and each help is true of its command.
 
 import { describe, expect, test } from 'vitest';
-import { timeLeftText } from '../../apps/system/progress.ts';
+import { timeLeftText } from '../../apps/system/common/progress.ts';
 import { folderWith, whitewater } from './surroundings.ts';
 
 describe('a habit from another tool gets our line', () => {

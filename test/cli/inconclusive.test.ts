@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { runCommand } from '../../apps/cli/run/command.ts';
-import type { RunOptions } from '../../apps/cli/run/options.ts';
+import type { RunOptions } from '../../apps/cli/common/run-options.ts';
 import { folderWith, hostIn } from './surroundings.ts';
 import { readXml } from './xml.ts';
 

@@ -1,13 +1,13 @@
 // `run` and `check` in narrow terminals, and in a pipe, where no line is cut.
 
 import { describe, expect, test } from 'vitest';
-import { checkFilesCommand } from '../../apps/cli/check.ts';
+import { checkFilesCommand } from '../../apps/cli/actions/check.ts';
 import { openReporter } from '../../apps/cli/report/create.ts';
-import type { RunOptions } from '../../apps/cli/run/options.ts';
+import type { RunOptions } from '../../apps/cli/common/run-options.ts';
 import { runFiles } from '../../apps/cli/run/run.ts';
-import { loadEngine } from '../../apps/system/engine-loader.ts';
+import { loadEngine } from '../../apps/engine/load.ts';
 import { collectFiles } from '../../apps/system/files/collect.ts';
-import type { CommandOutput } from '../../apps/system/host.ts';
+import type { CommandOutput } from '../../apps/system/common/host.ts';
 import { folderWith, hostIn } from './surroundings.ts';
 import { sampleOf } from '../setup/sweep.ts';
 import { slow } from '../setup/tier.ts';

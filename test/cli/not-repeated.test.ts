@@ -4,7 +4,7 @@ import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import type { BuiltLabAdapter } from '../../apps/cli/lab/build.ts';
 import { LabSearch } from '../../apps/cli/lab/search.ts';
 import { describeFinding } from '../../apps/cli/lab/story.ts';
-import { ADAPTER_LAUNCHER, loadEngine } from '../../apps/system/engine-loader.ts';
+import { ADAPTER_LAUNCHER, loadEngine } from '../../apps/engine/load.ts';
 import { Attempt, parseFile, runTest, type TestResult } from '../../dsl/index.ts';
 import { raftFile } from '../../integrations/vitest/runtime.ts';
 import type { RaftFactory } from '../../sim/index.ts';

@@ -1,7 +1,7 @@
 // The built-in Raft as a library with a design of its own, and the commands on it, all in this thread.
 
 import { onTestFinished, vi } from 'vitest';
-import { ADAPTER_LAUNCHER } from '../../apps/system/engine-loader.ts';
+import { ADAPTER_LAUNCHER } from '../../apps/engine/load.ts';
 import { Adapter, connectionTo, type HelloAnswer } from '../../sim/protocol/index.ts';
 import { answerer } from '../protocol/core-adapter.ts';
 

@@ -4,7 +4,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { decodeFileText, decodeForeignText } from '../../apps/system/files/read.ts';
-import { readTrace } from '../../apps/web/data/index.ts';
+import { readTrace } from '../../apps/page-data/index.ts';
 import { fuzz, newProgress, released, VERSION } from '../stored/samples.ts';
 import { folderWith, whitewater } from './surroundings.ts';
 import { long } from '../setup/tier.ts';

@@ -11,7 +11,7 @@ import {
 } from '../../apps/cli/report/markdown-text.ts';
 import { renderStepSummary } from '../../apps/cli/report/summary-page.ts';
 import { TapReporter } from '../../apps/cli/report/tap.ts';
-import { defuseCiCommands } from '../../apps/system/inert.ts';
+import { defuseCiCommands } from '../../apps/system/common/inert.ts';
 import { slow } from '../setup/tier.ts';
 import { folderWith, hostIn, whitewater } from './surroundings.ts';
 

@@ -2,11 +2,11 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { openReporter } from '../../apps/cli/report/create.ts';
-import type { RunOptions } from '../../apps/cli/run/options.ts';
+import type { RunOptions } from '../../apps/cli/common/run-options.ts';
 import { runFiles } from '../../apps/cli/run/run.ts';
-import type { RunTestInIsolation } from '../../apps/cli/run/second-run.ts';
+import type { RunTestInIsolation } from '../../apps/cli/session/second-run.ts';
 import { parseFile, runTest } from '../../dsl/index.ts';
-import type { ExitStatus } from '../../apps/system/exit.ts';
+import type { ExitStatus } from '../../apps/system/common/exit.ts';
 import { collectFiles } from '../../apps/system/files/collect.ts';
 import {
   type CapturedHost,

@@ -6,7 +6,7 @@ import { describe, expect, test } from 'vitest';
 import type { LabReportItem } from '../../apps/cli/lab/report.ts';
 import { createLabReporter } from '../../apps/cli/lab/reporters.ts';
 import { openReportOutputs } from '../../apps/cli/report/outputs.ts';
-import { REPORTER_NAMES, type ReporterName } from '../../apps/cli/run/options.ts';
+import { REPORTER_NAMES, type ReporterName } from '../../apps/cli/common/run-options.ts';
 import { slow } from '../setup/tier.ts';
 import { withoutThreads } from './fuzz/local-workers.ts';
 import { useOddLibrary } from './odd-library.ts';

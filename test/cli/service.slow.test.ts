@@ -147,7 +147,7 @@ test('a process that loads a service again gets today’s code of each file', ()
     'lib/machine.mjs',
     'lib/name.cjs',
   ]);
-  const loader = pathToFileURL(resolve('apps/system/service-loader.ts')).href;
+  const loader = pathToFileURL(resolve('apps/engine/service.ts')).href;
   const program = `
     const { writeFileSync } = await import('node:fs');
     const loader = await import(${JSON.stringify(loader)});

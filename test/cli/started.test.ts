@@ -4,7 +4,7 @@ import { mkdirSync, readFileSync, realpathSync, symlinkSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { globSync } from 'tinyglobby';
 import { expect, test } from 'vitest';
-import { invocationCommandFor } from '../../apps/system/started.ts';
+import { invocationCommandFor } from '../../apps/system/common/started.ts';
 import { folderWith } from './surroundings.ts';
 import { CAN_LINK } from '../platform.ts';
 

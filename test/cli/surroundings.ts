@@ -16,9 +16,9 @@ import {
 } from '../../dsl/index.ts';
 import { FuzzRunner } from '../../fuzz/index.ts';
 import type { TraceEvent } from '../../sim/index.ts';
-import type { Engine } from '../../apps/system/engine-loader.ts';
+import type { Engine } from '../../apps/engine/load.ts';
 import type { RunningTest, RunSettings } from '../../apps/system/runs/engine.ts';
-import type { CommandHost, CommandOutput } from '../../apps/system/host.ts';
+import type { CommandHost, CommandOutput } from '../../apps/system/common/host.ts';
 import { removeLater } from '../setup/remove-later.ts';
 
 /** Waits without a limit until another process or promise makes the condition true. */

@@ -4,7 +4,7 @@ import { resolve } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { expect, test } from 'vitest';
 import { runCommandLine } from '../../apps/cli/program.ts';
-import type { CommandOutput } from '../../apps/system/host.ts';
+import type { CommandOutput } from '../../apps/system/common/host.ts';
 import { campaign } from './fuzz/local-workers.ts';
 import { type CapturedHost, folderWith, hostIn } from './surroundings.ts';
 import { sampleOf, sweep } from '../setup/sweep.ts';

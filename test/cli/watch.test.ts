@@ -5,7 +5,7 @@ import { join, relative } from 'node:path';
 import { FSWatcher } from 'chokidar';
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { runCommandLine } from '../../apps/cli/program.ts';
-import { ADAPTER_LAUNCHER } from '../../apps/system/engine-loader.ts';
+import { ADAPTER_LAUNCHER } from '../../apps/engine/load.ts';
 import { withForwardSlashes } from '../../apps/system/files/port.ts';
 import { PROJECT_FILE_NAME } from '../../apps/system/files/users-work.ts';
 import { slow } from '../setup/tier.ts';

@@ -3,7 +3,7 @@
 import { chmodSync, readdirSync, realpathSync } from 'node:fs';
 import { join, win32 } from 'node:path';
 import { afterEach, describe, expect, test, vi } from 'vitest';
-import { commandLineWithOptions } from '../../apps/cli/command-line.ts';
+import { commandLineWithOptions } from '../../apps/cli/common/command-line.ts';
 import { withCommandsForPlatform, KIT_LANGUAGES } from '../../apps/cli/init/languages.ts';
 import { newProjectFiles } from '../../apps/cli/init/project.ts';
 import { checkBuildTool } from '../../apps/cli/init/toolchain.ts';
@@ -14,7 +14,7 @@ import {
 } from '../../apps/system/adapter/command.ts';
 import { AdapterProcess } from '../../apps/system/adapter/process.ts';
 import { withForwardSlashes } from '../../apps/system/files/port.ts';
-import { invocationCommandFor, detectShell } from '../../apps/system/started.ts';
+import { invocationCommandFor, detectShell } from '../../apps/system/common/started.ts';
 import { parseFile } from '../../dsl/index.ts';
 import { shellQuoted, setCommandShell } from '../../sim/view/index.ts';
 import { IS_WINDOWS } from '../platform.ts';

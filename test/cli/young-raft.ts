@@ -2,7 +2,7 @@
 // only if it `replicates`.
 
 import { onTestFinished, vi } from 'vitest';
-import { ADAPTER_LAUNCHER } from '../../apps/system/engine-loader.ts';
+import { ADAPTER_LAUNCHER } from '../../apps/engine/load.ts';
 import { Adapter, connectionTo, type HelloAnswer } from '../../sim/protocol/index.ts';
 import type { AdapterOutput, Call } from '../../sim/protocol/messages.ts';
 

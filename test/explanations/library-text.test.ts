@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { Adapter, type Call, connectionTo } from '../../sim/protocol/index.ts';
 import { stepsTo } from '../../sim/index.ts';
 import { eventObject, failureSections } from '../../sim/view/index.ts';
-import { eventOf } from '../../apps/web/data/trace-lines.ts';
+import { eventOf } from '../../apps/page-data/trace-lines.ts';
 import { answerer } from '../protocol/core-adapter.ts';
 import { problemsOf, type Schema } from '../view/schema.ts';
 import { failed } from './failing-runs.ts';

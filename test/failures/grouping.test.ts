@@ -3,9 +3,9 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { FailureFolder } from '../../apps/system/failures/folder.ts';
-import { groupBugsIntoReportBlocks, bySeverity } from '../../apps/system/failures/ranking.ts';
-import { parseScenarioFooter, withScenarioFooter } from '../../apps/system/failures/remarks.ts';
+import { FailureFolder } from '../../apps/bugs/failures/folder.ts';
+import { groupBugsIntoReportBlocks, bySeverity } from '../../apps/bugs/failures/ranking.ts';
+import { parseScenarioFooter, withScenarioFooter } from '../../apps/bugs/failures/remarks.ts';
 import {
   findRule,
   mergeGroupsByName,

@@ -3,7 +3,7 @@
 import { gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { runCommandLine } from '../../apps/cli/program.ts';
-import type { CommandHost } from '../../apps/system/host.ts';
+import type { CommandHost } from '../../apps/system/common/host.ts';
 import { folderWith, hostIn, whitewater } from '../cli/surroundings.ts';
 
 const history = (files: Record<string, string | Uint8Array>, ...words: string[]) =>

@@ -7,7 +7,7 @@ import { globSync } from 'tinyglobby';
 import { parse, stringify } from 'yaml';
 import { KIT_LANGUAGES } from '../../apps/cli/init/languages.ts';
 import { NIGHTLY_WORKFLOW_PATH, PUSH_WORKFLOW_PATH } from '../../apps/cli/init/workflows.ts';
-import { projectFileText } from '../../apps/system/project-file.ts';
+import { projectFileText } from '../../apps/system/project/project-file.ts';
 import { PROJECT_FILE_NAME } from '../../apps/system/files/users-work.ts';
 import { blocksOf, PAGES } from '../../tools/docs/pages.ts';
 import { withBug } from './commands.ts';

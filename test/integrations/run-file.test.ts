@@ -3,7 +3,7 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { PROJECT_FILE_NAME } from '../../apps/system/files/users-work.ts';
-import { packageRoot } from '../../apps/system/version.ts';
+import { packageRoot } from '../../apps/system/common/version.ts';
 import { expectFile, runFile } from '../../integrations/node/index.ts';
 import { pathToFileURL } from 'node:url';
 import { folderWith } from '../cli/surroundings.ts';

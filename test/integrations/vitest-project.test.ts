@@ -4,7 +4,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { TaskMeta } from 'vitest';
 import { expect, test, vi } from 'vitest';
-import { ADAPTER_LAUNCHER } from '../../apps/system/engine-loader.ts';
+import { ADAPTER_LAUNCHER } from '../../apps/engine/load.ts';
 import { PROJECT_FILE_NAME } from '../../apps/system/files/users-work.ts';
 import { checkOptions, type WhitewaterOptions } from '../../integrations/vitest/options.ts';
 import { whitewater as plugin } from '../../integrations/vitest/plugin.ts';

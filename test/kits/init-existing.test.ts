@@ -15,7 +15,7 @@ import type { LinesToAdd } from '../../apps/cli/init/additions.ts';
 import { KIT_LANGUAGES } from '../../apps/cli/init/languages.ts';
 import { splitCommandIntoWords } from '../../apps/system/adapter/command.ts';
 import { checkSourcePatterns, sourceFiles } from '../../apps/system/code/sources.ts';
-import { readProjectFile } from '../../apps/system/project-file.ts';
+import { readProjectFile } from '../../apps/system/project/project-file.ts';
 import { PROJECT_FILE_NAME } from '../../apps/system/files/users-work.ts';
 import { folderWith, whitewater } from '../cli/surroundings.ts';
 import { CAN_LINK } from '../platform.ts';

@@ -20,7 +20,7 @@ import { shortTextChecksum, isKitPath, type KitManifest } from '../../apps/cli/i
 import { withServerExample, KIT_LANGUAGES } from '../../apps/cli/init/languages.ts';
 import { newProjectFiles } from '../../apps/cli/init/project.ts';
 import { PROJECT_FILE_NAME } from '../../apps/system/files/users-work.ts';
-import { packageRoot, packageVersion } from '../../apps/system/version.ts';
+import { packageRoot, packageVersion } from '../../apps/system/common/version.ts';
 import { start } from '../cli/built-command.ts';
 import { folderWith, hostIn, whitewater } from '../cli/surroundings.ts';
 import { CAN_LINK, IS_WINDOWS } from '../platform.ts';

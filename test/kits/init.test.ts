@@ -12,7 +12,7 @@ import {
 import { NIGHTLY_WORKFLOW_PATH, PUSH_WORKFLOW_PATH } from '../../apps/cli/init/workflows.ts';
 import { ADAPTER_REPORTS } from '../../sim/index.ts';
 import { folderWith, whitewater } from '../cli/surroundings.ts';
-import { readProjectFile } from '../../apps/system/project-file.ts';
+import { readProjectFile } from '../../apps/system/project/project-file.ts';
 import { workflowIn } from '../install/runner.ts';
 import { afterStep } from '../../tools/kits/steps.ts';
 import { lastLines } from '../excerpts.ts';

@@ -4,8 +4,8 @@ import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
 import type { TestResult } from '../../dsl/index.ts';
-import { loadEngine } from '../../apps/system/engine-loader.ts';
-import { executeTest } from '../../apps/system/execute.ts';
+import { loadEngine } from '../../apps/engine/load.ts';
+import { executeTest } from '../../apps/system/runs/execute.ts';
 import { folderWith } from '../cli/surroundings.ts';
 
 const TESTS = `for $command in fine boom exit

@@ -28,7 +28,7 @@ const sound: Record<string, string> = {
     "import 'node:fs';\nimport '../../fuzz/index.ts';\nimport '../../sim/view/index.ts';",
   'apps/system/read.ts': "import 'node:fs';",
   'apps/system/failures/group.ts': "import '../read.ts';",
-  'apps/system/known/list.ts': "import '../failures/group.ts';",
+  'apps/bugs/known/list.ts': "import '../failures/group.ts';",
   'apps/cli/files/list.ts': "import '../../system/read.ts';",
   'apps/web/app.ts': "import 'library';",
   'apps/web/node_modules/library/index.js': '',

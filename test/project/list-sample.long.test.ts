@@ -3,7 +3,7 @@
 import { existsSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { expect, test } from 'vitest';
-import { readKnownBugList } from '../../apps/system/known/format.ts';
+import { readKnownBugList } from '../../apps/bugs/known/format.ts';
 import { listOf } from '../../tools/implementations/known.ts';
 import { PROGRAMS } from '../../tools/implementations/programs.ts';
 import { sampleProblems } from '../../tools/implementations/sample.ts';

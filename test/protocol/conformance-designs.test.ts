@@ -1,7 +1,7 @@
 // The conformance checks assume no design of a library, and only what its adapter declares to report.
 
 import { describe, expect, test } from 'vitest';
-import { checkPlantedFault } from '../../apps/cli/planted-fault.ts';
+import { checkPlantedFault } from '../../apps/cli/check-adapter/planted-fault.ts';
 import { diskAfter, EMPTY_DISK } from '../../sim/protocol/conformance/node.ts';
 import {
   type AdapterOutput,

@@ -1,7 +1,7 @@
 // What the host does for a library that keeps its own files.
 
 import { expect, test } from 'vitest';
-import { conformanceSummaryOf } from '../../apps/cli/conformance-summary.ts';
+import { conformanceSummaryOf } from '../../apps/cli/check-adapter/conformance-summary.ts';
 import { adapterNextStepLine } from '../../apps/cli/report/account.ts';
 import type { TestOutcome } from '../../apps/cli/report/reporter.ts';
 import { suiteTopicAndFileOf, SuiteScore } from '../../apps/cli/suite/score.ts';

@@ -7,7 +7,7 @@ import { RedisAddress } from '../../apps/system/queue/address.ts';
 import { consumeQueueJobs } from '../../apps/system/queue/consumer.ts';
 import { QueueDispatcher } from '../../apps/system/queue/dispatcher.ts';
 import { registerWorker } from '../../apps/system/queue/roster.ts';
-import { UsageError } from '../../apps/system/exit.ts';
+import { UsageError } from '../../apps/system/common/exit.ts';
 import { folderWith, whitewater } from '../cli/surroundings.ts';
 import { clientOf, reservedRedis, startedRedis } from './fleet.ts';
 

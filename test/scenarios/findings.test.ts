@@ -3,7 +3,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { globSync } from 'tinyglobby';
 import { expect, test } from 'vitest';
-import { readKnownBugList } from '../../apps/system/known/format.ts';
+import { readKnownBugList } from '../../apps/bugs/known/format.ts';
 import { parseFile, TestRun } from '../../dsl/index.ts';
 import { createRandomPort } from '../../fuzz/index.ts';
 import { levelOf, NO_OPERATIONS, PROPERTIES } from '../../sim/index.ts';

@@ -1,7 +1,7 @@
 // What each stage tests: an unfinished Raft passes, and its bugs still fail.
 
 import { describe, expect, it } from 'vitest';
-import { checkPlantedFault } from '../../apps/cli/planted-fault.ts';
+import { checkPlantedFault } from '../../apps/cli/check-adapter/planted-fault.ts';
 import { isInSuite } from '../../apps/cli/suite/score.ts';
 import { parseFile, type TestCase, type TestResult, TestRun } from '../../dsl/index.ts';
 import { isInFaultModel } from '../../fuzz/generate/fault-kinds.ts';

@@ -7,7 +7,7 @@ import { expect, test } from 'vitest';
 import { withStatementChecksum } from '../../apps/system/files/seal.ts';
 import { ticketOf } from '../../fuzz/index.ts';
 import { drawBetween, saltOf } from '../../sim/index.ts';
-import { decodeLink, encodeLink, packRun, unpackRun } from '../../apps/web/data/index.ts';
+import { decodeLink, encodeLink, packRun, unpackRun } from '../../apps/page-data/index.ts';
 import { start } from '../cli/built-command.ts';
 import { folderWith, whitewater } from '../cli/surroundings.ts';
 import { fuzz, newProgress, OLD_PROGRESS, released, traceOf, VERSION } from './samples.ts';

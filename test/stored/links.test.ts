@@ -1,7 +1,7 @@
 // A link with `hash=` tells exactly whether it still opens the same run. An older one says that it may not.
 
 import { describe, expect, test } from 'vitest';
-import { decodeLink, encodeLink, otherRunSentence } from '../../apps/web/data/index.ts';
+import { decodeLink, encodeLink, otherRunSentence } from '../../apps/page-data/index.ts';
 import { parseFile, runTest } from '../../dsl/index.ts';
 import { released, releasesWith, VERSION } from './samples.ts';
 

@@ -4,9 +4,9 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { RECHECK_BUDGETS } from '../../apps/system/failures/budget.ts';
-import { KNOWN_BUGS_FILE_FORMAT, type KnownBugListFile } from '../../apps/system/known/format.ts';
-import type { KnownBugSummary } from '../../apps/system/known/summary.ts';
+import { RECHECK_BUDGETS } from '../../apps/bugs/failures/budget.ts';
+import { KNOWN_BUGS_FILE_FORMAT, type KnownBugListFile } from '../../apps/bugs/known/format.ts';
+import type { KnownBugSummary } from '../../apps/bugs/known/summary.ts';
 import { inject } from '../cli/known/injected.ts';
 import { objectsOf } from '../cli/odd-library.ts';
 import { folderWith, whitewater } from '../cli/surroundings.ts';

@@ -9,7 +9,7 @@ import { readTicket, type RunSpec, ticketOf } from '../../fuzz/index.ts';
 import { configurationOf, createNode, DEFAULT_OPTIONS, optionProblems } from '../../core/index.ts';
 import { createCluster } from '../../index.ts';
 import { EDITION_NAMES, NEWEST_EDITION } from '../../sim/index.ts';
-import { decodeLink } from '../../apps/web/data/index.ts';
+import { decodeLink } from '../../apps/page-data/index.ts';
 import { objectsIn } from '../cli/fuzz/local-workers.ts';
 import { folderWith, whitewater } from '../cli/surroundings.ts';
 import { slow } from '../setup/tier.ts';

@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { type CarriedRun, unpackRun } from '../../apps/web/data/index.ts';
+import { type CarriedRun, unpackRun } from '../../apps/page-data/index.ts';
 
 export function runIn(folder: string, page: string): Promise<CarriedRun> {
   const html = readFileSync(resolve(folder, page), 'utf8');

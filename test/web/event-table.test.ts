@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { eventsOf, tableOf } from '../../apps/web/data/event-table.ts';
+import { eventsOf, tableOf } from '../../apps/page-data/event-table.ts';
 import { run } from '../dsl/helpers.ts';
 
 it('a table keeps every field of every event', () => {

@@ -11,7 +11,7 @@ import {
   type Scenario,
   scenarioOf,
   shareText,
-} from '../../apps/web/data/index.ts';
+} from '../../apps/page-data/index.ts';
 import { sampleOf } from '../setup/sweep.ts';
 import { slow } from '../setup/tier.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { eventObject } from '../../sim/view/index.ts';
-import { eventOf, failureOf, type Line } from '../../apps/web/data/trace-lines.ts';
+import { eventOf, failureOf, type Line } from '../../apps/page-data/trace-lines.ts';
 import { explain } from '../../apps/web/model/explanation.ts';
 import { run } from '../dsl/helpers.ts';
 

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { runScenario } from '../../api/index.ts';
-import { EventWindow, readTrace } from '../../apps/web/data/index.ts';
+import { EventWindow, readTrace } from '../../apps/page-data/index.ts';
 import { folderWith, whitewater } from '../cli/surroundings.ts';
 import { slow } from '../setup/tier.ts';
 

@@ -15,10 +15,10 @@ import {
   queueNameOf,
   JOB_FORMAT_VERSION,
 } from '../../apps/cli/fleet/jobs.ts';
-import type { RunRangeSummary } from '../../apps/cli/fuzz/schemas.ts';
+import type { RunRangeSummary } from '../../apps/cli/session/schemas.ts';
 import { raftIdentityOf } from '../../apps/cli/fuzz/subject.ts';
-import { runBatchTask } from '../../apps/cli/fuzz/threads/batch.ts';
-import { loadEngine } from '../../apps/system/engine-loader.ts';
+import { runBatchTask } from '../../apps/cli/session/batch.ts';
+import { loadEngine } from '../../apps/engine/load.ts';
 import { RedisAddress } from '../../apps/system/queue/address.ts';
 import { consumeQueueJobs, type QueueJobResult } from '../../apps/system/queue/consumer.ts';
 import { ThreadHeartbeat } from '../../apps/system/workers/index.ts';

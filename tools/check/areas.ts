@@ -72,8 +72,13 @@ export const AREAS: readonly Area[] = [
   {
     name: 'a stored format',
     paths: [
-      ...['sim/trace/', 'apps/cli/shards/', 'apps/cli/fuzz/progress/', 'apps/cli/fuzz/schemas.ts'],
-      ...['apps/system/known/format.ts', 'apps/web/data/'],
+      ...[
+        'sim/trace/',
+        'apps/cli/shards/',
+        'apps/cli/fuzz/progress/',
+        'apps/cli/session/schemas.ts',
+      ],
+      ...['apps/bugs/known/format.ts', 'apps/web/data/'],
     ],
     longer: [ci('released')],
   },

@@ -3,7 +3,7 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { UsageError } from '../../apps/system/exit.ts';
+import { UsageError } from '../../apps/system/common/exit.ts';
 
 export interface Changes {
   /** The revision, in words. */

@@ -1,7 +1,7 @@
 // `npm run check`: checks what differs from a Git revision, and names the longer checks for it.
 
 import { Command } from '@commander-js/extra-typings';
-import { UsageError } from '../../apps/system/exit.ts';
+import { UsageError } from '../../apps/system/common/exit.ts';
 import { type Changes, changesSince } from './changes.ts';
 import { readGuards } from './guards.ts';
 import { readImports } from './imports.ts';

@@ -1,6 +1,6 @@
 // What a design has to pass: the conformance checks of `check-adapter`, and random runs.
 
-import { checkPlantedFault } from '../../apps/cli/planted-fault.ts';
+import { checkPlantedFault } from '../../apps/cli/check-adapter/planted-fault.ts';
 import type { TestResult } from '../../dsl/index.ts';
 import { RandomRun, type RunSpec } from '../../fuzz/index.ts';
 import { NEWEST_EDITION } from '../../sim/index.ts';

@@ -1,8 +1,8 @@
 // The generated part of docs/reference/commands.md, from the definitions that `--help` prints.
 
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
-import { exitStatusHelp } from '../../apps/cli/exit-help.ts';
-import { groupFlagsForHelp } from '../../apps/cli/help-groups.ts';
+import { exitStatusHelp } from '../../apps/cli/arguments/exit-help.ts';
+import { groupFlagsForHelp } from '../../apps/cli/arguments/help-groups.ts';
 import { createProgram } from '../../apps/cli/program.ts';
 import { recordingHost } from './recording-host.ts';
 import { type Cells, code, table } from './table.ts';

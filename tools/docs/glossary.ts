@@ -14,7 +14,7 @@ import type {
 import type { RandomProfile } from '../../dsl/index.ts';
 import type { Limits } from '../../dsl/index.ts';
 import type { NodeEventKind, PacketKind, World } from '../../sim/index.ts';
-import type { EXIT_STATUS } from '../../apps/system/exit.ts';
+import type { EXIT_STATUS } from '../../apps/system/common/exit.ts';
 
 type Glossary<Word extends string> = Readonly<Record<Word, string>>;
 

@@ -3,7 +3,7 @@
 
 import { parseFile } from '../../dsl/index.ts';
 import { GALLERY, STORIES } from '../../apps/web/content/index.ts';
-import { shareText } from '../../apps/web/data/index.ts';
+import { shareText } from '../../apps/page-data/index.ts';
 import { read } from './pages.ts';
 
 const { homepage = '' } = JSON.parse(read('package.json')) as { homepage?: string };

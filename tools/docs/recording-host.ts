@@ -1,4 +1,4 @@
-import type { CommandHost } from '../../apps/system/host.ts';
+import type { CommandHost } from '../../apps/system/common/host.ts';
 
 /** A host without a terminal or input, which appends a command's standard output to `written`. */
 export function recordingHost(written: string[]): CommandHost {

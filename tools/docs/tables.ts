@@ -27,7 +27,7 @@ import {
 import { FAULT_KINDS } from '../../fuzz/index.ts';
 import { CAPABILITIES } from '../../sim/index.ts';
 import { CAPABILITIES as DECLARED } from '../../sim/protocol/messages.ts';
-import { EXIT_STATUS } from '../../apps/system/exit.ts';
+import { EXIT_STATUS } from '../../apps/system/common/exit.ts';
 import { STORIES } from '../../apps/web/content/index.ts';
 import { BEHAVIOUR_TABLES } from './behaviours.ts';
 import { commandReference } from './commands.ts';

@@ -4,7 +4,7 @@ import { execSync, execFileSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { buildSync } from 'esbuild';
-import { packageVersion } from '../../apps/system/version.ts';
+import { packageVersion } from '../../apps/system/common/version.ts';
 import { licencesOf } from '../build/index.ts';
 import { COMMON } from '../build/library.ts';
 

@@ -1,7 +1,7 @@
 // The guide's examples of membership changes and snapshots, which every library must be able to run.
 
-import { loadEngine } from '../../apps/system/engine-loader.ts';
-import { runToEnd } from '../../apps/system/execute.ts';
+import { loadEngine } from '../../apps/engine/load.ts';
+import { runToEnd } from '../../apps/system/runs/execute.ts';
 import { parseFile, type TestCase, type TestResult } from '../../dsl/index.ts';
 import { failureLine } from '../designs/suite.ts';
 import { blocksOf, read } from '../docs/pages.ts';

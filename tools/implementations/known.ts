@@ -8,8 +8,8 @@ import {
   type KnownBugEntry,
   readKnownBugList,
   PLACEHOLDER_REASON_PREFIX,
-} from '../../apps/system/known/format.ts';
-import { scenarioPathOfCase } from '../../apps/system/known/scenarios.ts';
+} from '../../apps/bugs/known/format.ts';
+import { scenarioPathOfCase } from '../../apps/bugs/known/scenarios.ts';
 import type { EditionName } from '../../sim/index.ts';
 import { type Impact, IMPACTS, type Label, labelOf } from './labels/index.ts';
 import type { Program } from './programs.ts';

@@ -5,7 +5,7 @@ import { once } from 'node:events';
 import { closeSync, existsSync, mkdirSync, openSync, readFileSync, rmSync } from 'node:fs';
 import type { ResultCaveats } from '../../apps/cli/report/account.ts';
 import type { SuiteSummary } from '../../apps/cli/report/reporter.ts';
-import type { KnownBugSummary } from '../../apps/system/known/summary.ts';
+import type { KnownBugSummary } from '../../apps/bugs/known/summary.ts';
 import { editionOf, listOf, optionsOf } from './known.ts';
 import type { Program } from './programs.ts';
 

@@ -1,10 +1,10 @@
 // Checks a part of a list, because `suite --known` runs every scenario of every bug.
 
 import { resolve } from 'node:path';
-import { loadEngine } from '../../apps/system/engine-loader.ts';
-import { runToEnd } from '../../apps/system/execute.ts';
-import type { KnownBugCase, KnownBugEntry } from '../../apps/system/known/format.ts';
-import { scenarioPathOfCase, bundledScenarioOfCase } from '../../apps/system/known/scenarios.ts';
+import { loadEngine } from '../../apps/engine/load.ts';
+import { runToEnd } from '../../apps/system/runs/execute.ts';
+import type { KnownBugCase, KnownBugEntry } from '../../apps/bugs/known/format.ts';
+import { scenarioPathOfCase, bundledScenarioOfCase } from '../../apps/bugs/known/scenarios.ts';
 import { failureLine, suiteTests } from '../designs/suite.ts';
 import { exampleProblems } from './guide.ts';
 import { entriesOf, impactOf, listOf } from './known.ts';

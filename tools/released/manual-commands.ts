@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 import { parse } from 'shell-quote';
 import type * as Cli from '../../apps/cli/program.ts';
-import type { CommandHost } from '../../apps/system/host.ts';
+import type { CommandHost } from '../../apps/system/common/host.ts';
 import { type Block, codeIn } from '../docs/pages.ts';
 import { patched } from '../kits/steps.ts';
 import { isFile, layOut, type Page, pagesOf, write } from './manual.ts';

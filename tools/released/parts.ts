@@ -4,8 +4,8 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, renameSync, writeFileSync } from 'node:fs';
 import { globSync } from 'tinyglobby';
 import type * as Fuzz from '../../fuzz/index.ts';
-import type * as Data from '../../apps/web/data/index.ts';
-import type { KnownBugSummary } from '../../apps/system/known/summary.ts';
+import type * as Data from '../../apps/page-data/index.ts';
+import type { KnownBugSummary } from '../../apps/bugs/known/summary.ts';
 import { observeAction } from './action.ts';
 import { contentsOf } from './junit.ts';
 import { observeCommands, observeFlags } from './manual-commands.ts';
@@ -154,7 +154,7 @@ export const PARTS: Record<string, Part> = {
     }
   },
   async link(user) {
-    const { decodeLink } = await user.load<typeof Data>('apps/web/data/index.ts');
+    const { decodeLink } = await user.load<typeof Data>('apps/page-data/index.ts');
     const read = await decodeLink(user.read('link.txt'), user.version);
     const { at, scenario } = read.link;
     user.gives('link', JSON.stringify([at, scenario?.seed, scenario?.text, scenario?.used]));

@@ -4,7 +4,7 @@ import { execFileSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { globSync } from 'tinyglobby';
-import type * as Data from '../../apps/web/data/index.ts';
+import type * as Data from '../../apps/page-data/index.ts';
 import { RANDOM_FAULTS, RANDOM_PROFILES } from '../../dsl/index.ts';
 import { type Overrides, ticketOf } from '../../fuzz/index.ts';
 import { EDITION_NAMES, isNewerVersion } from '../../sim/index.ts';
@@ -150,7 +150,7 @@ async function writeStored(user: Workspace): Promise<void> {
   writeFileSync(user.path('random-faults.raft'), tests.join('\n'));
   for (const name of ['passing', 'failing'])
     user.whitewater(`run ${name}.raft --trace-out ${name}.trace.jsonl`);
-  const { encodeLink } = await user.load<typeof Data>('apps/web/data/index.ts');
+  const { encodeLink } = await user.load<typeof Data>('apps/page-data/index.ts');
   const scenario = {
     file: 'passing.raft',
     text: user.read('passing.raft'),

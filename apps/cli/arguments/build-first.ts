@@ -3,8 +3,8 @@
 import { resolve } from 'node:path';
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 import type { TestTargetOptions } from '../../../sim/view/index.ts';
-import type { CommandHost } from '../../system/host.ts';
-import { type CodeChangeDetector, buildAndTrackCode } from '../build-first.ts';
+import type { CommandHost } from '../../system/common/host.ts';
+import { type CodeChangeDetector, buildAndTrackCode } from '../init/build-and-track.ts';
 
 /**
  * Builds the project's adapter before a command runs, and returns a way to detect later changes to

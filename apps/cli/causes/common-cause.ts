@@ -9,7 +9,7 @@ import {
   type StageSuggestion,
 } from '../../../sim/index.ts';
 import { checkAdapterLine, type TestTargetOptions } from '../../../sim/view/index.ts';
-import { isCommonCause } from '../../system/failures/ranking.ts';
+import { isCommonCause } from '../../bugs/failures/ranking.ts';
 import { type CommonCause, waivableRuleOf } from '../report/common-cause.ts';
 
 /** One failed test, or one bug of a fuzz session. `count` is the number of its failed runs. */

@@ -11,7 +11,7 @@ import {
   type Hello,
   VIEW_CHECK_NAME_PREFIX,
 } from '../../../sim/protocol/index.ts';
-import { yieldToEventLoop } from '../../system/host.ts';
+import { yieldToEventLoop } from '../../system/common/host.ts';
 import type { CommonCause } from '../report/common-cause.ts';
 import type { FailureCase } from './common-cause.ts';
 

@@ -8,9 +8,9 @@ import {
   isAdapterTimeout,
 } from '../../../dsl/index.ts';
 import { bugKeyOfSymptom, signatureOf, symptomOf } from '../../../sim/index.ts';
-import type { Engine } from '../../system/engine-loader.ts';
+import type { Engine } from '../../engine/load.ts';
 import type { RunSettings } from '../../system/runs/engine.ts';
-import { runToEnd } from '../../system/execute.ts';
+import { runToEnd } from '../../system/runs/execute.ts';
 import { compareByTestSize } from '../report/by-cause.ts';
 import { type CommonCause, waivableRuleOf } from '../report/common-cause.ts';
 import { failedOnlyByKnownBug, type TestOutcome } from '../report/reporter.ts';

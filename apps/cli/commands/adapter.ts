@@ -1,8 +1,12 @@
 // Declares `init` and `check-adapter`, the commands that connect a Raft library.
 
 import { Option } from '@commander-js/extra-typings';
-import { adapterTimeoutOption, parseNonEmpty, type CommandContext } from '../commander.ts';
-import { stageOption, stderrOutOption } from '../shared-options.ts';
+import {
+  adapterTimeoutOption,
+  parseNonEmpty,
+  type CommandContext,
+} from '../arguments/commander.ts';
+import { stageOption, stderrOutOption } from '../arguments/shared-options.ts';
 
 const INIT_HELP = `
 The project includes a small example Raft, so it runs without changes. In a folder
@@ -96,12 +100,12 @@ export function addCheckAdapterCommand({ program, host, onStatus }: CommandConte
     .option('--json', 'print one JSON object per line')
     .addHelpText('after', CHECK_ADAPTER_HELP)
     .action(async (command, typed) => {
-      const { checkAdapterCommand } = await import('../check-adapter.ts');
-      const { readProjectAdapter } = await import('../project-options.ts');
+      const { checkAdapterCommand } = await import('../check-adapter/command.ts');
+      const { readProjectAdapter } = await import('../arguments/project-options.ts');
       const tested = command === undefined ? readProjectAdapter(host.folder) : { adapter: command };
       const project = 'project' in tested ? tested.project : undefined;
       const stage = typed.stage ?? project?.stage?.value;
-      const { buildAndTrackCode } = await import('../build-first.ts');
+      const { buildAndTrackCode } = await import('../init/build-and-track.ts');
       const { codeChanged, warnIfChanged } = await buildAndTrackCode(tested, host);
       onStatus(await checkAdapterCommand({ ...tested, stage }, typed, { ...host, codeChanged }));
       warnIfChanged();

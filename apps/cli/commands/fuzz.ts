@@ -1,7 +1,7 @@
 // Declares `fuzz`, `merge` and `worker`, the commands of a fuzz session.
 
 import { Option } from '@commander-js/extra-typings';
-import { plantedBugOption } from '../../system/clone.ts';
+import { plantedBugOption } from '../../system/common/clone.ts';
 import {
   adapterOption,
   adapterTimeoutOption,
@@ -10,7 +10,7 @@ import {
   parseNonEmpty,
   type CommandContext,
   wholeNumberParser,
-} from '../commander.ts';
+} from '../arguments/commander.ts';
 import {
   noCauseOption,
   failOnOption,
@@ -27,7 +27,7 @@ import {
   addRandomRunOptions,
   outputOption,
   reporterOption,
-} from '../shared-options.ts';
+} from '../arguments/shared-options.ts';
 
 const FUZZ_HELP = `
 Run number N has the seed SEED.N, which \`replay\` repeats. Each bug is saved as a
@@ -113,7 +113,7 @@ export function addFuzzCommand({ program, host, onStatus }: CommandContext): voi
     .addOption(stderrOutOption())
     .addHelpText('after', FUZZ_HELP)
     .action(async (files, typed) => {
-      const { fuzzCommand } = await import('../fuzz-command.ts');
+      const { fuzzCommand } = await import('../actions/fuzz.ts');
       onStatus(await fuzzCommand({ ...typed, files }, host));
     });
 }

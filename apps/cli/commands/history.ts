@@ -1,6 +1,6 @@
 // Declares `history`, the command that checks client histories from other systems.
 
-import { type CommandContext, wholeNumberParser } from '../commander.ts';
+import { type CommandContext, wholeNumberParser } from '../arguments/commander.ts';
 
 const HISTORY_HELP = `
 PATH is a file, a glob in quotes, - for standard input, or a folder to search

@@ -1,7 +1,7 @@
 // Declares `lsp`, the command that starts the language server.
 
 import { Option } from '@commander-js/extra-typings';
-import type { CommandContext } from '../commander.ts';
+import type { CommandContext } from '../arguments/commander.ts';
 
 const LSP_HELP = `
 Your editor starts this command and exchanges JSON with it. It runs tests on the

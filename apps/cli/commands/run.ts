@@ -1,7 +1,7 @@
 // Declares `run` and `suite`, the commands that run tests.
 
 import { type Command, InvalidArgumentError, Option } from '@commander-js/extra-typings';
-import { plantedBugOption } from '../../system/clone.ts';
+import { plantedBugOption } from '../../system/common/clone.ts';
 import {
   adapterOption,
   adapterTimeoutOption,
@@ -10,8 +10,8 @@ import {
   parseNonEmpty,
   type CommandContext,
   wholeNumberParser,
-} from '../commander.ts';
-import { type SeedRange, TRACE_FORMS } from '../run/options.ts';
+} from '../arguments/commander.ts';
+import { type SeedRange, TRACE_FORMS } from '../common/run-options.ts';
 import {
   callsOutOption,
   noCauseOption,
@@ -26,7 +26,7 @@ import {
   waiveOption,
   reporterOption,
   OUTPUT_HELP,
-} from '../shared-options.ts';
+} from '../arguments/shared-options.ts';
 
 const RULE_COVERAGE_HELP = 'list each rule as on, waived or off, and why';
 
@@ -85,7 +85,7 @@ export function addSuiteCommand({ program, host, onStatus }: CommandContext): vo
     .option('-j, --jobs <count>', 'threads (default: one for each core)', wholeNumberParser(1, 256))
     .addHelpText('after', SUITE_HELP)
     .action(async (topics, options, command) => {
-      const { suiteCommand } = await import('../suite/command.ts');
+      const { suiteCommand } = await import('../run/suite-command.ts');
       onStatus(await suiteCommand(topics, options, host, command));
     });
 }

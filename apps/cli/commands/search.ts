@@ -1,7 +1,7 @@
 // Declares `replay`, `shrink` and `explore`, which repeat a failure or search for a short one.
 
 import { Option } from '@commander-js/extra-typings';
-import { plantedBugOption } from '../../system/clone.ts';
+import { plantedBugOption } from '../../system/common/clone.ts';
 import {
   adapterOption,
   adapterTimeoutOption,
@@ -11,8 +11,8 @@ import {
   parseNonEmpty,
   type CommandContext,
   wholeNumberParser,
-} from '../commander.ts';
-import { TRACE_FORMS } from '../run/options.ts';
+} from '../arguments/commander.ts';
+import { TRACE_FORMS } from '../common/run-options.ts';
 import {
   callsOutOption,
   noCauseOption,
@@ -28,7 +28,7 @@ import {
   addRandomRunOptions,
   outputOption,
   reporterOption,
-} from '../shared-options.ts';
+} from '../arguments/shared-options.ts';
 
 const REPLAY_HELP = `
 A seed needs the options of its fuzz session, so \`fuzz\` prints the full command.
@@ -85,7 +85,7 @@ export function addReplayCommand({ program, host, onStatus }: CommandContext): v
     .addOption(callsOutOption())
     .addHelpText('after', REPLAY_HELP)
     .action(async (seed, typed) => {
-      const { replayCommand } = await import('../fuzz/replay.ts');
+      const { replayCommand } = await import('../replay/command.ts');
       onStatus(await replayCommand(seed, typed, host));
     });
 }
@@ -123,7 +123,7 @@ export function addShrinkCommand({ program, host, onStatus }: CommandContext): v
     .addOption(knownBugsOption())
     .addHelpText('after', SHRINK_HELP)
     .action(async (file, typed) => {
-      const { shrinkCommand } = await import('../fuzz/shrink.ts');
+      const { shrinkCommand } = await import('../actions/shrink.ts');
       onStatus(await shrinkCommand(file, typed, host));
     });
 }
@@ -175,7 +175,7 @@ export function addExploreCommand({ program, host, onStatus }: CommandContext): 
     .addOption(stageOption())
     .addHelpText('after', EXPLORE_HELP)
     .action(async (file, typed) => {
-      const { exploreCommand } = await import('../explore.ts');
+      const { exploreCommand } = await import('../actions/explore.ts');
       onStatus(await exploreCommand(file, typed, host));
     });
 }

@@ -1,7 +1,7 @@
 // Declares `view`, `play` and `diagram`, the commands that show a run.
 
 import { Option } from '@commander-js/extra-typings';
-import { plantedBugOption } from '../../system/clone.ts';
+import { plantedBugOption } from '../../system/common/clone.ts';
 import {
   adapterOption,
   adapterTimeoutOption,
@@ -10,7 +10,7 @@ import {
   parseNonEmpty,
   type CommandContext,
   wholeNumberParser,
-} from '../commander.ts';
+} from '../arguments/commander.ts';
 import { DIAGRAM_FORMATS } from '../diagram/options.ts';
 import {
   noCauseOption,
@@ -20,7 +20,7 @@ import {
   stageOption,
   waiveOption,
   addRandomRunOptions,
-} from '../shared-options.ts';
+} from '../arguments/shared-options.ts';
 
 const parseTickCount = wholeNumberParser(0, 999_999_999);
 

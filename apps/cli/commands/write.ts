@@ -1,14 +1,19 @@
 // Declares `repl`, `check` and `fmt`, the commands that help to write tests.
 
-import { plantedBugOption } from '../../system/clone.ts';
+import { plantedBugOption } from '../../system/common/clone.ts';
 import {
   adapterOption,
   adapterTimeoutOption,
   builtInOption,
   editionOption,
   type CommandContext,
-} from '../commander.ts';
-import { failOnOption, knownBugsOption, stageOption, waiveOption } from '../shared-options.ts';
+} from '../arguments/commander.ts';
+import {
+  failOnOption,
+  knownBugsOption,
+  stageOption,
+  waiveOption,
+} from '../arguments/shared-options.ts';
 
 const REPL_HELP = `
 With FILE, it first runs the last test of the file; with FILE:LINE, the test at
@@ -51,7 +56,7 @@ export function addCheckCommand({ program, host, onStatus }: CommandContext): vo
     .argument('[path...]', 'files, folders, globs, or -', ['.'])
     .option('--json', 'print one JSON object per line')
     .action(async (paths, options) => {
-      const { checkFilesCommand } = await import('../check.ts');
+      const { checkFilesCommand } = await import('../actions/check.ts');
       onStatus(await checkFilesCommand(paths, options.json ?? false, host));
     });
 }
@@ -63,7 +68,7 @@ export function addFmtCommand({ program, host, onStatus }: CommandContext): void
     .argument('<path...>', 'files, folders, globs, or - for standard input')
     .option('--check', 'list files that are not formatted, without changing them')
     .action(async (paths, options) => {
-      const { formatCommand } = await import('../format.ts');
+      const { formatCommand } = await import('../actions/format.ts');
       onStatus(await formatCommand(paths, options.check ?? false, host));
     });
 }

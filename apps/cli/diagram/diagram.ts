@@ -3,10 +3,10 @@
 
 import { clusterSetup, type TestResult } from '../../../dsl/index.ts';
 import { isClient, type TraceEvent } from '../../../sim/index.ts';
-import { EXIT_STATUS, type ExitStatus, UsageError } from '../../system/exit.ts';
+import { EXIT_STATUS, type ExitStatus, UsageError } from '../../system/common/exit.ts';
 import { saveOutput } from '../../system/files/save-output.ts';
 import { checkedOutputPath } from '../../system/files/target.ts';
-import type { CommandHost, CommandOutput } from '../../system/host.ts';
+import type { CommandHost, CommandOutput } from '../../system/common/host.ts';
 import {
   hardWrapped,
   commandName,
@@ -29,8 +29,8 @@ import {
   testTitle,
   textLegend,
 } from '../../../sim/view/index.ts';
-import { commandLineWithOptions } from '../command-line.ts';
-import { textStylesFor } from '../paint.ts';
+import { commandLineWithOptions } from '../common/command-line.ts';
+import { textStylesFor } from '../common/paint.ts';
 import { type DiagramFormat, type DiagramOptions, chooseDiagramFormat } from './options.ts';
 import { findTestToDraw, type TestToDraw } from './subject.ts';
 

@@ -1,7 +1,7 @@
 // The options and output formats of `whitewater diagram`.
 
 import { extname } from 'node:path';
-import { UsageError } from '../../system/exit.ts';
+import { UsageError } from '../../system/common/exit.ts';
 import type { TestTargetOptions } from '../../../sim/view/index.ts';
 
 export const DIAGRAM_FORMATS = ['text', 'svg', 'mermaid', 'plantuml', 'shiviz'] as const;

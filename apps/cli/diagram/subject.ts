@@ -3,13 +3,13 @@
 import type { TestCase, TestResult } from '../../../dsl/index.ts';
 import { changedRunNotes } from '../../../dsl/migrations/index.ts';
 import type { TraceEvent } from '../../../sim/index.ts';
-import { type Engine, loadEngine } from '../../system/engine-loader.ts';
-import { executeTest, runToVerdict } from '../../system/execute.ts';
-import { UsageError } from '../../system/exit.ts';
-import type { CommandHost } from '../../system/host.ts';
-import { loadSelectedTests, testListLines } from '../run/load.ts';
-import { looksLikeReplayId } from '../replay-id.ts';
-import { resolveReplayId } from '../resolve-replay-id.ts';
+import { type Engine, loadEngine } from '../../engine/load.ts';
+import { executeTest, runToVerdict } from '../../system/runs/execute.ts';
+import { UsageError } from '../../system/common/exit.ts';
+import type { CommandHost } from '../../system/common/host.ts';
+import { loadSelectedTests, testListLines } from '../session/load.ts';
+import { looksLikeReplayId } from '../common/replay-id.ts';
+import { resolveReplayId } from '../common/resolve-replay-id.ts';
 import type { DiagramOptions } from './options.ts';
 
 /** The test that a diagram draws. Every call of `run` produces the same events. */

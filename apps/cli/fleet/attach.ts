@@ -1,10 +1,10 @@
 // Connects a fuzz session to its queue, and reports the workers that join and leave.
 
-import { UsageError } from '../../system/exit.ts';
+import { UsageError } from '../../system/common/exit.ts';
 import type { RedisAddress } from '../../system/queue/address.ts';
 import { QueueDispatcher } from '../../system/queue/dispatcher.ts';
 import { commandName, counted, printable } from '../../../sim/view/index.ts';
-import { commandLineWithOptions } from '../command-line.ts';
+import { commandLineWithOptions } from '../common/command-line.ts';
 import { runnerSettingsOf } from '../fuzz/options.ts';
 import type { SessionContext } from '../fuzz/run-session.ts';
 import {

@@ -1,13 +1,13 @@
 // `fuzz --queue`: hands a fuzz session's runs and its shrinking to workers, through a Redis queue.
 
-import { UsageError } from '../../system/exit.ts';
-import type { ShrinkReply } from '../../system/failures/triage.ts';
+import { UsageError } from '../../system/common/exit.ts';
+import type { ShrinkReply } from '../../bugs/failures/triage.ts';
 import type { QueueDispatcher } from '../../system/queue/dispatcher.ts';
 import type { TaskOutcome } from '../../system/workers/index.ts';
 import { counted } from '../../../sim/view/index.ts';
 import { jsonChecksumOf } from '../fuzz/progress/progress-file.ts';
 import type { RangeRunner } from '../fuzz/runs.ts';
-import type { RunRange, ShrinkTaskRequest, RunRangeSummary } from '../fuzz/schemas.ts';
+import type { RunRange, ShrinkTaskRequest, RunRangeSummary } from '../session/schemas.ts';
 import {
   shrinkResultFromWorker,
   runRangeIsolatingCrashes,

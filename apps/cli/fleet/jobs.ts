@@ -13,7 +13,7 @@ import {
   type RunRangeSummary,
   RunRangeSummarySchema,
   TestWithAddedFaultSchema,
-} from '../fuzz/schemas.ts';
+} from '../session/schemas.ts';
 import { formatRaftIdentity } from '../fuzz/subject.ts';
 import { findSummaryContradiction } from '../fuzz/summary.ts';
 import {
@@ -26,7 +26,7 @@ import {
   orNull,
   StringSchema,
   StringArraySchema,
-} from '../schema.ts';
+} from '../common/schema.ts';
 
 /** The version of the format of jobs and results. */
 export const JOB_FORMAT_VERSION = 1;

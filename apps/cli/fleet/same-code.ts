@@ -2,7 +2,7 @@
 
 import { checksumOfData } from '../../system/code/checksums.ts';
 import { testedCodeIdentityOf } from '../../system/code/code.ts';
-import { UsageError } from '../../system/exit.ts';
+import { UsageError } from '../../system/common/exit.ts';
 import { PROJECT_FILE_NAME } from '../../system/files/users-work.ts';
 import { codeChecksumOf, type FuzzTarget } from '../fuzz/subject.ts';
 

@@ -3,17 +3,17 @@
 
 import { availableParallelism, hostname } from 'node:os';
 import { formatFileChanges } from '../../system/code/checksums.ts';
-import { loadEngine } from '../../system/engine-loader.ts';
+import { loadEngine } from '../../engine/load.ts';
 import type { EngineOptions } from '../../system/runs/engine.ts';
-import { EXIT_STATUS, type ExitStatus, UsageError } from '../../system/exit.ts';
-import { type CommandHost, writeJson } from '../../system/host.ts';
+import { EXIT_STATUS, type ExitStatus, UsageError } from '../../system/common/exit.ts';
+import { type CommandHost, writeJson } from '../../system/common/host.ts';
 import { RedisAddress } from '../../system/queue/address.ts';
 import { consumeQueueJobs, type QueueJobResult } from '../../system/queue/consumer.ts';
 import { ProcessPool } from '../../system/workers/index.ts';
 import { counted, printable } from '../../../sim/view/index.ts';
 import { raftIdentityOf, formatRaftIdentity, loadFuzzTarget } from '../fuzz/subject.ts';
 import type { FaultedTestSource } from '../fuzz/summary.ts';
-import { ThreadRunner } from '../fuzz/threads/thread-runner.ts';
+import { ThreadRunner } from '../fuzz/thread-runner.ts';
 import { type TaskRequest, threadPoolOptionsFor, workersFromPool } from '../session/workers.ts';
 import {
   type Job,

@@ -2,10 +2,10 @@
 // runs of a fuzz session.
 
 import { pickTargetOptions } from '../../../sim/view/index.ts';
-import { runToEnd } from '../../system/execute.ts';
+import { runToEnd } from '../../system/runs/execute.ts';
 import type { SessionContext } from './run-session.ts';
-import type { FuzzTotals } from './schemas.ts';
-import { groupKeyOfBug } from './totals.ts';
+import type { FuzzTotals } from '../session/schemas.ts';
+import { groupKeyOfBug } from '../session/totals.ts';
 import { waivableRuleOf } from '../report/common-cause.ts';
 import { type FailureCase, findCommonCause } from '../causes/common-cause.ts';
 

@@ -18,8 +18,8 @@ import {
   reachableCoveragePoints,
 } from '../../../sim/index.ts';
 import { grouped } from '../../../sim/view/index.ts';
-import type { FuzzSession, FuzzTotals } from './schemas.ts';
-import { hasWaiverCounts } from './totals.ts';
+import type { FuzzSession, FuzzTotals } from '../session/schemas.ts';
+import { hasWaiverCounts } from '../session/totals.ts';
 
 /** A fuzz session with at least this many runs must reach every coverage point and fault. */
 const FULL_COVERAGE_RUNS_MIN = 1_000;

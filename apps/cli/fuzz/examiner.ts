@@ -2,13 +2,13 @@
 // and updating the list of known bugs. Other files call the object that does this the `examiner`.
 
 import { atStage, CORE, type RaftFactory, symptomOf } from '../../../sim/index.ts';
-import type { Engine } from '../../system/engine-loader.ts';
-import type { CommandHost } from '../../system/host.ts';
-import type { SignatureRates } from '../../system/known/format.ts';
-import type { KnownBugSummary } from '../../system/known/summary.ts';
+import type { Engine } from '../../engine/load.ts';
+import type { CommandHost } from '../../system/common/host.ts';
+import type { SignatureRates } from '../../bugs/known/format.ts';
+import type { KnownBugSummary } from '../../bugs/known/summary.ts';
 import { createFailurePageWriter } from '../../system/page/keep.ts';
 import { isFailure } from '../report/reporter.ts';
-import { newFailuresOfKnownBugs } from '../run/listed-failures.ts';
+import { newFailuresOfKnownBugs } from '../session/listed-failures.ts';
 import { type ReachableCoverage, reachableCoverageOf } from './coverage.ts';
 import { rateSettingsOf, signatureCountsOf } from './known/rises.ts';
 import { addFailuresToKnownBugs } from './known/update-known.ts';
@@ -20,7 +20,7 @@ import {
   type SavedTestOutcome,
   type SavedFileResult,
 } from './saved/saved.ts';
-import type { FailedRun, FuzzSession, FuzzTotals } from './schemas.ts';
+import type { FailedRun, FuzzSession, FuzzTotals } from '../session/schemas.ts';
 import type { FuzzTarget } from './subject.ts';
 import type { TaskResultOf, TaskArgumentsOf, Workers } from '../session/workers.ts';
 

@@ -18,16 +18,16 @@ import {
   needsInvalidRequest,
   groupedByName,
   type NeededClusterOptions,
-} from '../../system/failures/ranking.ts';
+} from '../../bugs/failures/ranking.ts';
 import {
   clusterOptionsIn,
   statementLines,
   countStatements,
-} from '../../system/failures/statements.ts';
-import { FailureSaver } from '../../system/failures/triage.ts';
-import { unrepeatedRunText } from '../../system/failures/unrepeated.ts';
-import { type ProgressDisplay, whileShowingProgress } from '../../system/progress.ts';
-import { packageVersion } from '../../system/version.ts';
+} from '../../bugs/failures/statements.ts';
+import { FailureSaver } from '../../bugs/failures/triage.ts';
+import { unrepeatedRunText } from '../../bugs/failures/unrepeated.ts';
+import { type ProgressDisplay, whileShowingProgress } from '../../system/common/progress.ts';
+import { packageVersion } from '../../system/common/version.ts';
 import type { CommonCause } from '../report/common-cause.ts';
 import { stageAdvice, unrefutedStageSuggestion } from '../report/suggested-stage.ts';
 import { RunPool, sourceOf } from '../session/pool.ts';
@@ -36,9 +36,9 @@ import type { BugReport } from './reports/report.ts';
 import type { SessionContext } from './run-session.ts';
 import type { PreviouslySavedScenarios } from './saved/earlier-files.ts';
 import type { SavedTestOutcome } from './saved/saved.ts';
-import type { Bug, FailedRun, SessionProgress, ShrunkRun, FuzzTotals } from './schemas.ts';
+import type { Bug, FailedRun, SessionProgress, ShrunkRun, FuzzTotals } from '../session/schemas.ts';
 import { fileNamesOfFailedRun, runOptionsText } from './session.ts';
-import { groupKeyOfBug, runIndexesOfBug, lowestRunIndexes } from './totals.ts';
+import { groupKeyOfBug, runIndexesOfBug, lowestRunIndexes } from '../session/totals.ts';
 
 /**
  * The fields of a bug's report if a scenario of an earlier fuzz session already shows the bug, so

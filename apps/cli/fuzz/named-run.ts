@@ -3,10 +3,10 @@
 import type { TestResult } from '../../../dsl/index.ts';
 import type { RunSpec } from '../../../fuzz/index.ts';
 import type { TestTargetOptions } from '../../../sim/view/index.ts';
-import type { Engine } from '../../system/engine-loader.ts';
-import { UsageError } from '../../system/exit.ts';
-import type { CommandHost } from '../../system/host.ts';
-import { type ResolvedReplayId, resolveReplayId } from '../resolve-replay-id.ts';
+import type { Engine } from '../../engine/load.ts';
+import { UsageError } from '../../system/common/exit.ts';
+import type { CommandHost } from '../../system/common/host.ts';
+import { type ResolvedReplayId, resolveReplayId } from '../common/resolve-replay-id.ts';
 import { parseRandomRunOptions, type RawRandomRunOptions } from './options.ts';
 import { replayIdOf, runSpecOfSeed } from './run-seed.ts';
 

@@ -10,15 +10,15 @@ import {
   type Overrides,
 } from '../../../fuzz/index.ts';
 import type { EngineOptions } from '../../system/runs/engine.ts';
-import { UsageError } from '../../system/exit.ts';
+import { UsageError } from '../../system/common/exit.ts';
 import type { RedisAddress } from '../../system/queue/address.ts';
 import { parseQueueAddress, type RawQueueOptions } from './queue-options.ts';
-import type { ReportOptions } from '../run/options.ts';
-import { resolveSeedOption } from '../run/seed.ts';
+import type { ReportOptions } from '../common/run-options.ts';
+import { resolveSeedOption } from '../common/seed.ts';
 import { runRangeOfShard, parseShardOption, type Shard } from './shard.ts';
 import { commandName, counted, shellQuoted } from '../../../sim/view/index.ts';
-import { commandLineWithOptions } from '../command-line.ts';
-import type { FuzzSession, RunRange, RunnerSettings } from './schemas.ts';
+import { commandLineWithOptions } from '../common/command-line.ts';
+import type { FuzzSession, RunRange, RunnerSettings } from '../session/schemas.ts';
 
 /** The options of `fuzz` as typed on the command line, before defaults and validation. */
 export interface RawFuzzOptions

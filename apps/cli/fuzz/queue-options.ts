@@ -1,6 +1,6 @@
 // The options that `fuzz --queue` and `worker` share.
 
-import { UsageError } from '../../system/exit.ts';
+import { UsageError } from '../../system/common/exit.ts';
 import { RedisAddress } from '../../system/queue/address.ts';
 import { commandName } from '../../../sim/view/index.ts';
 import type { RawFuzzOptions } from './options.ts';

@@ -13,11 +13,11 @@ import {
   type TestTargetOptions,
   targetFlagsText,
 } from '../../../sim/view/index.ts';
-import type { Engine } from '../../system/engine-loader.ts';
-import { UsageError } from '../../system/exit.ts';
-import { packageVersion } from '../../system/version.ts';
-import { commandLineWithOptions } from '../command-line.ts';
-import { MAX_RUNS_FLAG_VALUE } from '../shared-options.ts';
+import type { Engine } from '../../engine/load.ts';
+import { UsageError } from '../../system/common/exit.ts';
+import { packageVersion } from '../../system/common/version.ts';
+import { commandLineWithOptions } from '../common/command-line.ts';
+import { MAX_RUNS_FLAG_VALUE } from '../arguments/shared-options.ts';
 import {
   DEFAULT_PROFILE,
   isSessionSeed,

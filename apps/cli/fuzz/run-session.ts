@@ -1,16 +1,16 @@
 // The steps of a fuzz session, wherever its runs are made: run the saved scenarios, make the runs,
 // and then shrink and report the bugs.
 
-import { REPEATED_TIMEOUTS_MESSAGE } from '../../system/execute.ts';
-import { EXIT_STATUS, type ExitStatus, UsageError } from '../../system/exit.ts';
-import { FailureFolder } from '../../system/failures/folder.ts';
-import type { CommandHost } from '../../system/host.ts';
+import { REPEATED_TIMEOUTS_MESSAGE } from '../../system/runs/execute.ts';
+import { EXIT_STATUS, type ExitStatus, UsageError } from '../../system/common/exit.ts';
+import { FailureFolder } from '../../bugs/failures/folder.ts';
+import type { CommandHost } from '../../system/common/host.ts';
 import {
   createProgressDisplay,
   type ProgressDisplay,
   speedText,
   timeLeftText,
-} from '../../system/progress.ts';
+} from '../../system/common/progress.ts';
 import {
   checkAdapterLine,
   counted,
@@ -27,7 +27,7 @@ import type {
   SessionProgress,
   RunRangeSummary,
   FuzzTotals,
-} from './schemas.ts';
+} from '../session/schemas.ts';
 import type { FuzzSessionFolder } from './session.ts';
 import { replayIdAt } from '../session/run-ids.ts';
 import { isCoverageMissing, missingCoverageIn, ruleCoverageIn } from './coverage.ts';
@@ -41,7 +41,7 @@ import { withSampledRuns } from './progress/resume.ts';
 import { findRateIncreases, missingRatesAdvice } from './known/rises.ts';
 import { makeRuns, type RangeRunner } from './runs.ts';
 import { endsSession, joinedSummaries, type FaultedTestSource } from './summary.ts';
-import { groupKeyOfBug } from './totals.ts';
+import { groupKeyOfBug } from '../session/totals.ts';
 import { countInjectionPoints } from './variants/moments.ts';
 import { stageAdvice } from '../report/suggested-stage.ts';
 

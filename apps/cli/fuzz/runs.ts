@@ -1,9 +1,14 @@
 // The source of a fuzz session: its seeds or variants, in ranges. They are counted in order, so the saved
 // progress always covers runs 0 to N, and an interruption loses only the ranges that were not counted yet.
 
-import type { ShrinkReply } from '../../system/failures/triage.ts';
+import type { ShrinkReply } from '../../bugs/failures/triage.ts';
 import { type Executor, RunPool, type RunSource } from '../session/pool.ts';
-import type { RunRange, ShrinkTaskRequest, RunRangeSummary, FuzzTotals } from './schemas.ts';
+import type {
+  RunRange,
+  ShrinkTaskRequest,
+  RunRangeSummary,
+  FuzzTotals,
+} from '../session/schemas.ts';
 import { endsSession } from './summary.ts';
 
 /** Milliseconds between two checks of the time limit, for a runner that may be slow to answer. */

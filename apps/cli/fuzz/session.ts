@@ -8,16 +8,21 @@ import {
   releaseOfOpenJournal,
 } from '../../../dsl/migrations/index.ts';
 import { NEWEST_EDITION } from '../../../sim/index.ts';
-import { UsageError } from '../../system/exit.ts';
-import { type BugFiles, FailureFolder, bugFileNamesFor } from '../../system/failures/folder.ts';
-import { packageVersion } from '../../system/version.ts';
-import { commandLineWithOptions } from '../command-line.ts';
+import { UsageError } from '../../system/common/exit.ts';
+import { type BugFiles, FailureFolder, bugFileNamesFor } from '../../bugs/failures/folder.ts';
+import { packageVersion } from '../../system/common/version.ts';
+import { commandLineWithOptions } from '../common/command-line.ts';
 import type { Shard } from './shard.ts';
-import { rejectUnreplayableVersion } from '../stored-version.ts';
+import { rejectUnreplayableVersion } from '../common/stored-version.ts';
 import type { FuzzOptions } from './options.ts';
 import { jsonChecksumOf, serializeProgress } from './progress/progress-file.ts';
-import type { FailedRun, FuzzSession, SessionProgress, FuzzedTestsInfo } from './schemas.ts';
-import { EMPTY_TOTALS } from './totals.ts';
+import type {
+  FailedRun,
+  FuzzSession,
+  SessionProgress,
+  FuzzedTestsInfo,
+} from '../session/schemas.ts';
+import { EMPTY_TOTALS } from '../session/totals.ts';
 
 /** A `fuzz` command line with only the options that decide how often a bug occurs. */
 export function runOptionsText({

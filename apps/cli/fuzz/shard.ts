@@ -1,9 +1,9 @@
 // `--shard 2/8`: which runs of a fuzz session belong to a shard.
 
-import { UsageError } from '../../system/exit.ts';
+import { UsageError } from '../../system/common/exit.ts';
 import { commandName, counted } from '../../../sim/view/index.ts';
 import type { RawFuzzOptions } from './options.ts';
-import type { RunRange } from './schemas.ts';
+import type { RunRange } from '../session/schemas.ts';
 
 export const SHARDS_MAX = 10_000;
 

@@ -10,15 +10,15 @@ import {
   ADAPTER_REPORTS,
 } from '../../../sim/index.ts';
 import { resetStderrFile } from '../../system/adapter/stderr-file.ts';
-import { loadBugPlantingTool } from '../../system/clone.ts';
+import { loadBugPlantingTool } from '../../system/common/clone.ts';
 import { checksumOfLibraries, testedCodeIdentityOf } from '../../system/code/code.ts';
-import type { Engine } from '../../system/engine-loader.ts';
+import type { Engine } from '../../engine/load.ts';
 import { type EngineOptions, engineOptionsForThreads } from '../../system/runs/engine.ts';
-import type { CommandHost } from '../../system/host.ts';
-import { packageVersion } from '../../system/version.ts';
+import type { CommandHost } from '../../system/common/host.ts';
+import { packageVersion } from '../../system/common/version.ts';
 import { printable } from '../../../sim/view/index.ts';
 import { jsonChecksumOf } from './progress/progress-file.ts';
-import type { FuzzSession, RaftIdentity } from './schemas.ts';
+import type { FuzzSession, RaftIdentity } from '../session/schemas.ts';
 import type { SessionSetup } from '../session/workers.ts';
 
 export interface FuzzTarget {

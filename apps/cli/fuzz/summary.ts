@@ -4,7 +4,7 @@
 
 import type { Variant, Variants } from '../../../fuzz/index.ts';
 import { Coverage } from '../../../sim/index.ts';
-import type { ShrinkReply } from '../../system/failures/triage.ts';
+import type { ShrinkReply } from '../../bugs/failures/triage.ts';
 import type { TaskOutcome } from '../../system/workers/index.ts';
 import type {
   FuzzSession,
@@ -12,7 +12,7 @@ import type {
   RunnerSettings,
   RunRangeSummary,
   FuzzTotals,
-} from './schemas.ts';
+} from '../session/schemas.ts';
 import { runSpecAt, replayIdAt } from '../session/run-ids.ts';
 import {
   bugFromFailedRun,
@@ -21,7 +21,7 @@ import {
   EMPTY_TOTALS,
   NO_ACTIVITY,
   sumTotals,
-} from './totals.ts';
+} from '../session/totals.ts';
 
 /** Combines the summaries of two consecutive ranges of runs. */
 export function joinedSummaries(first: RunRangeSummary, second: RunRangeSummary): RunRangeSummary {

@@ -7,10 +7,10 @@ import {
   windowLines,
   windowSentence,
 } from '../../../sim/linearizability/index.ts';
-import { EXIT_STATUS, type ExitStatus, UsageError } from '../../system/exit.ts';
-import { yieldToEventLoop, type CommandHost, writeJson } from '../../system/host.ts';
+import { EXIT_STATUS, type ExitStatus, UsageError } from '../../system/common/exit.ts';
+import { yieldToEventLoop, type CommandHost, writeJson } from '../../system/common/host.ts';
 import { counted, grouped, printable, shellQuoted, type Style } from '../../../sim/view/index.ts';
-import { textStylesFor } from '../paint.ts';
+import { textStylesFor } from '../common/paint.ts';
 import { findHistories, type HistoryInputFiles } from './find.ts';
 import { readAndCheckHistory, type HistoryOutcome } from './judge.ts';
 

@@ -4,9 +4,9 @@
 import { basename, dirname, join, posix, resolve, sep } from 'node:path';
 import { clientsIn } from '../../../sim/linearizability/index.ts';
 import { STANDARD_INPUT } from '../../../sim/view/index.ts';
-import { UsageError } from '../../system/exit.ts';
+import { UsageError } from '../../system/common/exit.ts';
 import { collectFiles, type InputFile } from '../../system/files/collect.ts';
-import type { CommandHost, FileReadResult } from '../../system/host.ts';
+import type { CommandHost, FileReadResult } from '../../system/common/host.ts';
 import { GZIP_EXTENSION, readHistoryFileText, readHistoryFromStdin } from './text.ts';
 
 /** The file extensions that a folder is searched for. */

@@ -2,7 +2,7 @@
 
 import { gunzipSync } from 'node:zlib';
 import { decodeForeignText, FILE_BYTES_MAX, readText } from '../../system/files/read.ts';
-import type { CommandHost, FileReadResult } from '../../system/host.ts';
+import type { CommandHost, FileReadResult } from '../../system/common/host.ts';
 
 /**
  * Matches the extension `.gz`. Whether a file is decompressed depends on its first bytes, and not

@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { commandName, printable, shellQuoted } from '../../../sim/view/index.ts';
 import { withForwardSlashes } from '../../system/files/port.ts';
-import type { CommandHost } from '../../system/host.ts';
+import type { CommandHost } from '../../system/common/host.ts';
 import {
   type InstalledKit,
   isCompiledCopyOfKit,

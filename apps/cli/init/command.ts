@@ -2,14 +2,14 @@
 
 import { existsSync } from 'node:fs';
 import { join, posix, resolve } from 'node:path';
-import { EXIT_STATUS, type ExitStatus, UsageError } from '../../system/exit.ts';
-import { type CommandHost, writeJson } from '../../system/host.ts';
+import { EXIT_STATUS, type ExitStatus, UsageError } from '../../system/common/exit.ts';
+import { type CommandHost, writeJson } from '../../system/common/host.ts';
 import { PROJECT_FILE_NAME } from '../../system/files/users-work.ts';
-import { DEFAULT_ADAPTER_FOLDER } from '../../system/project-search.ts';
-import { invocationCommandFor } from '../../system/started.ts';
-import { packageRoot } from '../../system/version.ts';
+import { DEFAULT_ADAPTER_FOLDER } from '../../system/project/project-search.ts';
+import { invocationCommandFor } from '../../system/common/started.ts';
+import { packageRoot } from '../../system/common/version.ts';
 import { commandName, commandShell, printable, shellQuoted } from '../../../sim/view/index.ts';
-import { textStylesFor } from '../paint.ts';
+import { textStylesFor } from '../common/paint.ts';
 import {
   type LinesToAdd,
   linesToAddToExistingFiles,

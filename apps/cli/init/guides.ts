@@ -3,13 +3,13 @@
 
 import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { EXIT_STATUS, type ExitStatus, UsageError } from '../../system/exit.ts';
-import { type CommandHost, writeJson } from '../../system/host.ts';
-import { projectFileText } from '../../system/project-file.ts';
+import { EXIT_STATUS, type ExitStatus, UsageError } from '../../system/common/exit.ts';
+import { type CommandHost, writeJson } from '../../system/common/host.ts';
+import { projectFileText } from '../../system/project/project-file.ts';
 import { PROJECT_FILE_NAME } from '../../system/files/users-work.ts';
-import { packageRoot } from '../../system/version.ts';
+import { packageRoot } from '../../system/common/version.ts';
 import { commandName, printable, shellQuoted } from '../../../sim/view/index.ts';
-import { textStylesFor } from '../paint.ts';
+import { textStylesFor } from '../common/paint.ts';
 import type { InitOptions } from './command.ts';
 import { withKitManifest } from './kit.ts';
 import { KIT_LANGUAGES } from './languages.ts';

@@ -3,9 +3,9 @@
 import { existsSync, lstatSync, readdirSync } from 'node:fs';
 import { basename, dirname, join, resolve, sep } from 'node:path';
 import { programPathsInCommand } from '../../system/code/named-files.ts';
-import { DEFAULT_ADAPTER_FOLDER } from '../../system/project-search.ts';
-import { packageVersion } from '../../system/version.ts';
-import { UsageError } from '../../system/exit.ts';
+import { DEFAULT_ADAPTER_FOLDER } from '../../system/project/project-search.ts';
+import { packageVersion } from '../../system/common/version.ts';
+import { UsageError } from '../../system/common/exit.ts';
 import {
   readFileChecksum,
   type Checksums,

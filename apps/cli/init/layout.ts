@@ -4,7 +4,7 @@
 import { existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { globSync } from 'tinyglobby';
-import { DEFAULT_ADAPTER_FOLDER } from '../../system/project-search.ts';
+import { DEFAULT_ADAPTER_FOLDER } from '../../system/project/project-search.ts';
 import { usesServerExample, type KitLanguage, EXAMPLE_SERVER_FOLDER } from './languages.ts';
 import {
   TOP_LEVEL_LAYOUT,

@@ -2,7 +2,7 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
-import { packageRoot } from '../../system/version.ts';
+import { packageRoot } from '../../system/common/version.ts';
 import { isKitPath } from './kit.ts';
 import type { KitLanguage } from './languages.ts';
 import { readKitDocPages } from './pages.ts';

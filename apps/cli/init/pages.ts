@@ -3,7 +3,7 @@
 
 import { existsSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
-import { packageRoot } from '../../system/version.ts';
+import { packageRoot } from '../../system/common/version.ts';
 
 const KIT_DOCS_FOLDER = 'docs/kits';
 

@@ -2,9 +2,9 @@
 
 import { readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
-import { projectFileText } from '../../system/project-file.ts';
+import { projectFileText } from '../../system/project/project-file.ts';
 import { PROJECT_FILE_NAME } from '../../system/files/users-work.ts';
-import { packageRoot } from '../../system/version.ts';
+import { packageRoot } from '../../system/common/version.ts';
 import { shellQuoted } from '../../../sim/view/index.ts';
 import { withKitManifest } from './kit.ts';
 import {

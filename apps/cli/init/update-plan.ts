@@ -3,9 +3,9 @@
 import { existsSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { tryStat } from '../../system/code/checksums.ts';
-import { UsageError } from '../../system/exit.ts';
+import { UsageError } from '../../system/common/exit.ts';
 import { displayPathOf } from '../../system/files/port.ts';
-import { packageVersion } from '../../system/version.ts';
+import { packageVersion } from '../../system/common/version.ts';
 import { hasVisibleFiles, type InstalledKit } from './installed.ts';
 import { readFileChecksum, shortTextChecksum, withKitManifest, kitManifestPath } from './kit.ts';
 import { withServerExample, EXAMPLE_SERVER_FOLDER } from './languages.ts';

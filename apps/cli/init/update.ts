@@ -2,11 +2,11 @@
 
 import { join, resolve } from 'node:path';
 import { commandName, printable } from '../../../sim/view/index.ts';
-import { EXIT_STATUS, type ExitStatus, UsageError } from '../../system/exit.ts';
+import { EXIT_STATUS, type ExitStatus, UsageError } from '../../system/common/exit.ts';
 import { displayPathOf } from '../../system/files/port.ts';
-import { type CommandHost, writeJson } from '../../system/host.ts';
+import { type CommandHost, writeJson } from '../../system/common/host.ts';
 import { PROJECT_FILE_NAME } from '../../system/files/users-work.ts';
-import { packageVersion } from '../../system/version.ts';
+import { packageVersion } from '../../system/common/version.ts';
 import { type InitOptions, resolveLanguageName } from './command.ts';
 import {
   type InstalledKit,

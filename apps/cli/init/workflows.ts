@@ -1,6 +1,6 @@
 // The GitHub workflows of a new project: a repeatable check for pushes, and a nightly search.
 
-import { packageVersion } from '../../system/version.ts';
+import { packageVersion } from '../../system/common/version.ts';
 import type { KitLanguage } from './languages.ts';
 
 export const PUSH_WORKFLOW_PATH = '.github/workflows/whitewater.yml';

@@ -2,7 +2,7 @@
 
 import { lstatSync, readFileSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { describeSystemError, UsageError } from '../../system/exit.ts';
+import { describeSystemError, UsageError } from '../../system/common/exit.ts';
 import { makeFolder } from '../../system/files/make-folder.ts';
 import { readText } from '../../system/files/read.ts';
 import { writeText } from '../../system/files/write.ts';

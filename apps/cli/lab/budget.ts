@@ -3,7 +3,7 @@
 // because one mistake of a student can show as many bugs.
 
 import { allotShrinkBudgets } from '../../../fuzz/index.ts';
-import { countStatements } from '../../system/failures/statements.ts';
+import { countStatements } from '../../bugs/failures/statements.ts';
 import type { FindingExamples } from './found.ts';
 
 /** The runs and ticks that `lab` spent searching for bugs, and how many of the runs failed. */

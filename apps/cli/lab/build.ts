@@ -1,7 +1,7 @@
 // Builds an adapter from a course repository, by running adapters/go/course/build.
 
 import type { AdapterReport } from '../../../sim/index.ts';
-import { UsageError } from '../../system/exit.ts';
+import { UsageError } from '../../system/common/exit.ts';
 import { type GoCommand, runGo } from './go.ts';
 import type { LabOptions, CoursePart } from './options.ts';
 

@@ -4,11 +4,11 @@
 import * as language from '../../../dsl/index.ts';
 import { FuzzRunner } from '../../../fuzz/index.ts';
 import { bugIdOfSymptom, type Implementation } from '../../../sim/index.ts';
-import { readSignals, runToEnd } from '../../system/execute.ts';
-import { withScenarioFooter } from '../../system/failures/remarks.ts';
-import { shrinkScenarioText } from '../../system/failures/shrinking.ts';
-import { countStatements } from '../../system/failures/statements.ts';
-import { unrepeatedRunText } from '../../system/failures/unrepeated.ts';
+import { readSignals, runToEnd } from '../../system/runs/execute.ts';
+import { withScenarioFooter } from '../../bugs/failures/remarks.ts';
+import { shrinkScenarioText } from '../../bugs/failures/shrinking.ts';
+import { countStatements } from '../../bugs/failures/statements.ts';
+import { unrepeatedRunText } from '../../bugs/failures/unrepeated.ts';
 import type { ShrinkBudget } from './budget.ts';
 import { hasNoEffectOnCourseRaft } from './course-lines.ts';
 import type { ExampleRun, FindingExamples } from './found.ts';

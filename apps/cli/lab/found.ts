@@ -4,8 +4,8 @@
 import type { TestResult } from '../../../dsl/index.ts';
 import { type RunsOfOneBug, bugIdOfSymptom, mergeGroupsByName } from '../../../sim/index.ts';
 import type { RunningTest } from '../../system/runs/engine.ts';
-import { groupBugsWorstFirst, isCommonCause } from '../../system/failures/ranking.ts';
-import { countStatements } from '../../system/failures/statements.ts';
+import { groupBugsWorstFirst, isCommonCause } from '../../bugs/failures/ranking.ts';
+import { countStatements } from '../../bugs/failures/statements.ts';
 import type { RunProblem } from './observations.ts';
 
 /** A run that shows a bug or a warning. */

@@ -2,7 +2,7 @@
 
 import { execFile } from 'node:child_process';
 import { join } from 'node:path';
-import { packageRoot } from '../../system/version.ts';
+import { packageRoot } from '../../system/common/version.ts';
 
 export interface GoCommand {
   readonly program: string;

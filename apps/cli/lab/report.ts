@@ -1,7 +1,7 @@
 // The report of `whitewater lab`. The text is rendered from the same objects that `--json` prints.
 
-import type { ExitStatus } from '../../system/exit.ts';
-import { type CommandOutput, proseWrapWidth } from '../../system/host.ts';
+import type { ExitStatus } from '../../system/common/exit.ts';
+import { type CommandOutput, proseWrapWidth } from '../../system/common/host.ts';
 import {
   counted,
   indented,
@@ -11,7 +11,7 @@ import {
   type Style,
   wrapped,
 } from '../../../sim/view/index.ts';
-import { textStylesFor } from '../paint.ts';
+import { textStylesFor } from '../common/paint.ts';
 import type { BuiltLabAdapter } from './build.ts';
 import { type UncheckedRaftData, notCheckedSummarySentence } from './not-checked.ts';
 import { type LabOptions, type CoursePart, COURSE_PARTS } from './options.ts';

@@ -1,7 +1,7 @@
 // Creates the reporter of `lab`. The reports for a CI server quote its text.
 
-import { EXIT_STATUS } from '../../system/exit.ts';
-import { writeJson } from '../../system/host.ts';
+import { EXIT_STATUS } from '../../system/common/exit.ts';
+import { writeJson } from '../../system/common/host.ts';
 import { broadcastTo, plainOutput, type ReportOutputs } from '../report/outputs.ts';
 import type { CaseReporter } from '../report/reporter.ts';
 import type { LabOptions } from './options.ts';

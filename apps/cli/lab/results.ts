@@ -5,9 +5,9 @@ import { existsSync, renameSync, statSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { quoted } from '../../../dsl/index.ts';
 import { commandName } from '../../../sim/view/index.ts';
-import { UsageError } from '../../system/exit.ts';
-import { FailureFolder, bugFileStemOf } from '../../system/failures/folder.ts';
-import { type ScenarioFooter, withScenarioFooter } from '../../system/failures/remarks.ts';
+import { UsageError } from '../../system/common/exit.ts';
+import { FailureFolder, bugFileStemOf } from '../../bugs/failures/folder.ts';
+import { type ScenarioFooter, withScenarioFooter } from '../../bugs/failures/remarks.ts';
 import { withForwardSlashes } from '../../system/files/port.ts';
 
 export class LabResultsFolder {

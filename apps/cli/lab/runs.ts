@@ -11,10 +11,10 @@ import {
 } from '../../../dsl/index.ts';
 import { pauseScenario } from '../../../fuzz/index.ts';
 import { type Implementation, isOutsideFaultModel, NEWEST_EDITION } from '../../../sim/index.ts';
-import type { Engine } from '../../system/engine-loader.ts';
+import type { Engine } from '../../engine/load.ts';
 import { collectFiles } from '../../system/files/collect.ts';
-import { packageRoot } from '../../system/version.ts';
-import { loadFile } from '../run/load.ts';
+import { packageRoot } from '../../system/common/version.ts';
+import { loadFile } from '../session/load.ts';
 import type { MadeRun, OnceOrder } from '../session/once.ts';
 import { fromCloneableTest, toCloneableTest } from '../session/run-order.ts';
 import { isInSuite } from '../suite/score.ts';

@@ -11,24 +11,24 @@ import {
   ADAPTER_REPORTS,
   LAB_TOPIC_CODES,
 } from '../../../sim/index.ts';
-import type { Engine } from '../../system/engine-loader.ts';
-import { runToEnd, readSignals } from '../../system/execute.ts';
-import { withPauseMoved } from '../../system/failures/places.ts';
-import { type RuleId, whyRuleCannotFail } from '../../system/failures/recheck-run.ts';
+import type { Engine } from '../../engine/load.ts';
+import { runToEnd, readSignals } from '../../system/runs/execute.ts';
+import { withPauseMoved } from '../../bugs/failures/places.ts';
+import { type RuleId, whyRuleCannotFail } from '../../bugs/failures/recheck-run.ts';
 import {
   type RecheckVerdict,
   recheckBug,
   unlessRunMayDiffer,
-} from '../../system/failures/recheck.ts';
+} from '../../bugs/failures/recheck.ts';
 import {
   type FuzzSessionBugRate,
   hasSeedLine,
   parseScenarioFooter,
   ruleOfBugKey,
-} from '../../system/failures/remarks.ts';
-import { countStatements } from '../../system/failures/statements.ts';
-import type { CommandHost } from '../../system/host.ts';
-import type { ProgressDisplay } from '../../system/progress.ts';
+} from '../../bugs/failures/remarks.ts';
+import { countStatements } from '../../bugs/failures/statements.ts';
+import type { CommandHost } from '../../system/common/host.ts';
+import type { ProgressDisplay } from '../../system/common/progress.ts';
 import { type MadeRun, madeRunOf, onceOn } from '../session/once.ts';
 import { RunPool, sourceOf } from '../session/pool.ts';
 import { startRun } from '../session/run-order.ts';

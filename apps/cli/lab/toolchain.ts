@@ -2,8 +2,8 @@
 // the version, and a download needs the student's consent.
 
 import { printable } from '../../../sim/view/index.ts';
-import { UsageError } from '../../system/exit.ts';
-import type { CommandHost } from '../../system/host.ts';
+import { UsageError } from '../../system/common/exit.ts';
+import type { CommandHost } from '../../system/common/host.ts';
 import { errorForBuildFailure } from './build.ts';
 import { type GoCommand, GO_NOT_FOUND_MESSAGE, runGo } from './go.ts';
 import { MIN_INSTALLED_GO_MINOR, SUPPORTED_GO_RANGE_TEXT } from './options.ts';

@@ -15,10 +15,13 @@ import {
 } from '../../../dsl/index.ts';
 import { FuzzRunner } from '../../../fuzz/index.ts';
 import type { EditionName } from '../../../sim/index.ts';
-import { UsageError } from '../../system/exit.ts';
+import { UsageError } from '../../system/common/exit.ts';
 import { createConfinedFileReader } from '../../system/files/port.ts';
 import { checksumMismatchWarning, withNeededRelease } from '../../system/files/seal.ts';
-import { defaultEditionForFile, findEnclosingProject } from '../../system/project-search.ts';
+import {
+  defaultEditionForFile,
+  findEnclosingProject,
+} from '../../system/project/project-search.ts';
 import type { AnalysisJob, ParsedDocument } from './messages.ts';
 import type { FileDiagnostics } from './diagnostics.ts';
 

@@ -1,8 +1,8 @@
 // `whitewater lsp`: starts the language server or its analysis thread, or prints the grammar.
 
 import { parentPort, workerData } from 'node:worker_threads';
-import { EXIT_STATUS, type ExitStatus, UsageError } from '../../system/exit.ts';
-import type { CommandHost } from '../../system/host.ts';
+import { EXIT_STATUS, type ExitStatus, UsageError } from '../../system/common/exit.ts';
+import type { CommandHost } from '../../system/common/host.ts';
 import { commandName } from '../../../sim/view/index.ts';
 import type { AnalysisThreadData } from './messages.ts';
 

@@ -15,7 +15,7 @@ import {
 } from 'vscode-languageserver/node';
 import { TextDocument } from 'vscode-languageserver-textdocument';
 import { PROJECT_FILE_NAME } from '../../system/files/users-work.ts';
-import { packageVersion } from '../../system/version.ts';
+import { packageVersion } from '../../system/common/version.ts';
 import { actionsFor, APPLY_EDIT_COMMAND, symbolsFor, takesActionLiterals } from './capabilities.ts';
 import { SEMANTIC_TOKENS_LEGEND, semanticTokensOf } from './colours.ts';
 import { completionsAt, hoverAt, quickFixesIn } from './editing.ts';

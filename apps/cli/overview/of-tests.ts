@@ -2,9 +2,9 @@
 
 import { dirname } from 'node:path';
 import { counted, grouped, shellQuoted, testedName } from '../../../sim/view/index.ts';
-import type { Engine } from '../../system/engine-loader.ts';
-import { EXIT_STATUS } from '../../system/exit.ts';
-import type { CommandHost } from '../../system/host.ts';
+import type { Engine } from '../../engine/load.ts';
+import { EXIT_STATUS } from '../../system/common/exit.ts';
+import type { CommandHost } from '../../system/common/host.ts';
 import { compareByTestSize } from '../report/by-cause.ts';
 import { tooManyInconclusiveMessage } from '../report/inconclusive.ts';
 import {
@@ -14,7 +14,7 @@ import {
   type RunSummary,
   type TestOutcome,
 } from '../report/reporter.ts';
-import { printsText, type RunOptions } from '../run/options.ts';
+import { printsText, type RunOptions } from '../common/run-options.ts';
 import { capitalized, REPORT_PHRASES } from '../report/phrases.ts';
 import type {
   BugCard,

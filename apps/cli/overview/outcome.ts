@@ -1,7 +1,7 @@
 // Converts a finished test into the overview's data: a row in the list of tests and, if the test
 // failed, a bug card.
 
-import { partlyShrunkLabel } from '../../system/failures/remarks.ts';
+import { partlyShrunkLabel } from '../../bugs/failures/remarks.ts';
 import type { Failure } from '../../../dsl/index.ts';
 import {
   reportFactsOf,

@@ -3,9 +3,9 @@
 
 import { createHash } from 'node:crypto';
 import { grouped } from '../../../sim/view/index.ts';
-import type { CommandHost } from '../../system/host.ts';
+import type { CommandHost } from '../../system/common/host.ts';
 import { type OtherCommandOverview, writeOverviewFile } from '../../system/page/overview-file.ts';
-import { packageVersion } from '../../system/version.ts';
+import { packageVersion } from '../../system/common/version.ts';
 import { notCheckedSection, knownBugsSection, ruleSection, warningSection } from './account.ts';
 import { bugCards, commonCauseCard } from './bugs.ts';
 import { discoveryPlots } from './growth.ts';

@@ -7,18 +7,18 @@ import type { Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { resolve } from 'node:path';
 import { parseFile, type TestCase } from '../../../dsl/index.ts';
-import { loadProjectEngine } from '../../system/engine-loader.ts';
-import { EXIT_STATUS, type ExitStatus, UsageError } from '../../system/exit.ts';
-import { type CommandHost, writeJson } from '../../system/host.ts';
+import { loadProjectEngine } from '../../engine/load.ts';
+import { EXIT_STATUS, type ExitStatus, UsageError } from '../../system/common/exit.ts';
+import { type CommandHost, writeJson } from '../../system/common/host.ts';
 import type { PageFiles } from '../../system/page/archive.ts';
 import { openBrowser } from '../../system/page/browser.ts';
 import { loadOrBuildPage } from '../../system/page/built.ts';
 import { LOOPBACK_ADDRESS, servePageFiles } from '../../system/page/server.ts';
-import { packageVersion } from '../../system/version.ts';
+import { packageVersion } from '../../system/common/version.ts';
 import { commandName, shellQuoted } from '../../../sim/view/index.ts';
-import { decodeLink, encodeLink, scenarioOf } from '../../web/data/index.ts';
-import { loadSelectedTests } from '../run/load.ts';
-import { resolveSeedOption } from '../run/seed.ts';
+import { decodeLink, encodeLink, scenarioOf } from '../../page-data/index.ts';
+import { loadSelectedTests } from '../session/load.ts';
+import { resolveSeedOption } from '../common/seed.ts';
 
 /**
  * The default port: RAFT on a phone's keypad. It is fixed, because a browser keeps the playground's

@@ -5,17 +5,17 @@ import { resolve } from 'node:path';
 import { Readable } from 'node:stream';
 import { pathToFileURL } from 'node:url';
 import type { TestResult } from '../../../dsl/index.ts';
-import { type Engine, loadEngine } from '../../system/engine-loader.ts';
-import { executeTest, withFailureCause, runToVerdict } from '../../system/execute.ts';
+import { type Engine, loadEngine } from '../../engine/load.ts';
+import { executeTest, withFailureCause, runToVerdict } from '../../system/runs/execute.ts';
 import {
   EXIT_STATUS,
   type ExitStatus,
   describeSystemError,
   UsageError,
-} from '../../system/exit.ts';
+} from '../../system/common/exit.ts';
 import { readText } from '../../system/files/read.ts';
 import { refuseToOverwriteUserFile } from '../../system/files/target.ts';
-import { type CommandHost, writeJson } from '../../system/host.ts';
+import { type CommandHost, writeJson } from '../../system/common/host.ts';
 import { openBrowser } from '../../system/page/browser.ts';
 import {
   noticeOf,
@@ -24,8 +24,8 @@ import {
   type FinishedTest,
 } from '../../system/page/carry.ts';
 import { freePagePath, DEFAULT_PAGES_FOLDER, writeViewerPage } from '../../system/page/write.ts';
-import { createProgressDisplay } from '../../system/progress.ts';
-import { packageVersion } from '../../system/version.ts';
+import { createProgressDisplay } from '../../system/common/progress.ts';
+import { packageVersion } from '../../system/common/version.ts';
 import {
   commandName,
   counted,
@@ -36,10 +36,10 @@ import {
   targetFlagsText,
   testTitle,
 } from '../../../sim/view/index.ts';
-import { type CarriedRun, readTrace } from '../../web/data/index.ts';
-import { loadSelectedTests } from '../run/load.ts';
-import { resolveSeedOption } from '../run/seed.ts';
-import { runStrictReruns } from '../run/strict.ts';
+import { type CarriedRun, readTrace } from '../../page-data/index.ts';
+import { loadSelectedTests } from '../session/load.ts';
+import { resolveSeedOption } from '../common/seed.ts';
+import { runStrictReruns } from '../common/strict-reruns.ts';
 import {
   resolveSeedOrReplayId,
   type RunToReplay,
@@ -47,7 +47,7 @@ import {
 } from '../fuzz/named-run.ts';
 import { DEFAULT_PROFILE, parseRandomRunOptions } from '../fuzz/options.ts';
 import { isRunSeed } from '../fuzz/run-seed.ts';
-import { looksLikeReplayId } from '../replay-id.ts';
+import { looksLikeReplayId } from '../common/replay-id.ts';
 import { isRecordedTraceFile } from '../common/trace-file.ts';
 
 export interface ViewOptions extends RunToReplayOptions {

@@ -4,7 +4,7 @@
 import { closeSync, constants, fstatSync, openSync, readSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { dirname, isAbsolute, join } from 'node:path';
-import { describeSystemError } from '../../system/exit.ts';
+import { describeSystemError } from '../../system/common/exit.ts';
 import { makeFolder } from '../../system/files/make-folder.ts';
 import { replaceFile } from '../../system/files/replace.ts';
 import { writeText } from '../../system/files/write.ts';

@@ -13,15 +13,15 @@ import {
   type SessionEvent,
 } from '../../../dsl/index.ts';
 import { defaultScope } from '../../../sim/explore/index.ts';
-import { EXIT_STATUS, type ExitStatus, UsageError } from '../../system/exit.ts';
+import { EXIT_STATUS, type ExitStatus, UsageError } from '../../system/common/exit.ts';
 import { readText } from '../../system/files/read.ts';
 import {
   yieldToEventLoop,
   type CommandHost,
   maxLineWidth,
   proseWrapWidth,
-} from '../../system/host.ts';
-import { timeSliced } from '../../system/time-slices.ts';
+} from '../../system/common/host.ts';
+import { timeSliced } from '../../system/common/time-slices.ts';
 import {
   counted,
   fitDiagnostic,
@@ -31,7 +31,7 @@ import {
   type TestTargetOptions,
   wrapped,
 } from '../../../sim/view/index.ts';
-import { printErrorForUser } from '../mistakes.ts';
+import { printErrorForUser } from '../common/mistakes.ts';
 import { replHelpLines } from './help.ts';
 import {
   withReplHint,

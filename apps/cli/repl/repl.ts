@@ -3,17 +3,17 @@
 
 import { resolve } from 'node:path';
 import { nameOf } from '../../../sim/index.ts';
-import { loadEngine } from '../../system/engine-loader.ts';
-import { EXIT_STATUS, type ExitStatus, UsageError } from '../../system/exit.ts';
+import { loadEngine } from '../../engine/load.ts';
+import { EXIT_STATUS, type ExitStatus, UsageError } from '../../system/common/exit.ts';
 import { type InputFile, findExactlyOneFile } from '../../system/files/collect.ts';
 import { createConfinedFileReader } from '../../system/files/port.ts';
 import { refuseToOverwriteUserFile } from '../../system/files/target.ts';
-import type { CommandHost } from '../../system/host.ts';
-import { defaultEditionForFile } from '../../system/project-search.ts';
+import type { CommandHost } from '../../system/common/host.ts';
+import { defaultEditionForFile } from '../../system/project/project-search.ts';
 import type { TestTargetOptions } from '../../../sim/view/index.ts';
-import { textStylesFor } from '../paint.ts';
-import { loadFile, pickTests } from '../run/load.ts';
-import { resolveSeedOption } from '../run/seed.ts';
+import { textStylesFor } from '../common/paint.ts';
+import { loadFile, pickTests } from '../session/load.ts';
+import { resolveSeedOption } from '../common/seed.ts';
 import { type HistoryFile, defaultHistoryPath, openHistory } from './history-file.ts';
 import { ReplInterpreter } from './prompt.ts';
 import { feedLinesToRepl, type ReplStreams } from './terminal.ts';

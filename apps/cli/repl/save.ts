@@ -2,7 +2,7 @@
 // file checks what the session has checked. Without a final check, it also gives the same hash.
 
 import { parseFile } from '../../../dsl/index.ts';
-import { UsageError } from '../../system/exit.ts';
+import { UsageError } from '../../system/common/exit.ts';
 import { withFingerprintComment } from '../../system/files/fingerprint.ts';
 import { createConfinedFileReader, displayPathOf } from '../../system/files/port.ts';
 import { replaceFile } from '../../system/files/replace.ts';

@@ -2,7 +2,7 @@
 
 import { createInterface } from 'node:readline';
 import type { Readable, Writable } from 'node:stream';
-import { yieldToEventLoop, type CommandHost, maxLineWidth } from '../../system/host.ts';
+import { yieldToEventLoop, type CommandHost, maxLineWidth } from '../../system/common/host.ts';
 import { wrappedWithHangingIndent } from '../../../sim/view/index.ts';
 import type { HistoryFile } from './history-file.ts';
 import type { ReplInterpreter } from './prompt.ts';

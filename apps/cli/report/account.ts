@@ -11,7 +11,7 @@ import {
   type Stage,
   withDeclarationHint,
 } from '../../../sim/index.ts';
-import type { KnownBugSummary } from '../../system/known/summary.ts';
+import type { KnownBugSummary } from '../../bugs/known/summary.ts';
 import { counted, type UsedWaiver, waiverText } from '../../../sim/view/index.ts';
 import { type CommonCause, commonCauseSentences } from './common-cause.ts';
 import { knownBugLines } from './known-lines.ts';

@@ -3,7 +3,7 @@
 // Source: GitHub's manual, "Workflow commands for GitHub Actions".
 
 import { isAbsolute, relative, resolve, sep } from 'node:path';
-import type { CommandHost } from '../../system/host.ts';
+import type { CommandHost } from '../../system/common/host.ts';
 import { printable, traceCommandLine } from '../../../sim/view/index.ts';
 import type { ResultCaveats } from './account.ts';
 import { commonCauseSentences } from './common-cause.ts';

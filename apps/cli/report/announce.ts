@@ -3,11 +3,11 @@
 
 import type { Failure, TestCase, TestResult } from '../../../dsl/index.ts';
 import { wrappedWithHangingIndent, reportOpeningOf, printable } from '../../../sim/view/index.ts';
-import type { Engine } from '../../system/engine-loader.ts';
-import { withFailureCause } from '../../system/execute.ts';
-import { type CommandHost, maxLineWidth } from '../../system/host.ts';
-import type { ProgressDisplay } from '../../system/progress.ts';
-import { textStylesFor } from '../paint.ts';
+import type { Engine } from '../../engine/load.ts';
+import { withFailureCause } from '../../system/runs/execute.ts';
+import { type CommandHost, maxLineWidth } from '../../system/common/host.ts';
+import type { ProgressDisplay } from '../../system/common/progress.ts';
+import { textStylesFor } from '../common/paint.ts';
 import { reportLayoutFor } from './failure.ts';
 
 /**

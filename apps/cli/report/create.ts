@@ -1,9 +1,9 @@
 // Creates the reporters of the commands that report tests.
 
-import type { Engine } from '../../system/engine-loader.ts';
-import type { CommandHost, CommandOutput } from '../../system/host.ts';
-import { textStylesFor } from '../paint.ts';
-import type { ReportOptions } from '../run/options.ts';
+import type { Engine } from '../../engine/load.ts';
+import type { CommandHost, CommandOutput } from '../../system/common/host.ts';
+import { textStylesFor } from '../common/paint.ts';
+import type { ReportOptions } from '../common/run-options.ts';
 import { FailureGroupingReporter } from './by-cause.ts';
 import { createJsonReporter } from './json.ts';
 import { broadcastTo, openReportOutputs } from './outputs.ts';

@@ -1,7 +1,7 @@
 // The text report of a test that did not pass: what happened, why, and the commands to type next.
 
 import { isInconclusive, type TestResult } from '../../../dsl/index.ts';
-import { type CommandOutput, proseWrapWidth } from '../../system/host.ts';
+import { type CommandOutput, proseWrapWidth } from '../../system/common/host.ts';
 import {
   counted,
   type FailureRenderOptions,

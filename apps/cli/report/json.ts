@@ -10,7 +10,7 @@ import {
   uncheckedProperties,
   withStageName,
 } from '../../../sim/index.ts';
-import { type CommandHost, type CommandOutput, writeJson } from '../../system/host.ts';
+import { type CommandHost, type CommandOutput, writeJson } from '../../system/common/host.ts';
 import {
   eventObject,
   raftName,

@@ -4,7 +4,7 @@
 
 import type { TestResult } from '../../../dsl/index.ts';
 import { nameOf, pathLines } from '../../../sim/index.ts';
-import type { CommandOutput } from '../../system/host.ts';
+import type { CommandOutput } from '../../system/common/host.ts';
 import { PLAIN, printable, ruleNotes } from '../../../sim/view/index.ts';
 import { caveatSentences, NOT_CHECKED_LABELS } from './account.ts';
 import { renderFailure } from './failure.ts';

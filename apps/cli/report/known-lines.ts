@@ -8,9 +8,9 @@ import {
   printable,
   shellQuoted,
 } from '../../../sim/view/index.ts';
-import { formatRecheckCounts } from '../../system/failures/verdict-words.ts';
-import type { SignatureRateRise } from '../../system/known/rates.ts';
-import type { KnownBugSummary, UnreproducedKnownCase } from '../../system/known/summary.ts';
+import { formatRecheckCounts } from '../../bugs/failures/verdict-words.ts';
+import type { SignatureRateRise } from '../../bugs/known/rates.ts';
+import type { KnownBugSummary, UnreproducedKnownCase } from '../../bugs/known/summary.ts';
 
 const RECHECK_COMMAND_PREFIX = 'to find out, type ';
 const REPLAY_COMMAND_PREFIX = 'to see that run, type ';

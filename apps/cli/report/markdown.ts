@@ -2,8 +2,8 @@
 // describes the first failure, for a reader who does not know its test.
 
 import { type Step, withStageName } from '../../../sim/index.ts';
-import { EXIT_STATUS } from '../../system/exit.ts';
-import type { CommandHost, CommandOutput } from '../../system/host.ts';
+import { EXIT_STATUS } from '../../system/common/exit.ts';
+import type { CommandHost, CommandOutput } from '../../system/common/host.ts';
 import {
   counted,
   stackLines,

@@ -3,7 +3,7 @@
 import { ADAPTER_RULE_PATTERN } from '../../../sim/index.ts';
 import { shellQuoted, type UsedWaiver } from '../../../sim/view/index.ts';
 import { displayPathOf } from '../../system/files/port.ts';
-import { bundledKnownBugListFor } from '../../system/known/shipped-lists.ts';
+import { bundledKnownBugListFor } from '../../bugs/known/shipped-lists.ts';
 
 /**
  * A note for each `--waive` of an adapter's own rule that was never used. Adapters do not declare

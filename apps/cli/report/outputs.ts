@@ -2,14 +2,14 @@
 // its outputs here, so `--json`, `--reporter` and `--output` mean the same in all of them.
 
 import { openOutputStream } from '../../system/files/stream.ts';
-import type { CommandHost, CommandOutput } from '../../system/host.ts';
-import { defuseCiCommands } from '../../system/inert.ts';
+import type { CommandHost, CommandOutput } from '../../system/common/host.ts';
+import { defuseCiCommands } from '../../system/common/inert.ts';
 import {
   printsText,
   type ReporterName,
   reporterNameOf,
   type ReportOptions,
-} from '../run/options.ts';
+} from '../common/run-options.ts';
 import { createAnnotationReporter } from './annotations.ts';
 import { JunitReporter } from './junit.ts';
 import { createMarkdownReporter } from './markdown.ts';

@@ -3,11 +3,11 @@
 
 import type { ParsedFile, TestResult, Verdict } from '../../../dsl/index.ts';
 import type { Implementation, Level, RequestPath, Stage, TraceEvent } from '../../../sim/index.ts';
-import type { SourceFileChange } from '../../system/host.ts';
-import { EXIT_STATUS, type ExitStatus } from '../../system/exit.ts';
-import type { KnownBugMatchWithTitles } from '../../system/known/list.ts';
+import type { SourceFileChange } from '../../system/common/host.ts';
+import { EXIT_STATUS, type ExitStatus } from '../../system/common/exit.ts';
+import type { KnownBugMatchWithTitles } from '../../bugs/known/list.ts';
 import { SEVERITY_NAMES, type Replay, type TraceStart } from '../../../sim/view/index.ts';
-import type { SeedRange } from '../run/options.ts';
+import type { SeedRange } from '../common/run-options.ts';
 import type { ResultCaveats } from './account.ts';
 
 /** The facts about a command that are known before its first test runs. */

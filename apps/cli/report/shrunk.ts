@@ -7,7 +7,7 @@ import {
   printable,
   withoutControlCharacters,
 } from '../../../sim/view/index.ts';
-import { partlyShrunkLabel } from '../../system/failures/remarks.ts';
+import { partlyShrunkLabel } from '../../bugs/failures/remarks.ts';
 import { REPORT_PHRASES } from './phrases.ts';
 import type { TestOutcome } from './reporter.ts';
 

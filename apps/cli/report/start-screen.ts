@@ -3,9 +3,9 @@
 
 import { basename, dirname } from 'node:path';
 import { commandName, raftName } from '../../../sim/view/index.ts';
-import { EXIT_STATUS } from '../../system/exit.ts';
-import { maxLineWidth, type CommandOutput } from '../../system/host.ts';
-import { textStylesFor } from '../paint.ts';
+import { EXIT_STATUS } from '../../system/common/exit.ts';
+import { maxLineWidth, type CommandOutput } from '../../system/common/host.ts';
+import { textStylesFor } from '../common/paint.ts';
 import {
   type FileWithDiagnostics,
   isFailure,

@@ -1,8 +1,8 @@
 // Fits a Markdown report into a GitHub step summary. GitHub drops a summary that exceeds 1 MiB.
 
 import { counted, PLAIN } from '../../../sim/view/index.ts';
-import type { CommandHost } from '../../system/host.ts';
-import { defuseCiCommands } from '../../system/inert.ts';
+import type { CommandHost } from '../../system/common/host.ts';
+import { defuseCiCommands } from '../../system/common/inert.ts';
 import { type ResultCaveats, caveatLines } from './account.ts';
 import { commonCauseLines } from './common-cause.ts';
 import { tooFrequentBugBlocks, staleCasesIn } from './known-lines.ts';

@@ -3,9 +3,9 @@
 // testanything.org.
 
 import { pathLines } from '../../../sim/index.ts';
-import { EXIT_STATUS } from '../../system/exit.ts';
-import type { CommandOutput } from '../../system/host.ts';
-import { escapeJsonCodeUnit } from '../../system/inert.ts';
+import { EXIT_STATUS } from '../../system/common/exit.ts';
+import type { CommandOutput } from '../../system/common/host.ts';
+import { escapeJsonCodeUnit } from '../../system/common/inert.ts';
 import { printable, raftName, traceCommandLine } from '../../../sim/view/index.ts';
 import { caveatSentences } from './account.ts';
 import {

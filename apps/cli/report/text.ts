@@ -11,9 +11,9 @@ import {
   uncheckedProperties,
   withStageName,
 } from '../../../sim/index.ts';
-import type { Engine } from '../../system/engine-loader.ts';
-import { EXIT_STATUS } from '../../system/exit.ts';
-import { maxLineWidth, type CommandOutput, proseWrapWidth } from '../../system/host.ts';
+import type { Engine } from '../../engine/load.ts';
+import { EXIT_STATUS } from '../../system/common/exit.ts';
+import { maxLineWidth, type CommandOutput, proseWrapWidth } from '../../system/common/host.ts';
 import {
   counted,
   fitDiagnostic,
@@ -29,7 +29,7 @@ import {
   renderRuleCoverage,
   ruleNotes,
 } from '../../../sim/view/index.ts';
-import type { TraceForm } from '../run/options.ts';
+import type { TraceForm } from '../common/run-options.ts';
 import {
   caveatLines,
   briefCaveatLines,

@@ -4,30 +4,30 @@
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 import { createAdapterCallSaver } from '../../system/adapter/calls.ts';
 import { resetStderrFile } from '../../system/adapter/stderr-file.ts';
-import { loadEngine } from '../../system/engine-loader.ts';
-import { EXIT_STATUS, type ExitStatus, UsageError } from '../../system/exit.ts';
+import { loadEngine } from '../../engine/load.ts';
+import { EXIT_STATUS, type ExitStatus, UsageError } from '../../system/common/exit.ts';
 import { collectFiles, collectFilesOrStdin } from '../../system/files/collect.ts';
-import type { CommandHost } from '../../system/host.ts';
+import type { CommandHost } from '../../system/common/host.ts';
 import { createFailurePageWriter } from '../../system/page/keep.ts';
-import { createProgressDisplay } from '../../system/progress.ts';
+import { createProgressDisplay } from '../../system/common/progress.ts';
 import {
   commandName,
   shellQuoted,
   type TestTargetOptions,
   pickTargetOptions,
 } from '../../../sim/view/index.ts';
-import { commandLineWithOptions } from '../command-line.ts';
-import { printErrorForUser } from '../mistakes.ts';
+import { commandLineWithOptions } from '../common/command-line.ts';
+import { printErrorForUser } from '../common/mistakes.ts';
 import { openReporter } from '../report/create.ts';
 import { openOutputFile } from '../report/outputs.ts';
 import { sortCheapestFilesFirst } from '../suite/cheap-first.ts';
 import { explainsOnlyFirstFailure } from '../suite/first-failure.ts';
 import { runsLastFailuresFirst, withRememberedFailures } from '../suite/remembered-failures.ts';
-import { LastFailures } from './last-failures.ts';
-import type { RunOptions } from './options.ts';
+import { LastFailures } from '../suite/last-failures.ts';
+import type { RunOptions } from '../common/run-options.ts';
 import { type RunFilesResult, runFiles } from './run.ts';
-import { runInFreshThread } from './second-run.ts';
-import { resolveSeedOption } from './seed.ts';
+import { runInFreshThread } from '../session/second-run.ts';
+import { resolveSeedOption } from '../common/seed.ts';
 import type { RunDependencies } from './tools.ts';
 import { parseRequestOption } from './tracing.ts';
 import type { WatchedCommand } from './watch.ts';

@@ -2,7 +2,7 @@
 // statement printed.
 
 import type { GoldenUpdate } from '../../../dsl/index.ts';
-import { UsageError } from '../../system/exit.ts';
+import { UsageError } from '../../system/common/exit.ts';
 
 /**
  * Returns a file's text with the expected output of its `show` statements replaced, keeping its

@@ -3,11 +3,11 @@
 
 import type { TestCase, TestResult } from '../../../dsl/index.ts';
 import { grouped } from '../../../sim/view/index.ts';
-import { withFailureCause } from '../../system/execute.ts';
+import { withFailureCause } from '../../system/runs/execute.ts';
 import { printFailureHeadline } from '../report/announce.ts';
 import type { TestOutcome } from '../report/reporter.ts';
 import { testForCauseSearch } from '../session/attempt.ts';
-import type { RunOptions } from './options.ts';
+import type { RunOptions } from '../common/run-options.ts';
 import type { RunDependencies } from './tools.ts';
 
 /**

@@ -3,8 +3,8 @@
 // Worker threads are faster here than the main thread, because their JIT is already warm.
 
 import type { TestResult } from '../../../dsl/index.ts';
-import type { KnownBugList } from '../../system/known/list.ts';
-import type { KnownScenarioRunSpec } from '../../system/known/scenarios.ts';
+import type { KnownBugList } from '../../bugs/known/list.ts';
+import type { KnownScenarioRunSpec } from '../../bugs/known/scenarios.ts';
 import { onceOn } from '../session/once.ts';
 import { toCloneableTest } from '../session/run-order.ts';
 import type { Workers } from '../session/workers.ts';

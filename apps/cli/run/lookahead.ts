@@ -5,13 +5,13 @@
 
 import { availableParallelism } from 'node:os';
 import type { TestCase, TestResult } from '../../../dsl/index.ts';
-import { knownBugsApplyingTo } from '../../system/engine-loader.ts';
+import { knownBugsApplyingTo } from '../../engine/load.ts';
 import { engineOptionsForThreads } from '../../system/runs/engine.ts';
 import { type AttemptAnswer, type AttemptOptions, attemptOn } from '../session/attempt.ts';
 import { RunPool } from '../session/pool.ts';
 import type { Workers } from '../session/workers.ts';
 import { defersCauseSearches } from './later-causes.ts';
-import type { RunOptions } from './options.ts';
+import type { RunOptions } from '../common/run-options.ts';
 import type { RunDependencies } from './tools.ts';
 import { wasSkippedBeforeStart } from './sweep.ts';
 import { awaitThreadAnswer } from '../session/answer.ts';

@@ -5,7 +5,7 @@
 import { dirname } from 'node:path';
 import { type FSWatcher, watch } from 'chokidar';
 import { tryStat } from '../../system/code/checksums.ts';
-import { UsageError } from '../../system/exit.ts';
+import { UsageError } from '../../system/common/exit.ts';
 
 /**
  * The polling interval: at least `ms`, and at least `factor` times as long as the last scan took.

@@ -1,12 +1,12 @@
 // `--watch`: fills in the options from the project file again.
 
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
-import { UsageError } from '../../system/exit.ts';
-import type { CommandHost } from '../../system/host.ts';
-import { hasProjectFile } from '../../system/project-file.ts';
+import { UsageError } from '../../system/common/exit.ts';
+import type { CommandHost } from '../../system/common/host.ts';
+import { hasProjectFile } from '../../system/project/project-file.ts';
 import { PROJECT_FILE_NAME } from '../../system/files/users-work.ts';
-import { applyProjectFile } from '../project-options.ts';
-import type { RunOptions } from './options.ts';
+import { applyProjectFile } from '../arguments/project-options.ts';
+import type { RunOptions } from '../common/run-options.ts';
 
 /**
  * Returns the options after rereading the project file. Throws a `UsageError` if the file is

@@ -7,11 +7,16 @@ import {
   type TestResult,
   isAdapterTimeout,
 } from '../../../dsl/index.ts';
-import { REPEATED_TIMEOUTS_MESSAGE, CONSECUTIVE_TIMEOUTS_MAX } from '../../system/execute.ts';
-import { EXIT_STATUS, type ExitStatus, noTestsError, UsageError } from '../../system/exit.ts';
+import { REPEATED_TIMEOUTS_MESSAGE, CONSECUTIVE_TIMEOUTS_MAX } from '../../system/runs/execute.ts';
+import {
+  EXIT_STATUS,
+  type ExitStatus,
+  noTestsError,
+  UsageError,
+} from '../../system/common/exit.ts';
 import type { InputFile } from '../../system/files/collect.ts';
-import { yieldToEventLoop } from '../../system/host.ts';
-import { whileShowingProgress } from '../../system/progress.ts';
+import { yieldToEventLoop } from '../../system/common/host.ts';
+import { whileShowingProgress } from '../../system/common/progress.ts';
 import { commandName, grouped, pickTargetOptions } from '../../../sim/view/index.ts';
 import { FailuresByCause } from '../causes/tests.ts';
 import type { CommonCause } from '../report/common-cause.ts';
@@ -29,7 +34,7 @@ import {
   SuiteScore,
   withoutBuiltInOnlyLines,
 } from '../suite/score.ts';
-import { newFailuresOfKnownBugs } from './listed-failures.ts';
+import { newFailuresOfKnownBugs } from '../session/listed-failures.ts';
 import {
   hasErrors,
   testListLines,
@@ -37,8 +42,8 @@ import {
   type LoadedFile,
   loadFile,
   pickTests,
-} from './load.ts';
-import type { RunOptions } from './options.ts';
+} from '../session/load.ts';
+import type { RunOptions } from '../common/run-options.ts';
 import { ResultTotals } from './tally.ts';
 import { TestRunner } from './test-runner.ts';
 import type { RunDependencies } from './tools.ts';

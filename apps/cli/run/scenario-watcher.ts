@@ -8,7 +8,7 @@ import {
   metadataStampsOf,
   tryStat,
 } from '../../system/code/checksums.ts';
-import { UsageError } from '../../system/exit.ts';
+import { UsageError } from '../../system/common/exit.ts';
 import { parsePathWithLine } from '../../system/files/collect.ts';
 import { displayPathOf } from '../../system/files/port.ts';
 import { inodeOf, nearestExistingPath, PathWatcher, type WatchListener } from './place-watcher.ts';

@@ -3,23 +3,23 @@
 import { createHash } from 'node:crypto';
 import { parse } from 'node:path';
 import type { TestCase } from '../../../dsl/index.ts';
-import type { Engine } from '../../system/engine-loader.ts';
-import { UsageError } from '../../system/exit.ts';
-import { FailureFolder } from '../../system/failures/folder.ts';
-import { withScenarioFooter } from '../../system/failures/remarks.ts';
-import { shrinkTest } from '../../system/failures/shrinking.ts';
-import { countStatements } from '../../system/failures/statements.ts';
-import type { CommandHost } from '../../system/host.ts';
-import { createProgressDisplay } from '../../system/progress.ts';
+import type { Engine } from '../../engine/load.ts';
+import { UsageError } from '../../system/common/exit.ts';
+import { FailureFolder } from '../../bugs/failures/folder.ts';
+import { withScenarioFooter } from '../../bugs/failures/remarks.ts';
+import { shrinkTest } from '../../bugs/failures/shrinking.ts';
+import { countStatements } from '../../bugs/failures/statements.ts';
+import type { CommandHost } from '../../system/common/host.ts';
+import { createProgressDisplay } from '../../system/common/progress.ts';
 import {
   commandName,
   shellQuoted,
   type TestTargetOptions,
   pickTargetOptions,
 } from '../../../sim/view/index.ts';
-import { commandLineWithOptions } from '../command-line.ts';
+import { commandLineWithOptions } from '../common/command-line.ts';
 import type { ShrunkFailure } from '../report/reporter.ts';
-import { createShrinkWatcher } from '../shrink-watcher.ts';
+import { createShrinkWatcher } from '../common/shrink-watcher.ts';
 
 /**
  * The folder for the tests that `run --seeds` has shrunk. The folder is hidden, so that `run` does

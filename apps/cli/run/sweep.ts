@@ -1,10 +1,10 @@
 // `run --seeds`: runs a test with each seed of a range in turn, until a seed fails.
 
 import type { TestResult } from '../../../dsl/index.ts';
-import { yieldToEventLoop } from '../../system/host.ts';
+import { yieldToEventLoop } from '../../system/common/host.ts';
 import { counted, grouped } from '../../../sim/view/index.ts';
 import { failedOnlyByKnownBug, isFailure, type TestOutcome } from '../report/reporter.ts';
-import type { SeedRange } from './options.ts';
+import type { SeedRange } from '../common/run-options.ts';
 
 /** The most distinct notes that are kept for one test. */
 const NOTES_PER_TEST_MAX = 20;

@@ -15,8 +15,8 @@ import {
   type StageSuggestion,
 } from '../../../sim/index.ts';
 import { type Replay, usedWaivers } from '../../../sim/view/index.ts';
-import { EXIT_STATUS, type ExitStatus } from '../../system/exit.ts';
-import type { CommandHost } from '../../system/host.ts';
+import { EXIT_STATUS, type ExitStatus } from '../../system/common/exit.ts';
+import type { CommandHost } from '../../system/common/host.ts';
 import {
   type ResultCaveats,
   type NotCheckedCount,

@@ -12,9 +12,14 @@ import {
 } from '../../../dsl/index.ts';
 import { counted, grouped, printable, replayOf } from '../../../sim/view/index.ts';
 import { engineOptionsForThreads, type RunSettings } from '../../system/runs/engine.ts';
-import { executeTest, withFailureCause, type RunListener, runToEnd } from '../../system/execute.ts';
-import { UsageError } from '../../system/exit.ts';
-import { internalErrorResult } from '../mistakes.ts';
+import {
+  executeTest,
+  withFailureCause,
+  type RunListener,
+  runToEnd,
+} from '../../system/runs/execute.ts';
+import { UsageError } from '../../system/common/exit.ts';
+import { internalErrorResult } from '../common/mistakes.ts';
 import { failureGroupKeyOf } from '../causes/tests.ts';
 import { findCauseWithAnnouncement, reportsBeforeCauseSearch } from '../report/announce.ts';
 import { failedOnlyByKnownBug, type TestOutcome } from '../report/reporter.ts';
@@ -22,11 +27,11 @@ import { explainsOnlyFirstFailure, withConformanceFailureReason } from '../suite
 import type { TestRunsInThreads } from './lookahead.ts';
 import { suiteTopicAndFileOf } from '../suite/score.ts';
 import { testForCauseSearch } from '../session/attempt.ts';
-import { checkDeterminism } from './determinism.ts';
+import { checkDeterminism } from '../session/determinism.ts';
 import { defersCauseSearches, DeferredCauseSearches } from './later-causes.ts';
-import type { LoadedFile } from './load.ts';
-import { printsText, type RunOptions } from './options.ts';
-import { runStrictReruns } from './strict.ts';
+import type { LoadedFile } from '../session/load.ts';
+import { printsText, type RunOptions } from '../common/run-options.ts';
+import { runStrictReruns } from '../common/strict-reruns.ts';
 import { runSeedRange } from './sweep.ts';
 import type { ResultTotals } from './tally.ts';
 import type { RunDependencies } from './tools.ts';

@@ -3,14 +3,14 @@
 import type { TestCase } from '../../../dsl/index.ts';
 import type { RaftFactory } from '../../../sim/index.ts';
 import type { TestTargetOptions } from '../../../sim/view/index.ts';
-import type { Engine } from '../../system/engine-loader.ts';
-import type { CommandHost, CommandOutput } from '../../system/host.ts';
-import type { KnownBugList } from '../../system/known/list.ts';
+import type { Engine } from '../../engine/load.ts';
+import type { CommandHost, CommandOutput } from '../../system/common/host.ts';
+import type { KnownBugList } from '../../bugs/known/list.ts';
 import type { FailurePageWriter } from '../../system/page/keep.ts';
-import type { ProgressDisplay } from '../../system/progress.ts';
+import type { ProgressDisplay } from '../../system/common/progress.ts';
 import type { Reporter, ShrunkFailure } from '../report/reporter.ts';
-import type { LastFailures } from './last-failures.ts';
-import type { RunTestInIsolation } from './second-run.ts';
+import type { LastFailures } from '../suite/last-failures.ts';
+import type { RunTestInIsolation } from '../session/second-run.ts';
 
 export interface RunDependencies {
   readonly host: CommandHost;

@@ -3,12 +3,12 @@
 
 import { clusterSetup, type TestCase, type TestResult } from '../../../dsl/index.ts';
 import { RequestPath, requestNamed, type TraceEvent } from '../../../sim/index.ts';
-import type { Engine } from '../../system/engine-loader.ts';
+import type { Engine } from '../../engine/load.ts';
 import type { RunningTest } from '../../system/runs/engine.ts';
-import type { RunListener } from '../../system/execute.ts';
-import { UsageError } from '../../system/exit.ts';
-import { type CommandHost, type CommandOutput, writeJson } from '../../system/host.ts';
-import { packageVersion } from '../../system/version.ts';
+import type { RunListener } from '../../system/runs/execute.ts';
+import { UsageError } from '../../system/common/exit.ts';
+import { type CommandHost, type CommandOutput, writeJson } from '../../system/common/host.ts';
+import { packageVersion } from '../../system/common/version.ts';
 import {
   eventObject,
   type Replay,
@@ -18,7 +18,7 @@ import {
   type TraceStart,
 } from '../../../sim/view/index.ts';
 import type { Reporter } from '../report/reporter.ts';
-import type { TraceOptions } from './options.ts';
+import type { TraceOptions } from '../common/run-options.ts';
 
 /** Distributes the trace events of one test. */
 export class TraceDispatcher {

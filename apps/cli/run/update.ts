@@ -6,7 +6,7 @@ import { changedMeanwhileError, editFile } from '../../system/files/replace.ts';
 import { followSymlinks } from '../../system/files/target.ts';
 import type { TestOutcome } from '../report/reporter.ts';
 import { applyGoldenUpdates } from './golden.ts';
-import type { LoadedFile } from './load.ts';
+import type { LoadedFile } from '../session/load.ts';
 import { repairOldFailureFile } from '../../../dsl/index.ts';
 import { readText } from '../../system/files/read.ts';
 

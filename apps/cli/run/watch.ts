@@ -5,13 +5,13 @@ import { EventEmitter, once } from 'node:events';
 import { setTimeout } from 'node:timers/promises';
 import { printable } from '../../../sim/view/index.ts';
 import { untrackedLibraryNote } from '../../system/code/code.ts';
-import { EXIT_STATUS, type ExitStatus, UsageError } from '../../system/exit.ts';
-import type { CommandHost, CommandOutput } from '../../system/host.ts';
+import { EXIT_STATUS, type ExitStatus, UsageError } from '../../system/common/exit.ts';
+import type { CommandHost, CommandOutput } from '../../system/common/host.ts';
 import { PROJECT_FILE_NAME } from '../../system/files/users-work.ts';
-import { buildAndTrackCode } from '../build-first.ts';
-import { printErrorForUser } from '../mistakes.ts';
+import { buildAndTrackCode } from '../init/build-and-track.ts';
+import { printErrorForUser } from '../common/mistakes.ts';
 import { CodeWatcher } from './code-watcher.ts';
-import type { RunOptions } from './options.ts';
+import type { RunOptions } from '../common/run-options.ts';
 import type { ProjectRereader } from './reread-project.ts';
 import { ScenarioWatcher } from './scenario-watcher.ts';
 

@@ -1,6 +1,6 @@
 // Waits for the result of a run that a worker thread makes in advance.
 
-import { readSignals } from '../../system/execute.ts';
+import { readSignals } from '../../system/runs/execute.ts';
 
 /**
  * Resolves to a worker thread's answer, or to undefined as soon as `signal` is aborted. After an

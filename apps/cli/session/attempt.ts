@@ -13,11 +13,11 @@ import {
   findingsOf,
   patternsApplyingIn,
 } from '../../../sim/index.ts';
-import type { Engine } from '../../system/engine-loader.ts';
+import type { Engine } from '../../engine/load.ts';
 import type { RunSettings } from '../../system/runs/engine.ts';
-import { executeTest, withFailureCause } from '../../system/execute.ts';
+import { executeTest, withFailureCause } from '../../system/runs/execute.ts';
 import type { TaskOutcome, ThreadHeartbeat } from '../../system/workers/index.ts';
-import { runStrictReruns } from '../run/strict.ts';
+import { runStrictReruns } from '../common/strict-reruns.ts';
 import { type CloneableTest, fromCloneableTest, toCloneableTest } from './run-order.ts';
 import type { Workers } from './workers.ts';
 

@@ -1,7 +1,7 @@
 // The task that makes a run once, without a second run to confirm a failure.
 
 import type { Recording, RunOptions, TestResult } from '../../../dsl/index.ts';
-import type { Engine } from '../../system/engine-loader.ts';
+import type { Engine } from '../../engine/load.ts';
 import type { ThreadHeartbeat } from '../../system/workers/index.ts';
 import { advanceToEnd } from './finish.ts';
 import { type RunOrder, type StartedRun, startRun } from './run-order.ts';

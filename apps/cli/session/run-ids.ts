@@ -2,7 +2,7 @@
 
 import { basename } from 'node:path';
 import { type RunSpec, ticketOf, variantIdOf } from '../../../fuzz/index.ts';
-import type { FuzzSession } from '../fuzz/schemas.ts';
+import type { FuzzSession } from './schemas.ts';
 
 /** The seed and options of a session's run number `index`, which counts from 0. */
 export function runSpecAt(session: FuzzSession, index: number): RunSpec {

@@ -9,9 +9,9 @@ import {
   type TestResult,
 } from '../../../dsl/index.ts';
 import { NOT_REACHED, type RunSpec, type Variant } from '../../../fuzz/index.ts';
-import type { Engine } from '../../system/engine-loader.ts';
+import type { Engine } from '../../engine/load.ts';
 import type { RunningTest } from '../../system/runs/engine.ts';
-import { plantedBugComments } from '../../system/failures/remarks.ts';
+import { plantedBugComments } from '../../bugs/failures/remarks.ts';
 
 /** A written test, a random run, or a test with one added fault. */
 export type RunOrder =

@@ -1,7 +1,7 @@
 // The entry point of a session's thread. It loads the engine once, and then runs tasks.
 
 import type { KnownPattern } from '../../../sim/index.ts';
-import { loadEngine, type Engine } from '../../system/engine-loader.ts';
+import { loadEngine, type Engine } from '../../engine/load.ts';
 import { type ThreadHeartbeat, createThreadTaskHandler } from '../../system/workers/index.ts';
 import { type TaskRequest, doTask, type WarmUpRequest } from './workers.ts';
 

@@ -1,18 +1,18 @@
 // The task that shrinks a failure.
 
 import { secondTryBudget, shorterRunLike, readTicket } from '../../../fuzz/index.ts';
-import type { Engine } from '../../system/engine-loader.ts';
+import type { Engine } from '../../engine/load.ts';
 import {
   type ShrunkScenario,
   shrinkScenarioText,
   type ShrinkWatcher,
-} from '../../system/failures/shrinking.ts';
-import { withScenarioFooter } from '../../system/failures/remarks.ts';
-import { countStatements } from '../../system/failures/statements.ts';
-import type { ShrinkReply } from '../../system/failures/triage.ts';
-import { replayIdInComments } from '../../system/other-library.ts';
+} from '../../bugs/failures/shrinking.ts';
+import { withScenarioFooter } from '../../bugs/failures/remarks.ts';
+import { countStatements } from '../../bugs/failures/statements.ts';
+import type { ShrinkReply } from '../../bugs/failures/triage.ts';
+import { replayIdInComments } from '../../system/common/other-library.ts';
 import type { ThreadHeartbeat } from '../../system/workers/index.ts';
-import type { ShrinkTaskRequest } from '../fuzz/schemas.ts';
+import type { ShrinkTaskRequest } from './schemas.ts';
 
 /** Shrinks a failing scenario. If the task is stopped, it returns the smallest scenario so far. */
 export async function shrinkScenarioTask(

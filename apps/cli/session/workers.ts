@@ -2,7 +2,7 @@
 // on the calling thread.
 
 import { CHILD_EXIT_GRACE_MS } from '../../system/adapter/grace.ts';
-import { loadEngine, type Engine } from '../../system/engine-loader.ts';
+import { loadEngine, type Engine } from '../../engine/load.ts';
 import type { EngineOptions } from '../../system/runs/engine.ts';
 import {
   type TaskOutcome,
@@ -12,9 +12,9 @@ import {
   threadEntryUrl,
   type ThreadWorkload,
 } from '../../system/workers/index.ts';
-import { makeKnownBugExampleTask, repeatBatchTask, runBatchTask } from '../fuzz/threads/batch.ts';
-import { usefulJobs } from '../fuzz/threads/useful-jobs.ts';
-import { findInjectionPointsTask } from '../fuzz/variants/survey-task.ts';
+import { makeKnownBugExampleTask, repeatBatchTask, runBatchTask } from './batch.ts';
+import { usefulJobs } from './useful-jobs.ts';
+import { findInjectionPointsTask } from './survey-task.ts';
 import { attemptTask } from './attempt.ts';
 import { onceTask } from './once.ts';
 import { shrinkScenarioTask } from './shrink.ts';

@@ -4,19 +4,23 @@
 import { Type } from '@sinclair/typebox';
 import { RANDOM_FAULTS } from '../../../dsl/index.ts';
 import { isNewerVersion, ADAPTER_REPORTS, SITUATIONS } from '../../../sim/index.ts';
-import { UsageError } from '../../system/exit.ts';
-import { SignatureRatesSchema } from '../../system/known/format.ts';
+import { UsageError } from '../../system/common/exit.ts';
+import { SignatureRatesSchema } from '../../bugs/known/format.ts';
 import type {
   FixedKnownBug,
   KnownBugSummary,
   UnreproducedKnownCase,
   UnresolvedKnownBug,
   KnownListUpdate,
-} from '../../system/known/summary.ts';
-import { packageVersion } from '../../system/version.ts';
+} from '../../bugs/known/summary.ts';
+import { packageVersion } from '../../system/common/version.ts';
 import type { ReachableCoverage } from '../fuzz/coverage.ts';
 import { jsonChecksumOf, sortedKeysReplacer } from '../fuzz/progress/progress-file.ts';
-import { SessionResultsSchema, RaftIdentitySchema, RunnerSettingsSchema } from '../fuzz/schemas.ts';
+import {
+  SessionResultsSchema,
+  RaftIdentitySchema,
+  RunnerSettingsSchema,
+} from '../session/schemas.ts';
 import { findSummaryContradiction } from '../fuzz/summary.ts';
 import {
   compileSchemaValidator,
@@ -27,7 +31,7 @@ import {
   stringEnumSchema,
   optional,
   StringSchema,
-} from '../schema.ts';
+} from '../common/schema.ts';
 import { runRangeOfShard, SHARDS_MAX } from '../fuzz/shard.ts';
 
 const SHARD_FILE_FORMAT = { format: 'whitewater shard', version: 1 } as const;

@@ -2,16 +2,16 @@
 // count once each.
 
 import { BUDGET_RUNS } from '../../../fuzz/index.ts';
-import { UsageError } from '../../system/exit.ts';
+import { UsageError } from '../../system/common/exit.ts';
 import { readText } from '../../system/files/read.ts';
-import type { CommandHost } from '../../system/host.ts';
+import type { CommandHost } from '../../system/common/host.ts';
 import { findShards, type FoundShards } from '../../system/shards/find.ts';
 import { counted, grouped, printable, type TestTargetOptions } from '../../../sim/view/index.ts';
-import { commandLineWithOptions } from '../command-line.ts';
+import { commandLineWithOptions } from '../common/command-line.ts';
 import { fuzzCommandLine } from '../fuzz/options.ts';
 import { formatRaftIdentity } from '../fuzz/subject.ts';
 import { endsSession } from '../fuzz/summary.ts';
-import { sessionHashText } from '../fuzz/totals.ts';
+import { sessionHashText } from '../session/totals.ts';
 import { parseShardFile, type ShardFile, type ShardedSession } from './format.ts';
 
 /** The most missing shards that an error lists. */

@@ -4,10 +4,10 @@
 import { mergeStrictness } from '../../../dsl/index.ts';
 import { untrackedLibraryNote } from '../../system/code/code.ts';
 import type { EngineOptions } from '../../system/runs/engine.ts';
-import { type ExitStatus, UsageError } from '../../system/exit.ts';
-import { distinctInexactPanics } from '../../system/known/inexact.ts';
-import { knownBugVerdictsOfShards } from '../../system/known/standing.ts';
-import type { CommandHost } from '../../system/host.ts';
+import { type ExitStatus, UsageError } from '../../system/common/exit.ts';
+import { distinctInexactPanics } from '../../bugs/known/inexact.ts';
+import { knownBugVerdictsOfShards } from '../../bugs/known/standing.ts';
+import type { CommandHost } from '../../system/common/host.ts';
 import {
   commandName,
   printable,
@@ -15,8 +15,8 @@ import {
   type TestTargetOptions,
   pickTargetOptions,
 } from '../../../sim/view/index.ts';
-import { commandLineWithOptions } from '../command-line.ts';
-import type { ShrunkRun } from '../fuzz/schemas.ts';
+import { commandLineWithOptions } from '../common/command-line.ts';
+import type { ShrunkRun } from '../session/schemas.ts';
 import { FuzzSessionFolder, fileNamesOfFailedRun } from '../fuzz/session.ts';
 import { runSession } from '../fuzz/run-session.ts';
 import { type SavedAndKnownBugChecker, createLocalBugChecker } from '../fuzz/examiner.ts';

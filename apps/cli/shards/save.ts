@@ -5,7 +5,7 @@ import { printable } from '../../../sim/view/index.ts';
 import { untrackedLibraryNote } from '../../system/code/code.ts';
 import { SHARD_FILE_EXTENSION } from '../../system/shards/find.ts';
 import type { SessionContext } from '../fuzz/run-session.ts';
-import type { SessionResults } from '../fuzz/schemas.ts';
+import type { SessionResults } from '../session/schemas.ts';
 import { raftIdentityOf, portableSession, type FuzzTarget } from '../fuzz/subject.ts';
 import { shardFileText } from './format.ts';
 import type { Shard } from '../fuzz/shard.ts';

@@ -4,9 +4,9 @@
 
 import type { TestResult } from '../../../dsl/index.ts';
 import { type Implementation, isServer, type RaftFactory } from '../../../sim/index.ts';
-import { reporterNameOf, type RunOptions } from '../run/options.ts';
-import type { Engine } from '../../system/engine-loader.ts';
-import type { CommandHost } from '../../system/host.ts';
+import { reporterNameOf, type RunOptions } from '../common/run-options.ts';
+import type { Engine } from '../../engine/load.ts';
+import type { CommandHost } from '../../system/common/host.ts';
 
 /**
  * Whether the suite searches only for the first failure's cause, as it does on a server. With a

@@ -5,8 +5,8 @@ import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { makeFolder } from '../../system/files/make-folder.ts';
 import { replaceFile } from '../../system/files/replace.ts';
-import { LastFailures, type TestName } from '../run/last-failures.ts';
-import type { RunOptions } from '../run/options.ts';
+import { LastFailures, type TestName } from './last-failures.ts';
+import type { RunOptions } from '../common/run-options.ts';
 
 const LAST_FAILURES_PATH = join('whitewater-out', '.last-failures.json');
 const LAST_FAILURES_JSON_TYPE = 'last-failures';

@@ -17,7 +17,7 @@ import {
   ADAPTER_REPORTS,
 } from '../../../sim/index.ts';
 import { commandName } from '../../../sim/view/index.ts';
-import { UsageError } from '../../system/exit.ts';
+import { UsageError } from '../../system/common/exit.ts';
 import { type NotCheckedCount, isUnreachedStateGap, isSkippedTestGap } from '../report/account.ts';
 import {
   failedOnlyByKnownBug,

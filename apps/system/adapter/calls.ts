@@ -5,11 +5,11 @@
 import type { RaftFactory } from '../../../sim/index.ts';
 import { printable } from '../../../sim/view/index.ts';
 import type { EngineOptions, RunningTest } from '../runs/engine.ts';
-import { runToEnd } from '../execute.ts';
-import { UsageError } from '../exit.ts';
+import { runToEnd } from '../runs/execute.ts';
+import { UsageError } from '../common/exit.ts';
 import { openOutputStream } from '../files/stream.ts';
 import { checkedOutputPath } from '../files/target.ts';
-import type { CommandHost } from '../host.ts';
+import type { CommandHost } from '../common/host.ts';
 
 /**
  * Makes a run, and saves its calls to the adapter in a file. Errors: a `UsageError` if the file

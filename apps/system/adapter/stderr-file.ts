@@ -1,7 +1,7 @@
 // `--stderr-out`: one file, to which every process of the adapter appends.
 
 import type { EngineOptions } from '../runs/engine.ts';
-import { UsageError } from '../exit.ts';
+import { UsageError } from '../common/exit.ts';
 import { STDERR_FILE_HEADING } from '../files/output-mark.ts';
 import { replaceFile } from '../files/replace.ts';
 import { checkedOutputPath } from '../files/target.ts';

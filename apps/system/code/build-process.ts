@@ -9,7 +9,7 @@ import { fileURLToPath } from 'node:url';
 import { stripVTControlCharacters } from 'node:util';
 import { printable } from '../../../sim/view/index.ts';
 import { CHILD_EXIT_GRACE_MS } from '../adapter/grace.ts';
-import type { CommandHost } from '../host.ts';
+import type { CommandHost } from '../common/host.ts';
 
 /** Milliseconds after which a terminal shows a slow build's command, and then its output. */
 const SLOW_BUILD_DELAYS_MS = { named: 1_000, shown: 10_000 };

@@ -4,7 +4,7 @@
 import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
-import { describeSystemError, UsageError } from '../exit.ts';
+import { describeSystemError, UsageError } from '../common/exit.ts';
 import { makeFolder } from '../files/make-folder.ts';
 import { replaceFile } from '../files/replace.ts';
 import { writeText } from '../files/write.ts';

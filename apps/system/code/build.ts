@@ -5,9 +5,9 @@ import { dirname, resolve } from 'node:path';
 import { printable, type Project } from '../../../sim/view/index.ts';
 import { dropStaleBytecode } from '../adapter/bytecode.ts';
 import { splitCommandIntoWords } from '../adapter/command.ts';
-import { UsageError } from '../exit.ts';
+import { UsageError } from '../common/exit.ts';
 import { displayPathOf } from '../files/port.ts';
-import { projectFileError } from '../project-file.ts';
+import { projectFileError } from '../project/project-file.ts';
 import { type BuildFailure, type BuildHost, runBuild } from './build-process.ts';
 import { BuildRecordStore, type LastBuildInfo } from './build-record.ts';
 import {
@@ -18,7 +18,7 @@ import {
   metadataStampsOf,
   tryStat,
 } from './checksums.ts';
-import type { SourceFileChange } from '../host.ts';
+import type { SourceFileChange } from '../common/host.ts';
 import { sourcePathsOf } from './code.ts';
 import {
   setDatesToCtime,

@@ -3,7 +3,7 @@
 import { createHash } from 'node:crypto';
 import { closeSync, openSync, readSync, type Stats, statSync } from 'node:fs';
 import { resolve } from 'node:path';
-import type { SourceFileChange } from '../host.ts';
+import type { SourceFileChange } from '../common/host.ts';
 
 /** Maps each file's path, as messages show it, to a string that changes when the file does. */
 export type FileChecksums = Readonly<Record<string, string>>;

@@ -2,8 +2,8 @@
 
 import { closeSync, constants, fstatSync, openSync, readFileSync } from 'node:fs';
 import { decoderFor } from '../../../sim/view/index.ts';
-import { describeSystemError } from '../exit.ts';
-import type { FileReadResult, FileDecoder } from '../host.ts';
+import { describeSystemError } from '../common/exit.ts';
+import type { FileReadResult, FileDecoder } from '../common/host.ts';
 
 /** The largest file that is read, in bytes. */
 export const FILE_BYTES_MAX = 10_000_000;

@@ -1,6 +1,6 @@
 // Writes a file whole or not at all.
 
-import { describeSystemError, UsageError } from '../exit.ts';
+import { describeSystemError, UsageError } from '../common/exit.ts';
 import { readText } from './read.ts';
 import { writeText } from './write.ts';
 

@@ -2,7 +2,7 @@
 
 import { resolve } from 'node:path';
 import { printable, shellQuoted } from '../../../sim/view/index.ts';
-import { UsageError } from '../exit.ts';
+import { UsageError } from '../common/exit.ts';
 import { withFingerprintComment } from './fingerprint.ts';
 import { unusedNumberedName } from './free-name.ts';
 import { withOutputMark } from './output-mark.ts';

@@ -4,7 +4,7 @@
 
 import type { Diagnostic } from '../../../dsl/index.ts';
 import { foldText, isNewerVersion } from '../../../sim/index.ts';
-import { packageVersion } from '../version.ts';
+import { packageVersion } from '../common/version.ts';
 
 const SEAL_COMMENT_PATTERN = /^(edition [\d.]+\s+)# saved by Whitewater \S+, checksum (\w+)/m;
 

@@ -2,7 +2,7 @@
 
 import { fstatSync, statSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { describeSystemError, UsageError } from '../exit.ts';
+import { describeSystemError, UsageError } from '../common/exit.ts';
 import { withoutAdapterArguments } from './adapter-arguments.ts';
 import { StreamMarker } from './output-mark.ts';
 import { isStreamPath, refuseToOverwriteUserFile } from './target.ts';

@@ -3,7 +3,7 @@
 import { accessSync, constants, readlinkSync, realpathSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { printable, shellQuoted } from '../../../sim/view/index.ts';
-import { describeSystemError, UsageError } from '../exit.ts';
+import { describeSystemError, UsageError } from '../common/exit.ts';
 import { freeFileName, unusedNumberedName } from './free-name.ts';
 import { type OutputKind, UNMARKED_FILE, whyFileMustBeKept } from './users-work.ts';
 import { requireRegularFile } from './write.ts';

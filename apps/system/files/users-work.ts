@@ -2,7 +2,7 @@
 
 import { closeSync, openSync, readSync, statSync } from 'node:fs';
 import { basename, dirname, relative, sep } from 'node:path';
-import { describeSystemError } from '../exit.ts';
+import { describeSystemError } from '../common/exit.ts';
 import { hasFingerprint, matchesItsFingerprint } from './fingerprint.ts';
 import { readOutputMark } from './output-mark.ts';
 import { readText } from './read.ts';

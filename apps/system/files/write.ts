@@ -13,7 +13,7 @@ import {
   writeFileSync,
   writeSync,
 } from 'node:fs';
-import { UsageError } from '../exit.ts';
+import { UsageError } from '../common/exit.ts';
 import { freeDraftPath } from './drafts.ts';
 
 /**

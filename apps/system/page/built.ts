@@ -5,8 +5,8 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { UsageError } from '../exit.ts';
-import { packageRoot } from '../version.ts';
+import { UsageError } from '../common/exit.ts';
+import { packageRoot } from '../common/version.ts';
 import { unpackPageFiles, type PageFiles } from './archive.ts';
 import { areModificationTimesUnchanged } from './stamp.ts';
 

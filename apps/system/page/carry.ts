@@ -16,12 +16,12 @@ import {
   EventWindow,
   recordedOf,
   scenarioOf,
-} from '../../web/data/index.ts';
+} from '../../page-data/index.ts';
 import type { BareEngine } from '../runs/engine.ts';
-import { executeTest, withFailureCause } from '../execute.ts';
-import { UsageError } from '../exit.ts';
-import { otherLibraryNote } from '../other-library.ts';
-import { packageVersion } from '../version.ts';
+import { executeTest, withFailureCause } from '../runs/execute.ts';
+import { UsageError } from '../common/exit.ts';
+import { otherLibraryNote } from '../common/other-library.ts';
+import { packageVersion } from '../common/version.ts';
 
 /**
  * Above this many events, an HTML page embeds the recorded events, because reading them is

@@ -2,7 +2,7 @@
 
 import type { Replay } from '../../../sim/view/index.ts';
 import type { BareEngine } from '../runs/engine.ts';
-import type { CommandHost } from '../host.ts';
+import type { CommandHost } from '../common/host.ts';
 import type { FinishedTest } from './carry.ts';
 
 /**

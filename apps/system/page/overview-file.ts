@@ -9,7 +9,7 @@ import { join, resolve } from 'node:path';
 import { printable } from '../../../sim/view/index.ts';
 import { saveOutput } from '../files/save-output.ts';
 import { whyFileMustBeKept } from '../files/users-work.ts';
-import type { CommandHost } from '../host.ts';
+import type { CommandHost } from '../common/host.ts';
 import { makePagesFolder } from './write.ts';
 
 const INDEX_FILE_NAME = 'index.html';

@@ -2,8 +2,8 @@
 
 import { createHash } from 'node:crypto';
 import { basename, dirname, join, resolve } from 'node:path';
-import { type CarriedRun, packRun, RUN_SLOT } from '../../web/data/index.ts';
-import { describeSystemError, UsageError } from '../exit.ts';
+import { type CarriedRun, packRun, RUN_SLOT } from '../../page-data/index.ts';
+import { describeSystemError, UsageError } from '../common/exit.ts';
 import { withoutAdapterArguments } from '../files/adapter-arguments.ts';
 import { freeFileName } from '../files/free-name.ts';
 import { makeFolder } from '../files/make-folder.ts';

@@ -3,7 +3,7 @@
 
 import { isIP } from 'node:net';
 import type { RedisOptions } from 'ioredis';
-import { UsageError } from '../exit.ts';
+import { UsageError } from '../common/exit.ts';
 
 export const QUEUE_ENV_VARIABLE = 'WHITEWATER_QUEUE';
 

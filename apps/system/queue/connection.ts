@@ -4,7 +4,7 @@
 import { setTimeout } from 'node:timers/promises';
 import type * as Bull from 'bullmq';
 import type { Redis } from 'ioredis';
-import { UsageError } from '../exit.ts';
+import { UsageError } from '../common/exit.ts';
 import { type RedisAddress, QUEUE_ENV_VARIABLE } from './address.ts';
 
 /** The prefix of all Redis keys. */

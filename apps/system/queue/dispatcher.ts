@@ -4,7 +4,7 @@
 
 import type { Job, Queue, QueueEvents } from 'bullmq';
 import { counted } from '../../../sim/view/index.ts';
-import { UsageError } from '../exit.ts';
+import { UsageError } from '../common/exit.ts';
 import {
   RedisConnection,
   isPermanentRedisError,

@@ -1,7 +1,7 @@
 // The HTML around the application, with its content security policy.
 
 import { createHash } from 'node:crypto';
-import { RUN_SLOT } from '../data/index.ts';
+import { RUN_SLOT } from '../../page-data/index.ts';
 
 /** The hexagon of a leader. Without an icon, a browser would ask the host for one. */
 const ICON =

@@ -11,7 +11,7 @@ import type { BrowserContextOptions, Locator, Page } from 'playwright-core';
 import { parseFile, runTest } from '../../../dsl/index.ts';
 import { createRandomPort } from '../../../fuzz/index.ts';
 import { reaches } from '../../../test/setup/sweep.ts';
-import { encodeLink } from '../data/index.ts';
+import { encodeLink } from '../../page-data/index.ts';
 import { DESKTOP, launch, ROOT, settled } from './browser.ts';
 
 /** How long to wait for anything, in milliseconds. No check is about speed. */

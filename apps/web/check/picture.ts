@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { encodeLink } from '../data/index.ts';
+import { encodeLink } from '../../page-data/index.ts';
 import { DESKTOP, launch, PLAYGROUND, ROOT, settled } from './browser.ts';
 
 const read = (path: string): string => readFileSync(join(ROOT, path), 'utf8');

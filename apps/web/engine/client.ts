@@ -1,6 +1,6 @@
 // The page's side of the simulator: calls to a worker, which is replaced if it stops answering.
 
-import { type EngineWorker, startEngine } from '../host.ts';
+import { type EngineWorker, startEngine } from '../common/host.ts';
 import type { Reply, Request, Service } from './protocol.ts';
 
 /** Seconds that a worker gets to answer, in addition to the time that it may compute. */

@@ -2,7 +2,7 @@
 
 import type { Diagnostic, TestResult } from '../../../dsl/index.ts';
 import type { Narration } from '../content/narration.ts';
-import type { CarriedRun, Scenario } from '../data/index.ts';
+import type { CarriedRun, Scenario } from '../../page-data/index.ts';
 import type { Fork, Offer, Target } from '../fork/index.ts';
 import type { Explanation } from '../model/explanation.ts';
 import type { Timeline } from '../model/timeline.ts';

@@ -17,7 +17,7 @@ import { printable, traceCommandLine, replayOf, testTitle } from '../../../sim/v
 import { GALLERY } from '../content/index.ts';
 import { narrate } from '../content/narration.ts';
 import { withNewEnding } from '../content/new-ending.ts';
-import { readTrace, type Scenario, unpackRun } from '../data/index.ts';
+import { readTrace, type Scenario, unpackRun } from '../../page-data/index.ts';
 import {
   continuedWith,
   type Fork,

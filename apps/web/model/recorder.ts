@@ -3,7 +3,7 @@
 import type { Configuration } from '../../../core/index.ts';
 import { eventText, grammaticalSubjectOf, type TraceEvent } from '../../../sim/index.ts';
 import { HeartbeatFilter, inStandardRaftTerms, printable } from '../../../sim/view/index.ts';
-import { EVENTS_MAX } from '../data/index.ts';
+import { EVENTS_MAX } from '../../page-data/index.ts';
 import { axisOf } from './beats.ts';
 import { ClusterHistory } from './cluster-history.ts';
 import { faultKindOf } from './faults.ts';

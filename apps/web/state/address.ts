@@ -9,8 +9,8 @@ import {
   type Link,
   otherRunSentence,
   type Scenario,
-} from '../data/index.ts';
-import { carriedText, loadScenario, VERSION } from '../host.ts';
+} from '../../page-data/index.ts';
+import { carriedText, loadScenario, VERSION } from '../common/host.ts';
 import { momentOf } from '../model/queries.ts';
 import { notices, notify, notifyError } from './notices.ts';
 import { hidesPanels, isEmbedded, remember } from './preferences.ts';

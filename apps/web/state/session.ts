@@ -2,12 +2,12 @@
 
 import { batch, computed, signal } from '@preact/signals';
 import type { Diagnostic } from '../../../dsl/index.ts';
-import type { CarriedRun, Scenario } from '../data/index.ts';
+import type { CarriedRun, Scenario } from '../../page-data/index.ts';
 import { Engine } from '../engine/client.ts';
 import type { Point, Run, Subject } from '../engine/protocol.ts';
 import type { Offer, Target } from '../fork/index.ts';
 import { toggleLine } from '../fork/switches.ts';
-import { VERSION } from '../host.ts';
+import { VERSION } from '../common/host.ts';
 import { endOfTick, momentAt, momentOf, translated } from '../model/queries.ts';
 import { notify, notifyError, notifyOnce } from './notices.ts';
 import { hidesPanels, showPanel, tab } from './preferences.ts';

@@ -2,8 +2,8 @@
 
 import type { ComponentChildren } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { embedCode, shareText } from '../data/index.ts';
-import { HOMEPAGE, licences } from '../host.ts';
+import { embedCode, shareText } from '../../page-data/index.ts';
+import { HOMEPAGE, licences } from '../common/host.ts';
 import { fragmentOfMoment, isViewer } from '../state/address.ts';
 import { dialog } from '../state/preferences.ts';
 import { draft, fileName } from '../state/session.ts';

@@ -3,8 +3,8 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { counted, printable } from '../../../sim/view/index.ts';
 import { GALLERY, STORIES } from '../content/index.ts';
-import { shareText } from '../data/index.ts';
-import { HOMEPAGE, SHIPPED, VERSION } from '../host.ts';
+import { shareText } from '../../page-data/index.ts';
+import { HOMEPAGE, SHIPPED, VERSION } from '../common/host.ts';
 import { fragmentOfMoment, isViewer, openFile, visit, visitBlank } from '../state/address.ts';
 import { dialog, recall, showPanel, toggleTheme } from '../state/preferences.ts';
 import {

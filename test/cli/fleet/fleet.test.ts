@@ -9,9 +9,9 @@ import {
   whyJobResultIsInvalid,
 } from '../../../apps/cli/fleet/jobs.ts';
 import { makeRuns } from '../../../apps/cli/fuzz/runs.ts';
-import type { RunRange, RunRangeSummary } from '../../../apps/cli/fuzz/schemas.ts';
+import type { RunRange, RunRangeSummary } from '../../../apps/cli/session/schemas.ts';
 import { joinedSummaries } from '../../../apps/cli/fuzz/summary.ts';
-import { EMPTY_TOTALS } from '../../../apps/cli/fuzz/totals.ts';
+import { EMPTY_TOTALS } from '../../../apps/cli/session/totals.ts';
 import { RedisAddress } from '../../../apps/system/queue/address.ts';
 import type { JobOutcome } from '../../../apps/system/queue/dispatcher.ts';
 import { folderWith, whitewater } from '../surroundings.ts';

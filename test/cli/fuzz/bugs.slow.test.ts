@@ -3,9 +3,9 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { ADAPTER_LAUNCHER } from '../../../apps/system/engine-loader.ts';
-import { parseScenarioFooter } from '../../../apps/system/failures/remarks.ts';
-import { countStatements } from '../../../apps/system/failures/statements.ts';
+import { ADAPTER_LAUNCHER } from '../../../apps/engine/load.ts';
+import { parseScenarioFooter } from '../../../apps/bugs/failures/remarks.ts';
+import { countStatements } from '../../../apps/bugs/failures/statements.ts';
 import { Adapter, AdapterFailure, connectionTo } from '../../../sim/protocol/index.ts';
 import { answerer } from '../../protocol/core-adapter.ts';
 import { objectsOf, useOddLibrary } from '../odd-library.ts';

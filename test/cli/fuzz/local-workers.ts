@@ -2,7 +2,7 @@
 // a bug is compiled only once. Everything else is as in a real campaign.
 
 import { onTestFinished, vi } from 'vitest';
-import { fuzzCommand } from '../../../apps/cli/fuzz-command.ts';
+import { fuzzCommand } from '../../../apps/cli/actions/fuzz.ts';
 import {
   type TaskResultOf,
   type TaskRequest,
@@ -13,7 +13,7 @@ import {
   THREADED_SETUP,
   type Workers,
 } from '../../../apps/cli/session/workers.ts';
-import { loadEngine, type Engine } from '../../../apps/system/engine-loader.ts';
+import { loadEngine, type Engine } from '../../../apps/engine/load.ts';
 import { type TaskOutcome, ThreadHeartbeat } from '../../../apps/system/workers/index.ts';
 import type { TestTargetOptions } from '../../../sim/view/index.ts';
 import type { CapturedHost } from '../surroundings.ts';

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { parseProgressFile } from '../../../apps/cli/fuzz/progress/read-progress.ts';
-import { EMPTY_TOTALS } from '../../../apps/cli/fuzz/totals.ts';
+import { EMPTY_TOTALS } from '../../../apps/cli/session/totals.ts';
 
 const RUN = {
   ...{ index: 1, ticket: '0.5.0:everything:1.1:5b2e', verdict: 'broken', property: 'broken' },

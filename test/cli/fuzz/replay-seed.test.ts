@@ -1,7 +1,7 @@
 // A seed is enough to repeat a run of `fuzz`, and a replay id never passes on something else unasked.
 
 import { describe, expect, test } from 'vitest';
-import { packageVersion } from '../../../apps/system/version.ts';
+import { packageVersion } from '../../../apps/system/common/version.ts';
 import { ticketOf } from '../../../fuzz/index.ts';
 import { NEWEST_EDITION } from '../../../sim/index.ts';
 import { objectsOf, useOddLibrary } from '../odd-library.ts';

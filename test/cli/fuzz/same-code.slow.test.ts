@@ -6,7 +6,7 @@ import { beforeEach, describe, expect, test, vi } from 'vitest';
 import { serializeProgress } from '../../../apps/cli/fuzz/progress/progress-file.ts';
 import { parseProgressFile } from '../../../apps/cli/fuzz/progress/read-progress.ts';
 import { runCommandLine } from '../../../apps/cli/program.ts';
-import { ADAPTER_LAUNCHER } from '../../../apps/system/engine-loader.ts';
+import { ADAPTER_LAUNCHER } from '../../../apps/engine/load.ts';
 import { PROJECT_FILE_NAME } from '../../../apps/system/files/users-work.ts';
 import { builtProject, edit } from '../built-project.ts';
 import { objectsOf, oddLibrary, useOddLibrary } from '../odd-library.ts';

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { runCommandLine } from '../../../apps/cli/program.ts';
 import { ticketOf } from '../../../fuzz/index.ts';
-import { packageVersion } from '../../../apps/system/version.ts';
+import { packageVersion } from '../../../apps/system/common/version.ts';
 import { type CapturedHost, folderWith, hostIn } from '../surroundings.ts';
 import { CAN_LINK } from '../../platform.ts';
 

@@ -3,14 +3,14 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { ADAPTER_LAUNCHER } from '../../../apps/system/engine-loader.ts';
-import { UsageError } from '../../../apps/system/exit.ts';
+import { ADAPTER_LAUNCHER } from '../../../apps/engine/load.ts';
+import { UsageError } from '../../../apps/system/common/exit.ts';
 import {
   KNOWN_BUGS_FILE_FORMAT,
   type KnownBugCase,
   type KnownBugListFile,
-} from '../../../apps/system/known/format.ts';
-import type { KnownBugSummary } from '../../../apps/system/known/summary.ts';
+} from '../../../apps/bugs/known/format.ts';
+import type { KnownBugSummary } from '../../../apps/bugs/known/summary.ts';
 import { runCommandLine } from '../../../apps/cli/program.ts';
 import { findRule } from '../../../sim/checks/catalogue.ts';
 import { AdapterFailure } from '../../../sim/protocol/index.ts';

@@ -1,5 +1,5 @@
 import { beforeAll } from 'vitest';
-import { RECHECK_BUDGETS } from '../../../apps/system/failures/budget.ts';
+import { RECHECK_BUDGETS } from '../../../apps/bugs/failures/budget.ts';
 
 /** Shortens the search before "fixed", for a file whose defects no added fault can bring back. */
 export function withFewFaults(): void {

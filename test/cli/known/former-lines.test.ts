@@ -5,17 +5,17 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { globSync } from 'tinyglobby';
 import { expect, test } from 'vitest';
-import { loadEngine } from '../../../apps/system/engine-loader.ts';
+import { loadEngine } from '../../../apps/engine/load.ts';
 import {
   KNOWN_BUGS_FILE_FORMAT,
   type KnownBugCase,
   type KnownBugListFile,
-} from '../../../apps/system/known/format.ts';
+} from '../../../apps/bugs/known/format.ts';
 import {
   loadRewordedStatements,
   patternsOfRewordedStatement,
-} from '../../../apps/system/known/former-lines.ts';
-import { KnownBugList } from '../../../apps/system/known/list.ts';
+} from '../../../apps/bugs/known/former-lines.ts';
+import { KnownBugList } from '../../../apps/bugs/known/list.ts';
 import { TestRun } from '../../../dsl/index.ts';
 import { findReplacementViolation } from '../../../dsl/migrations/index.ts';
 import { long, slow } from '../../setup/tier.ts';

@@ -3,14 +3,14 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { loadEngine } from '../../../apps/system/engine-loader.ts';
+import { loadEngine } from '../../../apps/engine/load.ts';
 import { withStatementChecksum } from '../../../apps/system/files/seal.ts';
 import {
   KNOWN_BUGS_FILE_FORMAT,
   type KnownBugCase,
   type KnownBugEntry,
   type KnownBugListFile,
-} from '../../../apps/system/known/format.ts';
+} from '../../../apps/bugs/known/format.ts';
 import { findRule } from '../../../sim/checks/catalogue.ts';
 import { FIRST_EXTRA_PROBE } from '../../../sim/common/endpoint.ts';
 import type { World } from '../../../sim/index.ts';

@@ -3,10 +3,7 @@
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import {
-  KNOWN_BUGS_FILE_FORMAT,
-  type KnownBugListFile,
-} from '../../../apps/system/known/format.ts';
+import { KNOWN_BUGS_FILE_FORMAT, type KnownBugListFile } from '../../../apps/bugs/known/format.ts';
 import { useOddLibrary } from '../odd-library.ts';
 import { folderWith, whitewater } from '../surroundings.ts';
 import { readXml } from '../xml.ts';

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { globSync } from 'tinyglobby';
 import { expect, test } from 'vitest';
-import { bundledScenariosFolder, testToMatchAt } from '../../../apps/system/known/suite-tests.ts';
+import { bundledScenariosFolder, testToMatchAt } from '../../../apps/bugs/known/suite-tests.ts';
 import { parseFile } from '../../../dsl/index.ts';
 import {
   crashFacts,
@@ -14,10 +14,10 @@ import {
   patternsApplyingIn,
 } from '../../../sim/index.ts';
 import { failureOf, folderWith, resultOf } from '../surroundings.ts';
-import { failurePatternOfCase } from '../../../apps/system/known/cases.ts';
-import type { KnownBugListFile } from '../../../apps/system/known/format.ts';
-import { signatureOnlyMatchNotes } from '../../../apps/system/known/own-test-notes.ts';
-import { describeTestForMatching } from '../../../apps/system/known/own-tests.ts';
+import { failurePatternOfCase } from '../../../apps/bugs/known/cases.ts';
+import type { KnownBugListFile } from '../../../apps/bugs/known/format.ts';
+import { signatureOnlyMatchNotes } from '../../../apps/bugs/known/own-test-notes.ts';
+import { describeTestForMatching } from '../../../apps/bugs/known/own-tests.ts';
 
 const READ: Finding = {
   property: 'linearizability',

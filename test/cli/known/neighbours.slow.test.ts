@@ -3,10 +3,10 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { RECHECK_BUDGETS } from '../../../apps/system/failures/budget.ts';
-import { formatRecheckCounts } from '../../../apps/system/failures/verdict-words.ts';
-import { KNOWN_BUGS_FILE_FORMAT } from '../../../apps/system/known/format.ts';
-import type { KnownBugSummary } from '../../../apps/system/known/summary.ts';
+import { RECHECK_BUDGETS } from '../../../apps/bugs/failures/budget.ts';
+import { formatRecheckCounts } from '../../../apps/bugs/failures/verdict-words.ts';
+import { KNOWN_BUGS_FILE_FORMAT } from '../../../apps/bugs/known/format.ts';
+import type { KnownBugSummary } from '../../../apps/bugs/known/summary.ts';
 import {
   AMBIGUOUS_CAUSE_DETAIL,
   reproductionOfKnownBug,

@@ -4,10 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { withStatementChecksum } from '../../../apps/system/files/seal.ts';
-import {
-  KNOWN_BUGS_FILE_FORMAT,
-  type KnownBugListFile,
-} from '../../../apps/system/known/format.ts';
+import { KNOWN_BUGS_FILE_FORMAT, type KnownBugListFile } from '../../../apps/bugs/known/format.ts';
 import { findRule } from '../../../sim/checks/catalogue.ts';
 import { folderWith, whitewater } from '../surroundings.ts';
 import { inject } from './injected.ts';

@@ -3,10 +3,10 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { ADAPTER_LAUNCHER } from '../../../apps/system/engine-loader.ts';
+import { ADAPTER_LAUNCHER } from '../../../apps/engine/load.ts';
 import { withStatementChecksum } from '../../../apps/system/files/seal.ts';
-import { KNOWN_BUGS_FILE_FORMAT } from '../../../apps/system/known/format.ts';
-import type { KnownBugSummary } from '../../../apps/system/known/summary.ts';
+import { KNOWN_BUGS_FILE_FORMAT } from '../../../apps/bugs/known/format.ts';
+import type { KnownBugSummary } from '../../../apps/bugs/known/summary.ts';
 import { bugIdOf, crashFacts, type Finding, matchesFinding } from '../../../sim/index.ts';
 import { stillAdapter } from '../../fuzz/still-adapter.ts';
 import { withoutThreads } from '../fuzz/local-workers.ts';

@@ -3,8 +3,8 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
-import { loadEngine } from '../../../apps/system/engine-loader.ts';
-import type { KnownBugListFile } from '../../../apps/system/known/format.ts';
+import { loadEngine } from '../../../apps/engine/load.ts';
+import type { KnownBugListFile } from '../../../apps/bugs/known/format.ts';
 import { cleanTwin, scenarioOf } from '../../bugs/planted.ts';
 import { campaign, localSetup, objectsIn } from '../fuzz/local-workers.ts';
 import { folderWith, hostIn, whitewater } from '../surroundings.ts';

@@ -3,12 +3,9 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import {
-  KNOWN_BUGS_FILE_FORMAT,
-  type KnownBugListFile,
-} from '../../../apps/system/known/format.ts';
-import { significantRateRisesIn } from '../../../apps/system/known/rates.ts';
-import type { KnownBugSummary } from '../../../apps/system/known/summary.ts';
+import { KNOWN_BUGS_FILE_FORMAT, type KnownBugListFile } from '../../../apps/bugs/known/format.ts';
+import { significantRateRisesIn } from '../../../apps/bugs/known/rates.ts';
+import type { KnownBugSummary } from '../../../apps/bugs/known/summary.ts';
 import { withoutThreads } from '../fuzz/local-workers.ts';
 import { objectsOf } from '../odd-library.ts';
 import { folderWith, whitewater } from '../surroundings.ts';

@@ -5,7 +5,7 @@ import {
   recheckBug,
   runsNeededToRuleOutBug,
   type BugToRecheck,
-} from '../../../apps/system/failures/recheck.ts';
+} from '../../../apps/bugs/failures/recheck.ts';
 import type { Failure, TestResult } from '../../../dsl/index.ts';
 import { type Finding, type Implementation, World } from '../../../sim/index.ts';
 

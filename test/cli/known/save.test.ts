@@ -8,9 +8,9 @@ import {
   type KnownBugEntry,
   type KnownBugListFile,
   readKnownBugList,
-} from '../../../apps/system/known/format.ts';
-import { mergeKnownBugLists } from '../../../apps/system/known/merge.ts';
-import { saveKnownBugList } from '../../../apps/system/known/save.ts';
+} from '../../../apps/bugs/known/format.ts';
+import { mergeKnownBugLists } from '../../../apps/bugs/known/merge.ts';
+import { saveKnownBugList } from '../../../apps/bugs/known/save.ts';
 import { folderWith, whitewater } from '../surroundings.ts';
 import { reaches } from '../../setup/sweep.ts';
 import { inject } from './injected.ts';

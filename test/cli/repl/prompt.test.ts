@@ -14,7 +14,7 @@ import { ReplInterpreter } from '../../../apps/cli/repl/prompt.ts';
 import { replCommand, type ReplFlags } from '../../../apps/cli/repl/repl.ts';
 import { commands, parseFile, Session } from '../../../dsl/index.ts';
 import { createRandomPort } from '../../../fuzz/index.ts';
-import { loadEngine } from '../../../apps/system/engine-loader.ts';
+import { loadEngine } from '../../../apps/engine/load.ts';
 import { PLAIN, replCommandLine } from '../../../sim/view/index.ts';
 import { blocksOf } from '../../../tools/docs/pages.ts';
 import { runProcess } from '../built-command.ts';

@@ -4,7 +4,7 @@ import { cpSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { runRangeOfShard } from '../../../apps/cli/fuzz/shard.ts';
-import { loadEngine } from '../../../apps/system/engine-loader.ts';
+import { loadEngine } from '../../../apps/engine/load.ts';
 import { campaign, localSetup, objectsIn } from '../fuzz/local-workers.ts';
 import { folderWith, hostIn } from '../surroundings.ts';
 import { filesIn, merge, resultOf, shards } from './sharded.ts';

@@ -2,7 +2,7 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { printErrorForUser } from '../../../apps/cli/mistakes.ts';
+import { printErrorForUser } from '../../../apps/cli/common/mistakes.ts';
 import { mergeCommand, type MergeCommandOptions } from '../../../apps/cli/shards/merge.ts';
 import { campaign, type Done, localSetup, objectsIn } from '../fuzz/local-workers.ts';
 import { hostIn } from '../surroundings.ts';

@@ -3,7 +3,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { readKnownBugList } from '../../../apps/system/known/format.ts';
+import { readKnownBugList } from '../../../apps/bugs/known/format.ts';
 import { knownFindingsFor } from '../../../tools/detection/fixed-upstream/known.ts';
 import { LIBRARIES } from '../../../tools/detection/fixed-upstream/libraries.ts';
 import { readBugs } from '../../../tools/detection/fixed-upstream/list.ts';

@@ -3,7 +3,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { runCommandLine } from '../../../apps/cli/program.ts';
-import type { CommandOutput } from '../../../apps/system/host.ts';
+import type { CommandOutput } from '../../../apps/system/common/host.ts';
 import { claimsIn, type Tested } from './claims.ts';
 
 export interface Tried {

@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
-import { packageRoot } from '../../../apps/system/version.ts';
+import { packageRoot } from '../../../apps/system/common/version.ts';
 import { type Program, row } from '../row.ts';
 import { COMMON } from '../rows/index.ts';
 

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { packageRoot } from '../../../apps/system/version.ts';
+import { packageRoot } from '../../../apps/system/common/version.ts';
 import { type Program, row } from '../row.ts';
 import { COMMON, SECTIONS } from '../rows/index.ts';
 

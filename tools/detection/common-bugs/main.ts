@@ -1,9 +1,9 @@
 // `npm run common-bugs`: the suite must find each common bug in each Raft that can have it.
 
 import { Option } from '@commander-js/extra-typings';
-import { createCommanderProgram } from '../../../apps/cli/commander.ts';
-import { EXIT_STATUS } from '../../../apps/system/exit.ts';
-import { yieldToEventLoop } from '../../../apps/system/host.ts';
+import { createCommanderProgram } from '../../../apps/cli/arguments/commander.ts';
+import { EXIT_STATUS } from '../../../apps/system/common/exit.ts';
+import { yieldToEventLoop } from '../../../apps/system/common/host.ts';
 import { buildHabits } from '../../go-servers/habits.ts';
 import { checkOnly, runBenchmark } from '../shared/command.ts';
 import { COMMON_BUGS } from './bugs.ts';

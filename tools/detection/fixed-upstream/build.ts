@@ -5,7 +5,7 @@ import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } fr
 import { dirname, join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { globSync } from 'tinyglobby';
-import { UsageError } from '../../../apps/system/exit.ts';
+import { UsageError } from '../../../apps/system/common/exit.ts';
 import { hashOfFiles } from '../planted-libraries/cache.ts';
 import { LIBRARIES, type Library, type LibraryName } from './libraries.ts';
 import { type Edit, edited } from './ports.ts';

@@ -4,7 +4,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { type Static, Type } from '@sinclair/typebox';
 import { Value } from '@sinclair/typebox/value';
-import { UsageError } from '../../../apps/system/exit.ts';
+import { UsageError } from '../../../apps/system/common/exit.ts';
 import { RANDOM_PROFILES } from '../../../dsl/index.ts';
 import { LIBRARIES, type LibraryName } from './libraries.ts';
 

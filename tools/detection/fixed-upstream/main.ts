@@ -6,11 +6,11 @@ import {
   createCommanderProgram,
   parseNonEmpty,
   wholeNumberParser,
-} from '../../../apps/cli/commander.ts';
-import { printErrorForUser } from '../../../apps/cli/mistakes.ts';
-import { EXIT_STATUS, type ExitStatus, UsageError } from '../../../apps/system/exit.ts';
-import type { CommandHost } from '../../../apps/system/host.ts';
-import { packageRoot } from '../../../apps/system/version.ts';
+} from '../../../apps/cli/arguments/commander.ts';
+import { printErrorForUser } from '../../../apps/cli/common/mistakes.ts';
+import { EXIT_STATUS, type ExitStatus, UsageError } from '../../../apps/system/common/exit.ts';
+import type { CommandHost } from '../../../apps/system/common/host.ts';
+import { packageRoot } from '../../../apps/system/common/version.ts';
 import { EDITION_NAMES, NEWEST_EDITION } from '../../../sim/index.ts';
 import { printable } from '../../../sim/view/index.ts';
 import { checkOnly, runBenchmark } from '../shared/command.ts';

@@ -2,7 +2,7 @@
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { CommandHost } from '../../../apps/system/host.ts';
+import type { CommandHost } from '../../../apps/system/common/host.ts';
 import { buildAdapter, OUTPUTS } from './build.ts';
 import { knownFindingsFor } from './known.ts';
 import type { Bug } from './list.ts';

@@ -1,7 +1,7 @@
 // Edits that make a copy of our adapter fit an older API. They never touch the library, and only
 // drop or replace calls that it did not have yet.
 
-import { UsageError } from '../../../apps/system/exit.ts';
+import { UsageError } from '../../../apps/system/common/exit.ts';
 import type { LibraryName } from './libraries.ts';
 
 export interface Edit {

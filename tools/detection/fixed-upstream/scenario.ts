@@ -1,6 +1,6 @@
 // Replays the scenario of a bug on the versions before and after its fix.
 
-import { UsageError } from '../../../apps/system/exit.ts';
+import { UsageError } from '../../../apps/system/common/exit.ts';
 import { caughtRule } from '../shared/catches.ts';
 import type { Bug } from './list.ts';
 import { symptomOf } from './search.ts';

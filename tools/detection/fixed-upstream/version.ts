@@ -2,8 +2,8 @@
 // after a failure those commands verify the whole list of known bugs, which takes far longer on an old version than the search.
 
 import { join, relative, resolve } from 'node:path';
-import { loadEngine, type Engine } from '../../../apps/system/engine-loader.ts';
-import { UsageError } from '../../../apps/system/exit.ts';
+import { loadEngine, type Engine } from '../../../apps/engine/load.ts';
+import { UsageError } from '../../../apps/system/common/exit.ts';
 import type { RandomProfile, TestResult } from '../../../dsl/index.ts';
 import { bugIdOf, type EditionName } from '../../../sim/index.ts';
 import { shellQuoted } from '../../../sim/view/index.ts';

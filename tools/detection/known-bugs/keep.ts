@@ -2,7 +2,7 @@
 
 import { copyFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { describeSystemError, UsageError } from '../../../apps/system/exit.ts';
+import { describeSystemError, UsageError } from '../../../apps/system/common/exit.ts';
 import { makeFolder } from '../../../apps/system/files/make-folder.ts';
 import type { LibraryCopy } from '../planting-go/copy.ts';
 import { Switches } from '../planting-go/switches.ts';

@@ -6,11 +6,11 @@ import {
   createCommanderProgram,
   parseNonEmpty,
   wholeNumberParser,
-} from '../../../apps/cli/commander.ts';
+} from '../../../apps/cli/arguments/commander.ts';
 import { readFuzzOptions } from '../../../apps/cli/fuzz/options.ts';
-import { EXIT_STATUS, type ExitStatus, UsageError } from '../../../apps/system/exit.ts';
-import type { CommandHost } from '../../../apps/system/host.ts';
-import { packageRoot } from '../../../apps/system/version.ts';
+import { EXIT_STATUS, type ExitStatus, UsageError } from '../../../apps/system/common/exit.ts';
+import type { CommandHost } from '../../../apps/system/common/host.ts';
+import { packageRoot } from '../../../apps/system/common/version.ts';
 import { EDITION_NAMES } from '../../../sim/index.ts';
 import { printable } from '../../../sim/view/index.ts';
 import { LibraryCopy } from '../planting-go/copy.ts';

@@ -1,6 +1,6 @@
 // Runs the suite or a fuzz session with all fixes, and repeats each test or run without each fix that it used.
 
-import { UsageError } from '../../../apps/system/exit.ts';
+import { UsageError } from '../../../apps/system/common/exit.ts';
 import type { TestResult } from '../../../dsl/index.ts';
 import type { LibraryCopy } from '../planting-go/copy.ts';
 import { openSwitchedSearch } from '../planting-go/switched-search.ts';

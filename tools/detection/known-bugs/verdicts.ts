@@ -1,13 +1,13 @@
 // What a library's list of known bugs says about each fix. It runs only the scenarios of that fix's entry, as `suite` does.
 
 import { join } from 'node:path';
-import { loadEngine, type Engine } from '../../../apps/system/engine-loader.ts';
-import { formatRecheckCounts } from '../../../apps/system/failures/verdict-words.ts';
-import { knownBugTitleOf } from '../../../apps/system/known/cases.ts';
-import { readKnownBugList } from '../../../apps/system/known/format.ts';
-import { KnownBugScenarios } from '../../../apps/system/known/scenarios.ts';
-import { knownBugVerdictsOf } from '../../../apps/system/known/standing.ts';
-import { KnownBugVerifier } from '../../../apps/system/known/verifier.ts';
+import { loadEngine, type Engine } from '../../../apps/engine/load.ts';
+import { formatRecheckCounts } from '../../../apps/bugs/failures/verdict-words.ts';
+import { knownBugTitleOf } from '../../../apps/bugs/known/cases.ts';
+import { readKnownBugList } from '../../../apps/bugs/known/format.ts';
+import { KnownBugScenarios } from '../../../apps/bugs/known/scenarios.ts';
+import { knownBugVerdictsOf } from '../../../apps/bugs/known/standing.ts';
+import { KnownBugVerifier } from '../../../apps/bugs/known/verifier.ts';
 import type { LibraryCopy } from '../planting-go/copy.ts';
 import { type Fix, only, without } from './fix.ts';
 

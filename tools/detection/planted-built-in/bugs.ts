@@ -2,9 +2,9 @@
 
 import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { countStatements } from '../../../apps/system/failures/statements.ts';
+import { countStatements } from '../../../apps/bugs/failures/statements.ts';
 import { findProperty, type PropertyId } from '../../../sim/index.ts';
-import { describeSystemError, UsageError } from '../../../apps/system/exit.ts';
+import { describeSystemError, UsageError } from '../../../apps/system/common/exit.ts';
 import { type Bug, BugError, bugIds, loadBug, nearestBug } from '../planting/index.ts';
 
 /** A bug that can be searched for. */

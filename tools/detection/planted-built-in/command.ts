@@ -2,21 +2,21 @@
 
 import { availableParallelism } from 'node:os';
 import { join, resolve } from 'node:path';
-import { commandLineWithOptions } from '../../../apps/cli/command-line.ts';
+import { commandLineWithOptions } from '../../../apps/cli/common/command-line.ts';
 import {
   parsePositiveDecimal,
   createCommanderProgram,
   parseNonEmpty,
   runCommandCatchingErrors,
   wholeNumberParser,
-} from '../../../apps/cli/commander.ts';
-import { resolveSeedOption } from '../../../apps/cli/run/seed.ts';
+} from '../../../apps/cli/arguments/commander.ts';
+import { resolveSeedOption } from '../../../apps/cli/common/seed.ts';
 import { isTicketSeed } from '../../../fuzz/index.ts';
-import { EXIT_STATUS, type ExitStatus, UsageError } from '../../../apps/system/exit.ts';
+import { EXIT_STATUS, type ExitStatus, UsageError } from '../../../apps/system/common/exit.ts';
 import { saveOutput } from '../../../apps/system/files/save-output.ts';
 import { checkedOutputPath } from '../../../apps/system/files/target.ts';
-import type { CommandHost } from '../../../apps/system/host.ts';
-import { createProgressDisplay } from '../../../apps/system/progress.ts';
+import type { CommandHost } from '../../../apps/system/common/host.ts';
+import { createProgressDisplay } from '../../../apps/system/common/progress.ts';
 import { grouped, printable } from '../../../sim/view/index.ts';
 import { findSourceRoot, OWN_BUGS } from '../planting/index.ts';
 import { collectBugs } from './bugs.ts';

@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { describeSystemError, UsageError } from '../../../apps/system/exit.ts';
+import { describeSystemError, UsageError } from '../../../apps/system/common/exit.ts';
 import type { Target } from './bugs.ts';
 import { type Row, rowOf } from './rows.ts';
 import type { Trial } from './trial.ts';

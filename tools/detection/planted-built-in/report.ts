@@ -1,12 +1,12 @@
 // What the benchmark prints: a table that grows, or one JSON object per line.
 
-import { textStylesFor } from '../../../apps/cli/paint.ts';
+import { textStylesFor } from '../../../apps/cli/common/paint.ts';
 import {
   type CommandHost,
   maxLineWidth,
   proseWrapWidth,
   writeJson,
-} from '../../../apps/system/host.ts';
+} from '../../../apps/system/common/host.ts';
 import { printable, renderTable, wrapped } from '../../../sim/view/index.ts';
 import type { BugCollection, UnusableBug } from './bugs.ts';
 import { type Row, totalsOf } from './rows.ts';

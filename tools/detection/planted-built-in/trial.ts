@@ -1,6 +1,6 @@
 // One search for one bug with one seed, and what was shrunk of what it caught.
 
-import { countStatements } from '../../../apps/system/failures/statements.ts';
+import { countStatements } from '../../../apps/bugs/failures/statements.ts';
 import { type RunFailure, type Find, isViolationOf } from '../../../fuzz/index.ts';
 import type { TaskOutcome } from '../../../apps/system/workers/index.ts';
 import { counted } from '../../../sim/view/index.ts';

@@ -6,16 +6,16 @@ import {
   createCommanderProgram,
   parseNonEmpty,
   wholeNumberParser,
-} from '../../../apps/cli/commander.ts';
+} from '../../../apps/cli/arguments/commander.ts';
 import { readFuzzOptions } from '../../../apps/cli/fuzz/options.ts';
 import {
   EXIT_STATUS,
   type ExitStatus,
   describeSystemError,
   UsageError,
-} from '../../../apps/system/exit.ts';
-import type { CommandHost } from '../../../apps/system/host.ts';
-import { packageRoot } from '../../../apps/system/version.ts';
+} from '../../../apps/system/common/exit.ts';
+import type { CommandHost } from '../../../apps/system/common/host.ts';
+import { packageRoot } from '../../../apps/system/common/version.ts';
 import { BugError, bugIds } from '../planting/index.ts';
 import { LibraryCopy } from '../planting-go/copy.ts';
 import { checkOnly, runBenchmark } from '../shared/command.ts';

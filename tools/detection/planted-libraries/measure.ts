@@ -1,7 +1,7 @@
 // Lets the judges search for the bugs of one library, and measures nothing twice.
 
 import { join } from 'node:path';
-import type { CommandHost } from '../../../apps/system/host.ts';
+import type { CommandHost } from '../../../apps/system/common/host.ts';
 import { counted, printable } from '../../../sim/view/index.ts';
 import { inLanes } from '../shared/lanes.ts';
 import { Cache, hashOfFiles } from './cache.ts';

@@ -2,8 +2,8 @@
 
 import { existsSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
-import { loadEngine, type Engine } from '../../../apps/system/engine-loader.ts';
-import type { CommandHost } from '../../../apps/system/host.ts';
+import { loadEngine, type Engine } from '../../../apps/engine/load.ts';
+import type { CommandHost } from '../../../apps/system/common/host.ts';
 import type { TestCase } from '../../../dsl/index.ts';
 import { printable, shellQuoted } from '../../../sim/view/index.ts';
 import { lossOf, type Outcome } from '../shared/catches.ts';

@@ -1,6 +1,6 @@
 // What `npm run planted-libraries` prints: a table for each library, or a line of JSON for each verdict.
 
-import { type CommandHost, writeJson } from '../../../apps/system/host.ts';
+import { type CommandHost, writeJson } from '../../../apps/system/common/host.ts';
 import { counted, printable } from '../../../sim/view/index.ts';
 import { CatchTable, SEARCH_TITLES } from '../shared/table.ts';
 import type { JudgeName, Verdict } from './search.ts';

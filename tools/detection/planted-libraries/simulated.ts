@@ -1,6 +1,6 @@
 // Whitewater as a judge: the suite, or the runs of a fuzz session, with the library's known bugs.
 
-import { UsageError } from '../../../apps/system/exit.ts';
+import { UsageError } from '../../../apps/system/common/exit.ts';
 import {
   violatedPropertyOrVerdict,
   isRecognizableInAnyTest,

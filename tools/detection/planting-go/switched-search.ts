@@ -1,6 +1,6 @@
 // Runs the trials of a search on a copy of a library, with any of its bugs switched on.
 
-import { loadEngine } from '../../../apps/system/engine-loader.ts';
+import { loadEngine } from '../../../apps/engine/load.ts';
 import { shellQuoted } from '../../../sim/view/index.ts';
 import {
   type FuzzSession,

@@ -2,10 +2,10 @@
 
 import { setFlagsFromString } from 'node:v8';
 import type { Command, OptionValues } from '@commander-js/extra-typings';
-import { runCommandCatchingErrors } from '../../../apps/cli/commander.ts';
+import { runCommandCatchingErrors } from '../../../apps/cli/arguments/commander.ts';
 import { createProcessHost } from '../../../apps/cli/process-host.ts';
-import { EXIT_STATUS, type ExitStatus, UsageError } from '../../../apps/system/exit.ts';
-import type { CommandHost } from '../../../apps/system/host.ts';
+import { EXIT_STATUS, type ExitStatus, UsageError } from '../../../apps/system/common/exit.ts';
+import type { CommandHost } from '../../../apps/system/common/host.ts';
 import { BASE_V8_FLAGS } from '../../../apps/system/workers/v8-flags.ts';
 import { BugError, nearestBug } from '../planting/index.ts';
 

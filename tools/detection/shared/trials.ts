@@ -4,11 +4,11 @@ import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { globSync } from 'tinyglobby';
 import { isInSuite } from '../../../apps/cli/suite/score.ts';
-import type { Engine } from '../../../apps/system/engine-loader.ts';
+import type { Engine } from '../../../apps/engine/load.ts';
 import type { RunningTest } from '../../../apps/system/runs/engine.ts';
-import { runToEnd, readSignals } from '../../../apps/system/execute.ts';
+import { runToEnd, readSignals } from '../../../apps/system/runs/execute.ts';
 import { createConfinedFileReader } from '../../../apps/system/files/port.ts';
-import { testToMatchAt } from '../../../apps/system/known/suite-tests.ts';
+import { testToMatchAt } from '../../../apps/bugs/known/suite-tests.ts';
 import type { ParsedFile, RandomProfile, TestCase, TestResult } from '../../../dsl/index.ts';
 import {
   violatedPropertyOrVerdict,

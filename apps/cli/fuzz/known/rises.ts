@@ -4,17 +4,17 @@
 import { allotShrinkBudgets, BUDGET_RUNS } from '../../../../fuzz/index.ts';
 import { bugKeyOfSymptom } from '../../../../sim/index.ts';
 import { commandName, traceCommandLine, pickTargetOptions } from '../../../../sim/view/index.ts';
-import { withScenarioFooter } from '../../../system/failures/remarks.ts';
-import { statementLines } from '../../../system/failures/statements.ts';
+import { withScenarioFooter } from '../../../bugs/failures/remarks.ts';
+import { statementLines } from '../../../bugs/failures/statements.ts';
 import {
   significantRateRisesIn,
   type SignatureRateRise,
   type SessionSignatureCounts,
-} from '../../../system/known/rates.ts';
-import type { KnownBugSummary, RateRiseWithExample } from '../../../system/known/summary.ts';
-import { commandLineWithOptions } from '../../command-line.ts';
+} from '../../../bugs/known/rates.ts';
+import type { KnownBugSummary, RateRiseWithExample } from '../../../bugs/known/summary.ts';
+import { commandLineWithOptions } from '../../common/command-line.ts';
 import type { SessionContext } from '../run-session.ts';
-import type { FuzzSession, FuzzTotals } from '../schemas.ts';
+import type { FuzzSession, FuzzTotals } from '../../session/schemas.ts';
 import { fileNamesOfFailedRun } from '../session.ts';
 import { replayIdAt } from '../../session/run-ids.ts';
 

@@ -1,12 +1,12 @@
 // `fuzz --update-known`: adds each failure's scenario to the list of known bugs, and records in
 // that list how often each signature occurred.
 
-import type { CommandHost } from '../../../system/host.ts';
-import type { KnownBugList } from '../../../system/known/list.ts';
+import type { CommandHost } from '../../../system/common/host.ts';
+import type { KnownBugList } from '../../../bugs/known/list.ts';
 import { printable, shellQuoted } from '../../../../sim/view/index.ts';
 import { signatureCountsOf } from './rises.ts';
 import type { SavedTestOutcome } from '../saved/saved.ts';
-import type { FuzzSession, FuzzTotals } from '../schemas.ts';
+import type { FuzzSession, FuzzTotals } from '../../session/schemas.ts';
 
 /**
  * Adds the failures to the list of known bugs, and saves the list. In `failures`, null stands for a

@@ -10,11 +10,11 @@ import {
   type KnownPattern,
   matchesFinding,
 } from '../../../../sim/index.ts';
-import type { KnownBugList } from '../../../system/known/list.ts';
+import type { KnownBugList } from '../../../bugs/known/list.ts';
 import type { AttemptAnswer } from '../../session/attempt.ts';
-import type { RunBatchResult } from '../threads/batch.ts';
+import type { RunBatchResult } from '../../session/batch.ts';
 import type { TaskName, Workers } from '../../session/workers.ts';
-import type { InjectionPointSearchResult } from '../variants/survey-task.ts';
+import type { InjectionPointSearchResult } from '../../session/survey-task.ts';
 
 export function withKnownBugVerification(
   workers: Workers,

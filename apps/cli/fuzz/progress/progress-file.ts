@@ -2,8 +2,8 @@
 // Whitewater's version and a checksum.
 
 import { createHash } from 'node:crypto';
-import { packageVersion } from '../../../system/version.ts';
-import type { SessionProgress } from '../schemas.ts';
+import { packageVersion } from '../../../system/common/version.ts';
+import type { SessionProgress } from '../../session/schemas.ts';
 
 export const PROGRESS_FORMAT_VERSION = 2;
 

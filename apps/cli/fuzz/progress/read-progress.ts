@@ -2,10 +2,10 @@
 
 import { progressOfFirstFormat } from '../../../../dsl/migrations/index.ts';
 import { Coverage } from '../../../../sim/index.ts';
-import { compileSchemaValidator } from '../../schema.ts';
+import { compileSchemaValidator } from '../../common/schema.ts';
 import { jsonChecksumOf, PROGRESS_FORMAT_VERSION, sortedKeysReplacer } from './progress-file.ts';
-import { type SessionProgress, SessionProgressSchema } from '../schemas.ts';
-import { EMPTY_TOTALS } from '../totals.ts';
+import { type SessionProgress, SessionProgressSchema } from '../../session/schemas.ts';
+import { EMPTY_TOTALS } from '../../session/totals.ts';
 
 /** The fields of `Totals` that every version has stored. */
 const REQUIRED_TOTALS_FIELDS = ['runs', 'ticks', 'failed', 'digest', 'bugs', 'coverage', 'faults'];

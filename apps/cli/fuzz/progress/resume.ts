@@ -8,18 +8,23 @@ import {
   describeCodeChange,
   untrackedLibraryNote,
 } from '../../../system/code/code.ts';
-import type { CommandHost } from '../../../system/host.ts';
-import { createProgressDisplay } from '../../../system/progress.ts';
+import type { CommandHost } from '../../../system/common/host.ts';
+import { createProgressDisplay } from '../../../system/common/progress.ts';
 import { PROJECT_FILE_NAME } from '../../../system/files/users-work.ts';
-import { packageVersion } from '../../../system/version.ts';
+import { packageVersion } from '../../../system/common/version.ts';
 import type { FuzzOptions } from '../options.ts';
 import { makeRuns } from '../runs.ts';
-import type { FuzzSession, SessionProgress, HashedRunRange, RunRangeSummary } from '../schemas.ts';
+import type {
+  FuzzSession,
+  SessionProgress,
+  HashedRunRange,
+  RunRangeSummary,
+} from '../../session/schemas.ts';
 import type { FuzzSessionFolder } from '../session.ts';
 import { runSpecAt } from '../../session/run-ids.ts';
 import type { FaultedTestSource } from '../summary.ts';
-import { ThreadRunner } from '../threads/thread-runner.ts';
-import { digestOfRun, EMPTY_TOTALS, sumTotals } from '../totals.ts';
+import { ThreadRunner } from '../thread-runner.ts';
+import { digestOfRun, EMPTY_TOTALS, sumTotals } from '../../session/totals.ts';
 import type { Workers } from '../../session/workers.ts';
 
 /** How many finished runs a resumed session repeats to check that the code has not changed. */

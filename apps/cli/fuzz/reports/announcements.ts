@@ -2,14 +2,14 @@
 // is found, and each shrunk scenario that the report cannot show yet.
 
 import { counted, wrappedWithHangingIndent, printable } from '../../../../sim/view/index.ts';
-import { partlyShrunkLabel } from '../../../system/failures/remarks.ts';
-import { statementLines } from '../../../system/failures/statements.ts';
-import { type CommandOutput, proseWrapWidth } from '../../../system/host.ts';
-import { textStylesFor } from '../../paint.ts';
+import { partlyShrunkLabel } from '../../../bugs/failures/remarks.ts';
+import { statementLines } from '../../../bugs/failures/statements.ts';
+import { type CommandOutput, proseWrapWidth } from '../../../system/common/host.ts';
+import { textStylesFor } from '../../common/paint.ts';
 import { headlineWithFacts } from './bug-text.ts';
 import type { BugReport, FuzzReporter, FuzzSessionStartInfo } from './report.ts';
 import { replayCommandForSeed } from '../run-seed.ts';
-import type { FailedRun } from '../schemas.ts';
+import type { FailedRun } from '../../session/schemas.ts';
 import { runSpecAt } from '../../session/run-ids.ts';
 
 /** The most bugs announced per rule. If every panic message differs, each run is a new bug. */

@@ -9,7 +9,7 @@ import {
   shellQuoted,
   type Style,
 } from '../../../../sim/view/index.ts';
-import { bySeverity } from '../../../system/failures/ranking.ts';
+import { bySeverity } from '../../../bugs/failures/ranking.ts';
 import { headlineWithFacts } from './bug-text.ts';
 import type { BugReport, FuzzSessionStartInfo } from './report.ts';
 

@@ -15,11 +15,11 @@ import {
   titleOf,
   wrapped,
 } from '../../../../sim/view/index.ts';
-import { hasSeedLine } from '../../../system/failures/remarks.ts';
+import { hasSeedLine } from '../../../bugs/failures/remarks.ts';
 import { CAUSE_MARK } from '../../report/cause-lines.ts';
 import type { ReportLayout } from '../../report/failure.ts';
-import type { FailedRun } from '../schemas.ts';
-import { isStatementLine } from '../../../system/failures/statements.ts';
+import type { FailedRun } from '../../session/schemas.ts';
+import { isStatementLine } from '../../../bugs/failures/statements.ts';
 
 /**
  * The most lines for a bug's headline, timeline and facts. With the other lines and a short

@@ -1,7 +1,7 @@
 // Reports a fuzz session to a CI server, as test cases: one for each new bug, one for each saved
 // scenario, and one for the session as a whole.
 
-import { EXIT_STATUS } from '../../../system/exit.ts';
+import { EXIT_STATUS } from '../../../system/common/exit.ts';
 import { REPORT_PHRASES } from '../../report/phrases.ts';
 import { type CaseReporter, type CheckResult, isFailure } from '../../report/reporter.ts';
 import { isCoverageMissing } from '../coverage.ts';

@@ -3,14 +3,14 @@
 import { dirname } from 'node:path';
 import { findRule, SITUATIONS } from '../../../../sim/index.ts';
 import { counted, grouped, reproduceCommandLine, testedName } from '../../../../sim/view/index.ts';
-import { EXIT_STATUS } from '../../../system/exit.ts';
+import { EXIT_STATUS } from '../../../system/common/exit.ts';
 import { tooFrequentCountText } from '../../report/known-lines.ts';
 import type { PreviouslySavedScenarios } from '../saved/earlier-files.ts';
 import { capitalized, REPORT_PHRASES } from '../../report/phrases.ts';
 import type { BugReport, FuzzSessionSummary } from './report.ts';
 import type { SessionContext } from '../run-session.ts';
 import { failingTestsIn, type SavedTestOutcome } from '../saved/saved.ts';
-import { passedRunCount, timedOutRunCount, timedOutText } from '../totals.ts';
+import { passedRunCount, timedOutRunCount, timedOutText } from '../../session/totals.ts';
 import { shardText } from '../shard.ts';
 import { formatInjectionPointCounts } from '../variants/moments.ts';
 import type { BugCard, StatusCount, Overview } from '../../overview/model.ts';

@@ -3,9 +3,9 @@
 // the coverage, and the end.
 
 import { bugKeyOfSymptom } from '../../../../sim/index.ts';
-import type { ExitStatus } from '../../../system/exit.ts';
-import type { SavedBug } from '../../../system/failures/triage.ts';
-import { type CommandHost, type CommandOutput, writeJson } from '../../../system/host.ts';
+import type { ExitStatus } from '../../../system/common/exit.ts';
+import type { SavedBug } from '../../../bugs/failures/triage.ts';
+import { type CommandHost, type CommandOutput, writeJson } from '../../../system/common/host.ts';
 import type { ResultCaveats } from '../../report/account.ts';
 import type { CommonCause } from '../../report/common-cause.ts';
 import { createJsonReporter } from '../../report/json.ts';
@@ -13,8 +13,13 @@ import type { MissingCoverage } from '../coverage.ts';
 import type { FuzzOptions } from '../options.ts';
 import type { SavedBugVerdict } from '../saved/recheck-saved.ts';
 import type { SavedTestOutcome, SavedFileResult } from '../saved/saved.ts';
-import type { NondeterministicRun, FailedRun, FuzzSession, FuzzTotals } from '../schemas.ts';
-import { sessionHashText } from '../totals.ts';
+import type {
+  NondeterministicRun,
+  FailedRun,
+  FuzzSession,
+  FuzzTotals,
+} from '../../session/schemas.ts';
+import { sessionHashText } from '../../session/totals.ts';
 import type { InjectionPointCounts, SkippedTest } from '../variants/moments.ts';
 import { testedRaftName } from './subject-name.ts';
 

@@ -1,7 +1,7 @@
 // Creates the reporter of a fuzz session.
 
-import type { Engine } from '../../../system/engine-loader.ts';
-import type { CommandHost } from '../../../system/host.ts';
+import type { Engine } from '../../../engine/load.ts';
+import type { CommandHost } from '../../../system/common/host.ts';
 import { broadcastTo, type ReportOutputs } from '../../report/outputs.ts';
 import { bugAnnouncer } from './announcements.ts';
 import { asTestCases } from './cases.ts';

@@ -3,7 +3,7 @@
 import { counted, grouped } from '../../../../sim/view/index.ts';
 import { tooFrequentCountText } from '../../report/known-lines.ts';
 import { REPORT_PHRASES } from '../../report/phrases.ts';
-import { timedOutRunCount, timedOutText } from '../totals.ts';
+import { timedOutRunCount, timedOutText } from '../../session/totals.ts';
 import { formatInjectionPointCounts } from '../variants/moments.ts';
 import type { FuzzSessionSummary } from './report.ts';
 import { testedRaftName } from './subject-name.ts';

@@ -2,7 +2,7 @@
 
 import { neverDoneNotes, outcomeRows, unreachedIn } from '../../../../sim/index.ts';
 import { counted, printable, renderTable, type Style } from '../../../../sim/view/index.ts';
-import type { FuzzSession, FuzzTotals } from '../schemas.ts';
+import type { FuzzSession, FuzzTotals } from '../../session/schemas.ts';
 
 /**
  * The `sometimes` that fail a session. A failure ends its run, so it may be all that keeps the runs

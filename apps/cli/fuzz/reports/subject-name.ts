@@ -3,7 +3,7 @@
 import { basename } from 'node:path';
 import { withStageName } from '../../../../sim/index.ts';
 import { printable } from '../../../../sim/view/index.ts';
-import type { FuzzSession } from '../schemas.ts';
+import type { FuzzSession } from '../../session/schemas.ts';
 
 /** The name of the Raft under test, such as `etcd raft 3.6.0`, with its stage if it has one. */
 export function testedRaftName(session: FuzzSession): string {

@@ -11,8 +11,8 @@ import {
   type Style,
   targetFlagsText,
 } from '../../../../sim/view/index.ts';
-import { EXIT_STATUS } from '../../../system/exit.ts';
-import { secondsText, speedText } from '../../../system/progress.ts';
+import { EXIT_STATUS } from '../../../system/common/exit.ts';
+import { secondsText, speedText } from '../../../system/common/progress.ts';
 import {
   caveatLines,
   exemptionLines,
@@ -34,7 +34,12 @@ import { REPORT_PHRASES } from '../../report/phrases.ts';
 import type { FuzzSessionStartInfo, FuzzSessionSummary } from './report.ts';
 import { missedSometimes, serviceLines } from './service-lines.ts';
 import { testedRaftName } from './subject-name.ts';
-import { sessionHashText, passedRunCount, timedOutRunCount, timedOutText } from '../totals.ts';
+import {
+  sessionHashText,
+  passedRunCount,
+  timedOutRunCount,
+  timedOutText,
+} from '../../session/totals.ts';
 import { type InjectionPointCounts, formatInjectionPointCounts } from '../variants/moments.ts';
 import { stageAdviceLines } from '../../report/suggested-stage.ts';
 

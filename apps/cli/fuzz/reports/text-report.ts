@@ -21,12 +21,12 @@ import {
   targetFlagsText,
   wrapped,
 } from '../../../../sim/view/index.ts';
-import type { Engine } from '../../../system/engine-loader.ts';
-import { isRecordedRunFile } from '../../../system/failures/folder.ts';
-import { hasSeedLine, partlyShrunkLabel } from '../../../system/failures/remarks.ts';
-import { formatRecheckCounts } from '../../../system/failures/verdict-words.ts';
-import { type CommandOutput, maxLineWidth } from '../../../system/host.ts';
-import { textStylesFor } from '../../paint.ts';
+import type { Engine } from '../../../engine/load.ts';
+import { isRecordedRunFile } from '../../../bugs/failures/folder.ts';
+import { hasSeedLine, partlyShrunkLabel } from '../../../bugs/failures/remarks.ts';
+import { formatRecheckCounts } from '../../../bugs/failures/verdict-words.ts';
+import { type CommandOutput, maxLineWidth } from '../../../system/common/host.ts';
+import { textStylesFor } from '../../common/paint.ts';
 import { type CommonCause, commonCauseLines } from '../../report/common-cause.ts';
 import { createTextReporter } from '../../report/create.ts';
 import { type ReportLayout, reportLayoutFor } from '../../report/failure.ts';
@@ -35,7 +35,7 @@ import { isCoverageMissing, type MissingCoverage } from '../coverage.ts';
 import { replayCommandForSeed } from '../run-seed.ts';
 import type { SavedBugVerdict } from '../saved/recheck-saved.ts';
 import { failingTestsIn, type SavedTestOutcome, type SavedFileResult } from '../saved/saved.ts';
-import type { NondeterministicRun, FuzzTotals } from '../schemas.ts';
+import type { NondeterministicRun, FuzzTotals } from '../../session/schemas.ts';
 import { runSpecAt } from '../../session/run-ids.ts';
 import { shardText } from '../shard.ts';
 import { formatSkippedTest } from '../variants/moments.ts';

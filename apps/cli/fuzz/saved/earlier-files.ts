@@ -4,10 +4,10 @@
 import { changedRunNotes } from '../../../../dsl/migrations/index.ts';
 import { bugIdOfSymptom, bugKeyOf, symptomOf } from '../../../../sim/index.ts';
 import { hasStatementChecksum } from '../../../system/files/seal.ts';
-import { type ProgressDisplay, whileShowingProgress } from '../../../system/progress.ts';
+import { type ProgressDisplay, whileShowingProgress } from '../../../system/common/progress.ts';
 import { isFailure } from '../../report/reporter.ts';
 import type { SessionContext } from '../run-session.ts';
-import type { FuzzTotals } from '../schemas.ts';
+import type { FuzzTotals } from '../../session/schemas.ts';
 import { recheckSavedBug } from './recheck-saved.ts';
 import { failingTestsIn, type SavedTestOutcome, type SavedFileResult } from './saved.ts';
 

@@ -14,38 +14,35 @@ import {
   RULES,
 } from '../../../../sim/index.ts';
 import { printable, reproduceCommandLine, pickTargetOptions } from '../../../../sim/view/index.ts';
-import { knownBugsApplyingTo } from '../../../system/engine-loader.ts';
+import { knownBugsApplyingTo } from '../../../engine/load.ts';
 import {
   bugFileNamesFor,
   isRecordedRunFile,
   bugFileStemOf,
-} from '../../../system/failures/folder.ts';
-import { recheckWithAddedFaults } from '../../../system/failures/more-faults.ts';
+} from '../../../bugs/failures/folder.ts';
+import { recheckWithAddedFaults } from '../../../bugs/failures/more-faults.ts';
 import {
   type RuleSettings,
   type RuleId,
   whyRuleCannotFail,
-} from '../../../system/failures/recheck-run.ts';
+} from '../../../bugs/failures/recheck-run.ts';
 import {
   type RecheckVerdict,
   recheckBug,
   unlessRunMayDiffer,
   verdictOnChangedRun,
-} from '../../../system/failures/recheck.ts';
+} from '../../../bugs/failures/recheck.ts';
 import {
   hasSeedLine,
   parseScenarioFooter,
   ruleOfBugKey,
   withScenarioFooter,
-} from '../../../system/failures/remarks.ts';
-import {
-  commandForNextStep,
-  areSafeFuzzArguments,
-} from '../../../system/failures/verdict-words.ts';
+} from '../../../bugs/failures/remarks.ts';
+import { commandForNextStep, areSafeFuzzArguments } from '../../../bugs/failures/verdict-words.ts';
 import { hasStatementChecksum } from '../../../system/files/seal.ts';
-import { otherLibraryNote } from '../../../system/other-library.ts';
+import { otherLibraryNote } from '../../../system/common/other-library.ts';
 import type { SessionContext } from '../run-session.ts';
-import type { FuzzTotals } from '../schemas.ts';
+import type { FuzzTotals } from '../../session/schemas.ts';
 import { runOptionsText } from '../session.ts';
 import type { SavedTestOutcome } from './saved.ts';
 

@@ -3,14 +3,14 @@
 import { resolve } from 'node:path';
 import type { TestCase, TestResult } from '../../../../dsl/index.ts';
 import { CAUSE_SEARCH_BUDGET } from '../../../../fuzz/index.ts';
-import type { Engine } from '../../../system/engine-loader.ts';
-import { noTestsError } from '../../../system/exit.ts';
-import { type GoroutinePauseMove, withPauseMoved } from '../../../system/failures/places.ts';
-import type { CommandHost } from '../../../system/host.ts';
+import type { Engine } from '../../../engine/load.ts';
+import { noTestsError } from '../../../system/common/exit.ts';
+import { type GoroutinePauseMove, withPauseMoved } from '../../../bugs/failures/places.ts';
+import type { CommandHost } from '../../../system/common/host.ts';
 import { replayOf, type TestTargetOptions } from '../../../../sim/view/index.ts';
-import { internalErrorResult, unfinishedTestResult } from '../../mistakes.ts';
+import { internalErrorResult, unfinishedTestResult } from '../../common/mistakes.ts';
 import { isFailure, type TestOutcome } from '../../report/reporter.ts';
-import { loadFile } from '../../run/load.ts';
+import { loadFile } from '../../session/load.ts';
 import { attemptOn } from '../../session/attempt.ts';
 import type { Workers } from '../../session/workers.ts';
 

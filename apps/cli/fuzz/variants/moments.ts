@@ -2,7 +2,7 @@
 // a "moment".
 
 import { counted, grouped, printable } from '../../../../sim/view/index.ts';
-import type { FuzzedTestsInfo, FuzzTotals } from '../schemas.ts';
+import type { FuzzedTestsInfo, FuzzTotals } from '../../session/schemas.ts';
 
 export interface InjectionPointCounts {
   /** The number of fault injection points in the tests at which every possible fault was tried. */

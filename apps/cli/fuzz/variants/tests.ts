@@ -6,25 +6,28 @@ import type { TestCase } from '../../../../dsl/index.ts';
 import { type FaultSurvey, Variants } from '../../../../fuzz/index.ts';
 import type { EditionName } from '../../../../sim/index.ts';
 import { checkAdapterLine, counted, reproduceCommandLine } from '../../../../sim/view/index.ts';
-import type { Engine } from '../../../system/engine-loader.ts';
-import { REPEATED_TIMEOUTS_MESSAGE, CONSECUTIVE_TIMEOUTS_MAX } from '../../../system/execute.ts';
-import { noTestsError, UsageError } from '../../../system/exit.ts';
+import type { Engine } from '../../../engine/load.ts';
+import {
+  REPEATED_TIMEOUTS_MESSAGE,
+  CONSECUTIVE_TIMEOUTS_MAX,
+} from '../../../system/runs/execute.ts';
+import { noTestsError, UsageError } from '../../../system/common/exit.ts';
 import { collectFiles, type InputFile } from '../../../system/files/collect.ts';
-import type { CommandHost } from '../../../system/host.ts';
-import { bundledScenariosFolder } from '../../../system/known/suite-tests.ts';
-import { createProgressDisplay } from '../../../system/progress.ts';
-import { packageRoot } from '../../../system/version.ts';
-import { hasErrors, loadFile, pickTests } from '../../run/load.ts';
+import type { CommandHost } from '../../../system/common/host.ts';
+import { bundledScenariosFolder } from '../../../bugs/known/suite-tests.ts';
+import { createProgressDisplay } from '../../../system/common/progress.ts';
+import { packageRoot } from '../../../system/common/version.ts';
+import { hasErrors, loadFile, pickTests } from '../../session/load.ts';
 import { createTextReporter } from '../../report/create.ts';
 import { RunPool, sourceOf } from '../../session/pool.ts';
 import { isInSuite } from '../../suite/score.ts';
 import type { FuzzOptions } from '../options.ts';
 import { jsonChecksumOf } from '../progress/progress-file.ts';
-import type { FuzzedTestsInfo } from '../schemas.ts';
+import type { FuzzedTestsInfo } from '../../session/schemas.ts';
 import { crashOrHangText } from '../summary.ts';
 import type { Workers } from '../../session/workers.ts';
 import { type SkippedTest, formatSkippedTest } from './moments.ts';
-import type { InjectionPointSearchResult } from './survey-task.ts';
+import type { InjectionPointSearchResult } from '../../session/survey-task.ts';
 
 export interface TestToFuzz {
   readonly test: TestCase;
