@@ -17,7 +17,10 @@ const FOLDERS = {
   fuzz: 'fuzz',
   api: 'api',
   public: 'api/public',
+  pageData: 'apps/page-data',
   system: 'apps/system',
+  bugs: 'apps/bugs',
+  engine: 'apps/engine',
   cli: 'apps/cli',
   web: 'apps/web',
   integrations: 'integrations',
@@ -69,18 +72,19 @@ const simArrows = {
 /** Those that may also run what lies in sim/ itself: the event loop. */
 const DRIVE_THE_WORLD = ['server', 'faults', 'clients', 'liveness'];
 
-/** The folders of apps/system/. Each may import only those before it, so no two of them import each other. */
-const SYSTEM_FOLDERS = [
-  'files',
-  'workers',
-  'adapter',
-  'code',
-  'failures',
-  'known',
-  'page',
-  'queue',
-  'shards',
-];
+/**
+ * Folder -> its subfolders, bottom first. Each may import only those before it, even for types. The files in the
+ * folder itself come last.
+ */
+const ORDER = {
+  fuzz: 'scenario generate shrink variants run neighbours',
+  apps: 'page-data system bugs engine web cli',
+  'apps/system': 'common files project workers runs adapter code page queue shards',
+  'apps/bugs': 'failures known',
+  'apps/web': 'common fork content model engine state editor ui build check',
+  'apps/cli': `common report causes overview session suite init arguments fuzz shards fleet page repl run replay
+    lab history diagram lsp check-adapter actions commands`,
+};
 
 /** Packages of the pure folders. What is not named here has no business in them. */
 const packages = {
@@ -100,7 +104,7 @@ const packages = {
 };
 
 /** The one file of the command that may load `tools/`: it does so for `--bug`, in a clone. */
-const LOADS_TOOLS = '^apps/system/clone\\.ts$';
+const LOADS_TOOLS = '^apps/system/common/clone\\.ts$';
 
 /** The one file that may load BullMQ and ioredis, which users of a queue install as optional peers. */
 const LOADS_QUEUE = '^apps/system/queue/connection\\.ts$';
@@ -111,8 +115,8 @@ const WEB_TOOLS = '^apps/web/(build|check)/';
 const GENERATORS = '^tools/(docs|kits)/';
 /** The readers of older data. It is a door of its own, because it does not load the parser. */
 const MIGRATIONS = '^dsl/migrations/index\\.ts$';
-/** What the command and the page exchange. */
-const WEB_DATA = '^apps/page-data/index\\.ts$';
+/** The layers between the pure ones and the top. They have no door, so that a command loads only what it needs. */
+const ON_NODE = ['system', 'bugs', 'engine'];
 
 const pure = Object.keys(arrows);
 const top = ['cli', 'web', 'integrations', 'adapters', 'tools'];
@@ -145,16 +149,26 @@ const simRules = Object.entries(simArrows).map(([folder, others]) => {
   };
 });
 
-const systemRules = SYSTEM_FOLDERS.map((folder, at) => ({
-  name: `arrow-system-${folder}`,
-  severity: 'error',
-  comment: `apps/system/${folder}/ may import only the folders before it in SYSTEM_FOLDERS, even for types.`,
-  from: { path: `^apps/system/${folder}/` },
-  to: {
-    path: '^apps/system/[^/]+/',
-    pathNot: `^apps/system/${anyOf(SYSTEM_FOLDERS.slice(0, at + 1))}/`,
-  },
-}));
+const orderRules = Object.entries(ORDER).flatMap(([parent, words]) => {
+  const folders = words.split(/\s+/);
+  const rule = { name: 'folders-in-order', severity: 'error' };
+  const arrows = folders.map((folder, at) => ({
+    ...rule,
+    comment: `${parent}/${folder}/ may import only the folders before it in ORDER.`,
+    from: { path: `^${parent}/${folder}/` },
+    to: {
+      path: `^${parent}/`,
+      pathNot: [`^${parent}/${anyOf(folders.slice(0, at + 1))}/`, '/node_modules/'],
+    },
+  }));
+  const unlisted = {
+    ...rule,
+    comment: `Add the new folder of ${parent}/ to ORDER.`,
+    from: { path: `^${parent}/[^/]+/`, pathNot: `^${parent}/${anyOf(folders)}/` },
+    to: { path: `^${parent}/` },
+  };
+  return [...arrows, unlisted];
+});
 
 const packageRules = pure.map((folder) => ({
   name: `packages-${folder}`,
@@ -175,11 +189,11 @@ const topRules = top.map((layer) => ({
   severity: 'error',
   comment: 'Nothing imports cli, web, integrations or adapters, except that tools builds on cli.',
   from: { path: product, pathNot: [filesOf(layer), '^tools/', LOADS_TOOLS, WEB_TOOLS] },
-  to: { path: filesOf(layer), pathNot: WEB_DATA },
+  to: { path: filesOf(layer) },
 }));
 
 const doorRules = layers
-  .filter((layer) => layer !== 'cli' && layer !== 'system')
+  .filter((layer) => !['cli', ...ON_NODE].includes(layer))
   .map((layer) => ({
     name: 'through-the-door',
     severity: 'error',
@@ -190,12 +204,7 @@ const doorRules = layers
     },
     to: {
       path: filesOf(layer),
-      pathNot: [
-        doorOf(layer),
-        '^tools/(build|detection/planting)/index\\.ts$',
-        WEB_DATA,
-        MIGRATIONS,
-      ],
+      pathNot: [doorOf(layer), '^tools/(build|detection/planting)/index\\.ts$', MIGRATIONS],
     },
   }));
 
@@ -203,7 +212,7 @@ module.exports = {
   forbidden: [
     ...arrowRules,
     ...simRules,
-    ...systemRules,
+    ...orderRules,
     ...packageRules,
     ...topRules,
     ...doorRules,
@@ -218,15 +227,15 @@ module.exports = {
       name: 'page-without-node',
       severity: 'error',
       comment: 'The page runs in a browser.',
-      from: { path: filesOf('web'), pathNot: WEB_TOOLS },
+      from: { path: [filesOf('web'), filesOf('pageData')], pathNot: WEB_TOOLS },
       to: { dependencyTypes: ['core'] },
     },
     {
       name: 'page-without-system',
       severity: 'error',
       comment: 'The page and the package entry run in a browser.',
-      from: { path: [filesOf('web'), ENTRY], pathNot: WEB_TOOLS },
-      to: { path: filesOf('system') },
+      from: { path: [filesOf('web'), filesOf('pageData'), ENTRY], pathNot: WEB_TOOLS },
+      to: { path: ON_NODE.map(filesOf) },
     },
     {
       name: 'without-the-libraries-of-the-page',
@@ -276,21 +285,6 @@ module.exports = {
         'Files that import each other can only be understood together. Types may point back.',
       from: {},
       to: { circular: true, viaOnly: { dependencyTypesNot: ['type-only'] } },
-    },
-    {
-      name: 'fuzz-stands-alone',
-      severity: 'error',
-      comment:
-        'Shards and the queue build on a fuzz session, which knows neither, not even their types.',
-      from: { path: '^apps/cli/fuzz/' },
-      to: { path: '^apps/cli/(shards|fleet)/', reachable: true },
-    },
-    {
-      name: 'below-fuzz',
-      severity: 'error',
-      comment: 'A fuzz session builds on common causes and the overview, which do not know it.',
-      from: { path: '^apps/cli/(causes|overview)/' },
-      to: { path: '^apps/cli/fuzz/', reachable: true },
     },
     {
       name: 'no-orphans',

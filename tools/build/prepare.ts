@@ -25,7 +25,7 @@ function keepCurrent(product: string, stampFile: string, build: () => void): voi
     existsSync(product)
   )
     return;
-  const sources = globSync([...include, 'apps/web/data'], { ignore: ['**/node_modules'] });
+  const sources = globSync(include, { ignore: ['**/node_modules'] });
   const settings = globSync(['package{,-lock}.json', 'tsconfig*.json']);
   const stamp = modificationTimesJson('.', [...sources, ...settings]);
   rmSync(stampFile, { force: true });

@@ -78,7 +78,7 @@ export const AREAS: readonly Area[] = [
         'apps/cli/fuzz/progress/',
         'apps/cli/session/schemas.ts',
       ],
-      ...['apps/bugs/known/format.ts', 'apps/web/data/'],
+      ...['apps/bugs/known/format.ts', 'apps/page-data/'],
     ],
     longer: [ci('released')],
   },

@@ -1,4 +1,4 @@
-// Takes the bugs of a fuzz session from their first failure to the report. `apps/system/failures/`
+// Takes the bugs of a fuzz session from their first failure to the report. `apps/bugs/failures/`
 // groups, saves and shrinks them.
 
 import { basename } from 'node:path';

@@ -14,7 +14,7 @@ import type { FuzzSession } from '../shared/trials.ts';
 
 /** What decides a simulated run, besides the adapter and its list. */
 const SOURCES = [
-  '{core,sim,dsl,fuzz,apps/system}/**/*.ts',
+  '{core,sim,dsl,fuzz,apps/{system,bugs,engine}}/**/*.ts',
   '{scenarios,adapters/*/findings}/**/*.raft',
   'adapters/go/**/*.go',
 ];
