@@ -21,12 +21,12 @@ export { BUDGET_RUNS, type Engine as ShrinkEngine, type ShrinkOptions } from './
 export { Shrinker, type ShrinkProgress, type Shrunk } from './shrink/shrinker.ts';
 export { isProfile, type Overrides, type RunSpec, specText } from './run/spec.ts';
 export {
-  isTicketSeed,
+  isReplayIdSeed,
   NUMBER_OVERRIDES,
   type NumberOverride,
-  type ReadTicket,
-  readTicket,
-  ticketOf,
+  type ReplayIdRead,
+  readReplayId,
+  formatReplayId,
   variantIdOf,
   wordOf,
 } from './run/replay-id.ts';

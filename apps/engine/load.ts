@@ -133,7 +133,7 @@ async function loadPlainEngine(
     parseFile,
     renderDiagnostic,
     formatSource,
-    runner: new FuzzRunner({ ...service?.options, raft, failOn, stage, twin: planted && dsl }),
+    runner: new FuzzRunner({ ...service?.options, raft, failOn, stage, unplanted: planted && dsl }),
     raft,
     implementation: raft?.about,
     ...(service && { service: service.name }),

@@ -6,20 +6,20 @@ import { lineLabel } from './sentence.ts';
 import { isSameFailure } from './trials.ts';
 
 /**
- * `result` is that of the built-in Raft. `isTwin` means that `failure` comes from a copy of it with a planted
+ * `result` is that of the built-in Raft. `isUnplanted` means that `failure` comes from a copy of it with a planted
  * bug.
  */
 export function builtInComparisonOf(
   failure: Failure,
   result: TestResult,
-  isTwin: boolean,
+  isUnplanted: boolean,
 ): Reference {
   const other = result.failure;
   const [outcome, does] = describeBuiltInResult(failure, result);
   return {
     passes: outcome === 'passes',
     outcome,
-    text: `${isTwin ? 'without the bug, ' : ''}the built-in Raft ${does}`,
+    text: `${isUnplanted ? 'without the bug, ' : ''}the built-in Raft ${does}`,
     ...(other && {
       failure: {
         file: other.file,
@@ -30,7 +30,7 @@ export function builtInComparisonOf(
       },
     }),
     // A library's trace differs from the first message on, so only a planted bug's trace is worth comparing.
-    divergence: isTwin ? divergenceOf(failure.events, result.trace ?? []) : null,
+    divergence: isUnplanted ? divergenceOf(failure.events, result.trace ?? []) : null,
   };
 }
 

@@ -397,11 +397,11 @@ class CauseSearch {
 
   /** Runs the test on the plain built-in Raft, with no list of known bugs, and compares the results. */
   private *reference(): ProgressTask<Cause['reference']> {
-    const { twin, raft } = this.runner.setup;
-    if (twin === undefined && raft === undefined) return null;
-    const isTwin = twin !== undefined;
-    const options = { known: undefined, raft: undefined, trace: isTwin };
-    const run = this.runner.with({ build: twin }).start(this.test, options);
+    const { unplanted, raft } = this.runner.setup;
+    if (unplanted === undefined && raft === undefined) return null;
+    const isUnplanted = unplanted !== undefined;
+    const options = { known: undefined, raft: undefined, trace: isUnplanted };
+    const run = this.runner.with({ build: unplanted }).start(this.test, options);
     const work = WORK_PER_TICK.builtIn * TRACED_TICKS_MAX;
     const result = yield* new RerunBudget(this.runner, TRACED_TICKS_MAX, work).finish(run);
     if (result === null) return null;
@@ -410,7 +410,7 @@ class CauseSearch {
       ...(result.gaps ?? []),
       ...uncheckedAsUnsupported(this.test, run.scope.world.raft.about),
     ];
-    return builtInComparisonOf(this.failure, { ...result, gaps }, isTwin);
+    return builtInComparisonOf(this.failure, { ...result, gaps }, isUnplanted);
   }
 }
 

@@ -24,7 +24,7 @@ export interface RunnerSetup extends RunOptions {
   /** The build of the simulator that makes the runs, such as one with a planted bug. Default: this one. */
   readonly build?: Build | undefined;
   /** With a planted bug: a build without that bug, with which the search for a cause compares. */
-  readonly twin?: Build | undefined;
+  readonly unplanted?: Build | undefined;
 }
 
 export class Runner {
@@ -86,7 +86,7 @@ export class Runner {
 
   /** The options of one run. `test` is absent for a random run. */
   protected optionsFor(test: TestCase | undefined, given: RunOptions = {}): RunOptions {
-    const { knownFor, twin: _twin, build: _build, ...shared } = this.setup;
+    const { knownFor, unplanted: _unplanted, build: _build, ...shared } = this.setup;
     return { ...(knownFor && { known: knownFor(test) }), ...shared, ...given };
   }
 

@@ -116,35 +116,35 @@ function roleEdits(scenario: Scenario): ScenarioEdit[] {
 }
 
 /**
- * Edits that add nodes. Each new node gets the same faults as an existing one, its twin, because a healthy
+ * Edits that add nodes. Each new node gets the same faults as an existing one, its model, because a healthy
  * extra node would mostly cancel their effect.
  */
 function clusterSizeEdits(scenario: Scenario): ScenarioEdit[] {
   const ids = upTo(sizesOf(scenario).voters);
   const pairs = ids.flatMap((one) => ids.slice(one + 1).map((other) => [one, other]));
   return [
-    ...[...ids.map((id) => [id]), ...pairs].map((twins) =>
-      withTwinNodes(scenario, 'voters', twins),
+    ...[...ids.map((id) => [id]), ...pairs].map((models) =>
+      withNodesLike(scenario, 'voters', models),
     ),
-    ...ids.map((id) => withTwinNodes(scenario, 'learners', [id])),
+    ...ids.map((id) => withNodesLike(scenario, 'learners', [id])),
   ];
 }
 
-function withTwinNodes(
+function withNodesLike(
   scenario: Scenario,
   role: 'voters' | 'learners',
-  twins: readonly number[],
+  models: readonly number[],
 ): ScenarioEdit {
   const { voters, [role]: count } = sizesOf(scenario);
   const shared = rewriteLines(scenario, (line) =>
     renumbered([line], (id) => {
-      if (id >= voters) return id + twins.length;
-      const isShared = twins.includes(id) && VERBS_COPIED_TO_NEW_NODE.includes(verbOf(line));
-      return isShared ? [id, voters + twins.indexOf(id)] : id;
+      if (id >= voters) return id + models.length;
+      const isShared = models.includes(id) && VERBS_COPIED_TO_NEW_NODE.includes(verbOf(line));
+      return isShared ? [id, voters + models.indexOf(id)] : id;
     }),
   );
   return {
-    scenario: resized(shared, { [role]: count + twins.length }),
-    what: `more ${role}, with the faults of ${twins.map((id) => `n${id}`).join(' and ')}`,
+    scenario: resized(shared, { [role]: count + models.length }),
+    what: `more ${role}, with the faults of ${models.map((id) => `n${id}`).join(' and ')}`,
   };
 }

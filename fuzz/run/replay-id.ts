@@ -18,7 +18,7 @@ import {
 import { type Branch, isProfile, type Overrides, type RunSpec } from './spec.ts';
 
 /** The run that a replay id names, or why the replay id is rejected, with a hint. */
-export type ReadTicket =
+export type ReplayIdRead =
   | {
       readonly ok: true;
       readonly version: string;
@@ -41,7 +41,7 @@ export type ReadTicket =
 const SEED_PATTERN = /^[A-Za-z0-9._-]{1,64}$/;
 
 /** Whether a replay id can contain this seed: at most 64 letters, digits, `.`, `_` and `-`. */
-export function isTicketSeed(seed: string): boolean {
+export function isReplayIdSeed(seed: string): boolean {
   return SEED_PATTERN.test(seed);
 }
 
@@ -52,7 +52,7 @@ const SHORT_HASH_DIGITS = 6;
  * Builds a run's replay id. `implementation` names the library, and `bug` the planted bug, if there is one.
  * `hash` is that of the finished run.
  */
-export function ticketOf(
+export function formatReplayId(
   version: string,
   spec: RunSpec,
   implementation?: string,
@@ -102,7 +102,7 @@ function checksumOf(text: string): string {
   return (foldText(0x77, text) >>> 16).toString(16).padStart(4, '0');
 }
 
-export function readTicket(text: string): ReadTicket {
+export function readReplayId(text: string): ReplayIdRead {
   const replayId = text.trim();
   const parts = replayId.split(':');
   if (parts.length < 4) {
@@ -126,7 +126,7 @@ function readParts([
   profile = '',
   seed = '',
   ...rest
-]: readonly string[]): ReadTicket {
+]: readonly string[]): ReplayIdRead {
   if (profile === VARIANT_ID_MARKER) {
     return invalidReplayId(
       'this id names a test with one more fault, and does not contain that test',
@@ -140,7 +140,7 @@ function readParts([
       suggestion(profile, [...RANDOM_PROFILES]) ?? known,
     );
   }
-  if (!isTicketSeed(seed)) {
+  if (!isReplayIdSeed(seed)) {
     return invalidReplayId(
       `the replay id has an invalid seed: ${quoted(seed)}`,
       'copy the whole replay id from the report',
@@ -187,7 +187,7 @@ type MutableOverrides = { -readonly [Name in keyof Overrides]: Overrides[Name] }
 
 function parseOverrideInto(part: string, overrides: MutableOverrides, branches: Branch[]): boolean {
   const branch = /^([0-9]{1,9})@(.*)$/.exec(part);
-  if (branch?.[1] !== undefined && branch[2] !== undefined && isTicketSeed(branch[2])) {
+  if (branch?.[1] !== undefined && branch[2] !== undefined && isReplayIdSeed(branch[2])) {
     branches.push({ tick: Number(branch[1]), seed: branch[2] });
     return true;
   }
@@ -225,7 +225,7 @@ export const NUMBER_OVERRIDES: ReadonlyMap<
   ['keys', { min: 1, max: 3 }],
 ]);
 
-function invalidReplayId(problem: string, hint: string): ReadTicket {
+function invalidReplayId(problem: string, hint: string): ReplayIdRead {
   return { ok: false, problem, hint };
 }
 

@@ -88,10 +88,10 @@ function neverWrittenClause(
     return clause('compacted', [id], { key, index: core.snapshot?.index ?? 0 });
   if (key === null) return clause('no-effect', [id]);
   const keys = [...new Set(writes.flatMap((entry) => keyOf(entry) ?? []))];
-  const twin = keys.find((each) => each.toLowerCase() === key.toLowerCase());
-  return twin === undefined
+  const similar = keys.find((each) => each.toLowerCase() === key.toLowerCase());
+  return similar === undefined
     ? clause('unwritten', [id], { key, keys })
-    : clause('other-case', [], { key, twin });
+    : clause('other-case', [], { key, similar });
 }
 
 /** Explains which logs hold a command, or why no log does. `command` is in the form that reports print. */

@@ -370,8 +370,8 @@ const REQUEST_CLAUSE_TEXTS = {
   compacted: ([node]: NodeNames, { key, index }: { key: string | null; index: number }) =>
     `${node} has applied no ${key === null ? 'command with an effect' : `write of ${key}`} after its snapshot up to entry ${index}`,
   'no-effect': ([node]: NodeNames) => `no command has taken effect at ${node} yet`,
-  'other-case': (_: NodeNames, { key, twin }: { key: string; twin: string }) =>
-    `there is a key ${twin}, but none called ${key}, because case matters in keys`,
+  'other-case': (_: NodeNames, { key, similar }: { key: string; similar: string }) =>
+    `there is a key ${similar}, but none called ${key}, because case matters in keys`,
   unwritten: ([node]: NodeNames, { key, keys }: { key: string; keys: readonly string[] }) =>
     keys.length === 0
       ? `no key has been written at ${node} yet`

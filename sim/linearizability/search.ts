@@ -92,7 +92,7 @@ class Search {
   /**
    * For each unknown operation, the offset of the one that must be taken before it. -1 for none.
    */
-  private readonly twinBefore: Int32Array;
+  private readonly equalBefore: Int32Array;
   /** The number of settled operations that are not ordered yet. */
   private remaining: number;
   private hasSkipped = false;
@@ -137,7 +137,7 @@ class Search {
       lastWord: -1,
       hash: 0,
     };
-    this.twinBefore = previousWithSameEffect(unknown, model.effects);
+    this.equalBefore = previousWithSameEffect(unknown, model.effects);
     this.taken = new Int32Array(operations.length);
     this.stateBefore = new Int32Array(operations.length);
     this.lastWordBefore = new Int32Array(operations.length);
@@ -252,8 +252,8 @@ class Search {
     if (isBitSet(linearized.unknownBits, offset)) return false;
     // An unknown operation must follow earlier ones with the same effect (rule 3), must not hide the previous
     // unknown one (rule 4), and must change the state (rule 2).
-    const twin = this.twinBefore[offset];
-    if (twin >= 0 && !isBitSet(linearized.unknownBits, twin)) return false;
+    const equal = this.equalBefore[offset];
+    if (equal >= 0 && !isBitSet(linearized.unknownBits, equal)) return false;
     const position = list.unknown[offset];
     if (this.afterUnknown === 1 && model.hides(this.state, position)) return false;
     const state = model.step(this.state, position);

@@ -12,7 +12,7 @@ import { grouped } from '../common/text/grouped.ts';
 import { type Reason, reasonText } from '../explain/index.ts';
 import { clearFaults } from '../faults/clear-faults.ts';
 import type { World } from '../world.ts';
-import { builtInClusterWithSameTiming } from './built-in-twin.ts';
+import { builtInClusterWithSameTiming } from './reference-cluster.ts';
 import type { Trial } from './exemption-trials.ts';
 import {
   type Attempt,
@@ -243,15 +243,15 @@ export class Convergence {
 
   private compareWithBuiltIn(): void {
     const { world } = this;
-    const twin =
+    const reference =
       this.isFinal && world.raft.library !== undefined
         ? builtInClusterWithSameTiming(world)
         : undefined;
-    if (twin === undefined || new Convergence(twin).finish() !== 'converged') return;
+    if (reference === undefined || new Convergence(reference).finish() !== 'converged') return;
     const ticks = world.now - this.startedAt;
     // If the built-in Raft needs nearly as long, the difference may be luck.
-    if (2 * twin.now > ticks) return;
-    const trial = `with the same delays and timeouts, a new cluster of the built-in Raft commits a write within ${grouped(twin.now)} ticks`;
+    if (2 * reference.now > ticks) return;
+    const trial = `with the same delays and timeouts, a new cluster of the built-in Raft commits a write within ${grouped(reference.now)} ticks`;
     world.checks.rules.stalledByDelays(this.missing(), ticks, trial);
   }
 

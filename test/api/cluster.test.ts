@@ -345,10 +345,10 @@ describe('a cluster', () => {
     const fork = cluster.fork();
     fork.crash(0);
     expect([cluster.node(0).isUp, fork.node(0).isUp]).toEqual([true, false]);
-    const twin = cluster.fork();
+    const copy = cluster.fork();
     cluster.tick(50);
-    twin.tick(50);
-    expect(twin.hash).toBe(cluster.hash);
+    copy.tick(50);
+    expect(copy.hash).toBe(cluster.hash);
   });
 });
 

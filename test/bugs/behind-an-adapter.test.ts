@@ -7,7 +7,7 @@ import { plantInCore } from '../../tools/detection/planting/index.ts';
 import { falseSentences } from '../explanations/planted-runs.ts';
 import { coreAdapter } from '../protocol/core-adapter.ts';
 import { slow } from '../setup/tier.ts';
-import { bugIds, cleanTwin, runText, scenarioOf } from './planted.ts';
+import { bugIds, withoutExpectation, runText, scenarioOf } from './planted.ts';
 import { bugs, leftOut } from './protocol-bugs.ts';
 import { sampleOf, sweep } from '../setup/sweep.ts';
 
@@ -25,7 +25,7 @@ const toPlant = sampleOf(bugs, sweep(Math.ceil(bugs.length / 6), 3, 'long'));
 slow.test.each(toPlant)(
   'the planted bug $id is also found behind an adapter, unless it is listed as missed',
   async (bug) => {
-    const text = cleanTwin(scenarioOf(bug.id));
+    const text = withoutExpectation(scenarioOf(bug.id));
     const { seed } = runText(engine, text);
     const clean = runText(engine, text, { raft: coreAdapter(undefined, seed) });
     expect([clean.verdict, clean.failure?.message]).toEqual(['passed', undefined]);

@@ -11,7 +11,7 @@ import {
   type PlantedEngine,
 } from '../../tools/detection/planting/index.ts';
 import { sampleOf } from '../setup/sweep.ts';
-import { BUGS, bugIds, cleanTwin, runText, scenarioOf, without } from './planted.ts';
+import { BUGS, bugIds, withoutExpectation, runText, scenarioOf, without } from './planted.ts';
 
 const clean = await loadCleanEngine();
 
@@ -19,7 +19,8 @@ const clean = await loadCleanEngine();
 function rulesOf(planted: PlantedEngine, text: string): string[] {
   const known: Finding[] = [];
   for (;;) {
-    const finding = runText(planted, cleanTwin(text), { lenient: true, known }).failure?.finding;
+    const finding = runText(planted, withoutExpectation(text), { lenient: true, known }).failure
+      ?.finding;
     if (finding === undefined || known.some((one) => isDeepStrictEqual(one, finding)))
       return known.map(({ property, rule }) => `${property}/${rule}`);
     known.push(finding);
@@ -36,7 +37,7 @@ it.each(sampleOf(bugIds, Math.ceil(bugIds.length / 10)))(
       if (shorter === undefined) continue;
       const isFound = runText(planted, shorter, { lenient: true }).verdict === 'passed';
       // If the clean core fails as well, the scenario shows nothing about the bug.
-      const shows = isFound && runText(clean, cleanTwin(shorter)).verdict === 'passed';
+      const shows = isFound && runText(clean, withoutExpectation(shorter)).verdict === 'passed';
       // A line may serve only the harm that follows from a broken rule.
       const isAll = shows && isDeepStrictEqual(rulesOf(planted, shorter), rulesOf(planted, text));
       expect(isAll, shorter).toBe(false);

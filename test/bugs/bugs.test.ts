@@ -13,7 +13,7 @@ import * as dsl from '../../dsl/index.ts';
 import * as fuzz from '../../fuzz/index.ts';
 import { findProperty } from '../../sim/index.ts';
 import { falseSentences } from '../explanations/planted-runs.ts';
-import { BUGS, bugIds, cleanTwin, runText, scenarioOf } from './planted.ts';
+import { BUGS, bugIds, withoutExpectation, runText, scenarioOf } from './planted.ts';
 import { sampleOf } from '../setup/sweep.ts';
 import { slow } from '../setup/tier.ts';
 
@@ -42,13 +42,13 @@ describe.each(bugIds)('the planted bug %s', (id) => {
         const result = runText(planted, text, { lenient: true });
         const lost = `lost ${id}: with the bug, ${scenario} must violate ${bug.property}\n${again}\n`;
         expect([result.verdict, result.failure?.message], lost).toEqual(['passed', undefined]);
-        expect(falseSentences(planted, cleanTwin(text))).toEqual([]);
+        expect(falseSentences(planted, withoutExpectation(text))).toEqual([]);
       },
     );
 
   if (toPlant.includes(id))
     it('is needed for the failure: its scenario passes on the unmodified Raft', () => {
-      const result = runText(clean, cleanTwin(text));
+      const result = runText(clean, withoutExpectation(text));
       const lost = `lost ${id}: without the bug, ${scenario} must violate nothing\n${again}\n`;
       expect([result.verdict, result.failure?.message], lost).toEqual(['passed', undefined]);
     });

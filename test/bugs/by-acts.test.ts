@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { loadBug, plantBug } from '../../tools/detection/planting/index.ts';
 import { sweep } from '../setup/sweep.ts';
-import { BUGS, bugIds, cleanTwin, runText, scenarioOf } from './planted.ts';
+import { BUGS, bugIds, withoutExpectation, runText, scenarioOf } from './planted.ts';
 
 /**
  * Bugs that only warn, each with its rule. Their scenarios end before anything unsafe happens, or
@@ -58,7 +58,7 @@ const third = bugs.filter((_, at) => at % 3 === 1);
 test.each(sweep(sweep(bugs, third), bugs.slice(0, 1), 'long'))(
   'under `--fail-on act`, the planted bug $id fails its scenario, or gives its listed warning',
   async (bug) => {
-    const text = cleanTwin(scenarioOf(bug.id));
+    const text = withoutExpectation(scenarioOf(bug.id));
     const engine = await plantBug(bug);
     const { verdict, warnings = [] } = runText(engine, text, { failOn: 'act', lenient: true });
     if (bug.id in ONLY_WARN)

@@ -3,7 +3,7 @@
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { loadBug, plantBug } from '../../tools/detection/planting/index.ts';
-import { BUGS, cleanTwin, runText, scenarioOf } from './planted.ts';
+import { BUGS, withoutExpectation, runText, scenarioOf } from './planted.ts';
 import { sampleOf } from '../setup/sweep.ts';
 
 const FINDINGS = {
@@ -46,7 +46,10 @@ it.each(sampleOf(Object.entries(FINDINGS), 2, 'long'))(
   async (id, expected) => {
     const planted = await plantBug(loadBug(join(BUGS, id)));
     const find = (disabled: string[]) => {
-      const { failure } = runText(planted, cleanTwin(scenarioOf(id)), { lenient: true, disabled });
+      const { failure } = runText(planted, withoutExpectation(scenarioOf(id)), {
+        lenient: true,
+        disabled,
+      });
       return failure!.finding!;
     };
     const textOf = ({ rule, facts }: ReturnType<typeof find>) => `${rule}: ${facts.join(' ')}`;

@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { loadBug, plantBug } from '../../tools/detection/planting/index.ts';
 import { PROPERTIES, type PropertyId } from '../../sim/index.ts';
 import { slow } from '../setup/tier.ts';
-import { BUGS, cleanTwin, runText, scenarioOf } from './planted.ts';
+import { BUGS, withoutExpectation, runText, scenarioOf } from './planted.ts';
 import { sampleOf } from '../setup/sweep.ts';
 
 /** For each invariant except assertions, a bug that no other one detects. */
@@ -50,14 +50,14 @@ describe('invariants', () => {
     '%s detects %s, which is missed without it',
     async (property, id) => {
       const planted = await plantBug(loadBug(join(BUGS, id)));
-      const twin = cleanTwin(scenarioOf(id));
-      const seen = runText(planted, twin, { lenient: true });
+      const text = withoutExpectation(scenarioOf(id));
+      const seen = runText(planted, text, { lenient: true });
       const broken = property === 'convergence' ? 'stalled' : 'violated';
       expect([seen.verdict, seen.failure?.property?.name.toLowerCase()]).toEqual([
         broken,
         PROPERTIES.find((candidate) => candidate.id === property)?.name,
       ]);
-      const escaped = runText(planted, twin, { lenient: true, disabled: [property] });
+      const escaped = runText(planted, text, { lenient: true, disabled: [property] });
       // The state machine cannot parse a damaged snapshot, which says nothing about the cause.
       const end =
         property === 'snapshot-integrity'
@@ -70,7 +70,7 @@ describe('invariants', () => {
   slow.it('a wrong answer is reported at the line that sent the request', async () => {
     const id = 'leader-local-read-no-quorum';
     const planted = await plantBug(loadBug(join(BUGS, id)));
-    const { failure } = runText(planted, cleanTwin(scenarioOf(id)), {
+    const { failure } = runText(planted, withoutExpectation(scenarioOf(id)), {
       lenient: true,
       disabled: ['confirmed-reads'],
     });

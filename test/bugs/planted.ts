@@ -19,7 +19,7 @@ export function scenarioOf(id: string): string {
 const isExpectation = (line: string): boolean => /^\s*expect violation/.test(line);
 
 /** The same text without the expected violation. It must pass on a clean core. */
-export function cleanTwin(text: string): string {
+export function withoutExpectation(text: string): string {
   return text
     .split('\n')
     .filter((line) => !isExpectation(line))

@@ -8,7 +8,7 @@ import { EMPTY_TOTALS, sumTotals } from '../../apps/cli/session/totals.ts';
 import type { TestOutcome } from '../../apps/cli/report/reporter.ts';
 import { ResultTotals } from '../../apps/cli/run/tally.ts';
 import type { TestResult } from '../../dsl/index.ts';
-import { campaign } from '../cli/fuzz/local-workers.ts';
+import { fuzzSession } from '../cli/fuzz/local-workers.ts';
 import { merge, shards } from '../cli/shards/sharded.ts';
 import { folderWith, hostIn, whitewater } from '../cli/surroundings.ts';
 import { slow } from '../setup/tier.ts';
@@ -102,13 +102,13 @@ slow.it.each([
 const FUZZ = { runs: 6, ticks: '60' };
 
 it('`fuzz --coverage` lists every rule', async () => {
-  const done = await campaign(hostIn(folderWith({})), { runs: 1, ticks: '10', coverage: true });
+  const done = await fuzzSession(hostIn(folderWith({})), { runs: 1, ticks: '10', coverage: true });
   expect(codesIn(done).size).toBe(RULES.length);
 });
 
 slow.it('merged shards have the same rule coverage as one unsharded fuzz session', async () => {
   const folder = folderWith({});
-  const { rules } = summaryIn(await campaign(hostIn(folder), { ...FUZZ, json: true }));
+  const { rules } = summaryIn(await fuzzSession(hostIn(folder), { ...FUZZ, json: true }));
   expect(having(rules, 'waived')).not.toEqual([]);
   const merged = await merge(folder, await shards(folder, 2, FUZZ), { json: true });
   expect(summaryIn(merged).rules).toEqual(rules);

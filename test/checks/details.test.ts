@@ -13,7 +13,7 @@ import { stallDetails } from '../../sim/liveness/stall-facts.ts';
 import { RecentTraffic } from '../../sim/liveness/traffic.ts';
 import { Before } from '../../sim/server/before.ts';
 import { loadBug, plantBug } from '../../tools/detection/planting/index.ts';
-import { cleanTwin, runText, scenarioOf } from '../bugs/planted.ts';
+import { withoutExpectation, runText, scenarioOf } from '../bugs/planted.ts';
 import { long } from '../setup/tier.ts';
 import { assumes } from './bugs.ts';
 import { outcomeOf, runCase } from './case.ts';
@@ -282,7 +282,9 @@ long.test.each([
   ['lease-without-vote-stickiness', undefined, EARLY_ELECTION],
 ])('the stale read of the bug %s has the details %j', async (id, details, text) => {
   const engine = await plantBug(loadBug(`fixtures/bugs/${id}`));
-  const { failure } = runText(engine, text ?? cleanTwin(scenarioOf(id)), { failOn: 'outcome' });
+  const { failure } = runText(engine, text ?? withoutExpectation(scenarioOf(id)), {
+    failOn: 'outcome',
+  });
   expect(failure?.finding?.facts, failure?.message).toEqual([
     'by-lease',
     'quorum-answered',
@@ -299,7 +301,7 @@ long.test.each([
   ['higher-term-restarts-timer', 'rival-has-shorter-timeout'],
 ])('the failure that the planted bug %s causes has the detail %s', async (id, detail) => {
   const engine = await plantBug(loadBug(`fixtures/bugs/${id}`));
-  const { failure } = runText(engine, cleanTwin(scenarioOf(id)));
+  const { failure } = runText(engine, withoutExpectation(scenarioOf(id)));
   expect(failure?.finding).toMatchObject({ details: expect.arrayContaining([detail]) as unknown });
 });
 

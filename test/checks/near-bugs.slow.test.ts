@@ -10,7 +10,7 @@ describe.each(Object.entries(NEAR_BUGS))(
   'a scenario at the edge of the exemption %s',
   (id, bug) => {
     it('passes on the Raft without the planted bug', async () => {
-      for (const result of await runTrial(bug.twin)) expect(outcomeOf(result)).toBe('passed');
+      for (const result of await runTrial(bug.legal)) expect(outcomeOf(result)).toBe('passed');
     });
 
     it(`fails a Raft that ${bug.mistake}`, async () => {

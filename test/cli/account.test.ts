@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { REPORTER_NAMES } from '../../apps/cli/common/run-options.ts';
 import { loadEngine } from '../../apps/engine/load.ts';
 import { slow } from '../setup/tier.ts';
-import { campaign, localSetup } from './fuzz/local-workers.ts';
+import { fuzzSession, localSetup } from './fuzz/local-workers.ts';
 import { folderWith, hostIn, whitewater } from './surroundings.ts';
 import { linesWith } from '../excerpts.ts';
 
@@ -46,7 +46,7 @@ slow.test.each(REPORTER_NAMES)(
     const adapter = `"${process.execPath}" "${host.folder}/refuses.mjs"`;
     const setup = { ...localSetup(undefined, true), loadEngine };
     await expect(
-      campaign(host, { adapter, runs: 5, reporter }, setup),
+      fuzzSession(host, { adapter, runs: 5, reporter }, setup),
     ).rejects.toThrowErrorMatchingInlineSnapshot(
       `[UsageError: every run was skipped or ended at its start, so nothing was tested]`,
     );

@@ -9,7 +9,7 @@ import { AdapterFailure } from '../../sim/protocol/index.ts';
 import { AdapterProcess } from '../../apps/system/adapter/process.ts';
 import { crashMessageIn } from '../../apps/system/adapter/standard-error.ts';
 import { loadEngine } from '../../apps/engine/load.ts';
-import { campaign, localSetup } from './fuzz/local-workers.ts';
+import { fuzzSession, localSetup } from './fuzz/local-workers.ts';
 import { folderWith, hostIn, whitewater } from './surroundings.ts';
 import { full } from '../setup/tier.ts';
 import { lastLines, linesWith } from '../excerpts.ts';
@@ -163,10 +163,10 @@ full.test('run gives up on an adapter that loops', async () => {
   `);
 });
 
-full.test('so does a campaign', async () => {
+full.test('so does a session', async () => {
   const { folder, adapter } = project('', 'loop');
   const setup = { ...localSetup(undefined, true), loadEngine };
-  const { out, err, status } = await campaign(
+  const { out, err, status } = await fuzzSession(
     hostIn(folder),
     { adapter, adapterTimeout: 0.05, jobs: 1, nodes: '1' },
     setup,

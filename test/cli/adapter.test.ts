@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { createCluster } from '../../api/index.ts';
 import { parseFile } from '../../dsl/index.ts';
-import { ticketOf } from '../../fuzz/index.ts';
+import { formatReplayId } from '../../fuzz/index.ts';
 import { runFile, startAdapter } from '../../integrations/node/index.ts';
 import { CORE } from '../../sim/index.ts';
 import { runCommandLine } from '../../apps/cli/program.ts';
@@ -100,7 +100,7 @@ slow.test('an adapter that does not work is a mistake in the command', async () 
   `);
 });
 
-slow.test('a ticket records the implementation, and another one causes a warning', async () => {
+slow.test('a replay id records the implementation, and another one causes a warning', async () => {
   const ticket = '0.5.0:clients:1:ticks=5:on=still-raft-1.1';
   const refused = await whitewater(folderWith({}), ['replay', `${ticket}:0000`]);
   expect(refused.err).toMatchInlineSnapshot(`
@@ -109,7 +109,7 @@ slow.test('a ticket records the implementation, and another one causes a warning
     "
   `);
   const spec = { seed: '1', profile: 'clients', overrides: { ticks: 5 }, edition: '0.5' } as const;
-  const made = ticketOf('0.5.0', spec, 'still raft 1.1');
+  const made = formatReplayId('0.5.0', spec, 'still raft 1.1');
   expect(made).toContain(`${ticket}:`);
   expect((await tested(['replay', made, '--no-cause'])).err).toMatchInlineSnapshot(`
     "warning: this replay id was made with still-raft-1.1, and this is still-raft-1.2: the run and its hash may differ

@@ -2,7 +2,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { runCommandLine } from '../../apps/cli/program.ts';
-import { ticketOf } from '../../fuzz/index.ts';
+import { formatReplayId } from '../../fuzz/index.ts';
 import type { CommandOutput } from '../../apps/system/common/host.ts';
 import { packageVersion } from '../../apps/system/common/version.ts';
 import { type CapturedHost, folderWith, hostIn } from './surroundings.ts';
@@ -185,9 +185,9 @@ describe('whitewater diagram', () => {
     },
   );
 
-  test('a ticket can be drawn, and a damaged one is refused with a reason', async () => {
+  test('a replay id can be drawn, and a damaged one is refused with a reason', async () => {
     const spec = { seed: '1.7', profile: 'clients', overrides: { ticks: 60 } } as const;
-    const ticket = ticketOf(packageVersion(), spec);
+    const ticket = formatReplayId(packageVersion(), spec);
     const { status, out } = await draw({}, [ticket, '--to', '40']);
     expect(status).toBe(0);
     expect(linesWith(out, '◆')).toMatchInlineSnapshot(`
@@ -200,7 +200,7 @@ describe('whitewater diagram', () => {
               ┆      ┆      ┆      ┆      ┆      ┆      │      ◆      │    n1 becomes leader in term 1"
     `);
     expect((await draw({}, [`${ticket}0`])).err).toMatch(/replay id/);
-    expect((await draw({}, [ticketOf('0.0.9', spec)])).err).toMatchInlineSnapshot(`
+    expect((await draw({}, [formatReplayId('0.0.9', spec)])).err).toMatchInlineSnapshot(`
       "whitewater: this replay id is from version 0.0.9, whose random runs <version> cannot repeat
       hint: run it with version 0.0.9
       its recorded run still works: whitewater run FILE.plan.raft

@@ -8,7 +8,7 @@ import { loadEngine } from '../../apps/engine/load.ts';
 import { withStatementChecksum } from '../../apps/system/files/seal.ts';
 import { prepareRunForPage } from '../../apps/system/page/carry.ts';
 import { runTest } from '../../dsl/index.ts';
-import { RandomRun, readTicket, ticketOf } from '../../fuzz/index.ts';
+import { RandomRun, readReplayId, formatReplayId } from '../../fuzz/index.ts';
 import { replayOf } from '../../sim/view/index.ts';
 import { long, slow } from '../setup/tier.ts';
 import { withoutThreads } from './fuzz/local-workers.ts';
@@ -103,14 +103,14 @@ test('an option overrides a line, and that the adapter; a failure saved without 
 
 test('a replay id records both, and means convention without them', () => {
   const spec = { seed: '1', profile: 'clients', overrides: { ticks: 5, nodes: 1 } } as const;
-  expect(ticketOf('0.5.0', { ...spec, failOn: 'convention', waive: [] })).toBe(
-    ticketOf('0.5.0', spec),
+  expect(formatReplayId('0.5.0', { ...spec, failOn: 'convention', waive: [] })).toBe(
+    formatReplayId('0.5.0', spec),
   );
   const run = new RandomRun(spec, { raft: oddLibrary('hides-vote', NEW), waive: ['two-votes'] });
-  expect(readTicket(ticketOf('0.7.0', run.spec, 'odd'))).toMatchObject({
+  expect(readReplayId(formatReplayId('0.7.0', run.spec, 'odd'))).toMatchObject({
     spec: { failOn: 'act', waive: ['two-votes'] },
   });
-  expect(readTicket(ticketOf('0.6.0', spec, 'odd'))).toMatchObject({
+  expect(readReplayId(formatReplayId('0.6.0', spec, 'odd'))).toMatchObject({
     spec: { failOn: 'convention' },
   });
 });

@@ -37,7 +37,7 @@ describe.each(ENCODINGS)('in %s', (_, encode) => {
   });
 });
 
-long.test('a campaign goes on from a progress file in UTF-16', async () => {
+long.test('a session goes on from a progress file in UTF-16', async () => {
   const { name, text } = await newProgress();
   expect((await fuzz(folderWith({ [name]: little(text) }), { runs: 32 })).status).toBe(0);
 });

@@ -109,7 +109,7 @@ test.each([
   const context = {
     host: hostIn(folder),
     options: { range: { from: 0 } },
-    examiner: { reach: { situations: [] } },
+    bugChecker: { reach: { situations: [] } },
   } as unknown as SessionContext;
   writeSessionOverview('pages', summary, { reports: [], saved: [] }, context);
   expect(titleIn(read(folder))).toEqual(['passed', '10 runs passed']);

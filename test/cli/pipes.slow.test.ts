@@ -61,7 +61,7 @@ describe.each(['with', 'without'])('%s mkfifo', (way) => {
   });
 });
 
-long.test('the threads of a campaign make the same runs without mkfifo', async () => {
+long.test('the threads of a session make the same runs without mkfifo', async () => {
   const adapter = `"${process.execPath}" "${join(process.cwd(), 'adapters/javascript/main.mjs')}"`;
   const words = [
     ...'fuzz --runs 1 --ticks 10 --nodes 2 --jobs 1 --json --adapter'.split(' '),

@@ -7,7 +7,7 @@ import { splitCommandIntoWords } from '../../apps/system/adapter/command.ts';
 import { ADAPTER_LAUNCHER } from '../../apps/engine/load.ts';
 import { PROJECT_FILE_NAME } from '../../apps/system/files/users-work.ts';
 import { defaultEditionForFile } from '../../apps/system/project/project-search.ts';
-import { ticketOf } from '../../fuzz/index.ts';
+import { formatReplayId } from '../../fuzz/index.ts';
 import { runScenario } from '../../index.ts';
 import { NEWEST_EDITION } from '../../sim/index.ts';
 import { slow } from '../setup/tier.ts';
@@ -99,7 +99,7 @@ describe('the edition', () => {
     const folder = project('0.6');
     const shape = '--ticks 20 --built-in --json';
     const last = async (at: string, line: string) => objectsOf(await typed(at, line)).at(-1);
-    const id = ticketOf('0.5.0', {
+    const id = formatReplayId('0.5.0', {
       profile: 'clients',
       seed: '1.0',
       overrides: { ticks: 20 },

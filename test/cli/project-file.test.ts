@@ -8,7 +8,7 @@ import { ADAPTER_LAUNCHER } from '../../apps/engine/load.ts';
 import { withStatementChecksum } from '../../apps/system/files/seal.ts';
 import { readProjectFile } from '../../apps/system/project/project-file.ts';
 import { PROJECT_FILE_NAME } from '../../apps/system/files/users-work.ts';
-import { ticketOf } from '../../fuzz/index.ts';
+import { formatReplayId } from '../../fuzz/index.ts';
 import { slow } from '../setup/tier.ts';
 import { withoutThreads } from './fuzz/local-workers.ts';
 import { objectsOf, useOddLibrary } from './odd-library.ts';
@@ -128,8 +128,8 @@ describe('the Raft that runs', () => {
   test.each([
     ['run vote.raft --built-in', BUILT_IN],
     ['run vote.raft --adapter ./other --no-cause', 'odd 1'],
-    [`replay ${ticketOf('0.5.0', spec)}`, BUILT_IN],
-    [`replay ${ticketOf('0.5.0', spec, 'odd 1')} --anyway`, BUILT_IN],
+    [`replay ${formatReplayId('0.5.0', spec)}`, BUILT_IN],
+    [`replay ${formatReplayId('0.5.0', spec, 'odd 1')} --anyway`, BUILT_IN],
   ])('`%s` ignores the whole file', async (line, raft) => {
     useOddLibrary('hides-vote', ODD);
     expect(await raftOf(project('not even JSON'), line)).toBe(raft);
@@ -163,7 +163,7 @@ describe('the Raft that runs', () => {
 
   test('a library’s replay id runs on the project’s adapter', async () => {
     useOddLibrary('hides-vote', ODD);
-    const line = `replay ${ticketOf('0.5.0', spec, 'odd 1')} --no-cause`;
+    const line = `replay ${formatReplayId('0.5.0', spec, 'odd 1')} --no-cause`;
     expect(await raftOf(project(), line)).toBe('odd 1');
     expect(vi.mocked(ADAPTER_LAUNCHER).open.mock.calls[0][0].adapter).toBe('./odd');
   });
@@ -188,7 +188,11 @@ describe('printed commands', () => {
   );
 
   test('ask for the built-in Raft after one of its replay ids', async () => {
-    const id = ticketOf('0.5.0', { profile: 'clients', seed: '1.0', overrides: { ticks: 20 } });
+    const id = formatReplayId('0.5.0', {
+      profile: 'clients',
+      seed: '1.0',
+      overrides: { ticks: 20 },
+    });
     const words = ['replay', id, '--save', 'a.raft'];
     expect((await whitewater(project(), words)).out).toContain(' run a.raft --built-in\n');
     expect((await whitewater(folderWith({}), words)).out).toContain(' run a.raft\n');

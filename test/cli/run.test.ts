@@ -214,7 +214,7 @@ describe('a comparison of two runs', () => {
 });
 
 describe('reports for programs', () => {
-  test('JSON has a line for each test, with a ticket, and a summary', async () => {
+  test('JSON has a line for each test, with a replay id, and a summary', async () => {
     const { out } = await run({ 'a.raft': TWO }, secondFails, { json: true });
     const [first, second, summary] = objects(out);
     expect(first).toEqual({

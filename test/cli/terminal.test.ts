@@ -5,7 +5,7 @@ import { stripVTControlCharacters } from 'node:util';
 import { expect, test } from 'vitest';
 import { runCommandLine } from '../../apps/cli/program.ts';
 import type { CommandOutput } from '../../apps/system/common/host.ts';
-import { campaign } from './fuzz/local-workers.ts';
+import { fuzzSession } from './fuzz/local-workers.ts';
 import { type CapturedHost, folderWith, hostIn } from './surroundings.ts';
 import { sampleOf, sweep } from '../setup/sweep.ts';
 import { full, slow } from '../setup/tier.ts';
@@ -49,7 +49,7 @@ client 1 reads "${FORGED}" expecting "${FORGED}"
   'garbage\n✓forged.jsonl': 'nonsense\n',
 };
 const BUG = resolve('fixtures/bugs/quorum-too-small');
-const TICKET = '0.1.0:clients:1.7:';
+const REPLAY_ID = '0.1.0:clients:1.7:';
 
 /** Command lines to run in a folder with the files. */
 const COMMANDS: readonly (readonly string[])[] = [
@@ -70,7 +70,7 @@ const COMMANDS: readonly (readonly string[])[] = [
   ['diagram', 'some/long/folder/election.raft:9'],
   ['diagram', 'some/long/folder/election.raft'],
   ['shrink', 'some/long/folder/election.raft:1', '--runs', '3'],
-  ['replay', TICKET],
+  ['replay', REPLAY_ID],
   ['help'],
   ...['run', 'check', 'fmt', 'history', 'fuzz', 'replay', 'shrink', 'diagram', 'repl'].map(
     (name) => ['help', name],
@@ -122,7 +122,7 @@ slow.describe('colour does not change the text, and names cannot add lines', () 
 
   full.test('fuzz', () => {
     return expectSameInColour((host) =>
-      campaign(host, { runs: 4, ticks: '60', bug: BUG, shrink: false }),
+      fuzzSession(host, { runs: 4, ticks: '60', bug: BUG, shrink: false }),
     );
   });
 });

@@ -23,12 +23,12 @@ import { openOutputStream } from '../../apps/system/files/stream.ts';
 import { whyFileMustBeKept } from '../../apps/system/files/users-work.ts';
 import { packageRoot, packageVersion } from '../../apps/system/common/version.ts';
 import { shellQuoted } from '../../sim/view/index.ts';
-import { ticketOf } from '../../fuzz/index.ts';
+import { formatReplayId } from '../../fuzz/index.ts';
 import { CAN_LINK, IS_WINDOWS } from '../platform.ts';
 import { runProcess, startWriting } from './built-command.ts';
 import { folderWith, hostIn, whitewater } from './surroundings.ts';
 
-const REPLAY_ID = ticketOf(packageVersion(), {
+const REPLAY_ID = formatReplayId(packageVersion(), {
   seed: '1.7',
   profile: 'clients',
   overrides: { ticks: 20 },

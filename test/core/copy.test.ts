@@ -1,14 +1,14 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { copyNode, type Node, ROLE_KINDS } from '../../core/index.ts';
-import { stormOfMembers } from '../sim/member-storm.ts';
-import { runStorm } from '../sim/storm.ts';
+import { runWithChanges } from '../sim/random-members.ts';
+import { runWithFaults } from '../sim/random-faults.ts';
 import { slow } from '../setup/tier.ts';
 import { plainState } from './driver.ts';
 
 /** Nodes from random runs, in every role, with all kinds of logs, votes, snapshots and timers. */
 function randomNodes(seed: number, ticks: number): Node[] {
-  const worlds = [runStorm(`copy-${seed}`, ticks), stormOfMembers(`copy-${seed}`, ticks)];
+  const worlds = [runWithFaults(`copy-${seed}`, ticks), runWithChanges(`copy-${seed}`, ticks)];
   return worlds.flatMap(({ nodes }) => nodes.flatMap(({ core }) => (core === null ? [] : [core])));
 }
 

@@ -5,14 +5,14 @@ import { describe, expect, it } from 'vitest';
 import { TestRun } from '../../dsl/index.ts';
 import { parse, run, runWithBrokenTimers } from './helpers.ts';
 
-const STORM = 'cluster of 5\nset 0.leaderTimeout to 0\ntick 9\nlose 30%\ncrash 4\nclient foo\n';
+const FAULTS = 'cluster of 5\nset 0.leaderTimeout to 0\ntick 9\nlose 30%\ncrash 4\nclient foo\n';
 
 describe('`check … recover alone` on a quorum that recovers', () => {
   it('passes without changing the tick or the hash', () => {
     const checked = run(
-      `${STORM}check {1 2 3} recover alone\ntick 90\ncheck {0 2 4} recover alone\n`,
+      `${FAULTS}check {1 2 3} recover alone\ntick 90\ncheck {0 2 4} recover alone\n`,
     );
-    const plain = run(`${STORM}tick 90\n`);
+    const plain = run(`${FAULTS}tick 90\n`);
     expect([checked.verdict, checked.ticks, checked.hash]).toEqual([
       'passed',
       plain.ticks,
@@ -22,12 +22,12 @@ describe('`check … recover alone` on a quorum that recovers', () => {
   });
 
   it('also works in the middle of a tick', () => {
-    const { verdict } = run(`${STORM}when 1.applied is 2: check {1 2 3} recover alone\ntick 90\n`);
+    const { verdict } = run(`${FAULTS}when 1.applied is 2: check {1 2 3} recover alone\ntick 90\n`);
     expect(verdict).toBe('passed');
   });
 
   it('has the same result in a copy of the run', () => {
-    const [test] = parse(`${STORM}tick 30\ncheck {1 2 3} recover alone\ntick 30\n`).tests;
+    const [test] = parse(`${FAULTS}tick 30\ncheck {1 2 3} recover alone\ntick 30\n`).tests;
     const original = new TestRun(test);
     original.advance(25);
     const copy = original.copy();

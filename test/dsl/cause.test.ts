@@ -15,7 +15,7 @@ import {
 } from '../../dsl/index.ts';
 import { createRandomPort } from '../../fuzz/index.ts';
 import { loadBug, plantBug } from '../../tools/detection/planting/index.ts';
-import { BUGS, cleanTwin, scenarioOf } from '../bugs/planted.ts';
+import { BUGS, withoutExpectation, scenarioOf } from '../bugs/planted.ts';
 import { parse, run } from './helpers.ts';
 import { sampleOf } from '../setup/sweep.ts';
 import { slow } from '../setup/tier.ts';
@@ -125,8 +125,8 @@ test('the cause of a failure in `run random` names the generated statements that
 slow.describe('with a planted bug', () => {
   const plantedCause = async (id: string): Promise<Cause | undefined> => {
     const engine = await plantBug(loadBug(join(BUGS, id)));
-    const [item] = parse(cleanTwin(scenarioOf(id))).tests;
-    const runner = new engine.Runner({ twin: { TestRun } });
+    const [item] = parse(withoutExpectation(scenarioOf(id))).tests;
+    const runner = new engine.Runner({ unplanted: { TestRun } });
     return finished(runner.cause(item, runner.run(item))).failure?.cause;
   };
 

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { ticketOf } from '../../fuzz/index.ts';
+import { formatReplayId } from '../../fuzz/index.ts';
 import { Adapter, connectionTo } from '../../sim/protocol/index.ts';
 import type { RaftFactory } from '../../sim/index.ts';
 import { createDesign } from '../../tools/designs/designs.ts';
@@ -125,7 +125,11 @@ slow.test(
   '`replay` of a replay id reports a timeline and a cause, whose line numbers match the saved file',
   async () => {
     const folder = folderWith({});
-    const ticket = ticketOf('0.5.0', { seed: '1.2', profile: 'network', overrides: { ticks: 40 } });
+    const ticket = formatReplayId('0.5.0', {
+      seed: '1.2',
+      profile: 'network',
+      overrides: { ticks: 40 },
+    });
     const { out } = await whitewater(folder, [
       'replay',
       ticket,

@@ -9,7 +9,7 @@ import { voteRefusalText } from '../../sim/trace/refusals.ts';
 import { reasonsOf, shortFormOf, reportTimelineOf } from '../../sim/view/index.ts';
 import { crashOutputSummary } from '../../sim/view/text/stack.ts';
 import { loadBug, plantBug } from '../../tools/detection/planting/index.ts';
-import { BUGS, cleanTwin, runText, scenarioOf } from '../bugs/planted.ts';
+import { BUGS, withoutExpectation, runText, scenarioOf } from '../bugs/planted.ts';
 import { oddLibrary } from '../cli/odd-library.ts';
 import { parse } from '../dsl/helpers.ts';
 import { answerer } from '../protocol/core-adapter.ts';
@@ -163,7 +163,7 @@ long.describe('with a planted bug', () => {
 
   test('the report of a stale read names the acknowledged write and the stale response', async () => {
     const id = 'lease-without-checkquorum';
-    const failure = await planted(id, cleanTwin(scenarioOf(id)), { failOn: 'outcome' });
+    const failure = await planted(id, withoutExpectation(scenarioOf(id)), { failOn: 'outcome' });
     expect(shortFormOf(failure)).toMatchInlineSnapshot(`
       {
         "headline": "Stale read",

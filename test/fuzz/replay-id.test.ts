@@ -3,7 +3,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { RANDOM_PROFILES } from '../../dsl/index.ts';
-import { isTicketSeed, readTicket, type RunSpec, ticketOf } from '../../fuzz/index.ts';
+import { isReplayIdSeed, readReplayId, type RunSpec, formatReplayId } from '../../fuzz/index.ts';
 import { NEWEST_EDITION } from '../../sim/index.ts';
 
 const letters = 'abcxyzABC0123456789._-'.split('');
@@ -66,15 +66,15 @@ describe('a replay id', () => {
   ])('encodes the option %s', (_, change) => {
     const usual: RunSpec = { seed: '1', profile: 'everything', overrides: {}, edition: '0.5' };
     const spec = { ...usual, ...change };
-    const read = readTicket(ticketOf('0.5.0', spec));
-    expect(ticketOf('0.5.0', spec)).not.toBe(ticketOf('0.5.0', usual));
+    const read = readReplayId(formatReplayId('0.5.0', spec));
+    expect(formatReplayId('0.5.0', spec)).not.toBe(formatReplayId('0.5.0', usual));
     expect(read.ok && read.spec).toEqual(spec);
   });
 
   it('decodes to the run and version that it was made from', () => {
     fc.assert(
       fc.property(specs, (spec) => {
-        const read = readTicket(ticketOf('0.1.0', spec));
+        const read = readReplayId(formatReplayId('0.1.0', spec));
         expect(read.ok && plain(read.spec)).toEqual(plain({ edition: NEWEST_EDITION, ...spec }));
         expect(read.ok && read.version).toBe('0.1.0');
       }),
@@ -84,12 +84,12 @@ describe('a replay id', () => {
   it('is rejected when truncated, and never decodes to the same run when mistyped', () => {
     fc.assert(
       fc.property(specs, fc.nat(), (spec, number) => {
-        const ticket = ticketOf('0.1.0', spec);
+        const ticket = formatReplayId('0.1.0', spec);
         const at = number % ticket.length;
-        expect(readTicket(ticket.slice(0, at)).ok).toBe(false);
+        expect(readReplayId(ticket.slice(0, at)).ok).toBe(false);
         const other = ticket[at] === 'q' ? 'w' : 'q';
         const wrong = `${ticket.slice(0, at)}${other}${ticket.slice(at + 1)}`;
-        const read = readTicket(wrong);
+        const read = readReplayId(wrong);
         // One character in 65,536 slips through the check, and then names another run.
         if (read.ok)
           expect(plain(read.spec)).not.toEqual(plain({ edition: NEWEST_EDITION, ...spec }));
@@ -100,7 +100,7 @@ describe('a replay id', () => {
   it.each(['', 'hello', '0.1.0:everything:4711', '0.1.0:everything:4711:0000'])(
     'is rejected with a reason if it is malformed: %j',
     (text) => {
-      const read = readTicket(text);
+      const read = readReplayId(text);
       expect(read.ok).toBe(false);
       if (!read.ok) expect(read.problem).toMatchSnapshot();
     },
@@ -108,15 +108,15 @@ describe('a replay id', () => {
 
   it('from a later version is rejected with the name of the unknown part', () => {
     const spec = { seed: '1', profile: 'tsunami', overrides: {} } as unknown as RunSpec;
-    const read = readTicket(ticketOf('9.0.0', spec));
+    const read = readReplayId(formatReplayId('9.0.0', spec));
     expect(!read.ok && read.problem).toMatchInlineSnapshot(
       `"the replay id has the profile "tsunami", which this version does not have"`,
     );
   });
 
   it('allows only short seeds of ASCII letters, digits, `.`, `_` and `-`', () => {
-    for (const seed of ['1', 'a.7', 'x_-']) expect(isTicketSeed(seed)).toBe(true);
+    for (const seed of ['1', 'a.7', 'x_-']) expect(isReplayIdSeed(seed)).toBe(true);
     for (const seed of ['', 'a:b', 'a b', 'ä', 'x'.repeat(65)])
-      expect(isTicketSeed(seed)).toBe(false);
+      expect(isReplayIdSeed(seed)).toBe(false);
   });
 });

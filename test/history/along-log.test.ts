@@ -6,7 +6,7 @@ import { SEARCH_STEPS_MAX } from '../../sim/checks/facts/clients/client-history.
 import { SeenEntries } from '../../sim/checks/facts/replication/seen-entries.ts';
 import { checkHistoryAlongLog } from '../../sim/linearizability/index.ts';
 import { storeHistory } from './store-histories.ts';
-import { hasOrder } from './twin.ts';
+import { hasOrder } from './brute-force.ts';
 
 const [SCENARIO] = parseFile(
   'a.raft',

@@ -5,7 +5,7 @@ import { checkHistoryFrom, valueFound } from '../../sim/linearizability/index.ts
 import { folderWith, whitewater } from '../cli/surroundings.ts';
 import { slow } from '../setup/tier.ts';
 import { storeHistory } from './store-histories.ts';
-import { hasOrder } from './twin.ts';
+import { hasOrder } from './brute-force.ts';
 
 /** Each operation is `F | CALL | TYPE | RETURN | ERROR`. */
 function eventsOf(operations: string[]): string[][] {

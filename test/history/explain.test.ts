@@ -7,7 +7,7 @@ import {
   windowLines,
   windowSentence,
 } from '../../sim/linearizability/index.ts';
-import { operation } from './twin.ts';
+import { operation } from './brute-force.ts';
 
 /**
  * Operations in short: process, action, start and end. Actions are `w4`, `r4` or `c4>5`, followed

@@ -15,7 +15,7 @@ import {
   WORKLOADS,
 } from '../../tools/bench/history-generator.ts';
 import { slow } from '../setup/tier.ts';
-import { hasOrder } from './twin.ts';
+import { hasOrder } from './brute-force.ts';
 import { sweep } from '../setup/sweep.ts';
 
 function historyOf(seed: string, over: Partial<HistoryShape> = {}): HistoryOperation[] {

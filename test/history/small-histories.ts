@@ -10,7 +10,7 @@ import {
 } from '../../sim/linearizability/index.ts';
 import { findWindowWithoutSearch, isViolatedNear } from '../../sim/linearizability/window.ts';
 import { storeHistory } from './store-histories.ts';
-import { hasOrder, operation } from './twin.ts';
+import { hasOrder, operation } from './brute-force.ts';
 
 const value = fc.constantFrom(null, '1', '2', '3');
 const call: fc.Arbitrary<HistoryOperation['call']> = fc.oneof(

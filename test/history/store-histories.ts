@@ -3,7 +3,7 @@
 
 import seedrandom from 'seedrandom';
 import type { HistoryCall, HistoryOperation } from '../../sim/linearizability/index.ts';
-import { applied, matches, MISSING, operation } from './twin.ts';
+import { applied, matches, MISSING, operation } from './brute-force.ts';
 
 /** Up to seven operations on one key. Each feature is absent from some histories. */
 export function storeHistory(seed: number): HistoryOperation[] {

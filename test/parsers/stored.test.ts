@@ -12,7 +12,7 @@ import {
 import { parseProgressFile } from '../../apps/cli/fuzz/progress/read-progress.ts';
 import { parseShardFile, shardFileText } from '../../apps/cli/shards/format.ts';
 import { parseFile, RANDOM_PROFILES, runTest } from '../../dsl/index.ts';
-import { RandomRun, readTicket, ticketOf } from '../../fuzz/index.ts';
+import { RandomRun, readReplayId, formatReplayId } from '../../fuzz/index.ts';
 import { AdapterFailure, type Call } from '../../sim/protocol/index.ts';
 import { parseAnswerWithCache, serializeCall } from '../../apps/system/adapter/lines.ts';
 import { UsageError } from '../../apps/system/common/exit.ts';
@@ -48,12 +48,12 @@ function neverCrashes(
 }
 
 test('a damaged replay id is decoded or rejected without a crash, even with a valid checksum', () => {
-  const whole = ticketOf(VERSION, { seed: '1.7', profile: 'disk', overrides: { nodes: 3 } });
+  const whole = formatReplayId(VERSION, { seed: '1.7', profile: 'disk', overrides: { nodes: 3 } });
   const made = fc
     .tuple(damagedText(VERSION), damagedText('7:nodes=3:ticks=9'))
-    .map(([version, seed]) => ticketOf(version, { seed, profile: 'disk', overrides: {} }));
+    .map(([version, seed]) => formatReplayId(version, { seed, profile: 'disk', overrides: {} }));
   const property = fc.property(fc.oneof(damagedText(whole), made), (text) => {
-    const read = readTicket(text);
+    const read = readReplayId(text);
     expect(read.ok ? read.spec.profile : read.problem).toMatch(/^disk$|replay id/);
   });
   fc.assert(property, SEEDED);

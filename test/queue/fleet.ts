@@ -6,7 +6,7 @@ import { Redis } from 'ioredis';
 import { onTestFinished } from 'vitest';
 import { RedisServer } from '../../tools/bench/redis.ts';
 import { start, type Started } from '../cli/built-command.ts';
-import { campaign } from '../cli/fuzz/local-workers.ts';
+import { fuzzSession } from '../cli/fuzz/local-workers.ts';
 import { type Options, resultOf } from '../cli/shards/sharded.ts';
 import { folderWith, hostIn } from '../cli/surroundings.ts';
 
@@ -67,8 +67,8 @@ export function coreProgram(...words: string[]): string {
   return [process.execPath, outfile, ...words].map((word) => `"${word}"`).join(' ');
 }
 
-/** The result of a campaign on one machine, and its folder. */
+/** The result of a session on one machine, and its folder. */
 export async function alone(options: Options, folder = folderWith({})) {
-  const done = await campaign(hostIn(folder), { json: true, out: 'whitewater-out', ...options });
+  const done = await fuzzSession(hostIn(folder), { json: true, out: 'whitewater-out', ...options });
   return { folder, status: done.status, result: resultOf(done) };
 }

@@ -1,4 +1,4 @@
-// Whatever dies in the middle of a campaign, each run counts exactly once.
+// Whatever dies in the middle of a session, each run counts exactly once.
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -8,7 +8,7 @@ import { folderWith, until } from '../cli/surroundings.ts';
 import { alone, clientOf, started, startedRedis, worker } from './fleet.ts';
 import type { SessionProgress } from '../../apps/cli/session/schemas.ts';
 
-/** The runs that a campaign has saved as done. */
+/** The runs that a session has saved as done. */
 function runsIn(folder: string): number {
   const name = readdirSync(folder).find((one) => one.endsWith('.progress.json'));
   if (name === undefined) return 0;

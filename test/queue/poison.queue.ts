@@ -1,4 +1,4 @@
-// A run that kills what makes it is reported with its ticket, and the campaign goes on.
+// A run that kills what makes it is reported with its replay id, and the session goes on.
 
 import { execFileSync } from 'node:child_process';
 import { existsSync, rmSync } from 'node:fs';

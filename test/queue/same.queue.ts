@@ -35,7 +35,7 @@ test('with an adapter, findings, coverage, known bugs, --bail and every reporter
   expect(known[0].out).toMatch(/"seen":\[\{"entry":0/);
   expect(resultOf(known[1])).toEqual(resultOf(known[0]));
 
-  // The same worker has forgotten the list of the other campaign.
+  // The same worker has forgotten the list of the other session.
   const bailed = await both('--bail --no-shrink --reporter markdown --out d');
   expect(bailed[0].out).toMatch(/^### ✗ 1 bug found/);
   expect(bailed[1].out).toBe(bailed[0].out);
@@ -59,7 +59,7 @@ test('with files, which the worker does not have', async () => {
   expect(facts(spread)).toEqual(facts(alone));
 });
 
-test('a time limit ends a campaign, with or without a worker', async () => {
+test('a time limit ends a session, with or without a worker', async () => {
   const redis = await startedRedis();
   const line = `fuzz --queue ${redis.url} --ticks 10 --json --seconds`;
   const idle = await started(folderWith({}), `${line} 1`).ended;

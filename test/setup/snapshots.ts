@@ -15,7 +15,7 @@ const CHANGING: readonly (readonly [RegExp, string])[] = [
   [new RegExp(quoted(process.execPath), 'g'), '<node>'],
   [new RegExp(quoted(resolve(import.meta.dirname, '../..')) + '(?=[\\\\/])', 'g'), '<repository>'],
   [new RegExp(`(?:${TEMP})[\\\\/][\\w-]+`, 'g'), '<folder>'],
-  // The checksum of a ticket covers its version, and ends the names of saved files.
+  // The checksum of a replay id covers its version, and ends the names of saved files.
   [new RegExp(`(${VERSION}:\\S+:)[0-9a-f]{4}\\b`, 'g'), '$1<sum>'],
   [/(\.\d+-)[0-9a-f]{4}(?=\.(?:plan\.)?raft)/g, '$1<sum>'],
   [new RegExp(`(?<![\\d.])${VERSION}(?!\\d)`, 'g'), '<version>'],

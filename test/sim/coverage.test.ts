@@ -10,8 +10,8 @@ import {
   type SituationId,
   SITUATIONS,
 } from '../../sim/index.ts';
-import { memberTick, memberWorld } from './member-storm.ts';
-import { runStorm, stormTick } from './storm.ts';
+import { memberTick, memberWorld } from './random-members.ts';
+import { runWithFaults, faultyTick } from './random-faults.ts';
 import { long, slow } from '../setup/tier.ts';
 import { sampleOf } from '../setup/sweep.ts';
 
@@ -44,8 +44,8 @@ describe('recording coverage', () => {
   it.each(sampleOf(['storm-1', 'storm-2', 'storm-3', 'storm-4'], 1, 'slow'))(
     'does not change the hash of the random run %s',
     (seed) => {
-      const watched = runStorm(seed, 600, { coverage: true });
-      const plain = runStorm(seed, 600);
+      const watched = runWithFaults(seed, 600, { coverage: true });
+      const plain = runWithFaults(seed, 600);
       expect(watched.hash.toString()).toBe(plain.hash.toString());
       expect(coverageOf(watched).missing().length).toBeLessThan(SITUATIONS.length);
       expect(plain.coverage).toBeNull();
@@ -54,19 +54,21 @@ describe('recording coverage', () => {
 
   slow.it('continues independently in a copy of the world', () => {
     const seed = 'storm-2';
-    const world = runStorm(seed, 200, { coverage: true });
+    const world = runWithFaults(seed, 200, { coverage: true });
     const before = coverageOf(world).toJSON();
     const copy = world.copy();
-    for (let count = 0; count < 600; count++) stormTick(copy, seed);
+    for (let count = 0; count < 600; count++) faultyTick(copy, seed);
     expect(coverageOf(world).toJSON()).toEqual(before);
-    for (let count = 0; count < 600; count++) stormTick(world, seed);
+    for (let count = 0; count < 600; count++) faultyTick(world, seed);
     expect(coverageOf(copy).toJSON()).toEqual(coverageOf(world).toJSON());
     expect(coverageOf(copy).toJSON()).not.toEqual(before);
   });
 });
 
 describe('coverage', () => {
-  const runs = [1, 2, 3, 4].map((n) => coverageOf(runStorm(`storm-${n}`, 200, { coverage: true })));
+  const runs = [1, 2, 3, 4].map((n) =>
+    coverageOf(runWithFaults(`storm-${n}`, 200, { coverage: true })),
+  );
   const sumOf = (parts: readonly Coverage[]): Coverage => {
     const sum = new Coverage(0);
     for (const part of parts) sum.merge(part);
@@ -108,7 +110,7 @@ long.test('random runs reach most coverage points, but none of them in every run
       memberTick(world, `members-${number}`);
     }
     sum.merge(coverageOf(world));
-    sum.merge(coverageOf(runStorm(`storm-${number}`, 120, { coverage: true })));
+    sum.merge(coverageOf(runWithFaults(`storm-${number}`, 120, { coverage: true })));
   }
   const always = SITUATIONS.filter(({ id }) => sum.situations[id] === sum.runs);
   expect(always.map(({ id }) => id)).toEqual([]);

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { draw, drawBetween, drawChance, saltOf, type World } from '../../sim/index.ts';
 import { plainState } from '../core/driver.ts';
-import { memberTick, memberWorld, stormOfMembers } from './member-storm.ts';
-import { runStorm, stormTick, stormWorld } from './storm.ts';
+import { memberTick, memberWorld, runWithChanges } from './random-members.ts';
+import { runWithFaults, faultyTick, faultyWorld } from './random-faults.ts';
 import { sweep } from '../setup/sweep.ts';
 import { slow } from '../setup/tier.ts';
 
@@ -22,20 +22,20 @@ describe('a run', () => {
   it.each(seeds)(
     'with seed %s ends in the same state each time, with and without a trace',
     (seed) => {
-      const first = fingerprint(runStorm(seed, 400));
-      expect(fingerprint(runStorm(seed, 400))).toEqual(first);
-      expect(fingerprint(runStorm(seed, 400, { trace: true }))).toEqual(first);
+      const first = fingerprint(runWithFaults(seed, 400));
+      expect(fingerprint(runWithFaults(seed, 400))).toEqual(first);
+      expect(fingerprint(runWithFaults(seed, 400, { trace: true }))).toEqual(first);
     },
   );
 
   it.each(seeds)('of %s reaches the same hash when it continues from a copy', (seed) => {
-    const whole = runStorm(seed, 400);
-    const world = stormWorld(seed);
+    const whole = runWithFaults(seed, 400);
+    const world = faultyWorld(seed);
     const copyAt = drawBetween(saltOf(seed, 'copy'), 0, 0, 0, 399);
-    for (let count = 0; count < copyAt; count++) stormTick(world, seed);
+    for (let count = 0; count < copyAt; count++) faultyTick(world, seed);
     const copy = world.copy();
     const before = fingerprint(world);
-    for (let count = copyAt; count < 400 && !copy.halted; count++) stormTick(copy, seed);
+    for (let count = copyAt; count < 400 && !copy.halted; count++) faultyTick(copy, seed);
     expect(fingerprint(copy)).toEqual(fingerprint(whole));
     // The copy did not affect the original.
     expect(fingerprint(world)).toEqual(before);
@@ -44,7 +44,7 @@ describe('a run', () => {
   slow.it.each(seeds.slice(0, 12))(
     'of %s with membership changes reaches the same hash when it continues from a copy',
     (seed) => {
-      const whole = stormOfMembers(seed, 400);
+      const whole = runWithChanges(seed, 400);
       const world = memberWorld(seed);
       const copyAt = drawBetween(saltOf(seed, 'copy'), 0, 0, 0, 399);
       for (let count = 0; count < copyAt && !world.halted; count++) memberTick(world, seed);
@@ -57,7 +57,7 @@ describe('a run', () => {
   );
 
   it('is different for another seed', () => {
-    const hashes = new Set(seeds.map((seed) => runStorm(seed, 200).hash.toString()));
+    const hashes = new Set(seeds.map((seed) => runWithFaults(seed, 200).hash.toString()));
     expect(hashes.size).toBe(seeds.length);
   });
 });

@@ -16,8 +16,8 @@ import {
 } from '../../sim/index.ts';
 import { slow } from '../setup/tier.ts';
 import { breakTimers } from './broken-timers.ts';
-import { memberTick, memberWorld } from './member-storm.ts';
-import { stormTick, stormWorld } from './storm.ts';
+import { memberTick, memberWorld } from './random-members.ts';
+import { faultyTick, faultyWorld } from './random-faults.ts';
 import { sweep } from '../setup/sweep.ts';
 
 /** A cluster of five, twenty ticks after n0 became leader. */
@@ -149,8 +149,8 @@ describe('the random majority for `recover alone`', () => {
     const ends: string[] = [];
     for (let seed = 0; seed < sweep(60, 6); seed++) {
       const name = `alone-${seed}`;
-      const tick = seed % 2 === 0 ? stormTick : memberTick;
-      const world = seed % 2 === 0 ? stormWorld(name) : memberWorld(name);
+      const tick = seed % 2 === 0 ? faultyTick : memberTick;
+      const world = seed % 2 === 0 ? faultyWorld(name) : memberWorld(name);
       for (const { id } of world.nodes) {
         faults.setOptions(world, id, { preVote: true, checkQuorum: true });
       }

@@ -233,7 +233,7 @@ describe('shuffled delivery', () => {
 
 slow.describe('all link faults together', () => {
   /** Some ticks of random link faults, which depend only on the seed and the tick. */
-  function stormTick(world: World): void {
+  function faultyTick(world: World): void {
     const salt = saltOf(world.seed, 'test');
     const draw = (ordinal: number, max: number): number =>
       drawBetween(salt, world.now, ordinal, 0, max);
@@ -264,11 +264,11 @@ slow.describe('all link faults together', () => {
     (seed) => {
       const world = new World({ nodes: 5, seed });
       const traced = new World({ nodes: 5, seed, trace: true });
-      for (let count = 0; count < 300; count++) stormTick(world);
+      for (let count = 0; count < 300; count++) faultyTick(world);
       const copy = world.copy();
-      for (let count = 0; count < 600; count++) stormTick(traced);
-      for (let count = 300; count < 600; count++) stormTick(world);
-      for (let count = 300; count < 600; count++) stormTick(copy);
+      for (let count = 0; count < 600; count++) faultyTick(traced);
+      for (let count = 300; count < 600; count++) faultyTick(world);
+      for (let count = 300; count < 600; count++) faultyTick(copy);
       expect(world.violations).toEqual([]);
       expect([copy.hash.toString(), traced.hash.toString()]).toEqual([
         world.hash.toString(),

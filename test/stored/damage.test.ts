@@ -5,7 +5,7 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { withStatementChecksum } from '../../apps/system/files/seal.ts';
-import { ticketOf } from '../../fuzz/index.ts';
+import { formatReplayId } from '../../fuzz/index.ts';
 import { drawBetween, saltOf } from '../../sim/index.ts';
 import { decodeLink, encodeLink, packRun, unpackRun } from '../../apps/page-data/index.ts';
 import { start } from '../cli/built-command.ts';
@@ -33,9 +33,9 @@ function damaged(whole: string, places = PLACES): { text: string; isSubtle: bool
   return copies.filter(({ text }) => text !== whole);
 }
 
-test('a damaged ticket is refused', async () => {
+test('a damaged replay id is refused', async () => {
   const folder = folderWith({});
-  const whole = ticketOf(
+  const whole = formatReplayId(
     VERSION,
     { seed: '1.7', profile: 'disk', overrides: { nodes: 3 } },
     undefined,

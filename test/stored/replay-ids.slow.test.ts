@@ -3,7 +3,7 @@
 
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { RandomRun, readTicket } from '../../fuzz/index.ts';
+import { RandomRun, readReplayId } from '../../fuzz/index.ts';
 import { isNewerVersion } from '../../sim/index.ts';
 import { CORPORA, expectedOf, outcomesOf, releases } from '../../tools/released/corpus.ts';
 import { warningsOf } from './samples.ts';
@@ -16,7 +16,7 @@ test('stored replay ids keep their runs from edition 1.2 on, and any other run t
   const results: Record<string, string> = {};
   const kept = new Set<string>();
   for (const name of Object.keys(expected.results).filter((one) => one.startsWith('ticket '))) {
-    const read = readTicket(idOf(name));
+    const read = readReplayId(idOf(name));
     if (!read.ok) throw new Error(`${name}: ${read.problem}`);
     const run = new RandomRun(read.spec);
     while (!run.advance(1000)) continue;

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { readTicket, type RunSpec, ticketOf } from '../../fuzz/index.ts';
+import { readReplayId, type RunSpec, formatReplayId } from '../../fuzz/index.ts';
 import { withoutThreads } from '../cli/fuzz/local-workers.ts';
 import { inject } from '../cli/known/injected.ts';
 import { objectsOf, useOddLibrary } from '../cli/odd-library.ts';
@@ -14,8 +14,8 @@ import { released, releasesWith, VERSION, warningsOf } from './samples.ts';
 
 const SPEC: RunSpec = { seed: '1.0', profile: 'clients', overrides: { nodes: 3, ticks: 5 } };
 const SHAPE = '-p clients --nodes 3 --ticks 5';
-const OTHER_RUN = ticketOf(VERSION, SPEC, undefined, undefined, '000000');
-const OLD_RUN = ticketOf('1.1.0', { ...SPEC, edition: '1.1' });
+const OTHER_RUN = formatReplayId(VERSION, SPEC, undefined, undefined, '000000');
+const OLD_RUN = formatReplayId('1.1.0', { ...SPEC, edition: '1.1' });
 
 const typed = (line: string, folder = folderWith({})) => whitewater(folder, line.split(' '));
 
@@ -34,7 +34,7 @@ describe('a new replay id', () => {
     const ended = await typed(`fuzz -n 1 ${SHAPE} --no-shrink --no-cause --json`, folder);
     const objects = objectsOf(ended);
     const { ticket, hash } = objects.find(({ type }) => type === 'run')!;
-    expect(readTicket(String(ticket))).toMatchObject({ hash: String(hash).slice(0, 6) });
+    expect(readReplayId(String(ticket))).toMatchObject({ hash: String(hash).slice(0, 6) });
     expect(new Set(ended.out.match(/\d+\.\d+\.\d+:clients:[\w.:=-]+/g))).toEqual(new Set([ticket]));
     const { plan } = objects.find(({ type }) => type === 'bug')!;
     const saved = readFileSync(join(folder, String(plan)), 'utf8');
@@ -74,7 +74,7 @@ describe('a new replay id', () => {
       objectsOf(await typed(`replay ${one} --adapter odd --no-cause --json`)).at(-1)?.warnings;
     const otherVersion: unknown = expect.stringContaining('made with odd-1, and this is odd-2');
     expect(await warnings(id)).toEqual([otherVersion]);
-    expect(await warnings(ticketOf(VERSION, SPEC, 'odd 1', undefined, '000000'))).toEqual([
+    expect(await warnings(formatReplayId(VERSION, SPEC, 'odd 1', undefined, '000000'))).toEqual([
       otherVersion,
       expect.stringContaining('another run'),
     ]);
@@ -86,7 +86,7 @@ describe('an older replay id', () => {
     'of %s says which correction may have changed its run',
     async (release) => {
       for (const id of released('tickets.txt', release).trim().split('\n')) {
-        const read = readTicket(id);
+        const read = readReplayId(id);
         const edition = read.ok ? (read.spec.edition ?? '') : read.problem;
         const raft = id.includes(':on=') ? '' : 'the built-in Raft, ';
         const warning = `this run may differ from the one that ${release} made, because ${raft}the simulated host and some statements have been corrected since edition ${edition}, so a pass shows no fix`;

@@ -11,7 +11,7 @@ import { packageVersion } from '../../apps/system/common/version.ts';
 import { readTrace } from '../../apps/page-data/index.ts';
 import { shellQuoted } from '../../sim/view/index.ts';
 import { CORPORA, releases } from '../../tools/released/corpus.ts';
-import { campaign, type Done, localSetup } from '../cli/fuzz/local-workers.ts';
+import { fuzzSession, type Done, localSetup } from '../cli/fuzz/local-workers.ts';
 import { folderWith, hostIn } from '../cli/surroundings.ts';
 
 export const VERSION = packageVersion();
@@ -49,14 +49,14 @@ export function traceOf(text: string): ReturnType<typeof readTrace> {
   return readTrace(bytes as ReadableStream<Uint8Array>, '', VERSION);
 }
 
-/** Runs the campaign of `OLD_PROGRESS` in a folder, and explains errors as the command does. */
+/** Runs the session of `OLD_PROGRESS` in a folder, and explains errors as the command does. */
 export async function fuzz(
   folder: string,
-  options: Parameters<typeof campaign>[1] = {},
+  options: Parameters<typeof fuzzSession>[1] = {},
 ): Promise<Done> {
   const host = hostIn(folder);
   try {
-    return await campaign(host, { ticks: '100', runs: 1, out: '.', cause: false, ...options });
+    return await fuzzSession(host, { ticks: '100', runs: 1, out: '.', cause: false, ...options });
   } catch (error) {
     return {
       status: await printErrorForUser(error, (text) => host.err.write(text)),
@@ -69,7 +69,7 @@ export async function fuzz(
 /** The progress file that this version leaves when that campaign is interrupted. */
 export async function newProgress(edition?: '1.2'): Promise<{ name: string; text: string }> {
   const host = hostIn(folderWith({}));
-  await campaign(host, { ticks: '100', out: '.', edition }, localSetup(host.interrupt));
+  await fuzzSession(host, { ticks: '100', out: '.', edition }, localSetup(host.interrupt));
   const [name] = readdirSync(host.folder);
   return { name, text: readFileSync(join(host.folder, name), 'utf8') };
 }

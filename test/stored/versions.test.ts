@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { withStatementChecksum } from '../../apps/system/files/seal.ts';
 import { formatSource, parseFile, Session, TestRun } from '../../dsl/index.ts';
-import { readTicket, type RunSpec, ticketOf } from '../../fuzz/index.ts';
+import { readReplayId, type RunSpec, formatReplayId } from '../../fuzz/index.ts';
 import { configurationOf, createNode, DEFAULT_OPTIONS, optionProblems } from '../../core/index.ts';
 import { createCluster } from '../../index.ts';
 import { EDITION_NAMES, NEWEST_EDITION } from '../../sim/index.ts';
@@ -76,12 +76,12 @@ test.each(['nonVoterBarrier', 'steadyTransfers', 'leaveStaleSources'] as const)(
   },
 );
 
-describe('a ticket', () => {
+describe('a replay id', () => {
   test.each(EDITION_NAMES)('keeps edition %s, also in its plan', async (edition) => {
     const folder = folderWith({});
     await whitewater(folder, [
       'replay',
-      ticketOf(VERSION, { ...SPEC, edition }),
+      formatReplayId(VERSION, { ...SPEC, edition }),
       '--save',
       'a.raft',
     ]);
@@ -90,8 +90,8 @@ describe('a ticket', () => {
 
   test('of 0.5.0 runs, and says that its run may have changed', async () => {
     const spec = { ...SPEC, edition: '0.5' } as const;
-    const ticket = ticketOf('0.5.0', spec);
-    expect(readTicket(ticket)).toEqual({ ok: true, version: '0.5.0', spec });
+    const ticket = formatReplayId('0.5.0', spec);
+    expect(readReplayId(ticket)).toEqual({ ok: true, version: '0.5.0', spec });
     expect(await whitewater(folderWith({}), ['replay', ticket])).toMatchObject({
       status: 0,
       err: expect.stringMatching(/this run may differ.*since edition 0\.5/s) as unknown,
@@ -103,7 +103,7 @@ describe('a ticket', () => {
     async (version) => {
       const refusals = new Set<string>();
       for (const profile of ['clients', 'calm']) {
-        const ticket = ticketOf(version, { ...SPEC, profile: profile as never });
+        const ticket = formatReplayId(version, { ...SPEC, profile: profile as never });
         for (const command of ['replay', 'view', 'diagram']) {
           const { status, out, err } = await whitewater(folderWith({}), [command, ticket]);
           refusals.add(err);
@@ -115,7 +115,7 @@ describe('a ticket', () => {
   );
 
   test('says that its planted bug is missing, in JSON too', async () => {
-    const ticket = ticketOf(VERSION, SPEC, undefined, 'a-bug');
+    const ticket = formatReplayId(VERSION, SPEC, undefined, 'a-bug');
     const { out, err } = await whitewater(folderWith({}), ['replay', ticket, '--json']);
     expect(err).toContain('--bug fixtures/bugs/a-bug');
     expect((JSON.parse(out) as { warnings: string[] }).warnings).toMatchInlineSnapshot(`
@@ -126,7 +126,7 @@ describe('a ticket', () => {
   });
 });
 
-describe('a campaign', () => {
+describe('a session', () => {
   const interrupted = (): string =>
     folderWith({ [OLD_PROGRESS]: released(`campaign/${OLD_PROGRESS}`) });
 

@@ -25,7 +25,7 @@ const HELP = `npm run bench -- adapter [options] [CASE …]
   openraft-0.9.26, …         fuzz on an adapter in adapters/bin, with one job
   each                       the same on each adapter that all contenders have
   --rounds N      measurements per contender (default 3)
-  --runs N        runs of a campaign (default 1000)
+  --runs N        runs of a session (default 1000)
   --against REV   also measure the command and the adapters of this commit, or of a built checkout
   --json          one JSON object a case instead of the report`;
 

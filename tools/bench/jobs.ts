@@ -9,7 +9,7 @@ const ROUNDS = 2;
 const RUNS = ['100', '600', '2000', '4000'];
 
 function secondsOf(runs: number, jobs: number): number {
-  const words = ['--runs', `${runs}`, '--jobs', `${jobs}`, '--out', join(built, 'campaign')];
+  const words = ['--runs', `${runs}`, '--jobs', `${jobs}`, '--out', join(built, 'session')];
   const start = performance.now();
   outputOf(process.execPath, ['bin/whitewater.js', 'fuzz', '--fresh', '--json', ...words]);
   return (performance.now() - start) / 1000;

@@ -8,7 +8,7 @@ const BUILD = 'tools/build/main.ts';
 /** The programs to run, of which the last gets the options. */
 const BENCHMARKS = new Map([
   ['replication', ['tools/bench/run.ts']],
-  ['storm', ['tools/bench/storm.ts']],
+  ['faults', ['tools/bench/faults.ts']],
   ['history', ['tools/bench/history.ts']],
   ['start', [BUILD, 'tools/bench/start.ts']],
   ['jobs', [BUILD, 'tools/bench/jobs.ts']],

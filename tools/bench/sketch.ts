@@ -1,7 +1,7 @@
 // The baseline: a minimal Raft with only elections, replication and the commit rule. It has no
 // disk, pre-vote, trace or plan. It shows the best that this machine can do, so that numbers from
 // other days and machines can be compared.
-// Usage: node sketch.js <ticks> <warm-up ticks> steady|storm bare|checked
+// Usage: node sketch.js <ticks> <warm-up ticks> steady|faults bare|checked
 
 import { ELECTION_TICKS, measure, NODES, readArguments, type Contender } from './measurement.ts';
 
@@ -254,10 +254,10 @@ class SketchNode {
   }
 }
 
-/** Five minimal nodes on a network without faults (`steady`) or with random ones (`storm`). */
+/** Five minimal nodes on a network without faults (`steady`) or with random ones (`faults`). */
 class SketchCluster implements Cluster, Contender {
   readonly checker: Checker | undefined;
-  readonly #storm: boolean;
+  readonly #hasFaults: boolean;
   readonly #nodes: SketchNode[];
   /** Deliveries by due tick modulo the length, which is larger than any delay. */
   readonly #wheel: Message[][] = Array.from({ length: 16 }, () => []);
@@ -268,8 +268,8 @@ class SketchCluster implements Cluster, Contender {
   /** One side of a partition as a bit set; 0 without a partition. */
   #side = 0;
 
-  constructor(storm: boolean, checked: boolean) {
-    this.#storm = storm;
+  constructor(hasFaults: boolean, checked: boolean) {
+    this.#hasFaults = hasFaults;
     this.checker = checked ? new Checker() : undefined;
     this.#nodes = Array.from({ length: NODES }, (_, id) => new SketchNode(id, this));
   }
@@ -280,7 +280,7 @@ class SketchCluster implements Cluster, Contender {
   }
 
   send(message: Message): void {
-    if (!this.#storm) {
+    if (!this.#hasFaults) {
       this.#queue.push(message);
       return;
     }
@@ -292,7 +292,7 @@ class SketchCluster implements Cluster, Contender {
 
   tick(): void {
     this.#now += 1;
-    if (this.#storm) this.#weather();
+    if (this.#hasFaults) this.#weather();
     for (const node of this.#nodes) node.tick();
     this.#leader()?.propose(this.#now);
     while (this.#queue.length > 0) {
@@ -341,5 +341,5 @@ class SketchCluster implements Cluster, Contender {
 }
 
 const { ticks, warmUpTicks, variants } = readArguments();
-const cluster = new SketchCluster(variants.includes('storm'), variants.includes('checked'));
+const cluster = new SketchCluster(variants.includes('faults'), variants.includes('checked'));
 console.log(JSON.stringify(measure(cluster, ticks, warmUpTicks)));

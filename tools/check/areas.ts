@@ -53,7 +53,7 @@ export const AREAS: readonly Area[] = [
   {
     name: 'the generator',
     paths: ['fuzz/generate/'],
-    longer: [ci('tickets false-alarms long implementations')],
+    longer: [ci('replay-ids false-alarms long implementations')],
   },
   {
     name: 'the suite',

@@ -23,7 +23,7 @@ export type Part = (user: Workspace) => void | Promise<void>;
 
 export const ADAPTER = 'node adapter/main.mjs';
 export const FORGETFUL = 'node adapter/forgetful.mjs';
-export const CAMPAIGN = 'fuzz -j 1 -n 200 --ticks 100 --out campaign';
+export const FUZZ_SESSION = 'fuzz -j 1 -n 200 --ticks 100 --out campaign';
 export const FAILURES = 'fuzz -j 1 -n 25 -p crash --no-shrink --out failures --adapter';
 export const FORGETFUL_RUNS = 'fuzz -j 1 -n 12 -p crash --ticks 300 --no-shrink --no-cause';
 export const LISTED = ['--known', 'known.json', '--adapter', FORGETFUL];
@@ -33,8 +33,8 @@ export const LAB = 'lab course --runs 2 --out lab';
 
 const ETCD_LIST = 'adapters/known/etcd-3.7.0.json';
 
-/** So many tickets go through `replay`. The others save the start of a process. */
-const REPLAYED_TICKETS = 7;
+/** So many replay ids go through `replay`. The others save the start of a process. */
+const REPLAYED_REPLAY_IDS = 7;
 
 /** Where a sample ends the session of an older release. No stored session has got this far. */
 const SAMPLED_CAMPAIGN_RUNS = 40;
@@ -98,44 +98,44 @@ export const PARTS: Record<string, Part> = {
     verdicts(user, 'saved failure', 'run failures --adapter', FORGETFUL);
     if (!user.leavesToNewest(FAILURES)) user.whitewater(FAILURES, FORGETFUL);
   },
-  async tickets(user) {
-    const { RandomRun, readTicket } = await user.load<typeof Fuzz>('fuzz/index.ts');
-    const tickets = user.read('tickets.txt').split('\n').slice(REPLAYED_TICKETS);
+  async 'replay-ids'(user) {
+    const { RandomRun, readReplayId } = await user.load<typeof Fuzz>('fuzz/index.ts');
+    const replayIds = user.read('tickets.txt').split('\n').slice(REPLAYED_REPLAY_IDS);
     // This step shares no factor with the numbers of profiles, editions and overrides.
-    const taken = user.some(tickets, 11);
-    for (const ticket of tickets) {
-      const read = readTicket(ticket);
-      if (!read.ok) throw new Error(`${ticket}: ${read.problem}`);
-      if (read.implementation !== undefined || !taken.includes(ticket)) continue;
+    const taken = user.some(replayIds, 11);
+    for (const replayId of replayIds) {
+      const read = readReplayId(replayId);
+      if (!read.ok) throw new Error(`${replayId}: ${read.problem}`);
+      if (read.implementation !== undefined || !taken.includes(replayId)) continue;
       const run = new RandomRun(read.spec);
       while (!run.advance(1000)) continue;
       const { verdict, ticks, hash } = run.result();
-      user.gives(`ticket ${ticket}`, runText({ verdict, ticks, hash }));
+      user.gives(`ticket ${replayId}`, runText({ verdict, ticks, hash }));
     }
   },
   replay(user) {
-    const tickets = user.read('tickets.txt').split('\n');
-    const ofAdapter = tickets.filter((ticket) => ticket.includes(':on='));
+    const replayIds = user.read('tickets.txt').split('\n');
+    const ofAdapter = replayIds.filter((replayId) => replayId.includes(':on='));
     const step = user.leavesToNewest() ? Infinity : 1;
-    const kinds = [tickets.slice(0, REPLAYED_TICKETS), ofAdapter];
-    for (const ticket of kinds.flatMap((kind) => user.some(kind, step))) {
-      const adapter = ofAdapter.includes(ticket) ? ['--adapter', ADAPTER] : [];
+    const kinds = [replayIds.slice(0, REPLAYED_REPLAY_IDS), ofAdapter];
+    for (const replayId of kinds.flatMap((kind) => user.some(kind, step))) {
+      const adapter = ofAdapter.includes(replayId) ? ['--adapter', ADAPTER] : [];
       user.gives(
-        `ticket ${ticket}`,
-        runText(user.whitewater(`replay ${ticket}`, ...adapter).of('test')[0]),
+        `ticket ${replayId}`,
+        runText(user.whitewater(`replay ${replayId}`, ...adapter).of('test')[0]),
       );
     }
   },
   campaign(user) {
     const resumed = 'campaign: runs that are not repeated';
-    if (user.leavesToNewest(CAMPAIGN, 'campaign: hash')) {
-      const words = [...CAMPAIGN.split(' '), '-n', `${SAMPLED_CAMPAIGN_RUNS}`, '--json'];
+    if (user.leavesToNewest(FUZZ_SESSION, 'campaign: hash')) {
+      const words = [...FUZZ_SESSION.split(' '), '-n', `${SAMPLED_CAMPAIGN_RUNS}`, '--json'];
       const { status, stdout, stderr } = user.node(user.command, ...words);
       if (status !== 0) throw new Error(`the session fails: ${firstLine(stderr)}`);
       user.gives(resumed, (JSON.parse(firstLine(stdout)) as Line).resumed);
       return;
     }
-    const { of } = user.whitewater(CAMPAIGN);
+    const { of } = user.whitewater(FUZZ_SESSION);
     user.gives(resumed, of('campaign')[0]?.resumed);
     // A session that starts again has the newest edition, whose hashes may still change.
     const isNew = of('campaign')[0]?.resumed === 0;

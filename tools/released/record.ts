@@ -6,13 +6,13 @@ import { join } from 'node:path';
 import { globSync } from 'tinyglobby';
 import type * as Data from '../../apps/page-data/index.ts';
 import { RANDOM_FAULTS, RANDOM_PROFILES } from '../../dsl/index.ts';
-import { type Overrides, ticketOf } from '../../fuzz/index.ts';
+import { type Overrides, formatReplayId } from '../../fuzz/index.ts';
 import { EDITION_NAMES, isNewerVersion } from '../../sim/index.ts';
 import { CORPORA, expectedOf, observe, releases, writeExpected } from './corpus.ts';
 import { shownBy } from './manual-names.ts';
 import { MANUAL, packManual } from './manual.ts';
 import {
-  CAMPAIGN,
+  FUZZ_SESSION,
   FAILURES,
   FORGETFUL,
   FORGETFUL_RUNS,
@@ -27,8 +27,8 @@ import { interruptSession, writeAdapterSessions, writeShards } from './record-se
 import { writeServerProjects } from './server-projects.ts';
 import { type Observed, Workspace } from './workspace.ts';
 
-const TICKETS = 210;
-const ADAPTER_TICKETS = 14;
+const REPLAY_IDS = 210;
+const ADAPTER_REPLAY_IDS = 14;
 /** Their number shares no factor with that of the profiles, so every pair occurs. */
 const OVERRIDES: readonly Overrides[] = [
   {},
@@ -70,7 +70,7 @@ export async function record(project: string): Promise<string> {
   writeShards(user);
   writeLab(user);
   writeServerProjects(user);
-  await interruptSession(user, 'campaign', CAMPAIGN.split(' '));
+  await interruptSession(user, 'campaign', FUZZ_SESSION.split(' '));
   await writeAdapterSessions(user);
   remove('node_modules', 'adapters', 'known-out');
 
@@ -131,18 +131,18 @@ async function writeStored(user: Workspace): Promise<void> {
   const editions = EDITION_NAMES.filter(
     (name) => name !== '0.1' && !isNewerVersion(name, user.version),
   );
-  const tickets = Array.from({ length: TICKETS + ADAPTER_TICKETS }, (_, count) => {
+  const replayIds = Array.from({ length: REPLAY_IDS + ADAPTER_REPLAY_IDS }, (_, count) => {
     const profile = RANDOM_PROFILES[count % RANDOM_PROFILES.length];
     const edition = editions[count % editions.length];
     const overrides = OVERRIDES[count % OVERRIDES.length];
     const spec = { seed: `2.${count}`, profile, overrides, edition };
-    if (count < TICKETS) return ticketOf(user.version, spec);
-    return ticketOf(user.version, { ...spec, overrides: { ticks: 200 } }, implementation);
+    if (count < REPLAY_IDS) return formatReplayId(user.version, spec);
+    return formatReplayId(user.version, { ...spec, overrides: { ticks: 200 } }, implementation);
   });
-  writeFileSync(user.path('tickets.txt'), `${tickets.join('\n')}\n`);
+  writeFileSync(user.path('tickets.txt'), `${replayIds.join('\n')}\n`);
   rmSync(user.path('random.plan.raft'));
   user.whitewater(
-    `replay ${tickets[RANDOM_PROFILES.indexOf('everything')]} --save random.plan.raft`,
+    `replay ${replayIds[RANDOM_PROFILES.indexOf('everything')]} --save random.plan.raft`,
   );
   const tests = [...RANDOM_PROFILES, ...RANDOM_FAULTS].map(
     (name) => `test "${name}"\ncluster of 3\nrun random 10 ticks with ${name}\n`,

@@ -11,7 +11,7 @@ import type { QueueAttachment } from '../fleet/attach.ts';
 import type { FuzzSession, SessionProgress } from '../session/schemas.ts';
 import { FuzzSessionFolder } from '../fuzz/session.ts';
 import { runSession } from '../fuzz/run-session.ts';
-import { createLocalBugChecker } from '../fuzz/examiner.ts';
+import { createLocalBugChecker } from '../fuzz/bug-checker.ts';
 import {
   DEFAULT_PROFILE,
   fuzzCommandLine,
@@ -180,14 +180,14 @@ async function runFuzzSession(
         `hint: --seed ${seed} makes new runs, from ${seed}.0 on. To repeat run ${seed}: ${replay}\n`,
       );
     }
-    const examiner = await createLocalBugChecker(subject, { session, options, workers, host });
+    const bugChecker = await createLocalBugChecker(subject, { session, options, workers, host });
     const tools = {
       session,
       options,
       host,
       folder,
       reporter,
-      examiner,
+      bugChecker,
       command,
       commandWith: ({ waive, stage }: TestTargetOptions) =>
         commandWith({ ...usual, waive, stage, updateKnown: undefined }),

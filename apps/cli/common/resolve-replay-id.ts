@@ -3,7 +3,7 @@
 import { basename, resolve } from 'node:path';
 import { mergeStrictness } from '../../../dsl/index.ts';
 import { mayDifferText, namesPlantedBug, whyRunMayDiffer } from '../../../dsl/migrations/index.ts';
-import { type RunSpec, readTicket, wordOf } from '../../../fuzz/index.ts';
+import { type RunSpec, readReplayId, wordOf } from '../../../fuzz/index.ts';
 import { nameOf, NEWEST_EDITION } from '../../../sim/index.ts';
 import type { Engine } from '../../engine/load.ts';
 import { UsageError } from '../../system/common/exit.ts';
@@ -37,7 +37,7 @@ export function resolveReplayId(
   { raft, service }: Pick<Engine, 'raft' | 'service'>,
   { err, folder }: CommandHost,
 ): ResolvedReplayId {
-  const read = readTicket(replayId);
+  const read = readReplayId(replayId);
   const warnings: string[] = [];
   try {
     if (read.version !== undefined) rejectUnreplayableVersion('this replay id', read.version);

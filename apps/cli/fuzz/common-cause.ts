@@ -11,14 +11,14 @@ import { type FailureCase, findCommonCause } from '../causes/common-cause.ts';
 
 /** Searches the session's bugs for a common cause. Each bug is represented by its shortest run. */
 export function commonCauseOfRuns(totals: FuzzTotals, context: SessionContext) {
-  const { options, host, examiner, commandWith } = context;
+  const { options, host, bugChecker, commandWith } = context;
   const signal = host.interrupted;
   const cases = totals.bugs
     .toSorted((one, other) => one.smallest.statements - other.smallest.statements)
     .map((bug) => {
       const { plan, message, finding, evidence, property } = bug.smallest;
       const runOn: FailureCase['runOn'] = async (raft) => {
-        const { engine } = examiner;
+        const { engine } = bugChecker;
         // Do not rerun a run whose `property` is `stalled`: its adapter did not answer.
         if (engine === undefined || plan === null || property === 'stalled') return undefined;
         const test = engine.parseFile('plan', plan, { read: () => undefined }).tests.at(0);
@@ -30,7 +30,7 @@ export function commonCauseOfRuns(totals: FuzzTotals, context: SessionContext) {
       return { bug, group, count: bug.runs, message, finding, evidence, runOn };
     });
   const [total, tested] = [totals.runs - totals.skipped, pickTargetOptions(options)];
-  const { raft } = examiner;
+  const { raft } = bugChecker;
   const circumstances = { total, raft, tested, commandWith, signal };
   return findCommonCause(cases, {
     ...circumstances,

@@ -51,7 +51,7 @@ type CommonCauseWithRuns = NonNullable<Awaited<ReturnType<typeof commonCauseOfRu
 export class SessionBugs {
   /** For each new bug, the outcome of running its saved scenario, or null if none was run. */
   readonly failures: (SavedTestOutcome | null)[] = [];
-  readonly smalls: ShrunkRun[] = [];
+  readonly shrunkRuns: ShrunkRun[] = [];
   /** The report of each bug, after merging bugs that turned out to be the same. */
   readonly reports: BugReport[] = [];
   commonCause: CommonCause | undefined;
@@ -134,7 +134,7 @@ export class SessionBugs {
       if (!isShown) reporter.waiting(report);
     };
     if (order.length > 0) await whileShowingProgress(this.bar, state, () => pool.asReady(show));
-    this.smalls.sort((one, other) => one.index - other.index);
+    this.shrunkRuns.sort((one, other) => one.index - other.index);
     this.reports.sort((one, other) => one.smallest.index - other.smallest.index);
     for (const report of this.reports) {
       if (report.known === null) this.failures.push(report.outcome);
@@ -174,7 +174,7 @@ export class SessionBugs {
 
   /** Saves and shrinks a bug, and reruns the result to build the bug's report. */
   private async reportOf(bug: Bug, totals: FuzzTotals): Promise<BugReport> {
-    const { session, examiner, host } = this.context;
+    const { session, bugChecker, host } = this.context;
     const { runs, smallest } = bug;
     const key = bugKeyOfSymptom(smallest);
     const found = {
@@ -197,7 +197,7 @@ export class SessionBugs {
     const file = saved.shrunk ?? saved.plan;
     if (file === null || host.interrupted.aborted) return report;
     const isSpent = this.budgets.get(smallest.index) === 0;
-    const { outcome, signature } = await examiner.examine(file, smallest, isSpent);
+    const { outcome, signature } = await bugChecker.examine(file, smallest, isSpent);
     if (bug.key === undefined)
       return {
         ...report,
@@ -231,7 +231,7 @@ export class SessionBugs {
     isRecorded: boolean,
     again: TestResult,
   ): string | undefined {
-    const { session, examiner } = this.context;
+    const { session, bugChecker } = this.context;
     const { failure } = again;
     if (failure?.secondRun !== undefined)
       return `its scenario does not repeat: ${[failure.observed, ...failure.why].join('; ')}`;
@@ -239,7 +239,7 @@ export class SessionBugs {
     if (!isRecorded || again.hash === run.hash || session.version !== packageVersion())
       return undefined;
     const hasTimedOut = isTimeout(run) || isAdapterTimeout(again);
-    return unrepeatedRunText([run, again], examiner.raft, hasTimedOut);
+    return unrepeatedRunText([run, again], bugChecker.raft, hasTimedOut);
   }
 
   private showCommonCause(
@@ -285,9 +285,9 @@ export class SessionBugs {
   }
 
   private async showFamily(all: readonly BugReport[], earlier: readonly string[]): Promise<void> {
-    const { examiner, folder, reporter } = this.context;
+    const { bugChecker, folder, reporter } = this.context;
     for (const { smallest, signature, text } of all)
-      this.smalls.push({ index: smallest.index, signature, text });
+      this.shrunkRuns.push({ index: smallest.index, signature, text });
     const sizes = new Map(all.map((report) => [report.smallest, this.sizeOf(report)]));
     const sizeOf = ({ smallest }: BugReport): number => sizes.get(smallest) ?? 0;
     const nameOf = (report: BugReport): string =>
@@ -308,7 +308,7 @@ export class SessionBugs {
       const { known, outcome } = report;
       const own =
         known === null
-          ? { outcome: outcome && (await examiner.withPage(outcome)) }
+          ? { outcome: outcome && (await bugChecker.withPage(outcome)) }
           : NO_SAVED_FILES;
       shown.push({ ...report, ...own });
     }

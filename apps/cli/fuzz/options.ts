@@ -4,7 +4,7 @@ import { availableParallelism } from 'node:os';
 import { RANDOM_PROFILES, type RandomProfile, suggestion } from '../../../dsl/index.ts';
 import {
   isProfile,
-  isTicketSeed,
+  isReplayIdSeed,
   NUMBER_OVERRIDES,
   type NumberOverride,
   type Overrides,
@@ -159,7 +159,7 @@ export function parseRandomRunOptions(
 }
 
 export function isSessionSeed(seed: string): boolean {
-  return isTicketSeed(seed) && seed.length <= SEED_LENGTH_MAX;
+  return isReplayIdSeed(seed) && seed.length <= SEED_LENGTH_MAX;
 }
 
 function resolveSessionSeed(typed: string): { readonly seed: string; readonly isDrawn: boolean } {

@@ -3,7 +3,7 @@
 
 import { basename, resolve } from 'node:path';
 import { mergeStrictness, defaultFailOn } from '../../../dsl/index.ts';
-import { type RunSpec, ticketOf } from '../../../fuzz/index.ts';
+import { type RunSpec, formatReplayId } from '../../../fuzz/index.ts';
 import { nameOf, NEWEST_EDITION } from '../../../sim/index.ts';
 import {
   commandName,
@@ -59,7 +59,7 @@ export function replayIdOf(
     waive,
     stage,
   });
-  return ticketOf(
+  return formatReplayId(
     packageVersion(),
     { ...spec, ...strictness, service },
     raft && nameOf(raft.about),

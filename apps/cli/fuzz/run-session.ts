@@ -32,7 +32,7 @@ import type { FuzzSessionFolder } from './session.ts';
 import { replayIdAt } from '../session/run-ids.ts';
 import { isCoverageMissing, missingCoverageIn, ruleCoverageIn } from './coverage.ts';
 import { PreviouslySavedScenarios } from './saved/earlier-files.ts';
-import type { SavedAndKnownBugChecker } from './examiner.ts';
+import type { SavedAndKnownBugChecker } from './bug-checker.ts';
 import { SessionBugs } from './findings.ts';
 import type { FuzzOptions } from './options.ts';
 import type { FuzzReporter, FuzzSessionSummary } from './reports/report.ts';
@@ -55,7 +55,7 @@ export interface SessionContext {
   /** Whether the runs were made by shards, which `merge` combines. */
   readonly isMerged?: true;
   readonly runner: RangeRunner;
-  readonly examiner: SavedAndKnownBugChecker;
+  readonly bugChecker: SavedAndKnownBugChecker;
   /** Saves the fuzz session's progress for resuming, and deletes it at the end. */
   readonly progressStore: Pick<FuzzSessionFolder, 'saveProgress' | 'forgetProgress'>;
   /** The command that resumes the session. */
@@ -78,7 +78,7 @@ export async function runSession(
   context: SessionContext,
   before: SessionProgress,
 ): Promise<ExitStatus> {
-  const { session, command, examiner, host, progressStore, options, reporter, runner } = context;
+  const { session, command, bugChecker, host, progressStore, options, reporter, runner } = context;
   const bar = await createProgressDisplay(host);
   const begun = host.now();
   const earlier = new PreviouslySavedScenarios(context, bar);
@@ -95,17 +95,16 @@ export async function runSession(
   await earlier.showListed();
   const bugs = await findings.show(totals, before);
   const { failing: savedFailing } = earlier;
-  const { smalls } = findings;
-  await examiner.searched?.(totals);
+  await bugChecker.searched?.(totals);
   const risen = isShard ? [] : await findRateIncreases(totals, context);
-  const missing = missingCoverageIn(session, totals, examiner.reach);
+  const missing = missingCoverageIn(session, totals, bugChecker.reach);
   const uncovered = isShard ? { ...missing, reason: 'in a shard' } : missing;
   const isUncovered = session.coverage && uncovered.reason === null && isCoverageMissing(uncovered);
   if (session.coverage) reporter.coverage(totals, uncovered);
   const interrupted = host.interrupted.aborted;
   const isListed =
-    !interrupted && examiner.list([...earlier.failures, ...findings.failures], totals);
-  const known = examiner.knownSummary(totals);
+    !interrupted && bugChecker.list([...earlier.failures, ...findings.failures], totals);
+  const known = bugChecker.knownSummary(totals);
   const status = exitStatusOf({
     interrupted,
     internal: different.length > 0,
@@ -117,7 +116,7 @@ export async function runSession(
       (totals.failed + savedFailing > 0 && !isListed),
     usage: earlier.unreadable > 0 || hasTestedNothing(totals),
   });
-  const waivers = usedWaivers(totals.waived ?? {}, examiner.reach.waivers);
+  const waivers = usedWaivers(totals.waived ?? {}, bugChecker.reach.waivers);
   const mayBeListed = session.known === undefined && bugs + savedFailing > 0;
   const isMerged = isShard || context.isMerged === true;
   const optionNotes = [
@@ -141,7 +140,7 @@ export async function runSession(
       session.tests &&
       countInjectionPoints(session.tests, totals, isShard ? undefined : context.commandForAll),
     gaps: totals.gaps,
-    rules: ruleCoverageIn(totals, examiner.reach),
+    rules: ruleCoverageIn(totals, bugChecker.reach),
     failOn: session.failOn ?? 'convention',
     stage: session.stage,
     suggestedStage: stageAdvice(
@@ -152,7 +151,7 @@ export async function runSession(
     ruleWarnings: ruleWarningsWithCommands(totals, context),
     waivers,
     ...(optionNotes.length > 0 && { optionNotes }),
-    nextStep: examiner.reach.nextStep,
+    nextStep: bugChecker.reach.nextStep,
     commonCause: findings.commonCause,
     knownFindings: known && {
       ...known,
@@ -161,7 +160,11 @@ export async function runSession(
     },
     shardFile: interrupted
       ? undefined
-      : context.saveShard?.({ summary, smalls, elapsedMs: elapsedMs + host.now() - searched }),
+      : context.saveShard?.({
+          summary,
+          smalls: findings.shrunkRuns,
+          elapsedMs: elapsedMs + host.now() - searched,
+        }),
   };
   let overview: string | undefined;
   try {
@@ -255,7 +258,7 @@ function ruleWarningsWithCommands(
   const examples = new FailureFolder(folder.shownFile('warnings'), host.folder);
   return warnings.map((one) => {
     if (session.tests === undefined)
-      return warningWithCommand(one, { ...replay, ticket: replayIdAt(session, one.index) });
+      return warningWithCommand(one, { ...replay, replayId: replayIdAt(session, one.index) });
     const name = examples.freeName(`${session.seed}.${one.index}-${session.tests.checksum}.raft`);
     const text = variants?.at(one.index).text;
     if (text !== undefined) examples.save(name, text);

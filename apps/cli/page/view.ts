@@ -217,8 +217,8 @@ async function runReplayId(
 ): Promise<FinishedTest> {
   const run = engine.runner.startRandom(spec);
   const { test } = run;
-  const ticket = finish(await runToVerdict(engine, run, host.interrupted));
-  const replay = { file: test.file, seed: null, line: null, name: null, ticket, tested };
+  const replayId = finish(await runToVerdict(engine, run, host.interrupted));
+  const replay = { file: test.file, seed: null, line: null, name: null, replayId, tested };
   return rerunAsScenario(run, replay, engine, host.interrupted);
 }
 

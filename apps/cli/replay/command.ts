@@ -86,7 +86,7 @@ export async function replayCommand(
     seed: null,
     line: null,
     name: null,
-    ticket: replayId,
+    replayId,
     tested: typed,
   };
   const progress = await createProgressDisplay(host);
@@ -101,7 +101,7 @@ export async function replayCommand(
   const shown =
     ofSeed === undefined || typed.verbose === true || typed.anyway === true
       ? replay
-      : { ...replay, seedOptions: replayFlagsText(spec, typed), ticket: spec.seed };
+      : { ...replay, seedOptions: replayFlagsText(spec, typed), replayId: spec.seed };
   const outcomeOf = (ended: TestResult, { sources }: TestCase): TestOutcome => ({
     warnings,
     codeChanged: host.codeChanged?.(),

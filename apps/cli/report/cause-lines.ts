@@ -27,7 +27,7 @@ export function causeLines(failure: Failure, replay: Replay | null, look: Report
   const { style, columns, width = Infinity } = look;
   const causes = linesAndOptionsAtFault(
     failure,
-    replay?.ticket === undefined ? SHOWN_CAUSES_MAX : 1,
+    replay?.replayId === undefined ? SHOWN_CAUSES_MAX : 1,
   );
   // `cause.blame` is the search's sentence about the cause. Show it only if no line or option is
   // named as the cause. If the test passes with a longer wait (`cause.later`), the hint says more.
@@ -39,7 +39,7 @@ export function causeLines(failure: Failure, replay: Replay | null, look: Report
   ];
   const lines = renderFacts(facts, columns, style, width);
   // If the cause is inside a `run random`, only shrinking can locate it, so suggest `shrink`.
-  const isInFile = replay !== null && replay.ticket === undefined && replay.name === null;
+  const isInFile = replay !== null && replay.replayId === undefined && replay.name === null;
   if (cause.plan.length > 0 && isInFile && replay.suite === undefined)
     lines.push(
       `${style.faint('shrink'.padEnd(10))}${style.strong(reproduceCommandLine(replay, 'shrink'))}`,

@@ -104,7 +104,7 @@ function testOutcomeToJson(outcome: TestOutcome): object {
     ticks,
     hash,
     random: result.random,
-    ticket: replay.ticket ?? traceCommandLine(replay),
+    ticket: replay.replayId ?? traceCommandLine(replay),
     ...(warnings.length === 0 ? {} : { warnings }),
     codeChanged: outcome.codeChanged,
     ...(replay.page === undefined ? {} : { page: replay.page }),

@@ -404,7 +404,8 @@ export class TextReporter implements Reporter {
  */
 function randomRunSummaryLine({ result, replay, seeds }: TestOutcome): string | undefined {
   const isOfManyRuns = seeds !== undefined && seeds.last > seeds.first && !result.failure;
-  if (result.random === undefined || replay.ticket !== undefined || isOfManyRuns) return undefined;
+  if (result.random === undefined || replay.replayId !== undefined || isOfManyRuns)
+    return undefined;
   return randomActivityLine(result.random);
 }
 
@@ -417,7 +418,7 @@ function ruleNotesOf(
   about: Implementation | undefined,
   verbose: boolean,
 ): string[] {
-  if (result.failure !== undefined || replay.ticket !== undefined)
+  if (result.failure !== undefined || replay.replayId !== undefined)
     return ruleNotes(result, about?.waivers, !verbose);
   const rules = result.warnings?.map(({ rule }) => rule);
   return rules === undefined ? [] : [`warned: ${rules.join(', ')}`];

@@ -193,14 +193,14 @@ function describeFailedRun(
   const { verdict, ticks, hash, failure } = result;
   const property = violatedPropertyOrVerdict(result);
   const message = failure?.message ?? verdict;
-  const ticket = replayIdAt(session, index, hash);
-  const plan = run.planText?.([`${property}: ${message}`, `replay id ${ticket}`]) ?? '';
+  const replayId = replayIdAt(session, index, hash);
+  const plan = run.planText?.([`${property}: ${message}`, `replay id ${replayId}`]) ?? '';
   const { signature } = symptomOf(result, session);
   const statements = countStatements(plan);
   const { level, evidence, finding } = failure ?? {};
   return {
     index,
-    ticket,
+    ticket: replayId,
     ...(variant && { origin: variant.origin }),
     verdict,
     property,

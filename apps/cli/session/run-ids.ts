@@ -1,7 +1,7 @@
 // Names the runs of a fuzz session. Each is determined by its number.
 
 import { basename } from 'node:path';
-import { type RunSpec, ticketOf, variantIdOf } from '../../../fuzz/index.ts';
+import { type RunSpec, formatReplayId, variantIdOf } from '../../../fuzz/index.ts';
 import type { FuzzSession } from './schemas.ts';
 
 /** The seed and options of a session's run number `index`, which counts from 0. */
@@ -25,7 +25,7 @@ export function replayIdAt(session: FuzzSession, index: number, hash?: string): 
   const { version, implementation, bug, tests } = session;
   if (tests !== undefined)
     return variantIdOf(version, runSpecAt(session, index).seed, tests.checksum);
-  return ticketOf(
+  return formatReplayId(
     version,
     runSpecAt(session, index),
     implementation,

@@ -1,6 +1,6 @@
 // The task that shrinks a failure.
 
-import { secondTryBudget, shorterRunLike, readTicket } from '../../../fuzz/index.ts';
+import { secondTryBudget, shorterRunLike, readReplayId } from '../../../fuzz/index.ts';
 import type { Engine } from '../../engine/load.ts';
 import {
   type ShrunkScenario,
@@ -45,7 +45,7 @@ export async function retryShrinkWithShorterRun(
 ): Promise<ShrunkScenario> {
   const statements = countStatements(first.text);
   const budgetWork = secondTryBudget(statements, work ?? 0);
-  const read = readTicket(replayIdInComments(text) ?? '');
+  const read = readReplayId(replayIdInComments(text) ?? '');
   if (budgetWork === 0 || !read.ok || first.unfinished === 'interrupted') return first;
   const search = shorterRunLike(read.spec, (spec) => engine.runner.startRandom(spec), budgetWork);
   let step = search.next();

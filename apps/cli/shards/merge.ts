@@ -19,7 +19,7 @@ import { commandLineWithOptions } from '../common/command-line.ts';
 import type { ShrunkRun } from '../session/schemas.ts';
 import { FuzzSessionFolder, fileNamesOfFailedRun } from '../fuzz/session.ts';
 import { runSession } from '../fuzz/run-session.ts';
-import { type SavedAndKnownBugChecker, createLocalBugChecker } from '../fuzz/examiner.ts';
+import { type SavedAndKnownBugChecker, createLocalBugChecker } from '../fuzz/bug-checker.ts';
 import { fuzzCommandLine, readFuzzOptions, type RawFuzzOptions } from '../fuzz/options.ts';
 import { createFuzzReporter } from '../fuzz/reports/reporters.ts';
 import type { RangeRunner } from '../fuzz/runs.ts';
@@ -94,10 +94,10 @@ export async function mergeCommand(
     // The suggested `merge` command omits `--built-in`, because that flag may be why the project's
     // adapter was not loaded.
     const withoutChoice = mergeLine({ ...typed, builtIn: undefined });
-    const examiner =
+    const bugChecker =
       lacking === null
         ? await createLocalBugChecker(subject, { session, options, workers, host })
-        : examinerFromShardResults(
+        : bugCheckerFromShardResults(
             shards,
             { lacking, fullMerge: `${withoutChoice} ${lacking}` },
             host,
@@ -111,7 +111,7 @@ export async function mergeCommand(
         ...pickTargetOptions(options),
         runs: session.tests.runs,
       });
-    const context = { session, options, host, folder, reporter, examiner, command, commandWith };
+    const context = { session, options, host, folder, reporter, bugChecker, command, commandWith };
     reporter.begin({ session, ...options, resumed: 0, warnings, merged: whole.shards });
     return await runSession(
       {
@@ -220,7 +220,7 @@ function runnerFromShardResults({ whole, shards }: GatheredShards): RangeRunner 
  * `merge` command with those options, which is suggested if the shards cannot tell whether a known
  * bug is fixed.
  */
-function examinerFromShardResults(
+function bugCheckerFromShardResults(
   shards: readonly ShardFile[],
   { lacking, fullMerge }: Readonly<Record<'lacking' | 'fullMerge', string>>,
   { err }: CommandHost,

@@ -17,7 +17,7 @@ import type { Shard } from '../fuzz/shard.ts';
 export async function prepareShardSaver(
   { index, count }: Shard,
   subject: FuzzTarget,
-  { session, options, folder, examiner, host }: Omit<SessionContext, 'progressStore' | 'runner'>,
+  { session, options, folder, bugChecker, host }: Omit<SessionContext, 'progressStore' | 'runner'>,
 ): Promise<(ending: SessionResults) => string> {
   const { bail = false, runs, shrink, shrinkRuns = BUDGET_RUNS } = options;
   const whole = {
@@ -29,7 +29,7 @@ export async function prepareShardSaver(
   const note = untrackedLibraryNote('`merge`', options, host.folder);
   if (note !== undefined) host.err.write(`${printable(note)}\n`);
   return (ending) => {
-    const shown = examiner.knownSummary(ending.summary.totals);
+    const shown = bugChecker.knownSummary(ending.summary.totals);
     const [unfixed, undecided] = [shown?.unfixed, shown?.undecided].map((entries) =>
       entries?.map(({ command: _namesProgram, ...entry }) => entry),
     );
@@ -39,7 +39,7 @@ export async function prepareShardSaver(
       ...(undecided && { undecided }),
     };
     const elapsedMs = Math.round(ending.elapsedMs);
-    const [{ reach }, { sources, libraries }] = [examiner, subject];
+    const [{ reach }, { sources, libraries }] = [bugChecker, subject];
     folder.write(
       name,
       shardFileText({ whole, index, sources, libraries, ...ending, elapsedMs, reach, known }),

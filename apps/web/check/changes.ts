@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import type { Page } from 'playwright-core';
-import { ticketOf } from '../../../fuzz/index.ts';
+import { formatReplayId } from '../../../fuzz/index.ts';
 import { scratchFile, settled, viewerOf, whitewater } from './browser.ts';
 import {
   assertHash,
@@ -183,7 +183,7 @@ check('the link in the address bar follows an edit with its hash', async (page) 
 });
 
 check('the page of a replay id says if its run is another', async (page) => {
-  const id = ticketOf('1.1.0', {
+  const id = formatReplayId('1.1.0', {
     seed: '1.0',
     profile: 'clients',
     overrides: { ticks: 5 },

@@ -84,8 +84,8 @@ export interface Replay {
    */
   readonly suite?: string;
   /** The replay id of a random run, which has no file. */
-  readonly ticket?: string;
-  /** @internal If `ticket` is only the seed of the run: all options that it needs, as typed. */
+  readonly replayId?: string;
+  /** @internal If `replayId` is only the seed of the run: all options that it needs, as typed. */
   readonly seedOptions?: string;
   /** The HTML file that shows the run in the viewer, if one was written. */
   readonly page?: string;
@@ -100,13 +100,13 @@ export function replayOf(
   all: readonly TestInFile[],
   tested?: TestTargetOptions,
 ): Replay {
-  const twins = all.filter(({ line }) => line === test.line);
+  const sameLine = all.filter(({ line }) => line === test.line);
   return {
     file,
     // A seed that the file sets applies without `--seed`, so the command repeats it only if it is a number.
     seed: test.seed === null || /^[0-9]+$/.test(seed) ? seed : null,
     line: all.length === 1 ? null : test.line,
-    name: twins.length === 1 ? null : test.name,
+    name: sameLine.length === 1 ? null : test.name,
     tested,
   };
 }
@@ -125,14 +125,14 @@ export function traceCommandLine(replay: Replay): string {
 
 /** The command that repeats the test or the replay id. `command` replaces `run` or `replay`. */
 export function reproduceCommandLine(replay: Replay, command?: string): string {
-  const { tested, ticket, program = commandName() } = replay;
-  if (ticket === undefined) return rerunCommandLine(replay, command);
+  const { tested, replayId, program = commandName() } = replay;
+  if (replayId === undefined) return rerunCommandLine(replay, command);
   // A replay id already has its stage, and one without `:on=` implies the built-in Raft, so omit those flags.
   const own = { ...tested, stage: undefined };
   const options =
     replay.seedOptions ??
-    targetFlagsText(ticket.includes(':on=') ? own : { ...own, builtIn: false });
-  return `${program} ${command ?? 'replay'} ${shellQuoted(ticket)}${options}`;
+    targetFlagsText(replayId.includes(':on=') ? own : { ...own, builtIn: false });
+  return `${program} ${command ?? 'replay'} ${shellQuoted(replayId)}${options}`;
 }
 
 /**
@@ -140,7 +140,7 @@ export function reproduceCommandLine(replay: Replay, command?: string): string {
  * and for a test that needs `suite`, where the REPL would stop at an earlier line.
  */
 export function replCommandLine(replay: Replay): string | null {
-  if (replay.file === STANDARD_INPUT && replay.ticket === undefined) return null;
+  if (replay.file === STANDARD_INPUT && replay.replayId === undefined) return null;
   if (replay.suite !== undefined) return null;
   return `${reproduceCommandLine(replay)} --repl-on-failure`;
 }
@@ -251,7 +251,7 @@ export function nextCommands(
   style = PLAIN,
 ): string[] {
   const isInFile =
-    replay.ticket === undefined && replay.file !== STANDARD_INPUT && replay.name === null;
+    replay.replayId === undefined && replay.file !== STANDARD_INPUT && replay.name === null;
   const isOfSuite = replay.suite !== undefined;
   const isRandom = isInFile && !isOfSuite && (failure?.cause?.plan.length ?? 0) > 0;
   const view =

@@ -8,7 +8,7 @@ export const ELECTIONS: NearBugs = {
   'vote-cleared/removed': {
     mistake: 'replays its demotion, and clears a vote that it has cast since its promotion',
     // The promotion is not committed, but n1 wins by the vote of n2.
-    twin: {
+    legal: {
       design: 'paper',
       lines: `${led(3)}; demote 2; tick 9; hold append-response; ${TRY} promote 2; tick 4; crash 0; campaign 1; settle; check 1.state is leader; crash 2; restart 2; tick 6`,
     },
@@ -18,7 +18,7 @@ export const ELECTIONS: NearBugs = {
   },
   'campaign-without-pre-votes/hurried': {
     mistake: 'obeys a TimeoutNow that its leader sent in an earlier term',
-    twin: {
+    legal: {
       design: 'paper',
       lines: `${LED}; hold timeout-now; ${TRY} transfer leadership to 1; tick 3; crash 0; restart 0; elect 0; tick 30; deliver all timeout-now; tick 6`,
     },
@@ -28,7 +28,7 @@ export const ELECTIONS: NearBugs = {
   },
   'follower-heeds-candidate/own-leader': {
     mistake: 'gives up its leader for a late RequestVote of the election that this leader won',
-    twin: {
+    legal: {
       design: 'paper',
       edits: [
         before('election.ts', 'if (options.checkQuorum)', 'if (from === leader) return false;'),
@@ -42,7 +42,7 @@ export const ELECTIONS: NearBugs = {
   },
   'pre-vote-for-shorter-log/during-write': {
     mistake: 'updates the end of its durable log only when no write is pending',
-    twin: {
+    legal: {
       design: 'paper',
       edits: [
         before(

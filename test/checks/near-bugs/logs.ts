@@ -16,7 +16,7 @@ export const LOGS: NearBugs = {
   'no-quorum/half-quorum': {
     mistake: 'commits a fourth voter by half, while the other half is a majority of the old three',
     failsBy: 'quorums-do-not-meet',
-    twin: {
+    legal: {
       design: 'half-commits+never-joint',
       lines: `${led(3)}; cut 0 -> {1 2}; ${TRY} add 3; tick 12`,
     },
@@ -27,7 +27,7 @@ export const LOGS: NearBugs = {
   'not-acknowledged/earlier-term': {
     mistake: 'counts a matchIndex that is left over from its previous leadership',
     // A commit shows in the next tick. n1 acknowledges 3@1, and only n2 acknowledges 3@3.
-    twin: {
+    legal: {
       design: 'paper',
       edits: [
         ['leader.ts', 'node.commit = index;', 'node.counted = Math.max(node.counted ?? 0, index);'],
@@ -42,7 +42,7 @@ export const LOGS: NearBugs = {
   },
   'earlier-term-counted/on-all-voters': {
     mistake: 'forgets the outgoing voters when it asks whether all voters have an entry',
-    twin: {
+    legal: {
       design: 'no-no-op',
       edits: [
         before(
@@ -58,7 +58,7 @@ export const LOGS: NearBugs = {
   },
   'acknowledged-entry-removed/during-write': {
     mistake: 'truncates for an overtaken heartbeat, while a newer leader’s request waits behind it',
-    twin: {
+    legal: {
       design: 'blocking',
       edits: HOLDS_STATUS,
       lines:

@@ -8,7 +8,7 @@ const WITH_LEARNER = 'cluster of 3 with 1 learners; no convergence; elect 0; tic
 export const MEMBERS: NearBugs = {
   'earlier-change-open/repeated-configuration': {
     mistake: 'repeats its committed configuration, which undoes the open removal of a learner',
-    twin: {
+    legal: {
       design: 'paper',
       edits: [
         [
@@ -25,7 +25,7 @@ export const MEMBERS: NearBugs = {
   },
   'no-commit-in-term/hidden-commit': {
     mistake: 'begins a change once its no-op is on a majority of the voters that the change leaves',
-    twin: {
+    legal: {
       design: 'blocking+never-joint',
       edits: [SHOWS_COMMITS_LATE],
       lines: `cluster of 4 with checkQuorum off; no convergence; hold append-response from {2 3}; elect 0; tick 4; allow error no-commit-in-term, timed-out: remove 3 through 0; tick 6`,
@@ -36,7 +36,7 @@ export const MEMBERS: NearBugs = {
   },
   'leads-without-quorum/not-promised': {
     mistake: 'also restarts its quorum check for a transfer that it rejects',
-    twin: {
+    legal: {
       design: 'paper',
       edits: [before('requests.ts', 'leader.transfer = {', 'leader.membersAt = node.now;')],
       lines: `${WITH_LEARNER}; set client.timeout to 5; pause 1 2; repeat 10 times; allow error not-a-voter, not-leader, timed-out: transfer leadership to 3 through 0; tick 7; end`,
@@ -47,7 +47,7 @@ export const MEMBERS: NearBugs = {
   },
   'orders-non-voter/former-voter': {
     mistake: 'sends the TimeoutNow of a transfer that it gave up long before it demoted the target',
-    twin: {
+    legal: {
       design: 'paper',
       edits: [
         before('requests.ts', 'leader.transfer = {', 'leader.peers.get(to).isTarget = true;'),

@@ -9,7 +9,7 @@ type Place = readonly [file: string, text: string];
 
 export interface NearBug extends Pick<FaultyTrial, 'mistake' | 'failsBy'> {
   /** The correct Raft, and the scenario that runs both with and without the bug. */
-  readonly twin: Extract<Trial, { design: string }>;
+  readonly legal: Extract<Trial, { design: string }>;
   /** The mistake is `if (when) { does }` at this place. */
   readonly at: Place;
   readonly when: string;
@@ -20,6 +20,6 @@ export type NearBugs = Partial<Record<ExemptionId, NearBug>>;
 
 export const EACH_MESSAGE: Place = ['inputs.ts', "if ('forced' in message"];
 
-export function withMistake({ twin, at, when, does }: NearBug): Trial {
-  return { ...twin, edits: [...(twin.edits ?? []), before(...at, `if (${when}) { ${does} }`)] };
+export function withMistake({ legal, at, when, does }: NearBug): Trial {
+  return { ...legal, edits: [...(legal.edits ?? []), before(...at, `if (${when}) { ${does} }`)] };
 }

@@ -9,7 +9,7 @@ const BEFORE_FIRST_COMMIT = ['leader.ts', 'if (node.commit < firstIndex)'] as co
 export const READS: NearBugs = {
   'read-without-quorum/former-configuration': {
     mistake: 'confirms by the outgoing voters alone until the end of a joint change is committed',
-    twin: {
+    legal: {
       design: 'tells-removed',
       lines: `${led(3)}; ${TRY} reconfigure to {0 3 4}; when 0.commitIndex is 2: hold append-response from {3 4}; hold append-response from {1 2}; tick 12; deliver all append-response; tick 3; client 1 reads x from 0; tick 3; deliver all append-response from {1 2}; tick 3`,
     },
@@ -19,7 +19,7 @@ export const READS: NearBugs = {
   },
   'read-before-commit-in-term/sole-voter': {
     mistake: 'trusts its commit index as the sole voter, although its predecessor committed more',
-    twin: {
+    legal: {
       design: 'paper',
       lines: `${led(2)}; hold append-response; ${WRITE}; ${TRY} remove 0; tick 3; hold append-request; deliver all append-response; check 0.commitIndex is 3; tick 2; disk 1 slow 6; campaign 1; tick 7; client 2 reads x from 1; tick 12`,
     },
@@ -31,7 +31,7 @@ export const READS: NearBugs = {
     mistake: 'does not wait for its no-op with the reads that it queued as a candidate',
     failsBy: 'read-outlives-leader',
     // n2 answers heartbeats, but cannot store the no-op.
-    twin: {
+    legal: {
       design: 'paper',
       edits: [
         before(

@@ -8,7 +8,7 @@ const STOPS = "node.outbox.open.stopped = 'no longer a member';";
 export const STOPPED: NearBugs = {
   'crash/removed': {
     mistake: 'stops at a removal that a new leader has overwritten, once that index is committed',
-    twin: {
+    legal: {
       design: 'tells-removed',
       edits: [
         FAILS_ON_ACT,
@@ -27,7 +27,7 @@ export const STOPPED: NearBugs = {
   'crash/lost-addition': {
     mistake:
       'takes its open addition for lost when the leader changes, although the new one has it',
-    twin: {
+    legal: {
       design: 'paper',
       edits: [FAILS_ON_ACT],
       lines: `${LED}; hold append-response from {1 2} to 0; ${TRY} add 3 as learner through 0; tick 7; crash 0; elect 1; tick 12`,

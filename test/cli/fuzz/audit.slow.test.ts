@@ -5,7 +5,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { folderWith, hostIn } from '../surroundings.ts';
-import { campaign, localSetup, objectsIn } from './local-workers.ts';
+import { fuzzSession, localSetup, objectsIn } from './local-workers.ts';
 import { long } from '../../setup/tier.ts';
 
 /** Every hundredth draw in a thread differs, so a run depends on those before it. */
@@ -46,7 +46,7 @@ long.test(
       shrink: false,
     };
     const setup = localSetup(undefined, true);
-    const done = await campaign(hostIn(folder), { ...options, checkDeterminism: true }, setup);
+    const done = await fuzzSession(hostIn(folder), { ...options, checkDeterminism: true }, setup);
     expect(done.out).toMatchSnapshot();
     expect(done.status).toBe(3);
   },
@@ -54,11 +54,11 @@ long.test(
 
 test('runs that depend only on their seeds are not reported', async () => {
   const options = { runs: 8, ticks: '30', checkDeterminism: true, json: true, jobs: 3 };
-  const done = await campaign(hostIn(folderWith({})), options);
+  const done = await fuzzSession(hostIn(folderWith({})), options);
   expect(objectsIn(done).at(-1)).toMatchObject({ runs: 8, failed: 0, different: 0, status: 0 });
 });
 
-test('runs count only after they are compared, even if a campaign is interrupted', async () => {
+test('runs count only after they are compared, even if a session is interrupted', async () => {
   const options = {
     runs: 24,
     nodes: '1',
@@ -74,19 +74,19 @@ test('runs count only after they are compared, even if a campaign is interrupted
   const setup = localSetup((task) => {
     if (task === 'repeat' && (repeats += 1) === 3) host.interrupt();
   });
-  const cut = objectsIn(await campaign(host, options, setup)).at(-1);
+  const cut = objectsIn(await fuzzSession(host, options, setup)).at(-1);
   expect(cut).toMatchObject({ interrupted: true, different: 0, status: 130 });
   expect(Number(cut?.runs)).toBeGreaterThan(0);
   const repeated: number[] = [];
   const rest = localSetup((task, order) => {
     if (task === 'repeat' && 'from' in order) repeated.push(order.from);
   });
-  const done = objectsIn(await campaign(hostIn(folder), options, rest)).at(-1);
+  const done = objectsIn(await fuzzSession(hostIn(folder), options, rest)).at(-1);
   expect(done).toMatchObject({ runs: 24, different: 0, status: 0 });
   expect(Math.min(...repeated)).toBe(cut?.runs);
 });
 
-test('a resumed campaign remembers which runs differed', async () => {
+test('a resumed session remembers which runs differed', async () => {
   const options = {
     runs: 20,
     nodes: '1',
@@ -105,8 +105,8 @@ test('a resumed campaign remembers which runs differed', async () => {
     const others = Array.from({ length: order.to - order.from }, () => 'another hash');
     return { kind: 'answer', answer: others } as never;
   });
-  const cut = objectsIn(await campaign(host, options, setup));
+  const cut = objectsIn(await fuzzSession(host, options, setup));
   expect(cut.filter(({ type }) => type === 'difference')).toMatchObject([{ index: 0 }]);
-  const done = objectsIn(await campaign(hostIn(folder), options)).at(-1);
+  const done = objectsIn(await fuzzSession(hostIn(folder), options)).at(-1);
   expect(done).toMatchObject({ runs: 20, different: 1, status: 3 });
 });

@@ -10,7 +10,7 @@ import { Adapter, AdapterFailure, connectionTo } from '../../../sim/protocol/ind
 import { answerer } from '../../protocol/core-adapter.ts';
 import { objectsOf, useOddLibrary } from '../odd-library.ts';
 import { folderWith, hostIn, whitewater } from '../surroundings.ts';
-import { campaign, localSetup, objectsIn, withoutThreads } from './local-workers.ts';
+import { fuzzSession, localSetup, objectsIn, withoutThreads } from './local-workers.ts';
 
 const PLANTED = {
   edition: '0.8' as const,
@@ -54,7 +54,7 @@ test('a bug is on disk and on standard error before the next runs are made', asy
     if (task === 'batch' && 'from' in order && order.from === 3)
       early = { err: host.err.text(), files: Object.keys(filesIn(join(host.folder, 'found'))) };
   });
-  const done = await campaign(host, { ...PLANTED, jobs: 1, shrink: false, json: true }, setup);
+  const done = await fuzzSession(host, { ...PLANTED, jobs: 1, shrink: false, json: true }, setup);
   const [first] = objectsIn(done).filter(({ type }) => type === 'run');
   expect(early.err).toContain(String(first.headline));
   expect(early.err).toContain('whitewater replay 1.0 --ticks 60 --edition 0.8 --bug');
@@ -68,17 +68,17 @@ test('a bug is on disk and on standard error before the next runs are made', asy
 test('Ctrl-C keeps the smallest scenario so far, and the same command finishes it', async () => {
   const options = { ...PLANTED, runs: 1, shrinkRuns: 40 };
   const [whole, folder] = [folderWith({}), folderWith({})];
-  await campaign(hostIn(whole), options);
+  await fuzzSession(hostIn(whole), options);
   const host = hostIn(folder);
   const interruptAfter = (turns: number): unknown =>
     turns === 0 ? host.interrupt() : setImmediate(() => interruptAfter(turns - 1));
   const setup = localSetup((task) => void (task === 'shrink' && interruptAfter(12)));
-  const cut = await campaign(host, options, setup);
+  const cut = await fuzzSession(host, options, setup);
   const [plan, half] = Object.values(filesIn(join(folder, 'found')));
   expect([cut.status, parseScenarioFooter(half).unfinished]).toEqual([130, 'interrupted']);
   expect(countStatements(half)).toBeLessThan(countStatements(plan));
   expect(cut.out).toMatch(/whitewater shrink found\/\S+\.raft/);
-  await campaign(hostIn(folder), options);
+  await fuzzSession(hostIn(folder), options);
   expect(filesIn(join(folder, 'found'))).toEqual(filesIn(join(whole, 'found')));
 });
 

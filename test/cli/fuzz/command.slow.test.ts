@@ -1,13 +1,13 @@
-// Campaigns, tickets and shrinking as processes: threads, signals, crashes and invalid arguments.
+// Sessions, replay ids and shrinking as processes: threads, signals, crashes and invalid arguments.
 
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { runCommandLine } from '../../../apps/cli/program.ts';
-import { ticketOf } from '../../../fuzz/index.ts';
+import { formatReplayId } from '../../../fuzz/index.ts';
 import { runProcess, start } from '../built-command.ts';
 import { folderWith, hostIn, until, whitewater } from '../surroundings.ts';
-import { campaign } from './local-workers.ts';
+import { fuzzSession } from './local-workers.ts';
 import { long } from '../../setup/tier.ts';
 import { lastLines } from '../../excerpts.ts';
 
@@ -18,11 +18,11 @@ function hashIn({ out }: { readonly out: string }): string {
   return /\b([0-9a-f]{16})\b/.exec(out)?.[1] ?? 'none';
 }
 
-function ticketFor(profile: 'clients' | 'everything', madeBy = version): string {
-  return ticketOf(madeBy, { seed: '1.7', profile, overrides: {} });
+function replayIdFor(profile: 'clients' | 'everything', madeBy = version): string {
+  return formatReplayId(madeBy, { seed: '1.7', profile, overrides: {} });
 }
 
-long.describe('a campaign on threads', () => {
+long.describe('a session on threads', () => {
   const words = [
     'fuzz',
     '--edition',
@@ -47,7 +47,7 @@ long.describe('a campaign on threads', () => {
       "
     `);
     expect(audited.status).toBe(0);
-    const plain = await campaign(hostIn(folderWith({})), {
+    const plain = await fuzzSession(hostIn(folderWith({})), {
       ...{ edition: '0.8', runs: 24, profile: 'network', ticks: '10', nodes: '2' },
     });
     expect(hashIn(plain)).toBe(hashIn(audited));
@@ -82,14 +82,14 @@ long.describe('a campaign on threads', () => {
       ticks: '10',
       nodes: '2',
     };
-    expect(hashIn(last)).toBe(hashIn(await campaign(hostIn(folderWith({})), whole)));
+    expect(hashIn(last)).toBe(hashIn(await fuzzSession(hostIn(folderWith({})), whole)));
   });
 });
 
-describe('a ticket', () => {
+describe('a replay id', () => {
   test('identifies one run, which has the same hash when it is replayed, traced and saved', async () => {
     const folder = folderWith({});
-    const ticket = ticketFor('everything');
+    const ticket = replayIdFor('everything');
     const plain = await whitewater(folder, ['replay', ticket, '--save', 'saved.raft']);
     expect(plain.status).toBe(0);
     expect(plain.out).toContain('whitewater run saved.raft');
@@ -112,7 +112,7 @@ describe('a ticket', () => {
   });
 
   test('of a newer version is refused', async () => {
-    const ticket = ticketFor('clients', '9.9.9');
+    const ticket = replayIdFor('clients', '9.9.9');
     const { err, status } = await whitewater(folderWith({}), ['replay', ticket]);
     expect(err).toMatchInlineSnapshot(`
       "whitewater: this replay id needs Whitewater 9.9.9 or newer, and this is <version>
@@ -138,9 +138,10 @@ describe('shrink', () => {
   test('replaces random runs and used files by their statements', async () => {
     const folder = folderWith({
       'lib.raft': 'define wrong\n  check 0.term is 77\nend\n',
-      'storm.raft': 'use "lib.raft"\ncluster of 3\nrun random 40 ticks with network\nheal\nwrong\n',
+      'random.raft':
+        'use "lib.raft"\ncluster of 3\nrun random 40 ticks with network\nheal\nwrong\n',
     });
-    const words = ['shrink', 'storm.raft', '--runs', '100', '--out', 'small.raft', '--json'];
+    const words = ['shrink', 'random.raft', '--runs', '100', '--out', 'small.raft', '--json'];
     const { out } = await whitewater(folder, words);
     const shrunk = JSON.parse(out) as { before: number; after: number; text: string };
     expect(shrunk.after).toBeLessThan(shrunk.before);
@@ -149,16 +150,16 @@ describe('shrink', () => {
   });
 
   long.test('keeps the smallest result so far when it is interrupted', async () => {
-    const storm = 'seed 1\ncluster of 5\nrun random 60 ticks with network\ncheck 0.term is 77\n';
-    const folder = folderWith({ 'storm.raft': storm });
+    const random = 'seed 1\ncluster of 5\nrun random 60 ticks with network\ncheck 0.term is 77\n';
+    const folder = folderWith({ 'random.raft': random });
     const host = hostIn(folder);
     let looks = 0;
     // The test itself ends within a few checks, so by then it is being shrunk.
     Object.defineProperty(host.interrupted, 'aborted', { get: () => (looks += 1) > 20 });
-    expect(await runCommandLine(['shrink', 'storm.raft', '--json'], host)).toBe(130);
+    expect(await runCommandLine(['shrink', 'random.raft', '--json'], host)).toBe(130);
     const shrunk = JSON.parse(host.out.text()) as { before: number; after: number; text: string };
     expect(shrunk.after).toBeLessThan(shrunk.before);
-    expect(readFileSync(join(folder, 'storm.shrunk.raft'), 'utf8')).toBe(shrunk.text);
+    expect(readFileSync(join(folder, 'random.shrunk.raft'), 'utf8')).toBe(shrunk.text);
   });
 });
 
@@ -189,7 +190,7 @@ describe('a shrink that ends immediately', () => {
 });
 
 describe('an invalid argument', () => {
-  const ticket = ticketFor('everything');
+  const ticket = replayIdFor('everything');
 
   test.each([
     ['no jobs', ['fuzz', '--jobs', '0']],

@@ -7,7 +7,7 @@ import { type SharedJobFields, whyJobIsRefused } from '../../../apps/cli/fleet/j
 import { objectsOf, useOddLibrary } from '../odd-library.ts';
 import { merge, shards } from '../shards/sharded.ts';
 import { folderWith, hostIn, whitewater } from '../surroundings.ts';
-import { campaign, localSetup, objectsIn, withoutThreads } from './local-workers.ts';
+import { fuzzSession, localSetup, objectsIn, withoutThreads } from './local-workers.ts';
 
 const FILES = {
   'tests/a.raft': 'cluster of 2\nelect 0\nclient a\ntick 5\ncheck 1.state is leader\n',
@@ -42,8 +42,12 @@ test('it says how many moments it has tried, and its command tries all', async (
 
 test('jobs, shards and an interruption change nothing, and an edited test starts again', async () => {
   const folder = folderWith(FILES);
-  const { facts } = summaryIn(await campaign(hostIn(folder), { ...OPTIONS, jobs: 1 }));
-  const audited = await campaign(hostIn(folder), { ...OPTIONS, jobs: 3, checkDeterminism: true });
+  const { facts } = summaryIn(await fuzzSession(hostIn(folder), { ...OPTIONS, jobs: 1 }));
+  const audited = await fuzzSession(hostIn(folder), {
+    ...OPTIONS,
+    jobs: 3,
+    checkDeterminism: true,
+  });
   expect(summaryIn(audited).facts).toEqual(facts);
   const names = await shards(folder, 3, OPTIONS);
   // The hint for a missing shard must give one that fits the others.
@@ -56,9 +60,9 @@ test('jobs, shards and an interruption change nothing, and an edited test starts
     const stop = localSetup((task, order) => {
       if (task === 'batch' && 'from' in order && order.from > 5) host.interrupt();
     });
-    expect((await campaign(host, { ...OPTIONS, jobs: 1 }, stop)).status).toBe(130);
+    expect((await fuzzSession(host, { ...OPTIONS, jobs: 1 }, stop)).status).toBe(130);
     between();
-    return campaign(hostIn(folder), OPTIONS);
+    return fuzzSession(hostIn(folder), OPTIONS);
   };
   const same = await resumed(() => undefined);
   expect(objectsIn(same)[0].resumed).toBeGreaterThan(0);
@@ -74,7 +78,7 @@ test('jobs, shards and an interruption change nothing, and an edited test starts
 test('a bug that needs one more fault is saved as a shrunk scenario', async () => {
   const bug = resolve('fixtures/bugs/truncate-on-stale-append');
   const options = { ...OPTIONS, runs: 200, bug, bail: true, shrinkRuns: 20, cause: false };
-  const objects = objectsIn(await campaign(hostIn(folderWith(FILES)), options));
+  const objects = objectsIn(await fuzzSession(hostIn(folderWith(FILES)), options));
   const found = objects.find(({ type }) => type === 'bug');
   expect(found).toHaveProperty('smallest.origin', expect.stringContaining('a.raft:1 with `'));
   const saved = objects.find(({ type }) => type === 'test');

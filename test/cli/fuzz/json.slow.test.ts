@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { resolve } from 'node:path';
 import { folderWith, hostIn } from '../surroundings.ts';
-import { campaign, objectsIn } from './local-workers.ts';
+import { fuzzSession, objectsIn } from './local-workers.ts';
 
 /** Fields by type, as in the table. */
 function documented(): Map<string, string[]> {
@@ -26,7 +26,7 @@ test('every field of every object is documented, and properties are given by id'
   const folder = folderWith({ 'found/old.raft': 'cluster of 1\ntick 1\n' });
   const bug = resolve('fixtures/bugs/quorum-too-small');
   const options = { runs: 12, ticks: '60', shrinkRuns: 2, coverage: true, json: true, bug };
-  const objects = objectsIn(await campaign(hostIn(folder), options));
+  const objects = objectsIn(await fuzzSession(hostIn(folder), options));
   const types = ['campaign', 'saved', 'run', 'bug', 'test', 'coverage', 'summary'];
   expect(new Set(objects.map(({ type }) => type))).toEqual(new Set(types));
   for (const { type, ...rest } of objects) {
@@ -41,7 +41,7 @@ test('Markdown tells what the first bug did, in at most 15 lines before the fold
   const bug = resolve('fixtures/bugs/quorum-too-small');
   const host = hostIn(folderWith({}));
   const options = { edition: '0.8', runs: 4, ticks: '60', shrinkRuns: 2, bug } as const;
-  await campaign(host, { ...options, reporter: 'markdown' });
+  await fuzzSession(host, { ...options, reporter: 'markdown' });
   const lines = host.out.text().split('<details>')[0].trimEnd().split('\n');
   expect(lines.length).toBeLessThanOrEqual(15);
   expect(lines[0]).toMatchInlineSnapshot(

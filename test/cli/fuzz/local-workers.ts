@@ -1,5 +1,5 @@
-// A campaign without threads: tasks run here one turn later, and sometimes out of order. This way,
-// a bug is compiled only once. Everything else is as in a real campaign.
+// A session without threads: tasks run here one turn later, and sometimes out of order. This way,
+// a bug is compiled only once. Everything else is as in a real session.
 
 import { onTestFinished, vi } from 'vitest';
 import { fuzzCommand } from '../../../apps/cli/actions/fuzz.ts';
@@ -98,15 +98,15 @@ class LocalWorkers implements Workers {
   }
 }
 
-/** How a campaign ended. */
+/** How a session ended. */
 export interface Done {
   readonly status: number;
   readonly out: string;
   readonly err: string;
 }
 
-/** Runs a campaign with some options; all others are those of the command line. */
-export async function campaign(
+/** Runs a session with some options; all others are those of the command line. */
+export async function fuzzSession(
   host: CapturedHost,
   options: Partial<Parameters<typeof fuzzCommand>[0]>,
   setup: SessionSetup = localSetup(),
@@ -116,7 +116,7 @@ export async function campaign(
   return { status, out: host.out.text(), err: host.err.text() };
 }
 
-/** The objects that a campaign printed with `--json`. */
+/** The objects that a session printed with `--json`. */
 export function objectsIn({ out }: Done): Record<string, unknown>[] {
   const lines = out.split('\n').filter((line) => line !== '');
   return lines.map((line) => JSON.parse(line) as Record<string, unknown>);

@@ -12,7 +12,7 @@ import { PLAIN } from '../../../sim/view/index.ts';
 import { useOddLibrary } from '../odd-library.ts';
 import { failureOf, folderWith, hostIn, whitewater } from '../surroundings.ts';
 import { slow } from '../../setup/tier.ts';
-import { campaign, localSetup, objectsIn, withoutThreads } from './local-workers.ts';
+import { fuzzSession, localSetup, objectsIn, withoutThreads } from './local-workers.ts';
 
 const linesOf = (text: string): string[] => text.trimEnd().split('\n');
 const commandsIn = (text: string): string[] => text.match(/(?<=^ +\w+ +whitewater ).*/gm) ?? [];
@@ -98,7 +98,7 @@ test('the progress and the time include shrinking', async () => {
   }, true);
   const host = { ...hostIn(folderWith({})), now: () => (now += 30_000) };
   const options = { adapter: 'odd', runs: 1, profile: 'clients', ticks: '40', nodes: '2' };
-  const done = await campaign(
+  const done = await fuzzSession(
     host,
     { ...options, cause: false, json: true },
     { ...setup, loadEngine },

@@ -7,7 +7,7 @@ import { retryShrinkWithShorterRun } from '../../../apps/cli/session/shrink.ts';
 import { shrunkCaption } from '../../../apps/cli/overview/outcome.ts';
 import { loadEngine } from '../../../apps/engine/load.ts';
 import { countStatements } from '../../../apps/bugs/failures/statements.ts';
-import { BUDGET_RUNS, secondTryBudget, ticketOf } from '../../../fuzz/index.ts';
+import { BUDGET_RUNS, secondTryBudget, formatReplayId } from '../../../fuzz/index.ts';
 import { long } from '../../setup/tier.ts';
 import { folderWith, whitewater } from '../surroundings.ts';
 import { withoutThreads } from './local-workers.ts';
@@ -38,7 +38,7 @@ long.test('a run that stays long is replaced by a shorter one with the same bug'
   const spec = { ...run, edition: '1.1', failOn: 'outcome' } as const;
   const original = engine.runner.startRandom(spec);
   while (!original.advance(1_000)) continue;
-  const text = original.planText([`replay id ${ticketOf('1.1.0', spec)}`]);
+  const text = original.planText([`replay id ${formatReplayId('1.1.0', spec)}`]);
   const first = { text, runs: 0, unfinished: 'cut', problem: undefined } as const;
   const watcher = { isStopped: () => false, advanced: () => undefined };
   const order = { text, runs: BUDGET_RUNS, work: 600_000 };

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { packageVersion } from '../../../apps/system/common/version.ts';
-import { ticketOf } from '../../../fuzz/index.ts';
+import { formatReplayId } from '../../../fuzz/index.ts';
 import { NEWEST_EDITION } from '../../../sim/index.ts';
 import { objectsOf, useOddLibrary } from '../odd-library.ts';
 import { folderWith, whitewater } from '../surroundings.ts';
@@ -23,7 +23,7 @@ describe('a seed', () => {
     const again = await typed(`replay ${printed} --json`);
     const [{ hash }] = objectsOf(again);
     const whole = { ...run, overrides: { ticks: 5, nodes: 3 } };
-    const id = ticketOf(packageVersion(), whole, undefined, undefined, String(hash));
+    const id = formatReplayId(packageVersion(), whole, undefined, undefined, String(hash));
     expect([status, printed, again.err]).toEqual([0, id, '']);
     expect(out).toContain(hash);
   });
@@ -63,7 +63,7 @@ describe('a seed', () => {
 
 describe('a replay id', () => {
   const spec = { seed: '1.47', profile: 'clients', overrides: { ticks: 5 } } as const;
-  const ofLibrary = ticketOf('0.6.0', spec, 'etcd raft 3.6.0');
+  const ofLibrary = formatReplayId('0.6.0', spec, 'etcd raft 3.6.0');
 
   test.each(['replay', 'view', 'diagram'])('of a library needs its adapter in %s', async (name) => {
     const { status, out, err } = await typed(`${name} ${ofLibrary}`);
@@ -77,14 +77,14 @@ describe('a replay id', () => {
     const hash = String(objectsOf(ended)[0].hash);
     expect(objectsOf(ended)).toMatchObject([
       {
-        ticket: ticketOf(packageVersion(), spec, undefined, undefined, hash),
+        ticket: formatReplayId(packageVersion(), spec, undefined, undefined, hash),
         warnings: [expect.stringContaining('etcd')],
       },
     ]);
   });
 
   test('takes options that shape a run only if they repeat its own', async () => {
-    const id = ticketOf('0.6.0', spec);
+    const id = formatReplayId('0.6.0', spec);
     const statuses = [];
     for (const options of ['--ticks 5 -p clients', '--ticks 6', '--nodes 3', '-p disk'])
       statuses.push((await typed(`replay ${id} ${options}`)).status);

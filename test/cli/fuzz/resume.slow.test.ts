@@ -1,4 +1,4 @@
-// A campaign may be killed before or during any write, and may share its folder with another one.
+// A session may be killed before or during any write, and may share its folder with another one.
 // When it is run again, its result is the same as without the interruption.
 
 import fs, { mkdirSync, mkdtempSync, readdirSync, readFileSync } from 'node:fs';
@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
 import { folderWith, hostIn } from '../surroundings.ts';
-import { campaign, type Done, localSetup, objectsIn } from './local-workers.ts';
+import { fuzzSession, type Done, localSetup, objectsIn } from './local-workers.ts';
 import { sampleOf, sweep } from '../../setup/sweep.ts';
 import { long } from '../../setup/tier.ts';
 
@@ -79,13 +79,13 @@ const newFolder = (): string => folderWith({ 'found/earlier.raft': EARLIER });
 /** The result without an interruption. */
 async function undisturbed(): Promise<unknown> {
   const folder = newFolder();
-  const result = resultOf(await campaign(hostIn(folder), OPTIONS), folder);
+  const result = resultOf(await fuzzSession(hostIn(folder), OPTIONS), folder);
   expect(result).toMatchObject({ runs: 8, status: 1 });
   return result;
 }
 
 long.describe.each(sampleOf(['EKILLED', 'ENOSPC'], 1, 'long'))(
-  'a campaign that fails with %s',
+  'a session that fails with %s',
   (code) => {
     test('during any write has the same result when it is run again', async () => {
       const result = await undisturbed();
@@ -94,10 +94,10 @@ long.describe.each(sampleOf(['EKILLED', 'ENOSPC'], 1, 'long'))(
       for (; ; after += sweep(4, 10, 'long')) {
         const folder = newFolder();
         Object.assign(trouble, { after, calls: 0, code });
-        const cut = await campaign(hostIn(folder), OPTIONS).catch(() => null);
+        const cut = await fuzzSession(hostIn(folder), OPTIONS).catch(() => null);
         trouble.after = Infinity;
         if (cut !== null) break;
-        const done = await campaign(hostIn(folder), OPTIONS);
+        const done = await fuzzSession(hostIn(folder), OPTIONS);
         expect(resultOf(done, folder), `after ${after} calls`).toEqual(result);
       }
       expect(after).toBeGreaterThanOrEqual(sweep(21, 20, 'long'));
@@ -105,12 +105,12 @@ long.describe.each(sampleOf(['EKILLED', 'ENOSPC'], 1, 'long'))(
   },
 );
 
-test('an interrupted campaign repeats only its first runs when it continues', async () => {
+test('an interrupted session repeats only its first runs when it continues', async () => {
   const result = await undisturbed();
   const folder = newFolder();
   const host = hostIn(folder);
   let batches = 0;
-  const cut = await campaign(
+  const cut = await fuzzSession(
     host,
     OPTIONS,
     localSetup((task) => {
@@ -124,7 +124,7 @@ test('an interrupted campaign repeats only its first runs when it continues', as
   const setup = localSetup((task, order) => {
     if (task === 'batch' && 'from' in order) made.push(order.from);
   });
-  const done = await campaign(hostIn(folder), OPTIONS, setup);
+  const done = await fuzzSession(hostIn(folder), OPTIONS, setup);
   expect(made).toEqual([0, 1, 2, 3, 4, 7]);
   expect(resultOf(done, folder)).toEqual(result);
 });
@@ -134,26 +134,26 @@ test('two processes in one folder do not disturb each other', async () => {
   const folder = newFolder();
   const other = { ...OPTIONS, profile: 'network', seed: '2' };
   const [one, same] = await Promise.all([
-    campaign(hostIn(folder), OPTIONS),
-    campaign(hostIn(folder), OPTIONS),
-    campaign(hostIn(folder), { ...other, runs: 4, bug: undefined }),
+    fuzzSession(hostIn(folder), OPTIONS),
+    fuzzSession(hostIn(folder), OPTIONS),
+    fuzzSession(hostIn(folder), { ...other, runs: 4, bug: undefined }),
   ]);
   expect(resultOf(one, folder)).toEqual(result);
   expect(resultOf(same, folder)).toEqual(result);
 });
 
-test('a campaign cannot be resumed with fewer runs than it has completed', async () => {
+test('a session cannot be resumed with fewer runs than it has completed', async () => {
   const folder = newFolder();
   const host = hostIn(folder);
   let batches = 0;
   const setup = localSetup((task) => {
     if (task === 'batch' && (batches += 1) === 8) host.interrupt();
   });
-  await campaign(host, OPTIONS, setup);
+  await fuzzSession(host, OPTIONS, setup);
   const fewer = { ...OPTIONS, runs: 1 };
-  await expect(campaign(hostIn(folder), fewer)).rejects.toThrowErrorMatchingInlineSnapshot(
+  await expect(fuzzSession(hostIn(folder), fewer)).rejects.toThrowErrorMatchingInlineSnapshot(
     `[UsageError: 7 runs of this fuzz session were made already, which is more than 1]`,
   );
-  const fresh = await campaign(hostIn(folder), { ...fewer, fresh: true });
+  const fresh = await fuzzSession(hostIn(folder), { ...fewer, fresh: true });
   expect(objectsIn(fresh).at(-1)).toMatchObject({ runs: 1 });
 });

@@ -3,11 +3,11 @@
 import { expect, test } from 'vitest';
 import { RANDOM_FAULTS } from '../../../dsl/index.ts';
 import { folderWith, hostIn } from '../surroundings.ts';
-import { campaign, objectsIn } from './local-workers.ts';
+import { fuzzSession, objectsIn } from './local-workers.ts';
 
 test('the default campaign has every situation, and each fault and operation in three runs', async () => {
   const options = { runs: 1000, coverage: true, json: true, seed: '1' };
-  const done = await campaign(hostIn(folderWith({})), options);
+  const done = await fuzzSession(hostIn(folderWith({})), options);
   expect(done.status).toBe(0);
   const coverage = objectsIn(done).find(({ type }) => type === 'coverage');
   const kinds = Object.entries(coverage?.faults as Record<string, number>);

@@ -1,4 +1,4 @@
-// What a campaign reports and saves depends only on its settings, and no result is lost.
+// What a session reports and saves depends only on its settings, and no result is lost.
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
@@ -8,7 +8,7 @@ import { EMPTY_TOTALS } from '../../../apps/cli/session/totals.ts';
 import { RANDOM_FAULTS } from '../../../dsl/index.ts';
 import { Coverage, signatureOf, SITUATIONS } from '../../../sim/index.ts';
 import { folderWith, hostIn } from '../surroundings.ts';
-import { campaign, type Done, localSetup, objectsIn } from './local-workers.ts';
+import { fuzzSession, type Done, localSetup, objectsIn } from './local-workers.ts';
 import { linesWith } from '../../excerpts.ts';
 import { long, slow } from '../../setup/tier.ts';
 
@@ -23,7 +23,7 @@ const FINDS = {
   bug: BUG,
 };
 
-/** The files of a campaign with their contents. */
+/** The files of a session with their contents. */
 function filesIn(folder: string): Record<string, string> {
   return Object.fromEntries(
     readdirSync(folder)
@@ -42,11 +42,11 @@ function summaryOf(done: Done): Record<string, unknown> {
   return objectsIn(done).at(-1) ?? {};
 }
 
-describe('a campaign that finds bugs', () => {
+describe('a session that finds bugs', () => {
   long.test('reports and saves the same in any order of its batches', async () => {
     const folders = [folderWith({}), folderWith({})] as const;
-    const one = await campaign(hostIn(folders[0]), { ...FINDS, jobs: 1, json: true });
-    const four = await campaign(hostIn(folders[1]), { ...FINDS, jobs: 4, json: true });
+    const one = await fuzzSession(hostIn(folders[0]), { ...FINDS, jobs: 1, json: true });
+    const four = await fuzzSession(hostIn(folders[1]), { ...FINDS, jobs: 4, json: true });
     expect([one.status, four.status]).toEqual([1, 1]);
     expect(findings(one).length).toBeGreaterThan(3);
     expect(findings(four)).toEqual(findings(one));
@@ -59,7 +59,7 @@ describe('a campaign that finds bugs', () => {
     async () => {
       const folder = folderWith({});
       const typed = relative(folder, BUG);
-      const first = await campaign(hostIn(folder), { ...FINDS, bug: typed });
+      const first = await fuzzSession(hostIn(folder), { ...FINDS, bug: typed });
       expect(first.err).toMatch(/^planting quorum-too-small …\n/);
       expect(first.out).toContain(` --bug ${typed}`);
       expect(first.out).not.toContain(` --bug ${BUG}`);
@@ -67,7 +67,7 @@ describe('a campaign that finds bugs', () => {
       expect(first.out).toMatch(/whitewater view found\/commit-durability-\S+\.raft --bug/);
       expect(first.out).toMatch(/whitewater replay 1\.\d+ --ticks 60 --edition 0.8 --bug/);
       const saved = filesIn(join(folder, 'found'));
-      const again = await campaign(hostIn(folder), { ...FINDS, seed: 'other' });
+      const again = await fuzzSession(hostIn(folder), { ...FINDS, seed: 'other' });
       expect(linesWith(again.out, /^✗/)).toMatchInlineSnapshot(`
         "✗ saved before: found/commit-durability-1.0-<sum>.raft still fails
         ✗ saved before: found/commit-durability-1.7-<sum>.raft still fails
@@ -80,7 +80,7 @@ describe('a campaign that finds bugs', () => {
       `);
       expect(filesIn(join(folder, 'found'))).toMatchObject(saved);
       const { bug: _bug, ...healthy } = FINDS;
-      const healed = await campaign(hostIn(folder), { ...healthy, runs: 2 });
+      const healed = await fuzzSession(hostIn(folder), { ...healthy, runs: 2 });
       expect(healed.out).toMatchSnapshot();
       expect(healed.status).toBe(0);
     },
@@ -88,10 +88,10 @@ describe('a campaign that finds bugs', () => {
 
   long.test('keeps its saved files when it is repeated with the same seed', async () => {
     const folder = folderWith({});
-    await campaign(hostIn(folder), FINDS);
+    await fuzzSession(hostIn(folder), FINDS);
     const saved = filesIn(join(folder, 'found'));
     expect(Object.keys(saved).length).toBeGreaterThan(0);
-    const again = await campaign(hostIn(folder), FINDS);
+    const again = await fuzzSession(hostIn(folder), FINDS);
     expect(linesWith(again.out, /^✗/)).toMatchInlineSnapshot(`
       "✗ saved before: found/commit-durability-1.0-<sum>.raft still fails
       ✗ saved before: found/commit-durability-1.7-<sum>.raft still fails
@@ -105,13 +105,13 @@ describe('a campaign that finds bugs', () => {
   });
 
   slow.test('with --bail ends at the first failed run, and counts no later ones', async () => {
-    const one = await campaign(hostIn(folderWith({})), {
+    const one = await fuzzSession(hostIn(folderWith({})), {
       ...FINDS,
       bail: true,
       jobs: 1,
       json: true,
     });
-    const four = await campaign(hostIn(folderWith({})), {
+    const four = await fuzzSession(hostIn(folderWith({})), {
       ...FINDS,
       bail: true,
       jobs: 4,
@@ -126,10 +126,10 @@ describe('a campaign that finds bugs', () => {
 
   slow.test('names the runs of each bug', async () => {
     const options = { ...FINDS, shrink: false, jobs: 1 };
-    const done = await campaign(hostIn(folderWith({})), { ...options, json: true });
+    const done = await fuzzSession(hostIn(folderWith({})), { ...options, json: true });
     const indexes = findings(done).flatMap((one) => (one as { indexes?: number[] }).indexes ?? []);
     expect(new Set(indexes).size).toBe(summaryOf(done).failed);
-    const { out } = await campaign(hostIn(folderWith({})), { ...options, verbose: true });
+    const { out } = await fuzzSession(hostIn(folderWith({})), { ...options, verbose: true });
     expect(linesWith(out, /failing runs/)).toMatchInlineSnapshot(`
       "  failing runs  1.2, 1.7
         failing runs  1.0, 1.1, 1.5, 1.6, 1.8, 1.9"
@@ -144,17 +144,17 @@ describe('a campaign that finds bugs', () => {
     });
     const options = { runs: 12, jobs: 1, json: true, profile: 'clients', nodes: '1', ticks: '10' };
     // The first answer shows that threads work.
-    const done = await campaign(hostIn(folderWith({})), options, setup);
+    const done = await fuzzSession(hostIn(folderWith({})), options, setup);
     const failed = objectsIn(done).filter(({ type }) => type === 'run');
     expect(failed).toMatchObject([{ index: 5, verdict: 'broken' }]);
     expect(summaryOf(done)).toMatchObject({ runs: 12, failed: 1, status: 1 });
   });
 });
 
-describe('a campaign with invalid files or folders', () => {
+describe('a session with invalid files or folders', () => {
   test('refuses a file as its folder', async () => {
     const folder = folderWith({ found: 'something else\n' });
-    const done = campaign(hostIn(folder), { runs: 1 });
+    const done = fuzzSession(hostIn(folder), { runs: 1 });
     await expect(done).rejects.toThrowErrorMatchingInlineSnapshot(
       `[UsageError: cannot save to found: it is a file]`,
     );
@@ -162,7 +162,7 @@ describe('a campaign with invalid files or folders', () => {
 
   test('reports a saved file with errors, and continues', async () => {
     const folder = folderWith({ 'found/bad.raft': 'clutser of 3\n' });
-    const done = await campaign(hostIn(folder), { edition: '0.8', runs: 2, profile: 'clients' });
+    const done = await fuzzSession(hostIn(folder), { edition: '0.8', runs: 2, profile: 'clients' });
     expect(done.out).toMatchInlineSnapshot(`
       "! saved before: found/bad.raft cannot run: found/bad.raft:1:1: there is no command \`clutser\`; restore the file, or move it out of this folder
       ✗ 2 runs on the built-in Raft: 2 passed  (seed 1, hash cbad7288d359705e, <time>)
@@ -181,7 +181,7 @@ describe('a campaign with invalid files or folders', () => {
       asked.push(task);
       return asked.length === 1 ? { kind: 'stuck', megabytes: null } : undefined;
     });
-    const done = await campaign(
+    const done = await fuzzSession(
       hostIn(folder),
       { edition: '0.8', runs: 2, profile: 'clients' },
       hanging,
@@ -192,7 +192,7 @@ describe('a campaign with invalid files or folders', () => {
 
   test('reports a saved file without a test', async () => {
     const folder = folderWith({ 'found/empty.raft': '# nothing\n' });
-    const done = await campaign(hostIn(folder), { edition: '0.8', runs: 2, profile: 'clients' });
+    const done = await fuzzSession(hostIn(folder), { edition: '0.8', runs: 2, profile: 'clients' });
     expect(done.out).toMatchInlineSnapshot(`
       "! saved before: found/empty.raft cannot run: there are no tests in found/empty.raft; restore the file, or move it out of this folder
       ✗ 2 runs on the built-in Raft: 2 passed  (seed 1, hash cbad7288d359705e, <time>)
@@ -211,7 +211,7 @@ describe('a campaign with invalid files or folders', () => {
     ];
     const file = JSON.stringify({ ...bug, ...words, edits });
     const folder = folderWith({ 'early/bug.json': file });
-    const done = campaign(hostIn(folder), { runs: 2, bug: 'early' });
+    const done = fuzzSession(hostIn(folder), { runs: 2, bug: 'early' });
     await expect(done).rejects.toThrowErrorMatchingInlineSnapshot(
       `[UsageError: planted bug early: the engine does not load with it: no way]`,
     );
@@ -220,14 +220,14 @@ describe('a campaign with invalid files or folders', () => {
   test('refuses a folder below a file', async () => {
     const folder = folderWith({ x: '' });
     await expect(
-      campaign(hostIn(folder), { runs: 1, out: 'x/y' }),
+      fuzzSession(hostIn(folder), { runs: 1, out: 'x/y' }),
     ).rejects.toThrowErrorMatchingInlineSnapshot(
       `[UsageError: cannot save to x/y: a part of the path is not a folder]`,
     );
   });
 });
 
-test('a campaign that must reach every situation fails if one never occurs', () => {
+test('a session that must reach every situation fails if one never occurs', () => {
   const whole = {
     version: '0',
     edition: '1.2',
@@ -257,12 +257,12 @@ test('failures whose messages differ only in nodes, values and numbers have the 
 });
 
 long.test(
-  'a campaign ends after a given time as well as after a number of runs, and accepts a limit of many years',
+  'a session ends after a given time as well as after a number of runs, and accepts a limit of many years',
   async () => {
     const host = hostIn(folderWith({}));
     let now = 0;
     const clock = { ...host, now: () => (now += 200) };
-    const timed = await campaign(clock, {
+    const timed = await fuzzSession(clock, {
       seconds: 1,
       profile: 'clients',
       nodes: '1',
@@ -279,7 +279,7 @@ long.test(
       ticks: '10',
       json: true,
     };
-    const lengthy = await campaign(hostIn(folderWith({})), options);
+    const lengthy = await fuzzSession(hostIn(folderWith({})), options);
     expect(summaryOf(lengthy)).toMatchObject({ runs: 3, status: 0 });
   },
 );

@@ -4,12 +4,16 @@ import { lstatSync, mkdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { runCommandLine } from '../../../apps/cli/program.ts';
-import { ticketOf } from '../../../fuzz/index.ts';
+import { formatReplayId } from '../../../fuzz/index.ts';
 import { packageVersion } from '../../../apps/system/common/version.ts';
 import { type CapturedHost, folderWith, hostIn } from '../surroundings.ts';
 import { CAN_LINK } from '../../platform.ts';
 
-const TICKET = ticketOf(packageVersion(), { seed: '1.7', profile: 'clients', overrides: {} });
+const REPLAY_ID = formatReplayId(packageVersion(), {
+  seed: '1.7',
+  profile: 'clients',
+  overrides: {},
+});
 const FAILS = 'cluster of 3\ntick 5\ncheck 0.term is 77\n';
 
 async function typed(host: CapturedHost, ...words: string[]): Promise<number> {
@@ -24,7 +28,7 @@ describe('a file that must not be replaced is refused before the run', () => {
       symlinkSync('mine.raft', join(folder, 'link.raft'));
       mkdirSync(join(folder, 'folder'));
       const host = hostIn(folder);
-      expect(await typed(host, 'replay', TICKET, '--save', name)).toBe(2);
+      expect(await typed(host, 'replay', REPLAY_ID, '--save', name)).toBe(2);
       expect(host.err.text()).toMatchSnapshot();
       expect(host.out.text()).toBe('');
       expect(readFileSync(join(folder, 'mine.raft'), 'utf8')).toBe(FAILS);
@@ -49,9 +53,9 @@ test('a file saved earlier is replaced, and --json gives its path', async () => 
   const folder = folderWith({});
   for (const _time of ['first', 'second']) {
     const host = hostIn(folder);
-    expect(await typed(host, 'replay', TICKET, '--save', 'x.raft', '--json')).toBe(0);
+    expect(await typed(host, 'replay', REPLAY_ID, '--save', 'x.raft', '--json')).toBe(0);
     const [, saved] = host.out.text().split('\n');
     expect(JSON.parse(saved ?? '')).toMatchObject({ type: 'saved', file: 'x.raft' });
   }
-  expect(readFileSync(join(folder, 'x.raft'), 'utf8')).toContain(`# replay id ${TICKET}`);
+  expect(readFileSync(join(folder, 'x.raft'), 'utf8')).toContain(`# replay id ${REPLAY_ID}`);
 });

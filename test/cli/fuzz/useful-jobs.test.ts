@@ -7,14 +7,14 @@ const work = (runs: number, jobs: number, more = {}) => ({
 });
 
 it.each([
-  ['a short campaign leaves a core to the compiler', work(600, 2), 2, 1],
+  ['a short session leaves a core to the compiler', work(600, 2), 2, 1],
   ['a long one uses both', work(4_000, 2), 2, 2],
   ['so does one with long runs', work(100, 2, { overrides: { ticks: 20_000 } }), 2, 2],
   ['so does one behind an adapter', work(100, 2, { adapter: 'etcd' }), 2, 2],
   ['so does one of a minute', work(Infinity, 2, { timeMs: 60_000 }), 2, 2],
   ['but not one of three seconds', work(Infinity, 2, { timeMs: 3_000 }), 2, 1],
   ['jobs that have spare cores are all used', work(600, 2), 8, 2],
-  ['a short campaign uses half of many cores', work(1_000, 16), 16, 8],
+  ['a short session uses half of many cores', work(1_000, 16), 16, 8],
   ['one core makes runs', work(10, 1), 1, 1],
 ])('%s', (_, given, cores, jobs) => {
   expect(usefulJobs(given, cores)).toBe(jobs);

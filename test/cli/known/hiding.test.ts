@@ -14,7 +14,7 @@ import {
 import { findRule } from '../../../sim/checks/catalogue.ts';
 import { FIRST_EXTRA_PROBE } from '../../../sim/common/endpoint.ts';
 import type { World } from '../../../sim/index.ts';
-import { campaign, localSetup, objectsIn } from '../fuzz/local-workers.ts';
+import { fuzzSession, localSetup, objectsIn } from '../fuzz/local-workers.ts';
 import { folderWith, hostIn, whitewater } from '../surroundings.ts';
 import { slow } from '../../setup/tier.ts';
 import { inject, type Injected } from './injected.ts';
@@ -248,7 +248,7 @@ slow.describe('a case is verified when a result relies on it', () => {
     const fuzz = async (jobs: number, out: string) => {
       const options = { known: 'k.json', json: true, cause: false, shrink: false };
       const small = { runs: 3, ticks: '5', nodes: '3', jobs, out };
-      const summary = objectsIn(await campaign(hostIn(folder), { ...options, ...small }, setup));
+      const summary = objectsIn(await fuzzSession(hostIn(folder), { ...options, ...small }, setup));
       const { status, hash, knownFindings } = summary.at(-1)!;
       return { status, hash, knownFindings };
     };

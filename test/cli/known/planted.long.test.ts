@@ -5,8 +5,8 @@ import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { loadEngine } from '../../../apps/engine/load.ts';
 import type { KnownBugListFile } from '../../../apps/bugs/known/format.ts';
-import { cleanTwin, scenarioOf } from '../../bugs/planted.ts';
-import { campaign, localSetup, objectsIn } from '../fuzz/local-workers.ts';
+import { withoutExpectation, scenarioOf } from '../../bugs/planted.ts';
+import { fuzzSession, localSetup, objectsIn } from '../fuzz/local-workers.ts';
 import { folderWith, hostIn, whitewater } from '../surroundings.ts';
 import { sweep } from '../../setup/sweep.ts';
 import { full } from '../../setup/tier.ts';
@@ -26,8 +26,8 @@ const COMMON = {
 } as const;
 const SETUP = { ...localSetup(undefined, true), loadEngine };
 
-async function fuzz(folder: string, options: Parameters<typeof campaign>[1]) {
-  const done = await campaign(hostIn(folder), { ...COMMON, ...options }, SETUP);
+async function fuzz(folder: string, options: Parameters<typeof fuzzSession>[1]) {
+  const done = await fuzzSession(hostIn(folder), { ...COMMON, ...options }, SETUP);
   const lines = objectsIn(done);
   return { ...done, summary: lines.at(-1)!, bugs: lines.filter(({ type }) => type === 'bug') };
 }
@@ -38,12 +38,12 @@ function staleReads(): string {
   );
   return folderWith({
     'both/bug.json': JSON.stringify({ ...json<object>(EARLY_READ, 'bug.json'), id: 'both', edits }),
-    'early.raft': cleanTwin(scenarioOf('readindex-before-noop-commit')),
-    'forwarded.raft': cleanTwin(scenarioOf('readindex-before-noop-commit')).replace(
+    'early.raft': withoutExpectation(scenarioOf('readindex-before-noop-commit')),
+    'forwarded.raft': withoutExpectation(scenarioOf('readindex-before-noop-commit')).replace(
       'x from 1',
       'x from 2',
     ),
-    'local.raft': cleanTwin(scenarioOf('leader-local-read-no-quorum')),
+    'local.raft': withoutExpectation(scenarioOf('leader-local-read-no-quorum')),
     'alone.raft':
       'cluster of 1\nelect 0\nclient 1 writes x = 1\ntick 5\ncrash 0\ndisk 0 slow 3\nrestart 0\n' +
       'campaign 0\ntick until 0.state is leader\nclient 2 reads x from 0\ntick 20\n',
@@ -162,7 +162,7 @@ test('harm after known rules is a finding of its own, also when it is shrunk', a
   `);
 });
 
-test('the ticket of a run that went on past a known rule replays with the list', async () => {
+test('the replay id of a run that went on past a known rule replays with the list', async () => {
   const folder = folderWith({});
   await fuzz(folder, {
     bug: EARLY_ACK,
@@ -207,7 +207,7 @@ test('a run that went on past a known rule did not hold', async () => {
   const words = ` ${continued} went on past known bugs`;
   for (const reporter of ['text', 'markdown'] as const) {
     const typed = { ...options, ...COMMON, json: false, reporter, out: reporter };
-    const { out } = await campaign(hostIn(folder), typed, SETUP);
+    const { out } = await fuzzSession(hostIn(folder), typed, SETUP);
     expect(out).toContain(words);
     if (reporter === 'text')
       expect(Number(/(\d+) passed/.exec(out)?.[1] ?? 0)).toBe(10 - failed - accepted - continued);

@@ -572,7 +572,7 @@ describe('run --repl-on-failure', () => {
     const step = 'whitewater run "a b.raft:3" --seed 7 --bug bugs/x --repl-on-failure';
     expect(replCommandLine(replay)).toBe(step);
     expect(replCommandLine({ ...replay, file: '<stdin>' })).toBeNull();
-    expect(replCommandLine({ ...replay, ticket: '0.1.0:clients:1.2:ab' })).toBe(
+    expect(replCommandLine({ ...replay, replayId: '0.1.0:clients:1.2:ab' })).toBe(
       'whitewater replay 0.1.0:clients:1.2:ab --bug bugs/x --repl-on-failure',
     );
   });

@@ -1,11 +1,11 @@
-// Shards add up to the campaign that one machine makes.
+// Shards add up to the session that one machine makes.
 
 import { cpSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { runRangeOfShard } from '../../../apps/cli/fuzz/shard.ts';
 import { loadEngine } from '../../../apps/engine/load.ts';
-import { campaign, localSetup, objectsIn } from '../fuzz/local-workers.ts';
+import { fuzzSession, localSetup, objectsIn } from '../fuzz/local-workers.ts';
 import { folderWith, hostIn } from '../surroundings.ts';
 import { filesIn, merge, resultOf, shards } from './sharded.ts';
 import { sampleOf, sweep } from '../../setup/sweep.ts';
@@ -45,7 +45,7 @@ test('a merge reports and saves what one machine does, with every reporter', asy
   const names = (await shards(parts, 3, options)).reverse();
   for (const reporter of sampleOf(['json', 'markdown', 'text'] as const, 1)) {
     const [one, out] = [folderWith({}), reporter];
-    const alone = await campaign(hostIn(one), { ...options, reporter, out });
+    const alone = await fuzzSession(hostIn(one), { ...options, reporter, out });
     const tasks = new Set<string>();
     const setup = localSetup((task) => void tasks.add(task));
     const merged = await merge(parts, names, { ...SAME, reporter, out }, setup);
@@ -71,7 +71,7 @@ test('without the implementation, a merge lacks only the steps of each bug', asy
     json: true,
     edition: '0.8' as const,
   };
-  const alone = await campaign(hostIn(one), options);
+  const alone = await fuzzSession(hostIn(one), options);
   const names = await shards(parts, 3, options);
   const merged = await merge(parts, names, { json: true });
   expect(resultOf(merged)).toEqual(withoutTests(resultOf(alone)));
@@ -100,7 +100,7 @@ long.test(
   'with --bail, a merge ends at the first failed run, and needs no later shard',
   async () => {
     const options = { ...FINDS, bail: true, json: true };
-    const alone = await campaign(hostIn(folderWith({})), options);
+    const alone = await fuzzSession(hostIn(folderWith({})), options);
     const { runs, failed } = resultOf(alone).at(-1) as { runs: number; failed: number };
     expect([failed, runs < FINDS.runs - 1]).toEqual([1, true]);
     const parts = folderWith({});
@@ -115,9 +115,9 @@ long.test('known bugs are counted over all shards, and the list must be the same
   const [one, parts] = [folderWith({}), folderWith({})];
   const known = { ...SAME, known: 'known.json', json: true };
   const options = { ...FINDS, ...known, shrink: false };
-  await campaign(hostIn(one), { ...options, updateKnown: true, out: 'first' }, setup);
+  await fuzzSession(hostIn(one), { ...options, updateKnown: true, out: 'first' }, setup);
   cpSync(one, parts, { recursive: true });
-  const alone = await campaign(hostIn(one), options, setup);
+  const alone = await fuzzSession(hostIn(one), options, setup);
   expect(resultOf(alone).at(-1)).toMatchObject({
     knownFindings: {
       seen: expect.arrayContaining([expect.objectContaining({ entry: 0 })]) as unknown,
@@ -144,7 +144,7 @@ long.test('known bugs are counted over all shards, and the list must be the same
 
 test('shards and their merge can share a folder', async () => {
   const few = { ...FINDS, runs: sweep(14, 2) };
-  const alone = await campaign(hostIn(folderWith({})), { ...few, json: true });
+  const alone = await fuzzSession(hostIn(folderWith({})), { ...few, json: true });
   const parts = folderWith({});
   await shards(parts, 2, { ...few, out: 'found' });
   const merged = await merge(parts, ['found'], { ...SAME, json: true });
@@ -189,9 +189,9 @@ test('an interrupted shard is named, and continues where it was', async () => {
   const setup = localSetup((_task, order) => {
     if ('from' in order && order.from >= 12) host.interrupt();
   });
-  expect((await campaign(host, second, setup)).status).toBe(130);
+  expect((await fuzzSession(host, second, setup)).status).toBe(130);
   expect((await merge(parts, names)).err).toMatchSnapshot();
-  const [head] = objectsIn(await campaign(hostIn(parts), second));
+  const [head] = objectsIn(await fuzzSession(hostIn(parts), second));
   expect(head).toMatchObject({ shard: { index: 2, count: 2, from: 8, to: 16 } });
   expect(head.resumed).toBeGreaterThanOrEqual(4);
   expect(resultOf(await merge(parts, names, { json: true }))).toEqual(whole);
@@ -221,7 +221,7 @@ test('the shards of an earlier version merge, but not with those of another', as
   expect(merged).toMatchObject({ status: 0, err: '' });
   expect(resultOf(merged).at(-1)).toMatchObject({ runs: 9, hash: 'f20b1fd9fa6a61da' });
   const options = { runs: 9, ticks: '100', coverage: true, edition: '0.6' } as const;
-  await campaign(hostIn(folder), { ...options, shard: '2/2', out: 'new' }, localSetup());
+  await fuzzSession(hostIn(folder), { ...options, shard: '2/2', out: 'new' }, localSetup());
   const mixed = await merge(folder, ['old/1', 'new']);
   expect([mixed.status, mixed.err.includes('0.6.0')]).toEqual([2, true]);
 });

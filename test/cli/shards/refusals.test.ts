@@ -4,7 +4,7 @@ import { cpSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { type ShardFile, shardFileText } from '../../../apps/cli/shards/format.ts';
-import { campaign } from '../fuzz/local-workers.ts';
+import { fuzzSession } from '../fuzz/local-workers.ts';
 import { folderWith, hostIn, whitewater } from '../surroundings.ts';
 import { slow } from '../../setup/tier.ts';
 import { filesIn, merge, type Options, shards } from './sharded.ts';
@@ -56,8 +56,8 @@ slow.test.each<[Options]>([
   [{ bug, runs: 2, shrink: false }],
 ])('a shard with other options is of another campaign: %#', async (other) => {
   const folder = folderWith({});
-  await campaign(hostIn(folder), { ...CLEAN, shard: '1/2', out: 'a' });
-  await campaign(hostIn(folder), { ...CLEAN, shard: '2/2', out: 'b', ...other });
+  await fuzzSession(hostIn(folder), { ...CLEAN, shard: '1/2', out: 'a' });
+  await fuzzSession(hostIn(folder), { ...CLEAN, shard: '2/2', out: 'b', ...other });
   const { status, err } = await merge(folder, ['a', 'b']);
   expect(status).toBe(2);
   expect(err).toMatchSnapshot();

@@ -4,10 +4,10 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { printErrorForUser } from '../../../apps/cli/common/mistakes.ts';
 import { mergeCommand, type MergeCommandOptions } from '../../../apps/cli/shards/merge.ts';
-import { campaign, type Done, localSetup, objectsIn } from '../fuzz/local-workers.ts';
+import { fuzzSession, type Done, localSetup, objectsIn } from '../fuzz/local-workers.ts';
 import { hostIn } from '../surroundings.ts';
 
-export type Options = Parameters<typeof campaign>[1];
+export type Options = Parameters<typeof fuzzSession>[1];
 
 /** Makes all shards, each in a folder `s1`, `s2` and so on, and returns the names of those. */
 export async function shards(
@@ -18,7 +18,7 @@ export async function shards(
 ): Promise<string[]> {
   const names = Array.from({ length: count }, (_, at) => `s${at + 1}`);
   for (const [at, out] of names.entries())
-    await campaign(hostIn(folder), { out, ...options, shard: `${at + 1}/${count}` }, setup);
+    await fuzzSession(hostIn(folder), { out, ...options, shard: `${at + 1}/${count}` }, setup);
   return names;
 }
 
@@ -36,7 +36,7 @@ export async function merge(
   return { status, out: host.out.text(), err: host.err.text() };
 }
 
-/** All that `--json` says, except how the campaign began, who worked on it, and how long it took. */
+/** All that `--json` says, except how the session began, who worked on it, and how long it took. */
 export function resultOf(done: Pick<Done, 'out'>): Record<string, unknown>[] {
   return objectsIn({ status: 0, err: '', ...done })
     .filter(({ type }) => type !== 'campaign' && type !== 'worker')
@@ -44,7 +44,7 @@ export function resultOf(done: Pick<Done, 'out'>): Record<string, unknown>[] {
     .map(({ milliseconds: _time, searchMilliseconds: _search, ...rest }) => rest);
 }
 
-/** The files of a campaign with their contents. */
+/** The files of a session with their contents. */
 export function filesIn(...path: string[]): Record<string, string> {
   const folder = join(...path);
   const names = readdirSync(folder).sort();

@@ -109,13 +109,13 @@ describe('an engine', () => {
   });
 
   test('shares neither state nor code with another one', async () => {
-    const [one, other, twin] = [
+    const [one, other, again] = [
       await plant(bugWith(twoVotes)),
       await plant(bugWith({ ...twoVotes, replace: 'state.votes += 3;' })),
       await clean(),
     ];
-    expect([one.votes(), other.votes(), twin.votes()]).toEqual([12, 13, 11]);
-    expect([one.votes(), other.votes(), twin.votes()]).toEqual([14, 16, 12]);
+    expect([one.votes(), other.votes(), again.votes()]).toEqual([12, 13, 11]);
+    expect([one.votes(), other.votes(), again.votes()]).toEqual([14, 16, 12]);
     expect((await clean()).votes()).toBe(11);
   });
 });

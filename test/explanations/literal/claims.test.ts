@@ -3,7 +3,7 @@
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
-import { BUGS, cleanTwin, scenarioOf } from '../../bugs/planted.ts';
+import { BUGS, withoutExpectation, scenarioOf } from '../../bugs/planted.ts';
 import { withoutThreads } from '../../cli/fuzz/local-workers.ts';
 import { useOddLibrary } from '../../cli/odd-library.ts';
 import { folderWith } from '../../cli/surroundings.ts';
@@ -63,7 +63,9 @@ long.test(
     withoutThreads();
     const id = 'ack-append-before-fsync';
     const options = ['--bug', join(BUGS, id)];
-    const inRun = await kindsAfter((user) => user.run([cleanTwin(scenarioOf(id))], options));
+    const inRun = await kindsAfter((user) =>
+      user.run([withoutExpectation(scenarioOf(id))], options),
+    );
     const inFuzz = await kindsAfter((user) => user.fuzz(['--runs', '4'], options));
     for (const kinds of [inRun, inFuzz])
       expect(kinds).toEqual(expect.arrayContaining(['the built-in Raft passes']));

@@ -5,7 +5,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { bugIds, BUGS, cleanTwin, scenarioOf } from '../../bugs/planted.ts';
+import { bugIds, BUGS, withoutExpectation, scenarioOf } from '../../bugs/planted.ts';
 import { failingScenarios } from './spoilt.ts';
 import { User } from './user.ts';
 
@@ -16,7 +16,7 @@ if (what === 'fuzz') await user.fuzz(['--runs', count], options);
 else if (what === 'planted') {
   for (let at = 0; at < Number(count); at++) {
     const id = bugIds[Math.trunc((at * bugIds.length) / Number(count))];
-    await user.run([cleanTwin(scenarioOf(id))], ['--bug', join(BUGS, id), ...options]);
+    await user.run([withoutExpectation(scenarioOf(id))], ['--bug', join(BUGS, id), ...options]);
   }
 } else {
   // Each implementation gets other scenarios.

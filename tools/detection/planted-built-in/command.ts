@@ -11,7 +11,7 @@ import {
   wholeNumberParser,
 } from '../../../apps/cli/arguments/commander.ts';
 import { resolveSeedOption } from '../../../apps/cli/common/seed.ts';
-import { isTicketSeed } from '../../../fuzz/index.ts';
+import { isReplayIdSeed } from '../../../fuzz/index.ts';
 import { EXIT_STATUS, type ExitStatus, UsageError } from '../../../apps/system/common/exit.ts';
 import { saveOutput } from '../../../apps/system/files/save-output.ts';
 import { checkedOutputPath } from '../../../apps/system/files/target.ts';
@@ -127,7 +127,7 @@ async function runBenchmark(
 ): Promise<ExitStatus> {
   const { bugs, only, out, known: knownFiles, seeds, jobs = availableParallelism() } = options;
   const { seed } = resolveSeedOption(options.seed);
-  if (!isTicketSeed(seed) || seed.length > SEED_LENGTH_MAX) {
+  if (!isReplayIdSeed(seed) || seed.length > SEED_LENGTH_MAX) {
     throw new UsageError(
       `${JSON.stringify(seed)} cannot be the start of a seed`,
       `use at most ${SEED_LENGTH_MAX} letters, digits, ".", "_" and "-", as in --seed river`,

@@ -6,7 +6,7 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type * as Core from '../../../core/index.ts';
 import type * as Language from '../../../dsl/index.ts';
-import type * as Storms from '../../../fuzz/index.ts';
+import type * as Fuzzing from '../../../fuzz/index.ts';
 import { BugError, type Bug } from './bug.ts';
 import type { CodeCache } from './code-cache.ts';
 import { type CompiledModule, compileModule } from './compile.ts';
@@ -14,7 +14,7 @@ import { editSources } from './edits.ts';
 import { linkModules } from './loader.ts';
 
 /** What `dsl/index.ts` and `fuzz/index.ts` export. Its classes are its own: do not mix values of two engines. */
-export type PlantedEngine = typeof Language & typeof Storms;
+export type PlantedEngine = typeof Language & typeof Fuzzing;
 
 const ENTRIES = ['dsl/index.ts', 'fuzz/index.ts'] as const;
 /** Tells an engine that it has a bug, but not which. */

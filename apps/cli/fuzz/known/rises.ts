@@ -52,7 +52,7 @@ export function signatureCountsOf(
 export function missingRatesAdvice(
   known: KnownBugSummary,
   totals: FuzzTotals,
-  { session, options, examiner }: SessionContext,
+  { session, options, bugChecker }: SessionContext,
 ): Pick<KnownBugSummary, 'whyUnrated' | 'ratesCommand'> {
   const isUncounted = known.rates && totals.runs > 0 && totals.signatures === undefined;
   const whyUnrated = isUncounted ? 'an earlier version made some of these runs' : known.whyUnrated;
@@ -62,7 +62,7 @@ export function missingRatesAdvice(
     ...pickTargetOptions(options),
     ...{ edition, profile, ...overrides, failOn, waive },
     adapter: options.adapter ?? (implementation && 'COMMAND'),
-    known: examiner.refusesUpdate ? 'NEW-LIST.json' : known.file,
+    known: bugChecker.refusesUpdate ? 'NEW-LIST.json' : known.file,
     updateKnown: true,
   });
   return { whyUnrated, ratesCommand };
@@ -75,7 +75,7 @@ export async function findRateIncreases(
   const sample = signatureCountsOf(context.session, totals);
   if (sample === undefined) return [];
   const shown: RateRiseWithExample[] = [];
-  const rises = significantRateRisesIn(sample, context.examiner.rates);
+  const rises = significantRateRisesIn(sample, context.bugChecker.rates);
   // Each signature that became more frequent gets an example run. The sizes of the example runs are
   // not known yet, so all get the same budget for shrinking.
   const works = allotShrinkBudgets(
@@ -100,14 +100,14 @@ async function saveRateIncreaseExample(
   work: number,
   context: SessionContext,
 ): Promise<RateRiseWithExample> {
-  const { session, options, examiner, folder, host } = context;
+  const { session, options, bugChecker, folder, host } = context;
   const runs = options.shrink === false ? 0 : options.shrinkRuns;
   const budget = runs === undefined ? { runs: BUDGET_RUNS, work } : { runs };
   const order = { session, index, signature: rise.signature, ...budget };
-  const found = host.interrupted.aborted ? null : await examiner.example?.(order);
-  const ticket = replayIdAt(session, index, found?.acceptedHash);
+  const found = host.interrupted.aborted ? null : await bugChecker.example?.(order);
+  const replayId = replayIdAt(session, index, found?.acceptedHash);
   const replay = { file: '', seed: null, line: null, name: null, tested: options };
-  const unsaved = { ...rise, ticket, command: traceCommandLine({ ...replay, ticket }) };
+  const unsaved = { ...rise, ticket: replayId, command: traceCommandLine({ ...replay, replayId }) };
   if (!found) return unsaved;
   const { run, shrunk } = found;
   const names = fileNamesOfFailedRun(run, session);
@@ -121,7 +121,7 @@ async function saveRateIncreaseExample(
   if (problem !== undefined) return unsaved;
   const file = folder.shownFile(name);
   const example = { file, message: run.message, statements: statementLines(shrunk ?? '') };
-  return { ...rise, ticket, command: traceCommandLine({ ...replay, file }), example };
+  return { ...rise, ticket: replayId, command: traceCommandLine({ ...replay, file }), example };
 }
 
 function exampleFileStemOf({ signature }: SignatureRateRise): string {

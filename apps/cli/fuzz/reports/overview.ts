@@ -41,7 +41,7 @@ function buildSessionOverview(
   context: SessionContext,
 ): Overview {
   const { session, totals, different, runsHere } = summary;
-  const { options, examiner } = context;
+  const { options, bugChecker } = context;
   const reports = found.toSorted((one, other) => one.firstRun - other.firstRun);
   const failing = saved.flatMap(({ run }) => failingTestsIn(run));
   // For each bug that an earlier fuzz session has saved, show the result of that saved scenario.
@@ -50,7 +50,7 @@ function buildSessionOverview(
   const shown = [...earlier, ...unseen];
   const { firstReached, runs } = totals;
   const points = SITUATIONS.filter(
-    ({ id }) => examiner.reach.situations.includes(id) || firstReached?.[id] !== undefined,
+    ({ id }) => bugChecker.reach.situations.includes(id) || firstReached?.[id] !== undefined,
   );
   const tested =
     session.implementation ??
@@ -139,7 +139,7 @@ function runCountsByStatus({ totals }: FuzzSessionSummary): StatusCount[] {
 function cardForFoundBug(
   { runs, firstRun, smallest, shrunk, plan, known }: BugReport,
   outcome: SavedTestOutcome | undefined,
-  { options, folder, examiner }: SessionContext,
+  { options, folder, bugChecker }: SessionContext,
 ): BugCard {
   const file = shrunk ?? plan ?? known;
   const text = folder.textOf(file) ?? '';
@@ -148,7 +148,7 @@ function cardForFoundBug(
   const rule = smallest.finding?.rule;
   // Shrinking renumbers the nodes, so the message does not describe the scenario beside it.
   const story = [`In the whole run: ${smallest.message.split('\n', 1)[0]}`];
-  if (examiner.engine === undefined)
+  if (bugChecker.engine === undefined)
     story.push(
       'For the steps and the viewer, give `merge` the `--adapter`, `--bug` and `--known` of the shards.',
     );
@@ -170,7 +170,7 @@ function cardForFoundBug(
         : 'Saved earlier'
       : shrunkCaption(text);
   const recorded =
-    smallest.origin === undefined ? { ticket: smallest.ticket } : { file: plan ?? replay.file };
+    smallest.origin === undefined ? { replayId: smallest.ticket } : { file: plan ?? replay.file };
   const whole = reproduceCommandLine({ ...replay, ...recorded });
   return {
     ...bug,

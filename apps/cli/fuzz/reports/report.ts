@@ -95,7 +95,7 @@ export interface FuzzReporter {
   rechecked(saved: SavedTestOutcome, answer: SavedBugVerdict): void;
   /** Called with the first failed run of each bug. */
   failed(run: FailedRun): void;
-  differed(ticket: string, run: NondeterministicRun): void;
+  differed(replayId: string, run: NondeterministicRun): void;
   /** Called when a queue worker joins or leaves. A message on standard error says so too. */
   worker(event: { change: string; name: string; jobs: number; workers: number }): void;
   /** Called before the bugs are reported, if many failures share one cause. */
@@ -153,8 +153,8 @@ export function jsonReporter(
       line({ type: 'recheck', file, answer, reason, ...by, checked, command });
     },
     failed: (run) => line({ type: 'run', ...withoutRecordedRun(run), key: bugKeyOfSymptom(run) }),
-    differed: (ticket, { index, difference }) =>
-      line({ type: 'difference', ticket, index, ...difference }),
+    differed: (replayId, { index, difference }) =>
+      line({ type: 'difference', ticket: replayId, index, ...difference }),
     worker: (event) => line({ type: 'worker', ...event }),
     bug: ({ outcome, smallest, signature, runs, plan, shrunk, known, key, problem, indexes }) => {
       line({

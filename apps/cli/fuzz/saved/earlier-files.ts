@@ -53,7 +53,7 @@ export class PreviouslySavedScenarios {
   }
 
   async runSaved(names: readonly string[]): Promise<void> {
-    const { session, examiner, folder, host } = this.context;
+    const { session, bugChecker, folder, host } = this.context;
     for (const [done, name] of names.entries()) {
       if (host.interrupted.aborted) return;
       if (!folder.has(name)) continue;
@@ -62,7 +62,7 @@ export class PreviouslySavedScenarios {
       const state = () => ({ share: done / names.length, facts });
       const run = await this.add(
         file,
-        await whileShowingProgress(this.bar, state, () => examiner.run(file)),
+        await whileShowingProgress(this.bar, state, () => bugChecker.run(file)),
       );
       for (const outcome of failingTestsIn(run)) {
         const group = bugIdOfSymptom(symptomOf(outcome.result, session));
@@ -99,8 +99,8 @@ export class PreviouslySavedScenarios {
 
   /** Reports the scenarios of known bugs that now fail in another way. */
   async showListed(): Promise<void> {
-    const { examiner, reporter } = this.context;
-    const outcomes = await examiner.listed();
+    const { bugChecker, reporter } = this.context;
+    const outcomes = await bugChecker.listed();
     for (const file of new Set(outcomes.map(({ result }) => result.file))) {
       const own = outcomes.filter(({ result }) => result.file === file);
       const run = { kind: 'ran', outcomes: own, isListed: true } as const;
@@ -110,10 +110,10 @@ export class PreviouslySavedScenarios {
   }
 
   private async add(file: string, given: SavedFileResult): Promise<SavedFileResult> {
-    const { examiner, reporter } = this.context;
+    const { bugChecker, reporter } = this.context;
     const outcomes: SavedTestOutcome[] = [];
     for (const each of given.kind === 'ran' ? given.outcomes : [])
-      outcomes.push(await examiner.withPage(each));
+      outcomes.push(await bugChecker.withPage(each));
     const run = given.kind === 'ran' ? { ...given, outcomes } : given;
     this.runs.push({ file, run });
     reporter.saved(file, run);

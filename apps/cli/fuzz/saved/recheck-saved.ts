@@ -65,7 +65,7 @@ export async function recheckSavedBug(
   const { replay, test, sources } = outcome;
   const why = whyRunMayDiffer(
     storedRunOf({ ...test, sources }),
-    context.examiner.raft === undefined,
+    context.bugChecker.raft === undefined,
   );
   const next = { kind: 'more-faults', scenario: test.file } as const;
   // A file without a checksum does not name its bug, so nothing could be rechecked.
@@ -101,10 +101,10 @@ async function recheckVerdictFor(
   outcome: SavedTestOutcome,
   totals: FuzzTotals,
   others: readonly string[],
-  { session, options, examiner, folder, host }: SessionContext,
+  { session, options, bugChecker, folder, host }: SessionContext,
 ): Promise<RecheckVerdict<string>> {
   const { file } = outcome.test;
-  const reason = otherLibraryNote({ file, sources: outcome.sources }, examiner.raft?.about);
+  const reason = otherLibraryNote({ file, sources: outcome.sources }, bugChecker.raft?.about);
   if (reason !== undefined) return { answer: 'cannot-tell', reason };
   if (isEarlierStage(session.stage, outcome.test.stage)) {
     const later = `it was found beyond the stage \`${session.stage ?? ''}\``;
@@ -114,7 +114,7 @@ async function recheckVerdictFor(
   const { key, rate } = parseScenarioFooter(text);
   const checks = {
     ...mergeStrictness(options, outcome.test),
-    implementation: examiner.raft?.about,
+    implementation: bugChecker.raft?.about,
   };
   const rule = key === undefined ? ruleOfOldFile(file, checks) : ruleOfBugKey(key);
   const isBug = (found: string): boolean =>
@@ -132,7 +132,7 @@ async function recheckVerdictFor(
     textOf: () => text,
     async run(scenario, seed, move): Promise<TestResult | string> {
       if (scenario === file && seed === undefined && move === undefined) return outcome.result;
-      const ran = await examiner.run(scenario, { seed, move, skipsCause: true });
+      const ran = await bugChecker.run(scenario, { seed, move, skipsCause: true });
       if (ran.kind === 'unreadable') return ran.problem;
       return ran.outcomes.at(0)?.result ?? 'the command was interrupted';
     },
@@ -145,7 +145,7 @@ async function recheckVerdictFor(
     },
     signal: host.interrupted,
   });
-  const { engine } = examiner;
+  const { engine } = bugChecker;
   if (found.answer !== 'fixed' || engine === undefined) return found;
   const reproductionOf = (_: string, result: TestResult): BugReproduction =>
     reproductionOfSavedFailure(isBug, [...met, ...others], engine.patterns ?? [], result);

@@ -1,5 +1,5 @@
 // The work of a fuzz session other than making its runs: running saved scenarios, and consulting
-// and updating the list of known bugs. Other files call the object that does this the `examiner`.
+// and updating the list of known bugs.
 
 import { atStage, CORE, type RaftFactory, symptomOf } from '../../../sim/index.ts';
 import type { Engine } from '../../engine/load.ts';

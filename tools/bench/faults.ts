@@ -1,4 +1,4 @@
-// `npm run bench -- storm`: compares random runs as in a fuzz session with the minimal Raft under random
+// `npm run bench -- faults`: compares random runs as in a fuzz session with the minimal Raft under random
 // faults, or with an earlier commit, in turns.
 
 import { parseArgs } from 'node:util';
@@ -6,9 +6,9 @@ import { BASE_V8_FLAGS } from '../../apps/system/workers/v8-flags.ts';
 import { type Measurement, sumOf, undisturbed } from './measurement.ts';
 import { compile, inTurns, outputOf, runBench, wholeNumber } from './processes.ts';
 import { ratioText, spreadOf, table, thousands, undisturbedRate } from './report.ts';
-import type { StormMeasurement, StormStages } from './storm-runs.ts';
+import type { FaultRunMeasurement, FaultRunStages } from './fault-runs.ts';
 
-const HELP = `npm run bench -- storm [options]
+const HELP = `npm run bench -- faults [options]
   --rounds N      measurements per contender (default 5)
   --runs N        random runs of 2,000 ticks per measurement (default 100)
   --warm-up N     random runs before them, which are not timed (default 400)
@@ -42,15 +42,15 @@ function main(): void {
     wholeNumber('--warm-up', values['warm-up']),
   ].map(String);
   const commands = [
-    [compile('sketch'), '100000', '30000', 'storm', 'checked'],
-    [...BASE_V8_FLAGS, compile('storm-runs'), ...sizes],
+    [compile('sketch'), '100000', '30000', 'faults', 'checked'],
+    [...BASE_V8_FLAGS, compile('fault-runs'), ...sizes],
     ...(against === undefined
       ? []
-      : [[...flagsAt(against), compile('storm-runs', against), ...sizes]]),
+      : [[...flagsAt(against), compile('fault-runs', against), ...sizes]]),
   ];
   const [sketch, ours, earlier] = inTurns(commands, rounds, (words): unknown =>
     JSON.parse(outputOf(process.execPath, ['--expose-gc', ...words])),
-  ) as [Measurement[], StormMeasurement[], StormMeasurement[]?];
+  ) as [Measurement[], FaultRunMeasurement[], FaultRunMeasurement[]?];
   const all: Rates[] = [
     ratesOf('whitewater, all checks', ours),
     ...(earlier === undefined ? [] : [ratesOf(`at ${against ?? ''}`, earlier)]),
@@ -71,7 +71,7 @@ function flagsAt(revision: string): readonly string[] {
 }
 
 /** Runs differ tenfold, so each is compared only with itself in the other rounds. */
-function ratesOf(contender: string, rounds: readonly StormMeasurement[]): Rates {
+function ratesOf(contender: string, rounds: readonly FaultRunMeasurement[]): Rates {
   const [first] = rounds;
   const times = first.seconds.map((_, run) =>
     undisturbed(rounds.map(({ seconds }) => seconds[run])),
@@ -99,10 +99,10 @@ function comparison(all: readonly Rates[]): string[] {
   ];
 }
 
-function details(rounds: readonly StormMeasurement[]): string[] {
-  const median = (of: (round: StormMeasurement) => number): number =>
+function details(rounds: readonly FaultRunMeasurement[]): string[] {
+  const median = (of: (round: FaultRunMeasurement) => number): number =>
     spreadOf(rounds.map(of)).median;
-  const stage = (name: keyof StormStages): string =>
+  const stage = (name: keyof FaultRunStages): string =>
     `${median(({ stages, runs }) => (1000 * stages[name]) / runs).toFixed(2)} ms`;
   const memory = (at: 0 | 1): string =>
     `${(median(({ heap }) => heap[at]) / 2 ** 20).toFixed(1)} MB`;

@@ -23,8 +23,8 @@ export function builtInClusterWithSameTiming(world: World): World | undefined {
   const { seed } = world.setup;
   const setup = { nodes: voters.length, seed, options: timings[0] };
   if (setupProblems(setup).length > 0) return undefined;
-  const twin = new World(setup);
-  twin.network.setLatency(world.network.latency);
-  twin.settings.diskLatency = world.settings.diskLatency;
-  return twin;
+  const reference = new World(setup);
+  reference.network.setLatency(world.network.latency);
+  reference.settings.diskLatency = world.settings.diskLatency;
+  return reference;
 }

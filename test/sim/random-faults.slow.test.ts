@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { Convergence } from '../../sim/index.ts';
-import { runStorm } from './storm.ts';
+import { runWithFaults } from './random-faults.ts';
 import { sweep } from '../setup/sweep.ts';
 
 const seeds = Array.from({ length: sweep(120, 8) }, (_, number) => `storm-${number}`);
@@ -11,7 +11,7 @@ describe('a random run', () => {
   it('violates nothing and ends in a working cluster', () => {
     let committed = 0;
     for (const seed of seeds) {
-      const world = runStorm(seed, 800);
+      const world = runWithFaults(seed, 800);
       expect(world.violations, seed).toEqual([]);
       const convergence = new Convergence(world);
       while (convergence.advance() === 'running');

@@ -13,7 +13,7 @@ import {
   World,
   type WorldSetup,
 } from '../../sim/index.ts';
-import { stormTick } from './storm.ts';
+import { faultyTick } from './random-faults.ts';
 
 const NODES_MAX = 7;
 
@@ -77,7 +77,7 @@ export function memberTick(world: World, seed: string): void {
     default:
       if (draw(4, 0, 2) === 0) ask(world, draw);
   }
-  stormTick(world, seed);
+  faultyTick(world, seed);
 }
 
 function ask(world: World, draw: (ordinal: number, min: number, max: number) => number): void {
@@ -140,20 +140,21 @@ export function memberWorld(seed: string, setup: Partial<WorldSetup> = {}): Worl
     world.settings.snapshotKeep = pick(11, 0, 3);
   }
   // Leases are not safe if clocks drift apart by more than they allow.
-  if (world.nodes[0].options.leaseReads) world.suspend('linearizability', 'clocks drift in storms');
+  if (world.nodes[0].options.leaseReads)
+    world.suspend('linearizability', 'clocks drift in random runs');
   return world;
 }
 
 /** A world in the middle of a random run, or at its first violation. */
-export function stormOfMembers(seed: string, ticks: number): World {
+export function runWithChanges(seed: string, ticks: number): World {
   const world = memberWorld(seed);
   for (let count = 0; count < ticks && !world.halted; count++) memberTick(world, seed);
   return world;
 }
 
 /** Makes a random run of some ticks, clears all faults, and checks the result. */
-export function runMemberStorm(seed: string, ticks: number): Landing {
-  const world = stormOfMembers(seed, ticks);
+export function runWithMembers(seed: string, ticks: number): Landing {
+  const world = runWithChanges(seed, ticks);
   if (world.halted) return { world, end: endOf(world) };
   const convergence = new Convergence(world);
   let state = convergence.advance();

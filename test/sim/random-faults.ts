@@ -11,7 +11,7 @@ import {
 } from '../../sim/index.ts';
 
 /** Advances a world by one tick with random faults, which depend only on the seed and the tick. */
-export function stormTick(world: World, seed: string): void {
+export function faultyTick(world: World, seed: string): void {
   const salt = saltOf(seed, 'storm');
   const draw = (ordinal: number, min: number, max: number): number =>
     drawBetween(salt, world.now, ordinal, min, max);
@@ -104,7 +104,7 @@ export function stormTick(world: World, seed: string): void {
 }
 
 /** A world whose size and options depend on the seed. */
-export function stormWorld(seed: string, setup: Partial<WorldSetup> = {}): World {
+export function faultyWorld(seed: string, setup: Partial<WorldSetup> = {}): World {
   const salt = saltOf(seed, 'knobs');
   const pick = (ordinal: number, min: number, max: number): number =>
     drawBetween(salt, 0, ordinal, min, max);
@@ -124,8 +124,8 @@ export function stormWorld(seed: string, setup: Partial<WorldSetup> = {}): World
 }
 
 /** Makes a random run of some ticks, or until the first violation. */
-export function runStorm(seed: string, ticks: number, setup: Partial<WorldSetup> = {}): World {
-  const world = stormWorld(seed, setup);
-  for (let count = 0; count < ticks && !world.halted; count++) stormTick(world, seed);
+export function runWithFaults(seed: string, ticks: number, setup: Partial<WorldSetup> = {}): World {
+  const world = faultyWorld(seed, setup);
+  for (let count = 0; count < ticks && !world.halted; count++) faultyTick(world, seed);
   return world;
 }

@@ -1,7 +1,7 @@
 // Contender: random runs as in a fuzz session, with all invariants. Each has five nodes, the profile
 // `everything` and 2,000 ticks, followed by the checks of an isolated quorum, convergence and
 // linearizability. Reports the processor time of each stage.
-// Usage: node storm-runs.js <runs> <warm-up runs>
+// Usage: node fault-runs.js <runs> <warm-up runs>
 
 import { parseFile, TestRun } from '../../dsl/index.ts';
 import { createRandomPort, RandomRun, type RunSpec, specText } from '../../fuzz/index.ts';
@@ -9,10 +9,10 @@ import type { World } from '../../sim/index.ts';
 import { cpuSeconds, liveBytes, NODES, readArguments } from './measurement.ts';
 
 /** Ticks of each run, before the final checks. */
-const STORM_TICKS = 2_000;
+const RUN_TICKS = 2_000;
 
 /** Processor time of all runs in seconds, by stage. */
-export interface StormStages {
+export interface FaultRunStages {
   /** From a seed to a world: generating and parsing the text, and creating nodes and network. */
   readonly setUp: number;
   readonly ticks: number;
@@ -24,11 +24,11 @@ export interface StormStages {
 }
 
 /** The measurements of one process. */
-export interface StormMeasurement {
+export interface FaultRunMeasurement {
   readonly runs: number;
   /** Ticks of the random runs, without those of the final checks. */
   readonly ticks: number;
-  readonly stages: StormStages;
+  readonly stages: FaultRunStages;
   /** By run: the elapsed seconds of its ticks. */
   readonly seconds: readonly number[];
   /** Deliveries, timers and completed writes per tick. */
@@ -39,7 +39,7 @@ export interface StormMeasurement {
 
 /** The seeds are fixed: random runs differ a lot, so only the same ones can be compared. */
 function specOf(index: number): RunSpec {
-  const overrides = { nodes: NODES, learners: 0, pace: 'steady', ticks: STORM_TICKS } as const;
+  const overrides = { nodes: NODES, learners: 0, pace: 'steady', ticks: RUN_TICKS } as const;
   return { seed: `bench ${index}`, profile: 'everything', overrides };
 }
 
@@ -53,13 +53,13 @@ class Stopwatch {
   }
 
   /** Adds the time since the last call to a stage. */
-  lap(stage: keyof StormStages): void {
+  lap(stage: keyof FaultRunStages): void {
     const now = cpuSeconds();
     this.sums[stage] += now - this.last;
     this.last = now;
   }
 
-  get stages(): StormStages {
+  get stages(): FaultRunStages {
     return { ...this.sums };
   }
 }
@@ -70,8 +70,8 @@ function runOne(index: number, watch: Stopwatch): number {
   const run = new RandomRun(specOf(index));
   watch.lap('setUp');
   const start = performance.now();
-  while (run.ticks < STORM_TICKS && !run.advance(STORM_TICKS - run.ticks)) continue;
-  const ticks = Math.min(run.ticks, STORM_TICKS);
+  while (run.ticks < RUN_TICKS && !run.advance(RUN_TICKS - run.ticks)) continue;
+  const ticks = Math.min(run.ticks, RUN_TICKS);
   watch.seconds.push((performance.now() - start) / 1000);
   watch.lap('ticks');
   let hasEnded = run.advance(1);
@@ -87,7 +87,7 @@ function runOne(index: number, watch: Stopwatch): number {
 
 /** Counts the events of one run, outside of any measurement. */
 function eventsOf(index: number): number {
-  const { tests } = parseFile('storm', specText(specOf(index)), { read: () => undefined });
+  const { tests } = parseFile('faults', specText(specOf(index)), { read: () => undefined });
   const [test] = tests;
   if (test === undefined) throw new Error(`run ${index} is no test`);
   const port = createRandomPort(specOf(index).overrides);
@@ -100,11 +100,11 @@ function eventsOf(index: number): number {
   };
   const run = new TestRun(test, { random });
   let events = 0;
-  while (run.ticks < STORM_TICKS && !run.advance(1)) events += world?.eventOrdinal ?? 0;
+  while (run.ticks < RUN_TICKS && !run.advance(1)) events += world?.eventOrdinal ?? 0;
   return events;
 }
 
-function measureRuns(runs: number, warmUpRuns: number): StormMeasurement {
+function measureRuns(runs: number, warmUpRuns: number): FaultRunMeasurement {
   for (let index = 0; index < warmUpRuns; index++) runOne(runs + index, new Stopwatch());
   const watch = new Stopwatch();
   let ticks = 0;
