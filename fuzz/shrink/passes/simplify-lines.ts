@@ -38,9 +38,12 @@ export function* simplifyLines(search: ShrinkSearch): ShrinkPass {
 function* simplifyLine({ current, reproducer }: ShrinkSearch, at: number): ShrinkPass<boolean> {
   const old = current.lines[at];
   // The requests to a service keep their client and their text.
-  const isCheap = reproducer.isFrugal || (reproducer.hasService && verbOf(old) === 'client');
-  const texts = isCheap ? cheapSimplifications(old) : simplerTexts(old);
-  for (const line of parseValidLines(current, [...plainerTexts(old), ...texts])) {
+  const isOfService = reproducer.hasService && isRequest(old);
+  const texts = reproducer.isFrugal || isOfService ? cheapSimplifications(old) : simplerTexts(old);
+  for (const line of parseValidLines(current, [
+    ...(isOfService ? [] : plainerTexts(old)),
+    ...texts,
+  ])) {
     // Skip a shorthand whose standard form has more words: it parses, but is no easier to read.
     if (wordsIn(actionText(line.action)).length > wordsIn(line.text).length) continue;
     if (!turnsTargetIntoValue(line.text, old) && (yield spliceLines(current, at, 1, line)))
@@ -72,8 +75,14 @@ function turnsTargetIntoValue(simpler: string, line: ScenarioLine): boolean {
 
 /** Other statements that are plainer and often have the same effect. */
 function plainerTexts(line: ScenarioLine): readonly string[] {
-  const isRequest = verbOf(line) === 'client' || line.action.kind === 'keepBusy';
-  return [...(isRequest ? ['client foo'] : []), ...plainerActions(line.action).map(actionText)];
+  return [
+    ...(isRequest(line) ? ['client foo'] : []),
+    ...plainerActions(line.action).map(actionText),
+  ];
+}
+
+function isRequest(line: ScenarioLine): boolean {
+  return verbOf(line) === 'client' || line.action.kind === 'keepBusy';
 }
 
 function plainerActions(action: Action): readonly Action[] {
