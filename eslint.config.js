@@ -84,7 +84,7 @@ const bannedSyntax = [
 ];
 
 /** The files that start runs and advance them. All others ask a `Runner`. */
-const RUNNER = ['dsl/run/{runner,slices,test-run}.ts', 'fuzz/run/runner.ts'];
+const RUNNER = ['dsl/run/{runner,slices,test-run}.ts', 'fuzz/run/{generating-runner,runner}.ts'];
 const RUN_CLASSES = '/^(TestRun|RandomRun|FaultSurveyRun|Shrinker|Session|Attempt)$/';
 const STARTS =
   'Ask a Runner to start it, so that it gets the Raft, the strictness and the known bugs.';
@@ -98,6 +98,10 @@ const secondWays = [
     selector: `:matches(ClassDeclaration, ClassExpression)[${name}=${RUN_CLASSES}]`,
     message: 'Give the options to a Runner instead of a subclass.',
   })),
+  {
+    selector: 'CallExpression[callee.name="createRandomPort"]',
+    message: 'Use a GeneratingRunner, which has the generator for `run random`.',
+  },
   {
     selector: 'MemberExpression[object.name="Meter"][property.name="of"]',
     message: 'Call `meter` of the Runner.',

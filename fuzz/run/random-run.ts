@@ -13,15 +13,14 @@ import {
   strictnessProblems,
   type TestCase,
   type TestResult,
-  Runner,
   type TestRun,
   withoutLacks,
 } from '../../dsl/index.ts';
 import { NEWEST_EDITION, type TraceEvent } from '../../sim/index.ts';
-import { createRandomPort } from '../generate/generator.ts';
 import { drawProfile, profileLines } from '../generate/profile.ts';
 import { TUNINGS } from '../generate/tuning.ts';
 import { profileWithinFaultModel } from '../generate/within-model.ts';
+import { GeneratingRunner } from './generating-runner.ts';
 import { drawingSeedOf, type RunSpec, specText } from './spec.ts';
 import { withoutUnreportedFaults } from '../generate/unreported.ts';
 
@@ -44,8 +43,8 @@ export class RandomRun {
     const test = testOf(specText(spec, about));
     const { fitsTimeouts } = TUNINGS[spec.edition ?? NEWEST_EDITION];
     this.test = about === undefined ? test : withoutLacks(test, about, fitsTimeouts);
-    const random = createRandomPort(spec.overrides, (fault) => this.faults.add(fault));
-    this.run = new Runner(options).start(this.test, { random, record: true, skipsLacks: true });
+    const runner = new GeneratingRunner(options).forSpec(spec, (fault) => this.faults.add(fault));
+    this.run = runner.start(this.test, { record: true });
     const { world } = this.run.scope;
     if (options.raft !== undefined) {
       for (const gap of uncheckedAsUnsupported(test, world.raft.about, fitsTimeouts))

@@ -5,26 +5,20 @@ import {
   Attempt,
   parseFile,
   printStatements,
-  Runner,
-  type RunnerSetup,
   type RunOptions,
   Session,
   type SessionSettings,
   type TestCase,
   TestRun,
 } from '../../dsl/index.ts';
-import { createRandomPort } from '../generate/generator.ts';
 import type { ShrinkOptions } from '../shrink/options.ts';
 import { Shrinker } from '../shrink/shrinker.ts';
 import { FaultSurveyRun } from '../variants/survey.ts';
+import { GeneratingRunner } from './generating-runner.ts';
 import { RandomRun } from './random-run.ts';
 import type { RunSpec } from './spec.ts';
 
-export class FuzzRunner extends Runner {
-  constructor(setup: RunnerSetup = {}) {
-    super({ random: createRandomPort(), ...setup });
-  }
-
+export class FuzzRunner extends GeneratingRunner {
   startRandom(spec: RunSpec, options: RunOptions = {}): RandomRun {
     return new RandomRun(spec, this.optionsFor(undefined, options));
   }

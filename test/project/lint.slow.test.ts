@@ -57,6 +57,7 @@ test.each([
   ['starts a run', 'export const run = new TestRun(test);'],
   ['starts a run of another build', 'export const run = new build.RandomRun(spec);'],
   ['carries options in a subclass', 'export class Own extends TestRun {}'],
+  ['plugs in the generator', 'export const random = createRandomPort();'],
   ['meters a run', 'export const meter = Meter.of(world);'],
   ['advances a run to its end', 'while (!run.advance(100)) continue;'],
 ])('only the runner %s', async (_what, code) => {

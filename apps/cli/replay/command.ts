@@ -3,7 +3,6 @@
 
 import { resolve } from 'node:path';
 import type { TestCase, TestResult } from '../../../dsl/index.ts';
-import { createRandomPort } from '../../../fuzz/index.ts';
 import { nameOf } from '../../../sim/index.ts';
 import { createAdapterCallSaver } from '../../system/adapter/calls.ts';
 import { resetStderrFile } from '../../system/adapter/stderr-file.ts';
@@ -128,8 +127,7 @@ export async function replayCommand(
   // The saved scenario has different line numbers from the random run's own text. The file of
   // `--trace-out` holds the run's own text, so that file needs a result with the run's line
   // numbers.
-  const random = createRandomPort(spec.overrides);
-  const drawing = { ...engine, runner: engine.runner.with({ random, skipsLacks: true }) };
+  const drawing = { ...engine, runner: engine.runner.forSpec(spec) };
   let own = result;
   if (isNews && saved === undefined) own = await explain(drawing, test, result);
   else if (isNews && traced !== undefined)

@@ -8,8 +8,8 @@ import { join } from 'node:path';
 import { after, test } from 'node:test';
 import axe from 'axe-core';
 import type { BrowserContextOptions, Locator, Page } from 'playwright-core';
-import { parseFile, runTest } from '../../../dsl/index.ts';
-import { createRandomPort } from '../../../fuzz/index.ts';
+import { parseFile } from '../../../dsl/index.ts';
+import { GeneratingRunner } from '../../../fuzz/index.ts';
 import { reaches } from '../../../test/setup/sweep.ts';
 import { encodeLink } from '../../page-data/index.ts';
 import { DESKTOP, launch, ROOT, settled } from './browser.ts';
@@ -128,10 +128,7 @@ export async function assertHash(
   text: string,
   { index = 0, seed = '1' } = {},
 ): Promise<void> {
-  const { hash } = runTest(parseFile('a.raft', text).tests[index], {
-    seed,
-    random: createRandomPort(),
-  });
+  const { hash } = new GeneratingRunner({ seed }).run(parseFile('a.raft', text).tests[index]);
   assert.equal(await page.locator('#hash').textContent(), hash, text);
 }
 

@@ -1,8 +1,8 @@
 // `npm run bench -- page`: how long the page takes to open a run, to step and to scroll. See docs/internals/benchmarks.md.
 
 import type { Page } from 'playwright-core';
-import { parseFile, TestRun } from '../../../dsl/index.ts';
-import { createRandomPort } from '../../../fuzz/index.ts';
+import { parseFile } from '../../../dsl/index.ts';
+import { GeneratingRunner } from '../../../fuzz/index.ts';
 import {
   DESKTOP,
   launch,
@@ -24,9 +24,8 @@ function median(values: readonly number[]): number {
 function scenarioWith(wanted: number): { file: string; events: number } {
   for (let ticks = 1000; ;) {
     const text = `cluster of 5\nrun random ${ticks} ticks\n`;
-    const run = new TestRun(parseFile('scale.raft', text).tests[0], {
+    const run = new GeneratingRunner().start(parseFile('scale.raft', text).tests[0], {
       trace: true,
-      random: createRandomPort(),
     });
     while (!run.advance(1000)) run.takeEvents();
     const events = run.scope.world.trace?.count ?? 0;

@@ -6,9 +6,8 @@ import {
   type RunOptions,
   type TestCase,
   type TestRun,
-  Runner,
 } from '../../../dsl/index.ts';
-import { createRandomPort } from '../../../fuzz/index.ts';
+import { GeneratingRunner } from '../../../fuzz/index.ts';
 
 /** Everything that decides a run. */
 export interface Scenario {
@@ -28,7 +27,7 @@ export function testOf({ path, text, files, test }: Scenario): TestCase | string
 }
 
 /** The viewer's runner. A `FuzzRunner` would bring the shrinker into the page, which never uses it. */
-export const RUNNER = new Runner({ random: createRandomPort() });
+export const RUNNER = new GeneratingRunner();
 
 /** Starts a run that keeps its trace. */
 export function tracedRun(test: TestCase, seed: string, options: RunOptions): TestRun {
