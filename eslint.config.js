@@ -84,7 +84,11 @@ const bannedSyntax = [
 ];
 
 /** The files that start runs and advance them. All others ask a `Runner`. */
-const RUNNER = ['dsl/run/{runner,slices,test-run}.ts', 'fuzz/run/{generating-runner,runner}.ts'];
+const RUNNER = [
+  'dsl/runner/runner.ts',
+  'dsl/run/{slices,test-run}.ts',
+  'fuzz/run/{generating-runner,runner}.ts',
+];
 const RUN_CLASSES = '/^(TestRun|RandomRun|FaultSurveyRun|Shrinker|Session|Attempt)$/';
 const STARTS =
   'Ask a Runner to start it, so that it gets the Raft, the strictness and the known bugs.';

@@ -3,11 +3,11 @@
 // The search only skips statements, which is cheap but not the same as deleting their lines: a deleted line
 // can take a node, a variable or a second statement with it. So a report names only confirmed edits.
 
-import type { BlamedLine, Edit, Failure, TestResult } from '../run/results/result.ts';
-import type { Runner } from '../run/runner.ts';
-import { parseFile } from '../syntax/parse-file.ts';
-import { printStatements } from '../syntax/printer.ts';
-import type { TestCase } from '../syntax/test-case.ts';
+import type { BlamedLine, Edit, Failure, TestResult } from '../results/result.ts';
+import type { Runner } from '../runner/runner.ts';
+import { parseFile } from '../parser/parse-file.ts';
+import { printStatements } from '../kinds/printer.ts';
+import type { TestCase } from '../parser/test-grouper.ts';
 import { toBlamedLine, type Suspect } from './suspects.ts';
 import type { RerunBudget, PreventingRemoval, RemovalTrials, ProgressTask } from './trials.ts';
 

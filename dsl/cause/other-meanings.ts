@@ -2,13 +2,13 @@
 // reruns the test with them, and a report shows one only if the test then gets past its failure.
 
 import { endpointName, type World } from '../../sim/index.ts';
-import type { StatementContext } from '../run/frames.ts';
-import { countsAsMember, nodesMatchingWord } from '../run/roles.ts';
-import { nodesOf, type Scope } from '../run/scope.ts';
+import type { StatementContext } from '../context/frames.ts';
+import { countsAsMember, nodesMatchingWord } from '../scope/roles.ts';
+import { nodesOf, type Scope } from '../scope/scope.ts';
 import type { Action, Operand } from '../syntax/ast.ts';
-import { printStatements } from '../syntax/printer.ts';
-import { PLURAL_OF_ROLE } from '../syntax/vocabulary.ts';
-import { statementKinds } from '../statements/kinds.ts';
+import { printStatements } from '../kinds/printer.ts';
+import { PLURAL_OF_ROLE } from '../words/vocabulary.ts';
+import { statementKinds } from '../kinds/kinds.ts';
 
 export interface OtherMeaning {
   readonly file: string;

@@ -1,7 +1,7 @@
 // Compares a failure of a library or a planted bug with the built-in Raft's result on the same test.
 
 import { divergenceOf, findRule } from '../../sim/index.ts';
-import type { Failure, Reference, TestResult } from '../run/results/result.ts';
+import type { Failure, Reference, TestResult } from '../results/result.ts';
 import { lineLabel } from './sentence.ts';
 import { isSameFailure } from './trials.ts';
 

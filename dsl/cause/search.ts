@@ -3,14 +3,14 @@
 
 import { divergenceOf, obstacleOf, stepsTo, type TraceEvent } from '../../sim/index.ts';
 import { endingText, TRACED_TICKS_MAX } from '../run/attempt.ts';
-import { uncheckedAsUnsupported } from '../run/needs/requirements.ts';
-import type { BlamedLine, Cause, Failure, TestResult } from '../run/results/result.ts';
-import type { Runner } from '../run/runner.ts';
-import { explores } from '../run/shows.ts';
+import { uncheckedAsUnsupported } from '../needs/requirements.ts';
+import type { BlamedLine, Cause, Failure, TestResult } from '../results/result.ts';
+import type { Runner } from '../runner/runner.ts';
+import { explores } from '../needs/shows.ts';
 import type { TestRun } from '../run/test-run.ts';
 import type { Statement } from '../syntax/ast.ts';
-import { printStatements } from '../syntax/printer.ts';
-import type { TestCase } from '../syntax/test-case.ts';
+import { printStatements } from '../kinds/printer.ts';
+import type { TestCase } from '../parser/test-grouper.ts';
 import { TestEditor, type ConfirmedRemoval, isInDoubt } from './edits.ts';
 import { builtInComparisonOf } from './reference.ts';
 import { type CauseData, describeCause } from './sentence.ts';
@@ -23,8 +23,8 @@ import {
   type ProgressTask,
 } from './trials.ts';
 import { isSavedFile } from '../migrations/changed-runs.ts';
-import type { StatementContext } from '../run/frames.ts';
-import { nodesMatchingWord } from '../run/roles.ts';
+import type { StatementContext } from '../context/frames.ts';
+import { nodesMatchingWord } from '../scope/roles.ts';
 import { otherMeaningsOfAssertion } from './other-claims.ts';
 import { omissionOf, type OtherMeaning, otherMeaningsOfAction } from './other-meanings.ts';
 

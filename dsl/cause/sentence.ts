@@ -1,7 +1,7 @@
 // Turns the results of the search for a failure's cause into the sentences of the report.
 
 import { type Divergence, grouped } from '../../sim/index.ts';
-import type { BlamedLine, Cause, Edit, Failure } from '../run/results/result.ts';
+import type { BlamedLine, Cause, Edit, Failure } from '../results/result.ts';
 
 /** The data of a `Cause`, without the sentences that are derived from it. */
 export type CauseData = Required<Omit<Cause, CauseTextField>>;

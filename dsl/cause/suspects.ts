@@ -1,12 +1,12 @@
 // The parts of a test that can be responsible for its failure.
 
-import { statementKinds } from '../statements/kinds.ts';
+import { statementKinds } from '../kinds/kinds.ts';
 import type { Action, ClusterAction, Statement } from '../syntax/ast.ts';
 import { textAt } from '../syntax/diagnostics.ts';
 import { eachStatement } from '../syntax/each-statement.ts';
-import { printStatements } from '../syntax/printer.ts';
-import type { TestCase } from '../syntax/test-case.ts';
-import type { BlamedLine } from '../run/results/result.ts';
+import { printStatements } from '../kinds/printer.ts';
+import type { TestCase } from '../parser/test-grouper.ts';
+import type { BlamedLine } from '../results/result.ts';
 
 /**
  * What a line does, the likeliest cause first. A test may pass without a write as well as without the crash that loses

@@ -1,12 +1,12 @@
 // Runs of a failed test with something changed, within a budget.
 
-import type { Failure, TestResult } from '../run/results/result.ts';
-import type { RunOptions } from '../run/run-options.ts';
-import type { Runner } from '../run/runner.ts';
-import { clusterSetup, setupProblems } from '../run/setup.ts';
+import type { Failure, TestResult } from '../results/result.ts';
+import type { RunOptions } from '../context/run-options.ts';
+import type { Runner } from '../runner/runner.ts';
+import { clusterSetup, setupProblems } from '../scope/setup.ts';
 import { SLICE_TICKS } from '../run/slices.ts';
 import type { TestRun } from '../run/test-run.ts';
-import type { TestCase } from '../syntax/test-case.ts';
+import type { TestCase } from '../parser/test-grouper.ts';
 import { type Suspect, suspectsOf } from './suspects.ts';
 
 /** A long computation that yields every few hundred ticks, with the percentage of its budget that is spent. */

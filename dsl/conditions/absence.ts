@@ -1,6 +1,6 @@
 // The result of a claim about a leader or a settled configuration while there is none.
 
-import type { Scope } from '../run/scope.ts';
+import type { Scope } from '../scope/scope.ts';
 import type { Operand } from '../syntax/ast.ts';
 import { operandText, withVariablesResolved } from '../syntax/operands.ts';
 import type { EvaluationContext } from './predicate-kind.ts';

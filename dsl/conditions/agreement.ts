@@ -3,9 +3,9 @@
 
 import type { Configuration } from '../../core/index.ts';
 import type { Server } from '../../sim/index.ts';
-import type { Scope } from '../run/scope.ts';
+import type { Scope } from '../scope/scope.ts';
 import type { Operand, Path, PathOperand } from '../syntax/ast.ts';
-import { nodeProperty } from './properties.ts';
+import { nodeProperty } from '../words/properties.ts';
 import { isMarkedPath, propertyText, readPath } from './readings.ts';
 
 type ConfigurationOf = (server: Server) => Configuration | undefined;

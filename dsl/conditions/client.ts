@@ -12,14 +12,14 @@ import {
   whyClientsWait,
   type World,
 } from '../../sim/index.ts';
-import { numberOf, type Scope } from '../run/scope.ts';
+import { numberOf, type Scope } from '../scope/scope.ts';
 import type { Operand } from '../syntax/ast.ts';
 import { nearest, spellingHint } from '../syntax/diagnostics.ts';
 import { CLIENTS_MAX } from '../syntax/operand-checker.ts';
 import { withVariablesResolved, valueText } from '../syntax/operands.ts';
 import { either, flag, oneOf, optional, asSharedRule } from '../syntax/parts.ts';
 import { count, valueWithPlaceholder } from '../syntax/values.ts';
-import { namesError, UNSET_VALUE_WORDS, REQUEST_ERRORS } from '../syntax/vocabulary.ts';
+import { namesError, UNSET_VALUE_WORDS, REQUEST_ERRORS } from '../words/vocabulary.ts';
 import { predicate } from './predicate-kind.ts';
 
 export const client = predicate({

@@ -11,18 +11,18 @@ import {
   properties,
   selector,
 } from '../syntax/values.ts';
-import { NOBODY_WORDS, nodeIndex, SELECTOR_WORDS, STATES } from '../syntax/vocabulary.ts';
+import { NOBODY_WORDS, nodeIndex, SELECTOR_WORDS, STATES } from '../words/vocabulary.ts';
 import { namesLeader, whileAbsent } from './absence.ts';
 import { comparedConfigurations, describeDisagreement, restOf } from './agreement.ts';
-import { isAdapterValuePath } from './own-values.ts';
+import { isAdapterValuePath } from '../syntax/own-values.ts';
 import { checkPath, describePath, explainPath, nodesIn } from './paths.ts';
-import type { CapturedPhrases } from '../syntax/wordings/wording.ts';
-import { NODE_PROPERTIES, type PropertyValueKind } from './properties.ts';
+import type { CapturedPhrases } from '../syntax/wording.ts';
+import { NODE_PROPERTIES, type PropertyValueKind } from '../words/properties.ts';
 import { compareReadings, comparesEachNodeWithItself } from './pairs.ts';
 import { kindOf, propertyText, readPath, type NodeValue, readRightSide } from './readings.ts';
 import { combineTruths, type Truth } from './truth.ts';
 import { type EvaluationContext, predicate } from './predicate-kind.ts';
-import { rejectWithChoices, type WordingTranslation } from '../syntax/wordings/wording.ts';
+import { rejectWithChoices, type WordingTranslation } from '../syntax/wording.ts';
 
 /** Built-in names. An unknown word that is close to one of them is taken for a typo, and not for a key. */
 const BUILT_IN_NAMES = [...SELECTOR_WORDS, ...NODE_PROPERTIES.map(({ name }) => name)];

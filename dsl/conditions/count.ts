@@ -8,8 +8,8 @@ import {
   explainMembership,
   explainNodeState,
 } from '../../sim/index.ts';
-import { committedMembers, countsAsMember, nodesInRole } from '../run/roles.ts';
-import { nodesOf, numberOf, type Scope, textOf } from '../run/scope.ts';
+import { committedMembers, countsAsMember, nodesInRole } from '../scope/roles.ts';
+import { nodesOf, numberOf, type Scope, textOf } from '../scope/scope.ts';
 import type { Operand } from '../syntax/ast.ts';
 import { nearest } from '../syntax/diagnostics.ts';
 import {
@@ -22,14 +22,14 @@ import {
   asSharedRule,
 } from '../syntax/parts.ts';
 import { count as number, name, set } from '../syntax/values.ts';
-import { COUNTED_PLURALS, COUNTED_ROLES, STATES } from '../syntax/vocabulary.ts';
+import { COUNTED_PLURALS, COUNTED_ROLES, STATES } from '../words/vocabulary.ts';
 import { syntaxAfterHas } from './has.ts';
 import { hasCommandAtStage } from './has-command.ts';
 import { unanimousResult, negatedIf, type Truth } from './truth.ts';
 import { namesOf, EXPLAINED_NODES_MAX } from './paths.ts';
 import { comparisonHolds } from './readings.ts';
 import { predicate, type PredicateKind } from './predicate-kind.ts';
-import { rejectWithChoices } from '../syntax/wordings/wording.ts';
+import { rejectWithChoices } from '../syntax/wording.ts';
 import { type Bound, bound, isWithin } from './bounds.ts';
 import { compare } from './compare.ts';
 import { about, holdsOn, type NodeComparison, nodeComparison } from './each-node.ts';

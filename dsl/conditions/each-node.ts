@@ -1,15 +1,15 @@
 // A comparison that is asked of one node after the other, as in `at least 3 nodes have config {0 1 2 3}`.
 
 import type { IToken } from 'chevrotain';
-import type { Scope } from '../run/scope.ts';
+import type { Scope } from '../scope/scope.ts';
 import type { Operand, PathOperand } from '../syntax/ast.ts';
 import { mapPart, optional, sequence, type SyntaxPart } from '../syntax/parts.ts';
 import { comparison, comparisonRightSide, operandPart, pathText } from '../syntax/values.ts';
 import { operandText } from '../syntax/operands.ts';
 import { compare } from './compare.ts';
-import { nodeProperty, STATE_MACHINE } from './properties.ts';
+import { nodeProperty, STATE_MACHINE } from '../words/properties.ts';
 import type { Truth } from './truth.ts';
-import { OWN } from './own-values.ts';
+import { OWN } from '../syntax/own-values.ts';
 import type { Span } from '../syntax/diagnostics.ts';
 
 /** A comparison of `all` nodes, so that whatever examines the paths of a line finds this one. */

@@ -2,15 +2,15 @@
 
 import { NODES_MAX } from '../../sim/index.ts';
 import type { World } from '../../sim/index.ts';
-import type { Scope } from '../run/scope.ts';
+import type { Scope } from '../scope/scope.ts';
 import type { Condition, Operand, Predicate } from '../syntax/ast.ts';
 import { withVariablesResolved } from '../syntax/operands.ts';
-import type { Variables } from '../syntax/test-case.ts';
-import { nodeIndex } from '../syntax/vocabulary.ts';
+import type { Variables } from '../parser/test-grouper.ts';
+import { nodeIndex } from '../words/vocabulary.ts';
 import { answerCounts, ANSWERS } from './client.ts';
 import { predicateKind, predicatesOf } from './condition.ts';
 import { eventCounts } from './event.ts';
-import { nodeProperty } from './properties.ts';
+import { nodeProperty } from '../words/properties.ts';
 import { comparisonHolds, propertyGetterOf, literalValues } from './readings.ts';
 import type { EventCountBaseline, EvaluationContext } from './predicate-kind.ts';
 import { absentRoleIn, isOfWholeGroup } from './groups.ts';

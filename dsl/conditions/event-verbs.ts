@@ -1,11 +1,7 @@
 // A verb that names an event, as in `never 2 crashes`, is rejected with that event as its hint. It could
 // also ask about a state, or about another stretch of time.
 
-import {
-  rejectWithChoices,
-  type Wordings,
-  type WordingTranslation,
-} from '../syntax/wordings/wording.ts';
+import { rejectWithChoices, type Wordings, type WordingTranslation } from '../syntax/wording.ts';
 
 /** By event: what the node on which it is recorded does. */
 const VERBS_OF_NODE: Readonly<Record<string, string>> = {

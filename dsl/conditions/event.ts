@@ -8,17 +8,17 @@ import {
   type Server,
   whyNoSnapshot,
 } from '../../sim/index.ts';
-import { nodesOf, numberOf, type Scope } from '../run/scope.ts';
+import { nodesOf, numberOf, type Scope } from '../scope/scope.ts';
 import type { Name, Operand } from '../syntax/ast.ts';
 import { operandText, withVariablesResolved } from '../syntax/operands.ts';
 import { after, optional } from '../syntax/parts.ts';
 import { name, selector } from '../syntax/values.ts';
-import { EVENTS } from '../syntax/vocabulary.ts';
+import { EVENTS } from '../words/vocabulary.ts';
 import {
   rejectAsInexpressible,
   type WordingTranslation,
   rejectWithChoices,
-} from '../syntax/wordings/wording.ts';
+} from '../syntax/wording.ts';
 import { type EventCountBaseline, predicate } from './predicate-kind.ts';
 import { either, phrase, sequence, type SyntaxPart } from '../syntax/parts.ts';
 import { count } from '../syntax/values.ts';

@@ -4,13 +4,13 @@
 // - `convention`: only a node's status differs, such as its role or term, where correct libraries can vary.
 
 import { EVIDENCE_KINDS, type EvidenceKind } from '../../sim/index.ts';
-import { nodesOf, type Scope } from '../run/scope.ts';
+import { nodesOf, type Scope } from '../scope/scope.ts';
 import type { Condition, Operand, Path, Predicate } from '../syntax/ast.ts';
 import { operandText, withVariablesResolved } from '../syntax/operands.ts';
 import { holds } from './evaluate.ts';
 import type { EventCountBaseline } from './predicate-kind.ts';
-import { isAdapterValuePath } from './own-values.ts';
-import { nodeProperty } from './properties.ts';
+import { isAdapterValuePath } from '../syntax/own-values.ts';
+import { nodeProperty } from '../words/properties.ts';
 import { isClusterWidePath, itemsOf } from './readings.ts';
 
 /** The context in which a `check`, `eventually`, `always` or `never` has just failed. */

@@ -2,7 +2,7 @@
 // log.
 
 import type { Server, World } from '../../sim/index.ts';
-import { nodesOf } from '../run/scope.ts';
+import { nodesOf } from '../scope/scope.ts';
 import { singleNodeOperand, selector } from '../syntax/values.ts';
 import { namesLeader, whileAbsent } from './absence.ts';
 import { EXPLAINED_NODES_MAX, namesOf, noMatchSentence } from './paths.ts';

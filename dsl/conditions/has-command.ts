@@ -2,8 +2,8 @@
 
 import type { Entry, LogIndex } from '../../core/index.ts';
 import { commandText, type Server, type World } from '../../sim/index.ts';
-import type { Scope } from '../run/scope.ts';
-import { entriesOf } from './properties.ts';
+import type { Scope } from '../scope/scope.ts';
+import { entriesOf } from '../words/properties.ts';
 import type { Truth } from './truth.ts';
 
 /** How far a command must have progressed on a node. With null, the node only needs to have the entry. */

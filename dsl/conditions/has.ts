@@ -7,7 +7,7 @@ import {
   whereIsCommand,
   explainNodeState,
 } from '../../sim/index.ts';
-import { nodesOf, type Scope, textOf } from '../run/scope.ts';
+import { nodesOf, type Scope, textOf } from '../scope/scope.ts';
 import { operandText, withVariablesResolved } from '../syntax/operands.ts';
 import { optionalBeforeValue, type FieldsOf, oneOf, phrase } from '../syntax/parts.ts';
 import { selector, value } from '../syntax/values.ts';
@@ -15,7 +15,7 @@ import { namesOf, EXPLAINED_NODES_MAX, noMatchSentence } from './paths.ts';
 import { hasCommandAtStage } from './has-command.ts';
 import { unanimousResult, combineTruths, negatedIf, type Truth } from './truth.ts';
 import { predicate } from './predicate-kind.ts';
-import { rejectWithChoices } from '../syntax/wordings/wording.ts';
+import { rejectWithChoices } from '../syntax/wording.ts';
 import { compare } from './compare.ts';
 import { holdsOn, nodeComparison } from './each-node.ts';
 

@@ -2,7 +2,7 @@
 // Source: thesis section 6.2.
 
 import { hasMajority, mayVote, type Server, type World } from '../../sim/index.ts';
-import { nodesOf } from '../run/scope.ts';
+import { nodesOf } from '../scope/scope.ts';
 import { oneOf } from '../syntax/parts.ts';
 import { selector } from '../syntax/values.ts';
 import { namesLeader, whileAbsent } from './absence.ts';

@@ -1,7 +1,7 @@
 // The `in` predicates: `leader in {3 4 5}`, `3 is not in leader.config`, `0.state in {follower candidate}`.
 
 import { explainMembership, explainNodeState } from '../../sim/index.ts';
-import { nodesOf } from '../run/scope.ts';
+import { nodesOf } from '../scope/scope.ts';
 import { operandText, withVariablesResolved } from '../syntax/operands.ts';
 import { flag } from '../syntax/parts.ts';
 import {
@@ -11,7 +11,7 @@ import {
   selector,
   operandPart,
 } from '../syntax/values.ts';
-import { nodeIndex } from '../syntax/vocabulary.ts';
+import { nodeIndex } from '../words/vocabulary.ts';
 import { namesLeader, whileAbsent } from './absence.ts';
 import { compare } from './compare.ts';
 import {

@@ -1,10 +1,10 @@
 // The predicate on messages that are held or in flight: `message snapshot-request to 2 is on its way`.
 
 import { faults, whyNoSnapshot } from '../../sim/index.ts';
-import { singleMessageFilter } from '../run/actions/links.ts';
+import { singleMessageFilter } from '../scope/links.ts';
 import { filter } from '../syntax/filter.ts';
 import { predicate } from './predicate-kind.ts';
-import { rejectWithChoices } from '../syntax/wordings/wording.ts';
+import { rejectWithChoices } from '../syntax/wording.ts';
 import { EXPLAINED_NODES_MAX } from './paths.ts';
 
 export const message = predicate({

@@ -2,13 +2,13 @@
 
 import type { Entry } from '../../core/index.ts';
 import type { Server } from '../../sim/index.ts';
-import type { Scope } from '../run/scope.ts';
+import type { Scope } from '../scope/scope.ts';
 import type { Comparison, Operand, Predicate } from '../syntax/ast.ts';
 import { operandText, withVariablesResolved } from '../syntax/operands.ts';
-import { nodeIndex, UNSET_VALUE_WORDS } from '../syntax/vocabulary.ts';
+import { nodeIndex, UNSET_VALUE_WORDS } from '../words/vocabulary.ts';
 import { whileAbsent } from './absence.ts';
 import type { EvaluationContext } from './predicate-kind.ts';
-import { entriesOf, type PropertyValueKind } from './properties.ts';
+import { entriesOf, type PropertyValueKind } from '../words/properties.ts';
 import { comparisonHolds, type NodeValue, propertyText } from './readings.ts';
 import { negatedIf, type Truth } from './truth.ts';
 

@@ -10,22 +10,22 @@ import {
   type Reason,
   type World,
 } from '../../sim/index.ts';
-import { committedMembers } from '../run/roles.ts';
-import type { Scope } from '../run/scope.ts';
+import { committedMembers } from '../scope/roles.ts';
+import type { Scope } from '../scope/scope.ts';
 import type { Operand, Path } from '../syntax/ast.ts';
 import { nearest, spellingHint } from '../syntax/diagnostics.ts';
 import type { OperandChecker } from '../syntax/operand-checker.ts';
 import { operandText, withVariablesResolved } from '../syntax/operands.ts';
 import { pathText } from '../syntax/values.ts';
-import { nodeIndex, PLURAL_OF_ROLE, SELECTOR_WORDS } from '../syntax/vocabulary.ts';
-import { isAdapterValuePath, OWN } from './own-values.ts';
+import { nodeIndex, PLURAL_OF_ROLE, SELECTOR_WORDS } from '../words/vocabulary.ts';
+import { isAdapterValuePath, OWN } from '../syntax/own-values.ts';
 import {
   NODE_PROPERTIES,
   nodeProperty,
   type PropertyValueKind,
   STATE_MACHINE,
   worldProperty,
-} from './properties.ts';
+} from '../words/properties.ts';
 import {
   isMarkedPath,
   isClusterWidePath,

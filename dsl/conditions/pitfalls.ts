@@ -1,7 +1,7 @@
 // Hints for a failed condition whose author may have misunderstood `all`, `running` or `settledConfig`.
 
-import { countsAsMember } from '../run/roles.ts';
-import { nodesOf, type Scope } from '../run/scope.ts';
+import { countsAsMember } from '../scope/roles.ts';
+import { nodesOf, type Scope } from '../scope/scope.ts';
 import type { Condition, Predicate } from '../syntax/ast.ts';
 import { operandText, withVariablesResolved } from '../syntax/operands.ts';
 import { pathText } from '../syntax/values.ts';

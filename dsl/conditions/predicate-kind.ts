@@ -1,11 +1,11 @@
 // The interface for declaring a kind of predicate. A predicate is a condition without `and`, `or` and `not`.
 
 import type { Reason } from '../../sim/index.ts';
-import type { Scope } from '../run/scope.ts';
+import type { Scope } from '../scope/scope.ts';
 import type { Span } from '../syntax/diagnostics.ts';
 import type { OperandChecker } from '../syntax/operand-checker.ts';
 import type { FieldsOf, SyntaxItems } from '../syntax/parts.ts';
-import type { Wordings } from '../syntax/wordings/wording.ts';
+import type { Wordings } from '../syntax/wording.ts';
 import type { Quantifier, Truth } from './truth.ts';
 
 /** For each kind of event, how often it had happened at each node when a wait began. */

@@ -4,15 +4,15 @@ import { NOBODY } from '../../core/index.ts';
 import { endpointName, sanitizedLine, type Server, type World } from '../../sim/index.ts';
 import type { Comparison, Operand, Path, PathOperand } from '../syntax/ast.ts';
 import { withVariablesResolved, valueText } from '../syntax/operands.ts';
-import { numberIfNumeric, isAdapterValuePath, readAdapterValue } from './own-values.ts';
+import { numberIfNumeric, isAdapterValuePath, readAdapterValue } from '../syntax/own-values.ts';
 import {
   nodeProperty,
   type PropertyValueKind,
   STATE_MACHINE,
   type PropertyValue,
-} from './properties.ts';
-import { nodesOf, numberOf, rangeOf, type Scope } from '../run/scope.ts';
-import { NOBODY_WORDS, nodeIndex, UNSET_VALUE_WORDS } from '../syntax/vocabulary.ts';
+} from '../words/properties.ts';
+import { nodesOf, numberOf, rangeOf, type Scope } from '../scope/scope.ts';
+import { NOBODY_WORDS, nodeIndex, UNSET_VALUE_WORDS } from '../words/vocabulary.ts';
 
 /** One value in a comparison, with its node. `server` is null for a cluster-wide value or a literal. */
 export interface NodeValue {

@@ -10,7 +10,7 @@ import {
   withoutRepeatedClauses,
   type World,
 } from '../../sim/index.ts';
-import type { Scope } from '../run/scope.ts';
+import type { Scope } from '../scope/scope.ts';
 import type { Condition, Predicate } from '../syntax/ast.ts';
 import { predicateKind } from './condition.ts';
 import { holds, isUnknown } from './evaluate.ts';

@@ -1,9 +1,9 @@
 // Finds the help for a line, or for the cursor's position in it.
 
-import { nodeProperty, type Property, worldProperty } from '../conditions/properties.ts';
-import { type CommandHelp, commands, commandsStartingWith } from '../statements/kinds.ts';
+import { nodeProperty, type Property, worldProperty } from '../words/properties.ts';
+import { type CommandHelp, commands, commandsStartingWith } from '../kinds/kinds.ts';
 import type { Statement } from '../syntax/ast.ts';
-import { parseFile } from '../syntax/parse-file.ts';
+import { parseFile } from '../parser/parse-file.ts';
 
 /** The help for the statement on a line. For an incomplete line, picks the likeliest statement. */
 export function helpFor(line: string): CommandHelp | undefined {

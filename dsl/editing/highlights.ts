@@ -1,6 +1,6 @@
 // Syntax highlighting. The patterns must work both in JavaScript and in TextMate grammars.
 
-import { firstWords } from '../statements/kinds.ts';
+import { firstWords } from '../kinds/kinds.ts';
 import { vocabulary } from '../syntax/tokens.ts';
 import {
   EVENTS,
@@ -8,7 +8,7 @@ import {
   REQUEST_ERRORS,
   SELECTOR_WORDS,
   STATES,
-} from '../syntax/vocabulary.ts';
+} from '../words/vocabulary.ts';
 
 /** A highlighting rule for one kind of token. Patterns ignore case. */
 export interface Highlight {

@@ -2,15 +2,15 @@
 // cluster after each line.
 
 import type { World } from '../../sim/index.ts';
-import type { TestResult } from '../run/results/result.ts';
-import type { Runner } from '../run/runner.ts';
-import { showsTrace } from '../run/shows.ts';
+import type { TestResult } from '../results/result.ts';
+import type { Runner } from '../runner/runner.ts';
+import { showsTrace } from '../needs/shows.ts';
 import type { Advancing } from '../run/slices.ts';
 import type { TestRun } from '../run/test-run.ts';
 import type { Statement } from '../syntax/ast.ts';
 import { eachStatement } from '../syntax/each-statement.ts';
-import type { TestCase } from '../syntax/test-case.ts';
-import { failedOn, untestedWithEveryValue } from '../untested/verdict.ts';
+import type { TestCase } from '../parser/test-grouper.ts';
+import { failedOn, untestedWithEveryValue } from '../runner/untested-verdict.ts';
 
 /** The cluster after a line. Without a leader, the term and commit index are the highest of any node. */
 export interface ClusterStateAfterLine {

@@ -1,6 +1,6 @@
 // Collects names for completion with regular expressions, so that it also works on a file with errors.
 
-import type { Surroundings } from '../syntax/completion.ts';
+import type { Surroundings } from '../parser/completion.ts';
 
 /** The names that a text defines, and the keys that its clients write. */
 export function completionNamesIn(text: string): Omit<Surroundings, 'nodes'> {

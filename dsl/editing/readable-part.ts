@@ -1,8 +1,8 @@
 // A file with a half-typed line has no tests, but what is above that line can still run.
 
 import type { EditionName } from '../../sim/index.ts';
-import { type ParsedFile, parseFile } from '../syntax/parse-file.ts';
-import type { FilePort } from '../syntax/source.ts';
+import { type ParsedFile, parseFile } from '../parser/parse-file.ts';
+import type { FilePort } from '../parser/source.ts';
 
 /** The most truncations to try. Each one can leave a block or header unfinished, which is a new error. */
 const TRUNCATIONS_MAX = 8;

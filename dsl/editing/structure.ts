@@ -4,8 +4,8 @@ import type { Definition, Statement } from '../syntax/ast.ts';
 import { DiagnosticSink, type Span } from '../syntax/diagnostics.ts';
 import { eachStatement } from '../syntax/each-statement.ts';
 import { DEFAULT_LIMITS } from '../syntax/limits.ts';
-import { type FilePort, SourceLoader } from '../syntax/source.ts';
-import { TestGrouper, type TestTemplate } from '../syntax/test-case.ts';
+import { type FilePort, SourceLoader } from '../parser/source.ts';
+import { TestGrouper, type TestTemplate } from '../parser/test-grouper.ts';
 import { NOWHERE } from '../syntax/tokens.ts';
 
 /** An entry in a file's outline: a test or a definition. */

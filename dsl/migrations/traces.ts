@@ -1,7 +1,7 @@
 // Up to version 0.6.0, traces had some facts only in their sentences. Those sentences can no longer
 // change, so this file alone reads them, and gives the viewer the same data as a new trace.
 
-import type { Failure } from '../run/results/result.ts';
+import type { Failure } from '../results/result.ts';
 import { MESSAGE_FATE_TEXTS, type MessageFate, type TraceEvent } from '../../sim/index.ts';
 
 /** An endpoint's or a request's name as it is today. Version 0.1.0 called the probe `judge`. */

@@ -2,8 +2,8 @@
 // trace, so that the report can show what led to the failure.
 
 import { grouped, nameOf } from '../../sim/index.ts';
-import type { Failure, TestResult } from './results/result.ts';
-import type { RunOptions } from './run-options.ts';
+import type { Failure, TestResult } from '../results/result.ts';
+import type { RunOptions } from '../context/run-options.ts';
 
 /** The longest run that is repeated with a trace. A longer trace would fill the memory. */
 export const TRACED_TICKS_MAX = 50_000;

@@ -3,7 +3,7 @@
 // affect the count.
 
 import type { Listener, World, WorldView } from '../../sim/index.ts';
-import type { TestResult } from './results/result.ts';
+import type { TestResult } from '../results/result.ts';
 
 /** What each step costs. The unit is a tick of one node. */
 const WORK_COSTS = {

@@ -5,10 +5,10 @@ import { NEWEST_EDITION, type Strictness } from '../../sim/index.ts';
 import type { Statement } from '../syntax/ast.ts';
 import { commentLines } from '../syntax/comments.ts';
 import { quoted } from '../syntax/operands.ts';
-import { printStatements } from '../syntax/printer.ts';
-import type { TestCase } from '../syntax/test-case.ts';
-import { strictnessLines } from './results/strictness.ts';
-import { withValues } from './with-values.ts';
+import { printStatements } from '../kinds/printer.ts';
+import type { TestCase } from '../parser/test-grouper.ts';
+import { strictnessLines } from '../results/strictness.ts';
+import { withValues } from '../parser/with-values.ts';
 
 /** The statements that a run carried out. */
 export interface Recording extends Strictness {

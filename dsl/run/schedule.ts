@@ -2,12 +2,12 @@
 // `at tick`, `after` and `every` run.
 
 import type { Operand, Statement } from '../syntax/ast.ts';
-import { printStatements } from '../syntax/printer.ts';
-import type { UndoRecord } from './actions/changes.ts';
-import type { StatementContext } from './frames.ts';
-import { withValues } from './with-values.ts';
-import type { Run, RunState } from './run.ts';
-import { ticksOf } from './scope.ts';
+import { printStatements } from '../kinds/printer.ts';
+import type { UndoRecord } from '../actions/changes.ts';
+import type { StatementContext } from '../context/frames.ts';
+import { withValues } from '../parser/with-values.ts';
+import type { Run, RunState } from '../context/run.ts';
+import { ticksOf } from '../scope/scope.ts';
 
 /** The undo record of a fault with `for N`, which is due `ticks` ticks after the fault began. */
 interface ScheduledUndo extends UndoRecord {

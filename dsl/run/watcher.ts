@@ -14,11 +14,11 @@ import { alwaysHints } from '../conditions/pitfalls.ts';
 import type { EventCountBaseline } from '../conditions/predicate-kind.ts';
 import { describeUnexpectedValues, explainCondition } from '../conditions/why.ts';
 import type { Condition, Statement } from '../syntax/ast.ts';
-import { AimedEvents } from './random/aimed-events.ts';
-import type { StatementContext } from './frames.ts';
-import type { Outcome } from './results/outcome.ts';
-import type { Invariant } from './run-options.ts';
-import type { RunState } from './run.ts';
+import { AimedEvents } from './aimed-events.ts';
+import type { StatementContext } from '../context/frames.ts';
+import type { Outcome } from './outcome.ts';
+import type { Invariant } from '../context/run-options.ts';
+import type { RunState } from '../context/run.ts';
 import { isLastingFault, Schedule } from './schedule.ts';
 
 /** A condition that is checked after every event. */

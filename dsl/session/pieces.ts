@@ -3,15 +3,15 @@
 
 import type { EditionName } from '../../sim/index.ts';
 import type { Statement } from '../syntax/ast.ts';
-import { statementKinds } from '../statements/kinds.ts';
-import { type ParsedFile, parseFile } from '../syntax/parse-file.ts';
-import type { FilePort, PrecedingSource } from '../syntax/source.ts';
+import { statementKinds } from '../kinds/kinds.ts';
+import { type ParsedFile, parseFile } from '../parser/parse-file.ts';
+import type { FilePort, PrecedingSource } from '../parser/source.ts';
 import type { Limits } from '../syntax/limits.ts';
-import type { TestCase } from '../syntax/test-case.ts';
+import type { TestCase } from '../parser/test-grouper.ts';
 import { clientOf } from '../syntax/each-statement.ts';
 import { linesOf } from '../syntax/tokens.ts';
 import { namesCalledBy, DefinitionSet } from './defined.ts';
-import { describesNextTest } from '../syntax/between-tests.ts';
+import { describesNextTest } from '../parser/between-tests.ts';
 
 /** Some whole lines: a statement with its block and its golden lines, or lines without a statement. */
 export interface Chunk {

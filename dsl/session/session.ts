@@ -1,18 +1,18 @@
 // A test that grows while it runs, for the REPL and the API. Input arrives piece by piece, and goes to the
 // same interpreter that runs files.
 
-import { Runner } from '../run/runner.ts';
+import { Runner } from '../runner/runner.ts';
 import type { Statement } from '../syntax/ast.ts';
 import type { Diagnostic } from '../syntax/diagnostics.ts';
 import type { Limits } from '../syntax/limits.ts';
-import type { ParsedFile } from '../syntax/parse-file.ts';
-import type { FilePort } from '../syntax/source.ts';
-import type { TestCase } from '../syntax/test-case.ts';
-import { randomActivityLine } from '../run/random/activity-line.ts';
+import type { ParsedFile } from '../parser/parse-file.ts';
+import type { FilePort } from '../parser/source.ts';
+import type { TestCase } from '../parser/test-grouper.ts';
+import { randomActivityLine } from '../results/activity-line.ts';
 import { seedText } from '../run/recording.ts';
-import type { TestResult } from '../run/results/result.ts';
-import type { RunOptions } from '../run/run-options.ts';
-import { recordedStrictness, strictnessLines } from '../run/results/strictness.ts';
+import type { TestResult } from '../results/result.ts';
+import type { RunOptions } from '../context/run-options.ts';
+import { recordedStrictness, strictnessLines } from '../results/strictness.ts';
 import type { TestRun } from '../run/test-run.ts';
 import { shownLines } from '../statements/show.ts';
 import { type AnswerCounts, answerCounts, answersSince } from './answers.ts';
@@ -30,10 +30,10 @@ import {
 import { NEWEST_EDITION } from '../../sim/index.ts';
 import { markedForPlan, type StatementReplacement, replacementTextFor } from './stand-in.ts';
 import { SessionWatches, type WatchChange } from './watches.ts';
-import { describesNextTest } from '../syntax/between-tests.ts';
+import { describesNextTest } from '../parser/between-tests.ts';
 import { plainTicksIn, tickAfter, tickLine } from './ticks.ts';
 import { quoted } from '../syntax/operands.ts';
-import { whyNotOnHost } from '../run/needs/host.ts';
+import { whyNotOnHost } from '../needs/host.ts';
 import { HistoryWatch } from './history-watch.ts';
 
 /** What a session begins with; also how its tests are run. */

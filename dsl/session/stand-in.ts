@@ -1,11 +1,11 @@
 // Replaces a statement that failed in a session by lines with the same effect, so that the saved scenario
 // replays past the failure and reaches the same state.
 
-import { markedForRecording } from '../run/actions/orders.ts';
+import { markedForRecording } from '../actions/orders.ts';
 import type { Operand, Statement } from '../syntax/ast.ts';
 import { operandText } from '../syntax/operands.ts';
-import { printStatements } from '../syntax/printer.ts';
-import { readsAsAnswer } from '../syntax/review/requests.ts';
+import { printStatements } from '../kinds/printer.ts';
+import { readsAsAnswer } from '../parser/review/requests.ts';
 
 /** What replaces a failed statement. */
 export interface StatementReplacement {

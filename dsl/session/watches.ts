@@ -3,7 +3,7 @@
 import type { Condition } from '../syntax/ast.ts';
 import { holds, snapshotEventCounts, describeObservedValues } from '../conditions/evaluate.ts';
 import type { EventCountBaseline } from '../conditions/predicate-kind.ts';
-import type { Scope } from '../run/scope.ts';
+import type { Scope } from '../scope/scope.ts';
 
 /** The value of a watched condition, or a change of it. */
 export interface WatchChange {

@@ -1,9 +1,9 @@
-import { changeMembers } from '../run/actions/orders.ts';
-import { flag, singleNodeOperand, statement, through } from '../syntax/index.ts';
+import { changeMembers } from '../actions/orders.ts';
+import { flag, singleNodeOperand, statement, through } from './building-blocks.ts';
 import { AMBIGUOUS_LINE_CODE } from '../syntax/operand-checker.ts';
 import { operandText } from '../syntax/operands.ts';
 import { THROUGH_HELP } from './shared-options.ts';
-import { oneChangePerNode, rejectWithChoices } from '../syntax/wordings/wording.ts';
+import { oneChangePerNode, rejectWithChoices } from '../syntax/wording.ts';
 
 export const add = statement({
   family: 'membership',

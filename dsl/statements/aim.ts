@@ -1,5 +1,5 @@
-import { untilTrue } from '../run/actions/waits.ts';
-import { condition, statement, text, within } from '../syntax/index.ts';
+import { untilTrue } from '../actions/waits.ts';
+import { condition, statement, text, within } from './building-blocks.ts';
 
 export const aim = statement({
   family: 'conditions',

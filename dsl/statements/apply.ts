@@ -1,10 +1,10 @@
 import { faults, type Server } from '../../sim/index.ts';
-import { undoApplyLag, undoApplyPause, undoOnNodes } from '../run/actions/changes.ts';
-import { actOnPresentAndFutureNodes, eachNode, futureNodesOf } from '../run/actions/each-node.ts';
-import { numberOf, rangeOf } from '../run/scope.ts';
-import { count, duration, node, nodes, range, statement } from '../syntax/index.ts';
+import { undoApplyLag, undoApplyPause, undoOnNodes } from '../actions/changes.ts';
+import { actOnPresentAndFutureNodes, eachNode, futureNodesOf } from '../scope/each-node.ts';
+import { numberOf, rangeOf } from '../scope/scope.ts';
+import { count, duration, node, nodes, range, statement } from './building-blocks.ts';
 import { DURATION_HELP } from './shared-options.ts';
-import { nodeFaultProbes } from '../warnings/effects/on-nodes.ts';
+import { nodeFaultProbes } from '../probes/effects/on-nodes.ts';
 
 export const pauseApply = statement({
   family: 'disks and clocks',

@@ -1,5 +1,5 @@
-import { numberOf } from '../run/scope.ts';
-import { count, statementAfterColon, statement } from '../syntax/index.ts';
+import { numberOf } from '../scope/scope.ts';
+import { count, statementAfterColon, statement } from './building-blocks.ts';
 
 export const atEvent = statement({
   family: 'conditions',

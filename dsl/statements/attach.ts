@@ -1,7 +1,7 @@
 import { endpointName, operators } from '../../sim/index.ts';
-import { oneNode, rejectionProblem } from '../run/actions/members.ts';
-import { singleNodeOperand, statement } from '../syntax/index.ts';
-import { switchedSourceProbes } from '../warnings/substitutes/of-peers.ts';
+import { oneNode, rejectionProblem } from '../scope/members.ts';
+import { singleNodeOperand, statement } from './building-blocks.ts';
+import { switchedSourceProbes } from '../probes/substitutes/of-peers.ts';
 
 export const attach = statement({
   family: 'read-only peers',

@@ -6,11 +6,11 @@ import {
   SETTING_MAX,
   Unsupported,
 } from '../../sim/index.ts';
-import { eachNode } from '../run/actions/each-node.ts';
-import type { Problem } from '../run/results/result.ts';
-import type { Run } from '../run/run.ts';
-import { numberOf } from '../run/scope.ts';
-import { count, nodes, optional, userDefinedName, statement } from '../syntax/index.ts';
+import { eachNode } from '../scope/each-node.ts';
+import type { Problem } from '../results/result.ts';
+import type { Run } from '../context/run.ts';
+import { numberOf } from '../scope/scope.ts';
+import { count, nodes, optional, userDefinedName, statement } from './building-blocks.ts';
 
 export const callOperation = statement({
   family: 'nodes',

@@ -1,6 +1,6 @@
 import { grouped } from '../../sim/index.ts';
-import { bound, frameOf } from '../run/frames.ts';
-import { list, optionalList, userDefinedName, setting, statement } from '../syntax/index.ts';
+import { bound, frameOf } from '../context/frames.ts';
+import { list, optionalList, userDefinedName, setting, statement } from './building-blocks.ts';
 import { withVariablesResolved } from '../syntax/operands.ts';
 
 /** A line that begins with the name of a definition. */

@@ -1,6 +1,6 @@
 import { faults } from '../../sim/index.ts';
-import { statement } from '../syntax/index.ts';
-import { anyBlockedStartProbes } from '../warnings/substitutes/of-starts.ts';
+import { statement } from './building-blocks.ts';
+import { anyBlockedStartProbes } from '../probes/substitutes/of-starts.ts';
 
 export const calm = statement({
   family: 'nodes',

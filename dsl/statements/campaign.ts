@@ -1,9 +1,9 @@
 import { faults, type Server } from '../../sim/index.ts';
-import { requestOnNodes } from '../run/actions/each-node.ts';
-import { requireElection } from '../run/needs/founder.ts';
-import { rejectionProblem } from '../run/actions/members.ts';
-import type { Problem } from '../run/results/result.ts';
-import { flag, nodes, statement } from '../syntax/index.ts';
+import { requestOnNodes } from '../scope/each-node.ts';
+import { requireElection } from '../actions/founder.ts';
+import { rejectionProblem } from '../scope/members.ts';
+import type { Problem } from '../results/result.ts';
+import { flag, nodes, statement } from './building-blocks.ts';
 
 export const campaign = statement({
   family: 'nodes',

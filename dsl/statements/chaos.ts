@@ -1,9 +1,9 @@
 import { beginChaos } from '../../sim/index.ts';
-import { rangeOf } from '../run/scope.ts';
-import { duration, range, statement } from '../syntax/index.ts';
+import { rangeOf } from '../scope/scope.ts';
+import { duration, range, statement } from './building-blocks.ts';
 import { DURATION_HELP } from './shared-options.ts';
-import { noteFaultEnd } from '../run/actions/changes.ts';
-import { neverTookEffect } from '../warnings/effects/probe.ts';
+import { noteFaultEnd } from '../actions/changes.ts';
+import { neverTookEffect } from '../probes/probe.ts';
 
 export const chaos = statement({
   family: 'random runs',

@@ -1,10 +1,10 @@
-import { checkRecoveryAlone } from '../conditions/alone.ts';
+import { checkRecoveryAlone } from '../actions/alone.ts';
 import { holds, describeObservedValues } from '../conditions/evaluate.ts';
 import { evidenceOfAssertion } from '../conditions/evidence.ts';
 import { pitfallHints } from '../conditions/pitfalls.ts';
 import { describeUnexpectedValues, explainCondition } from '../conditions/why.ts';
-import { condition, flag, nodeGroupOperand, statement } from '../syntax/index.ts';
-import { rejectAsInexpressible, rejectWithChoices } from '../syntax/wordings/wording.ts';
+import { condition, flag, nodeGroupOperand, statement } from './building-blocks.ts';
+import { rejectAsInexpressible, rejectWithChoices } from '../syntax/wording.ts';
 
 const NOT_CHECKED = {
   kind: 'skipped',

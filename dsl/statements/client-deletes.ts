@@ -1,14 +1,14 @@
 import { commandAsk } from '../../sim/index.ts';
-import { submitClientRequest } from '../run/actions/requests.ts';
-import { textOf } from '../run/scope.ts';
+import { submitClientRequest } from '../actions/requests.ts';
+import { textOf } from '../scope/scope.ts';
 import {
   toNodeClause,
   client,
   redirects,
   statement,
   valueWithPlaceholder,
-} from '../syntax/index.ts';
-import { otherResponderProbes } from '../warnings/substitutes/of-requests.ts';
+} from './building-blocks.ts';
+import { otherResponderProbes } from '../probes/substitutes/of-requests.ts';
 import { TO_NODE_HELP } from './shared-options.ts';
 
 export const clientDeletes = statement({

@@ -1,6 +1,6 @@
-import { submitClientRequest, locateNextResponse } from '../run/actions/requests.ts';
-import { untilRead } from '../run/actions/waits.ts';
-import { numberOf, textOf } from '../run/scope.ts';
+import { submitClientRequest, locateNextResponse } from '../actions/requests.ts';
+import { untilRead } from '../actions/waits.ts';
+import { numberOf, textOf } from '../scope/scope.ts';
 import {
   after,
   fromNodeClause,
@@ -12,11 +12,11 @@ import {
   statement,
   value,
   valueWithPlaceholder,
-} from '../syntax/index.ts';
+} from './building-blocks.ts';
 import { REDIRECTS_HELP } from './shared-options.ts';
 import { operandText } from '../syntax/operands.ts';
 import { readsThroughLog } from '../../sim/index.ts';
-import { otherReadMethodProbe, otherResponderProbes } from '../warnings/substitutes/of-requests.ts';
+import { otherReadMethodProbe, otherResponderProbes } from '../probes/substitutes/of-requests.ts';
 
 export const clientReads = statement({
   family: 'clients',

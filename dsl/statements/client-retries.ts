@@ -1,7 +1,7 @@
 import { retryLast } from '../../sim/index.ts';
-import { numberOf } from '../run/scope.ts';
-import { client, statement } from '../syntax/index.ts';
-import { rejectWithChoices } from '../syntax/wordings/wording.ts';
+import { numberOf } from '../scope/scope.ts';
+import { client, statement } from './building-blocks.ts';
+import { rejectWithChoices } from '../syntax/wording.ts';
 
 export const clientRetries = statement({
   family: 'clients',

@@ -1,16 +1,16 @@
 import { commandAsk } from '../../sim/index.ts';
-import { submitClientRequest } from '../run/actions/requests.ts';
-import { textOf } from '../run/scope.ts';
+import { submitClientRequest } from '../actions/requests.ts';
+import { textOf } from '../scope/scope.ts';
 import {
   toNodeClause,
   client,
   redirects,
   statement,
   valueWithPlaceholder,
-} from '../syntax/index.ts';
+} from './building-blocks.ts';
 import { TO_NODE_HELP } from './shared-options.ts';
-import { rejectWithChoices } from '../syntax/wordings/wording.ts';
-import { otherResponderProbes } from '../warnings/substitutes/of-requests.ts';
+import { rejectWithChoices } from '../syntax/wording.ts';
+import { otherResponderProbes } from '../probes/substitutes/of-requests.ts';
 
 export const clientSends = statement({
   family: 'clients',

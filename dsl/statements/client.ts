@@ -1,15 +1,15 @@
 import { commandAsk, submit } from '../../sim/index.ts';
 import type { Operand } from '../syntax/ast.ts';
 import { nearest } from '../syntax/diagnostics.ts';
-import { textOf } from '../run/scope.ts';
-import { list, statement, valueWithPlaceholder } from '../syntax/index.ts';
+import { textOf } from '../scope/scope.ts';
+import { list, statement, valueWithPlaceholder } from './building-blocks.ts';
 import {
   AMBIGUOUS_LINE_CODE,
   CLIENT_NAME_CODE,
   type OperandChecker,
 } from '../syntax/operand-checker.ts';
 import { operandText, quotedCommand } from '../syntax/operands.ts';
-import { clientIndex } from '../syntax/vocabulary.ts';
+import { clientIndex } from '../words/vocabulary.ts';
 import type { Hint } from '../syntax/diagnostics.ts';
 
 export const client = statement({

@@ -1,11 +1,11 @@
 import { faults, type Server, type World } from '../../sim/index.ts';
-import { actOnPresentAndFutureNodes } from '../run/actions/each-node.ts';
-import { numberOf } from '../run/scope.ts';
-import { count, duration, node, statement } from '../syntax/index.ts';
+import { actOnPresentAndFutureNodes } from '../scope/each-node.ts';
+import { numberOf } from '../scope/scope.ts';
+import { count, duration, node, statement } from './building-blocks.ts';
 import { DURATION_HELP } from './shared-options.ts';
-import { undoOnNodes, undoClockRate } from '../run/actions/changes.ts';
-import { rejectWithChoices } from '../syntax/wordings/wording.ts';
-import { nodeFaultProbes } from '../warnings/effects/on-nodes.ts';
+import { undoOnNodes, undoClockRate } from '../actions/changes.ts';
+import { rejectWithChoices } from '../syntax/wording.ts';
+import { nodeFaultProbes } from '../probes/effects/on-nodes.ts';
 
 export const clockRuns = statement({
   family: 'disks and clocks',

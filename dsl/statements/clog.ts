@@ -1,9 +1,9 @@
 import { faults } from '../../sim/index.ts';
-import { eachLink } from '../run/actions/links.ts';
-import { numberOf } from '../run/scope.ts';
-import { count, link, statement } from '../syntax/index.ts';
+import { eachLink } from '../scope/links.ts';
+import { numberOf } from '../scope/scope.ts';
+import { count, link, statement } from './building-blocks.ts';
 import { MAX_DELAY } from '../syntax/operand-checker.ts';
-import { linksNamed, clogProbes } from '../warnings/effects/on-links.ts';
+import { linksNamed, clogProbes } from '../probes/effects/on-links.ts';
 
 export const clog = statement({
   family: 'network',

@@ -13,9 +13,9 @@ import {
   librarySettingValue,
   setting,
   statement,
-} from '../syntax/index.ts';
+} from './building-blocks.ts';
 import type { OperandChecker } from '../syntax/operand-checker.ts';
-import { CLUSTER_SETTINGS, nodeProperty } from '../conditions/properties.ts';
+import { CLUSTER_SETTINGS, nodeProperty } from '../words/properties.ts';
 
 const option = either({
   learners: [
@@ -39,7 +39,7 @@ const option = either({
   ],
 });
 
-/** The `cluster of` statement, which begins a test. `dsl/run/setup.ts` builds the cluster from its fields. */
+/** The `cluster of` statement, which begins a test. `dsl/scope/setup.ts` builds the cluster from its fields. */
 export const cluster = statement({
   family: 'files and tests',
   syntax: [

@@ -1,13 +1,13 @@
 import type { NodeId } from '../../core/index.ts';
 import { faults } from '../../sim/index.ts';
-import { eachNodeUntilProblem, rejectionProblem } from '../run/actions/members.ts';
-import { nodesOf, numberOf, type Scope } from '../run/scope.ts';
+import { eachNodeUntilProblem, rejectionProblem } from '../scope/members.ts';
+import { nodesOf, numberOf, type Scope } from '../scope/scope.ts';
 import type { Operand } from '../syntax/ast.ts';
 import { NOWHERE } from '../syntax/tokens.ts';
-import { after, count, mapPart, node, optional, statement } from '../syntax/index.ts';
-import { rejectWithChoices } from '../syntax/wordings/wording.ts';
-import { waitFirstAdvice } from '../run/actions/wait-first.ts';
-import { compactionProbe } from '../warnings/effects/on-storage.ts';
+import { after, count, mapPart, node, optional, statement } from './building-blocks.ts';
+import { rejectWithChoices } from '../syntax/wording.ts';
+import { waitFirstAdvice } from '../actions/wait-first.ts';
+import { compactionProbe } from '../probes/effects/on-storage.ts';
 
 /** The value of `to` if it is omitted: compact all applied entries. The public type does not allow null. */
 const UP_TO_LAST_APPLIED: Operand = { kind: 'number', value: 0, text: '', span: NOWHERE };

@@ -1,10 +1,10 @@
 import { faults, type Server } from '../../sim/index.ts';
-import { noMatchProblem } from '../run/actions/each-node.ts';
-import type { Problem } from '../run/results/result.ts';
-import { nodesOf, numberOf } from '../run/scope.ts';
-import { after, count, node, oneOf, optional, statement } from '../syntax/index.ts';
-import { rejectWithChoices } from '../syntax/wordings/wording.ts';
-import { nextStartProbes } from '../warnings/effects/on-nodes.ts';
+import { noMatchProblem } from '../scope/each-node.ts';
+import type { Problem } from '../results/result.ts';
+import { nodesOf, numberOf } from '../scope/scope.ts';
+import { after, count, node, oneOf, optional, statement } from './building-blocks.ts';
+import { rejectWithChoices } from '../syntax/wording.ts';
+import { nextStartProbes } from '../probes/effects/on-nodes.ts';
 
 const how = optional(after('with', oneOf('zeros', 'stale data')));
 const KINDS = { zeros: 'zeroed', 'stale data': 'stale' } as const;

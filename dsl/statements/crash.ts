@@ -5,8 +5,8 @@ import {
   type World,
   type WriteParts,
 } from '../../sim/index.ts';
-import { eachNode } from '../run/actions/each-node.ts';
-import { numberOf, type Scope } from '../run/scope.ts';
+import { eachNode } from '../scope/each-node.ts';
+import { numberOf, type Scope } from '../scope/scope.ts';
 import type { Operand } from '../syntax/ast.ts';
 import {
   after,
@@ -18,16 +18,16 @@ import {
   nodes,
   oneOf,
   statement,
-} from '../syntax/index.ts';
+} from './building-blocks.ts';
 import { DURATION_HELP } from './shared-options.ts';
-import { undoOnNodes, undoCrash } from '../run/actions/changes.ts';
-import { rejectWithChoices } from '../syntax/wordings/wording.ts';
+import { undoOnNodes, undoCrash } from '../actions/changes.ts';
+import { rejectWithChoices } from '../syntax/wording.ts';
 import {
   partialStrikeProbes,
   nodeFaultProbes,
   counterIncreaseProbe,
-} from '../warnings/effects/on-nodes.ts';
-import { blockedRestartProbes } from '../warnings/substitutes/of-starts.ts';
+} from '../probes/effects/on-nodes.ts';
+import { blockedRestartProbes } from '../probes/substitutes/of-starts.ts';
 
 const part = either({
   term: ['term'],

@@ -1,9 +1,9 @@
 import { faults } from '../../sim/index.ts';
-import { eachLink } from '../run/actions/links.ts';
-import { duration, link, statement } from '../syntax/index.ts';
-import { undoCuts, coveredLinks } from '../run/actions/changes.ts';
-import { rejectWithChoices } from '../syntax/wordings/wording.ts';
-import { linksNamed, cutProbes } from '../warnings/effects/on-links.ts';
+import { eachLink } from '../scope/links.ts';
+import { duration, link, statement } from './building-blocks.ts';
+import { undoCuts, coveredLinks } from '../actions/changes.ts';
+import { rejectWithChoices } from '../syntax/wording.ts';
+import { linksNamed, cutProbes } from '../probes/effects/on-links.ts';
 
 export const cut = statement({
   family: 'network',

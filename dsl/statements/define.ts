@@ -5,7 +5,7 @@ import {
   userDefinedName,
   statement,
   variable,
-} from '../syntax/index.ts';
+} from './building-blocks.ts';
 
 export const define = statement({
   family: 'files and tests',

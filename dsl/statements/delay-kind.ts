@@ -1,13 +1,13 @@
 import { faults } from '../../sim/index.ts';
-import { undoMessageDelay } from '../run/actions/changes.ts';
-import { unmatchedSelectorProblem } from '../run/actions/each-node.ts';
-import { packetFilter } from '../run/actions/links.ts';
-import { rangeOf } from '../run/scope.ts';
-import { duration, filter, range, statement } from '../syntax/index.ts';
-import { rejectWithChoices } from '../syntax/wordings/wording.ts';
+import { undoMessageDelay } from '../actions/changes.ts';
+import { unmatchedSelectorProblem } from '../scope/each-node.ts';
+import { packetFilter } from '../scope/links.ts';
+import { rangeOf } from '../scope/scope.ts';
+import { duration, filter, range, statement } from './building-blocks.ts';
+import { rejectWithChoices } from '../syntax/wording.ts';
 import { DURATION_HELP, MESSAGE_FILTER_HELP } from './shared-options.ts';
-import { silencedLinkProbes } from '../warnings/effects/on-heartbeats.ts';
-import { messageDelayProbes } from '../warnings/effects/on-links.ts';
+import { silencedLinkProbes } from '../probes/effects/on-heartbeats.ts';
+import { messageDelayProbes } from '../probes/effects/on-links.ts';
 
 export const delayKind = statement({
   family: 'network',

@@ -1,11 +1,11 @@
 import { faults } from '../../sim/index.ts';
-import { eachLinkOrWholeNetwork } from '../run/actions/links.ts';
-import { rangeOf } from '../run/scope.ts';
-import { duration, oneOf, onLink, optional, range, statement } from '../syntax/index.ts';
+import { eachLinkOrWholeNetwork } from '../scope/links.ts';
+import { rangeOf } from '../scope/scope.ts';
+import { duration, oneOf, onLink, optional, range, statement } from './building-blocks.ts';
 import { DURATION_HELP, ON_LINK_HELP } from './shared-options.ts';
-import { undoLinkSetting } from '../run/actions/changes.ts';
-import { rejectWithChoices } from '../syntax/wordings/wording.ts';
-import { linksNamed, delayProbes } from '../warnings/effects/on-links.ts';
+import { undoLinkSetting } from '../actions/changes.ts';
+import { rejectWithChoices } from '../syntax/wording.ts';
+import { linksNamed, delayProbes } from '../probes/effects/on-links.ts';
 
 export const delay = statement({
   family: 'network',

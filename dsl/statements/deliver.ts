@@ -1,8 +1,8 @@
 import { faults, filterText } from '../../sim/index.ts';
-import { messageCountOf, countedFilter } from '../run/actions/links.ts';
-import { amount, filter, optional, statement } from '../syntax/index.ts';
+import { messageCountOf, countedFilter } from '../scope/links.ts';
+import { amount, filter, optional, statement } from './building-blocks.ts';
 import { MESSAGE_FILTER_HELP } from './shared-options.ts';
-import { rejectWithChoices } from '../syntax/wordings/wording.ts';
+import { rejectWithChoices } from '../syntax/wording.ts';
 
 /**
  * The most messages that one `deliver` delivers. Replies cause further messages, so `deliver all` might never

@@ -1,5 +1,5 @@
-import { changeMembers } from '../run/actions/orders.ts';
-import { singleNodeOperand, statement, through } from '../syntax/index.ts';
+import { changeMembers } from '../actions/orders.ts';
+import { singleNodeOperand, statement, through } from './building-blocks.ts';
 import { THROUGH_HELP } from './shared-options.ts';
 
 export const demote = statement({

@@ -1,23 +1,27 @@
 import { endpointName, faults, type Server, type StorageAccess } from '../../sim/index.ts';
-import { actOnPresentAndFutureNodes, eachNode, futureNodesOf } from '../run/actions/each-node.ts';
-import type { Problem } from '../run/results/result.ts';
+import { actOnPresentAndFutureNodes, eachNode, futureNodesOf } from '../scope/each-node.ts';
+import type { Problem } from '../results/result.ts';
 import type { Operand } from '../syntax/ast.ts';
-import { numberOf, rangeOf, type Scope } from '../run/scope.ts';
-import { count, duration, flag, optional, node, oneOf, range, statement } from '../syntax/index.ts';
-import { DURATION_HELP } from './shared-options.ts';
+import { numberOf, rangeOf, type Scope } from '../scope/scope.ts';
 import {
-  undoFailingDisk,
-  undoDiskLatency,
-  undoFullDisk,
-  undoOnNodes,
-} from '../run/actions/changes.ts';
-import { rejectWithChoices } from '../syntax/wordings/wording.ts';
-import { nodeFaultProbes, nextStartProbes } from '../warnings/effects/on-nodes.ts';
+  count,
+  duration,
+  flag,
+  optional,
+  node,
+  oneOf,
+  range,
+  statement,
+} from './building-blocks.ts';
+import { DURATION_HELP } from './shared-options.ts';
+import { undoFailingDisk, undoDiskLatency, undoFullDisk, undoOnNodes } from '../actions/changes.ts';
+import { rejectWithChoices } from '../syntax/wording.ts';
+import { nodeFaultProbes, nextStartProbes } from '../probes/effects/on-nodes.ts';
 import {
   storageErrorProbes,
   failingDiskProbes,
   syncErrorProbes,
-} from '../warnings/effects/on-storage.ts';
+} from '../probes/effects/on-storage.ts';
 
 export const diskSlow = statement({
   family: 'disks and clocks',

@@ -1,5 +1,5 @@
 import { replacementHint } from '../syntax/diagnostics.ts';
-import { statement } from '../syntax/index.ts';
+import { statement } from './building-blocks.ts';
 
 /** This statement has no `act`, because the watcher that runs `at event` drops the message itself. */
 export const dropIt = statement({

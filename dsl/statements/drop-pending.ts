@@ -1,7 +1,7 @@
 import { faults, filterText } from '../../sim/index.ts';
-import { unmatchedSelectorProblem } from '../run/actions/each-node.ts';
-import { packetFilter } from '../run/actions/links.ts';
-import { filter, statement } from '../syntax/index.ts';
+import { unmatchedSelectorProblem } from '../scope/each-node.ts';
+import { packetFilter } from '../scope/links.ts';
+import { filter, statement } from './building-blocks.ts';
 import { MESSAGE_FILTER_HELP } from './shared-options.ts';
 
 export const dropPending = statement({

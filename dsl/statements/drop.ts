@@ -1,11 +1,11 @@
 import { faults } from '../../sim/index.ts';
-import { unmatchedSelectorProblem } from '../run/actions/each-node.ts';
-import { messageCountOf, countedFilter } from '../run/actions/links.ts';
-import { amount, duration, filter, statement } from '../syntax/index.ts';
+import { unmatchedSelectorProblem } from '../scope/each-node.ts';
+import { messageCountOf, countedFilter } from '../scope/links.ts';
+import { amount, duration, filter, statement } from './building-blocks.ts';
 import { DURATION_HELP, MESSAGE_FILTER_HELP } from './shared-options.ts';
-import { undoMessageRule } from '../run/actions/changes.ts';
-import { rejectWithChoices } from '../syntax/wordings/wording.ts';
-import { silencedLinkProbes } from '../warnings/effects/on-heartbeats.ts';
+import { undoMessageRule } from '../actions/changes.ts';
+import { rejectWithChoices } from '../syntax/wording.ts';
+import { silencedLinkProbes } from '../probes/effects/on-heartbeats.ts';
 
 export const drop = statement({
   family: 'network',

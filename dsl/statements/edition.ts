@@ -1,5 +1,5 @@
 import { isEdition } from '../../sim/index.ts';
-import { statement, operandPart } from '../syntax/index.ts';
+import { statement, operandPart } from './building-blocks.ts';
 
 export const edition = statement({
   family: 'files and tests',

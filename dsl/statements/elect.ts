@@ -9,12 +9,12 @@ import {
   type Server,
   type World,
 } from '../../sim/index.ts';
-import { eachNode, explainRole } from '../run/actions/each-node.ts';
-import type { Problem } from '../run/results/result.ts';
-import { waitLimitOf, nodesOf } from '../run/scope.ts';
-import type { Wait } from '../run/actions/waits.ts';
-import { singleNodeOperand, statement, within } from '../syntax/index.ts';
-import { rejectWithChoices } from '../syntax/wordings/wording.ts';
+import { eachNode, explainRole } from '../scope/each-node.ts';
+import type { Problem } from '../results/result.ts';
+import { waitLimitOf, nodesOf } from '../scope/scope.ts';
+import type { Wait } from '../actions/waits.ts';
+import { singleNodeOperand, statement, within } from './building-blocks.ts';
+import { rejectWithChoices } from '../syntax/wording.ts';
 
 /** The default timeout of `elect`, in rounds of three election timeouts. */
 const DEFAULT_ELECTION_ROUNDS = 15;

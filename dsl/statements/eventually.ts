@@ -1,5 +1,5 @@
-import { untilTrue } from '../run/actions/waits.ts';
-import { condition, statement, within } from '../syntax/index.ts';
+import { untilTrue } from '../actions/waits.ts';
+import { condition, statement, within } from './building-blocks.ts';
 
 export const eventually = statement({
   family: 'conditions',

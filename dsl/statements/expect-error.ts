@@ -1,12 +1,12 @@
-import { locateNextResponse } from '../run/actions/requests.ts';
-import type { Problem } from '../run/results/result.ts';
-import type { Run } from '../run/run.ts';
-import { numberOf } from '../run/scope.ts';
-import { untilRejected } from '../run/actions/waits.ts';
+import { locateNextResponse } from '../actions/requests.ts';
+import type { Problem } from '../results/result.ts';
+import type { Run } from '../context/run.ts';
+import { numberOf } from '../scope/scope.ts';
+import { untilRejected } from '../actions/waits.ts';
 import type { Action, Statement } from '../syntax/ast.ts';
-import { statementAfterColon, list, name, statement } from '../syntax/index.ts';
+import { statementAfterColon, list, name, statement } from './building-blocks.ts';
 import type { OperandChecker } from '../syntax/operand-checker.ts';
-import { REQUEST_ERRORS } from '../syntax/vocabulary.ts';
+import { REQUEST_ERRORS } from '../words/vocabulary.ts';
 
 const error = name('KIND', 'error', REQUEST_ERRORS);
 

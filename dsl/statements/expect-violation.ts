@@ -1,4 +1,4 @@
-import { list, statement, word } from '../syntax/index.ts';
+import { list, statement, word } from './building-blocks.ts';
 
 export const expectViolation = statement({
   family: 'files and tests',

@@ -7,12 +7,12 @@ import {
   type Scope,
 } from '../../sim/explore/index.ts';
 import { type Capability, notCheckedGap, ADAPTER_REPORTS } from '../../sim/index.ts';
-import { randomFrame } from '../run/frames.ts';
-import type { RandomStream } from '../run/random/random-port.ts';
-import type { Run } from '../run/run.ts';
-import { numberOf } from '../run/scope.ts';
+import { randomFrame } from '../context/frames.ts';
+import type { RandomStream } from '../context/random-port.ts';
+import type { Run } from '../context/run.ts';
+import { numberOf } from '../scope/scope.ts';
 import type { Name } from '../syntax/ast.ts';
-import { count, list, operandPart, optional, sequence, statement } from '../syntax/index.ts';
+import { count, list, operandPart, optional, sequence, statement } from './building-blocks.ts';
 
 /** Matches faults that `explore` cannot offer, because they need time to pass. */
 const FAULT_NEEDING_TIME = /clock|disk|slow|tick|time|delay|pause|lease/i;

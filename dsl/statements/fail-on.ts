@@ -1,5 +1,5 @@
 import { EVIDENCE_KINDS } from '../../sim/index.ts';
-import { oneOf, statement } from '../syntax/index.ts';
+import { oneOf, statement } from './building-blocks.ts';
 
 export const failOn = statement({
   family: 'files and tests',

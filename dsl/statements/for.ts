@@ -1,4 +1,4 @@
-import { list, setting, statement, variable } from '../syntax/index.ts';
+import { list, setting, statement, variable } from './building-blocks.ts';
 
 export const forEach = statement({
   family: 'files and tests',

@@ -1,8 +1,8 @@
 import { faults } from '../../sim/index.ts';
-import { requestOnNodes } from '../run/actions/each-node.ts';
-import { rejectionProblem } from '../run/actions/members.ts';
-import type { Problem } from '../run/results/result.ts';
-import { nodes, statement } from '../syntax/index.ts';
+import { requestOnNodes } from '../scope/each-node.ts';
+import { rejectionProblem } from '../scope/members.ts';
+import type { Problem } from '../results/result.ts';
+import { nodes, statement } from './building-blocks.ts';
 
 const LEADER_KEPT_REASON =
   'the lease of its leader may count on it; turn `leaseReads` off, or use `campaign … by force`';

@@ -1,9 +1,9 @@
 import { faults, FUTURE_NODES } from '../../sim/index.ts';
-import { unmatchedSelectorProblem } from '../run/actions/each-node.ts';
-import { faultTargetsOfEach } from '../run/scope.ts';
-import { list, optionalList, linkEndOperand, statement } from '../syntax/index.ts';
-import { undoCuts, linksAround } from '../run/actions/changes.ts';
-import { rejectWithChoices } from '../syntax/wordings/wording.ts';
+import { unmatchedSelectorProblem } from '../scope/each-node.ts';
+import { faultTargetsOfEach } from '../scope/scope.ts';
+import { list, optionalList, linkEndOperand, statement } from './building-blocks.ts';
+import { undoCuts, linksAround } from '../actions/changes.ts';
+import { rejectWithChoices } from '../syntax/wording.ts';
 
 export const heal = statement({
   family: 'network',

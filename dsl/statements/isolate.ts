@@ -1,9 +1,9 @@
 import { faults } from '../../sim/index.ts';
-import { actOnPresentAndFutureNodes } from '../run/actions/each-node.ts';
-import { duration, nodes, statement } from '../syntax/index.ts';
+import { actOnPresentAndFutureNodes } from '../scope/each-node.ts';
+import { duration, nodes, statement } from './building-blocks.ts';
 import { DURATION_HELP } from './shared-options.ts';
-import { undoOnNodes, undoCuts, linksAround } from '../run/actions/changes.ts';
-import { linksOfNodes, cutProbes } from '../warnings/effects/on-links.ts';
+import { undoOnNodes, undoCuts, linksAround } from '../actions/changes.ts';
+import { linksOfNodes, cutProbes } from '../probes/effects/on-links.ts';
 
 export const isolate = statement({
   family: 'network',

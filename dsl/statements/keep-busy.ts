@@ -1,9 +1,9 @@
 import { keepClientsBusy } from '../../sim/index.ts';
-import { noteFaultEnd } from '../run/actions/changes.ts';
-import { numberOf } from '../run/scope.ts';
-import { count, duration, statement } from '../syntax/index.ts';
+import { noteFaultEnd } from '../actions/changes.ts';
+import { numberOf } from '../scope/scope.ts';
+import { count, duration, statement } from './building-blocks.ts';
 import { DURATION_HELP } from './shared-options.ts';
-import { clientLoadProbes } from '../warnings/effects/on-clients.ts';
+import { clientLoadProbes } from '../probes/effects/on-clients.ts';
 
 export const keepBusy = statement({
   family: 'clients',

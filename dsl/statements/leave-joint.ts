@@ -1,5 +1,5 @@
-import { submitOperatorRequest } from '../run/actions/orders.ts';
-import { statement, through } from '../syntax/index.ts';
+import { submitOperatorRequest } from '../actions/orders.ts';
+import { statement, through } from './building-blocks.ts';
 import { THROUGH_HELP } from './shared-options.ts';
 
 export const leaveJoint = statement({

@@ -1,9 +1,9 @@
-import { isAdapterValuePath } from '../conditions/own-values.ts';
+import { isAdapterValuePath } from '../syntax/own-values.ts';
 import { checkPath, describePath } from '../conditions/paths.ts';
 import { kindOf, readPath, propertyValueText } from '../conditions/readings.ts';
-import { noMatchProblem } from '../run/actions/each-node.ts';
-import type { Problem } from '../run/results/result.ts';
-import { nodesOf, type Scope } from '../run/scope.ts';
+import { noMatchProblem } from '../scope/each-node.ts';
+import type { Problem } from '../results/result.ts';
+import { nodesOf, type Scope } from '../scope/scope.ts';
 import type { Operand, Path } from '../syntax/ast.ts';
 import type { Span } from '../syntax/diagnostics.ts';
 import {
@@ -13,7 +13,7 @@ import {
   statement,
   operandPart,
   variable,
-} from '../syntax/index.ts';
+} from './building-blocks.ts';
 import { operandText } from '../syntax/operands.ts';
 
 /** The declared variable, as a name. As an operand, a recorded run would replace it by its previous value. */

@@ -1,11 +1,11 @@
 import { faults } from '../../sim/index.ts';
-import { eachLinkOrWholeNetwork } from '../run/actions/links.ts';
-import { numberOf } from '../run/scope.ts';
-import { duration, onLink, percentOperand, statement } from '../syntax/index.ts';
+import { eachLinkOrWholeNetwork } from '../scope/links.ts';
+import { numberOf } from '../scope/scope.ts';
+import { duration, onLink, percentOperand, statement } from './building-blocks.ts';
 import { DURATION_HELP, ON_LINK_HELP } from './shared-options.ts';
-import { undoLinkSetting } from '../run/actions/changes.ts';
-import { rejectWithChoices } from '../syntax/wordings/wording.ts';
-import { faultRateProbes } from '../warnings/effects/on-links.ts';
+import { undoLinkSetting } from '../actions/changes.ts';
+import { rejectWithChoices } from '../syntax/wording.ts';
+import { faultRateProbes } from '../probes/effects/on-links.ts';
 
 export const lose = statement({
   family: 'network',

@@ -1,6 +1,6 @@
-import { NODE_PROPERTIES } from '../conditions/properties.ts';
-import { actOnNodes } from '../run/actions/each-node.ts';
-import { singleNodeOperand, statement } from '../syntax/index.ts';
+import { NODE_PROPERTIES } from '../words/properties.ts';
+import { actOnNodes } from '../scope/each-node.ts';
+import { singleNodeOperand, statement } from './building-blocks.ts';
 
 export const mark = statement({
   family: 'conditions',

@@ -1,5 +1,5 @@
 import { CAPABILITIES, ADAPTER_REPORTS } from '../../sim/index.ts';
-import { either, name, statement, text, userDefinedName } from '../syntax/index.ts';
+import { either, name, statement, text, userDefinedName } from './building-blocks.ts';
 
 const need = either({
   setting: ['setting', { name: userDefinedName }],

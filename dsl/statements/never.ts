@@ -1,5 +1,5 @@
-import { condition, statement } from '../syntax/index.ts';
-import { rejectWithChoices } from '../syntax/wordings/wording.ts';
+import { condition, statement } from './building-blocks.ts';
+import { rejectWithChoices } from '../syntax/wording.ts';
 
 export const never = statement({
   family: 'conditions',

@@ -1,11 +1,11 @@
 import { faults } from '../../sim/index.ts';
-import { unmatchedSelectorProblem } from '../run/actions/each-node.ts';
-import { singleMessageFilter } from '../run/actions/links.ts';
-import type { Problem } from '../run/results/result.ts';
-import { numberOf, type Scope, ticksOf } from '../run/scope.ts';
+import { unmatchedSelectorProblem } from '../scope/each-node.ts';
+import { singleMessageFilter } from '../scope/links.ts';
+import type { Problem } from '../results/result.ts';
+import { numberOf, type Scope, ticksOf } from '../scope/scope.ts';
 import type { MessageFilter, Operand } from '../syntax/ast.ts';
-import { after, count, filter, optional, statement, time } from '../syntax/index.ts';
-import { filteredFaultProbes } from '../warnings/effects/on-links.ts';
+import { after, count, filter, optional, statement, time } from './building-blocks.ts';
+import { filteredFaultProbes } from '../probes/effects/on-links.ts';
 import { MESSAGE_FILTER_HELP } from './shared-options.ts';
 
 const messages = optional(count('the number of messages', 1));

@@ -1,5 +1,5 @@
 import { faults } from '../../sim/index.ts';
-import { statement } from '../syntax/index.ts';
+import { statement } from './building-blocks.ts';
 
 export const noHostHelp = statement({
   family: 'nodes',

@@ -1,13 +1,13 @@
 import { faults, FUTURE_NODES, type Server } from '../../sim/index.ts';
-import { noMatchProblem } from '../run/actions/each-node.ts';
-import { faultTargetsOf, includesAllSelector, nodesOf } from '../run/scope.ts';
+import { noMatchProblem } from '../scope/each-node.ts';
+import { faultTargetsOf, includesAllSelector, nodesOf } from '../scope/scope.ts';
 import type { Operand } from '../syntax/ast.ts';
-import { duration, list, nodes, statement } from '../syntax/index.ts';
+import { duration, list, nodes, statement } from './building-blocks.ts';
 import { DURATION_HELP } from './shared-options.ts';
-import { undoCuts, linksAround } from '../run/actions/changes.ts';
-import { rejectWithChoices } from '../syntax/wordings/wording.ts';
-import { linksOfNodes, cutProbes } from '../warnings/effects/on-links.ts';
-import { overlappingGroupProbes } from '../warnings/substitutes/of-peers.ts';
+import { undoCuts, linksAround } from '../actions/changes.ts';
+import { rejectWithChoices } from '../syntax/wording.ts';
+import { linksOfNodes, cutProbes } from '../probes/effects/on-links.ts';
+import { overlappingGroupProbes } from '../probes/substitutes/of-peers.ts';
 
 export const partition = statement({
   family: 'network',

@@ -5,16 +5,16 @@ import {
   type Server,
   Unsupported,
 } from '../../sim/index.ts';
-import { undoGoroutinePause, undoOnNodes } from '../run/actions/changes.ts';
-import { actOnPresentAndFutureNodes } from '../run/actions/each-node.ts';
-import type { Problem } from '../run/results/result.ts';
-import type { Run } from '../run/run.ts';
-import { textOf } from '../run/scope.ts';
+import { undoGoroutinePause, undoOnNodes } from '../actions/changes.ts';
+import { actOnPresentAndFutureNodes } from '../scope/each-node.ts';
+import type { Problem } from '../results/result.ts';
+import type { Run } from '../context/run.ts';
+import { textOf } from '../scope/scope.ts';
 import { nearest } from '../syntax/diagnostics.ts';
-import { duration, flag, nodes, oneOf, statement, text } from '../syntax/index.ts';
+import { duration, flag, nodes, oneOf, statement, text } from './building-blocks.ts';
 import { DURATION_HELP } from './shared-options.ts';
-import { counterIncreaseProbe } from '../warnings/effects/on-nodes.ts';
-import { neverTookEffect } from '../warnings/effects/probe.ts';
+import { counterIncreaseProbe } from '../probes/effects/on-nodes.ts';
+import { neverTookEffect } from '../probes/probe.ts';
 
 /** Matches the comment on the `edition` line that marks a file as saved by Whitewater. */
 const SAVED_FILE_MARKER = /^edition .*# saved by Whitewater /m;

@@ -1,9 +1,9 @@
 import { faults } from '../../sim/index.ts';
-import { eachNode } from '../run/actions/each-node.ts';
-import { duration, nodes, statement } from '../syntax/index.ts';
+import { eachNode } from '../scope/each-node.ts';
+import { duration, nodes, statement } from './building-blocks.ts';
 import { DURATION_HELP } from './shared-options.ts';
-import { undoOnNodes, undoPause } from '../run/actions/changes.ts';
-import { nodeFaultProbes } from '../warnings/effects/on-nodes.ts';
+import { undoOnNodes, undoPause } from '../actions/changes.ts';
+import { nodeFaultProbes } from '../probes/effects/on-nodes.ts';
 
 export const pause = statement({
   family: 'nodes',

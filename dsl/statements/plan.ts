@@ -1,4 +1,4 @@
-import { statement } from '../syntax/index.ts';
+import { statement } from './building-blocks.ts';
 
 export const plan = statement({
   family: 'files and tests',

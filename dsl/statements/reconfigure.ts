@@ -1,6 +1,6 @@
-import { namedNodes, rejectionProblem } from '../run/actions/members.ts';
-import { submitOperatorRequest } from '../run/actions/orders.ts';
-import { after, flag, optional, set, statement, through } from '../syntax/index.ts';
+import { namedNodes, rejectionProblem } from '../scope/members.ts';
+import { submitOperatorRequest } from '../actions/orders.ts';
+import { after, flag, optional, set, statement, through } from './building-blocks.ts';
 import { THROUGH_HELP } from './shared-options.ts';
 
 export const reconfigure = statement({

@@ -1,14 +1,14 @@
 import { endpointNames, recover as recoverCluster, recoverEach } from '../../sim/index.ts';
-import { noMatchProblem } from '../run/actions/each-node.ts';
-import { namedNodes, rejectionProblem } from '../run/actions/members.ts';
-import type { Problem } from '../run/results/result.ts';
-import type { Scope } from '../run/scope.ts';
+import { noMatchProblem } from '../scope/each-node.ts';
+import { namedNodes, rejectionProblem } from '../scope/members.ts';
+import type { Problem } from '../results/result.ts';
+import type { Scope } from '../scope/scope.ts';
 import type { Operand } from '../syntax/ast.ts';
-import { after, flag, nodes, oneOf, optionalList, statement } from '../syntax/index.ts';
+import { after, flag, nodes, oneOf, optionalList, statement } from './building-blocks.ts';
 import { operandText, withVariablesResolved } from '../syntax/operands.ts';
 import { replacementHint } from '../syntax/diagnostics.ts';
-import { nodeIndex } from '../syntax/vocabulary.ts';
-import { rejectAsInexpressible } from '../syntax/wordings/wording.ts';
+import { nodeIndex } from '../words/vocabulary.ts';
+import { rejectAsInexpressible } from '../syntax/wording.ts';
 
 /** The clause `, fencing NODE …`. Its comma is optional in the input, but always printed. */
 const fencing: typeof nodes = {

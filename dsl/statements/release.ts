@@ -1,6 +1,6 @@
 import { faults } from '../../sim/index.ts';
-import { statement } from '../syntax/index.ts';
-import { rejectWithChoices } from '../syntax/wordings/wording.ts';
+import { statement } from './building-blocks.ts';
+import { rejectWithChoices } from '../syntax/wording.ts';
 
 export const release = statement({
   family: 'network',

@@ -1,7 +1,7 @@
-import { changeMembers } from '../run/actions/orders.ts';
-import { singleNodeOperand, statement, through } from '../syntax/index.ts';
+import { changeMembers } from '../actions/orders.ts';
+import { singleNodeOperand, statement, through } from './building-blocks.ts';
 import { THROUGH_HELP } from './shared-options.ts';
-import { oneChangePerNode } from '../syntax/wordings/wording.ts';
+import { oneChangePerNode } from '../syntax/wording.ts';
 
 export const remove = statement({
   family: 'membership',

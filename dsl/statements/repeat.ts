@@ -1,7 +1,7 @@
-import { frameOf } from '../run/frames.ts';
-import { numberOf } from '../run/scope.ts';
-import { block, count, statement } from '../syntax/index.ts';
-import { rejectWithChoices } from '../syntax/wordings/wording.ts';
+import { frameOf } from '../context/frames.ts';
+import { numberOf } from '../scope/scope.ts';
+import { block, count, statement } from './building-blocks.ts';
+import { rejectWithChoices } from '../syntax/wording.ts';
 
 export const repeat = statement({
   family: 'files and tests',

@@ -1,6 +1,6 @@
-import { oneNode } from '../run/actions/members.ts';
-import { submitOperatorRequest } from '../run/actions/orders.ts';
-import { singleNodeOperand, statement, through } from '../syntax/index.ts';
+import { oneNode } from '../scope/members.ts';
+import { submitOperatorRequest } from '../actions/orders.ts';
+import { singleNodeOperand, statement, through } from './building-blocks.ts';
 import { THROUGH_HELP } from './shared-options.ts';
 
 export const replace = statement({

@@ -1,9 +1,9 @@
 import { faults } from '../../sim/index.ts';
-import { eachNode } from '../run/actions/each-node.ts';
-import { eachNodeUntilProblem } from '../run/actions/members.ts';
-import { node, statement } from '../syntax/index.ts';
-import { neverTookEffect } from '../warnings/effects/probe.ts';
-import { nodesOf } from '../run/scope.ts';
+import { eachNode } from '../scope/each-node.ts';
+import { eachNodeUntilProblem } from '../scope/members.ts';
+import { node, statement } from './building-blocks.ts';
+import { neverTookEffect } from '../probes/probe.ts';
+import { nodesOf } from '../scope/scope.ts';
 
 export const reportUnreachable = statement({
   family: 'network',

@@ -1,5 +1,5 @@
-import { textOf } from '../run/scope.ts';
-import { statement, value } from '../syntax/index.ts';
+import { textOf } from '../scope/scope.ts';
+import { statement, value } from './building-blocks.ts';
 
 export const reseed = statement({
   family: 'files and tests',

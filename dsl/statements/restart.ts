@@ -1,9 +1,9 @@
 import { endpointName, faults, type Server } from '../../sim/index.ts';
-import { eachNode } from '../run/actions/each-node.ts';
-import { numberOf } from '../run/scope.ts';
-import { after, count, flag, nodes, optional, statement } from '../syntax/index.ts';
-import { rejectWithChoices } from '../syntax/wordings/wording.ts';
-import { blockedStartProbes } from '../warnings/substitutes/of-starts.ts';
+import { eachNode } from '../scope/each-node.ts';
+import { numberOf } from '../scope/scope.ts';
+import { after, count, flag, nodes, optional, statement } from './building-blocks.ts';
+import { rejectWithChoices } from '../syntax/wording.ts';
+import { blockedStartProbes } from '../probes/substitutes/of-starts.ts';
 
 export const restart = statement({
   family: 'nodes',

@@ -1,8 +1,8 @@
 import { endpointName, faults, type Server } from '../../sim/index.ts';
-import { eachNode, explainRole } from '../run/actions/each-node.ts';
-import type { Why } from '../run/results/result.ts';
-import type { Run } from '../run/run.ts';
-import { nodes, oneOf, optional, statement } from '../syntax/index.ts';
+import { eachNode, explainRole } from '../scope/each-node.ts';
+import type { Why } from '../results/result.ts';
+import type { Run } from '../context/run.ts';
+import { nodes, oneOf, optional, statement } from './building-blocks.ts';
 
 export const resume = statement({
   family: 'nodes',

@@ -1,8 +1,8 @@
 import { grouped } from '../../sim/index.ts';
-import { randomFrame } from '../run/frames.ts';
-import { RANDOM_FAULTS } from '../run/random/random-faults.ts';
-import { RANDOM_PROFILES } from '../run/random/random-port.ts';
-import { numberOf } from '../run/scope.ts';
+import { randomFrame } from '../context/frames.ts';
+import { RANDOM_FAULTS } from '../words/random-faults.ts';
+import { RANDOM_PROFILES } from '../context/random-port.ts';
+import { numberOf } from '../scope/scope.ts';
 import { didYouMean, type Hint } from '../syntax/diagnostics.ts';
 import {
   after,
@@ -12,8 +12,8 @@ import {
   optionalList,
   statement,
   operandPart,
-} from '../syntax/index.ts';
-import { rejectAsInexpressible, rejectWithChoices } from '../syntax/wordings/wording.ts';
+} from './building-blocks.ts';
+import { rejectAsInexpressible, rejectWithChoices } from '../syntax/wording.ts';
 
 /** The length of a `run random` that names none. */
 const DEFAULT_TICKS = 1_000;

@@ -1,4 +1,4 @@
-import { statement, value } from '../syntax/index.ts';
+import { statement, value } from './building-blocks.ts';
 
 export const seed = statement({
   family: 'files and tests',

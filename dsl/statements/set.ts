@@ -5,17 +5,17 @@ import {
   type Property,
   WORLD_PROPERTIES,
   worldProperty,
-} from '../conditions/properties.ts';
+} from '../words/properties.ts';
 import { isClusterWidePath } from '../conditions/readings.ts';
-import { eachNode, noMatchProblem } from '../run/actions/each-node.ts';
-import type { Problem } from '../run/results/result.ts';
-import { nodesOf, numberOf, rangeOf, type Scope } from '../run/scope.ts';
-import { optionsOf } from '../run/setup.ts';
+import { eachNode, noMatchProblem } from '../scope/each-node.ts';
+import type { Problem } from '../results/result.ts';
+import { nodesOf, numberOf, rangeOf, type Scope } from '../scope/scope.ts';
+import { optionsOf } from '../scope/setup.ts';
 import type { Operand, Path, PathOperand } from '../syntax/ast.ts';
 import { spellingHint } from '../syntax/diagnostics.ts';
-import { path, setting, statement } from '../syntax/index.ts';
+import { path, setting, statement } from './building-blocks.ts';
 import type { OperandChecker } from '../syntax/operand-checker.ts';
-import { rejectWithChoices } from '../syntax/wordings/wording.ts';
+import { rejectWithChoices } from '../syntax/wording.ts';
 
 export const set = statement({
   family: 'time',

@@ -1,8 +1,8 @@
 import { faults, whySettingUnsupported } from '../../sim/index.ts';
-import { actOnNodes } from '../run/actions/each-node.ts';
-import { librarySettingValueOf } from '../run/setup.ts';
-import { flag, nodes, userDefinedName, librarySettingValue, statement } from '../syntax/index.ts';
-import { nextStartProbes } from '../warnings/effects/on-nodes.ts';
+import { actOnNodes } from '../scope/each-node.ts';
+import { librarySettingValueOf } from '../scope/setup.ts';
+import { flag, nodes, userDefinedName, librarySettingValue, statement } from './building-blocks.ts';
+import { nextStartProbes } from '../probes/effects/on-nodes.ts';
 
 export const setting = statement({
   family: 'nodes',

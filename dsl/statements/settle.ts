@@ -1,7 +1,7 @@
 import { grouped, reportOverrun, catchUpDeliveries } from '../../sim/index.ts';
-import { unmatchedSelectorProblem } from '../run/actions/each-node.ts';
-import { nodesOf } from '../run/scope.ts';
-import { optionalList, nodes, statement } from '../syntax/index.ts';
+import { unmatchedSelectorProblem } from '../scope/each-node.ts';
+import { nodesOf } from '../scope/scope.ts';
+import { optionalList, nodes, statement } from './building-blocks.ts';
 
 /** The deliveries after which `settle` gives up, unless a snapshot or a long log needs more. */
 const SETTLE_DELIVERIES_MAX = 10_000;

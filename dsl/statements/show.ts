@@ -15,11 +15,11 @@ import {
   type World,
 } from '../../sim/index.ts';
 import type { Operand, ShowTarget } from '../syntax/ast.ts';
-import { clientName, count, either, golden, node, optional, statement } from '../syntax/index.ts';
+import { clientName, count, either, golden, node, optional, statement } from './building-blocks.ts';
 import { flag } from '../syntax/parts.ts';
-import { entriesOf } from '../conditions/properties.ts';
-import { nodesOf, numberOf, type Scope, textOf } from '../run/scope.ts';
-import { clientIndex } from '../syntax/vocabulary.ts';
+import { entriesOf } from '../words/properties.ts';
+import { nodesOf, numberOf, type Scope, textOf } from '../scope/scope.ts';
+import { clientIndex } from '../words/vocabulary.ts';
 import { describeLinkCuts } from '../conditions/link.ts';
 
 /** The number of events that `show trace` prints by default. */

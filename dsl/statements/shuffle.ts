@@ -1,8 +1,8 @@
 import { faults } from '../../sim/index.ts';
-import { duration, flag, statement } from '../syntax/index.ts';
+import { duration, flag, statement } from './building-blocks.ts';
 import { DURATION_HELP } from './shared-options.ts';
-import { rejectAsInexpressible } from '../syntax/wordings/wording.ts';
-import { tickPassedProbe } from '../warnings/effects/on-nodes.ts';
+import { rejectAsInexpressible } from '../syntax/wording.ts';
+import { tickPassedProbe } from '../probes/effects/on-nodes.ts';
 
 export const shuffle = statement({
   family: 'network',

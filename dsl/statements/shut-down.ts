@@ -1,8 +1,8 @@
 import { faults } from '../../sim/index.ts';
-import { undoCrash, undoOnNodes } from '../run/actions/changes.ts';
-import { eachNode } from '../run/actions/each-node.ts';
-import { duration, nodes, oneOf, optional, statement } from '../syntax/index.ts';
-import { blockedRestartProbes } from '../warnings/substitutes/of-starts.ts';
+import { undoCrash, undoOnNodes } from '../actions/changes.ts';
+import { eachNode } from '../scope/each-node.ts';
+import { duration, nodes, oneOf, optional, statement } from './building-blocks.ts';
+import { blockedRestartProbes } from '../probes/substitutes/of-starts.ts';
 import { DURATION_HELP } from './shared-options.ts';
 
 export const shutDown = statement({

@@ -1,10 +1,10 @@
 import { faults } from '../../sim/index.ts';
-import { eachNodeUntilProblem, rejectionProblem } from '../run/actions/members.ts';
-import { node, statement } from '../syntax/index.ts';
-import { rejectWithChoices } from '../syntax/wordings/wording.ts';
-import { snapshotProbe } from '../warnings/effects/on-storage.ts';
-import { waitFirstAdvice } from '../run/actions/wait-first.ts';
-import { nodesOf } from '../run/scope.ts';
+import { eachNodeUntilProblem, rejectionProblem } from '../scope/members.ts';
+import { node, statement } from './building-blocks.ts';
+import { rejectWithChoices } from '../syntax/wording.ts';
+import { snapshotProbe } from '../probes/effects/on-storage.ts';
+import { waitFirstAdvice } from '../actions/wait-first.ts';
+import { nodesOf } from '../scope/scope.ts';
 
 export const snapshot = statement({
   family: 'snapshots',

@@ -1,6 +1,6 @@
 import { isStage, STAGES } from '../../sim/index.ts';
 import { spellingHint } from '../syntax/diagnostics.ts';
-import { name, statement } from '../syntax/index.ts';
+import { name, statement } from './building-blocks.ts';
 
 export const stage = statement({
   family: 'files and tests',

@@ -1,6 +1,6 @@
 import { faults } from '../../sim/index.ts';
-import { requestOnNodes } from '../run/actions/each-node.ts';
-import { nodes, statement } from '../syntax/index.ts';
+import { requestOnNodes } from '../scope/each-node.ts';
+import { nodes, statement } from './building-blocks.ts';
 
 export const stepDown = statement({
   family: 'nodes',

@@ -1,4 +1,4 @@
-import { statement, text } from '../syntax/index.ts';
+import { statement, text } from './building-blocks.ts';
 import { quoted } from '../syntax/operands.ts';
 
 export const test = statement({

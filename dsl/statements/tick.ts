@@ -1,8 +1,8 @@
-import { noMatchProblem } from '../run/actions/each-node.ts';
-import { nodesOf, numberOf, ticksOf } from '../run/scope.ts';
-import { untilTick, untilTrue } from '../run/actions/waits.ts';
-import { condition, count, node, optional, statement, time, within } from '../syntax/index.ts';
-import { rejectWithChoices } from '../syntax/wordings/wording.ts';
+import { noMatchProblem } from '../scope/each-node.ts';
+import { nodesOf, numberOf, ticksOf } from '../scope/scope.ts';
+import { untilTick, untilTrue } from '../actions/waits.ts';
+import { condition, count, node, optional, statement, time, within } from './building-blocks.ts';
+import { rejectWithChoices } from '../syntax/wording.ts';
 
 const ticks = count('the number of ticks');
 

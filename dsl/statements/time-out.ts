@@ -1,10 +1,10 @@
 import { faults, isReported, mayVote, type Server, type World } from '../../sim/index.ts';
-import { eachNode } from '../run/actions/each-node.ts';
-import { requireElection } from '../run/needs/founder.ts';
-import type { Problem } from '../run/results/result.ts';
-import { nodesOf, type Scope } from '../run/scope.ts';
+import { eachNode } from '../scope/each-node.ts';
+import { requireElection } from '../actions/founder.ts';
+import type { Problem } from '../results/result.ts';
+import { nodesOf, type Scope } from '../scope/scope.ts';
 import type { Operand } from '../syntax/ast.ts';
-import { nodes, statement } from '../syntax/index.ts';
+import { nodes, statement } from './building-blocks.ts';
 
 /** How many maximum election timeouts `time out` may advance a clock. Some libraries first wait for a lease. */
 const TIMEOUTS_MAX = 10;

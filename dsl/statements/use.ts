@@ -1,4 +1,4 @@
-import { statement, text } from '../syntax/index.ts';
+import { statement, text } from './building-blocks.ts';
 
 export const use = statement({
   family: 'files and tests',

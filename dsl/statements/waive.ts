@@ -1,5 +1,5 @@
-import { waiverMistake } from '../run/results/strictness.ts';
-import { statement, operandPart } from '../syntax/index.ts';
+import { waiverMistake } from '../results/strictness.ts';
+import { statement, operandPart } from './building-blocks.ts';
 
 export const waive = statement({
   family: 'files and tests',

@@ -1,4 +1,4 @@
-import { condition, statementAfterColon, statement } from '../syntax/index.ts';
+import { condition, statementAfterColon, statement } from './building-blocks.ts';
 
 export const when = statement({
   family: 'conditions',

@@ -1,6 +1,6 @@
 import { faults } from '../../sim/index.ts';
-import { eachNode } from '../run/actions/each-node.ts';
-import { nodes, statement } from '../syntax/index.ts';
+import { eachNode } from '../scope/each-node.ts';
+import { nodes, statement } from './building-blocks.ts';
 
 export const wipe = statement({
   family: 'nodes',

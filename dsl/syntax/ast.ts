@@ -2,7 +2,7 @@
 // `OperandChecker` later checks that each operand has the right type.
 
 import type { predicates } from '../conditions/condition.ts';
-import type { Action } from '../statements/kinds.ts';
+import type { Action } from '../kinds/kinds.ts';
 import type { Span } from './diagnostics.ts';
 import type { SyntaxPart } from './parts.ts';
 import type { filter } from './filter.ts';

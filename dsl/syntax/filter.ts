@@ -18,7 +18,7 @@ import {
   asSharedRule,
 } from './parts.ts';
 import { count, linkEndOperand, name, operandPart } from './values.ts';
-import { MESSAGE_KIND_WORDS } from './vocabulary.ts';
+import { MESSAGE_KIND_WORDS } from '../words/vocabulary.ts';
 
 const size = count('the number of entries');
 // Avoids `OperandChecker.range`, because `traitsOf` would then take `of term 2..3` for a random draw.

@@ -1,4 +1,4 @@
-// The Chevrotain rules for values, node selectors and paths. `grammar.ts` adds the rules for statements.
+// The Chevrotain rules for values, node selectors and paths. `parser/standard/grammar.ts` adds the rules for statements.
 
 import {
   EmbeddedActionsParser,
@@ -7,8 +7,8 @@ import {
   type ParserMethod,
   type TokenType,
 } from 'chevrotain';
-import { OWN } from '../conditions/own-values.ts';
-import { nodeProperty, canonicalName, STATE_MACHINE } from '../conditions/properties.ts';
+import { OWN } from './own-values.ts';
+import { nodeProperty, canonicalName, STATE_MACHINE } from '../words/properties.ts';
 import type {
   Comparison,
   Name,
@@ -19,7 +19,7 @@ import type {
   VariableOperand,
 } from './ast.ts';
 import * as t from './tokens.ts';
-import { parseCountedRole, PLURAL_OF_ROLE } from './vocabulary.ts';
+import { parseCountedRole, PLURAL_OF_ROLE } from '../words/vocabulary.ts';
 
 const keyword = t.keywordsOf(['and', 'or', 'not', 'is', 'within']);
 

@@ -4,7 +4,12 @@
 import type { Operand } from './ast.ts';
 import { didYouMean } from './diagnostics.ts';
 import { AMBIGUOUS_LINE_CODE, type OperandChecker } from './operand-checker.ts';
-import { NODE_COUNT_WORDS, parseCountedRole, nodeIndex, PLURAL_OF_ROLE } from './vocabulary.ts';
+import {
+  NODE_COUNT_WORDS,
+  parseCountedRole,
+  nodeIndex,
+  PLURAL_OF_ROLE,
+} from '../words/vocabulary.ts';
 
 const ROLE = /^(?:follower|candidate|voter|learner)s?$/i;
 const PLURAL_SELECTOR =

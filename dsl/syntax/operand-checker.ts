@@ -11,14 +11,14 @@ import {
 import { grouped } from '../../sim/index.ts';
 import type { Limits } from './limits.ts';
 import { operandText } from './operands.ts';
-import type { SettableValueKind } from '../conditions/properties.ts';
+import type { SettableValueKind } from '../words/properties.ts';
 import {
   clientIndex,
   parseCountedRole,
   nodeIndex,
   PLURAL_OF_ROLE,
   SELECTOR_WORDS,
-} from './vocabulary.ts';
+} from '../words/vocabulary.ts';
 
 /** The values that each variable may have. */
 export type PossibleVariableValues = ReadonlyMap<string, readonly Operand[]>;

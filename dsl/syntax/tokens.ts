@@ -3,7 +3,7 @@
 
 import { createToken, type IToken, Lexer, type TokenType } from 'chevrotain';
 import type { Span } from './diagnostics.ts';
-import { NODE_COUNT_WORDS, PLURAL_OF_ROLE, SELECTOR_WORDS } from './vocabulary.ts';
+import { NODE_COUNT_WORDS, PLURAL_OF_ROLE, SELECTOR_WORDS } from '../words/vocabulary.ts';
 
 /** Any word, keyword or not. */
 export const Word = createToken({ name: 'Word', pattern: Lexer.NA, label: 'a word' });

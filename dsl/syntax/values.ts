@@ -20,8 +20,8 @@ import { CLIENTS_MAX, MAX_DELAY, type OperandChecker } from './operand-checker.t
 import { operandText } from './operands.ts';
 import { SETTING_MAX } from '../../sim/index.ts';
 import { checkAmbiguousNodeList, warnOfPluralSelector } from './node-words.ts';
-import { clientIndex } from './vocabulary.ts';
-import { canonicalName } from '../conditions/properties.ts';
+import { clientIndex } from '../words/vocabulary.ts';
+import { canonicalName } from '../words/properties.ts';
 import {
   after,
   withValidation,

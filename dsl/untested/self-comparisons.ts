@@ -2,8 +2,8 @@
 
 import { predicatesOf } from '../conditions/condition.ts';
 import { comparesWithItself } from '../conditions/pairs.ts';
-import type { StatementContext } from '../run/frames.ts';
-import { printWith } from '../syntax/printer.ts';
+import type { StatementContext } from '../context/frames.ts';
+import { printWith } from '../kinds/printer.ts';
 import { pathText } from '../syntax/values.ts';
 
 /** What to write instead, if an assertion compares a value with itself. */

@@ -3,7 +3,7 @@
 import { reasonText, whyNoSnapshot } from '../../sim/index.ts';
 import { eventCounts } from '../conditions/event.ts';
 import { EXPLAINED_NODES_MAX } from '../conditions/paths.ts';
-import { nodesOf, type Scope } from '../run/scope.ts';
+import { nodesOf, type Scope } from '../scope/scope.ts';
 import type { Action } from '../syntax/ast.ts';
 
 /** `scope` is the world after the last statement. */

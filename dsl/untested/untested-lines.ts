@@ -1,15 +1,15 @@
 // Collects the lines of one run that certainly tested nothing. Whether they fail the test is decided
-// in verdict.ts, because another seed or `for` value may have tested them.
+// in `runner/untested-verdict.ts`, because another seed or `for` value may have tested them.
 
 import { isSavedFile } from '../migrations/changed-runs.ts';
-import type { StatementContext } from '../run/frames.ts';
-import type { RunState } from '../run/run.ts';
-import { explores } from '../run/shows.ts';
-import { statementKinds } from '../statements/kinds.ts';
+import type { StatementContext } from '../context/frames.ts';
+import type { RunState } from '../context/run.ts';
+import { explores } from '../needs/shows.ts';
+import { statementKinds } from '../kinds/kinds.ts';
 import type { Statement } from '../syntax/ast.ts';
 import { textAt } from '../syntax/diagnostics.ts';
-import type { StatementRemark } from '../warnings/effects/fault-watch.ts';
-import { hasKeepComment, type Remark, type Warning, warningAt } from '../warnings/warning.ts';
+import type { StatementRemark } from '../warnings/fault-watch.ts';
+import { hasKeepComment, type Remark, type Warning, warningAt } from '../results/warning.ts';
 import {
   assertionsUpTo,
   isWatch,

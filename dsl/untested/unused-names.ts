@@ -3,20 +3,20 @@
 import { askText, decodeCommand, isReadCommand, type World } from '../../sim/index.ts';
 import { predicatesOf } from '../conditions/condition.ts';
 import { isClusterWidePath, propertyText } from '../conditions/readings.ts';
-import type { StatementContext } from '../run/frames.ts';
-import { syntaxNodesOf } from '../run/needs/reports-needed.ts';
-import { numberOf, textOf } from '../run/scope.ts';
+import type { StatementContext } from '../context/frames.ts';
+import { syntaxNodesOf } from '../needs/reports-needed.ts';
+import { numberOf, textOf } from '../scope/scope.ts';
 import type { Action, Name, Operand, Path, Predicate } from '../syntax/ast.ts';
 import { nearest } from '../syntax/diagnostics.ts';
 import { operandText, withVariablesResolved } from '../syntax/operands.ts';
-import { printWith } from '../syntax/printer.ts';
-import type { TestCase } from '../syntax/test-case.ts';
-import { UNSET_VALUE_WORDS } from '../syntax/vocabulary.ts';
+import { printWith } from '../kinds/printer.ts';
+import type { TestCase } from '../parser/test-grouper.ts';
+import { UNSET_VALUE_WORDS } from '../words/vocabulary.ts';
 import { CLIENTS_MAX } from '../syntax/operand-checker.ts';
-import type { Problem } from '../run/results/result.ts';
-import type { RunState } from '../run/run.ts';
-import { whyConstant } from '../warnings/certain.ts';
-import { constantIfValueUnsent } from '../warnings/unsent.ts';
+import type { Problem } from '../results/result.ts';
+import type { RunState } from '../context/run.ts';
+import { whyConstant } from '../conditions/certain.ts';
+import { constantIfValueUnsent } from '../conditions/unsent.ts';
 
 /** A name that no request has. `line` is the assertion with the name that was probably meant. */
 export interface UnusedName {

@@ -5,15 +5,15 @@ import { askText, endpointName, grouped, unfinishedRequests, type World } from '
 import { describeObservedValues, isDecidedByKnownNodes } from '../conditions/evaluate.ts';
 import type { EventCountBaseline } from '../conditions/predicate-kind.ts';
 import { propertyText } from '../conditions/readings.ts';
-import type { StatementContext } from '../run/frames.ts';
-import { nodesMatchingWord } from '../run/roles.ts';
-import type { RunState } from '../run/run.ts';
-import { type Scope, textOf } from '../run/scope.ts';
+import type { StatementContext } from '../context/frames.ts';
+import { nodesMatchingWord } from '../scope/roles.ts';
+import type { RunState } from '../context/run.ts';
+import { type Scope, textOf } from '../scope/scope.ts';
 import type { Action, Condition, Statement } from '../syntax/ast.ts';
 import { letsNodesAct } from '../untested/assertions.ts';
-import { selectorText, whyConstant } from './certain.ts';
-import type { StatementRemark } from './effects/fault-watch.ts';
-import { cannotFail, type Remark } from './warning.ts';
+import { selectorText, whyConstant } from '../conditions/certain.ts';
+import type { StatementRemark } from './fault-watch.ts';
+import { cannotFail, type Remark } from '../results/warning.ts';
 import { subjectsOf, type WatchSubjects } from './watch-subjects.ts';
 
 interface Sight {

@@ -2,8 +2,8 @@
 // effect.
 
 import { faults, type Server, type World } from '../../sim/index.ts';
-import { nodeProperty } from '../conditions/properties.ts';
-import { nodesOf, numberOf, type Scope } from '../run/scope.ts';
+import { nodeProperty } from '../words/properties.ts';
+import { nodesOf, numberOf, type Scope } from '../scope/scope.ts';
 import { isCompacted } from '../statements/compact.ts';
 import type { Action } from '../syntax/ast.ts';
 

@@ -4,18 +4,18 @@
 import { askText, type Rule, unfinishedRequests, type World } from '../../sim/index.ts';
 import { predicatesOf } from '../conditions/condition.ts';
 import { type EvaluatedCondition, holds, snapshotEventCounts } from '../conditions/evaluate.ts';
-import type { StatementContext } from '../run/frames.ts';
-import type { Verdict } from '../run/results/result.ts';
-import type { Run, RunState } from '../run/run.ts';
-import { ticksOf } from '../run/scope.ts';
+import type { StatementContext } from '../context/frames.ts';
+import type { Verdict } from '../results/result.ts';
+import type { Run, RunState } from '../context/run.ts';
+import { ticksOf } from '../scope/scope.ts';
 import type { Action, Condition, Operand, Statement } from '../syntax/ast.ts';
-import { printStatements } from '../syntax/printer.ts';
-import type { StatementKind } from '../syntax/statement-kind.ts';
+import { printStatements } from '../kinds/printer.ts';
+import type { StatementKind } from '../statements/statement-kind.ts';
 import { BlindWatches } from './blind-watches.ts';
-import { conditionKey, selectorText, whyConstant } from './certain.ts';
+import { conditionKey, selectorText, whyConstant } from '../conditions/certain.ts';
 import { EarlyChecks } from './early-checks.ts';
-import { FaultWatch, type StatementRemark } from './effects/fault-watch.ts';
-import type { Effect } from './effects/probe.ts';
+import { FaultWatch, type StatementRemark } from './fault-watch.ts';
+import type { Effect } from '../probes/probe.ts';
 import {
   cannotFail,
   type Warning,
@@ -23,12 +23,12 @@ import {
   hasKeepComment,
   noEffect,
   type Remark,
-} from './warning.ts';
+} from '../results/warning.ts';
 import { multiNodeVariableProbes } from './substitutes/of-variables.ts';
 import { StandInNotes } from './substitutes/stand-in-notes.ts';
 import { hasFaultAtNextWrite, affectedStateOf } from './targets.ts';
 import { UnseenNotes } from './unseen.ts';
-import { constantIfNeverSent } from './unsent.ts';
+import { constantIfNeverSent } from '../conditions/unsent.ts';
 import { UntestedLines } from '../untested/untested-lines.ts';
 
 /**

@@ -2,18 +2,18 @@
 
 import { predicatesOf } from '../conditions/condition.ts';
 import { itemsOf, propertyText } from '../conditions/readings.ts';
-import { numberOf, textOf } from '../run/scope.ts';
+import { numberOf, textOf } from '../scope/scope.ts';
 import type { Condition, Operand, Predicate } from '../syntax/ast.ts';
 import { operandText, withVariablesResolved } from '../syntax/operands.ts';
-import type { Variables } from '../syntax/test-case.ts';
-import { traitsOf } from '../syntax/traits.ts';
+import type { Variables } from '../parser/test-grouper.ts';
+import { traitsOf } from '../kinds/traits.ts';
 import {
   clientIndex,
   nodeIndex,
   parseCountedRole,
   PLURAL_OF_ROLE,
   SELECTOR_WORDS,
-} from '../syntax/vocabulary.ts';
+} from '../words/vocabulary.ts';
 
 export interface WatchSubjects {
   /** Selector words, in the plural where there is one. */

@@ -1,5 +1,5 @@
 // The function that chooses the steps of each kind of fault and operation. All else about a kind is in its record, in
-// dsl/run/fault-records/.
+// dsl/words/fault-records/.
 
 import {
   FAULT_RECORDS,

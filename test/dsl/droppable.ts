@@ -1,7 +1,7 @@
 // Lists the words that the parser accepts in alternative wordings, but ignores.
 
-import { leavesOfPattern, type WordingPattern } from '../../dsl/syntax/wordings/pattern.ts';
-import { allPhrases } from '../../dsl/syntax/wordings/readings.ts';
+import { leavesOfPattern, type WordingPattern } from '../../dsl/parser/wordings/pattern.ts';
+import { allPhrases } from '../../dsl/parser/wordings/readings.ts';
 
 const isEmpty = (pattern: WordingPattern): boolean =>
   'parts' in pattern && pattern.parts.length === 0;

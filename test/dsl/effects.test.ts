@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import { Output } from '../../core/index.ts';
 import { TestRun } from '../../dsl/index.ts';
-import { statement } from '../../dsl/syntax/index.ts';
+import { statement } from '../../dsl/statements/building-blocks.ts';
 import { runScenario, type ScenarioOptions } from '../../index.ts';
 import { faults } from '../../sim/index.ts';
 import { Adapter, type Call, connectionTo, type HelloAnswer } from '../../sim/protocol/index.ts';

@@ -1,7 +1,7 @@
 // Differences between golden lines and the lines that were shown.
 
 import { expect, it } from 'vitest';
-import { firstDifference, goldenDifference } from '../../dsl/run/results/golden.ts';
+import { firstDifference, goldenDifference } from '../../dsl/results/golden.ts';
 
 const golden = (...texts: readonly string[]) => texts.map((text, at) => ({ line: at + 5, text }));
 

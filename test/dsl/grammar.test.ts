@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { statementKinds } from '../../dsl/statements/kinds.ts';
-import { Grammar } from '../../dsl/syntax/grammar.ts';
-import { expectedTokenRecorder } from '../../dsl/syntax/parse-errors.ts';
+import { statementKinds } from '../../dsl/kinds/kinds.ts';
+import { Grammar } from '../../dsl/parser/standard/grammar.ts';
+import { expectedTokenRecorder } from '../../dsl/parser/standard/parse-errors.ts';
 import { slow } from '../setup/tier.ts';
 
 it('the grammar has no ambiguity, left recursion or duplicate rule', () => {

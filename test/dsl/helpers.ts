@@ -5,7 +5,7 @@ import type { Limits, RunOptions } from '../../dsl/index.ts';
 import { DEFAULT_LIMITS } from '../../dsl/index.ts';
 import type { Statement } from '../../dsl/syntax/ast.ts';
 import { DiagnosticSink } from '../../dsl/syntax/diagnostics.ts';
-import { SourceLoader } from '../../dsl/syntax/source.ts';
+import { SourceLoader } from '../../dsl/parser/source.ts';
 import { breakTimers } from '../sim/broken-timers.ts';
 
 export const NO_FILES = { read: (): string | undefined => undefined };

@@ -2,8 +2,8 @@
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { STATEMENT_FAMILIES } from '../../dsl/syntax/statement-kind.ts';
-import { sectionHint } from '../../dsl/syntax/hints/sections.ts';
+import { STATEMENT_FAMILIES } from '../../dsl/statements/statement-kind.ts';
+import { sectionHint } from '../../dsl/parser/standard/sections.ts';
 import { runScenario } from '../../index.ts';
 import { sampleOf } from '../setup/sweep.ts';
 import { parse, run } from './helpers.ts';

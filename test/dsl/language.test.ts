@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { commands } from '../../dsl/index.ts';
-import { statementKinds } from '../../dsl/statements/kinds.ts';
+import { statementKinds } from '../../dsl/kinds/kinds.ts';
 import type { Action } from '../../dsl/syntax/ast.ts';
 import { allForms } from '../../dsl/syntax/forms.ts';
 import { parse, problems, RUNNING_LINES } from './helpers.ts';

@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { parseFile, printStatements } from '../../dsl/index.ts';
-import { commands } from '../../dsl/statements/kinds.ts';
+import { commands } from '../../dsl/kinds/kinds.ts';
 import { sampleOf } from '../setup/sweep.ts';
 import { parse, RUNNING_LINES } from './helpers.ts';
 import { ABOVE, fixed, WORDINGS } from './wordings.ts';

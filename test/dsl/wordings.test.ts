@@ -4,8 +4,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { formatSource, parseFile, printStatements } from '../../dsl/index.ts';
-import { leavesOfPattern } from '../../dsl/syntax/wordings/pattern.ts';
-import { allPhrases } from '../../dsl/syntax/wordings/readings.ts';
+import { leavesOfPattern } from '../../dsl/parser/wordings/pattern.ts';
+import { allPhrases } from '../../dsl/parser/wordings/readings.ts';
 import { parse, problems, run, RUNNING_LINES } from './helpers.ts';
 import { ABOVE, fixed, WORDINGS } from './wordings.ts';
 import { sampleOf, sweep } from '../setup/sweep.ts';

@@ -63,7 +63,7 @@ test.each([
 ])('only the runner %s', async (_what, code) => {
   for (const folder of ['dsl', 'fuzz', 'api', 'apps/cli', 'apps/web', 'integrations'])
     expect(await rulesBroken(`${folder}/planted.ts`, code)).toEqual(['no-restricted-syntax']);
-  expect(await rulesBroken('dsl/run/runner.ts', code)).toEqual([]);
+  expect(await rulesBroken('dsl/runner/runner.ts', code)).toEqual([]);
 });
 
 describe('everywhere, the lint refuses', () => {

@@ -33,7 +33,21 @@ const fixtures = (folder: string, guards: readonly string[], ...longer: string[]
 export const AREAS: readonly Area[] = [
   {
     name: 'what decides a run',
-    paths: ['core/', 'sim/', 'dsl/run/', 'dsl/statements/', 'dsl/conditions/', 'fuzz/'],
+    paths: [
+      'core/',
+      'sim/',
+      'dsl/words/',
+      'dsl/results/',
+      'dsl/scope/',
+      'dsl/conditions/',
+      'dsl/context/',
+      'dsl/actions/',
+      'dsl/statements/',
+      'dsl/needs/',
+      'dsl/run/',
+      'dsl/runner/',
+      'fuzz/',
+    ],
     guards: ['stored/replay-ids.slow', 'dsl/golden'],
   },
   {

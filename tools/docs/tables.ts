@@ -4,11 +4,7 @@
 import { readFileSync } from 'node:fs';
 import { format, resolveConfig } from 'prettier';
 import { runCommandLine } from '../../apps/cli/program.ts';
-import {
-  NODE_PROPERTIES,
-  type Property,
-  WORLD_PROPERTIES,
-} from '../../dsl/conditions/properties.ts';
+import { NODE_PROPERTIES, type Property, WORLD_PROPERTIES } from '../../dsl/words/properties.ts';
 import {
   commands,
   CONDITION_HELP,

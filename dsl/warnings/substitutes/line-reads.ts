@@ -1,11 +1,11 @@
 // Finds the node values that a line reads and that Whitewater may have supplied in place of the library.
 
-import { nodeProperty } from '../../conditions/properties.ts';
+import { nodeProperty } from '../../words/properties.ts';
 import { isMarkedPath, isClusterWidePath } from '../../conditions/readings.ts';
-import { syntaxNodesOf } from '../../run/needs/reports-needed.ts';
+import { syntaxNodesOf } from '../../needs/reports-needed.ts';
 import type { Action, Condition, Operand, Path, Predicate, ShowTarget } from '../../syntax/ast.ts';
 import { reachableStatements } from '../../syntax/each-statement.ts';
-import type { TestCase } from '../../syntax/test-case.ts';
+import type { TestCase } from '../../parser/test-grouper.ts';
 import {
   correctedCommitNote,
   unreportedCommitNote,

@@ -3,11 +3,11 @@
 import type { Refusal } from '../../../core/client/index.ts';
 import { NOBODY } from '../../../core/index.ts';
 import { sanitizedLine, originOfRefusal } from '../../../sim/index.ts';
-import { namedNodes } from '../../run/actions/members.ts';
-import type { StatementContext } from '../../run/frames.ts';
-import type { Scope } from '../../run/scope.ts';
+import { namedNodes } from '../../scope/members.ts';
+import type { StatementContext } from '../../context/frames.ts';
+import type { Scope } from '../../scope/scope.ts';
 import type { Action } from '../../syntax/ast.ts';
-import { type Remark, substitutionRemark } from '../warning.ts';
+import { type Remark, substitutionRemark } from '../../results/warning.ts';
 
 /** Errors that only pass on the library's status or its own rejection, and so need no note. */
 const ERRORS_FROM_LIBRARY: readonly string[] = ['not-leader', 'refused'];

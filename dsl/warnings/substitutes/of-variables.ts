@@ -2,14 +2,14 @@
 // stored.
 
 import { endpointNames } from '../../../sim/index.ts';
-import { namedNodes } from '../../run/actions/members.ts';
-import type { Scope } from '../../run/scope.ts';
-import { type Action, leavesOf } from '../../statements/kinds.ts';
+import { namedNodes } from '../../scope/members.ts';
+import type { Scope } from '../../scope/scope.ts';
+import { type Action, leavesOf } from '../../kinds/kinds.ts';
 import type { Operand } from '../../syntax/ast.ts';
-import { checkOneNode } from '../../syntax/index.ts';
+import { checkOneNode } from '../../statements/building-blocks.ts';
 import { operandText, withVariablesResolved } from '../../syntax/operands.ts';
-import type { Probe } from '../effects/probe.ts';
-import { substitutionRemark } from '../warning.ts';
+import type { Probe } from '../../probes/probe.ts';
+import { substitutionRemark } from '../../results/warning.ts';
 
 export function multiNodeVariableProbes(action: Action, scope: Scope): readonly Probe[] {
   if (scope.variables.size === 0) return [];

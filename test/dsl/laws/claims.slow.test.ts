@@ -3,7 +3,7 @@
 import { expect, it } from 'vitest';
 import { NEVER_CONFIRMED_TICKS, staleTicks } from '../../../core/index.ts';
 import { formatSource, runTest } from '../../../dsl/index.ts';
-import { EVENTS } from '../../../dsl/syntax/vocabulary.ts';
+import { EVENTS } from '../../../dsl/words/vocabulary.ts';
 import { createCluster } from '../../../index.ts';
 import { sweep } from '../../setup/sweep.ts';
 import { parse } from '../helpers.ts';

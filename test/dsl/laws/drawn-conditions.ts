@@ -1,8 +1,8 @@
 // Draws conditions from the tables of the language, so that a new word is drawn without an edit.
 
 import { CONDITION_HELP } from '../../../dsl/conditions/help.ts';
-import { NODE_PROPERTIES, type PropertyValueKind } from '../../../dsl/conditions/properties.ts';
-import { COUNTED_PLURALS, EVENTS, SELECTOR_WORDS, STATES } from '../../../dsl/syntax/vocabulary.ts';
+import { NODE_PROPERTIES, type PropertyValueKind } from '../../../dsl/words/properties.ts';
+import { COUNTED_PLURALS, EVENTS, SELECTOR_WORDS, STATES } from '../../../dsl/words/vocabulary.ts';
 import { type Dice, NODES, testOf } from './drawn-runs.ts';
 
 export interface DrawnPredicate {

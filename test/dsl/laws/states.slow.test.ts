@@ -3,12 +3,12 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { snapshotEventCounts } from '../../../dsl/conditions/evaluate.ts';
 import type { EventCountBaseline } from '../../../dsl/conditions/predicate-kind.ts';
-import { NODE_PROPERTIES } from '../../../dsl/conditions/properties.ts';
+import { NODE_PROPERTIES } from '../../../dsl/words/properties.ts';
 import { readPath } from '../../../dsl/conditions/readings.ts';
 import type { RunOptions } from '../../../dsl/index.ts';
-import type { Scope } from '../../../dsl/run/scope.ts';
+import type { Scope } from '../../../dsl/scope/scope.ts';
 import type { Path } from '../../../dsl/syntax/ast.ts';
-import { EVENTS } from '../../../dsl/syntax/vocabulary.ts';
+import { EVENTS } from '../../../dsl/words/vocabulary.ts';
 import { EVENT_STATES, type StateChange } from '../../../tools/docs/glossary.ts';
 import { sweep } from '../../setup/sweep.ts';
 import {

@@ -5,7 +5,7 @@ import { predicateKind, predicateKinds } from '../../../dsl/conditions/condition
 import { snapshotEventCounts } from '../../../dsl/conditions/evaluate.ts';
 import type { EventCountBaseline } from '../../../dsl/conditions/predicate-kind.ts';
 import type { RunOptions } from '../../../dsl/index.ts';
-import type { Scope } from '../../../dsl/run/scope.ts';
+import type { Scope } from '../../../dsl/scope/scope.ts';
 import type { Path, Predicate } from '../../../dsl/syntax/ast.ts';
 import { operandText } from '../../../dsl/syntax/operands.ts';
 import { sweep } from '../../setup/sweep.ts';

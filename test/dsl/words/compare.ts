@@ -2,10 +2,10 @@
 
 import { holds } from '../../../dsl/conditions/evaluate.ts';
 import { eventCounts } from '../../../dsl/conditions/event.ts';
-import { nodeProperty } from '../../../dsl/conditions/properties.ts';
+import { nodeProperty } from '../../../dsl/words/properties.ts';
 import { type NodeValue, readPath } from '../../../dsl/conditions/readings.ts';
 import { type RunOptions, type TestCase, TestRun } from '../../../dsl/index.ts';
-import { nodesOf, type Scope } from '../../../dsl/run/scope.ts';
+import { nodesOf, type Scope } from '../../../dsl/scope/scope.ts';
 import type { Condition, Path } from '../../../dsl/syntax/ast.ts';
 import { createRandomPort } from '../../../fuzz/generate/generator.ts';
 import { RandomRun } from '../../../fuzz/index.ts';

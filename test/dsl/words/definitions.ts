@@ -2,7 +2,7 @@
 // docs/reference/language.md. A text in place of a definition says why the word has none.
 
 import { NOBODY } from '../../../core/index.ts';
-import { OPTION_NAMES, type PropertyValue } from '../../../dsl/conditions/properties.ts';
+import { OPTION_NAMES, type PropertyValue } from '../../../dsl/words/properties.ts';
 import type { Packet } from '../../../sim/index.ts';
 import {
   faultOf,

@@ -2,13 +2,9 @@
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import {
-  NODE_PROPERTIES,
-  OPTION_NAMES,
-  STATE_MACHINE,
-} from '../../../dsl/conditions/properties.ts';
+import { NODE_PROPERTIES, OPTION_NAMES, STATE_MACHINE } from '../../../dsl/words/properties.ts';
 import { parseFile } from '../../../dsl/index.ts';
-import * as vocabulary from '../../../dsl/syntax/vocabulary.ts';
+import * as vocabulary from '../../../dsl/words/vocabulary.ts';
 import { compareRandomRuns, compareWords } from './compare.ts';
 import { AWKWARD_STATES, COUNTS, EVENTS, GROUPS, POSSESSIONS, PROPERTIES } from './definitions.ts';
 

@@ -1,0 +1,220 @@
+// What statements change in the world, and how each change is undone when a fault with `for N` ends.
+
+import {
+  type Chance,
+  directionsOf,
+  type Endpoint,
+  faults,
+  linksInheritingFaults,
+  FUTURE_NODES,
+  type Link as Direction,
+  type PacketFilter,
+  type Server,
+  type World,
+  WORLD,
+} from '../../sim/index.ts';
+import type { Link, Operand } from '../syntax/ast.ts';
+import { eachLink } from '../scope/links.ts';
+import { faultTargetsOfEach, endpointsOf, type Scope } from '../scope/scope.ts';
+
+/**
+ * An undo record for one piece of state, such as a link's latency. It must be created before the statement
+ * acts, because it captures the previous value. Copies of a run share it, so it must not hold on to a world.
+ */
+export interface UndoRecord {
+  /** Identifies the piece of state, so that overlapping faults on it can be matched up. */
+  readonly key: unknown;
+  /** Restores the previous value. The world is a parameter because each copy of the run has its own. */
+  readonly undo: (world: World) => unknown;
+  /**
+   * For a fault that also covers future nodes (`FUTURE_NODES`): returns the undo records for node `id`, which has
+   * joined and inherited the fault.
+   */
+  readonly heirs?: ((id: Endpoint) => readonly UndoRecord[]) | undefined;
+  /** Records the fault's end in the hash and the trace, if `undo` does not. Called once for each statement. */
+  readonly note?: (world: World, text: string) => void;
+  /**
+   * For a delayed fault, such as a crash before the next sync: the tick in which it began, or Infinity until
+   * then.
+   */
+  readonly beganAt?: (world: World) => number;
+}
+
+/** Records in the hash and the trace that a timed fault has ended. */
+export function noteFaultEnd(world: World, text: string): void {
+  world.noteFault(WORLD, 'end-fault', text);
+}
+
+/** Creates undo records by calling each of `changes` on each selected node. */
+export function undoOnNodes(
+  selectors: readonly Operand[],
+  scope: Scope,
+  ...changes: readonly ((server: Server) => UndoRecord | readonly UndoRecord[])[]
+): readonly UndoRecord[] {
+  const ids = faultTargetsOfEach(selectors, scope).flat();
+  return ids.flatMap((id) => changes.flatMap((change) => change(scope.world.node(id))));
+}
+
+/** Undoes a crash by restarting the node, unless another statement has restarted or wiped it meanwhile. */
+export function undoCrash({ id, core, incarnation }: Server): readonly UndoRecord[] {
+  if (core === null) return [];
+  const undo = (world: World): void => {
+    const server = world.node(id);
+    const isSame = server.incarnation === incarnation && server.condition === 'down';
+    if (isSame && server.restartAt === 0) faults.restart(world, id);
+  };
+  const beganAt = (world: World): number => {
+    const server = world.node(id);
+    return server.core !== null && server.incarnation === incarnation ? Infinity : server.since;
+  };
+  return [{ key: `crash ${id} ${incarnation}`, undo, beganAt }];
+}
+
+export function undoPause({ id, isLive }: Server): readonly UndoRecord[] {
+  return isLive ? [{ key: `pause ${id}`, undo: (world) => faults.resume(world, id) }] : [];
+}
+
+/** An undo record for a node's state. If `id` is `FUTURE_NODES`, each node that joins inherits a record. */
+function nodeUndoRecord(
+  what: string,
+  id: Endpoint,
+  undo: (world: World, id: Endpoint) => unknown,
+): UndoRecord {
+  return {
+    key: `${what} ${id}`,
+    undo: (world) => undo(world, id),
+    heirs: id === FUTURE_NODES ? (heir) => [nodeUndoRecord(what, heir, undo)] : undefined,
+  };
+}
+
+/** An undo record for one direction of a link. If an end is `FUTURE_NODES`, each node that joins inherits records. */
+function linkUndoRecord(
+  what: string,
+  link: Direction,
+  undo: (world: World, link: Direction) => unknown,
+  note: typeof noteFaultEnd,
+): UndoRecord {
+  return {
+    key: `${what} ${link.from} ${link.to}`,
+    undo: (world) => undo(world, link),
+    heirs: (id) =>
+      linksInheritingFaults(link, id).map((heir) => linkUndoRecord(what, heir, undo, note)),
+    note,
+  };
+}
+
+export function undoApplyPause({ id, applier: { pausedSince } }: Server): UndoRecord {
+  return nodeUndoRecord('pause apply', id, (world, node) =>
+    pausedSince < 0 ? faults.resumeApply(world, node, true) : faults.pauseApply(world, node),
+  );
+}
+
+export function undoGoroutinePause({ id, goroutines }: Server, place: string): UndoRecord {
+  const before = goroutines.wanted.get(place) ?? 'none';
+  return nodeUndoRecord(`pause goroutines ${place}`, id, (world, node) =>
+    faults.pauseGoroutines(world, node, place, before),
+  );
+}
+
+export function undoApplyLag({ id, applier: { lag } }: Server): UndoRecord {
+  return nodeUndoRecord('lag', id, (world, node) => faults.lagApply(world, node, lag));
+}
+
+export function undoClockRate({ id, clock: { ratePercent } }: Server): UndoRecord {
+  return nodeUndoRecord('clock', id, (world, node) =>
+    faults.setClockRate(world, node, ratePercent),
+  );
+}
+
+export function undoDiskLatency({ id, disk: { latency } }: Server): UndoRecord {
+  return nodeUndoRecord('slow', id, (world, node) => faults.slowDisk(world, node, latency));
+}
+
+export function undoFullDisk({ id, disk: { fullSince } }: Server): UndoRecord {
+  const change = nodeUndoRecord(
+    'full',
+    id,
+    (world, node) => (world.node(node).disk.fullSince = fullSince),
+  );
+  return { ...change, note: noteFaultEnd };
+}
+
+export function undoFailingDisk({ id, disk: { failingSince } }: Server): UndoRecord {
+  return nodeUndoRecord('fails', id, failingSince < 0 ? faults.acceptWrites : faults.failAllWrites);
+}
+
+/** Ends the `drop` or `hold` rule with this filter. */
+export function undoMessageRule(filter: PacketFilter): UndoRecord {
+  return { key: filter, undo: (world) => faults.endRule(world, filter) };
+}
+
+/** Ends the extra latency of the messages that match the filter. */
+export function undoMessageDelay(filter: PacketFilter): UndoRecord {
+  return {
+    key: filter,
+    undo: ({ network }) => network.setDelayOf(filter, null),
+    note: noteFaultEnd,
+  };
+}
+
+/** Restores each link to its present state, cut or connected. */
+export function undoCuts(links: readonly Direction[], { world }: Scope): readonly UndoRecord[] {
+  return links.map((link) =>
+    linkUndoRecord(
+      'cut',
+      link,
+      world.network.hasCut(link) ? cutAgain : healLink,
+      faults.noteEndOfCut,
+    ),
+  );
+}
+
+const cutAgain = ({ network, now }: World, { from, to }: Direction): void =>
+  network.cut(from, to, now);
+const healLink = ({ network, now }: World, { from, to }: Direction): void =>
+  network.mendLink(from, to, now);
+
+/** Restores the latency, or a rate such as message loss, on the links `on`. Null means the whole network. */
+export function undoLinkSetting(
+  what: Chance | 'delay',
+  on: Link | null,
+  scope: Scope,
+): readonly UndoRecord[] {
+  const { network } = scope.world;
+  return (on === null ? [null] : coveredLinks(on, scope)).map((link) => {
+    const restore = what === 'delay' ? network.saveDelay(link) : network.saveChance(link, what);
+    const undo = (world: World, one?: Direction): void => restore(world.network, one);
+    return link === null
+      ? { key: what, undo, note: noteFaultEnd }
+      : linkUndoRecord(what, link, undo, noteFaultEnd);
+  });
+}
+
+/** Expands a link expression, such as `0 <-> followers`, to the directed links that it matches now. */
+export function linksOf(link: Link, scope: Scope): readonly Direction[] {
+  return coveredLinks(link, scope, [endpointsOf(link.from, scope), endpointsOf(link.to, scope)]);
+}
+
+/**
+ * Each direction that a fault on a link covers. Unlike `linksOf`, that may include nodes that join
+ * later.
+ */
+export function coveredLinks(
+  link: Link,
+  scope: Scope,
+  ends?: readonly (readonly Endpoint[])[],
+): readonly Direction[] {
+  const links: Direction[] = [];
+  eachLink(link, scope, (connection) => links.push(...directionsOf(connection)), ends);
+  return links;
+}
+
+/** The links between some nodes and all other nodes, both ways. */
+export function linksAround(ids: readonly Endpoint[], { world }: Scope): readonly Direction[] {
+  const all = faults.everyNode(world);
+  return ids.flatMap((from) =>
+    all.flatMap((to) =>
+      from === to && to !== FUTURE_NODES ? [] : directionsOf({ from, to, bothWays: true }),
+    ),
+  );
+}

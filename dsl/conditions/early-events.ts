@@ -1,0 +1,42 @@
+// A hint for a wait that timed out because its event had already happened, during an earlier wait.
+
+import type { World } from '../../sim/index.ts';
+import { holds } from './evaluate.ts';
+import { eventCounts, type EventTallies } from './event.ts';
+import type { EventCountBaseline } from './predicate-kind.ts';
+import type { Condition } from '../syntax/ast.ts';
+import { EVENTS } from '../words/vocabulary.ts';
+import type { Scope } from '../scope/scope.ts';
+
+/** Records how often each event has happened so far. */
+export function eventTallies(world: World): EventTallies {
+  const nodes = world.nodes.map((server) => ({
+    eventCounts: new Map(server.eventCounts),
+    derivedEventCounts: server.derivedEventCounts,
+  }));
+  return { nodes };
+}
+
+/**
+ * Returns a hint if the awaited event happened after the test's last action, but before the wait began. Older
+ * events get no hint: after `elect 0` and `crash 0`, `check event elected` would pass without any successor.
+ */
+export function earlyEventHints(
+  condition: Condition,
+  text: string,
+  scope: Scope,
+  marks: EventCountBaseline,
+  beforeAction: EventTallies = { nodes: [] },
+): readonly string[] {
+  const earlier = new Map(
+    [...marks.keys()]
+      .filter((key) => EVENTS.includes(key))
+      .map((name) => [name, eventCounts(name, beforeAction)] as const),
+  );
+  if (earlier.size === 0 || !holds(condition, scope, 'eventually', earlier)) return [];
+  const hasOlder = [...earlier.values()].flat().some((count) => count > 0);
+  const advice = hasOlder
+    ? 'wait for it before any other line lets time pass'
+    : `write \`check ${text}\``;
+  return [`the event came before this wait began, and a wait counts only later events: ${advice}`];
+}

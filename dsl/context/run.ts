@@ -1,0 +1,59 @@
+// A running test, as its parts and its statements see it.
+
+import type { ExplorableTest } from '../../sim/explore/index.ts';
+import type { World } from '../../sim/index.ts';
+import type { Statement } from '../syntax/ast.ts';
+import type { TestCase, Variables } from '../parser/test-grouper.ts';
+import type { FrameStack, StatementContext } from './frames.ts';
+import type { EventTallies } from '../conditions/event.ts';
+import type { Outcome } from '../run/outcome.ts';
+import type { Problem } from '../results/result.ts';
+import type { RunOptions } from './run-options.ts';
+import type { Scope } from '../scope/scope.ts';
+import type { Wait } from '../actions/waits.ts';
+import type { Watcher } from '../run/watcher.ts';
+
+/**
+ * The state that the interpreter, the watcher and the outcome of one run share. A copy of the run gets its own
+ * `world` and `frames`, and shares all other values, so those must be replaced and never mutated.
+ */
+export interface RunState {
+  /** A `Session` replaces the test whenever more statements are added. */
+  test: TestCase;
+  frames: FrameStack;
+  /**
+   * The variables that `let` has bound. They are kept here because a `Session` replaces `frames` for each
+   * input.
+   */
+  remembered?: Variables;
+  /** The event counts just before the last user's line that did more than wait, check or show. */
+  eventsBeforeAction?: EventTallies;
+  readonly options: RunOptions;
+  /** Whether statements that cannot be carried out are skipped. */
+  readonly isPlan: boolean;
+  readonly world: World;
+  /** How many `run random` lines have begun. The count gives each of them different draws. */
+  randomRuns: number;
+}
+
+/** A running test, as the statement that is being carried out sees it. */
+export interface Run extends Scope {
+  /** The place of the statement. */
+  readonly place: StatementContext;
+  readonly state: RunState;
+  readonly outcome: Outcome;
+  readonly watcher: Watcher;
+  /** A copy of the test as it is now, in which further lines can be tried. */
+  trial(): ExplorableTest;
+  /** Parses a line that Whitewater itself has generated, and that must be valid. */
+  parse(line: string): Statement;
+  /** Blocks the next statement, and lets time pass, until the wait is over. */
+  wait(what: Wait): void;
+  /** Fails the test at this statement, even in a recorded run. */
+  fail(problem: Problem, verdict?: 'failed' | 'broken'): void;
+  /**
+   * Executes a nested statement, whose requests may end with the `allowed` errors. Returns a problem, or for
+   * an operator's request the client that gets the response.
+   */
+  perform(statement: Statement, allowed?: readonly string[]): number | Problem | undefined;
+}

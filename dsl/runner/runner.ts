@@ -1,0 +1,105 @@
+// The one way to run a test. A runner is built once, from the Raft under test, the strictness and the known bugs,
+// and gives them to every run that it starts, so that no caller can forget one.
+
+import type { FindingPattern } from '../../sim/index.ts';
+import { type CauseBudget, findCause } from '../cause/search.ts';
+import type { ProgressTask } from '../cause/trials.ts';
+import type { TestCase } from '../parser/test-grouper.ts';
+import type { UntestedLine } from '../untested/untested-lines.ts';
+import { failedOn, untestedWithEveryValue } from './untested-verdict.ts';
+import { strictResult } from './strict/strict.ts';
+import { Attempt } from '../run/attempt.ts';
+import { Meter } from '../run/meter.ts';
+import type { TestResult } from '../results/result.ts';
+import type { RunOptions } from '../context/run-options.ts';
+import { ended, finished, type PausableTask } from '../run/slices.ts';
+import { TestRun } from '../run/test-run.ts';
+
+type Build = { readonly TestRun: typeof TestRun };
+
+/** The options of all runs, and what only the runner needs. */
+export interface RunnerSetup extends RunOptions {
+  /** The known bugs that apply to a test, or else to a random run. Asked as each run starts. `known` wins over it. */
+  readonly knownFor?: ((test?: TestCase) => readonly FindingPattern[]) | undefined;
+  /** The build of the simulator that makes the runs, such as one with a planted bug. Default: this one. */
+  readonly build?: Build | undefined;
+  /** With a planted bug: a build without that bug, with which the search for a cause compares. */
+  readonly unplanted?: Build | undefined;
+}
+
+export class Runner {
+  readonly setup: RunnerSetup;
+
+  constructor(setup: RunnerSetup = {}) {
+    this.setup = setup;
+  }
+
+  /** A runner that differs in `changes`. An option that is undefined there is turned off. */
+  with(changes: RunnerSetup): this {
+    const Same = this.constructor as new (setup: RunnerSetup) => this;
+    return new Same({ ...this.setup, ...changes });
+  }
+
+  /** Starts a run, which the caller advances. `options` win over the runner's, even if they are undefined. */
+  start(test: TestCase, options: RunOptions = {}): TestRun {
+    return new (this.setup.build?.TestRun ?? TestRun)(test, this.optionsFor(test, options));
+  }
+
+  /** Starts a run whose failure a second run must confirm. */
+  attempt(test: TestCase, options: RunOptions = {}): Attempt<TestRun> {
+    return new Attempt((each) => this.start(test, each), this.optionsFor(test, options));
+  }
+
+  /** Counts the work of a run from now on, and aborts the run if that exceeds `most`. */
+  meter(run: TestRun, most: number): Meter {
+    return Meter.of(run.scope.world, most);
+  }
+
+  /** Runs a test to its verdict, without a pause. */
+  run(test: TestCase): TestResult {
+    const attempt = this.attempt(test);
+    const first = ended(attempt.run).result();
+    const again = attempt.repeat(first);
+    return finished(this.judged(test, attempt.resultOf(first, again && ended(again).result())));
+  }
+
+  /** Fails a test that has passed, if it cannot have tested its claim. */
+  *judged(test: TestCase, result: TestResult): PausableTask<TestResult> {
+    return failedOn(yield* this.untestedLines(test, result), test, result);
+  }
+
+  /** The lines that tested nothing in a run that has passed, nor with any other `for` value. */
+  untestedLines(test: TestCase, result: TestResult): PausableTask<readonly UntestedLine[]> {
+    const reruns = this.rerunsOf(test, result);
+    return untestedWithEveryValue(test, result, (other) => reruns.start(other));
+  }
+
+  /** Applies the checks of `--strict` to a test that has passed. `all` are the tests of its file. */
+  strict(test: TestCase, all: readonly TestCase[], result: TestResult): PausableTask<TestResult> {
+    return strictResult(test, all, result, this.rerunsOf(test, result));
+  }
+
+  /** Searches for the cause of a failure, and adds it to the result. */
+  cause(test: TestCase, result: TestResult, budget: CauseBudget = {}): ProgressTask<TestResult> {
+    return findCause(test, result, this.rerunsOf(test, result), budget);
+  }
+
+  /** The options of one run. `test` is absent for a random run. */
+  protected optionsFor(test: TestCase | undefined, given: RunOptions = {}): RunOptions {
+    const { knownFor, unplanted: _unplanted, build: _build, ...shared } = this.setup;
+    return { ...(knownFor && { known: knownFor(test) }), ...shared, ...given };
+  }
+
+  /** A runner for changed copies of a test. They get the seed of its run, and the known bugs of the test itself. */
+  private rerunsOf(test: TestCase, { seed }: TestResult): Runner {
+    return this.with({ ...this.optionsFor(test), knownFor: undefined, seed, trace: false });
+  }
+}
+
+/**
+ * Runs a test. If it fails, it runs again, so that one of the runs has a trace. Both runs must come to the same
+ * hash. Unlike a `TestRun`, it also fails a test that cannot have tested its claim.
+ */
+export function runTest(test: TestCase, options: RunOptions = {}): TestResult {
+  return new Runner(options).run(test);
+}

@@ -1,0 +1,43 @@
+// Finds the faults of a suite test that met no message on this implementation. The test then has
+// not reached the state that it is for, so it counts as passed with a missed aim.
+
+import type { Gap, Implementation, Lack } from '../../sim/index.ts';
+import type { Action, MessageFilter } from '../syntax/ast.ts';
+import { reachableStatements } from '../syntax/each-statement.ts';
+import type { TestCase } from '../parser/test-grouper.ts';
+import type { Warning } from '../results/warning.ts';
+
+/** The aims that a passed test has missed. `noted` are the warnings about its lines. */
+export function missedAimsOfFaults(
+  test: TestCase,
+  about: Implementation,
+  noted: readonly Warning[],
+): Gap[] {
+  const unnamed = unnamedRpcLack(test, about);
+  if (unnamed) return [{ kind: 'unchecked', code: 'state/unnamed-rpc', text: unnamed.reason }];
+  const faults = reachableStatements(test.statements, test.define).flatMap(({ action, span }) =>
+    filterOf(action) ? span : [],
+  );
+  return noted
+    .filter(({ kind, span }) => kind === 'no-effect' && faults.includes(span))
+    .map(({ statement, message }) => ({
+      kind: 'unchecked',
+      code: `state/idle-${statement.replaceAll(/\W+/g, '-')}`,
+      text: `\`${statement}\` ${message}`,
+    }));
+}
+
+/** Set if a line acts on the messages of an RPC that the server's adapter has not named. */
+export function unnamedRpcLack(test: TestCase, { server }: Implementation): Lack | undefined {
+  if (server?.hasUnnamedSnapshots !== true) return undefined;
+  const isAffected = reachableStatements(test.statements, test.define).some(({ action }) =>
+    filterOf(action)?.message?.text.toLowerCase().startsWith('snapshot-'),
+  );
+  if (!isAffected) return undefined;
+  return { code: 'server-snapshot-rpc', reason: 'its adapter’s `rpcs` has no `snapshot`' };
+}
+
+/** The filter of a statement that acts on messages, such as `hold`. */
+function filterOf(action: Action): MessageFilter | undefined {
+  return 'filter' in action ? action.filter : undefined;
+}
