@@ -81,10 +81,11 @@ export type {
   RandomActivity,
   TestResult,
   Verdict,
+  UntestedLine,
 } from './results/result.ts';
 export { isInconclusive, unreachedText, dependsOnSuiteLeniency } from './run/suite-lines.ts';
 export type { FilePort } from './parser/source.ts';
-export type { TestCase } from './parser/test-grouper.ts';
+export type { TestCase } from './syntax/test-case.ts';
 export { NOWHERE, tokensIn } from './syntax/tokens.ts';
 export { traitsOf } from './kinds/traits.ts';
 export { clientIndex, nodeIndex } from './words/vocabulary.ts';
@@ -95,7 +96,8 @@ export { complete, type Completion, type Surroundings } from './parser/completio
 export { Session, type SessionEvent, type SessionSettings } from './session/session.ts';
 export { clusterSetup } from './scope/setup.ts';
 export { TestRun } from './run/test-run.ts';
-export { Runner, type RunnerSetup, runTest } from './runner/runner.ts';
+export { Runner, runTest } from './runner/runner.ts';
+export type { RunnerSetup } from './run/run-starter.ts';
 export {
   Attempt,
   bothEndingsText,
@@ -106,7 +108,6 @@ export {
 } from './run/attempt.ts';
 export { type Advancing, ended, finished, slicesOf } from './run/slices.ts';
 export { failedOn, linesInBoth } from './runner/untested-verdict.ts';
-export type { UntestedLine } from './untested/untested-lines.ts';
 export { holds } from './conditions/evaluate.ts';
 export { bound } from './context/frames.ts';
 export * from './editing/index.ts';

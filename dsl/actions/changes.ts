@@ -14,31 +14,9 @@ import {
   WORLD,
 } from '../../sim/index.ts';
 import type { Link, Operand } from '../syntax/ast.ts';
-import { eachLink } from '../scope/links.ts';
-import { faultTargetsOfEach, endpointsOf, type Scope } from '../scope/scope.ts';
-
-/**
- * An undo record for one piece of state, such as a link's latency. It must be created before the statement
- * acts, because it captures the previous value. Copies of a run share it, so it must not hold on to a world.
- */
-export interface UndoRecord {
-  /** Identifies the piece of state, so that overlapping faults on it can be matched up. */
-  readonly key: unknown;
-  /** Restores the previous value. The world is a parameter because each copy of the run has its own. */
-  readonly undo: (world: World) => unknown;
-  /**
-   * For a fault that also covers future nodes (`FUTURE_NODES`): returns the undo records for node `id`, which has
-   * joined and inherited the fault.
-   */
-  readonly heirs?: ((id: Endpoint) => readonly UndoRecord[]) | undefined;
-  /** Records the fault's end in the hash and the trace, if `undo` does not. Called once for each statement. */
-  readonly note?: (world: World, text: string) => void;
-  /**
-   * For a delayed fault, such as a crash before the next sync: the tick in which it began, or Infinity until
-   * then.
-   */
-  readonly beganAt?: (world: World) => number;
-}
+import { coveredLinks } from '../scope/links.ts';
+import { faultTargetsOfEach, type Scope } from '../scope/scope.ts';
+import type { UndoRecord } from '../context/undo-record.ts';
 
 /** Records in the hash and the trace that a timed fault has ended. */
 export function noteFaultEnd(world: World, text: string): void {
@@ -188,25 +166,6 @@ export function undoLinkSetting(
       ? { key: what, undo, note: noteFaultEnd }
       : linkUndoRecord(what, link, undo, noteFaultEnd);
   });
-}
-
-/** Expands a link expression, such as `0 <-> followers`, to the directed links that it matches now. */
-export function linksOf(link: Link, scope: Scope): readonly Direction[] {
-  return coveredLinks(link, scope, [endpointsOf(link.from, scope), endpointsOf(link.to, scope)]);
-}
-
-/**
- * Each direction that a fault on a link covers. Unlike `linksOf`, that may include nodes that join
- * later.
- */
-export function coveredLinks(
-  link: Link,
-  scope: Scope,
-  ends?: readonly (readonly Endpoint[])[],
-): readonly Direction[] {
-  const links: Direction[] = [];
-  eachLink(link, scope, (connection) => links.push(...directionsOf(connection)), ends);
-  return links;
 }
 
 /** The links between some nodes and all other nodes, both ways. */

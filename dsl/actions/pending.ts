@@ -10,7 +10,7 @@ import {
   type World,
 } from '../../sim/index.ts';
 import { quoted } from '../syntax/operands.ts';
-import type { StatementContext } from '../context/frames.ts';
+import type { StatementContext } from '../syntax/statement-context.ts';
 import type { Problem } from '../results/result.ts';
 
 /** A request that a statement has made. */

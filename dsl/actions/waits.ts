@@ -18,24 +18,14 @@ import { pitfallHints } from '../conditions/pitfalls.ts';
 import { describeUnexpectedValues, explainCondition, whyUnanswered } from '../conditions/why.ts';
 import type { Condition, Operand } from '../syntax/ast.ts';
 import { ANSWER_WAIT_TICKS, DEFAULT_WAIT_TICKS } from '../syntax/limits.ts';
-import type { Warnings } from '../warnings/warnings.ts';
 import { forwardingOf } from '../results/legal-refusals.ts';
 import { errorOf } from './pending.ts';
 import type { AwaitedResponse } from './requests.ts';
 import { earlyEventHints } from '../conditions/early-events.ts';
 import type { Problem } from '../results/result.ts';
-import type { Run } from '../context/run.ts';
+import type { Run, Wait } from '../context/run.ts';
 import { waitLimitOf } from '../scope/scope.ts';
 import { namesError, UNSET_VALUE_WORDS } from '../words/vocabulary.ts';
-
-/**
- * A blocked statement's poll function, called after every tick until it returns `over` or a problem. The world
- * and the notes are parameters because copies of the run share the function.
- */
-export type Wait = (
-  world: World,
-  notes?: Pick<Warnings, 'evaluated'>,
-) => 'over' | 'waiting' | Problem;
 
 export function untilTick(tick: number): Wait {
   return (world) => (world.now >= tick ? 'over' : 'waiting');

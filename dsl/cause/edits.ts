@@ -7,7 +7,7 @@ import type { BlamedLine, Edit, Failure, TestResult } from '../results/result.ts
 import type { Runner } from '../runner/runner.ts';
 import { parseFile } from '../parser/parse-file.ts';
 import { printStatements } from '../kinds/printer.ts';
-import type { TestCase } from '../parser/test-grouper.ts';
+import type { TestCase } from '../syntax/test-case.ts';
 import { toBlamedLine, type Suspect } from './suspects.ts';
 import type { RerunBudget, PreventingRemoval, RemovalTrials, ProgressTask } from './trials.ts';
 

@@ -5,7 +5,7 @@ import { comparedConfigurations } from '../conditions/agreement.ts';
 import { predicatesOf } from '../conditions/condition.ts';
 import { holds, isUnknown } from '../conditions/evaluate.ts';
 import { propertyText, propertyValueText, readPath } from '../conditions/readings.ts';
-import type { StatementContext } from '../context/frames.ts';
+import type { StatementContext } from '../syntax/statement-context.ts';
 import { nodesOf, type Scope, textOf } from '../scope/scope.ts';
 import type { Condition, Operand, Predicate } from '../syntax/ast.ts';
 import { operandText } from '../syntax/operands.ts';

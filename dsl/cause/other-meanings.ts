@@ -2,7 +2,7 @@
 // reruns the test with them, and a report shows one only if the test then gets past its failure.
 
 import { endpointName, type World } from '../../sim/index.ts';
-import type { StatementContext } from '../context/frames.ts';
+import type { StatementContext } from '../syntax/statement-context.ts';
 import { countsAsMember, nodesMatchingWord } from '../scope/roles.ts';
 import { nodesOf, type Scope } from '../scope/scope.ts';
 import type { Action, Operand } from '../syntax/ast.ts';

@@ -10,7 +10,7 @@ import { explores } from '../needs/shows.ts';
 import type { TestRun } from '../run/test-run.ts';
 import type { Statement } from '../syntax/ast.ts';
 import { printStatements } from '../kinds/printer.ts';
-import type { TestCase } from '../parser/test-grouper.ts';
+import type { TestCase } from '../syntax/test-case.ts';
 import { TestEditor, type ConfirmedRemoval, isInDoubt } from './edits.ts';
 import { builtInComparisonOf } from './reference.ts';
 import { type CauseData, describeCause } from './sentence.ts';
@@ -23,7 +23,7 @@ import {
   type ProgressTask,
 } from './trials.ts';
 import { isSavedFile } from '../migrations/changed-runs.ts';
-import type { StatementContext } from '../context/frames.ts';
+import type { StatementContext } from '../syntax/statement-context.ts';
 import { nodesMatchingWord } from '../scope/roles.ts';
 import { otherMeaningsOfAssertion } from './other-claims.ts';
 import { omissionOf, type OtherMeaning, otherMeaningsOfAction } from './other-meanings.ts';

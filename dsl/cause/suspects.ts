@@ -5,7 +5,7 @@ import type { Action, ClusterAction, Statement } from '../syntax/ast.ts';
 import { textAt } from '../syntax/diagnostics.ts';
 import { eachStatement } from '../syntax/each-statement.ts';
 import { printStatements } from '../kinds/printer.ts';
-import type { TestCase } from '../parser/test-grouper.ts';
+import type { TestCase } from '../syntax/test-case.ts';
 import type { BlamedLine } from '../results/result.ts';
 
 /**

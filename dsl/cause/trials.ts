@@ -6,7 +6,7 @@ import type { Runner } from '../runner/runner.ts';
 import { clusterSetup, setupProblems } from '../scope/setup.ts';
 import { SLICE_TICKS } from '../run/slices.ts';
 import type { TestRun } from '../run/test-run.ts';
-import type { TestCase } from '../parser/test-grouper.ts';
+import type { TestCase } from '../syntax/test-case.ts';
 import { type Suspect, suspectsOf } from './suspects.ts';
 
 /** A long computation that yields every few hundred ticks, with the percentage of its budget that is spent. */

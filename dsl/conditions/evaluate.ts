@@ -5,7 +5,7 @@ import type { World } from '../../sim/index.ts';
 import type { Scope } from '../scope/scope.ts';
 import type { Condition, Operand, Predicate } from '../syntax/ast.ts';
 import { withVariablesResolved } from '../syntax/operands.ts';
-import type { Variables } from '../parser/test-grouper.ts';
+import type { Variables } from '../syntax/test-case.ts';
 import { nodeIndex } from '../words/vocabulary.ts';
 import { answerCounts, ANSWERS } from './client.ts';
 import { predicateKind, predicatesOf } from './condition.ts';

@@ -5,7 +5,8 @@ import type { Server, World } from '../../sim/index.ts';
 import { nodesOf } from '../scope/scope.ts';
 import { singleNodeOperand, selector } from '../syntax/values.ts';
 import { namesLeader, whileAbsent } from './absence.ts';
-import { EXPLAINED_NODES_MAX, namesOf, noMatchSentence } from './paths.ts';
+import { EXPLAINED_NODES_MAX } from './paths.ts';
+import { namesOf, noMatchSentence } from '../scope/node-names.ts';
 import { predicate } from './predicate-kind.ts';
 
 export const follows = predicate({

@@ -6,7 +6,7 @@ import { nodesOf } from '../scope/scope.ts';
 import { oneOf } from '../syntax/parts.ts';
 import { selector } from '../syntax/values.ts';
 import { namesLeader, whileAbsent } from './absence.ts';
-import { namesOf, noMatchSentence } from './paths.ts';
+import { namesOf, noMatchSentence } from '../scope/node-names.ts';
 import { predicate } from './predicate-kind.ts';
 
 export const hears = predicate({

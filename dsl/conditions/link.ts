@@ -1,7 +1,7 @@
 // Predicates on network links: `0 -> 1 is cut`, `link 0 <-> 1 was cut`.
 
 import { endpointName, type Link, type World } from '../../sim/index.ts';
-import { linksOf } from '../actions/changes.ts';
+import { linksOf } from '../scope/links.ts';
 import { flag, oneOf } from '../syntax/parts.ts';
 import { linkEndOperand, selector } from '../syntax/values.ts';
 import { namesLeader, whileAbsent } from './absence.ts';

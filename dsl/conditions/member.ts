@@ -18,12 +18,11 @@ import {
   checkPath,
   describePath,
   explainPath,
-  namesOf,
   EXPLAINED_NODES_MAX,
   nodesIn,
-  noMatchSentence,
   whyConfigurationIsStale,
 } from './paths.ts';
+import { namesOf, noMatchSentence } from '../scope/node-names.ts';
 import { compareReadings, comparesEachNodeWithItself } from './pairs.ts';
 import { itemsOf, kindOf, type NodeValue, readPath, readRightSide } from './readings.ts';
 import { combineTruths, negatedIf, type Truth } from './truth.ts';

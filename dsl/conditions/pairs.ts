@@ -3,13 +3,13 @@
 import type { Entry } from '../../core/index.ts';
 import type { Server } from '../../sim/index.ts';
 import type { Scope } from '../scope/scope.ts';
-import type { Comparison, Operand, Predicate } from '../syntax/ast.ts';
+import type { Comparison, Operand } from '../syntax/ast.ts';
 import { operandText, withVariablesResolved } from '../syntax/operands.ts';
 import { nodeIndex, UNSET_VALUE_WORDS } from '../words/vocabulary.ts';
 import { whileAbsent } from './absence.ts';
 import type { EvaluationContext } from './predicate-kind.ts';
 import { entriesOf, type PropertyValueKind } from '../words/properties.ts';
-import { comparisonHolds, type NodeValue, propertyText } from './readings.ts';
+import { comparisonHolds, type NodeValue } from './readings.ts';
 import { negatedIf, type Truth } from './truth.ts';
 
 export function compareReadings(
@@ -54,30 +54,6 @@ export function comparesEachNodeWithItself(one: Operand, other: Operand, scope: 
   };
   return nameOf(one) === nameOf(other);
 }
-
-/**
- * Whether a predicate has the same property of the same single node on both sides. Both must be written
- * alike, because `$old` may be n0 only by chance. `settledConfig` differs from itself during a change.
- */
-export function comparesWithItself(
-  predicate: Predicate,
-  { variables }: Pick<Scope, 'variables'>,
-): boolean {
-  if (predicate.kind !== 'compare' && predicate.kind !== 'match') return false;
-  const right = predicate.kind === 'compare' ? predicate.right : predicate;
-  if (!('names' in right) || propertyText(predicate) !== propertyText(right)) return false;
-  const nameOf = (selector: Operand): string => {
-    const text = operandText(selector);
-    return selector.kind === 'variable' ? text : String(nodeIndex(text) ?? text.toLowerCase());
-  };
-  return (
-    propertyText(predicate) !== 'settledConfig' &&
-    nameOf(predicate.selector) === nameOf(right.selector) &&
-    SINGLE_SUBJECT.test(nameOf(withVariablesResolved(predicate.selector, variables)))
-  );
-}
-
-const SINGLE_SUBJECT = /^\{?(?:\d+|leader|old-leader|marked|statemachine)\}?$/;
 
 /** Whether two logs end at the same entry, and agree wherever both still have entries. */
 export function haveSameLog(one: Server, other: Server): boolean {

@@ -2,7 +2,6 @@
 
 import {
   endpointName,
-  endpointNames,
   whyValue,
   explainMembership,
   explainNodeState,
@@ -10,12 +9,10 @@ import {
   type Reason,
   type World,
 } from '../../sim/index.ts';
-import { committedMembers } from '../scope/roles.ts';
 import type { Scope } from '../scope/scope.ts';
 import type { Operand, Path } from '../syntax/ast.ts';
 import { nearest, spellingHint } from '../syntax/diagnostics.ts';
 import type { OperandChecker } from '../syntax/operand-checker.ts';
-import { operandText, withVariablesResolved } from '../syntax/operands.ts';
 import { pathText } from '../syntax/values.ts';
 import { nodeIndex, PLURAL_OF_ROLE, SELECTOR_WORDS } from '../words/vocabulary.ts';
 import { isAdapterValuePath, OWN } from '../syntax/own-values.ts';
@@ -38,6 +35,7 @@ import {
 } from './readings.ts';
 import type { PredicateExplanation } from './predicate-kind.ts';
 import { NEVER_CONFIRMED_TICKS } from '../../core/index.ts';
+import { namesOf, noMatchSentence } from '../scope/node-names.ts';
 
 /** The most nodes that are explained for one condition. */
 export const EXPLAINED_NODES_MAX = 3;
@@ -155,23 +153,6 @@ function nodeValueText(
 ): string {
   if (isUnknown !== true || value !== undefined) return propertyValueText(kind, value);
   return server?.core === null ? 'unknown (it is down)' : 'unknown';
-}
-
-/** Lists nodes for a report. A long list is cut off with "and N more". */
-export function namesOf(ids: readonly number[]): string {
-  if (ids.length <= 9) return endpointNames(ids);
-  return `${ids.slice(0, 8).map(endpointName).join(', ')} and ${ids.length - 8} more`;
-}
-
-/** A sentence that says that a selector matches no node, such as "there is no leader". */
-export function noMatchSentence(selector: Operand, scope: Scope): string {
-  const text = operandText(withVariablesResolved(selector, scope.variables)).toLowerCase();
-  if (text === 'statemachine') return 'no node is running';
-  const sentence = text === 'leader' ? 'there is no leader' : `no node matches \`${text}\``;
-  const isRole = /^leader|follower|candidate|voter|learner/.test(text);
-  if (!isRole) return sentence;
-  const { voters, learners } = committedMembers(scope.world);
-  return `${sentence} among the members, which are ${namesOf([...voters, ...learners].map(({ id }) => id))}`;
 }
 
 /** The nodes of a path; undefined means the cluster as a whole. */

@@ -7,8 +7,8 @@ import { operandText, withVariablesResolved } from '../syntax/operands.ts';
 import { pathText } from '../syntax/values.ts';
 import { predicatesOf } from './condition.ts';
 import { holds } from './evaluate.ts';
-import { comparesWithItself } from './pairs.ts';
-import { namesOf } from './paths.ts';
+import { comparesWithItself } from './self-comparison.ts';
+import { namesOf } from '../scope/node-names.ts';
 import { propertyText, readPath } from './readings.ts';
 import { absentRoleIn } from './groups.ts';
 

@@ -2,7 +2,7 @@
 
 import type { Condition, Predicate } from '../syntax/ast.ts';
 import { reachableStatements } from '../syntax/each-statement.ts';
-import type { TestCase } from '../parser/test-grouper.ts';
+import type { TestCase } from '../syntax/test-case.ts';
 
 const requiredPredicatesCache = new WeakMap<TestCase, readonly Predicate[]>();
 

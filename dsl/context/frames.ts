@@ -2,23 +2,9 @@
 // references to the immutable syntax tree, so that a running test can be copied.
 
 import type { Operand, Statement } from '../syntax/ast.ts';
-import type { Variables } from '../parser/test-grouper.ts';
+import type { Variables } from '../syntax/test-case.ts';
 import type { RandomStream } from './random-port.ts';
-
-/** A statement with its file and the values of its variables: all that a report or a later check needs. */
-export interface StatementContext {
-  readonly statement: Statement;
-  readonly file: string;
-  readonly variables: Variables;
-  /** For a deferred statement: the line in the test's own file to which the trace attributes its effects. */
-  readonly line?: number;
-  /** Whether a random run generated it. Such a statement is skipped if it cannot be carried out. */
-  readonly isGenerated?: boolean;
-  /** Whether a trigger such as `when` or `at tick` runs the statement, which then cannot let time pass. */
-  readonly isInside?: boolean;
-  /** The errors that the statement's requests may end with, without failing the test. */
-  readonly allowed?: readonly string[];
-}
+import type { StatementContext } from '../syntax/statement-context.ts';
 
 /** A block that is being executed. */
 export interface Frame {

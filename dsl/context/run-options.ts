@@ -15,7 +15,7 @@ import type {
   World,
 } from '../../sim/index.ts';
 import type { Statement } from '../syntax/ast.ts';
-import type { StatementContext } from './frames.ts';
+import type { StatementContext } from '../syntax/statement-context.ts';
 import type { RandomPort } from './random-port.ts';
 
 /** A custom invariant. It is checked after every event until the end of the test, the final recovery included. */

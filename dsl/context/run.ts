@@ -3,15 +3,16 @@
 import type { ExplorableTest } from '../../sim/explore/index.ts';
 import type { World } from '../../sim/index.ts';
 import type { Statement } from '../syntax/ast.ts';
-import type { TestCase, Variables } from '../parser/test-grouper.ts';
-import type { FrameStack, StatementContext } from './frames.ts';
+import type { TestCase, Variables } from '../syntax/test-case.ts';
+import type { FrameStack } from './frames.ts';
+import type { StatementContext } from '../syntax/statement-context.ts';
 import type { EventTallies } from '../conditions/event.ts';
 import type { Outcome } from '../run/outcome.ts';
 import type { Problem } from '../results/result.ts';
 import type { RunOptions } from './run-options.ts';
 import type { Scope } from '../scope/scope.ts';
-import type { Wait } from '../actions/waits.ts';
 import type { Watcher } from '../run/watcher.ts';
+import type { Warnings } from '../warnings/warnings.ts';
 
 /**
  * The state that the interpreter, the watcher and the outcome of one run share. A copy of the run gets its own
@@ -56,4 +57,21 @@ export interface Run extends Scope {
    * an operator's request the client that gets the response.
    */
   perform(statement: Statement, allowed?: readonly string[]): number | Problem | undefined;
+}
+
+/**
+ * A blocked statement's poll function, called after every tick until it returns `over` or a problem. The world
+ * and the notes are parameters because copies of the run share the function.
+ */
+export type Wait = (
+  world: World,
+  notes?: Pick<Warnings, 'evaluated'>,
+) => 'over' | 'waiting' | Problem;
+
+/** An `at event` statement, which runs just before event number `event` of tick `tick`. */
+export interface AtEventTrigger {
+  readonly place: StatementContext;
+  readonly event: number;
+  readonly tick: number;
+  readonly statement: Statement;
 }

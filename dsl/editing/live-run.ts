@@ -9,7 +9,7 @@ import type { Advancing } from '../run/slices.ts';
 import type { TestRun } from '../run/test-run.ts';
 import type { Statement } from '../syntax/ast.ts';
 import { eachStatement } from '../syntax/each-statement.ts';
-import type { TestCase } from '../parser/test-grouper.ts';
+import type { TestCase } from '../syntax/test-case.ts';
 import { failedOn, untestedWithEveryValue } from '../runner/untested-verdict.ts';
 
 /** The cluster after a line. Without a leader, the term and commit index are the highest of any node. */

@@ -5,7 +5,8 @@ import { DiagnosticSink, type Span } from '../syntax/diagnostics.ts';
 import { eachStatement } from '../syntax/each-statement.ts';
 import { DEFAULT_LIMITS } from '../syntax/limits.ts';
 import { type FilePort, SourceLoader } from '../parser/source.ts';
-import { TestGrouper, type TestTemplate } from '../parser/test-grouper.ts';
+import { TestGrouper } from '../parser/test-grouper.ts';
+import type { TestTemplate } from '../syntax/test-case.ts';
 import { NOWHERE } from '../syntax/tokens.ts';
 
 /** An entry in a file's outline: a test or a definition. */

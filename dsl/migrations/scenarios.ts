@@ -4,11 +4,10 @@
 import { type EditionName, isNewerVersion, type WorldSetup } from '../../sim/index.ts';
 import type { Operand, Statement } from '../syntax/ast.ts';
 import { checkStatement } from '../kinds/check-statement.ts';
-import { IGNORE_DIAGNOSTICS } from '../syntax/diagnostics.ts';
+import { IGNORE_DIAGNOSTICS, type AmbiguityFamily } from '../syntax/diagnostics.ts';
 import { DEFAULT_LIMITS } from '../syntax/limits.ts';
 import { OperandChecker } from '../syntax/operand-checker.ts';
 import { printStatements } from '../kinds/printer.ts';
-import type { AmbiguityFamily } from '../parser/review/ambiguity-rule.ts';
 import { PLURAL_OF_ROLE } from '../words/vocabulary.ts';
 
 /** What 0.1.0 called some faults and a profile. Its files name no edition. */

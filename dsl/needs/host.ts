@@ -6,7 +6,7 @@ import { reachableStatements } from '../syntax/each-statement.ts';
 import { operandText } from '../syntax/operands.ts';
 import { nodeIndex } from '../words/vocabulary.ts';
 import { clusterSetup } from '../scope/setup.ts';
-import type { TestCase } from '../parser/test-grouper.ts';
+import type { TestCase } from '../syntax/test-case.ts';
 import { type RunOptions, serviceOf } from '../context/run-options.ts';
 import { missingFeaturesFor } from './requirements.ts';
 

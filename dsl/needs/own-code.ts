@@ -3,7 +3,7 @@
 
 import { OWN_INVARIANT_SOURCE, Service } from '../../sim/index.ts';
 import { quoted } from '../syntax/operands.ts';
-import type { Need, TestCase } from '../parser/test-grouper.ts';
+import type { Need, TestCase } from '../syntax/test-case.ts';
 import type { Failure, Problem } from '../results/result.ts';
 import { type RunOptions, serviceOf } from '../context/run-options.ts';
 

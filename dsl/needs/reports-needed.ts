@@ -5,6 +5,7 @@ import type { AdapterReport } from '../../sim/index.ts';
 import { nodeProperty } from '../words/properties.ts';
 import type { Action, MessageFilter, Operand, Path, Predicate } from '../syntax/ast.ts';
 import { traitsOf } from '../kinds/traits.ts';
+import { syntaxNodesOf } from '../syntax/each-statement.ts';
 
 const ROLE_PATTERN = /\b(?:leader|follower|candidate|read-only)s?$/i;
 
@@ -47,17 +48,6 @@ export function reportsNeeded(action: Action): readonly AdapterReport[] {
     ...(action.kind === 'expectError' ? reportsForError(action.error.text) : []),
     // `set` writes its property and does not read it, so that needs no report.
     ...(action.kind === 'set' ? [] : syntaxNodesOf(action).flatMap(reportsForSyntaxNode)),
-  ];
-}
-
-/** Every object in a tree of syntax. */
-export function syntaxNodesOf(part: unknown): readonly object[] {
-  if (typeof part !== 'object' || part === null) return [];
-  return [
-    part,
-    ...Object.entries(part).flatMap(([name, inner]) =>
-      name === 'span' ? [] : syntaxNodesOf(inner),
-    ),
   ];
 }
 

@@ -27,7 +27,7 @@ import type { Action, Predicate, Statement } from '../syntax/ast.ts';
 import type { Span } from '../syntax/diagnostics.ts';
 import { reachableStatements } from '../syntax/each-statement.ts';
 import { operandText } from '../syntax/operands.ts';
-import type { TestCase } from '../parser/test-grouper.ts';
+import type { TestCase } from '../syntax/test-case.ts';
 import { nodeIndex } from '../words/vocabulary.ts';
 import { assumedCapabilities } from './assumptions.ts';
 import { reportsNeeded } from './reports-needed.ts';

@@ -1,7 +1,7 @@
 // What a test shows or waits for, and whether it needs a trace or coverage from the beginning.
 
 import { reachableStatements } from '../syntax/each-statement.ts';
-import type { TestCase } from '../parser/test-grouper.ts';
+import type { TestCase } from '../syntax/test-case.ts';
 
 /** Whether any statement that the test can reach is `show trace` or `show request`. */
 export function showsTrace({ statements, define }: TestCase): boolean {

@@ -11,7 +11,7 @@ import {
   type StageTopic,
 } from '../../sim/index.ts';
 import type { Action } from '../syntax/ast.ts';
-import type { TestCase } from '../parser/test-grouper.ts';
+import type { TestCase } from '../syntax/test-case.ts';
 import { causesFault } from './excluded-faults.ts';
 
 /** What keeps a whole test from running at the stage of an implementation. */

@@ -3,7 +3,7 @@
 import { ADAPTER_REPORTS, CAPABILITIES, isSkippedForStage } from '../../sim/index.ts';
 import { textAt } from '../syntax/diagnostics.ts';
 import { reachableStatements } from '../syntax/each-statement.ts';
-import type { TestCase } from '../parser/test-grouper.ts';
+import type { TestCase } from '../syntax/test-case.ts';
 import { isLackOfSetting, settingOfLack } from './requirements.ts';
 import type { TestResult } from '../results/result.ts';
 

@@ -5,33 +5,14 @@
 
 import { ranWithWarning } from '../migrations/scenarios.ts';
 import type { Definition } from '../syntax/ast.ts';
-import {
-  type Diagnostic,
-  type DiagnosticSink,
-  type Hint,
-  makeDiagnostic,
-  type Span,
-} from '../syntax/diagnostics.ts';
+import { type Diagnostic, type DiagnosticSink, makeDiagnostic } from '../syntax/diagnostics.ts';
 import { reachableStatements } from '../syntax/each-statement.ts';
 import { NODE_OR_COUNT_CODE } from '../syntax/node-words.ts';
 import { AMBIGUOUS_LINE_CODE, CLIENT_NAME_CODE } from '../syntax/operand-checker.ts';
-import type { AmbiguityFamily } from './review/ambiguity-rule.ts';
-import type { TestCase, TestGrouper, TestTemplate } from './test-grouper.ts';
+import type { TestGrouper } from './test-grouper.ts';
+import type { TestCase, TestTemplate } from '../syntax/test-case.ts';
 import { EDITION_OF_UNDATED_RUNS } from '../migrations/changed-runs.ts';
-
-/** An ambiguous line. */
-export interface Ambiguity {
-  readonly file: string;
-  readonly code: string;
-  readonly span: Span;
-  readonly message: string;
-  readonly hint?: string | Hint | undefined;
-  /** The standard form of the line as it was parsed. Absent if `message` already explains that. */
-  readonly readAs?: string;
-  /** Whether the line uses an alternative wording. Recorded runs never do, so a person wrote such a line. */
-  readonly isReworded?: boolean;
-  readonly family?: AmbiguityFamily | undefined;
-}
+import type { Ambiguity } from './line-reader.ts';
 
 /** Whether a diagnostic reports an ambiguous line. */
 export function isAmbiguity({ code }: Diagnostic): boolean {

@@ -14,7 +14,6 @@ import type { IToken } from 'chevrotain';
 import { type EditionName, isEdition } from '../../sim/index.ts';
 import { migratedLine } from '../migrations/scenarios.ts';
 import { statementKinds } from '../kinds/kinds.ts';
-import type { Ambiguity } from './ambiguity.ts';
 import type { Action, Statement } from '../syntax/ast.ts';
 import { checkStatement } from '../kinds/check-statement.ts';
 import {
@@ -23,6 +22,7 @@ import {
   type Hint,
   IGNORE_DIAGNOSTICS,
   type Span,
+  type AmbiguityFamily,
 } from '../syntax/diagnostics.ts';
 import { clientOf } from '../syntax/each-statement.ts';
 import { isConditionHint, usageHint } from '../syntax/forms.ts';
@@ -50,6 +50,20 @@ import {
 import { type AmbiguityFinding, findAmbiguity } from './review/review.ts';
 import { SurroundingLines } from './review/surroundings.ts';
 import { reorderingsOf } from './reordering.ts';
+
+/** An ambiguous line. */
+export interface Ambiguity {
+  readonly file: string;
+  readonly code: string;
+  readonly span: Span;
+  readonly message: string;
+  readonly hint?: string | Hint | undefined;
+  /** The standard form of the line as it was parsed. Absent if `message` already explains that. */
+  readonly readAs?: string;
+  /** Whether the line uses an alternative wording. Recorded runs never do, so a person wrote such a line. */
+  readonly isReworded?: boolean;
+  readonly family?: AmbiguityFamily | undefined;
+}
 
 /** One parsed statement, `end` or line of expected output. An alternative wording can expand to several. */
 export interface ParsedWithTokens {

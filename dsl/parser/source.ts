@@ -1,12 +1,11 @@
 // Loads a scenario file and the files that it imports with `use`, and rejects oversized or binary text.
 
 import type { IToken } from 'chevrotain';
-import type { Ambiguity } from './ambiguity.ts';
 import type { Action, Definition, Statement } from '../syntax/ast.ts';
 import { nestBlocks } from './blocks.ts';
 import type { ReportDiagnostic, DiagnosticSink, Span } from '../syntax/diagnostics.ts';
 import { editionProblems, grouped, NEWEST_EDITION } from '../../sim/index.ts';
-import { LineReader } from './line-reader.ts';
+import { LineReader, type Ambiguity } from './line-reader.ts';
 import type { Limits } from '../syntax/limits.ts';
 import type { ParsedLine } from './standard/parser.ts';
 import { linesOf, NOWHERE } from '../syntax/tokens.ts';

@@ -3,23 +3,15 @@
 
 import { EDITION_OF_UNDATED_RUNS } from '../migrations/changed-runs.ts';
 import { statementKinds } from '../kinds/kinds.ts';
-import type { ClusterAction, Definition, Name, Operand, Statement } from '../syntax/ast.ts';
+import type { ClusterAction, Definition, Operand, Statement } from '../syntax/ast.ts';
 import { DefinitionTable } from './definitions.ts';
 import {
   type ReportDiagnostic,
-  type Diagnostic,
   type Hint,
   insertLineAbove,
   type Span,
 } from '../syntax/diagnostics.ts';
-import {
-  type EditionName,
-  type EvidenceKind,
-  type FindingPattern,
-  grouped,
-  type Stage,
-  type Strictness,
-} from '../../sim/index.ts';
+import { type EditionName, grouped } from '../../sim/index.ts';
 import type { Limits } from '../syntax/limits.ts';
 import type { ParsedSource } from './source.ts';
 import { clusterSetup, setupProblems } from '../scope/setup.ts';
@@ -34,103 +26,8 @@ import {
   ownersOf,
 } from './between-tests.ts';
 import { AMBIGUOUS_LINE_CODE } from '../syntax/operand-checker.ts';
-
-/** Values of variables by name, without the `$`. */
-export type Variables = ReadonlyMap<string, Operand>;
-
-/** A test as written, with its header and body, before its `for` lines are expanded. */
-export interface TestTemplate extends Strictness {
-  /** The index of this template in its file, from 0. */
-  readonly number: number;
-  /** The name from the `test` line, or null without one. */
-  readonly name: string | null;
-  /** The line number of the `test` line, or else of `cluster of`. */
-  readonly line: number;
-  /** The value of its `seed` line; null when it has none. */
-  readonly seed: Operand | null;
-  /** The edition from the nearest `edition` line above the test, or else the one passed to `parseFile`. */
-  readonly edition?: EditionName | undefined;
-  /** The edition in which the file says that the test was written or saved. Only the migration reads it. */
-  readonly writtenIn?: EditionName | undefined;
-  readonly loops: readonly Loop[];
-  readonly cluster: ClusterAction;
-  readonly clusterSpan: Span;
-  /** The body of the test. */
-  readonly statements: readonly Statement[];
-  readonly convergence: boolean;
-  /** Whether the test is a recorded run (`plan`), in which a statement that matches no node is skipped. */
-  readonly plan: boolean;
-  /** The property of `expect violation of`, as written. */
-  readonly expectedViolation: { readonly name: string; readonly span: Span } | null;
-  /** What the test's `needs` lines require of the implementation. */
-  readonly needs: readonly Need[];
-  /** The citation from the `source` line, such as "paper 5.4.2". */
-  readonly source?: string | undefined;
-}
-
-/** The name in a `needs` line. A setting is an option of Raft, or one of a library's own. */
-export interface Need extends Name {
-  readonly kind: 'capability' | 'setting' | 'service' | 'invariant';
-}
-
-/**
- * A runnable test: a template with one combination of `for` values. The tests of one template share their
- * statements, so those are never modified, and operands are resolved against `variables` at run time.
- */
-export interface TestCase extends Omit<TestTemplate, 'number' | 'loops'> {
-  readonly file: string;
-  /** Its name, or `test at line N`, followed by its `for` values in brackets. */
-  readonly name: string;
-  /** The index of this test in its file after `for` lines are expanded, from 0. */
-  readonly index: number;
-  readonly variables: Variables;
-  /** @internal With `for` lines: the `variables` of all the tests that they make, this one's included. */
-  readonly combinations?: readonly Variables[];
-  /** Looks up a definition that is visible in this test. */
-  readonly define: (name: string) => Definition | undefined;
-  /** The text of this file and of each imported file, by path. */
-  readonly sources: ReadonlyMap<string, string>;
-  readonly limits: Limits;
-  /** The warnings about the test's ambiguous lines. They fail a run with `--strict`. */
-  readonly ambiguities?: readonly Diagnostic[] | undefined;
-  /** @internal Its `for` lines whose variable no line uses, and the nearest `define` lines that nothing calls. */
-  readonly unusedLines?: readonly Statement[];
-  /** @internal Set for a saved failure. If that has no `stage` line, it was found without `--stage`. */
-  readonly isSaved?: true;
-  /** @internal The line of an earlier test of this file that has the same name. */
-  readonly namesakeLine?: number;
-  /** Set if the test runs in `whitewater suite`. `knownLines` are failures that a list of known bugs accepts. */
-  readonly suite?: { readonly knownLines: readonly FindingPattern[] } | undefined;
-}
-
-/** A `for` line. */
-export interface Loop {
-  readonly variable: string;
-  readonly values: readonly Operand[];
-  readonly span: Span;
-}
-
-/** Collects the header lines above a `cluster of`, such as `test`, `seed` and `for`. */
-class TestHeader {
-  name: string | null = null;
-  source: string | undefined;
-  seed: Operand | null = null;
-  readonly loops: Loop[] = [];
-  convergence = true;
-  expectedViolation: TestTemplate['expectedViolation'] = null;
-  readonly needs: Need[] = [];
-  failOn: EvidenceKind | undefined;
-  readonly waive: string[] = [];
-  stage: Stage | undefined;
-  /** Statements such as `no host help`, with which the test begins. */
-  readonly settings: Statement[] = [];
-  /** The spans of header lines such as `test` and `seed`, by keyword, to report duplicate or misplaced ones. */
-  readonly lines = new Map<string, Span>();
-  /** The definitions that this header declares or imports, in order. */
-  readonly definitions: Definition[] = [];
-  /** The lower-case names that this header defines, to detect duplicates. */
-  readonly defined = new Set<string>();
-}
+import type { Variables, TestTemplate, TestCase, Loop } from '../syntax/test-case.ts';
+import { TestHeader } from '../syntax/test-header.ts';
 
 /** A test whose statements are still being read. */
 interface OpenTest extends TestTemplate {

@@ -1,10 +1,10 @@
 // Finds the declarations of a file that nothing uses: a `for` variable, or a definition with assertions.
 
-import { syntaxNodesOf } from '../needs/reports-needed.ts';
 import type { Action, Definition, Statement } from '../syntax/ast.ts';
-import { reachableStatements } from '../syntax/each-statement.ts';
+import { reachableStatements, syntaxNodesOf } from '../syntax/each-statement.ts';
 import type { ParsedSource } from './source.ts';
-import type { TestCase, TestGrouper, TestTemplate } from './test-grouper.ts';
+import type { TestGrouper } from './test-grouper.ts';
+import type { TestCase, TestTemplate } from '../syntax/test-case.ts';
 
 /** Tells each test which `for` and `define` lines it must report. */
 export function withUnusedLines(

@@ -14,7 +14,7 @@ import { isReserved, statementKinds } from '../kinds/kinds.ts';
 import { nodeIndex } from '../words/vocabulary.ts';
 import { type PossibleVariableValues, OperandChecker } from '../syntax/operand-checker.ts';
 import { checkStatement } from '../kinds/check-statement.ts';
-import type { Ambiguity } from './ambiguity.ts';
+import type { Ambiguity } from './line-reader.ts';
 import type { PrecedingSource } from './source.ts';
 import { addSentWords, addSentWordsFromText, warnOfUnsentCommands } from './warnings.ts';
 import { eachStatement, reachableStatements } from '../syntax/each-statement.ts';
@@ -28,7 +28,7 @@ import {
 } from '../syntax/diagnostics.ts';
 import type { Limits } from '../syntax/limits.ts';
 import { operandText } from '../syntax/operands.ts';
-import type { TestTemplate } from './test-grouper.ts';
+import type { TestTemplate } from '../syntax/test-case.ts';
 
 /** The most distinct values of one parameter that are validated before the run. */
 const VALIDATED_VALUES_MAX = 64;

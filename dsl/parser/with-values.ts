@@ -8,7 +8,7 @@ import { OperandChecker } from '../syntax/operand-checker.ts';
 import { withVariablesResolved } from '../syntax/operands.ts';
 import { parseLine } from './standard/parser.ts';
 import { printStatements } from '../kinds/printer.ts';
-import type { Variables } from './test-grouper.ts';
+import type { Variables } from '../syntax/test-case.ts';
 import { linesOf } from '../syntax/tokens.ts';
 
 /** A statement with all variables replaced by their values. */

@@ -2,9 +2,10 @@
 
 import type { Ended } from '../../core/client/index.ts';
 import type { Packet, Sending, Server, World } from '../../sim/index.ts';
-import type { StatementContext } from '../context/frames.ts';
+import type { StatementContext } from '../syntax/statement-context.ts';
 import type { Scope } from '../scope/scope.ts';
-import { noEffect, type Remark } from '../results/warning.ts';
+import { noEffect } from '../results/warning.ts';
+import type { Remark } from '../results/result.ts';
 
 /**
  * How to tell whether a statement took effect.

@@ -9,7 +9,7 @@ import {
   type Violation,
   type World,
 } from '../../sim/index.ts';
-import type { TestCase } from '../parser/test-grouper.ts';
+import type { TestCase } from '../syntax/test-case.ts';
 import type { Failure, Problem, Verdict } from './result.ts';
 
 /** How a test has failed. `id` is the violated property, if there is one. */

@@ -25,9 +25,7 @@ import type {
   TraceEvent,
   ServiceTally,
 } from '../../sim/index.ts';
-import type { Warning } from './warning.ts';
 import type { Span } from '../syntax/diagnostics.ts';
-import type { UntestedLine } from '../untested/untested-lines.ts';
 
 /**
  * How a test ended. `failed`: a check, wait or statement failed. `violated`: a safety property was violated, or the
@@ -327,4 +325,27 @@ export interface GoldenUpdate {
   readonly from: number;
   readonly to: number;
   readonly lines: readonly string[];
+}
+
+/** The content of a warning, without its location. */
+export interface Remark {
+  readonly kind:
+    'unknown-outcome' | 'no-effect' | 'already-true' | 'cannot-fail' | 'ambiguous' | 'substitute';
+  /** The rest of a sentence that begins with the statement. */
+  readonly message: string;
+  /** How the test's author can fix the line. */
+  readonly hint: string;
+}
+
+/** A line that tested less than it appears to. Reports print it as a note, and a strict run fails on it. */
+export interface Warning extends Remark {
+  readonly file: string;
+  readonly span: Span;
+  /** The text of the statement. */
+  readonly statement: string;
+}
+
+/** A line that certainly tested nothing. `request` is set if the line's request was lost. */
+export interface UntestedLine extends Warning {
+  readonly request?: RequestId;
 }

@@ -1,28 +1,10 @@
 // Warnings about lines that test less than they appear to, such as a fault with no effect or a check that
 // cannot fail.
 
-import type { StatementContext } from '../context/frames.ts';
-import type { Failure } from './result.ts';
-import { type Diagnostic, type Span, textAt } from '../syntax/diagnostics.ts';
-import type { TestCase } from '../parser/test-grouper.ts';
-
-/** The content of a warning, without its location. */
-export interface Remark {
-  readonly kind:
-    'unknown-outcome' | 'no-effect' | 'already-true' | 'cannot-fail' | 'ambiguous' | 'substitute';
-  /** The rest of a sentence that begins with the statement. */
-  readonly message: string;
-  /** How the test's author can fix the line. */
-  readonly hint: string;
-}
-
-/** A line that tested less than it appears to. Reports print it as a note, and a strict run fails on it. */
-export interface Warning extends Remark {
-  readonly file: string;
-  readonly span: Span;
-  /** The text of the statement. */
-  readonly statement: string;
-}
+import type { StatementContext } from '../syntax/statement-context.ts';
+import type { Failure, Remark, Warning } from './result.ts';
+import { type Diagnostic, textAt } from '../syntax/diagnostics.ts';
+import type { TestCase } from '../syntax/test-case.ts';
 
 /** A remark, with the place and text of its statement. */
 export function warningAt(
@@ -105,4 +87,9 @@ export function hasKeepComment(
 ): boolean {
   const rest = { ...span, line: span.endLine, column: span.endColumn, endColumn: Infinity };
   return /^\s*#\s*keep:/i.test(textAt(test.sources.get(file) ?? '', rest));
+}
+
+export interface StatementRemark {
+  readonly place: StatementContext;
+  readonly remark: Remark;
 }

@@ -6,7 +6,7 @@
 
 import type { NodeEvent } from '../../sim/index.ts';
 import type { Statement } from '../syntax/ast.ts';
-import type { StatementContext } from '../context/frames.ts';
+import type { StatementContext } from '../syntax/statement-context.ts';
 import type { RunState } from '../context/run.ts';
 
 /** The events during one statement of a random run. */

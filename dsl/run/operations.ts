@@ -15,7 +15,7 @@ import type { Statement, Predicate } from '../syntax/ast.ts';
 import { textAt } from '../syntax/diagnostics.ts';
 import { CLIENTS_MAX } from '../syntax/operand-checker.ts';
 import { namesError } from '../words/vocabulary.ts';
-import type { StatementContext } from '../context/frames.ts';
+import type { StatementContext } from '../syntax/statement-context.ts';
 import {
   type LegalRejection,
   legalRejectionOf,

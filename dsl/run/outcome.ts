@@ -40,7 +40,7 @@ import type { GoldenLine } from '../syntax/ast.ts';
 import { type Span, textAt } from '../syntax/diagnostics.ts';
 import { classifyFailure, verdictOf } from '../results/classify.ts';
 import { explanationOf } from '../results/explained.ts';
-import type { StatementContext } from '../context/frames.ts';
+import type { StatementContext } from '../syntax/statement-context.ts';
 import { RandomTally } from './random-tally.ts';
 import { firstDifference, goldenDifference, goldenUpdate } from '../results/golden.ts';
 import { missedAimsOfFaults, unnamedRpcLack } from '../warnings/missed-aims.ts';

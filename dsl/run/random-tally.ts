@@ -3,7 +3,7 @@
 import { type Configuration, isJoint, sameConfiguration } from '../../core/index.ts';
 import { isProbe, isReported, type World } from '../../sim/index.ts';
 import type { Action, Statement } from '../syntax/ast.ts';
-import type { StatementContext } from '../context/frames.ts';
+import type { StatementContext } from '../syntax/statement-context.ts';
 import type { RandomActivity } from '../results/result.ts';
 import { isFault } from '../kinds/is-fault.ts';
 

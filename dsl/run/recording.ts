@@ -6,7 +6,7 @@ import type { Statement } from '../syntax/ast.ts';
 import { commentLines } from '../syntax/comments.ts';
 import { quoted } from '../syntax/operands.ts';
 import { printStatements } from '../kinds/printer.ts';
-import type { TestCase } from '../parser/test-grouper.ts';
+import type { TestCase } from '../syntax/test-case.ts';
 import { strictnessLines } from '../results/strictness.ts';
 import { withValues } from '../parser/with-values.ts';
 

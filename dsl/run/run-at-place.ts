@@ -3,10 +3,9 @@
 import type { ExplorableTest } from '../../sim/explore/index.ts';
 import type { Statement } from '../syntax/ast.ts';
 import { parseStatement } from '../parser/parse-file.ts';
-import type { StatementContext } from '../context/frames.ts';
+import type { StatementContext } from '../syntax/statement-context.ts';
 import type { Problem } from '../results/result.ts';
-import type { Run } from '../context/run.ts';
-import type { Wait } from '../actions/waits.ts';
+import type { Run, Wait } from '../context/run.ts';
 
 /** What is the same for all statements of a run. */
 export interface SharedRunParts extends Pick<Run, 'state' | 'outcome' | 'watcher'> {

@@ -3,8 +3,8 @@
 
 import type { Operand, Statement } from '../syntax/ast.ts';
 import { printStatements } from '../kinds/printer.ts';
-import type { UndoRecord } from '../actions/changes.ts';
-import type { StatementContext } from '../context/frames.ts';
+import type { UndoRecord } from '../context/undo-record.ts';
+import type { StatementContext } from '../syntax/statement-context.ts';
 import { withValues } from '../parser/with-values.ts';
 import type { Run, RunState } from '../context/run.ts';
 import { ticksOf } from '../scope/scope.ts';

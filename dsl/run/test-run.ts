@@ -24,7 +24,7 @@ import { hostSettingsOf, librarySettingsOf } from '../migrations/scenarios.ts';
 import { statementKinds } from '../kinds/kinds.ts';
 import type { Action, Statement } from '../syntax/ast.ts';
 import { parseStatement } from '../parser/parse-file.ts';
-import type { TestCase } from '../parser/test-grouper.ts';
+import type { TestCase } from '../syntax/test-case.ts';
 import { excludedFaultOf, excludedFaultOfUserLine } from '../needs/excluded-faults.ts';
 import { usesHost } from '../needs/host.ts';
 import {
@@ -35,7 +35,8 @@ import {
   reportThatEnablesTest,
 } from '../needs/requirements.ts';
 import { missingOwnCode, ownCodeLines } from '../needs/own-code.ts';
-import { type Frame, frameOf, FrameStack, type StatementContext } from '../context/frames.ts';
+import { type Frame, frameOf, FrameStack } from '../context/frames.ts';
+import type { StatementContext } from '../syntax/statement-context.ts';
 import { eventTallies } from '../conditions/early-events.ts';
 import { Outcome } from './outcome.ts';
 import type { Recording } from './recording.ts';
@@ -43,12 +44,11 @@ import { withValues } from '../parser/with-values.ts';
 import { mergeStrictness, recordedStrictness } from '../results/strictness.ts';
 import type { Problem, TestResult } from '../results/result.ts';
 import { type Invariant, type RunOptions, serviceOf } from '../context/run-options.ts';
-import type { RunState } from '../context/run.ts';
+import type { RunState, Wait } from '../context/run.ts';
 import { StatementRun, type SharedRunParts } from './run-at-place.ts';
 import { type Scope, textOf } from '../scope/scope.ts';
 import { showsTrace, waitsForCoverage } from '../needs/shows.ts';
 import { markedForRecording } from '../actions/orders.ts';
-import type { Wait } from '../actions/waits.ts';
 import { Watcher } from './watcher.ts';
 
 /** The most steps that one call of `advance` takes. */

@@ -5,10 +5,9 @@ import type { World } from '../../sim/index.ts';
 import { isAdapterValuePath } from '../syntax/own-values.ts';
 import type { Path, Statement } from '../syntax/ast.ts';
 import { suggestion } from '../syntax/diagnostics.ts';
-import { reachableStatements } from '../syntax/each-statement.ts';
-import type { TestCase } from '../parser/test-grouper.ts';
-import type { StatementContext } from '../context/frames.ts';
-import { syntaxNodesOf } from '../needs/reports-needed.ts';
+import { reachableStatements, syntaxNodesOf } from '../syntax/each-statement.ts';
+import type { TestCase } from '../syntax/test-case.ts';
+import type { StatementContext } from '../syntax/statement-context.ts';
 import type { Problem } from '../results/result.ts';
 
 const NO_OWN_VALUES_HINT =

@@ -15,10 +15,10 @@ import type { EventCountBaseline } from '../conditions/predicate-kind.ts';
 import { describeUnexpectedValues, explainCondition } from '../conditions/why.ts';
 import type { Condition, Statement } from '../syntax/ast.ts';
 import { AimedEvents } from './aimed-events.ts';
-import type { StatementContext } from '../context/frames.ts';
+import type { StatementContext } from '../syntax/statement-context.ts';
 import type { Outcome } from './outcome.ts';
 import type { Invariant } from '../context/run-options.ts';
-import type { RunState } from '../context/run.ts';
+import type { RunState, AtEventTrigger } from '../context/run.ts';
 import { isLastingFault, Schedule } from './schedule.ts';
 
 /** A condition that is checked after every event. */
@@ -33,14 +33,6 @@ interface WatchedCondition {
   isUndecided: boolean;
   /** For `whenever`: whether the condition has held ever since its statement last ran. */
   isSpent?: boolean;
-}
-
-/** An `at event` statement, which runs just before event number `event` of tick `tick`. */
-export interface AtEventTrigger {
-  readonly place: StatementContext;
-  readonly event: number;
-  readonly tick: number;
-  readonly statement: Statement;
 }
 
 /**

@@ -1,31 +1,18 @@
 // The one way to run a test. A runner is built once, from the Raft under test, the strictness and the known bugs,
 // and gives them to every run that it starts, so that no caller can forget one.
 
-import type { FindingPattern } from '../../sim/index.ts';
 import { type CauseBudget, findCause } from '../cause/search.ts';
 import type { ProgressTask } from '../cause/trials.ts';
-import type { TestCase } from '../parser/test-grouper.ts';
-import type { UntestedLine } from '../untested/untested-lines.ts';
+import type { TestCase } from '../syntax/test-case.ts';
 import { failedOn, untestedWithEveryValue } from './untested-verdict.ts';
 import { strictResult } from './strict/strict.ts';
 import { Attempt } from '../run/attempt.ts';
 import { Meter } from '../run/meter.ts';
-import type { TestResult } from '../results/result.ts';
+import type { TestResult, UntestedLine } from '../results/result.ts';
 import type { RunOptions } from '../context/run-options.ts';
 import { ended, finished, type PausableTask } from '../run/slices.ts';
 import { TestRun } from '../run/test-run.ts';
-
-type Build = { readonly TestRun: typeof TestRun };
-
-/** The options of all runs, and what only the runner needs. */
-export interface RunnerSetup extends RunOptions {
-  /** The known bugs that apply to a test, or else to a random run. Asked as each run starts. `known` wins over it. */
-  readonly knownFor?: ((test?: TestCase) => readonly FindingPattern[]) | undefined;
-  /** The build of the simulator that makes the runs, such as one with a planted bug. Default: this one. */
-  readonly build?: Build | undefined;
-  /** With a planted bug: a build without that bug, with which the search for a cause compares. */
-  readonly unplanted?: Build | undefined;
-}
+import type { RunnerSetup } from '../run/run-starter.ts';
 
 export class Runner {
   readonly setup: RunnerSetup;

@@ -1,11 +1,10 @@
 // A test that cannot have tested its claim fails. With several seeds or `for` values, a line fails it
 // only if it tested nothing with any of them.
 
-import type { TestResult } from '../results/result.ts';
+import type { TestResult, UntestedLine } from '../results/result.ts';
 import { type PausableTask, slicesOf } from '../run/slices.ts';
-import type { TestCase } from '../parser/test-grouper.ts';
+import type { TestCase } from '../syntax/test-case.ts';
 import { warningAsFailure, warningAsNote } from '../results/warning.ts';
-import type { UntestedLine } from '../untested/untested-lines.ts';
 
 /** Starts a test with the options of the run that is being judged. */
 type StartTest = (test: TestCase) => {

@@ -11,7 +11,7 @@ import {
   type World,
 } from '../../sim/index.ts';
 import type { Operand } from '../syntax/ast.ts';
-import { noMatchSentence } from '../conditions/paths.ts';
+import { noMatchSentence } from './node-names.ts';
 import { operandText, withVariablesResolved } from '../syntax/operands.ts';
 import type { Problem, Why } from '../results/result.ts';
 import {

@@ -6,11 +6,20 @@ import {
   FUTURE_NODES,
   PACKET_KINDS,
   type PacketFilter,
+  directionsOf,
+  type Link as Direction,
 } from '../../sim/index.ts';
 import type { Amount, Link, MessageFilter } from '../syntax/ast.ts';
 import { noMatchProblem } from './each-node.ts';
 import type { Problem } from '../results/result.ts';
-import { faultTargetsOf, faultTargetsOfEach, numberOf, rangeOf, type Scope } from './scope.ts';
+import {
+  faultTargetsOf,
+  faultTargetsOfEach,
+  numberOf,
+  rangeOf,
+  type Scope,
+  endpointsOf,
+} from './scope.ts';
 import { allowedEntryCounts } from '../syntax/filter.ts';
 
 /** A link between two ends, one way or both ways. */
@@ -91,4 +100,23 @@ export function countedFilter(
 export function messageCountOf(amount: Amount | null, scope: Scope): number {
   if (amount?.kind === 'all') return Infinity;
   return amount === null || amount.count === null ? 1 : numberOf(amount.count, scope);
+}
+
+/** Expands a link expression, such as `0 <-> followers`, to the directed links that it matches now. */
+export function linksOf(link: Link, scope: Scope): readonly Direction[] {
+  return coveredLinks(link, scope, [endpointsOf(link.from, scope), endpointsOf(link.to, scope)]);
+}
+
+/**
+ * Each direction that a fault on a link covers. Unlike `linksOf`, that may include nodes that join
+ * later.
+ */
+export function coveredLinks(
+  link: Link,
+  scope: Scope,
+  ends?: readonly (readonly Endpoint[])[],
+): readonly Direction[] {
+  const links: Direction[] = [];
+  eachLink(link, scope, (connection) => links.push(...directionsOf(connection)), ends);
+  return links;
 }

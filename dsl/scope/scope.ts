@@ -12,7 +12,7 @@ import {
 import type { Range } from '../words/properties.ts';
 import type { Operand } from '../syntax/ast.ts';
 import { withVariablesResolved, valueText } from '../syntax/operands.ts';
-import type { Variables } from '../parser/test-grouper.ts';
+import type { Variables } from '../syntax/test-case.ts';
 import { clientIndex, nodeIndex } from '../words/vocabulary.ts';
 import { nodesLeftOutOf, nodesMatchingWord } from './roles.ts';
 

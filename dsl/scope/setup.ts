@@ -5,7 +5,7 @@ import type { WorldSetup } from '../../sim/index.ts';
 import type { Operand } from '../syntax/ast.ts';
 import { withVariablesResolved } from '../syntax/operands.ts';
 import { nodeProperty } from '../words/properties.ts';
-import type { TestCase, Variables } from '../parser/test-grouper.ts';
+import type { TestCase, Variables } from '../syntax/test-case.ts';
 import { numberOf, rangeOf, textOf } from './scope.ts';
 
 /** The part of a world's setup that the scenario decides. */

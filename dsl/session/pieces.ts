@@ -7,7 +7,7 @@ import { statementKinds } from '../kinds/kinds.ts';
 import { type ParsedFile, parseFile } from '../parser/parse-file.ts';
 import type { FilePort, PrecedingSource } from '../parser/source.ts';
 import type { Limits } from '../syntax/limits.ts';
-import type { TestCase } from '../parser/test-grouper.ts';
+import type { TestCase } from '../syntax/test-case.ts';
 import { clientOf } from '../syntax/each-statement.ts';
 import { linesOf } from '../syntax/tokens.ts';
 import { namesCalledBy, DefinitionSet } from './defined.ts';

@@ -7,7 +7,7 @@ import type { Diagnostic } from '../syntax/diagnostics.ts';
 import type { Limits } from '../syntax/limits.ts';
 import type { ParsedFile } from '../parser/parse-file.ts';
 import type { FilePort } from '../parser/source.ts';
-import type { TestCase } from '../parser/test-grouper.ts';
+import type { TestCase } from '../syntax/test-case.ts';
 import { randomActivityLine } from '../results/activity-line.ts';
 import { seedText } from '../run/recording.ts';
 import type { TestResult } from '../results/result.ts';

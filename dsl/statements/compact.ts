@@ -1,17 +1,20 @@
-import type { NodeId } from '../../core/index.ts';
 import { faults } from '../../sim/index.ts';
 import { eachNodeUntilProblem, rejectionProblem } from '../scope/members.ts';
-import { nodesOf, numberOf, type Scope } from '../scope/scope.ts';
+import { nodesOf } from '../scope/scope.ts';
 import type { Operand } from '../syntax/ast.ts';
 import { NOWHERE } from '../syntax/tokens.ts';
 import { after, count, mapPart, node, optional, statement } from './building-blocks.ts';
 import { rejectWithChoices } from '../syntax/wording.ts';
 import { waitFirstAdvice } from '../actions/wait-first.ts';
 import { compactionProbe } from '../probes/effects/on-storage.ts';
+import {
+  isIndexOmitted,
+  compactionTargetIndex,
+  entriesKeptByCompact,
+} from '../actions/compaction.ts';
 
 /** The value of `to` if it is omitted: compact all applied entries. The public type does not allow null. */
 const UP_TO_LAST_APPLIED: Operand = { kind: 'number', value: 0, text: '', span: NOWHERE };
-const isIndexOmitted = (index: Operand): boolean => index.kind === 'number' && index.text === '';
 
 const to = mapPart(
   optional(after('to', count('the index', 1, Number.MAX_SAFE_INTEGER, 'INDEX'))),
@@ -53,17 +56,3 @@ export const compact = statement({
       return { ...rejectionProblem(id, `to have applied entry ${index}`, observed), why };
     }),
 });
-
-function compactionTargetIndex(id: NodeId, to: Operand, scope: Scope): number {
-  const applied = scope.world.node(id).core?.lastApplied ?? 0;
-  return isIndexOmitted(to) ? Math.max(1, applied) : numberOf(to, scope);
-}
-
-function entriesKeptByCompact(to: Operand, { world }: Scope): number {
-  return isIndexOmitted(to) ? world.settings.snapshotKeep : 0;
-}
-
-/** Whether a node's log is already compacted as far as a `compact` statement asks. */
-export function isCompacted(id: NodeId, to: Operand, scope: Scope): boolean {
-  return (scope.world.node(id).core?.log.baseIndex ?? 0) >= compactionTargetIndex(id, to, scope);
-}

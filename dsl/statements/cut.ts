@@ -1,7 +1,7 @@
 import { faults } from '../../sim/index.ts';
-import { eachLink } from '../scope/links.ts';
+import { eachLink, coveredLinks } from '../scope/links.ts';
 import { duration, link, statement } from './building-blocks.ts';
-import { undoCuts, coveredLinks } from '../actions/changes.ts';
+import { undoCuts } from '../actions/changes.ts';
 import { rejectWithChoices } from '../syntax/wording.ts';
 import { linksNamed, cutProbes } from '../probes/effects/on-links.ts';
 

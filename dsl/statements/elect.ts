@@ -12,7 +12,7 @@ import {
 import { eachNode, explainRole } from '../scope/each-node.ts';
 import type { Problem } from '../results/result.ts';
 import { waitLimitOf, nodesOf } from '../scope/scope.ts';
-import type { Wait } from '../actions/waits.ts';
+import type { Wait } from '../context/run.ts';
 import { singleNodeOperand, statement, within } from './building-blocks.ts';
 import { rejectWithChoices } from '../syntax/wording.ts';
 

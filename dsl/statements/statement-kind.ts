@@ -1,7 +1,7 @@
 // The interface with which the files in `dsl/statements/` declare a statement's syntax, help and behaviour.
 
 import type { Implementation, Requirement } from '../../sim/index.ts';
-import type { UndoRecord } from '../actions/changes.ts';
+import type { UndoRecord } from '../context/undo-record.ts';
 import type { Problem } from '../results/result.ts';
 import type { Run } from '../context/run.ts';
 import type { Scope } from '../scope/scope.ts';

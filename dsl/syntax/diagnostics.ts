@@ -275,3 +275,9 @@ function editDistance(a: string, b: string, bound: number): number {
   const swaps = [...a.slice(1)].map((next, at) => a.slice(0, at) + next + a[at] + a.slice(at + 2));
   return Math.min(plain, ...swaps.map((swapped) => 1 + leven(swapped, b)));
 }
+
+/**
+ * The ambiguities in which the parsed meaning is not the likeliest: a misleading wording, a group that a
+ * membership change makes unclear, a statement that would be sent as commands, and a `when` for an event on a set.
+ */
+export type AmbiguityFamily = 'misreading' | 'group' | 'data' | 'trigger';

@@ -37,3 +37,14 @@ export function reachableStatements(
 export function clientOf({ action }: Statement): string | undefined {
   return 'client' in action ? action.client.text : action.kind === 'client' ? '0' : undefined;
 }
+
+/** Every object in a tree of syntax. */
+export function syntaxNodesOf(part: unknown): readonly object[] {
+  if (typeof part !== 'object' || part === null) return [];
+  return [
+    part,
+    ...Object.entries(part).flatMap(([name, inner]) =>
+      name === 'span' ? [] : syntaxNodesOf(inner),
+    ),
+  ];
+}

@@ -2,7 +2,7 @@
 
 import type { World } from '../../sim/index.ts';
 import { predicatesOf } from '../conditions/condition.ts';
-import type { StatementContext } from '../context/frames.ts';
+import type { StatementContext } from '../syntax/statement-context.ts';
 import type { Action, Condition, Predicate } from '../syntax/ast.ts';
 
 /** A linked list, newest first, which copies of a run share. */

@@ -6,7 +6,7 @@ import type { Ask, MemberChange } from '../../core/client/index.ts';
 import type { NodeId, RequestId } from '../../core/index.ts';
 import { askText, decodeCommand } from '../../sim/index.ts';
 import { itemsOf, propertyText } from '../conditions/readings.ts';
-import type { StatementContext } from '../context/frames.ts';
+import type { StatementContext } from '../syntax/statement-context.ts';
 import { numberOf, textOf } from '../scope/scope.ts';
 import type { Operand, Path, Predicate } from '../syntax/ast.ts';
 import { nodeIndex, REQUEST_ERRORS } from '../words/vocabulary.ts';

@@ -1,8 +1,8 @@
 // Finds a comparison that has the same value on both sides, such as `leader.term >= leader.term`.
 
 import { predicatesOf } from '../conditions/condition.ts';
-import { comparesWithItself } from '../conditions/pairs.ts';
-import type { StatementContext } from '../context/frames.ts';
+import { comparesWithItself } from '../conditions/self-comparison.ts';
+import type { StatementContext } from '../syntax/statement-context.ts';
 import { printWith } from '../kinds/printer.ts';
 import { pathText } from '../syntax/values.ts';
 

@@ -2,14 +2,14 @@
 // in `runner/untested-verdict.ts`, because another seed or `for` value may have tested them.
 
 import { isSavedFile } from '../migrations/changed-runs.ts';
-import type { StatementContext } from '../context/frames.ts';
+import type { StatementContext } from '../syntax/statement-context.ts';
 import type { RunState } from '../context/run.ts';
 import { explores } from '../needs/shows.ts';
 import { statementKinds } from '../kinds/kinds.ts';
 import type { Statement } from '../syntax/ast.ts';
 import { textAt } from '../syntax/diagnostics.ts';
-import type { StatementRemark } from '../warnings/fault-watch.ts';
-import { hasKeepComment, type Remark, type Warning, warningAt } from '../results/warning.ts';
+import { hasKeepComment, warningAt, type StatementRemark } from '../results/warning.ts';
+import type { Remark, UntestedLine } from '../results/result.ts';
 import {
   assertionsUpTo,
   isWatch,
@@ -22,11 +22,6 @@ import { deniesSuccess, expectsLoss, type LostRequest } from './lost-requests.ts
 import { selfComparisonAdvice } from './self-comparisons.ts';
 import { unstruckFaultAdvice } from './unstruck-faults.ts';
 import { isClientRequest, type UnusedName, UsedNames } from './unused-names.ts';
-
-/** A line that certainly tested nothing. `request` is set if the line's request was lost. */
-export interface UntestedLine extends Warning {
-  readonly request?: LostRequest['request'];
-}
 
 /** The most lost requests of a run that are examined. */
 const LOST_REQUESTS_MAX = 100;

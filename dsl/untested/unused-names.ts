@@ -3,14 +3,14 @@
 import { askText, decodeCommand, isReadCommand, type World } from '../../sim/index.ts';
 import { predicatesOf } from '../conditions/condition.ts';
 import { isClusterWidePath, propertyText } from '../conditions/readings.ts';
-import type { StatementContext } from '../context/frames.ts';
-import { syntaxNodesOf } from '../needs/reports-needed.ts';
+import type { StatementContext } from '../syntax/statement-context.ts';
+import { syntaxNodesOf } from '../syntax/each-statement.ts';
 import { numberOf, textOf } from '../scope/scope.ts';
 import type { Action, Name, Operand, Path, Predicate } from '../syntax/ast.ts';
 import { nearest } from '../syntax/diagnostics.ts';
 import { operandText, withVariablesResolved } from '../syntax/operands.ts';
 import { printWith } from '../kinds/printer.ts';
-import type { TestCase } from '../parser/test-grouper.ts';
+import type { TestCase } from '../syntax/test-case.ts';
 import { UNSET_VALUE_WORDS } from '../words/vocabulary.ts';
 import { CLIENTS_MAX } from '../syntax/operand-checker.ts';
 import type { Problem } from '../results/result.ts';

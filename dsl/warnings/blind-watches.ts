@@ -5,15 +5,15 @@ import { askText, endpointName, grouped, unfinishedRequests, type World } from '
 import { describeObservedValues, isDecidedByKnownNodes } from '../conditions/evaluate.ts';
 import type { EventCountBaseline } from '../conditions/predicate-kind.ts';
 import { propertyText } from '../conditions/readings.ts';
-import type { StatementContext } from '../context/frames.ts';
+import type { StatementContext } from '../syntax/statement-context.ts';
 import { nodesMatchingWord } from '../scope/roles.ts';
 import type { RunState } from '../context/run.ts';
 import { type Scope, textOf } from '../scope/scope.ts';
 import type { Action, Condition, Statement } from '../syntax/ast.ts';
 import { letsNodesAct } from '../untested/assertions.ts';
 import { selectorText, whyConstant } from '../conditions/certain.ts';
-import type { StatementRemark } from './fault-watch.ts';
-import { cannotFail, type Remark } from '../results/warning.ts';
+import { cannotFail, type StatementRemark } from '../results/warning.ts';
+import type { Remark } from '../results/result.ts';
 import { subjectsOf, type WatchSubjects } from './watch-subjects.ts';
 
 interface Sight {

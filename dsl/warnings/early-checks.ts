@@ -3,11 +3,11 @@
 import type { Ask } from '../../core/client/index.ts';
 import type { RequestId } from '../../core/index.ts';
 import { askText, type World } from '../../sim/index.ts';
-import type { StatementContext } from '../context/frames.ts';
+import type { StatementContext } from '../syntax/statement-context.ts';
 import { CLIENTS_MAX } from '../syntax/operand-checker.ts';
 import { letsNodesAct, withAssertion } from '../untested/assertions.ts';
 import { type LostRequest, mayDenySuccess } from '../untested/lost-requests.ts';
-import type { Remark } from '../results/warning.ts';
+import type { Remark } from '../results/result.ts';
 
 /** The most requests of one tick that are remembered. */
 const REQUESTS_MAX = 100;

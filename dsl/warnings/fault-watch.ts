@@ -2,19 +2,14 @@
 // only while a probe is open, so other runs pay nothing.
 
 import type { Listener, World } from '../../sim/index.ts';
-import type { StatementContext } from '../context/frames.ts';
+import type { StatementContext } from '../syntax/statement-context.ts';
 import type { Statement } from '../syntax/ast.ts';
-import type { Remark } from '../results/warning.ts';
+import type { StatementRemark } from '../results/warning.ts';
 import type { Probe, ProbeEvents } from '../probes/probe.ts';
 
 interface OpenProbe {
   readonly place: StatementContext;
   readonly probe: Probe;
-}
-
-export interface StatementRemark {
-  readonly place: StatementContext;
-  readonly remark: Remark;
 }
 
 /** The most probes that are open at once. Further faults are assumed to take effect. */

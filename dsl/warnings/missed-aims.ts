@@ -4,8 +4,8 @@
 import type { Gap, Implementation, Lack } from '../../sim/index.ts';
 import type { Action, MessageFilter } from '../syntax/ast.ts';
 import { reachableStatements } from '../syntax/each-statement.ts';
-import type { TestCase } from '../parser/test-grouper.ts';
-import type { Warning } from '../results/warning.ts';
+import type { TestCase } from '../syntax/test-case.ts';
+import type { Warning } from '../results/result.ts';
 
 /** The aims that a passed test has missed. `noted` are the warnings about its lines. */
 export function missedAimsOfFaults(

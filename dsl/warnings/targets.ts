@@ -4,7 +4,7 @@
 import { faults, type Server, type World } from '../../sim/index.ts';
 import { nodeProperty } from '../words/properties.ts';
 import { nodesOf, numberOf, type Scope } from '../scope/scope.ts';
-import { isCompacted } from '../statements/compact.ts';
+import { isCompacted } from '../actions/compaction.ts';
 import type { Action } from '../syntax/ast.ts';
 
 /**

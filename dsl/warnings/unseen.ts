@@ -7,13 +7,13 @@ import { askText, type Server, type World } from '../../sim/index.ts';
 import { predicatesOf } from '../conditions/condition.ts';
 import { type EvaluatedCondition, holds } from '../conditions/evaluate.ts';
 import { isClusterWidePath, nodeWithMostApplied, propertyText } from '../conditions/readings.ts';
-import type { StatementContext } from '../context/frames.ts';
+import type { StatementContext } from '../syntax/statement-context.ts';
 import { nodesLeftOutOf, nodesMatchingWord } from '../scope/roles.ts';
 import type { RunState } from '../context/run.ts';
 import { textOf } from '../scope/scope.ts';
 import type { Condition, Predicate, Statement } from '../syntax/ast.ts';
-import type { StatementRemark } from './fault-watch.ts';
-import { type Remark, substitutionRemark } from '../results/warning.ts';
+import { substitutionRemark, type StatementRemark } from '../results/warning.ts';
+import type { Remark } from '../results/result.ts';
 import { subjectsOf } from './watch-subjects.ts';
 
 type Watched = Omit<EvaluatedCondition, 'value'> & { readonly place: StatementContext };

@@ -4,8 +4,8 @@
 import { askText, type Rule, unfinishedRequests, type World } from '../../sim/index.ts';
 import { predicatesOf } from '../conditions/condition.ts';
 import { type EvaluatedCondition, holds, snapshotEventCounts } from '../conditions/evaluate.ts';
-import type { StatementContext } from '../context/frames.ts';
-import type { Verdict } from '../results/result.ts';
+import type { StatementContext } from '../syntax/statement-context.ts';
+import type { Verdict, Warning, Remark } from '../results/result.ts';
 import type { Run, RunState } from '../context/run.ts';
 import { ticksOf } from '../scope/scope.ts';
 import type { Action, Condition, Operand, Statement } from '../syntax/ast.ts';
@@ -14,15 +14,14 @@ import type { StatementKind } from '../statements/statement-kind.ts';
 import { BlindWatches } from './blind-watches.ts';
 import { conditionKey, selectorText, whyConstant } from '../conditions/certain.ts';
 import { EarlyChecks } from './early-checks.ts';
-import { FaultWatch, type StatementRemark } from './fault-watch.ts';
+import { FaultWatch } from './fault-watch.ts';
 import type { Effect } from '../probes/probe.ts';
 import {
   cannotFail,
-  type Warning,
   warningAt,
   hasKeepComment,
   noEffect,
-  type Remark,
+  type StatementRemark,
 } from '../results/warning.ts';
 import { multiNodeVariableProbes } from './substitutes/of-variables.ts';
 import { StandInNotes } from './substitutes/stand-in-notes.ts';

@@ -5,7 +5,7 @@ import { itemsOf, propertyText } from '../conditions/readings.ts';
 import { numberOf, textOf } from '../scope/scope.ts';
 import type { Condition, Operand, Predicate } from '../syntax/ast.ts';
 import { operandText, withVariablesResolved } from '../syntax/operands.ts';
-import type { Variables } from '../parser/test-grouper.ts';
+import type { Variables } from '../syntax/test-case.ts';
 import { traitsOf } from '../kinds/traits.ts';
 import {
   clientIndex,

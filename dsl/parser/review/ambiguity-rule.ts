@@ -61,9 +61,3 @@ export type AmbiguityRule = readonly [
   words: RegExp,
   meanings: (suspect: PhraseInContext, ...groups: string[]) => PossibleMeanings | false,
 ];
-
-/**
- * The ambiguities in which the parsed meaning is not the likeliest: a misleading wording, a group that a
- * membership change makes unclear, a statement that would be sent as commands, and a `when` for an event on a set.
- */
-export type AmbiguityFamily = 'misreading' | 'group' | 'data' | 'trigger';

@@ -25,12 +25,12 @@ import { readsAsAnswer, REQUEST_AMBIGUITY_RULES } from './requests.ts';
 import { type ParseStandardLine, statementAsDataMeanings } from './statements-as-data.ts';
 import { PRECEDING_LINES_MAX, type SurroundingLines } from './surroundings.ts';
 import type {
-  AmbiguityFamily,
   PossibleMeanings,
   TranslatedWords,
   PhraseInContext,
   AmbiguityRule,
 } from './ambiguity-rule.ts';
+import type { AmbiguityFamily } from '../../syntax/diagnostics.ts';
 import { TENSE_AMBIGUITY_RULES } from './tenses.ts';
 
 /** All ambiguity rules. The first match wins. */

@@ -1,9 +1,9 @@
 // Probes that warn if a steady client load never runs, or overwrites a key that the test uses.
 
 import { LOAD_KEY, type World } from '../../../sim/index.ts';
-import type { StatementContext } from '../../context/frames.ts';
+import type { StatementContext } from '../../syntax/statement-context.ts';
 import { textOf } from '../../scope/scope.ts';
-import type { Remark } from '../../results/warning.ts';
+import type { Remark } from '../../results/result.ts';
 import { tickPassedProbe } from './on-nodes.ts';
 import type { Probe } from '../probe.ts';
 

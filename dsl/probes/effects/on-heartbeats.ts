@@ -13,7 +13,7 @@ import {
 import { packetFilter } from '../../scope/links.ts';
 import type { Scope } from '../../scope/scope.ts';
 import type { MessageFilter } from '../../syntax/ast.ts';
-import type { Remark } from '../../results/warning.ts';
+import type { Remark } from '../../results/result.ts';
 import { isInUse } from './on-links.ts';
 import type { Probe } from '../probe.ts';
 

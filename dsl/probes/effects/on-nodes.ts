@@ -3,7 +3,8 @@
 import { endpointNames, FUTURE_NODES, type Server, type World } from '../../../sim/index.ts';
 import { nodesOf, faultTargetsOfEach, type Scope } from '../../scope/scope.ts';
 import type { Operand } from '../../syntax/ast.ts';
-import { type Remark, substitutionRemark } from '../../results/warning.ts';
+import { substitutionRemark } from '../../results/warning.ts';
+import type { Remark } from '../../results/result.ts';
 import { neverTookEffect, type Probe } from '../probe.ts';
 
 type NodePredicate = (server: Server, world: World) => boolean;

@@ -5,7 +5,7 @@ import type { NodeId } from '../../../core/index.ts';
 import { faults, type Server, type StorageAccess, type World } from '../../../sim/index.ts';
 import { includesAllSelector, type Scope } from '../../scope/scope.ts';
 import type { Operand } from '../../syntax/ast.ts';
-import type { Remark } from '../../results/warning.ts';
+import type { Remark } from '../../results/result.ts';
 import { partialStrikeProbes, counterIncreaseProbe, faultedNodesFinder } from './on-nodes.ts';
 import { neverTookEffect, type Probe } from '../probe.ts';
 

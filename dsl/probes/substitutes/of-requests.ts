@@ -5,7 +5,8 @@ import { endpointName, isSameRequest, type Server, type World } from '../../../s
 import type { ClientRequestFields } from '../../actions/requests.ts';
 import { nodesOf, numberOf, textOf, type Scope } from '../../scope/scope.ts';
 import type { Probe, ProbeEvents } from '../probe.ts';
-import { type Remark, substitutionRemark } from '../../results/warning.ts';
+import { substitutionRemark } from '../../results/warning.ts';
+import type { Remark } from '../../results/result.ts';
 import { requiredPredicates } from '../../conditions/required-predicates.ts';
 import type { Run } from '../../context/run.ts';
 

@@ -8,9 +8,10 @@ import { requiredPredicates } from '../../conditions/required-predicates.ts';
 import type { Run } from '../../context/run.ts';
 import { nodesOf, type Scope, ticksOf } from '../../scope/scope.ts';
 import type { Operand } from '../../syntax/ast.ts';
-import type { TestCase } from '../../parser/test-grouper.ts';
+import type { TestCase } from '../../syntax/test-case.ts';
 import type { Probe } from '../probe.ts';
-import { type Remark, substitutionRemark } from '../../results/warning.ts';
+import { substitutionRemark } from '../../results/warning.ts';
+import type { Remark } from '../../results/result.ts';
 
 /** Warns if the host blocks the start of a selected node, which is due now or after `delay`. */
 export function blockedStartProbes(

@@ -1,22 +1,21 @@
 // A strict run: a test that has passed runs again without each of its lines, and every warning is a failure.
 
 import { predicatesOf } from '../../conditions/condition.ts';
-import type { StatementContext } from '../../context/frames.ts';
-import type { TestResult } from '../../results/result.ts';
+import type { StatementContext } from '../../syntax/statement-context.ts';
+import type { TestResult, Warning } from '../../results/result.ts';
 import type { Runner } from '../runner.ts';
 import type { Scope } from '../../scope/scope.ts';
 import { explores } from '../../needs/shows.ts';
 import { type PausableTask, slicesOf } from '../../run/slices.ts';
 import type { Action, Statement } from '../../syntax/ast.ts';
 import { reachableStatements } from '../../syntax/each-statement.ts';
-import type { TestCase } from '../../parser/test-grouper.ts';
+import type { TestCase } from '../../syntax/test-case.ts';
 import { pathText } from '../../syntax/values.ts';
 import { BehaviourDigest, CHECKPOINT_TICKS } from './behaviour.ts';
 import { whyConstant } from '../../conditions/certain.ts';
 import {
   ambiguityWarning,
   cannotFail,
-  type Warning,
   warningAt,
   hasKeepComment,
   noEffect,

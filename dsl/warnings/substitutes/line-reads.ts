@@ -2,10 +2,9 @@
 
 import { nodeProperty } from '../../words/properties.ts';
 import { isMarkedPath, isClusterWidePath } from '../../conditions/readings.ts';
-import { syntaxNodesOf } from '../../needs/reports-needed.ts';
 import type { Action, Condition, Operand, Path, Predicate, ShowTarget } from '../../syntax/ast.ts';
-import { reachableStatements } from '../../syntax/each-statement.ts';
-import type { TestCase } from '../../parser/test-grouper.ts';
+import { reachableStatements, syntaxNodesOf } from '../../syntax/each-statement.ts';
+import type { TestCase } from '../../syntax/test-case.ts';
 import {
   correctedCommitNote,
   unreportedCommitNote,

@@ -4,10 +4,11 @@ import type { Refusal } from '../../../core/client/index.ts';
 import { NOBODY } from '../../../core/index.ts';
 import { sanitizedLine, originOfRefusal } from '../../../sim/index.ts';
 import { namedNodes } from '../../scope/members.ts';
-import type { StatementContext } from '../../context/frames.ts';
+import type { StatementContext } from '../../syntax/statement-context.ts';
 import type { Scope } from '../../scope/scope.ts';
 import type { Action } from '../../syntax/ast.ts';
-import { type Remark, substitutionRemark } from '../../results/warning.ts';
+import { substitutionRemark } from '../../results/warning.ts';
+import type { Remark } from '../../results/result.ts';
 
 /** Errors that only pass on the library's status or its own rejection, and so need no note. */
 const ERRORS_FROM_LIBRARY: readonly string[] = ['not-leader', 'refused'];

@@ -4,14 +4,13 @@
 import type { Ended } from '../../../core/client/index.ts';
 import { holds } from '../../conditions/evaluate.ts';
 import { namedNodes } from '../../scope/members.ts';
-import type { StatementContext } from '../../context/frames.ts';
-import type { Problem } from '../../results/result.ts';
+import type { StatementContext } from '../../syntax/statement-context.ts';
+import type { Problem, Remark } from '../../results/result.ts';
 import type { RunState } from '../../context/run.ts';
 import type { Scope } from '../../scope/scope.ts';
 import type { Action, Operand, Statement } from '../../syntax/ast.ts';
 import { traitsOf } from '../../kinds/traits.ts';
-import type { StatementRemark } from '../fault-watch.ts';
-import { hasKeepComment, type Remark } from '../../results/warning.ts';
+import { hasKeepComment, type StatementRemark } from '../../results/warning.ts';
 import { type NodeValueRead, readsOf } from './line-reads.ts';
 import {
   ignoredOperationRemark,

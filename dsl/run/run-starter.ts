@@ -1,0 +1,18 @@
+// What a search needs of the runner, which stands above it: a way to start runs and to meter them.
+
+import type { FindingPattern } from '../../sim/index.ts';
+import type { TestCase } from '../syntax/test-case.ts';
+import type { RunOptions } from '../context/run-options.ts';
+import { TestRun } from './test-run.ts';
+
+type Build = { readonly TestRun: typeof TestRun };
+
+/** The options of all runs, and what only the runner needs. */
+export interface RunnerSetup extends RunOptions {
+  /** The known bugs that apply to a test, or else to a random run. Asked as each run starts. `known` wins over it. */
+  readonly knownFor?: ((test?: TestCase) => readonly FindingPattern[]) | undefined;
+  /** The build of the simulator that makes the runs, such as one with a planted bug. Default: this one. */
+  readonly build?: Build | undefined;
+  /** With a planted bug: a build without that bug, with which the search for a cause compares. */
+  readonly unplanted?: Build | undefined;
+}
