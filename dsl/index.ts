@@ -17,16 +17,15 @@ export {
 export { implementationOf } from './needs/host.ts';
 export type {
   Action,
-  Amount,
   ClientAction,
   ClusterAction,
-  Condition,
-  Link,
-  MessageFilter,
   Operand,
   Path,
   Statement,
 } from './syntax/ast.ts';
+export type { Condition } from './conditions/condition.ts';
+export type { MessageFilter } from './syntax/filter.ts';
+export type { Link, Amount } from './syntax/values.ts';
 export { withFormerReadings } from './migrations/ambiguous-lines.ts';
 export { repairOldFailureFile } from './migrations/failure-files.ts';
 export { isAmbiguity } from './parser/ambiguity.ts';

@@ -13,7 +13,8 @@ import {
   type World,
   WORLD,
 } from '../../sim/index.ts';
-import type { Link, Operand } from '../syntax/ast.ts';
+import type { Operand } from '../syntax/ast.ts';
+import type { Link } from '../syntax/values.ts';
 import { coveredLinks } from '../scope/links.ts';
 import { faultTargetsOfEach, type Scope } from '../scope/scope.ts';
 import type { UndoRecord } from '../context/undo-record.ts';

@@ -16,7 +16,8 @@ import { holds, snapshotEventCounts, describeObservedValues } from '../condition
 import { evidenceOfAssertion } from '../conditions/evidence.ts';
 import { pitfallHints } from '../conditions/pitfalls.ts';
 import { describeUnexpectedValues, explainCondition, whyUnanswered } from '../conditions/why.ts';
-import type { Condition, Operand } from '../syntax/ast.ts';
+import type { Operand } from '../syntax/ast.ts';
+import type { Condition } from '../conditions/condition.ts';
 import { ANSWER_WAIT_TICKS, DEFAULT_WAIT_TICKS } from '../syntax/limits.ts';
 import { forwardingOf } from '../results/legal-refusals.ts';
 import { errorOf } from './pending.ts';

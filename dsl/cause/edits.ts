@@ -4,7 +4,7 @@
 // can take a node, a variable or a second statement with it. So a report names only confirmed edits.
 
 import type { BlamedLine, Edit, Failure, TestResult } from '../results/result.ts';
-import type { Runner } from '../runner/runner.ts';
+import type { RunStarter } from '../run/run-starter.ts';
 import { parseFile } from '../parser/parse-file.ts';
 import { printStatements } from '../kinds/printer.ts';
 import type { TestCase } from '../syntax/test-case.ts';
@@ -26,11 +26,11 @@ export interface ConfirmedRemoval extends PreventingRemoval {
 /** Edits the text of one failed test, and runs it. */
 export class TestEditor {
   private readonly test: TestCase;
-  private readonly runner: Runner;
+  private readonly runner: RunStarter;
   private readonly trials: RemovalTrials;
   private readonly budget: RerunBudget;
 
-  constructor(test: TestCase, runner: Runner, trials: RemovalTrials, budget: RerunBudget) {
+  constructor(test: TestCase, runner: RunStarter, trials: RemovalTrials, budget: RerunBudget) {
     this.test = test;
     this.runner = runner;
     this.trials = trials;

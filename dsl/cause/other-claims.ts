@@ -2,12 +2,12 @@
 
 import { askText, commandText } from '../../sim/index.ts';
 import { comparedConfigurations } from '../conditions/agreement.ts';
-import { predicatesOf } from '../conditions/condition.ts';
+import { predicatesOf, type Condition, type Predicate } from '../conditions/condition.ts';
 import { holds, isUnknown } from '../conditions/evaluate.ts';
 import { propertyText, propertyValueText, readPath } from '../conditions/readings.ts';
 import type { StatementContext } from '../syntax/statement-context.ts';
 import { nodesOf, type Scope, textOf } from '../scope/scope.ts';
-import type { Condition, Operand, Predicate } from '../syntax/ast.ts';
+import type { Operand } from '../syntax/ast.ts';
 import { operandText } from '../syntax/operands.ts';
 import { printStatements } from '../kinds/printer.ts';
 import { isWatch, wantedValuesOf } from '../untested/assertions.ts';

@@ -5,7 +5,7 @@ import { divergenceOf, obstacleOf, stepsTo, type TraceEvent } from '../../sim/in
 import { endingText, TRACED_TICKS_MAX } from '../run/attempt.ts';
 import { uncheckedAsUnsupported } from '../needs/requirements.ts';
 import type { BlamedLine, Cause, Failure, TestResult } from '../results/result.ts';
-import type { Runner } from '../runner/runner.ts';
+import type { RunStarter } from '../run/run-starter.ts';
 import { explores } from '../needs/shows.ts';
 import type { TestRun } from '../run/test-run.ts';
 import type { Statement } from '../syntax/ast.ts';
@@ -56,7 +56,7 @@ export interface CauseBudget {
 export function* findCause(
   test: TestCase,
   result: TestResult,
-  runner: Runner,
+  runner: RunStarter,
   limits: CauseBudget,
 ): ProgressTask<TestResult> {
   const { failure: first, verdict } = result;
@@ -124,7 +124,7 @@ export function* findCause(
 
 class CauseSearch {
   private readonly test: TestCase;
-  private readonly runner: Runner;
+  private readonly runner: RunStarter;
   private readonly failure: Failure;
   private readonly trials: RemovalTrials;
   private readonly editor: TestEditor;
@@ -137,7 +137,7 @@ class CauseSearch {
 
   constructor(
     test: TestCase,
-    runner: Runner,
+    runner: RunStarter,
     failure: Failure,
     original: TestRun,
     budget: RerunBudget,

@@ -2,7 +2,7 @@
 
 import type { Failure, TestResult } from '../results/result.ts';
 import type { RunOptions } from '../context/run-options.ts';
-import type { Runner } from '../runner/runner.ts';
+import type { RunStarter } from '../run/run-starter.ts';
 import { clusterSetup, setupProblems } from '../scope/setup.ts';
 import { SLICE_TICKS } from '../run/slices.ts';
 import type { TestRun } from '../run/test-run.ts';
@@ -20,14 +20,14 @@ const SKIPPED_DEPENDENTS_MAX = 8;
  * livelock takes none. A statement counts as a tick, and a tick counts once for every five nodes.
  */
 export class RerunBudget {
-  private readonly runner: Runner;
+  private readonly runner: RunStarter;
   private readonly ticks: number;
   readonly work: number;
   runs = 0;
   private spent = 0;
   private worked = 0;
 
-  constructor(runner: Runner, ticks: number, work = Infinity) {
+  constructor(runner: RunStarter, ticks: number, work = Infinity) {
     this.runner = runner;
     this.ticks = ticks;
     this.work = work;
@@ -74,11 +74,11 @@ export class RemovalTrials {
   readonly failedStatement: Suspect | undefined;
   readonly budget: RerunBudget;
   private readonly test: TestCase;
-  private readonly runner: Runner;
+  private readonly runner: RunStarter;
   private readonly failure: Failure;
   private readonly cache = new Map<string, PreventingRemoval | null>();
 
-  constructor(test: TestCase, runner: Runner, failure: Failure, budget: RerunBudget) {
+  constructor(test: TestCase, runner: RunStarter, failure: Failure, budget: RerunBudget) {
     this.test = test;
     this.runner = runner;
     this.failure = failure;

@@ -2,11 +2,11 @@
 // invariant does. The result must follow from the condition's form, or from predicates that the test can never
 // change.
 
-import { predicatesOf } from './condition.ts';
+import { predicatesOf, type Condition, type Predicate } from './condition.ts';
 import { satisfiesCountBound } from './count.ts';
 import { comparisonHolds, isClusterWidePath, kindOf, propertyText } from './readings.ts';
 import { numberOf, type Scope } from '../scope/scope.ts';
-import type { Condition, Path, Predicate } from '../syntax/ast.ts';
+import type { Path } from '../syntax/ast.ts';
 import { operandText, withVariablesResolved } from '../syntax/operands.ts';
 import { nodeIndex } from '../words/vocabulary.ts';
 

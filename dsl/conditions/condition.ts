@@ -1,7 +1,6 @@
 // The syntax of conditions: predicates joined by `and`, `or`, `not` and parentheses. Parentheses are the
 // grammar's only recursion, and their depth is limited before parsing.
 
-import type { Condition, Predicate } from '../syntax/ast.ts';
 import {
   withValidation,
   choice,
@@ -12,6 +11,7 @@ import {
   phrase,
   sequence,
   asSharedRule,
+  type ValueOf,
 } from '../syntax/parts.ts';
 import { compare } from './compare.ts';
 import { bounded, count, numbered } from './count.ts';
@@ -26,6 +26,15 @@ import { client } from './client.ts';
 import { hears } from './hears.ts';
 import { link, namedLink } from './link.ts';
 import { among, member } from './member.ts';
+import type { Span } from '../syntax/diagnostics.ts';
+
+export type Condition =
+  | { readonly kind: 'and' | 'or'; readonly terms: readonly Condition[]; readonly span: Span }
+  | { readonly kind: 'not'; readonly term: Condition; readonly span: Span }
+  | Predicate;
+
+/** A condition without `and`, `or` and `not`. */
+export type Predicate = ValueOf<typeof predicates> & { readonly span: Span };
 
 const kinds = {
   count,

@@ -4,7 +4,7 @@ import type { World } from '../../sim/index.ts';
 import { holds } from './evaluate.ts';
 import { eventCounts, type EventTallies } from './event.ts';
 import type { EventCountBaseline } from './predicate-kind.ts';
-import type { Condition } from '../syntax/ast.ts';
+import type { Condition } from './condition.ts';
 import { EVENTS } from '../words/vocabulary.ts';
 import type { Scope } from '../scope/scope.ts';
 

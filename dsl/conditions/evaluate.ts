@@ -3,12 +3,12 @@
 import { NODES_MAX } from '../../sim/index.ts';
 import type { World } from '../../sim/index.ts';
 import type { Scope } from '../scope/scope.ts';
-import type { Condition, Operand, Predicate } from '../syntax/ast.ts';
+import type { Operand } from '../syntax/ast.ts';
 import { withVariablesResolved } from '../syntax/operands.ts';
 import type { Variables } from '../syntax/test-case.ts';
 import { nodeIndex } from '../words/vocabulary.ts';
 import { answerCounts, ANSWERS } from './client.ts';
-import { predicateKind, predicatesOf } from './condition.ts';
+import { predicateKind, predicatesOf, type Condition, type Predicate } from './condition.ts';
 import { eventCounts } from './event.ts';
 import { nodeProperty } from '../words/properties.ts';
 import { comparisonHolds, propertyGetterOf, literalValues } from './readings.ts';

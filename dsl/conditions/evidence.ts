@@ -5,7 +5,8 @@
 
 import { EVIDENCE_KINDS, type EvidenceKind } from '../../sim/index.ts';
 import { nodesOf, type Scope } from '../scope/scope.ts';
-import type { Condition, Operand, Path, Predicate } from '../syntax/ast.ts';
+import type { Operand, Path } from '../syntax/ast.ts';
+import type { Condition, Predicate } from './condition.ts';
 import { operandText, withVariablesResolved } from '../syntax/operands.ts';
 import { holds } from './evaluate.ts';
 import type { EventCountBaseline } from './predicate-kind.ts';

@@ -1,7 +1,7 @@
 // Where a predicate is not simply asked of each node that its group has now.
 
 import { absentRoleOf, type Scope } from '../scope/scope.ts';
-import type { Predicate } from '../syntax/ast.ts';
+import type { Predicate } from './condition.ts';
 import { operandText, withVariablesResolved } from '../syntax/operands.ts';
 import { comparesEachNodeWithItself } from './pairs.ts';
 import { propertyText } from './readings.ts';

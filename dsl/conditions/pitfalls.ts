@@ -2,10 +2,9 @@
 
 import { countsAsMember } from '../scope/roles.ts';
 import { nodesOf, type Scope } from '../scope/scope.ts';
-import type { Condition, Predicate } from '../syntax/ast.ts';
 import { operandText, withVariablesResolved } from '../syntax/operands.ts';
 import { pathText } from '../syntax/values.ts';
-import { predicatesOf } from './condition.ts';
+import { predicatesOf, type Condition, type Predicate } from './condition.ts';
 import { holds } from './evaluate.ts';
 import { comparesWithItself } from './self-comparison.ts';
 import { namesOf } from '../scope/node-names.ts';

@@ -1,6 +1,6 @@
 // Collects what a test explicitly expects, so that an expected outcome gets no warning.
 
-import type { Condition, Predicate } from '../syntax/ast.ts';
+import type { Condition, Predicate } from './condition.ts';
 import { reachableStatements } from '../syntax/each-statement.ts';
 import type { TestCase } from '../syntax/test-case.ts';
 

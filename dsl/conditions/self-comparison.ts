@@ -1,7 +1,8 @@
 // Recognises a predicate that compares a value with itself, such as `0.term is 0.term`.
 
 import type { Scope } from '../scope/scope.ts';
-import type { Operand, Predicate } from '../syntax/ast.ts';
+import type { Operand } from '../syntax/ast.ts';
+import type { Predicate } from './condition.ts';
 import { operandText, withVariablesResolved } from '../syntax/operands.ts';
 import { nodeIndex } from '../words/vocabulary.ts';
 import { propertyText } from './readings.ts';

@@ -11,8 +11,7 @@ import {
   type World,
 } from '../../sim/index.ts';
 import type { Scope } from '../scope/scope.ts';
-import type { Condition, Predicate } from '../syntax/ast.ts';
-import { predicateKind } from './condition.ts';
+import { predicateKind, type Condition, type Predicate } from './condition.ts';
 import { holds, isUnknown } from './evaluate.ts';
 import type { EventCountBaseline, PredicateExplanation } from './predicate-kind.ts';
 

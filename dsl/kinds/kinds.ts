@@ -4,14 +4,17 @@ import { formsForHelp } from '../syntax/forms.ts';
 import type { SyntaxLeaf } from '../syntax/parts.ts';
 import type { Family, StatementKind } from '../statements/statement-kind.ts';
 import { STATEMENT_FAMILIES } from '../statements/statement-kind.ts';
+import type { Action } from '../syntax/ast.ts';
 import * as all from '../statements/index.ts';
 
 type FieldsOf<K> = K extends StatementKind<infer T> ? T : never;
 
-/** The parsed fields of a statement. `kind` is the statement's export name in `index.ts`. */
-export type Action = {
-  readonly [K in keyof typeof all]: { readonly kind: K } & FieldsOf<(typeof all)[K]>;
-}[keyof typeof all];
+type DeclaredFields = { readonly [K in keyof typeof all]: FieldsOf<(typeof all)[K]> };
+
+declare module '../syntax/ast.ts' {
+  // eslint-disable-next-line @typescript-eslint/no-empty-object-type
+  interface FieldsByKind extends DeclaredFields {}
+}
 
 /** Every kind of statement by its name. */
 export const statementKinds: ReadonlyMap<string, StatementKind<unknown>> = new Map(

@@ -5,7 +5,8 @@
 import type { Capability } from '../../sim/index.ts';
 import { nodeProperty } from '../words/properties.ts';
 import { statementKinds, leavesOf } from '../kinds/kinds.ts';
-import type { Action, Statement, Predicate } from '../syntax/ast.ts';
+import type { Action, Statement } from '../syntax/ast.ts';
+import type { Predicate } from '../conditions/condition.ts';
 
 type Comparison = Extract<Predicate, { kind: 'compare' }>;
 

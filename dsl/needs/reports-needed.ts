@@ -3,7 +3,9 @@
 
 import type { AdapterReport } from '../../sim/index.ts';
 import { nodeProperty } from '../words/properties.ts';
-import type { Action, MessageFilter, Operand, Path, Predicate } from '../syntax/ast.ts';
+import type { Action, Operand, Path } from '../syntax/ast.ts';
+import type { Predicate } from '../conditions/condition.ts';
+import type { MessageFilter } from '../syntax/filter.ts';
 import { traitsOf } from '../kinds/traits.ts';
 import { syntaxNodesOf } from '../syntax/each-statement.ts';
 

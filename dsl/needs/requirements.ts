@@ -23,7 +23,8 @@ import {
 } from '../../sim/index.ts';
 import { nodeProperty } from '../words/properties.ts';
 import { statementKinds, leavesOf } from '../kinds/kinds.ts';
-import type { Action, Predicate, Statement } from '../syntax/ast.ts';
+import type { Action, Statement } from '../syntax/ast.ts';
+import type { Predicate } from '../conditions/condition.ts';
 import type { Span } from '../syntax/diagnostics.ts';
 import { reachableStatements } from '../syntax/each-statement.ts';
 import { operandText } from '../syntax/operands.ts';

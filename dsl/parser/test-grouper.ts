@@ -27,7 +27,7 @@ import {
 } from './between-tests.ts';
 import { AMBIGUOUS_LINE_CODE } from '../syntax/operand-checker.ts';
 import type { Variables, TestTemplate, TestCase, Loop } from '../syntax/test-case.ts';
-import { TestHeader } from '../syntax/test-header.ts';
+import { TestHeader, type TestsInProgress } from '../syntax/test-header.ts';
 
 /** A test whose statements are still being read. */
 interface OpenTest extends TestTemplate {
@@ -43,13 +43,12 @@ interface OpenTest extends TestTemplate {
  * Header lines collect in `header` until a `cluster of` turns them into the `open` test. That test joins
  * `templates` only when the next one begins or the file ends, so its number is always `templates.length`.
  */
-export class TestGrouper {
+export class TestGrouper implements TestsInProgress {
   readonly templates: TestTemplate[] = [];
   readonly definitions = new DefinitionTable();
   readonly source: ParsedSource;
   readonly accept: ReportDiagnostic;
   header = new TestHeader();
-  /** The last `edition` line so far. */
   edition: EditionName | undefined;
   private readonly defaultEdition: EditionName | undefined;
   private open: OpenTest | null = null;
@@ -88,7 +87,6 @@ export class TestGrouper {
     this.closeTest();
   }
 
-  /** Records a header line. Reports an error and returns false if the test already has such a line. */
   isFirst(word: string, span: Span): boolean {
     const earlier = this.header.lines.get(word);
     if (earlier === undefined) this.header.lines.set(word, span);
@@ -99,7 +97,6 @@ export class TestGrouper {
     return earlier === undefined;
   }
 
-  /** Starts a new test at `cluster of`, with the header lines collected so far. */
   begin(cluster: ClusterAction, span: Span): void {
     this.closeTest();
     const { name, seed, loops, convergence, expectedViolation, needs, lines } = this.header;

@@ -7,9 +7,9 @@ import {
   PROPERTIES,
   grouped,
 } from '../../sim/index.ts';
-import { predicatesOf } from '../conditions/condition.ts';
+import { predicatesOf, type Predicate } from '../conditions/condition.ts';
 import { isMarkedPath } from '../conditions/readings.ts';
-import type { Action, Definition, Operand, Statement, Predicate } from '../syntax/ast.ts';
+import type { Action, Definition, Operand, Statement } from '../syntax/ast.ts';
 import { isReserved, statementKinds } from '../kinds/kinds.ts';
 import { nodeIndex } from '../words/vocabulary.ts';
 import { type PossibleVariableValues, OperandChecker } from '../syntax/operand-checker.ts';

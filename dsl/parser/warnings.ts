@@ -1,7 +1,7 @@
 // Warns of conditions such as `0 has crashed`, which parse as "the log of n0 has the command `crashed`".
 
-import { predicatesOf } from '../conditions/condition.ts';
-import type { Action, Operand, Statement, Predicate } from '../syntax/ast.ts';
+import { predicatesOf, type Predicate } from '../conditions/condition.ts';
+import type { Action, Operand, Statement } from '../syntax/ast.ts';
 import { type ReportDiagnostic, nearest } from '../syntax/diagnostics.ts';
 import { operandText, quoted, valueText } from '../syntax/operands.ts';
 import { printStatements } from '../kinds/printer.ts';

@@ -11,7 +11,8 @@ import {
   unfinishedRequests,
 } from '../../sim/index.ts';
 import type { Warnings } from '../warnings/warnings.ts';
-import type { Statement, Predicate } from '../syntax/ast.ts';
+import type { Statement } from '../syntax/ast.ts';
+import type { Predicate } from '../conditions/condition.ts';
 import { textAt } from '../syntax/diagnostics.ts';
 import { CLIENTS_MAX } from '../syntax/operand-checker.ts';
 import { namesError } from '../words/vocabulary.ts';

@@ -53,7 +53,7 @@ import type {
   Unreached,
   Verdict,
 } from '../results/result.ts';
-import type { RunState } from '../context/run.ts';
+import type { RunState, RunOutcome } from '../context/run.ts';
 import { goldenShows } from '../needs/shows.ts';
 import {
   consequenceOfFailedLine,
@@ -98,7 +98,7 @@ interface RequestListNode {
  * internal error replaces it. A failure also sets `hasEnded`, with one exception: after golden lines differ,
  * the run continues, so that `--update` gets the output of every `show`.
  */
-export class Outcome {
+export class Outcome implements RunOutcome {
   /** Whether the run is over, so that no further statement executes. */
   hasEnded = false;
   /**
@@ -149,7 +149,6 @@ export class Outcome {
     return this.output;
   }
 
-  /** The source text of a span. */
   textOf(span: Span, { file }: Pick<StatementContext, 'file'>): string {
     return textAt(this.state.test.sources.get(file) ?? '', span);
   }
@@ -388,7 +387,6 @@ export class Outcome {
     });
   }
 
-  /** Remembers the statement that has just made a request. */
   noteRequest(
     client: number,
     place: StatementContext,

@@ -6,9 +6,11 @@ import { parseStatement } from '../parser/parse-file.ts';
 import type { StatementContext } from '../syntax/statement-context.ts';
 import type { Problem } from '../results/result.ts';
 import type { Run, Wait } from '../context/run.ts';
+import type { Outcome } from './outcome.ts';
 
 /** What is the same for all statements of a run. */
-export interface SharedRunParts extends Pick<Run, 'state' | 'outcome' | 'watcher'> {
+export interface SharedRunParts extends Pick<Run, 'state' | 'watcher'> {
+  readonly outcome: Outcome;
   trial(place: StatementContext): ExplorableTest;
   wait(what: Wait, place: StatementContext): void;
   perform(statement: Statement, place: StatementContext): number | Problem | undefined;
@@ -19,7 +21,7 @@ export class StatementRun implements Run {
   readonly variables: Run['variables'];
   readonly place: StatementContext;
   readonly state: Run['state'];
-  readonly outcome: Run['outcome'];
+  readonly outcome: Outcome;
   readonly watcher: Run['watcher'];
   private readonly parts: SharedRunParts;
 

@@ -3,7 +3,8 @@
 import type { FindingPattern } from '../../sim/index.ts';
 import type { TestCase } from '../syntax/test-case.ts';
 import type { RunOptions } from '../context/run-options.ts';
-import { TestRun } from './test-run.ts';
+import type { TestRun } from './test-run.ts';
+import type { Meter } from './meter.ts';
 
 type Build = { readonly TestRun: typeof TestRun };
 
@@ -15,4 +16,14 @@ export interface RunnerSetup extends RunOptions {
   readonly build?: Build | undefined;
   /** With a planted bug: a build without that bug, with which the search for a cause compares. */
   readonly unplanted?: Build | undefined;
+}
+
+export interface RunStarter {
+  readonly setup: RunnerSetup;
+  /** A runner that differs in `changes`. An option that is undefined there is turned off. */
+  with(changes: RunnerSetup): RunStarter;
+  /** Starts a run, which the caller advances. `options` win over the runner's, even if they are undefined. */
+  start(test: TestCase, options?: RunOptions): TestRun;
+  /** Counts the work of a run from now on, and aborts the run if that exceeds `most`. */
+  meter(run: TestRun, most: number): Meter;
 }

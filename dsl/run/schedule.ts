@@ -6,7 +6,7 @@ import { printStatements } from '../kinds/printer.ts';
 import type { UndoRecord } from '../context/undo-record.ts';
 import type { StatementContext } from '../syntax/statement-context.ts';
 import { withValues } from '../parser/with-values.ts';
-import type { Run, RunState } from '../context/run.ts';
+import type { Run, RunState, RunSchedule, TickTrigger } from '../context/run.ts';
 import { ticksOf } from '../scope/scope.ts';
 
 /** The undo record of a fault with `for N`, which is due `ticks` ticks after the fault began. */
@@ -16,18 +16,12 @@ interface ScheduledUndo extends UndoRecord {
   readonly ticks: number;
 }
 
-/** A statement that waits for a tick. */
-interface ScheduledStatement {
-  readonly place: StatementContext;
-  readonly statement: Statement;
-  readonly tick: number;
-  /** Ticks until it runs again; absent if it runs once. */
-  readonly period?: number;
+interface ScheduledStatement extends TickTrigger {
   readonly hasRun?: boolean;
 }
 
 /** The timed faults and statements of one run. */
-export class Schedule {
+export class Schedule implements RunSchedule {
   private readonly state: RunState;
   /**
    * The active timed faults on each piece of state, oldest first. No list is empty, and its last fault is the
@@ -58,18 +52,13 @@ export class Schedule {
     copy.nodeCount = this.nodeCount;
   }
 
-  /** Lets a statement wait for a later tick. */
-  add(timer: ScheduledStatement): void {
+  add(timer: TickTrigger): void {
     this.timers = [
       ...this.timers,
       { ...timer, place: this.state.frames.pin(this.state.test.file, timer.place) },
     ];
   }
 
-  /**
-   * Call before a statement changes the world. With a duration, schedules the undo. Without one, the change is
-   * permanent, and cancels any pending undo of the same state.
-   */
   note(changes: () => readonly UndoRecord[], duration: Operand | null, run: Run): void {
     if (duration === null) {
       if (this.changes.size === 0) return;

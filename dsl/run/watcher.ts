@@ -13,17 +13,18 @@ import { evidenceOfAssertion } from '../conditions/evidence.ts';
 import { alwaysHints } from '../conditions/pitfalls.ts';
 import type { EventCountBaseline } from '../conditions/predicate-kind.ts';
 import { describeUnexpectedValues, explainCondition } from '../conditions/why.ts';
-import type { Condition, Statement } from '../syntax/ast.ts';
+import type { Statement } from '../syntax/ast.ts';
+import type { Condition } from '../conditions/condition.ts';
 import { AimedEvents } from './aimed-events.ts';
 import type { StatementContext } from '../syntax/statement-context.ts';
 import type { Outcome } from './outcome.ts';
 import type { Invariant } from '../context/run-options.ts';
-import type { RunState, AtEventTrigger } from '../context/run.ts';
+import type { RunState, AtEventTrigger, RunWatcher, WatchKind } from '../context/run.ts';
 import { isLastingFault, Schedule } from './schedule.ts';
 
 /** A condition that is checked after every event. */
 interface WatchedCondition {
-  readonly kind: 'always' | 'never' | 'when' | 'whenever';
+  readonly kind: WatchKind;
   readonly place: StatementContext;
   readonly condition: Condition;
   readonly marks: EventCountBaseline;
@@ -39,7 +40,7 @@ interface WatchedCondition {
  * The watched conditions, `at event` statements and custom invariants of one run. Whatever adds or removes one
  * must call `attach`, because the world has only the hooks that are needed at the moment.
  */
-export class Watcher {
+export class Watcher implements RunWatcher {
   readonly schedule: Schedule;
   private readonly state: RunState;
   private readonly outcome: Outcome;
@@ -70,12 +71,10 @@ export class Watcher {
     this.schedule = new Schedule(state);
   }
 
-  /** Whether anything is checked after every event. */
   get hasConditions(): boolean {
     return this.watches.length + this.invariants.length > 0 || this.aimed !== null;
   }
 
-  /** Whether an event may start a statement. */
   get hasRules(): boolean {
     return (
       this.eventTriggers.length > 0 || this.watches.some(({ kind }) => kind.startsWith('when'))
@@ -106,8 +105,7 @@ export class Watcher {
     this.attach();
   }
 
-  /** Checks a condition after every event from now on. */
-  watch(kind: WatchedCondition['kind'], condition: Condition, place: StatementContext): void {
+  watch(kind: WatchKind, condition: Condition, place: StatementContext): void {
     const marks = snapshotEventCounts(condition, this.state.world);
     const pinned = this.state.frames.pin(this.state.test.file, place);
     this.watches = [...this.watches, this.createWatch(kind, condition, pinned, marks)];
@@ -120,7 +118,7 @@ export class Watcher {
   }
 
   private createWatch(
-    kind: WatchedCondition['kind'],
+    kind: WatchKind,
     condition: Condition,
     place: StatementContext,
     marks: EventCountBaseline,
@@ -148,7 +146,6 @@ export class Watcher {
     this.attach();
   }
 
-  /** Forgets timed faults, and ends each `every` and `whenever` that injects a fault. */
   clearFaults(): void {
     this.schedule.clearFaults();
     this.watches = this.watches.filter(({ place }) => {

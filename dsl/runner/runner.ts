@@ -12,22 +12,20 @@ import type { TestResult, UntestedLine } from '../results/result.ts';
 import type { RunOptions } from '../context/run-options.ts';
 import { ended, finished, type PausableTask } from '../run/slices.ts';
 import { TestRun } from '../run/test-run.ts';
-import type { RunnerSetup } from '../run/run-starter.ts';
+import type { RunnerSetup, RunStarter } from '../run/run-starter.ts';
 
-export class Runner {
+export class Runner implements RunStarter {
   readonly setup: RunnerSetup;
 
   constructor(setup: RunnerSetup = {}) {
     this.setup = setup;
   }
 
-  /** A runner that differs in `changes`. An option that is undefined there is turned off. */
   with(changes: RunnerSetup): this {
     const Same = this.constructor as new (setup: RunnerSetup) => this;
     return new Same({ ...this.setup, ...changes });
   }
 
-  /** Starts a run, which the caller advances. `options` win over the runner's, even if they are undefined. */
   start(test: TestCase, options: RunOptions = {}): TestRun {
     return new (this.setup.build?.TestRun ?? TestRun)(test, this.optionsFor(test, options));
   }
@@ -37,7 +35,6 @@ export class Runner {
     return new Attempt((each) => this.start(test, each), this.optionsFor(test, options));
   }
 
-  /** Counts the work of a run from now on, and aborts the run if that exceeds `most`. */
   meter(run: TestRun, most: number): Meter {
     return Meter.of(run.scope.world, most);
   }

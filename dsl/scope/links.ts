@@ -9,7 +9,7 @@ import {
   directionsOf,
   type Link as Direction,
 } from '../../sim/index.ts';
-import type { Amount, Link, MessageFilter } from '../syntax/ast.ts';
+import type { Link, Amount } from '../syntax/values.ts';
 import { noMatchProblem } from './each-node.ts';
 import type { Problem } from '../results/result.ts';
 import {
@@ -20,7 +20,7 @@ import {
   type Scope,
   endpointsOf,
 } from './scope.ts';
-import { allowedEntryCounts } from '../syntax/filter.ts';
+import { allowedEntryCounts, type MessageFilter } from '../syntax/filter.ts';
 
 /** A link between two ends, one way or both ways. */
 interface SingleLink {

@@ -1,6 +1,6 @@
 // The conditions that a session watches: they are looked at after every tick and statement, and their changes reported.
 
-import type { Condition } from '../syntax/ast.ts';
+import type { Condition } from '../conditions/condition.ts';
 import { holds, snapshotEventCounts, describeObservedValues } from '../conditions/evaluate.ts';
 import type { EventCountBaseline } from '../conditions/predicate-kind.ts';
 import type { Scope } from '../scope/scope.ts';

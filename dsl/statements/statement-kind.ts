@@ -9,9 +9,9 @@ import type { Effect, Probe } from '../probes/probe.ts';
 import type { Operand } from '../syntax/ast.ts';
 import type { Span } from '../syntax/diagnostics.ts';
 import type { OperandChecker } from '../syntax/operand-checker.ts';
-import type { TestGrouper } from '../parser/test-grouper.ts';
 import { type FieldsOf, type SyntaxItems, type SyntaxPart, sequence } from '../syntax/parts.ts';
 import type { Wordings } from '../syntax/wording.ts';
+import type { TestsInProgress } from '../syntax/test-header.ts';
 
 /** The categories of statements, in the order in which help lists them. */
 export const STATEMENT_FAMILIES = [
@@ -87,7 +87,7 @@ export interface StatementKind<T> {
   /** Whether the statement makes random draws even if it has no range or percentage. */
   readonly isRandom?: boolean;
   /** Replaces `act` for header lines such as `test` or `seed`. Runs during parsing, and never inside a block. */
-  describe?(fields: T, tests: TestGrouper, span: Span): void;
+  describe?(fields: T, tests: TestsInProgress, span: Span): void;
 }
 
 type FamilyWithFaults = 'nodes' | 'network' | 'disks and clocks' | 'snapshots' | 'random runs';

@@ -1,12 +1,7 @@
 // The syntax tree of a scenario. Every value is an `Operand`, so that a variable can stand in for it.
 // `OperandChecker` later checks that each operand has the right type.
 
-import type { predicates } from '../conditions/condition.ts';
-import type { Action } from '../kinds/kinds.ts';
 import type { Span } from './diagnostics.ts';
-import type { SyntaxPart } from './parts.ts';
-import type { filter } from './filter.ts';
-import type { amount, link } from './values.ts';
 
 /** A value as written. `text` is exact: values never change case and numbers keep their zeros. */
 export type Operand =
@@ -73,26 +68,17 @@ export interface PathOperand extends Path {
 
 export type Comparison = 'is' | 'is not' | '>' | '>=' | '<' | '<=';
 
-export type Condition =
-  | { readonly kind: 'and' | 'or'; readonly terms: readonly Condition[]; readonly span: Span }
-  | { readonly kind: 'not'; readonly term: Condition; readonly span: Span }
-  | Predicate;
+/**
+ * The parsed fields of each kind of statement, by its name. They are inferred from the declarations in
+ * `statements/`, which themselves build on this tree. So `kinds/kinds.ts` fills this interface.
+ */
+// eslint-disable-next-line @typescript-eslint/no-empty-object-type
+export interface FieldsByKind {}
 
-/** A condition without `and`, `or` and `not`. */
-export type Predicate = ValueOf<typeof predicates> & { readonly span: Span };
-
-export type { Action };
-
-type ValueOf<P> = P extends SyntaxPart<infer T> ? T : never;
-
-/** A network link as written: `0 -> 1` for one direction, or `0 <-> 1` for both. */
-export type Link = ValueOf<typeof link>;
-
-/** Selects messages by kind, sender, receiver and contents. A null field matches any message. */
-export type MessageFilter = ValueOf<typeof filter>;
-
-/** How many messages a statement affects: `next`, `next 3` or `all`. */
-export type Amount = ValueOf<typeof amount>;
+/** The parsed fields of a statement. `kind` is the statement's export name in `statements/index.ts`. */
+export type Action = {
+  readonly [K in keyof FieldsByKind]: { readonly kind: K } & FieldsByKind[K];
+}[keyof FieldsByKind];
 
 /** The argument of a `show` statement, such as `state` or `log 0`. */
 export type ShowTarget = Extract<Action, { kind: 'show' }>['shown'];

@@ -13,9 +13,9 @@ import {
   oneOf,
   optional,
   optionalList,
-  type SyntaxPart,
   sequence,
   asSharedRule,
+  type ValueOf,
 } from './parts.ts';
 import { count, linkEndOperand, name, operandPart } from './values.ts';
 import { MESSAGE_KIND_WORDS } from '../words/vocabulary.ts';
@@ -47,7 +47,7 @@ const contentClause = asSharedRule(
     (fields) => fields,
   ),
 );
-type ContentClause = typeof contentClause extends SyntaxPart<infer T> ? T : never;
+type ContentClause = ValueOf<typeof contentClause>;
 
 const contents = {
   ...asSharedRule(optionalList(list(contentClause))),
@@ -86,6 +86,9 @@ export const filter = withValidation(
   ),
   ({ message, contents }, by) => checkContents(message, contents, by),
 );
+
+/** Selects messages by kind, sender, receiver and contents. A null field matches any message. */
+export type MessageFilter = ValueOf<typeof filter>;
 
 /** The range of entry counts that a message filter allows. Undefined if the filter says nothing about entries. */
 export function allowedEntryCounts(

@@ -63,7 +63,8 @@ export interface RuleBuilder {
 
 /** A syntax declaration. A string stands for keywords, and `{ field: part }` parses a part into that field. */
 export type SyntaxItems = readonly (string | { readonly [field: string]: SyntaxPart<unknown> })[];
-type ValueOf<P> = P extends SyntaxPart<infer T> ? T : never;
+/** The type that a part parses to. */
+export type ValueOf<P> = P extends SyntaxPart<infer T> ? T : never;
 /** The type of the object that a syntax declaration parses to. */
 export type FieldsOf<S extends SyntaxItems> = [Exclude<S[number], string>] extends [never]
   ? unknown

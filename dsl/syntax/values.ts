@@ -35,6 +35,7 @@ import {
   type SyntaxPart,
   sequence,
   asSharedRule,
+  type ValueOf,
 } from './parts.ts';
 
 type GrammarRuleResults = {
@@ -125,6 +126,9 @@ export const linkEndOperand = operandPart('NODE', 'node', operandText, (one, by)
 export const link = asSharedRule(
   sequence([{ from: linkEndOperand }, { way: oneOf('->', '<->') }, { to: linkEndOperand }]),
 );
+
+/** A network link as written: `0 -> 1` for one direction, or `0 <-> 1` for both. */
+export type Link = ValueOf<typeof link>;
 export const onLink = asSharedRule(optional(after('on', link)));
 
 /** A name that must be one of `words`. `what` describes it in error messages. */
@@ -252,3 +256,6 @@ export const amount = asSharedRule(
     all: ['all'],
   }),
 );
+
+/** How many messages a statement affects: `next`, `next 3` or `all`. */
+export type Amount = ValueOf<typeof amount>;

@@ -1,9 +1,9 @@
 // The assertions that a run has passed, as far as they show what their author expected.
 
 import type { World } from '../../sim/index.ts';
-import { predicatesOf } from '../conditions/condition.ts';
+import { predicatesOf, type Condition, type Predicate } from '../conditions/condition.ts';
 import type { StatementContext } from '../syntax/statement-context.ts';
-import type { Action, Condition, Predicate } from '../syntax/ast.ts';
+import type { Action } from '../syntax/ast.ts';
 
 /** A linked list, newest first, which copies of a run share. */
 export interface PassedAssertion {

@@ -1,12 +1,12 @@
 // Finds a command, key, value or client that an assertion names, and that no request of the test has.
 
 import { askText, decodeCommand, isReadCommand, type World } from '../../sim/index.ts';
-import { predicatesOf } from '../conditions/condition.ts';
+import { predicatesOf, type Predicate } from '../conditions/condition.ts';
 import { isClusterWidePath, propertyText } from '../conditions/readings.ts';
 import type { StatementContext } from '../syntax/statement-context.ts';
 import { syntaxNodesOf } from '../syntax/each-statement.ts';
 import { numberOf, textOf } from '../scope/scope.ts';
-import type { Action, Name, Operand, Path, Predicate } from '../syntax/ast.ts';
+import type { Action, Name, Operand, Path } from '../syntax/ast.ts';
 import { nearest } from '../syntax/diagnostics.ts';
 import { operandText, withVariablesResolved } from '../syntax/operands.ts';
 import { printWith } from '../kinds/printer.ts';

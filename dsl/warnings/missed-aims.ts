@@ -2,7 +2,8 @@
 // not reached the state that it is for, so it counts as passed with a missed aim.
 
 import type { Gap, Implementation, Lack } from '../../sim/index.ts';
-import type { Action, MessageFilter } from '../syntax/ast.ts';
+import type { Action } from '../syntax/ast.ts';
+import type { MessageFilter } from '../syntax/filter.ts';
 import { reachableStatements } from '../syntax/each-statement.ts';
 import type { TestCase } from '../syntax/test-case.ts';
 import type { Warning } from '../results/result.ts';

@@ -4,14 +4,14 @@
 // notes never fail a strict run.
 
 import { askText, type Server, type World } from '../../sim/index.ts';
-import { predicatesOf } from '../conditions/condition.ts';
+import { predicatesOf, type Condition, type Predicate } from '../conditions/condition.ts';
 import { type EvaluatedCondition, holds } from '../conditions/evaluate.ts';
 import { isClusterWidePath, nodeWithMostApplied, propertyText } from '../conditions/readings.ts';
 import type { StatementContext } from '../syntax/statement-context.ts';
 import { nodesLeftOutOf, nodesMatchingWord } from '../scope/roles.ts';
 import type { RunState } from '../context/run.ts';
 import { textOf } from '../scope/scope.ts';
-import type { Condition, Predicate, Statement } from '../syntax/ast.ts';
+import type { Statement } from '../syntax/ast.ts';
 import { substitutionRemark, type StatementRemark } from '../results/warning.ts';
 import type { Remark } from '../results/result.ts';
 import { subjectsOf } from './watch-subjects.ts';

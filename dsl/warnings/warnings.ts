@@ -2,13 +2,13 @@
 // effect only if that was so every time.
 
 import { askText, type Rule, unfinishedRequests, type World } from '../../sim/index.ts';
-import { predicatesOf } from '../conditions/condition.ts';
+import { predicatesOf, type Condition } from '../conditions/condition.ts';
 import { type EvaluatedCondition, holds, snapshotEventCounts } from '../conditions/evaluate.ts';
 import type { StatementContext } from '../syntax/statement-context.ts';
 import type { Verdict, Warning, Remark } from '../results/result.ts';
-import type { Run, RunState } from '../context/run.ts';
+import type { Run, RunState, RunWarnings } from '../context/run.ts';
 import { ticksOf } from '../scope/scope.ts';
-import type { Action, Condition, Operand, Statement } from '../syntax/ast.ts';
+import type { Action, Operand, Statement } from '../syntax/ast.ts';
 import { printStatements } from '../kinds/printer.ts';
 import type { StatementKind } from '../statements/statement-kind.ts';
 import { BlindWatches } from './blind-watches.ts';
@@ -51,7 +51,7 @@ const EXPLAINING_NOTES_MAX = 3;
  * Collects the warnings of one run. Recorded runs and generated statements get none. Collecting must not
  * change the run, so that its hash is the same when it is replayed from a recording.
  */
-export class Warnings {
+export class Warnings implements RunWarnings {
   standIns: StandInNotes;
   blindWatches: BlindWatches;
   unseen: UnseenNotes;
@@ -178,7 +178,6 @@ export class Warnings {
     return () => (this.substitutes ??= new FaultWatch(world)).add(place, probes, 0);
   }
 
-  /** Call this each time that a statement has evaluated its condition. */
   evaluated(place: StatementContext, evaluated: EvaluatedCondition): void {
     this.unseen.evaluated(place, evaluated);
   }
@@ -192,7 +191,6 @@ export class Warnings {
     });
   }
 
-  /** Notes that a check could not be made. Returns false if its statement is exempt from warnings. */
   addSkipped(place: StatementContext, reason: string): boolean {
     const { isPlan, test } = this.state;
     if (isPlan || place.isGenerated === true || hasKeepComment(place, test)) return false;

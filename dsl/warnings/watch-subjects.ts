@@ -1,9 +1,9 @@
 // The roles, clients and nodes that a watched condition says something about.
 
-import { predicatesOf } from '../conditions/condition.ts';
+import { predicatesOf, type Condition, type Predicate } from '../conditions/condition.ts';
 import { itemsOf, propertyText } from '../conditions/readings.ts';
 import { numberOf, textOf } from '../scope/scope.ts';
-import type { Condition, Operand, Predicate } from '../syntax/ast.ts';
+import type { Operand } from '../syntax/ast.ts';
 import { operandText, withVariablesResolved } from '../syntax/operands.ts';
 import type { Variables } from '../syntax/test-case.ts';
 import { traitsOf } from '../kinds/traits.ts';

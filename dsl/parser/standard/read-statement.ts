@@ -2,7 +2,8 @@
 // wins. If none does, the error comes from the kind that got furthest.
 
 import { EOF, type IToken, type TokenType } from 'chevrotain';
-import { type Action, statementKinds } from '../../kinds/kinds.ts';
+import { statementKinds } from '../../kinds/kinds.ts';
+import type { Action } from '../../syntax/ast.ts';
 import { type ReportDiagnostic, IGNORE_DIAGNOSTICS } from '../../syntax/diagnostics.ts';
 import {
   type UsageForm,

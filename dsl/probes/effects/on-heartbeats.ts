@@ -12,7 +12,7 @@ import {
 } from '../../../sim/index.ts';
 import { packetFilter } from '../../scope/links.ts';
 import type { Scope } from '../../scope/scope.ts';
-import type { MessageFilter } from '../../syntax/ast.ts';
+import type { MessageFilter } from '../../syntax/filter.ts';
 import type { Remark } from '../../results/result.ts';
 import { isInUse } from './on-links.ts';
 import type { Probe } from '../probe.ts';

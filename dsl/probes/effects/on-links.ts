@@ -22,7 +22,9 @@ import {
   numberOf,
   type Scope,
 } from '../../scope/scope.ts';
-import type { Link, MessageFilter, Operand } from '../../syntax/ast.ts';
+import type { Operand } from '../../syntax/ast.ts';
+import type { MessageFilter } from '../../syntax/filter.ts';
+import type { Link } from '../../syntax/values.ts';
 import { type PacketFate, neverTookEffect, type Probe } from '../probe.ts';
 
 /**

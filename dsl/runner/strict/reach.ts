@@ -5,7 +5,7 @@ import type { Listener, Server, World } from '../../../sim/index.ts';
 import { nodeProperty } from '../../words/properties.ts';
 import { comparisonHolds, propertyText } from '../../conditions/readings.ts';
 import { numberOf, type Scope, textOf } from '../../scope/scope.ts';
-import type { Predicate } from '../../syntax/ast.ts';
+import type { Predicate } from '../../conditions/condition.ts';
 import { type ConstantTruth, selectorText } from '../../conditions/certain.ts';
 
 /** A bound is out of reach if it is more than this many times the highest value of any node. */

@@ -3,7 +3,7 @@
 import { predicatesOf } from '../../conditions/condition.ts';
 import type { StatementContext } from '../../syntax/statement-context.ts';
 import type { TestResult, Warning } from '../../results/result.ts';
-import type { Runner } from '../runner.ts';
+import type { RunStarter } from '../../run/run-starter.ts';
 import type { Scope } from '../../scope/scope.ts';
 import { explores } from '../../needs/shows.ts';
 import { type PausableTask, slicesOf } from '../../run/slices.ts';
@@ -39,7 +39,7 @@ export function* strictResult(
   test: TestCase,
   all: readonly TestCase[],
   result: TestResult,
-  runner: Runner,
+  runner: RunStarter,
 ): PausableTask<TestResult> {
   if (result.verdict !== 'passed' || test.plan || runner.setup.plan === true) return result;
   const known = result.doubts ?? [];
@@ -76,7 +76,7 @@ interface RerunVariant {
 
 class StrictReruns {
   private readonly test: TestCase;
-  private readonly runner: Runner;
+  private readonly runner: RunStarter;
   private readonly own: RerunVariant;
   private readonly others: readonly RerunVariant[];
   private readonly reach = new ReachedValues();
@@ -90,7 +90,7 @@ class StrictReruns {
   >();
   private ticks = 0;
 
-  constructor(test: TestCase, siblings: readonly TestCase[], runner: Runner) {
+  constructor(test: TestCase, siblings: readonly TestCase[], runner: RunStarter) {
     const { seed = '1' } = runner.setup;
     const seeds = Array.from(
       { length: test.seed === null ? OTHER_SEED_COUNT : 0 },

@@ -2,7 +2,8 @@
 
 import { nodeProperty } from '../../words/properties.ts';
 import { isMarkedPath, isClusterWidePath } from '../../conditions/readings.ts';
-import type { Action, Condition, Operand, Path, Predicate, ShowTarget } from '../../syntax/ast.ts';
+import type { Action, Operand, Path, ShowTarget } from '../../syntax/ast.ts';
+import type { Condition, Predicate } from '../../conditions/condition.ts';
 import { reachableStatements, syntaxNodesOf } from '../../syntax/each-statement.ts';
 import type { TestCase } from '../../syntax/test-case.ts';
 import {

@@ -4,9 +4,9 @@
 import { endpointNames } from '../../../sim/index.ts';
 import { namedNodes } from '../../scope/members.ts';
 import type { Scope } from '../../scope/scope.ts';
-import { type Action, leavesOf } from '../../kinds/kinds.ts';
-import type { Operand } from '../../syntax/ast.ts';
-import { checkOneNode } from '../../statements/building-blocks.ts';
+import { leavesOf } from '../../kinds/kinds.ts';
+import type { Operand, Action } from '../../syntax/ast.ts';
+import { checkOneNode } from '../../syntax/values.ts';
 import { operandText, withVariablesResolved } from '../../syntax/operands.ts';
 import type { Probe } from '../../probes/probe.ts';
 import { substitutionRemark } from '../../results/warning.ts';

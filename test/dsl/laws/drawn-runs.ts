@@ -6,7 +6,7 @@ import { holds } from '../../../dsl/conditions/evaluate.ts';
 import type { EventCountBaseline } from '../../../dsl/conditions/predicate-kind.ts';
 import { type RunOptions, TestRun } from '../../../dsl/index.ts';
 import type { Scope } from '../../../dsl/scope/scope.ts';
-import type { Condition } from '../../../dsl/syntax/ast.ts';
+import type { Condition } from '../../../dsl/conditions/condition.ts';
 import { startAdapter } from '../../../integrations/node/index.ts';
 import { Adapter, connectionTo } from '../../../sim/protocol/index.ts';
 import { createDesign } from '../../../tools/designs/designs.ts';

@@ -1,12 +1,16 @@
 // The first two laws of conditions. The oracle is `check`, asked in a second run of the same test.
 
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { predicateKind, predicateKinds } from '../../../dsl/conditions/condition.ts';
+import {
+  predicateKind,
+  predicateKinds,
+  type Predicate,
+} from '../../../dsl/conditions/condition.ts';
 import { snapshotEventCounts } from '../../../dsl/conditions/evaluate.ts';
 import type { EventCountBaseline } from '../../../dsl/conditions/predicate-kind.ts';
 import type { RunOptions } from '../../../dsl/index.ts';
 import type { Scope } from '../../../dsl/scope/scope.ts';
-import type { Path, Predicate } from '../../../dsl/syntax/ast.ts';
+import type { Path } from '../../../dsl/syntax/ast.ts';
 import { operandText } from '../../../dsl/syntax/operands.ts';
 import { sweep } from '../../setup/sweep.ts';
 import { type DrawnPredicate, drawPredicate, isValid } from './drawn-conditions.ts';
