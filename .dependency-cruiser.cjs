@@ -77,6 +77,9 @@ const DRIVE_THE_WORLD = ['server', 'faults', 'clients', 'liveness'];
  * folder itself come last.
  */
 const ORDER = {
+  dsl: `words syntax results scope conditions context actions probes statements kinds migrations parser needs
+    untested warnings run cause runner session editing`,
+  'dsl/parser': 'standard wordings hints review',
   fuzz: 'scenario generate shrink variants run neighbours',
   apps: 'page-data system bugs engine web cli',
   'apps/system': 'common files project workers runs adapter code page queue shards',
@@ -285,6 +288,13 @@ module.exports = {
         'Files that import each other can only be understood together. Types may point back.',
       from: {},
       to: { circular: true, viaOnly: { dependencyTypesNot: ['type-only'] } },
+    },
+    {
+      name: 'no-circles-of-types',
+      severity: 'error',
+      comment: 'In dsl/, not even types may point back.',
+      from: { path: '^dsl/' },
+      to: { circular: true },
     },
     {
       name: 'no-orphans',

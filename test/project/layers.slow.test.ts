@@ -44,6 +44,7 @@ const faults: [file: string, code: string, rule: string][] = [
   ['sim/view/past-the-door.ts', "import '../world.ts';", 'through-the-door'],
   ['sim/up.ts', "import '../dsl/index.ts';", 'arrow-sim'],
   ['dsl/up.ts', "import '../fuzz/index.ts';", 'arrow-dsl'],
+  ['dsl/self.ts', "import type { self } from './self.ts';", 'no-circles-of-types'],
   ['dsl/aside.ts', "import '../sim/view/index.ts';", 'arrow-dsl'],
   ['sim/view/aside.ts', "import '../../dsl/index.ts';", 'arrow-view'],
   ['fuzz/up.ts', "import '../apps/cli/main.ts';", 'arrow-fuzz'],
