@@ -119,10 +119,8 @@ export interface WorldSetup {
   readonly waive?: readonly string[] | undefined;
   /** @internal The user's state machine, which replaces the built-in one on all nodes. */
   readonly service?: Service;
-  /** @internal The service runs on `Host`, with its client library and its file store. */
+  /** @internal The nodes run `Host`, with its client library and its file store. */
   readonly usesHost?: boolean;
-  /** @internal All clients of `Host` choose their numbers. Only the migration of older tests sets this. */
-  readonly hasPlainClients?: boolean;
   /** @internal Draws the requests of random runs and busy clients. */
   readonly workload?: Workload;
 }

@@ -89,8 +89,8 @@ export interface RunOptions {
    * Instead of `stateMachine`: creates each node's state machine, of the type that `Host` takes.
    */
   readonly service?: StateMachineFactory | undefined;
-  /** @internal A later statement of an open run needs what `Host` lacks. */
-  readonly keepsSimulatedHost?: boolean | undefined;
+  /** @internal Which host runs the built-in Raft. Default: `Host` for a service, if it can run the test. */
+  readonly host?: 'simulated' | 'shipped' | undefined;
   /** Draws the requests that random runs and busy clients send to a custom state machine. */
   readonly workload?: Workload | undefined;
   /** Keep every statement that is carried out, for `TestRun.recording`. */

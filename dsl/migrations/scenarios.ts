@@ -71,10 +71,12 @@ export function librarySettingsOf(test: {
 }
 
 /** Before 2.0, no client asked for a session. That takes a round trip, which would shift every later line. */
-export function hostSettingsOf(test: {
-  readonly writtenIn?: EditionName | undefined;
-}): Partial<WorldSetup> {
-  return isBefore('2.0', test.writtenIn) ? { hasPlainClients: true } : {};
+export function hostSettingsOf(
+  test: { readonly writtenIn?: EditionName | undefined },
+  { ownSettings = new Map() }: Pick<WorldSetup, 'ownSettings'>,
+): Partial<WorldSetup> {
+  if (!isBefore('2.0', test.writtenIn)) return {};
+  return { ownSettings: new Map([['plainClients', 1], ...ownSettings]) };
 }
 
 function isBefore(later: EditionName, edition: EditionName | undefined): boolean {

@@ -12,14 +12,15 @@ import { missingFeaturesFor } from './requirements.ts';
 
 /** What a random run with these options is drawn for. Undefined for the built-in Raft in the simulated host. */
 export function implementationOf(options: RunOptions): Implementation | undefined {
-  const { raft, stage } = options;
+  const { raft, stage, host } = options;
   if (raft !== undefined) return raft.about;
+  if (host !== undefined) return host === 'shipped' ? HOST : undefined;
   return serviceOf(options) === undefined || stage !== undefined ? undefined : HOST;
 }
 
 export function usesHost(test: TestCase, options: RunOptions): boolean {
   if (implementationOf(options) !== HOST || test.stage !== undefined) return false;
-  return options.keepsSimulatedHost !== true && whyNotOnHost(test) === undefined;
+  return options.host === 'shipped' || whyNotOnHost(test) === undefined;
 }
 
 /** The first thing that a test needs and `Host` lacks. */

@@ -569,9 +569,10 @@ function initialRunState(test: TestCase, options: RunOptions, seed: string): Run
     throw new RangeError(`${nameOf(raft.about)} is a whole server, with its own state machine`);
   const expected = test.expectedViolation?.name.toLowerCase();
   const isOnHost = usesHost(test, options);
+  const cluster = setupFor(test, isOnHost ? HOST : raft?.about);
   const world = new World({
-    ...setupFor(test, isOnHost ? HOST : raft?.about),
-    ...(isOnHost && { usesHost: true, ...hostSettingsOf(test) }),
+    ...cluster,
+    ...(isOnHost && { usesHost: true, ...hostSettingsOf(test, cluster) }),
     seed,
     edition: test.edition ?? options.edition,
     ...(raft !== undefined && librarySettingsOf(test)),

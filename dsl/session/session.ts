@@ -46,7 +46,7 @@ export interface SessionSettings extends Pick<
   | 'invariants'
   | 'stateMachine'
   | 'service'
-  | 'keepsSimulatedHost'
+  | 'host'
   | 'workload'
   | 'sometimes'
   | 'trace'
@@ -488,7 +488,7 @@ export class Session {
   /** Queues the test so far again, to run as its scenario would once that has a line which `Host` lacks. */
   private moveToSimulatedHost(): void {
     const { invariants } = this.currentRun;
-    this.settings = { ...this.settings, invariants, keepsSimulatedHost: true };
+    this.settings = { ...this.settings, invariants, host: 'simulated' };
     this.checkpoints = [];
     this.goBackTo(this.entries.length);
   }

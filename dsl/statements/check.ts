@@ -26,7 +26,8 @@ export const check = statement({
       '# Every test checks safety and linearizability.',
   },
   act: ({ condition, isForCore }, run) => {
-    if (isForCore && !run.world.raft.about.can.has('core')) return run.world.noteGap(NOT_CHECKED);
+    const { can, isHost = false } = run.world.raft.about;
+    if (isForCore && (isHost || !can.has('core'))) return run.world.noteGap(NOT_CHECKED);
     const value = holds(condition, run);
     run.outcome.warnings.evaluated(run.place, { condition, asker: 'check', value });
     if (value) return run.outcome.warnings.untested.passed(run.place);

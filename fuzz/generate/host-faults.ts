@@ -211,9 +211,15 @@ export function restartWithOtherOptions(context: GeneratorContext): GeneratorSte
   if (id === null) return null;
   const changes = optionChanges(context, id);
   if (changes.length === 0) return null;
-  const change = dice.pick(changes);
+  const count = changesAtOnce(context.world);
+  const chosen = count === 1 ? [dice.pick(changes)] : dice.take(changes, count);
   const nodes = dice.chance(70) ? [id] : dice.some(ids(liveNodes(context)));
-  return nodes.map((node) => [`crash ${node}`, change(node), `restart ${node}`, drawWait(context)]);
+  return nodes.map((node) => [`crash ${node}`, chosen.map((change) => change(node)), `restart ${node}`, drawWait(context)]);
+}
+
+/** How many options and settings one restart changes. `Host` has too many to take them in turn. */
+export function changesAtOnce({ raft }: World): number {
+  return raft.about.isHost === true ? 5 : 1;
 }
 
 /** For each option or setting in which nodes may differ, the line that gives a node another value than `id` has. */

@@ -4,7 +4,7 @@
 import type { NodeId } from '../../core/index.ts';
 import { excludesFault } from '../../sim/index.ts';
 import { type GeneratorContext, ids, liveNodes, type GeneratorStep } from './context.ts';
-import { optionChanges } from './host-faults.ts';
+import { changesAtOnce, optionChanges } from './host-faults.ts';
 import { tuningOf } from './tuning.ts';
 
 /**
@@ -37,7 +37,7 @@ function varyNodeOptions(context: GeneratorContext, id: NodeId): GeneratorStep {
   const takesOptions = !excludesFault(about, 'mixed-options') && !excludesFault(about, 'crashes');
   const takesTimeout = takesOptions && (about.options?.has('electionTimeoutTicksMin') ?? true);
   const changes = takesOptions ? optionChanges(context, id) : [];
-  const lines = dice.take(changes, 1).map((change) => change(id));
+  const lines = dice.take(changes, changesAtOnce(world)).map((change) => change(id));
   if (least > usual && takesTimeout)
     lines.push(`set ${id}.electionTimeout to ${least}..${2 * least}`);
   return [

@@ -55,13 +55,12 @@ function usesLibrary({ setup }: World, number: number): boolean {
 }
 
 function hostClientOf({ setup, seed, now }: World, number: number): HostClient {
-  const isUpTo = (name: 'plainClients' | 'formerClients'): boolean =>
-    number > 0 && number <= clientSettingOf(name, setup.ownSettings);
+  const { ownSettings } = setup;
   let library: Library = new SessionClient();
-  if (setup.hasPlainClients === true || isUpTo('plainClients')) library = new Client(number);
-  else if (isUpTo('formerClients'))
+  if (clientSettingOf('plainClients', ownSettings) === 1) library = new Client(number);
+  else if (number > 0 && number <= clientSettingOf('formerClients', ownSettings))
     library = clientOfFormerCluster(saltOf(seed, `former cluster/${number}`), now);
-  return new HostClient(number, library, clientSettingOf('clientRestarts', setup.ownSettings));
+  return new HostClient(number, library, clientSettingOf('clientRestarts', ownSettings));
 }
 
 /** Adds an operation to a client's queue. Returns the sequence number. */

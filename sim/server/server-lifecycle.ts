@@ -25,6 +25,7 @@ import {
 } from './durable-machine.ts';
 import { errorsAtStart } from './failing-disk.ts';
 import { crashHost, failToOpenStore, reportHostError, startHost } from './host/lifecycle.ts';
+import { startsWithoutFiles } from './host/node-folder.ts';
 import { afterBoot } from './injected-errors.ts';
 import { startOptionsOf } from './new-identity.ts';
 import { countEvent } from './node-events.ts';
@@ -46,6 +47,8 @@ export function startNode(world: World, server: Server): void {
   }
   if (server.disk.failsNextRead) return failStart(world, server, 'read');
   if (server.disk.wiped && world.setup.unsafeRejoin !== true) {
+    if (world.setup.usesHost === true && startsWithoutFiles(server.id))
+      return reportHostError(world, `${server.name} starts as new`, 'its files are gone');
     const reason = 'its disk was wiped, and it was not added again';
     retire(world, server, { condition: 'wiped', during: 'start', reason });
     return;
@@ -67,9 +70,9 @@ export function startNode(world: World, server: Server): void {
 }
 
 /** Fails a start of the built-in Raft with an injected storage error. The host tries again in the next tick. */
-function failStart(world: World, server: Server, access: 'read' | 'load'): void {
-  const what = access === 'read' ? 'read its disk' : 'load its snapshot';
-  if (access === 'read') failToOpenStore(world, server);
+function failStart(world: World, server: Server, access: 'read' | 'write' | 'load'): void {
+  const what = access === 'load' ? 'load its snapshot' : `${access} its disk`;
+  if (access !== 'load') failToOpenStore(world, server);
   server.disk.raise(access);
   server.restartAt = world.now + 1;
   server.condition = 'down';
@@ -81,6 +84,8 @@ function failStart(world: World, server: Server, access: 'read' | 'load'): void 
 function runHost(world: World, server: Server): void {
   const { disk } = server;
   if (disk.failsNextLoad && disk.snapshot !== null) return failStart(world, server, 'load');
+  // The store writes when it opens.
+  if (disk.failingSince >= 0) return failStart(world, server, 'write');
   const { brokenIndex, syncedIndex } = disk;
   const verdict = disk.inspect();
   const host = startHost(world, server);

@@ -1,21 +1,23 @@
 // `Host` bears a steady load, and the simulator sees each way in which release 1.1.0 did not.
 
 import { expect, it } from 'vitest';
-import { type BugEdit, plantIn } from '../../tools/detection/planting/index.ts';
-import * as clean from '../../tools/host/answerer.ts';
-import { problemOf, runUnderLoad } from '../../tools/host/under-load.ts';
+import * as language from '../../dsl/index.ts';
+import * as random from '../../fuzz/index.ts';
+import { type BugEdit, plantBug } from '../../tools/detection/planting/index.ts';
+import { type Engine, problemOf, runUnderLoad } from '../../tools/host/trials.ts';
 
-function problemsOf({ createAnswerer }: typeof clean): (string | undefined)[] {
-  return runUnderLoad(createAnswerer, '1').map((result) => problemOf(result));
+function problemsOf(engine: Engine): (string | undefined)[] {
+  return runUnderLoad(engine, '1').map((result) => problemOf(result));
 }
 
 async function problemsWith(...edits: BugEdit[]): Promise<(string | undefined)[]> {
   const about = { category: 'snapshot', property: 'convergence', summary: '', source: '' } as const;
-  return problemsOf(await plantIn('tools/host/answerer.ts', { id: 'host', ...about, edits }));
+  return problemsOf(await plantBug({ id: 'host', ...about, edits }));
 }
 
 it('a host catches up, and keeps leading through slow checkpoints', () => {
-  expect(problemsOf(clean)).toEqual([undefined, undefined, undefined, undefined]);
+  const verdicts = runUnderLoad({ ...language, ...random }, '1').map(({ verdict }) => verdict);
+  expect(verdicts).toEqual(['passed', 'passed', 'passed', 'passed']);
 });
 
 it('a host that compacts during a transfer sends one snapshot after the other', async () => {

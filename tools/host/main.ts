@@ -1,22 +1,29 @@
-// `npm run host`: the exported host must pass `check-adapter`, the suite and random runs.
+// `npm run host`: `Host` must pass the suite, the tests under load, and random runs of a service.
 
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { Command, InvalidArgumentError } from '@commander-js/extra-typings';
-import { type TestResult, TestRun } from '../../dsl/index.ts';
+import { parseFile, type TestResult, TestRun } from '../../dsl/index.ts';
 import { createRandomPort, RandomRun } from '../../fuzz/index.ts';
 import { grouped } from '../../sim/index.ts';
-import { Adapter, connectionTo } from '../../sim/protocol/index.ts';
 import { suiteTests } from '../designs/suite.ts';
-import { failedConformanceChecks } from '../designs/trial.ts';
-import { createAnswerer } from './answerer.ts';
-import { problemOf, runUnderLoad } from './under-load.ts';
+import { problemOf, runOnHost, runUnderLoad, serviceRun } from './trials.ts';
 
-const ADAPTER = '"node .whitewater/host/adapter.js"';
+const ENGINE = { createRandomPort, parseFile, RandomRun, TestRun };
 const LOAD_SEEDS = ['1', '2', '3'];
 const OUT = 'whitewater-out/host';
 
+/** The files of the suite that expect what only the simulated host and its disk do. */
+const NOT_FOR_HOST: Readonly<Record<string, string>> = {
+  'clients/lost-answer': 'it prints the path of a request, in the order of the simulated host',
+  'clients/the-path-of-a-request': 'likewise',
+  'persistence/failing-sync': 'a write whose sync has failed is still in the page cache',
+  'storage/vote-lost-in-a-torn-write': 'a power cut may leave the whole write',
+  'storage/stale-snapshot': 'the store has no older snapshot',
+  'sessions/reads-and-changes-take-no-session': 'a membership change takes a session',
+};
+
 const { runs, first, suite } = new Command('npm run host --')
-  .description('Tests the Host of whitewater/core through an adapter, with no host help.')
+  .description('Tests the Host of whitewater/core, with its client and its file store.')
   .option('--runs <n>', 'how many random runs to make', natural, 10_000)
   .option('--first <n>', 'the number of the first run', natural, 1)
   .option('--no-suite', 'make only the random runs')
@@ -24,8 +31,6 @@ const { runs, first, suite } = new Command('npm run host --')
   .opts();
 
 if (suite) {
-  for (const failure of failedConformanceChecks(createAnswerer))
-    fail(failure, `check-adapter ${ADAPTER}`);
   summarize('tests of the suite', suiteResults());
   summarize('tests under load', loadResults());
 }
@@ -35,49 +40,36 @@ console.log(`CPU time: ${Math.round((user + system) / 1e6)} s`);
 
 function* suiteResults(): Iterable<TestResult> {
   for (const test of suiteTests()) {
-    const run = new TestRun(test, { raft: connect(), seed: '1', random: createRandomPort() });
-    run.scope.world.settings.hostsHelp = false;
-    while (!run.advance(1000));
-    const result = run.result();
-    const problem = result.verdict === 'skipped' ? undefined : problemOf(result);
-    if (problem !== undefined) {
-      const words = `run ${result.file}:${result.line} --seed 1`;
-      fail(problem, `${words} --adapter ${ADAPTER}`);
-    }
-    yield result;
+    if (test.file.replaceAll(/^scenarios\/|\.raft$/g, '') in NOT_FOR_HOST) continue;
+    yield judged(runOnHost(ENGINE, test, '1'), '1');
   }
 }
 
 function* loadResults(): Iterable<TestResult> {
-  for (const seed of LOAD_SEEDS) {
-    for (const result of runUnderLoad(createAnswerer, seed)) {
-      const problem = problemOf(result);
-      const words = `run ${result.file}:${result.line} --seed ${seed} --adapter ${ADAPTER}`;
-      if (problem !== undefined) fail(problem, words);
-      yield result;
-    }
-  }
+  for (const seed of LOAD_SEEDS)
+    for (const result of runUnderLoad(ENGINE, seed)) yield judged(result, seed);
+}
+
+function judged(result: TestResult, seed: string): TestResult {
+  const problem = problemOf(result);
+  const line = result.failure?.span.line ?? result.line;
+  if (problem !== undefined) fail(`${result.file}:${line}, seed ${seed}: ${problem}`);
+  return result;
 }
 
 function* randomResults(): Iterable<TestResult> {
   for (let number = first; number < first + runs; number++) {
     const seed = `host-${number}`;
-    const run = new RandomRun({ seed, profile: 'everything', overrides: {} }, { raft: connect() });
-    run['run'].scope.world.settings.hostsHelp = false;
-    while (!run.advance(1000));
+    const run = serviceRun(ENGINE, seed);
     const result = run.result();
     const problem = problemOf(result);
     if (problem !== undefined) {
       mkdirSync(OUT, { recursive: true });
       writeFileSync(`${OUT}/${seed}.raft`, run.planText());
-      fail(`${seed} ${problem}`, `run ${OUT}/${seed}.raft --adapter ${ADAPTER}`);
+      fail(`${seed} ${problem}\n  to repeat it, run ${OUT}/${seed}.raft in a project from \`init service\``);
     }
     yield result;
   }
-}
-
-function connect(): Adapter {
-  return new Adapter(() => connectionTo(createAnswerer));
 }
 
 function summarize(what: string, results: Iterable<TestResult>): void {
@@ -89,8 +81,8 @@ function summarize(what: string, results: Iterable<TestResult>): void {
   for (const [name, count] of counts) console.log(`${grouped(count)} ${what} ${name}`);
 }
 
-function fail(message: string, words: string): void {
-  console.log(`✗ ${message}\n  reproduce  node bin/whitewater.js ${words}`);
+function fail(message: string): void {
+  console.log(`✗ ${message}`);
   process.exitCode = 1;
 }
 

@@ -36,6 +36,7 @@ export * from './applied-entries.ts';
 export * from './applied-commands.ts';
 export * from './states-differ.ts';
 export * from './request-applied-twice.ts';
+export * from './session-shared.ts';
 export * from './rejected-write-applied.ts';
 export * from './uncommitted-write-confirmed.ts';
 export * from './one-change.ts';

@@ -9,6 +9,13 @@ import { type Draw, type Fate, SimulatedFiles } from './files.ts';
 
 const FOLDER = 'data';
 
+/** Whether the store opens for a node that has run before, and whose files are gone. */
+export function startsWithoutFiles(id: NodeId): boolean {
+  let isOpen = false;
+  openStore(new SimulatedFiles(), { folder: FOLDER, id }, (opened) => (isOpen = 'store' in opened));
+  return isOpen;
+}
+
 export class NodeFolder {
   private readonly id: NodeId;
   private files = new SimulatedFiles();

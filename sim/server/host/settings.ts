@@ -28,9 +28,9 @@ const LIMITS = (
     ['requestsMax', 8, 20],
     ['requestTicks', 80, 200],
     ['checkpointTicks', 1, 100],
-    ['snapshotEvery', 1, 30, 15],
+    ['snapshotEvery', 0, 100, 15],
     ['snapshotKeep', 0, 20],
-    ['snapshotLogSizeMin', 1, 3000],
+    ['snapshotLogSizeMin', 1, 5000],
     ['snapshotSizePerTick', 20, 500],
   ] satisfies [keyof HostSettings, min: number, max: number, percent?: number][]
 ).map(([name, min, max, percent = 40]): OwnSetting => ({
@@ -41,17 +41,17 @@ const LIMITS = (
   percent,
 }));
 
-const COMMAND_SIZE = { name: 'commandSizeMax', min: 10, max: 30, usual: DEFAULT, percent: 8 };
+const COMMAND_SIZE = { name: 'commandSizeMax', min: 9, max: 20, usual: DEFAULT, percent: 12 };
 const SWITCH: OwnSetting = { name: 'refusesUnsafeChanges', min: 0, max: 1, usual: 1, percent: 40 };
 
 /** How the clients of a test behave. */
 const CLIENT_SETTINGS = {
-  /** The clients up to this number choose their own number, as a plain `Client` does. */
-  plainClients: { max: 4, percent: 20 },
+  /** With 1, each client chooses its own number, as a plain `Client` does. */
+  plainClients: { max: 1, percent: 50 },
   /** The clients up to this number have a session of an earlier cluster. */
   formerClients: { max: 4, percent: 30 },
   /** Each client restarts after this many requests. */
-  clientRestarts: { max: 6, percent: 30 },
+  clientRestarts: { max: 3, percent: 30 },
 };
 
 function clientSetting(name: keyof typeof CLIENT_SETTINGS): OwnSetting {
