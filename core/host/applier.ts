@@ -32,6 +32,9 @@ export function digestOf(command: string): number {
   return dataChecksumOf(command) >>> 0;
 }
 
+/** Begins the stored response to a refused command. A node of 1.2 takes that for a mismatch. */
+const REFUSED = '!\u0000refused: ';
+
 const DONE: Applied = { outcome: 'done', value: '' };
 
 export class Applier {
@@ -126,9 +129,9 @@ export class Applier {
     if (response === undefined) return undefined;
     if (response === LOST) return 'unknown';
     if (response === TAKEN) return { outcome: 'refused', value: takenText(request) };
-    const value = response.slice(1);
-    if (response.startsWith('#')) return { outcome: 'refused', value };
-    return { outcome: response.startsWith('!') ? 'mismatch' : 'done', value };
+    if (response.startsWith(REFUSED))
+      return { outcome: 'refused', value: response.slice(REFUSED.length) };
+    return { outcome: response.startsWith('!') ? 'mismatch' : 'done', value: response.slice(1) };
   }
 
   hasBeenMember(id: NodeId): boolean {
@@ -154,7 +157,7 @@ export class Applier {
       value: refused,
     };
     const result = kind === 'command' ? execute() : kind === 'no-op' ? unchanged : DONE;
-    this.sessions.record(request, digest, responseOf(result, this.sessions.isUpgraded));
+    this.sessions.record(request, digest, responseOf(result));
     return result;
   }
 
@@ -179,10 +182,9 @@ export class Applier {
   }
 }
 
-function responseOf(result: Result, isUpgraded: boolean): string {
+function responseOf(result: Result): string {
   if (result === 'unknown') return LOST;
-  // In a snapshot, 1.2 would take this mark for a success.
-  if (result.outcome === 'refused' && isUpgraded) return `#${result.value}`;
+  if (result.outcome === 'refused') return `${REFUSED}${result.value}`;
   return `${result.outcome === 'done' ? '=' : '!'}${result.value}`;
 }
 
