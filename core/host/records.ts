@@ -58,7 +58,7 @@ export function sealed(record: StoredRecord, owner: string, previous = 0): Store
 
 function checksumOf(record: StoredRecord, owner: string, previous = 0): number {
   const content = { ...record, owner, checksum: record.kind === 'checkpoint' ? 0 : previous };
-  return dataChecksumOf(JSON.stringify(content, withSortedKeys));
+  return dataChecksumOf(JSON.stringify(withSortedKeys(content)));
 }
 
 /** A snapshot's data has a checksum already, and a second pass would hold up heartbeats. */
@@ -77,9 +77,13 @@ function isIntact(record: StoredRecord, previous: number | undefined): boolean {
 }
 
 /** A database may return the fields of a record in another order. */
-function withSortedKeys(_: string, value: unknown): unknown {
-  if (value === null || typeof value !== 'object' || Array.isArray(value)) return value;
-  return Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)));
+function withSortedKeys(value: unknown): unknown {
+  if (value === null || typeof value !== 'object') return value;
+  if (Array.isArray(value)) return value.map(withSortedKeys);
+  const sorted: Record<string, unknown> = {};
+  for (const key of Object.keys(value).sort())
+    sorted[key] = withSortedKeys((value as Record<string, unknown>)[key]);
+  return sorted;
 }
 
 /** The state after the records. Errors: throws if the node must not start with them. */

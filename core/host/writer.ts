@@ -81,7 +81,7 @@ export class Writer {
     this.current = batch;
     this.beganAt = this.ticks;
     this.next = null;
-    const record = sealed(recordOf(this.node, batch), this.owner, this.lastChecksum);
+    const record = this.recordFor(batch);
     this.lastChecksum = record.checksum;
     return { batch, record };
   }
@@ -90,6 +90,10 @@ export class Writer {
   end(batch: Batch): void {
     if (batch !== this.current) throw new Error('the store has called `done` twice for one write');
     this.current = null;
+  }
+
+  private recordFor(batch: Batch): StoredRecord {
+    return sealed(recordOf(this.node, batch), this.owner, this.lastChecksum);
   }
 }
 
