@@ -214,7 +214,12 @@ export function restartWithOtherOptions(context: GeneratorContext): GeneratorSte
   const count = changesAtOnce(context.world);
   const chosen = count === 1 ? [dice.pick(changes)] : dice.take(changes, count);
   const nodes = dice.chance(70) ? [id] : dice.some(ids(liveNodes(context)));
-  return nodes.map((node) => [`crash ${node}`, chosen.map((change) => change(node)), `restart ${node}`, drawWait(context)]);
+  return nodes.map((node) => [
+    `crash ${node}`,
+    chosen.map((change) => change(node)),
+    `restart ${node}`,
+    drawWait(context),
+  ]);
 }
 
 /** How many options and settings one restart changes. `Host` has too many to take them in turn. */

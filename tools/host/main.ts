@@ -66,7 +66,9 @@ function* randomResults(): Iterable<TestResult> {
     if (problem !== undefined) {
       mkdirSync(OUT, { recursive: true });
       writeFileSync(`${OUT}/${seed}.raft`, run.planText());
-      fail(`${seed} ${problem}\n  to repeat it, run ${OUT}/${seed}.raft in a project from \`init service\``);
+      fail(
+        `${seed} ${problem}\n  to repeat it, run ${OUT}/${seed}.raft in a project from \`init service\``,
+      );
     }
     yield result;
   }

@@ -5,7 +5,10 @@ import { pathToFileURL } from 'node:url';
 import type { RunOptions, TestCase, TestResult } from '../../dsl/index.ts';
 import type { PlantedEngine } from '../detection/planting/index.ts';
 
-export type Engine = Pick<PlantedEngine, 'createRandomPort' | 'parseFile' | 'RandomRun' | 'TestRun'>;
+export type Engine = Pick<
+  PlantedEngine,
+  'createRandomPort' | 'parseFile' | 'RandomRun' | 'TestRun'
+>;
 
 const UNDER_LOAD = 'tools/host/under-load.raft';
 
@@ -14,7 +17,8 @@ const { service, workload, invariants } = (await import(
 )) as Required<RunOptions>;
 
 /** The suite counts entries, which a session would add to, and makes unsafe changes on purpose. */
-const FOR_WRITTEN_TESTS = 'cluster of 1 with setting plainClients 1, setting refusesUnsafeChanges 0';
+const FOR_WRITTEN_TESTS =
+  'cluster of 1 with setting plainClients 1, setting refusesUnsafeChanges 0';
 
 /** Runs a written test on `Host`, with the built-in key-value store. */
 export function runOnHost(engine: Engine, test: TestCase, seed: string): TestResult {

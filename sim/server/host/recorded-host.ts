@@ -81,6 +81,7 @@ export class RecordedHost {
     this.node = host['node'];
     this.carryOut = this.splitCalls();
     this.watchApplier();
+    this.recordWrites();
     for (const input of this.inputs) input(this);
     this.outside = outside;
     Object.assign(host, { out });
@@ -227,6 +228,13 @@ export class RecordedHost {
     };
     host['takeOutput'] = () => (this.isInFirstHalf ? undefined : takeOutput());
     return () => run(NOTHING);
+  }
+
+  /** Their checksums would be a third of a copy's time. */
+  private recordWrites(): void {
+    const writer = this.host['writer'];
+    const recordFor = writer['recordFor'].bind(writer);
+    writer['recordFor'] = (batch) => this.ask(() => recordFor(batch));
   }
 
   private watchApplier(): void {

@@ -170,6 +170,16 @@ export const CLIENTS = {
         server.machine = Object.assign(new StateMachine(), { lastApplied: 2 });
     },
   },
+  'session-shared': {
+    given: 'cluster of 1; elect 0; client 1 sends a; tick 9',
+    lines: 'client 2 sends b; tick 9',
+    isOnHost: true,
+    hostBug({ nodes: [{ host }] }) {
+      const { sessions } = host!.host['host']['applier'];
+      const [[first]] = sessions.stored().issued!.sessions;
+      sessions.open = () => first;
+    },
+  },
   'unanswered-command': {
     given: LED,
     lines: 'client a; tick 30',
