@@ -41,6 +41,8 @@ type Wait =
   | ({ readonly kind: 'command'; readonly command: string } & Position);
 type Undecided = typeof UNDECIDED;
 
+const SUPERSEDED: Answer = { ok: false, reason: 'superseded' };
+
 export class Requests {
   readonly reads: Reads;
   private readonly node: Node;
@@ -106,9 +108,9 @@ export class Requests {
   }
 
   /** Answers the requests whose places a snapshot covers. Only its sessions know their outcome. */
-  installed({ index, configuration, configurationIndex }: Snapshot): void {
+  installed({ index, term, configuration, configurationIndex }: Snapshot): void {
     this.logged.answer((wait) => {
-      if (wait.index > index) return undefined;
+      if (wait.index > index) return term > wait.term ? SUPERSEDED : undefined;
       if (wait.kind === 'no-change') return null;
       if (wait.kind === 'change')
         return changed(wait.change, configuration, configurationIndex) ?? null;
@@ -132,7 +134,7 @@ export class Requests {
       entry.index === wait.index
         ? entry.term !== wait.term
         : entry.index < wait.index && entry.term > wait.term;
-    if (isReplaced) return { ok: false, reason: 'superseded' };
+    if (isReplaced) return SUPERSEDED;
     if (entry.index < wait.index) return undefined;
     if (wait.kind === 'command') return this.answerOf(result);
     if (wait.kind === 'no-change') return wait.refusal;
