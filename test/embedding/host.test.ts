@@ -1,4 +1,4 @@
-// What the adapter in tools/host cannot show of the exported host.
+// The exported host, through its public calls alone.
 
 import { describe, expect, it } from 'vitest';
 import type { Ask, MemberChange } from '../../core/client/index.ts';

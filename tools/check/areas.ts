@@ -216,6 +216,7 @@ export const AREAS: readonly Area[] = [
   fixtures('bugs', ['bugs/'], 'npm run test:long -- test/bugs'),
   fixtures('causes', ['dsl/cause']),
   fixtures('diagrams', ['view/diagram'], ci('diagrams')),
+  fixtures('host-bugs', ['embedding/planted']),
   fixtures('embedding-bugs', ['core/hosts+slow']),
   fixtures('errors', ['dsl/errors']),
   fixtures('explore', ['explore/'], ci('explore')),

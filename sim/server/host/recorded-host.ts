@@ -125,9 +125,16 @@ export class RecordedHost {
   }
 
   serve(packet: ClientRequest, { request, ask }: SentRequest): void {
-    this.give((self) =>
-      self.host.serve(request, ask, (answer) => self.outside?.reply(packet, answer)),
-    );
+    this.give((self) => {
+      const reply = (answer: Answer | null): void => self.outside?.reply(packet, answer);
+      try {
+        self.host.serve(request, ask, reply);
+      } catch (error) {
+        // `Host` leaves it to the transport to refuse a malformed request.
+        if (!(error instanceof TypeError) || self.errors.includes(error)) throw error;
+        reply({ ok: false, reason: 'refused', why: error.message, isFinal: true });
+      }
+    });
   }
 
   written(error?: unknown): void {
