@@ -1,7 +1,7 @@
 // Gives the store one write at a time, and holds back the messages that depend on a write. All that
 // changes while the store is busy goes into a single next record.
 
-import type { LogIndex, Node, Write, WritePosition } from '../index.ts';
+import { type LogIndex, membersOf, type Node, type Write, type WritePosition } from '../index.ts';
 import type { Outgoing } from './messenger.ts';
 import { sealed, type StoredRecord } from './records.ts';
 import type { CompleteSettings } from './settings.ts';
@@ -68,10 +68,13 @@ export class Writer {
   /** Keeps a message until all writes so far are durable. Returns false if they already are. */
   hold(outgoing: Outgoing): boolean {
     const batch = this.next ?? this.current;
-    // A stalled disk must not fill the memory, and Raft tolerates lost messages.
-    if (batch !== null && batch.held.push(outgoing) > this.settings.heldMessagesMax)
+    if (batch === null) return false;
+    // A stalled disk must not fill the memory, and Raft tolerates lost messages. But a candidate's
+    // requests to all of its peers wait for the same write.
+    const count = batch.held.push(outgoing);
+    if (count > this.settings.heldMessagesMax && count > membersOf(this.node.configuration).length)
       batch.held.shift();
-    return batch !== null;
+    return true;
   }
 
   /** The next write. Null if the store is busy, or nothing has changed. */
