@@ -57,7 +57,9 @@ export function changeMembers(world: World, change: MemberChange, route: Route):
  * Errors: throws `Unsupported` if the library cannot take a node back.
  */
 export function prepareChange(world: World, change: MemberChange, members: Configuration): void {
-  if (!world.raft.about.can.has('reused-ids') && reusesId(world, change, members)) {
+  // `Host` refuses that by itself.
+  const { can, isHost = false } = world.raft.about;
+  if (!can.has('reused-ids') && !isHost && reusesId(world, change, members)) {
     throw Unsupported.of('reused-ids');
   }
   const newcomers = newcomersOf(change).map((id) => ensureServerExists(world, id));
@@ -96,7 +98,8 @@ function beginMembershipChange(
     restart(world, server.id);
   }
   const wiped = newcomers.find(({ condition }) => condition === 'wiped');
-  if (wiped === undefined) submitAsOperator(world, operator, { kind: 'change', change }, route);
+  if (wiped === undefined || world.raft.about.isHost === true)
+    submitAsOperator(world, operator, { kind: 'change', change }, route);
   else rejoin(world, operator, wiped, change, route);
 }
 

@@ -89,6 +89,12 @@ it('a deposed leader answers the commands beyond a snapshot of a later term', ()
   expect(outcomesOf(lines, 4)).toEqual(['superseded']);
 });
 
+it('a candidate asks all of its peers, however few messages it may hold', () => {
+  const lines =
+    'cluster of 5 with setting heldMessagesMax 1; set disk.latency to 1; tick until one leader';
+  expect(runOf(lines).result().verdict).toBe('passed');
+});
+
 it('a command that takes effect after its final refusal fails the run', () => {
   const { world } = runOf(`cluster of 3; ${FIRST}; no convergence`).scope;
   const [record] = world.history.records;

@@ -24,7 +24,7 @@ const LIMITS = (
     ['chosenSessionsMax', 1, 8, 25],
     ['responsesSizeMax', 0, 60],
     ['backlogSizeMax', 0, 100],
-    ['heldMessagesMax', 10, 30],
+    ['heldMessagesMax', 1, 20],
     ['requestsMax', 8, 20],
     ['requestTicks', 80, 200],
     ['checkpointTicks', 1, 100],
