@@ -95,6 +95,14 @@ it('a candidate asks all of its peers, however few messages it may hold', () => 
   expect(runOf(lines).result().verdict).toBe('passed');
 });
 
+it('a leader need not answer a forwarded read that it has given up', () => {
+  const lines = [
+    'cluster of 3 with checkQuorum off, electionTimeout 200..300, setting requestTicks 80; elect 0; tick 9',
+    'drop all append-response for 100; client 1 reads a from 1 without redirects; tick 600',
+  ];
+  expect(outcomesOf(lines.join('; '))).toEqual(['timed-out']);
+});
+
 it('a command that takes effect after its final refusal fails the run', () => {
   const { world } = runOf(`cluster of 3; ${FIRST}; no convergence`).scope;
   const [record] = world.history.records;

@@ -95,6 +95,10 @@ export class RecordedHost {
     return this.host['applier'].position.index;
   }
 
+  get requestTicks(): number {
+    return this.host['settings'].requestTicks;
+  }
+
   get sessions() {
     return this.host['applier'].sessions.stored();
   }

@@ -69,6 +69,8 @@ export interface EndedWait {
 export interface UnansweredRequest {
   readonly packet: ClientOrReadRequest;
   readonly arrivedAt: number;
+  /** The node's own tick in which a `Host` gives up on it. */
+  readonly expiresAt: number;
   /**
    * The term that the node led when the request arrived, or 0 if it did not lead. `lastIndex` is from that
    * time too.

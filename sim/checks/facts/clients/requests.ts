@@ -34,7 +34,7 @@ import { FactTracker } from '../fact-tracker.ts';
 type Response = Extract<Packet, { kind: 'client-response' | 'read-response' }>;
 
 const WAIT_FOR_LEADER: RequestWait = { for: 'leader' };
-const WAIT_FOR_DECISION: RequestWait = { for: 'commit', index: NEVER, term: NEVER };
+const ENDLESS_WAIT: RequestWait = { for: 'commit', index: NEVER, term: NEVER };
 
 /**
  * The exemptions for requests that a former leader has dropped. Its host rejects the reads that it
@@ -70,14 +70,16 @@ export class UnansweredRequestTracker extends FactTracker {
       wait = role.kind === 'leader' ? healthyLinksWait(this.world, core, term) : UNKNOWN_WAIT;
     } else if (role.kind !== 'leader') {
       wait = waitEndedOnArrival(server, 'it was not the leader, and did not ask one');
-    } else if (server.host !== null && mayAskPeersFirst(packet)) wait = WAIT_FOR_DECISION;
+    } else if (server.host !== null && mayAskPeersFirst(packet)) wait = ENDLESS_WAIT;
     else if (kind === 'command') wait = { for: 'commit', index: log.lastIndex + 1, term };
     else if (kind === 'read') wait = { for: 'quorum', term, configuration, after };
     else wait = waitEndedOnArrival(server, 'a leader accepts or rejects it by itself');
     const bySender = (this.open[packet.to] ??= new Map<Endpoint, UnansweredRequest[]>());
     this.mayHaveOpen[core.id] = true;
     const ledTerm = role.kind === 'leader' ? term : 0;
-    const open = { packet, arrivedAt: now, ledTerm, lastIndex: log.lastIndex, wait };
+    const { host, ownTicks } = server;
+    const expiresAt = host === null ? NEVER : ownTicks + host.host.requestTicks;
+    const open = { packet, arrivedAt: now, expiresAt, ledTerm, lastIndex: log.lastIndex, wait };
     const requests = bySender.get(packet.from);
     if (requests === undefined) bySender.set(packet.from, [open]);
     else requests.push(open);
@@ -222,6 +224,10 @@ export class UnansweredRequestTracker extends FactTracker {
     open: UnansweredRequest,
     placed: ProposalsByRequest | undefined,
   ): void {
+    // For a client's request, `Host` says when it gives up. For a forwarded read, it does not.
+    const isForwarded = open.packet.kind === 'read-request';
+    if (isForwarded && open.wait.for !== 'nothing' && server.ownTicks >= open.expiresAt)
+      open.wait = ENDLESS_WAIT;
     if (!this.isPrompt && placed && requestKindOf(open.packet) === 'command')
       updateCommandWait(server, core, open, placed);
     resumeForNewVoter(this.world, core, open);
