@@ -49,5 +49,5 @@ export function serviceRun(engine: Engine, seed: string) {
 /** Why a result is red. Undefined if it has passed, or is skipped. */
 export function problemOf({ verdict, failure }: TestResult): string | undefined {
   if (verdict === 'passed' || verdict === 'skipped') return undefined;
-  return `${failure?.finding?.rule ?? verdict}: ${failure?.message}`;
+  return `${failure?.finding?.rule ?? verdict}: ${failure?.message ?? ''}`;
 }

@@ -3,21 +3,13 @@
 
 import type { Answer, Applied } from '../../../core/client/index.ts';
 import type { StoredRecord } from '../../../core/host/index.ts';
-import {
-  copyNode,
-  type CoreEvent,
-  type Entry,
-  type Message,
-  type MessageId,
-  type Node,
-  type RequestId,
-  takeSnapshot,
-} from '../../../core/index.ts';
+import type { CoreEvent, Entry, Message, MessageId, Node, RequestId } from '../../../core/index.ts';
 import { commandText, isReadCommand, readCommand } from '../../common/command.ts';
 import { foldNumber } from '../../common/determinism/hash.ts';
 import { draw, drawBetween, type Salt, saltOf } from '../../common/determinism/random.ts';
 import { isProbe } from '../../common/endpoint.ts';
 import { type ClientRequest, type ClientResponse, isSameRequest } from '../../common/packet.ts';
+import { CORE } from '../../common/raft.ts';
 import { noteResponse } from '../../common/transfer-heartbeats.ts';
 import { send } from '../../send.ts';
 import type { World } from '../../world.ts';
@@ -61,7 +53,7 @@ export class HostedNode implements Surroundings {
       ({ salt: this.salt, draws: this.draws } = from);
       this.host = from.host.copy(this, world.out);
       // The checks recognize entries and configurations by their identity.
-      Object.assign(this.host.node, copyNode(from.host.node));
+      Object.assign(this.host.node, CORE.copyNode(from.host.node));
       return;
     }
     this.position = from.applied ?? { index: 0, term: 0 };
@@ -141,7 +133,7 @@ export class HostedNode implements Surroundings {
     const { lastApplied, snapshot } = host.node;
     if (host.lastApplied !== lastApplied || lastApplied === (snapshot?.index ?? 0)) return false;
     const data = host.snapshotData();
-    return host.steer((node, out) => takeSnapshot(node, data, out)) !== null;
+    return host.steer((node, out) => CORE.takeSnapshot(node, data, out)) !== null;
   }
 
   /**

@@ -1,20 +1,19 @@
 // The `Raft` of a world whose nodes run `Host`. A node is the core inside its host, so the checks read it as
 // they read the built-in Raft.
 
-import * as core from '../../../core/index.ts';
-import type { Raft } from '../../common/raft.ts';
-import { CORE } from '../../common/raft.ts';
+import type { Node, Output } from '../../../core/index.ts';
+import { CORE, type Raft } from '../../common/raft.ts';
 import type { World } from '../../world.ts';
 import type { HostedNode } from './hosted-node.ts';
 import { HOST } from './settings.ts';
 
 export function hostedRaft(world: World): Raft {
-  const hostOf = ({ id }: core.Node): HostedNode => {
+  const hostOf = ({ id }: Node): HostedNode => {
     const { host } = world.nodes[id];
     if (host === null) throw new Error(`n${id} has no host`);
     return host;
   };
-  const steer = <Result>(node: core.Node, call: (own: core.Node, out: core.Output) => Result) =>
+  const steer = <Result>(node: Node, call: (own: Node, out: Output) => Result) =>
     hostOf(node).host.steer(call);
   return {
     ...CORE,
@@ -27,11 +26,12 @@ export function hostedRaft(world: World): Raft {
       hostOf(node).host.stepDown();
       return leads;
     },
-    compactLog: (node, upTo) => steer(node, (own, out) => core.compactLog(own, upTo, out)),
-    campaign: (node, manner) => steer(node, (own, out) => core.campaign(own, manner, out)),
-    forgetLeader: (node) => steer(node, core.forgetLeader),
-    reportUnreachable: (node, peer) => steer(node, (own) => core.reportUnreachable(own, peer)),
-    setElectionTimeout: (node, ticks) => steer(node, (own) => core.setElectionTimeout(own, ticks)),
+    compactLog: (node, upTo) => steer(node, (own, out) => CORE.compactLog(own, upTo, out)),
+    campaign: (node, manner) => steer(node, (own, out) => CORE.campaign(own, manner, out)),
+    forgetLeader: (node) => steer(node, CORE.forgetLeader),
+    reportUnreachable: (node, peer) =>
+      steer(node, (own, out) => CORE.reportUnreachable?.(own, peer, out)),
+    setElectionTimeout: (node, ticks) => steer(node, (own) => CORE.setElectionTimeout(own, ticks)),
     setOptions: (node, options) => steer(node, (own) => CORE.setOptions(own, options)),
     damageEntry: (node, entry) => steer(node, (own) => CORE.damageEntry(own, entry)),
   };

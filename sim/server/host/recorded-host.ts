@@ -9,15 +9,15 @@
 
 import type { Answer, Applied } from '../../../core/client/index.ts';
 import { Host, type HostSettings, type StoredRecord } from '../../../core/host/index.ts';
-import {
-  type CoreEvent,
-  type Entry,
-  type Message,
-  type MessageId,
-  type Node,
-  type OnResponse,
-  type Output,
-  type RequestId,
+import type {
+  CoreEvent,
+  Entry,
+  Message,
+  MessageId,
+  Node,
+  OnResponse,
+  Output,
+  RequestId,
 } from '../../../core/index.ts';
 import type { ClientRequest, SentRequest } from '../../common/packet.ts';
 import type { Position } from '../service/instance.ts';
