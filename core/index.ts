@@ -56,6 +56,7 @@ export {
   type ProposalOutcome,
   recordRequest,
   stepDown,
+  stopLeading,
 } from './leadership.ts';
 export { Log, LOG_START, type LogBase } from './log.ts';
 export {

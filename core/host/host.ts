@@ -22,6 +22,7 @@ import {
   type RoleKind,
   step,
   stepDown,
+  stopLeading,
   type Term,
   tick,
 } from '../index.ts';
@@ -132,7 +133,8 @@ export class Host {
       if (writer.ticksSinceCheckpoint === 0) excuseDisk(node);
       // The others commit without this node's disk, for which its durable state machine waits. So it
       // would lead for ever, and answer no client.
-      if (Math.min(applier.lagTicks, writer.ticksSinceCheckpoint) > 2 * max) stepDown(node, out);
+      const isStalled = Math.min(applier.lagTicks, writer.ticksSinceCheckpoint) > 2 * max;
+      if (isStalled && node.role.kind === 'leader') stopLeading(node, 'stalled-disk', out);
       tick(node, min + drawBelow(this.settings, max - min + 1), out);
       this.takeOutput();
       requests.reconsider(out);

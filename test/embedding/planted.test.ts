@@ -18,7 +18,7 @@ const RUNS = 1000;
 const SYMPTOMS: Readonly<Record<string, RegExp>> = {
   'clusters-share-sessions': /^session-shared/,
   'empty-folder-starts': /^crash: .* starts as new/,
-  'failed-sync-repeated': /^crash: .* does not start: .* is damaged/,
+  'failed-sync-repeated': /^crash: .* does not start: .*state\.log/,
   'new-voter-counts-as-alive': /^unsafe-change/,
   'oversized-command-appended': /^(no-write|clients-wait|commit-)/,
   'reused-id-gets-old-result': /^unexplained-answer/,

@@ -103,6 +103,12 @@ it('a leader need not answer a forwarded read that it has given up', () => {
   expect(outcomesOf(lines.join('; '))).toEqual(['timed-out']);
 });
 
+it('a leader whose durable machine waits for its disk steps down, and says why', () => {
+  const lines = `cluster of 3 with checkQuorum off, durable state machine; ${FIRST}; disk 0 full; client 1 sends "acquire b ann"; tick 150`;
+  expect(outcomesOf(lines)).toEqual(['token 1', 'token 2']);
+  expect(runOf(lines).scope.world.node(0).steppedDown?.reason).toBe('stalled-disk');
+});
+
 it('a command that takes effect after its final refusal fails the run', () => {
   const { world } = runOf(`cluster of 3; ${FIRST}; no convergence`).scope;
   const [record] = world.history.records;
