@@ -178,7 +178,7 @@ export abstract class ClusterView<Machine = unknown> {
 
   /** Notes, such as properties that cannot be checked any more because of a fault. */
   get notes(): readonly string[] {
-    return this.world.notes;
+    return this.world.notes.lines;
   }
 
   /** Reasons why the cluster makes no progress, the most important first. */

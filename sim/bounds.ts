@@ -51,12 +51,13 @@ export function checkInFlight({ network }: World): void {
  */
 export function checkOutputLength(world: World, count: number): void {
   // A node may answer every request so far, and send each peer all that it has, piece by piece.
-  if (count > world.lastMessageId + catchUpEvents(world)) throw new BoundReached({ of: 'call' });
+  if (count > world.counts.lastMessageId + catchUpEvents(world))
+    throw new BoundReached({ of: 'call' });
 }
 
 /** How many events the next tick may have before `raiseEventLimit` has to raise the limit. */
 export function eventsAllowed(world: World): number {
-  return Math.min(world.eventsPerTick, eventBudgetPerTick(world) + SPARE_EVENTS);
+  return Math.min(world.counts.eventsPerTick, eventBudgetPerTick(world) + SPARE_EVENTS);
 }
 
 /**
@@ -64,9 +65,9 @@ export function eventsAllowed(world: World): number {
  * Errors: throws `BoundReached` if the limit cannot rise any further.
  */
 export function raiseEventLimit(world: World): void {
-  const most = Math.min(world.eventsPerTick, eventsAllowed(world) + catchUpEvents(world));
-  if (most <= world.eventsMax) throw new BoundReached({ of: 'tick' });
-  world.eventsMax = most;
+  const most = Math.min(world.counts.eventsPerTick, eventsAllowed(world) + catchUpEvents(world));
+  if (most <= world.counts.eventsMax) throw new BoundReached({ of: 'tick' });
+  world.counts.limitEvents(most);
 }
 
 /**
@@ -75,14 +76,11 @@ export function raiseEventLimit(world: World): void {
  */
 export function checkTraffic(world: World): void {
   const { count } = world.network.wheel;
-  world.surplusEvents = Math.max(
-    0,
-    world.surplusEvents + world.eventOrdinal - eventBudgetPerTick(world),
-  );
-  const excess = world.surplusEvents - SPARE_EVENTS;
+  world.counts.chargeTick(eventBudgetPerTick(world));
+  const excess = world.counts.surplusEvents - SPARE_EVENTS;
   if (count > IN_FLIGHT_MAX || (excess > 0 && excess > catchUpEvents(world)))
     reportOverrun(world, { of: 'traffic' });
-  else if (world.surplusEvents > 0 || world.now % LOG_CHECK_INTERVAL_TICKS === 0)
+  else if (world.counts.surplusEvents > 0 || world.now % LOG_CHECK_INTERVAL_TICKS === 0)
     world.checks.rules.logsDue();
 }
 

@@ -17,7 +17,7 @@ export function callNode<Result>(
 ): Result {
   world.before.capture(core, -1);
   const result = call(world.out);
-  world.entriesAsked += Math.max(0, core.log.lastIndex - world.before.lastIndex);
+  world.counts.addEntriesAsked(Math.max(0, core.log.lastIndex - world.before.lastIndex));
   endCall(world, server, core);
   return result;
 }

@@ -91,7 +91,9 @@ export function fastDeliverAppend(
 /** Handles the effects of a call that delivered no peer's response, on the fast path if possible. */
 export function endCall(world: World, server: Server, core: Node): void {
   const isOrdinary =
-    world.isFast && world.eventOrdinal <= world.eventsMax && world.before.hasSameRole(core);
+    world.isFast &&
+    world.counts.eventOrdinal <= world.counts.eventsMax &&
+    world.before.hasSameRole(core);
   if (isOrdinary) fastAfterCall(world, server, core, -1);
   else afterCall(world, server, core, -1);
 }
@@ -151,13 +153,13 @@ function sendAll(world: World, server: Server, { items, count }: Output['message
 }
 
 function sendRequest(world: World, server: Server, request: AppendRequest): void {
-  if (request.id === 0) request.id = world.nextMessageId();
+  if (request.id === 0) request.id = world.counts.nextMessageId();
   world.checks.sentRequest(server, request);
   dispatch(world, request, request.from, request.to);
 }
 
 function sendResponse(world: World, server: Server, response: AppendResponse): void {
-  if (response.id === 0) response.id = world.nextMessageId();
+  if (response.id === 0) response.id = world.counts.nextMessageId();
   world.checks.sentResponse(server, response);
   dispatch(world, response, response.from, response.to);
 }

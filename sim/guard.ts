@@ -19,7 +19,7 @@ const UNFINISHED_CALL: Lack = {
 export function guarded<Result>(world: World, run: (world: World) => Result): Result | undefined {
   if (world.breakOff !== null) throw world.breakOff;
   try {
-    return world.isLenient ? runLeniently(world, run) : run(world);
+    return world.setup.lenient === true ? runLeniently(world, run) : run(world);
   } catch (error) {
     reportInterruption(world, error);
     return undefined;
@@ -37,7 +37,7 @@ function reportInterruption(world: World, error: unknown): void {
     world.out.clear();
     if (error instanceof ImplementationFailure) addFailureContext(world, error);
     if (error instanceof Unsupported)
-      abortRun(world, Object.assign(new CannotContinue(skipReasonOfError(error)), error));
+      world.abort(Object.assign(new CannotContinue(skipReasonOfError(error)), error));
     if (!(error instanceof AssertionFailure)) throw error;
     world.checks.rules.crashed({
       said: error.sentence,
@@ -47,7 +47,7 @@ function reportInterruption(world: World, error: unknown): void {
     });
   }
   if (!world.halted && world.setup.needsWholeCalls === true)
-    abortRun(world, new CannotContinue(UNFINISHED_CALL));
+    world.abort(new CannotContinue(UNFINISHED_CALL));
 }
 
 /**
@@ -56,13 +56,8 @@ function reportInterruption(world: World, error: unknown): void {
  */
 function addFailureContext(world: World, failure: ImplementationFailure): void {
   const crash = { said: failure.ownWords, message: failure.message, expected: '', observed: '' };
-  failure.after ??= world.tolerated;
+  failure.after ??= world.knownBugs.tolerated;
   failure.details ??= world.checks.rules.firstFailure('crashed', crash).details;
-}
-
-function abortRun(world: World, error: CannotContinue): never {
-  world.breakOff = error;
-  throw error;
 }
 
 function runLeniently<Result>(world: World, run: (world: World) => Result): Result {
@@ -75,6 +70,5 @@ function runLeniently<Result>(world: World, run: (world: World) => Result): Resu
 /** Notes a failed assertion that a lenient world does not stop for. */
 export function noteFailedAssertion(world: World, sentence: string, observed: unknown): void {
   const text = `${sentence} (got ${String(observed)})`;
-  if (world.passedOver.length < 100) world.passedOver.push(text);
   world.remark('note', `passed over: ${text}`);
 }

@@ -72,7 +72,7 @@ export {
 } from './common/findings/finding.ts';
 export { crashFacts } from './common/findings/panic-message.ts';
 export type { Subjects, Violation } from './common/findings/violation.ts';
-export { beginChaos } from './faults/chaos.ts';
+export { Chaos, chaosOf } from './faults/chaos.ts';
 export { checkClientHistory } from './checks/facts/clients/client-history.ts';
 export { clientOf, retryLast, submit } from './clients/simulated-clients.ts';
 export {
@@ -345,3 +345,8 @@ export {
   uncheckedProperties,
 } from './checks/unreported.ts';
 export { OWN_INVARIANT_SOURCE } from './common/findings/properties.ts';
+export type { Part } from './state/part.ts';
+export { Awaited } from './tick.ts';
+export { BusyClients, busyClientsOf, diskBandwidthOf } from './state/strain.ts';
+export { rejoinsOf } from './clients/operators.ts';
+export { failedCopyOf } from './liveness/failed-copy.ts';

@@ -1,7 +1,7 @@
 // The events that a world raises. Coverage, the trace and the checks listen to them. To observe something
 // else, write a listener and pass it to `World.listen`.
 
-import type { Client, Ended } from '../core/client/index.ts';
+import type { Ended } from '../core/client/index.ts';
 import type {
   CoreEvent,
   Entry,
@@ -27,6 +27,7 @@ import type { Before } from './server/before.ts';
 import type { PendingWrite } from './server/disk.ts';
 import type { PendingRead, RunningServer, Server } from './server/server.ts';
 import type { ApplyResult } from './server/state-machine.ts';
+import type { Clients } from './state/clients.ts';
 
 /** A response to AppendEntries or InstallSnapshot. */
 export type PeerResponse = Extract<Packet, { kind: 'append-response' | 'snapshot-response' }>;
@@ -171,10 +172,12 @@ export interface WorldView {
   /** The number of disaster recoveries so far. */
   readonly generation: number;
   /** The trace event that caused the current event; -1 for none. */
-  cause: number;
+  readonly cause: number;
+  /** @internal */
+  setCause(cause: number): void;
   readonly network: Network;
   /** The clients, by client number. */
-  readonly clients: ReadonlyMap<number, Client>;
+  readonly clients: Pick<Clients, 'size' | 'get' | 'values'>;
   /** The state of the last called node before that call. `out` is the call's output. */
   readonly before: Before;
   readonly out: Output;

@@ -109,7 +109,7 @@ export function lookAhead(world: World, { due, ticking, writesUntil }: UpcomingE
 export function lookAheadAtTicks(world: World, server: Server, count: number): void {
   const { core, disk, lostBodies } = server;
   const isUndisturbed = disk.pending.length === 0 && lostBodies.length === 0;
-  if (core !== null && isUndisturbed && world.beforeEvent === null)
+  if (core !== null && isUndisturbed && world.hooks.beforeEvent === null)
     world.raft.library?.tickAhead?.(core, count);
 }
 
@@ -118,7 +118,10 @@ export function lookAheadAtTicks(world: World, server: Server, count: number): v
  * expire.
  */
 function isSafeToPredict(world: World, due: readonly Packet[]): boolean {
-  const { beforeEvent, afterEvent, isOnlyWatched, network } = world;
+  const {
+    network,
+    hooks: { beforeEvent, afterEvent, isOnlyWatched },
+  } = world;
   if (beforeEvent !== null || (afterEvent !== null && !isOnlyWatched)) return false;
   return !network.rules.some(
     ({ filter, remaining }) => remaining < due.length && due.some((one) => matches(filter, one)),
@@ -130,7 +133,10 @@ function isSafeToPredict(world: World, due: readonly Packet[]): boolean {
  * completed write may count as an event and so change the later draws.
  */
 function predictShuffledOrder(world: World, due: readonly Packet[], salt: Salt): readonly Packet[] {
-  const { now, eventOrdinal } = world;
+  const {
+    now,
+    counts: { eventOrdinal },
+  } = world;
   const order = due.slice();
   for (let offset = 0; offset < order.length; offset++) {
     const last = order.length - offset - 1;
@@ -166,7 +172,10 @@ function isBlockedByNetwork(network: World['network'], packet: Packet): boolean 
 }
 
 /** Whether the call that a packet will cause can be predicted. */
-function isCallPredictable({ nodes, generation, onArrival }: World, packet: AheadPacket): boolean {
+function isCallPredictable(
+  { nodes, generation, hooks: { onArrival } }: World,
+  packet: AheadPacket,
+): boolean {
   if (packet.kind === 'client-request') {
     return packet.ask.kind === 'command' || isRead(packet);
   }

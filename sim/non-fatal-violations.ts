@@ -3,7 +3,7 @@
 import { evidenceOf, findRule, guardsSafety, levelOf } from './checks/catalogue.ts';
 import { findingOf } from './common/findings/finding.ts';
 import { answersTo, propertyOf } from './common/findings/properties.ts';
-import { isFailingEvidence, type RuleWarning } from './common/findings/strictness.ts';
+import { isFailingEvidence } from './common/findings/strictness.ts';
 import type { Violation } from './common/findings/violation.ts';
 import { acceptingPatternsOf, matchesFinding } from './same-bug/index.ts';
 import type { World } from './world.ts';
@@ -48,38 +48,32 @@ function recordIfWarning(world: World, violation: Violation): boolean {
     message,
     ...(onlyWarns && { onlyWarns }),
   };
-  if (addWarning(world, warning)) world.remark('note', `warning (${rule}): ${message}`);
+  if (world.notes.addWarning(warning)) world.remark('note', `warning (${rule}): ${message}`);
   return true;
 }
 
-function isListedAsKnownBug({ setup, tolerated }: World, violation: Violation): boolean {
+function isListedAsKnownBug(
+  { setup, knownBugs: { tolerated } }: World,
+  violation: Violation,
+): boolean {
   if (setup.known === undefined) return false;
   const findings = [...tolerated, findingOf(violation, tolerated)];
   return acceptingPatternsOf(setup.known, findings)[tolerated.length].length > 0;
 }
 
-/** Keeps the first warning of each rule, or a later one with stronger evidence. Returns whether it is kept. */
-function addWarning(world: World, warning: RuleWarning): boolean {
-  const earlier = world.warnings.find(({ rule }) => rule === warning.rule);
-  if (earlier !== undefined && isFailingEvidence(earlier.evidence, warning.evidence)) return false;
-  world.warnings = [...world.warnings.filter((one) => one !== earlier), warning];
-  return true;
-}
-
 /** Records in `world` the known bugs that were accepted in `copy`, because the run's result relies on them. */
 export function mergeKnownBugs(world: World, copy: World): void {
-  for (const one of [...copy.tolerated, ...copy.toleratedInCopies]) {
-    const earlier = [...world.tolerated, ...world.toleratedInCopies];
-    if (!earlier.some((old) => matchesFinding(old, one)))
-      world.toleratedInCopies = [...world.toleratedInCopies, one];
+  for (const one of [...copy.knownBugs.tolerated, ...copy.knownBugs.toleratedInCopies]) {
+    const earlier = [...world.knownBugs.tolerated, ...world.knownBugs.toleratedInCopies];
+    if (!earlier.some((old) => matchesFinding(old, one))) world.knownBugs.addFromCopy(one);
   }
 }
 
 /** Records in `world` the known bugs, warnings and waivers that came up in `copy`. */
 export function mergeNonFatalFindings(world: World, copy: World): void {
   mergeKnownBugs(world, copy);
-  for (const warning of copy.warnings)
-    addWarning(world, { ...warning, message: `in a recovery check, ${warning.message}` });
+  for (const warning of copy.notes.warnings)
+    world.notes.addWarning({ ...warning, message: `in a recovery check, ${warning.message}` });
   mergeExemptionsAndWaivers(world, copy);
 }
 
@@ -95,7 +89,8 @@ export function mergeExemptionsAndWaivers(world: World, copy: World): void {
  * finding only if another entry of the list accepts it.
  */
 function acceptIfKnownBug(world: World, violation: Violation): boolean {
-  const { setup, tolerated } = world;
+  const { setup } = world;
+  const { tolerated } = world.knownBugs;
   const { name } = propertyOf(violation.property);
   const level = levelOf(violation.property, violation.rule);
   if (setup.known === undefined || level === 'harm' || world.halted) return false;
@@ -114,7 +109,7 @@ function acceptIfKnownBug(world: World, violation: Violation): boolean {
   );
   if (isRepeated) return true;
   const { tick, message } = violation;
-  world.tolerated = [...tolerated, { ...finding, tick, message }];
+  world.knownBugs.add({ ...finding, tick, message });
   world.remark('note', `known violation of ${name}: ${message}`);
   return true;
 }

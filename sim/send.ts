@@ -15,16 +15,16 @@ export function send(world: World, packet: Packet): void {
   const { kind, from, to } = packet;
   const { cause, on } = world;
   if (kind === 'timeout-now') for (const listener of on.handedOver) listener.handedOver(packet);
-  else if (packet.id === 0) packet.id = world.nextMessageId();
-  if (kind === 'client-request') world.entriesAsked += 1;
-  else if (kind === 'vote-request' || kind === 'pre-vote-request') world.voteRequests += 1;
+  else if (packet.id === 0) packet.id = world.counts.nextMessageId();
+  if (kind === 'client-request') world.counts.addEntriesAsked(1);
+  else if (kind === 'vote-request' || kind === 'pre-vote-request') world.counts.addVoteRequest();
   else if (kind === 'snapshot-request' || kind === 'fetch-response')
     noteSentSnapshot(world, packet);
   countSending(world, packet);
   if (world.isFast) world.checks.sent(packet);
   else for (let offset = 0; offset < on.sent.length; offset++) on.sent[offset].sent(packet);
   dispatch(world, packet, from, to);
-  world.cause = cause;
+  world.setCause(cause);
 }
 
 /** Gives a packet to the network. The caller passes `from` and `to`, because reading them again is slow. */

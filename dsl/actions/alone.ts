@@ -43,7 +43,7 @@ export function checkRecoveryAlone(nodes: Operand, run: Run): Problem | undefine
     recordStallExemption(world, exemption);
   if (state === 'impossible' && !outcome.warnings.addSkipped(place, reason)) {
     const note = `cannot check whether ${names} ${isOne ? 'recovers' : 'recover'} alone: ${reason}`;
-    if (!world.notes.includes(note)) world.notes.push(note);
+    world.notes.addOnce(note);
   }
   if (state === 'stalled') {
     const message = `${names} cannot recover alone within ${ticks} ticks${frozenText(world, ids)}`;

@@ -53,13 +53,13 @@ export function submitOperatorRequest(
   }
   const overlaps = isRecorded ? allowed.includes(OVERLAP_ERROR) : allowed.length > 0;
   const mayWait = roles.length > 0;
-  if (!isFound && !(mayWait && world.carefulOperator?.isBusy(overlaps) === true)) return target;
+  if (!isFound && !(mayWait && world.findPart(CarefulOperator)?.isBusy(overlaps) === true))
+    return target;
   const lookUp = (later: World): OrderTarget | undefined => {
     const found = targetIn({ world: later, variables }, askIn, node);
     return 'ask' in found ? found : undefined;
   };
-  world.carefulOperator ??= new CarefulOperator(world);
-  return world.carefulOperator.take({
+  return world.part(CarefulOperator).take({
     ...(isFound ? target : NO_TARGET),
     overlaps,
     ...(roles.length > 0 && { lookUp }),

@@ -8,6 +8,8 @@ import {
   errorNameIn,
   refusedText,
   type World,
+  rejoinsOf,
+  CarefulOperator,
 } from '../../sim/index.ts';
 import { quoted } from '../syntax/operands.ts';
 import type { StatementContext } from '../syntax/statement-context.ts';
@@ -59,7 +61,7 @@ export class PendingRequests {
     const known: ClientPendingRequests = this.clients.get(client) ?? { taken, asked: new Map() };
     const configuration = world.checker.committedConfiguration.index;
     const isRejoin =
-      world.rejoining.has(client) || world.carefulOperator?.mayRejoin(client) === true;
+      rejoinsOf(world).has(client) || world.findPart(CarefulOperator)?.mayRejoin(client) === true;
     const asked = { place, since: world.now, configuration, isRejoin };
     known.asked.set(sequence, [...(known.asked.get(sequence) ?? []), asked]);
     this.clients.set(client, known);

@@ -11,6 +11,7 @@ import {
   requestName,
   STOPPED_AT_REMOVAL,
   type World,
+  Awaited,
 } from '../../sim/index.ts';
 import { holds, snapshotEventCounts, describeObservedValues } from '../conditions/evaluate.ts';
 import { evidenceOfAssertion } from '../conditions/evidence.ts';
@@ -47,7 +48,7 @@ export function untilTrue(condition: Condition, within: Operand | null, run: Run
     notes?.evaluated(place, { condition, asker: 'eventually', marks, value });
     if (value) return 'over';
     if (world.now - since < most) {
-      world.awaited = holdsIn;
+      world.part(Awaited).set(holdsIn);
       return 'waiting';
     }
     const expected = outcome.textOf(condition.span, place);

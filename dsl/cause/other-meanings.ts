@@ -1,7 +1,7 @@
 // Lines that an author may have meant in another way, each with the line that says that. The search
 // reruns the test with them, and a report shows one only if the test then gets past its failure.
 
-import { endpointName, type World } from '../../sim/index.ts';
+import { endpointName, type World, CarefulOperator } from '../../sim/index.ts';
 import type { StatementContext } from '../syntax/statement-context.ts';
 import { countsAsMember, nodesMatchingWord } from '../scope/roles.ts';
 import { nodesOf, type Scope } from '../scope/scope.ts';
@@ -98,7 +98,8 @@ function ofCut(side: readonly Operand[], line: string, scope: Scope): readonly M
   return [{ because, text, nodes: present.length }];
 }
 
-function ofOrder(line: string, { carefulOperator }: World): readonly Meaning[] {
+function ofOrder(line: string, world: World): readonly Meaning[] {
+  const carefulOperator = world.findPart(CarefulOperator);
   if (carefulOperator?.isBusy(false) !== true || /\berror /.test(line)) return [];
   const because = 'a change waits until the earlier ones have taken effect; to send it at once,';
   return [{ because, text: line.replace(/^(?:.*: )?/, '$&allow error change-in-progress: ') }];
@@ -122,7 +123,11 @@ function ofRoles(action: Action, line: string, world: World): readonly Meaning[]
         text: instead(plural),
       });
     const ids = nodesMatchingWord(word, world).map(({ id }) => id);
-    if ('through' in action && world.carefulOperator?.isBusy(false) === true && ids.length === 1) {
+    if (
+      'through' in action &&
+      world.findPart(CarefulOperator)?.isBusy(false) === true &&
+      ids.length === 1
+    ) {
       const because = `a change that waits looks up \`${word}\` when it is sent; for the node that has the role at its line,`;
       meanings.push({ because, text: instead(setText(ids)) });
     }

@@ -13,6 +13,7 @@ import {
 } from '../words/properties.ts';
 import { nodesOf, numberOf, rangeOf, type Scope } from '../scope/scope.ts';
 import { NOBODY_WORDS, nodeIndex, UNSET_VALUE_WORDS } from '../words/vocabulary.ts';
+import { Marks } from '../scope/marks.ts';
 
 /** One value in a comparison, with its node. `server` is null for a cluster-wide value or a literal. */
 export interface NodeValue {
@@ -58,7 +59,12 @@ function readValues(path: Path, scope: Scope): readonly NodeValue[] {
     ];
   }
   if (isMarkedPath(path))
-    return [{ server: null, value: world.marked?.get(propertyText(path)) as PropertyValue }];
+    return [
+      {
+        server: null,
+        value: world.findPart(Marks)?.values.get(propertyText(path)) as PropertyValue,
+      },
+    ];
   const servers = nodesOf(path.selector, scope).map((id) => world.node(id));
   if (isAdapterValuePath(path))
     return servers.map((server) => ({

@@ -9,6 +9,7 @@ import {
   type Lack,
   refusedText,
   unfinishedRequests,
+  CarefulOperator,
 } from '../../sim/index.ts';
 import type { Warnings } from '../warnings/warnings.ts';
 import type { Statement } from '../syntax/ast.ts';
@@ -81,7 +82,7 @@ export class RequestTracker {
   }
 
   private get incidents(): readonly OrderIncident[] {
-    return this.state.world.carefulOperator?.incidents ?? [];
+    return this.state.world.findPart(CarefulOperator)?.incidents ?? [];
   }
 
   /** The reason to skip a suite test, if the library has rejected a request that Raft allows it to reject. */
@@ -102,11 +103,13 @@ export class RequestTracker {
 
   /** For a failed test: the lines whose requests were still waiting for their turn. */
   unsentNotes(): readonly string[] {
-    return (this.state.world.carefulOperator?.waiting ?? []).flatMap(({ request, earlier }) => {
-      const line = this.placeOfOrder(request)?.statement.span.line;
-      if (line === undefined || earlier === undefined) return [];
-      return `line ${line} had not been sent yet, because the operator was waiting for \`${askText(earlier)}\``;
-    });
+    return (this.state.world.findPart(CarefulOperator)?.waiting ?? []).flatMap(
+      ({ request, earlier }) => {
+        const line = this.placeOfOrder(request)?.statement.span.line;
+        if (line === undefined || earlier === undefined) return [];
+        return `line ${line} had not been sent yet, because the operator was waiting for \`${askText(earlier)}\``;
+      },
+    );
   }
 
   private placeOfOrder({ client, sequence }: RequestId): StatementContext | undefined {

@@ -32,6 +32,8 @@ import {
   withDeclarationHint,
   withServerWording,
   type World,
+  failedCopyOf,
+  CarefulOperator,
 } from '../../sim/index.ts';
 import { changedRunNotes } from '../migrations/changed-runs.ts';
 import { warningAsNote } from '../results/warning.ts';
@@ -184,7 +186,7 @@ export class Outcome implements RunOutcome {
     if (this.unreached !== undefined || this.skipped !== undefined) return true;
     const at = { file, line: span.line, statement: this.textOf(span, { file }) };
     const failing = { ...at, span, verdict: 'failed', id: undefined, problem } as const;
-    const { finding } = classifyFailure(failing, test, world.tolerated);
+    const { finding } = classifyFailure(failing, test, world.knownBugs.tolerated);
     // A user-visible outcome must be right whichever messages the faults have met.
     const unnamed =
       problem.evidence === 'outcome' ? undefined : unnamedRpcLack(test, world.raft.about);
@@ -198,7 +200,7 @@ export class Outcome implements RunOutcome {
       if (consequence === 'fails') return false;
       const note = `the lines below were left out after ${unreachedText(this.unreached)}`;
       world.remark('note', note);
-      world.notes.push(note);
+      world.notes.add(note);
     }
     return consequence !== 'fails';
   }
@@ -322,7 +324,7 @@ export class Outcome implements RunOutcome {
   private reportImplementation(failure: ImplementationFailure): void {
     const { message, lastOutput, isSilent, ownWords, isOfAdapter, panic, lastLines } = failure;
     const world =
-      (isSilent || isOfAdapter ? null : this.state.world.failedCopy) ?? this.state.world;
+      (isSilent || isOfAdapter ? null : failedCopyOf(this.state.world)) ?? this.state.world;
     if (lastLines !== undefined) world.trace?.saidLast(lastLines.node, lastLines.lines);
     if (isOfAdapter) {
       this.failure = null;
@@ -331,7 +333,8 @@ export class Outcome implements RunOutcome {
       const headline = `Error in the ${failure.isOfKit ? 'kit' : 'adapter'}`;
       return this.fail('broken', this.state.frames.current(), { ...problem, headline });
     }
-    if (failure.after !== undefined) world.tolerated = this.state.world.tolerated = failure.after;
+    if (failure.after !== undefined)
+      for (const { knownBugs } of [world, this.state.world]) knownBugs.adopt(failure.after);
     if (panic !== undefined) world.trace?.panicked(panic.node);
     const crash = {
       said: ownWords,
@@ -398,7 +401,7 @@ export class Outcome implements RunOutcome {
 
   /** Like `noteRequest`, for an operator's request, which may still be queued behind earlier ones. */
   noteOrder(client: number, place: StatementContext): void {
-    const waiting = this.state.world.carefulOperator?.waiting;
+    const waiting = this.state.world.findPart(CarefulOperator)?.waiting;
     const order = waiting?.find(({ request }) => request.client === client);
     this.noteRequest(client, place, order?.request.sequence);
   }
@@ -426,7 +429,7 @@ export class Outcome implements RunOutcome {
     const place = this.placeOfRequest(violation) ?? frames.current();
     this.violate(verdictOf(violation, world), violation.property, violation, {
       place,
-      world: world.failedCopy ?? world,
+      world: failedCopyOf(world) ?? world,
     });
   }
 
@@ -446,7 +449,7 @@ export class Outcome implements RunOutcome {
     this.failure = null;
     if (expected !== null && answersTo(id, expected)) {
       this.verdict = 'passed';
-      this.state.world.notes.push(`expected violation of ${name}: ${problem.message}`);
+      this.state.world.notes.add(`expected violation of ${name}: ${problem.message}`);
       return;
     }
     const at = place === undefined ? this.state.frames.current() : place;
@@ -477,9 +480,9 @@ export class Outcome implements RunOutcome {
 
   result(seed: string): TestResult {
     const { test, world, options } = this.state;
-    const tolerated = [...world.tolerated, ...world.toleratedInCopies];
+    const tolerated = [...world.knownBugs.tolerated, ...world.knownBugs.toleratedInCopies];
     // A rule may first warn on weak evidence and later fail on stronger evidence. Report only the failure.
-    const warned = world.warnings.filter(({ rule }) => rule !== this.failure?.finding?.rule);
+    const warned = world.notes.warnings.filter(({ rule }) => rule !== this.failure?.finding?.rule);
     const { about } = world.raft;
     const hasSnapshot = world.nodes.some(({ disk }) => disk.snapshot !== null);
     const { waived } = world.checks.rules;
@@ -491,7 +494,7 @@ export class Outcome implements RunOutcome {
       test.suite !== undefined && verdict === 'passed'
         ? missedAimsOfFaults(test, about, noted)
         : [];
-    const gaps = gapsOf(about, [...serverGaps(about, hasSnapshot), ...world.gaps, ...missed]);
+    const gaps = gapsOf(about, [...serverGaps(about, hasSnapshot), ...world.notes.gaps, ...missed]);
     // The suite's lines were not written for another Raft.
     const isOwn = test.suite === undefined || world.raft.library === undefined;
     // The violation that a test expects ends it in the middle of a step, and is its claim.
@@ -527,7 +530,7 @@ export class Outcome implements RunOutcome {
       ...(untested.length === 0 ? {} : { untested }),
       notes: [
         ...changedRunNotes(test, world.raft.library === undefined),
-        ...world.notes,
+        ...world.notes.lines,
         ...this.hostNotes(),
         ...(service && random && verdict === 'passed' ? neverDoneNotes(service) : []),
         ...(verdict === 'failed' ? this.operations.unsentNotes() : []),
@@ -539,7 +542,7 @@ export class Outcome implements RunOutcome {
 
   /** For a violation, a note on the settings and host behaviours that the bug may depend on. */
   private hostNotes(): readonly string[] {
-    const { hostTraits } = this.state.world;
+    const { hostTraits } = this.state.world.notes;
     const isOfRaft = this.failure?.property !== undefined && this.failure.isOfService !== true;
     if (!isOfRaft || hostTraits.length === 0) return [];
     return [`this run has these settings and host behaviours: ${hostTraits.join('; ')}`];
@@ -603,9 +606,13 @@ export class Outcome implements RunOutcome {
     this.verdict = verdict;
     const statement = this.textOf(span, { file });
     const stacks = world.trace?.stacks.ofViolation(problem.node) ?? [];
-    const hasPassed = !this.unreached && !this.state.world.warnings.some(isAssertionWarning);
+    const hasPassed = !this.unreached && !this.state.world.notes.warnings.some(isAssertionWarning);
     this.failure = {
-      ...classifyFailure({ verdict, id, problem, file, span, statement }, test, world.tolerated),
+      ...classifyFailure(
+        { verdict, id, problem, file, span, statement },
+        test,
+        world.knownBugs.tolerated,
+      ),
       file,
       span,
       statement,

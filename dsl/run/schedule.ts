@@ -107,7 +107,7 @@ export class Schedule implements RunSchedule {
     const ended = this.takeEnded();
     for (const place of new Set(ended.map((change) => change.place))) {
       if (trace !== null) trace.line = place.line ?? line;
-      world.cause = -1;
+      world.setCause(-1);
       const own = ended.filter((change) => change.place === place);
       for (const { undo } of own) undo(world);
       const text = printStatements([withValues(place.statement, place.variables)]).join('');

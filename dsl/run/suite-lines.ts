@@ -35,7 +35,9 @@ export function consequenceOfFailedLine(
   if (!isFailingEvidence(evidence, world.failOn)) return 'warns';
   // An assertion about logs may depend on an earlier one about roles or terms, which has failed with a
   // warning. A user-visible outcome never does.
-  return evidence === 'act' && world.warnings.some(isAssertionWarning) ? 'leaves-out' : 'fails';
+  return evidence === 'act' && world.notes.warnings.some(isAssertionWarning)
+    ? 'leaves-out'
+    : 'fails';
 }
 
 /** Records a failed assertion as a warning. The trace gets every one, and the result the first of each kind. */
@@ -44,11 +46,15 @@ export function warnOfFailedAssertion({ world }: RunState, at: FailedLine, probl
   const rule = evidence === 'convention' ? 'status-claim' : 'log-claim';
   const message = `line ${at.line}, \`${at.statement}\`: ${problem.message} (${problem.observed})`;
   world.remark('note', `warning (${rule}): ${message}`);
-  if (world.warnings.some((earlier) => earlier.rule === rule)) return;
-  world.warnings = [
-    ...world.warnings,
-    { property: 'statement', rule, evidence, guardsSafety: false, tick: world.now, message },
-  ];
+  if (world.notes.warnings.some((earlier) => earlier.rule === rule)) return;
+  world.notes.addWarning({
+    property: 'statement',
+    rule,
+    evidence,
+    guardsSafety: false,
+    tick: world.now,
+    message,
+  });
 }
 
 /** What a report says about a line that could not be done. */

@@ -19,6 +19,7 @@ import {
   type TraceEvent,
   Unsupported,
   World,
+  CarefulOperator,
 } from '../../sim/index.ts';
 import { hostSettingsOf, librarySettingsOf } from '../migrations/scenarios.ts';
 import { statementKinds } from '../kinds/kinds.ts';
@@ -318,7 +319,8 @@ export class TestRun {
     const frame = frames.top;
     // After the last line, time passes with the faults still active until the operator has sent its queued
     // requests.
-    if (frame === undefined && world.carefulOperator?.hasBacklog === true) return void this.tick();
+    if (frame === undefined && world.findPart(CarefulOperator)?.hasBacklog === true)
+      return void this.tick();
     if (frame === undefined) return this.finishStatements();
     const place = frame.random === null ? frames.next(frame) : this.generate(frame.random);
     if (place === 'busy') return place;
@@ -399,7 +401,7 @@ export class TestRun {
     // Generated statements do not count towards the limit, because a random run is bounded in ticks.
     if (place.isGenerated !== true && !this.count(place)) return;
     if (world.trace !== null) world.trace.line = frames.lineIn(test.file, place);
-    world.cause = -1;
+    world.setCause(-1);
     if (options.record === true && where === 'here' && !isBlock(statement.action)) {
       const plain = withValues(statement, variables);
       const isWritten = !test.plan && place.isGenerated !== true;
@@ -532,7 +534,7 @@ export class TestRun {
     if (world.halted || this.hasEnded || progress === 'running') return;
     const isStalled = progress === 'stalled' && world.checker.checks('convergence');
     // A late rejection may have put a membership change back in the operator's queue. Wait for its outcome.
-    if (!isStalled && world.carefulOperator?.hasBacklog === true) return world.tick();
+    if (!isStalled && world.findPart(CarefulOperator)?.hasBacklog === true) return world.tick();
     if (!isStalled) return this.outcome.checkHistory();
     const ticks = convergence.deadline - convergence.startedAt;
     this.outcome.violate(

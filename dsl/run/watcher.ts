@@ -234,7 +234,10 @@ export class Watcher implements RunWatcher {
     if (!this.state.world.halted) this.outcome.warnings.blindWatches.afterTick();
     if (!this.schedule.isEmpty) this.runSchedule();
     if (this.eventTriggers.length === 0) return;
-    const { now, eventOrdinal } = this.state.world;
+    const {
+      now,
+      counts: { eventOrdinal },
+    } = this.state.world;
     const missed = this.eventTriggers.find(({ tick }) => tick <= now);
     if (missed === undefined) return;
     this.eventTriggers = this.eventTriggers.filter((trigger) => trigger !== missed);
@@ -272,15 +275,17 @@ export class Watcher implements RunWatcher {
   /** Gives the world only the hooks it needs, because hooks cost time. */
   private attach(): void {
     const { world } = this.state;
-    world.afterEvent = this.hasConditions ? () => this.check() : null;
-    // Aimed faults also change the world in mid-tick, but too rarely to be worth turning off the adapter's
-    // look-ahead.
-    world.isOnlyWatched = !this.hasRules;
-    world.onEvent = this.aimed?.note.bind(this.aimed) ?? null;
-    world.beforeEvent =
-      this.eventTriggers.length === 0
-        ? null
-        : (ordinal, packet) => this.runEventTriggers(ordinal, packet !== null);
+    world.hooks.set({
+      afterEvent: this.hasConditions ? () => this.check() : null,
+      // Aimed faults also change the world in mid-tick, but too rarely to be worth turning off the adapter's
+      // look-ahead.
+      isOnlyWatched: !this.hasRules,
+      onEvent: this.aimed?.note.bind(this.aimed) ?? null,
+      beforeEvent:
+        this.eventTriggers.length === 0
+          ? null
+          : (ordinal, packet) => this.runEventTriggers(ordinal, packet !== null),
+    });
   }
 
   /** Fails the test for a broken `always` or `never`, or runs the statement of a `when` or `whenever`. */
@@ -358,7 +363,7 @@ export class Watcher implements RunWatcher {
     this.isInside = true;
     this.execute({ ...place, isInside: true });
     this.isInside = false;
-    world.cause = cause;
+    world.setCause(cause);
     if (trace !== null) trace.line = line;
   }
 }

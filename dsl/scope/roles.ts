@@ -1,7 +1,14 @@
 // Resolves a selector word to nodes. A role, such as `followers`, picks among the cluster's members. A group,
 // such as `running`, picks among all processes, including removed members.
 
-import { isMember, mayVote, requireReport, type Server, type World } from '../../sim/index.ts';
+import {
+  isMember,
+  mayVote,
+  requireReport,
+  type Server,
+  type World,
+  CarefulOperator,
+} from '../../sim/index.ts';
 import { parseCountedRole, PLURAL_OF_ROLE } from '../words/vocabulary.ts';
 
 const ROLES_NEEDING_STATUS: readonly string[] = ['leader', 'old-leader', 'followers', 'candidates'];
@@ -109,7 +116,7 @@ function pickFromRole(word: string, world: World): readonly Server[] {
   if (few === undefined) return [];
   const leader = world.leader();
   const inUse = (leader?.core ?? world.checker.committedConfiguration).configuration;
-  const planned = world.carefulOperator?.afterOrders(inUse) ?? inUse;
+  const planned = world.findPart(CarefulOperator)?.afterOrders(inUse) ?? inUse;
   const staying = few.role === 'learners' ? planned.learners : planned.voters;
   const rankOf = ({ id, isLive }: Server): number => {
     const isOut = !isLive || (leader !== undefined && world.network.isCut(leader.id, id));

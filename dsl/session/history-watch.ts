@@ -28,10 +28,10 @@ export class HistoryWatch {
     if (!this.isInDoubt || this.spent + records.length > CHECKED_PER_ANSWER * records.length)
       return true;
     this.isInDoubt = false;
-    const { length } = world.notes;
+    const { length } = world.notes.lines;
     run.checkHistorySoFar();
     // A history that is too long to check gets a note, and only grows.
-    this.spent += world.notes.length > length ? Infinity : records.length;
+    this.spent += world.notes.lines.length > length ? Infinity : records.length;
     return !run.hasEnded;
   }
 

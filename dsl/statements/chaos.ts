@@ -1,4 +1,4 @@
-import { beginChaos } from '../../sim/index.ts';
+import { Chaos, chaosOf } from '../../sim/index.ts';
 import { rangeOf } from '../scope/scope.ts';
 import { duration, range, statement } from './building-blocks.ts';
 import { DURATION_HELP } from './shared-options.ts';
@@ -18,11 +18,11 @@ export const chaos = statement({
   example: 'chaos leader dies every 50..80 ticks',
   needs: () => ['status'],
   changes: (_, run) => {
-    const before = run.world.chaos && { ...run.world.chaos };
+    const before = chaosOf(run.world);
     return [
       {
         key: 'chaos',
-        undo: (world) => (world.chaos = before && { ...before }),
+        undo: (world) => world.part(Chaos).restore(before),
         note: noteFaultEnd,
       },
     ];
@@ -30,10 +30,10 @@ export const chaos = statement({
   strikesOnce: () => true,
   effect: () => [
     {
-      on: { crashing: (world) => world.chaos !== null && world.now >= world.chaos.nextAt },
-      lasts: (world) => world.chaos !== null,
+      on: { crashing: (world) => world.now >= (chaosOf(world)?.nextAt ?? Infinity) },
+      lasts: (world) => chaosOf(world) !== null,
       otherwise: () => neverTookEffect('it crashed no leader'),
     },
   ],
-  act: ({ every }, run) => beginChaos(run.world, rangeOf(every, run)),
+  act: ({ every }, run) => run.world.part(Chaos).begin(rangeOf(every, run)),
 });

@@ -110,9 +110,7 @@ export const explore = statement({
       hasConditions: watcher.hasConditions,
     });
     options.onStart?.(search);
-    state.frames.push(
-      randomFrame(explorationStream(search, run, world.notes.push('') - 1), run.place),
-    );
+    state.frames.push(randomFrame(explorationStream(search, run, world.notes.add('')), run.place));
   },
 });
 
@@ -124,7 +122,7 @@ function limitNamed({ text }: Name): ScopeLimit {
 
 /**
  * A stream that advances the search, and then yields the statements of the failing scenario, if it found one.
- * It keeps a summary in `world.notes[note]`. `taken` counts the statements already yielded.
+ * It keeps a summary in `world.notes.lines[note]`. `taken` counts the statements already yielded.
  */
 function explorationStream(search: Exploration, run: Run, note: number, taken = 0): RandomStream {
   return {
@@ -138,7 +136,7 @@ function explorationStream(search: Exploration, run: Run, note: number, taken = 
           ? `It is \`${finding.join('`, `')}\`. \`whitewater explore FILE\` saves it as a scenario.`
           : '`explore` tries sequences of lines, not every order of messages.';
       const sentences = [summary, ...search.caveats, rest];
-      world.notes[note] = sentences.join(' ');
+      world.notes.rewrite(note, sentences.join(' '));
       if (search.abandoned > 0) world.noteGap(notCheckedGap('explore', 'abandoned'));
       // The REPL shows no notes, so print the summary as output.
       if (hasEnded && taken === 0 && run.state.options.open === true)

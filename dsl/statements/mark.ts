@@ -1,6 +1,7 @@
 import { NODE_PROPERTIES } from '../words/properties.ts';
 import { actOnNodes } from '../scope/each-node.ts';
 import { singleNodeOperand, statement } from './building-blocks.ts';
+import { Marks } from '../scope/marks.ts';
 
 export const mark = statement({
   family: 'conditions',
@@ -13,6 +14,6 @@ export const mark = statement({
       const shown = NODE_PROPERTIES.filter(
         ({ needs }) => needs === undefined || world.raft.about.can.has(needs),
       );
-      world.marked = new Map(shown.map(({ name, read }) => [name, read(world.node(id))]));
+      world.part(Marks).set(new Map(shown.map(({ name, read }) => [name, read(world.node(id))])));
     }),
 });

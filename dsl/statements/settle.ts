@@ -41,7 +41,7 @@ export const settle = statement({
     }
     if (end === 'settled' || end === 'polling') return unmatched;
     if (end === 'endless') reportOverrun(world, { of: 'settle', deliveries });
-    if (world.halted || world.warnings.some(({ rule }) => rule === 'endless-exchange'))
+    if (world.halted || world.notes.warnings.some(({ rule }) => rule === 'endless-exchange'))
       return undefined;
     const most = grouped(deliveries);
     return {

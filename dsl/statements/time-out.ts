@@ -75,16 +75,16 @@ function advanceClockUntilCampaign(world: World, server: Server): string | undef
     server.state === 'pre-candidate' || server.state === 'candidate';
   // Watch pending writes too: with blocking storage, writing the new term is the first sign of a campaign.
   const campaignSigns = (): string =>
-    [world.voteRequests, core?.currentTerm, disk.pending.at(-1)?.term ?? disk.term].join();
+    [world.counts.voteRequests, core?.currentTerm, disk.pending.at(-1)?.term ?? disk.term].join();
   const before = campaignSigns();
   const wasCampaigning = isCampaigning();
   const most = TIMEOUTS_MAX * server.options.electionTimeoutTicksMax * (about.stepsPerTick ?? 1);
   for (let steps = 0; steps < most && !world.halted && server.core === core; steps += 1) {
-    const sent = world.lastMessageId;
+    const sent = world.counts.lastMessageId;
     const writes = disk.pending.length;
     world.stepNode(id, most - steps);
     if (campaignSigns() !== before) return undefined;
-    if (world.lastMessageId === sent && disk.pending.length === writes) continue;
+    if (world.counts.lastMessageId === sent && disk.pending.length === writes) continue;
     // If the adapter reports no message kinds, go by the role. If it reports no role either, assume a
     // campaign.
     if (isCampaigning() && (!wasCampaigning || !isReported(about, 'messages'))) return undefined;

@@ -2,7 +2,7 @@
 
 import type { Ask } from '../../core/client/index.ts';
 import type { RequestId } from '../../core/index.ts';
-import { askText, type World } from '../../sim/index.ts';
+import { askText, type World, CarefulOperator } from '../../sim/index.ts';
 import type { StatementContext } from '../syntax/statement-context.ts';
 import { CLIENTS_MAX } from '../syntax/operand-checker.ts';
 import { letsNodesAct, withAssertion } from '../untested/assertions.ts';
@@ -51,7 +51,7 @@ export class EarlyChecks {
 
 /** What a request that has just been made asks for. Null if its node is only looked up later. */
 function newestAskOf({ client }: RequestId, world: World): Ask | null | undefined {
-  if (client >= CLIENTS_MAX) return world.carefulOperator?.unfinished.at(-1);
+  if (client >= CLIENTS_MAX) return world.findPart(CarefulOperator)?.unfinished.at(-1);
   const { queue = [], outstanding } = world.clients.get(client) ?? {};
   return (queue.at(-1) ?? outstanding)?.operation.ask;
 }

@@ -1,7 +1,14 @@
 // The state that each kind of statement should change. If it is equal before and after, the statement had no
 // effect.
 
-import { faults, type Server, type World } from '../../sim/index.ts';
+import {
+  faults,
+  type Server,
+  type World,
+  busyClientsOf,
+  diskBandwidthOf,
+  chaosOf,
+} from '../../sim/index.ts';
 import { nodeProperty } from '../words/properties.ts';
 import { nodesOf, numberOf, type Scope } from '../scope/scope.ts';
 import { isCompacted } from '../actions/compaction.ts';
@@ -30,10 +37,13 @@ const readNodeFaults = (world: World): unknown =>
 const readAllSettings = (world: World): unknown => [
   readNetworkState(world),
   world.settings,
-  world.diskBandwidth,
+  diskBandwidthOf(world),
   world.nodes.map(({ options }) => options),
 ];
-const readRunProgress = (world: World): unknown => [world.hash.toString(), world.eventOrdinal];
+const readRunProgress = (world: World): unknown => [
+  world.hash.toString(),
+  world.counts.eventOrdinal,
+];
 const readNothing = (): null => null;
 
 const AFFECTS_CUTS: AffectedState = [readNetworkState, 'no link was left to cut'];
@@ -63,7 +73,12 @@ const AFFECTED_STATE_BY_KIND: Partial<Record<Action['kind'], AffectedState>> = {
   heal: [readNetworkState, 'none of these links was cut'],
   release: [readNetworkState, 'no `hold` was in effect'],
   calm: [
-    (world) => [readNetworkState(world), readNodeFaults(world), world.chaos, world.busyClients],
+    (world) => [
+      readNetworkState(world),
+      readNodeFaults(world),
+      chaosOf(world),
+      busyClientsOf(world),
+    ],
     'there was no fault to end',
   ],
   wipe: [readNodeFaults, 'the disk was already wiped'],

@@ -1,7 +1,13 @@
 // Collects the warnings that need no rerun. A statement that runs several times is reported as having no
 // effect only if that was so every time.
 
-import { askText, type Rule, unfinishedRequests, type World } from '../../sim/index.ts';
+import {
+  askText,
+  type Rule,
+  unfinishedRequests,
+  type World,
+  CarefulOperator,
+} from '../../sim/index.ts';
 import { predicatesOf, type Condition } from '../conditions/condition.ts';
 import { type EvaluatedCondition, holds, snapshotEventCounts } from '../conditions/evaluate.ts';
 import type { StatementContext } from '../syntax/statement-context.ts';
@@ -415,7 +421,8 @@ export class Warnings implements RunWarnings {
     );
     if (this.dependsOnSeed && !isOfNewLeader) return undefined;
     // Whether the operator has finished depends on timing, so a wait for it is never needless.
-    if (condition.kind === 'operator' && world.carefulOperator !== null) return undefined;
+    if (condition.kind === 'operator' && world.findPart(CarefulOperator) !== undefined)
+      return undefined;
     if (
       !holds(condition, { world, variables }, 'eventually', snapshotEventCounts(condition, world))
     )

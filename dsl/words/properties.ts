@@ -340,37 +340,37 @@ const SIMULATOR_SETTINGS: readonly Omit<WorldProperty, 'aliases'>[] = [
     name: 'disk.latency',
     sets: 'ticks-range',
     help: 'ticks until a write is durable',
-    set: ({ settings }, ticks) => void (settings.diskLatency = ticks),
+    set: (world, ticks) => world.changeSettings({ diskLatency: ticks }),
   },
   {
     name: 'client.timeout',
     sets: 'amount',
     help: 'ticks that a client waits for an answer',
-    set: ({ settings }, { min }) => void (settings.clientTimeout = min),
+    set: (world, { min }) => world.changeSettings({ clientTimeout: min }),
   },
   {
     name: 'client.retry',
     sets: 'amount',
     help: 'ticks without an answer after which a client asks another node',
-    set: ({ settings }, { min }) => void (settings.clientRetry = min),
+    set: (world, { min }) => world.changeSettings({ clientRetry: min }),
   },
   {
     name: 'snapshot.every',
     sets: 'ticks',
     help: 'entries applied between two snapshots of a node; 0 for never',
-    set: ({ settings }, { min }) => void (settings.snapshotEvery = min),
+    set: (world, { min }) => world.changeSettings({ snapshotEvery: min }),
   },
   {
     name: 'snapshot.keep',
     sets: 'ticks',
     help: 'entries that stay in the log after a snapshot',
-    set: ({ settings }, { min }) => void (settings.snapshotKeep = min),
+    set: (world, { min }) => world.changeSettings({ snapshotKeep: min }),
   },
   {
     name: 'snapshot.padding',
     sets: 'ticks',
     help: 'characters added to a snapshot, plus the node’s id; 0 for none',
-    set: ({ settings }, { min }) => void (settings.snapshotPadding = min),
+    set: (world, { min }) => world.changeSettings({ snapshotPadding: min }),
   },
 ];
 

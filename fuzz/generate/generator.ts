@@ -529,5 +529,5 @@ function isFaultSupported(
 function noteCoverage(world: World): void {
   if (world.coverage === null) return;
   const { length } = world.coverage.coverage.missing();
-  world.notes.push(`${SITUATIONS.length - length} of ${SITUATIONS.length} coverage points reached`);
+  world.notes.add(`${SITUATIONS.length - length} of ${SITUATIONS.length} coverage points reached`);
 }

@@ -11,6 +11,7 @@ import {
   type GeneratorStep,
   drawVictim,
 } from './context.ts';
+import { chaosOf } from '../../sim/index.ts';
 
 /** Crashes one or two nodes. Prefers a node with a pending write, where a crash can do the most damage. */
 export function crashes(context: GeneratorContext): GeneratorStep {
@@ -53,7 +54,7 @@ export function resumeLine({ dice }: GeneratorContext, nodes: string): string {
 }
 
 export function leaderCrashes({ dice, world }: GeneratorContext): GeneratorStep {
-  if (world.chaos !== null) return null;
+  if (chaosOf(world) !== null) return null;
   const low = dice.between(20, 80);
   return `chaos leader dies every ${low}..${low + dice.between(0, 60)} ticks`;
 }

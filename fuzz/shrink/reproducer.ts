@@ -443,7 +443,16 @@ export class Reproducer {
     const recovery = meter.work - (recoveryFrom ?? meter.work);
     const cost = meter.isExhausted ? null : { ticks: result.ticks, work: meter.work, recovery };
     const failedLine = draft.lines.at(at);
-    return { result, at, failedLine, departures: world.departures, work, world, starts, cost };
+    return {
+      result,
+      at,
+      failedLine,
+      departures: world.notes.departures,
+      work,
+      world,
+      starts,
+      cost,
+    };
   }
 
   private testOf(draft: ShrinkDraft, ticksMax: number): TestCase {

@@ -22,7 +22,7 @@ export interface DraftRunResult {
   /** Undefined if the run failed after the last line. */
   readonly failedLine: ScenarioLine | undefined;
   /** The faults in the run that the library's fault model excludes. */
-  readonly departures: World['departures'];
+  readonly departures: World['notes']['departures'];
   /** What the run cost. */
   readonly work: number;
 }

@@ -127,7 +127,7 @@ export class FaultSurveyRun {
     return {
       place: `${test.file}:${test.line}`,
       head: recordingText({ ...test, convergence: true }, { ...recording, statements: [] }).trim(),
-      staysInModel: run.scope.world.departures.length === 0,
+      staysInModel: run.scope.world.notes.departures.length === 0,
       statements,
     };
   }

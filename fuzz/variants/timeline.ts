@@ -98,7 +98,10 @@ export class Timeline implements Listener {
   /** Adds an insertion point before the current event, which has already put `traced` entries into the trace. */
   private addEvent(traced: number): void {
     const { line } = this;
-    const { now: tick, eventOrdinal: event } = this.world;
+    const {
+      now: tick,
+      counts: { eventOrdinal: event },
+    } = this.world;
     const canWait = !DELIVERING_STATEMENTS.includes(this.recorded[line].action.kind);
     this.add(canWait ? { line, tick, event } : null, traced);
   }

@@ -50,7 +50,7 @@ class RuleInstance implements Check<object, string> {
     const { actFormOf } = this.rule;
     const { world } = this;
     if (actFormOf === undefined) return false;
-    return world.halted || world.tolerated.some(({ rule }) => actFormOf.includes(rule));
+    return world.halted || world.knownBugs.tolerated.some(({ rule }) => actFormOf.includes(rule));
   }
 
   exempt(name: string): void {

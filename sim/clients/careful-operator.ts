@@ -17,9 +17,11 @@ import {
 } from '../../core/index.ts';
 import { askText } from '../common/text/describe-requests.ts';
 import type { World } from '../world.ts';
-import { freeOperator, prepareChange, type Route, sendOrder } from './operators.ts';
+import { freeOperator, prepareChange, type Route, sendOrder, rejoinsOf } from './operators.ts';
 import { effectSince, type RequestBaseline, requestBaselineOf } from './order-effects.ts';
 import { clientOf } from './simulated-clients.ts';
+import type { Supervisor } from '../state/clients.ts';
+import type { Part } from '../state/part.ts';
 
 /** A membership change or a leadership transfer that one statement of a test asks for. */
 export interface OperatorOrder extends Route {
@@ -75,7 +77,8 @@ export interface OrderIncident {
  */
 const GRACE_TIMEOUTS = 2;
 
-export class CarefulOperator {
+export class CarefulOperator implements Part<World>, Supervisor {
+  readonly turn = 'orders';
   /** What has gone wrong with orders so far. Replaced, never changed. */
   incidents: readonly OrderIncident[] = [];
   private readonly world: World;
@@ -88,9 +91,10 @@ export class CarefulOperator {
 
   constructor(world: World) {
     this.world = world;
+    world.clients.setSupervisor(this);
   }
 
-  copyFor(world: World): CarefulOperator {
+  copy(world: World): CarefulOperator {
     const copy = new CarefulOperator(world);
     copy.incidents = this.incidents;
     copy.orders = this.orders.map((order) => ({ ...order }));
@@ -102,7 +106,7 @@ export class CarefulOperator {
   /** Sends an order, or keeps it for later. Returns the number of the client that gets the answer. */
   take(given: OperatorOrder): number {
     const { world } = this;
-    this.advance();
+    this.act();
     this.prepare(given);
     const client = freeOperator(world);
     const sequence = (world.clients.get(client)?.newestSequence ?? 0) + 1;
@@ -165,7 +169,7 @@ export class CarefulOperator {
   }
 
   /** Closes the orders that are over, and sends those whose turn has come. */
-  advance(): void {
+  act(): void {
     for (const order of this.orders) {
       if (this.world.halted || !this.orders.includes(order)) return;
       if (order.sent !== null) this.closeIfOver(order);
@@ -278,7 +282,7 @@ export class CarefulOperator {
     if (order === undefined || outstanding === null) return undefined;
     const { ask } = outstanding.operation;
     if (order.ask.kind === 'transfer') return ask === order.ask ? order : undefined;
-    const change = this.world.rejoining.get(number)?.change ?? ('change' in ask && ask.change);
+    const change = rejoinsOf(this.world).get(number)?.change ?? ('change' in ask && ask.change);
     return change === order.ask.change ? order : undefined;
   }
 
@@ -307,7 +311,7 @@ export class CarefulOperator {
 
   private isInProgress({ request, through, effect, sent }: OpenOrder): boolean {
     const { world } = this;
-    if (world.rejoining.has(request.client)) return true;
+    if (rejoinsOf(world).has(request.client)) return true;
     const { outstanding } = clientOf(world, request.client);
     if (effect !== undefined) return false;
     if (through === null || outstanding === null) return true;
@@ -336,7 +340,7 @@ export class CarefulOperator {
     this.lookForEffect(order);
     const hasEffect = order.effect !== undefined;
     if (this.orderOf(client) === order) return;
-    if (order.ask.kind === 'change' && world.rejoining.has(client.number)) return;
+    if (order.ask.kind === 'change' && rejoinsOf(world).has(client.number)) return;
     const ended = client.ended.findLast(({ operation }) => operation.ask === order.sent?.ask);
     const status = ended?.outcome.status;
     const isHandingOver = order.ask.kind === 'transfer' && status === 'ok' && !hasEffect;

@@ -6,6 +6,7 @@ import { commandAsk } from '../common/command.ts';
 import { readsThroughLog } from '../common/declared/model.ts';
 import { drawRequest } from '../server/service/workload.ts';
 import type { World } from '../world.ts';
+import { busyClientsOf } from '../state/strain.ts';
 
 /** The number of the first load client, far above the numbers that tests use. */
 const FIRST_LOAD_CLIENT = 901;
@@ -18,7 +19,11 @@ export const LOAD_KEY = 'x';
 export function tickLoad(world: World): void {
   const { about } = world.raft;
   const canRead = about.can.has('reads') || readsThroughLog(about);
-  for (let number = FIRST_LOAD_CLIENT; number < FIRST_LOAD_CLIENT + world.busyClients; number++) {
+  for (
+    let number = FIRST_LOAD_CLIENT;
+    number < FIRST_LOAD_CLIENT + busyClientsOf(world);
+    number++
+  ) {
     const { outstanding, ended } = clientOf(world, number);
     if (outstanding !== null) continue;
     const isRead = canRead && (number + ended.length) % 3 === 0;

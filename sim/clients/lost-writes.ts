@@ -71,14 +71,13 @@ export class LostWrites implements Listener {
   private updateNote(): void {
     const { notes } = this.world;
     const { size } = this.missing;
-    const earlier = notes.indexOf(this.note);
-    if (earlier >= 0) notes.splice(earlier, 1);
+    notes.remove(this.note);
     const count = size === 1 ? '1 write was' : `${size} writes were`;
     this.note =
       size === 0
         ? 'the recovered cluster has every acknowledged write'
         : `${count} acknowledged and lost: ${[...this.missing.values()].join(', ')}`;
-    notes.push(this.note);
+    notes.add(this.note);
   }
 
   copy(world: World): LostWrites {

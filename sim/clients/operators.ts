@@ -13,13 +13,7 @@ import {
 import { Unsupported } from '../common/declared/implementation.ts';
 import { activeConfigurations, isFormerMember } from '../server/active-configurations.ts';
 import { clientOf, submit } from './simulated-clients.ts';
-import {
-  clientEndpoint,
-  endpointName,
-  isProbe,
-  FIRST_OPERATOR_CLIENT,
-  OPERATORS_MAX,
-} from '../common/endpoint.ts';
+import { endpointName, FIRST_OPERATOR_CLIENT, OPERATORS_MAX } from '../common/endpoint.ts';
 import { isMember } from '../common/majority.ts';
 import { callNode } from '../call.ts';
 import { startNode, STOPPED_AT_REMOVAL } from '../server/server-lifecycle.ts';
@@ -28,9 +22,10 @@ import { restart } from '../faults/nodes.ts';
 import type { Server } from '../server/server.ts';
 import type { World } from '../world.ts';
 import { traceCuts } from '../faults/later-nodes.ts';
+import type { Part } from '../state/part.ts';
 
 /** A wiped node that is being added again: `change` is requested once its old identity is removed. */
-export interface Rejoining {
+interface Rejoin {
   readonly node: NodeId;
   readonly change: MemberChange;
   readonly through: NodeId | null;
@@ -126,7 +121,8 @@ export function freeOperator(world: World): number {
     const client = world.clients.get(number);
     const isFree =
       client === undefined || (client.outstanding === null && client.queue.length === 0);
-    const isKept = world.rejoining.has(number) || world.carefulOperator?.reserves(number) === true;
+    const isKept =
+      rejoinsOf(world).has(number) || world.clients.supervisor?.reserves(number) === true;
     if (isFree && !isKept) return number;
   }
   return FIRST_OPERATOR_CLIENT;
@@ -175,7 +171,7 @@ function rejoin(
   change: MemberChange,
   route: Route,
 ): void {
-  world.rejoining.set(operator, { node: server.id, change, through: route.through });
+  world.part(Rejoins).begin(operator, { node: server.id, change, through: route.through });
   const { id: node } = server;
   if (isInActiveConfiguration(world, node)) {
     submitAsOperator(world, operator, { kind: 'change', change: { kind: 'remove', node } }, route);
@@ -195,20 +191,58 @@ function isInActiveConfiguration(world: World, id: NodeId): boolean {
   );
 }
 
-/** Runs each tick, and adds again the wiped nodes whose removal has completed. */
-export function tickOperators(world: World): void {
-  for (const operator of [...world.rejoining.keys()]) {
-    const client = clientOf(world, operator);
-    if (client.outstanding !== null || client.queue.length > 0) continue;
-    const last = client.ended.at(-1);
-    if (last?.outcome.status === 'ok') finishRejoin(world, operator);
-    else world.rejoining.delete(operator);
+/** The wiped nodes that operators will add again once they are removed. */
+export class Rejoins implements Part<World> {
+  readonly turn = 'rejoining';
+  private readonly world: World;
+  private readonly plans: Map<number, Rejoin>;
+
+  constructor(world: World, plans = NO_REJOINS) {
+    this.world = world;
+    this.plans = new Map(plans);
+  }
+
+  get byOperator(): ReadonlyMap<number, Rejoin> {
+    return this.plans;
+  }
+
+  begin(operator: number, plan: Rejoin): void {
+    this.plans.set(operator, plan);
+  }
+
+  /** Forgets an operator's plan, and returns it. */
+  end(operator: number): Rejoin | undefined {
+    const plan = this.plans.get(operator);
+    this.plans.delete(operator);
+    return plan;
+  }
+
+  /** Adds again the nodes whose removal has completed. */
+  act(): void {
+    const { world, plans } = this;
+    if (plans.size === 0) return;
+    for (const operator of [...plans.keys()]) {
+      const client = clientOf(world, operator);
+      if (client.outstanding !== null || client.queue.length > 0) continue;
+      if (client.ended.at(-1)?.outcome.status === 'ok') finishRejoin(world, operator);
+      else this.end(operator);
+    }
+  }
+
+  copy(world: World): Rejoins {
+    return new Rejoins(world, this.plans);
   }
 }
 
+const NO_REJOINS: ReadonlyMap<number, Rejoin> = new Map();
+
+/** By operator's number: the wiped node that the operator will add again. */
+export function rejoinsOf(world: World): ReadonlyMap<number, Rejoin> {
+  return world.findPart(Rejoins)?.byOperator ?? NO_REJOINS;
+}
+
 function finishRejoin(world: World, operator: number): void {
-  const plan = world.rejoining.get(operator);
-  world.rejoining.delete(operator);
+  const plan = world.part(Rejoins).end(operator);
   if (plan === undefined) return;
   const server = world.node(plan.node);
   // The removal may have happened in a generation that a disaster recovery has since replaced.
@@ -273,14 +307,4 @@ function isUpstreamOf(world: World, id: NodeId, source: NodeId): boolean {
     at = role.source;
   }
   return true;
-}
-
-/** Removes all operators and their messages, from a copy of a world that is checked without them. */
-export function silenceOperators(world: World): void {
-  world.carefulOperator = null;
-  for (const client of world.clients.values()) {
-    if (client.number < FIRST_OPERATOR_CLIENT || isProbe(client.number)) continue;
-    dropInFlight(world, { from: [clientEndpoint(client.number)] });
-    world.clients.delete(client.number);
-  }
 }

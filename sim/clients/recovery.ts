@@ -110,8 +110,8 @@ function restartAll(world: World, recovery: Recovery): void {
   const role = voters.length === 1 ? 'the sole voter' : 'the only voters';
   const what = `an operator made ${endpointNames(voters)} ${role} in tick ${world.now}`;
   const facts = [...(recovery.facts ?? []), ...describeUnfencedNodes(world, voters)];
-  world.notes.push([`unsafe: ${what}${how}`, ...facts].join('; '));
-  if (world.setup.hasDurableMachines === true) world.notes.push(describeResetMachines(voters));
+  world.notes.add([`unsafe: ${what}${how}`, ...facts].join('; '));
+  if (world.setup.hasDurableMachines === true) world.notes.add(describeResetMachines(voters));
   suspendChecksForRecovery(world, what);
   beginGeneration(world, recovery);
   for (const server of survivors) {
@@ -158,7 +158,7 @@ function newestFirst(one: Server, other: Server): number {
 function beginGeneration(world: World, { survivors, source, stateOf }: Recovery): void {
   // This listener joins only now, so that runs without a recovery do not pay for it.
   if (world.generation === 0) world.listen(new LostWrites(world));
-  world.generation += 1;
+  world.recoveries.beginGeneration();
   const voters = survivors.map(({ id }) => id);
   for (const server of survivors) {
     server.disk.wiped = false;

@@ -44,7 +44,7 @@ export function clientOf(world: World, number: number): Client {
     client = usesLibrary(world, number)
       ? hostClientOf(world, number)
       : new Client(number, Infinity);
-    world.clients.set(number, client);
+    world.clients.add(client);
   }
   return client;
 }
@@ -107,7 +107,7 @@ function startNext(world: World, client: Client): void {
 
 /** Runs each tick, and lets the clients whose wait has expired retry or give up. */
 export function tickClients(world: World): void {
-  world.cause = -1;
+  world.setCause(-1);
   for (const client of world.clients.values()) {
     if (client.isDue(world.now, world.settings.clientTimeout)) advance(world, client);
   }
@@ -124,15 +124,15 @@ export function deliverToClient(world: World, response: ClientResponse): void {
   const { from, to, request, answer, sent } = response;
   const client = clientOf(world, clientNumber(to));
   const { outstanding } = client;
-  const { carefulOperator } = world;
+  const { supervisor } = world.clients;
   if (!answer.ok) noteRefusal(world, from, request, answer);
   if (client instanceof HostClient)
     return client.hears(request) && sent
       ? receive(world, client, from, sent.request, answer)
       : undefined;
-  if (carefulOperator === null || outstanding?.request.sequence !== request.sequence)
+  if (supervisor === null || outstanding?.request.sequence !== request.sequence)
     return receive(world, client, from, request, answer);
-  const meant = carefulOperator.interpret(client, from, answer);
+  const meant = supervisor.interpret(client, from, answer);
   if (meant !== 'retry') receive(world, client, from, request, meant);
   else if (!answer.ok) {
     // Make the client retry at the same node: after `refused`, it pauses and then asks the node after
@@ -142,7 +142,7 @@ export function deliverToClient(world: World, response: ClientResponse): void {
     outstanding.chosen = from - 1;
   }
   // No tick passes during `settle`, so the next order must be sent from here too.
-  carefulOperator.advance();
+  supervisor.act();
 }
 
 function receive(
@@ -177,7 +177,7 @@ function emptyOutbox(world: World, client: Client, out: Outbox): void {
   }
   for (const attempt of out.requests) {
     const { to, request } = attempt;
-    const seen = world.carefulOperator?.beforeAttempt(client);
+    const seen = world.clients.supervisor?.beforeAttempt(client);
     if (seen !== undefined) return receive(world, client, to, request, seen);
     if (client.outstanding?.attempts === 1) {
       for (const listener of world.on.requestSent) listener.requestSent(client.number);

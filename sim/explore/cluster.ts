@@ -54,12 +54,12 @@ export class WorldCluster implements SearchCluster {
    * them.
    */
   get waivedOrWarningRules(): readonly string[] {
-    const { warnings, checks } = this.trial.world;
+    const { notes, checks } = this.trial.world;
     const waived = checks.rules.waived.flatMap((name) => {
       const [rule, waiver] = name.split('/');
       return waiver === 'by-adapter' || waiver === 'by-user' ? rule : [];
     });
-    return [...warnings.map(({ rule }) => rule), ...waived];
+    return [...notes.warnings.map(({ rule }) => rule), ...waived];
   }
 
   get nodes(): FingerprintedState['nodes'] {

@@ -237,9 +237,9 @@ export class CoreCluster implements SearchCluster {
 
   /** Loads this state into the shared world, so that the checks see it. */
   private loadIntoChecker(): void {
-    const { checker, checks, nodes, violations } = this.shared.world;
+    const { checker, checks, nodes } = this.shared.world;
     const { history } = this;
-    if (violations.length > 0) violations.length = 0;
+    this.shared.world.forgetViolations();
     checker.leaders = history.leaders;
     checker.votes = history.votes;
     checker.durable = history.durable;

@@ -1,7 +1,15 @@
 // The scope of an exhaustive search, which limits each kind of move, and the checks that reject a scope up
 // front.
 
-import { CORE, grouped, isTopicBeyondStage, type Server, type World } from '../index.ts';
+import {
+  CORE,
+  grouped,
+  isTopicBeyondStage,
+  type Server,
+  type World,
+  diskBandwidthOf,
+  chaosOf,
+} from '../index.ts';
 import { STATE_BYTES } from './visited.ts';
 
 /** The names of a scope's limits, each with its singular form. */
@@ -109,14 +117,8 @@ export function whyScopeRejected(
  * The features that `explore` cannot handle, because they need time or are random, each with whether it is in
  * use.
  */
-function unsearchableFeatures({
-  nodes,
-  network,
-  settings,
-  setup,
-  chaos,
-  diskBandwidth,
-}: World): [is: boolean, what: string, hint?: string][] {
+function unsearchableFeatures(world: World): [is: boolean, what: string, hint?: string][] {
+  const { nodes, network, settings, setup } = world;
   const some = (is: (server: Server) => boolean): boolean => nodes.some(is);
   const timeless = 'because it lets no time pass';
   return [
@@ -132,7 +134,7 @@ function unsearchableFeatures({
       'write `set disk.latency to 0` before `explore`',
     ],
     [
-      diskBandwidth > 0,
+      diskBandwidthOf(world) > 0,
       `slow disks, ${timeless}`,
       'write `set disk.bandwidth to 0` before `explore`',
     ],
@@ -151,7 +153,7 @@ function unsearchableFeatures({
       `leaders that take turns, ${timeless}`,
       'leave out `maxLeaderTicks`',
     ],
-    [chaos !== null, `chaos, ${timeless}`],
+    [chaosOf(world) !== null, `chaos, ${timeless}`],
     [some(({ pausedSince }) => pausedSince >= 0), 'paused nodes'],
     [
       some(({ applier }) => applier.isSlow) || setup.hasDurableMachines === true,

@@ -2,6 +2,7 @@
 
 import { WORLD } from '../common/endpoint.ts';
 import type { World } from '../world.ts';
+import { DiskBandwidth } from '../state/strain.ts';
 
 /** Limits the characters per tick on each link between nodes. 0 removes the limit. */
 export function setLinkBandwidth(world: World, rate: number): void {
@@ -11,7 +12,7 @@ export function setLinkBandwidth(world: World, rate: number): void {
 
 /** Limits the characters per tick that each disk writes. 0 removes the limit. */
 export function setDiskBandwidth(world: World, rate: number): void {
-  world.diskBandwidth = rate;
+  world.part(DiskBandwidth).set(rate);
   for (const { disk } of world.nodes) disk.queueEnd = 0;
   world.noteFault(WORLD, `disk bandwidth ${rate}`, `a disk writes ${rateText(rate)}`);
 }

@@ -17,10 +17,7 @@ import type { World } from '../world.ts';
  */
 export function clearFaults(world: World, among: readonly NodeId[] | null = null): void {
   world.noteFault(WORLD, 'calm', 'all faults end');
-  world.chaos = null;
-  world.laterNode = null;
-  world.busyClients = 0;
-  world.diskBandwidth = 0;
+  for (const part of world.parts.all) part.calm?.(among);
   world.network.clearFaults(world.now);
   endLinkFaults(world);
   // Releasing held packets could reorder a FIFO link, which would skip the test as outside the fault model.

@@ -154,7 +154,7 @@ export function acceptLoss(world: World, id: NodeId): boolean {
   disk.damage = damage;
   const text = `its host does not notice that the log ends early, at index ${disk.lastIndex}`;
   world.noteFault(id, 'accept-loss', text);
-  world.noteHost('a node comes back with a shorter log');
+  world.notes.addHostTrait('a node comes back with a shorter log');
   world.note(`${server.name} starts with a shorter log`, 'Raft assumes that durable entries stay');
   return true;
 }

@@ -49,7 +49,7 @@ export function favour(world: World, id: NodeId, ticks: number): void {
     ...lost.map((filter) => ({ ...rule, filter, isOfElection: true })),
   ];
   nodes[id].isFavoured = true;
-  world.lastFaultAt = now;
+  world.noteDisturbance();
 }
 
 /**

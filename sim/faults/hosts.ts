@@ -26,7 +26,7 @@ export function lagApply(world: World, id: NodeId, lag: Range | null): void {
   const code = lag === null ? 'none' : `${lag.min}..${lag.max}`;
   const text = lag === null ? 'without a lag' : `${code} ticks after it commits them`;
   world.noteFault(id, `apply-lag ${code}`, `applies entries ${text}`);
-  if (lag !== null) world.noteHost(APPLY_LAG_TRAIT);
+  if (lag !== null) world.notes.addHostTrait(APPLY_LAG_TRAIT);
   world.guarded(() => resetApplyLimit(world, server));
 }
 
@@ -36,7 +36,7 @@ export function pauseApply(world: World, id: NodeId): boolean {
   if (server.applier.pausedSince >= 0) return false;
   server.applier.pausedSince = world.now;
   world.noteFault(id, 'pause-apply', 'stops applying entries');
-  world.noteHost(APPLY_LAG_TRAIT);
+  world.notes.addHostTrait(APPLY_LAG_TRAIT);
   world.guarded(() => resetApplyLimit(world, server));
   return true;
 }
@@ -91,7 +91,7 @@ export function crashKeeping(world: World, id: NodeId, kept: WriteParts): boolea
   const write = disk.completeWrite();
   if (write === undefined) return false;
   world.hash.addFour(write.term, write.votedFor, write.commitIndex, write.lastIndex);
-  world.noteHost('a crash leaves a part of a write');
+  world.notes.addHostTrait('a crash leaves a part of a write');
   world.guarded(() => {
     for (const listener of world.on.written) listener.written(server, core, write);
     crashNode(world, server, 'in the middle of a write');
@@ -108,7 +108,7 @@ export function reportUnreachable(world: World, id: NodeId, peer: NodeId): boole
     kind: 'unreachable',
     peer,
   });
-  world.noteHost('peers are reported as unreachable');
+  world.notes.addHostTrait('peers are reported as unreachable');
   world.guarded(() =>
     world.call(server, core, (out) => world.raft.reportUnreachable?.(core, peer, out)),
   );
@@ -140,5 +140,5 @@ export function noteSetting(world: World, name: string, value: number): void {
   const setting = findLibrarySetting(about, name);
   if (setting === undefined || value === setting.usual || whySettingUnsupported(about, name, value))
     return;
-  world.noteHost(`the setting ${setting.name} is ${value}`);
+  world.notes.addHostTrait(`the setting ${setting.name} is ${value}`);
 }

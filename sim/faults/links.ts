@@ -6,7 +6,6 @@ import type { Latency, Range } from '../common/latency.ts';
 import type { ExcludableFault } from '../common/declared/model.ts';
 import type { Chance } from '../network/chances.ts';
 import { type Connection, directionsOf, involvesFutureNodes, linkKey } from '../network/link.ts';
-import { Shuffle } from '../common/determinism/shuffle.ts';
 import type { World } from '../world.ts';
 import { noteDeparture } from './outside-model.ts';
 
@@ -77,8 +76,8 @@ export function endClogs(world: World): void {
   const links = network.clogs.count;
   const packets = network.unclog(now, now);
   if (network.clogs.count === links) return;
-  world.lastFaultAt = now;
-  world.cause = -1;
+  world.noteDisturbance();
+  world.setCause(-1);
   const what = packets === 1 ? 'one message goes' : `${packets} messages go`;
   world.remark('note', `clogged links are free again: ${what} on`);
 }
@@ -95,7 +94,7 @@ export function setQueue(world: World, most: number): void {
 
 /** Turns the random order of deliveries and timers within each tick on or off. */
 export function setShuffle(world: World, isOn: boolean): void {
-  world.shuffle = isOn ? new Shuffle(world.seed) : null;
+  world.setShuffled(isOn);
   const text = isOn ? 'is random in each tick' : 'is as it comes';
   world.noteFault(WORLD, `shuffle ${isOn}`, `the order of deliveries and timers ${text}`);
 }
@@ -105,6 +104,6 @@ export function setShuffle(world: World, isOn: boolean): void {
  * others.
  */
 export function endLinkFaults(world: World): void {
-  world.shuffle = null;
+  world.setShuffled(false);
   world.network.unclog(Infinity, world.now);
 }

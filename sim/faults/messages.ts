@@ -75,7 +75,7 @@ export function deliverByHand(world: World, filter: PacketFilter): boolean {
   if (travelling === undefined) return false;
   if (isSelective(filter)) world.network.order?.loosen(travelling.packet);
   world.guarded(() => {
-    world.eventOrdinal += 1;
+    world.counts.addEvent();
     giveToReceiver(world, travelling.packet, travelling.cause);
   });
   return true;
@@ -94,10 +94,10 @@ export function dropPending(world: World, filter: PacketFilter): boolean {
   const { cause } = world;
   for (let next = takeFirstMatching(world, filter); next; next = takeFirstMatching(world, filter)) {
     world.hash.add(next.packet.id);
-    world.cause = next.cause;
+    world.setCause(next.cause);
     losePacket(world, next.packet, 'dropped');
   }
-  world.cause = cause;
+  world.setCause(cause);
   return true;
 }
 

@@ -54,8 +54,8 @@ export function compact(world: World, id: NodeId, index: LogIndex, keep = 0): bo
 
 /** Turns off what hosts do for their libraries without being asked. See server/host-duties.ts. */
 export function endHostHelp(world: World): void {
-  world.settings.hostsHelp = false;
-  world.noteHost('hosts give no help');
+  world.changeSettings({ hostsHelp: false });
+  world.notes.addHostTrait('hosts give no help');
   world.noteFault(WORLD, 'no-host-help', 'hosts no longer help their nodes unasked');
 }
 

@@ -16,11 +16,14 @@ import type { World } from '../world.ts';
  * Errors: throws `OutsideModel` instead, in a world with `staysInModel`.
  */
 export function noteDeparture(world: World, departure: FaultModelDeparture): void {
-  const { raft, setup, departures } = world;
-  if (!isOutsideFaultModel(raft.about, departure, setup.nodes) || departures.includes(departure))
+  const { raft, setup, notes } = world;
+  if (
+    !isOutsideFaultModel(raft.about, departure, setup.nodes) ||
+    notes.departures.includes(departure)
+  )
     return;
   if (setup.staysInModel === true) throw new OutsideModel(raft.about, departure);
-  world.departures = [...departures, departure];
+  notes.addDeparture(departure);
   world.note('outside the library’s model', departureText(raft.about, departure));
 }
 

@@ -29,8 +29,8 @@ export function failStorage(
   const code = isStored ? 'stored' : access;
   const more = isStored ? ', although it is stored' : '';
   world.noteFault(id, `disk-fails ${code}`, text + more, { kind: 'storage-error' });
-  world.noteHost(isOfSnapshot ? 'snapshots fail' : 'storage returns errors');
-  if (isStored) world.noteHost('a write is stored although it fails');
+  world.notes.addHostTrait(isOfSnapshot ? 'snapshots fail' : 'storage returns errors');
+  if (isStored) world.notes.addHostTrait('a write is stored although it fails');
   if (library === undefined) {
     disk[ERROR_FLAGS[access]] = true;
     if (access === 'write') disk.storesFailingWrite = isStored;
@@ -53,7 +53,7 @@ export function failAllWrites(world: World, id: NodeId): void {
   const server = world.node(id);
   if (server.disk.failingSince < 0) server.disk.failingSince = world.now;
   world.noteFault(id, 'disk-fails all', 'its disk fails all writes', { kind: 'storage-error' });
-  world.noteHost('storage returns errors');
+  world.notes.addHostTrait('storage returns errors');
   world.guarded(() => keepWritesFailing(world, server));
 }
 

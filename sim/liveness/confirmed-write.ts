@@ -10,6 +10,7 @@ import { clearFaults } from '../faults/clear-faults.ts';
 import { electionRound } from '../faults/election.ts';
 import type { World } from '../world.ts';
 import { copyWithoutProgressRules, runUntil, unlessCrashed } from './trials.ts';
+import { noteFailedCopy } from './failed-copy.ts';
 
 const ELECTION_ROUNDS = 10;
 
@@ -36,7 +37,7 @@ export function tryWithoutRetry(world: World, { request, ask, to }: ClientReques
     ...violation,
     message: `${violation.message}, unless the client retries`,
   });
-  if (world.halted) world.failedCopy = copy;
+  if (world.halted) noteFailedCopy(world, copy);
 }
 
 function endRequestsAndFaults(world: World): void {

@@ -99,7 +99,7 @@ function copyWithout(world: World, culprits: readonly NodeId[]): Pick<Trial, 'co
 
 function copyWithFastDisks(world: World): World {
   const copy = copyWithoutProgressRules(world);
-  copy.settings.diskLatency = { min: 0, max: 0 };
+  copy.changeSettings({ diskLatency: { min: 0, max: 0 } });
   return copy;
 }
 

@@ -7,10 +7,14 @@ import { commandAsk } from '../common/command.ts';
 import { endpointName, FIRST_EXTRA_PROBE, LAST_READ_PROBE } from '../common/endpoint.ts';
 import { notCheckedGap } from '../common/findings/gaps.ts';
 import { isMember } from '../common/majority.ts';
-import { silenceOperators } from '../clients/operators.ts';
 import type { RunningServer, Server } from '../server/server.ts';
 import type { World } from '../world.ts';
-import { copyWithoutProgressRules, runUntil, adoptViolationsOfCopy } from './trials.ts';
+import {
+  copyWithoutProgressRules,
+  runUntil,
+  adoptViolationsOfCopy,
+  silenceOperators,
+} from './trials.ts';
 
 /** The most members that get a read, besides the leader. */
 const READ_TARGETS_MAX = LAST_READ_PROBE - FIRST_EXTRA_PROBE - 1;

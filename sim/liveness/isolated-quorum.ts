@@ -18,6 +18,7 @@ import type { AppliedExemption } from '../common/findings/gaps.ts';
 import { drawChance, type Salt, shuffle } from '../common/determinism/random.ts';
 import type { Server } from '../server/server.ts';
 import type { World } from '../world.ts';
+import { noteFailedCopy } from './failed-copy.ts';
 
 /**
  * How the check ended. `impossible`: the nodes cannot be expected to recover, and `reason` says
@@ -57,7 +58,7 @@ export function checkIsolatedQuorum(world: World, ids: readonly NodeId[]): Isola
     return recoverAlone(copy, ids);
   } catch (error) {
     if (error instanceof ImplementationFailure) {
-      world.failedCopy = copy;
+      noteFailedCopy(world, copy);
       const where = `in tick ${copy.now} of a copy of the cluster`;
       world.remark(
         'note',

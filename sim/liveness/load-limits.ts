@@ -3,6 +3,7 @@
 import type { RunningServer, Server } from '../server/server.ts';
 import type { World } from '../world.ts';
 import { longestTimeout, requestTicks } from './recovery-time.ts';
+import { diskBandwidthOf } from '../state/strain.ts';
 
 /** The work of a leader since the tick `since`. */
 export interface Load {
@@ -27,7 +28,7 @@ export function isLoadLight(world: World, leader: RunningServer, load: Load): bo
   const fits = (amount: number, rate: number): boolean => rate === 0 || 2 * amount <= rate * ticks;
   return (
     fits(load.size, world.network.bandwidth?.rate ?? 0) &&
-    fits(leader.disk.sizeWritten - load.sizeWrittenBefore, world.diskBandwidth) &&
+    fits(leader.disk.sizeWritten - load.sizeWrittenBefore, diskBandwidthOf(world)) &&
     fits(load.entries * roundTicks(world, leader), entriesPerRound(world, load))
   );
 }
@@ -102,14 +103,16 @@ function linkTicks({ network }: World): number {
   return Math.max(1, network.latencyMax - (network.bandwidth?.longestWait ?? 0));
 }
 
-function writeTicks({ settings, diskBandwidth }: World): number {
+function writeTicks(world: World): number {
+  const { settings } = world;
+  const diskBandwidth = diskBandwidthOf(world);
   return Math.max(settings.diskLatency.max, diskBandwidth > 0 ? 1 : 0);
 }
 
 /** The ticks that the bandwidths add to sending and storing so many characters. */
-function transferTicks({ network, diskBandwidth }: World, size: number): number {
+function transferTicks(world: World, size: number): number {
   const ticksAt = (rate: number): number => (rate === 0 ? 0 : Math.ceil(size / rate));
-  return ticksAt(network.bandwidth?.rate ?? 0) + ticksAt(diskBandwidth);
+  return ticksAt(world.network.bandwidth?.rate ?? 0) + ticksAt(diskBandwidthOf(world));
 }
 
 function largestSnapshot({ nodes }: World): number {

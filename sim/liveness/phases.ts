@@ -128,7 +128,7 @@ function* leaveJointPhase(
   // exemption.
   if (stuck !== undefined && tryWrite(world) === 'converged') {
     // No message has caused the violation.
-    world.cause = -1;
+    world.setCause(-1);
     world.checks.rules.idledInJoint(stuck.leader, stuck.leader.core, stuck.ticks);
   }
   if (world.halted) yield 'stalled';
@@ -212,7 +212,7 @@ function* awaitAdapterOperations(world: World): RunningPhase {
   for (let left = ticks; left > 0 && world.nodes.some(owes); left--) yield 'waiting';
   for (const server of world.nodes.filter(owes)) {
     // No message has caused the violation.
-    world.cause = -1;
+    world.setCause(-1);
     for (const operation of server.operations)
       if (!world.halted) world.checks.rules.operationOverdue(server, operation, ticks);
   }

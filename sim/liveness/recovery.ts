@@ -83,7 +83,7 @@ export class RecoveryProgress {
    * such a candidate applies the new write, no user sees a stall.
    */
   get obeysAsCandidate(): boolean {
-    return this.world.warnings.some(({ rule }) => rule === 'candidate-stays');
+    return this.world.notes.warnings.some(({ rule }) => rule === 'candidate-stays');
   }
 
   /** What the cluster has achieved so far. The rules that listen to `stalled` turn this into a violation. */

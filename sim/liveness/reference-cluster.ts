@@ -25,6 +25,6 @@ export function builtInClusterWithSameTiming(world: World): World | undefined {
   if (setupProblems(setup).length > 0) return undefined;
   const reference = new World(setup);
   reference.network.setLatency(world.network.latency);
-  reference.settings.diskLatency = world.settings.diskLatency;
+  reference.changeSettings({ diskLatency: world.settings.diskLatency });
   return reference;
 }

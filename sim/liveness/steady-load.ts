@@ -23,15 +23,15 @@ import {
   shortRoundTicks,
 } from './load-limits.ts';
 import { leftoverDelayTicks, longestTimeout, usualRecoveryTicks } from './recovery-time.ts';
+import { BusyClients, busyClientsOf } from '../state/strain.ts';
 
 /** A member may need the snapshot in transit, a newer one, and an earlier leader's. */
 const INSTALLS_MAX = 3;
 
 /** From the next tick on, `count` clients send one request after another. */
 export function keepClientsBusy(world: World, count: number): void {
-  if (!world.isLoadWatched) world.listen(new SteadyLoadWatch(world));
-  world.isLoadWatched = true;
-  world.busyClients = count;
+  if (world.findPart(BusyClients) === undefined) world.listen(new SteadyLoadWatch(world));
+  world.part(BusyClients).set(count);
   world.noteFault(WORLD, `load ${count}`, `clients that are kept busy: ${count}`);
 }
 
@@ -122,7 +122,7 @@ class SteadyLoadWatch implements Listener {
 
   tickEnded(): void {
     const { world, period } = this;
-    if (world.busyClients === 0) return void (this.period = null);
+    if (busyClientsOf(world) === 0) return void (this.period = null);
     if (period?.settings !== settingsOf(world) || !isClusterFaultFreeSince(world, period.since - 1))
       return this.begin();
     if (isTransferAsked(world)) this.unsettle();
@@ -156,7 +156,7 @@ class SteadyLoadWatch implements Listener {
             answeredAt: now,
             checkpointAt: now,
             unsettledAt: now,
-            unsettledMessage: world.lastMessageId,
+            unsettledMessage: world.counts.lastMessageId,
             isSettled: false,
           };
   }
@@ -166,7 +166,7 @@ class SteadyLoadWatch implements Listener {
     if (period === null) return;
     period.isSettled = false;
     period.unsettledAt = period.answeredAt = world.now;
-    period.unsettledMessage = world.lastMessageId;
+    period.unsettledMessage = world.counts.lastMessageId;
   }
 
   private watchProgress(
@@ -250,7 +250,9 @@ class SteadyLoadWatch implements Listener {
 }
 
 /** The settings that decide what a cluster can carry. A change of most of them is no fault. */
-function settingsOf({ busyClients, settings, network }: World): string {
+function settingsOf(world: World): string {
+  const { settings, network } = world;
+  const busyClients = busyClientsOf(world);
   const { diskLatency, snapshotPadding = 0, clientTimeout } = settings;
   return `${busyClients} ${diskLatency.max} ${snapshotPadding} ${clientTimeout} ${network.latency.max}`;
 }

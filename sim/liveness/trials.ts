@@ -4,10 +4,19 @@ import type { NodeId } from '../../core/index.ts';
 import { ImplementationFailure } from '../common/declared/implementation.ts';
 import { mergeNonFatalFindings } from '../non-fatal-violations.ts';
 import type { World } from '../world.ts';
-import { endpointCodes, endpointNames, WORLD } from '../common/endpoint.ts';
+import {
+  endpointCodes,
+  endpointNames,
+  WORLD,
+  clientEndpoint,
+  isProbe,
+  FIRST_OPERATOR_CLIENT,
+} from '../common/endpoint.ts';
 import { crashNode } from '../server/server-lifecycle.ts';
 import { dropInFlight } from '../faults/messages.ts';
-import { silenceOperators } from '../clients/operators.ts';
+import { CarefulOperator } from '../clients/careful-operator.ts';
+import { Rejoins } from '../clients/operators.ts';
+import { noteFailedCopy, failedCopyOf } from './failed-copy.ts';
 
 /**
  * Copies a world, without the rules about late answers and stalled commits. They would end an experiment
@@ -30,7 +39,7 @@ export function adoptViolationsOfCopy(world: World, copy: World, when: string): 
   if (copy.violation === undefined) return false;
   const message = `${when}, ${copy.violation.message}`;
   world.reportViolation({ ...copy.violation, message });
-  if (world.halted) world.failedCopy = copy.failedCopy ?? copy;
+  if (world.halted) noteFailedCopy(world, failedCopyOf(copy) ?? copy);
   return true;
 }
 
@@ -53,7 +62,7 @@ export function runUntil(world: World, tick: number, isOver: () => boolean): voi
  * freezing them.
  */
 export function freezeOthers(world: World, ids: readonly NodeId[]): void {
-  world.rejoining.clear();
+  world.removePart(Rejoins);
   for (const server of world.nodes) {
     if (ids.includes(server.id)) continue;
     if (server.core !== null) {
@@ -71,4 +80,15 @@ export function freezeOthers(world: World, ids: readonly NodeId[]): void {
 export function silenceOthers(world: World, ids: readonly NodeId[]): void {
   dropInFlight(world, { from: world.nodes.map(({ id }) => id).filter((id) => !ids.includes(id)) });
   silenceOperators(world);
+}
+
+/** Removes all operators and their messages, from a copy of a world that is checked without them. */
+export function silenceOperators(world: World): void {
+  world.removePart(CarefulOperator);
+  world.clients.setSupervisor(null);
+  for (const client of world.clients.values()) {
+    if (client.number < FIRST_OPERATOR_CLIENT || isProbe(client.number)) continue;
+    dropInFlight(world, { from: [clientEndpoint(client.number)] });
+    world.clients.remove(client);
+  }
 }

@@ -14,9 +14,13 @@ import type { TrialKind } from '../checks/final-check-exemptions.ts';
 import { type Attempt, type StalledStep, tryExemption } from './stall-exemptions.ts';
 import { isReported } from '../common/declared/model.ts';
 import { liveServers } from './electable.ts';
-import { copyWithoutProgressRules, runUntil, adoptViolationsOfCopy } from './trials.ts';
+import {
+  copyWithoutProgressRules,
+  runUntil,
+  adoptViolationsOfCopy,
+  silenceOperators,
+} from './trials.ts';
 import { repeatRequest } from '../clients/simulated-clients.ts';
-import { silenceOperators } from '../clients/operators.ts';
 import { slowDiskExemption } from './slow-disk.ts';
 import { whyUnrecoverable } from './unrecoverable.ts';
 import { CommittedCommands } from './committed-commands.ts';
@@ -61,7 +65,7 @@ export function checkWaitingClients(
     adoptViolationsOfCopy(world, copy, 'when the final check tries the waiting requests');
   else if (attempt.kind === 'failed' && !world.halted) {
     // No message has caused the violation.
-    world.cause = -1;
+    world.setCause(-1);
     world.checks.rules.leftWaiting(attempt.failure);
   }
 }
@@ -85,8 +89,8 @@ function retryWaitingClients(
   copy.listen(traffic);
   copy.listen(commands);
   silenceOperators(copy);
-  copy.settings.clientTimeout = NEVER;
-  copy.settings.clientRetry = round;
+  copy.changeSettings({ clientTimeout: NEVER });
+  copy.changeSettings({ clientRetry: round });
   for (const client of copy.clients.values()) client.queue = [];
   let waiting = waitingClientsOf(copy);
   // With rounds of equal length, every retry could meet a transfer that `maxLeaderTicks` begins.

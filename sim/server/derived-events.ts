@@ -33,5 +33,5 @@ function derive(world: World, server: Server, kind: NodeEventKind): void {
   if (isReported(world, kind)) return;
   const { derivedEventCounts: counts } = server;
   server.derivedEventCounts = { ...counts, [kind]: (counts[kind] ?? 0) + 1 };
-  world.onEvent?.({ kind, node: server.id, peer: NOBODY, isDerived: true });
+  world.hooks.onEvent?.({ kind, node: server.id, peer: NOBODY, isDerived: true });
 }

@@ -5,15 +5,18 @@ import type { Stored } from '../common/library.ts';
 import { queueEndAfter, queueTicks, sizeOfEntries } from '../common/throughput.ts';
 import type { World } from '../world.ts';
 import type { Server } from './server.ts';
+import { diskBandwidthOf } from '../state/strain.ts';
 
 /** Queues a write that begins now. Returns the ticks that the bandwidth adds to its latency. */
 export function queueWrite(
-  { now, diskBandwidth }: World,
+  world: World,
   { disk }: Server,
   core: Node,
   asked: Write,
   stored: Stored | undefined,
 ): number {
+  const { now } = world;
+  const diskBandwidth = diskBandwidthOf(world);
   const { log } = stored?.written ?? core;
   const { fromIndex, snapshot } = stored?.written?.write ?? asked;
   const entries = fromIndex === 0 ? 0 : sizeOfEntries(log.entriesFrom(fromIndex));

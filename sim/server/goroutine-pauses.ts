@@ -42,7 +42,7 @@ export function notePaused(world: World, server: Server, goroutine: PausedGorout
   const caught = new Map(goroutines.caught);
   if (waits) caught.set(place, (caught.get(place) ?? 0) + 1);
   server.goroutines = { ...goroutines, caught, waiting: goroutines.waiting + (waits ? 1 : -1) };
-  world.lastFaultAt = world.now;
+  world.noteDisturbance();
   world.checks.faultNoted(id, { kind: 'goroutine-pause' });
   const text = `${waits ? 'pauses' : 'resumes'} a goroutine at ${where}`;
   world.trace?.note(id, 'fault', text, { kind: 'goroutine', place, where, waits });

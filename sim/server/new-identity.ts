@@ -52,7 +52,7 @@ export function learnNewIdentity(world: World, id: NodeId, to: Server): void {
   const known = [to.core?.configuration, to.configurations.at(-1)?.configuration];
   if (knowsAddition(to, server) || known.some((members) => members && isMember(members, id)))
     return;
-  server.knownTo = new Map([...server.knownTo, [to.id, world.lastMessageId]]);
+  server.knownTo = new Map([...server.knownTo, [to.id, world.counts.lastMessageId]]);
 }
 
 /**

@@ -39,7 +39,7 @@ export function countEvent(
 ): void {
   const counts = server.eventCounts;
   counts.set(kind, (counts.get(kind) ?? 0) + 1);
-  world.onEvent?.({ kind, node: server.id, peer });
+  world.hooks.onEvent?.({ kind, node: server.id, peer });
 }
 
 /** Counts the node event that sending this packet amounts to, such as `vote-granted`, if there is one. */

@@ -39,6 +39,7 @@ import { crashNode, restoreMachine, retire, storeUnconfirmedWrite } from './serv
 import { messageOf } from './service/mistake.ts';
 import type { Server } from './server.ts';
 import { isSnapshotWanted } from './snapshot-policy.ts';
+import { diskBandwidthOf } from '../state/strain.ts';
 
 /** The tag, plus the node's id, under which a change of a node's state enters the run's hash. */
 const STATE_CHANGE_HASH_TAG = 102;
@@ -65,7 +66,7 @@ function roleCode(kind: RoleKind): number {
  */
 export function afterCall(world: World, server: Server, core: Node, peer: NodeId): void {
   const { before, out, on } = world;
-  if (world.eventOrdinal > world.eventsMax) raiseEventLimit(world);
+  if (world.counts.eventOrdinal > world.counts.eventsMax) raiseEventLimit(world);
   const { library } = world.raft;
   if (library !== undefined) {
     handleLibraryNotices(world, server, core, library);
@@ -311,7 +312,7 @@ export function syncsAtOnce(world: World, server: Server): boolean {
 
 /** Whether a write that starts now takes a tick even on a disk without latency. */
 function writeNeedsATick(world: World, server: Server): boolean {
-  if (world.diskBandwidth > 0 || failsSlowly(world, server)) return true;
+  if (diskBandwidthOf(world) > 0 || failsSlowly(world, server)) return true;
   return server.core !== null && world.raft.library?.delaysWrite?.(server.core) === true;
 }
 
@@ -344,7 +345,7 @@ function syncNow(world: World, server: Server, core: Node): void {
 function startWrite(world: World, server: Server, core: Node): void {
   let due = world.now + drawWriteTicks(world, server);
   const stored = world.raft.library?.stored(core);
-  if (world.diskBandwidth > 0) due += queueWrite(world, server, core, world.out.write, stored);
+  if (diskBandwidthOf(world) > 0) due += queueWrite(world, server, core, world.out.write, stored);
   const write = server.disk.startWrite(core, world.out.write, due, stored);
   for (const listener of world.on.writing) listener.writing(server, core, write);
 }
@@ -363,8 +364,8 @@ export function completeDueWrites(
   while (server.core !== null && server.pausedSince < 0 && !world.halted) {
     const next = disk.pending.at(0);
     if (next === undefined || (next !== forced && (next.due > tick || disk.fullSince >= 0))) return;
-    world.eventOrdinal += 1;
-    if (world.beforeEvent !== null) world.beforeEvent(world.eventOrdinal, null);
+    world.counts.addEvent();
+    if (world.hooks.beforeEvent !== null) world.hooks.beforeEvent(world.counts.eventOrdinal, null);
     if (disk.pending.at(0) !== next) return;
     if (server.crashesBeforeSync) {
       crashNode(world, server, 'between a write and its durability');
@@ -383,7 +384,7 @@ export function completeDueWrites(
       return;
     }
     completeWrite(world, server, server.core);
-    world.afterEvent?.();
+    world.hooks.afterEvent?.();
   }
 }
 
@@ -393,11 +394,11 @@ function completeWrite(world: World, server: Server, core: Node): void {
   world.hash.add(world.now);
   world.hash.add(write.lastIndex);
   const { cause } = world;
-  world.cause = write.cause;
+  world.setCause(write.cause);
   for (const listener of world.on.written) listener.written(server, core, write);
   for (const packet of write.waiting) send(world, packet);
   confirmWrite(world, server, core, write);
-  world.cause = cause;
+  world.setCause(cause);
 }
 
 /** The term and the end of the log that a write of the node's current state makes durable. */

@@ -56,7 +56,7 @@ export function startNode(world: World, server: Server): void {
   if (server.disk.wiped) {
     server.disk.wiped = false;
     for (const listener of world.on.rejoinedUnsafely) listener.rejoinedUnsafely(server);
-    world.noteHost('a node comes back with an empty disk');
+    world.notes.addHostTrait('a node comes back with an empty disk');
   }
   if (world.setup.usesHost === true) return runHost(world, server);
   const { brokenIndex } = server.disk;
@@ -101,7 +101,7 @@ function runHost(world: World, server: Server): void {
   server.downTicks += downTicksOf(world, server);
   server.host = host;
   bringUp(world, server, core);
-  if (hasSeparateMachineStore(world)) world.noteHost('state machines are durable');
+  if (hasSeparateMachineStore(world)) world.notes.addHostTrait('state machines are durable');
   for (const listener of world.on.started) listener.started(server, core);
   countEvent(world, server, 'node-started');
 }
@@ -177,7 +177,7 @@ function openMachine(world: World, server: Server, core: Node, { machine }: Stor
   if (machine.lastApplied === 0 && core.snapshot === null) return;
   const what = machine.lastApplied === 0 ? 'nothing' : `entry ${machine.lastApplied}`;
   world.remark('note', `the state machine of ${server.name} is durable, and has applied ${what}`);
-  world.noteHost('state machines are durable');
+  world.notes.addHostTrait('state machines are durable');
   // An empty confirmation, only to collect the node's first output before any client can read.
   const out = new Output();
   world.raft.acknowledgeWrite(core, { term: 0, lastIndex: 0, lastTerm: 0 }, out);
@@ -196,7 +196,7 @@ function resumeMachine(
     if (entry.index > machine.lastApplied && entry.index <= upTo) machine.apply(entry);
   }
   world.remark('note', `the state machine of ${name} is durable, and has applied entry ${upTo}`);
-  world.noteHost('state machines are durable');
+  world.notes.addHostTrait('state machines are durable');
 }
 
 /** Tells a library with the capability `slow-apply` the last index that it may apply. */

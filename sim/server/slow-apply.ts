@@ -39,7 +39,7 @@ export function tickApplier(world: World, server: Server): void {
   const { length } = dueAt.filter((tick) => tick <= world.now);
   if (length === 0) return;
   setApplyLimit(world, server, limit + length);
-  world.afterEvent?.();
+  world.hooks.afterEvent?.();
 }
 
 /** Updates the apply limit after a lag or a pause has begun or ended. */

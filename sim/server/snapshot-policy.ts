@@ -6,6 +6,8 @@ import { designOf } from '../common/declared/design.ts';
 import type { World } from '../world.ts';
 import type { Server } from './server.ts';
 import { automaticCompactionLimit } from './transfers.ts';
+import type { Part } from '../state/part.ts';
+import { diskBandwidthOf } from '../state/strain.ts';
 
 /**
  * Whether the policy asks for a snapshot once a node has applied `index`. A snapshot without a
@@ -77,7 +79,7 @@ export function snapshotNow(world: World, server: Server, core: Node): boolean {
     const state = server.machine.toText() + ' '.repeat(paddingOf(world, server));
     const snapshot = world.raft.takeSnapshot(core, state, out);
     if (snapshot === null) return false;
-    if (world.diskBandwidth > 0 && !isAsked) server.disk.backgroundSnapshot = snapshot.index;
+    if (diskBandwidthOf(world) > 0 && !isAsked) server.disk.backgroundSnapshot = snapshot.index;
     for (const listener of world.on.snapshotTaken) {
       listener.snapshotTaken(server, core, snapshot, state);
     }
@@ -94,10 +96,25 @@ function paddingOf(world: World, { id, machine }: Server): number {
   const { snapshotPadding = 0 } = world.settings;
   if (world.raft.about.needsIdenticalSnapshots !== true)
     return snapshotPadding === 0 ? 0 : snapshotPadding + id;
-  const paddings = (world.snapshotPaddings ??= new Map<LogIndex, number>());
-  const padding = paddings.get(machine.lastApplied) ?? snapshotPadding;
-  paddings.set(machine.lastApplied, padding);
-  return padding;
+  return world.part(SharedPaddings).agreeOn(machine.lastApplied, snapshotPadding);
+}
+
+/** The padding of the snapshots at each index, if they must be identical. */
+class SharedPaddings implements Part {
+  private byIndex = new Map<LogIndex, number>();
+
+  /** Returns the first padding that was proposed for the index. */
+  agreeOn(index: LogIndex, proposed: number): number {
+    const padding = this.byIndex.get(index) ?? proposed;
+    this.byIndex.set(index, padding);
+    return padding;
+  }
+
+  copy(): SharedPaddings {
+    const copy = new SharedPaddings();
+    copy.byIndex = new Map(this.byIndex);
+    return copy;
+  }
 }
 
 /** Drops a node's log up to an index, as far as its snapshot covers it. */

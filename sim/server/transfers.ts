@@ -4,6 +4,7 @@ import { compactionLimit, type LogIndex, type Node, type NodeId } from '../../co
 import type { Packet } from '../common/packet.ts';
 import type { World } from '../world.ts';
 import type { Server } from './server.ts';
+import { busyClientsOf } from '../state/strain.ts';
 
 /** The last snapshot that a node has sent to a peer. */
 export interface SentSnapshot {
@@ -35,7 +36,7 @@ export function noteSentSnapshot(world: World, packet: Packet): void {
  */
 export function automaticCompactionLimit(world: World, server: Server, core: Node): LogIndex {
   if (world.raft.library === undefined) return compactionLimit(core);
-  if (world.busyClients === 0 || core.role.kind !== 'leader') return Infinity;
+  if (busyClientsOf(world) === 0 || core.role.kind !== 'leader') return Infinity;
   const patience = LIBRARY_PATIENCE * server.options.electionTimeoutTicksMax;
   const needs = server.sentSnapshots
     .filter(({ since }) => server.ownTicks - since < patience)

@@ -98,7 +98,7 @@ export class Tracer extends TraceLog implements Listener {
   }
 
   sent(packet: Packet): void {
-    this.world.cause = this.recordPacket(packet.from, 'send', packet);
+    this.world.setCause(this.recordPacket(packet.from, 'send', packet));
   }
 
   diverted(packet: Packet, sending: Exclude<Sending, 'once'>): void {
@@ -120,7 +120,7 @@ export class Tracer extends TraceLog implements Listener {
 
   delivered(packet: Packet): void {
     this.stacks.begin(packet.to);
-    this.world.cause = this.recordPacket(packet.to, 'deliver', packet);
+    this.world.setCause(this.recordPacket(packet.to, 'deliver', packet));
   }
 
   timerDue({ id }: Server): void {
@@ -201,16 +201,18 @@ export class Tracer extends TraceLog implements Listener {
   ): void {
     this.stacks.written(id, this.world.now, cause);
     if (hasOpaqueDisk) {
-      this.world.cause = this.record({ kind: 'sync', node: id, text: 'a write is durable' });
+      this.world.setCause(this.record({ kind: 'sync', node: id, text: 'a write is durable' }));
       return;
     }
-    this.world.cause = this.record({
-      kind: 'sync',
-      node: id,
-      text: `term ${term} and the log up to ${lastIndex} are durable`,
-      requests: requestsOf(entries),
-      change: { kind: 'sync', term, lastIndex },
-    });
+    this.world.setCause(
+      this.record({
+        kind: 'sync',
+        node: id,
+        text: `term ${term} and the log up to ${lastIndex} are durable`,
+        requests: requestsOf(entries),
+        change: { kind: 'sync', term, lastIndex },
+      }),
+    );
   }
 
   applied({ id }: Server, entry: Entry, result: ApplyResult, hadEffect: boolean): void {

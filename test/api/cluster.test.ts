@@ -17,6 +17,7 @@ import { expectFile, runFile } from '../../integrations/node/index.ts';
 import { sweep } from '../setup/sweep.ts';
 import { slow } from '../setup/tier.ts';
 import { linesWith } from '../excerpts.ts';
+import { CarefulOperator } from '../../sim/clients/careful-operator.ts';
 
 /** A cluster that n0 leads. */
 function led(options: ClusterOptions = {}): Cluster {
@@ -297,7 +298,7 @@ describe('a cluster', () => {
         for (const place of chosen) verbs[place]?.(cluster);
         // The last failed statement would fail again, and a file waits for queued changes.
         do cluster.tick();
-        while (!cluster.hasStopped && cluster.world.carefulOperator?.hasBacklog);
+        while (!cluster.hasStopped && cluster.world.findPart(CarefulOperator)?.hasBacklog);
         const { tests, report } = runScenario(cluster.scenario());
         expect(tests[0]?.hash, `${cluster.scenario()}\n${report}`).toBe(cluster.hash);
       }),

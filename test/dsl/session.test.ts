@@ -12,6 +12,7 @@ import {
 import { createRandomPort } from '../../fuzz/index.ts';
 import { sweep } from '../setup/sweep.ts';
 import { slow } from '../setup/tier.ts';
+import { CarefulOperator } from '../../sim/clients/careful-operator.ts';
 
 const ELECT = 'cluster of 3\nset 0.leaderTimeout to 0\ntick until 0.state is leader';
 
@@ -369,7 +370,7 @@ slow.test('whatever is typed, fails or is undone, the saved scenario has the sam
         do feed(session, 'tick 5');
         while (
           !session.status.hasEnded &&
-          session.currentRun.scope.world.carefulOperator?.hasBacklog
+          session.currentRun.scope.world.findPart(CarefulOperator)?.hasBacklog
         );
       if (tick !== null) expectSaved(session);
     }),

@@ -8,10 +8,12 @@ import { long, slow } from '../setup/tier.ts';
 
 /** Sends every message again in the tick in which it arrives, without end. */
 function circle(world: World): World {
-  world.onArrival = (message) => {
-    world.network.wheel.put(message, -1, world.now, world.now);
-    return true;
-  };
+  world.hooks.set({
+    onArrival: (message) => {
+      world.network.wheel.put(message, -1, world.now, world.now);
+      return true;
+    },
+  });
   return world;
 }
 
@@ -40,11 +42,11 @@ describe('a tick that does not end', () => {
   });
 
   it('is stopped by default once no correct cluster needs so many events', () => {
-    const { violation, eventOrdinal } = untilHalted(circling());
+    const { violation, counts } = untilHalted(circling());
     expect(violation?.message).toMatchInlineSnapshot(
       `"a tick does not end: tick 15 has more than 20,120 events"`,
     );
-    expect(eventOrdinal).toBe(20_120);
+    expect(counts.eventOrdinal).toBe(20_120);
   });
 
   it('is cut off at the event limit, without a violation, if assertions are turned off', () => {
@@ -52,7 +54,7 @@ describe('a tick that does not end', () => {
     let most = 0;
     while (world.now < 30) {
       world.tick();
-      most = Math.max(most, world.eventOrdinal);
+      most = Math.max(most, world.counts.eventOrdinal);
     }
     expect(most).toBe(1000);
     expect(world.violations).toEqual([]);
@@ -67,12 +69,14 @@ describe('a tick that does not end', () => {
 
 long.it('a run whose messages multiply from tick to tick ends before memory is full', () => {
   const world = new World({ nodes: 3, seed: '1' });
-  world.onArrival = (message) => {
-    for (let copies = 0; copies < 10; copies += 1) {
-      world.network.wheel.put(message, -1, world.now + 1, world.now);
-    }
-    return true;
-  };
+  world.hooks.set({
+    onArrival: (message) => {
+      for (let copies = 0; copies < 10; copies += 1) {
+        world.network.wheel.put(message, -1, world.now + 1, world.now);
+      }
+      return true;
+    },
+  });
   const { violation, now } = untilHalted(world);
   expect(violation?.message).toContain(` ${now}`);
   expect(violation?.message).toMatchInlineSnapshot(
@@ -111,7 +115,7 @@ describe('the limit of events per tick', () => {
     const world = new World({ nodes: 1, seed: '1', eventsPerTick: 1 });
     world.tick();
     for (let round = 0; round < 100; round += 1) world.tickNode(0);
-    expect(world.eventOrdinal).toBeGreaterThan(100);
+    expect(world.counts.eventOrdinal).toBeGreaterThan(100);
     expect(world.violations).toEqual([]);
   });
 });
@@ -120,9 +124,11 @@ it.each([false, true])(
   'a call that sends messages endlessly violates `endless-call` (lenient world: %s)',
   (lenient) => {
     const world = new World({ nodes: 3, seed: '1', lenient });
-    world.onArrival = (message) => {
-      for (;;) world.out.messages.push(message);
-    };
+    world.hooks.set({
+      onArrival: (message) => {
+        for (;;) world.out.messages.push(message);
+      },
+    });
     const { violation } = untilHalted(world);
     expect(violation?.rule).toBe('endless-call');
     expect([violation?.message, violation?.why]).toMatchInlineSnapshot(`
@@ -139,10 +145,12 @@ it.each([false, true])(
 it('more than two million messages in flight are reported as `flood` at once', () => {
   const world = new World({ nodes: 3, seed: '1' });
   const { wheel } = world.network;
-  world.onArrival = (message) => {
-    while (wheel.count < 2_000_000) wheel.put(message, -1, world.now + 1, world.now);
-    return false;
-  };
+  world.hooks.set({
+    onArrival: (message) => {
+      while (wheel.count < 2_000_000) wheel.put(message, -1, world.now + 1, world.now);
+      return false;
+    },
+  });
   const { violation } = untilHalted(world);
   expect(violation?.rule).toBe('flood');
   expect(violation?.observed).toMatchInlineSnapshot(`"2,000,001 messages in flight"`);
@@ -153,17 +161,19 @@ describe('in edition 0.6', () => {
     parseFile('a.raft', `edition 0.6\ncluster of 3\n${text}\n`, { read: () => undefined }).tests[0];
 
   it('an endless tick is reported after about 20,000 events', () => {
-    const { violation, eventOrdinal } = untilHalted(circling({ edition: '0.6' }));
-    expect([violation?.rule, eventOrdinal]).toEqual(['endless-tick', 20_120]);
+    const { violation, counts } = untilHalted(circling({ edition: '0.6' }));
+    expect([violation?.rule, counts.eventOrdinal]).toEqual(['endless-tick', 20_120]);
   });
 
   slow.it('a steady 1,000 messages per tick in an idle cluster are reported as `flood`', () => {
     const world = new World({ nodes: 3, seed: '1', edition: '0.6' });
     const { wheel } = world.network;
-    world.onArrival = (message) => {
-      while (wheel.count < 1000) wheel.put(message, -1, world.now + 1, world.now);
-      return true;
-    };
+    world.hooks.set({
+      onArrival: (message) => {
+        while (wheel.count < 1000) wheel.put(message, -1, world.now + 1, world.now);
+        return true;
+      },
+    });
     expect(untilHalted(world).violation?.rule).toBe('flood');
   });
 

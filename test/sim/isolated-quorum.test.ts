@@ -45,7 +45,7 @@ describe('an isolated quorum', () => {
     expect(judged).toMatchObject({ state: 'recovered', reason: '', why: [] });
     expect(judged.world.leader()?.id).toBeGreaterThan(1);
     expect(judged.world.node(2).machine.data).toBe('converged');
-    expect([world.hash.toString(), world.now, world.notes]).toEqual([hash, 25, []]);
+    expect([world.hash.toString(), world.now, world.notes.lines]).toEqual([hash, 25, []]);
     expect([world.node(2).core, world.leader()?.id]).toEqual([null, 0]);
   });
 

@@ -96,7 +96,7 @@ describe('a read', () => {
       isDoubtful: true,
       ended: { outcome: { status: 'ok', value: '' } },
     });
-    expect(world.notes).toMatchInlineSnapshot(`
+    expect(world.notes.lines).toMatchInlineSnapshot(`
       [
         "some lease reads are not checked: the scenario kept n1 from waiting for its leader (tick 12)",
       ]
@@ -112,7 +112,7 @@ describe('a read', () => {
     const world = worldOf(...stopped, ...cut, ...write, READ, 'tick 5');
     const [, read] = world.history.records;
     expect(read.ended.outcome).toMatchObject({ status: 'ok', value: '' });
-    expect(world.notes.join()).toMatchInlineSnapshot(
+    expect(world.notes.lines.join()).toMatchInlineSnapshot(
       `"some lease reads are not checked: the clock of n0 was stopped while it led (tick 0)"`,
     );
     expect(read.isDoubtful).toBe(true);

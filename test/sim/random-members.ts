@@ -136,8 +136,8 @@ export function memberWorld(seed: string, setup: Partial<WorldSetup> = {}): Worl
     ...setup,
   });
   if (pick(7, 0, 1) === 0) {
-    world.settings.snapshotEvery = 8;
-    world.settings.snapshotKeep = pick(11, 0, 3);
+    world.changeSettings({ snapshotEvery: 8 });
+    world.changeSettings({ snapshotKeep: pick(11, 0, 3) });
   }
   // Leases are not safe if clocks drift apart by more than they allow.
   if (world.nodes[0].options.leaseReads)

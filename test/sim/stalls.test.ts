@@ -323,7 +323,7 @@ describe('the final check of convergence', () => {
     }
     run(world, 50);
     expect(new Convergence(world).advance()).toBe('impossible');
-    expect(world.notes[0]).toMatchInlineSnapshot(
+    expect(world.notes.lines[0]).toMatchInlineSnapshot(
       `"convergence is not checked: only 1 of 3 voters is running, but 2 are needed; n1 has been out since tick 15: its disk was wiped, and it was not added again; n2 has been out since tick 15: its disk was wiped, and it was not added again"`,
     );
   });
@@ -335,7 +335,7 @@ describe('convergence is not checked, and says why, when', () => {
     let state = convergence.advance();
     while (state === 'running') state = convergence.advance();
     expect(state).toBe('impossible');
-    const note = world.notes.find((text) => text.endsWith(convergence.reason));
+    const note = world.notes.lines.find((text) => text.endsWith(convergence.reason));
     expect(note?.replace(convergence.reason, '<reason>')).toMatchInlineSnapshot(
       `"convergence is not checked: <reason>"`,
     );
@@ -477,9 +477,9 @@ describe('convergence is still checked when', () => {
 it('the final check extends its deadline if a node finds disk corruption just before it', () => {
   const world = led();
   const convergence = new Convergence(world);
-  world.beforeEvent = (_, packet) => packet === null;
+  world.hooks.set({ beforeEvent: (_, packet) => packet === null });
   while (world.now < convergence.deadline - 1) convergence.advance();
-  world.beforeEvent = null;
+  world.hooks.set({ beforeEvent: null });
   faults.corrupt(world, 2, 1);
   faults.crash(world, 2);
   faults.restart(world, 2);

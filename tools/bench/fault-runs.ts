@@ -100,7 +100,7 @@ function eventsOf(index: number): number {
   };
   const run = new TestRun(test, { random });
   let events = 0;
-  while (run.ticks < RUN_TICKS && !run.advance(1)) events += world?.eventOrdinal ?? 0;
+  while (run.ticks < RUN_TICKS && !run.advance(1)) events += world?.counts.eventOrdinal ?? 0;
   return events;
 }
 

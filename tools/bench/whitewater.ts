@@ -30,7 +30,7 @@ class WorldContender implements Contender {
     if (!world.settle()) throw new Error('the cluster does not settle');
     if (world.violation !== undefined) throw new Error(world.violation.message);
     // Each node's timer is an event too; all other events are deliveries.
-    this.#messages += world.eventOrdinal - NODES;
+    this.#messages += world.counts.eventOrdinal - NODES;
   }
 
   committed(): number {

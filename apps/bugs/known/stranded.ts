@@ -43,7 +43,7 @@ function findStallOfNodes(copy: World, nodes: readonly NodeId[]): StalledMajorit
   // choice in a library's design, which may be listed as a known bug, so it counts as a stall here.
   const isStuck = check.finish() === 'stalled' || check.code === 'no-known-majority';
   if (!isStuck || copy.halted) return undefined;
-  const { tolerated } = copy;
+  const { tolerated } = copy.knownBugs;
   const finding = findingOf({ property: 'convergence', ...check.cause() }, tolerated);
   return { nodes, tolerated, finding };
 }

@@ -61,7 +61,10 @@ export function survey(
   /** `traced` counts the events of the next step that are in the trace already. */
   function note(kind: Gap['kind'], traced = 0): void {
     if (world.halted) return;
-    const { now: tick, eventOrdinal: ordinal } = world;
+    const {
+      now: tick,
+      counts: { eventOrdinal: ordinal },
+    } = world;
     const gap = { kind, events: eventCount(run) - traced, tick, ordinal, ...position };
     gaps.push(gap);
     if (visit?.(gap, world) === true) run.interrupt();

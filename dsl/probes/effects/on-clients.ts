@@ -1,6 +1,6 @@
 // Probes that warn if a steady client load never runs, or overwrites a key that the test uses.
 
-import { LOAD_KEY, type World } from '../../../sim/index.ts';
+import { LOAD_KEY, type World, busyClientsOf } from '../../../sim/index.ts';
 import type { StatementContext } from '../../syntax/statement-context.ts';
 import { textOf } from '../../scope/scope.ts';
 import type { Remark } from '../../results/result.ts';
@@ -10,7 +10,7 @@ import type { Probe } from '../probe.ts';
 export function clientLoadProbes(clients: number): readonly Probe[] {
   if (clients === 0) return [];
   return [
-    tickPassedProbe(({ busyClients }) => busyClients === clients),
+    tickPassedProbe((world) => busyClientsOf(world) === clients),
     { on: { statement: loadKeyConflict } },
   ];
 }

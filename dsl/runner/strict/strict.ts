@@ -180,7 +180,7 @@ class StrictReruns {
     }
     const { verdict, ticks, output } = run.result();
     this.ticks += ticks;
-    behaviour.add(verdict, ticks, output, world.notes);
+    behaviour.add(verdict, ticks, output, world.notes.lines);
     behaviour.checkpoint();
     yield;
     return behaviour;

@@ -4,7 +4,7 @@
 // run's other faults, until one of them says `calm`.
 
 import type { NodeId } from '../../../core/index.ts';
-import { newestConfiguration, type World } from '../../../sim/index.ts';
+import { newestConfiguration, type World, busyClientsOf } from '../../../sim/index.ts';
 import { everStartedNodes, type GeneratorContext, type GeneratorStep } from '../context.ts';
 import { nonMembersOf } from '../operations.ts';
 import { waitUntil } from './parts.ts';
@@ -42,7 +42,7 @@ export function largeStatePhase(context: GeneratorContext): GeneratorStep {
     `keep ${dice.between(3, 5)} clients busy`,
     arrival,
     `tick ${3 * longest}`,
-    `keep ${world.busyClients} clients busy`,
+    `keep ${busyClientsOf(world)} clients busy`,
     `set snapshot.padding to ${snapshotPadding}`,
     `set snapshot.every to ${snapshotEvery}`,
     `set snapshot.keep to ${snapshotKeep}`,
@@ -88,5 +88,5 @@ function catchUp(id: NodeId, polls: number): GeneratorStep {
 /** Whether a node lacks no more committed entries than the clients can have in flight. */
 function isClose(world: World, id: NodeId): boolean {
   const applied = world.nodes.at(id)?.core?.lastApplied ?? 0;
-  return applied + world.busyClients >= (world.leader()?.core.commitIndex ?? 0);
+  return applied + busyClientsOf(world) >= (world.leader()?.core.commitIndex ?? 0);
 }

@@ -12,7 +12,7 @@ export function longBacklogs(context: GeneratorContext): GeneratorStep {
   const { dice, world } = context;
   const cluster = leaderAndOthers(context);
   if (cluster === null || cluster.others.length < 2 || cluster.others.length > 4) return null;
-  if (world.entriesAsked > PRIOR_ENTRIES_MAX) return null;
+  if (world.counts.entriesAsked > PRIOR_ENTRIES_MAX) return null;
   const { leader, others } = cluster;
   const absent = dice.pick(others);
   const rest = [leader.id, ...others.filter((id) => id !== absent)];

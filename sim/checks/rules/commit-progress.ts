@@ -93,7 +93,7 @@ export const fullDisk = rule({
       // A leader that is blocked in a write still reports that it leads after another node has replaced it.
       if (world.leader() !== server)
         return world.noteGap(notCheckedGap('full-disk', 'not-promised'));
-      if (world.warnings.some(({ rule }) => rule === 'full-disk')) return;
+      if (world.notes.warnings.some(({ rule }) => rule === 'full-disk')) return;
       const breach = stallBreach(world, server, stall, quorum);
       const message = `${breach.message}; its own disk has been full since tick ${disk.fullSince}`;
       check.fail(server.id, { ...breach, message, onlyWarns: true });
@@ -192,7 +192,7 @@ function checkReachableQuorum(check: StallCheck, server: Server, stall: CommitSt
   const { world } = check;
   const { now } = world;
   const { sent } = stall;
-  stall.sent = world.lastMessageId;
+  stall.sent = world.counts.lastMessageId;
   const isIdle = (id: NodeId): boolean =>
     id === server.id ||
     ((stall.trips[id]?.count ?? 0) >= IDLE_ROUND_TRIPS_MIN &&

@@ -15,7 +15,11 @@ export const endlessLog = rule({
   reports: ['status', 'writes'],
   on: {
     logsDue(check) {
-      const { now, nodes, entriesAsked } = check.world;
+      const {
+        now,
+        nodes,
+        counts: { entriesAsked },
+      } = check.world;
       const most = SPARE_EVENTS + ENTRIES_PER_CAUSE * (now + check.ledger.elections + entriesAsked);
       for (const server of nodes) {
         if (server.core === null || server.core.log.lastIndex <= most) continue;

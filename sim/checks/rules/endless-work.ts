@@ -46,7 +46,7 @@ export const endlessTick = rule({
     overran(check, { of }) {
       if (of !== 'tick') return;
       const { world } = check;
-      const most = grouped(world.eventsMax);
+      const most = grouped(world.counts.eventsMax);
       reportEndlessWork(check, inFlight(world), {
         ...busyLoopHint(world),
         message: `a tick does not end: tick ${world.now} has more than ${most} events`,

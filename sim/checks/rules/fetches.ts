@@ -54,7 +54,7 @@ export const peerStarves = rule({
         starts,
         capacity,
         at: source.ownTicks,
-        lastId: world.lastMessageId,
+        lastId: world.counts.lastMessageId,
       };
       if (capacity <= 2 * snapshot.size + EXTRA_CHUNKS_ALLOWED * snapshotChunkSize) return;
       state.transfers[id] = undefined;

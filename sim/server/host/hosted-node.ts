@@ -206,7 +206,7 @@ export class HostedNode implements Surroundings {
 
   send(message: Message): MessageId {
     const { world } = this;
-    const id = world.nextMessageId();
+    const id = world.counts.nextMessageId();
     if (message.kind === 'append-request' && !this.fitsBus(message.entries))
       world.remark('note', `the bus drops a message of ${this.server.name} that is too large`);
     else if (message.kind !== 'read-request') send(world, { ...message, id });

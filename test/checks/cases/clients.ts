@@ -1,5 +1,6 @@
 // Test cases for the rules on wrong or missing responses to clients.
 
+import { vi } from 'vitest';
 import * as core from '../../../core/index.ts';
 import { clientEndpoint, StateMachine } from '../../../sim/index.ts';
 import {
@@ -228,13 +229,13 @@ export const CLIENTS = {
     given: LED,
     lines: 'remove 2; tick 30',
     hostBug({ clients }) {
-      const set = clients.set.bind(clients);
-      clients.set = (number, client) => {
+      const add = clients.add.bind(clients);
+      vi.spyOn(clients, 'add').mockImplementation((client) => {
         const receive = client.receive.bind(client);
         client.receive = (from, request, _answer, ...rest) =>
           receive(from, request, { ok: true, kind: 'changed', index: 2 }, ...rest);
-        return set(number, client);
-      };
+        add(client);
+      });
     },
   },
   'leader-ignores-read': { given: LED, bug: dropsReads, off: ['responsiveness'] },

@@ -342,7 +342,7 @@ function checkKeyValueHistory(world: World): 'unknown' | undefined {
   if (result.verdict === 'unknown')
     result = checkHistoryAlongLog(operations, inLogOrder(world, asked), SEARCH_STEPS_MAX.withLog);
   if (result.verdict === 'unknown') {
-    world.notes.push(
+    world.notes.add(
       `linearizability is not checked: it would take more than ${SEARCH_STEPS_MAX.withLog} steps`,
     );
     world.noteGap(notCheckedGap('linearizability', 'too-long'));

@@ -72,7 +72,13 @@ export class ReadConfirmationTracker extends FactTracker {
   private answeredIndex: LogIndex = 0;
 
   requestSent(client: number): void {
-    const { clients, now: tick, lastMessageId: messageId, evidence, checker } = this.world;
+    const {
+      clients,
+      now: tick,
+      evidence,
+      checker,
+      counts: { lastMessageId: messageId },
+    } = this.world;
     const outstanding = clients.get(client)?.outstanding;
     if (outstanding?.operation.ask.kind !== 'read') return;
     const { sequence } = outstanding.request;
@@ -107,7 +113,10 @@ export class ReadConfirmationTracker extends FactTracker {
     if (packet.kind !== 'read-response' || !packet.ok) return;
     // A ReadIndex response need not name its read, so it counts for every read that its sender could confirm
     // now.
-    const { nodes, lastMessageId } = this.world;
+    const {
+      nodes,
+      counts: { lastMessageId },
+    } = this.world;
     const { core, options } = nodes[packet.from];
     if (core === null) return;
     const isOwn = options.leaseReads || core.role.kind === 'read-only';
@@ -166,7 +175,7 @@ export class ReadConfirmationTracker extends FactTracker {
   }
 
   private quorumBy(node: NodeView, former: FormerConfiguration): FormerQuorum {
-    const confirmed = Math.min(this.confirmedBy(node, former), this.world.lastMessageId + 1);
+    const confirmed = Math.min(this.confirmedBy(node, former), this.world.counts.lastMessageId + 1);
     return { ...former, confirmed };
   }
 

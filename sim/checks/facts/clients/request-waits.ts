@@ -113,7 +113,7 @@ export function healthyLinksWait(
   since = world.now,
 ): RequestWait {
   const { configuration } = node;
-  return { for: 'clear-links', term, configuration, since, sent: world.lastMessageId };
+  return { for: 'clear-links', term, configuration, since, sent: world.counts.lastMessageId };
 }
 
 /** Why a leader could have confirmed a read by now; undefined while it may still be waiting. */

@@ -61,7 +61,10 @@ export class UnansweredRequestTracker extends FactTracker {
   private readonly isPrompt = this.world.raft.about.can.has('prompt-answers');
 
   requested(server: Server, core: NodeView, packet: ClientOrReadRequest): void {
-    const { now, lastMessageId: after } = this.world;
+    const {
+      now,
+      counts: { lastMessageId: after },
+    } = this.world;
     const { role, currentTerm: term, configuration, log } = core;
     const kind = requestKindOf(packet);
     let wait: RequestWait;
@@ -96,7 +99,7 @@ export class UnansweredRequestTracker extends FactTracker {
     const open = this.readsOf(id, packet.request).at(-1);
     if (open === undefined) return;
     this.rules.exempt('unanswered-change/confirms-no-change');
-    open.wait = { for: 'quorum', term, configuration, after: this.world.lastMessageId };
+    open.wait = { for: 'quorum', term, configuration, after: this.world.counts.lastMessageId };
   }
 
   answered(server: Server, response: PeerResponse): void {
@@ -278,7 +281,7 @@ export class UnansweredRequestTracker extends FactTracker {
       case 'quorum': {
         if (!leadsTerm(core, wait.term)) return `it no longer leads term ${wait.term}`;
         if (configuration !== wait.configuration) {
-          open.wait = { ...wait, configuration, after: this.world.lastMessageId };
+          open.wait = { ...wait, configuration, after: this.world.counts.lastMessageId };
           return undefined;
         }
         const answered = this.newestAnswered.at(server.id) ?? [];

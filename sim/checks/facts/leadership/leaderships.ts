@@ -161,7 +161,7 @@ export class CheckQuorumTracker extends FactTracker {
 
   roleChanged(server: Server, core: NodeView, before: Before): void {
     if (this.isLibrary && core.role.kind === 'leader')
-      this.lastEarlier[server.id] = this.world.lastMessageId;
+      this.lastEarlier[server.id] = this.world.counts.lastMessageId;
     if (before.role !== 'leader') return;
     if (core.currentTerm === before.term && server.generation === this.world.generation)
       this.rules.leadershipEnded(server, core, this);
@@ -171,7 +171,7 @@ export class CheckQuorumTracker extends FactTracker {
     if (!this.isLibrary || before.role !== 'leader') return;
     for (const peer of this.world.nodes) {
       if (isMember(configuration, peer.id) && !isMember(before.configuration, peer.id))
-        (this.lastBeforeAddition[id] ??= [])[peer.id] = this.world.lastMessageId;
+        (this.lastBeforeAddition[id] ??= [])[peer.id] = this.world.counts.lastMessageId;
     }
   }
 
@@ -245,7 +245,7 @@ function withRenewedDeadline(known: CheckQuorumPeriod, now: number): CheckQuorum
 export function isClusterFaultFreeSince(world: World, tick: number): boolean {
   return (
     world.lastFaultAt <= tick &&
-    world.chaos === null &&
+    !world.hasRecurringFault &&
     world.network.isReliable &&
     world.nodes.every((server) => isFaultless(world, server, tick))
   );

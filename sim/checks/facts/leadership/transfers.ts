@@ -8,6 +8,7 @@ import { isRunning, type RunningServer, type Server } from '../../../server/serv
 import type { World } from '../../../world.ts';
 import { blocksOnWrites, hasUnappliedChange } from '../../design.ts';
 import { isHeldUp } from '../../hold-ups.ts';
+import { diskBandwidthOf } from '../../../state/strain.ts';
 
 export type TransferObstacles = Readonly<ReturnType<typeof transferObstaclesOf>>;
 
@@ -24,7 +25,7 @@ export function transferObstaclesOf(
   const { id, configuration, configurationIndex, currentTerm, options } = leader;
   const { latencyMax } = world.network;
   // With a bandwidth, a write takes at least a tick.
-  const writeTicks = Math.max(world.settings.diskLatency.max, world.diskBandwidth > 0 ? 1 : 0);
+  const writeTicks = Math.max(world.settings.diskLatency.max, diskBandwidthOf(world) > 0 ? 1 : 0);
   // An implementation that waits for its disk may have to finish another write first, and may
   // write its term and its vote one after the other.
   const writes = blocksOnWrites(world) ? 8 : 2;
@@ -68,9 +69,9 @@ export function transferObstaclesOf(
 
 /** The ticks that the disk's bandwidth adds until a target has stored the leader's whole log. */
 function storingTicks(world: World, { log }: NodeView, target: Server): number {
-  if (world.diskBandwidth === 0 || target.core === null) return 0;
+  if (diskBandwidthOf(world) === 0 || target.core === null) return 0;
   const lacking = log.entriesFrom(Math.max(target.core.log.lastIndex, log.baseIndex) + 1);
-  const ticks = Math.floor(sizeOfEntries(lacking) / world.diskBandwidth);
+  const ticks = Math.floor(sizeOfEntries(lacking) / diskBandwidthOf(world));
   return writeBacklogTicks(world, target) + ticks;
 }
 

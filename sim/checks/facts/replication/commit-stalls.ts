@@ -14,7 +14,7 @@ import { FactTracker } from '../fact-tracker.ts';
 /** A time in which a leader has entries of its own term to commit, and commits none. */
 export type CommitStall = ReturnType<typeof newStall>;
 
-function newStall({ now, lastMessageId }: World, leader: NodeView, isPaused: boolean) {
+function newStall({ now, counts: { lastMessageId } }: World, leader: NodeView, isPaused: boolean) {
   return {
     term: leader.currentTerm,
     commitIndex: leader.commitIndex,
@@ -80,7 +80,10 @@ export class CommitStalls extends FactTracker {
     if (matchIndex > (known?.matchIndex ?? 0) && matchIndex < stall.lastIndex)
       stall.busyAt[from] = this.world.now;
     if (known !== undefined && id <= known.after) return;
-    const { nodes, lastMessageId: after } = this.world;
+    const {
+      nodes,
+      counts: { lastMessageId: after },
+    } = this.world;
     const isIdle =
       known?.matchIndex === matchIndex && !isHeldUp(this.world, nodes[from], ['write']);
     const idleCount = isIdle ? known.count + 1 : 0;
