@@ -1,5 +1,6 @@
 // The user's own invariants and workload, and the tests that their failures become.
 
+import assert from 'node:assert/strict';
 import { describe, expect, expectTypeOf, it } from 'vitest';
 import type { Applied } from '../../core/client/index.ts';
 import type { Entry } from '../../core/index.ts';
@@ -123,7 +124,7 @@ it('a service has its own types, and calls its refusals mismatches', () => {
   expect(message + JSON.stringify(cluster.trace())).not.toContain('cas-mismatch');
   // The manual of 1.2.0 shows this.
   cluster.expectError('cas-mismatch', () => cluster.client(1).send('-3'));
-  expect(cluster.tally?.commands).toEqual({ commands: { done: 0, mismatch: 3, unknown: 0 } });
+  expect(cluster.tally?.commands).toEqual({ '(other)': { done: 0, mismatch: 3, unknown: 0 } });
 });
 
 describe('a workload', () => {
@@ -195,4 +196,46 @@ describe('a workload', () => {
     expect(text.match(/"(claim|ack r\d+)/g)).toEqual(['"claim', '"ack r2654435761']);
     expect(runScenario(text, { service, invariants }).tests[0].failure?.message).toBe('late');
   });
+});
+
+it('does not shrink a command into one that ends in another way', () => {
+  // The last `5` only looks like the answer to `count`, which is 0 without the deposit.
+  class Till extends Bank {
+    isLocked = false;
+    ignoresLock = false;
+    override apply(entry: Entry): Applied {
+      const [verb, amount] = entry.command.split(' ');
+      if (verb === 'lock') this.isLocked = true;
+      if (amount === undefined) return { outcome: 'done', value: `${this.sum}` };
+      if (amount === '0' || (verb === 'take' && this.isLocked && !this.ignoresLock))
+        return { outcome: 'mismatch', value: 'no' };
+      return super.apply({ ...entry, command: verb === 'take' ? `-${amount}` : amount });
+    }
+    override snapshot = (): string => JSON.stringify([this.sum, this.isLocked]);
+    override restore = (data: string): void =>
+      void ([this.sum, this.isLocked] = JSON.parse(data) as [number, boolean]);
+  }
+  const serviceWith = (ignoresLock: boolean) => () => Object.assign(new Till(), { ignoresLock });
+  const invariants: CommandInvariant<Till>[] = [
+    {
+      name: 'what is covered is paid, and nothing else',
+      afterCommand({ command, before, outcome }) {
+        const [verb, amount] = command.split(' ');
+        if (verb === 'take')
+          assert.equal(outcome, +amount <= before.sum && !before.isLocked ? 'done' : 'mismatch');
+      },
+    },
+  ];
+  const cluster = createCluster({ service: serviceWith(true), invariants });
+  const { message } = failureOf(() => {
+    for (const command of ['lock', 'put 5', 'count', 'take 5'])
+      cluster.client(1).send(command).wait();
+  });
+  expect(message.replace(/\s+/g, ' ')).toContain(
+    "strictly equal: + actual - expected + 'done' - 'mismatch'",
+  );
+  const text = cluster.shrink();
+  const passes = (isFaulty: boolean): boolean =>
+    runScenario(text, { service: serviceWith(isFaulty), invariants }).passed;
+  expect([passes(true), passes(false)]).toEqual([false, true]);
 });

@@ -2,8 +2,10 @@
 // commands that a node has applied to a cluster of one node, and then removes as many as it can.
 //
 // Without an earlier command, a later one may get another token or id. So a word that a command
-// has taken from an earlier answer follows that answer.
+// has taken from an earlier answer follows that answer. Such a command must end as it did before: a word
+// may only look like an answer, and the user's invariants may not expect the command that results.
 
+import type { Applied } from '../../../core/client/index.ts';
 import type { Entry } from '../../../core/index.ts';
 import { quoted } from '../../../dsl/index.ts';
 import { pathTo, type Service, type World } from '../../../sim/index.ts';
@@ -16,6 +18,8 @@ interface Exchange {
   readonly command: readonly string[];
   readonly answer: readonly string[];
   readonly client: number;
+  /** Absent if it is not known yet, or if the state machine threw. */
+  readonly outcome?: string | undefined;
 }
 
 /** The commands that a draft sends, and the query that follows them, if that is what fails. */
@@ -40,6 +44,7 @@ export function* replayCommands(search: ShrinkSearch): ShrinkPass {
   const attempt = function* (old: Conversation, from: number, count: number): ShrinkPass<boolean> {
     for (const source of first === undefined ? SOURCES.slice(0, 1) : SOURCES) {
       const exchanges = without(old.exchanges, from, count, source, service, first);
+      if (exchanges === undefined) continue;
       search.reproducer.allowRequests(exchanges.map(({ command }) => command.join('')));
       const draft = draftOf(search.current, { ...old, exchanges });
       if (!(yield count === 0 ? { larger: draft } : draft)) continue;
@@ -67,6 +72,7 @@ function conversationIn({ setup }: World): Conversation | undefined {
     command: split(entry.command),
     answer: split(seen.value),
     client: entry.request.client,
+    outcome: seen.kind,
   }));
   if (call.method === 'read') return { exchanges, query: call.text };
   const last = { command: split(call.text), answer: [], client: ANY_CLIENT };
@@ -79,7 +85,7 @@ function split(text: string): string[] {
   return text.split(/([\w.-]+)/);
 }
 
-/** The exchanges without `count` of them, as a new copy of the state machine answers them. */
+/** The exchanges without `count` of them, as a new copy of the state machine answers them. Undefined if an edited command ends in another way. */
 function without(
   old: readonly Exchange[],
   from: number,
@@ -87,7 +93,7 @@ function without(
   source: Source,
   service: Service,
   first: Entry | undefined,
-): Exchange[] {
+): Exchange[] | undefined {
   const kept: Exchange[] = [];
   const answers = new Map<Exchange, readonly string[]>();
   const apply = answererOf(service, first);
@@ -103,9 +109,12 @@ function without(
       const isAlike = answer !== undefined && answer.length === giver?.answer.length;
       return isAlike ? answer[giver.answer.indexOf(word)] : word;
     });
-    const answer = split(apply(command.join('')));
+    const { outcome, value = '' } = apply(command.join('')) ?? {};
+    const isEdited = command.join('') !== exchange.command.join('');
+    if (isEdited && outcome !== (exchange.outcome ?? outcome)) return undefined;
+    const answer = split(value);
     answers.set(exchange, answer);
-    kept.push({ command, answer, client });
+    kept.push({ command, answer, client, outcome });
   }
   return kept;
 }
@@ -116,17 +125,20 @@ function givesWord({ command, answer }: Exchange, word: string): boolean {
 }
 
 /** Applies commands to a new copy. A copy that throws answers nothing: the draft's run reports that. */
-function answererOf(service: Service, first: Entry | undefined): (command: string) => string {
+function answererOf(
+  service: Service,
+  first: Entry | undefined,
+): (command: string) => Applied | undefined {
   const instance = service.create();
   let applied = 0;
   return (command) => {
     try {
-      if (first === undefined) return '';
+      if (first === undefined) return undefined;
       const rejection = instance.rejects(command);
-      if (rejection !== undefined) return rejection;
-      return instance.apply({ ...first, index: first.index + applied++, command }).value;
+      if (rejection !== undefined) return { outcome: 'mismatch', value: rejection };
+      return instance.apply({ ...first, index: first.index + applied++, command });
     } catch {
-      return '';
+      return undefined;
     }
   };
 }
