@@ -98,6 +98,7 @@ it('a node serves in the order of the calls, on loopback, and keeps it all over 
   const client = cluster.client();
   expect(node.address).toMatch(/^127\.0\.0\.1:/);
   expect(statSync(join(cluster.folder, 'cluster.key')).mode & 0o777).toBe(0o600);
+  expect(readFileSync(join(cluster.folder, '.gitignore'), 'utf8')).toContain('/cluster.key');
   const texts = ['a', 'é\n\ud800', 'c'];
   expect(await Promise.all(texts.map((text) => client.command(text)))).toEqual(['1', '2', '3']);
   await expect(cluster.start({ isNew: false })).rejects.toThrow('another process is using');

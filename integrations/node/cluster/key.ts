@@ -1,7 +1,15 @@
 // The cluster's key. Whoever has it can read, write and change the members, and nobody else can connect.
 
 import { randomBytes, randomUUID } from 'node:crypto';
-import { existsSync, linkSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import {
+  appendFileSync,
+  existsSync,
+  linkSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import { join } from 'node:path';
 import { PRIVATE_FILE } from './files.ts';
 
@@ -37,6 +45,8 @@ export function readKey(folder: string): Buffer {
 export function provideKey(folder: string): void {
   const path = pathIn(folder);
   if (existsSync(path)) return;
+  // The folder often lies in a repository, and `git add .` must not publish the key.
+  appendFileSync(join(folder, '.gitignore'), '\n/cluster.key*\n', { mode: PRIVATE_FILE });
   const draft = `${path}.${randomUUID()}`;
   writeFileSync(draft, randomBytes(KEY_BYTES), { mode: PRIVATE_FILE, flush: true });
   try {
