@@ -145,7 +145,7 @@ describe('outside the project’s folder', () => {
       'raft/a.raft': RANDOM,
     });
     expect((await typed(folder, 'run raft/a.raft:1')).err).toMatchInlineSnapshot(`
-      "whitewater: nothing was tested: raft/whitewater.config.json names the Raft to test, but counts only in its own folder
+      "whitewater: nothing was tested: raft/whitewater.config.json names what to test, but counts only in its own folder
       hint: run it in the project’s folder (cd raft)
       to test the built-in Raft, add --built-in
       "

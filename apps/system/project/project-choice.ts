@@ -46,7 +46,7 @@ export function chooseRaft(request: RaftRequest): RaftChoice {
   const other = beside.folder === '' ? findProjectsOf(folder, paths).find(isApart) : beside;
   if (other !== undefined) {
     throw new UsageError(
-      `nothing was tested: ${printable(other.file)} names the Raft to test, but counts only in its own folder`,
+      `nothing was tested: ${printable(other.file)} names what to test, but counts only in its own folder`,
       `run it in the project’s folder (cd ${printable(shellQuoted(other.folder))})`,
       `to test the built-in Raft, ${howToAsk}`,
     );

@@ -59,7 +59,10 @@ export function complaintOf(name: string, check: () => unknown): string | undefi
   try {
     said = check() ?? undefined;
   } catch (error) {
-    return messageOf(error);
+    // A report leads with one line, and `assert` has the values in its later ones.
+    return messageOf(error)
+      .replace(/\s*\n\s*/g, ' ')
+      .trim();
   }
   if (said === undefined) return undefined;
   if (said === '') return `${name} does not hold`;
@@ -95,7 +98,7 @@ export function commandLines(
   const offset = firstDifference(before.text, text);
   const state = (snapshot: string): string => shown(snapshot, offset, STATE_SHOWN_MAX);
   return [
-    `${afterCommands(before)}, apply(${shown(command)}) broke it, and answered ${kind} ${shown(value)}`,
+    `${before.count === 0 ? 'as the first command' : afterCommands(before)}, apply(${shown(command)}) broke it, and answered ${kind} ${shown(value)}`,
     `state before: ${state(before.text)}`,
     `state after: ${text === before.text ? 'the same' : state(text)}`,
   ];

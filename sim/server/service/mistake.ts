@@ -59,7 +59,7 @@ export function shown(text: string, offset = 0, most = SHOWN_MAX): string {
   const to = from + most;
   const part = `${from > 0 ? '…' : ''}${text.slice(from, to)}${to < text.length ? '…' : ''}`;
   // Most snapshots are JSON, which is hard to read with its quotes escaped.
-  return /^[^'\\\p{C}]*"[^'\\\p{C}]*$/u.test(part) ? `'${part}'` : JSON.stringify(part);
+  return /^[^'\p{C}]*"[^'\p{C}]*$/u.test(part) ? `'${part}'` : JSON.stringify(part);
 }
 
 /** A value that the user's code has returned, for a report. */

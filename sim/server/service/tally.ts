@@ -40,7 +40,7 @@ function kindOfCommand(command: string): string {
   const pattern = command.startsWith('{')
     ? /:\s*"([a-z][a-z_-]{0,29})/i
     : /^(?:\[\s*")?([a-z][a-z_-]{0,29})/i;
-  return pattern.exec(command)?.[1] ?? 'commands';
+  return pattern.exec(command)?.[1] ?? '(other)';
 }
 
 /** The tally of two groups of runs. */
@@ -80,7 +80,7 @@ export function neverDoneNotes({ commands }: ServiceTally): string[] {
     .slice(0, KINDS_SHOWN_MAX)
     .map(
       ([kind, { mismatch }]) =>
-        `\`${kind}\` was refused all ${grouped(mismatch)} times, so its success is not tested; if it needs an earlier answer, take that from \`answers\` in the workload`,
+        `\`${kind}\` was refused all ${grouped(mismatch)} times, so its success is not tested; if it should succeed and needs an earlier answer, take that from \`answers\` in the workload`,
     );
 }
 
