@@ -2,7 +2,8 @@
 
 import type { TestResult, Verdict } from '../../dsl/index.ts';
 import { grouped, isNewerVersion, NODES_MAX } from '../../sim/index.ts';
-import { shellQuoted, TRACE_FORMAT } from '../../sim/view/index.ts';
+import { TRACE_FORMAT } from '../../sim/view/index.ts';
+import { shellQuoted } from '../command-line/index.ts';
 import { type CarriedRun, type Recorded, recordedOf, scenarioOf } from './carried.ts';
 import { decoderFor } from '../../sim/view/index.ts';
 import { EventWindow } from './event-window.ts';

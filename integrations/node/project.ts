@@ -3,7 +3,7 @@
 import { UsageError } from '../../apps/system/common/exit.ts';
 import { chooseRaft } from '../../apps/system/project/project-choice.ts';
 import { projectFileError } from '../../apps/system/project/project-file.ts';
-import type { Project } from '../../sim/view/index.ts';
+import type { Project } from '../../apps/command-line/index.ts';
 
 const ASK_FOR_BUILT_IN = 'pass `builtIn: true`';
 

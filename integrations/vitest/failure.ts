@@ -6,11 +6,10 @@ import { defuseCiCommands } from '../../apps/system/common/inert.ts';
 import {
   failureSections,
   grouped,
-  nextCommands,
-  type Replay,
   withoutControlCharacters,
   withoutStack,
 } from '../../sim/view/index.ts';
+import { nextCommands, type Replay } from '../../apps/command-line/index.ts';
 
 /** Columns at which messages are wrapped. */
 const COLUMNS = 100;

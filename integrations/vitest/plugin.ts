@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url';
 import type {} from 'vitest/config';
 import type { Vite } from 'vitest/node';
 import { parseFile } from '../../dsl/index.ts';
-import { commandShell, setCommandShell, shellQuoted } from '../../sim/view/index.ts';
+import { commandShell, setCommandShell, shellQuoted } from '../../apps/command-line/index.ts';
 import { UsageError } from '../../apps/system/common/exit.ts';
 import { createConfinedFileReader, displayPathOf } from '../../apps/system/files/port.ts';
 import { readText } from '../../apps/system/files/read.ts';

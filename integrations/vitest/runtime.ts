@@ -21,16 +21,14 @@ import { createFailurePageWriter } from '../../apps/system/page/keep.ts';
 import { defaultEditionForFile } from '../../apps/system/project/project-search.ts';
 import { detectShell } from '../../apps/system/common/started.ts';
 import { defuseCiCommands } from '../../apps/system/common/inert.ts';
+import { raftName, ruleNotes, withoutControlCharacters } from '../../sim/view/index.ts';
 import {
-  raftName,
   type Replay,
   setCommandShell,
   replayOf,
-  ruleNotes,
   type TestTargetOptions,
   pickTargetOptions,
-  withoutControlCharacters,
-} from '../../sim/view/index.ts';
+} from '../../apps/command-line/index.ts';
 import { errorAt, failureError } from './failure.ts';
 
 /** Everything that the tests of a file depend on. Plain data. */

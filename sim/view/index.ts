@@ -19,32 +19,7 @@ export {
 } from './text/failure.ts';
 export { withoutStack } from './text/stack.ts';
 export { logLinesPerStep, logText } from './text/library-lines.ts';
-export {
-  commandName,
-  commandShell,
-  setCommandName,
-  setCommandShell,
-  type Shell,
-} from './text/command-name.ts';
-export { shellQuoted, quotedCommand } from './text/quoting.ts';
-export {
-  checkAdapterLine,
-  type Project,
-  raftName,
-  type Replay,
-  nextCommands,
-  traceCommandLine,
-  replayOf,
-  reproduceCommandLine,
-  STANDARD_INPUT,
-  replCommandLine,
-  type TestTargetOptions,
-  pickTargetOptions,
-  testedName,
-  targetFlagsText,
-  updateCommandLine,
-  withoutImpliedOptions,
-} from './text/replay-line.ts';
+export { raftName, testedName } from './text/raft-name.ts';
 export { hardWrapped, printable } from './text/printable.ts';
 export { reportOpeningOf } from './text/opening.ts';
 export { crashOutputSummary } from './text/stack.ts';

@@ -9,7 +9,7 @@ import { withStatementChecksum } from '../../apps/system/files/seal.ts';
 import { prepareRunForPage } from '../../apps/system/page/carry.ts';
 import { runTest } from '../../dsl/index.ts';
 import { RandomRun, readReplayId, formatReplayId } from '../../fuzz/index.ts';
-import { replayOf } from '../../sim/view/index.ts';
+import { replayOf } from '../../apps/command-line/index.ts';
 import { long, slow } from '../setup/tier.ts';
 import { withoutThreads } from './fuzz/local-workers.ts';
 import { objectsOf, oddLibrary, useOddLibrary } from './odd-library.ts';

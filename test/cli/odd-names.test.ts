@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { collectFiles } from '../../apps/system/files/collect.ts';
-import { shellQuoted } from '../../sim/view/index.ts';
+import { shellQuoted } from '../../apps/command-line/index.ts';
 import { folderWith } from './surroundings.ts';
 
 test.each(['.', 'My.Raft', '**/*.raft'])(

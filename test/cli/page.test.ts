@@ -7,7 +7,7 @@ import { loadEngine } from '../../apps/engine/load.ts';
 import { executeTest } from '../../apps/system/runs/execute.ts';
 import { prepareRunForPage } from '../../apps/system/page/carry.ts';
 import { servePageFiles } from '../../apps/system/page/server.ts';
-import { replayOf } from '../../sim/view/index.ts';
+import { replayOf } from '../../apps/command-line/index.ts';
 import { decodeLink } from '../../apps/page-data/index.ts';
 import { runIn } from '../web/carried.ts';
 import { slow } from '../setup/tier.ts';

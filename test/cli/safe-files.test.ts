@@ -12,7 +12,7 @@ import { withoutAdapterArguments } from '../../apps/system/files/adapter-argumen
 import { freeDraftPath } from '../../apps/system/files/drafts.ts';
 import { editFile, replaceFile } from '../../apps/system/files/replace.ts';
 import { saveOutput } from '../../apps/system/files/save-output.ts';
-import { quotedCommand } from '../../sim/view/index.ts';
+import { quotedCommand } from '../../apps/command-line/index.ts';
 import { IS_WINDOWS } from '../platform.ts';
 import { slow } from '../setup/tier.ts';
 import { runIn } from '../web/carried.ts';

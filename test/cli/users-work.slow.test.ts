@@ -22,7 +22,7 @@ import { withStatementChecksum } from '../../apps/system/files/seal.ts';
 import { openOutputStream } from '../../apps/system/files/stream.ts';
 import { whyFileMustBeKept } from '../../apps/system/files/users-work.ts';
 import { packageRoot, packageVersion } from '../../apps/system/common/version.ts';
-import { shellQuoted } from '../../sim/view/index.ts';
+import { shellQuoted } from '../../apps/command-line/index.ts';
 import { formatReplayId } from '../../fuzz/index.ts';
 import { CAN_LINK, IS_WINDOWS } from '../platform.ts';
 import { runProcess, startWriting } from './built-command.ts';

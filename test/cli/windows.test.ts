@@ -16,7 +16,7 @@ import { AdapterProcess } from '../../apps/system/adapter/process.ts';
 import { withForwardSlashes } from '../../apps/system/files/port.ts';
 import { invocationCommandFor, detectShell } from '../../apps/system/common/started.ts';
 import { parseFile } from '../../dsl/index.ts';
-import { shellQuoted, setCommandShell } from '../../sim/view/index.ts';
+import { shellQuoted, setCommandShell } from '../../apps/command-line/index.ts';
 import { IS_WINDOWS } from '../platform.ts';
 import { folderWith, whitewater } from './surroundings.ts';
 

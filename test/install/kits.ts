@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { KIT_LANGUAGES, type ExampleAdapter } from '../../apps/cli/init/languages.ts';
 import { adapterTestCommands, PROJECT_GUIDE_FILE } from '../../apps/cli/init/project.ts';
-import { shellQuoted } from '../../sim/view/index.ts';
+import { shellQuoted } from '../../apps/command-line/index.ts';
 import { ADAPTER_REPORTS } from '../../sim/index.ts';
 import { oldProjects } from '../kits/old-projects.ts';
 import { checkExpress } from './server.ts';

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import type { ExampleAdapter } from '../../apps/cli/init/languages.ts';
-import { shellQuoted } from '../../sim/view/index.ts';
+import { shellQuoted } from '../../apps/command-line/index.ts';
 import type { Shell } from './shell.ts';
 
 interface Thrown {

@@ -7,7 +7,7 @@ import { afterAll, beforeEach, expect } from 'vitest';
 import { ADAPTER_LAUNCHER } from '../../apps/engine/load.ts';
 import { RECHECK_BUDGETS } from '../../apps/bugs/failures/budget.ts';
 import type { RaftFactory } from '../../sim/index.ts';
-import { setCommandShell } from '../../sim/view/index.ts';
+import { setCommandShell } from '../../apps/command-line/index.ts';
 import { CHANNEL, type Running } from './watchdog.ts';
 
 // If the last file that Node examined was a named pipe, it follows no links in imports, and so loads a

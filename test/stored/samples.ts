@@ -9,7 +9,7 @@ import { resolveReplayId } from '../../apps/cli/common/resolve-replay-id.ts';
 import { type Engine, loadEngine } from '../../apps/engine/load.ts';
 import { packageVersion } from '../../apps/system/common/version.ts';
 import { readTrace } from '../../apps/page-data/index.ts';
-import { shellQuoted } from '../../sim/view/index.ts';
+import { shellQuoted } from '../../apps/command-line/index.ts';
 import { CORPORA, releases } from '../../tools/released/corpus.ts';
 import { fuzzSession, type Done, localSetup } from '../cli/fuzz/local-workers.ts';
 import { folderWith, hostIn } from '../cli/surroundings.ts';

@@ -1,6 +1,6 @@
 // Pieces of the pages.
 
-import { shellQuoted } from '../../sim/view/index.ts';
+import { shellQuoted } from '../../apps/command-line/index.ts';
 import { UNPADDED } from '../docs/table.ts';
 
 export function table(head: readonly string[], rows: readonly (readonly string[])[]): string {

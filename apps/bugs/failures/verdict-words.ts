@@ -1,15 +1,15 @@
 // What reports say after checking whether a bug is fixed: which runs were made, or which command
 // would decide.
 
+import { counted } from '../../../sim/view/index.ts';
 import {
   commandName,
-  counted,
   shellQuoted,
   type Replay,
   reproduceCommandLine,
   type TestTargetOptions,
   targetFlagsText,
-} from '../../../sim/view/index.ts';
+} from '../../command-line/index.ts';
 import type { RecheckCounts, RecheckNextStep } from './recheck.ts';
 
 /**

@@ -11,7 +11,7 @@ import {
   patternsWithRules,
   type TestBeingMatched,
 } from '../../../sim/index.ts';
-import { shellQuoted } from '../../../sim/view/index.ts';
+import { shellQuoted } from '../../command-line/index.ts';
 import type { BareEngine } from '../../system/runs/engine.ts';
 import { runToEnd } from '../../system/runs/execute.ts';
 import { type StalledMajority, findStalledMajority } from './stranded.ts';

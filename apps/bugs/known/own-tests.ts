@@ -5,7 +5,7 @@ import { dirname, relative, resolve } from 'node:path';
 import type { TestCase } from '../../../dsl/index.ts';
 import { predatesNamedTests } from '../../../dsl/migrations/index.ts';
 import type { TestName, TestBeingMatched } from '../../../sim/index.ts';
-import { STANDARD_INPUT } from '../../../sim/view/index.ts';
+import { STANDARD_INPUT } from '../../command-line/index.ts';
 import { withForwardSlashes } from '../../system/files/port.ts';
 import { hasStatementChecksum } from '../../system/files/seal.ts';
 import { isUserWrittenScenario } from '../../system/project/project-search.ts';

@@ -3,7 +3,7 @@
 
 import { createHash } from 'node:crypto';
 import { existsSync, rmSync } from 'node:fs';
-import { shellQuoted } from '../../../sim/view/index.ts';
+import { shellQuoted } from '../../command-line/index.ts';
 import { describeSystemError, UsageError } from '../../system/common/exit.ts';
 import { freeFileName, fileHasText } from '../../system/files/free-name.ts';
 import { readText } from '../../system/files/read.ts';

@@ -14,7 +14,7 @@ import {
   NEWEST_EDITION,
   type TestBeingMatched,
 } from '../../../sim/index.ts';
-import { type Replay, replayOf } from '../../../sim/view/index.ts';
+import { type Replay, replayOf } from '../../command-line/index.ts';
 import type { BareEngine } from '../../system/runs/engine.ts';
 import { runToEnd, readSignals } from '../../system/runs/execute.ts';
 import { describeSystemError, UsageError } from '../../system/common/exit.ts';

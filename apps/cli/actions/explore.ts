@@ -43,18 +43,20 @@ import {
 } from '../../system/common/progress.ts';
 import { timeSliced } from '../../system/common/time-slices.ts';
 import {
-  commandName,
   counted,
   grouped,
   wrappedWithHangingIndent,
   printable,
-  shellQuoted,
   raftName,
+} from '../../../sim/view/index.ts';
+import {
+  commandName,
+  shellQuoted,
   replayOf,
   type TestTargetOptions,
   pickTargetOptions,
   targetFlagsText,
-} from '../../../sim/view/index.ts';
+} from '../../command-line/index.ts';
 import { commandLineWithOptions } from '../common/command-line.ts';
 import { textStylesFor } from '../common/paint.ts';
 import { causeLines } from '../report/cause-lines.ts';

@@ -9,7 +9,8 @@ import { readText } from '../../system/files/read.ts';
 import { editFile } from '../../system/files/replace.ts';
 import { followSymlinks } from '../../system/files/target.ts';
 import { yieldToEventLoop, type CommandHost } from '../../system/common/host.ts';
-import { printable, commandName, counted } from '../../../sim/view/index.ts';
+import { printable, counted } from '../../../sim/view/index.ts';
+import { commandName } from '../../command-line/index.ts';
 import { createTextReporter } from '../report/create.ts';
 import { withNeededRelease } from '../../system/files/seal.ts';
 

@@ -17,17 +17,14 @@ import { followSymlinks, checkedOutputPath } from '../../system/files/target.ts'
 import { type CommandHost, writeJson } from '../../system/common/host.ts';
 import { createProgressDisplay, secondsText } from '../../system/common/progress.ts';
 import { packageVersion } from '../../system/common/version.ts';
+import { counted, grouped, printable, raftName } from '../../../sim/view/index.ts';
 import {
   commandName,
-  counted,
-  grouped,
-  printable,
   shellQuoted,
-  raftName,
   type TestTargetOptions,
   pickTargetOptions,
   targetFlagsText,
-} from '../../../sim/view/index.ts';
+} from '../../command-line/index.ts';
 import { commandLineWithOptions } from '../common/command-line.ts';
 import { textStylesFor } from '../common/paint.ts';
 import { reportLayoutFor } from '../report/failure.ts';

@@ -2,7 +2,7 @@
 
 import { resolve } from 'node:path';
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
-import type { TestTargetOptions } from '../../../sim/view/index.ts';
+import type { TestTargetOptions } from '../../command-line/index.ts';
 import type { CommandHost } from '../../system/common/host.ts';
 import { type CodeChangeDetector, buildAndTrackCode } from '../init/build-and-track.ts';
 

@@ -88,7 +88,7 @@ export async function setCommandNameAsInvoked({
 }: CommandHost): Promise<string | undefined> {
   if (script === undefined) return undefined;
   const { invocationCommandFor, detectShell } = await import('../../system/common/started.ts');
-  const { setCommandName, setCommandShell } = await import('../../../sim/view/index.ts');
+  const { setCommandName, setCommandShell } = await import('../../command-line/index.ts');
   setCommandShell(detectShell());
   const name = invocationCommandFor(folder, script);
   setCommandName(name);
@@ -112,7 +112,7 @@ async function usageErrorFromCommander(
   }
   const meant = await correctedCommandLine(error, program, words);
   if (meant !== undefined) {
-    const { shellQuoted } = await import('../../../sim/view/index.ts');
+    const { shellQuoted } = await import('../../command-line/index.ts');
     return new UsageError(sentence, `type ${name} ${meant.map(shellQuoted).join(' ')}`);
   }
   const help = `type ${name} ${isCommand ? `${typed} ` : ''}--help`;

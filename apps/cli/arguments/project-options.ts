@@ -2,7 +2,7 @@
 
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 import type { EditionName } from '../../../sim/index.ts';
-import { commandName, shellQuoted, type TestTargetOptions } from '../../../sim/view/index.ts';
+import { commandName, shellQuoted, type TestTargetOptions } from '../../command-line/index.ts';
 import { UsageError } from '../../system/common/exit.ts';
 import { collectFiles } from '../../system/files/collect.ts';
 import { chooseRaft, type RaftRequest } from '../../system/project/project-choice.ts';

@@ -2,7 +2,7 @@
 
 import { resolve } from 'node:path';
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
-import type { Project } from '../../../sim/view/index.ts';
+import type { Project } from '../../command-line/index.ts';
 import { readText } from '../../system/files/read.ts';
 import { hasStatementChecksum } from '../../system/files/seal.ts';
 import { looksLikeReplayId } from '../common/replay-id.ts';

@@ -8,7 +8,7 @@ import {
   type RaftFactory,
   type StageSuggestion,
 } from '../../../sim/index.ts';
-import { checkAdapterLine, type TestTargetOptions } from '../../../sim/view/index.ts';
+import { checkAdapterLine, type TestTargetOptions } from '../../command-line/index.ts';
 import { isCommonCause } from '../../bugs/failures/ranking.ts';
 import { type CommonCause, waivableRuleOf } from '../report/common-cause.ts';
 

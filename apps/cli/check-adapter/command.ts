@@ -23,15 +23,8 @@ import {
   proseWrapWidth,
   writeJson,
 } from '../../system/common/host.ts';
-import {
-  checkAdapterLine,
-  counted,
-  printable,
-  shellQuoted,
-  type Style,
-  type TestTargetOptions,
-  wrapped,
-} from '../../../sim/view/index.ts';
+import { counted, printable, type Style, wrapped } from '../../../sim/view/index.ts';
+import { checkAdapterLine, shellQuoted, type TestTargetOptions } from '../../command-line/index.ts';
 import { nextCommandAdvice, conformanceSummaryOf } from './conformance-summary.ts';
 import { textStylesFor } from '../common/paint.ts';
 import {

@@ -10,15 +10,14 @@ import {
   withStageName,
 } from '../../../sim/index.ts';
 import type { ConformanceResult } from '../../../sim/protocol/index.ts';
+import { grouped, type Style } from '../../../sim/view/index.ts';
 import {
   checkAdapterLine,
   commandName,
-  grouped,
   shellQuoted,
-  type Style,
   type TestTargetOptions,
   targetFlagsText,
-} from '../../../sim/view/index.ts';
+} from '../../command-line/index.ts';
 
 /**
  * Why a conformance check can be skipped. Each pair has a field of `ConformanceResult`, and the

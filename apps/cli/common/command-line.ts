@@ -1,6 +1,6 @@
 // Builds the command lines that reports suggest to the user.
 
-import { shellQuoted, quotedCommand, withoutImpliedOptions } from '../../../sim/view/index.ts';
+import { shellQuoted, quotedCommand, withoutImpliedOptions } from '../../command-line/index.ts';
 
 /**
  * Appends options to a command, such as `whitewater fuzz`, as shell-quoted flags. The keys are in

@@ -9,12 +9,8 @@ import type { Engine } from '../../engine/load.ts';
 import { UsageError } from '../../system/common/exit.ts';
 import type { CommandHost } from '../../system/common/host.ts';
 import { packageVersion } from '../../system/common/version.ts';
-import {
-  commandName,
-  printable,
-  shellQuoted,
-  type TestTargetOptions,
-} from '../../../sim/view/index.ts';
+import { printable } from '../../../sim/view/index.ts';
+import { commandName, shellQuoted, type TestTargetOptions } from '../../command-line/index.ts';
 import { rejectUnreplayableVersion } from './stored-version.ts';
 
 export interface ResolvedReplayId {

@@ -4,7 +4,7 @@ import { isReplayable } from '../../../dsl/migrations/index.ts';
 import { isNewerVersion } from '../../../sim/index.ts';
 import { UsageError } from '../../system/common/exit.ts';
 import { packageVersion } from '../../system/common/version.ts';
-import { commandName } from '../../../sim/view/index.ts';
+import { commandName } from '../../command-line/index.ts';
 
 /**
  * Throws a `UsageError` unless this version generates the same random runs as `version`. `what`

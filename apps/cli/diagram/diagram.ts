@@ -9,7 +9,6 @@ import { checkedOutputPath } from '../../system/files/target.ts';
 import type { CommandHost, CommandOutput } from '../../system/common/host.ts';
 import {
   hardWrapped,
-  commandName,
   type Diagram,
   DiagramCollector,
   DiagramReader,
@@ -19,7 +18,6 @@ import {
   leftOutText,
   MERMAID_TEXT_MAX,
   printable,
-  shellQuoted,
   type ReaderOptions,
   renderMermaid,
   renderPlantuml,
@@ -29,6 +27,7 @@ import {
   testTitle,
   textLegend,
 } from '../../../sim/view/index.ts';
+import { commandName, shellQuoted } from '../../command-line/index.ts';
 import { commandLineWithOptions } from '../common/command-line.ts';
 import { textStylesFor } from '../common/paint.ts';
 import { type DiagramFormat, type DiagramOptions, chooseDiagramFormat } from './options.ts';

@@ -2,7 +2,7 @@
 
 import { extname } from 'node:path';
 import { UsageError } from '../../system/common/exit.ts';
-import type { TestTargetOptions } from '../../../sim/view/index.ts';
+import type { TestTargetOptions } from '../../command-line/index.ts';
 
 export const DIAGRAM_FORMATS = ['text', 'svg', 'mermaid', 'plantuml', 'shiviz'] as const;
 export type DiagramFormat = (typeof DIAGRAM_FORMATS)[number];

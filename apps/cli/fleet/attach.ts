@@ -3,7 +3,8 @@
 import { UsageError } from '../../system/common/exit.ts';
 import type { RedisAddress } from '../../system/queue/address.ts';
 import { QueueDispatcher } from '../../system/queue/dispatcher.ts';
-import { commandName, counted, printable } from '../../../sim/view/index.ts';
+import { counted, printable } from '../../../sim/view/index.ts';
+import { commandName } from '../../command-line/index.ts';
 import { commandLineWithOptions } from '../common/command-line.ts';
 import { runnerSettingsOf } from '../fuzz/options.ts';
 import type { SessionContext } from '../fuzz/run-session.ts';

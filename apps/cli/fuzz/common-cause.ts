@@ -1,7 +1,7 @@
 // Searches for one cause, such as a rule that does not fit the library, behind many of the failed
 // runs of a fuzz session.
 
-import { pickTargetOptions } from '../../../sim/view/index.ts';
+import { pickTargetOptions } from '../../command-line/index.ts';
 import { runToEnd } from '../../system/runs/execute.ts';
 import type { SessionContext } from './run-session.ts';
 import type { FuzzTotals } from '../session/schemas.ts';

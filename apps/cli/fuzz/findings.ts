@@ -11,7 +11,8 @@ import {
   type StageSuggestion,
   symptomOf,
 } from '../../../sim/index.ts';
-import { shortFormOf, pickTargetOptions } from '../../../sim/view/index.ts';
+import { shortFormOf } from '../../../sim/view/index.ts';
+import { pickTargetOptions } from '../../command-line/index.ts';
 import {
   groupBugsIntoReportBlocks,
   groupBugsWorstFirst,

@@ -2,7 +2,7 @@
 
 import type { TestResult } from '../../../dsl/index.ts';
 import type { RunSpec } from '../../../fuzz/index.ts';
-import type { TestTargetOptions } from '../../../sim/view/index.ts';
+import type { TestTargetOptions } from '../../command-line/index.ts';
 import type { Engine } from '../../engine/load.ts';
 import { UsageError } from '../../system/common/exit.ts';
 import type { CommandHost } from '../../system/common/host.ts';

@@ -16,7 +16,8 @@ import { parseQueueAddress, type RawQueueOptions } from './queue-options.ts';
 import type { ReportOptions } from '../common/run-options.ts';
 import { resolveSeedOption } from '../common/seed.ts';
 import { runRangeOfShard, parseShardOption, type Shard } from './shard.ts';
-import { commandName, counted, shellQuoted } from '../../../sim/view/index.ts';
+import { counted } from '../../../sim/view/index.ts';
+import { commandName, shellQuoted } from '../../command-line/index.ts';
 import { commandLineWithOptions } from '../common/command-line.ts';
 import type { FuzzSession, RunRange, RunnerSettings } from '../session/schemas.ts';
 

@@ -2,7 +2,7 @@
 
 import { UsageError } from '../../system/common/exit.ts';
 import { RedisAddress } from '../../system/queue/address.ts';
-import { commandName } from '../../../sim/view/index.ts';
+import { commandName } from '../../command-line/index.ts';
 import type { RawFuzzOptions } from './options.ts';
 
 export interface RawQueueOptions {

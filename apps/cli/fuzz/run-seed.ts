@@ -5,14 +5,13 @@ import { basename, resolve } from 'node:path';
 import { mergeStrictness, defaultFailOn } from '../../../dsl/index.ts';
 import { type RunSpec, formatReplayId } from '../../../fuzz/index.ts';
 import { nameOf, NEWEST_EDITION } from '../../../sim/index.ts';
+import { grouped, shortened } from '../../../sim/view/index.ts';
 import {
   commandName,
-  grouped,
   shellQuoted,
-  shortened,
   type TestTargetOptions,
   targetFlagsText,
-} from '../../../sim/view/index.ts';
+} from '../../command-line/index.ts';
 import type { Engine } from '../../engine/load.ts';
 import { UsageError } from '../../system/common/exit.ts';
 import { packageVersion } from '../../system/common/version.ts';

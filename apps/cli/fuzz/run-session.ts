@@ -11,14 +11,12 @@ import {
   speedText,
   timeLeftText,
 } from '../../system/common/progress.ts';
+import { counted, grouped, usedWaivers } from '../../../sim/view/index.ts';
 import {
   checkAdapterLine,
-  counted,
-  grouped,
   type TestTargetOptions,
   pickTargetOptions,
-  usedWaivers,
-} from '../../../sim/view/index.ts';
+} from '../../command-line/index.ts';
 import { unusedWaiverNotes, bundledKnownBugsNotes } from '../report/option-notes.ts';
 import { type WarningWithCommand, warningWithCommand } from '../report/warnings.ts';
 import type {

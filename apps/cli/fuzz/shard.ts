@@ -1,7 +1,8 @@
 // `--shard 2/8`: which runs of a fuzz session belong to a shard.
 
 import { UsageError } from '../../system/common/exit.ts';
-import { commandName, counted } from '../../../sim/view/index.ts';
+import { counted } from '../../../sim/view/index.ts';
+import { commandName } from '../../command-line/index.ts';
 import type { RawFuzzOptions } from './options.ts';
 import type { RunRange } from '../session/schemas.ts';
 

@@ -9,7 +9,8 @@ import {
 } from '../../../sim/linearizability/index.ts';
 import { EXIT_STATUS, type ExitStatus, UsageError } from '../../system/common/exit.ts';
 import { yieldToEventLoop, type CommandHost, writeJson } from '../../system/common/host.ts';
-import { counted, grouped, printable, shellQuoted, type Style } from '../../../sim/view/index.ts';
+import { counted, grouped, printable, type Style } from '../../../sim/view/index.ts';
+import { shellQuoted } from '../../command-line/index.ts';
 import { textStylesFor } from '../common/paint.ts';
 import { findHistories, type HistoryInputFiles } from './find.ts';
 import { readAndCheckHistory, type HistoryOutcome } from './judge.ts';

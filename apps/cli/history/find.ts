@@ -3,7 +3,7 @@
 
 import { basename, dirname, join, posix, resolve, sep } from 'node:path';
 import { clientsIn } from '../../../sim/linearizability/index.ts';
-import { STANDARD_INPUT } from '../../../sim/view/index.ts';
+import { STANDARD_INPUT } from '../../command-line/index.ts';
 import { UsageError } from '../../system/common/exit.ts';
 import { collectFiles, type InputFile } from '../../system/files/collect.ts';
 import type { CommandHost, FileReadResult } from '../../system/common/host.ts';

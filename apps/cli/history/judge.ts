@@ -14,7 +14,7 @@ import {
   valueWritten,
   type ViolationWindow,
 } from '../../../sim/linearizability/index.ts';
-import { shellQuoted } from '../../../sim/view/index.ts';
+import { shellQuoted } from '../../command-line/index.ts';
 import { type HistoryInputFiles, isSingleClientFile } from './find.ts';
 import { GZIP_EXTENSION, HISTORY_TOO_LARGE_HINT, readHistoryFileText } from './text.ts';
 

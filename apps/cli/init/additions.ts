@@ -2,7 +2,7 @@
 
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { shellQuoted } from '../../../sim/view/index.ts';
+import { shellQuoted } from '../../command-line/index.ts';
 import { PROJECT_FILE_NAME } from '../../system/files/users-work.ts';
 import type { KitLanguage } from './languages.ts';
 import { GITIGNORE_OUTPUT_LINES, type KitLayout } from './project.ts';

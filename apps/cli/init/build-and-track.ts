@@ -1,7 +1,8 @@
 // Builds the project's adapter before a command runs, and reports afterwards whether the code under
 // test changed in the meantime.
 
-import { printable, type TestTargetOptions } from '../../../sim/view/index.ts';
+import { printable } from '../../../sim/view/index.ts';
+import type { TestTargetOptions } from '../../command-line/index.ts';
 import {
   fileChangesBetween,
   formatFileChanges,

@@ -2,7 +2,8 @@
 
 import { existsSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import { commandName, printable, shellQuoted } from '../../../sim/view/index.ts';
+import { printable } from '../../../sim/view/index.ts';
+import { commandName, shellQuoted } from '../../command-line/index.ts';
 import { withForwardSlashes } from '../../system/files/port.ts';
 import type { CommandHost } from '../../system/common/host.ts';
 import {

@@ -8,7 +8,8 @@ import { PROJECT_FILE_NAME } from '../../system/files/users-work.ts';
 import { DEFAULT_ADAPTER_FOLDER } from '../../system/project/project-search.ts';
 import { invocationCommandFor } from '../../system/common/started.ts';
 import { packageRoot } from '../../system/common/version.ts';
-import { commandName, commandShell, printable, shellQuoted } from '../../../sim/view/index.ts';
+import { printable } from '../../../sim/view/index.ts';
+import { commandName, commandShell, shellQuoted } from '../../command-line/index.ts';
 import { textStylesFor } from '../common/paint.ts';
 import {
   type LinesToAdd,

@@ -5,7 +5,7 @@ import { join, posix } from 'node:path';
 import { projectFileText } from '../../system/project/project-file.ts';
 import { PROJECT_FILE_NAME } from '../../system/files/users-work.ts';
 import { packageRoot } from '../../system/common/version.ts';
-import { shellQuoted } from '../../../sim/view/index.ts';
+import { shellQuoted } from '../../command-line/index.ts';
 import { withKitManifest } from './kit.ts';
 import {
   usesServerExample,

@@ -2,7 +2,8 @@
 
 import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { commandName, printable, shellQuoted } from '../../../sim/view/index.ts';
+import { printable } from '../../../sim/view/index.ts';
+import { commandName, shellQuoted } from '../../command-line/index.ts';
 import { EXIT_STATUS, type ExitStatus, UsageError } from '../../system/common/exit.ts';
 import { type CommandHost, writeJson } from '../../system/common/host.ts';
 import { projectFileText } from '../../system/project/project-file.ts';

@@ -1,7 +1,8 @@
 // `whitewater init --update`: replaces a project's kit with this release's.
 
 import { join, resolve } from 'node:path';
-import { commandName, printable } from '../../../sim/view/index.ts';
+import { printable } from '../../../sim/view/index.ts';
+import { commandName } from '../../command-line/index.ts';
 import { EXIT_STATUS, type ExitStatus, UsageError } from '../../system/common/exit.ts';
 import { displayPathOf } from '../../system/files/port.ts';
 import { type CommandHost, writeJson } from '../../system/common/host.ts';

@@ -4,7 +4,8 @@
 import { availableParallelism } from 'node:os';
 import { join, resolve, sep } from 'node:path';
 import { bugKeyOfSymptom } from '../../../sim/index.ts';
-import { commandName, printable, shellQuoted } from '../../../sim/view/index.ts';
+import { printable } from '../../../sim/view/index.ts';
+import { commandName, shellQuoted } from '../../command-line/index.ts';
 import { adapterCommandForPath, openAdapter } from '../../system/adapter/command.ts';
 import { loadEngine } from '../../engine/load.ts';
 import { EXIT_STATUS, type ExitStatus } from '../../system/common/exit.ts';

@@ -6,11 +6,11 @@ import {
   counted,
   indented,
   printable,
-  shellQuoted,
   shortened,
   type Style,
   wrapped,
 } from '../../../sim/view/index.ts';
+import { shellQuoted } from '../../command-line/index.ts';
 import { textStylesFor } from '../common/paint.ts';
 import type { BuiltLabAdapter } from './build.ts';
 import { type UncheckedRaftData, notCheckedSummarySentence } from './not-checked.ts';

@@ -4,7 +4,7 @@
 import { existsSync, renameSync, statSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { quoted } from '../../../dsl/index.ts';
-import { commandName } from '../../../sim/view/index.ts';
+import { commandName } from '../../command-line/index.ts';
 import { UsageError } from '../../system/common/exit.ts';
 import { FailureFolder, bugFileStemOf } from '../../bugs/failures/folder.ts';
 import { type ScenarioFooter, withScenarioFooter } from '../../bugs/failures/remarks.ts';

@@ -3,7 +3,7 @@
 import { parentPort, workerData } from 'node:worker_threads';
 import { EXIT_STATUS, type ExitStatus, UsageError } from '../../system/common/exit.ts';
 import type { CommandHost } from '../../system/common/host.ts';
-import { commandName } from '../../../sim/view/index.ts';
+import { commandName } from '../../command-line/index.ts';
 import type { AnalysisThreadData } from './messages.ts';
 
 export async function lspCommand(

@@ -15,7 +15,7 @@ import {
   type TestResult,
 } from '../../../dsl/index.ts';
 import { displayPathOf } from '../../system/files/port.ts';
-import { commandName, shellQuoted } from '../../../sim/view/index.ts';
+import { commandName, shellQuoted } from '../../command-line/index.ts';
 import {
   lineEndingOf,
   type DiagnosticsAndHints,

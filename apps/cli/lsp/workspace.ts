@@ -4,7 +4,7 @@
 import { basename, dirname, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { TextDocument } from 'vscode-languageserver-textdocument';
-import { commandName } from '../../../sim/view/index.ts';
+import { commandName } from '../../command-line/index.ts';
 import { PROJECT_FILE_NAME } from '../../system/files/users-work.ts';
 import { AnalysisThread } from './analyst.ts';
 import type {

@@ -1,7 +1,8 @@
 // A reporter that writes the HTML overview of `run` or `suite` after the last test.
 
 import { dirname } from 'node:path';
-import { counted, grouped, shellQuoted, testedName } from '../../../sim/view/index.ts';
+import { counted, grouped, testedName } from '../../../sim/view/index.ts';
+import { shellQuoted } from '../../command-line/index.ts';
 import type { Engine } from '../../engine/load.ts';
 import { EXIT_STATUS } from '../../system/common/exit.ts';
 import type { CommandHost } from '../../system/common/host.ts';

@@ -3,13 +3,8 @@
 
 import { partlyShrunkLabel } from '../../bugs/failures/remarks.ts';
 import type { Failure } from '../../../dsl/index.ts';
-import {
-  reportFactsOf,
-  reproduceCommandLine,
-  shortFormOf,
-  STANDARD_INPUT,
-  reportTimelineOf,
-} from '../../../sim/view/index.ts';
+import { reportFactsOf, shortFormOf, reportTimelineOf } from '../../../sim/view/index.ts';
+import { reproduceCommandLine, STANDARD_INPUT } from '../../command-line/index.ts';
 import { inconclusiveText, countsAsInconclusive } from '../report/inconclusive.ts';
 import { failedOnlyByKnownBug, isFailure, type TestOutcome } from '../report/reporter.ts';
 import { capitalized, REPORT_PHRASES } from '../report/phrases.ts';

@@ -15,7 +15,7 @@ import { openBrowser } from '../../system/page/browser.ts';
 import { loadOrBuildPage } from '../../system/page/built.ts';
 import { LOOPBACK_ADDRESS, servePageFiles } from '../../system/page/server.ts';
 import { packageVersion } from '../../system/common/version.ts';
-import { commandName, shellQuoted } from '../../../sim/view/index.ts';
+import { commandName, shellQuoted } from '../../command-line/index.ts';
 import { decodeLink, encodeLink, scenarioOf } from '../../page-data/index.ts';
 import { loadSelectedTests } from '../session/load.ts';
 import { resolveSeedOption } from '../common/seed.ts';

@@ -26,16 +26,14 @@ import {
 import { freePagePath, DEFAULT_PAGES_FOLDER, writeViewerPage } from '../../system/page/write.ts';
 import { createProgressDisplay } from '../../system/common/progress.ts';
 import { packageVersion } from '../../system/common/version.ts';
+import { counted, printable, testTitle } from '../../../sim/view/index.ts';
 import {
   commandName,
-  counted,
-  printable,
   shellQuoted,
   replayOf,
   type TestTargetOptions,
   targetFlagsText,
-  testTitle,
-} from '../../../sim/view/index.ts';
+} from '../../command-line/index.ts';
 import { type CarriedRun, readTrace } from '../../page-data/index.ts';
 import { loadSelectedTests } from '../session/load.ts';
 import { resolveSeedOption } from '../common/seed.ts';

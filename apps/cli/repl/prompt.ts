@@ -28,9 +28,9 @@ import {
   wrappedWithHangingIndent,
   type Style,
   printable,
-  type TestTargetOptions,
   wrapped,
 } from '../../../sim/view/index.ts';
+import type { TestTargetOptions } from '../../command-line/index.ts';
 import { printErrorForUser } from '../common/mistakes.ts';
 import { replHelpLines } from './help.ts';
 import {

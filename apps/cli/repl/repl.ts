@@ -10,7 +10,7 @@ import { createConfinedFileReader } from '../../system/files/port.ts';
 import { refuseToOverwriteUserFile } from '../../system/files/target.ts';
 import type { CommandHost } from '../../system/common/host.ts';
 import { defaultEditionForFile } from '../../system/project/project-search.ts';
-import type { TestTargetOptions } from '../../../sim/view/index.ts';
+import type { TestTargetOptions } from '../../command-line/index.ts';
 import { textStylesFor } from '../common/paint.ts';
 import { loadFile, pickTests } from '../session/load.ts';
 import { resolveSeedOption } from '../common/seed.ts';

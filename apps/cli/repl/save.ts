@@ -7,7 +7,7 @@ import { withFingerprintComment } from '../../system/files/fingerprint.ts';
 import { createConfinedFileReader, displayPathOf } from '../../system/files/port.ts';
 import { replaceFile } from '../../system/files/replace.ts';
 import { checkedOutputPath } from '../../system/files/target.ts';
-import { commandName, shellQuoted, targetFlagsText } from '../../../sim/view/index.ts';
+import { commandName, shellQuoted, targetFlagsText } from '../../command-line/index.ts';
 import type { ReplContext } from './prompt.ts';
 
 /** Saves a scenario, and returns the lines to print. Throws a `UsageError` if writing fails. */

@@ -1,14 +1,12 @@
 // The report of `replay`. Its text and JSON are those of one test, without a summary.
 
+import { grouped, printable, raftName } from '../../../sim/view/index.ts';
 import {
   commandName,
-  grouped,
-  printable,
-  raftName,
   shellQuoted,
   targetFlagsText,
   type TestTargetOptions,
-} from '../../../sim/view/index.ts';
+} from '../../command-line/index.ts';
 import type { Engine } from '../../engine/load.ts';
 import { type CommandHost, writeJson } from '../../system/common/host.ts';
 import { createTextReporter, type TextReportOptions } from '../report/create.ts';

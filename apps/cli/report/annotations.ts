@@ -4,7 +4,8 @@
 
 import { isAbsolute, relative, resolve, sep } from 'node:path';
 import type { CommandHost } from '../../system/common/host.ts';
-import { printable, traceCommandLine } from '../../../sim/view/index.ts';
+import { printable } from '../../../sim/view/index.ts';
+import { traceCommandLine } from '../../command-line/index.ts';
 import type { ResultCaveats } from './account.ts';
 import { commonCauseSentences } from './common-cause.ts';
 import {

@@ -2,12 +2,8 @@
 // results of that search instead.
 
 import type { Failure } from '../../../dsl/index.ts';
-import {
-  indented,
-  renderFacts,
-  type Replay,
-  reproduceCommandLine,
-} from '../../../sim/view/index.ts';
+import { indented, renderFacts } from '../../../sim/view/index.ts';
+import { type Replay, reproduceCommandLine } from '../../command-line/index.ts';
 import type { ReportLayout } from './failure.ts';
 
 /** How many alternative causes are shown, the likeliest first. */

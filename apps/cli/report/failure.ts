@@ -8,20 +8,22 @@ import {
   failureSections,
   wrappedWithHangingIndent,
   indented,
-  nextCommands,
   reportOpeningOf,
   printable,
   renderFacts,
-  type Replay,
-  reproduceCommandLine,
-  shellQuoted,
   shortFormOf,
-  STANDARD_INPUT,
   type Style,
-  updateCommandLine,
   grouped,
   wrapped,
 } from '../../../sim/view/index.ts';
+import {
+  nextCommands,
+  type Replay,
+  reproduceCommandLine,
+  shellQuoted,
+  STANDARD_INPUT,
+  updateCommandLine,
+} from '../../command-line/index.ts';
 import { waivableRuleOf } from './common-cause.ts';
 import { REPORT_PHRASES } from './phrases.ts';
 import type { TestOutcome } from './reporter.ts';

@@ -17,8 +17,8 @@ import {
   reportTimelineOf,
   traceHeader,
   type TraceStart,
-  traceCommandLine,
 } from '../../../sim/view/index.ts';
+import { traceCommandLine } from '../../command-line/index.ts';
 import { countsAsInconclusive } from './inconclusive.ts';
 import {
   type FileWithDiagnostics,

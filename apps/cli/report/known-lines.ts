@@ -1,13 +1,7 @@
 // The sentences with which reports describe the results for a list of known bugs.
 
-import {
-  commandName,
-  counted,
-  grouped,
-  wrappedWithHangingIndent,
-  printable,
-  shellQuoted,
-} from '../../../sim/view/index.ts';
+import { counted, grouped, wrappedWithHangingIndent, printable } from '../../../sim/view/index.ts';
+import { commandName, shellQuoted } from '../../command-line/index.ts';
 import { formatRecheckCounts } from '../../bugs/failures/verdict-words.ts';
 import type { SignatureRateRise } from '../../bugs/known/rates.ts';
 import type { KnownBugSummary, UnreproducedKnownCase } from '../../bugs/known/summary.ts';

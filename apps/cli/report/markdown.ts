@@ -13,9 +13,9 @@ import {
   PLAIN,
   printable,
   raftName,
-  traceCommandLine,
   shortened,
 } from '../../../sim/view/index.ts';
+import { traceCommandLine } from '../../command-line/index.ts';
 import { markdownInlineCode, escapeMarkdown, markdownCodeBlock } from './markdown-text.ts';
 import { REPORT_PHRASES } from './phrases.ts';
 import {

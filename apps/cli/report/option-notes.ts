@@ -1,7 +1,8 @@
 // Notes for a command's summary about options that had no effect, or that may help.
 
 import { ADAPTER_RULE_PATTERN } from '../../../sim/index.ts';
-import { shellQuoted, type UsedWaiver } from '../../../sim/view/index.ts';
+import type { UsedWaiver } from '../../../sim/view/index.ts';
+import { shellQuoted } from '../../command-line/index.ts';
 import { displayPathOf } from '../../system/files/port.ts';
 import { bundledKnownBugListFor } from '../../bugs/known/shipped-lists.ts';
 

@@ -6,7 +6,8 @@ import type { Implementation, Level, RequestPath, Stage, TraceEvent } from '../.
 import type { SourceFileChange } from '../../system/common/host.ts';
 import { EXIT_STATUS, type ExitStatus } from '../../system/common/exit.ts';
 import type { KnownBugMatchWithTitles } from '../../bugs/known/list.ts';
-import { SEVERITY_NAMES, type Replay, type TraceStart } from '../../../sim/view/index.ts';
+import { SEVERITY_NAMES, type TraceStart } from '../../../sim/view/index.ts';
+import type { Replay } from '../../command-line/index.ts';
 import type { SeedRange } from '../common/run-options.ts';
 import type { ResultCaveats } from './account.ts';
 

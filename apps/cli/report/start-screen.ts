@@ -2,7 +2,8 @@
 // try next. Everything that does not pass goes to the usual report, which shows it in full.
 
 import { basename, dirname } from 'node:path';
-import { commandName, raftName } from '../../../sim/view/index.ts';
+import { raftName } from '../../../sim/view/index.ts';
+import { commandName } from '../../command-line/index.ts';
 import { EXIT_STATUS } from '../../system/common/exit.ts';
 import { maxLineWidth, type CommandOutput } from '../../system/common/host.ts';
 import { textStylesFor } from '../common/paint.ts';

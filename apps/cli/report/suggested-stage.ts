@@ -1,11 +1,8 @@
 // The advice to test at an earlier `--stage`, for a Raft that seems to be only partly implemented.
 
 import { type StageSuggestion, suggestionText } from '../../../sim/index.ts';
-import {
-  wrappedWithHangingIndent,
-  type Style,
-  type TestTargetOptions,
-} from '../../../sim/view/index.ts';
+import { wrappedWithHangingIndent, type Style } from '../../../sim/view/index.ts';
+import type { TestTargetOptions } from '../../command-line/index.ts';
 import { PROJECT_FILE_NAME } from '../../system/files/users-work.ts';
 
 export interface StageAdvice extends StageSuggestion {

@@ -6,7 +6,8 @@ import { pathLines } from '../../../sim/index.ts';
 import { EXIT_STATUS } from '../../system/common/exit.ts';
 import type { CommandOutput } from '../../system/common/host.ts';
 import { escapeJsonCodeUnit } from '../../system/common/inert.ts';
-import { printable, raftName, traceCommandLine } from '../../../sim/view/index.ts';
+import { printable, raftName } from '../../../sim/view/index.ts';
+import { traceCommandLine } from '../../command-line/index.ts';
 import { caveatSentences } from './account.ts';
 import {
   inconclusiveText,

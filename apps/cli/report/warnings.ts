@@ -8,10 +8,9 @@ import {
   wrappedWithHangingIndent,
   indented,
   printable,
-  type Replay,
-  reproduceCommandLine,
   type Style,
 } from '../../../sim/view/index.ts';
+import { type Replay, reproduceCommandLine } from '../../command-line/index.ts';
 
 /** A rule whose violations were only warnings, with the number of such runs and one example run. */
 export interface RuleWarningCount extends Omit<RuleWarning, 'tick'> {

@@ -4,7 +4,7 @@
 
 import { dirname, resolve, sep } from 'node:path';
 import { isDynamicPattern } from 'tinyglobby';
-import type { TestTargetOptions } from '../../../sim/view/index.ts';
+import type { TestTargetOptions } from '../../command-line/index.ts';
 import {
   fileChangesBetween,
   type FileChecksums,

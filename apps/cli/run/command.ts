@@ -15,7 +15,7 @@ import {
   shellQuoted,
   type TestTargetOptions,
   pickTargetOptions,
-} from '../../../sim/view/index.ts';
+} from '../../command-line/index.ts';
 import { commandLineWithOptions } from '../common/command-line.ts';
 import { printErrorForUser } from '../common/mistakes.ts';
 import { openReporter } from '../report/create.ts';

@@ -17,7 +17,8 @@ import {
 import type { InputFile } from '../../system/files/collect.ts';
 import { yieldToEventLoop } from '../../system/common/host.ts';
 import { whileShowingProgress } from '../../system/common/progress.ts';
-import { commandName, grouped, pickTargetOptions } from '../../../sim/view/index.ts';
+import { grouped } from '../../../sim/view/index.ts';
+import { commandName, pickTargetOptions } from '../../command-line/index.ts';
 import { FailuresByCause } from '../causes/tests.ts';
 import type { CommonCause } from '../report/common-cause.ts';
 import { tooManyInconclusiveMessage } from '../report/inconclusive.ts';

@@ -16,7 +16,7 @@ import {
   shellQuoted,
   type TestTargetOptions,
   pickTargetOptions,
-} from '../../../sim/view/index.ts';
+} from '../../command-line/index.ts';
 import { commandLineWithOptions } from '../common/command-line.ts';
 import type { ShrunkFailure } from '../report/reporter.ts';
 import { createShrinkWatcher } from '../common/shrink-watcher.ts';

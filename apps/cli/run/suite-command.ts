@@ -7,7 +7,7 @@ import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 import { type ExitStatus, UsageError } from '../../system/common/exit.ts';
 import type { CommandHost } from '../../system/common/host.ts';
 import { packageRoot } from '../../system/common/version.ts';
-import { commandName } from '../../../sim/view/index.ts';
+import { commandName } from '../../command-line/index.ts';
 import { runCommand } from './command.ts';
 import type { RunOptions } from '../common/run-options.ts';
 

@@ -14,7 +14,8 @@ import {
   type Stage,
   type StageSuggestion,
 } from '../../../sim/index.ts';
-import { type Replay, usedWaivers } from '../../../sim/view/index.ts';
+import { usedWaivers } from '../../../sim/view/index.ts';
+import type { Replay } from '../../command-line/index.ts';
 import { EXIT_STATUS, type ExitStatus } from '../../system/common/exit.ts';
 import type { CommandHost } from '../../system/common/host.ts';
 import {

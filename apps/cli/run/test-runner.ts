@@ -10,7 +10,8 @@ import {
   type UntestedLine,
   isAdapterTimeout,
 } from '../../../dsl/index.ts';
-import { counted, grouped, printable, replayOf } from '../../../sim/view/index.ts';
+import { counted, grouped, printable } from '../../../sim/view/index.ts';
+import { replayOf } from '../../command-line/index.ts';
 import { engineOptionsForThreads, type RunSettings } from '../../system/runs/engine.ts';
 import {
   executeTest,

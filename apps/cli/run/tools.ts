@@ -2,7 +2,7 @@
 
 import type { TestCase } from '../../../dsl/index.ts';
 import type { RaftFactory } from '../../../sim/index.ts';
-import type { TestTargetOptions } from '../../../sim/view/index.ts';
+import type { TestTargetOptions } from '../../command-line/index.ts';
 import type { Engine } from '../../engine/load.ts';
 import type { CommandHost, CommandOutput } from '../../system/common/host.ts';
 import type { KnownBugList } from '../../bugs/known/list.ts';

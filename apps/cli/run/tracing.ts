@@ -9,14 +9,8 @@ import type { RunListener } from '../../system/runs/execute.ts';
 import { UsageError } from '../../system/common/exit.ts';
 import { type CommandHost, type CommandOutput, writeJson } from '../../system/common/host.ts';
 import { packageVersion } from '../../system/common/version.ts';
-import {
-  eventObject,
-  type Replay,
-  reproduceCommandLine,
-  testedName,
-  traceHeader,
-  type TraceStart,
-} from '../../../sim/view/index.ts';
+import { eventObject, testedName, traceHeader, type TraceStart } from '../../../sim/view/index.ts';
+import { type Replay, reproduceCommandLine } from '../../command-line/index.ts';
 import type { Reporter } from '../report/reporter.ts';
 import type { TraceOptions } from '../common/run-options.ts';
 

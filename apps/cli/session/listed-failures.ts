@@ -3,7 +3,7 @@
 
 import { resolve } from 'node:path';
 import type { TestCase, TestResult } from '../../../dsl/index.ts';
-import { replayOf, type TestTargetOptions } from '../../../sim/view/index.ts';
+import { replayOf, type TestTargetOptions } from '../../command-line/index.ts';
 import type { Engine } from '../../engine/load.ts';
 import { executeTest } from '../../system/runs/execute.ts';
 import { displayPathOf } from '../../system/files/port.ts';

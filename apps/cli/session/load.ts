@@ -12,7 +12,7 @@ import { createConfinedFileReader } from '../../system/files/port.ts';
 import { readText } from '../../system/files/read.ts';
 import { checksumMismatchWarning, withNeededRelease } from '../../system/files/seal.ts';
 import type { CommandHost, FileReadResult } from '../../system/common/host.ts';
-import { shellQuoted } from '../../../sim/view/index.ts';
+import { shellQuoted } from '../../command-line/index.ts';
 import { createTextReporter } from '../report/create.ts';
 
 /** A file that was read and parsed; it may still have errors. */

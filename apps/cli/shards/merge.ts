@@ -8,13 +8,13 @@ import { type ExitStatus, UsageError } from '../../system/common/exit.ts';
 import { distinctInexactPanics } from '../../bugs/known/inexact.ts';
 import { knownBugVerdictsOfShards } from '../../bugs/known/standing.ts';
 import type { CommandHost } from '../../system/common/host.ts';
+import { printable } from '../../../sim/view/index.ts';
 import {
   commandName,
-  printable,
   shellQuoted,
   type TestTargetOptions,
   pickTargetOptions,
-} from '../../../sim/view/index.ts';
+} from '../../command-line/index.ts';
 import { commandLineWithOptions } from '../common/command-line.ts';
 import type { ShrunkRun } from '../session/schemas.ts';
 import { FuzzSessionFolder, fileNamesOfFailedRun } from '../fuzz/session.ts';

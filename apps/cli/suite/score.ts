@@ -16,7 +16,7 @@ import {
   type Lack,
   ADAPTER_REPORTS,
 } from '../../../sim/index.ts';
-import { commandName } from '../../../sim/view/index.ts';
+import { commandName } from '../../command-line/index.ts';
 import { UsageError } from '../../system/common/exit.ts';
 import { type NotCheckedCount, isUnreachedStateGap, isSkippedTestGap } from '../report/account.ts';
 import {

@@ -6,7 +6,7 @@ import { existsSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import { parse } from 'shell-quote';
 import { Adapter, AdapterFailure } from '../../../sim/protocol/index.ts';
-import { commandShell, type Project, shellQuoted } from '../../../sim/view/index.ts';
+import { commandShell, type Project, shellQuoted } from '../../command-line/index.ts';
 import { UsageError } from '../common/exit.ts';
 import { projectFileError } from '../project/project-file.ts';
 import { dropStaleBytecodeForCommand } from './bytecode.ts';

@@ -2,7 +2,8 @@
 // decides what is out of date.
 
 import { dirname, resolve } from 'node:path';
-import { printable, type Project } from '../../../sim/view/index.ts';
+import { printable } from '../../../sim/view/index.ts';
+import type { Project } from '../../command-line/index.ts';
 import { dropStaleBytecode } from '../adapter/bytecode.ts';
 import { splitCommandIntoWords } from '../adapter/command.ts';
 import { UsageError } from '../common/exit.ts';

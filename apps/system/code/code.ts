@@ -1,7 +1,7 @@
 // Identifies the code under test, so that a result for other code is never taken as current.
 
 import { join, posix } from 'node:path';
-import type { Project, TestTargetOptions } from '../../../sim/view/index.ts';
+import type { Project, TestTargetOptions } from '../../command-line/index.ts';
 import { splitCommandIntoWords } from '../adapter/command.ts';
 import { PROJECT_FILE_NAME } from '../files/users-work.ts';
 import {

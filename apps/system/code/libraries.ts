@@ -4,7 +4,7 @@
 import { existsSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import { escapePath, globSync } from 'tinyglobby';
-import type { Project } from '../../../sim/view/index.ts';
+import type { Project } from '../../command-line/index.ts';
 import { withForwardSlashes } from '../files/port.ts';
 import { tryStat } from './checksums.ts';
 import { type ManifestKind, MANIFEST_KINDS } from './manifests.ts';

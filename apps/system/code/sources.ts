@@ -3,7 +3,7 @@
 import { posix } from 'node:path';
 import { globSync, isDynamicPattern } from 'tinyglobby';
 import { nearest } from '../../../dsl/index.ts';
-import type { Project } from '../../../sim/view/index.ts';
+import type { Project } from '../../command-line/index.ts';
 import { projectFileError } from '../project/project-file.ts';
 import { PROJECT_FILE_NAME } from '../files/users-work.ts';
 

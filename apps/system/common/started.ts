@@ -3,7 +3,7 @@
 
 import { readFileSync, realpathSync } from 'node:fs';
 import { basename, delimiter, dirname, isAbsolute, join, relative, sep } from 'node:path';
-import { shellQuoted, type Shell } from '../../../sim/view/index.ts';
+import { shellQuoted, type Shell } from '../../command-line/index.ts';
 
 const WHITEWATER_COMMAND = 'whitewater';
 

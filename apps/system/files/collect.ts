@@ -3,7 +3,7 @@
 import { type Dirent, existsSync, lstatSync, readdir, statSync } from 'node:fs';
 import { dirname, resolve, sep } from 'node:path';
 import type { GlobOptions } from 'tinyglobby';
-import { STANDARD_INPUT } from '../../../sim/view/index.ts';
+import { STANDARD_INPUT } from '../../command-line/index.ts';
 import { describeSystemError, UsageError } from '../common/exit.ts';
 import type { CommandHost } from '../common/host.ts';
 import { displayPathOf } from './port.ts';

@@ -1,7 +1,8 @@
 // Writes a whole output, unless the file has become the user's work since the command checked it.
 
 import { resolve } from 'node:path';
-import { printable, shellQuoted } from '../../../sim/view/index.ts';
+import { printable } from '../../../sim/view/index.ts';
+import { shellQuoted } from '../../command-line/index.ts';
 import { UsageError } from '../common/exit.ts';
 import { withFingerprintComment } from './fingerprint.ts';
 import { unusedNumberedName } from './free-name.ts';

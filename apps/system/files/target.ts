@@ -2,7 +2,8 @@
 
 import { accessSync, constants, readlinkSync, realpathSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
-import { printable, shellQuoted } from '../../../sim/view/index.ts';
+import { printable } from '../../../sim/view/index.ts';
+import { shellQuoted } from '../../command-line/index.ts';
 import { describeSystemError, UsageError } from '../common/exit.ts';
 import { freeFileName, unusedNumberedName } from './free-name.ts';
 import { type OutputKind, UNMARKED_FILE, whyFileMustBeKept } from './users-work.ts';

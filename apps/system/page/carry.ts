@@ -4,12 +4,12 @@
 import { strictnessLines, type TestCase, type TestResult } from '../../../dsl/index.ts';
 import { changedRunNotes } from '../../../dsl/migrations/index.ts';
 import type { RandomRun } from '../../../fuzz/index.ts';
+import { testedName } from '../../../sim/view/index.ts';
 import {
   type Replay,
   reproduceCommandLine,
   type TestTargetOptions,
-  testedName,
-} from '../../../sim/view/index.ts';
+} from '../../command-line/index.ts';
 import {
   type CarriedRun,
   EVENTS_MAX,

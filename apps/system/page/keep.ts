@@ -1,6 +1,6 @@
 // `--html DIR`: writes an HTML page with the viewer for each failed test.
 
-import type { Replay } from '../../../sim/view/index.ts';
+import type { Replay } from '../../command-line/index.ts';
 import type { BareEngine } from '../runs/engine.ts';
 import type { CommandHost } from '../common/host.ts';
 import type { FinishedTest } from './carry.ts';

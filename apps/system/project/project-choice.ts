@@ -2,7 +2,8 @@
 // if the user asks for it, or if no project is near.
 
 import { resolve } from 'node:path';
-import { printable, shellQuoted, type TestTargetOptions } from '../../../sim/view/index.ts';
+import { printable } from '../../../sim/view/index.ts';
+import { shellQuoted, type TestTargetOptions } from '../../command-line/index.ts';
 import { UsageError } from '../common/exit.ts';
 import { readProjectFile } from './project-file.ts';
 import {

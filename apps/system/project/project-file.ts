@@ -14,7 +14,7 @@ import {
   NEWEST_EDITION,
   STAGES,
 } from '../../../sim/index.ts';
-import type { Project } from '../../../sim/view/index.ts';
+import type { Project } from '../../command-line/index.ts';
 import { UsageError } from '../common/exit.ts';
 import { parseJson } from '../files/json.ts';
 import { readText } from '../files/read.ts';

@@ -4,7 +4,7 @@
 import { realpathSync } from 'node:fs';
 import { dirname, join, relative, resolve, sep } from 'node:path';
 import type { EditionName } from '../../../sim/index.ts';
-import type { TestTargetOptions } from '../../../sim/view/index.ts';
+import type { TestTargetOptions } from '../../command-line/index.ts';
 import { withForwardSlashes } from '../files/port.ts';
 import { hasProjectFile, readProjectEdition } from './project-file.ts';
 import { PROJECT_FILE_NAME } from '../files/users-work.ts';

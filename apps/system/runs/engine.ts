@@ -3,7 +3,7 @@
 import { resolve } from 'node:path';
 import type { TestResult } from '../../../dsl/index.ts';
 import type { Implementation, KnownPattern, RaftFactory, TraceEvent } from '../../../sim/index.ts';
-import { pickTargetOptions, type TestTargetOptions } from '../../../sim/view/index.ts';
+import { pickTargetOptions, type TestTargetOptions } from '../../command-line/index.ts';
 import type * as Dsl from '../../../dsl/index.ts';
 import type { FuzzRunner } from '../../../fuzz/index.ts';
 

@@ -3,7 +3,7 @@
 import { statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { glob } from 'tinyglobby';
-import { commandName } from '../../../sim/view/index.ts';
+import { commandName } from '../../command-line/index.ts';
 import { describeSystemError, UsageError } from '../common/exit.ts';
 import type { InputFile } from '../files/collect.ts';
 

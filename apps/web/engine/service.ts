@@ -13,7 +13,8 @@ import {
 } from '../../../dsl/index.ts';
 import type { Exploration } from '../../../sim/explore/index.ts';
 import type { Server, TraceEvent } from '../../../sim/index.ts';
-import { printable, traceCommandLine, replayOf, testTitle } from '../../../sim/view/index.ts';
+import { printable, testTitle } from '../../../sim/view/index.ts';
+import { traceCommandLine, replayOf } from '../../command-line/index.ts';
 import { GALLERY } from '../content/index.ts';
 import { narrate } from '../content/narration.ts';
 import { withNewEnding } from '../content/new-ending.ts';

@@ -15,7 +15,7 @@ import {
 } from '../../../apps/cli/session/workers.ts';
 import { loadEngine, type Engine } from '../../../apps/engine/load.ts';
 import { type TaskOutcome, ThreadHeartbeat } from '../../../apps/system/workers/index.ts';
-import type { TestTargetOptions } from '../../../sim/view/index.ts';
+import type { TestTargetOptions } from '../../../apps/command-line/index.ts';
 import type { CapturedHost } from '../surroundings.ts';
 
 /** Engines by their bug and whether they search for causes, shared by all test files of a thread. */

@@ -3,7 +3,7 @@
 import { copyFileSync, cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { globSync } from 'tinyglobby';
-import { shellQuoted } from '../../../sim/view/index.ts';
+import { shellQuoted } from '../../../apps/command-line/index.ts';
 
 /** A copy of `adapters/`, in which one version is built. */
 export interface Workshop {

@@ -6,7 +6,7 @@ import { loadEngine, type Engine } from '../../../apps/engine/load.ts';
 import { UsageError } from '../../../apps/system/common/exit.ts';
 import type { RandomProfile, TestResult } from '../../../dsl/index.ts';
 import { bugIdOf, type EditionName } from '../../../sim/index.ts';
-import { shellQuoted } from '../../../sim/view/index.ts';
+import { shellQuoted } from '../../../apps/command-line/index.ts';
 import {
   randomTrials,
   readScenario,

@@ -4,7 +4,7 @@ import { copyFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describeSystemError, UsageError } from '../../../apps/system/common/exit.ts';
 import { makeFolder } from '../../../apps/system/files/make-folder.ts';
-import { shellQuoted } from '../../../sim/view/index.ts';
+import { shellQuoted } from '../../../apps/command-line/index.ts';
 import type { LibraryCopy } from '../planting-go/copy.ts';
 import { Switches } from '../planting-go/switches.ts';
 

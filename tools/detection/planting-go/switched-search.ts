@@ -1,7 +1,7 @@
 // Runs the trials of a search on a copy of a library, with any of its bugs switched on.
 
 import { loadEngine } from '../../../apps/engine/load.ts';
-import { shellQuoted } from '../../../sim/view/index.ts';
+import { shellQuoted } from '../../../apps/command-line/index.ts';
 import {
   type FuzzSession,
   randomTrials,

@@ -2,7 +2,7 @@
 // set the first to switch the bug on, and the library sets the second where the bug makes a difference.
 
 import { closeSync, openSync, readFileSync, writeFileSync, writeSync } from 'node:fs';
-import { shellQuoted } from '../../../sim/view/index.ts';
+import { shellQuoted } from '../../../apps/command-line/index.ts';
 
 /** The environment variable with the path of the file. */
 export const SWITCHES_VARIABLE = 'WHITEWATER_MUTANTS';

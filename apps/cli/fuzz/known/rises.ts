@@ -3,7 +3,7 @@
 
 import { allotShrinkBudgets, BUDGET_RUNS } from '../../../../fuzz/index.ts';
 import { bugKeyOfSymptom } from '../../../../sim/index.ts';
-import { commandName, traceCommandLine, pickTargetOptions } from '../../../../sim/view/index.ts';
+import { commandName, traceCommandLine, pickTargetOptions } from '../../../command-line/index.ts';
 import { withScenarioFooter } from '../../../bugs/failures/remarks.ts';
 import { statementLines } from '../../../bugs/failures/statements.ts';
 import {

@@ -3,7 +3,8 @@
 
 import type { CommandHost } from '../../../system/common/host.ts';
 import type { KnownBugList } from '../../../bugs/known/list.ts';
-import { printable, shellQuoted } from '../../../../sim/view/index.ts';
+import { printable } from '../../../../sim/view/index.ts';
+import { shellQuoted } from '../../../command-line/index.ts';
 import { signatureCountsOf } from './rises.ts';
 import type { SavedTestOutcome } from '../saved/saved.ts';
 import type { FuzzSession, FuzzTotals } from '../../session/schemas.ts';

@@ -2,13 +2,8 @@
 // the list of all bugs in the summary.
 
 import { isTimeout } from '../../../../sim/index.ts';
-import {
-  counted,
-  indented,
-  printable,
-  shellQuoted,
-  type Style,
-} from '../../../../sim/view/index.ts';
+import { counted, indented, printable, type Style } from '../../../../sim/view/index.ts';
+import { shellQuoted } from '../../../command-line/index.ts';
 import { bySeverity } from '../../../bugs/failures/ranking.ts';
 import { headlineWithFacts } from './bug-text.ts';
 import type { BugReport, FuzzSessionStartInfo } from './report.ts';

@@ -2,7 +2,8 @@
 
 import { dirname } from 'node:path';
 import { findRule, SITUATIONS } from '../../../../sim/index.ts';
-import { counted, grouped, reproduceCommandLine, testedName } from '../../../../sim/view/index.ts';
+import { counted, grouped, testedName } from '../../../../sim/view/index.ts';
+import { reproduceCommandLine } from '../../../command-line/index.ts';
 import { EXIT_STATUS } from '../../../system/common/exit.ts';
 import { tooFrequentCountText } from '../../report/known-lines.ts';
 import type { PreviouslySavedScenarios } from '../saved/earlier-files.ts';

@@ -2,15 +2,8 @@
 
 import { dirname } from 'node:path';
 import { activityText } from '../../../../dsl/index.ts';
-import {
-  commandName,
-  counted,
-  grouped,
-  printable,
-  shellQuoted,
-  type Style,
-  targetFlagsText,
-} from '../../../../sim/view/index.ts';
+import { counted, grouped, printable, type Style } from '../../../../sim/view/index.ts';
+import { commandName, shellQuoted, targetFlagsText } from '../../../command-line/index.ts';
 import { EXIT_STATUS } from '../../../system/common/exit.ts';
 import { secondsText, speedText } from '../../../system/common/progress.ts';
 import {

@@ -5,22 +5,24 @@ import { FAULT_RECORDS, RANDOM_FAULTS, type RandomFault } from '../../../../dsl/
 import { bugIdOfSymptom, symptomOf } from '../../../../sim/index.ts';
 import {
   type Column,
-  commandName,
   counted,
   grouped,
   wrappedWithHangingIndent,
   printable,
-  shellQuoted,
   rateText,
   renderCoverage,
   renderRuleCoverage,
   renderTable,
-  reproduceCommandLine,
   ruleNotes,
   type Style,
-  targetFlagsText,
   wrapped,
 } from '../../../../sim/view/index.ts';
+import {
+  commandName,
+  shellQuoted,
+  reproduceCommandLine,
+  targetFlagsText,
+} from '../../../command-line/index.ts';
 import type { Engine } from '../../../engine/load.ts';
 import { isRecordedRunFile } from '../../../bugs/failures/folder.ts';
 import { hasSeedLine, partlyShrunkLabel } from '../../../bugs/failures/remarks.ts';

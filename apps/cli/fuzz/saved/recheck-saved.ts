@@ -13,7 +13,8 @@ import {
   bugKeyOfSymptom,
   RULES,
 } from '../../../../sim/index.ts';
-import { printable, reproduceCommandLine, pickTargetOptions } from '../../../../sim/view/index.ts';
+import { printable } from '../../../../sim/view/index.ts';
+import { reproduceCommandLine, pickTargetOptions } from '../../../command-line/index.ts';
 import { knownBugsApplyingTo } from '../../../engine/load.ts';
 import {
   bugFileNamesFor,

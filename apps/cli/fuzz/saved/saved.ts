@@ -7,7 +7,7 @@ import type { Engine } from '../../../engine/load.ts';
 import { noTestsError } from '../../../system/common/exit.ts';
 import { type GoroutinePauseMove, withPauseMoved } from '../../../bugs/failures/places.ts';
 import type { CommandHost } from '../../../system/common/host.ts';
-import { replayOf, type TestTargetOptions } from '../../../../sim/view/index.ts';
+import { replayOf, type TestTargetOptions } from '../../../command-line/index.ts';
 import { internalErrorResult, unfinishedTestResult } from '../../common/mistakes.ts';
 import { isFailure, type TestOutcome } from '../../report/reporter.ts';
 import { loadFile } from '../../session/load.ts';

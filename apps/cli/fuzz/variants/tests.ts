@@ -5,7 +5,8 @@ import { join, relative, sep } from 'node:path';
 import type { TestCase } from '../../../../dsl/index.ts';
 import { type FaultSurvey, Variants } from '../../../../fuzz/index.ts';
 import type { EditionName } from '../../../../sim/index.ts';
-import { checkAdapterLine, counted, reproduceCommandLine } from '../../../../sim/view/index.ts';
+import { counted } from '../../../../sim/view/index.ts';
+import { checkAdapterLine, reproduceCommandLine } from '../../../command-line/index.ts';
 import type { Engine } from '../../../engine/load.ts';
 import {
   REPEATED_TIMEOUTS_MESSAGE,

@@ -1,16 +1,9 @@
 // Builds the command lines that reports suggest for reproducing a test.
 
-import {
-  type EditionName,
-  type Implementation,
-  nameOf,
-  type Stage,
-  type Strictness,
-  withStageName,
-} from '../../index.ts';
+import type { EditionName, Stage, Strictness } from '../../sim/index.ts';
 import { commandName } from './command-name.ts';
 import { shellQuoted, quotedCommand } from './quoting.ts';
-import { PLAIN } from './style.ts';
+import { PLAIN } from '../../sim/view/index.ts';
 
 /** The name of standard input in messages. */
 export const STANDARD_INPUT = '<stdin>';
@@ -192,28 +185,6 @@ export function checkAdapterLine(tested: TestTargetOptions): string {
   const { adapter, stage } = withoutImpliedOptions(tested);
   const named = adapter === undefined ? '' : ` ${quotedCommand(adapter)}`;
   return `${commandName()} check-adapter${named}${stage === undefined ? '' : ` --stage ${stage}`}`;
-}
-
-/** `service` is the name of the service that the nodes run. */
-type NamedTarget = TestTargetOptions & { readonly service?: string | undefined };
-
-/**
- * The name of the library, service or planted bug under test; null for the built-in Raft. `about` describes an adapter's
- * library.
- */
-export function testedName(
-  { bug, service }: NamedTarget = {},
-  about?: Implementation,
-): string | null {
-  if (service !== undefined) return `service ${service}`;
-  if (about !== undefined) return nameOf(about);
-  return bug === undefined ? null : `planted bug ${bug.match(/[^\\/]+/g)?.at(-1) ?? bug}`;
-}
-
-/** The Raft that ran, for a summary: `etcd raft 3.7.0`, `the built-in Raft` or `the planted bug NAME`, with its stage. */
-export function raftName(tested: NamedTarget, about: Implementation | undefined): string {
-  const name = about === undefined ? `the ${testedName(tested) ?? 'built-in Raft'}` : nameOf(about);
-  return withStageName(name, tested.stage);
 }
 
 /**
