@@ -226,7 +226,7 @@ export class Host {
     for (const message of out.messages) messenger.route(message)();
     for (const message of out.messagesAfterWrite) {
       const send = messenger.route(message);
-      if (!writer.hold(send)) send();
+      if (!writer.hold(message, send)) send();
     }
     if (out.install !== null) applier.add(out.install);
     for (const entry of out.committed) applier.add(entry);
@@ -273,6 +273,7 @@ export class Host {
     }
     this.writer.end(batch);
     for (const send of batch.held) send();
+    for (const send of batch.voteRequests.values()) send();
     acknowledgeWrite(this.node, batch.position, this.out);
   }
 }

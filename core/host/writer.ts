@@ -1,7 +1,7 @@
 // Gives the store one write at a time, and holds back the messages that depend on a write. All that
 // changes while the store is busy goes into a single next record.
 
-import { type LogIndex, membersOf, type Node, type Write, type WritePosition } from '../index.ts';
+import type { LogIndex, Message, Node, NodeId, Write, WritePosition } from '../index.ts';
 import type { Outgoing } from './messenger.ts';
 import { sealed, type StoredRecord } from './records.ts';
 import type { CompleteSettings } from './settings.ts';
@@ -12,6 +12,8 @@ export interface Batch {
   fromIndex: LogIndex;
   needsCheckpoint: boolean;
   held: Outgoing[];
+  /** They are held too, but never dropped. By receiver. */
+  readonly voteRequests: Map<NodeId, Outgoing>;
 }
 
 export class Writer {
@@ -57,23 +59,26 @@ export class Writer {
       fromIndex: Infinity,
       needsCheckpoint: false,
       held: [],
+      voteRequests: new Map<NodeId, Outgoing>(),
     });
     // The votes and entries that messages of an earlier term promise may now never reach the disk.
-    if (position.term > batch.position.term) batch.held = [];
+    if (position.term > batch.position.term) {
+      batch.held = [];
+      batch.voteRequests.clear();
+    }
     batch.position = position;
     if (fromIndex > 0) batch.fromIndex = Math.min(batch.fromIndex, fromIndex);
     batch.needsCheckpoint ||= snapshot !== null || movesBase;
   }
 
   /** Keeps a message until all writes so far are durable. Returns false if they already are. */
-  hold(outgoing: Outgoing): boolean {
+  hold(message: Message, outgoing: Outgoing): boolean {
     const batch = this.next ?? this.current;
     if (batch === null) return false;
-    // A stalled disk must not fill the memory, and Raft tolerates lost messages. But a candidate's
-    // requests to all of its peers wait for the same write.
-    const count = batch.held.push(outgoing);
-    if (count > this.settings.heldMessagesMax && count > membersOf(this.node.configuration).length)
-      batch.held.shift();
+    // A stalled disk must not fill the memory, and Raft tolerates lost messages. But a candidate that
+    // lost its requests in every term would never be elected.
+    if (message.kind === 'vote-request') batch.voteRequests.set(message.to, outgoing);
+    else if (batch.held.push(outgoing) > this.settings.heldMessagesMax) batch.held.shift();
     return true;
   }
 
