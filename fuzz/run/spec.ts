@@ -272,7 +272,8 @@ function drawTiming(
   if (diskLatency.most > 0)
     lines.push(`set disk.latency to ${diskLatency.least}..${diskLatency.most}`);
   const roundTrip = 2 * Math.max(1, latency.most) + 2 * diskLatency.most;
-  const isAlike = dice('equal timeouts').chance(7);
+  // Endless ties say nothing about a service or its host.
+  const isAlike = about?.isHost !== true && dice('equal timeouts').chance(7);
   const shortest = delays * Math.max(1, latency.most);
   if (roundTrip <= 8 && shortest <= USUAL_TIMEOUT && !isAlike && !dice('timing').chance(25))
     return { ...USUAL_TIMING, lines, shortest };
