@@ -75,8 +75,9 @@ function checkServiceOptions({ stateMachine, service, workload }: OwnCode): void
 }
 
 function checkDefinition(given: unknown): void {
-  const { service } = (given ?? {}) as Record<string, unknown>;
-  if (typeof service === 'function') return;
+  const { apply, restore } = (given ?? {}) as Record<string, unknown>;
+  const isOfHost = typeof given === 'function' || restore !== undefined;
+  if (typeof apply === 'function' && !isOfHost) return;
   throw new TypeError(
     `stateMachine must be the result of defineStateMachine. For the state machine of a Host, write ${EXAMPLE}`,
   );

@@ -182,6 +182,7 @@ export * as operators from './clients/operators.ts';
 export {
   defineStateMachine,
   type MachineDefinition,
+  machineOf,
   OwnCodeFailure,
   type OwnStateMachine,
 } from './server/custom-state-machine.ts';

@@ -1,18 +1,19 @@
 // How a test is run.
 
 import type { Exploration, ExploreOptions, ScopeRejection } from '../../sim/explore/index.ts';
-import type {
-  CommandInvariant,
-  EditionName,
-  EvidenceKind,
-  FindingPattern,
-  MachineDefinition,
-  RaftFactory,
-  Sometimes,
-  Stage,
-  StateMachineFactory,
-  Workload,
-  World,
+import {
+  type CommandInvariant,
+  type EditionName,
+  type EvidenceKind,
+  type FindingPattern,
+  type MachineDefinition,
+  type RaftFactory,
+  type Sometimes,
+  type Stage,
+  type StateMachineFactory,
+  type Workload,
+  type World,
+  machineOf,
 } from '../../sim/index.ts';
 import type { Statement } from '../syntax/ast.ts';
 import type { StatementContext } from '../syntax/statement-context.ts';
@@ -101,5 +102,5 @@ export interface RunOptions {
 
 /** The user's state machine, in whichever form it was given. */
 export function serviceOf({ service, stateMachine }: RunOptions): StateMachineFactory | undefined {
-  return service ?? stateMachine?.service;
+  return service ?? (stateMachine && (() => machineOf(stateMachine)));
 }

@@ -25,10 +25,11 @@ export interface OwnStateMachine<State> {
   read?(state: State, query: string): string;
 }
 
-/** The result of `defineStateMachine`. */
+/** A user-defined state machine with the type of its state erased. See `defineStateMachine`. */
 export interface MachineDefinition {
-  /** The same state machine, as the option `service` and `Host` take it. */
-  readonly service: () => StateMachine;
+  readonly initial: unknown;
+  apply(state: unknown, command: string): { readonly state: unknown; readonly result: Applied };
+  read(state: unknown, query: string): string;
 }
 
 /** The user's code, such as a state machine, has thrown or has broken its contract. */
@@ -39,42 +40,54 @@ export class OwnCodeFailure extends Error {
 const STATE = Symbol('state');
 
 /**
- * Makes a service of pure functions.
+ * Wraps a user-defined state machine for the simulator.
  * Errors: throws if `initial` is not plain data.
  */
 export function defineStateMachine<State>(own: OwnStateMachine<State>): MachineDefinition {
-  const initial = plainText(own.initial);
-  return { service: () => machineOf(own, initial) };
+  plainText(own.initial);
+  // The casts are safe: every state comes from these functions, directly or through JSON.
+  return {
+    initial: own.initial,
+    apply(state, command) {
+      const {
+        state: next,
+        answer = '',
+        mismatch = false,
+      } = checkApplyResult(own.apply(state as State, command));
+      return { state: next, result: { outcome: mismatch ? 'mismatch' : 'done', value: answer } };
+    },
+    read: (state, query) => own.read?.(state as State, query) ?? '',
+  };
 }
 
-/** The state of a machine that `defineStateMachine` has made. Undefined for any other. */
+/** The state of a machine that `machineOf` has made. Undefined for any other. */
 export function plainStateOf(machine: StateMachine): unknown {
   return (machine as { [STATE]?: unknown })[STATE];
 }
 
-function machineOf<State>(own: OwnStateMachine<State>, initial: string): StateMachine {
-  let text = initial;
+/** A new state machine of the type that `Host` takes. */
+export function machineOf(definition: MachineDefinition): StateMachine {
+  let text = stateText(definition.initial);
   const machine = {
-    [STATE]: JSON.parse(text) as State,
+    [STATE]: JSON.parse(text) as unknown,
     apply({ command }: { readonly command: string }): Applied {
-      const { state, answer = '', mismatch } = checkApplyResult(own.apply(machine[STATE], command));
+      const { state, result } = definition.apply(machine[STATE], command);
       if (stateText(machine[STATE]) !== text)
         throw new OwnCodeFailure(
           `the state machine changed the state it was given when it applied ${JSON.stringify(command)}, but \`apply\` must return a new one`,
         );
-      if (typeof answer !== 'string')
-        throw new OwnCodeFailure(
-          `the state machine must answer with a text, but apply ${JSON.stringify(command)} answered with ${kindOf(answer)}`,
-        );
       text = plainText(state);
       machine[STATE] = state;
-      return { outcome: mismatch === true ? 'mismatch' : 'done', value: answer };
+      if (typeof result.value === 'string') return result;
+      throw new OwnCodeFailure(
+        `the state machine must answer with a text, but apply ${JSON.stringify(command)} answered with ${kindOf(result.value)}`,
+      );
     },
-    read: (query: string): string => own.read?.(machine[STATE], query) ?? '',
+    read: (query: string): string => definition.read(machine[STATE], query),
     snapshot: (): string => stateText(machine[STATE]),
     restore(data: string): void {
       text = data;
-      machine[STATE] = JSON.parse(data) as State;
+      machine[STATE] = JSON.parse(data);
     },
   };
   return machine;
