@@ -58,8 +58,8 @@ describe('a rule that needs a capability', () => {
   it('is off on the built-in Raft exactly if the rule’s test case needs another implementation', () => {
     const others = Object.entries(CASES).filter(
       // The host carries out the shutdown of the built-in Raft, so no case of it breaks those rules.
-      ([code, { adapter, declares, reports, server }]) =>
-        !code.includes('shutdown') && (adapter ?? declares ?? reports ?? server),
+      ([code, { adapter, declares, reports, server, isOnHost }]) =>
+        !code.includes('shutdown') && (adapter ?? declares ?? reports ?? server ?? isOnHost),
     );
     expect(Object.keys(rulesOff(CORE.about)).sort()).toEqual(others.map(([code]) => code).sort());
   });
