@@ -151,7 +151,7 @@ export abstract class ClusterView<Machine = unknown> {
 
   /** All nodes that were ever started, by number. */
   get nodes(): readonly NodeView<Machine>[] {
-    const present = this.world.nodes.filter(({ condition }) => condition !== 'absent');
+    const present = this.world.nodes.filter(({ life }) => life.condition !== 'absent');
     return present.map(({ id }) => new NodeView(this, id));
   }
 

@@ -77,7 +77,7 @@ export function fastDeliverAppend(
     if (term > core.currentTerm) checks.leasePromises.delivered(message, world.nodes);
   }
   if (checks.rules.hearsEveryMessage) checks.rules.delivered(message);
-  if (peer >= 0) server.answeredAt[peer] = now;
+  if (peer >= 0) server.transport.noteAnswer(peer, now);
   before.capture(core, peer);
   CORE.step(core, message, out);
   if (message.kind === 'append-request') checks.heardLeader(server, core, term);

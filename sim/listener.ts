@@ -25,7 +25,8 @@ import type { ReportViolation, Violation } from './common/findings/violation.ts'
 import type { LossReason, Network, Sending } from './network/network.ts';
 import type { Before } from './server/before.ts';
 import type { PendingWrite } from './server/disk.ts';
-import type { PendingRead, RunningServer, Server } from './server/server.ts';
+import type { PendingRead } from './server/pending-requests.ts';
+import type { RunningServer, Server } from './server/server.ts';
 import type { ApplyResult } from './server/state-machine.ts';
 import type { Clients } from './state/clients.ts';
 
@@ -45,7 +46,7 @@ export interface Events {
   /** A node is about to crash. */
   crashing(server: Server): void;
   /**
-   * A node is out of service as wiped, corrupt or fenced; see `server.condition`. `during`: when that was
+   * A node is out of service as wiped, corrupt or fenced; see `ProcessLife.condition`. `during`: when that was
    * decided.
    */
   retired(server: Server, during: 'start' | 'apply' | 'recovery'): void;

@@ -107,7 +107,8 @@ export function lookAhead(world: World, { due, ticking, writesUntil }: UpcomingE
 
 /** Lets the adapter run up to `count` ticks of a node in one batch, unless another call may come between them. */
 export function lookAheadAtTicks(world: World, server: Server, count: number): void {
-  const { core, disk, lostBodies } = server;
+  const { core, disk } = server;
+  const { lostBodies } = server.transport;
   const isUndisturbed = disk.pending.length === 0 && lostBodies.length === 0;
   if (core !== null && isUndisturbed && world.hooks.beforeEvent === null)
     world.raft.library?.tickAhead?.(core, count);
@@ -229,7 +230,8 @@ function hasDueWrite({ now }: World, { disk: { pending, fullSince } }: Server): 
 
 /** Whether the first call after a node's tick will be the confirmation of a durable write. */
 function confirmsWriteNext(world: World, server: Server): boolean {
-  const { crashesBeforeSync, disk } = server;
+  const { disk } = server;
+  const { crashesBeforeSync } = server.life;
   const mayFail = crashesBeforeSync || disk.failsNextSync || disk.failingSince >= 0;
-  return hasDueWrite(world, server) && !mayFail && server.lostBodies.length === 0;
+  return hasDueWrite(world, server) && !mayFail && server.transport.lostBodies.length === 0;
 }

@@ -63,7 +63,7 @@ export function checkRecoveryAlone(nodes: Operand, run: Run): Problem | undefine
 
 function frozenText(world: World, ids: readonly number[]): string {
   const frozen = world.nodes.filter(
-    ({ id, condition }) => !ids.includes(id) && condition !== 'absent',
+    ({ id, life }) => !ids.includes(id) && life.condition !== 'absent',
   );
   if (frozen.length === 0) return '';
   const names = endpointNames(frozen.map(({ id }) => id));

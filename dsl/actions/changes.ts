@@ -35,18 +35,20 @@ export function undoOnNodes(
 }
 
 /** Undoes a crash by restarting the node, unless another statement has restarted or wiped it meanwhile. */
-export function undoCrash({ id, core, incarnation }: Server): readonly UndoRecord[] {
+export function undoCrash({ id, core, life }: Server): readonly UndoRecord[] {
   if (core === null) return [];
   const undo = (world: World): void => {
     const server = world.node(id);
-    const isSame = server.incarnation === incarnation && server.condition === 'down';
-    if (isSame && server.restartAt === 0) faults.restart(world, id);
+    const isSame = server.life.incarnation === life.incarnation && server.life.condition === 'down';
+    if (isSame && server.life.restartAt === 0) faults.restart(world, id);
   };
   const beganAt = (world: World): number => {
     const server = world.node(id);
-    return server.core !== null && server.incarnation === incarnation ? Infinity : server.since;
+    return server.core !== null && server.life.incarnation === life.incarnation
+      ? Infinity
+      : server.life.since;
   };
-  return [{ key: `crash ${id} ${incarnation}`, undo, beganAt }];
+  return [{ key: `crash ${id} ${life.incarnation}`, undo, beganAt }];
 }
 
 export function undoPause({ id, isLive }: Server): readonly UndoRecord[] {
@@ -110,10 +112,8 @@ export function undoDiskLatency({ id, disk: { latency } }: Server): UndoRecord {
 }
 
 export function undoFullDisk({ id, disk: { fullSince } }: Server): UndoRecord {
-  const change = nodeUndoRecord(
-    'full',
-    id,
-    (world, node) => (world.node(node).disk.fullSince = fullSince),
+  const change = nodeUndoRecord('full', id, (world, node) =>
+    world.node(node).disk.setFullSince(fullSince),
   );
   return { ...change, note: noteFaultEnd };
 }

@@ -81,7 +81,7 @@ export function untilRejected(error: string, awaited: AwaitedResponse): Wait {
     if (namesError(error, refusal)) return 'over';
     // Some libraries shut a node down when it is removed. A timeout on such a node counts as `not-leader`.
     const asked = world.nodes.at(answered.operation.to ?? world.nodes.length);
-    const hasLeft = asked?.condition === 'down' && asked.reason === STOPPED_AT_REMOVAL;
+    const hasLeft = asked?.life.condition === 'down' && asked.life.reason === STOPPED_AT_REMOVAL;
     if (error === 'not-leader' && refusal === 'timed-out' && hasLeft) return 'over';
     const wasRedirected = error === 'not-leader' && outcome.status === 'ok';
     const lack = wasRedirected ? forwardingOf(answered, world) : undefined;

@@ -232,8 +232,8 @@ function nodesOfCountedNoun({ role, which }: CountFields, scope: Scope): readonl
   if (noun === 'leader') return world.nodes.filter(({ core }) => core?.role.kind === 'leader');
   if (noun !== 'node') return nodesInRole(noun, world);
   const isAny = which !== null && which.kind !== 'in';
-  return world.nodes.filter(({ core, condition }) =>
-    isAny ? condition !== 'absent' : core !== null,
+  return world.nodes.filter(({ core, life }) =>
+    isAny ? life.condition !== 'absent' : core !== null,
   );
 }
 
@@ -247,7 +247,7 @@ function comparisonOf(predicate: CountFields, scope: Scope): readonly NodeCompar
 function isNodeInState(state: string, server: Server): boolean {
   if (state === 'up') return server.core !== null;
   if (state === 'running') return server.isLive;
-  if (state === 'paused') return server.pausedSince >= 0;
+  if (state === 'paused') return server.life.pausedSince >= 0;
   return comparisonHolds('role', server.state, 'is', state);
 }
 

@@ -11,8 +11,7 @@ import type { Scope } from '../scope/scope.ts';
 /** Records how often each event has happened so far. */
 export function eventTallies(world: World): EventTallies {
   const nodes = world.nodes.map((server) => ({
-    eventCounts: new Map(server.eventCounts),
-    derivedEventCounts: server.derivedEventCounts,
+    events: server.events.copy(),
   }));
   return { nodes };
 }

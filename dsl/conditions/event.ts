@@ -26,7 +26,7 @@ import { bound, isWithin } from './bounds.ts';
 import { EVENT_VERB_HINTS } from './event-verbs.ts';
 import { combineTruths } from './truth.ts';
 
-type EventTally = Pick<Server, 'eventCounts' | 'derivedEventCounts'>;
+type EventTally = Pick<Server, 'events'>;
 
 /** The events that each node has had, as a world or a record of one gives them. */
 export interface EventTallies {
@@ -238,6 +238,6 @@ export function eventCounts(name: string, { nodes }: EventTallies): number[] {
   return nodes.map((node) => countAt(node, name));
 }
 
-function countAt({ eventCounts, derivedEventCounts }: EventTally, name: string): number {
-  return (eventCounts.get(name as NodeEventKind) ?? 0) + (derivedEventCounts[name] ?? 0);
+function countAt({ events }: EventTally, name: string): number {
+  return (events.counts.get(name as NodeEventKind) ?? 0) + (events.derivedCounts[name] ?? 0);
 }

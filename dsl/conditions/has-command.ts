@@ -63,7 +63,7 @@ function firstCommitted(
   upTo: LogIndex,
 ): Entry | undefined {
   const { committed, seen, generation } = world.checker;
-  if (server.generation !== generation) return undefined;
+  if (server.identity.generation !== generation) return undefined;
   for (let index = 1; index <= Math.min(upTo, committed.length - 1); index += 1) {
     const entry = seen.at(index, committed.term[index])?.entry;
     if (isCommand(entry, text)) return entry;
@@ -78,7 +78,7 @@ function firstCommitted(
 function hasLostHistory({ checker }: World, server: Server, covered: LogIndex): boolean {
   const { committed, seen, generation } = checker;
   if (covered === 0 || generation === 0) return false;
-  if (server.generation !== generation) return true;
+  if (server.identity.generation !== generation) return true;
   const terms = Array.from(
     { length: Math.min(covered, committed.length - 1) },
     (_, at) => committed.term[at + 1],

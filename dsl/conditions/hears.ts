@@ -42,7 +42,7 @@ function hearsQuorum(server: Server, world: World): boolean {
 
 /** Whether a node has answered a leader within the shortest election timeout, and still can. */
 function isHeard(id: number, leader: Server, world: World): boolean {
-  const at = leader.answeredAt[id];
+  const at = leader.transport.answeredAt[id];
   if (at === undefined || world.now - at >= leader.options.electionTimeoutTicksMin) return false;
   return world.node(id).isLive && !world.network.isCut(id, leader.id);
 }

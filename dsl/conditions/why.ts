@@ -23,7 +23,8 @@ export function explainCondition(
   marks: EventCountBaseline = new Map(),
 ): readonly Reason[] {
   const { world } = scope;
-  const hasBegun = world.now > 0 || world.nodes.some(({ campaigned }) => campaigned !== null);
+  const hasBegun =
+    world.now > 0 || world.nodes.some(({ diagnostics }) => diagnostics.campaigned !== null);
   if (!hasBegun) return [[clause('no-time', [])]];
   const explanations = decisivePredicates(condition, value, scope, marks).map(([each, its]) =>
     predicateKind(each).explain(each, scope, its),

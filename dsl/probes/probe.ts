@@ -36,7 +36,10 @@ export interface ProbeEvents {
   readonly advanced: Server;
   readonly crashing: Server;
   readonly started: Server;
-  readonly readAllowed: { readonly server: Server; readonly read: Server['reads'][number] };
+  readonly readAllowed: {
+    readonly server: Server;
+    readonly read: Server['requests']['reads'][number];
+  };
   /** A client's request has its outcome. */
   readonly ended: Ended;
 }

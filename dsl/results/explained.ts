@@ -20,7 +20,7 @@ export function explanationOf(
 ): Pick<Failure, 'why' | 'reasons' | 'about' | 'symptom' | 'unexpected'> {
   const { symptom, unexpected, node = -1 } = problem;
   const given = problem.why ?? (problem.isOfCluster === true ? whyStalled(world) : []);
-  const signs = world.nodes.flatMap(({ adapterSign }) => adapterSign ?? []).slice(0, 1);
+  const signs = world.nodes.flatMap(({ diagnostics }) => diagnostics.adapterSign ?? []).slice(0, 1);
   const reasons = typeof given === 'function' ? given() : given;
   // A rejected request can explain a lack of progress, but never a safety violation.
   const isOfProgress = property === undefined || property === 'convergence';

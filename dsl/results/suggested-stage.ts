@@ -37,7 +37,9 @@ export function suggestedStage(world: World, failure: Failure): StageSuggestion 
   // Before its first election, even a complete Raft may have stored nothing.
   const hasBegun =
     (world.checks.commands?.all.length ?? 0) > 0 ||
-    world.nodes.some(({ core, termAtCrash }) => (core?.currentTerm ?? 0) + termAtCrash > 0);
+    world.nodes.some(
+      ({ core, diagnostics }) => (core?.currentTerm ?? 0) + diagnostics.termAtCrash > 0,
+    );
   return observed && hasBegun && !isWriting ? { stage: 'replication', observed } : undefined;
 }
 
@@ -65,7 +67,7 @@ function seemsToLackReplication(world: World, failure: Failure): boolean {
   if (rule === 'crash') return isNotImplementedMessage(`${failure.message} ${failure.observed}`);
   if (leader === undefined) return false;
   // Otherwise, require that a line failed with a request still pending under a stable leader and no faults.
-  const calmTicks = now - Math.max(world.lastFaultAt, leader.roleSince);
+  const calmTicks = now - Math.max(world.lastFaultAt, leader.diagnostics.roleSince);
   return (
     failure.property === undefined &&
     network.rules.length === 0 &&
@@ -77,7 +79,7 @@ function seemsToLackReplication(world: World, failure: Failure): boolean {
 
 /** Whether a node has restarted, or the failure is about what it should have stored. */
 function involvesPersistence({ nodes }: World, { finding }: Failure): boolean {
-  if (nodes.some(({ incarnation }) => incarnation > 1)) return true;
+  if (nodes.some(({ life }) => life.incarnation > 1)) return true;
   const rule = findRule(finding?.rule);
   return rule !== undefined && topicOfRule(rule) === 'durability';
 }

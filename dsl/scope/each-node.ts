@@ -114,7 +114,7 @@ export function explainRole(world: World, server: Server): Why {
 
 /** Completes the sentence "n0 is …", as with "down" or "a follower that knows no leader". */
 function describeState(server: Server, { raft }: World): string {
-  if (server.pausedSince >= 0) return 'paused';
+  if (server.life.pausedSince >= 0) return 'paused';
   if (server.core === null) return server.state;
   if (!isReported(raft.about, 'status')) return 'running';
   const knows = server.core.leaderId < 0 ? ' that knows no leader' : '';

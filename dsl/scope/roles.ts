@@ -24,7 +24,7 @@ export function nodesMatchingWord(word: string, world: World): readonly Server[]
     case 'old-leader':
       return oldLeader(world);
     case 'all':
-      return world.nodes.filter(({ condition }) => condition !== 'absent');
+      return world.nodes.filter(({ life }) => life.condition !== 'absent');
     case 'leader':
       return newestLeader(world);
     case 'followers':
@@ -64,8 +64,8 @@ export function nodesInRole(role: string, world: World): readonly Server[] {
  * Whether a role can select the node. Members of the newest committed configuration count. So does a new voter
  * that campaigns or leads before its addition is committed, or the cluster would seem to have no leader.
  */
-export function countsAsMember({ id, core, generation }: Server, world: World): boolean {
-  if (generation !== world.generation) return false;
+export function countsAsMember({ id, core, identity }: Server, world: World): boolean {
+  if (identity.generation !== world.generation) return false;
   const committed = world.checker.committedConfiguration;
   if (isMember(committed.configuration, id)) return true;
   return (

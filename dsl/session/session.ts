@@ -195,7 +195,7 @@ export class Session {
     const { run } = this;
     if (run === null) return { tick: null, leader: null, hasEnded: false, hash: '', nodes: [] };
     const { world } = run.scope;
-    const present = world.nodes.filter(({ condition }) => condition !== 'absent');
+    const present = world.nodes.filter(({ life }) => life.condition !== 'absent');
     return {
       tick: world.now,
       leader: world.leader()?.id ?? null,

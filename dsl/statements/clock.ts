@@ -84,6 +84,6 @@ export const clockStops = statement({
 });
 
 const CLOCK_FAULT_EFFECT = {
-  shownBy: { tick: ({ lastTick }: Server, { now }: World) => lastTick === now },
+  shownBy: { tick: ({ clock }: Server, { now }: World) => clock.lastTick === now },
   reason: 'the node ran for no tick while it lasted',
 };

@@ -97,11 +97,11 @@ export const crash = statement({
           lasts: () => false,
         },
       ];
-    const stops = ({ incarnation, core }: Server): number => incarnation + (core === null ? 1 : 0);
+    const stops = ({ core, life }: Server): number => life.incarnation + (core === null ? 1 : 0);
     return [
       ...partialStrikeProbes(nodes, run, stops),
       ...nodeFaultProbes(nodes, run, {
-        holds: ({ crashesBeforeSync }) => crashesBeforeSync,
+        holds: ({ life }) => life.crashesBeforeSync,
         shownBy: { crashing: ({ disk }) => disk.pending.length > 0 },
         reason: 'no write followed',
       }),

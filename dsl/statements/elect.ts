@@ -126,10 +126,13 @@ function notElectedProblem(world: World, server: Server, ticks: number): Problem
 
 /** A hint that the library may appoint its leaders, if the node stayed a follower throughout a full `elect`. */
 function whyNoCampaign(world: World, server: Server, ticks: number): readonly string[] {
-  const { name, state, roleSince } = server;
+  const { name, state } = server;
+  const { roleSince } = server.diagnostics;
   const hasWaited = state === 'follower' && roleSince <= world.now - ticks;
   // A rejected vote shows that the node did campaign: some libraries ask for pre-votes as followers.
-  const wasRejected = world.nodes.some(({ voteRefusals }) => voteRefusals.has(server.id));
+  const wasRejected = world.nodes.some(({ diagnostics }) =>
+    diagnostics.voteRefusals.has(server.id),
+  );
   if (
     !hasWaited ||
     wasRejected ||

@@ -76,8 +76,8 @@ export const partition = statement({
     // Detect a partition that cuts nothing. A node named twice belongs to the later group, so look at the
     // last one.
     const last = members.at(-1)?.filter((id) => id !== FUTURE_NODES) ?? [];
-    const isOutside = ({ id, condition }: Server): boolean =>
-      !last.includes(id) && (condition !== 'absent' || members.length > 1);
+    const isOutside = ({ id, life }: Server): boolean =>
+      !last.includes(id) && (life.condition !== 'absent' || members.length > 1);
     if (run.world.nodes.some(isOutside)) return undefined;
     const half = Math.trunc(last.length / 2);
     const example = `partition ${last.slice(0, half).join(' ')} | ${last.slice(half).join(' ')}`;

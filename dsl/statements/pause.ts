@@ -17,7 +17,7 @@ export const pause = statement({
   changes: ({ nodes }, run) => undoOnNodes(nodes, run, undoPause),
   effect: ({ nodes }, run) =>
     nodeFaultProbes(nodes, run, {
-      holds: ({ pausedSince }) => pausedSince >= 0,
+      holds: ({ life }) => life.pausedSince >= 0,
       shownBy: { tick: () => true, held: () => true, state: ({ disk }) => disk.pending.length > 0 },
       reason: 'it held up no tick, message or write',
     }),

@@ -56,12 +56,13 @@ function whyNoLoss(server: Server): readonly string[] {
   ];
 }
 
-function whyRunning({ id, incarnation, since, condition }: Server): readonly string[] {
-  if (condition === 'absent')
+function whyRunning({ id, life }: Server): readonly string[] {
+  if (life.condition === 'absent')
     return [
       `${endpointName(id)} has not joined the cluster; \`add ${id}\` starts it, and makes it a voter`,
     ];
-  const state = incarnation > 1 ? `has been running since tick ${since}` : 'never crashed';
+  const state =
+    life.incarnation > 1 ? `has been running since tick ${life.since}` : 'never crashed';
   return [
     `${endpointName(id)} ${state}; crash it first: \`crash ${id}\`, or write \`restart crashed\``,
   ];

@@ -116,7 +116,7 @@ export function shownLines(shown: ShowTarget, scope: Scope): readonly string[] {
 /** All nodes that exist, unless some are named. */
 function shownNodes(nodes: Operand | null, scope: Scope): readonly number[] {
   if (nodes !== null) return nodesOf(nodes, scope);
-  return scope.world.nodes.filter(({ condition }) => condition !== 'absent').map(({ id }) => id);
+  return scope.world.nodes.filter(({ life }) => life.condition !== 'absent').map(({ id }) => id);
 }
 
 /**

@@ -25,7 +25,7 @@ export const shutDown = statement({
     // After a colon, the statement cannot wait, so the shutdown continues while later lines run.
     if (problem !== undefined || place.isInside === true) return problem;
     return run.wait((later) =>
-      later.nodes.some(({ shutdown }) => shutdown !== null) ? 'waiting' : 'over',
+      later.nodes.some(({ life }) => life.shutdown !== null) ? 'waiting' : 'over',
     );
   },
 });

@@ -232,9 +232,9 @@ function stoppedOf(ids: readonly number[], { nodes }: World): readonly number[] 
 function progressOf({ nodes, clients }: World): string {
   return JSON.stringify([
     nodes
-      .filter(({ condition }) => condition !== 'absent')
-      .map(({ state, core, eventCounts }) => [
-        [state, ...eventCounts.values()],
+      .filter(({ life }) => life.condition !== 'absent')
+      .map(({ state, core, events }) => [
+        [state, ...events.counts.values()],
         core && [core.currentTerm, core.leaderId, core.log.lastIndex],
         core && [core.commitIndex, core.lastApplied],
       ]),

@@ -27,8 +27,8 @@ const readNodeFaults = (world: World): unknown =>
   faults
     .everyNode(world)
     .map((id) => world.node(id))
-    .map(({ condition, pausedSince, crashesBeforeSync, clock, disk, applier }) => [
-      [condition, pausedSince, crashesBeforeSync],
+    .map(({ clock, disk, applier, life }) => [
+      [life.condition, life.pausedSince, life.crashesBeforeSync],
       [clock.ratePercent, Math.max(clock.stoppedUntil, world.now)],
       [applier.lag, applier.pausedSince],
       [disk.latency, disk.fullSince, disk.failingSince],
@@ -115,6 +115,6 @@ export function affectedStateOf(action: Action, scope: Scope): AffectedState | u
 }
 
 /** Whether a node has a fault that waits for its next write. */
-export function hasFaultAtNextWrite({ crashesBeforeSync, disk }: Server): boolean {
-  return crashesBeforeSync || disk.failsNextSync;
+export function hasFaultAtNextWrite({ disk, life }: Server): boolean {
+  return life.crashesBeforeSync || disk.failsNextSync;
 }

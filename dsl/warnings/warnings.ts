@@ -361,12 +361,12 @@ export class Warnings implements RunWarnings {
       if (!['crash', 'diskFails'].includes(place.statement.action.kind)) return;
       const armedNodes = world.nodes
         .filter((server) => hasFaultAtNextWrite(server) && !alreadyArmed.includes(server))
-        .map(({ id, incarnation }) => ({ id, incarnation }));
+        .map(({ id, life }) => ({ id, incarnation: life.incarnation }));
       if (armedNodes.length === 0) return;
       this.add(place, ({ state }) => {
         const hasSurvived = armedNodes.every(({ id, incarnation }) => {
           const server = state.world.node(id);
-          return server.core !== null && server.incarnation === incarnation;
+          return server.core !== null && server.life.incarnation === incarnation;
         });
         return hasSurvived ? noEffect('no write followed') : undefined;
       });

@@ -86,8 +86,8 @@ const NODE_STATE_PROPERTIES: readonly (Omit<NodeProperty, 'aliases'> & Partial<P
     help: 'the latest term the node has seen',
     topic: 'term',
     // If the simulator cannot read a crashed node's disk, use the last term that the node reported.
-    read: ({ core, disk, hasOpaqueDisk, termAtCrash }) =>
-      core?.currentTerm ?? (hasOpaqueDisk ? termAtCrash : disk.term),
+    read: ({ core, disk, hasOpaqueDisk, diagnostics }) =>
+      core?.currentTerm ?? (hasOpaqueDisk ? diagnostics.termAtCrash : disk.term),
   },
   {
     name: 'votedFor',

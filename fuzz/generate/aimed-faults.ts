@@ -333,7 +333,7 @@ function snapshotInstallation(
 /** Waits for the node's next event of this kind, for at most `ticks` ticks. Stops early if there is no leader. */
 function untilEvent(kind: NodeEventKind, id: NodeId, ticks: number): GeneratorStep {
   const count = ({ world }: GeneratorContext): number => {
-    const counts: ReadonlyMap<NodeEventKind, number> = world.node(id).eventCounts;
+    const counts: ReadonlyMap<NodeEventKind, number> = world.node(id).events.counts;
     return counts.get(kind) ?? 0;
   };
   return (context) => {

@@ -89,7 +89,7 @@ export function steadyLoad({ dice }: GeneratorContext): string {
 /** A node asks again for the reads that are not confirmed yet. */
 export function retriedReads({ dice, world }: GeneratorContext): GeneratorStep {
   const waiting = world.nodes.filter(
-    ({ isLive, reads }) => isLive && reads.some(({ readIndex }) => readIndex < 0),
+    ({ isLive, requests }) => isLive && requests.reads.some(({ readIndex }) => readIndex < 0),
   );
   return waiting.length > 0 && `retry reads on ${dice.pick(waiting).id}`;
 }

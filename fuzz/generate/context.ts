@@ -36,7 +36,7 @@ export type FaultGenerator = (context: GeneratorContext) => GeneratorStep;
 
 /** Nodes that were started at some time, in whatever condition they are. */
 export function everStartedNodes({ world }: GeneratorContext): Server[] {
-  return world.nodes.filter(({ condition }) => condition !== 'absent');
+  return world.nodes.filter(({ life }) => life.condition !== 'absent');
 }
 
 /** Nodes that run and are not paused. */
@@ -107,5 +107,5 @@ export function canLoseDisk({ world, profile }: GeneratorContext, id: NodeId): b
 function hasLostData(world: World, id: NodeId): boolean {
   const server = world.nodes[id] as Server | undefined;
   if (server === undefined || server.disk.wiped) return true;
-  return server.disk.damagedRecord !== undefined || !['up', 'down'].includes(server.condition);
+  return server.disk.damagedRecord !== undefined || !['up', 'down'].includes(server.life.condition);
 }

@@ -435,7 +435,7 @@ export class Generator implements RandomStream {
         name !== 'busy-phases' &&
         canDoFault(world.raft.about, name, world.edition),
     );
-    if (singles.length === 0 || world.nodes.every(({ condition }) => condition === 'absent'))
+    if (singles.length === 0 || world.nodes.every(({ life }) => life.condition === 'absent'))
       return null;
     const { name, choose } = this.extra.weighted(singles);
     const steps = choose(this.context(world, this.extra));
@@ -448,7 +448,7 @@ export class Generator implements RandomStream {
   private fault(world: World): GeneratorStep {
     const { profile, choice } = this;
     const context = this.context(world, this.steps.at(this.decisions));
-    if (world.nodes.every(({ condition }) => condition === 'absent')) return null;
+    if (world.nodes.every(({ life }) => life.condition === 'absent')) return null;
     // The busy phase comes first: it needs a healthy cluster, and some faults leave permanent damage.
     if (this.isBusyPhase && this.openingPhase !== undefined) {
       const [name, phase] = this.openingPhase;

@@ -172,14 +172,14 @@ export function earlyTimers(context: GeneratorContext): GeneratorStep {
 export function repairNodes(context: GeneratorContext): GeneratorStep {
   const { dice, world } = context;
   const repairs: string[] = [];
-  const down = world.nodes.filter(({ core, condition }) => core === null && condition === 'down');
+  const down = world.nodes.filter(({ core, life }) => core === null && life.condition === 'down');
   if (down.length > 0) {
     const restartOne = `restart ${dice.pick(down).id}`;
     repairs.push(restartOne, restartOne, restartOne);
     if (down.length > 1) repairs.push(`restart ${ids(down).join(' ')}`);
   }
-  for (const { id, pausedSince, disk, clock, applier } of world.nodes) {
-    if (pausedSince >= 0) repairs.push(resumeLine(context, String(id)));
+  for (const { id, disk, clock, applier, life } of world.nodes) {
+    if (life.pausedSince >= 0) repairs.push(resumeLine(context, String(id)));
     if (disk.fullSince >= 0 || disk.latency !== null) repairs.push(`disk ${id} works`);
     if (applier.isSlow) repairs.push(`resume apply on ${id}`);
     if (clock.ratePercent !== 100) repairs.push(`clock ${id} runs 100%`);

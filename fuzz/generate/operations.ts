@@ -22,7 +22,7 @@ export function reconfigurations(context: GeneratorContext): GeneratorStep {
   const outsiders = nonMembersOf(context);
   // Sometimes ask a specific node, so that the change can reach a deposed leader.
   const through = dice.chance(20) ? ` through ${dice.pick(ids(everStartedNodes(context)))}` : '';
-  const wiped = ids(world.nodes.filter(({ condition }) => condition === 'wiped'));
+  const wiped = ids(world.nodes.filter(({ life }) => life.condition === 'wiped'));
   const returns = wiped.length > 0 && dice.chance(40);
   const strangers = returns ? wiped : outsiders;
   const anyNode = (): NodeId => dice.between(0, profile.nodesMax - 1);
@@ -52,7 +52,9 @@ export function nonMembersOf({ world, profile }: GeneratorContext): readonly Nod
   const outsiders = all.filter((id) => !members.includes(id));
   if (!tuningOf(world).avoidsRemovedIds || world.raft.about.can.has('reused-ids')) return outsiders;
   // A removed node cannot come back, so a long run needs more ids.
-  const unused = outsiders.filter((id) => (world.nodes.at(id)?.condition ?? 'absent') === 'absent');
+  const unused = outsiders.filter(
+    (id) => (world.nodes.at(id)?.life.condition ?? 'absent') === 'absent',
+  );
   return unused.length > 0 || world.nodes.length >= NODE_IDS_MAX ? unused : [world.nodes.length];
 }
 
@@ -154,7 +156,9 @@ function disturbSnapshotFetch(
 }
 
 export function disasterRecoveries({ dice, world }: GeneratorContext): GeneratorStep {
-  const able = world.nodes.filter(({ condition }) => condition === 'up' || condition === 'down');
+  const able = world.nodes.filter(
+    ({ life }) => life.condition === 'up' || life.condition === 'down',
+  );
   if (able.length === 0) return null;
   const voters = ids(dice.some(able));
   const survivors =

@@ -73,14 +73,14 @@ function currentHoldUpBits(world: WorldView, server: Server): number {
   let reasons = server.holdUps.reasons & HOLD_UP_BITS['slow-messages'];
   if (disk.pending.length > 0) {
     reasons |= HOLD_UP_BITS.write | (blocksOnWrites(world) ? HOLD_UP_BITS['blocking-write'] : 0);
-    const ticks = server.ownTicks - diskIdleAt(server);
+    const ticks = server.clock.ownTicks - diskIdleAt(server);
     if (2 * ticks >= server.options.electionTimeoutTicksMin)
       reasons |= HOLD_UP_BITS['stalled-disk'];
   }
   if (disk.latency !== null || disk.fullSince >= 0 || disk.failsNextSync)
     reasons |= HOLD_UP_BITS['bad-disk'];
   if (disk.failingSince >= 0) reasons |= HOLD_UP_BITS['failing-disk'];
-  if (server.hasStorageError && errorTerms !== null && core !== null) {
+  if (server.life.hasStorageError && errorTerms !== null && core !== null) {
     if (errorTerms.to === Infinity || hasUnraisedStorageError(world, server))
       reasons |= HOLD_UP_BITS['storage-error'];
     if (core.currentTerm <= errorTerms.to) reasons |= HOLD_UP_BITS['error-in-term'];
@@ -88,8 +88,9 @@ function currentHoldUpBits(world: WorldView, server: Server): number {
   if (server.applier.isSlow) reasons |= HOLD_UP_BITS['slow-applier'];
   if (hasWithheldEntries(world, server)) reasons |= HOLD_UP_BITS['withheld-entries'];
   if (server.goroutines.waiting > 0) reasons |= HOLD_UP_BITS.pause;
-  if (server.pausedSince >= 0 || server.clock.ratePercent !== 100) reasons |= HOLD_UP_BITS.clock;
-  return server.shutdown === null ? reasons : reasons | HOLD_UP_BITS.shutdown;
+  if (server.life.pausedSince >= 0 || server.clock.ratePercent !== 100)
+    reasons |= HOLD_UP_BITS.clock;
+  return server.life.shutdown === null ? reasons : reasons | HOLD_UP_BITS.shutdown;
 }
 
 /** Declares a rule's exemptions for these hold-ups. `still` says what the rule checks instead. */
@@ -139,7 +140,7 @@ export function isBlocked(world: WorldView, server: Server): boolean {
 export function wasHeldUp(
   server: Server,
   accepted: readonly HoldUpReason[],
-  since = server.ownTicks - server.options.electionTimeoutTicksMax,
+  since = server.clock.ownTicks - server.options.electionTimeoutTicksMax,
 ): boolean {
   for (let period: HoldUpPeriod | null = server.holdUps; period; period = period.earlier) {
     if (firstAmong(period.reasons, accepted) !== undefined) return true;
@@ -158,8 +159,8 @@ export function freeTicksAgo(
   accepted: readonly HoldUpReason[],
   ticks: number,
 ): number {
-  let start = server.ownTicks - ticks;
-  let end = server.ownTicks;
+  let start = server.clock.ownTicks - ticks;
+  let end = server.clock.ownTicks;
   for (let period = server.holdUps; period.earlier && end > start; period = period.earlier) {
     if (firstAmong(period.reasons, accepted)) start -= end - period.after;
     else if (firstAmong(period.earlier.reasons, accepted) && period.from > start)
@@ -201,13 +202,13 @@ export function isFaultless(world: World, server: Server, since: number): boolea
 
 /** Whether an injected storage error may still affect a node. */
 export function isAffectedByStorageError(server: Server): boolean {
-  return server.hasStorageError && wasHeldUp(server, ['storage-error']);
+  return server.life.hasStorageError && wasHeldUp(server, ['storage-error']);
 }
 
 /** Like `isFaultless`, but ignores storage errors and a slow state machine. */
 export function hasRunSince(world: WorldView, server: Server, since: number): boolean {
-  if (server.core === null) return server.condition === 'absent';
-  if (server.since > since || server.clock.stoppedUntil > since || server.disk.isSpoilt)
+  if (server.core === null) return server.life.condition === 'absent';
+  if (server.life.since > since || server.clock.stoppedUntil > since || server.disk.isSpoilt)
     return false;
   return !isHeldUp(world, server, FAULT_HOLD_UPS);
 }
@@ -231,7 +232,7 @@ export function recordHoldUps(world: World): void {
   const trip = 2 * world.network.latencyMax;
   for (let at = 0; at < world.nodes.length; at++) {
     const server = world.nodes[at];
-    if (server.hasStorageError) maybeEndStorageError(world, server);
+    if (server.life.hasStorageError) maybeEndStorageError(world, server);
     const isSlow = server.options.heartbeatTicks + trip >= server.options.electionTimeoutTicksMin;
     const own = currentHoldUpBits(world, server) & ~HOLD_UP_BITS['slow-messages'];
     recordHoldUpBits(server, isSlow ? own | HOLD_UP_BITS['slow-messages'] : own);
@@ -251,7 +252,8 @@ export function recordStorageError(server: Server): void {
 }
 
 function recordHoldUpBits(server: Server, reasons: number): void {
-  const { holdUps: earlier, holdUpsUntil: after, ownTicks: from } = server;
+  const { holdUps: earlier, holdUpsUntil: after } = server;
+  const { ownTicks: from } = server.clock;
   if (reasons !== earlier.reasons) server.holdUps = { reasons, after, from, earlier };
   server.holdUpsUntil = from;
 }
@@ -283,9 +285,10 @@ function hasUnraisedStorageError({ raft }: WorldView, { disk }: Server): boolean
  * Whether entries are waiting for a state machine that the test slows. A library that blocks or is shutting
  * down may wait before its status shows the commit, so its whole log counts.
  */
-function hasWithheldEntries(world: WorldView, { core, applier, shutdown }: Server): boolean {
+function hasWithheldEntries(world: WorldView, { core, applier, life }: Server): boolean {
   if (core === null || !applier.isSlow) return false;
   if (!isReported(world.raft.about, 'writes')) return true;
-  const known = blocksOnWrites(world) || shutdown !== null ? core.log.lastIndex : core.commitIndex;
+  const known =
+    blocksOnWrites(world) || life.shutdown !== null ? core.log.lastIndex : core.commitIndex;
   return applier.limit < known;
 }

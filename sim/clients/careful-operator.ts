@@ -375,7 +375,7 @@ export class CarefulOperator implements Part<World>, Supervisor {
   }
 
   private isAborted({ sent }: OpenOrder): boolean {
-    const aborted = this.world.currentLeader()?.transferAborted;
+    const aborted = this.world.currentLeader()?.diagnostics.transferAborted;
     return (aborted?.tick ?? -1) > (sent?.tick ?? 0);
   }
 

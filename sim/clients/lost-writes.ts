@@ -33,10 +33,12 @@ export class LostWrites implements Listener {
     this.note = original?.note ?? '';
   }
 
-  recovered({ disk, generation }: Server): void {
+  recovered({ disk, identity }: Server): void {
     const { snapshot, entries } = disk.read();
     const covered = snapshot?.index ?? 0;
-    const kept = new Map([...this.writes[generation]].filter(([, index]) => index <= covered));
+    const kept = new Map(
+      [...this.writes[identity.generation]].filter(([, index]) => index <= covered),
+    );
     for (const { kind, request, index } of entries) {
       const name = requestName(request);
       if (kind === 'command' && !kept.has(name)) kept.set(name, index);
@@ -47,12 +49,13 @@ export class LostWrites implements Listener {
     this.updateNote();
   }
 
-  applied({ generation }: Server, entry: Entry, _result: ApplyResult, hadEffect: boolean): void {
+  applied({ identity }: Server, entry: Entry, _result: ApplyResult, hadEffect: boolean): void {
     if (!hadEffect) return;
     const name = requestName(entry.request);
-    this.writes[generation].set(name, entry.index);
+    this.writes[identity.generation].set(name, entry.index);
     // A lost write is back if its client has repeated it to the recovered cluster.
-    if (generation === this.world.generation && this.missing.delete(name)) this.updateNote();
+    if (identity.generation === this.world.generation && this.missing.delete(name))
+      this.updateNote();
   }
 
   requestEnded(ended: Ended): void {

@@ -58,7 +58,7 @@ export function prepareChange(world: World, change: MemberChange, members: Confi
     throw Unsupported.of('reused-ids');
   }
   const newcomers = newcomersOf(change).map((id) => ensureServerExists(world, id));
-  for (const server of newcomers) if (server.condition === 'absent') startNew(world, server);
+  for (const server of newcomers) if (server.life.condition === 'absent') startNew(world, server);
 }
 
 /** Sends a leadership transfer, or a membership change for which `prepareChange` was called. */
@@ -73,7 +73,7 @@ export function sendOrder(world: World, operator: number, ask: Ask, route: Route
  */
 function reusesId(world: World, change: MemberChange, members: Configuration): boolean {
   return newcomersOf(change).some(
-    (id) => world.nodes.at(id)?.condition === 'wiped' || isFormerMember(world, members, id),
+    (id) => world.nodes.at(id)?.life.condition === 'wiped' || isFormerMember(world, members, id),
   );
 }
 
@@ -89,10 +89,10 @@ function beginMembershipChange(
 ): void {
   const newcomers = newcomersOf(change).map((id) => world.node(id));
   for (const server of newcomers) {
-    if (server.condition !== 'down' || server.reason !== STOPPED_AT_REMOVAL) continue;
+    if (server.life.condition !== 'down' || server.life.reason !== STOPPED_AT_REMOVAL) continue;
     restart(world, server.id);
   }
-  const wiped = newcomers.find(({ condition }) => condition === 'wiped');
+  const wiped = newcomers.find(({ life }) => life.condition === 'wiped');
   if (wiped === undefined || world.raft.about.isHost === true)
     submitAsOperator(world, operator, { kind: 'change', change }, route);
   else rejoin(world, operator, wiped, change, route);
@@ -155,8 +155,7 @@ function ensureServerExists(world: World, id: NodeId): Server {
 function startNew(world: World, server: Server): void {
   traceCuts(world, server.id);
   world.noteFault(server.id, 'start', 'is started for the first time');
-  server.initialConfiguration = NO_CONFIGURATION;
-  server.generation = world.generation;
+  server.identity.renew(world.generation);
   world.guarded(() => startNode(world, server));
 }
 
@@ -185,7 +184,7 @@ function rejoin(
  * or by what is in some log. Operators know that even while the nodes with these logs are down.
  */
 function isInActiveConfiguration(world: World, id: NodeId): boolean {
-  const servers = world.nodes.filter(({ generation }) => generation === world.generation);
+  const servers = world.nodes.filter(({ identity }) => identity.generation === world.generation);
   return activeConfigurations(world, servers).some(({ configuration }) =>
     isMember(configuration, id),
   );
@@ -246,22 +245,22 @@ function finishRejoin(world: World, operator: number): void {
   if (plan === undefined) return;
   const server = world.node(plan.node);
   // The removal may have happened in a generation that a disaster recovery has since replaced.
-  if (server.condition === 'wiped' && isInActiveConfiguration(world, plan.node)) return;
-  if (server.condition === 'wiped') restartWithNewIdentity(world, server);
-  if (world.halted || server.condition === 'wiped') return;
+  if (server.life.condition === 'wiped' && isInActiveConfiguration(world, plan.node)) return;
+  if (server.life.condition === 'wiped') restartWithNewIdentity(world, server);
+  if (world.halted || server.life.condition === 'wiped') return;
   beginMembershipChange(world, operator, plan.change, plan);
 }
 
 /** Gives a wiped node a new identity, which is not bound by what the old one promised. */
 function restartWithNewIdentity(world: World, server: Server): void {
   world.noteFault(server.id, 'renew', 'comes back as a new node', { kind: 'renew' });
-  server.disk.wiped = false;
-  server.initialConfiguration = NO_CONFIGURATION;
-  server.generation = world.generation;
+  server.disk.reuse();
+  server.identity.renew(world.generation);
   // The entry that removed the old identity may not be committed yet.
   const { committedIndex, committedConfiguration } = world.checker;
-  server.options.memberAfterIndex = Math.max(committedIndex, committedConfiguration.index);
-  server.knownTo = new Map();
+  server.changeOptions({
+    memberAfterIndex: Math.max(committedIndex, committedConfiguration.index),
+  });
   forgetMessages(world, server.id);
   world.guarded(() => startNode(world, server));
 }
@@ -271,7 +270,7 @@ function forgetMessages(world: World, id: NodeId): void {
   dropInFlight(world, { from: [id] });
   dropInFlight(world, { to: [id] });
   for (const server of world.nodes) {
-    server.backlog = server.backlog.filter(({ packet }) => packet.from !== id);
+    server.transport.filterBacklog(({ packet }) => packet.from !== id);
   }
 }
 
@@ -285,8 +284,8 @@ export function attach(
   source: NodeId,
 ): AttachOutcome | { readonly ok: false; readonly reason: 'down' | 'loop' } {
   const server = ensureServerExists(world, id);
-  if (server.condition === 'absent') startNew(world, server);
-  else if (server.condition === 'wiped' && !isInActiveConfiguration(world, id)) {
+  if (server.life.condition === 'absent') startNew(world, server);
+  else if (server.life.condition === 'wiped' && !isInActiveConfiguration(world, id)) {
     restartWithNewIdentity(world, server);
   }
   const { core } = server;

@@ -152,7 +152,9 @@ function newestFirst(one: Server, other: Server): number {
     index: Math.max(readableIndex, snapshot?.index ?? 0),
   }));
   if (a.index === 0 || b.index === 0) return b.index - a.index;
-  return other.generation - one.generation || b.term - a.term || b.index - a.index;
+  return (
+    other.identity.generation - one.identity.generation || b.term - a.term || b.index - a.index
+  );
 }
 
 function beginGeneration(world: World, { survivors, source, stateOf }: Recovery): void {
@@ -161,15 +163,15 @@ function beginGeneration(world: World, { survivors, source, stateOf }: Recovery)
   world.recoveries.beginGeneration();
   const voters = survivors.map(({ id }) => id);
   for (const server of survivors) {
-    server.disk.wiped = false;
+    server.disk.reuse();
     server.disk.format(stateOf(server));
-    server.hasStartedAsItIs = false;
+    server.life.noteChangedSetup();
   }
   for (const listener of world.on.recovered) listener.recovered(source, voters);
-  for (const { options } of world.nodes) options.memberAfterIndex = 0;
+  for (const server of world.nodes) server.changeOptions({ memberAfterIndex: 0 });
   for (const server of survivors) {
-    server.generation = world.generation;
-    server.condition = 'down';
+    server.identity.enterGeneration(world.generation);
+    server.life.enter('down');
   }
 }
 
@@ -179,7 +181,7 @@ function describeLogLoss({ checker }: World, source: Server): readonly string[] 
   if (held === undefined) return [`${source.name} has the log of an earlier generation`];
   const { readableIndex, snapshot } = source.disk;
   const kept =
-    source.generation === checker.generation ? Math.max(held, snapshot?.index ?? 0) : held;
+    source.identity.generation === checker.generation ? Math.max(held, snapshot?.index ?? 0) : held;
   const upTo = (last: number): string =>
     last === kept + 1 ? `entry ${last} is` : `entries ${kept + 1} to ${last} are`;
   const facts: string[] = [];
@@ -190,7 +192,7 @@ function describeLogLoss({ checker }: World, source: Server): readonly string[] 
 
 function describeUnfencedNodes({ nodes }: World, voters: readonly NodeId[]): readonly string[] {
   const ids = nodes
-    .filter(({ id, condition }) => !voters.includes(id) && ['up', 'down'].includes(condition))
+    .filter(({ id, life }) => !voters.includes(id) && ['up', 'down'].includes(life.condition))
     .map(({ id }) => id);
   if (ids.length === 0) return [];
   return [`${endpointNames(ids)} ${ids.length === 1 ? 'is' : 'are'} not fenced`];

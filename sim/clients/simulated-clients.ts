@@ -195,15 +195,15 @@ function nodesToAsk({ nodes, generation }: World, { number }: Client): readonly 
     return (NODE_IDS_BY_COUNT[nodes.length] ??= nodes.map(({ id }) => id));
   }
   const mayAsk = (server: Server): boolean => {
-    const isCurrent = server.generation === generation;
+    const isCurrent = server.identity.generation === generation;
     if (isProbe(number)) return isCurrent && server.isLive;
     return isPresent(server) && (isCurrent || number < FIRST_OPERATOR_CLIENT);
   };
   return nodes.filter(mayAsk).map(({ id }) => id);
 }
 
-function isPresent({ condition }: Server): boolean {
-  return condition !== 'absent';
+function isPresent({ life }: Server): boolean {
+  return life.condition !== 'absent';
 }
 
 /** A client's timeouts. The checks' own clients never give up, because each check has its own deadline. */

@@ -17,7 +17,10 @@ export function probeOldClusters(world: World, ticks: number): void {
   for (const until = world.now + ticks; world.now < until && !world.halted; world.tick()) {
     const able = world.nodes
       .filter(isRunning)
-      .filter((server) => server.generation < world.generation && hasRunningQuorum(world, server));
+      .filter(
+        (server) =>
+          server.identity.generation < world.generation && hasRunningQuorum(world, server),
+      );
     if (able.length === 0) return;
     const leader = able.find(({ core }) => core.role.kind === 'leader');
     if (leader !== undefined && clientOf(world, PROBE_CLIENT).outstanding === null) {

@@ -91,7 +91,10 @@ function coverElectionWin({ world, server, core, memory, reach }: ObservedCall):
   const ordered = memory.orderedTerm[id];
   if (ordered !== undefined && ordered === [...memory.leaderOf.keys()].at(-1))
     reach('transfer-succeeds');
-  if (core.commitIndex < world.checker.committedIndex && server.generation === world.generation) {
+  if (
+    core.commitIndex < world.checker.committedIndex &&
+    server.identity.generation === world.generation
+  ) {
     reach('commit-unknown-to-new-leader');
   }
   if (isJoint(core.configuration)) reach('new-leader-in-joint-configuration');

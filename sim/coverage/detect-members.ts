@@ -9,7 +9,8 @@ export function coverAdoptedConfiguration(call: ObservedCall, configuration: Con
   const { core, before, reach } = call;
   const earlier = before.configuration;
   const { learners } = configuration;
-  const isNew = call.server.initialConfiguration.voters.length === 0 && !isMember(earlier, core.id);
+  const isNew =
+    call.server.identity.initialConfiguration.voters.length === 0 && !isMember(earlier, core.id);
   if (earlier.voters.length === 0 || isNew) reach('newcomer-fed');
   if (earlier.voters.some((id) => learners.includes(id))) reach('voter-demoted');
   if (core.role.kind === 'leader') coverLeaderMembershipChange(call, earlier, configuration);

@@ -18,7 +18,9 @@ export function coverCrash({ world, reach }: DetectorContext, server: Server): v
     if (entries.length > 0) reach('crash-loses-entries');
     if (term !== disk.term || votedFor !== disk.votedFor) reach('crash-loses-term-or-vote');
   }
-  const others = world.nodes.filter((other) => other !== server && other.condition !== 'absent');
+  const others = world.nodes.filter(
+    (other) => other !== server && other.life.condition !== 'absent',
+  );
   if (others.length > 0 && others.every((other) => other.core === null)) reach('all-nodes-down');
 }
 
@@ -28,7 +30,7 @@ export function coverRestart(
   server: Server,
   core: NodeView,
 ): void {
-  if (server.incarnation <= 1) return;
+  if (server.life.incarnation <= 1) return;
   const { id, currentTerm, votedFor } = core;
   memory.idAtRestart[id] = memory.newestId;
   memory.votedBeforeRestart[id] = votedFor === NOBODY ? undefined : currentTerm;

@@ -91,7 +91,7 @@ export class CoverageWatch implements Listener, DetectorContext {
   }
 
   retired(server: Server, during: 'start' | 'apply' | 'recovery'): void {
-    const { condition } = server;
+    const { condition } = server.life;
     if (during === 'start') coverDiskDamage(this, server);
     if (condition === 'wiped') this.reach('wiped-node-stays-out');
     else if (condition === 'fenced') this.reach('server-fenced-off');

@@ -44,7 +44,7 @@ function requestObstacle(
   const tick = there ?? world.network.cutSince(node, client);
   if (tick !== undefined)
     return clause('client-cut', [], { node, tick, isBack: there === undefined }, cutEvent(tick));
-  const index = server.proposals.find(({ packet }) =>
+  const index = server.requests.proposals.find(({ packet }) =>
     isSameRequest(packet.request, request),
   )?.index;
   if (index !== undefined)
@@ -80,7 +80,7 @@ function abortedTransferReason(
   { operation: { ask }, outcome, submittedAt }: Ended,
 ): Reason {
   if (ask.kind !== 'transfer' || outcome.status !== 'ok') return [];
-  return nodes.flatMap(({ id, transferAborted: aborted }) =>
+  return nodes.flatMap(({ id, diagnostics: { transferAborted: aborted } }) =>
     aborted?.target === ask.target && aborted.tick >= submittedAt
       ? clause('transfer-given-up', [id, ask.target], aborted)
       : [],

@@ -69,12 +69,13 @@ function configurationInUse(node: NodeView): KnownConfiguration {
  */
 function configurationOnDisk(
   { raft }: World,
-  { disk, condition, initialConfiguration }: Server,
+  { disk, life, identity }: Server,
 ): KnownConfiguration {
   const { snapshot, entries } = disk.read();
   const last = configurationEntriesIn(entries).at(-1);
-  const isKnown = raft.about.membersCountOn === 'append' && condition === 'down';
-  const configuration = last?.configuration ?? snapshot?.configuration ?? initialConfiguration;
+  const isKnown = raft.about.membersCountOn === 'append' && life.condition === 'down';
+  const configuration =
+    last?.configuration ?? snapshot?.configuration ?? identity.initialConfiguration;
   return {
     configuration: isKnown ? configuration : null,
     entries: last === undefined ? [] : [`${indexAndTermText(last)} on its disk`],

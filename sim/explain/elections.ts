@@ -4,7 +4,8 @@ import { majorityOf, NOBODY, type NodeId } from '../../core/index.ts';
 import { mayVote } from '../common/majority.ts';
 import { internalStateOf, type NodeView } from '../common/node-view.ts';
 import type { Campaign } from '../checks/facts/evidence.ts';
-import { isRunning, type VoteRefused } from '../server/server.ts';
+import type { VoteRefused } from '../server/diagnostics.ts';
+import { isRunning } from '../server/server.ts';
 import type { World } from '../world.ts';
 import { type RpcExchange, linkObstacle, unreliableLinkClause, nodeObstacle } from './links.ts';
 import { voterGroupsOf, newestConfiguration, whyNoQuorum } from './quorum.ts';
@@ -49,10 +50,15 @@ function overdueFollowerReasons(
   world: World,
   voters: readonly RunningServerView[],
 ): readonly Reason[] {
-  const clauses = voters.flatMap(({ id, core, options, roleSince, since }) => {
+  const clauses = voters.flatMap(({ id, core, options, diagnostics, life }) => {
     if (core.role.kind !== 'follower' || !mayVote(core.configuration, id)) return [];
     const asked = world.evidence.campaignOf(id)?.askedAt.filter((each) => each !== undefined) ?? [];
-    const tick = Math.max(roleSince, since, world.checks.offers.lastTo(id), ...asked);
+    const tick = Math.max(
+      diagnostics.roleSince,
+      life.since,
+      world.checks.offers.lastTo(id),
+      ...asked,
+    );
     const isOverdue =
       world.now - tick > CAMPAIGN_OVERDUE_TIMEOUTS * options.electionTimeoutTicksMax;
     return isOverdue ? clause('passive', [id], { tick }) : [];
@@ -67,10 +73,10 @@ export function isCampaigning({ core: { role } }: RunningServerView): boolean {
 /** The clause that says a leader recently stepped down by itself. Undefined if it did not. */
 export function recentStepDownClause(
   world: World,
-  { id, core, steppedDown, options }: RunningServerView,
+  { id, core, options, diagnostics }: RunningServerView,
 ): Clause | undefined {
-  if (steppedDown === null || core.role.kind === 'leader') return undefined;
-  const { tick, reason } = steppedDown;
+  if (diagnostics.steppedDown === null || core.role.kind === 'leader') return undefined;
+  const { tick, reason } = diagnostics.steppedDown;
   if (reason === 'requested' || reason === 'removed') return undefined;
   if (world.now - tick > 5 * options.electionTimeoutTicksMax) return undefined;
   return clause(
@@ -85,7 +91,7 @@ export function recentStepDownClause(
 export function equalTimeoutsClause(world: World): Clause | undefined {
   // Without this capability, the library draws its own timeouts, whatever the options say.
   if (!world.raft.about.can.has('timeouts')) return undefined;
-  const started = world.nodes.filter(({ condition }) => condition !== 'absent');
+  const started = world.nodes.filter(({ life }) => life.condition !== 'absent');
   const bounds = started.flatMap(({ options }) => [
     options.electionTimeoutTicksMin,
     options.electionTimeoutTicksMax,
@@ -102,7 +108,7 @@ export function whyNotElected(world: World, server: RunningServerView): Reason {
   const isCurrent =
     last?.pre === pre &&
     last.term >= core.currentTerm &&
-    last.askedAt.some((tick = -1) => tick >= server.roleSince);
+    last.askedAt.some((tick = -1) => tick >= server.diagnostics.roleSince);
   const campaign = isCurrent ? last : undefined;
   const role = internalStateOf(core)?.role;
   const isGranted = (voter: NodeId): boolean =>
@@ -139,7 +145,7 @@ function whyNoVote(world: World, exchange: RpcExchange, campaign: Campaign | und
   if (obstacle !== undefined && campaign?.received[to] !== 'refused') return [obstacle];
   // Pre-vote rounds repeat within one term, so a rejection from an earlier round still explains the missing
   // vote.
-  const refused = world.nodes[to].voteRefusals.get(from);
+  const refused = world.nodes[to].diagnostics.voteRefusals.get(from);
   if (ballot !== 'granted' && refused?.term === term && refused.pre === campaign?.pre) {
     return [
       ...whyVoteRejected(world, refused, from),
@@ -185,8 +191,8 @@ export function whyNotCampaigning(world: World, server: RunningServerView): Reas
   const { id, core } = server;
   const { role, currentTerm: term } = core;
   if (!mayVote(core.configuration, id)) return [nonVoterClause(core)];
-  const refusals = world.nodes.flatMap(({ voteRefusals }) => {
-    const refused = voteRefusals.get(id);
+  const refusals = world.nodes.flatMap(({ diagnostics }) => {
+    const refused = diagnostics.voteRefusals.get(id);
     return refused?.term === term + Number(refused?.pre) ? whyVoteRejected(world, refused, id) : [];
   });
   return [

@@ -3,7 +3,8 @@
 
 import { NOBODY, type NodeId } from '../../core/index.ts';
 import { internalStateOf, type NodeView } from '../common/node-view.ts';
-import { type Campaigned, isRunning, type Server } from '../server/server.ts';
+import type { Campaigned } from '../server/diagnostics.ts';
+import { isRunning, type Server } from '../server/server.ts';
 import type { World } from '../world.ts';
 import {
   isCampaigning,
@@ -55,7 +56,9 @@ function explainRunningNode(
 
 /** How a leader was elected, and which node has challenged it since. */
 export function whyLeading(world: World, server: RunningServerView): Reason {
-  const { id, core, roleSince: tick, campaigned, since } = server;
+  const { id, core } = server;
+  const { roleSince: tick, campaigned } = server.diagnostics;
+  const { since } = server.life;
   const term = core.currentTerm;
   const isFirst = term === 1 && world.checker.elections === 1;
   // A sole voter may lead without an election, and a leader may resume its term after a restart.
@@ -71,7 +74,7 @@ export function whyLeading(world: World, server: RunningServerView): Reason {
 
 function leaderChallengeClause(
   world: World,
-  { id, core, roleSince }: RunningServerView,
+  { id, core, diagnostics }: RunningServerView,
 ): Clause | undefined {
   const newest = world.leader();
   if (newest !== undefined && newest.core.currentTerm > core.currentTerm) {
@@ -88,9 +91,12 @@ function leaderChallengeClause(
     .sort((one, other) => other.tick - one.tick || other.term - one.term)
     .at(0);
   // The order within a tick is unknown, so a campaign in the tick of the election counts too.
-  if (last !== undefined && last.tick >= roleSince) return campaignClause('campaigned', last);
+  if (last !== undefined && last.tick >= diagnostics.roleSince)
+    return campaignClause('campaigned', last);
   // A crash erases the record of a node's campaigns, so after one we cannot claim that nobody campaigned.
-  const isUnknown = others.some(({ since }) => since > 0 && since >= roleSince);
+  const isUnknown = others.some(
+    ({ life }) => life.since > 0 && life.since >= diagnostics.roleSince,
+  );
   return isUnknown ? undefined : clause('unchallenged', []);
 }
 
@@ -102,14 +108,14 @@ type Candidacy = Campaigned & { readonly id: NodeId };
  */
 function lastCampaignOf(
   world: World,
-  { id, campaigned }: Server | RunningServerView,
+  { id, diagnostics }: Server | RunningServerView,
 ): Candidacy | undefined {
   const asked = world.evidence.campaignOf(id);
   const tick = Math.max(-1, ...(asked?.askedAt.filter((each) => each !== undefined) ?? []));
-  if (asked !== undefined && tick > (campaigned?.tick ?? -1)) {
+  if (asked !== undefined && tick > (diagnostics.campaigned?.tick ?? -1)) {
     return { id, tick, term: asked.term, pre: asked.pre, isOrdered: false };
   }
-  return campaigned === null ? undefined : { id, ...campaigned };
+  return diagnostics.campaigned === null ? undefined : { id, ...diagnostics.campaigned };
 }
 
 function campaignClause(
@@ -133,11 +139,11 @@ function whyRole(world: World, server: RunningServerView): readonly Reason[] {
 /** The clause that says a removed leader acts as a voter again only because its host restarted it. */
 function restartedAfterRemovalClause({
   id,
-  revival,
-  incarnation,
+  diagnostics,
+  life,
 }: RunningServerView): Clause | undefined {
-  if (revival?.incarnation !== incarnation) return undefined;
-  const { tick, index } = revival;
+  if (diagnostics.revival?.incarnation !== life.incarnation) return undefined;
+  const { tick, index } = diagnostics.revival;
   return clause(
     'revived',
     [id],
@@ -153,7 +159,8 @@ function whyNotLeading(world: World, server: RunningServerView): readonly Reason
     return [[clause('read-only', [server.id]), clause('source', [], { source, ticks })]];
   }
   if (!isCampaigning(server)) return [whyNotCampaigning(world, server)];
-  const { id, campaigned } = server;
+  const { id } = server;
+  const { campaigned } = server.diagnostics;
   const last = inside && campaigned ? { id, ...campaigned } : lastCampaignOf(world, server);
   // Blame the timer only for a pre-vote. A real election can also follow won pre-votes or a transfer.
   const cause = inside !== undefined && last?.pre === true ? 'timed-out' : 'campaigned';
@@ -183,20 +190,21 @@ function whyTerm(world: World, server: RunningServerView): readonly Reason[] {
   return [...(isQuiet ? [[clause('no-campaign', [])]] : []), ...whyRole(world, server)];
 }
 
-function whyVote(
-  world: World,
-  { id, core, campaigned, voteRefusals }: RunningServerView,
-): readonly Reason[] {
+function whyVote(world: World, { id, core, diagnostics }: RunningServerView): readonly Reason[] {
   const { currentTerm: term, votedFor } = core;
-  if (votedFor === id && campaigned?.pre === false && campaigned.term === term) {
-    return [[campaignClause('own-vote', { id, ...campaigned })]];
+  if (
+    votedFor === id &&
+    diagnostics.campaigned?.pre === false &&
+    diagnostics.campaigned.term === term
+  ) {
+    return [[campaignClause('own-vote', { id, ...diagnostics.campaigned })]];
   }
   if (votedFor !== NOBODY) {
     // Some implementations store the winner in place of their vote.
     const code = internalStateOf(core) === undefined ? 'stored-vote' : 'voted';
     return [[clause(code, [id, votedFor], { term }, { kind: 'vote', node: id })]];
   }
-  const refusals = [...voteRefusals].filter(([, refused]) => refused.term >= term);
+  const refusals = [...diagnostics.voteRefusals].filter(([, refused]) => refused.term >= term);
   if (refusals.length === 0)
     return [[clause(term === 0 ? 'never-asked' : 'stored-vote', [id], { term })]];
   return refusals.map(([candidate, refused]) => whyVoteRejected(world, refused, candidate));

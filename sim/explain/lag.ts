@@ -57,7 +57,7 @@ function lastSentClause(
     if (internalStateOf(leader.core) !== undefined) return undefined;
     return clause('last-sent', nodes, { lack, tick: sentAt });
   }
-  const since = Math.max(sentAt, leader.roleSince);
+  const since = Math.max(sentAt, leader.diagnostics.roleSince);
   if (!isOverElectionTimeoutAgo(world, leader, since)) return undefined;
   const isRecent = (tick: number): boolean => !isOverElectionTimeoutAgo(world, leader, tick);
   const other = isRecent(offer.snapshotAt) ? 'snapshots' : 'heartbeats';
@@ -73,7 +73,7 @@ function silentLeaderClause(
   id: NodeId,
 ): Clause | undefined {
   const { appendAt, snapshotAt } = world.checks.offers.of(leader.core, id);
-  const tick = Math.max(appendAt, snapshotAt, leader.roleSince);
+  const tick = Math.max(appendAt, snapshotAt, leader.diagnostics.roleSince);
   return isOverElectionTimeoutAgo(world, leader, tick)
     ? clause('sends-nothing', [leader.id, id], { tick })
     : undefined;
@@ -88,7 +88,8 @@ function sentCommitIndexClause(
   const { commitIndex: index, commitAt: tick } = world.checks.offers.of(leader.core, member.id);
   const dueAt = world.checker.commitOf(member.commitIndex + 1)?.tick ?? world.now;
   const isOverdue =
-    index > 0 && isOverElectionTimeoutAgo(world, leader, Math.max(dueAt, leader.roleSince));
+    index > 0 &&
+    isOverElectionTimeoutAgo(world, leader, Math.max(dueAt, leader.diagnostics.roleSince));
   const isTold = index > member.commitIndex && !isOverElectionTimeoutAgo(world, leader, tick);
   const told = clause('told-commit', [leader.id, member.id], { index, tick, isTold });
   return silentLeaderClause(world, leader, member.id) ?? (isOverdue ? told : undefined);
@@ -99,7 +100,7 @@ function silentFollowerClause(
   leader: RunningServerView,
   id: NodeId,
 ): Clause | undefined {
-  const tick = Math.max(leader.answeredAt[id] ?? 0, leader.roleSince);
+  const tick = Math.max(leader.transport.answeredAt[id] ?? 0, leader.diagnostics.roleSince);
   const isSilent =
     isOverElectionTimeoutAgo(world, leader, tick) &&
     silentLeaderClause(world, leader, id) === undefined;
@@ -120,9 +121,10 @@ export function whyNoSnapshot(world: World, id: NodeId): readonly Reason[] {
   if (needsCompactedEntries(server.core, leader.core) || server.core.commitIndex < commitIndex)
     return [];
   const { baseIndex: base } = log;
-  const isInexact = leader.toldToDrop > base && !world.raft.about.can.has('exact-snapshots');
+  const isInexact =
+    leader.compaction.toldToDrop > base && !world.raft.about.can.has('exact-snapshots');
   const isFromLog =
-    !server.eventCounts.has('snapshot-installed') &&
+    !server.events.counts.has('snapshot-installed') &&
     server.core.log.lastIndex > 0 &&
     log.holds(server.core.log.lastIndex, server.core.log.lastTerm);
   return [
@@ -131,7 +133,10 @@ export function whyNoSnapshot(world: World, id: NodeId): readonly Reason[] {
         ? clause('caught-up-by-log', [id], { index: server.core.log.lastIndex })
         : clause('needs-no-snapshot', [id]),
       isInexact
-        ? clause('compacts-inexactly', [leader.id, id], { base, index: leader.toldToDrop })
+        ? clause('compacts-inexactly', [leader.id, id], {
+            base,
+            index: leader.compaction.toldToDrop,
+          })
         : clause('keeps-log', [leader.id, id], { base, covered: snapshot?.index ?? 0 }),
     ],
   ];

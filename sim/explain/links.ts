@@ -23,7 +23,8 @@ export interface RpcExchange {
 
 /** What keeps a node from working; undefined when nothing does. */
 export function nodeObstacle(server: Server | RunningServerView): Clause | undefined {
-  const { id, condition, disk, clock, since: tick, reason, restartAt, pausedSince } = server;
+  const { id, disk, clock } = server;
+  const { condition, since: tick, reason, restartAt, pausedSince } = server.life;
   const fault = (at: number, verb: string): EventPointer => ({
     kind: 'fault',
     node: id,
@@ -61,7 +62,7 @@ export function nodeObstacle(server: Server | RunningServerView): Clause | undef
   }
   const stop = { kind: 'fault', node: id, verbs: ['clock'] } as const;
   if (clock.ratePercent === 0) return clause('clock-stopped', [id], undefined, stop);
-  return clock.stoppedUntil > server.lastTick
+  return clock.stoppedUntil > server.clock.lastTick
     ? clause('clock-waits', [id], { until: clock.stoppedUntil }, stop)
     : undefined;
 }
@@ -77,12 +78,12 @@ export function linkObstacle(world: World, exchange: RpcExchange): Clause | unde
   const { from, to } = exchange;
   const server = world.nodes.at(to);
   if (server === undefined) return clause('absent', [to]);
-  const { generation } = world.nodes[from];
+  const { generation } = world.nodes[from].identity;
   return (
     nodeObstacle(server) ??
-    (generation === server.generation
+    (generation === server.identity.generation
       ? undefined
-      : clause('left-out', [generation < server.generation ? from : to])) ??
+      : clause('left-out', [generation < server.identity.generation ? from : to])) ??
     cutBetween(world, exchange) ??
     clogBetween(world, exchange) ??
     blockingPacketRuleClause(world, exchange)

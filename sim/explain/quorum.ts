@@ -27,7 +27,7 @@ export function whyNoQuorum(
 ): Reason | undefined {
   // A node that a recovery left out is not part of this cluster.
   const running = world.nodes.map(
-    ({ isLive, generation }) => isLive && generation === world.generation,
+    ({ isLive, identity }) => isLive && identity.generation === world.generation,
   );
   for (const { voters, half } of voterGroupsOf(configuration)) {
     const absent = voters.filter((id) => !running[id]);
@@ -52,7 +52,7 @@ export function newestConfiguration(world: World): Configuration {
   let best: RunningServerView | undefined;
   for (const server of world.nodes) {
     if (!isRunning(server) || server.core.configuration.voters.length === 0) continue;
-    if (server.generation !== world.generation) continue;
+    if (server.identity.generation !== world.generation) continue;
     if (best === undefined || server.core.commitIndex > best.core.commitIndex) best = server;
   }
   return best?.core.configuration ?? world.checker.committedConfiguration.configuration;

@@ -40,9 +40,9 @@ export function whyUnreplicated(world: World, leader: RunningServerView): readon
 /** Explains why a leader cannot commit at all: another node has a higher term, or no quorum is running. */
 export function whyLeaderCannotCommit(
   world: World,
-  { id, core, generation }: RunningServerView,
+  { id, core, identity }: RunningServerView,
 ): Reason | undefined {
-  const peers = world.nodes.filter((each) => each.generation === generation);
+  const peers = world.nodes.filter((each) => each.identity.generation === identity.generation);
   const termOf = (server: Server): number => server.core?.currentTerm ?? server.disk.term;
   const term = Math.max(...peers.map(termOf));
   if (term <= core.currentTerm) {
@@ -114,9 +114,10 @@ export function followerObstacle(world: World, leader: NodeView, id: NodeId): Cl
   };
   const obstacle = linkObstacle(world, exchange);
   if (obstacle !== undefined) return obstacle;
-  const { core, appendRefused, options } = world.nodes[id];
+  const { core, options, diagnostics } = world.nodes[id];
   const nodes = [id, leader.id];
-  const refused = appendRefused?.leader === leader.id ? appendRefused : undefined;
+  const refused =
+    diagnostics.appendRefused?.leader === leader.id ? diagnostics.appendRefused : undefined;
   const event = { kind: 'refuse', node: id, tick: refused?.tick } as const;
   if (refused?.reason === 'checksum-mismatch') return clause('bad-checksum', nodes, refused, event);
   if ((core?.currentTerm ?? 0) > leader.currentTerm)

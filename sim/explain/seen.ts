@@ -29,6 +29,6 @@ export function commitEventOf(
 }
 
 /** The event in which a node took its present role. */
-export function roleEvent({ id, roleSince }: RunningServerView): EventPointer {
-  return { kind: 'role', node: id, tick: roleSince };
+export function roleEvent({ id, diagnostics }: RunningServerView): EventPointer {
+  return { kind: 'role', node: id, tick: diagnostics.roleSince };
 }

@@ -41,7 +41,7 @@ export interface StateRow extends ConfigurationCells {
 /** A row per node, in order of their numbers. */
 export function stateRows(world: World): readonly StateRow[] {
   const { about } = world.raft;
-  const servers = world.nodes.filter(({ condition }) => condition !== 'absent');
+  const servers = world.nodes.filter(({ life }) => life.condition !== 'absent');
   if (!isReported(about, 'writes'))
     return servers.map((server) => rowWithoutLog(server, isReported(about, 'status')));
   const hasChange = hasMembershipChange(world);
@@ -68,7 +68,7 @@ function stateRow(server: Server): StateRow {
   const pending = count === 0 ? '' : ` (${count} ${count === 1 ? 'write' : 'writes'} pending)`;
   return {
     node: name,
-    state: server.pausedSince >= 0 ? `${state}, paused` : state,
+    state: server.life.pausedSince >= 0 ? `${state}, paused` : state,
     ...(core !== null && isLearner(core) && { membership: 'learner' }),
     term: `${core?.currentTerm ?? disk.term}`,
     vote: nameOrDash(core?.votedFor ?? disk.votedFor),
@@ -84,7 +84,8 @@ function stateRow(server: Server): StateRow {
 
 /** The row of a node whose adapter does not report writes. `applied` then counts commands, not log entries. */
 function rowWithoutLog(server: Server, hasStatus: boolean): StateRow {
-  const { core, disk, pausedSince } = server;
+  const { core, disk } = server;
+  const { pausedSince } = server.life;
   const row = { ...stateRow(server), vote: '', log: '', commit: '', timer: '' };
   const { length } = disk.pending;
   const pending = {
@@ -104,7 +105,8 @@ function timerText(core: NodeView | null): string {
 }
 
 function remarkText(server: Server): string {
-  const { core, since, reason, pausedSince, disk, clock, applier } = server;
+  const { core, disk, clock, applier } = server;
+  const { since, reason, pausedSince } = server.life;
   return [
     core === null ? `since tick ${since}: ${reason}` : [],
     pausedSince >= 0 ? `paused since tick ${pausedSince}` : [],

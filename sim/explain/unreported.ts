@@ -16,7 +16,7 @@ import {
 /** Explains a stall by the injected faults, the nodes that lag, and the roles if the adapter reports them. */
 export function whyStalledWithFewReports(world: World): readonly Reason[] {
   const missing = whyNoQuorum(world, newestConfiguration(world));
-  const nodes = world.nodes.filter(({ condition }) => condition !== 'absent');
+  const nodes = world.nodes.filter(({ life }) => life.condition !== 'absent');
   return withoutRepeatedClauses([
     ...(missing === undefined ? [] : [missing]),
     ...oneReasonPerClause(

@@ -199,10 +199,10 @@ export class CallCache {
   }
 }
 
-function restartFromDisk({ id, options, initialConfiguration }: Server, disk: Disk): Node {
+function restartFromDisk({ id, options, identity }: Server, disk: Disk): Node {
   const verdict = disk.inspect();
   if (!verdict.ok) throw new Error('a node cannot read what it wrote');
-  return restoreNode(id, options, initialConfiguration, verdict.state);
+  return restoreNode(id, options, identity.initialConfiguration, verdict.state);
 }
 
 function interned<Value>(known: Map<string, Value>, key: string, value: Value): Value {

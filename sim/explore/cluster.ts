@@ -3,7 +3,7 @@
 
 import { Disk, isClient, FUTURE_NODES, type World } from '../index.ts';
 import { Label, type FingerprintedState } from './fingerprint.ts';
-import type { Move } from './moves.ts';
+import { type Move, moveStateOf } from './moves.ts';
 
 /** A running test that the search can copy and extend with further statements. */
 export interface ExplorableTest {
@@ -64,7 +64,9 @@ export class WorldCluster implements SearchCluster {
 
   get nodes(): FingerprintedState['nodes'] {
     return (this.labelled ??= Array.from({ length: this.size }, (_, id) => {
-      const { core, condition, disk } = this.trial.world.nodes.at(id) ?? ABSENT_NODE;
+      const server = this.trial.world.nodes.at(id);
+      const { core, condition, disk } =
+        server === undefined ? ABSENT_NODE : { ...moveStateOf(server), disk: server.disk };
       return { core, condition, disk, label: Label.ofNode({ core, condition }, disk, this.size) };
     }));
   }

@@ -24,7 +24,7 @@ import {
   WRITE_DURABLE_INPUT,
 } from './calls.ts';
 import type { SearchCluster } from './cluster.ts';
-import type { MoveEffect, Move } from './moves.ts';
+import { type Move, type MoveEffect, moveStateOf } from './moves.ts';
 
 /**
  * The safety checker's history. It is copy-on-write: cluster states share each part until a call may change it.
@@ -67,8 +67,8 @@ export function canUseFastMode({
   nodes,
   failOn,
 }: World): boolean {
-  const isPlain = ({ condition, disk, options }: Server): boolean =>
-    (condition === 'up' || condition === 'down') &&
+  const isPlain = ({ disk, options, life }: Server): boolean =>
+    (life.condition === 'up' || life.condition === 'down') &&
     disk.inspect().ok &&
     disk.syncedIndex === disk.lastIndex &&
     !disk.hasSeenDamage &&
@@ -148,7 +148,9 @@ export class CoreCluster implements SearchCluster {
     const calls = new CallCache(world, bytesMax);
     const nodes = world.nodes.map((server) => {
       const { id, disk, chain, configurations } = server;
-      return Object.assign(calls.localOf(id, server, disk), { checked: { chain, configurations } });
+      return Object.assign(calls.localOf(id, moveStateOf(server), disk), {
+        checked: { chain, configurations },
+      });
     });
     return new CoreCluster({
       shared: { world, calls, requests: new Map() },
@@ -350,7 +352,7 @@ export class CoreCluster implements SearchCluster {
     const { before, changedFrom, install, peer } = call;
     this.unshare(server, core, call);
     // There are no state machines in this mode. An impossible index keeps the checker from comparing one.
-    server.machine.lastApplied = -1;
+    server.machine.moveTo(-1);
     if (old === null) {
       checker.started(server, core);
       return checker.rules.started(server, core);
@@ -375,7 +377,7 @@ export class CoreCluster implements SearchCluster {
   ): void {
     const { checker } = this.shared.world;
     for (let at = 0; at < committed.length; at++) {
-      server.machine.lastApplied = (install?.index ?? old.lastApplied) + at;
+      server.machine.moveTo((install?.index ?? old.lastApplied) + at);
       checker.applying(server, core, committed[at]);
     }
   }

@@ -3,6 +3,7 @@
 import type { Ask, MemberChange } from '../../core/client/index.ts';
 import { isMember, type Node, type NodeId } from '../../core/index.ts';
 import type { Capability, Server, World } from '../index.ts';
+import type { Condition } from '../server/process-life.ts';
 import { type ScopeLimit, limitOf, SEARCH_NODES_MAX, type Scope } from './scope.ts';
 
 /** What a move does to its node or to the network, as data for the fast mode. */
@@ -14,7 +15,14 @@ export type MoveEffect =
   | { readonly kind: 'partition'; readonly side: number };
 
 /** The part of a node's state that decides whether a move applies. */
-export type MoveNodeState = Pick<Server, 'core' | 'condition'>;
+export interface MoveNodeState {
+  readonly core: Node | null;
+  readonly condition: Condition;
+}
+
+export function moveStateOf({ core, life }: Server): MoveNodeState {
+  return { core, condition: life.condition };
+}
 
 /** An action that the search can try. `effect` (for the fast mode) and the statement `line` must do the same. */
 export interface Move {
@@ -56,8 +64,8 @@ export function possibleNextStatements(world: World): readonly string[] {
     partitions: nodes.length <= 5 ? 1 : 0,
   };
   const isPossible = ({ node, effect, applies }: Move): boolean => {
-    const { core, pausedSince } = nodes[node];
-    if (node >= SEARCH_NODES_MAX || !applies(nodes[node], 0)) return false;
+    const { core, life } = nodes[node];
+    if (node >= SEARCH_NODES_MAX || !applies(moveStateOf(nodes[node]), 0)) return false;
     if (effect.kind === 'partition') {
       const isApart = (a: NodeId, b: NodeId): boolean =>
         (((effect.side >> a) ^ (effect.side >> b)) & 1) === 1;
@@ -67,7 +75,7 @@ export function possibleNextStatements(world: World): readonly string[] {
     }
     if (effect.kind === 'campaign' && core?.configuration.voters.includes(node) !== true)
       return false;
-    return effect.kind !== 'heartbeat' && pausedSince < 0;
+    return effect.kind !== 'heartbeat' && life.pausedSince < 0;
   };
   return movesOf(world, scope)
     .filter(isPossible)
@@ -185,7 +193,7 @@ function partitionMoves(ids: readonly NodeId[]): Move[] {
       costs: 'partitions',
       applies: ({ condition }) => condition !== 'absent',
       line: ({ nodes }) => {
-        const isNamed = (id: NodeId): boolean => nodes[id].condition !== 'absent';
+        const isNamed = (id: NodeId): boolean => nodes[id].life.condition !== 'absent';
         const sides = [0, 1].map((bit) => group(bit, nodes.length).filter(isNamed).join(' '));
         return side === 0 ? 'heal' : `partition ${sides.join(' | ')}`;
       },

@@ -145,7 +145,7 @@ function unsearchableFeatures(world: World): [is: boolean, what: string, hint?: 
     ],
     [some(({ disk }) => disk.latency !== null), `slow disks, ${timeless}`],
     [
-      some(({ clock, lastTick }) => clock.ratePercent !== 100 || clock.stoppedUntil > lastTick),
+      some(({ clock }) => clock.ratePercent !== 100 || clock.stoppedUntil > clock.lastTick),
       `skewed or stopped clocks, ${timeless}`,
     ],
     [
@@ -154,20 +154,20 @@ function unsearchableFeatures(world: World): [is: boolean, what: string, hint?: 
       'leave out `maxLeaderTicks`',
     ],
     [chaosOf(world) !== null, `chaos, ${timeless}`],
-    [some(({ pausedSince }) => pausedSince >= 0), 'paused nodes'],
+    [some(({ life }) => life.pausedSince >= 0), 'paused nodes'],
     [
       some(({ applier }) => applier.isSlow) || setup.hasDurableMachines === true,
       'state machines that lag or are durable',
     ],
     [
       some(
-        ({ disk, crashesBeforeSync }) =>
+        ({ disk, life }) =>
           disk.fullSince >= 0 ||
           disk.failingSince >= 0 ||
           disk.failsNextSync ||
           disk.failsNextRead ||
           disk.failsNextLoad ||
-          crashesBeforeSync,
+          life.crashesBeforeSync,
       ),
       'full or failing disks',
     ],

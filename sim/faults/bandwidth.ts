@@ -13,7 +13,7 @@ export function setLinkBandwidth(world: World, rate: number): void {
 /** Limits the characters per tick that each disk writes. 0 removes the limit. */
 export function setDiskBandwidth(world: World, rate: number): void {
   world.part(DiskBandwidth).set(rate);
-  for (const { disk } of world.nodes) disk.queueEnd = 0;
+  for (const { disk } of world.nodes) disk.endQueue();
   world.noteFault(WORLD, `disk bandwidth ${rate}`, `a disk writes ${rateText(rate)}`);
 }
 

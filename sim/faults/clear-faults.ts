@@ -26,21 +26,20 @@ export function clearFaults(world: World, among: readonly NodeId[] | null = null
   if (world.network.held.length > 0) release(world);
   for (const server of world.nodes) {
     if (among !== null && !among.includes(server.id)) continue;
-    server.clock.ratePercent = 100;
-    server.clock.stoppedUntil = 0;
-    server.crashesBeforeSync = false;
+    server.clock.mend();
+    server.life.setCrashBeforeSync(false);
     server.disk.mend();
-    if (server.pausedSince >= 0) resume(world, server.id);
+    if (server.life.pausedSince >= 0) resume(world, server.id);
     resumeApply(world, server.id);
     resumeGoroutines(world, server.id);
     // The operator has given up the nodes that a recovery left out.
-    if (server.generation < world.generation) continue;
+    if (server.identity.generation < world.generation) continue;
     if (
       isTopicBeyondStage(world.raft.about, 'restarts') ||
       world.raft.about.server?.inMemory === true
     )
       continue;
-    if (server.core === null && (server.condition === 'down' || server.disk.wiped))
+    if (server.core === null && (server.life.condition === 'down' || server.disk.wiped))
       restart(world, server.id);
   }
 }

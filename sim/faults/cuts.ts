@@ -97,7 +97,7 @@ function isLinkBetweenNodes({ from, to }: Link): boolean {
 /** Notes that a timed cut has ended. The code names the groups that other cuts still separate, for diagrams. */
 export function noteEndOfCut(world: World, text: string): void {
   const { network, nodes } = world;
-  const rest = new Set(nodes.filter(({ condition }) => condition !== 'absent').map(({ id }) => id));
+  const rest = new Set(nodes.filter(({ life }) => life.condition !== 'absent').map(({ id }) => id));
   const groups: NodeId[][] = [];
   for (const first of rest) {
     const group = [first];

@@ -12,7 +12,7 @@ import type { World } from '../world.ts';
 
 /** Sets the write latency of one disk; null restores the world's `diskLatency`. */
 export function slowDisk(world: World, id: NodeId, latency: Range | null): void {
-  world.node(id).disk.latency = latency;
+  world.node(id).disk.setLatency(latency);
   const code = latency === null ? 'default' : `${latency.min}..${latency.max}`;
   const text = latency === null ? 'as fast as the others' : `${code} ticks a write`;
   world.noteFault(id, `disk ${code}`, `its disk is ${text}`);
@@ -20,14 +20,14 @@ export function slowDisk(world: World, id: NodeId, latency: Range | null): void 
 
 /** Makes the next write fail. The node then crashes, because it cannot know what is on its disk. */
 export function failNextSync(world: World, id: NodeId): void {
-  world.node(id).disk.failsNextSync = true;
+  world.node(id).disk.failNext('write');
   world.noteFault(id, 'disk-fails', 'its next write will fail');
 }
 
 /** Fills a disk: no write becomes durable until there is room again. */
 export function fillDisk(world: World, id: NodeId): void {
   const { disk } = world.node(id);
-  if (disk.fullSince < 0) disk.fullSince = world.now;
+  if (disk.fullSince < 0) disk.setFullSince(world.now);
   world.noteFault(id, 'disk-full', 'its disk is full');
 }
 
@@ -61,8 +61,7 @@ export function corrupt(world: World, id: NodeId, index: LogIndex): boolean {
   const damaged = damagedEntry(entry);
   server.disk.replaceDamaged(damaged);
   if (stored !== undefined && damagesAnyField(world)) {
-    const { damage } = server.disk;
-    damage.entries = [...damage.entries, [index, drawOne(world, id, damagedEntries(stored))]];
+    server.disk.damage.misreadEntry(index, drawOne(world, id, damagedEntries(stored)));
   }
   // The entry may be only on the disk, if the node has truncated its log and that write is still pending.
   const { core } = server;
@@ -121,7 +120,7 @@ export function corruptRecord(
   }[record]();
   if (!isDamaged) return false;
   if (record === 'snapshot' && kind === 'changed' && snapshot !== null && damagesAnyField(world))
-    damage.snapshot = drawOne(world, id, damagedSnapshots(snapshot));
+    damage.misreadSnapshot(drawOne(world, id, damagedSnapshots(snapshot)));
   const code = `corrupt-${record}${kind === 'changed' ? '' : ` ${kind}`}`;
   world.noteFault(id, code, `its ${record} is ${DAMAGE_TEXTS[kind]}`);
   return true;
@@ -147,11 +146,7 @@ export function acceptLoss(world: World, id: NodeId): boolean {
   const server = world.node(id);
   const { disk } = server;
   if (server.core !== null || !disk.hasLost) return false;
-  const { damage } = disk;
-  disk.format(disk.read());
-  // `format` has cleared the corruption, so put it back for the next start to find.
-  damage.keepEntries(disk.base.index, disk.lastIndex);
-  disk.damage = damage;
+  disk.acceptLoss();
   const text = `its host does not notice that the log ends early, at index ${disk.lastIndex}`;
   world.noteFault(id, 'accept-loss', text);
   world.notes.addHostTrait('a node comes back with a shorter log');

@@ -40,7 +40,7 @@ export function favour(world: World, id: NodeId, ticks: number): void {
   for (const rival of rivals.filter(isRunning)) {
     if (rival.state === 'leader') lost.push(...dropsAgainstLeader(world, id, rival.core, round));
     else if (shouldStopRivalClock(rival, round)) {
-      rival.clock.stoppedUntil = Math.max(rival.clock.stoppedUntil, now + 1);
+      rival.clock.stopUntil(Math.max(rival.clock.stoppedUntil, now + 1));
     }
   }
   const rule = { action: 'drop', remaining: Infinity, since: now - ticks, caught: 0 } as const;
@@ -48,7 +48,7 @@ export function favour(world: World, id: NodeId, ticks: number): void {
     ...network.rules.filter(({ isOfElection }) => isOfElection !== true),
     ...lost.map((filter) => ({ ...rule, filter, isOfElection: true })),
   ];
-  nodes[id].isFavoured = true;
+  nodes[id].clock.setFavoured(true);
   world.noteDisturbance();
 }
 
@@ -58,7 +58,7 @@ export function favour(world: World, id: NodeId, ticks: number): void {
  */
 export function favourInStep(world: World): void {
   const { network, nodes, now } = world;
-  const favoured = nodes.find(({ isFavoured }) => isFavoured);
+  const favoured = nodes.find(({ clock }) => clock.isFavoured);
   if (favoured === undefined || isReported(world.raft.about, 'messages')) return;
   const rivals = nodes.filter((server) => server !== favoured);
   const rule = {
@@ -99,8 +99,9 @@ function dropsAgainstCandidates(
 /** Ends what `favour` began. The faults of the scenario stay. */
 export function endFavour({ network, nodes, now }: World): void {
   network.rules = network.rules.filter(({ isOfElection }) => isOfElection !== true);
-  for (const server of nodes) server.isFavoured = false;
-  for (const { clock } of nodes) if (now > 0 && clock.stoppedUntil === now) clock.stoppedUntil -= 1;
+  for (const server of nodes) server.clock.setFavoured(false);
+  for (const { clock } of nodes)
+    if (now > 0 && clock.stoppedUntil === now) clock.stopUntil(now - 1);
 }
 
 /**
@@ -111,12 +112,12 @@ function dropsAgainstLeader(world: World, id: NodeId, leader: Node, round: numbe
   const requests = { kind: 'client-request', to: [leader.id] } as const;
   const { core } = world.node(id);
   if (core === null || !mayVote(core.configuration, id)) return [requests];
-  const { hasOpaqueDisk, roleSince } = world.node(leader.id);
+  const { hasOpaqueDisk, diagnostics } = world.node(leader.id);
   // If logs are not reported, allow one election timeout for the favoured node to catch up.
   const hasAll = hasOpaqueDisk
     ? core.leaderId === leader.id &&
       core.lastApplied >= leader.lastApplied &&
-      world.now - roleSince > leader.options.electionTimeoutTicksMin
+      world.now - diagnostics.roleSince > leader.options.electionTimeoutTicksMin
     : !isAhead(leader, core) && core.commitIndex >= leader.configurationIndex;
   const mayWin =
     round > 0 &&

@@ -20,12 +20,9 @@ export function pauseGoroutines(
 ): void {
   const server = world.node(id);
   const { goroutines } = server;
-  const wanted = new Map(goroutines.wanted);
-  if (which !== 'none') wanted.set(place, which);
-  else if (!wanted.delete(place)) return;
+  if (which === 'none' && !goroutines.wanted.has(place)) return;
   world.noteFault(id, `goroutines ${which} ${place}`, `${PAUSE_TEXTS[which]} ${place}`);
-  const untold = server.core === null ? [] : [...goroutines.untold, place];
-  server.goroutines = { ...goroutines, wanted, untold };
+  goroutines.want(place, which, server.core !== null);
   if (server.isLive) world.guarded(() => sendGoroutinePauses(world, server));
 }
 

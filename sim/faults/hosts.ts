@@ -22,7 +22,7 @@ const APPLY_LAG_TRAIT = 'a state machine lags behind its commit index';
 /** Lets a node apply each entry some ticks after it has committed it; null ends that. */
 export function lagApply(world: World, id: NodeId, lag: Range | null): void {
   const server = world.node(id);
-  server.applier.lag = lag;
+  server.applier.setLag(lag);
   const code = lag === null ? 'none' : `${lag.min}..${lag.max}`;
   const text = lag === null ? 'without a lag' : `${code} ticks after it commits them`;
   world.noteFault(id, `apply-lag ${code}`, `applies entries ${text}`);
@@ -34,7 +34,7 @@ export function lagApply(world: World, id: NodeId, lag: Range | null): void {
 export function pauseApply(world: World, id: NodeId): boolean {
   const server = world.node(id);
   if (server.applier.pausedSince >= 0) return false;
-  server.applier.pausedSince = world.now;
+  server.applier.pause(world.now);
   world.noteFault(id, 'pause-apply', 'stops applying entries');
   world.notes.addHostTrait(APPLY_LAG_TRAIT);
   world.guarded(() => resetApplyLimit(world, server));
@@ -49,8 +49,8 @@ export function resumeApply(world: World, id: NodeId, keepsLag = false): boolean
   const server = world.node(id);
   const { applier } = server;
   if (!applier.isSlow) return false;
-  applier.pausedSince = -1;
-  if (!keepsLag) applier.lag = null;
+  applier.resume();
+  if (!keepsLag) applier.setLag(null);
   world.noteFault(id, 'resume-apply', 'goes on applying entries');
   world.guarded(() => resetApplyLimit(world, server));
   return true;
@@ -126,9 +126,8 @@ export function chooseSetting(world: World, id: NodeId, name: string, value: num
     );
   const server = world.node(id);
   const key = name.toLowerCase();
-  const others = [...server.ownSettings].filter(([other]) => other.toLowerCase() !== key);
-  server.ownSettings = new Map([...others, [name, value]]);
-  server.hasStartedAsItIs = false;
+  const others = [...server.life.ownSettings].filter(([other]) => other.toLowerCase() !== key);
+  server.life.setOwnSettings(new Map([...others, [name, value]]));
   const verb = key === 'refusesconnections' ? 'now has' : 'will start with';
   world.noteFault(id, `setting ${key} ${value}`, `${verb} ${name} ${value}`);
   noteSetting(world, name, value);

@@ -38,11 +38,7 @@ export class LaterNode implements Part<World> {
 export function inheritFaults(world: World, server: Server): void {
   world.network.inherit(server.id, world.now);
   const laterNode = world.findPart(LaterNode)?.server;
-  if (laterNode === undefined) return;
-  server.disk = laterNode.disk.copy();
-  server.clock = { ...laterNode.clock };
-  server.applier = laterNode.applier.copy();
-  server.goroutines = laterNode.goroutines;
+  if (laterNode !== undefined) server.inheritFaults(laterNode);
 }
 
 /** Shows in the trace which links of a node are cut as it joins. Views cannot tell that from the earlier faults. */

@@ -44,7 +44,7 @@ export function compact(world: World, id: NodeId, index: LogIndex, keep = 0): bo
   if (core === null || !server.isLive || core.lastApplied < index) return false;
   const upTo = Math.max(0, index - keep);
   world.noteFault(id, `compact ${upTo}`, `is instructed to drop its log up to entry ${upTo}`);
-  server.toldToDrop = upTo;
+  server.compaction.noteToldToDrop(upTo);
   world.guarded(() => {
     if ((core.snapshot?.index ?? 0) < index) snapshotNow(world, server, core);
     if (server.core === core) compactNow(world, server, core, upTo);
@@ -74,10 +74,7 @@ export function startCampaign(world: World, id: NodeId, manner?: Partial<Campaig
       if (whole.force) world.checks.campaignForced(server, core.currentTerm);
     }),
   );
-  if (server.campaigned?.tick === world.now) {
-    const { tick, term, pre } = server.campaigned;
-    server.campaigned = { tick, term, pre, isOrdered: true };
-  }
+  server.diagnostics.noteOrderedCampaign(world.now);
   return true;
 }
 
@@ -114,12 +111,12 @@ export function forget(world: World, id: NodeId): boolean {
 export function retryReads(world: World, id: NodeId): boolean {
   const server = world.node(id);
   const { core } = server;
-  const unconfirmed = server.reads.filter(({ readIndex }) => readIndex < 0);
+  const unconfirmed = server.requests.reads.filter(({ readIndex }) => readIndex < 0);
   if (core === null || !server.isLive || unconfirmed.length === 0) return false;
   world.noteFault(id, 'retry-reads', 'asks again for reads that are not confirmed yet');
   world.guarded(() => {
     for (const read of unconfirmed) {
-      if (server.core !== core || !server.reads.includes(read)) continue;
+      if (server.core !== core || !server.requests.reads.includes(read)) continue;
       callNode(world, server, core, () => {
         requestReadIndex(world, server, core, read);
       });
@@ -133,7 +130,7 @@ export function setLeaderTimeout(world: World, id: NodeId, ticks: number): boole
   const server = world.node(id);
   const { core } = server;
   if (core === null) return false;
-  server.timeoutGiven = ticks;
+  server.clock.setTimeoutGiven(ticks);
   world.raft.setElectionTimeout(core, ticks);
   world.noteFault(id, `leaderTimeout ${ticks}`, `waits ${ticks} ticks for a leader`, {
     kind: 'election-timeout',
@@ -157,8 +154,8 @@ export function setOptions(world: World, id: NodeId, options: Partial<Options>):
     throw Unsupported.ofSetting(lacking, `its \`${lacking}\` cannot change`);
   if (server.core !== null)
     world.raft.setOptions(server.core, startOptionsOf(world, { options: changed }));
-  Object.assign(server.options, derived, options);
-  server.hasStartedAsItIs = false;
+  server.changeOptions({ ...derived, ...options });
+  server.life.noteChangedSetup();
   const values = Object.entries(options).map(([name, value]) => `${name} ${value}`);
   world.noteFault(id, `options ${JSON.stringify(options)}`, `is set to ${values.join(', ')}`);
   for (const listener of world.on.optionsChanged) listener.optionsChanged(server, before);

@@ -23,7 +23,7 @@ export function crash(world: World, id: NodeId, reason = CRASHED_BY_SCENARIO): b
 export function crashBeforeSync(world: World, id: NodeId): boolean {
   const server = world.node(id);
   if (server.core === null) return false;
-  server.crashesBeforeSync = true;
+  server.life.setCrashBeforeSync(true);
   world.noteFault(id, 'crash-before-sync', 'will crash before its next write is durable');
   return true;
 }
@@ -42,13 +42,13 @@ export function crashTorn(world: World, id: NodeId): boolean {
 /** Starts a node that is down, now or after some ticks. Returns false when it runs. */
 export function restart(world: World, id: NodeId, afterTicks = 0): boolean {
   const server = world.node(id);
-  if (server.core !== null || server.condition === 'absent') return false;
+  if (server.core !== null || server.life.condition === 'absent') return false;
   world.noteFault(
     id,
     'restart',
     afterTicks === 0 ? 'is restarted' : `restarts in ${afterTicks} ticks`,
   );
-  if (afterTicks > 0) server.restartAt = world.now + afterTicks;
+  if (afterTicks > 0) server.life.scheduleRestart(world.now + afterTicks);
   else world.guarded(() => startNode(world, server));
   return true;
 }
@@ -59,10 +59,8 @@ export function wipe(world: World, id: NodeId): boolean {
   if (server.core !== null) crashNode(world, server, 'its disk is wiped');
   world.noteFault(id, 'wipe', 'loses its whole disk');
   server.disk.wipe();
-  server.hasStartedAsItIs = false;
-  server.condition = 'wiped';
-  server.since = world.now;
-  server.reason = 'its disk was wiped';
+  server.life.noteChangedSetup();
+  server.life.enter('wiped', 'its disk was wiped', world.now);
   return true;
 }
 
@@ -74,18 +72,17 @@ export function pause(world: World, id: NodeId): boolean {
   const server = world.node(id);
   if (!server.isLive) return false;
   world.noteFault(id, 'pause', 'is paused', { kind: 'pause' });
-  server.pausedSince = world.now;
+  server.life.pause(world.now);
   return true;
 }
 
 /** Resumes a paused node, which gets its waiting messages in the next tick. False when it was not paused. */
 export function resume(world: World, id: NodeId): boolean {
   const server = world.node(id);
-  if (server.pausedSince < 0) return false;
+  if (server.life.pausedSince < 0) return false;
   world.noteFault(id, 'resume', 'resumes');
-  server.pausedSince = -1;
-  world.network.putBack(server.backlog, world.now);
-  server.backlog = [];
+  server.life.resume();
+  world.network.putBack(server.transport.takeBacklog(), world.now);
   applyChangesAfterPause(world, server);
   return true;
 }
@@ -103,18 +100,24 @@ function applyChangesAfterPause(world: World, server: Server): void {
  */
 export function resumeInAnyOrder(world: World, id: NodeId): boolean {
   const server = world.node(id);
-  if (server.pausedSince < 0) return false;
+  if (server.life.pausedSince < 0) return false;
   world.noteFault(id, 'resume in any order', 'resumes, and reads its connections in any order');
-  server.pausedSince = -1;
+  server.life.resume();
   const { network, now } = world;
-  network.wheel.putFirst(shuffledBacklog(world, server), network.order === null ? now + 1 : now);
-  server.backlog = [];
+  network.wheel.putFirst(
+    shuffledBacklog(world, id, server.transport.takeBacklog()),
+    network.order === null ? now + 1 : now,
+  );
   applyChangesAfterPause(world, server);
   return true;
 }
 
 /** Shuffles a paused node's backlog. The packets of each sender keep their order, as on a connection. */
-function shuffledBacklog({ seed, now }: World, { id, backlog }: Server): readonly Travelling[] {
+function shuffledBacklog(
+  { seed, now }: World,
+  id: NodeId,
+  backlog: readonly Travelling[],
+): readonly Travelling[] {
   const salt = saltOf(seed, `connections/${id}`);
   const connections = new Map<Endpoint, Travelling[]>();
   for (const waiting of backlog) {

@@ -44,13 +44,13 @@ export function noteMixedOptions(world: World): void {
 function noteOptions(world: World): void {
   noteShortTimeouts(world);
   if (!isOutsideFaultModel(world.raft.about, 'mixed-options')) return;
-  const [first, ...others] = world.nodes.filter(({ condition }) => condition !== 'absent');
+  const [first, ...others] = world.nodes.filter(({ life }) => life.condition !== 'absent');
   if (others.some((other) => optionsText(other) !== optionsText(first)))
     noteDeparture(world, 'mixed-options');
 }
 
-function optionsText({ options, ownSettings }: Server): string {
-  const settings = [...ownSettings].filter(([name]) => osChoiceNamed(name) === undefined);
+function optionsText({ options, life }: Server): string {
+  const settings = [...life.ownSettings].filter(([name]) => osChoiceNamed(name) === undefined);
   // Ignore `memberAfterIndex`, which is part of a node's identity rather than a choice of the test.
   const all = [...Object.entries({ ...options, memberAfterIndex: 0 }), ...settings];
   return all.map(String).sort().join();

@@ -17,9 +17,7 @@ export function operate(world: World, id: NodeId, name: string, value?: number):
   if (core === null || library === undefined || !server.isLive) return false;
   const text = value === undefined ? name : `${name} ${value}`;
   world.noteFault(id, `call ${text}`, `gets the call \`${text}\``);
-  server.operationCount += 1;
-  const request = String(server.operationCount);
-  server.operations = [...server.operations, { request, name, text, since: world.now }];
+  const request = server.requests.beginOperation(name, text, world.now);
   const order = { call: 'operate', name, value: value ?? 0, request };
   try {
     world.guarded(() => {

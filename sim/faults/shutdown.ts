@@ -32,10 +32,10 @@ export function shutDown(world: World, id: NodeId): boolean {
   const { library, about } = world.raft;
   if (!about.can.has('shutdown')) throw Unsupported.of('shutdown');
   if (core === null || !server.isLive) return false;
-  if (server.shutdown !== null) return true;
+  if (server.life.shutdown !== null) return true;
   world.noteFault(id, 'shutdown', 'begins to shut down');
   const writesDue = disk.pending.at(-1)?.due ?? 0;
-  server.shutdown = { since: world.now, writesDue, freeSince: server.ownTicks };
+  server.life.setShutdown({ since: world.now, writesDue, freeSince: server.clock.ownTicks });
   world.guarded(() => {
     if (library !== undefined)
       world.call(server, core, (out) => library.order(core, { call: 'shutdown' }, out));
@@ -57,14 +57,17 @@ function declaredShutdownTicks(world: World, { options }: Server): number {
  * overdue. Time in which a fault or the disk holds the node up is exempt from the limit.
  */
 export function advanceShutdown(world: World, server: Server): void {
-  const { shutdown, disk, options, ownTicks } = server;
+  const { disk, options } = server;
+  const { shutdown } = server.life;
+  const { ownTicks } = server.clock;
   if (shutdown === null || world.halted) return;
   const isCore = world.raft.library === undefined;
   if (isCore && world.now >= shutdown.writesDue) completeDueWrites(world, server, Infinity);
-  if (server.shutdown === null) return;
+  if (server.life.shutdown === null) return;
   const isWriting = disk.pending.length > 0;
   // Pending adapter-defined operations count as open requests too.
-  const open = shutdown.open === undefined ? undefined : shutdown.open + server.operations.length;
+  const open =
+    shutdown.open === undefined ? undefined : shutdown.open + server.requests.operations.length;
   if (!isWriting && (isCore || open === 0)) return crashNode(world, server, SHUT_DOWN);
   const usual =
     SHUTDOWN_ELECTION_TIMEOUTS * options.electionTimeoutTicksMax + rpcTimeoutTicks(world, options);
@@ -76,7 +79,7 @@ export function advanceShutdown(world: World, server: Server): void {
     ? ownTicks
     : shutdown.freeSince;
   const lastIndex = server.core?.log.lastIndex ?? 0;
-  server.shutdown = { ...shutdown, freeSince, free, lastIndex };
+  server.life.setShutdown({ ...shutdown, freeSince, free, lastIndex });
   const hasReturned = open !== undefined;
   // A library that blocks may still be working off what arrived before the shutdown.
   const takesEntries =

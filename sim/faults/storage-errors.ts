@@ -4,7 +4,7 @@ import type { NodeId } from '../../core/index.ts';
 import { Unsupported } from '../common/declared/implementation.ts';
 import type { FailingAccess, StorageAccess } from '../common/library.ts';
 import { keepWritesFailing } from '../server/failing-disk.ts';
-import { afterInjection, afterRepair, ERROR_FLAGS } from '../server/injected-errors.ts';
+import { afterInjection, ERROR_FLAGS } from '../server/injected-errors.ts';
 import type { Server } from '../server/server.ts';
 import type { World } from '../world.ts';
 
@@ -32,16 +32,16 @@ export function failStorage(
   world.notes.addHostTrait(isOfSnapshot ? 'snapshots fail' : 'storage returns errors');
   if (isStored) world.notes.addHostTrait('a write is stored although it fails');
   if (library === undefined) {
-    disk[ERROR_FLAGS[access]] = true;
-    if (access === 'write') disk.storesFailingWrite = isStored;
+    disk.failNext(access);
+    if (access === 'write') disk.setStoresFailingWrite(isStored);
     return true;
   }
   const isLate = about.can.has('late-write-errors');
   const when = isStored ? 'stored' : isLate && access === 'write' && 'late';
   const failing: FailingAccess = { access, ...(when && { when }) };
-  disk.errors = afterInjection(disk.errors, failing, core !== null);
+  disk.setErrors(afterInjection(disk.errors, failing, core !== null));
   if (core === null) return true;
-  server.hasStorageError = true;
+  server.life.noteStorageError();
   const order = { call: 'failStorage', ...failing };
   world.guarded(() => world.call(server, core, (out) => library.order(core, order, out)));
   return true;
@@ -51,7 +51,7 @@ export function failStorage(
 export function failAllWrites(world: World, id: NodeId): void {
   if (!world.raft.about.can.has('start-errors')) throw Unsupported.of('start-errors');
   const server = world.node(id);
-  if (server.disk.failingSince < 0) server.disk.failingSince = world.now;
+  server.disk.failAllWrites(world.now);
   world.noteFault(id, 'disk-fails all', 'its disk fails all writes', { kind: 'storage-error' });
   world.notes.addHostTrait('storage returns errors');
   world.guarded(() => keepWritesFailing(world, server));
@@ -61,8 +61,7 @@ export function failAllWrites(world: World, id: NodeId): void {
 export function acceptWrites(world: World, id: NodeId): void {
   const { disk } = world.node(id);
   if (disk.failingSince < 0) return;
-  disk.failingSince = -1;
-  disk.errors = afterRepair(disk.errors, 'write');
+  disk.acceptWrites();
   world.noteFault(id, 'disk-ok writes', 'its disk accepts writes again');
 }
 

@@ -146,7 +146,7 @@ function retry({ kind, copy }: Trial): Attempt<RecoveryProgress> {
  */
 function behindDespiteDamage(world: World, behind: readonly NodeId[]): readonly NodeId[] {
   const intact = membersOf(world).filter(
-    ({ id }) => !world.node(id).eventCounts.has('checksum-mismatch'),
+    ({ id }) => !world.node(id).events.counts.has('checksum-mismatch'),
   );
   const leader = world.currentLeader()?.core;
   const isStuck =

@@ -30,7 +30,7 @@ export function recoveringServers(
   among: readonly NodeId[] | null = null,
 ): readonly Server[] {
   return world.nodes.filter(
-    ({ id, generation }) => generation === world.generation && (among?.includes(id) ?? true),
+    ({ id, identity }) => identity.generation === world.generation && (among?.includes(id) ?? true),
   );
 }
 
@@ -203,8 +203,8 @@ export class Deadline {
     const usual = usualRecoveryTicks(world, servers);
     // Until its damage is discovered, a node takes part and may disturb the others, which then need
     // the whole time without it.
-    const damaged = servers.filter(({ condition }) => condition === 'corrupt');
-    let from = Math.max(0, ...damaged.map(({ since }) => since));
+    const damaged = servers.filter(({ life }) => life.condition === 'corrupt');
+    let from = Math.max(0, ...damaged.map(({ life }) => life.since));
     const remaining = remainingTicks(world, servers, world.now - this.startedAt);
     // Extend only if the cluster has less work left than at the previous deadline.
     if (

@@ -10,7 +10,9 @@ import { hasRejoinedSince } from '../checks/facts/elections/rivals.ts';
 
 /** The nodes that are running and not paused, without those that `recover` has replaced. */
 export function liveServers(world: World): readonly Server[] {
-  return world.nodes.filter(({ isLive, generation }) => isLive && generation === world.generation);
+  return world.nodes.filter(
+    ({ isLive, identity }) => isLive && identity.generation === world.generation,
+  );
 }
 
 /**

@@ -84,9 +84,9 @@ function tyingRivals(copy: World): readonly NodeId[] {
 /** Stops the clocks of some nodes until there is a leader, or the usual time for that is over. */
 function stopClocksUntilElection(copy: World, ids: readonly NodeId[]): void {
   const end = copy.now + usualRecoveryTicks(copy, liveServers(copy));
-  for (const id of ids) copy.node(id).clock.stoppedUntil = end;
+  for (const id of ids) copy.node(id).clock.stopUntil(end);
   runUntil(copy, end, () => copy.currentLeader() !== undefined);
-  for (const id of ids) copy.node(id).clock.stoppedUntil = 0;
+  for (const id of ids) copy.node(id).clock.stopUntil(0);
 }
 
 function copyWithout(world: World, culprits: readonly NodeId[]): Pick<Trial, 'copy' | 'among'> {

@@ -118,8 +118,8 @@ function tryReads(copy: World, leader: RunningServer, ticks: number): UnservedRe
 }
 
 /** Why a node has not answered a read. */
-function whySilent({ name, reads, core }: Server, probe: number): string {
-  const read = reads.find(({ packet }) => packet.request.client === probe);
+function whySilent({ name, core, requests }: Server, probe: number): string {
+  const read = requests.reads.find(({ packet }) => packet.request.client === probe);
   if (read === undefined) return `${name} no longer knows the read`;
   if (read.readIndex >= 0) {
     return `${name} may answer once it has applied entry ${read.readIndex}, and has applied ${core?.lastApplied ?? 0}`;
@@ -131,10 +131,10 @@ function whySilent({ name, reads, core }: Server, probe: number): string {
 
 /** Whether a node of the current cluster is running, and is a member of the leader's configuration. */
 export function isRunningMember(world: World, id: NodeId): boolean {
-  const { core, condition, generation } = world.node(id);
+  const { core, life, identity } = world.node(id);
   const configuration = world.leader()?.core.configuration;
-  if (configuration === undefined || core === null || condition !== 'up') return false;
-  return generation === world.generation && isMember(configuration, id);
+  if (configuration === undefined || core === null || life.condition !== 'up') return false;
+  return identity.generation === world.generation && isMember(configuration, id);
 }
 
 /**

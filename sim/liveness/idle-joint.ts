@@ -28,7 +28,7 @@ export function* awaitLeavingJoint(world: World, deadline: Deadline) {
     yield 'waiting' as const;
   }
   if (!leader || leader.core.configurationIndex > leader.core.commitIndex) return undefined;
-  const ticks = world.now - Math.max(deadline.startedAt, leader.roleSince);
+  const ticks = world.now - Math.max(deadline.startedAt, leader.diagnostics.roleSince);
   const left = Math.max(
     0,
     LEAVE_JOINT_TIMEOUTS * leader.core.options.electionTimeoutTicksMax - ticks,

@@ -116,13 +116,16 @@ function whyCannotRecoverAlone(world: World, ids: readonly NodeId[]): AppliedExe
 
 /** Whether a node runs or can be restarted, and has an undamaged disk. */
 function canServe(world: World, server: Server): boolean {
-  const { condition, generation, disk } = server;
+  const { disk } = server;
+  const { condition } = server.life;
+  const { generation } = server.identity;
   const canRun = condition === 'up' || condition === 'down';
   return canRun && !disk.isSpoilt && !disk.wiped && generation === world.generation;
 }
 
 function whyNodeCannotServe(server: Server): string {
-  const { name, disk, condition } = server;
+  const { name, disk } = server;
+  const { condition } = server.life;
   if (condition === 'up' || condition === 'down') {
     if (disk.wiped) return `${name} lost its disk, and it was not added again`;
     if (disk.damagedRecord !== undefined) return `${disk.damagedRecord} of ${name} is damaged`;

@@ -29,7 +29,7 @@ export class FinalCheckWrite {
   }
 
   /** Called in each tick: sends the write to the leader, repeats it if necessary, and records its success. */
-  sendTo({ id, core, roleSince }: RunningServer): void {
+  sendTo({ id, core, diagnostics }: RunningServer): void {
     const { world } = this;
     const leadersTakeTurns = world.nodes.some(({ options }) => options.maxLeaderTicks > 0);
     if (this.needsOtherWrite(core) && this.hasEnded) {
@@ -39,7 +39,8 @@ export class FinalCheckWrite {
       this.submit(id);
     }
     // Send to a new leader directly. By following redirects, the client might reach every leader too late.
-    if (leadersTakeTurns && roleSince === world.now) repeatRequest(world, this.probe, id);
+    if (leadersTakeTurns && diagnostics.roleSince === world.now)
+      repeatRequest(world, this.probe, id);
     if (this.index === 0) this.pursue(id);
   }
 

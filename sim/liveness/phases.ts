@@ -205,15 +205,15 @@ function* overdueRequestsPhase({ world, among, servers }: RecoveryProgress): Run
  * only on members.
  */
 function* awaitAdapterOperations(world: World): RunningPhase {
-  const owes = ({ id, operations, hasOpaqueDisk }: Server): boolean =>
-    operations.length > 0 &&
+  const owes = ({ id, hasOpaqueDisk, requests }: Server): boolean =>
+    requests.operations.length > 0 &&
     (hasOpaqueDisk || isMember(world.checker.committedConfiguration.configuration, id));
   const ticks = usualRecoveryTicks(world, world.nodes);
   for (let left = ticks; left > 0 && world.nodes.some(owes); left--) yield 'waiting';
   for (const server of world.nodes.filter(owes)) {
     // No message has caused the violation.
     world.setCause(-1);
-    for (const operation of server.operations)
+    for (const operation of server.requests.operations)
       if (!world.halted) world.checks.rules.operationOverdue(server, operation, ticks);
   }
 }

@@ -74,7 +74,7 @@ function exemptionOf(world: World, peer: Server): PeerExemption | undefined {
   const running = members.filter((id) => isRunningMember(world, id));
   // A peer whose source is silent must try the members that it knows.
   const mustSearch = running.length > 0 && members.length - running.length <= UNFIT_SOURCES_MAX;
-  if (world.nodes.at(source)?.condition !== 'up' && mustSearch) return undefined;
+  if (world.nodes.at(source)?.life.condition !== 'up' && mustSearch) return undefined;
   const intact = intactSourcesOf(world, peer);
   if (intact.length === 0) return { reason: 'no-source', detail: problem };
   if (members.length - intact.length <= UNFIT_SOURCES_MAX) return undefined;
@@ -110,7 +110,8 @@ function sourceProblem(world: World, peer: Server): string | undefined {
     if (isCycle) return because('closes a cycle');
     const server = world.nodes.at(source);
     if (server === undefined || server.core === null) return because('does not run');
-    if (server.generation !== peer.generation) return because('belongs to another cluster');
+    if (server.identity.generation !== peer.identity.generation)
+      return because('belongs to another cluster');
     // Damaged entries fail the peer's checksums, and it asks no other node for them.
     if (server.damagedIndex > 0) return because('has a damaged entry');
     if (isRunningMember(world, source)) return undefined;

@@ -153,7 +153,8 @@ export function leftoverDelayTicks(world: World, servers: readonly Server[]): nu
 }
 
 function leftoverDelayTicksOf(world: World, server: Server): number {
-  const { core, options, timeoutGiven } = server;
+  const { core, options } = server;
+  const { timeoutGiven } = server.clock;
   const isLong = core !== null && timeoutGiven > options.electionTimeoutTicksMax;
   const isWaiting = isLong && !world.currentLeader();
   return Math.max(

@@ -142,8 +142,8 @@ export class RecoveryProgress {
     const leader = world.currentLeader()?.core;
     if (leader === undefined || isInAutoLeavingJoint(leader)) return false;
     const members = this.servers.filter(
-      ({ id, core, condition }) =>
-        condition === 'up' && core !== null && isMember(leader.configuration, id),
+      ({ id, core, life }) =>
+        life.condition === 'up' && core !== null && isMember(leader.configuration, id),
     );
     return (
       hasMajority(leader.configuration, (id) => members.some((member) => member.id === id)) &&

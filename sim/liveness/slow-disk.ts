@@ -50,8 +50,8 @@ export function slowDiskExemption(world: World): AppliedExemption | undefined {
  * Whether a node keeps campaigning before its shortest election timeout is over. A candidate that starts
  * again every 3 ticks keeps a disk of latency 3 busy, and wins on a fast disk, but the fault is its timer's.
  */
-function campaignsEarly({ now }: World, { campaigns, options }: Server): boolean {
-  const first = campaigns.at(-EARLY_CAMPAIGNS_MIN);
+function campaignsEarly({ now }: World, { options, diagnostics }: Server): boolean {
+  const first = diagnostics.campaigns.at(-EARLY_CAMPAIGNS_MIN);
   if (first === undefined) return false;
   // With pre-vote, one timeout can start two campaigns: the pre-vote and the vote.
   const timeouts = (options.preVote ? EARLY_CAMPAIGNS_MIN / 2 : EARLY_CAMPAIGNS_MIN) - 1;
@@ -75,9 +75,9 @@ function floodsNoOps(world: World, ticks: number): boolean {
 }
 
 function backlogReason(live: readonly Server[], ticks: number): string | undefined {
-  const busy = live.find((one) => one.ownTicks - diskIdleAt(one) >= ticks);
+  const busy = live.find((one) => one.clock.ownTicks - diskIdleAt(one) >= ticks);
   if (busy === undefined) return undefined;
-  return `${busy.name} has been writing for ${grouped(busy.ownTicks - diskIdleAt(busy))} ticks without a break`;
+  return `${busy.name} has been writing for ${grouped(busy.clock.ownTicks - diskIdleAt(busy))} ticks without a break`;
 }
 
 /**
@@ -92,7 +92,7 @@ function burstsReason(world: World, live: readonly Server[], ticks: number): str
   const isLong = (burst: number): boolean =>
     burst > world.settings.diskLatency.max && 2 * (world.network.latency.max + burst) >= timeout;
   for (const server of live) {
-    const long = writeBursts(server, server.ownTicks - ticks).filter(isLong);
+    const long = writeBursts(server, server.clock.ownTicks - ticks).filter(isLong);
     if (long.length < LONG_WRITE_BURSTS_MIN) continue;
     return `${server.name} keeps writing for up to ${grouped(Math.max(...long))} ticks at a time, so an election may outlast the shortest election timeout of ${timeout}`;
   }

@@ -88,11 +88,12 @@ type OptionalFacts = readonly (string | false)[];
 function leaderFacts(
   world: World,
   live: readonly Server[],
-  { core: leader, roleSince }: RunningServer,
+  { core: leader, diagnostics }: RunningServer,
   target: LogIndex,
   traffic: RecentTraffic,
 ): OptionalFacts {
-  if (world.now - roleSince < NEW_LEADER_TIMEOUTS * longestTimeout(live)) return ['leaders-change'];
+  if (world.now - diagnostics.roleSince < NEW_LEADER_TIMEOUTS * longestTimeout(live))
+    return ['leaders-change'];
   const { configuration, id, log } = leader;
   const members = live.flatMap(({ core }) =>
     core !== null && core.id !== id && isMember(configuration, core.id) ? core : [],

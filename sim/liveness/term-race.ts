@@ -100,8 +100,8 @@ function staysAheadInTerms(world: World, rival: Server, one: Server): boolean {
   const { electionTimeoutTicksMin: ownLeast, electionTimeoutTicksMax: ownMost } = one.options;
   // From one rejection to the next, a candidate waits for a timeout and for an answer.
   const round = ownMost + 4 * messageAndWriteTicks(world);
-  const campaigns = ({ campaigned }: Server): boolean =>
-    campaigned !== null && world.now - campaigned.tick <= 2 * round;
+  const campaigns = ({ diagnostics }: Server): boolean =>
+    diagnostics.campaigned !== null && world.now - diagnostics.campaigned.tick <= 2 * round;
   const behind = rival.core.currentTerm - one.core.currentTerm;
   return (
     least + most < ownLeast + ownMost &&

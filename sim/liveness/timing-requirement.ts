@@ -50,14 +50,20 @@ export function hasNoElectionActivity(world: World, servers: readonly Server[]):
   if (!isReported(world.raft.about, 'status')) return false;
   const since = world.now - RECENT_TIMEOUTS * longestTimeout(servers);
   return servers.every(
-    (one) => one.state === 'follower' && one.roleSince < since && !isHeldUp(world, one, ['write']),
+    (one) =>
+      one.state === 'follower' &&
+      one.diagnostics.roleSince < since &&
+      !isHeldUp(world, one, ['write']),
   );
 }
 
 /** Whether one node has led for all the time that a recovery usually takes. */
 export function hasSteadyLeader(world: World, servers: readonly Server[]): boolean {
   const leader = world.currentLeader();
-  return leader !== undefined && world.now - leader.roleSince >= usualRecoveryTicks(world, servers);
+  return (
+    leader !== undefined &&
+    world.now - leader.diagnostics.roleSince >= usualRecoveryTicks(world, servers)
+  );
 }
 
 /**
@@ -202,8 +208,8 @@ function areRacingWithoutAsking({ core: one }: Server, { core: other }: Server):
   return !areKnown && Math.abs(one.currentTerm - other.currentTerm) <= 1;
 }
 
-function recentCampaigns({ campaigns, options }: Server, now: number): readonly number[] {
-  return campaigns.filter(
+function recentCampaigns({ options, diagnostics }: Server, now: number): readonly number[] {
+  return diagnostics.campaigns.filter(
     (tick) => now - tick <= RECENT_TIMEOUTS * options.electionTimeoutTicksMax,
   );
 }

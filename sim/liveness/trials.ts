@@ -68,7 +68,7 @@ export function freezeOthers(world: World, ids: readonly NodeId[]): void {
     if (server.core !== null) {
       crashNode(world, server, 'frozen, because another majority must recover alone');
     }
-    server.restartAt = 0;
+    server.life.cancelRestart();
   }
   const text = `${endpointNames(ids)} must recover alone`;
   world.noteFault(WORLD, `alone ${endpointCodes(ids)}`, text);

@@ -137,9 +137,10 @@ function removedDisrupterExemption(
   live: readonly Server[],
   electable: readonly Server[],
 ): StallExemption | undefined {
-  for (const { id, campaigned, configurations, options } of live) {
-    if (options.preVote || campaigned === null || campaigned.isOrdered) continue;
-    if (world.now - campaigned.tick > 2 * options.electionTimeoutTicksMax) continue;
+  for (const { id, configurations, options, diagnostics } of live) {
+    if (options.preVote || diagnostics.campaigned === null || diagnostics.campaigned.isOrdered)
+      continue;
+    if (world.now - diagnostics.campaigned.tick > 2 * options.electionTimeoutTicksMax) continue;
     const newest = configurations.at(-1);
     const departure = configurationThatRemoved(world, id, newest?.index ?? 0, electable);
     if (departure === undefined) continue;
@@ -147,7 +148,7 @@ function removedDisrupterExemption(
       newest?.index === departure.index
         ? `does not know whether the configuration ${configurationText(departure.configuration)} of entry ${departure.index}, without it, is committed`
         : `knows only the earlier configuration ${configurationText(newest?.configuration ?? NO_CONFIGURATION)}`;
-    const detail = `${endpointName(id)} ${knows}, and runs without pre-vote, so it disrupts every election, last in tick ${campaigned.tick} (thesis 4.2.3)`;
+    const detail = `${endpointName(id)} ${knows}, and runs without pre-vote, so it disrupts every election, last in tick ${diagnostics.campaigned.tick} (thesis 4.2.3)`;
     return { code: 'removed-disturber', detail, culprits: [id] };
   }
   return undefined;
@@ -183,16 +184,19 @@ function damagedLeaderExemption(world: World, live: readonly Server[]): StallExe
 }
 
 function damageReason(leader: Server, live: readonly Server[]): string | undefined {
-  for (const { name, appendRefused } of live) {
-    if (appendRefused?.leader !== leader.id || appendRefused.reason !== 'checksum-mismatch')
+  for (const { name, diagnostics } of live) {
+    if (
+      diagnostics.appendRefused?.leader !== leader.id ||
+      diagnostics.appendRefused.reason !== 'checksum-mismatch'
+    )
       continue;
-    return `entry ${appendRefused.index} of ${leader.name}, the leader, is damaged, and ${name} rejects it`;
+    return `entry ${diagnostics.appendRefused.index} of ${leader.name}, the leader, is damaged, and ${name} rejects it`;
   }
   // If several leaders in turn have the same corrupt entry, the newest may not have sent it yet.
   const { damagedIndex } = leader;
   const stuck = live.find(
-    ({ core, eventCounts }) =>
-      eventCounts.has('checksum-mismatch') && core?.log.lastIndex === damagedIndex - 1,
+    ({ core, events }) =>
+      events.counts.has('checksum-mismatch') && core?.log.lastIndex === damagedIndex - 1,
   );
   return (
     stuck &&

@@ -38,13 +38,20 @@ export function reactionOfDownNode(
  */
 export function isDuplicateFromBeforeCrash(world: World, server: Server, packet: Packet): boolean {
   if (isClient(packet.from) || world.raft.about.hasChoices !== true) return false;
-  const first = server.takenBy?.get(packet);
-  if (first !== undefined) return server.core === null || first < server.incarnation;
-  if (server.core !== null) (server.takenBy ??= new Map()).set(packet, server.incarnation);
+  const first = server.transport.takerOf(packet);
+  if (first !== undefined) return server.core === null || first < server.life.incarnation;
+  if (server.core !== null) server.transport.noteTaken(packet, server.life.incarnation);
   return false;
 }
 
 function isChosen(world: World, server: Server, name: OsChoice): boolean {
-  const isDrawn = drawChance(saltOf(world.seed, `${name}/${server.id}`), server.incarnation, 0, 50);
-  return valueOfSetting({ name, min: 0, max: 1, usual: Number(isDrawn) }, server.ownSettings) === 1;
+  const isDrawn = drawChance(
+    saltOf(world.seed, `${name}/${server.id}`),
+    server.life.incarnation,
+    0,
+    50,
+  );
+  return (
+    valueOfSetting({ name, min: 0, max: 1, usual: Number(isDrawn) }, server.life.ownSettings) === 1
+  );
 }

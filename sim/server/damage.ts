@@ -11,6 +11,7 @@ import {
   NOBODY,
   type Snapshot,
 } from '../../core/index.ts';
+import type { Sealed } from './sealed.ts';
 
 /**
  * `changed`: the content differs. `zeroed`: everything is zero, including the checksum. `stale`: an
@@ -43,7 +44,7 @@ const ZEROED_SNAPSHOT: Snapshot = {
 };
 
 /** The damage on one disk. It lasts until the record is written again. Copied with the disk. */
-export class Damage {
+class WritableDamage {
   /** What a read returns in place of the term and vote; null if they are intact. `snapshot` works alike. */
   termAndVote: TermAndVote | null = null;
   snapshot: Snapshot | null = null;
@@ -54,7 +55,7 @@ export class Damage {
   private formerTerm = ZEROED_TERM_AND_VOTE;
   private formerVote = NOBODY;
   private formerSnapshot: Snapshot | null = null;
-  formerEntries: readonly Entry[] = [];
+  private formerEntries: readonly Entry[] = [];
 
   /** Records a write of the term and vote. If they differ from `old`, the write repairs any damage to them. */
   overwriteTermAndVote(old: TermAndVote, term: number, votedFor: number): void {
@@ -68,6 +69,20 @@ export class Damage {
   overwriteSnapshot(old: Snapshot | null): void {
     this.formerSnapshot = old;
     this.snapshot = null;
+  }
+
+  /** Records that a write replaces these entries. */
+  overwriteEntries(old: readonly Entry[]): void {
+    this.formerEntries = old;
+  }
+
+  /** Makes a read of the entry at `index` return `read`. */
+  misreadEntry(index: LogIndex, read: Entry): void {
+    this.entries = [...this.entries, [index, read]];
+  }
+
+  misreadSnapshot(read: Snapshot): void {
+    this.snapshot = read;
   }
 
   /** Forgets the damage to entries that the log no longer has: it keeps those after `base` and up to `last`. */
@@ -110,7 +125,7 @@ export class Damage {
     const former = this.formerEntries.find((entry) => entry.index === index && entry.term !== term);
     const read = kind === 'zeroed' ? ZEROED_ENTRY : (former ?? previous);
     if (read === undefined) return false;
-    this.entries = [...this.entries, [index, read]];
+    this.misreadEntry(index, read);
     return true;
   }
 
@@ -126,6 +141,9 @@ export class Damage {
   }
 
   copy(): Damage {
-    return Object.assign(new Damage(), this);
+    return Object.assign(new WritableDamage(), this);
   }
 }
+
+export type Damage = Sealed<WritableDamage>;
+export const Damage: new () => Damage = WritableDamage;

@@ -4,7 +4,7 @@
 
 import { type Node, NOBODY, sameConfiguration } from '../../core/index.ts';
 import type { World } from '../world.ts';
-import type { NodeEventKind } from './node-events.ts';
+import type { NodeEventKind } from './event-counts.ts';
 import type { Server } from './server.ts';
 
 /** Call this if a call has changed the node's term or role, before its output is carried out. */
@@ -31,7 +31,6 @@ function isReported({ out }: World, kind: NodeEventKind): boolean {
 
 function derive(world: World, server: Server, kind: NodeEventKind): void {
   if (isReported(world, kind)) return;
-  const { derivedEventCounts: counts } = server;
-  server.derivedEventCounts = { ...counts, [kind]: (counts[kind] ?? 0) + 1 };
+  server.events.countDerived(kind);
   world.hooks.onEvent?.({ kind, node: server.id, peer: NOBODY, isDerived: true });
 }

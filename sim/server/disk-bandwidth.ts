@@ -2,7 +2,7 @@
 
 import type { Node, Write } from '../../core/index.ts';
 import type { Stored } from '../common/library.ts';
-import { queueEndAfter, queueTicks, sizeOfEntries } from '../common/throughput.ts';
+import { queueTicks, sizeOfEntries } from '../common/throughput.ts';
 import type { World } from '../world.ts';
 import type { Server } from './server.ts';
 import { diskBandwidthOf } from '../state/strain.ts';
@@ -22,9 +22,6 @@ export function queueWrite(
   const entries = fromIndex === 0 ? 0 : sizeOfEntries(log.entriesFrom(fromIndex));
   const isInBackground = snapshot === null || snapshot.index <= disk.backgroundSnapshot;
   const size = entries + (isInBackground ? 0 : snapshot.data.length);
-  // An idle disk has no queue, even if a crash or another bandwidth has ended the last one early.
-  const end = disk.pending.length === 0 ? 0 : disk.queueEnd;
-  disk.queueEnd = queueEndAfter(end, size, diskBandwidth, now);
-  disk.sizeWritten += size;
+  disk.enqueue(size, diskBandwidth, now);
   return queueTicks(disk.queueEnd, diskBandwidth, now);
 }

@@ -19,14 +19,23 @@ import {
   type Write,
   type WritePosition,
 } from '../../core/index.ts';
+import type { Salt } from '../common/determinism/random.ts';
 import type { Range } from '../common/latency.ts';
 import type { Stored } from '../common/library.ts';
 import type { Packet } from '../common/packet.ts';
+import { queueEndAfter } from '../common/throughput.ts';
 import { Damage } from './damage.ts';
 import type { LastAppliedEntry, StoredMachine } from './durable-machine.ts';
 import type { NodeFolder } from './host/node-folder.ts';
 import type { StorageAccess } from '../common/library.ts';
-import { withErrorCounted, ERROR_FLAGS, NO_ERRORS } from './injected-errors.ts';
+import {
+  afterRepair,
+  ERROR_FLAGS,
+  type InjectedErrors,
+  NO_ERRORS,
+  withErrorCounted,
+} from './injected-errors.ts';
+import type { Sealed } from './sealed.ts';
 
 /** A write that is not durable yet. */
 export interface PendingWrite extends WritePosition {
@@ -59,7 +68,7 @@ export interface PendingWrite extends WritePosition {
  * - Lost entries and `damage` change what a restart reads, but not what `writtenAt` returns. The checks must
  *   still know what the node had made durable when it sent an acknowledgement.
  */
-export class Disk {
+class WritableDisk {
   term: Term = 0;
   votedFor: NodeId = NOBODY;
   /** Opaque data that a library stores besides the term, the vote, the log and the snapshot. */
@@ -90,6 +99,8 @@ export class Disk {
   /** In the order in which they were started. */
   pending: PendingWrite[] = [];
 
+  /** Seeds the latencies of writes. */
+  salt: Salt = 0;
   /** How many ticks a write takes on this disk; null for the world's `diskLatency`. */
   latency: Range | null = null;
   /** @internal Where the queue of writes ends under a limited bandwidth; see `queueEndAfter`. */
@@ -357,6 +368,93 @@ export class Disk {
     return count;
   }
 
+  /** Makes the end of the readable log its real end, as for a host that does not notice a loss. */
+  acceptLoss(): void {
+    const { damage } = this;
+    this.format(this.read());
+    // `format` has cleared the corruption, so put it back for the next start to find.
+    damage.keepEntries(this.base.index, this.lastIndex);
+    this.damage = damage;
+  }
+
+  /** Replaces the oldest pending write by the two halves that it was split into. */
+  splitOldest(first: PendingWrite, second: PendingWrite): void {
+    this.pending.splice(0, 1, first, second);
+  }
+
+  /** Adds a write of `size` characters, which begins now, to the queue of a disk with a limited bandwidth. */
+  enqueue(size: number, bandwidth: number, now: number): void {
+    // An idle disk has no queue, even if a crash or another bandwidth has ended the last one early.
+    const end = this.pending.length === 0 ? 0 : this.queueEnd;
+    this.queueEnd = queueEndAfter(end, size, bandwidth, now);
+    this.sizeWritten += size;
+  }
+
+  endQueue(): void {
+    this.queueEnd = 0;
+  }
+
+  writeInBackground({ index }: Snapshot): void {
+    this.backgroundSnapshot = index;
+  }
+
+  storeState(state: string): void {
+    this.state = state;
+  }
+
+  storeCommitIndex(index: LogIndex): void {
+    this.commitIndex = Math.max(this.commitIndex, index);
+  }
+
+  storeLastApplied(applied: LastAppliedEntry): void {
+    this.applied = applied;
+  }
+
+  storeMachine(stored: StoredMachine): void {
+    this.storedMachine = stored;
+  }
+
+  storeFolder(folder: NodeFolder): void {
+    this.folder = folder;
+  }
+
+  seed(salt: Salt): void {
+    this.salt = salt;
+  }
+
+  setLatency(latency: Range | null): void {
+    this.latency = latency;
+  }
+
+  /** Makes the disk full since a tick, or gives it room with -1. */
+  setFullSince(tick: number): void {
+    this.fullSince = tick;
+  }
+
+  /** Makes the next access of this kind fail, for a Raft whose host does all storage access. */
+  failNext(access: StorageAccess): void {
+    this[ERROR_FLAGS[access]] = true;
+  }
+
+  setStoresFailingWrite(isStored: boolean): void {
+    this.storesFailingWrite = isStored;
+  }
+
+  failAllWrites(now: number): void {
+    if (this.failingSince < 0) this.failingSince = now;
+  }
+
+  /** Ends `failAllWrites`. */
+  acceptWrites(): void {
+    this.failingSince = -1;
+    this.errors = afterRepair(this.errors, 'write');
+  }
+
+  /** Takes the result of a function of injected-errors.ts. */
+  setErrors(errors: InjectedErrors): void {
+    this.errors = errors;
+  }
+
   /** @internal Ends the faults that make the disk slow, full or failing. Corruption stays. */
   mend(): void {
     this.latency = null;
@@ -389,8 +487,13 @@ export class Disk {
     this.wiped = true;
   }
 
+  /** Lets a node use a wiped disk again. */
+  reuse(): void {
+    this.wiped = false;
+  }
+
   copy(): Disk {
-    const copy = Object.assign(new Disk(), this);
+    const copy = Object.assign(new WritableDisk(), this);
     copy.damage = this.damage.copy();
     copy.folder = this.folder?.copy() ?? null;
     copy.entries = this.entries.slice();
@@ -433,13 +536,16 @@ export class Disk {
   private cutFrom(index: LogIndex): void {
     const count = index - 1 - this.base.index;
     if (this.entries.length > count) {
-      this.damage.formerEntries = this.entries.slice(count);
+      this.damage.overwriteEntries(this.entries.slice(count));
       this.damage.keepEntries(this.base.index, index - 1);
       this.entries = this.entries.slice(0, count);
     }
     if (this.hasLost) this.noteLostUpTo(index - 1);
   }
 }
+
+export type Disk = Sealed<WritableDisk>;
+export const Disk: new () => Disk = WritableDisk;
 
 /** An entry whose content no longer fits its checksum. */
 export function damagedEntry(entry: Entry): Entry {

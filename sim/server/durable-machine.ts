@@ -16,7 +16,7 @@ export interface LastAppliedEntry {
 }
 
 /** At a crash, records on the disk the last applied entry that the durable log has too. */
-export function recordLastApplied({ disk, machine, generation }: Server, core: Node): void {
+export function recordLastApplied({ disk, machine, identity }: Server, core: Node): void {
   for (
     let index = Math.min(machine.lastApplied, disk.lastIndex);
     index > disk.base.index;
@@ -26,7 +26,8 @@ export function recordLastApplied({ disk, machine, generation }: Server, core: N
     if (checksum === undefined) return;
     if (disk.writtenAt(index)?.checksum !== checksum) continue;
     const members = core.configurations.findLast((known) => known.index <= index);
-    if (members !== undefined) disk.applied = { index, checksum, members, generation };
+    if (members !== undefined)
+      disk.storeLastApplied({ index, checksum, members, generation: identity.generation });
     return;
   }
 }
@@ -36,11 +37,14 @@ export function recordLastApplied({ disk, machine, generation }: Server, core: N
  * with.
  */
 export function lastAppliedIn(
-  { disk, generation }: Server,
+  { disk, identity }: Server,
   durable: DurableState,
 ): LastAppliedEntry | undefined {
   const { applied } = disk;
-  if (applied?.generation !== generation || applied.index <= (durable.snapshot?.index ?? 0))
+  if (
+    applied?.generation !== identity.generation ||
+    applied.index <= (durable.snapshot?.index ?? 0)
+  )
     return undefined;
   const entry = durable.entries.find(({ index }) => index === applied.index);
   return entry?.checksum === applied.checksum ? applied : undefined;
@@ -64,23 +68,23 @@ export interface StoredMachine {
  * entries. If the durable snapshot covers them all, the store loses its writes since the node started
  * instead. So a restart may find the state machine ahead of the log, or behind the snapshot.
  */
-export function storeMachine({ disk, machine, generation }: Server, core: Node): void {
+export function storeMachine({ disk, machine, identity }: Server, core: Node): void {
   const { lastApplied } = machine;
   // A state machine that is ahead of the commit index has applied nothing since the node started.
   if (lastApplied <= (disk.snapshot?.index ?? 0) || lastApplied > core.commitIndex) return;
   const term = core.log.termAt(lastApplied);
-  if (term !== undefined) disk.storedMachine = { machine, term, generation };
+  if (term !== undefined) disk.storeMachine({ machine, term, generation: identity.generation });
 }
 
 /**
  * The state machine that a starting node finds in its separate store. A disaster recovery empties the store,
  * because the new log may lack its entries.
  */
-export function storedMachineOf({ setup }: World, { disk, generation }: Server): StoredMachine {
-  if (disk.storedMachine?.generation === generation) return disk.storedMachine;
+export function storedMachineOf({ setup }: World, { disk, identity }: Server): StoredMachine {
+  if (disk.storedMachine?.generation === identity.generation) return disk.storedMachine;
   return {
     machine: new StateMachine(setup.sessionsMax, setup.service),
     term: 0,
-    generation,
+    generation: identity.generation,
   };
 }

@@ -16,8 +16,8 @@ export function keepWritesFailing(world: World, server: Server): void {
   const text = 'its next write will return an error, because all do';
   world.noteFault(server.id, 'disk-fails again', text, { kind: 'storage-error' });
   const failing = failingWrite(world);
-  disk.errors = afterInjection(disk.errors, failing, true);
-  server.hasStorageError = true;
+  disk.setErrors(afterInjection(disk.errors, failing, true));
+  server.life.noteStorageError();
   world.call(server, core, (out) => library.order(core, { call: 'failStorage', ...failing }, out));
 }
 

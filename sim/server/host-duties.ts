@@ -48,30 +48,34 @@ function restartRemovedLeader(world: World, server: Server, core: Node): void {
   if (mayVote(core.configuration, server.id) || core.lastApplied < core.configurationIndex) return;
   if (world.settings.hostsHelp === false) return;
   const isCircle =
-    server.removalStops.at(-1) === core.configurationIndex &&
+    server.identity.removalStops.at(-1) === core.configurationIndex &&
     removalStopCount(server) >= RESTART_LOOP_STOPS;
   if (isCircle && isInRemovalRestartLoop(world, server)) return;
   world.noteGap(notCheckedGap('removed-leader', 'left-to-host'));
   const help = 'stops it, because it leads although it was removed';
   noteHostHelp(world, server, help, isCircle ? '' : ', and restarts it one tick later');
   crashNode(world, server, 'it led, and applied its own removal');
-  server.removalStops = [...server.removalStops, core.configurationIndex];
+  server.identity.noteRemovalStop(core.configurationIndex);
   storeCommitIndex(server, core);
   if (isCircle) return;
-  server.restartAt = world.now + 1;
+  server.life.scheduleRestart(world.now + 1);
   const { configurationIndex: index } = core;
   if (server.disk.commitIndex < index)
-    server.revival = { tick: world.now, index, incarnation: server.incarnation + 1 };
+    server.diagnostics.noteRevival({
+      tick: world.now,
+      index,
+      incarnation: server.life.incarnation + 1,
+    });
 }
 
 /** How often its host has stopped a node for its latest removal. */
-function removalStopCount({ removalStops }: Server): number {
-  return removalStops.filter((index) => index === removalStops.at(-1)).length;
+function removalStopCount({ identity }: Server): number {
+  return identity.removalStops.filter((index) => index === identity.removalStops.at(-1)).length;
 }
 
 /** Whether a host has stopped a removed leader again and again before its successors learnt that the removal is committed. */
 function isInRemovalRestartLoop(world: World, server: Server): boolean {
-  const index = server.removalStops.at(-1);
+  const index = server.identity.removalStops.at(-1);
   if (index === undefined || removalStopCount(server) < RESTART_LOOP_STOPS) return false;
   const { committedConfiguration: committed } = world.checker;
   const knows = (id: NodeId): boolean => (world.nodes.at(id)?.core?.lastApplied ?? 0) >= index;
@@ -85,8 +89,7 @@ function isInRemovalRestartLoop(world: World, server: Server): boolean {
 function storeCommitIndex({ disk }: Server, { commitIndex, configurationIndex, log }: Node): void {
   const index = Math.min(commitIndex, disk.lastIndex);
   const hasEntry = disk.entryAt(index)?.term === log.termAt(index);
-  if (hasEntry && disk.commitIndex < configurationIndex)
-    disk.commitIndex = Math.max(disk.commitIndex, index);
+  if (hasEntry && disk.commitIndex < configurationIndex) disk.storeCommitIndex(index);
 }
 
 /**

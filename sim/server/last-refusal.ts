@@ -12,7 +12,7 @@ export function noteRefusal(world: World, by: NodeId, request: RequestId, refusa
   const origin = originOfRefusal(refusal) ?? { words: 'why' in refusal ? refusal.why : '' };
   if (!('words' in origin) || origin.words === '') return;
   const asLeader = refusal.reason !== 'not-leader';
-  server.lastRefusal = { request, words: origin.words, tick: world.now, asLeader };
+  server.diagnostics.noteRefusal({ request, words: origin.words, tick: world.now, asLeader });
 }
 
 /**
@@ -21,7 +21,9 @@ export function noteRefusal(world: World, by: NodeId, request: RequestId, refusa
  */
 export function lastRefusalIn({ nodes, clients }: World) {
   return nodes
-    .flatMap(({ id, lastRefusal }) => (lastRefusal === undefined ? [] : { id, ...lastRefusal }))
+    .flatMap(({ id, diagnostics }) =>
+      diagnostics.lastRefusal === undefined ? [] : { id, ...diagnostics.lastRefusal },
+    )
     .filter(
       ({ request }) =>
         clients.get(request.client)?.outcomeOf(request.sequence)?.outcome.status !== 'ok',

@@ -37,7 +37,7 @@ export function isForOldIdentity(world: World, server: Server, packet: Packet): 
   if (packet.kind === 'fetch-request' || packet.kind.endsWith('-response')) return false;
   const sender = world.nodes[packet.from];
   if (knowsAddition(sender, server)) return false;
-  return packet.id <= (server.knownTo.get(sender.id) ?? Infinity);
+  return packet.id <= (server.identity.knownTo.get(sender.id) ?? Infinity);
 }
 
 /**
@@ -48,11 +48,11 @@ export function isForOldIdentity(world: World, server: Server, packet: Packet): 
 export function learnNewIdentity(world: World, id: NodeId, to: Server): void {
   const server = world.nodes.at(id);
   if (server === undefined || server.options.memberAfterIndex === 0) return;
-  if (world.raft.library === undefined || server.knownTo.has(to.id)) return;
+  if (world.raft.library === undefined || server.identity.knownTo.has(to.id)) return;
   const known = [to.core?.configuration, to.configurations.at(-1)?.configuration];
   if (knowsAddition(to, server) || known.some((members) => members && isMember(members, id)))
     return;
-  server.knownTo = new Map([...server.knownTo, [to.id, world.counts.lastMessageId]]);
+  server.identity.becomeKnownTo(to.id, world.counts.lastMessageId);
 }
 
 /**

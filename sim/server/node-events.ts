@@ -1,26 +1,12 @@
 // The events that a test can wait for, and that a random run aims its faults at. The node reports
 // some of them. The host sees the others itself, so those work with any implementation.
 
-import { type CoreEvent, type LogIndex, NOBODY, type NodeId } from '../../core/index.ts';
+import { type LogIndex, NOBODY, type NodeId } from '../../core/index.ts';
 import type { Packet } from '../common/packet.ts';
 import type { World } from '../world.ts';
+import type { NodeEventKind } from './event-counts.ts';
 import type { Server } from './server.ts';
 import { isOfTransferHeartbeat } from '../common/transfer-heartbeats.ts';
-
-export const HOST_EVENT_KINDS = [
-  'vote-granted',
-  'vote-requested',
-  'term-raised',
-  'elected',
-  'log-truncated',
-  'snapshot-sent',
-  'timeout-now-sent',
-  'read-requested',
-  'node-crashed',
-  'node-started',
-] as const;
-
-export type NodeEventKind = CoreEvent['kind'] | (typeof HOST_EVENT_KINDS)[number];
 
 export interface NodeEvent {
   readonly kind: NodeEventKind;
@@ -37,8 +23,7 @@ export function countEvent(
   kind: NodeEventKind,
   peer: NodeId = NOBODY,
 ): void {
-  const counts = server.eventCounts;
-  counts.set(kind, (counts.get(kind) ?? 0) + 1);
+  server.events.count(kind);
   world.hooks.onEvent?.({ kind, node: server.id, peer });
 }
 
@@ -71,7 +56,5 @@ export function noteTruncation(world: World, server: Server, changedFrom: LogInd
   const { lastIndex } = world.before;
   if (changedFrom === 0 || changedFrom > lastIndex) return;
   countEvent(world, server, 'log-truncated');
-  server.proposals = server.proposals.map((one) =>
-    one.index >= changedFrom && one.index <= lastIndex ? { ...one, wasTruncated: true } : one,
-  );
+  server.requests.markTruncated(changedFrom, lastIndex);
 }

@@ -88,21 +88,24 @@ export function handleLibraryNotices(
         world.checks.rules.libraryWrote(server, notice);
         break;
       case 'shut-down':
-        if (server.shutdown !== null) server.shutdown = { ...server.shutdown, open: notice.open };
+        if (server.life.shutdown !== null)
+          server.life.setShutdown({ ...server.life.shutdown, open: notice.open });
         break;
       case 'returned':
         endOperation(world, server, notice.request, notice.error);
         break;
       case 'raised':
-        server.hasStorageError = true;
-        server.disk.errors = afterErrorHit(server.disk.errors, notice.access);
+        server.life.noteStorageError();
+        server.disk.setErrors(afterErrorHit(server.disk.errors, notice.access));
         world.checks.errorRaised(server);
         break;
       case 'adapter-sign':
-        server.adapterSign ??= `check the adapter first: in tick ${world.now}, ${notice.seen}; ${notice.advice}`;
+        server.diagnostics.noteAdapterSign(
+          `check the adapter first: in tick ${world.now}, ${notice.seen}; ${notice.advice}`,
+        );
         break;
       case 'files':
-        server.disk.state = notice.files;
+        server.disk.storeState(notice.files);
         break;
       case 'view-fault':
         world.checks.rules.viewFaulted(server, notice.fault);
@@ -128,9 +131,9 @@ function handleSelfStop(world: World, server: Server, stopped: StoppedNotice): v
   const exemption = selfStopExemption(world, server, stopped);
   if (exemption !== undefined) world.checks.rules.exempt(`crash/${exemption}`);
   if (exemption === 'storage-error') {
-    server.disk.errors = afterStopOnError(server.disk.errors);
+    server.disk.setErrors(afterStopOnError(server.disk.errors));
     crashNode(world, server, `it gives up after an error of its storage: ${why}`);
-    server.restartAt = world.now + 1;
+    server.life.scheduleRestart(world.now + 1);
   } else if (exemption !== undefined) crashNode(world, server, STOPPED_AT_REMOVAL);
   else {
     const state = isBeingRemoved(world, server)

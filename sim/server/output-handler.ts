@@ -17,7 +17,6 @@ import { raiseEventLimit } from '../bounds.ts';
 import { send } from '../send.ts';
 import type { World } from '../world.ts';
 import type { Before } from './before.ts';
-import { rememberEvent } from './core-events.ts';
 import { deriveConfigurationEvent, deriveRoleEvents } from './derived-events.ts';
 import { queueWrite } from './disk-bandwidth.ts';
 import type { PendingWrite } from './disk.ts';
@@ -92,7 +91,7 @@ export function afterCall(world: World, server: Server, core: Node, peer: NodeId
     core.votedFor !== before.votedFor ||
     core.commitIndex !== before.commitIndex;
   if (hasAdvanced) {
-    if (core.role.kind !== before.role) server.roleSince = world.now;
+    if (core.role.kind !== before.role) server.diagnostics.noteNewRole(world.now);
     if (core.currentTerm > before.term) countEvent(world, server, 'term-raised');
     if (core.role.kind === 'leader' && before.role !== 'leader')
       countEvent(world, server, 'elected');
@@ -162,7 +161,7 @@ function failLoad(world: World, server: Server): void {
   server.disk.raise('load');
   world.out.clear();
   crashNode(world, server, 'its state machine cannot load a snapshot');
-  server.restartAt = world.now + 1;
+  server.life.scheduleRestart(world.now + 1);
 }
 
 /** Installs a snapshot. The state machine is restored first, before the checks see the new log. */
@@ -252,10 +251,10 @@ export function carryOutOutput(world: World, server: Server, core: Node): void {
   for (let offset = 0; offset < out.reads.count; offset++) {
     takeReadOutcome(world, server, out.reads.items[offset]);
   }
-  if (server.unplaced.length > 0) takeServerAnswers(world, server, core);
+  if (server.requests.unplaced.length > 0) takeServerAnswers(world, server, core);
   for (let offset = 0; offset < out.events.count; offset++) {
     const event = out.events.items[offset];
-    rememberEvent(server, event, world.now);
+    server.diagnostics.noteEvent(server.core, event, world.now);
     countEvent(world, server, event.kind);
     for (const listener of world.on.coreEvent) listener.coreEvent(server, event);
   }
@@ -263,7 +262,7 @@ export function carryOutOutput(world: World, server: Server, core: Node): void {
   if (disk.failingSince >= 0) keepWritesFailing(world, server);
   dutiesBeforeWriteConfirmation(world, server, core);
   if (world.halted || server.core !== core) return;
-  if (syncedAtOnce && server.crashesBeforeSync && world.raft.about.unseenSyncs !== undefined)
+  if (syncedAtOnce && server.life.crashesBeforeSync && world.raft.about.unseenSyncs !== undefined)
     return crashNode(world, server, 'after a write, because its syncs are not seen');
   if (syncedAtOnce) confirmAtOnce(world, server, core);
   else if (last !== undefined) completeDueWrites(world, server, world.now);
@@ -278,14 +277,13 @@ export function applyCommitted(world: World, server: Server, core: Node): void {
   for (let offset = 0; offset < out.committed.count && server.core === core; offset++) {
     apply(world, server, core, out.committed.items[offset]);
   }
-  if (server.reads.length > 0 && (out.committed.count > 0 || out.install !== null))
+  if (server.requests.reads.length > 0 && (out.committed.count > 0 || out.install !== null))
     answerReads(world, server);
 }
 
 function applySlowly(world: World, server: Server, core: Node): void {
   const { committed } = world.out;
-  const { applier } = server;
-  if (committed.count > 0) applier.waiting = [...applier.waiting, ...committed];
+  if (committed.count > 0) server.applier.enqueue(committed);
   applyWaiting(world, server, core);
 }
 
@@ -294,11 +292,8 @@ function applySlowly(world: World, server: Server, core: Node): void {
  * ready.
  */
 export function applyWaiting(world: World, server: Server, core: Node): void {
-  const { applier } = server;
-  const count = applier.waiting.findLastIndex(({ index }) => index <= applier.limit) + 1;
-  const due = applier.waiting.slice(0, count);
-  if (count > 0) applier.waiting = applier.waiting.slice(count);
-  for (const entry of due) if (server.core === core) apply(world, server, core, entry);
+  for (const entry of server.applier.takeAllowed())
+    if (server.core === core) apply(world, server, core, entry);
   answerReads(world, server);
 }
 
@@ -322,16 +317,16 @@ export function isDurableBy(world: World, server: Server, tick: number): boolean
 }
 
 /** Whether a disk has no pending write, and no fault that would block or fail the next one. */
-function isDiskIdle({ disk, crashesBeforeSync }: Server): boolean {
+function isDiskIdle({ disk, life }: Server): boolean {
   const { pending, fullSince, failsNextSync } = disk;
-  return pending.length === 0 && fullSince < 0 && !failsNextSync && !crashesBeforeSync;
+  return pending.length === 0 && fullSince < 0 && !failsNextSync && !life.crashesBeforeSync;
 }
 
 /** Draws the latency of a write that starts now, in ticks. */
 function drawWriteTicks(world: World, server: Server): number {
-  const { disk, diskSalt } = server;
+  const { disk } = server;
   const { min, max } = disk.latency ?? world.settings.diskLatency;
-  const ticks = drawBetween(diskSalt, world.now, disk.pending.length, min, max);
+  const ticks = drawBetween(disk.salt, world.now, disk.pending.length, min, max);
   return ticks === 0 && writeNeedsATick(world, server) ? 1 : ticks;
 }
 
@@ -361,13 +356,13 @@ export function completeDueWrites(
   forced?: PendingWrite,
 ): void {
   const { disk } = server;
-  while (server.core !== null && server.pausedSince < 0 && !world.halted) {
+  while (server.core !== null && server.life.pausedSince < 0 && !world.halted) {
     const next = disk.pending.at(0);
     if (next === undefined || (next !== forced && (next.due > tick || disk.fullSince >= 0))) return;
     world.counts.addEvent();
     if (world.hooks.beforeEvent !== null) world.hooks.beforeEvent(world.counts.eventOrdinal, null);
     if (disk.pending.at(0) !== next) return;
-    if (server.crashesBeforeSync) {
+    if (server.life.crashesBeforeSync) {
       crashNode(world, server, 'between a write and its durability');
       return;
     }
@@ -375,12 +370,12 @@ export function completeDueWrites(
     if (disk.failsNextSync || failsAll) {
       const isStored =
         server.host === null ? disk.storesFailingWrite : failHostWrite(world, server, server.host);
-      disk.storesFailingWrite = false;
+      disk.setStoresFailingWrite(false);
       if (isStored) storeUnconfirmedWrite(world, server, server.core);
       for (const listener of world.on.writeFailed) listener.writeFailed(server);
       disk.raise('write');
       crashNode(world, server, 'a write failed, and nothing can be said of what is on the disk');
-      if (failsAll) server.restartAt = world.now + 1;
+      if (failsAll) server.life.scheduleRestart(world.now + 1);
       return;
     }
     completeWrite(world, server, server.core);

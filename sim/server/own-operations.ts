@@ -6,9 +6,8 @@ import type { Server } from './server.ts';
 
 /** Records that an adapter-defined operation has returned. Does nothing if `request` is not pending. */
 export function endOperation(world: World, server: Server, request: string, error?: string): void {
-  const ended = server.operations.find((one) => one.request === request);
+  const ended = server.requests.takeOperation(request);
   if (ended === undefined) return;
-  server.operations = server.operations.filter((one) => one !== ended);
   const what = `\`call ${ended.text}\` on ${server.name} returns`;
   if (error === undefined) return world.remark('note', what);
   world.checker.causes.operationFailed(server);
@@ -20,8 +19,8 @@ export function endOperation(world: World, server: Server, request: string, erro
 
 /** A sentence for each node on which an operation has not returned. */
 export function openOperationNotes({ nodes }: World): string[] {
-  return nodes.flatMap(({ name, operations }) =>
-    operations
+  return nodes.flatMap(({ name, requests }) =>
+    requests.operations
       .slice(0, 1)
       .map(
         ({ text, since }) => `\`call ${text}\` on ${name}, from tick ${since}, has not returned`,

@@ -22,7 +22,8 @@ export function restoreCommands(
   const count = entries.length === 1 ? '1 command' : `${entries.length} commands`;
   trace?.note(server.id, 'note', `loads a snapshot of ${count}`);
   checks.rules.restoringCommands(server, entries.length);
-  const machine = (server.machine = new StateMachine(setup.sessionsMax, setup.service));
+  const machine = new StateMachine(setup.sessionsMax, setup.service);
+  server.replaceMachine(machine);
   for (const entry of entries) {
     if (world.halted) return;
     checks.commands?.applying(server, entry, true);

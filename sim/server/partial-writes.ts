@@ -51,7 +51,7 @@ export function canCrashLeaveParts(order: WriteOrder, all: WriteParts, kept: Wri
 
 /** Splits the oldest pending write in two. The first has the parts `kept`. */
 export function splitWrite(disk: Disk, kept: WriteParts): void {
-  const [write, ...later] = disk.pending;
+  const [write] = disk.pending;
   const entries = write.entries.slice(0, kept.entries);
   const isWhole = entries.length === write.entries.length;
   const last = entries.at(-1);
@@ -74,5 +74,5 @@ export function splitWrite(disk: Disk, kept: WriteParts): void {
   };
   const rest = { ...write, entries: write.entries.slice(kept.entries) };
   // If the first half stores the opaque state in full, a crash must not replace it with the torn version.
-  disk.pending = [first, hasVote ? { ...rest, partialState: undefined } : rest, ...later];
+  disk.splitOldest(first, hasVote ? { ...rest, partialState: undefined } : rest);
 }

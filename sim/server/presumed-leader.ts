@@ -14,7 +14,10 @@ export function presumedLeader(world: World): RunningServer | undefined {
   if (isReported(world.raft.about, 'status')) return world.leader();
   const running = world.nodes.filter(isRunning);
   const last = world.checks.commands?.all.at(-1);
-  const first = running.find(({ id, since }) => id === last?.by && since <= last.tick);
-  const accepting = running.filter(({ acceptedAt, since }) => acceptedAt >= since);
-  return first ?? accepting.sort((one, other) => other.acceptedAt - one.acceptedAt).at(0);
+  const first = running.find(({ id, life }) => id === last?.by && life.since <= last.tick);
+  const accepting = running.filter(({ requests, life }) => requests.acceptedAt >= life.since);
+  return (
+    first ??
+    accepting.sort((one, other) => other.requests.acceptedAt - one.requests.acceptedAt).at(0)
+  );
 }

@@ -28,7 +28,7 @@ function mustRestart(world: World, server: Server): boolean {
   // A whole server without files has nothing to restart from, so Whitewater itself refuses to try.
   const hasNoFiles = world.raft.about.server !== undefined && server.disk.state === undefined;
   return (
-    server.hasStartedAsItIs &&
+    server.life.hasStartedAsItIs &&
     !hasNoFiles &&
     !server.disk.isSpoilt &&
     errorsAtStart(world, server).length === 0 &&

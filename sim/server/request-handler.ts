@@ -29,7 +29,8 @@ import { send } from '../send.ts';
 import { isFormerMember } from './active-configurations.ts';
 import { learnNewIdentity } from './new-identity.ts';
 import { forwardToWholeServer } from './server-answers.ts';
-import type { PendingProposal, PendingRead, Server } from './server.ts';
+import { isOf, type PendingProposal, type PendingRead } from './pending-requests.ts';
+import type { Server } from './server.ts';
 import type { ApplyResult } from './state-machine.ts';
 import type { World } from '../world.ts';
 
@@ -93,13 +94,13 @@ function serveCommand(
   const outcome = world.raft.propose(core, command, packet.request, world.out);
   world.checks.rules.proposed(server, packet, outcome);
   if (!outcome.ok) return answer(world, server, packet, outcome);
-  server.acceptedAt = world.now;
+  server.requests.noteAccepted(world.now);
   const { index, term } = outcome;
   const mayShareEntry =
     index === UNPLACED && core.role.kind === 'leader' && world.raft.about.can.has('prompt-answers');
-  if (!mayShareEntry) expectEntry(server, index, { packet, term });
+  if (!mayShareEntry) server.requests.addProposal({ packet, index, term });
   else if (!joinsEarlierAttempt(server, core, packet))
-    server.unplaced.push({ packet, index, term, mayShareEntry });
+    server.requests.addProposal({ packet, index, term, mayShareEntry });
 }
 
 /**
@@ -107,7 +108,7 @@ function serveCommand(
  * may never apply that entry, so the retry must also end if it is overwritten or in a snapshot.
  */
 function joinsEarlierAttempt(
-  { proposals, machine }: Server,
+  { machine, requests }: Server,
   { log, currentTerm: term }: Node,
   packet: ClientRequest,
 ): boolean {
@@ -115,9 +116,7 @@ function joinsEarlierAttempt(
     .entriesFrom(Math.max(machine.lastApplied, log.baseIndex) + 1)
     .find((one) => one.term === term && isSameRequest(one.request, packet.request));
   if (entry === undefined) return false;
-  // `takeDecidedProposals` needs the proposals of a term in the order of the log.
-  const before = proposals.findLastIndex((one) => one.term < term || one.index <= entry.index);
-  proposals.splice(before + 1, 0, { packet, index: entry.index, term });
+  requests.insertProposal({ packet, index: entry.index, term });
   return true;
 }
 
@@ -136,7 +135,7 @@ function serveRead(
     return serveCommand(world, server, core, packet, readCommand(query));
   const isLeased = leasesAllReads(world.raft.about, core.options);
   const read: PendingRead = { packet, query, manner: isLeased ? 'lease' : manner, readIndex: -1 };
-  server.reads.push(read);
+  server.requests.addRead(read);
   requestReadIndex(world, server, core, read);
 }
 
@@ -151,7 +150,7 @@ export function requestReadIndex(
   if (manner === 'lease') for (const listener of world.on.leaseUsed) listener.leaseUsed(server);
   const start = world.raft.readIndex(core, packet.request, manner, world.out);
   if (start.ok) return;
-  server.reads = server.reads.filter((other) => other !== read);
+  server.requests.takeReads((other) => other === read);
   answer(world, server, packet, start);
 }
 
@@ -202,7 +201,7 @@ function serveChange(
     ({ index } = outcome);
     // A leader that accepts a change without appending it may be contacting the new nodes first.
     if (index === UNPLACED && core.role.kind === 'leader') introduceAll();
-    expectEntry(server, index, { packet, term: outcome.term });
+    server.requests.addProposal({ packet, index, term: outcome.term });
     if (members.joint === 'leave' && index !== UNPLACED)
       world.checks.rules.leaveAppended(server, core, index);
   } else if (outcome.reason !== 'no-change') {
@@ -210,7 +209,7 @@ function serveChange(
   } else if (!isPromotionPending(core.configuration, change)) {
     return answerNoChange(world, server, core, packet, outcome);
   }
-  server.changes.push({ packet, change, from });
+  server.requests.addChange({ packet, change, from });
   const term = core.log.termAt(index) ?? 0;
   answer(world, server, packet, { ok: true, kind: 'accepted', index, term });
 }
@@ -232,15 +231,14 @@ function answerNoChange(
   // Without a no-op, the read would wait for the next write.
   if (!options.noOp && log.termAt(commitIndex) !== currentTerm)
     return answer(world, server, packet, { ok: false, reason: 'no-commit-in-term' });
-  server.unconfirmed = [...server.unconfirmed, { packet, configuration }];
+  server.requests.addUnconfirmed({ packet, configuration });
   world.checks.requests.confirming(core, packet);
   world.raft.readIndex(core, packet.request, 'index', world.out);
 }
 
 function answerConfirmedNoChange(world: World, server: Server, { request, ok }: ReadOutcome): void {
-  const change = server.unconfirmed.find(({ packet }) => isSameRequest(packet.request, request));
+  const change = server.requests.takeUnconfirmed(request);
   if (change === undefined) return;
-  server.unconfirmed = server.unconfirmed.filter((other) => other !== change);
   const { packet, configuration } = change;
   if (ok) answer(world, server, packet, { ok: false, reason: 'no-change', configuration });
   else redirectRead(world, server, packet);
@@ -254,18 +252,17 @@ function isPromotionPending({ staged }: Configuration, change: MemberChange): bo
 /** Handles the result of a ReadIndex request: the read waits until that index is applied, or is rejected. */
 export function takeReadOutcome(world: World, server: Server, outcome: ReadOutcome): void {
   // A read that was asked for again has several outcomes. The first one counts.
-  const offset = server.reads.findIndex(
+  const read = server.requests.reads.find(
     ({ packet, readIndex }) => readIndex < 0 && isSameRequest(packet.request, outcome.request),
   );
-  if (offset < 0) return answerConfirmedNoChange(world, server, outcome);
-  const read = server.reads[offset];
+  if (read === undefined) return answerConfirmedNoChange(world, server, outcome);
   if (outcome.ok) {
-    read.readIndex = outcome.readIndex;
+    server.requests.confirmRead(read, outcome.readIndex);
     for (const listener of world.on.readAllowed) listener.readAllowed(server, read);
     answerReads(world, server);
     return;
   }
-  server.reads.splice(offset, 1);
+  server.requests.takeReads((other) => other === read);
   const leader = server.core?.leaderId ?? -1;
   // A library's own rejections go through `handleLateRejection`.
   const because = 'the host ends the pending reads of a node whose leader changes';
@@ -286,23 +283,17 @@ export function handleLateRejection(
   { request, why }: { readonly request: RequestId; readonly why: string },
 ): void {
   world.checks.rules.rejectedLate(server, request, why);
-  const isIt = ({ packet }: { readonly packet: ClientRequest }): boolean =>
-    isSameRequest(packet.request, request);
-  const lists = [server.reads, server.unplaced, server.proposals];
-  const list = lists.find((waiting) => waiting.some(isIt));
-  if (list === undefined) return;
-  // Prefer the attempt of the current term. An older one may be left over from an entry that was overwritten.
-  const current = list.findIndex((one) => isIt(one) && 'term' in one && one.term === currentTerm);
-  const [{ packet }] = list.splice(current >= 0 ? current : list.findIndex(isIt), 1);
+  const packet = server.requests.takeAttempt(request, currentTerm);
+  if (packet === undefined) return;
   // Another attempt at the same write may still take effect, so the client must not see a rejection. All
   // attempts at a read share one request in the library, and end together.
-  if (server.unplaced.some(isIt) || server.proposals.some(isIt)) {
+  if (server.requests.hasProposal(request)) {
     // The client hears nothing, but the library owes no further answer to this attempt.
     world.checks.requests.sent(responseTo(server, packet, { ok: false, reason: 'refused', why }));
     return;
   }
-  server.reads = server.reads.filter((read) => !isIt(read));
-  server.changes = server.changes.filter((change) => !isIt(change));
+  server.requests.takeReads(isOf(request));
+  server.requests.takeChanges(isOf(request));
   // A library may report `no-change` late, after confirming its leadership. Passing that on as `refused`
   // would make the client retry for ever.
   if (
@@ -318,11 +309,11 @@ export function handleLateRejection(
 
 /** Answers every read whose index is applied. */
 export function answerReads(world: World, server: Server): void {
-  if (server.reads.length === 0) return;
+  if (server.requests.reads.length === 0) return;
   const { lastApplied } = server.machine;
-  const ready = server.reads.filter(({ readIndex: from }) => from >= 0 && from <= lastApplied);
-  if (ready.length === 0) return;
-  server.reads = server.reads.filter((read) => !ready.includes(read));
+  const ready = server.requests.takeReads(
+    ({ readIndex: from }) => from >= 0 && from <= lastApplied,
+  );
   for (const read of ready) answerRead(world, server, read.packet, read.query, -1);
 }
 
@@ -346,14 +337,14 @@ export function answerApplied(
   entry: Entry,
   result: ApplyResult,
 ): void {
-  if (server.unplaced.length > 0 && world.raft.about.server === undefined)
-    assignProposalIndex(server, entry);
-  if (server.proposals.length > 0) answerDecided(world, server, entry, result);
+  if (server.requests.unplaced.length > 0 && world.raft.about.server === undefined)
+    server.requests.place(entry);
+  if (server.requests.proposals.length > 0) answerDecided(world, server, entry, result);
   if (entry.kind === 'configuration') answerConfiguration(world, server, entry);
 }
 
 function answerDecided(world: World, server: Server, entry: Entry, result: ApplyResult): void {
-  for (const proposal of takeDecidedProposals(server, entry))
+  for (const proposal of server.requests.takeDecided(entry))
     answerProposal(world, server, proposal, entry, result);
 }
 
@@ -364,52 +355,10 @@ function answerConfiguration(world: World, server: Server, entry: Entry): void {
   if (configuration !== undefined) answerChanges(world, server, entry.index, configuration);
 }
 
-/** Registers a proposal, so that its client is answered when the entry at `index` is applied. */
-function expectEntry(
-  server: Server,
-  index: LogIndex,
-  { packet, term }: Omit<PendingProposal, 'index'>,
-): void {
-  (index === UNPLACED ? server.unplaced : server.proposals).push({ packet, index, term });
-}
-
-/** Gives a proposal whose index was unknown the index and term of the entry that carries its request id. */
-function assignProposalIndex(
-  { unplaced, proposals }: Server,
-  { index, term, request }: Entry,
-): void {
-  const at = unplaced.findIndex(({ packet }) => isSameRequest(packet.request, request));
-  if (at >= 0) proposals.unshift({ ...unplaced.splice(at, 1)[0], index, term });
-  const shares = (one: PendingProposal): boolean =>
-    one.mayShareEntry === true && isSameRequest(one.packet.request, request);
-  for (let next = unplaced.findIndex(shares); next >= 0; next = unplaced.findIndex(shares))
-    proposals.unshift({ ...unplaced.splice(next, 1)[0], index, term });
-}
-
-/**
- * Removes the proposals whose outcome is known once a position is committed: those up to its index,
- * and those of earlier terms, which can no longer follow it.
- */
-function takeDecidedProposals(
-  server: Server,
-  { index, term }: Entry | Snapshot,
-): readonly PendingProposal[] {
-  const { proposals } = server;
-  const isDecided = (proposal: PendingProposal): boolean =>
-    proposal.index <= index || proposal.term < term;
-  if (proposals.at(0)?.term !== proposals.at(-1)?.term) {
-    server.proposals = proposals.filter((proposal) => !isDecided(proposal));
-    return proposals.filter(isDecided);
-  }
-  // All proposals have the same term, so the decided ones are a prefix of the list.
-  const count = proposals.findIndex((proposal) => !isDecided(proposal));
-  return proposals.splice(0, count < 0 ? proposals.length : count);
-}
-
 /** Answers the proposals that an installed snapshot decides. Its client sessions show which were applied. */
 export function answerInstalled(world: World, server: Server, snapshot: Snapshot): void {
   const { index, term, configuration, configurationIndex } = snapshot;
-  for (const { packet } of takeDecidedProposals(server, snapshot)) {
+  for (const { packet } of server.requests.takeDecided(snapshot)) {
     if (packet.ask.kind === 'read') redirectRead(world, server, packet);
     if (packet.ask.kind !== 'command') continue;
     const result = server.machine.resultFor(packet.request);
@@ -446,7 +395,8 @@ function answerProposal(
   // A leader may drop an entry that it could not write, and reuse its index and term. The index and term of a
   // truncated entry can be reused too, which `log-matching` reports. The library has promised nothing, so the
   // outcome is unknown.
-  const mayBeReused = (server.hasStorageError || proposal.wasTruncated) && proposal.term === term;
+  const mayBeReused =
+    (server.life.hasStorageError || proposal.wasTruncated) && proposal.term === term;
   if (mayBeReused && !isSameRequest(entry.request, packet.request)) {
     if (packet.ask.kind === 'read') redirectRead(world, server, packet);
     return;
@@ -454,9 +404,7 @@ function answerProposal(
   // The index alone proves nothing: another leader may have filled it with another entry.
   if (proposal.term !== term) {
     if (packet.ask.kind === 'read') return redirectRead(world, server, packet);
-    server.changes = server.changes.filter(
-      (change) => !isSameRequest(change.packet.request, packet.request),
-    );
+    server.requests.takeChanges(isOf(packet.request));
     answer(world, server, packet, { ok: false, reason: 'superseded' });
   } else if (packet.ask.kind === 'read') {
     answerRead(world, server, packet, packet.ask.query, -1);
@@ -480,12 +428,10 @@ export function answerChanges(
   index: number,
   configuration: Configuration,
 ): void {
-  if (server.changes.length === 0) return;
-  const done = server.changes.filter(
+  if (server.requests.changes.length === 0) return;
+  const done = server.requests.takeChanges(
     ({ change, from = 0 }) => index >= from && isDone(configuration, change),
   );
-  if (done.length === 0) return;
-  server.changes = server.changes.filter((change) => !done.includes(change));
   for (const { packet } of done)
     answer(world, server, packet, { ok: true, kind: 'changed', index });
 }

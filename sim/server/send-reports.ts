@@ -19,9 +19,8 @@ export function reportLoss(world: World, packet: Packet, reaction?: 'refusal' | 
   if (!isTold || !('body' in packet && 'incarnation' in packet)) return;
   const sender = world.nodes[packet.from];
   // Connections end with their process, so a node never hears of what it sent before a restart.
-  if (sender.core === null || packet.incarnation !== sender.incarnation) return;
-  sender.lostBodies = [...sender.lostBodies, packet.body];
-  if (reaction === 'refusal') sender.refusedBodies = [...sender.refusedBodies, packet.body];
+  if (sender.core === null || packet.incarnation !== sender.life.incarnation) return;
+  sender.transport.noteLoss(packet.body, reaction === 'refusal');
 }
 
 /**
@@ -35,8 +34,8 @@ export function reportDiscarded(world: World, packet: Packet): void {
 
 /** Tells a node which of its messages were lost since its last tick. */
 export function deliverLossReports(world: World, server: Server, core: Node): void {
-  const { lostBodies, refusedBodies } = server;
-  server.lostBodies = server.refusedBodies = [];
+  const { lostBodies, refusedBodies } = server.transport;
+  server.transport.forgetLosses();
   for (const body of lostBodies) {
     if (server.core !== core || world.halted) return;
     const lost = { call: 'lost', body, ...(refusedBodies.includes(body) && { refused: true }) };

@@ -29,8 +29,8 @@ export function forwardToWholeServer(
   const outcome = world.raft.propose(core, command, request, world.out);
   if (outcome.ok) {
     if (ask.kind === 'command') world.history.attempted(request);
-    server.acceptedAt = world.now;
-    server.unplaced.push({ packet, index: UNPLACED, term: ledTerm });
+    server.requests.noteAccepted(world.now);
+    server.requests.addProposal({ packet, index: UNPLACED, term: ledTerm });
   } else respond(world, packet, outcome);
   return true;
 }
@@ -44,10 +44,11 @@ export function takeServerAnswers(world: World, server: Server, core: Node): voi
 
 function takeAnswer(world: World, server: Server, served: ServerAnswer): void {
   const { request, error, value, index, term } = served;
-  const { core, unplaced } = server;
-  const offset = unplaced.findIndex(({ packet }) => isSameRequest(packet.request, request));
-  if (offset < 0 || core === null) return;
-  const [{ packet, term: ledTerm }] = unplaced.splice(offset, 1);
+  const { core } = server;
+  if (core === null) return;
+  const proposal = server.requests.takeUnplaced(request);
+  if (proposal === undefined) return;
+  const { packet, term: ledTerm } = proposal;
   const { ask } = packet;
   if (error !== undefined) return handleServerError(world, core, packet, error);
   if (ask.kind !== 'read') {

@@ -36,13 +36,12 @@ import { StateMachine } from './state-machine.ts';
 
 /** Starts a node from its disk, unless the node is fenced, or its disk is wiped or corrupt. */
 export function startNode(world: World, server: Server): void {
-  server.restartAt = 0;
-  server.incarnation += 1;
-  dropPendingRequests(server);
+  server.life.beginStart();
+  server.requests.clear();
   world.hash.add(server.id);
-  world.hash.add(server.incarnation);
-  if (server.condition === 'fenced') {
-    retire(world, server, { condition: 'fenced', during: 'start', reason: server.reason });
+  world.hash.add(server.life.incarnation);
+  if (server.life.condition === 'fenced') {
+    retire(world, server, { condition: 'fenced', during: 'start', reason: server.life.reason });
     return;
   }
   if (server.disk.failsNextRead) return failStart(world, server, 'read');
@@ -54,7 +53,7 @@ export function startNode(world: World, server: Server): void {
     return;
   }
   if (server.disk.wiped) {
-    server.disk.wiped = false;
+    server.disk.reuse();
     for (const listener of world.on.rejoinedUnsafely) listener.rejoinedUnsafely(server);
     world.notes.addHostTrait('a node comes back with an empty disk');
   }
@@ -74,9 +73,8 @@ function failStart(world: World, server: Server, access: 'read' | 'write' | 'loa
   const what = access === 'load' ? 'load its snapshot' : `${access} its disk`;
   if (access !== 'load') failToOpenStore(world, server);
   server.disk.raise(access);
-  server.restartAt = world.now + 1;
-  server.condition = 'down';
-  server.reason = `it could not ${what}`;
+  server.life.scheduleRestart(world.now + 1);
+  server.life.enter('down', `it could not ${what}`);
   world.noteFault(server.id, `${access}-fails`, `cannot ${what}, and tries again in the next tick`);
 }
 
@@ -98,26 +96,17 @@ function runHost(world: World, server: Server): void {
   const missing = core.log.lastIndex < syncedIndex ? core.log.lastIndex + 1 : brokenIndex;
   if (missing > 0) world.checks.rules.startsDamaged(server, missing);
   if (world.halted) return;
-  server.downTicks += downTicksOf(world, server);
+  server.clock.addDownTicks(downTicksOf(world, server));
   server.host = host;
-  bringUp(world, server, core);
+  server.started(core, world.now);
   if (hasSeparateMachineStore(world)) world.notes.addHostTrait('state machines are durable');
   for (const listener of world.on.started) listener.started(server, core);
   countEvent(world, server, 'node-started');
 }
 
 /** A restart takes at least one tick of the node's clock, so that two incarnations never see the same time. */
-function downTicksOf({ now }: World, { since, incarnation }: Server): number {
-  return Math.max(now - since, incarnation > 1 ? 1 : 0);
-}
-
-function bringUp({ now }: World, server: Server, core: Node): void {
-  server.core = core;
-  server.hasStartedAsItIs = true;
-  server.condition = 'up';
-  server.since = now;
-  server.reason = '';
-  server.roleSince = now;
+function downTicksOf({ now }: World, { life }: Server): number {
+  return Math.max(now - life.since, life.incarnation > 1 ? 1 : 0);
 }
 
 function run(world: World, server: Server, durable: DurableState): void {
@@ -125,31 +114,31 @@ function run(world: World, server: Server, durable: DurableState): void {
     ? lastAppliedIn(server, durable)
     : undefined;
   const stored = hasSeparateMachineStore(world) ? storedMachineOf(world, server) : undefined;
-  server.downTicks += downTicksOf(world, server);
-  server.choices = kitChoicesOf(world, server);
+  server.clock.addDownTicks(downTicksOf(world, server));
+  server.life.setChoices(kitChoicesOf(world, server));
   const failing = errorsAtStart(world, server);
   let core: Node;
   try {
     core = world.raft.restoreNode(
       server.id,
       startOptionsOf(world, server),
-      server.initialConfiguration,
+      server.identity.initialConfiguration,
       withApplied(durable, applied?.index, stored),
       { ...bootParametersOf(world, server), appliedMembers: applied?.members, failing },
     );
   } catch (error) {
     throw failureOfRefusedRestart(world, server, error) ?? error;
   }
-  bringUp(world, server, core);
+  server.started(core, world.now);
   const { sessionsMax, service } = world.setup;
   if (stored !== undefined) openMachine(world, server, core, stored);
-  else if (core.snapshot === null) server.machine = new StateMachine(sessionsMax, service);
+  else if (core.snapshot === null) server.replaceMachine(new StateMachine(sessionsMax, service));
   else restoreMachine(world, server, core.snapshot);
   if (applied !== undefined) resumeMachine(world, server, durable, applied.index);
   server.applier.beginAt(server.machine.lastApplied);
   for (const listener of world.on.started) listener.started(server, core);
   countEvent(world, server, 'node-started');
-  server.disk.errors = afterBoot(server.disk.errors, failing);
+  server.disk.setErrors(afterBoot(server.disk.errors, failing));
   const { library } = world.raft;
   if (library && !world.halted) world.call(server, core, (out) => library.afterStart(core, out));
   if (server.applier.isSlow && server.core === core && !world.halted)
@@ -173,7 +162,7 @@ function withApplied(
  * that.
  */
 function openMachine(world: World, server: Server, core: Node, { machine }: StoredMachine): void {
-  server.machine = machine.copy();
+  server.replaceMachine(machine.copy());
   if (machine.lastApplied === 0 && core.snapshot === null) return;
   const what = machine.lastApplied === 0 ? 'nothing' : `entry ${machine.lastApplied}`;
   world.remark('note', `the state machine of ${server.name} is durable, and has applied ${what}`);
@@ -211,26 +200,26 @@ export function sendApplyLimit(world: World, server: Server, core: Node): void {
 export function restoreMachine(world: World, server: Server, snapshot: Snapshot): void {
   for (const listener of world.on.restoring) listener.restoring(server, snapshot);
   if (world.halted) return;
-  server.machine = StateMachine.ofText(snapshot.data, world.setup.service, server.machine);
+  server.replaceMachine(StateMachine.ofText(snapshot.data, world.setup.service, server.machine));
 }
 
 function bootParametersOf(world: World, server: Server): Boot {
   return {
     members: world.initialConfiguration,
     commitIndex: server.disk.commitIndex,
-    incarnation: server.incarnation,
+    incarnation: server.life.incarnation,
     state: server.disk.state,
     isWrittenApart: server.disk.isWrittenApart,
-    settings: server.ownSettings,
-    choices: server.choices,
+    settings: server.life.ownSettings,
+    choices: server.life.choices,
     pauses: server.goroutines.wanted,
-    clock: server.ownTicks + server.downTicks,
+    clock: server.clock.ownTicks + server.clock.downTicks,
     isVerbose: world.on.said.length > 0,
     // The built-in Raft makes no random choices of its own, so skip the cost of deriving a seed.
     seed:
       world.raft === CORE
         ? 0
-        : saltOf(world.seed, `raft/${server.id}/${server.incarnation}`) & 0x7fffffff,
+        : saltOf(world.seed, `raft/${server.id}/${server.life.incarnation}`) & 0x7fffffff,
   };
 }
 
@@ -285,22 +274,13 @@ function isCorruptWithoutFault(
   return true;
 }
 
-/** Drops the pending client requests, which do not survive a crash or a start. */
-function dropPendingRequests(server: Server): void {
-  server.proposals = [];
-  server.unplaced = [];
-  server.changes = [];
-  server.reads = [];
-  server.unconfirmed = [];
-}
-
 /** Stops a node that a recovery leaves out, and keeps it from starting with its old data. */
 export function fence(world: World, server: Server): void {
-  if (['absent', 'wiped', 'fenced'].includes(server.condition)) return;
+  if (['absent', 'wiped', 'fenced'].includes(server.life.condition)) return;
   const reason = 'the cluster was recovered without it';
   if (server.core !== null) crashNode(world, server, reason);
   world.noteFault(server.id, 'fence', 'is fenced');
-  server.since = world.now;
+  server.life.enter('fenced', reason, world.now);
   retire(world, server, { condition: 'fenced', during: 'recovery', reason });
 }
 
@@ -317,18 +297,17 @@ export function retire(
   server: Server,
   { condition, during, reason }: OutOfServiceReason,
 ): void {
-  server.condition = condition;
-  server.reason = reason;
+  server.life.enter(condition, reason);
   for (const listener of world.on.retired) listener.retired(server, during);
 }
 
-/** The `Server.reason` of a node that the scenario has crashed. */
+/** The `ProcessLife.reason` of a node that the scenario has crashed. */
 export const CRASHED_BY_SCENARIO = 'crashed by the scenario';
 
-/** The `Server.reason` of a node whose library stopped when it was removed. Adding the node again restarts it. */
+/** The `ProcessLife.reason` of a node whose library stopped when it was removed. Adding the node again restarts it. */
 export const STOPPED_AT_REMOVAL = 'it stops, because it was removed';
 
-/** The `Server.reason` of a node after a clean shutdown. */
+/** The `ProcessLife.reason` of a node after a clean shutdown. */
 export const SHUT_DOWN = 'it was shut down';
 
 /**
@@ -350,31 +329,15 @@ export function crashNode(world: World, server: Server, reason: string, isTorn =
   world.noteFault(server.id, 'crash', reason === SHUT_DOWN ? 'has shut down' : text);
   for (const listener of world.on.crashing) listener.crashing(server);
   countEvent(world, server, 'node-crashed');
-  if (host !== null) server.machine.lastApplied = host.position.index;
+  if (host !== null) server.machine.moveTo(host.position.index);
   if (server.core !== null && hasSeparateMachineStore(world)) storeMachine(server, server.core);
   else if (server.core !== null && world.setup.hasDurableMachines === true)
     recordLastApplied(server, server.core);
   if (server.core !== null) world.raft.stopNode(server.core);
-  server.termAtCrash = server.core?.currentTerm ?? server.termAtCrash;
-  server.core = null;
-  server.host = null;
-  server.condition = 'down';
-  server.since = world.now;
-  server.reason = reason;
-  server.restartAt = 0;
-  server.pausedSince = -1;
-  for (const { packet } of server.backlog) reportDiscarded(world, packet);
-  server.backlog = [];
-  server.lostBodies = server.refusedBodies = [];
-  server.crashesBeforeSync = false;
-  server.hasStorageError = false;
+  server.crashed(world.now, reason, new StateMachine(world.setup.sessionsMax, world.setup.service));
   server.holdUps = NEVER_HELD_UP;
   server.errorTerms = null;
-  server.shutdown = null;
-  server.operations = [];
-  server.operationCount = 0;
-  server.goroutines = { ...server.goroutines, untold: [], waiting: 0 };
-  server.applier.beginAt(0);
+  for (const { packet } of server.transport.takeBacklog()) reportDiscarded(world, packet);
   if (server.disk.pending.at(0)?.partialState !== undefined)
     world.remark('note', `the disk of ${server.name} keeps some of what was not synced`);
   const { writeOrder = HELLO_DEFAULTS.writeOrder } = world.raft.about;
@@ -382,6 +345,4 @@ export function crashNode(world: World, server: Server, reason: string, isTorn =
   // For a whole server or a `Host`, only its files tear, because it recovers its log from them.
   const hasFiles = world.raft.about.server !== undefined || host !== null;
   server.disk.losePending(isTorn && !hasFiles, isAtomic);
-  dropPendingRequests(server);
-  server.machine = new StateMachine(world.setup.sessionsMax, world.setup.service);
 }

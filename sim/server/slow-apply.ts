@@ -20,23 +20,17 @@ const FIRST_LAG_DRAW_ORDINAL = 1 << 20;
  * reads.
  */
 export function tickApplier(world: World, server: Server): void {
-  const { applier, core, diskSalt } = server;
+  const { applier, core, disk } = server;
   const { lag, limit } = applier;
   if (core === null || !server.isLive || lag === null || applier.pausedSince >= 0) return;
   if (limit >= core.commitIndex || world.halted) return;
-  const dueAt = [...applier.dueAt];
-  while (limit + dueAt.length < core.commitIndex) {
-    const ticks = drawBetween(
-      diskSalt,
-      world.now,
-      FIRST_LAG_DRAW_ORDINAL + dueAt.length,
-      lag.min,
-      lag.max,
-    );
-    dueAt.push(Math.max(world.now + ticks, dueAt.at(-1) ?? 0));
+  const ticks: number[] = [];
+  for (let place = applier.dueAt.length; limit + place < core.commitIndex; place++) {
+    const ordinal = FIRST_LAG_DRAW_ORDINAL + place;
+    ticks.push(world.now + drawBetween(disk.salt, world.now, ordinal, lag.min, lag.max));
   }
-  applier.dueAt = dueAt;
-  const { length } = dueAt.filter((tick) => tick <= world.now);
+  applier.schedule(ticks);
+  const { length } = applier.dueAt.filter((tick) => tick <= world.now);
   if (length === 0) return;
   setApplyLimit(world, server, limit + length);
   world.hooks.afterEvent?.();
@@ -51,18 +45,16 @@ export function resetApplyLimit(world: World, server: Server): void {
 
 /** Lets a server apply the entries up to an index. A paused node does so when it continues. */
 export function setApplyLimit(world: World, server: Server, limit: LogIndex): void {
-  const { applier } = server;
-  applier.dueAt = limit === NEVER ? [] : applier.dueAt.slice(Math.max(0, limit - applier.limit));
-  applier.limit = limit;
-  if (server.pausedSince >= 0) applier.isUntold = true;
-  else applyUpToLimit(world, server);
+  const isPaused = server.life.pausedSince >= 0;
+  server.applier.setLimit(limit, isPaused);
+  if (!isPaused) applyUpToLimit(world, server);
 }
 
 /** Applies the waiting entries up to the apply limit, and tells that limit to a library that supports it. */
 export function applyUpToLimit(world: World, server: Server): void {
   const { core } = server;
   if (core === null) return;
-  server.applier.isUntold = false;
+  server.applier.noteTold();
   applyWaiting(world, server, core);
   if (server.core === core && !world.halted) sendApplyLimit(world, server, core);
   if (server.core === core) dutiesAfterOutput(world, server, core);

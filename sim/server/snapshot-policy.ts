@@ -22,7 +22,7 @@ export function isSnapshotDue(
   const { snapshotEvery, snapshotKeep } = settings;
   const covered = snapshot?.index ?? 0;
   if (snapshotEvery === 0 || index === covered) return false;
-  if (designOf(raft.about).snapshots === 'library' || nodes[id].heldSnapshot === covered)
+  if (designOf(raft.about).snapshots === 'library' || nodes[id].compaction.heldSnapshot === covered)
     return index - covered >= snapshotEvery;
   return index - Math.min(covered, log.baseIndex + snapshotKeep) >= snapshotEvery;
 }
@@ -44,7 +44,7 @@ export function snapshotByPolicy(world: World, server: Server, core: Node): void
 
 function compactByPolicy(world: World, server: Server, core: Node, wanted: LogIndex): void {
   const limit = automaticCompactionLimit(world, server, core);
-  if (limit < wanted) server.heldSnapshot = core.snapshot?.index ?? -1;
+  if (limit < wanted) server.compaction.noteHeld(core.snapshot?.index ?? -1);
   if (limit >= wanted || limit > core.log.baseIndex)
     compactNow(world, server, core, Math.min(wanted, limit));
 }
@@ -79,7 +79,7 @@ export function snapshotNow(world: World, server: Server, core: Node): boolean {
     const state = server.machine.toText() + ' '.repeat(paddingOf(world, server));
     const snapshot = world.raft.takeSnapshot(core, state, out);
     if (snapshot === null) return false;
-    if (diskBandwidthOf(world) > 0 && !isAsked) server.disk.backgroundSnapshot = snapshot.index;
+    if (diskBandwidthOf(world) > 0 && !isAsked) server.disk.writeInBackground(snapshot);
     for (const listener of world.on.snapshotTaken) {
       listener.snapshotTaken(server, core, snapshot, state);
     }

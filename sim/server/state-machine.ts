@@ -16,6 +16,7 @@ import { foldNumber, foldText } from '../common/determinism/hash.ts';
 import { Replica } from './service/replica.ts';
 import type { Service } from './service/service.ts';
 import { plainStateOf } from './custom-state-machine.ts';
+import type { Sealed } from './sealed.ts';
 
 /** The result of applying an entry. `expired`: the client's session has expired, so the entry had no effect. */
 export type ApplyResult = Applied | { readonly outcome: 'expired'; readonly value: string };
@@ -32,7 +33,7 @@ export const SESSIONS_DEFAULT = 1000;
  * out and the new one in, so that a machine restored from a snapshot has the same digest as one that applied
  * the log.
  */
-export class StateMachine {
+class WritableStateMachine {
   /**
    * Value of the last command that took effect, or a user-defined machine's answer to it; undefined before
    * the first.
@@ -105,6 +106,11 @@ export class StateMachine {
     this.hostDigest = digest;
   }
 
+  /** Sets `lastApplied` alone, for a machine whose entries something else applies. */
+  moveTo(lastApplied: number): void {
+    this.lastApplied = lastApplied;
+  }
+
   /** What the sessions remember of a request; undefined if it has not been applied. */
   resultFor(request: RequestId): ApplyResult | undefined {
     const known = this.sessions.check(request);
@@ -136,7 +142,7 @@ export class StateMachine {
       sessions: [number, number, string][];
       own?: string;
     };
-    const machine = new StateMachine(read.capacity);
+    const machine = new WritableStateMachine(read.capacity);
     machine.data = read.data ?? undefined;
     machine.lastApplied = read.lastApplied;
     machine.effects = read.effects;
@@ -156,7 +162,7 @@ export class StateMachine {
   }
 
   copy(): StateMachine {
-    const copy = Object.assign(new StateMachine(this.sessions.capacity), this);
+    const copy = Object.assign(new WritableStateMachine(this.sessions.capacity), this);
     copy.keys = new Map(this.keys);
     copy.sessions = this.sessions.copy();
     copy.sessionDigests = new Map(this.sessionDigests);
@@ -251,6 +257,12 @@ export class StateMachine {
     this.effects += 1;
   }
 }
+
+export type StateMachine = Sealed<WritableStateMachine>;
+export const StateMachine: {
+  new (sessionsMax?: number, service?: Service): StateMachine;
+  readonly ofText: (typeof WritableStateMachine)['ofText'];
+} = WritableStateMachine;
 
 function keyDigest(key: string, value: string): number {
   return foldText(foldText(2, key), value);

@@ -1,7 +1,6 @@
 // Drives the nodes' timers. Every node has its own clock, and each tick of that clock is one call of `tick`.
 
 import { type Node, UNDRAWN } from '../../core/index.ts';
-import { drawBetween } from '../common/determinism/random.ts';
 import { afterCall } from './output-handler.ts';
 import { deliverLossReports } from './send-reports.ts';
 import type { Server } from './server.ts';
@@ -27,7 +26,7 @@ export function stepNodeClock(world: World, server: Server, core: Node): void {
   world.before.capture(core, -1);
   world.raft.tick(core, nextElectionTimeout(server, core), world.out);
   afterTimer(world, server, core);
-  if (server.lostBodies.length > 0) deliverLossReports(world, server, core);
+  if (server.transport.lostBodies.length > 0) deliverLossReports(world, server, core);
 }
 
 /** Handles the result of a node's tick: records a change of role as a timeout, and carries out the output. */
@@ -44,6 +43,5 @@ export function afterTimer(world: World, server: Server, core: Node): void {
 export function nextElectionTimeout(server: Server, core: Node): number {
   if (core.electionTimeout !== UNDRAWN) return 0;
   const { electionTimeoutTicksMin: min, electionTimeoutTicksMax: max } = core.options;
-  server.timeoutGiven = drawBetween(server.timerSalt, server.ownTicks, 0, min, max);
-  return server.timeoutGiven;
+  return server.clock.drawTimeout(min, max);
 }

@@ -1,18 +1,10 @@
 // What a host knows of the snapshots that its node sends, and which entries it keeps for them.
 
-import { compactionLimit, type LogIndex, type Node, type NodeId } from '../../core/index.ts';
+import { compactionLimit, type LogIndex, type Node } from '../../core/index.ts';
 import type { Packet } from '../common/packet.ts';
 import type { World } from '../world.ts';
 import type { Server } from './server.ts';
 import { busyClientsOf } from '../state/strain.ts';
-
-/** The last snapshot that a node has sent to a peer. */
-export interface SentSnapshot {
-  readonly to: NodeId;
-  readonly index: LogIndex;
-  /** The tick of the sender's own clock in which it began with this snapshot. */
-  readonly since: number;
-}
 
 /** How many of the longest election timeouts the host of a library waits for one transfer. */
 const LIBRARY_PATIENCE = 20;
@@ -22,11 +14,8 @@ export function noteSentSnapshot(world: World, packet: Packet): void {
   const piece = packet.kind === 'fetch-response' ? packet.snapshot : packet;
   if (piece === null || !('index' in piece)) return;
   const { from, to } = packet;
-  const { index } = piece;
-  const server = world.nodes[from];
-  if (server.sentSnapshots.some((one) => one.to === to && one.index === index)) return;
-  const others = server.sentSnapshots.filter((one) => one.to !== to);
-  server.sentSnapshots = [...others, { to, index, since: server.ownTicks }];
+  const { compaction, clock } = world.nodes[from];
+  compaction.noteSent(to, piece.index, clock.ownTicks);
 }
 
 /**
@@ -38,8 +27,8 @@ export function automaticCompactionLimit(world: World, server: Server, core: Nod
   if (world.raft.library === undefined) return compactionLimit(core);
   if (busyClientsOf(world) === 0 || core.role.kind !== 'leader') return Infinity;
   const patience = LIBRARY_PATIENCE * server.options.electionTimeoutTicksMax;
-  const needs = server.sentSnapshots
-    .filter(({ since }) => server.ownTicks - since < patience)
+  const needs = server.compaction.sentSnapshots
+    .filter(({ since }) => server.clock.ownTicks - since < patience)
     .map(({ to, index }) => Math.max(index, world.evidence.acknowledged(core, to)));
   return Math.min(...needs);
 }

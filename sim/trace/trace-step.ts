@@ -146,7 +146,7 @@ export function traceStart(
 ): void {
   const { role, currentTerm: term, votedFor, commitIndex } = core;
   const end = logEnd(core);
-  const isFirst = server.incarnation === 1;
+  const isFirst = server.life.incarnation === 1;
   const hasStatus = !unreported.includes('status');
   if (isFirst && term === 0 && end.index === 0 && !server.hasOpaqueDisk) return;
   const entries = end.index === 1 ? '1 entry' : `${end.index} entries`;

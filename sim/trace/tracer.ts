@@ -19,7 +19,8 @@ import type { Listener, WorldView } from '../listener.ts';
 import type { LossReason, Sending } from '../network/network.ts';
 import type { Before } from '../server/before.ts';
 import type { PendingWrite } from '../server/disk.ts';
-import type { PendingRead, Server } from '../server/server.ts';
+import type { PendingRead } from '../server/pending-requests.ts';
+import type { Server } from '../server/server.ts';
 import type { ApplyResult } from '../server/state-machine.ts';
 import { entryText } from '../common/text/describe-entry.ts';
 import { CallStacks } from './call-stacks.ts';
@@ -59,13 +60,16 @@ export class Tracer extends TraceLog implements Listener {
 
   started(server: Server, core: NodeView): void {
     traceStart(this, server, core, missingReports(this.world.raft.about));
-    const choices = Object.entries(server.choices ?? {});
+    const choices = Object.entries(server.life.choices ?? {});
     const settings = choices.map(([name, isOn]) => `${name} ${Number(isOn)}`).join(' and ');
     if (settings !== '') this.note(server.id, 'note', `has the settings ${settings}`);
   }
 
-  retired({ id, reason, condition }: Server): void {
-    this.note(id, 'refuse', `is kept out by its host: ${reason}`, { kind: 'stop', condition });
+  retired({ id, life }: Server): void {
+    this.note(id, 'refuse', `is kept out by its host: ${life.reason}`, {
+      kind: 'stop',
+      condition: life.condition,
+    });
   }
 
   faulted(endpoint: Endpoint, code: string, text: string): void {
@@ -149,9 +153,9 @@ export class Tracer extends TraceLog implements Listener {
     } else this.note(server.id, kind, text, { kind: 'core', event });
   }
 
-  private textOf({ core, voteRefusals }: Server, event: CoreEvent): string {
+  private textOf({ core, diagnostics }: Server, event: CoreEvent): string {
     if (event.kind === 'vote-refused') {
-      const refused = voteRefusals.get(event.candidate);
+      const refused = diagnostics.voteRefusals.get(event.candidate);
       return `${coreEventText(event)}${refused === undefined ? '' : voteRefusalText(refused)}`;
     }
     if (event.kind !== 'append-refused' || core === null) return coreEventText(event);

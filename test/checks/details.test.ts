@@ -48,7 +48,7 @@ test.each([
 
 test('a failure has the detail `log-ends-at-a-truncation` if a node with a storage error truncated its log and appended nothing', () => {
   const world = worldAfter(LED);
-  world.node(1).hasStorageError = true;
+  world.node(1).life.noteStorageError();
   const { causes } = world.checker;
   const detailsAfterTruncating = (id: number, kept: number): string[] => {
     const server = world.node(id);
@@ -63,7 +63,7 @@ test('a failure has the detail `log-ends-at-a-truncation` if a node with a stora
 
 test('a failure has the detail `disk-was-ahead-of-memory` if a node with a storage error has more entries on disk than in memory', () => {
   const world = worldAfter(LED);
-  world.node(1).hasStorageError = true;
+  world.node(1).life.noteStorageError();
   const { causes } = world.checker;
   const detailsAfterStoring = (id: number, unknown: number): string[] => {
     const server = world.node(id);

@@ -171,7 +171,7 @@ test.each([
       if (upTo === null || log.lastIndex < 3 || lastApplied < upTo || world.raft === raft) continue;
       Object.assign(world, { raft });
       faults.compact(world, 0, upTo);
-      server.toldToDrop = 0;
+      server.compaction.noteToldToDrop(0);
     }
     const { notes, doubts } = running.result();
     expect([notes, doubts?.length]).toEqual([[expect.stringContaining(note)], 1]);

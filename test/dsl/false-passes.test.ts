@@ -164,7 +164,7 @@ describe('a cluster of the API notices a stale read at once', () => {
     const cluster = createCluster();
     cluster.elect(0);
     cluster.client(1).write('x', 5).value();
-    cluster.world.node(0).machine.valueOf = () => undefined;
+    Object.assign(cluster.world.node(0).machine, { valueOf: () => undefined });
     return cluster;
   }
 

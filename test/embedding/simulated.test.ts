@@ -106,7 +106,7 @@ it('a leader need not answer a forwarded read that it has given up', () => {
 it('a leader whose durable machine waits for its disk steps down, and says why', () => {
   const lines = `cluster of 3 with checkQuorum off, durable state machine; ${FIRST}; disk 0 full; client 1 sends "acquire b ann"; tick 150`;
   expect(outcomesOf(lines)).toEqual(['token 1', 'token 2']);
-  expect(runOf(lines).scope.world.node(0).steppedDown?.reason).toBe('stalled-disk');
+  expect(runOf(lines).scope.world.node(0).diagnostics.steppedDown?.reason).toBe('stalled-disk');
 });
 
 it('a command that takes effect after its final refusal fails the run', () => {

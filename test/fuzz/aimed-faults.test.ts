@@ -40,7 +40,7 @@ describe('events that can trigger faults, such as `elected` and `log-truncated`,
       finish(run);
       const { nodes } = run.scope.world;
       const where = (kind: string) =>
-        nodes.filter(({ eventCounts }) => [...eventCounts.keys()].some((one) => one === kind));
+        nodes.filter(({ events }) => [...events.counts.keys()].some((one) => one === kind));
       return Object.fromEntries(
         HOST_EVENT_KINDS.map((kind) => [kind, where(kind).map(({ id }) => id)]),
       );

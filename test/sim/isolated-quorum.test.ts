@@ -58,7 +58,7 @@ describe('an isolated quorum', () => {
     expect(state).toBe('recovered');
     const terms = [1, 2, 3].map((id) => copy.node(id).core?.log.termAt(2));
     expect(terms).toEqual([2, 2, 2]);
-    expect(copy.node(0).reason).toMatchInlineSnapshot(
+    expect(copy.node(0).life.reason).toMatchInlineSnapshot(
       `"frozen, because another majority must recover alone"`,
     );
   });

@@ -45,9 +45,12 @@ describe('durable entries that are lost', () => {
     faults.crash(world, 2);
     faults.loseSynced(world, 2, 100);
     faults.restart(world, 2);
-    expect([world.node(1).condition, world.node(2).condition]).toEqual(['corrupt', 'corrupt']);
-    expect(world.node(1).reason).toContain('entry 4');
-    expect(world.node(2).reason).toContain('entry 1');
+    expect([world.node(1).life.condition, world.node(2).life.condition]).toEqual([
+      'corrupt',
+      'corrupt',
+    ]);
+    expect(world.node(1).life.reason).toContain('entry 4');
+    expect(world.node(2).life.reason).toContain('entry 1');
     expect(world.violations).toEqual([]);
   });
 
@@ -79,7 +82,7 @@ describe('durable entries that are lost', () => {
     expect(disk.hasLost).toBe(false);
     faults.crash(world, 1);
     faults.restart(world, 1);
-    expect(world.node(1).condition).toBe('up');
+    expect(world.node(1).life.condition).toBe('up');
   });
 
   it('are repaired when a new leader overwrites that part of the log', () => {

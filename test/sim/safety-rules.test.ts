@@ -52,13 +52,13 @@ describe('while a node’s new term is not durable yet', () => {
 
   it('even a heartbeat response is a violation if no write of the term is pending', () => {
     const world = worldAfter(WRITING);
-    world.node(2).disk.pending = [];
+    world.node(2).disk.losePending(false);
     expect(rulesOfSending(world, HEARTBEAT_ANSWER)).toEqual(['term-not-durable']);
   });
 
   it('a candidate may send a rejection before it starts the write, but not a vote request', () => {
     const world = worldAfter('cluster of 3 with preVote off\ndisk 2 slow 20\ncampaign 2');
-    world.node(2).disk.pending = [];
+    world.node(2).disk.losePending(false);
     expect(rulesOfSending(world, { ...HEARTBEAT_ANSWER, success: false })).toEqual([]);
     expect(rulesOfSending(world, { kind: 'vote-request' })).toContain('term-not-durable');
   });

@@ -32,6 +32,6 @@ test('a snapshot that left more than `snapshot.keep` entries does not postpone t
 
 test('one whose compaction waits for a transfer does', () => {
   const { server, firstDue } = afterSnapshot();
-  server.heldSnapshot = 4;
+  server.compaction.noteHeld(4);
   expect(firstDue()).toBe(4 + 5);
 });

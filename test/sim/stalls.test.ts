@@ -433,7 +433,7 @@ describe('convergence is not checked, and says why, when', () => {
     faults.wipe(world, 0);
     change(world, 0, { kind: 'add', node: 1 });
     change(world, 0, { kind: 'add', node: 0 });
-    expect(world.node(0).condition).toBe('wiped');
+    expect(world.node(0).life.condition).toBe('wiped');
     expect(excuseOf(world)).toMatchInlineSnapshot(
       `"no voter is running, and n1 does not vote; n0 has been out since tick 15: its disk was wiped, and it was not added again"`,
     );
@@ -483,7 +483,7 @@ it('the final check extends its deadline if a node finds disk corruption just be
   faults.corrupt(world, 2, 1);
   faults.crash(world, 2);
   faults.restart(world, 2);
-  expect(world.node(2).condition).toBe('corrupt');
+  expect(world.node(2).life.condition).toBe('corrupt');
   let state = convergence.advance();
   while (state === 'running') state = convergence.advance();
   expect(state).toBe('converged');

@@ -29,7 +29,7 @@ function truthOf(world: World): string {
   const { nodes, network } = world;
   const rows = stateRows(world);
   const present = nodes.filter(({ state }) => state !== 'absent');
-  const states = present.map(({ core, state, pausedSince, disk, applier }, at) => {
+  const states = present.map(({ core, state, disk, applier, life }, at) => {
     if (core === null) return state;
     const { log, currentTerm, votedFor, commitIndex } = core;
     const terms = Array.from({ length: log.lastIndex - log.baseIndex }, (_, at) =>
@@ -40,7 +40,7 @@ function truthOf(world: World): string {
     return [
       roleText({ ...rows[at], state }),
       host,
-      pausedSince >= 0,
+      life.pausedSince >= 0,
       currentTerm,
       votedFor,
       commitIndex,

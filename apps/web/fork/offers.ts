@@ -58,7 +58,7 @@ function rowsFor(target: Target, world: World, gap: Gap, client: number): readon
   switch (target.kind) {
     case 'node': {
       const server = world.nodes.find(({ id }) => id === target.node);
-      if (server === undefined || server.condition === 'absent') return [];
+      if (server === undefined || server.life.condition === 'absent') return [];
       return [...faultRows(world, server), ...requestRows(server, client)];
     }
     case 'links':
@@ -81,16 +81,16 @@ function rowsFor(target: Target, world: World, gap: Gap, client: number): readon
 }
 
 function startedNodes({ nodes }: World): number[] {
-  return nodes.filter(({ condition }) => condition !== 'absent').map(({ id }) => id);
+  return nodes.filter(({ life }) => life.condition !== 'absent').map(({ id }) => id);
 }
 
-function faultRows(world: World, { id, core, condition, isLive }: Server): Row[] {
+function faultRows(world: World, { id, core, isLive, life }: Server): Row[] {
   const cuts = startedNodes(world)
     .filter((other) => other !== id)
     .flatMap((other) => [world.network.isCut(id, other), world.network.isCut(other, id)]);
   return [
     [core !== null, `crash ${id}`, 'Stops the node. It keeps only what is on its disk.'],
-    [condition === 'down', `restart ${id}`, 'Starts the node again, from its disk.'],
+    [life.condition === 'down', `restart ${id}`, 'Starts the node again, from its disk.'],
     [isLive, `pause ${id}`, 'Freezes the node. Its messages wait.'],
     [core !== null && !isLive, `resume ${id}`, 'Resumes the node.'],
     [cuts.includes(false), `isolate ${id}`, 'Cuts its links to all other nodes.'],
@@ -183,7 +183,9 @@ function messageRows(world: World, gap: Gap, sent: number): Row[] {
       releaseRow(world),
     ];
   }
-  const waiting = world.nodes.find(({ backlog }) => backlog.some(({ cause }) => cause === sent));
+  const waiting = world.nodes.find(({ transport }) =>
+    transport.backlog.some(({ cause }) => cause === sent),
+  );
   return [
     [waiting === undefined, `drop next ${filter}`, 'Drops this message.'],
     [

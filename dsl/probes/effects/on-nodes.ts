@@ -106,7 +106,7 @@ export function partialStrikeProbes(
 /** Probes for a fault that takes effect only when a node next starts. */
 export function nextStartProbes(selectors: readonly Operand[], scope: Scope): readonly Probe[] {
   const remark = neverTookEffect('a node reads this only as it starts, and no start followed');
-  return [counterIncreaseProbe(selectors, scope, ({ incarnation }) => incarnation, remark)];
+  return [counterIncreaseProbe(selectors, scope, ({ life }) => life.incarnation, remark)];
 }
 
 /** A probe that succeeds if at least one tick passes while the fault lasts. */

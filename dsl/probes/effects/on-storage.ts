@@ -66,8 +66,8 @@ export function storageErrorProbes(
 
 const JOINER_MISSES_ERROR_PROBE: Probe = {
   on: {
-    started: (_, { incarnation, name }) =>
-      incarnation === 1 && {
+    started: (_, { name, life }) =>
+      life.incarnation === 1 && {
         kind: 'no-effect',
         message: `does not cover nodes that join later, because the adapter lacks \`start-errors\``,
         hint: `repeat it for ${name} after that node has started`,
@@ -150,7 +150,7 @@ export function compactionProbe(id: NodeId, upTo: number, { world }: Scope): Pro
       return notObeyedRemark(
         `${name} kept entry ${upTo} until a later snapshot, at tick ${later.now}`,
       );
-    return base === upTo || node.toldToDrop > upTo || inexact(base);
+    return base === upTo || node.compaction.toldToDrop > upTo || inexact(base);
   };
   const otherwise = (later: World): Remark => {
     const base = compactedIndexOf(later.node(id));

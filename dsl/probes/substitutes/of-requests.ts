@@ -29,7 +29,7 @@ export function otherResponderProbes(fields: ClientRequestFields, scope: Run): r
   if (asksForAnswer) return [{ on: { ended } }];
   // Otherwise, a write that the named node accepted needs no warning, even if the next leader completes it.
   const isAccepted = (world: World): boolean => {
-    const { proposals, unplaced } = world.node(named);
+    const { proposals, unplaced } = world.node(named).requests;
     return [proposals, unplaced].some((waiting) =>
       waiting.some(
         ({ packet }) => packet.ask.kind === 'command' && isSameRequest(packet.request, own),

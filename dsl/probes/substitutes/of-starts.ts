@@ -46,34 +46,34 @@ export function anyBlockedStartProbes(run: Run): readonly Probe[] {
 
 /** Watches the node's next start, which is due within `ticks` ticks from now or from when the node stops. */
 function blockedStartProbe(id: NodeId, ticks: number, run: Run): Probe {
-  const { incarnation } = run.world.node(id);
+  const { incarnation } = run.world.node(id).life;
   const { variables } = run;
   const { now } = run.world;
   const { test } = run.state;
   const state = (world: World): boolean | Remark => {
     const server = world.node(id);
-    if (server.incarnation === incarnation) return false;
+    if (server.life.incarnation === incarnation) return false;
     const hint = blockedStartHint(server);
     if (hint === undefined) return true;
-    if (expectedStates(id, test, { world, variables }).includes(server.condition)) return true;
+    if (expectedStates(id, test, { world, variables }).includes(server.life.condition)) return true;
     return substitutionRemark(
-      `did not start ${server.name}: the host kept the node out, because ${server.reason}`,
+      `did not start ${server.name}: the host kept the node out, because ${server.life.reason}`,
       hint,
     );
   };
   const lasts = (world: World): boolean => {
-    const { core, since } = world.node(id);
-    return ticks > 0 && (core !== null || world.now <= Math.max(now, since) + ticks);
+    const { core, life } = world.node(id);
+    return ticks > 0 && (core !== null || world.now <= Math.max(now, life.since) + ticks);
   };
   return { on: { state }, lasts };
 }
 
 /** A hint for a node that the host refuses to start. Undefined for any other node. */
-function blockedStartHint({ id, condition, disk }: Server): string | undefined {
-  if (condition === 'wiped')
+function blockedStartHint({ id, disk, life }: Server): string | undefined {
+  if (life.condition === 'wiped')
     return 'start the cluster `with unsafe rejoin` to run the node on its empty disk';
-  if (condition === 'fenced') return 'leave the node out of `fencing`';
-  if (condition !== 'corrupt') return undefined;
+  if (life.condition === 'fenced') return 'leave the node out of `fencing`';
+  if (life.condition !== 'corrupt') return undefined;
   return disk.hasLost
     ? `write \`restart ${id} with shorter log\` to run the node without the lost entries`
     : `no Raft gets a record with a wrong checksum, so expect that with \`check ${id}.state is corrupt\``;

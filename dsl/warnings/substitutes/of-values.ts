@@ -91,8 +91,8 @@ const differentLogStartNote: SubstitutedValueCheck = (server, world) => {
   );
 };
 
-const lastReportedTermNote: SubstitutedValueCheck = ({ id, name, condition, hasOpaqueDisk }) => {
-  if (condition !== 'down' || !hasOpaqueDisk) return undefined;
+const lastReportedTermNote: SubstitutedValueCheck = ({ id, name, hasOpaqueDisk, life }) => {
+  if (life.condition !== 'down' || !hasOpaqueDisk) return undefined;
   return substitutionRemark(
     `depends on the last term that ${name} reported, because Whitewater cannot read its disk`,
     `write \`restart ${id}\` first to get the stored term`,
@@ -107,8 +107,8 @@ const campaignBlockedByHostNote: SubstitutedValueCheck = (server, world) => {
   );
 };
 
-const stoppedByHostNote: SubstitutedValueCheck = ({ name, core, removalStops }) => {
-  const removal = removalStops.at(-1);
+const stoppedByHostNote: SubstitutedValueCheck = ({ name, core, identity }) => {
+  const removal = identity.removalStops.at(-1);
   if (removal === undefined || (core?.configurationIndex ?? 0) > removal) return undefined;
   return substitutionRemark(
     `depends on the simulated host, which stopped ${name}, because the library kept leading after its removal`,
@@ -129,8 +129,8 @@ function assumedOptionNote(option: keyof Options): SubstitutedValueCheck {
 }
 
 /** How often an event has happened on a node. */
-function countOf({ eventCounts }: Server, event: string): number {
-  const counts: ReadonlyMap<string, number> = eventCounts;
+function countOf({ events }: Server, event: string): number {
+  const counts: ReadonlyMap<string, number> = events.counts;
   return counts.get(event) ?? 0;
 }
 

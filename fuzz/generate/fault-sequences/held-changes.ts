@@ -91,7 +91,7 @@ function addVoterAndWait(context: GeneratorContext): GeneratorStep {
 /** Nodes that the implementation can add. */
 function addableNodes(context: GeneratorContext): readonly NodeId[] {
   const { nodes, raft } = context.world;
-  const isNew = (id: NodeId): boolean => (nodes.at(id)?.condition ?? 'absent') === 'absent';
+  const isNew = (id: NodeId): boolean => (nodes.at(id)?.life.condition ?? 'absent') === 'absent';
   return nonMembersOf(context).filter((id) => raft.about.can.has('reused-ids') || isNew(id));
 }
 

@@ -79,9 +79,9 @@ export class Causes {
     if (kind === 'timeout-now') this.hasTransfer = true;
     else if (kind === 'append-request') this.deliveredAppend(packet, nodes[to]);
     else if (kind === 'snapshot-request') {
-      const { core, incarnation } = nodes[to];
+      const { core, life } = nodes[to];
       const { index, indexTerm } = packet;
-      this.snapshotIn = withItemAt(this.snapshotIn, to, incarnation);
+      this.snapshotIn = withItemAt(this.snapshotIn, to, life.incarnation);
       this.hasSnapshotOverEntries ||=
         core !== null &&
         (index < core.log.lastIndex ||
@@ -145,24 +145,27 @@ export class Causes {
   }
 
   private noteTruncation(
-    { id, incarnation }: Server,
+    { id, life }: Server,
     { log }: NodeView,
     from: LogIndex,
     oldEnd: LogIndex,
   ): void {
     if (log.lastIndex < from) this.truncatedTo = withItemAt(this.truncatedTo, id, log.lastIndex);
     const earlier = this.truncated.at(id);
-    let highest = earlier?.incarnation === incarnation ? earlier.index : 0;
+    let highest = earlier?.incarnation === life.incarnation ? earlier.index : 0;
     if (from <= oldEnd && oldEnd > highest) {
       highest = oldEnd;
-      this.truncated = withItemAt(this.truncated, id, { incarnation, index: highest });
+      this.truncated = withItemAt(this.truncated, id, {
+        incarnation: life.incarnation,
+        index: highest,
+      });
     }
     for (let index = from; index <= Math.min(highest, log.lastIndex); index++)
       this.hasChangeOverEntry ||= log.entryAt(index)?.kind === 'configuration';
   }
 
-  stored({ disk, hasStorageError }: Server, { log }: NodeView): void {
-    if (hasStorageError) this.hasDiskAhead ||= disk.lastIndex > log.lastIndex;
+  stored({ disk, life }: Server, { log }: NodeView): void {
+    if (life.hasStorageError) this.hasDiskAhead ||= disk.lastIndex > log.lastIndex;
   }
 
   /**
@@ -173,11 +176,11 @@ export class Causes {
     if (READ_PROPERTIES.includes(property)) return [];
     const hasSnapshot = ({ id, disk, core }: Server): boolean =>
       (core?.snapshot ?? disk.snapshot) !== null || this.snapshotIn.at(id) !== undefined;
-    const endsAtTruncation = ({ id, core, hasStorageError }: Server): boolean =>
-      hasStorageError && core !== null && core.log.lastIndex === this.truncatedTo.at(id);
+    const endsAtTruncation = ({ id, core, life }: Server): boolean =>
+      life.hasStorageError && core !== null && core.log.lastIndex === this.truncatedTo.at(id);
     return [
       ...(this.hasChange ? ['after-a-membership-change'] : []),
-      ...(nodes.some(({ incarnation }) => incarnation > 1) ? ['after-a-restart'] : []),
+      ...(nodes.some(({ life }) => life.incarnation > 1) ? ['after-a-restart'] : []),
       ...(nodes.some(hasSnapshot) ? ['after-a-snapshot'] : []),
       ...(this.hasStorageError ? ['after-a-storage-error'] : []),
       ...(this.hasTransfer ? ['after-a-transfer'] : []),
@@ -189,9 +192,9 @@ export class Causes {
   }
 
   /** The details for a violation in which a node damages its own log. */
-  ofLog({ id, incarnation }: Server): string[] {
+  ofLog({ id, life }: Server): string[] {
     return [
-      ...(this.snapshotIn.at(id) === incarnation ? ['node-got-a-snapshot'] : []),
+      ...(this.snapshotIn.at(id) === life.incarnation ? ['node-got-a-snapshot'] : []),
       ...(this.gotCoveredEntries.at(id) === true ? ['request-began-in-its-snapshot'] : []),
     ];
   }

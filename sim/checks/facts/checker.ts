@@ -433,7 +433,7 @@ export class SafetyChecker extends Ledger implements Listener {
 
   /** Whether a node belongs to the current cluster, and not to one that `recover` has replaced. */
   private isChecked(server: Server): boolean {
-    return server.generation === this.generation;
+    return server.identity.generation === this.generation;
   }
 
   copy(world: CheckedWorld): SafetyChecker {

@@ -9,13 +9,13 @@ export function runningInGeneration(
   { nodes }: World,
   generation: number,
 ): readonly RunningServer[] {
-  return nodes.filter(isRunning).filter((server) => server.generation === generation);
+  return nodes.filter(isRunning).filter((server) => server.identity.generation === generation);
 }
 
 /** Whether a quorum of a node's configuration is running in its generation. */
-export function hasRunningQuorum({ nodes }: World, { core, generation }: RunningServer): boolean {
+export function hasRunningQuorum({ nodes }: World, { core, identity }: RunningServer): boolean {
   return hasMajority(
     core.configuration,
-    (id) => nodes[id].generation === generation && isRunning(nodes[id]),
+    (id) => nodes[id].identity.generation === identity.generation && isRunning(nodes[id]),
   );
 }

@@ -246,7 +246,7 @@ export class Ledger {
     this.world = world;
     this.claim = new StatusClaim(world);
     this.givenIndex = designOf(world.raft.about).firstEntry === 'none' ? 0 : 1;
-    const configuration = world.nodes.at(0)?.initialConfiguration;
+    const configuration = world.nodes.at(0)?.identity.initialConfiguration;
     if (configuration !== undefined) this.configurations.push({ index: 0, configuration });
     for (const { id } of world.nodes) this.forgetVotes(id);
   }
@@ -321,8 +321,8 @@ export class Ledger {
    * The last index up to which a node's disk holds the committed log. Undefined when that is
    * unknown, because the start of its log was compacted and its older generation was not checked.
    */
-  heldBy({ disk, generation }: Server): LogIndex | undefined {
-    if (disk.base.index > 0 && generation !== this.generation) return undefined;
+  heldBy({ disk, identity }: Server): LogIndex | undefined {
+    if (disk.base.index > 0 && identity.generation !== this.generation) return undefined;
     let { index } = disk.base;
     let chain = this.committed.chain.at(index) ?? 0;
     for (; index < this.committedIndex; index++) {

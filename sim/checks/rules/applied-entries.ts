@@ -105,9 +105,9 @@ function isCommittedBeyondLog({ ledger }: Check, node: NodeView, { index, term }
  * only its term and command are compared. If nothing is committed there, `snapshot-not-committed`
  * fails instead.
  */
-function differsFromCommitted(ledger: Ledger, { generation }: Server, entry: Entry): boolean {
+function differsFromCommitted(ledger: Ledger, { identity }: Server, entry: Entry): boolean {
   const { index, term, command } = entry;
-  if (generation !== ledger.generation || index > ledger.committedIndex) return false;
+  if (identity.generation !== ledger.generation || index > ledger.committedIndex) return false;
   const known = ledger.seen.withChain(index, ledger.committed.chain[index])?.entry;
   if (known === undefined) return false;
   return known.term !== term || (known.kind === 'command' && known.command !== command);

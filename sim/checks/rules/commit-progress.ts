@@ -76,7 +76,8 @@ export const fullDisk = rule({
   on: {
     commitStalls(check, server, { options }, stall) {
       const { world } = check;
-      const { ownTicks, disk } = server;
+      const { disk } = server;
+      const { ownTicks } = server.clock;
       const isBlocked =
         disk.fullSince >= 0 && disk.pending.some(({ entries }) => entries.length > 0);
       stall.blockedSince =
@@ -115,7 +116,8 @@ export const failingDisk = rule({
     // A leader that rejects every command has nothing to commit, so the event `commitStalls` is never raised.
     proposed(check, server) {
       const { world, state } = check;
-      const { id, name, core, disk, ownTicks, options } = server;
+      const { id, name, core, disk, options } = server;
+      const { ownTicks } = server.clock;
       const { failingSince } = disk;
       if (failingSince < 0 || core === null || world.leader() !== server) return;
       const { currentTerm: term, commitIndex, configuration } = core;
@@ -137,10 +139,12 @@ export const failingDisk = rule({
 });
 
 /** Returns a predicate: whether a node of this leader's cluster is running and can write to its disk. */
-function canWritePredicate({ nodes }: World, { generation }: Server): (id: NodeId) => boolean {
+function canWritePredicate({ nodes }: World, { identity }: Server): (id: NodeId) => boolean {
   const takesWrites = ({ disk }: Server): boolean => disk.fullSince < 0 && disk.failingSince < 0;
   return (id) =>
-    nodes.at(id)?.generation === generation && nodes[id].isLive && takesWrites(nodes[id]);
+    nodes.at(id)?.identity.generation === identity.generation &&
+    nodes[id].isLive &&
+    takesWrites(nodes[id]);
 }
 
 type StallCheck = Check<unknown, WaitExemption | 'unseen-wait'>;
@@ -152,7 +156,8 @@ function checkRespondingQuorum(
   probes: boolean,
 ): void {
   const { world } = check;
-  const { id, ownTicks, options } = server;
+  const { id, options } = server;
+  const { ownTicks } = server.clock;
   const hasAll = (other: NodeId): boolean =>
     (stall.trips[other]?.matchIndex ?? 0) >= stall.lastIndex;
   const seemsReady = (other: NodeId): boolean => {

@@ -42,7 +42,8 @@ export const voteRestartsNoTimer = rule({
       if (isSoleVoter(node.configuration, server.id)) return check.exempt('sole-voter');
       const exemption = earlyTimeoutExemption(check, server, timer, votedAt);
       if (exemption !== undefined) return check.exempt(exemption);
-      const { id, name, ownTicks, options } = server;
+      const { id, name, options } = server;
+      const { ownTicks } = server.clock;
       check.fail(id, {
         about: { term: check.world.before.term },
         message: `${name} campaigns before the shortest election timeout has passed since its vote`,
@@ -92,7 +93,8 @@ export const timesOutEarly = rule({
         );
       const exemption = earlyTimeoutExemption(check, server, timer, heardAt);
       if (exemption !== undefined) return check.exempt(exemption);
-      const { id, name, ownTicks, options } = server;
+      const { id, name, options } = server;
+      const { ownTicks } = server.clock;
       check.fail(id, {
         facts: node.configurationIndex > node.commitIndex ? ['change-is-open'] : [],
         details: check.ledger.orders.of(id).oldOrderInTerm === term ? ['old-order'] : [],
@@ -110,11 +112,11 @@ export const timesOutEarly = rule({
  * library's clock may have advanced within the tick in which the request arrived.
  */
 function isBeforeTimeout(
-  { ownTicks, options }: Server,
+  { options, clock }: Server,
   since: number,
   timeout = options.electionTimeoutTicksMin,
 ): boolean {
-  return ownTicks - since + 1 < timeout;
+  return clock.ownTicks - since + 1 < timeout;
 }
 
 /**

@@ -33,7 +33,7 @@ export const peerStarves = rule({
   needs: ['read-only-peers'],
   state: () => ({ transfers: [] as (SnapshotDownload | undefined)[] }),
   on: {
-    fetched(check, { id, name, incarnation }, { commitIndex }, response) {
+    fetched(check, { id, name, life }, { commitIndex }, response) {
       const { world, state } = check;
       const { snapshot } = response;
       const last = state.transfers.at(id);
@@ -41,19 +41,19 @@ export const peerStarves = rule({
       if (snapshot === null || response.id <= (last?.lastId ?? 0)) return;
       const source = world.node(response.from);
       const { snapshotChunkSize, electionTimeoutTicksMax } = source.options;
-      const starts = incarnation + source.incarnation;
+      const starts = life.incarnation + source.life.incarnation;
       const goesOn =
         last?.source === source.id &&
         last.commitIndex === commitIndex &&
         last.starts === starts &&
-        2 * (source.ownTicks - last.at) < electionTimeoutTicksMax;
+        2 * (source.clock.ownTicks - last.at) < electionTimeoutTicksMax;
       const capacity = (goesOn ? last.capacity : 0) + snapshotChunkSize;
       state.transfers[id] = {
         source: source.id,
         commitIndex,
         starts,
         capacity,
-        at: source.ownTicks,
+        at: source.clock.ownTicks,
         lastId: world.counts.lastMessageId,
       };
       if (capacity <= 2 * snapshot.size + EXTRA_CHUNKS_ALLOWED * snapshotChunkSize) return;

@@ -68,7 +68,8 @@ export const followerHeedsCandidate = rule({
   },
   on: {
     heedsCandidate(check, server, node, { candidate, term: currentTerm, hearing }, contacts) {
-      const { id, name, ownTicks } = server;
+      const { id, name } = server;
+      const { ownTicks } = server.clock;
       const { leader } = contacts;
       if (id === leader) return;
       if (candidate === leader) return check.exempt('own-leader');

@@ -119,7 +119,7 @@ function namesCandidate(
   if (about.can.has('exact-leader') || ledger.hasLed(leaderId, currentTerm, Infinity)) return false;
   if (isReported(about, 'writes') && votedFor === leaderId) return true;
   if (isReported(about, 'messages')) return [...votes[id].values()].at(-1) === leaderId;
-  return (world.nodes.at(leaderId)?.campaigns.length ?? 0) > 0;
+  return (world.nodes.at(leaderId)?.diagnostics.campaigns.length ?? 0) > 0;
 }
 
 function wrongLeaderBreach(

@@ -42,7 +42,7 @@ export const leaderAdoptsTerm = rule({
     changed(check, server, node, before) {
       const { updates } = check.state;
       if (keepsLeadingInHigherTerm(node, before) && !updates.has(server.id))
-        updates.set(server.id, { from: before.term, activeAt: server.ownTicks });
+        updates.set(server.id, { from: before.term, activeAt: server.clock.ownTicks });
       checkPendingStepDown(check, server);
     },
     tickEnded(check) {
@@ -60,14 +60,15 @@ function checkPendingStepDown(
   server: Server,
 ): void {
   const { world, state, ledger } = check;
-  const { id, name, core, disk, ownTicks } = server;
+  const { id, name, core, disk } = server;
+  const { ownTicks } = server.clock;
   const update = state.updates.get(id);
   if (update === undefined) return;
   if (core?.role.kind !== 'leader') return void state.updates.delete(id);
   const isWriting = disk.pending.length > 0 || world.out.write.needed;
   if (isWriting) state.updates.set(id, { ...update, activeAt: ownTicks });
   const mayWaitUnseen =
-    server.choices?.interleavesIo === true && ownTicks - update.activeAt < UNSEEN_IO_TICKS;
+    server.life.choices?.interleavesIo === true && ownTicks - update.activeAt < UNSEEN_IO_TICKS;
   if (isWriting || mayWaitUnseen) return check.exempt('during-write');
   state.updates.delete(id);
   const { currentTerm: term } = core;

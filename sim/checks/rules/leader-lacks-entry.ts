@@ -31,7 +31,8 @@ export const leaderLacksEntry = rule({
     // A deposed leader may still commit an entry. Every leader of a newer term must already have that entry.
     committed(check, index, term) {
       for (const server of check.world.nodes) {
-        const { core, generation } = server;
+        const { core } = server;
+        const { generation } = server.identity;
         if (core === null || core.currentTerm <= term || core.role.kind !== 'leader') continue;
         if (generation !== check.ledger.generation) continue;
         const hasActed = check.ledger.actedInTerm[server.id] === core.currentTerm;

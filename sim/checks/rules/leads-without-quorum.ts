@@ -51,7 +51,8 @@ export const leadsWithoutQuorum = rule({
   on: {
     quorumSilent(check, server, leadership, leaderships) {
       const { world, state } = check;
-      const { id, name, ownTicks } = server;
+      const { id, name } = server;
+      const { ownTicks } = server.clock;
       const { term, configuration, timeout, configuredAt, transferAt } = leadership;
       const hadQuorum = (after: number): boolean =>
         commitQuorumTestOf(world.raft.about)(configuration, leaderships.heardBy(id, after));

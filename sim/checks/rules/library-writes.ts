@@ -31,9 +31,9 @@ export const conflictKeptAfterSnapshot = rule({
     },
   },
   on: {
-    libraryWrote({ ledger }, { id, incarnation }, write) {
+    libraryWrote({ ledger }, { id, life }, write) {
       if (write.kind !== 'rest-kept') return;
-      ledger.keptEntries = [...ledger.keptEntries, { ...write, id, incarnation }];
+      ledger.keptEntries = [...ledger.keptEntries, { ...write, id, incarnation: life.incarnation }];
     },
     sent(check, packet) {
       const { keptEntries } = check.ledger;
@@ -50,7 +50,7 @@ export const conflictKeptAfterSnapshot = rule({
         // Wait for the node's writes. A library may report the writes of its startup only with its next call.
         if (
           !server.isLive ||
-          server.since === world.now ||
+          server.life.since === world.now ||
           isHeldUp(world, server, UNFINISHED_WORK_HOLD_UPS)
         )
           continue;
@@ -78,7 +78,8 @@ function reportKeptEntries(check: Check, kept: EntriesKeptAfterSnapshot): void {
   const { ledger, world } = check;
   const { id, snapshot, ownTerm, next, divergence } = kept;
   const server = world.node(id);
-  const { name, core, incarnation } = server;
+  const { name, core } = server;
+  const { incarnation } = server.life;
   const end = positionName(snapshot.index, snapshot.term);
   const own = positionName(snapshot.index, ownTerm);
   const keeps =
@@ -106,12 +107,14 @@ export const coveredEntryReplaced = rule({
   reports: ['status', 'writes'],
   needs: ['adapter'],
   on: {
-    libraryWrote(check, { id, name, generation }, write) {
+    libraryWrote(check, { id, name, identity }, write) {
       if (write.kind !== 'covered') return;
       const { ledger } = check;
       // The node's log has no terms for compacted entries, so compare with the committed log too.
       const committed =
-        generation === ledger.generation ? ledger.committed.at(write.entry.index) : undefined;
+        identity.generation === ledger.generation
+          ? ledger.committed.at(write.entry.index)
+          : undefined;
       const term = write.entry.term === write.coveredTerm ? committed?.term : write.coveredTerm;
       if (term === undefined || term === write.entry.term) return;
       const expected = positionName(write.entry.index, term);

@@ -103,7 +103,7 @@ function isInContact(world: World, leader: Server, learner: Server): boolean {
     world.network.isReliable &&
     !isHeldUp(world, leader, ['slow-messages']) &&
     learner.core?.leaderId === leader.id &&
-    learner.generation === leader.generation &&
+    learner.identity.generation === leader.identity.generation &&
     [leader, learner].every((one) => isFaultless(world, one, world.now))
   );
 }

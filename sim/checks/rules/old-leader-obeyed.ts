@@ -70,7 +70,7 @@ function storesOldEntries(
   return (
     log.lastTerm <= term &&
     hasStoredLaterTerm(server, term) &&
-    !server.hasStorageError &&
+    !server.life.hasStorageError &&
     !ledger.backlog.hasRequest(server.id, follows)
   );
 }

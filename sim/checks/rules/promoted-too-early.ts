@@ -43,7 +43,8 @@ export const promotedTooEarly = rule({
   state: (): CatchUpRounds => ({ marks: [], timeouts: [] }),
   on: {
     leaderAppended(check, server, node, before, changedFrom) {
-      const { id, ownTicks: tick } = server;
+      const { id } = server;
+      const { ownTicks: tick } = server.clock;
       if (before.role !== 'leader') {
         check.state.marks[id] = [{ tick, lastIndex: before.lastIndex }];
         check.state.timeouts[id] = { ticks: node.options.electionTimeoutTicksMin, mixedUntil: -1 };
@@ -59,10 +60,10 @@ export const promotedTooEarly = rule({
           checkLearner(check, node, learner, newest.index);
       }
     },
-    optionsChanged({ state }, { id, ownTicks, options: { electionTimeoutTicksMin: ticks } }) {
+    optionsChanged({ state }, { id, options: { electionTimeoutTicksMin: ticks }, clock }) {
       const old = state.timeouts[id];
       if (old === undefined || old.ticks === ticks) return;
-      const mixedUntil = Math.max(old.mixedUntil, ownTicks + 2 * Math.max(old.ticks, ticks));
+      const mixedUntil = Math.max(old.mixedUntil, clock.ownTicks + 2 * Math.max(old.ticks, ticks));
       state.timeouts[id] = { ticks, mixedUntil };
     },
   },
@@ -79,7 +80,7 @@ function checkLearner(
   const needed = Math.max(check.state.marks[server.id][0].lastIndex, since);
   const has = check.world.evidence.acknowledged(leader, learner);
   if (has >= needed) return;
-  if (has >= since && server.ownTicks <= (check.state.timeouts[server.id]?.mixedUntil ?? -1))
+  if (has >= since && server.clock.ownTicks <= (check.state.timeouts[server.id]?.mixedUntil ?? -1))
     return check.exempt('changed-timeout');
   const name = endpointName(learner);
   check.fail(server.id, {

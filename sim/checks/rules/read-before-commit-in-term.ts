@@ -29,7 +29,7 @@ export const readBeforeCommitInTerm = rule({
   on: {
     readAllowed(
       check,
-      { id, name, roleSince, options },
+      { id, name, options, diagnostics },
       { log, role, currentTerm, configuration },
       read,
       start,
@@ -40,7 +40,7 @@ export const readBeforeCommitInTerm = rule({
       if (term === undefined || term >= currentTerm) return;
       const isAlone = isSoleVoter(configuration, id);
       if (index > start.committedIndex) {
-        if (start.tick <= roleSince) return check.exempt('earlier-read');
+        if (start.tick <= diagnostics.roleSince) return check.exempt('earlier-read');
         if (isAlone) return check.exempt('sole-voter');
       }
       const isByLease = read.manner === 'lease' && options.leaseReads;

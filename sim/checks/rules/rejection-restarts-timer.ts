@@ -38,11 +38,11 @@ export const rejectionRestartsTimer = rule({
       const { from: id, to } = packet;
       if (isClient(to)) return;
       if (packet.kind !== 'vote-response' || packet.granted) return void stretches.delete(id);
-      const { core, name, ownTicks, options } = check.world.nodes[id];
+      const { core, name, options, clock } = check.world.nodes[id];
       if (core?.role.kind !== 'follower' || !mayVote(core.configuration, id)) return;
-      const stretch = stretches.get(id) ?? { since: ownTicks, firstTerm: packet.term };
+      const stretch = stretches.get(id) ?? { since: clock.ownTicks, firstTerm: packet.term };
       stretches.set(id, stretch);
-      const ticks = ownTicks - stretch.since;
+      const ticks = clock.ownTicks - stretch.since;
       const terms = packet.term - stretch.firstTerm;
       if (terms < TIMEOUTS_MAX || ticks <= TIMEOUTS_MAX * options.electionTimeoutTicksMax) return;
       check.fail(id, {

@@ -69,10 +69,10 @@ export const removedLeaderLeads = rule({
     becameLeader({ state }, { id }) {
       state.lingering.delete(id);
     },
-    written({ state }, { id, ownTicks }) {
+    written({ state }, { id, clock }) {
       const known = state.lingering.get(id);
       if (known !== undefined && known.writes < EXEMPT_WRITES_MAX)
-        state.lingering.set(id, { ...known, seenAt: ownTicks, writes: known.writes + 1 });
+        state.lingering.set(id, { ...known, seenAt: clock.ownTicks, writes: known.writes + 1 });
     },
     leaderCommitted(check, server, node) {
       const newest = server.configurations.at(-1);
@@ -100,7 +100,8 @@ function checkRemovedLeader(
   { index, configuration }: ConfigurationAt,
 ): void {
   const { world, state } = check;
-  const { id, name, ownTicks } = server;
+  const { id, name } = server;
+  const { ownTicks } = server.clock;
   const { removedLeader, rpcTimeout } = designOf(world.raft.about);
   if (removedLeader === 'keeps-leading') return check.exempt('left-to-host');
   const isLater = removedLeader === 'steps-down-later';

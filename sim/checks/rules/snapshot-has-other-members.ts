@@ -22,7 +22,7 @@ export const snapshotHasOtherMembers = rule({
   // their snapshots to others.
   state: () => ({ ofJoiners: [] as readonly LogIndex[] }),
   on: {
-    holdsSnapshot(check, { id, name, initialConfiguration }, snapshot) {
+    holdsSnapshot(check, { id, name, identity }, snapshot) {
       const { index, configuration, configurationIndex } = snapshot;
       const known = check.ledger.configurationAt(index);
       if (known === undefined || !isCommittedSnapshot(check.ledger, snapshot)) return;
@@ -32,7 +32,8 @@ export const snapshotHasOtherMembers = rule({
       // Only the initial configuration can be unknown. Any later one is an entry that the snapshot covers.
       if (isEmpty && known.index === 0) {
         const { state } = check;
-        if (initialConfiguration.voters.length === 0) state.ofJoiners = [...state.ofJoiners, index];
+        if (identity.initialConfiguration.voters.length === 0)
+          state.ofJoiners = [...state.ofJoiners, index];
         if (state.ofJoiners.includes(index)) return check.exempt('unknown-configuration');
       }
       const expected = `the configuration ${configurationText(known.configuration)} of entry ${known.index}`;

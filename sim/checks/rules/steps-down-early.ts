@@ -147,7 +147,8 @@ function quorumCheckFailure(
   { reason, hadQuorum }: { reason: StepDownReason | undefined; hadQuorum: boolean },
 ): 'lost' | 'not-promised' | 'earlier-request' | 'during-write' | 'late-answers' | undefined {
   if ((reason !== 'lost-quorum' && reason !== 'unknown') || !options.checkQuorum) return undefined;
-  const { id, ownTicks } = server;
+  const { id } = server;
+  const { ownTicks } = server.clock;
   const { leaderships } = world.checks;
   const timeout = options.electionTimeoutTicksMin;
   const lacks = (heard: (id: NodeId) => boolean): boolean => !hasMajority(configuration, heard);
@@ -170,6 +171,6 @@ function quorumCheckFailure(
     : undefined;
 }
 
-function halfTimeoutAgo({ ownTicks, options }: Server): number {
-  return ownTicks - (options.electionTimeoutTicksMin >> 1);
+function halfTimeoutAgo({ options, clock }: Server): number {
+  return clock.ownTicks - (options.electionTimeoutTicksMin >> 1);
 }

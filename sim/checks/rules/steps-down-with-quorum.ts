@@ -46,7 +46,8 @@ export const stepsDownWithQuorum = rule({
     faulted: ({ state }, endpoint, fault) => countStorageError(state.errors, endpoint, fault),
     steppedDown(check, server, node, contacts) {
       const { world } = check;
-      const { id, name, ownTicks } = server;
+      const { id, name } = server;
+      const { ownTicks } = server.clock;
       const { leader, term, isOutdated, configuredAt } = contacts;
       if (id !== leader || node.currentTerm !== term) return;
       const span = node.options.electionTimeoutTicksMin;

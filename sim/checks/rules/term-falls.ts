@@ -10,7 +10,7 @@ export const termFalls = rule({
   source: 'paper Figure 2',
   reports: ['status'],
   on: {
-    termOrVoteChanged(check, { id, name, disk, hasStorageError }, before, now) {
+    termOrVoteChanged(check, { id, name, disk, life }, before, now) {
       if (now.term >= before.term) return;
       // A term that falls only in memory usually breaks just a convention, because `answers-below-vote`
       // reports any unsafe act that follows. That rule is off if the adapter reports less, so the fall itself
@@ -19,7 +19,7 @@ export const termFalls = rule({
       const { raft } = check.world;
       const { role } = check.world.before;
       const isOnlySign =
-        omitsSomeReport(raft.about) && !role.endsWith('candidate') && !hasStorageError;
+        omitsSomeReport(raft.about) && !role.endsWith('candidate') && !life.hasStorageError;
       check.fail(id, {
         facts: now === disk ? ['on-disk'] : [],
         ...(now !== disk && !isOnlySign && { evidence: 'convention' }),

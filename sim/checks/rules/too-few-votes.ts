@@ -31,7 +31,7 @@ export const tooFewVotes = rule({
       if (hasMajority(configuration, (voter) => voter === id || voted(voter))) return;
       if (hasQuorum) return check.exempt('late-leader');
       const { about } = check.world.raft;
-      if (term === 1 && isFounder(about, id, server.initialConfiguration))
+      if (term === 1 && isFounder(about, id, server.identity.initialConfiguration))
         return check.exempt('founder');
       if (check.ledger.claim.putOff()) return check.exempt('during-write');
       const pretence = falseLeaderBreach(check.world, server, term, 'no quorum has voted for it');

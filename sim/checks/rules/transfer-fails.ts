@@ -229,7 +229,7 @@ function ignoresTimeoutNow(
   return (
     server.state === 'follower' &&
     server.core?.log.termAt(lastIndex) === lastTerm &&
-    2 * (server.ownTicks - order.at) >= server.options.electionTimeoutTicksMin &&
+    2 * (server.clock.ownTicks - order.at) >= server.options.electionTimeoutTicksMin &&
     !wasHeldUp(server, UNFINISHED_WORK_HOLD_UPS, order.at + 1)
   );
 }
@@ -249,7 +249,7 @@ function failedTransferExemption(
   if (hasAppended && min < max) return 'appended';
   if (strays.includes(target)) return 'other-candidate';
   const hasCampaigned = (id: NodeId): boolean =>
-    (world.nodes[id].campaigned?.tick ?? -1) >= startedAt;
+    (world.nodes[id].diagnostics.campaigned?.tick ?? -1) >= startedAt;
   const hasMovedOn = (id: NodeId): boolean => (world.nodes[id].core?.currentTerm ?? 0) > term;
   const hasBegun = hasCampaigned(target) || hasMovedOn(target) || hasMovedOn(leader.id);
   const isOrdered = (state.orderedAt[target] ?? -1) >= startedAt;

@@ -39,17 +39,17 @@ export const twoClustersServe = rule({
         world,
         state: { services },
       } = check;
-      const { generation, name, core } = world.node(node);
+      const { name, core, identity } = world.node(node);
       const kind = answer.kind === 'read' ? 'read' : 'write';
       const what = isProbe(request.client)
         ? `a trial ${kind}`
         : `the ${kind} ${requestName(request)}`;
       const members = core === null ? '' : ` of ${configurationText(core.configuration)}`;
       const text = `${name}${members} answered ${what} in tick ${world.now}`;
-      const service = { node, generation, newest: world.generation, text };
-      services.set(generation, service);
+      const service = { node, generation: identity.generation, newest: world.generation, text };
+      services.set(identity.generation, service);
       const rival = [...services.values()].find((other) =>
-        isFromRivalCluster(world, other, generation),
+        isFromRivalCluster(world, other, identity.generation),
       );
       if (rival !== undefined && !world.halted)
         check.fail(node, splitBrainBreach(world, rival, service));

@@ -153,8 +153,8 @@ function noteUncheckedIfLongOpen(
   return true;
 }
 
-function isLate({ world }: Check, { ownTicks, options }: Server, since: number): boolean {
-  return !world.halted && ownTicks - since > options.electionTimeoutTicksMin;
+function isLate({ world }: Check, { options, clock }: Server, since: number): boolean {
+  return !world.halted && clock.ownTicks - since > options.electionTimeoutTicksMin;
 }
 
 function reportUnanswered(
@@ -165,7 +165,8 @@ function reportUnanswered(
 ): void {
   const { since, held, after, because, isFinal = false } = wait;
   const { packet, arrivedAt } = open;
-  const { id, name, ownTicks, options } = server;
+  const { id, name, options } = server;
+  const { ownTicks } = server.clock;
   const { configuration } = check.world.checker.committedConfiguration;
   const via = isClient(packet.from) ? '' : ` from ${endpointName(packet.from)}`;
   const when = isFinal

@@ -18,20 +18,20 @@ export const unsafeChange = rule({
     refuses: [] as boolean[],
   }),
   on: {
-    started({ state }, { id, ownSettings }) {
-      state.refuses[id] = refusesUnsafeChanges(ownSettings);
+    started({ state }, { id, life }) {
+      state.refuses[id] = refusesUnsafeChanges(life.ownSettings);
     },
     delivered({ state, world }, { from, to }) {
       if (!isClient(from) && !isClient(to))
-        state.heardAt.set(pairOf(to, from), world.nodes[to].ownTicks);
+        state.heardAt.set(pairOf(to, from), world.nodes[to].clock.ownTicks);
     },
-    changeAppended(check, { id, name, ownTicks, options }, _node, { entry, before }) {
+    changeAppended(check, { id, name, options, clock }, _node, { entry, before }) {
       const { heardAt, refuses } = check.state;
       const { configuration, request, index } = entry;
       if (!refuses[id] || configuration === null || request.sequence === 0) return;
       const { voters } = configuration;
       if (voters.join() === before.configuration.voters.join()) return;
-      const since = ownTicks - options.electionTimeoutTicksMin;
+      const since = clock.ownTicks - options.electionTimeoutTicksMin;
       const silent = voters.filter(
         (one) => one !== id && (heardAt.get(pairOf(id, one)) ?? -Infinity) < since,
       );

@@ -50,7 +50,7 @@ export const voteCleared = rule({
       // A library's mirror starts with the vote on its disk, so `restart-loses-vote` cannot see this. A node
       // that knows the term's leader may keep that in place of its vote.
       const isLostInRestart =
-        server.since === check.world.now &&
+        server.life.since === check.world.now &&
         core?.leaderId === NOBODY &&
         given !== id &&
         disk.term === now.term &&

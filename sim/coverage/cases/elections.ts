@@ -98,7 +98,7 @@ export const ELECTION_CASE_TABLES: readonly CaseTable[] = [
         },
         ({ node, past, server }: NodeStep) => {
           if (past.followedIn === node.currentTerm) return 'led';
-          return server.incarnation > 1 && past.startTerm === node.currentTerm
+          return server.life.incarnation > 1 && past.startTerm === node.currentTerm
             ? 'restarted'
             : 'plain';
         },

@@ -75,7 +75,7 @@ export const PERSISTENCE_CASE_TABLES: readonly CaseTable[] = [
     name: 'before-restart',
     source: 'thesis 3.8',
     on: ['vote-response', 'append-response'],
-    when: ({ input, past, server }) => server.incarnation > 1 && input.term <= past.startTerm,
+    when: ({ input, past, server }) => server.life.incarnation > 1 && input.term <= past.startTerm,
     sentence: [
       axis(
         {

@@ -38,7 +38,7 @@ export class ProtocolCaseListener implements Partial<Events> {
   started(server: Server, node: NodeView): void {
     this.pasts[node.id] = undefined;
     const past = this.pastOf(node);
-    if (server.incarnation <= 1) return;
+    if (server.life.incarnation <= 1) return;
     this.recordCases(server, node, { kind: 'start' });
     past.after = node.snapshot === null ? 'start' : 'restore';
   }

@@ -15,6 +15,7 @@ import { send } from '../../send.ts';
 import type { World } from '../../world.ts';
 import type { Server } from '../server.ts';
 import type { Position } from '../service/instance.ts';
+import type { PendingRead } from '../pending-requests.ts';
 import { type ApplyResult, StateMachine } from '../state-machine.ts';
 import type { Draw } from './files.ts';
 import type { NodeFolder } from './node-folder.ts';
@@ -57,7 +58,7 @@ export class HostedNode implements Surroundings {
       return;
     }
     this.position = from.applied ?? { index: 0, term: 0 };
-    this.salt = saltOf(world.seed, `host/${server.id}/${server.incarnation}`);
+    this.salt = saltOf(world.seed, `host/${server.id}/${server.life.incarnation}`);
     this.host = new RecordedHost(from, this, world.out);
     this.installed();
   }
@@ -96,7 +97,7 @@ export class HostedNode implements Surroundings {
     const entry = log.entryAt(lastIndex + 1);
     if (entry === undefined) return;
     const { index, term, kind } = entry;
-    if (kind === 'command') server.acceptedAt = world.now;
+    if (kind === 'command') server.requests.noteAccepted(world.now);
     // `Host` answers a change only once, but the checks must know what it waits for.
     if (kind === 'configuration')
       world.checks.requests.sent(responseTo(packet, { ok: true, kind: 'accepted', index, term }));
@@ -108,7 +109,7 @@ export class HostedNode implements Surroundings {
     const { sequence, client } = host.lastRead;
     // The entry in `reads` is only for the checks and the reports.
     const id = { client, sequence: sequence + 1 };
-    if (manner !== 'stale') server.reads.push({ packet, query, manner, readIndex: -1, id });
+    if (manner !== 'stale') server.requests.addRead({ packet, query, manner, readIndex: -1, id });
     if (manner === 'lease') for (const listener of world.on.leaseUsed) listener.leaseUsed(server);
     host.serve(packet, {
       request,
@@ -168,13 +169,15 @@ export class HostedNode implements Surroundings {
     for (const outcome of world.out.reads) {
       const read = this.readOf(outcome.request);
       if (!outcome.ok || read === undefined || read.readIndex >= 0) continue;
-      read.readIndex = outcome.readIndex;
+      server.requests.confirmRead(read, outcome.readIndex);
       for (const listener of world.on.readAllowed) listener.readAllowed(server, read);
     }
   }
 
   private readOf(request: RequestId) {
-    return this.server.reads.find(({ id }) => id !== undefined && isSameRequest(id, request));
+    return this.server.requests.reads.find(
+      ({ id }) => id !== undefined && isSameRequest(id, request),
+    );
   }
 
   /** Tells the simulated disk what the host expects a record to make durable. */
@@ -232,19 +235,20 @@ export class HostedNode implements Surroundings {
 
   reply(packet: ClientRequest, answer: Answer | null): void {
     const { world, server } = this;
-    const at = server.reads.findIndex((read) => read.packet === packet);
-    if (at >= 0) server.reads.splice(answer?.ok === true ? at : this.lastCopyOf(packet, at), 1);
+    const first = server.requests.reads.find((read) => read.packet === packet);
+    const ended = first && answer?.ok !== true ? this.lastCopyOf(packet, first) : first;
+    if (ended !== undefined) server.requests.takeReads((read) => read === ended);
     if (answer !== null) return send(world, responseTo(packet, answer));
     // The client hears nothing, but the host owes no further answer.
     world.checks.requests.sent(responseTo(packet, { ok: false, reason: 'session-expired' }));
   }
 
   /** The network may deliver a packet twice. A refusal of the second copy leaves the first one waiting. */
-  private lastCopyOf(packet: ClientRequest, first: number): number {
+  private lastCopyOf(packet: ClientRequest, first: PendingRead): PendingRead {
     const { sequence } = this.host.lastRead;
-    const last = this.server.reads.at(-1);
+    const last = this.server.requests.reads.at(-1);
     const isRefusedNow = last?.packet === packet && (last.id?.sequence ?? 0) >= sequence;
-    return isRefusedNow ? this.server.reads.length - 1 : first;
+    return isRefusedNow ? last : first;
   }
 
   write(record: StoredRecord): void {
@@ -278,7 +282,7 @@ export class HostedNode implements Surroundings {
   restore(data: string, position: Position): void {
     const { world, server } = this;
     this.position = position;
-    server.machine = StateMachine.ofText(data, world.setup.service, server.machine);
+    server.replaceMachine(StateMachine.ofText(data, world.setup.service, server.machine));
   }
 
   applying(entry: Entry): void {

@@ -19,14 +19,15 @@ import { chosenLimits } from './settings.ts';
 export function startHost(world: World, server: Server): HostedNode | string {
   const { setup, initialConfiguration } = world;
   const { disk } = server;
-  const own = (disk.folder ??= new NodeFolder(server.id, disk.read()));
+  const own = disk.folder ?? new NodeFolder(server.id, disk.read());
+  disk.storeFolder(own);
   const folder = disk.inspect().ok ? own : own.damaged(disk.hasLost, drawsAtStart(world, server));
   const stored = hasSeparateMachineStore(world) ? storedMachineOf(world, server) : undefined;
-  server.machine = stored?.machine.copy() ?? new StateMachine(undefined, setup.service);
+  server.replaceMachine(stored?.machine.copy() ?? new StateMachine(undefined, setup.service));
   try {
     const host = new HostedNode(world, server, {
       settings: {
-        ...chosenLimits(server.ownSettings, setup),
+        ...chosenLimits(server.life.ownSettings, setup),
         id: server.id,
         founders: initialConfiguration.voters,
         learners: initialConfiguration.learners,
@@ -35,7 +36,7 @@ export function startHost(world: World, server: Server): HostedNode | string {
       records: folder.open(),
       applied: stored && { index: stored.machine.lastApplied, term: stored.term },
     });
-    disk.folder = folder;
+    disk.storeFolder(folder);
     return host;
   } catch (error) {
     if (!isOfHost(error)) throw error;
@@ -48,9 +49,9 @@ export function failToOpenStore(world: World, server: Server): void {
   server.disk.folder?.failToOpen(drawsAtStart(world, server));
 }
 
-function drawsAtStart({ now }: World, { diskSalt, incarnation }: Server): Draw {
+function drawsAtStart({ now }: World, { disk, life }: Server): Draw {
   let count = 0;
-  return (limit) => drawBetween(diskSalt, now, -(64 * incarnation + ++count), 0, limit - 1);
+  return (limit) => drawBetween(disk.salt, now, -(64 * life.incarnation + ++count), 0, limit - 1);
 }
 
 /** Whether the host has thrown this, and not the user's code, the core or a bound of the simulator. */

@@ -168,7 +168,7 @@ export const CLIENTS = {
     // State machines forget their sessions.
     hostBug({ nodes }) {
       for (const server of nodes)
-        server.machine = Object.assign(new StateMachine(), { lastApplied: 2 });
+        server.replaceMachine(Object.assign(new StateMachine(), { lastApplied: 2 }));
     },
   },
   'session-shared': {

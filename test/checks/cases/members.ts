@@ -134,7 +134,7 @@ export const MEMBERS = {
     given: 'cluster of 3; recover 2 as sole voter, fencing 0 1',
     lines: 'restart 0 1',
     hostBug({ nodes }) {
-      for (const id of [0, 1]) nodes[id].condition = 'down';
+      for (const id of [0, 1]) nodes[id].life.enter('down');
     },
   },
 } satisfies Record<string, Case>;

@@ -51,14 +51,16 @@ export const STORAGE = {
     given: `${LED}; crash 1; corrupt 1 entry 1`,
     lines: 'restart 1',
     hostBug({ nodes: [, { disk }] }) {
-      disk.inspect = () => ({ ok: true, state: disk.read(), tornEntries: 0 });
+      Object.assign(disk, { inspect: () => ({ ok: true, state: disk.read(), tornEntries: 0 }) });
     },
   },
   'starts-with-damaged-vote': {
     given: `${LED}; crash 1; corrupt 1 vote`,
     lines: 'restart 1',
     hostBug({ nodes: [, { disk }] }) {
-      disk.inspect = () => ({ ok: true, state: disk.damage.applyTo(disk.read()), tornEntries: 0 });
+      Object.assign(disk, {
+        inspect: () => ({ ok: true, state: disk.damage.applyTo(disk.read()), tornEntries: 0 }),
+      });
     },
     waive: ['restart-loses-vote'],
   },

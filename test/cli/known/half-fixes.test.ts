@@ -24,7 +24,7 @@ function caseOf(rule: string, scenario: string, more: Partial<KnownBugCase> = {}
 /** The scenario of the first entry passes, and shows `afterRestart` with a crash. That of the second shows `inPair`. */
 function breaks(afterRestart: readonly Injected[], inPair: readonly Injected[] = []): void {
   const hasRestarted = ({ nodes: [node], now }: World) =>
-    node.incarnation > 1 && now === node.since + 1;
+    node.life.incarnation > 1 && now === node.life.since + 1;
   inject(
     ({ nodes }) => (nodes.length === 2 ? inPair : afterRestart),
     (world) => (world.nodes.length === 2 ? world.now === 2 : hasRestarted(world)),

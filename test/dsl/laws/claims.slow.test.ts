@@ -248,7 +248,7 @@ it('a cluster of the API throws at a stale read, after any history', () => {
         .value();
       if (dice.below(2) === 0) cluster.client(4).read('x').value();
     }
-    cluster.world.node(0).machine.valueOf = () => 'old';
+    Object.assign(cluster.world.node(0).machine, { valueOf: () => 'old' });
     expect(() => cluster.client(5).read('x').value()).toThrow('linearizability');
   });
 });

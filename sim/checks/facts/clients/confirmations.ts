@@ -39,9 +39,9 @@ export class ConfirmedWriteTracker extends FactTracker {
     if (!this.ordinals.has(key)) this.ordinals.set(key, this.ordinals.size + 1);
   }
 
-  confirmed({ id: by, generation }: Server, write: ClientWrite): void {
+  confirmed({ id: by, identity }: Server, write: ClientWrite): void {
     const isUnapplied = (this.ordinals.get(keyOf(write)) ?? ORDINAL_APPLIED) !== ORDINAL_APPLIED;
-    if (!isUnapplied || generation < this.world.generation || this.isOpen(write)) return;
+    if (!isUnapplied || identity.generation < this.world.generation || this.isOpen(write)) return;
     this.open = [
       ...this.open,
       { write, by, tick: this.world.now, proposedCount: this.ordinals.size },

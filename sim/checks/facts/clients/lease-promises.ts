@@ -21,9 +21,9 @@ export class LeasePromises {
    */
   private releases: (Map<Term, PromiseReleaseReason> | undefined)[] = [];
 
-  heardLeader({ id, ownTicks }: Server, { currentTerm, leaderId }: NodeView, term: Term): void {
+  heardLeader({ id, clock }: Server, { currentTerm, leaderId }: NodeView, term: Term): void {
     if (term !== currentTerm || leaderId === NOBODY) return;
-    (this.heardAt[leaderId] ??= [])[id] = ownTicks;
+    (this.heardAt[leaderId] ??= [])[id] = clock.ownTicks;
     this.releases.at(id)?.delete(term);
   }
 
@@ -53,9 +53,9 @@ export class LeasePromises {
    */
   detailsOf({ id, configuration, currentTerm }: NodeView, nodes: readonly Server[]): string[] {
     const hasPromised = (voter: NodeId): boolean => {
-      const { ownTicks, options } = nodes[voter];
+      const { options, clock } = nodes[voter];
       const heardAt = this.heardAt.at(id)?.[voter] ?? -Infinity;
-      return voter === id || ownTicks - heardAt < options.electionTimeoutTicksMin;
+      return voter === id || clock.ownTicks - heardAt < options.electionTimeoutTicksMin;
     };
     if (!hasMajority(configuration, hasPromised)) return ['promises-expired'];
     const releaseOf = (voter: NodeId): PromiseReleaseReason | undefined =>

@@ -46,7 +46,8 @@ export class LeaseAssumptions {
     else if (kind === 'clock-rate') this.checkClockRates();
     else if (kind === 'election-timeout' && internalStateOf(server.core) === undefined) {
       // A library does not show when its timer expires, so assume the whole timeout that the test has set.
-      const { timeoutGiven, options } = server;
+      const { options } = server;
+      const { timeoutGiven } = server.clock;
       if (timeoutGiven < options.electionTimeoutTicksMin) this.hurried(server, timeoutGiven + 1);
     }
   }

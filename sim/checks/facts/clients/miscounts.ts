@@ -52,7 +52,9 @@ export function decisiveMiscount(
   if (fitting.length > 1 && checks.staleReads.isAtOnce(nodes[id]))
     return fitting.find((one) => suffices[one]([]));
   const last = evidence.lastToAnswer(leader);
-  const earlier = answered.filter((peer) => peer !== last || nodes[id].answeredAt[peer] !== now);
+  const earlier = answered.filter(
+    (peer) => peer !== last || nodes[id].transport.answeredAt[peer] !== now,
+  );
   const decisive = fitting.length > 1 ? fitting.filter((one) => !suffices[one](earlier)) : fitting;
   return decisive.length === 1 ? decisive[0] : undefined;
 }

@@ -11,7 +11,8 @@ import { commitQuorumTestOf } from '../../../common/majority.ts';
 import type { NodeView } from '../../../common/node-view.ts';
 import type { Packet } from '../../../common/packet.ts';
 import type { Before } from '../../../server/before.ts';
-import type { PendingRead, Server } from '../../../server/server.ts';
+import type { PendingRead } from '../../../server/pending-requests.ts';
+import type { Server } from '../../../server/server.ts';
 import type { World } from '../../../world.ts';
 import type { RuleBook } from '../../rule-book.ts';
 import { FactTracker } from '../fact-tracker.ts';
@@ -134,7 +135,7 @@ export class ReadConfirmationTracker extends FactTracker {
     const { generation } = this.world;
     const { core } = server;
     const start = this.startOf(read.packet.request);
-    if (core === null || start === undefined || server.generation !== generation) return;
+    if (core === null || start === undefined || server.identity.generation !== generation) return;
     this.rules.readAllowed(server, core, read, start);
   }
 

@@ -7,6 +7,7 @@ import { hasMajority } from '../../../common/majority.ts';
 import type { NodeView } from '../../../common/node-view.ts';
 import { isSameRequest } from '../../../common/packet.ts';
 import type { ClientOrReadRequest } from '../../../listener.ts';
+import type { PendingProposal } from '../../../server/pending-requests.ts';
 import type { Server } from '../../../server/server.ts';
 import type { World } from '../../../world.ts';
 import { healthyLinkGraceTicks, isLinkHealthy } from '../replication/clear-link.ts';
@@ -81,14 +82,14 @@ export interface UnansweredRequest {
 }
 
 /** A server's proposals, indexed by request, because retries at a slow leader can add up to thousands. */
-export type ProposalsByRequest = ReadonlyMap<ClientOrReadRequest, Server['proposals'][number]>;
+export type ProposalsByRequest = ReadonlyMap<ClientOrReadRequest, PendingProposal>;
 
 export const UNKNOWN_WAIT: RequestWait = { for: 'unknown' };
 
 const SOLE_QUORUM_REASON = 'it is a quorum by itself';
 
-export function waitEndedOnArrival({ ownTicks }: Server, because: string): EndedWait {
-  return { for: 'nothing', since: ownTicks, after: 'arrival', because };
+export function waitEndedOnArrival({ clock }: Server, because: string): EndedWait {
+  return { for: 'nothing', since: clock.ownTicks, after: 'arrival', because };
 }
 
 function isQuorumAlone({ id, configuration }: NodeView): boolean {
@@ -164,7 +165,7 @@ export function updateCommandWait(
   }
   const { log } = node;
   const isOwed =
-    server.unplaced.some((each) => each.packet === packet) &&
+    server.requests.unplaced.some((each) => each.packet === packet) &&
     leadsTerm(node, ledTerm) &&
     log.baseIndex <= lastIndex &&
     !log.entriesFrom(lastIndex + 1).some(({ request }) => isSameRequest(request, packet.request));

@@ -10,7 +10,8 @@ import { hasMajority } from '../../../common/majority.ts';
 import { isSameRequest, type Packet } from '../../../common/packet.ts';
 import { UNPLACED } from '../../../common/raft.ts';
 import type { PeerResponse, ClientOrReadRequest } from '../../../listener.ts';
-import { isRunning, type PendingRead, type Server } from '../../../server/server.ts';
+import type { PendingRead } from '../../../server/pending-requests.ts';
+import { isRunning, type Server } from '../../../server/server.ts';
 import type { World } from '../../../world.ts';
 import type { ExemptionId } from '../../catalogue.ts';
 import type { RuleBook } from '../../rule-book.ts';
@@ -80,7 +81,8 @@ export class UnansweredRequestTracker extends FactTracker {
     const bySender = (this.open[packet.to] ??= new Map<Endpoint, UnansweredRequest[]>());
     this.mayHaveOpen[core.id] = true;
     const ledTerm = role.kind === 'leader' ? term : 0;
-    const { host, ownTicks } = server;
+    const { host } = server;
+    const { ownTicks } = server.clock;
     const expiresAt = host === null ? NEVER : ownTicks + host.host.requestTicks;
     const open = { packet, arrivedAt: now, expiresAt, ledTerm, lastIndex: log.lastIndex, wait };
     const requests = bySender.get(packet.from);
@@ -112,7 +114,7 @@ export class UnansweredRequestTracker extends FactTracker {
     if (id > (answered[by] ?? 0)) answered[by] = id;
   }
 
-  readReturned({ id, ownTicks: since }: Server, by: Endpoint, request: RequestId): void {
+  readReturned({ id, clock: { ownTicks: since } }: Server, by: Endpoint, request: RequestId): void {
     const because = `${endpointName(by)} has responded to the forwarded read`;
     for (const open of this.readsOf(id, request)) {
       if (open.wait === WAIT_FOR_LEADER)
@@ -157,7 +159,7 @@ export class UnansweredRequestTracker extends FactTracker {
       const placed =
         this.isPrompt && this.world.raft.about.can.has('reads')
           ? undefined
-          : new Map(server.proposals.map((one) => [one.packet, one]));
+          : new Map(server.requests.proposals.map((one) => [one.packet, one]));
       for (const requests of bySender.values()) {
         this.mayHaveOpen[id] ||= requests.length > 0;
         for (const open of requests) this.checkWait(server, core, open, placed);
@@ -183,7 +185,9 @@ export class UnansweredRequestTracker extends FactTracker {
 
   private overdue() {
     const { nodes, generation } = this.world;
-    const running = nodes.filter(isRunning).filter((server) => server.generation === generation);
+    const running = nodes
+      .filter(isRunning)
+      .filter((server) => server.identity.generation === generation);
     return running.flatMap((server) =>
       [...(this.open[server.id]?.values() ?? [])].flat().flatMap((open) => {
         const { core } = server;
@@ -229,13 +233,13 @@ export class UnansweredRequestTracker extends FactTracker {
   ): void {
     // For a client's request, `Host` says when it gives up. For a forwarded read, it does not.
     const isForwarded = open.packet.kind === 'read-request';
-    if (isForwarded && open.wait.for !== 'nothing' && server.ownTicks >= open.expiresAt)
+    if (isForwarded && open.wait.for !== 'nothing' && server.clock.ownTicks >= open.expiresAt)
       open.wait = ENDLESS_WAIT;
     if (!this.isPrompt && placed && requestKindOf(open.packet) === 'command')
       updateCommandWait(server, core, open, placed);
     resumeForNewVoter(this.world, core, open);
     const { wait } = open;
-    const { ownTicks } = server;
+    const { ownTicks } = server.clock;
     if (wait.for !== 'nothing') {
       const because = this.endOf(server, core, open);
       if (because !== undefined)

@@ -15,7 +15,8 @@ import { isReported } from '../../../common/declared/model.ts';
 import type { NodeView } from '../../../common/node-view.ts';
 import type { Packet } from '../../../common/packet.ts';
 import type { ClientOrReadRequest } from '../../../listener.ts';
-import type { PendingRead, Server } from '../../../server/server.ts';
+import type { PendingRead } from '../../../server/pending-requests.ts';
+import type { Server } from '../../../server/server.ts';
 import type { World } from '../../../world.ts';
 import { decisiveMiscount } from './miscounts.ts';
 
@@ -96,7 +97,7 @@ export class StaleReads {
     const { from, to, readIndex } = packet;
     const { nodes } = this.world;
     // The response may not name its read, so consider every read that waits at the follower.
-    for (const read of nodes.at(to)?.reads ?? []) {
+    for (const read of nodes.at(to)?.requests.reads ?? []) {
       const facts = this.diagnose(nodes[from], read, readIndex);
       if (facts === undefined) continue;
       const key = answerKey(read, readIndex);
@@ -180,7 +181,8 @@ export class StaleReads {
       const alone = isSoleVoter(core.configuration, core.id) ? ['sole-voter'] : [];
       return [...lease, ...alone, 'no-commit-in-term'];
     }
-    const isForgotten = (next?.tick ?? Infinity) <= server.since && server.incarnation > 1;
+    const isForgotten =
+      (next?.tick ?? Infinity) <= server.life.since && server.life.incarnation > 1;
     return [...lease, isForgotten ? 'commit-lost-in-restart' : 'index-behind-commit'];
   }
 
@@ -218,15 +220,16 @@ export class StaleReads {
   }
 
   /** How another node could be elected while a leader relied on its lease. */
-  private leaseFact({ id, answeredAt, options }: Server, leader: NodeView): string {
+  private leaseFact({ id, options, transport }: Server, leader: NodeView): string {
     const { now, nodes } = this.world;
     const { configuration, currentTerm } = leader;
     if (this.orderedIn[id] === currentTerm) return 'after-transfer';
     const from = now - options.electionTimeoutTicksMin;
-    const isRecent = (peer: NodeId): boolean => peer === id || (answeredAt[peer] ?? from) > from;
+    const isRecent = (peer: NodeId): boolean =>
+      peer === id || (transport.answeredAt[peer] ?? from) > from;
     const recent = nodes.filter((peer) => peer.id !== id && isRecent(peer.id));
     if (hasMajority(configuration, isRecent)) {
-      const hasRestarted = recent.some(({ since, incarnation }) => incarnation > 1 && since > from);
+      const hasRestarted = recent.some(({ life }) => life.incarnation > 1 && life.since > from);
       return hasRestarted ? 'voter-restarted' : 'quorum-answered';
     }
     const hasNonVoter = recent.some((peer) => !mayVote(configuration, peer.id));
@@ -234,7 +237,7 @@ export class StaleReads {
     // no quorum has answered within that time.
     const earlier = from - options.electionTimeoutTicksMin;
     const isFormer = (peer: NodeId): boolean =>
-      peer === id || (answeredAt[peer] ?? earlier) > earlier;
+      peer === id || (transport.answeredAt[peer] ?? earlier) > earlier;
     const isNeeded = hasNonVoter && !hasMajority(configuration, isFormer);
     return isNeeded ? 'non-voter-answered' : 'lease-outlasts-timeout';
   }

@@ -72,7 +72,10 @@ export class CampaignOrders {
   ): void {
     const server = world.nodes[order.to];
     const isQueued = isBlocked(world, server);
-    this.open = [...this.open, { ...order, isQueued, hasCampaigned: false, at: server.ownTicks }];
+    this.open = [
+      ...this.open,
+      { ...order, isQueued, hasCampaigned: false, at: server.clock.ownTicks },
+    ];
   }
 
   /** The unexpired orders for a node to campaign, without TimeoutNows of terms before `term`. */
@@ -118,7 +121,8 @@ export class CampaignOrders {
     if (this.open.length === 0) return;
     this.close(({ to, at, hasCampaigned }) => {
       const server = world.nodes[to];
-      const since = server.ownTicks - (hasCampaigned ? 0 : server.options.electionTimeoutTicksMin);
+      const since =
+        server.clock.ownTicks - (hasCampaigned ? 0 : server.options.electionTimeoutTicksMin);
       return at < since && !(blocksOnWrites(world) && wasHeldUp(server, BLOCKING_HOLD_UPS, since));
     });
   }

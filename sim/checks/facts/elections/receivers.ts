@@ -69,11 +69,11 @@ export class VoterAndTimerTracker extends FactTracker {
     if (endpoint < 0 || endpoint >= this.timers.length) return;
     const { world } = this;
     const timer = this.timers[endpoint];
-    const { core, ownTicks, timeoutGiven } = world.nodes[endpoint];
+    const { core, clock } = world.nodes[endpoint];
     const { kind } = fault;
-    if (kind === 'election-timeout') timer.timeout = Math.min(timer.timeout, timeoutGiven);
+    if (kind === 'election-timeout') timer.timeout = Math.min(timer.timeout, clock.timeoutGiven);
     else if (kind === 'forget-leader' || (kind === 'unreachable' && fault.peer === core?.leaderId))
-      timer.suspectedAt = ownTicks;
+      timer.suspectedAt = clock.ownTicks;
     else if (kind === 'campaign') world.checker.orders.toldToCampaign(world, endpoint, fault);
   }
 
@@ -111,7 +111,13 @@ export class VoterAndTimerTracker extends FactTracker {
     const wasBehindDisk =
       same?.wasBehindDisk !== false &&
       isMoreUpToDate(readableIndex, readableTerm, packet.lastLogIndex, packet.lastLogTerm);
-    asked.set(key, { request: packet, objection, wasStored, wasBehindDisk, at: voter.ownTicks });
+    asked.set(key, {
+      request: packet,
+      objection,
+      wasStored,
+      wasBehindDisk,
+      at: voter.clock.ownTicks,
+    });
   }
 
   /**
@@ -123,7 +129,8 @@ export class VoterAndTimerTracker extends FactTracker {
     voter: Server,
     candidate: NodeId,
   ): void {
-    const { ownTicks, options } = voter;
+    const { options } = voter;
+    const { ownTicks } = voter.clock;
     if (isHeldUp(this.world, voter, UNFINISHED_WORK_HOLD_UPS)) return;
     for (const [key, { request, at }] of asked) {
       const isOld = ownTicks - at >= options.electionTimeoutTicksMin;
@@ -177,9 +184,9 @@ export class VoterAndTimerTracker extends FactTracker {
     const hearing =
       node.isMirror === true ? leaderRequestOutcome(this.world, server, node) : 'heard';
     timer.term = term;
-    if (hearing === 'heard') timer.heardAt = server.ownTicks;
-    else if (hearing === 'rejected') timer.rejectedAt = server.ownTicks;
-    else timer.unreadAt = server.ownTicks;
+    if (hearing === 'heard') timer.heardAt = server.clock.ownTicks;
+    else if (hearing === 'rejected') timer.rejectedAt = server.clock.ownTicks;
+    else timer.unreadAt = server.clock.ownTicks;
     if (node.role.kind === 'candidate' && callAcceptsAppend(this.world) && this.isChecked(server))
       this.rules.candidateAccepted(server, node);
   }
@@ -207,8 +214,8 @@ export class VoterAndTimerTracker extends FactTracker {
     orders.campaigned(server.id, node.currentTerm, false);
   }
 
-  private isChecked({ generation }: Server): boolean {
-    return generation === this.world.generation;
+  private isChecked({ identity }: Server): boolean {
+    return identity.generation === this.world.generation;
   }
 
   copy(world: World, rules: RuleBook): VoterAndTimerTracker {

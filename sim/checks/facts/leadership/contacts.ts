@@ -116,9 +116,9 @@ export class Contacts extends FactTracker {
     const contact = this.contacts[server.id];
     const isPlain = !this.hasRpcs && !isBlockedByWrite(this.world, server);
     const hearing = isPlain ? 'heard' : leaderRequestOutcome(this.world, server, node);
-    if (hearing === 'heard') contact.heardAt = server.ownTicks;
-    else if (hearing === 'rejected') contact.rejectedAt = server.ownTicks;
-    else contact.unreadAt = server.ownTicks;
+    if (hearing === 'heard') contact.heardAt = server.clock.ownTicks;
+    else if (hearing === 'rejected') contact.rejectedAt = server.clock.ownTicks;
+    else contact.unreadAt = server.clock.ownTicks;
   }
 
   delivered(packet: Packet): void {
@@ -131,7 +131,8 @@ export class Contacts extends FactTracker {
     if (term > this.term && server.id === this.leader) this.isOutdated = true;
     if (term !== this.term || server.id !== this.leader) return;
     if (this.hasRpcs) this.noteResponse(server, this.contacts[by], response);
-    else if (!isBlockedByWrite(this.world, server)) this.contacts[by].answeredAt = server.ownTicks;
+    else if (!isBlockedByWrite(this.world, server))
+      this.contacts[by].answeredAt = server.clock.ownTicks;
   }
 
   private noteResponse(server: Server, contact: LeaderContact, response?: PeerResponse): void {
@@ -166,10 +167,10 @@ export class Contacts extends FactTracker {
     } else if (this.hasRpcs && packet.kind === 'append-request' && packet.from === this.leader) {
       const contact = this.contacts.at(packet.to);
       if (contact === undefined) return;
-      const { ownTicks, options } = this.world.nodes[packet.from];
+      const { options, clock } = this.world.nodes[packet.from];
       const wait = rpcTimeoutTicks(this.world, options);
-      const open = contact.requests.filter(({ at }) => ownTicks - at <= wait);
-      contact.requests = [...open, { id: packet.id, at: ownTicks }];
+      const open = contact.requests.filter(({ at }) => clock.ownTicks - at <= wait);
+      contact.requests = [...open, { id: packet.id, at: clock.ownTicks }];
     }
   }
 
@@ -216,8 +217,8 @@ export class Contacts extends FactTracker {
       for (const one of this.contacts) invalidateLastAnswer(one, 'ordered-campaign');
   }
 
-  optionsChanged({ id, core, timeoutGiven }: Server): void {
-    const timeout = internalStateOf(core)?.electionTimeout ?? timeoutGiven;
+  optionsChanged({ id, core, clock }: Server): void {
+    const timeout = internalStateOf(core)?.electionTimeout ?? clock.timeoutGiven;
     if (core !== null && timeout >= 0 && timeout < core.options.electionTimeoutTicksMin) {
       this.contacts[id].hasShortTimer = true;
     }
@@ -256,8 +257,9 @@ export class Contacts extends FactTracker {
   }
 
   advanced(server: Server, node: NodeView, before: Before): void {
-    if (server.generation !== this.world.generation) return;
-    const { id, ownTicks } = server;
+    if (server.identity.generation !== this.world.generation) return;
+    const { id } = server;
+    const { ownTicks } = server.clock;
     const { role, currentTerm, configurationIndex } = node;
     if (id === this.leader && configurationIndex !== this.configurationIndex) {
       this.configurationIndex = configurationIndex;
@@ -385,7 +387,8 @@ export class Contacts extends FactTracker {
 
   /** Whether a node must reject every candidate's vote and pre-vote requests now. */
   private refusesAll(server: Server): boolean {
-    const { core, pausedSince } = server;
+    const { core } = server;
+    const { pausedSince } = server.life;
     return (
       core !== null &&
       pausedSince < 0 &&
@@ -399,14 +402,14 @@ export class Contacts extends FactTracker {
    * The state of a node's contact with the leader: `heard` if the node must ignore candidates, a `ContactLapse` if
    * it is exempt from that, and undefined without recent contact.
    */
-  stateOf({ id, core, ownTicks, generation }: Server): ContactLapse | 'heard' | undefined {
-    if (core === null || generation !== this.world.generation) return undefined;
+  stateOf({ id, core, clock, identity }: Server): ContactLapse | 'heard' | undefined {
+    if (core === null || identity.generation !== this.world.generation) return undefined;
     const { currentTerm, options, role } = core;
     if (!options.checkQuorum || currentTerm !== this.term || this.leader === NOBODY)
       return undefined;
     if (id === this.leader) return role.kind === 'leader' ? 'heard' : undefined;
     const contact = this.contacts[id];
-    const after = Math.max(-1, ownTicks - options.electionTimeoutTicksMin);
+    const after = Math.max(-1, clock.ownTicks - options.electionTimeoutTicksMin);
     if (contact.heardAt > after) return 'heard';
     if (contact.rejectedAt > after)
       return role.kind === 'follower' && core.leaderId === this.leader

@@ -104,8 +104,10 @@ export class CheckQuorumTracker extends FactTracker {
   }
 
   /** Whether a leader has learnt of a later term within an election timeout. */
-  isOutdated({ id, ownTicks, options }: Server): boolean {
-    return ownTicks - (this.outdatedAt.at(id) ?? -Infinity) <= options.electionTimeoutTicksMin;
+  isOutdated({ id, options, clock }: Server): boolean {
+    return (
+      clock.ownTicks - (this.outdatedAt.at(id) ?? -Infinity) <= options.electionTimeoutTicksMin
+    );
   }
 
   /** Whether a library's leader got an answer to a request of an earlier term since its disk was last idle. */
@@ -122,7 +124,8 @@ export class CheckQuorumTracker extends FactTracker {
   }
 
   answered(server: Server, core: NodeView, by: NodeId, term: Term, request: MessageId): void {
-    const { id, ownTicks } = server;
+    const { id } = server;
+    const { ownTicks } = server.clock;
     if (term > core.currentTerm) this.outdatedAt[id] = ownTicks;
     if (term !== core.currentTerm) return;
     (this.answeredAt[id] ??= [])[by] = ownTicks;
@@ -130,7 +133,8 @@ export class CheckQuorumTracker extends FactTracker {
   }
 
   private noteConfirmation(server: Server, by: NodeId, request: MessageId): void {
-    const { id, ownTicks } = server;
+    const { id } = server;
+    const { ownTicks } = server.clock;
     if (this.isLibrary) {
       const lastEarlier = this.lastEarlier[id] ?? 0;
       if (request <= Math.max(lastEarlier, this.lastStale[id] ?? 0))
@@ -156,14 +160,14 @@ export class CheckQuorumTracker extends FactTracker {
     const { nodes, network } = this.world;
     const trip = leader === id ? 0 : network.latencyOf(id, leader).max;
     // The timer may start again only with the next tick.
-    this.leaderships[leader] = { ...known, transferAt: nodes[leader].ownTicks + trip + 1 };
+    this.leaderships[leader] = { ...known, transferAt: nodes[leader].clock.ownTicks + trip + 1 };
   }
 
   roleChanged(server: Server, core: NodeView, before: Before): void {
     if (this.isLibrary && core.role.kind === 'leader')
       this.lastEarlier[server.id] = this.world.counts.lastMessageId;
     if (before.role !== 'leader') return;
-    if (core.currentTerm === before.term && server.generation === this.world.generation)
+    if (core.currentTerm === before.term && server.identity.generation === this.world.generation)
       this.rules.leadershipEnded(server, core, this);
   }
 
@@ -181,7 +185,7 @@ export class CheckQuorumTracker extends FactTracker {
       const { core, id } = server;
       const leads = core?.role.kind === 'leader';
       if (leads && this.isOutdated(server) && isHeldUp(this.world, server, ['write']))
-        this.outdatedAt[id] = server.ownTicks;
+        this.outdatedAt[id] = server.clock.ownTicks;
       if (leads && core.options.checkQuorum && server.isLive) this.checkQuorumContact(server, core);
       else this.leaderships[id] = undefined;
     }
@@ -191,7 +195,8 @@ export class CheckQuorumTracker extends FactTracker {
     server: Server,
     { configuration, currentTerm: term, options }: NodeView,
   ): void {
-    const { id, ownTicks: now } = server;
+    const { id } = server;
+    const { ownTicks: now } = server.clock;
     const timeout = options.electionTimeoutTicksMin;
     const known = this.leaderships[id];
     if (known?.term !== term || known.timeout !== timeout) {

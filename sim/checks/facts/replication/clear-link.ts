@@ -38,7 +38,7 @@ export function isLinkHealthy(
   const { network, nodes } = world;
   const peer = nodes.at(id);
   if (peer === undefined || peer.core?.currentTerm !== leader.core?.currentTerm) return false;
-  if (peer.generation !== leader.generation) return false;
+  if (peer.identity.generation !== leader.identity.generation) return false;
   // A storage error may break replication until the restart. The final check reports that, as a stall.
   const errorsLast = leader.core?.commitIndex !== leader.core?.log.lastIndex;
   const works = (server: Server): boolean =>
@@ -48,7 +48,7 @@ export function isLinkHealthy(
       server,
       hasNegligibleApplyLag(world, server) ? ['write'] : ['write', 'slow-applier'],
     ) &&
-    !(errorsLast ? server.hasStorageError : isAffectedByStorageError(server));
+    !(errorsLast ? server.life.hasStorageError : isAffectedByStorageError(server));
   const hasLost = (from: NodeId, to: NodeId): boolean =>
     (network.lastLoss(from, to)?.tick ?? -1) >= since;
   if (!works(leader) || !works(peer) || hasLost(leader.id, id) || hasLost(id, leader.id))

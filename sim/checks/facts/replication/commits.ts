@@ -124,7 +124,7 @@ function isBootstrapEntry(
     return false;
   // The statement `recover` writes its configuration at the end of the log.
   if (ledger.generation > 0) return true;
-  const first = ledger.world.nodes[0].initialConfiguration;
+  const first = ledger.world.nodes[0].identity.initialConfiguration;
   const voters = votersIn(entry);
   if (voters === undefined)
     return index <= ledger.givenIndex + first.voters.length + first.learners.length;

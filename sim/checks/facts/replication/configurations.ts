@@ -86,7 +86,7 @@ export function startConfigurations(
     server.configurations = [{ index, configuration }];
   } else if (designOf(about).joiners === 'first-members')
     server.configurations = configurations.slice(0, 1);
-  else server.configurations = [{ index: 0, configuration: server.initialConfiguration }];
+  else server.configurations = [{ index: 0, configuration: server.identity.initialConfiguration }];
 }
 
 /**

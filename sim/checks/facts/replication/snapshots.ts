@@ -62,7 +62,7 @@ export class SnapshotTracker extends FactTracker {
       return;
     }
     for (const server of nodes) {
-      if (server.core === null || server.generation !== generation)
+      if (server.core === null || server.identity.generation !== generation)
         this.excess[server.id] = undefined;
       else this.measure(server, server.core);
     }
@@ -130,11 +130,11 @@ const TRANSFER_TIMEOUTS_MAX = 60;
  * snapshot may still need that. A clock that has been slow stretches every time limit.
  */
 function isKeptForTransfer({ nodes, now }: World, server: Server, node: NodeView): boolean {
-  if (server.heldSnapshot !== node.snapshot?.index) return false;
+  if (server.compaction.heldSnapshot !== node.snapshot?.index) return false;
   const bound = TRANSFER_TIMEOUTS_MAX * server.options.electionTimeoutTicksMax;
-  const lostTicks = now - server.ownTicks - server.downTicks;
-  return server.sentSnapshots.some(({ to }) => {
-    const { core, since } = nodes[to];
-    return core !== null || now - since <= bound + Math.max(0, lostTicks);
+  const lostTicks = now - server.clock.ownTicks - server.clock.downTicks;
+  return server.compaction.sentSnapshots.some(({ to }) => {
+    const { core, life } = nodes[to];
+    return core !== null || now - life.since <= bound + Math.max(0, lostTicks);
   });
 }
