@@ -6,6 +6,7 @@
 // changes.ts and upgrade.ts. snapshot-policy.ts keeps the log short. settings.ts and records.ts check what a node
 // starts with.
 
+export { checkedAsk } from './asks.ts';
 export { Host, type HostStatus } from './host.ts';
 export { FIRST_RECORD, type StoredRecord } from './records.ts';
 export { type HostSettings, isNodeId, type StateMachine, type Store } from './settings.ts';

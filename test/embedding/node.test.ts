@@ -164,6 +164,26 @@ it('a mismatch rejects with its value, and a failure of the state machine stops 
   expect((await cluster.start({ isNew: false })).status.lastIndex).toBeGreaterThan(2);
 });
 
+it('a request that is under way is not refused because a callback throws', async () => {
+  const cluster = new Cluster();
+  const uncaught: unknown[] = [];
+  process.setUncaughtExceptionCaptureCallback((error) => uncaught.push(error));
+  onTestFinished(() => process.setUncaughtExceptionCaptureCallback(null));
+  let bug: Error | undefined;
+  const onEvent = (): void => {
+    const error = bug;
+    bug = undefined;
+    if (error !== undefined) throw error;
+  };
+  const node = await cluster.start({ tickMs: 5, onEvent, founders: [0], learners: [1] });
+  const client = cluster.client();
+  await client.command('a');
+  bug = new TypeError('a bug');
+  const ending = await client.change({ kind: 'remove', node: 1 }).catch(String);
+  expect([ending, node.status.configuration.learners]).toEqual([undefined, []]);
+  expect(uncaught).toMatchObject([{ message: 'a bug' }]);
+});
+
 it('a client that times out says what it knows of each node', async () => {
   await expect(new Cluster().client({ timeoutMs: 50 }).read()).rejects.toThrow(
     /may or may not take effect \(timed-out\): no leader has answered in 50 ms; n0 has not started in/,

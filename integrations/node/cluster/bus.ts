@@ -2,7 +2,7 @@
 // be sent is lost, which Raft tolerates.
 
 import type { Answer, Ask } from '../../../core/client/index.ts';
-import type { Host } from '../../../core/host/index.ts';
+import { checkedAsk, type Host } from '../../../core/host/index.ts';
 import {
   type Message,
   type MessageBus,
@@ -131,17 +131,17 @@ function serve(host: Served, line: string, respond: (line: string) => void): str
   }
   const request = readRequestId(parts[0]);
   if (request === undefined) return 'it has no valid request id';
-  let hasReplied = false as boolean;
   const reply = (answer: Answer | null): void => {
-    hasReplied = true;
     if (answer !== null) respond(JSON.stringify([request, answer]));
   };
+  let ask;
   try {
-    host.serve(request, (parts[1] ?? {}) as Ask, reply);
+    // What `serve` throws may come from a callback, after the request has entered the log.
+    ask = checkedAsk((parts[1] ?? {}) as Ask);
   } catch (error) {
-    if (hasReplied || host.status.role === 'stopped') throw error;
-    // The host has found the request malformed.
     reply({ ok: false, reason: 'refused', why: (error as Error).message, isFinal: true });
+    return undefined;
   }
+  host.serve(request, ask, reply);
   return undefined;
 }
