@@ -283,7 +283,7 @@ export class Client {
     const { target: to, request, operation } = outstanding;
     if (operation.ask.kind === 'change' || operation.ask.kind === 'transfer')
       this.unrefused = [...this.unrefused, to];
-    out.requests.push({ to, request, ask: operation.ask });
+    out.requests.push({ to, request, ask: askOf(operation, patience) });
   }
 
   /** Follows a refusal: to the leader that it names, or to the same node after a pause. */
@@ -345,6 +345,12 @@ function copyOf(outstanding: Outstanding): Outstanding {
     refused,
     accepted,
   };
+}
+
+/** The network may hold a copy of an attempt, which must not take effect after a rejection. */
+function askOf({ ask, redirects }: Operation, { reportsRejections }: Patience): Ask {
+  const isVerdict = ask.kind === 'change' && redirects && reportsRejections !== true;
+  return isVerdict ? { ...ask, endsIfRejected: true } : ask;
 }
 
 function nodeAfter(nodes: readonly NodeId[], node: NodeId): NodeId {

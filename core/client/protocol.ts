@@ -33,7 +33,15 @@ export type MemberChange =
 export type Ask =
   | { readonly kind: 'command'; readonly command: string }
   | { readonly kind: 'read'; readonly query: string; readonly manner: ReadManner }
-  | { readonly kind: 'change'; readonly change: MemberChange }
+  | {
+      readonly kind: 'change';
+      readonly change: MemberChange;
+      /**
+       * The client will report a rejection as an error. So a `Host` rejects the change only through
+       * the log, after which no copy of the request takes effect. Both clients set this themselves.
+       */
+      readonly endsIfRejected?: true;
+    }
   | { readonly kind: 'transfer'; readonly target: NodeId };
 
 /**

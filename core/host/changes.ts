@@ -1,8 +1,9 @@
 // A leader's decision on a request to change the members. Source: thesis chapter 4.
 
-import { type Answer, isDone, type MemberChange, membersAfter } from '../client/index.ts';
+import { type Answer, type Ask, isDone, type MemberChange, membersAfter } from '../client/index.ts';
 import {
   changeConfiguration,
+  type ChangeRefusal,
   type Configuration,
   isMember,
   type Leader,
@@ -19,7 +20,7 @@ import type { Contacts } from './contacts.ts';
 import { proposeNote } from './notes.ts';
 import type { CompleteSettings, Position } from './settings.ts';
 import type { Upgrade } from './upgrade.ts';
-import { NOT_YET, rejected } from './waiting.ts';
+import { NOT_YET, refused, rejected } from './waiting.ts';
 
 /** What a change waits for: its entry, the entry that records its refusal, or news of peers. */
 export type ChangeWait =
@@ -56,7 +57,7 @@ export class Changes {
   begin(
     leader: Leader,
     request: RequestId,
-    change: MemberChange,
+    { change, endsIfRejected }: Ask & { kind: 'change' },
     waited: number,
     out: Output,
   ): Answer | ChangeWait {
@@ -65,8 +66,10 @@ export class Changes {
     // The sessions and the used ids know only the configurations that are applied.
     if (index > applier.position.index) {
       // A new leader cannot tell yet whether its last change is long complete.
-      const isInherited = node.log.termAt(index) !== node.currentTerm;
-      return isInherited ? NOT_YET : { ok: false, reason: 'change-in-progress', index };
+      if (node.log.termAt(index) !== node.currentTerm) return NOT_YET;
+      // That change may be a copy of this one, so it is too early for a verdict.
+      if (endsIfRejected === true) return refused('another change is in progress');
+      return { ok: false, reason: 'change-in-progress', index };
     }
     if (change.kind === 'add-then-promote' && configuration.staged.includes(change.node))
       return { kind: 'change', change, ...applier.position };
@@ -91,8 +94,11 @@ export class Changes {
       return onceApplied(proposeNote(node, request, { refused: why }, out), rejected(why));
     const outcome = changeConfiguration(node, members, request, out);
     if (outcome.ok) return { kind: 'change', change, index: outcome.index, term: outcome.term };
-    if (outcome.reason !== 'no-change') return outcome;
-    return onceApplied(recordRequest(node, request, out), outcome);
+    if (outcome.reason === 'no-change')
+      return onceApplied(recordRequest(node, request, out), outcome);
+    const verdict = endsIfRejected === true ? verdictOf(outcome) : undefined;
+    if (verdict === undefined) return outcome;
+    return onceApplied(proposeNote(node, request, { refused: verdict }, out), outcome);
   }
 
   /** Whether an unapplied entry has this id or a later one. A configuration would ignore that. */
@@ -134,6 +140,25 @@ export class Changes {
     if (silent.length === 0) return undefined;
     const [verb, them] = silent.length === 1 ? ['has', 'it'] : ['have', 'them'];
     return `the voters {${wanted.join(' ')}} would have no quorum, because ${silent.join(' and ')} ${verb} been silent for an election timeout: start ${them}, or leave ${them} out`;
+  }
+}
+
+/** What the copies of a rejected request are told. Undefined if every client asks again. */
+function verdictOf(refusal: ChangeRefusal): string | undefined {
+  switch (refusal.reason) {
+    case 'change-in-progress':
+      return 'the configuration is joint: complete that change first';
+    case 'not-caught-up':
+      return `n${refusal.learner} has not caught up with the leader: wait, or use add-then-promote`;
+    case 'no-voters':
+      return 'no voter would be left: add another one first';
+    case 'more-than-one':
+      return `without jointConsensus, a change may affect one voter, and this affects ${refusal.count}`;
+    case 'no-change':
+    case 'not-leader':
+    case 'no-commit-in-term':
+    case 'transfer-in-progress':
+      return undefined;
   }
 }
 

@@ -179,7 +179,7 @@ export class Requests {
     if (role.kind !== 'leader') return { ok: false, reason: 'not-leader', leader: leaderId };
     const doubt = this.upgrade.admit(role, request, out);
     if (doubt !== undefined) return doubt;
-    if (ask.kind === 'change') return this.changes.begin(role, request, ask.change, waited, out);
+    if (ask.kind === 'change') return this.changes.begin(role, request, ask, waited, out);
     if (log.lastIndex - commitIndex >= this.settings.requestsMax)
       return refused('too many uncommitted entries');
     if (ask.kind === 'session') return this.beginSession(role, ask, waited, out);

@@ -3,6 +3,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Ask, MemberChange } from '../../core/client/index.ts';
 import { FIRST_RECORD, type HostSettings } from '../../core/host/index.ts';
+import { sweep } from '../setup/sweep.ts';
+import { slow } from '../setup/tier.ts';
 import { command, Hosts, List, READ } from './hosts.ts';
 
 const change = (wanted: MemberChange): Ask => ({ kind: 'change', change: wanted });
@@ -77,6 +79,102 @@ describe('a change of the members', () => {
     expect([...first, ...second]).toEqual([third, third]);
     expect(third).toMatchObject({ isFinal: true });
     expect(cluster.hosts[alive].status.configuration.voters).toEqual([0, 1, 2]);
+  });
+
+  it('is not reported as refused because it meets a copy of itself', () => {
+    const cluster = new Hosts().tick(50);
+    const ann = cluster.client();
+    ann.run(command('a'));
+    ann.submit(change({ kind: 'add-learner', node: 3 }));
+    ann.step();
+    ann.sent.at(-1)?.();
+    expect(ann.finish()).toMatchObject({ status: 'ok' });
+    expect(cluster.hosts[0].status.configuration.learners).toEqual([3]);
+  });
+
+  it.each<[string, MemberChange, MemberChange, (cluster: Hosts) => unknown]>([
+    [
+      'a learner is behind',
+      { kind: 'add-learner', node: 3 },
+      { kind: 'promote', node: 3 },
+      (cluster) => cluster.start(3),
+    ],
+    [
+      'the cluster stays joint',
+      { kind: 'set', voters: [0, 1, 2, 3], joint: 'stay' },
+      { kind: 'add-learner', node: 4 },
+      (cluster) => cluster.ask(change({ kind: 'set', voters: [], joint: 'leave' })),
+    ],
+    [
+      'no voter would be left',
+      { kind: 'set', voters: [0] },
+      { kind: 'remove', node: 0 },
+      (cluster) => (cluster.start(3), cluster.ask(change({ kind: 'add', node: 3 }))),
+    ],
+  ])('has no effect through a late copy, if it was refused because %s', (_, first, late, mend) => {
+    const cluster = new Hosts().tick(50).elect(0);
+    cluster.ask(change(first));
+    const ann = cluster.client();
+    ann.run(command('a'));
+    expect(ann.run(change(late))).toMatchObject({ status: 'error' });
+    mend(cluster);
+    const { configuration } = cluster.tick(50).hosts[0].status;
+    for (const deliver of ann.sent) deliver();
+    expect(cluster.tick(50).hosts[0].status.configuration).toEqual(configuration);
+  });
+
+  it('gives a client that has missed its rejection the reason', () => {
+    const cluster = new Hosts().tick(50);
+    cluster.ask(change({ kind: 'add-learner', node: 3 }));
+    const promote = { ...change({ kind: 'promote', node: 3 }), endsIfRejected: true } as const;
+    expect(cluster.ask(promote, ID)).toMatchObject({ reason: 'not-caught-up', learner: 3 });
+    expect(cluster.ask(promote, ID)).toMatchObject({
+      isFinal: true,
+      why: 'n3 has not caught up with the leader: wait, or use add-then-promote',
+    });
+  });
+
+  slow.it('takes effect only if its client gets no error, under random faults and copies', () => {
+    for (let seed = 1; seed <= sweep(60, 5); seed++) {
+      const cluster = new Hosts({ snapshotEvery: 5 + (seed % 30) }, [0, 1].slice(seed % 3), seed);
+      const draw = (limit: number): number => Math.floor(cluster.random() * limit);
+      const clients = [0, 1, 2].map(() => cluster.client({ timeout: 80, retry: 12, pause: 1 }));
+      // Each request adds a learner of its own.
+      const asked = clients.map((): number[] => []);
+      for (let time = 0; time < 400; time++, cluster.tick()) {
+        if (time % 40 === 0) cluster.isolate(draw(8));
+        if (draw(100) === 0) cluster.start(draw(3));
+        clients.forEach((client, at) => {
+          if (client.outcomes.length === asked[at].length && draw(20) === 0) {
+            asked[at].push(3 + asked.flat().length);
+            client.submit(change({ kind: 'add-learner', node: asked[at].at(-1) ?? 0 }));
+          }
+          client.step();
+          if (draw(5) === 0) client.sent.at(-1 - draw(3))?.();
+        });
+      }
+      cluster.passes = () => true;
+      const { learners } = cluster.tick(100).hosts[cluster.leader].status.configuration;
+      expect(learners, `seed ${seed}`).not.toEqual([]);
+      clients.forEach(({ outcomes }, at) =>
+        outcomes.forEach(({ status }, number) => {
+          if (status === 'unknown') return;
+          expect(learners.includes(asked[at][number]), `seed ${seed}`).toBe(status === 'ok');
+        }),
+      );
+    }
+  });
+
+  it('waits for another one, so that its late copy has no effect', () => {
+    const cluster = new Hosts().tick(50);
+    const ann = cluster.client();
+    ann.run(command('a'));
+    cluster.send(change({ kind: 'add-learner', node: 3 }));
+    const { status } = ann.run(change({ kind: 'add-learner', node: 4 }));
+    cluster.tick(20);
+    for (const deliver of ann.sent) deliver();
+    const { learners } = cluster.tick(20).hosts[0].status.configuration;
+    expect({ status, learners }).toEqual({ status: 'ok', learners: [3, 4] });
   });
 
   it.each([
