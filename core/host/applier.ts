@@ -16,7 +16,7 @@ import {
   type Term,
 } from '../index.ts';
 import { noteIn, textOf, valueIn } from './notes.ts';
-import { LOST } from './session-rows.ts';
+import { LOST, REFUSED } from './session-rows.ts';
 import { Sessions, type StoredSessions, TAKEN } from './sessions.ts';
 import type { CompleteSettings, Position, StateMachine } from './settings.ts';
 import { checkSynchronous, settled } from './synchronous.ts';
@@ -31,9 +31,6 @@ export const CHANGE = -1;
 export function digestOf(command: string): number {
   return dataChecksumOf(command) >>> 0;
 }
-
-/** Begins the stored response to a refused command. A node of 1.2 takes that for a mismatch. */
-const REFUSED = '!\u0000refused: ';
 
 const DONE: Applied = { outcome: 'done', value: '' };
 

@@ -6,7 +6,7 @@
 // a request only in a session that is certainly open on all nodes.
 
 import type { LogIndex } from '../index.ts';
-import { LOST, type Row, type SessionRows } from './session-rows.ts';
+import { LOST, REFUSED, type Row, type SessionRows } from './session-rows.ts';
 
 /** Such a number is this plus the index of its entry. */
 export const OLDER_BASE = 7_000_000_000_000_000;
@@ -16,14 +16,17 @@ export class OlderSessions {
   /** The last number that was issued in this way. */
   newest: number;
   private readonly rows: SessionRows;
-  /** The sessions that were used after the last lost response. */
+  /**
+   * The sessions that were used after the last lost response, and after the snapshot. The node that
+   * took that may have lost a response, and replaced it since.
+   */
   private readonly certain = new Set<number>();
   private lastUsed: number | undefined;
 
   constructor(rows: SessionRows, newest: number) {
     this.rows = rows;
     this.newest = newest;
-    for (const row of rows.all()) this.note(row);
+    this.lastUsed = rows.all().at(-1)?.[0];
   }
 
   /** How many of the most recently used sessions are open on all nodes. */
@@ -46,7 +49,12 @@ export class OlderSessions {
   }
 
   record(row: Row): void {
-    this.put(row, () => this.rows.responsesSize > RESPONSES_SIZE_MAX && this.rows.size > 1);
+    const [client, sequence, response] = row;
+    // Its size must be as in 1.2, which stores a refusal as a mismatch. Without a digest, a retry ends
+    // as unknown, and not as that mismatch.
+    const isRefusal = response.startsWith(REFUSED);
+    const stored: Row = isRefusal ? [client, sequence, `!${response.slice(REFUSED.length)}`] : row;
+    this.put(stored, () => this.rows.responsesSize > RESPONSES_SIZE_MAX && this.rows.size > 1);
   }
 
   private put(row: Row, areTooMany: () => boolean): void {

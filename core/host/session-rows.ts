@@ -4,6 +4,9 @@
 /** A response that this node no longer has. */
 export const LOST = '?';
 
+/** Begins the stored response to a refused command. A node of 1.2 takes that for a mismatch. */
+export const REFUSED = '!\u0000refused: ';
+
 /** `digest` tells the request from another with the same id. Releases before 2.0 store none. */
 export type Row = readonly [client: number, sequence: number, response: string, digest?: number];
 

@@ -116,6 +116,27 @@ describe('a session of 1.2 that only restarted durable nodes still have', () => 
     expect(agreedItems(cluster).slice(3)).toEqual(['b']);
   });
 
+  it('is not served if it has come from a snapshot that shows no lost response', () => {
+    const cluster = oldCluster({}, ALL).elect(1);
+    const [ann, bob] = [0, 1].map(() => cluster.client(BUSY));
+    const awaitSnapshot = (): void => {
+      const count = cluster.count('snapshot-taken', 0);
+      while (cluster.tick(5).count('snapshot-taken', 0) === count)
+        cluster.ask(command('x'.repeat(900_000)));
+    };
+    ann.run(command('a'));
+    awaitSnapshot();
+    bob.run(command('large16000000'));
+    restart(cluster.tick(5), 0, old.Host);
+    bob.run(command('b'));
+    awaitSnapshot();
+    restart(cluster.tick(5), 0).tick(40).elect(0);
+    const outcome = ann.run(command('c'));
+    cluster.tick(30);
+    expect(cluster.machines.map(({ items }) => items.includes('c'))).toEqual([false, false, false]);
+    expect(outcome).toMatchObject({ reason: 'session-expired' });
+  });
+
   it('cannot come about while its command is in flight', () => {
     const cluster = oldCluster({}, [1]).elect(0);
     const [ann, bob, eve] = ALL.map(() => cluster.client(BUSY));
@@ -129,6 +150,20 @@ describe('a session of 1.2 that only restarted durable nodes still have', () => 
     expect(ann.run(command('c'))).toMatchObject({ reason: 'session-expired' });
     expect(agreedItems(cluster)).toHaveLength(4);
   });
+});
+
+it('a refusal takes as much room in a session of 1.2 on old and new members', () => {
+  const cluster = oldCluster().elect(1);
+  const [ann, bob, eve] = ALL.map(() => cluster.client(BUSY));
+  for (const client of [eve, bob, ann]) client.run(command('a'));
+  restart(cluster.tick(5), 0).tick(40).elect(0);
+  const oversized = command('x'.repeat(1_000_001));
+  const { value: why } = eve.run(oversized);
+  // Each response has one more character. Together, they are just what 1.2.0 keeps.
+  bob.run(command(`large${16_000_000 - why.length - '3'.length - 3}`));
+  cluster.elect(1);
+  expect(ann.run(command('b'))).toMatchObject({ status: 'ok' });
+  expect(agreedItems(cluster)).toHaveLength(5);
 });
 
 it('a new session is the same on all members, whatever the size of its responses', () => {
