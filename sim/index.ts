@@ -168,7 +168,8 @@ export { grouped } from './common/text/grouped.ts';
 export { followsInvalidRequest } from './common/findings/invalid-requests.ts';
 export { hasMajority, isMember, mayVote } from './common/majority.ts';
 export { foldNumber, foldText, RollingHash } from './common/determinism/hash.ts';
-export { type Listener, type WorldView } from './listener.ts';
+export type { Listener } from './listener.ts';
+export type { WorldView, ServerView } from './state/view.ts';
 export type { LatencyShape, Range } from './common/latency.ts';
 export { recover, recoverEach } from './clients/recovery.ts';
 export {
@@ -352,3 +353,4 @@ export { Awaited } from './tick.ts';
 export { BusyClients, busyClientsOf, diskBandwidthOf } from './state/strain.ts';
 export { rejoinsOf } from './clients/operators.ts';
 export { failedCopyOf } from './liveness/failed-copy.ts';
+export type { CheckedWorld } from './checks/checked-world.ts';

@@ -9,7 +9,6 @@ import type {
   Node,
   NodeId,
   Options,
-  Output,
   RequestId,
   Snapshot,
   Term,
@@ -17,18 +16,15 @@ import type {
   VoteRequest,
 } from '../core/index.ts';
 import type { Endpoint } from './common/endpoint.ts';
-import type { Gap, GapReason } from './common/findings/gaps.ts';
-import type { Implementation } from './common/declared/implementation.ts';
 import type { Packet } from './common/packet.ts';
-import type { PropertyId } from './common/findings/properties.ts';
-import type { ReportViolation, Violation } from './common/findings/violation.ts';
-import type { LossReason, Network, Sending } from './network/network.ts';
+import type { Violation } from './common/findings/violation.ts';
+import type { LossReason, Sending } from './network/network.ts';
 import type { Before } from './server/before.ts';
 import type { PendingWrite } from './server/disk.ts';
 import type { PendingRead } from './server/pending-requests.ts';
-import type { RunningServer, Server } from './server/server.ts';
 import type { ApplyResult } from './server/state-machine.ts';
-import type { Clients } from './state/clients.ts';
+import type { WorldView, ServerView } from './state/view.ts';
+import type { ReadOnly } from './common/read-only.ts';
 
 /** A response to AppendEntries or InstallSnapshot. */
 export type PeerResponse = Extract<Packet, { kind: 'append-response' | 'snapshot-response' }>;
@@ -40,21 +36,21 @@ export interface Events {
   /** The world has made room for a new node, which has not started yet. */
   nodeAdded(id: NodeId): void;
   /** A node has started or restarted from its disk. */
-  started(server: Server, core: Node): void;
+  started(server: ServerView, core: ReadOnly<Node>): void;
   /** A wiped node restarts under its old identity with an empty disk (`unsafeRejoin`). */
-  rejoinedUnsafely(server: Server): void;
+  rejoinedUnsafely(server: ServerView): void;
   /** A node is about to crash. */
-  crashing(server: Server): void;
+  crashing(server: ServerView): void;
   /**
    * A node is out of service as wiped, corrupt or fenced; see `ProcessLife.condition`. `during`: when that was
    * decided.
    */
-  retired(server: Server, during: 'start' | 'apply' | 'recovery'): void;
+  retired(server: ServerView, during: 'start' | 'apply' | 'recovery'): void;
   /**
    * A disaster recovery is about to restart `voters` as a new generation. `source` is the voter whose log
    * counts.
    */
-  recovered(source: Server, voters: readonly NodeId[]): void;
+  recovered(source: ServerView, voters: readonly NodeId[]): void;
 
   /**
    * A fault or an operator's action happened. `code` is its stable name with arguments, and `text` is for
@@ -62,9 +58,9 @@ export interface Events {
    */
   faulted(endpoint: Endpoint, code: string, text: string): void;
   /** The options of a node changed. */
-  optionsChanged(server: Server, before: Options): void;
+  optionsChanged(server: ServerView, before: ReadOnly<Options>): void;
   /** A node's clock is about to move by one tick while all others stand still. */
-  hurried(server: Server): void;
+  hurried(server: ServerView): void;
   /**
    * A line of commentary for the trace. The kind `phase` marks the start of a new phase, such as the final
    * check.
@@ -87,63 +83,85 @@ export interface Events {
   delivered(packet: Packet): void;
 
   /** A node is about to get one tick of its own clock. */
-  timerDue(server: Server): void;
+  timerDue(server: ServerView): void;
   /** A tick of a node's clock has changed the node's role, as an election timeout does. */
-  timedOut(server: Server): void;
+  timedOut(server: ServerView): void;
   /** A node is about to handle a RequestVote. */
-  voteRequested(server: Server, core: Node, request: VoteRequest): void;
+  voteRequested(server: ServerView, core: ReadOnly<Node>, request: VoteRequest): void;
   /** A node has handled a RequestVote. */
-  voteConsidered(server: Server, core: Node, request: VoteRequest, before: Before): void;
+  voteConsidered(
+    server: ServerView,
+    core: ReadOnly<Node>,
+    request: VoteRequest,
+    before: ReadOnly<Before>,
+  ): void;
   /** A node has handled an AppendEntries or an InstallSnapshot from the leader of `term`. */
-  heardLeader(server: Server, core: Node, term: Term): void;
+  heardLeader(server: ServerView, core: ReadOnly<Node>, term: Term): void;
   /** A node has handled a response of the peer `by` to AppendEntries or InstallSnapshot. */
-  answered(server: Server, core: Node, by: NodeId, term: Term, response: PeerResponse): void;
+  answered(
+    server: ServerView,
+    core: ReadOnly<Node>,
+    by: NodeId,
+    term: Term,
+    response: PeerResponse,
+  ): void;
   /** A node is about to take a client's request, or a read that another node forwards. */
-  requested(server: Server, core: Node, request: ClientOrReadRequest): void;
+  requested(server: ServerView, core: ReadOnly<Node>, request: ClientOrReadRequest): void;
   /** A node is about to take the response to a read that it forwarded. */
-  readReturned(server: Server, by: NodeId, request: RequestId): void;
+  readReturned(server: ServerView, by: NodeId, request: RequestId): void;
   /** A client asks a node for a lease read. */
-  leaseUsed(server: Server): void;
+  leaseUsed(server: ServerView): void;
   /**
    * A call into a node has returned. Its output is not carried out yet, nor is it in `installed` and
    * `advanced`.
    */
-  called(server: Server, core: Node, before: Before): void;
+  called(server: ServerView, core: ReadOnly<Node>, before: ReadOnly<Before>): void;
   /** The call replaced the log by a snapshot. */
-  installed(server: Server, core: Node, snapshot: Snapshot, before: Before): void;
+  installed(
+    server: ServerView,
+    core: ReadOnly<Node>,
+    snapshot: Snapshot,
+    before: ReadOnly<Before>,
+  ): void;
   /** The call changed the term, the vote, the role or the commitIndex. */
-  advanced(server: Server, core: Node, before: Before): void;
+  advanced(server: ServerView, core: ReadOnly<Node>, before: ReadOnly<Before>): void;
   /**
    * The call may have changed something that a property depends on. `changedFrom`: the first index of the log
    * that is new; 0 for none. `peer`: the sender of the response that the node handled; -1 for none.
    */
-  changed(server: Server, core: Node, before: Before, changedFrom: LogIndex, peer: NodeId): void;
+  changed(
+    server: ServerView,
+    core: ReadOnly<Node>,
+    before: ReadOnly<Before>,
+    changedFrom: LogIndex,
+    peer: NodeId,
+  ): void;
   /** A node reports an internal event, such as a rejected vote or a step-down. */
-  coreEvent(server: Server, event: CoreEvent): void;
+  coreEvent(server: ServerView, event: CoreEvent): void;
   /**
    * A library has logged a line, described its state, or changed a library-specific value. No check reads the
    * text.
    */
-  said(server: Server, kind: 'log' | 'view' | 'own', text: string): void;
+  said(server: ServerView, kind: 'log' | 'view' | 'own', text: string): void;
 
   /** A disk write has begun, and will become durable later. */
-  writing(server: Server, core: Node, write: PendingWrite): void;
+  writing(server: ServerView, core: ReadOnly<Node>, write: ReadOnly<PendingWrite>): void;
   /** A disk write became durable at once. `fromIndex`: the first log index that it wrote; 0 for none. */
-  synced(server: Server, core: Node, fromIndex: LogIndex): void;
+  synced(server: ServerView, core: ReadOnly<Node>, fromIndex: LogIndex): void;
   /** A pending disk write became durable. */
-  written(server: Server, core: Node, write: PendingWrite): void;
+  written(server: ServerView, core: ReadOnly<Node>, write: ReadOnly<PendingWrite>): void;
   /** A write failed, and its node is about to crash. */
-  writeFailed(server: Server): void;
+  writeFailed(server: ServerView): void;
   /** A node took a snapshot of `state`, the text of its state machine. */
-  snapshotTaken(server: Server, core: Node, snapshot: Snapshot, state: string): void;
+  snapshotTaken(server: ServerView, core: ReadOnly<Node>, snapshot: Snapshot, state: string): void;
   /** A state machine is about to parse a snapshot, from the disk or from another node. */
-  restoring(server: Server, snapshot: Snapshot): void;
+  restoring(server: ServerView, snapshot: Snapshot): void;
   /** A node is about to apply an entry. */
-  applying(server: Server, core: Node, entry: Entry): void;
+  applying(server: ServerView, core: ReadOnly<Node>, entry: Entry): void;
   /** A node applied an entry. `hadEffect`: the command took effect, unlike a no-op or a duplicate. */
-  applied(server: Server, entry: Entry, result: ApplyResult, hadEffect: boolean): void;
+  applied(server: ServerView, entry: Entry, result: ApplyResult, hadEffect: boolean): void;
   /** A node may answer a read, once it has applied the read's index. */
-  readAllowed(server: Server, read: PendingRead): void;
+  readAllowed(server: ServerView, read: ReadOnly<PendingRead>): void;
 
   /** A client sends a request for the first time. */
   requestSent(client: number): void;
@@ -153,45 +171,18 @@ export interface Events {
   tickEnded(): void;
 }
 
+/** `Events` as properties, whose parameters the compiler checks strictly: a handler cannot ask for more than a view. */
+export type EventHandlers = {
+  readonly [Event in keyof Events]?: (...details: Parameters<Events[Event]>) => void;
+};
+
 /**
  * Gets the events for which it has a method. A listener may report violations, but must not otherwise affect
  * the run.
  */
-export interface Listener extends Partial<Events> {
+export interface Listener extends EventHandlers {
   /** Returns a listener with the same state for a copy of the world, or null if the copy needs none. */
   copy(world: WorldView): Listener | null;
-}
-
-/** What listeners can see of a world. */
-export interface WorldView {
-  readonly now: number;
-  /** The Raft implementation that all nodes run. */
-  readonly raft: { readonly about: Implementation };
-  readonly nodes: readonly Server[];
-  /** The user's service, if the nodes run one. */
-  readonly setup: { readonly service?: object };
-  /** The number of disaster recoveries so far. */
-  readonly generation: number;
-  /** The trace event that caused the current event; -1 for none. */
-  readonly cause: number;
-  /** @internal */
-  setCause(cause: number): void;
-  readonly network: Network;
-  /** The clients, by client number. */
-  readonly clients: Pick<Clients, 'size' | 'get' | 'values'>;
-  /** The state of the last called node before that call. `out` is the call's output. */
-  readonly before: Before;
-  readonly out: Output;
-  readonly checker: { readonly committedIndex: LogIndex };
-  /** The live leader of the highest term, if there is one. */
-  leader(): RunningServer | undefined;
-  readonly reportViolation: ReportViolation;
-  /** Stops checking a property, and says why in the report. */
-  suspend(property: PropertyId, why: string, reason?: GapReason): void;
-  /** Records something that the run does not check, for the report. */
-  noteGap?(gap: Gap): void;
-  /** Adds the note `what: why` to the report, unless there is already a note with the same `what`. */
-  note(what: string, why: string): void;
 }
 
 /**
@@ -202,7 +193,7 @@ export type ListenersByEvent = { readonly [Event in keyof Events]: readonly Pick
 
 /** Groups listeners by the events that they handle, and keeps their order. */
 export function groupListenersByEvent(
-  listeners: readonly (Partial<Events> | null)[],
+  listeners: readonly (EventHandlers | null)[],
 ): ListenersByEvent {
   const audience = emptyListenerLists();
   for (const listener of listeners) {
@@ -214,7 +205,7 @@ export function groupListenersByEvent(
 const eventsByClass = new Map<unknown, readonly (keyof Events)[]>();
 
 /** The events that a listener has a method for. */
-function eventsOf(listener: Partial<Events>): readonly (keyof Events)[] {
+function eventsOf(listener: EventHandlers): readonly (keyof Events)[] {
   const known = eventsByClass.get(listener.constructor);
   if (known !== undefined) return known;
   const all = Object.keys(emptyListenerLists()) as (keyof Events)[];
@@ -225,7 +216,7 @@ function eventsOf(listener: Partial<Events>): readonly (keyof Events)[] {
   return events;
 }
 
-function emptyListenerLists(): Record<keyof Events, Partial<Events>[]> {
+function emptyListenerLists(): Record<keyof Events, EventHandlers[]> {
   // V8 reads the fields of a literal faster than those of an object that is built from a list of names.
   return {
     nodeAdded: [],

@@ -7,7 +7,7 @@ import {
   type PropertyId,
   type Tolerated,
   type Violation,
-  type World,
+  type CheckedWorld,
 } from '../../sim/index.ts';
 import type { TestCase } from '../syntax/test-case.ts';
 import type { Failure, Problem, Verdict } from './result.ts';
@@ -52,7 +52,7 @@ export function classifyFailure(
  * The verdict for a violation. A failed assertion or livelock is `broken`, an error in Whitewater, on the
  * built-in Raft. In a library, it is `violated`.
  */
-export function verdictOf({ property, rule, about }: Violation, { raft }: World): Verdict {
+export function verdictOf({ property, rule, about }: Violation, { raft }: CheckedWorld): Verdict {
   // A library's crash always names its node, so a crash without one is Whitewater's own.
   const isOwnCrash = rule === 'crash' && about === undefined;
   const isOurs = property === 'assertion' && (raft.library === undefined || isOwnCrash);

@@ -8,14 +8,14 @@ import {
   subjectsOf,
   renderClause,
   whyStalled,
-  type World,
+  type CheckedWorld,
 } from '../../sim/index.ts';
 import type { Failure, Problem } from './result.ts';
 
 export function explanationOf(
   problem: Problem,
   hints: readonly string[],
-  world: World,
+  world: CheckedWorld,
   property?: PropertyId,
 ): Pick<Failure, 'why' | 'reasons' | 'about' | 'symptom' | 'unexpected'> {
   const { symptom, unexpected, node = -1 } = problem;
@@ -51,7 +51,7 @@ export function explanationOf(
 }
 
 function missingFsyncHints(
-  { raft: { about }, nodes }: World,
+  { raft: { about }, nodes }: CheckedWorld,
   property: PropertyId | undefined,
 ): string[] {
   if (about.server === undefined || about.unseenSyncs !== undefined) return [];
@@ -68,7 +68,7 @@ function missingFsyncHints(
  */
 function withLastRejection<Reason>(
   reasons: readonly Reason[],
-  world: World,
+  world: CheckedWorld,
 ): readonly (Reason | string)[] {
   const refusal = lastRefusalIn(world);
   if (refusal === undefined) return reasons;

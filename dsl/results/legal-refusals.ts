@@ -4,7 +4,7 @@
 
 import type { Ask, Ended, MemberChange, Refusal } from '../../core/client/index.ts';
 import type { NodeId } from '../../core/index.ts';
-import { isServer, type Lack, type World } from '../../sim/index.ts';
+import { isServer, type Lack, type CheckedWorld } from '../../sim/index.ts';
 
 /** A rejection that Raft allows: the leader that sent it, and the reason to give for skipping the test. */
 export interface LegalRejection {
@@ -35,7 +35,7 @@ export function legalRejectionOf(
   ask: Ask,
   by: NodeId,
   { reason }: Refusal,
-  world: World,
+  world: CheckedWorld,
 ): LegalRejection | undefined {
   const leader = world.nodes.at(by)?.core;
   if (reason !== 'refused' || leader?.role.kind !== 'leader') return undefined;
@@ -53,7 +53,10 @@ const FORWARDS_REQUESTS: Lack = {
 };
 
 /** Set if a server's follower has confirmed a request while another node leads. */
-export function forwardingOf({ outcome, answeredBy }: Ended, world: World): Lack | undefined {
+export function forwardingOf(
+  { outcome, answeredBy }: Ended,
+  world: CheckedWorld,
+): Lack | undefined {
   if (outcome.status !== 'ok' || !isServer(world.raft.about)) return undefined;
   const leaders = world.nodes.filter(({ state }) => state === 'leader');
   const isForwarded = leaders.length > 0 && leaders.every(({ id }) => id !== answeredBy);
@@ -63,8 +66,11 @@ export function forwardingOf({ outcome, answeredBy }: Ended, world: World): Lack
 /**
  * Whether the rejection still applies. A leader that rejected its own removal may have accepted a retry since.
  */
-export function rejectionStillApplies({ by, lack }: LegalRejection, { nodes }: World): boolean {
-  const votersOf = ({ core }: World['nodes'][number]) => core?.configuration.voters ?? [];
+export function rejectionStillApplies(
+  { by, lack }: LegalRejection,
+  { nodes }: CheckedWorld,
+): boolean {
+  const votersOf = ({ core }: CheckedWorld['nodes'][number]) => core?.configuration.voters ?? [];
   const hasBegun = nodes.map(votersOf).some((ids) => ids.length > 0 && !ids.includes(by));
   return lack !== REJECTS_OWN_REMOVAL || !hasBegun;
 }

@@ -8,7 +8,7 @@ import {
   isReported,
   type StageSuggestion,
   topicOfRule,
-  type World,
+  type CheckedWorld,
 } from '../../sim/index.ts';
 import type { Failure } from './result.ts';
 
@@ -16,7 +16,7 @@ import type { Failure } from './result.ts';
  * The earlier stage to suggest after a failure. Undefined for the built-in Raft, and if nothing looks
  * unimplemented.
  */
-export function suggestedStage(world: World, failure: Failure): StageSuggestion | undefined {
+export function suggestedStage(world: CheckedWorld, failure: Failure): StageSuggestion | undefined {
   const { about, library } = world.raft;
   if (library === undefined) return undefined;
   if (!isTopicBeyondStage(about, 'clients') && seemsToLackReplication(world, failure))
@@ -46,13 +46,13 @@ export function suggestedStage(world: World, failure: Failure): StageSuggestion 
 /**
  * Whether the library has applied a write. Always false for the built-in Raft, which needs no suggested stage.
  */
-export function hasAppliedWrite({ raft, checks, nodes }: World): boolean {
+export function hasAppliedWrite({ raft, checks, nodes }: CheckedWorld): boolean {
   if (raft.library === undefined) return false;
   if (checks.commands !== null) return checks.commands.all.length > 0;
   return nodes.some(({ core }) => core !== null && core.lastApplied > 0);
 }
 
-function seemsToLackReplication(world: World, failure: Failure): boolean {
+function seemsToLackReplication(world: CheckedWorld, failure: Failure): boolean {
   const { checks, clients, network, nodes, now, raft } = world;
   const leader = world.leader();
   if (clients.size === 0 || (leader === undefined && isReported(raft.about, 'status')))
@@ -78,7 +78,7 @@ function seemsToLackReplication(world: World, failure: Failure): boolean {
 }
 
 /** Whether a node has restarted, or the failure is about what it should have stored. */
-function involvesPersistence({ nodes }: World, { finding }: Failure): boolean {
+function involvesPersistence({ nodes }: CheckedWorld, { finding }: Failure): boolean {
   if (nodes.some(({ life }) => life.incarnation > 1)) return true;
   const rule = findRule(finding?.rule);
   return rule !== undefined && topicOfRule(rule) === 'durability';

@@ -1,4 +1,4 @@
-import { faults, type Server } from '../../sim/index.ts';
+import { faults, type ServerView } from '../../sim/index.ts';
 import { undoApplyLag, undoApplyPause, undoOnNodes } from '../actions/changes.ts';
 import { actOnPresentAndFutureNodes, eachNode, futureNodesOf } from '../scope/each-node.ts';
 import { numberOf, rangeOf } from '../scope/scope.ts';
@@ -80,22 +80,22 @@ export const applyNext = statement({
   },
 });
 
-function whyPaused({ name, applier }: Server): readonly string[] {
+function whyPaused({ name, applier }: ServerView): readonly string[] {
   return [`${name} has applied nothing since tick ${applier.pausedSince}`];
 }
 
-function whyApplyIsNotDelayed({ id, name }: Server): readonly string[] {
+function whyApplyIsNotDelayed({ id, name }: ServerView): readonly string[] {
   return [`${name} applies each entry at once; write \`pause apply on ${id}\` first`];
 }
 
-function whyNoEntries(server: Server): readonly string[] {
+function whyNoEntries(server: ServerView): readonly string[] {
   const { name, core, applier } = server;
   if (!applier.isSlow) return whyApplyIsNotDelayed(server);
   if (core === null || !server.isLive) return [];
   return [`${name} has committed up to ${core.commitIndex}, and applied up to ${core.lastApplied}`];
 }
 
-const hasApplyBacklog = ({ core, applier }: Server): boolean =>
+const hasApplyBacklog = ({ core, applier }: ServerView): boolean =>
   core !== null && core.commitIndex > applier.limit;
 
 const APPLY_DELAY_EFFECT = {

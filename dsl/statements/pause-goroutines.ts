@@ -2,8 +2,8 @@ import {
   faults,
   functionOfPausePoint,
   type PausePoint,
-  type Server,
   Unsupported,
+  type ServerView,
 } from '../../sim/index.ts';
 import { undoGoroutinePause, undoOnNodes } from '../actions/changes.ts';
 import { actOnPresentAndFutureNodes } from '../scope/each-node.ts';
@@ -46,8 +46,8 @@ export const pauseGoroutines = statement({
     // A pause at a place that the library's code no longer has gets another note, so it needs no
     // probe.
     if (run.world.raft.about.places?.some((known) => known.name === name) !== true) return [];
-    const holds = ({ goroutines }: Server): boolean => goroutines.wanted.has(name);
-    const caught = ({ goroutines }: Server): number => goroutines.caught?.get(name) ?? 0;
+    const holds = ({ goroutines }: ServerView): boolean => goroutines.wanted.has(name);
+    const caught = ({ goroutines }: ServerView): number => goroutines.caught?.get(name) ?? 0;
     const effect = counterIncreaseProbe(
       nodes,
       run,

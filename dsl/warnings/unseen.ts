@@ -3,7 +3,7 @@
 // down, or a value that a node overwrites within one event. The author may intend that, so these
 // notes never fail a strict run.
 
-import { askText, type Server, type World } from '../../sim/index.ts';
+import { askText, type World, type ServerView } from '../../sim/index.ts';
 import { predicatesOf, type Condition, type Predicate } from '../conditions/condition.ts';
 import { type EvaluatedCondition, holds } from '../conditions/evaluate.ts';
 import { isClusterWidePath, nodeWithMostApplied, propertyText } from '../conditions/readings.ts';
@@ -121,7 +121,7 @@ export class UnseenNotes {
     if (!predicatesOf(condition).some((one) => 'names' in one && isClusterWidePath(one)))
       return undefined;
     const { committedIndex } = world.checker;
-    const lacksCommitted = ({ core }: Server): boolean =>
+    const lacksCommitted = ({ core }: ServerView): boolean =>
       (core?.log.lastIndex ?? -1) < committedIndex;
     const read = nodeWithMostApplied(world);
     if (read === undefined || read.hasOpaqueDisk || !world.nodes.every(lacksCommitted))
@@ -132,7 +132,7 @@ export class UnseenNotes {
     );
   }
 
-  private applied({ name }: Server): void {
+  private applied({ name }: ServerView): void {
     const { world } = this.state;
     for (const { place, condition, asker, marks } of this.ofMachines) {
       const scope = { world, variables: place.variables, isReadOnly: true } as const;
@@ -155,7 +155,11 @@ export class UnseenNotes {
   }
 }
 
-function leftOutRemark(role: string, [{ name, state }]: readonly Server[], world: World): Remark {
+function leftOutRemark(
+  role: string,
+  [{ name, state }]: readonly ServerView[],
+  world: World,
+): Remark {
   const what = role === 'followers' ? `is a ${state}` : 'still leads an older term';
   const instead = role === 'one leader' ? 'write `exactly one leader`' : 'name the nodes by number';
   return substitutionRemark(

@@ -48,7 +48,8 @@ export function validPartOf(statement: Statement, world: World): Statement | nul
  */
 function mayCampaign(world: World, id: NodeId): boolean {
   const { about } = world.raft;
-  const { core, configurations = [] } = world.nodes.at(id) ?? {};
+  const { core, observed } = world.nodes.at(id) ?? {};
+  const configurations = observed?.configurations ?? [];
   if (!core || !isReported(about, 'status') || mayVote(core.configuration, id)) return true;
   const newest = configurations.at(-1);
   const previous = configurations.at(-2);

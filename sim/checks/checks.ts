@@ -20,13 +20,11 @@ import type { Fault } from '../common/fault.ts';
 import { isReported } from '../common/declared/model.ts';
 import type { NodeView } from '../common/node-view.ts';
 import type { Packet } from '../common/packet.ts';
-import type { Events, PeerResponse, ClientOrReadRequest } from '../listener.ts';
+import type { PeerResponse, ClientOrReadRequest, EventHandlers } from '../listener.ts';
 import type { Before } from '../server/before.ts';
 import type { PendingWrite } from '../server/disk.ts';
 import type { PendingRead } from '../server/pending-requests.ts';
-import type { Server } from '../server/server.ts';
 import type { ApplyResult } from '../server/state-machine.ts';
-import type { World } from '../world.ts';
 import { AppliedCommands } from './facts/replication/applied-commands.ts';
 import { SafetyChecker } from './facts/checker.ts';
 import { ClientHistory } from './facts/clients/client-history.ts';
@@ -45,6 +43,9 @@ import { SnapshotTracker } from './facts/replication/snapshots.ts';
 import { StaleReads } from './facts/clients/stale-reads.ts';
 import type { RuleBook } from './rule-book.ts';
 import { recordStorageError, recordHoldUps, recordPause } from './hold-ups.ts';
+import type { CheckedWorld } from './checked-world.ts';
+import type { ServerView } from '../state/view.ts';
+import type { ReadOnly } from '../common/read-only.ts';
 
 /**
  * Forwards each event of a world to the trackers in `facts/`, and then to the rules. Both the general and the
@@ -54,7 +55,7 @@ import { recordStorageError, recordHoldUps, recordPause } from './hold-ups.ts';
  * the one that is reported. Each tracker belongs to exactly one world, so the constructor must copy all of
  * them, or a trial in a copy would change the original run.
  */
-export class Checks implements Partial<Events> {
+export class Checks implements EventHandlers {
   readonly checker: SafetyChecker;
   readonly rules: RuleBook;
   /** Not readonly, because `explore` swaps in the evidence of each state that it visits. */
@@ -77,10 +78,10 @@ export class Checks implements Partial<Events> {
    * log.
    */
   readonly commands: AppliedCommands | null;
-  private readonly world: World;
+  private readonly world: CheckedWorld;
 
   /** Creates the checks of a new world. For a copied world, pass the original's checks as `other`. */
-  constructor(world: World, other?: Checks) {
+  constructor(world: CheckedWorld, other?: Checks) {
     this.world = world;
     this.checker = other?.checker.copy(world) ?? new SafetyChecker(world, world.setup.off ?? []);
     const rules = (this.rules = this.checker.rules);
@@ -117,18 +118,18 @@ export class Checks implements Partial<Events> {
     this.receivers.nodeAdded(id);
   }
 
-  started(server: Server, node: NodeView): void {
+  started(server: ServerView, node: NodeView): void {
     this.contacts.started(server);
     this.checker.started(server, node);
     this.receivers.started(server);
     this.rules.started(server, node);
   }
 
-  rejoinedUnsafely(server: Server): void {
+  rejoinedUnsafely(server: ServerView): void {
     this.checker.rejoinedUnsafely(server);
   }
 
-  crashing(server: Server): void {
+  crashing(server: ServerView): void {
     this.evidence.crashing(server);
     this.contacts.crashing(server);
     this.checker.crashing(server);
@@ -138,7 +139,7 @@ export class Checks implements Partial<Events> {
     this.rules.crashing(server);
   }
 
-  recovered(source: Server, voters: readonly NodeId[]): void {
+  recovered(source: ServerView, voters: readonly NodeId[]): void {
     this.contacts.recovered();
     // The statement `recover` may lose committed writes, so earlier confirmations no longer bind the cluster.
     this.confirmations.open = [];
@@ -161,16 +162,16 @@ export class Checks implements Partial<Events> {
   }
 
   /** An injected storage error has reached a library. */
-  errorRaised(server: Server): void {
+  errorRaised(server: ServerView): void {
     recordStorageError(server);
   }
 
   /** The test has forced a node to campaign, and the node is now in `term`. */
-  campaignForced({ id }: Server, term: Term): void {
+  campaignForced({ id }: ServerView, term: Term): void {
     this.checker.orders.noteForced(id, term);
   }
 
-  optionsChanged(server: Server, before: Options): void {
+  optionsChanged(server: ServerView, before: ReadOnly<Options>): void {
     this.contacts.optionsChanged(server);
     this.leases.optionsChanged(server, before);
     this.commitStalls.optionsChanged(server);
@@ -178,7 +179,7 @@ export class Checks implements Partial<Events> {
     this.rules.optionsChanged(server);
   }
 
-  hurried(server: Server): void {
+  hurried(server: ServerView): void {
     this.leases.hurried(server);
   }
 
@@ -204,14 +205,14 @@ export class Checks implements Partial<Events> {
   }
 
   /** The fast form of `sent` for an AppendEntries. With its response, that is the most frequent message. */
-  sentRequest(sender: Server, request: AppendRequest): void {
+  sentRequest(sender: ServerView, request: AppendRequest): void {
     if (this.contacts.hasRpcs) this.contacts.sent(request);
     this.offers.sentEntries(request, this.world.now);
     this.checker.sentRequest(sender, request);
     if (this.rules.hearsEveryMessage) this.rules.sent(request);
   }
 
-  sentResponse(sender: Server, response: AppendResponse): void {
+  sentResponse(sender: ServerView, response: AppendResponse): void {
     this.checker.sentResponse(sender, response);
     if (this.rules.hearsEveryMessage) this.rules.sent(response);
   }
@@ -231,31 +232,42 @@ export class Checks implements Partial<Events> {
     this.rules.delivered(packet);
   }
 
-  timerDue(server: Server): void {
+  timerDue(server: ServerView): void {
     this.contacts.timerDue(server);
     this.leases.timerDue(server);
   }
 
-  timedOut(server: Server): void {
+  timedOut(server: ServerView): void {
     this.receivers.timedOut(server);
   }
 
-  voteRequested(server: Server, node: NodeView, request: VoteRequest): void {
+  voteRequested(server: ServerView, node: NodeView, request: VoteRequest): void {
     this.contacts.voteRequested(server, node, request);
     this.leases.voteRequested(server, node, request);
   }
 
-  voteConsidered(server: Server, node: NodeView, request: VoteRequest, before: Before): void {
+  voteConsidered(
+    server: ServerView,
+    node: NodeView,
+    request: VoteRequest,
+    before: ReadOnly<Before>,
+  ): void {
     this.contacts.voteConsidered(server, node, request, before);
   }
 
-  heardLeader(server: Server, node: NodeView, term: Term): void {
+  heardLeader(server: ServerView, node: NodeView, term: Term): void {
     this.contacts.heardLeader(server, node, term);
     this.receivers.heardLeader(server, node, term);
     if (server.options.leaseReads) this.leasePromises.heardLeader(server, node, term);
   }
 
-  answered(server: Server, node: NodeView, by: NodeId, term: Term, response: PeerResponse): void {
+  answered(
+    server: ServerView,
+    node: NodeView,
+    by: NodeId,
+    term: Term,
+    response: PeerResponse,
+  ): void {
     this.checker.causes.answered(node, response, this.world.before);
     this.evidence.answered(server, node, by, term, response);
     this.contacts.answered(server, node, by, term, response);
@@ -264,7 +276,7 @@ export class Checks implements Partial<Events> {
     this.commitStalls.answered(server, node, by, term, response);
   }
 
-  requested(server: Server, node: NodeView, request: ClientOrReadRequest): void {
+  requested(server: ServerView, node: NodeView, request: ClientOrReadRequest): void {
     this.commands?.requested(request);
     if (this.world.raft.library !== undefined) this.confirmations.requested(request);
     this.checker.requested(server, node, request);
@@ -273,19 +285,24 @@ export class Checks implements Partial<Events> {
     this.rules.requested(server, node, request);
   }
 
-  readReturned(server: Server, by: NodeId, request: RequestId): void {
+  readReturned(server: ServerView, by: NodeId, request: RequestId): void {
     this.requests.readReturned(server, by, request);
   }
 
-  leaseUsed(server: Server): void {
+  leaseUsed(server: ServerView): void {
     this.leases.leaseUsed(server);
   }
 
-  installed(server: Server, node: NodeView, snapshot: Snapshot, before: Before): void {
+  installed(
+    server: ServerView,
+    node: NodeView,
+    snapshot: Snapshot,
+    before: ReadOnly<Before>,
+  ): void {
     this.checker.installed(server, node, snapshot, before);
   }
 
-  advanced(server: Server, node: NodeView, before: Before): void {
+  advanced(server: ServerView, node: NodeView, before: ReadOnly<Before>): void {
     // Skip the common case: a follower that stays in its term has only advanced its commit index.
     if (
       before.role === 'follower' &&
@@ -298,7 +315,13 @@ export class Checks implements Partial<Events> {
     this.receivers.advanced(server, node, before);
   }
 
-  changed(server: Server, node: NodeView, before: Before, from: LogIndex, peer: NodeId): void {
+  changed(
+    server: ServerView,
+    node: NodeView,
+    before: ReadOnly<Before>,
+    from: LogIndex,
+    peer: NodeId,
+  ): void {
     this.checker.changed(server, node, before, from, peer);
     if (node.role.kind !== before.role) this.leaderships.roleChanged(server, node, before);
     if (node.configuration !== before.configuration) {
@@ -312,49 +335,49 @@ export class Checks implements Partial<Events> {
    * The fast form of `changed`, for a call that handled a response of `peer` and changed at most that peer's
    * progress.
    */
-  progressed(server: Server, node: NodeView, before: Before, peer: NodeId): void {
+  progressed(server: ServerView, node: NodeView, before: ReadOnly<Before>, peer: NodeId): void {
     this.checker.progressed(server, node, before, peer);
     if (this.rules.hearsEveryMessage) this.rules.changed(server, node, before, 0);
   }
 
-  coreEvent(server: Server, event: CoreEvent): void {
+  coreEvent(server: ServerView, event: CoreEvent): void {
     this.leaderships.coreEvent(server, event);
     this.rules.coreEvent(server, event);
   }
 
-  synced(server: Server, node: NodeView): void {
+  synced(server: ServerView, node: NodeView): void {
     this.checker.synced(server, node);
   }
 
-  written(server: Server, node: NodeView, write: PendingWrite): void {
+  written(server: ServerView, node: NodeView, write: ReadOnly<PendingWrite>): void {
     this.evidence.written(server);
     this.checker.written(server, node, write);
     this.commitStalls.written(server);
     this.rules.written(server);
   }
 
-  snapshotTaken(server: Server, node: NodeView, snapshot: Snapshot, state: string): void {
+  snapshotTaken(server: ServerView, node: NodeView, snapshot: Snapshot, state: string): void {
     this.checker.snapshotTaken(server, node, snapshot);
     this.snapshots.snapshotTaken(server, node, snapshot, state);
   }
 
   /** A library stores a snapshot that the simulated host has taken for it. */
-  snapshotStored(server: Server, node: NodeView, snapshot: Snapshot): void {
+  snapshotStored(server: ServerView, node: NodeView, snapshot: Snapshot): void {
     this.checker.snapshotTaken(server, node, snapshot);
     this.snapshots.restoring(server, snapshot);
   }
 
-  restoring(server: Server, snapshot: Snapshot): void {
+  restoring(server: ServerView, snapshot: Snapshot): void {
     this.checker.restoring(server, snapshot);
     this.snapshots.restoring(server, snapshot);
   }
 
-  applying(server: Server, node: NodeView, entry: Entry): void {
+  applying(server: ServerView, node: NodeView, entry: Entry): void {
     if (this.commands !== null) return this.commands.applying(server, entry, false);
     this.checker.applying(server, node, entry);
   }
 
-  applied(server: Server, entry: Entry, result: ApplyResult, hadEffect: boolean): void {
+  applied(server: ServerView, entry: Entry, result: ApplyResult, hadEffect: boolean): void {
     this.checker.applied(server, entry, result, hadEffect);
     if (this.history.attempts.size > 0) this.history.attemptApplied(entry);
     if (this.world.raft.library === undefined) return;
@@ -362,7 +385,7 @@ export class Checks implements Partial<Events> {
     this.confirmations.applied(entry);
   }
 
-  readAllowed(server: Server, read: PendingRead): void {
+  readAllowed(server: ServerView, read: ReadOnly<PendingRead>): void {
     this.requests.readAllowed(server, read);
     this.staleReads.readAllowed(server, read);
     this.reads.readAllowed(server, read);

@@ -8,10 +8,10 @@ import { commitQuorumTestOf } from '../common/majority.ts';
 import { isReported } from '../common/declared/model.ts';
 import type { NodeView } from '../common/node-view.ts';
 import { NO_OPERATIONS } from '../common/declared/own-operations.ts';
-import type { WorldView } from '../listener.ts';
-import type { Server } from '../server/server.ts';
+import type { WorldView, ServerView } from '../state/view.ts';
 import { provenCommit } from './facts/replication/disks.ts';
-import type { CheckedWorld } from './facts/ledger.ts';
+import type { CheckedWorld } from './checked-world.ts';
+import type { ReadOnly } from '../common/read-only.ts';
 
 /**
  * Traits of an implementation that a rule can require. `otherwise` tells users why the rule is off without
@@ -90,7 +90,7 @@ export function blocksOnWrites({ raft }: WorldView): boolean {
 }
 
 /** Whether the status of the present call may come from the middle of a call that blocks on a write. */
-export function isInBlockedCall(world: WorldView, { disk }: Server): boolean {
+export function isInBlockedCall(world: WorldView, { disk }: ServerView): boolean {
   return blocksOnWrites(world) && (disk.pending.length > 0 || world.out.write.needed);
 }
 
@@ -138,7 +138,7 @@ export function mayBeAcknowledged(
  * A library's RPC timeout in ticks: how long a lost message may delay the next one to the same peer. 0
  * without RPCs.
  */
-export function rpcTimeoutTicks({ raft }: WorldView, options: Options): number {
+export function rpcTimeoutTicks({ raft }: WorldView, options: ReadOnly<Options>): number {
   return designOf(raft.about).rpcTimeout * options.electionTimeoutTicksMin;
 }
 
@@ -146,7 +146,7 @@ export function rpcTimeoutTicks({ raft }: WorldView, options: Options): number {
  * Whether a node's log has an unapplied membership change, in a library whose changes take effect on apply.
  * Until the node applies the change, it is unknown which quorum the node will need.
  */
-export function hasUnappliedChange({ raft }: WorldView, { core, disk }: Server): boolean {
+export function hasUnappliedChange({ raft }: WorldView, { core, disk }: ServerView): boolean {
   if (raft.about.membersCountOn === 'append') return false;
   const applied = core?.lastApplied ?? disk.commitIndex;
   const entries = core?.log.entriesFrom(core.log.baseIndex + 1) ?? disk.read().entries;

@@ -1,13 +1,13 @@
 // A hold-up is anything that may legally delay a node, such as a pending write or a paused goroutine.
-// `currentHoldUpBits` defines the reasons, and `Server.holdUps` records when each began and ended. A rule lists the
+// `currentHoldUpBits` defines the reasons, and `Observed.holdUps` records when each began and ended. A rule lists the
 // reasons that exempt a node, and asks `currentHoldUpExemption` whether one applies.
 
-import type { HoldUpPeriod, Server } from '../server/server.ts';
+import type { HoldUpPeriod } from '../server/observed.ts';
 import type { Exemption } from './waivers.ts';
-import type { World } from '../world.ts';
-import type { WorldView } from '../listener.ts';
+import type { WorldView, ServerView } from '../state/view.ts';
 import { blocksOnWrites } from './design.ts';
 import { isReported } from '../common/declared/model.ts';
+import type { CheckedWorld } from './checked-world.ts';
 
 /**
  * One bit for each reason why a node may be delayed. Sets of reasons are bit masks, so that a tick allocates
@@ -68,9 +68,13 @@ export const BLOCKING_HOLD_UPS = ['write', 'slow-applier'] as const;
 const FAULT_HOLD_UPS = ['bad-disk', 'failing-disk', 'pause', 'clock', 'shutdown'] as const;
 
 /** The bit mask of the reasons that hold up a node now. */
-function currentHoldUpBits(world: WorldView, server: Server): number {
-  const { disk, errorTerms, core } = server;
-  let reasons = server.holdUps.reasons & HOLD_UP_BITS['slow-messages'];
+function currentHoldUpBits(world: WorldView, server: ServerView): number {
+  const {
+    disk,
+    core,
+    observed: { errorTerms },
+  } = server;
+  let reasons = server.observed.holdUps.reasons & HOLD_UP_BITS['slow-messages'];
   if (disk.pending.length > 0) {
     reasons |= HOLD_UP_BITS.write | (blocksOnWrites(world) ? HOLD_UP_BITS['blocking-write'] : 0);
     const ticks = server.clock.ownTicks - diskIdleAt(server);
@@ -108,7 +112,7 @@ export function holdUpExemptions<Accepted extends ExemptingHoldUp>(
 /** The exemption for the first of the `accepted` reasons that holds up a node now. Undefined if none does. */
 export function currentHoldUpExemption<Accepted extends ExemptingHoldUp>(
   world: WorldView,
-  server: Server,
+  server: ServerView,
   accepted: readonly Accepted[],
 ): ExemptionNameOf<Accepted> | undefined {
   const reason = firstAmong(currentHoldUpBits(world, server), accepted);
@@ -117,19 +121,19 @@ export function currentHoldUpExemption<Accepted extends ExemptingHoldUp>(
 
 export function isHeldUp(
   world: WorldView,
-  server: Server,
+  server: ServerView,
   accepted: readonly HoldUpReason[],
 ): boolean {
   return firstAmong(currentHoldUpBits(world, server), accepted) !== undefined;
 }
 
 /** A fast form of `isHeldUp` for the reason `blocking-write`, for code that runs on every message. */
-export function isBlockedByWrite(world: WorldView, { disk }: Server): boolean {
+export function isBlockedByWrite(world: WorldView, { disk }: ServerView): boolean {
   return disk.pending.length > 0 && blocksOnWrites(world);
 }
 
 /** Whether a node is blocked and handles no messages or ticks, so that its status may be out of date. */
-export function isBlocked(world: WorldView, server: Server): boolean {
+export function isBlocked(world: WorldView, server: ServerView): boolean {
   return blocksOnWrites(world) && isHeldUp(world, server, BLOCKING_HOLD_UPS);
 }
 
@@ -138,11 +142,11 @@ export function isBlocked(world: WorldView, server: Server): boolean {
  * back one election timeout, which gives the node time to react after the hold-up.
  */
 export function wasHeldUp(
-  server: Server,
+  server: ServerView,
   accepted: readonly HoldUpReason[],
   since = server.clock.ownTicks - server.options.electionTimeoutTicksMax,
 ): boolean {
-  for (let period: HoldUpPeriod | null = server.holdUps; period; period = period.earlier) {
+  for (let period: HoldUpPeriod | null = server.observed.holdUps; period; period = period.earlier) {
     if (firstAmong(period.reasons, accepted) !== undefined) return true;
     if (period.after < since) break;
   }
@@ -155,13 +159,17 @@ export function wasHeldUp(
  * 85.
  */
 export function freeTicksAgo(
-  server: Server,
+  server: ServerView,
   accepted: readonly HoldUpReason[],
   ticks: number,
 ): number {
   let start = server.clock.ownTicks - ticks;
   let end = server.clock.ownTicks;
-  for (let period = server.holdUps; period.earlier && end > start; period = period.earlier) {
+  for (
+    let period = server.observed.holdUps;
+    period.earlier && end > start;
+    period = period.earlier
+  ) {
     if (firstAmong(period.reasons, accepted)) start -= end - period.after;
     else if (firstAmong(period.earlier.reasons, accepted) && period.from > start)
       start -= period.from - period.after;
@@ -171,7 +179,7 @@ export function freeTicksAgo(
 }
 
 /** The last tick, by a node's own clock, at whose end the node had no pending write. */
-export function diskIdleAt({ holdUps, holdUpsUntil }: Server): number {
+export function diskIdleAt({ observed: { holdUps, holdUpsUntil } }: ServerView): number {
   let end = holdUpsUntil;
   for (let one = holdUps; one.earlier && one.reasons & HOLD_UP_BITS.write; one = one.earlier)
     end = one.after;
@@ -181,7 +189,10 @@ export function diskIdleAt({ holdUps, holdUpsUntil }: Server): number {
 /**
  * The lengths in ticks of a node's periods of continuous writing that ended after `since`, by its own clock.
  */
-export function writeBursts({ holdUps, holdUpsUntil }: Server, since: number): number[] {
+export function writeBursts(
+  { observed: { holdUps, holdUpsUntil } }: ServerView,
+  since: number,
+): number[] {
   const bursts = [0];
   for (let one = holdUps, end = holdUpsUntil; one.earlier && end > since; one = one.earlier) {
     if (one.reasons & HOLD_UP_BITS.write) bursts[bursts.length - 1] += end - one.after;
@@ -195,18 +206,18 @@ export function writeBursts({ holdUps, holdUpsUntil }: Server, since: number): n
  * Whether a node has been running since the world's tick `since`, and no fault affects it now. Also true for
  * a node that was never started.
  */
-export function isFaultless(world: World, server: Server, since: number): boolean {
+export function isFaultless(world: CheckedWorld, server: ServerView, since: number): boolean {
   const isImpaired = server.applier.isSlow || isAffectedByStorageError(server);
   return !(isImpaired && server.core !== null) && hasRunSince(world, server, since);
 }
 
 /** Whether an injected storage error may still affect a node. */
-export function isAffectedByStorageError(server: Server): boolean {
+export function isAffectedByStorageError(server: ServerView): boolean {
   return server.life.hasStorageError && wasHeldUp(server, ['storage-error']);
 }
 
 /** Like `isFaultless`, but ignores storage errors and a slow state machine. */
-export function hasRunSince(world: WorldView, server: Server, since: number): boolean {
+export function hasRunSince(world: WorldView, server: ServerView, since: number): boolean {
   if (server.core === null) return server.life.condition === 'absent';
   if (server.life.since > since || server.clock.stoppedUntil > since || server.disk.isSpoilt)
     return false;
@@ -217,7 +228,10 @@ export function hasRunSince(world: WorldView, server: Server, since: number): bo
  * Whether a slowed state machine lags too little to explain a missed deadline. Never true for a library that
  * blocks, whose lags add up.
  */
-export function hasNegligibleApplyLag(world: World, { applier, clock, options }: Server): boolean {
+export function hasNegligibleApplyLag(
+  world: CheckedWorld,
+  { applier, clock, options }: ServerView,
+): boolean {
   const { lag, pausedSince, dueAt } = applier;
   if (lag === null || pausedSince >= 0) return false;
   const ticks = dueAt.reduce((most, due) => Math.max(most, due - world.now), lag.max);
@@ -228,7 +242,7 @@ export function hasNegligibleApplyLag(world: World, { applier, clock, options }:
 }
 
 /** Records each node's current hold-ups. Called at the end of every tick. */
-export function recordHoldUps(world: World): void {
+export function recordHoldUps(world: CheckedWorld): void {
   const trip = 2 * world.network.latencyMax;
   for (let at = 0; at < world.nodes.length; at++) {
     const server = world.nodes[at];
@@ -240,44 +254,48 @@ export function recordHoldUps(world: World): void {
 }
 
 /** Records a goroutine's pause at once, because it may be over before the end of the tick. */
-export function recordPause(server: Server): void {
-  recordHoldUpBits(server, server.holdUps.reasons | HOLD_UP_BITS.pause);
+export function recordPause(server: ServerView): void {
+  recordHoldUpBits(server, server.observed.holdUps.reasons | HOLD_UP_BITS.pause);
 }
 
 /** Records that a storage error was injected into a running library, or has been returned to it. */
-export function recordStorageError(server: Server): void {
+export function recordStorageError(server: ServerView): void {
   const { term, lastIndex } = server.disk.pending.at(-1) ?? server.disk;
-  server.errorTerms = { from: term, to: Infinity, lastIndex };
-  recordHoldUpBits(server, server.holdUps.reasons | HOLD_UP_BITS['storage-error']);
+  server.observed.errorTerms = { from: term, to: Infinity, lastIndex };
+  recordHoldUpBits(server, server.observed.holdUps.reasons | HOLD_UP_BITS['storage-error']);
 }
 
-function recordHoldUpBits(server: Server, reasons: number): void {
-  const { holdUps: earlier, holdUpsUntil: after } = server;
+function recordHoldUpBits(server: ServerView, reasons: number): void {
+  const { holdUps: earlier, holdUpsUntil: after } = server.observed;
   const { ownTicks: from } = server.clock;
-  if (reasons !== earlier.reasons) server.holdUps = { reasons, after, from, earlier };
-  server.holdUpsUntil = from;
+  if (reasons !== earlier.reasons) server.observed.holdUps = { reasons, after, from, earlier };
+  server.observed.holdUpsUntil = from;
 }
 
 function firstAmong<Accepted extends HoldUpReason>(reasons: number, accepted: readonly Accepted[]) {
   return reasons === 0 ? undefined : accepted.find((reason) => reasons & HOLD_UP_BITS[reason]);
 }
 
-function maybeEndStorageError(world: WorldView, server: Server): void {
-  const { core, disk, errorTerms: error } = server;
+function maybeEndStorageError(world: WorldView, server: ServerView): void {
+  const {
+    core,
+    disk,
+    observed: { errorTerms: error },
+  } = server;
   if (core === null || error?.to !== Infinity || isHeldUp(world, server, UNFINISHED_WORK_HOLD_UPS))
     return;
   // Not every adapter reports when it raises the error. A newer term or entry on disk shows that the failing
   // write is over.
   const hasWritten = disk.term > error.from || disk.lastIndex > error.lastIndex;
   if (hasWritten || !disk.errors.told.includes('write'))
-    server.errorTerms = { ...error, to: Math.max(core.currentTerm, disk.term) };
+    server.observed.errorTerms = { ...error, to: Math.max(core.currentTerm, disk.term) };
 }
 
 /**
  * Whether an adapter has yet to raise an injected storage error. Write errors count only with the capability
  * `start-errors`; without it, `maybeEndStorageError` infers when they end.
  */
-function hasUnraisedStorageError({ raft }: WorldView, { disk }: Server): boolean {
+function hasUnraisedStorageError({ raft }: WorldView, { disk }: ServerView): boolean {
   return disk.errors.told.some((one) => one !== 'write' || raft.about.can.has('start-errors'));
 }
 
@@ -285,7 +303,7 @@ function hasUnraisedStorageError({ raft }: WorldView, { disk }: Server): boolean
  * Whether entries are waiting for a state machine that the test slows. A library that blocks or is shutting
  * down may wait before its status shows the commit, so its whole log counts.
  */
-function hasWithheldEntries(world: WorldView, { core, applier, life }: Server): boolean {
+function hasWithheldEntries(world: WorldView, { core, applier, life }: ServerView): boolean {
   if (core === null || !applier.isSlow) return false;
   if (!isReported(world.raft.about, 'writes')) return true;
   const known =

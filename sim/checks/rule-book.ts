@@ -4,11 +4,11 @@
 import type { NodeId } from '../../core/index.ts';
 import type { Implementation } from '../common/declared/implementation.ts';
 import type { Violation } from '../common/findings/violation.ts';
-import type { World } from '../world.ts';
 import { type ExemptionId, RULES, reasonRuleIsOff } from './catalogue.ts';
 import { IS_IN_CORE_SEARCH, type RuleEvent, type RuleEvents } from './events.ts';
 import type { SafetyChecker } from './facts/checker.ts';
 import type { Breach, Check, Rule } from './rule.ts';
+import type { CheckedWorld } from './checked-world.ts';
 
 export type RuleBook = RuleDispatcher & RuleEvents;
 
@@ -21,11 +21,16 @@ const NO_STATE = {};
 
 class RuleInstance implements Check<object, string> {
   state: object;
-  readonly world: World;
+  readonly world: CheckedWorld;
   readonly ledger: SafetyChecker;
   readonly rule: Rule;
 
-  constructor(rule: Rule, world: World, ledger: SafetyChecker, state = rule.state?.() ?? NO_STATE) {
+  constructor(
+    rule: Rule,
+    world: CheckedWorld,
+    ledger: SafetyChecker,
+    state = rule.state?.() ?? NO_STATE,
+  ) {
     this.state = state;
     this.world = world;
     this.ledger = ledger;
@@ -86,10 +91,10 @@ class RuleDispatcher {
   waived: readonly string[] = [];
   /** During `firstFailure`, collects the violations that would otherwise be reported to the world. */
   collected: RuleFailure[] | null = null;
-  private readonly world: World;
+  private readonly world: CheckedWorld;
   private readonly ledger: SafetyChecker;
 
-  constructor(world: World, ledger: SafetyChecker) {
+  constructor(world: CheckedWorld, ledger: SafetyChecker) {
     this.slots = emptySlotsFor(world.raft.about).slice();
     this.hearsEveryMessage = MESSAGE_RULE_INDEXES.some((at) => this.slots[at] !== null);
     this.world = world;
@@ -170,7 +175,7 @@ class RuleDispatcher {
   }
 }
 
-export function openRuleBook(world: World, ledger: SafetyChecker): RuleBook {
+export function openRuleBook(world: CheckedWorld, ledger: SafetyChecker): RuleBook {
   return new RuleDispatcher(world, ledger) as RuleBook;
 }
 

@@ -8,12 +8,12 @@ import type { GapPart } from '../common/findings/gaps.ts';
 import type { PropertyId } from '../common/findings/properties.ts';
 import type { EvidenceKind } from '../common/findings/strictness.ts';
 import type { Violation } from '../common/findings/violation.ts';
-import type { World } from '../world.ts';
 import type { RuleRequirement } from './design.ts';
 import type { RuleEvents } from './events.ts';
 import type { Ledger } from './facts/ledger.ts';
 import type { Exemption } from './waivers.ts';
 import type { AdapterReport } from '../common/declared/model.ts';
+import type { CheckedWorld } from './checked-world.ts';
 
 /** A rule's description of a violation. `Check.fail` adds the property, the rule and the node. */
 export type Breach = Omit<Violation, 'property' | 'rule' | 'tick' | 'node'>;
@@ -23,7 +23,7 @@ export type Breach = Omit<Violation, 'property' | 'rule' | 'tick' | 'node'>;
  * verdict.
  */
 export interface Check<State = unknown, ExemptionName extends string = never> {
-  readonly world: World;
+  readonly world: CheckedWorld;
   /** The leaders, votes and committed entries of the run so far. */
   readonly ledger: Ledger;
   readonly state: State;

@@ -7,9 +7,9 @@ import type { Entry, LogIndex } from '../../core/index.ts';
 import { askText } from '../common/text/describe-requests.ts';
 import { endpointName, isProbe, requestName } from '../common/endpoint.ts';
 import type { Listener } from '../listener.ts';
-import type { Server } from '../server/server.ts';
 import type { ApplyResult } from '../server/state-machine.ts';
 import type { World } from '../world.ts';
+import type { ServerView } from '../state/view.ts';
 
 /** The log index of each write in one generation of the cluster, by the name of its request. */
 type WriteIndexByRequest = Map<string, LogIndex>;
@@ -33,7 +33,7 @@ export class LostWrites implements Listener {
     this.note = original?.note ?? '';
   }
 
-  recovered({ disk, identity }: Server): void {
+  recovered({ disk, identity }: ServerView): void {
     const { snapshot, entries } = disk.read();
     const covered = snapshot?.index ?? 0;
     const kept = new Map(
@@ -49,7 +49,7 @@ export class LostWrites implements Listener {
     this.updateNote();
   }
 
-  applied({ identity }: Server, entry: Entry, _result: ApplyResult, hadEffect: boolean): void {
+  applied({ identity }: ServerView, entry: Entry, _result: ApplyResult, hadEffect: boolean): void {
     if (!hadEffect) return;
     const name = requestName(entry.request);
     this.writes[identity.generation].set(name, entry.index);

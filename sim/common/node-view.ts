@@ -13,6 +13,7 @@ import type {
   Snapshot,
   Term,
 } from '../../core/index.ts';
+import type { ReadOnly } from './read-only.ts';
 
 /** A log index for each peer id. All are undefined if the implementation lacks the capability `progress`. */
 type IndexByPeer = readonly (LogIndex | undefined)[];
@@ -27,7 +28,7 @@ type RoleView =
  */
 export interface NodeView {
   readonly id: NodeId;
-  readonly options: Options;
+  readonly options: ReadOnly<Options>;
   readonly currentTerm: Term;
   /**
    * The stored vote. Some libraries overwrite it with the election's winner, so use `Evidence` for the votes
@@ -37,7 +38,7 @@ export interface NodeView {
   readonly role: RoleView;
   /** The leader that the node believes in, which may be the leader of an earlier term. */
   readonly leaderId: NodeId;
-  readonly log: Log;
+  readonly log: ReadOnly<Log>;
   readonly snapshot: Snapshot | null;
   readonly commitIndex: LogIndex;
   /** The commit index that the node has reported, but that takes effect only once its writes are durable. */
@@ -60,6 +61,6 @@ export interface NodeView {
 /**
  * The node with its internal state, such as timers, pipelines and leases. Undefined if it is down or a mirror.
  */
-export function internalStateOf(node: NodeView | null): Node | undefined {
-  return node === null || node.isMirror === true ? undefined : (node as Node);
+export function internalStateOf(node: NodeView | null): ReadOnly<Node> | undefined {
+  return node === null || node.isMirror === true ? undefined : (node as ReadOnly<Node>);
 }

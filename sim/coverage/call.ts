@@ -4,13 +4,14 @@ import type { LogIndex, Message, NodeId, Output, PeerProgress, Term } from '../.
 import type { NodeView } from '../common/node-view.ts';
 import type { Before } from '../server/before.ts';
 import type { ClientRequest, Packet } from '../common/packet.ts';
-import type { Server } from '../server/server.ts';
-import type { World } from '../world.ts';
 import type { SituationId } from './catalogue.ts';
+import type { CheckedWorld } from '../checks/checked-world.ts';
+import type { ServerView } from '../state/view.ts';
+import type { ReadOnly } from '../common/read-only.ts';
 
 /** The context that every coverage detector gets. */
 export interface DetectorContext {
-  readonly world: World;
+  readonly world: CheckedWorld;
   readonly memory: DetectorMemory;
   /** Records that the run has reached a coverage point. */
   readonly reach: (id: SituationId) => void;
@@ -21,12 +22,12 @@ export interface DetectorContext {
  * next call, so a detector must not keep it.
  */
 export interface ObservedCall extends DetectorContext {
-  readonly server: Server;
+  readonly server: ServerView;
   readonly core: NodeView;
   /** The node's state before the call. */
-  readonly before: Before;
+  readonly before: ReadOnly<Before>;
   /** The call's output, which the host has not acted on yet. */
-  readonly out: Output;
+  readonly out: ReadOnly<Output>;
   /** The message that the node handled. Null if a timer, a write, a client or the scenario caused the call. */
   readonly message: Message | null;
   /** The client request that the node handled, if any. */

@@ -9,6 +9,7 @@ import type { ClientResponse } from '../common/packet.ts';
 import type { ApplyResult } from '../server/state-machine.ts';
 import type { ObservedCall, DetectorContext } from './call.ts';
 import type { SituationId } from './catalogue.ts';
+import type { ReadOnly } from '../common/read-only.ts';
 
 /** Runs before a node handles a ReadIndex request that a follower has forwarded. */
 export function coverForwardedRead({ reach }: DetectorContext, core: NodeView): void {
@@ -27,7 +28,10 @@ export function coverReads(call: ObservedCall): void {
   if ((role.reads.at(-1)?.readIndex ?? 0) < 0) reach('read-waits-for-first-commit');
 }
 
-function coverReadOutcomes({ core, before, reach }: ObservedCall, { reads }: Output): void {
+function coverReadOutcomes(
+  { core, before, reach }: ObservedCall,
+  { reads }: ReadOnly<Output>,
+): void {
   for (const outcome of reads) {
     if (
       outcome.ok &&

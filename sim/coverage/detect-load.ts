@@ -1,6 +1,6 @@
 // Detects the coverage points of a healthy, busy cluster.
 
-import type { WorldView } from '../listener.ts';
+import type { WorldView } from '../state/view.ts';
 import type { ObservedCall } from './call.ts';
 
 /** A cluster is busy when this many requests wait for an answer. */

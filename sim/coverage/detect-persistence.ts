@@ -5,11 +5,12 @@ import { internalStateOf, type NodeView } from '../common/node-view.ts';
 import type { PendingWrite } from '../server/disk.ts';
 import { isClient } from '../common/endpoint.ts';
 import type { Packet } from '../common/packet.ts';
-import type { Server } from '../server/server.ts';
 import type { ObservedCall, DetectorContext } from './call.ts';
+import type { ServerView } from '../state/view.ts';
+import type { ReadOnly } from '../common/read-only.ts';
 
 /** Runs just before a node crashes, and detects which state the crash loses. */
-export function coverCrash({ world, reach }: DetectorContext, server: Server): void {
+export function coverCrash({ world, reach }: DetectorContext, server: ServerView): void {
   const { core, disk } = server;
   if (core === null) return;
   if (core.role.kind === 'leader') reach('leader-crashes');
@@ -27,7 +28,7 @@ export function coverCrash({ world, reach }: DetectorContext, server: Server): v
 /** Records a node's restart, and detects a leader that restarts in its own term. */
 export function coverRestart(
   { memory, reach }: DetectorContext,
-  server: Server,
+  server: ServerView,
   core: NodeView,
 ): void {
   if (server.life.incarnation <= 1) return;
@@ -38,7 +39,7 @@ export function coverRestart(
 }
 
 /** Detects damaged records when a server reads its disk, whether or not the node then starts. */
-export function coverDiskDamage({ reach }: DetectorContext, { disk }: Server): void {
+export function coverDiskDamage({ reach }: DetectorContext, { disk }: ServerView): void {
   const { entries, snapshot, termAndVote } = disk.damage;
   if (termAndVote !== null) reach('damaged-term-or-vote-read');
   const records: { readonly index: number }[] = entries.map(([, entry]) => entry);
@@ -52,7 +53,7 @@ export function coverDiskDamage({ reach }: DetectorContext, { disk }: Server): v
 export function coverCompletedWrite(
   { reach }: DetectorContext,
   core: NodeView,
-  write: PendingWrite,
+  write: ReadOnly<PendingWrite>,
 ): void {
   if (write.waiting.length > 0) reach('answer-waits-for-disk');
   const isCurrent =

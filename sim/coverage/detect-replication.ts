@@ -13,6 +13,7 @@ import {
 import { internalStateOf, type NodeView } from '../common/node-view.ts';
 import { isJoint } from '../common/majority.ts';
 import type { ObservedCall, DetectorContext } from './call.ts';
+import type { ReadOnly } from '../common/read-only.ts';
 
 /** The multiplier that packs two node ids into one key. It must exceed every id: see `NODES_MAX`. */
 const NODE_PAIR_STRIDE = 8192;
@@ -58,7 +59,7 @@ export function coverReplication(call: ObservedCall): void {
 }
 
 /** A leader's internal replication state. Undefined for other roles, and for an external library. */
-function leaderStateOf(node: NodeView): Leader | undefined {
+function leaderStateOf(node: NodeView): ReadOnly<Leader> | undefined {
   const role = internalStateOf(node)?.role;
   return role?.kind === 'leader' ? role : undefined;
 }
@@ -100,7 +101,7 @@ function coverAppendRejection({ out, reach }: ObservedCall): boolean {
 
 function coverHandledAppendResponse(
   call: ObservedCall,
-  leader: Leader,
+  leader: ReadOnly<Leader>,
   message: AppendResponse,
 ): void {
   const { core, before, memory, reach } = call;
@@ -138,7 +139,11 @@ export function configurationOfVoters(voters: readonly NodeId[]): Configuration 
 }
 
 /** Detects several AppendEntries in flight to a peer, and a full window. */
-function coverPipelining({ core, reach }: ObservedCall, leader: Leader, peer: NodeId): void {
+function coverPipelining(
+  { core, reach }: ObservedCall,
+  leader: ReadOnly<Leader>,
+  peer: NodeId,
+): void {
   const progress = leader.peers[peer];
   if (progress?.flow !== 'replicate' || progress.inflight.length < 2) return;
   reach('pipelined');

@@ -8,10 +8,8 @@ import type { PendingWrite } from '../server/disk.ts';
 import { type Endpoint, isClient } from '../common/endpoint.ts';
 import type { LossReason, Sending } from '../network/network.ts';
 import type { ClientRequest, Packet } from '../common/packet.ts';
-import type { Server } from '../server/server.ts';
 import type { ApplyResult } from '../server/state-machine.ts';
 import type { Listener } from '../listener.ts';
-import type { World } from '../world.ts';
 import { type ObservedCall, DetectorMemory, type DetectorContext } from './call.ts';
 import { ProtocolCaseListener } from './cases/watch.ts';
 import type { SituationId } from './catalogue.ts';
@@ -52,6 +50,9 @@ import {
   coverSnapshots,
   coverSnapshotTaken,
 } from './detect-snapshots.ts';
+import type { CheckedWorld } from '../checks/checked-world.ts';
+import type { ServerView } from '../state/view.ts';
+import type { ReadOnly } from '../common/read-only.ts';
 
 /** The coverage points that a fault reaches just by happening, keyed by the fault's code. */
 const COVERAGE_POINT_BY_FAULT = new Map<string, SituationId>([
@@ -64,7 +65,7 @@ type WithoutReadonly<T> = { -readonly [Key in keyof T]: T[Key] };
 
 /** Collects the coverage of one run. A copied world gets a copy, which keeps the points reached so far. */
 export class CoverageWatch implements Listener, DetectorContext {
-  readonly world: World;
+  readonly world: CheckedWorld;
   readonly coverage: Coverage;
   readonly memory: DetectorMemory;
   /** @internal A second listener, which adds the cases of the protocol to the same coverage. */
@@ -76,7 +77,7 @@ export class CoverageWatch implements Listener, DetectorContext {
   /** A bound function instead of a closure, for the same reason as `World.reportViolation`. */
   readonly reach: (id: SituationId) => void;
 
-  constructor(world: World, coverage = new Coverage(1), memory = new DetectorMemory()) {
+  constructor(world: CheckedWorld, coverage = new Coverage(1), memory = new DetectorMemory()) {
     this.world = world;
     this.coverage = coverage;
     this.reach = coverage.reach.bind(coverage);
@@ -90,7 +91,7 @@ export class CoverageWatch implements Listener, DetectorContext {
     if (/^(cut|isolate|partition)\b/.test(code)) recordDeliveryBeforeCut(this);
   }
 
-  retired(server: Server, during: 'start' | 'apply' | 'recovery'): void {
+  retired(server: ServerView, during: 'start' | 'apply' | 'recovery'): void {
     const { condition } = server.life;
     if (during === 'start') coverDiskDamage(this, server);
     if (condition === 'wiped') this.reach('wiped-node-stays-out');
@@ -152,7 +153,7 @@ export class CoverageWatch implements Listener, DetectorContext {
     }
   }
 
-  called(server: Server, core: NodeView, before: Before): void {
+  called(server: ServerView, core: NodeView, before: ReadOnly<Before>): void {
     const { out } = this.world;
     const { message, request } = this;
     this.message = null;
@@ -175,7 +176,7 @@ export class CoverageWatch implements Listener, DetectorContext {
   }
 
   /** Fills in and returns the one shared call object, to avoid an allocation for every message. */
-  private callOf(server: Server, core: NodeView): WithoutReadonly<ObservedCall> {
+  private callOf(server: ServerView, core: NodeView): WithoutReadonly<ObservedCall> {
     const { call } = this;
     if (call === null) {
       const { world, memory, reach } = this;
@@ -198,20 +199,20 @@ export class CoverageWatch implements Listener, DetectorContext {
     return call;
   }
 
-  crashing(server: Server): void {
+  crashing(server: ServerView): void {
     coverCrash(this, server);
   }
 
-  started(server: Server, core: NodeView): void {
+  started(server: ServerView, core: NodeView): void {
     coverDiskDamage(this, server);
     coverRestart(this, server, core);
   }
 
-  written(_server: Server, core: NodeView, write: PendingWrite): void {
+  written(_server: ServerView, core: NodeView, write: ReadOnly<PendingWrite>): void {
     coverCompletedWrite(this, core, write);
   }
 
-  applied(_server: Server, entry: Entry, result: ApplyResult, hadEffect: boolean): void {
+  applied(_server: ServerView, entry: Entry, result: ApplyResult, hadEffect: boolean): void {
     coverAppliedEntry(this, entry, result, hadEffect);
   }
 
@@ -219,14 +220,14 @@ export class CoverageWatch implements Listener, DetectorContext {
     coverRequestEnd(this, ended);
   }
 
-  copy(world: World): CoverageWatch {
+  copy(world: CheckedWorld): CoverageWatch {
     const copy = new CoverageWatch(world, this.coverage.copy(), this.memory.copy());
     copy.cases = new ProtocolCaseListener(world, copy.coverage, this.cases);
     return copy;
   }
 }
 
-function isUnchanged(before: Before, core: NodeView): boolean {
+function isUnchanged(before: ReadOnly<Before>, core: NodeView): boolean {
   return (
     before.role === core.role.kind &&
     before.term === core.currentTerm &&

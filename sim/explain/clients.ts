@@ -7,18 +7,19 @@ import { internalStateOf, type NodeView } from '../common/node-view.ts';
 import { isSameRequest } from '../common/packet.ts';
 import { errorNameIn } from '../common/text/describe-requests.ts';
 import { changesNotInEffect } from '../server/active-configurations.ts';
-import type { World } from '../world.ts';
 import { cutEvent, nodeObstacle } from './links.ts';
 import { type Clause, clause, type Reason, oneReasonPerClause } from './reason.ts';
 import { commitEventOf, knownMatchIndex } from './seen.ts';
+import type { CheckedWorld } from '../checks/checked-world.ts';
+import type { ReadOnly } from '../common/read-only.ts';
 
 /** How many of the operators' most recently finished requests an explanation lists. */
 const FINISHED_REQUESTS_LISTED = 4;
 
 /** A reason for each client that waits for an answer. */
 export function whyClientsWait(
-  world: World,
-  clients: readonly Client[] = [...world.clients.values()],
+  world: CheckedWorld,
+  clients: readonly ReadOnly<Client>[] = [...world.clients.values()],
 ): readonly Reason[] {
   return clients.flatMap(({ number, outstanding }) => {
     if (outstanding === null) return [];
@@ -33,7 +34,7 @@ export function whyClientsWait(
 }
 
 function requestObstacle(
-  world: World,
+  world: CheckedWorld,
   { request, target: node, refused }: Outstanding,
 ): Clause | undefined {
   const server = world.nodes[node];
@@ -57,7 +58,7 @@ function requestObstacle(
 }
 
 /** Explains the membership: the leader's configuration, the learners' progress, and the operators' requests. */
-export function explainMembership(world: World): readonly Reason[] {
+export function explainMembership(world: CheckedWorld): readonly Reason[] {
   const leader = world.leader();
   const operators = [...world.clients.values()].filter(
     ({ number }) => number >= FIRST_OPERATOR_CLIENT,
@@ -76,7 +77,7 @@ export function explainMembership(world: World): readonly Reason[] {
 
 /** Says that the leader aborted the leadership transfer which this request started. Empty if it did not. */
 function abortedTransferReason(
-  { nodes }: World,
+  { nodes }: CheckedWorld,
   { operation: { ask }, outcome, submittedAt }: Ended,
 ): Reason {
   if (ask.kind !== 'transfer' || outcome.status !== 'ok') return [];
@@ -90,7 +91,10 @@ function abortedTransferReason(
 /**
  * Explains that a node still uses an old configuration, because it has not applied the newer entry in its log.
  */
-export function whyOldConfiguration(world: World, ids: readonly NodeId[]): readonly Reason[] {
+export function whyOldConfiguration(
+  world: CheckedWorld,
+  ids: readonly NodeId[],
+): readonly Reason[] {
   if (world.raft.about.membersCountOn !== 'apply') return [];
   const facts = ids.flatMap((node) => {
     const { core } = world.node(node);
@@ -103,7 +107,7 @@ export function whyOldConfiguration(world: World, ids: readonly NodeId[]): reado
   return oneReasonPerClause(facts.at(0));
 }
 
-function leaderConfigurationReasons(world: World, leader: NodeView): readonly Reason[] {
+function leaderConfigurationReasons(world: CheckedWorld, leader: NodeView): readonly Reason[] {
   const { id, configuration: members, configurationIndex: index, log, options } = leader;
   const isCommitted =
     index <= leader.commitIndex ||
@@ -126,7 +130,7 @@ function leaderConfigurationReasons(world: World, leader: NodeView): readonly Re
 }
 
 /** The clause that says how a client request ended. */
-export function requestOutcomeClause(ended: Ended, world: World): Clause {
+export function requestOutcomeClause(ended: Ended, world: CheckedWorld): Clause {
   const { outcome } = ended;
   const error = outcome.status === 'ok' ? undefined : errorNameIn(world, outcome.reason);
   const isTransfer = ended.operation.ask.kind === 'transfer' && ended.outcome.status === 'ok';

@@ -6,8 +6,8 @@ import { positionName } from '../common/endpoint.ts';
 import { haveSameMembers, isJoint } from '../common/majority.ts';
 import type { NodeView } from '../common/node-view.ts';
 import { changesNotInEffect } from '../server/active-configurations.ts';
-import type { Server } from '../server/server.ts';
-import type { World } from '../world.ts';
+import type { ServerView } from '../state/view.ts';
+import type { CheckedWorld } from '../checks/checked-world.ts';
 
 export interface ConfigurationCells {
   /** The node's active configuration: `{0 1 2}` or `joint {0 1 2} to {1 2 3}`. `-` if it is empty or unknown. */
@@ -20,11 +20,15 @@ export interface ConfigurationCells {
 }
 
 /** Whether a membership change was committed, or is in the log of a node. */
-export function hasMembershipChange({ checker, nodes, initialConfiguration }: World): boolean {
+export function hasMembershipChange({
+  checker,
+  nodes,
+  initialConfiguration,
+}: CheckedWorld): boolean {
   // Some libraries begin each log with an entry for the initial configuration, which is not a change.
   const isChange = ({ configuration }: Pick<Entry, 'configuration'>): boolean =>
     configuration === null || !haveSameMembers(configuration, initialConfiguration);
-  const inLog = ({ core, disk }: Server): readonly Pick<Entry, 'configuration'>[] => {
+  const inLog = ({ core, disk }: ServerView): readonly Pick<Entry, 'configuration'>[] => {
     if (core === null) return configurationEntriesIn(disk.read().entries);
     return [...(core.configurationIndex > 0 ? [core] : []), ...changesNotInEffect(core)];
   };
@@ -32,8 +36,8 @@ export function hasMembershipChange({ checker, nodes, initialConfiguration }: Wo
 }
 
 export function configurationCells(
-  world: World,
-  server: Server,
+  world: CheckedWorld,
+  server: ServerView,
   hasChange: boolean,
 ): ConfigurationCells {
   const { configuration, entries } =
@@ -68,8 +72,8 @@ function configurationInUse(node: NodeView): KnownConfiguration {
  * the result is unknown, because a stopped node does not know what is committed.
  */
 function configurationOnDisk(
-  { raft }: World,
-  { disk, life, identity }: Server,
+  { raft }: CheckedWorld,
+  { disk, life, identity }: ServerView,
 ): KnownConfiguration {
   const { snapshot, entries } = disk.read();
   const last = configurationEntriesIn(entries).at(-1);

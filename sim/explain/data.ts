@@ -6,16 +6,17 @@ import { commandText, decodeCommand, isReadCommand } from '../common/command.ts'
 import { askText } from '../common/text/describe-requests.ts';
 import { positionName } from '../common/endpoint.ts';
 import { internalStateOf } from '../common/node-view.ts';
-import { isRunning, type Server } from '../server/server.ts';
+import { isRunning } from '../server/server.ts';
 import { StateMachine } from '../server/state-machine.ts';
-import type { World } from '../world.ts';
 import { requestOutcomeClause } from './clients.ts';
 import { type Clause, clause, type Reason, oneReasonPerClause } from './reason.ts';
 import { commitEventOf, type RunningServerView } from './seen.ts';
 import { applyLagClause } from './unreported.ts';
+import type { ServerView } from '../state/view.ts';
+import type { CheckedWorld } from '../checks/checked-world.ts';
 
 /** Why a key has its value at a node; `key` null stands for the value of the last command. */
-export function whyValue(world: World, id: NodeId, key: string | null): readonly Reason[] {
+export function whyValue(world: CheckedWorld, id: NodeId, key: string | null): readonly Reason[] {
   const server = world.node(id);
   // Only the built-in state machine has keys.
   if (!isRunning(server) || world.setup.service !== undefined) return [];
@@ -36,7 +37,7 @@ export function whyValue(world: World, id: NodeId, key: string | null): readonly
 }
 
 /** The commands that took effect at a node after its snapshot, found by applying them again. */
-function effectiveWritesOf(world: World, server: RunningServerView): readonly Entry[] {
+function effectiveWritesOf(world: CheckedWorld, server: RunningServerView): readonly Entry[] {
   const { log, snapshot } = server.core;
   const replayed =
     log.baseIndex > 0 && snapshot !== null
@@ -62,7 +63,7 @@ function isWriteOf(key: string | null, entry: Entry): boolean {
 
 /** The clause about the last committed write of `key` that the node has not applied, if there is one. */
 function unappliedWriteClause(
-  world: World,
+  world: CheckedWorld,
   { id, core, machine }: RunningServerView,
   key: string | null,
 ): Clause | undefined {
@@ -95,7 +96,7 @@ function neverWrittenClause(
 }
 
 /** Explains which logs hold a command, or why no log does. `command` is in the form that reports print. */
-export function whereIsCommand(world: World, command: string): readonly Reason[] {
+export function whereIsCommand(world: CheckedWorld, command: string): readonly Reason[] {
   const places = new Map<string, { readonly entry: Entry; readonly holders: NodeId[] }>();
   for (const server of world.nodes) {
     const entry = entriesOf(server).find(
@@ -118,18 +119,21 @@ export function whereIsCommand(world: World, command: string): readonly Reason[]
 }
 
 /** Names the source of a read-only peer that lacks the entry at `index`. */
-function whyPeerLacks({ id, core }: Server | RunningServerView, index: number): readonly Reason[] {
+function whyPeerLacks(
+  { id, core }: ServerView | RunningServerView,
+  index: number,
+): readonly Reason[] {
   const role = internalStateOf(core)?.role;
   if (role?.kind !== 'read-only' || (core?.commitIndex ?? 0) >= index) return [];
   return [[clause('copies-from', [id, role.source])]];
 }
 
-function entriesOf({ core, disk }: Server | RunningServerView): readonly Entry[] {
+function entriesOf({ core, disk }: ServerView | RunningServerView): readonly Entry[] {
   return core === null ? disk.read().entries : core.log.entriesFrom(core.log.baseIndex + 1);
 }
 
 /** What became of a command that is in no log. */
-function clausesForUnloggedCommand(world: World, command: string): readonly Clause[] {
+function clausesForUnloggedCommand(world: CheckedWorld, command: string): readonly Clause[] {
   const clients = [...world.clients.values()];
   const isIt = ({ operation }: { operation: { ask: Ask } }): boolean =>
     askText(operation.ask) === command;

@@ -6,19 +6,19 @@ import { internalStateOf, type NodeView } from '../common/node-view.ts';
 import type { Campaign } from '../checks/facts/evidence.ts';
 import type { VoteRefused } from '../server/diagnostics.ts';
 import { isRunning } from '../server/server.ts';
-import type { World } from '../world.ts';
 import { type RpcExchange, linkObstacle, unreliableLinkClause, nodeObstacle } from './links.ts';
 import { voterGroupsOf, newestConfiguration, whyNoQuorum } from './quorum.ts';
 import { type Clause, clause, type Reason, oneReasonPerClause } from './reason.ts';
 import { roleEvent, type RunningServerView } from './seen.ts';
 import { whyStalledWithFewReports } from './unreported.ts';
 import { isReported } from '../common/declared/model.ts';
+import type { CheckedWorld } from '../checks/checked-world.ts';
 
 /** A follower without a leader is reported as not campaigning after this many maximum election timeouts. */
 const CAMPAIGN_OVERDUE_TIMEOUTS = 3;
 
 /** What keeps the cluster from electing a leader. */
-export function whyNoLeader(world: World): readonly Reason[] {
+export function whyNoLeader(world: CheckedWorld): readonly Reason[] {
   if (!isReported(world.raft.about, 'messages')) return whyStalledWithFewReports(world);
   const members = newestConfiguration(world);
   const missing = whyNoQuorum(world, members);
@@ -47,7 +47,7 @@ export function whyNoLeader(world: World): readonly Reason[] {
 
 /** The followers that have let several election timeouts pass without a leader. */
 function overdueFollowerReasons(
-  world: World,
+  world: CheckedWorld,
   voters: readonly RunningServerView[],
 ): readonly Reason[] {
   const clauses = voters.flatMap(({ id, core, options, diagnostics, life }) => {
@@ -72,7 +72,7 @@ export function isCampaigning({ core: { role } }: RunningServerView): boolean {
 
 /** The clause that says a leader recently stepped down by itself. Undefined if it did not. */
 export function recentStepDownClause(
-  world: World,
+  world: CheckedWorld,
   { id, core, options, diagnostics }: RunningServerView,
 ): Clause | undefined {
   if (diagnostics.steppedDown === null || core.role.kind === 'leader') return undefined;
@@ -88,7 +88,7 @@ export function recentStepDownClause(
 }
 
 /** The clause that says all nodes have the same fixed election timeout. Undefined if the timeouts vary. */
-export function equalTimeoutsClause(world: World): Clause | undefined {
+export function equalTimeoutsClause(world: CheckedWorld): Clause | undefined {
   // Without this capability, the library draws its own timeouts, whatever the options say.
   if (!world.raft.about.can.has('timeouts')) return undefined;
   const started = world.nodes.filter(({ life }) => life.condition !== 'absent');
@@ -101,7 +101,7 @@ export function equalTimeoutsClause(world: World): Clause | undefined {
 }
 
 /** Explains how many votes a candidate or pre-candidate has, and why each other vote is missing. */
-export function whyNotElected(world: World, server: RunningServerView): Reason {
+export function whyNotElected(world: CheckedWorld, server: RunningServerView): Reason {
   const { id, core } = server;
   const pre = core.role.kind === 'pre-candidate';
   const last = world.evidence.campaignOf(id);
@@ -138,7 +138,11 @@ export function whyNotElected(world: World, server: RunningServerView): Reason {
   return [head, nodeObstacle(server) ?? [], details].flat();
 }
 
-function whyNoVote(world: World, exchange: RpcExchange, campaign: Campaign | undefined): Reason {
+function whyNoVote(
+  world: CheckedWorld,
+  exchange: RpcExchange,
+  campaign: Campaign | undefined,
+): Reason {
   const { from, to, term } = exchange;
   const ballot = campaign?.sent[to];
   const obstacle = linkObstacle(world, exchange);
@@ -165,7 +169,11 @@ function whyNoVote(world: World, exchange: RpcExchange, campaign: Campaign | und
  * Explains a rejected vote. If the rejecting node has the better log but is not a voter, adds that it cannot
  * win either.
  */
-export function whyVoteRejected(world: World, refused: VoteRefused, candidate: NodeId): Reason {
+export function whyVoteRejected(
+  world: CheckedWorld,
+  refused: VoteRefused,
+  candidate: NodeId,
+): Reason {
   const { refuser, tick, reason } = refused;
   const { core } = world.nodes[refuser];
   const refusal = clause('vote-refused', [refuser, candidate], refused, {
@@ -187,7 +195,7 @@ function nonVoterClause({ id, configuration, configurationIndex, commitIndex }: 
 }
 
 /** A node's election timer, the leader it follows, and why its last campaign failed. */
-export function whyNotCampaigning(world: World, server: RunningServerView): Reason {
+export function whyNotCampaigning(world: CheckedWorld, server: RunningServerView): Reason {
   const { id, core } = server;
   const { role, currentTerm: term } = core;
   if (!mayVote(core.configuration, id)) return [nonVoterClause(core)];

@@ -4,8 +4,7 @@
 import { NOBODY, type NodeId } from '../../core/index.ts';
 import { internalStateOf, type NodeView } from '../common/node-view.ts';
 import type { Campaigned } from '../server/diagnostics.ts';
-import { isRunning, type Server } from '../server/server.ts';
-import type { World } from '../world.ts';
+import { isRunning } from '../server/server.ts';
 import {
   isCampaigning,
   recentStepDownClause,
@@ -19,19 +18,21 @@ import { followerObstacle } from './replication.ts';
 import { commitEventOf, roleEvent, type RunningServerView } from './seen.ts';
 import { roleClause } from './unreported.ts';
 import { isReported } from '../common/declared/model.ts';
+import type { ServerView } from '../state/view.ts';
+import type { CheckedWorld } from '../checks/checked-world.ts';
 
 /** The part of a node's state that is explained. */
 export type Topic = 'role' | 'term' | 'vote' | 'leader' | 'log' | 'commit';
 
 /** Explains one aspect of a node's state, such as its role or its log. The most important reason comes first. */
-export function explainNodeState(world: World, id: NodeId, topic: Topic): readonly Reason[] {
+export function explainNodeState(world: CheckedWorld, id: NodeId, topic: Topic): readonly Reason[] {
   const server = world.node(id);
   const facts = isRunning(server) ? explainRunningNode(world, server, topic) : [];
   return [...facts, ...oneReasonPerClause(nodeObstacle(server))];
 }
 
 function explainRunningNode(
-  world: World,
+  world: CheckedWorld,
   server: RunningServerView,
   topic: Topic,
 ): readonly Reason[] {
@@ -55,7 +56,7 @@ function explainRunningNode(
 }
 
 /** How a leader was elected, and which node has challenged it since. */
-export function whyLeading(world: World, server: RunningServerView): Reason {
+export function whyLeading(world: CheckedWorld, server: RunningServerView): Reason {
   const { id, core } = server;
   const { roleSince: tick, campaigned } = server.diagnostics;
   const { since } = server.life;
@@ -73,7 +74,7 @@ export function whyLeading(world: World, server: RunningServerView): Reason {
 }
 
 function leaderChallengeClause(
-  world: World,
+  world: CheckedWorld,
   { id, core, diagnostics }: RunningServerView,
 ): Clause | undefined {
   const newest = world.leader();
@@ -107,8 +108,8 @@ type Candidacy = Campaigned & { readonly id: NodeId };
  * the status shows only the first round of pre-votes, and requests may still wait for a disk write.
  */
 function lastCampaignOf(
-  world: World,
-  { id, diagnostics }: Server | RunningServerView,
+  world: CheckedWorld,
+  { id, diagnostics }: ServerView | RunningServerView,
 ): Candidacy | undefined {
   const asked = world.evidence.campaignOf(id);
   const tick = Math.max(-1, ...(asked?.askedAt.filter((each) => each !== undefined) ?? []));
@@ -125,7 +126,7 @@ function campaignClause(
   return clause(code, [id], { tick, term, pre }, { kind: 'send', node: id, tick });
 }
 
-function whyRole(world: World, server: RunningServerView): readonly Reason[] {
+function whyRole(world: CheckedWorld, server: RunningServerView): readonly Reason[] {
   const revival = oneReasonPerClause(restartedAfterRemovalClause(server));
   if (server.core.role.kind === 'leader') return [...revival, whyLeading(world, server)];
   return [
@@ -152,7 +153,7 @@ function restartedAfterRemovalClause({
   );
 }
 
-function whyNotLeading(world: World, server: RunningServerView): readonly Reason[] {
+function whyNotLeading(world: CheckedWorld, server: RunningServerView): readonly Reason[] {
   const inside = internalStateOf(server.core);
   if (inside?.role.kind === 'read-only') {
     const { source, silentTicks: ticks } = inside.role;
@@ -171,7 +172,7 @@ function whyNotLeading(world: World, server: RunningServerView): readonly Reason
 }
 
 /** Explains why a node does not follow the current leader. Empty if it does, or if there is no leader. */
-function whyNotFollowing(world: World, { id, core }: RunningServerView): readonly Reason[] {
+function whyNotFollowing(world: CheckedWorld, { id, core }: RunningServerView): readonly Reason[] {
   const leader = world.leader();
   if (leader === undefined) return [];
   if (core.leaderId === leader.id && core.currentTerm === leader.core.currentTerm) return [];
@@ -181,7 +182,7 @@ function whyNotFollowing(world: World, { id, core }: RunningServerView): readonl
   ];
 }
 
-function whyTerm(world: World, server: RunningServerView): readonly Reason[] {
+function whyTerm(world: CheckedWorld, server: RunningServerView): readonly Reason[] {
   const leader = world.leader();
   if (leader?.core.currentTerm === server.core.currentTerm) return [whyLeading(world, leader)];
   const isQuiet =
@@ -190,7 +191,10 @@ function whyTerm(world: World, server: RunningServerView): readonly Reason[] {
   return [...(isQuiet ? [[clause('no-campaign', [])]] : []), ...whyRole(world, server)];
 }
 
-function whyVote(world: World, { id, core, diagnostics }: RunningServerView): readonly Reason[] {
+function whyVote(
+  world: CheckedWorld,
+  { id, core, diagnostics }: RunningServerView,
+): readonly Reason[] {
   const { currentTerm: term, votedFor } = core;
   if (
     votedFor === id &&
@@ -218,7 +222,7 @@ function logEndClause({ id, log }: NodeView): Clause {
 }
 
 function commitIndexClause(
-  world: World,
+  world: CheckedWorld,
   { id, commitIndex: index, log }: NodeView,
 ): Clause | undefined {
   if (index === 0) return clause('no-commit', [id]);

@@ -3,13 +3,13 @@
 import type { NodeId } from '../../core/index.ts';
 import { internalStateOf, type NodeView } from '../common/node-view.ts';
 import { isRunning } from '../server/server.ts';
-import type { World } from '../world.ts';
 import { type Clause, clause, type Reason, oneReasonPerClause } from './reason.ts';
 import type { RunningServerView } from './seen.ts';
+import type { CheckedWorld } from '../checks/checked-world.ts';
 
 /** What a member needs from its leader, what it is sent, and whether it answers. */
 export function explainLagFromMessages(
-  world: World,
+  world: CheckedWorld,
   leader: RunningServerView,
   member: NodeView,
 ): Reason {
@@ -36,7 +36,7 @@ function needsCompactedEntries(
 
 /** Whether more than a minimum election timeout has passed since `tick`. Shorter silences are normal. */
 function isOverElectionTimeoutAgo(
-  { now }: World,
+  { now }: CheckedWorld,
   { options }: RunningServerView,
   tick: number,
 ): boolean {
@@ -44,7 +44,7 @@ function isOverElectionTimeoutAgo(
 }
 
 function lastSentClause(
-  world: World,
+  world: CheckedWorld,
   leader: RunningServerView,
   id: NodeId,
   lack: 'snapshot' | 'entries',
@@ -68,7 +68,7 @@ function lastSentClause(
 }
 
 function silentLeaderClause(
-  world: World,
+  world: CheckedWorld,
   leader: RunningServerView,
   id: NodeId,
 ): Clause | undefined {
@@ -80,7 +80,7 @@ function silentLeaderClause(
 }
 
 function sentCommitIndexClause(
-  world: World,
+  world: CheckedWorld,
   leader: RunningServerView,
   member: NodeView,
 ): Clause | undefined {
@@ -96,7 +96,7 @@ function sentCommitIndexClause(
 }
 
 function silentFollowerClause(
-  world: World,
+  world: CheckedWorld,
   leader: RunningServerView,
   id: NodeId,
 ): Clause | undefined {
@@ -111,7 +111,7 @@ function silentFollowerClause(
  * Explains that a member installed no snapshot because it needed none. Empty if the member is still behind,
  * since the lag is then the better explanation.
  */
-export function whyNoSnapshot(world: World, id: NodeId): readonly Reason[] {
+export function whyNoSnapshot(world: CheckedWorld, id: NodeId): readonly Reason[] {
   const leader = world.leader();
   const server = world.node(id);
   if (leader === undefined || !isRunning(server) || server.hasOpaqueDisk) return [];

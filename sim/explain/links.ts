@@ -4,11 +4,11 @@ import type { NodeId, Term } from '../../core/index.ts';
 import type { Packet, PacketKind } from '../common/packet.ts';
 import { linkKey } from '../network/link.ts';
 import { isAmong, type PacketFilter } from '../network/packet-filter.ts';
-import type { Server } from '../server/server.ts';
 import type { EventPointer } from '../trace/find-event.ts';
-import type { World } from '../world.ts';
 import { type Clause, clause, renderClause } from './reason.ts';
 import type { RunningServerView } from './seen.ts';
+import type { ServerView } from '../state/view.ts';
+import type { CheckedWorld } from '../checks/checked-world.ts';
 
 /**
  * The RPCs that one node needs to exchange with another. Faults on other kinds of messages are irrelevant to
@@ -22,7 +22,7 @@ export interface RpcExchange {
 }
 
 /** What keeps a node from working; undefined when nothing does. */
-export function nodeObstacle(server: Server | RunningServerView): Clause | undefined {
+export function nodeObstacle(server: ServerView | RunningServerView): Clause | undefined {
   const { id, disk, clock } = server;
   const { condition, since: tick, reason, restartAt, pausedSince } = server.life;
   const fault = (at: number, verb: string): EventPointer => ({
@@ -68,13 +68,13 @@ export function nodeObstacle(server: Server | RunningServerView): Clause | undef
 }
 
 /** `nodeObstacle` as text that follows the node's name, such as `has been paused since tick 40`. */
-export function nodeProblem(server: Server): string | undefined {
+export function nodeProblem(server: ServerView): string | undefined {
   const obstacle = nodeObstacle(server);
   return obstacle && renderClause(obstacle).text.slice(server.name.length + 1);
 }
 
 /** What stops the requests or the responses of an exchange; undefined if nothing does. */
-export function linkObstacle(world: World, exchange: RpcExchange): Clause | undefined {
+export function linkObstacle(world: CheckedWorld, exchange: RpcExchange): Clause | undefined {
   const { from, to } = exchange;
   const server = world.nodes.at(to);
   if (server === undefined) return clause('absent', [to]);
@@ -95,7 +95,7 @@ export function cutEvent(tick: number): EventPointer {
   return { kind: 'fault', tick, verbs: ['cut', 'partition', 'isolate', 'heal-to'] };
 }
 
-function cutBetween({ network }: World, { from, to }: RpcExchange): Clause | undefined {
+function cutBetween({ network }: CheckedWorld, { from, to }: RpcExchange): Clause | undefined {
   const there = network.cutSince(from, to) ?? -1;
   const back = network.cutSince(to, from) ?? -1;
   const tick = Math.max(there, back);
@@ -104,7 +104,10 @@ function cutBetween({ network }: World, { from, to }: RpcExchange): Clause | und
   return clause(code, [to, from], { tick }, cutEvent(tick));
 }
 
-function clogBetween({ network: { clogs } }: World, { from, to }: RpcExchange): Clause | undefined {
+function clogBetween(
+  { network: { clogs } }: CheckedWorld,
+  { from, to }: RpcExchange,
+): Clause | undefined {
   const until = Math.max(
     clogs.untilOf(linkKey(from, to)) ?? -1,
     clogs.untilOf(linkKey(to, from)) ?? -1,
@@ -126,7 +129,10 @@ function exchangeDirectionsOf({ from, to, topics }: RpcExchange): readonly Excha
   ];
 }
 
-function blockingPacketRuleClause({ network }: World, exchange: RpcExchange): Clause | undefined {
+function blockingPacketRuleClause(
+  { network }: CheckedWorld,
+  exchange: RpcExchange,
+): Clause | undefined {
   const ways = exchangeDirectionsOf(exchange);
   const isOn = ({ from, to }: ExchangeDirection, packet: Packet): boolean =>
     packet.from === from && packet.to === to;
@@ -176,7 +182,10 @@ function filterMayMatch(
  * The clause about a lossy or slow link, or a recently lost message, in an exchange. Undefined if there is
  * none.
  */
-export function unreliableLinkClause(world: World, exchange: RpcExchange): Clause | undefined {
+export function unreliableLinkClause(
+  world: CheckedWorld,
+  exchange: RpcExchange,
+): Clause | undefined {
   const { network, now } = world;
   const { from, to } = exchange;
   const percent = Math.max(network.chanceOn(from, to, 'lose'), network.chanceOn(to, from, 'lose'));

@@ -3,11 +3,11 @@
 import { type Configuration, majorityOf, type NodeId } from '../../core/index.ts';
 import { isJoint, mayVote } from '../common/majority.ts';
 import { isRunning } from '../server/server.ts';
-import type { World } from '../world.ts';
 import { nodeObstacle } from './links.ts';
 import { clause, type Reason } from './reason.ts';
 import type { RunningServerView } from './seen.ts';
 import type { VoterGroup } from './wording.ts';
+import type { CheckedWorld } from '../checks/checked-world.ts';
 
 /** The groups of voters that each need a quorum. */
 export function voterGroupsOf(configuration: Configuration): readonly VoterGroup[] {
@@ -21,7 +21,7 @@ export function voterGroupsOf(configuration: Configuration): readonly VoterGroup
 
 /** Why too few voters are running; undefined when a quorum is running. */
 export function whyNoQuorum(
-  world: World,
+  world: CheckedWorld,
   configuration: Configuration,
   quorumOf: (voters: readonly NodeId[]) => number = majorityOf,
 ): Reason | undefined {
@@ -48,7 +48,7 @@ export function whyNoQuorum(
 /**
  * The configuration of the running node with the highest commitIndex, or else the committed one.
  */
-export function newestConfiguration(world: World): Configuration {
+export function newestConfiguration(world: CheckedWorld): Configuration {
   let best: RunningServerView | undefined;
   for (const server of world.nodes) {
     if (!isRunning(server) || server.core.configuration.voters.length === 0) continue;

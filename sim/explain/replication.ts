@@ -3,17 +3,18 @@
 import { majorityOf, type NodeId } from '../../core/index.ts';
 import { designOf } from '../common/declared/design.ts';
 import { internalStateOf, type NodeView } from '../common/node-view.ts';
-import { isRunning, type Server } from '../server/server.ts';
-import type { World } from '../world.ts';
+import { isRunning } from '../server/server.ts';
 import { recentStepDownClause } from './elections.ts';
 import { explainLagFromMessages } from './lag.ts';
 import { type RpcExchange, linkObstacle, unreliableLinkClause, nodeObstacle } from './links.ts';
 import { voterGroupsOf, whyNoQuorum } from './quorum.ts';
 import { type Clause, clause, type Reason, oneReasonPerClause } from './reason.ts';
 import { commitEventOf, knownMatchIndex, roleEvent, type RunningServerView } from './seen.ts';
+import type { ServerView } from '../state/view.ts';
+import type { CheckedWorld } from '../checks/checked-world.ts';
 
 /** What keeps a leader from bringing its log to all members. */
-export function whyUnreplicated(world: World, leader: RunningServerView): readonly Reason[] {
+export function whyUnreplicated(world: CheckedWorld, leader: RunningServerView): readonly Reason[] {
   const { core } = leader;
   const running: readonly RunningServerView[] = world.nodes.filter(isRunning);
   const leading = (code: 'leads' | 'still-leads', server: RunningServerView): Clause =>
@@ -39,11 +40,11 @@ export function whyUnreplicated(world: World, leader: RunningServerView): readon
 
 /** Explains why a leader cannot commit at all: another node has a higher term, or no quorum is running. */
 export function whyLeaderCannotCommit(
-  world: World,
+  world: CheckedWorld,
   { id, core, identity }: RunningServerView,
 ): Reason | undefined {
   const peers = world.nodes.filter((each) => each.identity.generation === identity.generation);
-  const termOf = (server: Server): number => server.core?.currentTerm ?? server.disk.term;
+  const termOf = (server: ServerView): number => server.core?.currentTerm ?? server.disk.term;
   const term = Math.max(...peers.map(termOf));
   if (term <= core.currentTerm) {
     return whyNoQuorum(world, core.configuration, (voters) => commitQuorumSize(world, voters));
@@ -59,12 +60,12 @@ export function whyLeaderCannotCommit(
   ];
 }
 
-function commitQuorumSize(world: World, voters: readonly NodeId[]): number {
+function commitQuorumSize(world: CheckedWorld, voters: readonly NodeId[]): number {
   const isHalf = designOf(world.raft.about).commitQuorum === 'half';
   return isHalf ? Math.ceil(voters.length / 2) : majorityOf(voters);
 }
 
-function whyUncommitted(world: World, leader: RunningServerView): Reason | undefined {
+function whyUncommitted(world: CheckedWorld, leader: RunningServerView): Reason | undefined {
   const { id, core } = leader;
   const { log, currentTerm: own } = core;
   const index = core.commitIndex + 1;
@@ -105,7 +106,11 @@ function whyUncommitted(world: World, leader: RunningServerView): Reason | undef
 }
 
 /** What keeps a node from taking a leader's entries; undefined if nothing is known to. */
-export function followerObstacle(world: World, leader: NodeView, id: NodeId): Clause | undefined {
+export function followerObstacle(
+  world: CheckedWorld,
+  leader: NodeView,
+  id: NodeId,
+): Clause | undefined {
   const exchange: RpcExchange = {
     from: leader.id,
     to: id,
@@ -142,7 +147,11 @@ export function followerObstacle(world: World, leader: NodeView, id: NodeId): Cl
   );
 }
 
-function whyBehind(world: World, leading: RunningServerView, id: NodeId): Reason | undefined {
+function whyBehind(
+  world: CheckedWorld,
+  leading: RunningServerView,
+  id: NodeId,
+): Reason | undefined {
   const leader = leading.core;
   const server = world.nodes.at(id);
   if (server === undefined) return [clause('absent', [id])];

@@ -3,14 +3,14 @@
 import type { LogIndex, NodeId, Term } from '../../core/index.ts';
 import { internalStateOf, type NodeView } from '../common/node-view.ts';
 import type { EventPointer } from '../trace/find-event.ts';
-import type { Server } from '../server/server.ts';
-import type { World } from '../world.ts';
+import type { ServerView } from '../state/view.ts';
+import type { CheckedWorld } from '../checks/checked-world.ts';
 
 /** A server whose node runs. */
-export type RunningServerView = Omit<Server, 'core'> & { readonly core: NodeView };
+export type RunningServerView = Omit<ServerView, 'core'> & { readonly core: NodeView };
 
 /** The highest index that the leader knows to be durable at node `id`, which may be the leader itself. */
-export function knownMatchIndex(world: World, leader: NodeView, id: NodeId): LogIndex {
+export function knownMatchIndex(world: CheckedWorld, leader: NodeView, id: NodeId): LogIndex {
   // A library reports its progress only between writes, so messages are the better evidence.
   const role = internalStateOf(leader)?.role;
   if (role?.kind === 'leader') return role.matchIndex[id] ?? 0;
@@ -19,7 +19,7 @@ export function knownMatchIndex(world: World, leader: NodeView, id: NodeId): Log
 
 /** A pointer to the event in which an entry was first committed. Undefined if the entry is not committed. */
 export function commitEventOf(
-  world: World,
+  world: CheckedWorld,
   { index, term }: { readonly index: LogIndex; readonly term: Term },
 ): (EventPointer & { readonly node: NodeId; readonly tick: number }) | undefined {
   const commit = index > 0 ? world.checker.commitOf(index) : undefined;

@@ -3,14 +3,14 @@
 import { NOBODY } from '../../core/index.ts';
 import { endpointName, positionName } from '../common/endpoint.ts';
 import { internalStateOf, type NodeView } from '../common/node-view.ts';
-import type { Server } from '../server/server.ts';
-import type { World } from '../world.ts';
 import { isReported } from '../common/declared/model.ts';
 import {
   type ConfigurationCells,
   configurationCells,
   hasMembershipChange,
 } from './configuration-cells.ts';
+import type { ServerView } from '../state/view.ts';
+import type { CheckedWorld } from '../checks/checked-world.ts';
 
 /** One node's row in the state table. A cell is empty if the adapter does not report its value. */
 export interface StateRow extends ConfigurationCells {
@@ -39,7 +39,7 @@ export interface StateRow extends ConfigurationCells {
 }
 
 /** A row per node, in order of their numbers. */
-export function stateRows(world: World): readonly StateRow[] {
+export function stateRows(world: CheckedWorld): readonly StateRow[] {
   const { about } = world.raft;
   const servers = world.nodes.filter(({ life }) => life.condition !== 'absent');
   if (!isReported(about, 'writes'))
@@ -61,7 +61,7 @@ function isLearner({ id, role, configuration }: NodeView): boolean {
   return role.kind === 'follower' && learners.includes(id) && !outgoing.includes(id);
 }
 
-function stateRow(server: Server): StateRow {
+function stateRow(server: ServerView): StateRow {
   const { core, disk, name, state } = server;
   const stored = logEndText(disk.readableIndex, disk.readableTerm);
   const count = disk.pending.length;
@@ -83,7 +83,7 @@ function stateRow(server: Server): StateRow {
 }
 
 /** The row of a node whose adapter does not report writes. `applied` then counts commands, not log entries. */
-function rowWithoutLog(server: Server, hasStatus: boolean): StateRow {
+function rowWithoutLog(server: ServerView, hasStatus: boolean): StateRow {
   const { core, disk } = server;
   const { pausedSince } = server.life;
   const row = { ...stateRow(server), vote: '', log: '', commit: '', timer: '' };
@@ -104,7 +104,7 @@ function timerText(core: NodeView | null): string {
   return `${inside.electionElapsed}/${inside.electionTimeout < 0 ? '?' : inside.electionTimeout}`;
 }
 
-function remarkText(server: Server): string {
+function remarkText(server: ServerView): string {
   const { core, disk, clock, applier } = server;
   const { since, reason, pausedSince } = server.life;
   return [

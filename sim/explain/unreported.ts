@@ -1,8 +1,7 @@
 // Explains a stall when the adapter does not report all of status, messages and writes.
 
 import { isReported } from '../common/declared/model.ts';
-import { isRunning, type Server } from '../server/server.ts';
-import type { World } from '../world.ts';
+import { isRunning } from '../server/server.ts';
 import { linkObstacle, unreliableLinkClause, nodeObstacle } from './links.ts';
 import { newestConfiguration, whyNoQuorum } from './quorum.ts';
 import {
@@ -12,9 +11,11 @@ import {
   type Reason,
   oneReasonPerClause,
 } from './reason.ts';
+import type { ServerView } from '../state/view.ts';
+import type { CheckedWorld } from '../checks/checked-world.ts';
 
 /** Explains a stall by the injected faults, the nodes that lag, and the roles if the adapter reports them. */
-export function whyStalledWithFewReports(world: World): readonly Reason[] {
+export function whyStalledWithFewReports(world: CheckedWorld): readonly Reason[] {
   const missing = whyNoQuorum(world, newestConfiguration(world));
   const nodes = world.nodes.filter(({ life }) => life.condition !== 'absent');
   return withoutRepeatedClauses([
@@ -27,13 +28,13 @@ export function whyStalledWithFewReports(world: World): readonly Reason[] {
   ]);
 }
 
-export function roleClause({ raft }: World, { id, core }: Server): Clause | undefined {
+export function roleClause({ raft }: CheckedWorld, { id, core }: ServerView): Clause | undefined {
   if (core === null || !isReported(raft.about, 'status')) return undefined;
   return clause('role', [id], { role: core.role.kind, term: core.currentTerm });
 }
 
 /** The clause about the first faulty link between this node and a running node with a lower id. */
-function faultyLinkClause(world: World, { id: to }: Server): Clause | undefined {
+function faultyLinkClause(world: CheckedWorld, { id: to }: ServerView): Clause | undefined {
   for (const { id: from, core } of world.nodes.filter(isRunning)) {
     if (from >= to) break;
     const exchange = { from, to, term: core.currentTerm, topics: ['vote', 'append'] } as const;
@@ -44,7 +45,10 @@ function faultyLinkClause(world: World, { id: to }: Server): Clause | undefined 
 }
 
 /** The clause that says a node has applied fewer commands than others. Undefined if it has applied all. */
-export function applyLagClause({ checks }: World, { id, core }: Server): Clause | undefined {
+export function applyLagClause(
+  { checks }: CheckedWorld,
+  { id, core }: ServerView,
+): Clause | undefined {
   const all = checks.commands?.all ?? [];
   if (core === null || core.lastApplied >= all.length) return undefined;
   const { by, tick } = all[core.lastApplied];

@@ -33,7 +33,7 @@ export interface InternedNodeState extends MoveNodeState {
   readonly label: Label;
   readonly calls: Map<CachedCallInput, CachedCall>;
   /** The safety checker's data about this node's log; null until the checker has seen this state. */
-  checked: Pick<Server, 'chain' | 'configurations'> | null;
+  checked: Pick<Server['observed'], 'chain' | 'configurations'> | null;
 }
 
 /** An interned packet: equal packets are the same object, so that they can be keys of the call cache. */

@@ -147,7 +147,11 @@ export class CoreCluster implements SearchCluster {
     world.checks.rules.limitToCoreSearch();
     const calls = new CallCache(world, bytesMax);
     const nodes = world.nodes.map((server) => {
-      const { id, disk, chain, configurations } = server;
+      const {
+        id,
+        disk,
+        observed: { chain, configurations },
+      } = server;
       return Object.assign(calls.localOf(id, moveStateOf(server), disk), {
         checked: { chain, configurations },
       });
@@ -258,8 +262,8 @@ export class CoreCluster implements SearchCluster {
       const { core, disk, checked } = this.nodes[id];
       nodes[id].core = core;
       nodes[id].disk = disk;
-      nodes[id].chain = checked?.chain ?? [];
-      nodes[id].configurations = checked?.configurations ?? [];
+      nodes[id].observed.chain = checked?.chain ?? [];
+      nodes[id].observed.configurations = checked?.configurations ?? [];
     }
   }
 
@@ -282,7 +286,10 @@ export class CoreCluster implements SearchCluster {
     if (next.core !== null && 'packet' in input) this.noteAnswer(server, next.core, input.packet);
     if (next.core !== null) this.check(server, local.core, next.core, call);
     server.disk = next.disk;
-    next.checked ??= { chain: server.chain, configurations: server.configurations };
+    next.checked ??= {
+      chain: server.observed.chain,
+      configurations: server.observed.configurations,
+    };
     for (let at = 0; at < sent.length; at++) {
       this.noteSent(sent[at].packet);
       if (!this.isCut(sent[at])) this.queue.push(sent[at]);
@@ -398,8 +405,8 @@ export class CoreCluster implements SearchCluster {
       checker.shortClaims = history.shortClaims = new Map(history.shortClaims);
     }
     if (changedFrom > 0) {
-      server.chain = server.chain.slice();
-      server.configurations = server.configurations.slice();
+      server.observed.chain = server.observed.chain.slice();
+      server.observed.configurations = server.observed.configurations.slice();
       if (!this.ownsEntries) checker.seen = history.seen = history.seen.copy();
       this.ownsEntries = true;
     }

@@ -5,8 +5,8 @@ import { Unsupported } from '../common/declared/implementation.ts';
 import type { FailingAccess, StorageAccess } from '../common/library.ts';
 import { keepWritesFailing } from '../server/failing-disk.ts';
 import { afterInjection, ERROR_FLAGS } from '../server/injected-errors.ts';
-import type { Server } from '../server/server.ts';
 import type { World } from '../world.ts';
+import type { ServerView } from '../state/view.ts';
 
 /**
  * Makes a node's next access of this kind return an error. With `isStored`, a write reaches the disk all the
@@ -66,7 +66,7 @@ export function acceptWrites(world: World, id: NodeId): void {
 }
 
 /** Whether an injected error for this kind of storage access is still pending. */
-export function isErrorDue({ disk, core }: Server, access: StorageAccess): boolean {
+export function isErrorDue({ disk, core }: ServerView, access: StorageAccess): boolean {
   const { due, told } = disk.errors;
   const isTold = core !== null && told.includes(access);
   return isTold || disk[ERROR_FLAGS[access]] || due.some((one) => one.access === access);

@@ -32,7 +32,7 @@ export function blockedElection(
   const isWhole = [...voters, ...outgoing].every((id) => live.some((server) => server.id === id));
   if (isWhole) return undefined;
   for (const server of live) {
-    const newest = server.configurations.at(-1);
+    const newest = server.observed.configurations.at(-1);
     if (newest === undefined || newest.index <= committed.index) continue;
     if (!mayVote(committed.configuration, server.id)) continue;
     if (!hasMajority(committed.configuration, (id) => wouldSupport(id, server, live))) continue;

@@ -20,7 +20,10 @@ export function liveServers(world: World): readonly Server[] {
  * configuration is running and, unless the node already leads, would vote for it.
  */
 export function couldLead(server: Server, live: readonly Server[]): boolean {
-  const { core, configurations } = server;
+  const {
+    core,
+    observed: { configurations },
+  } = server;
   const newest = configurations.at(-1);
   if (core === null || newest === undefined) return false;
   const leads = core.role.kind === 'leader';
@@ -36,7 +39,7 @@ export function couldLead(server: Server, live: readonly Server[]): boolean {
 export function wouldSupport(id: NodeId, candidate: Server, live: readonly Server[]): boolean {
   const voter = live.find((server) => server.id === id);
   if (voter === undefined) return false;
-  const known = candidate.configurations.at(-1)?.index ?? 0;
+  const known = candidate.observed.configurations.at(-1)?.index ?? 0;
   if (voter !== candidate && hasRejoinedSince(voter, known)) return false;
   return candidate.core?.role.kind === 'leader' || !hasMoreUpToDateLog(voter, candidate);
 }

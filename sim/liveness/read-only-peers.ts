@@ -87,7 +87,7 @@ function exemptionOf(world: World, peer: Server): PeerExemption | undefined {
  */
 function intactSourcesOf(world: World, peer: Server): readonly NodeId[] {
   const reported = peerRoleOf(peer)?.members ?? [];
-  const own = peer.configurations.at(-1)?.configuration;
+  const own = peer.observed.configurations.at(-1)?.configuration;
   return world.nodes.flatMap(({ id, damagedIndex }) => {
     const isKnown = reported.includes(id) || (own !== undefined && isMember(own, id));
     return isKnown && id !== peer.id && damagedIndex === 0 && isRunningMember(world, id) ? id : [];

@@ -11,7 +11,8 @@ import { isClusterFaultFreeSince } from '../checks/facts/leadership/leaderships.
 import { WORLD } from '../common/endpoint.ts';
 import { hasMajority, isJoint, isMember, mayVote } from '../common/majority.ts';
 import { sizeOfEntry } from '../common/throughput.ts';
-import type { Listener, WorldView } from '../listener.ts';
+import type { Listener } from '../listener.ts';
+import type { ServerView } from '../state/view.ts';
 import { isRunning, type RunningServer, type Server } from '../server/server.ts';
 import type { World } from '../world.ts';
 import {
@@ -92,18 +93,18 @@ class SteadyLoadWatch implements Listener {
     this.world = world;
   }
 
-  applied({ id }: Server, entry: Entry): void {
+  applied({ id }: ServerView, entry: Entry): void {
     if (id !== this.period?.leader) return;
     this.period.entries += 1;
     this.period.size += sizeOfEntry(entry);
   }
 
-  installed({ id }: Server): void {
+  installed({ id }: ServerView): void {
     const known = this.progress[id];
     if (known !== undefined) this.progress[id] = { ...known, installs: known.installs + 1 };
   }
 
-  writing({ id }: Server, _core: unknown, { snapshot }: { readonly snapshot: unknown }): void {
+  writing({ id }: ServerView, _core: unknown, { snapshot }: { readonly snapshot: unknown }): void {
     if (id === this.period?.leader && snapshot !== null) this.period.checkpointAt = this.world.now;
   }
 
@@ -116,7 +117,7 @@ class SteadyLoadWatch implements Listener {
     this.unsettle();
   }
 
-  coreEvent(_server: Server, { kind }: CoreEvent): void {
+  coreEvent(_server: ServerView, { kind }: CoreEvent): void {
     if (kind === 'transfer-started') this.unsettle();
   }
 
@@ -241,8 +242,8 @@ class SteadyLoadWatch implements Listener {
     });
   }
 
-  copy(world: WorldView): SteadyLoadWatch {
-    const copy = new SteadyLoadWatch(world as World);
+  copy(world: World): SteadyLoadWatch {
+    const copy = new SteadyLoadWatch(world);
     copy.period = this.period && { ...this.period };
     copy.progress = this.progress.slice();
     return copy;

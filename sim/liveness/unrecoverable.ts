@@ -137,7 +137,12 @@ function removedDisrupterExemption(
   live: readonly Server[],
   electable: readonly Server[],
 ): StallExemption | undefined {
-  for (const { id, configurations, options, diagnostics } of live) {
+  for (const {
+    id,
+    options,
+    diagnostics,
+    observed: { configurations },
+  } of live) {
     if (options.preVote || diagnostics.campaigned === null || diagnostics.campaigned.isOrdered)
       continue;
     if (world.now - diagnostics.campaigned.tick > 2 * options.electionTimeoutTicksMax) continue;
@@ -168,7 +173,7 @@ function configurationThatRemoved(
   const { committedConfiguration: committed } = world.checker;
   if (known < committed.index && !mayVote(committed.configuration, id)) return committed;
   return electable
-    .flatMap(({ configurations }) => configurations.slice(-1))
+    .flatMap(({ observed }) => observed.configurations.slice(-1))
     .find(({ configuration, index }) => index >= known && !isMember(configuration, id));
 }
 

@@ -42,7 +42,11 @@ export function configurationsWithoutQuorum(
 }
 
 /** Whether a node was in some committed configuration, but is not in `members`. */
-export function isFormerMember({ checker }: World, members: Configuration, id: NodeId): boolean {
+export function isFormerMember(
+  { checker }: { readonly checker: { readonly configurations: readonly ConfigurationAt[] } },
+  members: Configuration,
+  id: NodeId,
+): boolean {
   return (
     !isMember(members, id) &&
     checker.configurations.some(({ configuration }) => isMember(configuration, id))
@@ -59,7 +63,7 @@ export function changesNotInEffect({ log, configurationIndex }: NodeView): reado
   return log.entriesFrom(from).filter(({ kind }) => kind === 'configuration');
 }
 
-function configurationsIn({ core, configurations, disk }: Server): readonly {
+function configurationsIn({ core, disk, observed: { configurations } }: Server): readonly {
   readonly index: number;
   readonly configuration: Configuration;
 }[] {

@@ -5,6 +5,7 @@ import type { NodeId, RequestId } from '../../core/index.ts';
 import { isServer } from '../common/declared/model.ts';
 import { originOfRefusal } from '../common/stand-ins.ts';
 import type { World } from '../world.ts';
+import type { WorldView } from '../state/view.ts';
 
 export function noteRefusal(world: World, by: NodeId, request: RequestId, refusal: Refusal): void {
   const server = world.nodes.at(by);
@@ -19,7 +20,7 @@ export function noteRefusal(world: World, by: NodeId, request: RequestId, refusa
  * The latest rejection of a request that has not succeeded since. A leader's rejection is preferred, because
  * followers only redirect.
  */
-export function lastRefusalIn({ nodes, clients }: World) {
+export function lastRefusalIn({ nodes, clients }: WorldView) {
   return nodes
     .flatMap(({ id, diagnostics }) =>
       diagnostics.lastRefusal === undefined ? [] : { id, ...diagnostics.lastRefusal },

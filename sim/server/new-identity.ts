@@ -49,7 +49,7 @@ export function learnNewIdentity(world: World, id: NodeId, to: Server): void {
   const server = world.nodes.at(id);
   if (server === undefined || server.options.memberAfterIndex === 0) return;
   if (world.raft.library === undefined || server.identity.knownTo.has(to.id)) return;
-  const known = [to.core?.configuration, to.configurations.at(-1)?.configuration];
+  const known = [to.core?.configuration, to.observed.configurations.at(-1)?.configuration];
   if (knowsAddition(to, server) || known.some((members) => members && isMember(members, id)))
     return;
   server.identity.becomeKnownTo(to.id, world.counts.lastMessageId);
@@ -76,6 +76,6 @@ export function abortIfOldIdentityLeads(
   });
 }
 
-function knowsAddition({ configurations }: Server, { options }: Server): boolean {
+function knowsAddition({ observed: { configurations } }: Server, { options }: Server): boolean {
   return (configurations.at(-1)?.index ?? Infinity) > options.memberAfterIndex;
 }

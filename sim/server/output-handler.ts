@@ -343,6 +343,7 @@ function startWrite(world: World, server: Server, core: Node): void {
   if (diskBandwidthOf(world) > 0) due += queueWrite(world, server, core, world.out.write, stored);
   const write = server.disk.startWrite(core, world.out.write, due, stored);
   for (const listener of world.on.writing) listener.writing(server, core, write);
+  if (world.trace !== null) write.cause = world.trace.lastWrite;
 }
 
 /**

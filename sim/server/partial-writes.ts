@@ -4,6 +4,7 @@
 import { NOBODY } from '../../core/index.ts';
 import type { WriteOrder } from '../common/declared/design.ts';
 import type { Disk, PendingWrite } from './disk.ts';
+import type { ReadOnly } from '../common/read-only.ts';
 
 /** The parts of a write that are stored. `entries`: how many of its first ones. */
 export interface WriteParts {
@@ -14,7 +15,7 @@ export interface WriteParts {
 }
 
 /** The parts that the oldest pending write changes. Undefined if there is no write, or it cannot be split. */
-export function pendingWriteParts(disk: Disk): WriteParts | undefined {
+export function pendingWriteParts(disk: ReadOnly<Disk>): WriteParts | undefined {
   const write = disk.pending.at(0);
   if (write?.snapshot !== null || write.base !== null) return undefined;
   const term = write.term !== disk.term;

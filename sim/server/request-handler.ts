@@ -377,7 +377,7 @@ export function answerInstalled(world: World, server: Server, snapshot: Snapshot
  * The snapshot's own configuration is not enough, because a later change may have undone them.
  */
 export function answerSkippedChanges(world: World, server: Server, commitIndex: LogIndex): void {
-  for (const { index, configuration } of server.configurations) {
+  for (const { index, configuration } of server.observed.configurations) {
     if (index > server.machine.lastApplied && index <= commitIndex)
       answerChanges(world, server, index, configuration);
   }

@@ -31,7 +31,7 @@ import { startOptionsOf } from './new-identity.ts';
 import { countEvent } from './node-events.ts';
 import { failureOfRefusedRestart } from './refused-restart.ts';
 import { reportDiscarded } from './send-reports.ts';
-import { NEVER_HELD_UP, type Server } from './server.ts';
+import type { Server } from './server.ts';
 import { StateMachine } from './state-machine.ts';
 
 /** Starts a node from its disk, unless the node is fenced, or its disk is wiped or corrupt. */
@@ -335,8 +335,7 @@ export function crashNode(world: World, server: Server, reason: string, isTorn =
     recordLastApplied(server, server.core);
   if (server.core !== null) world.raft.stopNode(server.core);
   server.crashed(world.now, reason, new StateMachine(world.setup.sessionsMax, world.setup.service));
-  server.holdUps = NEVER_HELD_UP;
-  server.errorTerms = null;
+  server.observed.forgetHoldUps();
   for (const { packet } of server.transport.takeBacklog()) reportDiscarded(world, packet);
   if (server.disk.pending.at(0)?.partialState !== undefined)
     world.remark('note', `the disk of ${server.name} keeps some of what was not synced`);

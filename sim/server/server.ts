@@ -3,13 +3,11 @@
 import {
   completeOptions,
   type Configuration,
-  type ConfigurationAt,
   type LogIndex,
   type Node,
   type NodeId,
   type Options,
   type Role,
-  type Term,
 } from '../../core/index.ts';
 import { saltOf } from '../common/determinism/random.ts';
 import { endpointName } from '../common/endpoint.ts';
@@ -27,20 +25,7 @@ import { PendingRequests } from './pending-requests.ts';
 import { type Condition, ProcessLife } from './process-life.ts';
 import { StateMachine } from './state-machine.ts';
 import { Transport } from './transport.ts';
-
-/**
- * A period in which the same reasons held up a node (`sim/checks/hold-ups.ts`). Never changed, so copies
- * share it.
- */
-export interface HoldUpPeriod {
-  readonly reasons: number;
-  /** The node's clock at the end of the previous period. `from` is its clock in the first tick of this period. */
-  readonly after: number;
-  readonly from: number;
-  readonly earlier: HoldUpPeriod | null;
-}
-
-export const NEVER_HELD_UP: HoldUpPeriod = { reasons: 0, after: 0, from: 0, earlier: null };
+import { Observed } from './observed.ts';
 
 /**
  * One node with its host. It is plain data, and is copied with the world. Each part owns its state, and
@@ -48,8 +33,6 @@ export const NEVER_HELD_UP: HoldUpPeriod = { reasons: 0, after: 0, from: 0, earl
  *
  * - A server lasts for the whole run, but each start gives it a new `core`. `core` is null unless its condition
  *   is `up`. Any call may crash the node, so callers compare `server.core` with their own `core` afterwards.
- * - `chain` and `configurations` are the simulator's own record of the log, so the checks need not trust the
- *   node.
  */
 export class Server {
   readonly id: NodeId;
@@ -75,19 +58,8 @@ export class Server {
   readonly events = new EventCounts();
   readonly diagnostics = new Diagnostics();
 
-  /** The simulator's own chained hash per index of the running log; [0] is 0. */
-  chain: number[] = [0];
-  /** The configurations in the node's log, as the simulator tracks them, oldest first. */
-  configurations: ConfigurationAt[] = [];
-  /** The periods in which faults have held up the node since it started, newest first. */
-  holdUps = NEVER_HELD_UP;
-  /** The node's own tick up to which `holdUps` is recorded. */
-  holdUpsUntil = 0;
-  /**
-   * The node's term when its last storage error began (`from`) and ended (`to`, infinite until
-   * then), and its last log index when the error began.
-   */
-  errorTerms: Readonly<{ from: Term; to: Term; lastIndex: LogIndex }> | null = null;
+  /** @internal The checks' own records of the node. */
+  readonly observed = new Observed();
 
   constructor(id: NodeId, options: Options, initial: Configuration, hasOpaqueDisk: boolean) {
     this.id = id;
@@ -206,8 +178,7 @@ export class Server {
       goroutines: this.goroutines.copy(),
       events: this.events.copy(),
       diagnostics: this.diagnostics.copy(),
-      chain: this.chain.slice(),
-      configurations: this.configurations.slice(),
+      observed: this.observed.copy(),
     });
   }
 }
@@ -218,6 +189,8 @@ export interface RunningServer extends Server {
 }
 
 /** Whether a server's node is running; it may be paused. */
-export function isRunning(server: Server): server is RunningServer {
+export function isRunning<Given extends { readonly core: unknown }>(
+  server: Given,
+): server is Given & { readonly core: NonNullable<Given['core']> } {
   return server.core !== null;
 }

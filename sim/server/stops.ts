@@ -23,7 +23,10 @@ export function selfStopExemption(
   { isUnprovoked = false, offered }: StoppedNotice,
 ): 'storage-error' | 'removed' | 'lost-addition' | undefined {
   if (!isUnprovoked) return 'storage-error';
-  const { id, configurations } = server;
+  const {
+    id,
+    observed: { configurations },
+  } = server;
   const [committed, ...open] = activeConfigurations(world, world.nodes);
   const includesNode = ({ configuration }: Pick<ActiveConfiguration, 'configuration'>): boolean =>
     isMember(configuration, id);

@@ -2,7 +2,7 @@
 
 import type { NodeId } from '../../core/index.ts';
 import type { Packet } from '../common/packet.ts';
-import type { Events } from '../listener.ts';
+import type { EventHandlers } from '../listener.ts';
 
 /** The order in which parts act in a tick. Within one turn, the oldest part acts first. */
 const TURNS = ['rejoining', 'orders', 'faults'] as const;
@@ -15,7 +15,7 @@ const TURNS = ['rejoining', 'orders', 'faults'] as const;
  * node's call, so there it may change only itself. A part with a value for each node can reset that in
  * `crashing` or `started`. `World` is the type of the world, or of what the part uses of it.
  */
-export interface Part<World = unknown> extends Partial<Events> {
+export interface Part<World = unknown> extends EventHandlers {
   /** Returns an instance with the same state for a copy of the world, or null if the copy starts without. */
   copy(world: World): Part<World> | null;
   /** Runs in each tick, after the nodes and the clients. It may change the world. */

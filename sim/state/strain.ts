@@ -31,14 +31,15 @@ export class DiskBandwidth extends Amount {
   }
 }
 
-interface HasParts {
+/** A world, for those who ask only for these two parts. */
+export interface MayBeStrained {
   findPart(kind: new () => Amount): { readonly amount: number } | undefined;
 }
 
-export function busyClientsOf(world: HasParts): number {
+export function busyClientsOf(world: MayBeStrained): number {
   return world.findPart(BusyClients)?.amount ?? 0;
 }
 
-export function diskBandwidthOf(world: HasParts): number {
+export function diskBandwidthOf(world: MayBeStrained): number {
   return world.findPart(DiskBandwidth)?.amount ?? 0;
 }

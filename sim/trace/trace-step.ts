@@ -6,18 +6,19 @@ import { endpointName, requestName } from '../common/endpoint.ts';
 import { internalStateOf, type NodeView } from '../common/node-view.ts';
 import { requestsOf } from '../common/packet.ts';
 import type { Before } from '../server/before.ts';
-import type { Server } from '../server/server.ts';
 import type { ApplyResult } from '../server/state-machine.ts';
 import type { ApplyOutcome, LogEnd, TraceChange } from './trace-change.ts';
 import type { TraceLog } from './trace.ts';
 import type { AdapterReport } from '../common/declared/model.ts';
+import type { ServerView } from '../state/view.ts';
+import type { ReadOnly } from '../common/read-only.ts';
 
 /** Records changes of term, vote, role, log and commitIndex. `changedFrom` is 0 when the log is as it was. */
 export function traceStateChanges(
   trace: TraceLog,
-  server: Server,
+  server: ServerView,
   core: NodeView,
-  before: Before,
+  before: ReadOnly<Before>,
   changedFrom: LogIndex,
 ): void {
   const { currentTerm: term, votedFor: candidate } = core;
@@ -56,7 +57,7 @@ export function traceStateChanges(
 /**
  * Why a node became a follower, as the end of a sentence. Empty if its states before and after do not show why.
  */
-function whyFollowerText(before: Before, core: NodeView): string {
+function whyFollowerText(before: ReadOnly<Before>, core: NodeView): string {
   const { role, currentTerm, leaderId } = core;
   if (role.kind !== 'follower') return '';
   // Some implementations go on naming the leader of an earlier term.
@@ -65,7 +66,12 @@ function whyFollowerText(before: Before, core: NodeView): string {
   return currentTerm > before.term ? `: it is higher than ${before.term}` : '';
 }
 
-function traceCommit(trace: TraceLog, server: Server, core: NodeView, before: Before): void {
+function traceCommit(
+  trace: TraceLog,
+  server: ServerView,
+  core: NodeView,
+  before: ReadOnly<Before>,
+): void {
   const { commitIndex: from } = before;
   const { commitIndex: to } = core;
   trace.record({
@@ -98,9 +104,9 @@ export function logEnd({ log }: NodeView): LogEnd {
 
 function traceLogChange(
   trace: TraceLog,
-  server: Server,
+  server: ServerView,
   core: NodeView,
-  before: Before,
+  before: ReadOnly<Before>,
   changedFrom: LogIndex,
 ): void {
   if (changedFrom <= before.lastIndex) {
@@ -140,7 +146,7 @@ function traceLogChange(
  */
 export function traceStart(
   trace: TraceLog,
-  server: Server,
+  server: ServerView,
   core: NodeView,
   unreported: readonly AdapterReport[],
 ): void {

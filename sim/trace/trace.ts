@@ -5,7 +5,7 @@
 import type { RequestId } from '../../core/index.ts';
 import type { Endpoint } from '../common/endpoint.ts';
 import type { Packet } from '../common/packet.ts';
-import type { WorldView } from '../listener.ts';
+import type { WorldView } from '../state/view.ts';
 import type { MessageFate } from './fates.ts';
 import type { TraceChange } from './trace-change.ts';
 
@@ -86,6 +86,11 @@ export interface NewTraceEvent {
  * An append-only trace. `events` always holds the newest of the `count` events without gaps, which `at` relies
  * on.
  */
+/** Besides watching, the trace tells the world which of its events causes the next. No run depends on that. */
+export interface TracedWorld extends WorldView {
+  setCause(cause: number): void;
+}
+
 export class TraceLog {
   /** The events since the last `forget`, in order. */
   events: TraceEvent[] = [];
@@ -93,9 +98,9 @@ export class TraceLog {
   count = 0;
   /** The scenario line that is running; 0 for none. */
   line = 0;
-  protected readonly world: WorldView;
+  protected readonly world: TracedWorld;
 
-  constructor(world: WorldView) {
+  constructor(world: TracedWorld) {
     this.world = world;
   }
 

@@ -15,12 +15,12 @@ import { internalStateOf, type NodeView } from '../common/node-view.ts';
 import { type Packet, requestOf, requestsOf } from '../common/packet.ts';
 import { propertyOf } from '../common/findings/properties.ts';
 import type { Violation } from '../common/findings/violation.ts';
-import type { Listener, WorldView } from '../listener.ts';
+import type { Listener } from '../listener.ts';
+import type { ServerView } from '../state/view.ts';
 import type { LossReason, Sending } from '../network/network.ts';
 import type { Before } from '../server/before.ts';
 import type { PendingWrite } from '../server/disk.ts';
 import type { PendingRead } from '../server/pending-requests.ts';
-import type { Server } from '../server/server.ts';
 import type { ApplyResult } from '../server/state-machine.ts';
 import { entryText } from '../common/text/describe-entry.ts';
 import { CallStacks } from './call-stacks.ts';
@@ -36,14 +36,17 @@ import {
   traceStart,
   traceStateChanges,
 } from './trace-step.ts';
-import { type NewTraceEvent, TraceLog, type TraceKind } from './trace.ts';
+import { type NewTraceEvent, TraceLog, type TraceKind, type TracedWorld } from './trace.ts';
 import { isReported, missingReports } from '../common/declared/model.ts';
+import type { ReadOnly } from '../common/read-only.ts';
 
 export class Tracer extends TraceLog implements Listener {
+  /** The event of the disk write that began last. */
+  lastWrite = -1;
   stacks = new CallStacks();
   private library = new LibraryTextLimiter();
 
-  said({ id }: Server, said: 'log' | 'view' | 'own', foreign: string): void {
+  said({ id }: ServerView, said: 'log' | 'view' | 'own', foreign: string): void {
     const text = this.library.admit(id, said, foreign, this.world.now + this.count);
     if (text !== undefined) this.record({ kind: 'note', node: id, text, said });
   }
@@ -54,18 +57,18 @@ export class Tracer extends TraceLog implements Listener {
       this.record({ kind: 'note', node, text: sanitizedLine(line), said: 'log' });
   }
 
-  crashing({ id }: Server): void {
+  crashing({ id }: ServerView): void {
     this.library.forget(id);
   }
 
-  started(server: Server, core: NodeView): void {
+  started(server: ServerView, core: NodeView): void {
     traceStart(this, server, core, missingReports(this.world.raft.about));
     const choices = Object.entries(server.life.choices ?? {});
     const settings = choices.map(([name, isOn]) => `${name} ${Number(isOn)}`).join(' and ');
     if (settings !== '') this.note(server.id, 'note', `has the settings ${settings}`);
   }
 
-  retired({ id, life }: Server): void {
+  retired({ id, life }: ServerView): void {
     this.note(id, 'refuse', `is kept out by its host: ${life.reason}`, {
       kind: 'stop',
       condition: life.condition,
@@ -127,22 +130,27 @@ export class Tracer extends TraceLog implements Listener {
     this.world.setCause(this.recordPacket(packet.to, 'deliver', packet));
   }
 
-  timerDue({ id }: Server): void {
+  timerDue({ id }: ServerView): void {
     this.stacks.begin(id);
   }
 
-  timedOut({ id, core }: Server): void {
+  timedOut({ id, core }: ServerView): void {
     // A library does not say which timer fired. If the node is now a follower, it may not have been the
     // election timer.
     if (internalStateOf(core) === undefined && core?.role.kind === 'follower') return;
     this.note(id, 'timer', 'its election timer runs out');
   }
 
-  changed(server: Server, core: NodeView, before: Before, changedFrom: LogIndex): void {
+  changed(
+    server: ServerView,
+    core: NodeView,
+    before: ReadOnly<Before>,
+    changedFrom: LogIndex,
+  ): void {
     traceStateChanges(this, server, core, before, changedFrom);
   }
 
-  coreEvent(server: Server, event: CoreEvent): void {
+  coreEvent(server: ServerView, event: CoreEvent): void {
     const { core } = server;
     const kind = event.kind.endsWith('refused') ? 'refuse' : 'note';
     const text = this.textOf(server, event);
@@ -153,7 +161,7 @@ export class Tracer extends TraceLog implements Listener {
     } else this.note(server.id, kind, text, { kind: 'core', event });
   }
 
-  private textOf({ core, diagnostics }: Server, event: CoreEvent): string {
+  private textOf({ core, diagnostics }: ServerView, event: CoreEvent): string {
     if (event.kind === 'vote-refused') {
       const refused = diagnostics.voteRefusals.get(event.candidate);
       return `${coreEventText(event)}${refused === undefined ? '' : voteRefusalText(refused)}`;
@@ -166,18 +174,18 @@ export class Tracer extends TraceLog implements Listener {
     return appendRefusalText(core, event, request);
   }
 
-  writing(server: Server, core: NodeView, write: PendingWrite): void {
-    write.cause = this.recordWrite(server, core, 'write', write.fromIndex, write);
-    this.stacks.writing(server.id, this.world.now, write.cause);
+  writing(server: ServerView, core: NodeView, write: ReadOnly<PendingWrite>): void {
+    this.lastWrite = this.recordWrite(server, core, 'write', write.fromIndex, write);
+    this.stacks.writing(server.id, this.world.now, this.lastWrite);
   }
 
-  synced(server: Server, core: NodeView, fromIndex: LogIndex): void {
+  synced(server: ServerView, core: NodeView, fromIndex: LogIndex): void {
     this.recordWrite(server, core, 'sync', fromIndex, server.disk);
   }
 
   /** Records a write, with the requests whose entries are in it. */
   private recordWrite(
-    { id, hasOpaqueDisk }: Server,
+    { id, hasOpaqueDisk }: ServerView,
     core: NodeView,
     kind: 'write' | 'sync',
     fromIndex: LogIndex,
@@ -199,9 +207,9 @@ export class Tracer extends TraceLog implements Listener {
   }
 
   written(
-    { id, hasOpaqueDisk }: Server,
+    { id, hasOpaqueDisk }: ServerView,
     _core: NodeView,
-    { term, lastIndex, entries, cause }: PendingWrite,
+    { term, lastIndex, entries, cause }: ReadOnly<PendingWrite>,
   ): void {
     this.stacks.written(id, this.world.now, cause);
     if (hasOpaqueDisk) {
@@ -219,7 +227,7 @@ export class Tracer extends TraceLog implements Listener {
     );
   }
 
-  applied({ id }: Server, entry: Entry, result: ApplyResult, hadEffect: boolean): void {
+  applied({ id }: ServerView, entry: Entry, result: ApplyResult, hadEffect: boolean): void {
     const outcome = outcomeOf(entry, result, hadEffect);
     const { index, term, request } = entry;
     const text = `applies ${entryText(entry)}${outcomeText(request, outcome, result.value)}`;
@@ -233,7 +241,7 @@ export class Tracer extends TraceLog implements Listener {
     this.record({ kind: 'apply', node: id, text, request, change });
   }
 
-  readAllowed({ id, machine }: Server, { packet, readIndex }: PendingRead): void {
+  readAllowed({ id, machine }: ServerView, { packet, readIndex }: ReadOnly<PendingRead>): void {
     const { request } = packet;
     const isApplied = readIndex <= machine.lastApplied;
     const when = isApplied ? 'which is applied' : 'once it has applied that';
@@ -278,7 +286,7 @@ export class Tracer extends TraceLog implements Listener {
     return this.record(recorded);
   }
 
-  copy(world: WorldView): Tracer {
+  copy(world: TracedWorld): Tracer {
     const copy = new Tracer(world);
     copy.events = this.events.slice();
     copy.count = this.count;

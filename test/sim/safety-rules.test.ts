@@ -142,7 +142,7 @@ it.each([
     checker.leaders.delete(2);
     const server = world.node(1);
     const old = { configuration: configurationOf([0, 1, 2]), index: 0 };
-    server.configurations = [old];
+    server.observed.configurations = [old];
     const node = { ...server.core!, configuration: old.configuration, configurationIndex: 0 };
     noteFirstActAsLeader(checker, server, node, node.currentTerm);
     expect(world.violations.map(({ rule }) => rule)).toEqual(rules);

@@ -1,13 +1,13 @@
 // Probes that check whether a fault on a node had any effect.
 
-import { endpointNames, FUTURE_NODES, type Server, type World } from '../../../sim/index.ts';
+import { endpointNames, FUTURE_NODES, type World, type ServerView } from '../../../sim/index.ts';
 import { nodesOf, faultTargetsOfEach, type Scope } from '../../scope/scope.ts';
 import type { Operand } from '../../syntax/ast.ts';
 import { substitutionRemark } from '../../results/warning.ts';
 import type { Remark } from '../../results/result.ts';
 import { neverTookEffect, type Probe } from '../probe.ts';
 
-type NodePredicate = (server: Server, world: World) => boolean;
+type NodePredicate = (server: ServerView, world: World) => boolean;
 
 /** A fault that lasts on a node. */
 interface NodeFaultSymptoms {
@@ -28,7 +28,7 @@ interface NodeFaultSymptoms {
 export function faultedNodesFinder(
   selectors: readonly Operand[],
   scope: Scope,
-): (world: World) => readonly Server[] {
+): (world: World) => readonly ServerView[] {
   const ids = faultTargetsOfEach(selectors, scope).flat();
   if (ids.includes(FUTURE_NODES)) return (world) => [...world.nodes, world.node(FUTURE_NODES)];
   return (world) => ids.map((id) => world.node(id));
@@ -43,7 +43,7 @@ export function nodeFaultProbes(
   const { state, tick, writing, advanced, crashing, held } = shownBy;
   const onAny = (shows: NodePredicate) => (world: World) =>
     servers(world).some((server) => holds(server, world) && shows(server, world));
-  const onIt = (shows: NodePredicate) => (world: World, server: Server) =>
+  const onIt = (shows: NodePredicate) => (world: World, server: ServerView) =>
     servers(world).includes(server) && holds(server, world) && shows(server, world);
   const effect: Probe = {
     on: {
@@ -70,7 +70,7 @@ export function nodeFaultProbes(
 export function counterIncreaseProbe(
   selectors: readonly Operand[],
   scope: Scope,
-  count: (server: Server) => number,
+  count: (server: ServerView) => number,
   otherwise: Remark,
 ): Probe {
   const servers = faultedNodesFinder(selectors, scope);
@@ -88,7 +88,7 @@ export function counterIncreaseProbe(
 export function partialStrikeProbes(
   selectors: readonly Operand[],
   scope: Scope,
-  count: (server: Server) => number,
+  count: (server: ServerView) => number,
 ): readonly Probe[] {
   const ids = [...new Set(selectors.flatMap((selector) => nodesOf(selector, scope)))];
   const before = ids.map((id) => count(scope.world.node(id)));

@@ -2,7 +2,7 @@
 // happened.
 
 import type { NodeId } from '../../../core/index.ts';
-import { faults, type Server, type StorageAccess, type World } from '../../../sim/index.ts';
+import { faults, type StorageAccess, type World, type ServerView } from '../../../sim/index.ts';
 import { includesAllSelector, type Scope } from '../../scope/scope.ts';
 import type { Operand } from '../../syntax/ast.ts';
 import type { Remark } from '../../results/result.ts';
@@ -25,7 +25,7 @@ const UNCONFIRMED_ERROR_REMARK: Remark = {
 
 /** Probes for a failing fsync. The host gets this error, so the adapter need not report it. */
 export function syncErrorProbes(nodes: Operand, scope: Scope): readonly Probe[] {
-  const isDue = ({ disk }: Server): boolean => disk.failsNextSync;
+  const isDue = ({ disk }: ServerView): boolean => disk.failsNextSync;
   return [
     errorRaisedProbe(nodes, 'write', scope, isDue),
     ...partialStrikeProbes([nodes], scope, ({ disk }) => disk.errors.raised.write),
@@ -33,7 +33,7 @@ export function syncErrorProbes(nodes: Operand, scope: Scope): readonly Probe[] 
 }
 
 export function failingDiskProbes(nodes: Operand, scope: Scope): readonly Probe[] {
-  const isDue = ({ disk }: Server): boolean => disk.failingSince >= 0;
+  const isDue = ({ disk }: ServerView): boolean => disk.failingSince >= 0;
   return [errorRaisedProbe(nodes, 'write', scope, isDue)];
 }
 
@@ -43,7 +43,7 @@ export function storageErrorProbes(
   scope: Scope,
 ): readonly Probe[] {
   const servers = faultedNodesFinder([nodes], scope);
-  const isDue = (server: Server): boolean => faults.isErrorDue(server, access);
+  const isDue = (server: ServerView): boolean => faults.isErrorDue(server, access);
   const { raft } = scope.world;
   const isReported = raft.about.can.has('start-errors');
   const stops = (world: World): number =>
@@ -79,10 +79,10 @@ function errorRaisedProbe(
   nodes: Operand,
   access: StorageAccess,
   scope: Scope,
-  isDue: (server: Server) => boolean,
+  isDue: (server: ServerView) => boolean,
 ): Probe & Required<Pick<Probe, 'lasts'>> {
   const servers = faultedNodesFinder([nodes], scope);
-  const count = ({ disk }: Server): number => disk.errors.raised[access];
+  const count = ({ disk }: ServerView): number => disk.errors.raised[access];
   return {
     ...counterIncreaseProbe([nodes], scope, count, neverTookEffect(NO_ERROR_RAISED_TEXT[access])),
     lasts: (world) => servers(world).some(isDue),
@@ -93,11 +93,12 @@ function errorRaisedProbe(
  * Counts injected save and write errors. A snapshot that hits one gets no warning, because the test asked for
  * it.
  */
-const raisedWriteErrors = ({ disk: { errors } }: Server): number =>
+const raisedWriteErrors = ({ disk: { errors } }: ServerView): number =>
   errors.raised.save + errors.raised.write;
-const compactedIndexOf = ({ core, disk }: Server): number => core?.log.baseIndex ?? disk.base.index;
+const compactedIndexOf = ({ core, disk }: ServerView): number =>
+  core?.log.baseIndex ?? disk.base.index;
 
-const snapshotIndexOf = ({ core, disk }: Server): number => (core ?? disk).snapshot?.index ?? 0;
+const snapshotIndexOf = ({ core, disk }: ServerView): number => (core ?? disk).snapshot?.index ?? 0;
 
 function notObeyedRemark(instead: string): Remark {
   return {

@@ -1,7 +1,7 @@
 // Probes that warn if a request is served by another node, or a read by another method, than its line names.
 
 import { NOBODY, type NodeId, type RequestId } from '../../../core/index.ts';
-import { endpointName, isSameRequest, type Server, type World } from '../../../sim/index.ts';
+import { endpointName, isSameRequest, type World, type ServerView } from '../../../sim/index.ts';
 import type { ClientRequestFields } from '../../actions/requests.ts';
 import { nodesOf, numberOf, textOf, type Scope } from '../../scope/scope.ts';
 import type { Probe, ProbeEvents } from '../probe.ts';
@@ -72,7 +72,11 @@ const FORCED_LEASE_REMARK = substitutionRemark(
   'start the cluster `with leaseReads off`',
 );
 
-function unusedLeaseRemark({ checks }: World, server: Server, request: RequestId): Remark | false {
+function unusedLeaseRemark(
+  { checks }: World,
+  server: ServerView,
+  request: RequestId,
+): Remark | false {
   const { name, options, core } = server;
   if (!options.leaseReads)
     return substitutionRemark(

@@ -2,7 +2,7 @@
 // sees.
 
 import type { NodeId } from '../../../core/index.ts';
-import type { Server, World } from '../../../sim/index.ts';
+import type { World, ServerView } from '../../../sim/index.ts';
 import { namedNodes } from '../../scope/members.ts';
 import { requiredPredicates } from '../../conditions/required-predicates.ts';
 import type { Run } from '../../context/run.ts';
@@ -69,7 +69,7 @@ function blockedStartProbe(id: NodeId, ticks: number, run: Run): Probe {
 }
 
 /** A hint for a node that the host refuses to start. Undefined for any other node. */
-function blockedStartHint({ id, disk, life }: Server): string | undefined {
+function blockedStartHint({ id, disk, life }: ServerView): string | undefined {
   if (life.condition === 'wiped')
     return 'start the cluster `with unsafe rejoin` to run the node on its empty disk';
   if (life.condition === 'fenced') return 'leave the node out of `fencing`';

@@ -9,8 +9,9 @@ import type { Packet } from '../../common/packet.ts';
 import type { PropertyId } from '../../common/findings/properties.ts';
 import type { PeerResponse, ClientOrReadRequest } from '../../listener.ts';
 import type { Before } from '../../server/before.ts';
-import type { Server } from '../../server/server.ts';
 import type { Ledger } from './ledger.ts';
+import type { ServerView } from '../../state/view.ts';
+import type { ReadOnly } from '../../common/read-only.ts';
 
 /**
  * Violations of these properties get no details about the whole run, because their facts already name the
@@ -74,7 +75,7 @@ export class Causes {
     this.hasTransfer ||= request.ask.kind === 'transfer';
   }
 
-  delivered(packet: Packet, nodes: readonly Server[]): void {
+  delivered(packet: Packet, nodes: readonly ServerView[]): void {
     const { kind, to } = packet;
     if (kind === 'timeout-now') this.hasTransfer = true;
     else if (kind === 'append-request') this.deliveredAppend(packet, nodes[to]);
@@ -95,7 +96,7 @@ export class Causes {
     }
   }
 
-  deliveredAppend(request: AppendRequest, receiver: Server): void {
+  deliveredAppend(request: AppendRequest, receiver: ServerView): void {
     const { prevLogIndex, entries } = request;
     const end = prevLogIndex + entries.length;
     if (end > prevLogIndex) this.offered(receiver, prevLogIndex + 1);
@@ -108,23 +109,27 @@ export class Causes {
       this.shortRequests = withItemAt(this.shortRequests, to, { term, end });
   }
 
-  private offered({ id, core }: Server, first: LogIndex): void {
+  private offered({ id, core }: ServerView, first: LogIndex): void {
     const isCovered = first <= (core?.snapshot?.index ?? 0);
     if (isCovered !== (this.gotCoveredEntries.at(id) ?? false))
       this.gotCoveredEntries = withItemAt(this.gotCoveredEntries, id, isCovered);
   }
 
-  operationFailed({ core }: Server): void {
+  operationFailed({ core }: ServerView): void {
     this.hasFailedOperation ||= core?.role.kind === 'leader';
   }
 
-  answered(node: NodeView, response: PeerResponse, before: Before): void {
+  answered(node: NodeView, response: PeerResponse, before: ReadOnly<Before>): void {
     const isSuccess = response.kind === 'append-response' && response.success;
     if (!isSuccess || response.term > node.currentTerm || this.rejectedProbes.length > 0)
       this.noteResponse(node, response, before);
   }
 
-  private noteResponse({ id, currentTerm }: NodeView, response: PeerResponse, before: Before) {
+  private noteResponse(
+    { id, currentTerm }: NodeView,
+    response: PeerResponse,
+    before: ReadOnly<Before>,
+  ) {
     if (response.term > currentTerm) this.outdatedIn = withItemAt(this.outdatedIn, id, currentTerm);
     if (before.nextIndex <= before.matchIndex) return;
     const isRejected =
@@ -139,13 +144,13 @@ export class Causes {
   }
 
   /** A log that ended at `oldEnd` has changed from `from` on. */
-  logChanged(server: Server, node: NodeView, from: LogIndex, oldEnd: LogIndex): void {
+  logChanged(server: ServerView, node: NodeView, from: LogIndex, oldEnd: LogIndex): void {
     if (from <= oldEnd || node.log.lastIndex < from || this.truncated.length > 0)
       this.noteTruncation(server, node, from, oldEnd);
   }
 
   private noteTruncation(
-    { id, life }: Server,
+    { id, life }: ServerView,
     { log }: NodeView,
     from: LogIndex,
     oldEnd: LogIndex,
@@ -164,7 +169,7 @@ export class Causes {
       this.hasChangeOverEntry ||= log.entryAt(index)?.kind === 'configuration';
   }
 
-  stored({ disk, life }: Server, { log }: NodeView): void {
+  stored({ disk, life }: ServerView, { log }: NodeView): void {
     if (life.hasStorageError) this.hasDiskAhead ||= disk.lastIndex > log.lastIndex;
   }
 
@@ -172,11 +177,11 @@ export class Causes {
    * The details that describe the whole run: which Raft features it has used so far, and what storage errors
    * have left behind.
    */
-  ofRun(property: PropertyId, nodes: readonly Server[]): string[] {
+  ofRun(property: PropertyId, nodes: readonly ServerView[]): string[] {
     if (READ_PROPERTIES.includes(property)) return [];
-    const hasSnapshot = ({ id, disk, core }: Server): boolean =>
+    const hasSnapshot = ({ id, disk, core }: ServerView): boolean =>
       (core?.snapshot ?? disk.snapshot) !== null || this.snapshotIn.at(id) !== undefined;
-    const endsAtTruncation = ({ id, core, life }: Server): boolean =>
+    const endsAtTruncation = ({ id, core, life }: ServerView): boolean =>
       life.hasStorageError && core !== null && core.log.lastIndex === this.truncatedTo.at(id);
     return [
       ...(this.hasChange ? ['after-a-membership-change'] : []),
@@ -192,7 +197,7 @@ export class Causes {
   }
 
   /** The details for a violation in which a node damages its own log. */
-  ofLog({ id, life }: Server): string[] {
+  ofLog({ id, life }: ServerView): string[] {
     return [
       ...(this.snapshotIn.at(id) === life.incarnation ? ['node-got-a-snapshot'] : []),
       ...(this.gotCoveredEntries.at(id) === true ? ['request-began-in-its-snapshot'] : []),
@@ -213,7 +218,7 @@ export class Causes {
    * The details about the leader of a follower with a wrong entry. The leader may have kept that entry from
    * before it installed a snapshot.
    */
-  ofSender({ id, core }: Server, index: LogIndex): string[] {
+  ofSender({ id, core }: ServerView, index: LogIndex): string[] {
     const isCovered = this.snapshotIn.at(id) !== undefined && index <= (core?.snapshot?.index ?? 0);
     return isCovered ? ['leader-got-a-later-snapshot'] : [];
   }
@@ -246,8 +251,8 @@ export class Causes {
 }
 
 /** Details that tell panics with the same message apart: whether any node is writing, or is a sole voter. */
-export function panicStateDetails(nodes: readonly Server[]): string[] {
-  const isAlone = ({ id, core }: Server): boolean =>
+export function panicStateDetails(nodes: readonly ServerView[]): string[] {
+  const isAlone = ({ id, core }: ServerView): boolean =>
     core !== null && isSoleVoter(core.configuration, id);
   return [
     ...(nodes.some(({ disk }) => disk.pending.length > 0) ? ['during-a-write'] : []),
@@ -261,12 +266,12 @@ export function panicStateDetails(nodes: readonly Server[]): string[] {
  */
 export function otherQuorumDetails(
   ledger: Ledger,
-  server: Server,
+  server: ServerView,
   supports: (id: NodeId) => boolean,
 ): string[] {
   const isQuorum = ({ configuration }: { configuration: Configuration }): boolean =>
     configuration.voters.length > 0 && hasMajority(configuration, supports);
-  return [...ledger.configurations, ...server.configurations].some(isQuorum)
+  return [...ledger.configurations, ...server.observed.configurations].some(isQuorum)
     ? ['quorum-of-another-configuration']
     : [];
 }

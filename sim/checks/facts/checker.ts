@@ -20,9 +20,7 @@ import type { PropertyId } from '../../common/findings/properties.ts';
 import type { Listener, ClientOrReadRequest } from '../../listener.ts';
 import type { Before } from '../../server/before.ts';
 import type { PendingWrite } from '../../server/disk.ts';
-import type { Server } from '../../server/server.ts';
 import type { ApplyResult } from '../../server/state-machine.ts';
-import type { World } from '../../world.ts';
 import { commitHiddenByWrite, isInBlockedCall, mayRemovedLeaderLinger } from '../design.ts';
 import { openRuleBook, type RuleBook } from '../rule-book.ts';
 import { noteAnnouncedCommit, noteApplied, noteCommit } from './replication/commits.ts';
@@ -33,7 +31,8 @@ import {
 } from './replication/configurations.ts';
 import { resolveDeferredBreaches } from './elections/hidden-terms.ts';
 import { noteFirstActAsLeader, noteLeaderStatus } from './elections/leaders.ts';
-import { type CheckedWorld, Ledger, NO_SENT_VOTE, NO_VOTE } from './ledger.ts';
+import { Ledger, NO_SENT_VOTE, NO_VOTE } from './ledger.ts';
+import type { CheckedWorld } from '../checked-world.ts';
 import {
   forgetUnsent,
   isCommittedSnapshot,
@@ -43,6 +42,8 @@ import {
 } from './replication/logs.ts';
 import { noteRestart, noteSentVote, noteStored } from './elections/votes.ts';
 import { isHeldUp } from '../hold-ups.ts';
+import type { ServerView } from '../../state/view.ts';
+import type { ReadOnly } from '../../common/read-only.ts';
 
 /**
  * The listener that keeps a run's `Ledger` up to date. It also keeps each server's `chain` and
@@ -68,9 +69,7 @@ export class SafetyChecker extends Ledger implements Listener {
     this.off = new Set(off);
     this.mayLinger = mayRemovedLeaderLinger(world);
     this.isOfLibrary = 'library' in world.raft && world.raft.library !== undefined;
-    // A user's program may pass only a `CheckedWorld`. The rules that this class triggers read no more than
-    // that.
-    this.rules = openRuleBook(world as World, this);
+    this.rules = openRuleBook(world, this);
   }
 
   checks(property: PropertyId): boolean {
@@ -102,18 +101,18 @@ export class SafetyChecker extends Ledger implements Listener {
   }
 
   /** A wiped node rejoins under its old identity. Its disk is empty, but its earlier votes still bind it. */
-  rejoinedUnsafely({ id }: Server): void {
+  rejoinedUnsafely({ id }: ServerView): void {
     this.durable[id] = NO_VOTE;
     this.lastVote[id] = NO_SENT_VOTE;
   }
 
-  started(server: Server, node: NodeView): void {
+  started(server: ServerView, node: NodeView): void {
     if (!this.isChecked(server)) return;
     const { snapshot, log } = node;
     // An acknowledgement still binds the node after a restart, unless a fault has removed the entries from
     // its disk.
     this.promisedIndex[server.id] = Math.min(this.promisedIndex[server.id], log.lastIndex);
-    server.chain = this.chainsUpTo(log.baseIndex);
+    server.observed.chain = this.chainsUpTo(log.baseIndex);
     startConfigurations(this, server, node);
     if (snapshot === null) this.rules.logBegins(server, node, 0);
     else this.noteSnapshotOf(server, node, snapshot);
@@ -121,25 +120,25 @@ export class SafetyChecker extends Ledger implements Listener {
     noteRestart(this, server, node);
   }
 
-  crashing(server: Server): void {
+  crashing(server: ServerView): void {
     if (this.isChecked(server)) forgetUnsent(this, server);
     this.backlog.crashing(server);
     this.deferred = this.deferred.filter(({ id }) => id !== server.id);
   }
 
-  requested(_server: Server, node: NodeView, request: ClientOrReadRequest): void {
+  requested(_server: ServerView, node: NodeView, request: ClientOrReadRequest): void {
     this.causes.requested(request);
     if (request.kind === 'client-request' && request.ask.kind === 'change')
       noteMembershipRequest(this, node, request.ask.change);
   }
 
-  restoring(server: Server, snapshot: Snapshot): void {
+  restoring(server: ServerView, snapshot: Snapshot): void {
     if (this.isChecked(server) && snapshot === this.world.out.install)
       this.rules.restoring(server, snapshot);
   }
 
   installed(
-    server: Server,
+    server: ServerView,
     node: NodeView,
     snapshot: Snapshot,
     before: Pick<Before, 'lastIndex'>,
@@ -148,16 +147,16 @@ export class SafetyChecker extends Ledger implements Listener {
     const covered = (node.snapshot ?? snapshot).index;
     if (this.isOfLibrary) this.backlog.replacing(server, this.world.before.commitIndex + 1);
     noteSnapshotInstalled(this, server, node, covered + 1, before.lastIndex);
-    server.chain = this.chainsUpTo(covered);
+    server.observed.chain = this.chainsUpTo(covered);
     startConfigurations(this, server, node);
     this.noteSnapshotOf(server, node, snapshot);
   }
 
-  snapshotTaken(server: Server, node: NodeView, snapshot: Snapshot): void {
+  snapshotTaken(server: ServerView, node: NodeView, snapshot: Snapshot): void {
     if (this.isChecked(server)) this.noteSnapshotOf(server, node, snapshot);
   }
 
-  private noteSnapshotOf(server: Server, node: NodeView, snapshot: Snapshot): void {
+  private noteSnapshotOf(server: ServerView, node: NodeView, snapshot: Snapshot): void {
     const { index } = snapshot;
     const isCommitted = isCommittedSnapshot(this, snapshot);
     if (isCommitted && server.machine.lastApplied === index) this.noteDigest(server, index);
@@ -166,7 +165,7 @@ export class SafetyChecker extends Ledger implements Listener {
     if (isCommitted) this.rules.logBegins(server, node, Math.max(index, node.snapshot?.index ?? 0));
   }
 
-  applying(server: Server, node: NodeView, entry: Entry): void {
+  applying(server: ServerView, node: NodeView, entry: Entry): void {
     if (!this.isChecked(server)) return;
     const { index } = entry;
     if (!this.claim.isTrusted) this.noteApplyAsAct(server, node, entry);
@@ -174,11 +173,11 @@ export class SafetyChecker extends Ledger implements Listener {
     const isUsual =
       index === server.machine.lastApplied + 1 &&
       index <= node.commitIndex &&
-      this.committed.chain[index] === this.seen.chainOf(server.chain[index - 1], entry);
+      this.committed.chain[index] === this.seen.chainOf(server.observed.chain[index - 1], entry);
     if (!isUsual) this.rules.applyInDoubt(server, node, entry);
   }
 
-  private noteApplyAsAct(server: Server, node: NodeView, entry: Entry): void {
+  private noteApplyAsAct(server: ServerView, node: NodeView, entry: Entry): void {
     const { index, term } = entry;
     // Applying an entry of its own term counts as acting as leader, because a sole voter may never send
     // anything.
@@ -190,7 +189,7 @@ export class SafetyChecker extends Ledger implements Listener {
     if (index > this.committedIndex) noteApplied(this, server, node, entry);
   }
 
-  applied(server: Server, entry: Entry, _result: ApplyResult, hadEffect: boolean): void {
+  applied(server: ServerView, entry: Entry, _result: ApplyResult, hadEffect: boolean): void {
     if (!this.isChecked(server)) return;
     const { index, request } = entry;
     this.noteDigest(server, index);
@@ -200,16 +199,16 @@ export class SafetyChecker extends Ledger implements Listener {
     this.rules.tookEffect(server, entry, (places[request.sequence] ??= index));
   }
 
-  private noteDigest(server: Server, index: LogIndex): void {
+  private noteDigest(server: ServerView, index: LogIndex): void {
     this.rules.stateReached(server, index, (this.digests[index] ??= server.machine.digest));
   }
 
-  synced(server: Server, node: NodeView): void {
+  synced(server: ServerView, node: NodeView): void {
     this.causes.stored(server, node);
     if (this.isChecked(server)) noteStored(this, server);
   }
 
-  written(server: Server, node: NodeView, _write: PendingWrite): void {
+  written(server: ServerView, node: NodeView, _write: ReadOnly<PendingWrite>): void {
     this.synced(server, node);
   }
 
@@ -266,13 +265,13 @@ export class SafetyChecker extends Ledger implements Listener {
   }
 
   /** The fast form of `sent` for an AppendEntries or its response, which are the most frequent messages. */
-  sentAppend(sender: Server, message: AppendRequest | AppendResponse): void {
+  sentAppend(sender: ServerView, message: AppendRequest | AppendResponse): void {
     if (message.kind === 'append-request') this.sentRequest(sender, message);
     else this.sentResponse(sender, message);
   }
 
   /** @internal */
-  sentRequest(sender: Server, message: AppendRequest): void {
+  sentRequest(sender: ServerView, message: AppendRequest): void {
     if (!this.isChecked(sender)) return;
     const { id, core, disk } = sender;
     const { term } = message;
@@ -288,10 +287,14 @@ export class SafetyChecker extends Ledger implements Listener {
   }
 
   /** @internal */
-  sentResponse(sender: Server, response: AppendResponse): void {
+  sentResponse(sender: ServerView, response: AppendResponse): void {
     if (!this.isChecked(sender)) return;
     const { term, matchIndex } = response;
-    const { id, disk, chain } = sender;
+    const {
+      id,
+      disk,
+      observed: { chain },
+    } = sender;
     if (term > disk.term) this.rules.sendsUnwrittenTerm(sender, response);
     if (!response.success || (this.isOfLibrary && this.sentBeforeWrite.includes(response))) return;
     this.notePromise(response);
@@ -301,7 +304,7 @@ export class SafetyChecker extends Ledger implements Listener {
       matchIndex <= disk.lastIndex &&
       disk.pending.length === 0 &&
       !disk.isWrittenApart &&
-      chain[matchIndex] === this.world.nodes[response.to].chain[matchIndex];
+      chain[matchIndex] === this.world.nodes[response.to].observed.chain[matchIndex];
     if (!isUsual) this.rules.acknowledgementInDoubt(sender, response);
   }
 
@@ -318,7 +321,10 @@ export class SafetyChecker extends Ledger implements Listener {
    * call. An acknowledgement came first if it does not wait for the call's write, and is true of the disk
    * before that write.
    */
-  private noteEarlyAcknowledgements({ disk, chain }: Server, from: LogIndex): void {
+  private noteEarlyAcknowledgements(
+    { disk, observed: { chain } }: ServerView,
+    from: LogIndex,
+  ): void {
     const { out, nodes } = this.world;
     const early = [...out.messages].filter(
       (message): message is AppendResponse =>
@@ -326,7 +332,7 @@ export class SafetyChecker extends Ledger implements Listener {
         message.matchIndex >= from &&
         message.matchIndex <= disk.lastIndex &&
         disk.pending.length === 0 &&
-        chain[message.matchIndex] === nodes[message.to].chain[message.matchIndex],
+        chain[message.matchIndex] === nodes[message.to].observed.chain[message.matchIndex],
     );
     for (const response of early) this.notePromise(response);
     this.sentBeforeWrite = early;
@@ -336,7 +342,7 @@ export class SafetyChecker extends Ledger implements Listener {
    * A node sends a message that only leaders send. That reveals its election and commit index, even if no
    * status has.
    */
-  private sentAsLeader(sender: Server, term: Term, commitIndex: LogIndex): void {
+  private sentAsLeader(sender: ServerView, term: Term, commitIndex: LogIndex): void {
     const { id, core } = sender;
     if (core === null) return;
     if (this.actedInTerm[id] !== term || !this.wasElected(id, term))
@@ -358,9 +364,9 @@ export class SafetyChecker extends Ledger implements Listener {
   }
 
   changed(
-    server: Server,
+    server: ServerView,
     node: NodeView,
-    before: Before,
+    before: ReadOnly<Before>,
     changedFrom: LogIndex,
     peer: NodeId,
   ): void {
@@ -392,7 +398,10 @@ export class SafetyChecker extends Ledger implements Listener {
       if (commitIndex !== before.commitIndex || this.mayLinger) rules.leaderCommitted(server, node);
       if (before.matchIndex >= 0 && isSameTerm) this.noteProgress(server, node, before, peer);
     }
-    if (configurationIndex > 0 && configurationIndex > (server.configurations.at(-1)?.index ?? 0))
+    if (
+      configurationIndex > 0 &&
+      configurationIndex > (server.observed.configurations.at(-1)?.index ?? 0)
+    )
       recordAppliedConfigurations(this, server, node);
     if (kind === 'leader' && (changedFrom > 0 || before.role !== 'leader'))
       rules.leaderAppended(server, node, before, changedFrom);
@@ -402,16 +411,16 @@ export class SafetyChecker extends Ledger implements Listener {
    * The fast form of `changed`, for a call that handled a response of `peer` and changed at most that peer's
    * progress.
    */
-  progressed(server: Server, node: NodeView, before: Before, peer: NodeId): void {
+  progressed(server: ServerView, node: NodeView, before: ReadOnly<Before>, peer: NodeId): void {
     if (before.role !== 'leader' || !this.isChecked(server)) return;
     if (this.mayLinger) this.rules.leaderCommitted(server, node);
     if (before.matchIndex >= 0) this.noteProgress(server, node, before, peer);
   }
 
   private noteProgress(
-    server: Server,
+    server: ServerView,
     { role, currentTerm: term }: NodeView,
-    before: Before,
+    before: ReadOnly<Before>,
     peer: NodeId,
   ): void {
     if (role.kind !== 'leader') return;
@@ -424,7 +433,7 @@ export class SafetyChecker extends Ledger implements Listener {
     this.rules.progressed(server, peer, { term, earlier, match, next });
   }
 
-  private noteRole(server: Server, node: NodeView, before: Before): void {
+  private noteRole(server: ServerView, node: NodeView, before: ReadOnly<Before>): void {
     const { kind } = node.role;
     if (kind === 'leader') noteLeaderStatus(this, server, node, before);
     else if (kind !== before.role && kind !== 'read-only')
@@ -432,7 +441,7 @@ export class SafetyChecker extends Ledger implements Listener {
   }
 
   /** Whether a node belongs to the current cluster, and not to one that `recover` has replaced. */
-  private isChecked(server: Server): boolean {
+  private isChecked(server: ServerView): boolean {
     return server.identity.generation === this.generation;
   }
 

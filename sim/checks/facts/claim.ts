@@ -7,10 +7,11 @@
 
 import type { LogIndex, Message, Output } from '../../../core/index.ts';
 import { isReported } from '../../common/declared/model.ts';
-import type { Server } from '../../server/server.ts';
 import { isInBlockedCall } from '../design.ts';
 import type { Exemption } from '../waivers.ts';
-import type { CheckedWorld } from './ledger.ts';
+import type { CheckedWorld } from '../checked-world.ts';
+import type { ServerView } from '../../state/view.ts';
+import type { ReadOnly } from '../../common/read-only.ts';
 
 /**
  * The exemption of the election rules that call `StatusClaim.putOff`. A deposed leader can seem to lead the next
@@ -37,7 +38,7 @@ export class StatusClaim {
    */
   readonly isTrusted: boolean;
   private readonly world: CheckedWorld;
-  private server: Server | null = null;
+  private server: ServerView | null = null;
   /** The commit index that the node claims; 0 if it claims to lead. */
   private index: LogIndex = 0;
   private mayBeUnfinished = false;
@@ -52,7 +53,7 @@ export class StatusClaim {
    * Starts checking a claim. With `mayBeUnfinished`, rules may call `putOff` if the node is in a blocked
    * call.
    */
-  begin(server: Server, index: LogIndex, mayBeUnfinished = !this.isTrusted): void {
+  begin(server: ServerView, index: LogIndex, mayBeUnfinished = !this.isTrusted): void {
     this.server = server;
     this.index = index;
     this.mayBeUnfinished = mayBeUnfinished;
@@ -92,13 +93,13 @@ export class StatusClaim {
   }
 
   /** Whether the node acts on its claim in the same call, by sending an AppendEntries or applying the entry. */
-  private isActedOn({ core, disk }: Server): boolean {
+  private isActedOn({ core, disk }: ServerView): boolean {
     const { out } = this.world;
     const shows = (message: Message): boolean =>
       message.kind === 'append-request' &&
       message.term === core?.currentTerm &&
       message.leaderCommit >= this.index;
-    const sends = (messages: Output['messages']): boolean => [...messages].some(shows);
+    const sends = (messages: ReadOnly<Output>['messages']): boolean => [...messages].some(shows);
     return (
       [...out.committed].some(({ index }) => index === this.index) ||
       sends(out.messages) ||

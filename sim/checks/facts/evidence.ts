@@ -13,8 +13,8 @@ import type { Endpoint } from '../../common/endpoint.ts';
 import type { Fault } from '../../common/fault.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import type { Packet } from '../../common/packet.ts';
-import type { Listener, PeerResponse, WorldView } from '../../listener.ts';
-import type { Server } from '../../server/server.ts';
+import type { Listener, PeerResponse } from '../../listener.ts';
+import type { WorldView, ServerView } from '../../state/view.ts';
 import { isHeldUp } from '../hold-ups.ts';
 
 /** The requests of one node for votes or pre-votes in one term. A voter without a ballot was silent. */
@@ -266,7 +266,7 @@ export class Evidence implements Listener {
     }
     const earlier = this.votes[to];
     const highestTerm = Math.max(term, earlier?.highestTerm ?? 0);
-    const configuration = this.world.nodes[to].configurations.at(-1)?.configuration;
+    const configuration = this.world.nodes[to].observed.configurations.at(-1)?.configuration;
     this.votes[to] = { term, voter, configuration, highestTerm, earlier };
   }
 
@@ -289,7 +289,13 @@ export class Evidence implements Listener {
     if (ballots[from] !== 'granted') ballots[from] = granted ? 'granted' : 'refused';
   }
 
-  answered({ id }: Server, node: NodeView, by: NodeId, term: Term, response: PeerResponse): void {
+  answered(
+    { id }: ServerView,
+    node: NodeView,
+    by: NodeId,
+    term: Term,
+    response: PeerResponse,
+  ): void {
     // In a library, another goroutine may start the next term in the same call, so the term before the call
     // counts too.
     if (term !== node.currentTerm && !(node.isMirror && term === this.world.before.term)) return;
@@ -332,7 +338,7 @@ export class Evidence implements Listener {
   }
 
   /** @internal */
-  written(server: Server): void {
+  written(server: ServerView): void {
     if (!isHeldUp(this.world, server, ['write'])) this.endWrites(server.id, this.world.now);
   }
 
@@ -342,7 +348,7 @@ export class Evidence implements Listener {
     this.preVotes[id] = { ...known, duringWrite: { ...known.duringWrite, end } };
   }
 
-  crashing({ id }: Server): void {
+  crashing({ id }: ServerView): void {
     this.endWrites(id, -1);
     this.campaigns[id] = undefined;
     this.retire(id);

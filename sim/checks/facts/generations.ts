@@ -2,18 +2,22 @@
 // still run.
 
 import { hasMajority } from '../../common/majority.ts';
-import { isRunning, type RunningServer } from '../../server/server.ts';
-import type { World } from '../../world.ts';
+import { isRunning } from '../../server/server.ts';
+import type { CheckedWorld } from '../checked-world.ts';
+import type { RunningServerView } from '../../state/view.ts';
 
 export function runningInGeneration(
-  { nodes }: World,
+  { nodes }: CheckedWorld,
   generation: number,
-): readonly RunningServer[] {
+): readonly RunningServerView[] {
   return nodes.filter(isRunning).filter((server) => server.identity.generation === generation);
 }
 
 /** Whether a quorum of a node's configuration is running in its generation. */
-export function hasRunningQuorum({ nodes }: World, { core, identity }: RunningServer): boolean {
+export function hasRunningQuorum(
+  { nodes }: CheckedWorld,
+  { core, identity }: RunningServerView,
+): boolean {
   return hasMajority(
     core.configuration,
     (id) => nodes[id].identity.generation === identity.generation && isRunning(nodes[id]),

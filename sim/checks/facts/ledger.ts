@@ -15,10 +15,7 @@ import {
 import { designOf } from '../../common/declared/design.ts';
 import { positionName } from '../../common/endpoint.ts';
 import { foldNumber } from '../../common/determinism/hash.ts';
-import type { Evidence } from './evidence.ts';
-import type { WorldView } from '../../listener.ts';
-import type { Server } from '../../server/server.ts';
-import type { EvidenceKind } from '../../common/findings/strictness.ts';
+import type { ServerView } from '../../state/view.ts';
 import { DelayedWorkTracker } from './replication/backlog.ts';
 import { Causes } from './causes.ts';
 import { StatusClaim } from './claim.ts';
@@ -27,6 +24,7 @@ import type { EntriesKeptAfterSnapshot } from './replication/kept-entries.ts';
 import { CampaignOrders } from './elections/orders.ts';
 import { chainedHashAfter, SeenEntries } from './replication/seen-entries.ts';
 import type { SentVote } from './elections/votes.ts';
+import type { CheckedWorld } from '../checked-world.ts';
 
 /** An entry that was committed. */
 export interface Committed {
@@ -111,15 +109,6 @@ class CommittedLog {
 const NOT_CONFIGURED: ConfigurationAt = { index: 0, configuration: NO_CONFIGURATION };
 export const NO_VOTE = { term: 0, votedFor: NOBODY };
 export const NO_SENT_VOTE: SentVote = { term: 0, lastIndex: 0, lastTerm: 0, hasRestarted: false };
-
-/**
- * The part of a world that the safety rules read. A world that a user's program has built may lack the
- * optional fields.
- */
-export type CheckedWorld = WorldView & {
-  readonly evidence?: Evidence;
-  readonly failOn?: EvidenceKind;
-};
 
 /**
  * The global history against which the safety rules compare each node: leaders, votes and committed entries.
@@ -321,7 +310,7 @@ export class Ledger {
    * The last index up to which a node's disk holds the committed log. Undefined when that is
    * unknown, because the start of its log was compacted and its older generation was not checked.
    */
-  heldBy({ disk, identity }: Server): LogIndex | undefined {
+  heldBy({ disk, identity }: ServerView): LogIndex | undefined {
     if (disk.base.index > 0 && identity.generation !== this.generation) return undefined;
     let { index } = disk.base;
     let chain = this.committed.chain.at(index) ?? 0;
@@ -338,7 +327,7 @@ export class Ledger {
    * Rewinds the ledger after `recover`: only the committed entries on the surviving disk still count as
    * committed.
    */
-  recovered(server: Server, voters: readonly NodeId[]): void {
+  recovered(server: ServerView, voters: readonly NodeId[]): void {
     const { id, disk } = server;
     const { base, snapshot, term: inTerm } = disk;
     const held = this.heldBy(server);

@@ -4,9 +4,9 @@ import type { LogIndex, NodeId, RequestId } from '../../../core/index.ts';
 import { endpointName, endpointNames } from '../../common/endpoint.ts';
 import { isSameRequest } from '../../common/packet.ts';
 import type { HistoryOperation } from '../../linearizability/index.ts';
-import type { World } from '../../world.ts';
 import type { Breach } from '../rule.ts';
 import type { Ledger } from './ledger.ts';
+import type { CheckedWorld } from '../checked-world.ts';
 
 type HeadlineAndStory = Pick<Breach, 'headline' | 'story'>;
 
@@ -43,7 +43,7 @@ export function lostWriteHeadline({ committed, seen }: Ledger, index: LogIndex):
  * an older value. Otherwise empty.
  */
 export function staleReadHeadline(
-  world: World,
+  world: CheckedWorld,
   window: readonly HistoryRequest[],
 ): HeadlineAndStory {
   const [write, read] = window.slice(-2);
@@ -72,7 +72,10 @@ export function staleReadHeadline(
 }
 
 /** The term that a node led as it answered a request. Undefined if it did not lead, or no trace shows it. */
-function leaderTermAt({ trace }: World, { request, answer }: HistoryRequest): number | undefined {
+function leaderTermAt(
+  { trace }: CheckedWorld,
+  { request, answer }: HistoryRequest,
+): number | undefined {
   let term: number | undefined;
   for (const { node, kind, change, message } of trace?.events ?? []) {
     if (node !== answer?.by) continue;

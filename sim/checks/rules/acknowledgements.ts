@@ -1,8 +1,8 @@
 import type { AppendResponse, LogIndex, SnapshotResponse, Term } from '../../../core/index.ts';
-import type { Server } from '../../server/server.ts';
 import { hasStoredEntry } from '../facts/replication/disks.ts';
 import type { Ledger } from '../facts/ledger.ts';
 import { type Check, rule } from '../rule.ts';
+import type { ServerView } from '../../state/view.ts';
 
 export const entriesNotDurable = rule({
   property: 'durable-promises',
@@ -63,9 +63,13 @@ export const acknowledgesOtherEntries = rule({
     acknowledgementInDoubt(check, server, response) {
       const { term, matchIndex: index } = response;
       const leader = check.world.nodes[response.to];
-      if (server.chain[index] === leader.chain[index] || !isToLeader(leader, response)) return;
+      if (
+        server.observed.chain[index] === leader.observed.chain[index] ||
+        !isToLeader(leader, response)
+      )
+        return;
       const { core } = server;
-      if (index >= leader.chain.length && core?.log.termAt(index) === term)
+      if (index >= leader.observed.chain.length && core?.log.termAt(index) === term)
         return check.exempt('unreported-entries');
       if (hasLeftTerm(server, term) && hadEntries(check.ledger, server, leader, response))
         return check.exempt('replaced-since');
@@ -94,7 +98,7 @@ type ReplicationResponse = AppendResponse | SnapshotResponse;
  */
 function checkBeyondDisk(
   check: Check<unknown, 'replaced-since' | 'replaced-before-write'>,
-  server: Server,
+  server: ServerView,
   response: ReplicationResponse,
 ): void {
   const { id, disk } = server;
@@ -119,7 +123,7 @@ function checkBeyondDisk(
  */
 function wereNeverWritten(
   ledger: Ledger,
-  { id, disk }: Server,
+  { id, disk }: ServerView,
   { term, matchIndex }: ReplicationResponse,
 ): boolean {
   return matchIndex <= (ledger.gotWhileWriting[id]?.get(term) ?? 0) && disk.readableTerm > term;
@@ -131,30 +135,31 @@ function wereNeverWritten(
  */
 function acknowledgedEntryTerm(
   { world, ledger }: Check,
-  server: Server,
+  server: ServerView,
   response: ReplicationResponse,
 ): Term | undefined {
   const { kind, to, matchIndex: index } = response;
   if (kind === 'snapshot-response') return ledger.committed.at(index)?.term;
   const leader = world.nodes[to];
-  const isShared = server.chain[index] === leader.chain[index] && isToLeader(leader, response);
+  const isShared =
+    server.observed.chain[index] === leader.observed.chain[index] && isToLeader(leader, response);
   return isShared ? server.core?.log.termAt(index) : undefined;
 }
 
 /** Whether this is an AppendEntries response whose receiver still leads the response's term. */
-function isToLeader({ core }: Server, { kind, term }: ReplicationResponse): boolean {
+function isToLeader({ core }: ServerView, { kind, term }: ReplicationResponse): boolean {
   return kind === 'append-response' && core?.currentTerm === term && core.role.kind === 'leader';
 }
 
-function hasLeftTerm({ core }: Server, term: Term): boolean {
+function hasLeftTerm({ core }: ServerView, term: Term): boolean {
   return core !== null && core.currentTerm > term;
 }
 
 /** Whether a follower had the entries that it acknowledges, before its log changed. */
 function hadEntries(
   ledger: Ledger,
-  server: Server,
-  leader: Server,
+  server: ServerView,
+  leader: ServerView,
   response: ReplicationResponse,
 ): boolean {
   const { matchIndex: index } = response;
@@ -162,11 +167,17 @@ function hadEntries(
   if (wereNeverWritten(ledger, server, response)) return true;
   if (entry === undefined) return false;
   return (
-    hasStoredEntry(server, entry) || ledger.backlog.hadEntry(server.id, index, leader.chain[index])
+    hasStoredEntry(server, entry) ||
+    ledger.backlog.hadEntry(server.id, index, leader.observed.chain[index])
   );
 }
 
-function reportNotDurable(check: Check, server: Server, index: LogIndex, expected: string): void {
+function reportNotDurable(
+  check: Check,
+  server: ServerView,
+  index: LogIndex,
+  expected: string,
+): void {
   const { id, name, disk } = server;
   const isWriting = disk.pending.some(({ lastIndex }) => lastIndex >= index);
   check.fail(id, {

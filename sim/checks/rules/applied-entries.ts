@@ -6,11 +6,11 @@ import { haveSameMembers, commitQuorumTestOf } from '../../common/majority.ts';
 import { isReported } from '../../common/declared/model.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import { writtenMembersOf } from '../../common/written-members.ts';
-import type { Server } from '../../server/server.ts';
 import { hasStoredEntry } from '../facts/replication/disks.ts';
 import type { Ledger } from '../facts/ledger.ts';
 import { chainedHashAfter } from '../facts/replication/seen-entries.ts';
 import { type Breach, type Check, rule } from '../rule.ts';
+import type { ServerView } from '../../state/view.ts';
 
 export const uncommittedEntryApplied = rule({
   property: 'state-machine-safety',
@@ -81,7 +81,7 @@ export const otherEntryApplied = rule({
       const { index } = entry;
       // If conventions fail the run, `uncommitted-entry-applied` already reports an entry beyond commitIndex.
       if (index >= committed.length || (claim.isTrusted && index > node.commitIndex)) return;
-      if (committed.chain[index] !== seen.chainOf(server.chain[index - 1], entry))
+      if (committed.chain[index] !== seen.chainOf(server.observed.chain[index - 1], entry))
         check.fail(server.id, wrongEntryAppliedBreach(check.ledger, server, entry));
     },
   },
@@ -105,7 +105,7 @@ function isCommittedBeyondLog({ ledger }: Check, node: NodeView, { index, term }
  * only its term and command are compared. If nothing is committed there, `snapshot-not-committed`
  * fails instead.
  */
-function differsFromCommitted(ledger: Ledger, { identity }: Server, entry: Entry): boolean {
+function differsFromCommitted(ledger: Ledger, { identity }: ServerView, entry: Entry): boolean {
   const { index, term, command } = entry;
   if (identity.generation !== ledger.generation || index > ledger.committedIndex) return false;
   const known = ledger.seen.withChain(index, ledger.committed.chain[index])?.entry;
@@ -115,7 +115,7 @@ function differsFromCommitted(ledger: Ledger, { identity }: Server, entry: Entry
 
 function wrongEntryAppliedBreach(
   { committed, seen }: Ledger,
-  { name }: Server,
+  { name }: ServerView,
   entry: Entry,
 ): Breach {
   const { index } = entry;
@@ -151,7 +151,7 @@ function wrongEntryAppliedBreach(
  */
 function mayBeAppliedUnseen(
   { ledger, world }: Check,
-  { id, disk }: Server,
+  { id, disk }: ServerView,
   { index, configuration }: ConfigurationAt,
 ): boolean {
   const entry = disk.writtenAt(index);

@@ -1,6 +1,6 @@
 import type { LogIndex } from '../../../core/index.ts';
-import type { Server } from '../../server/server.ts';
 import { type Breach, like, rule } from '../rule.ts';
+import type { ServerView } from '../../state/view.ts';
 
 export const entrySkipped = rule({
   property: 'commit-and-applied-monotone',
@@ -31,7 +31,7 @@ export const entryAppliedAgain = rule({
   },
 });
 
-function outOfOrderBreach({ name, machine: { lastApplied } }: Server, index: LogIndex): Breach {
+function outOfOrderBreach({ name, machine: { lastApplied } }: ServerView, index: LogIndex): Breach {
   return {
     about: { index },
     message: `${name} applies entry ${index} after entry ${lastApplied}`,

@@ -1,8 +1,8 @@
 import type { LogIndex } from '../../../core/index.ts';
 import type { NodeView } from '../../common/node-view.ts';
-import type { Server } from '../../server/server.ts';
 import { logBaseAfterPendingWrites } from '../facts/replication/snapshots.ts';
 import { type Check, like, rule } from '../rule.ts';
+import type { ServerView } from '../../state/view.ts';
 
 export const logGrows = rule({
   property: 'bounded-log',
@@ -48,7 +48,7 @@ export const diskGrows = rule({
 
 function reportGrowth(
   check: Check,
-  { id, name }: Server,
+  { id, name }: ServerView,
   { lastApplied }: NodeView,
   { baseIndex, limit, where }: { baseIndex: LogIndex; limit: number; where: string },
 ): void {

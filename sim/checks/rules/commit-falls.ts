@@ -1,7 +1,8 @@
 import type { NodeView } from '../../common/node-view.ts';
 import type { Before } from '../../server/before.ts';
-import type { Server } from '../../server/server.ts';
 import { type Breach, rule } from '../rule.ts';
+import type { ServerView } from '../../state/view.ts';
+import type { ReadOnly } from '../../common/read-only.ts';
 
 export const commitFalls = rule({
   property: 'commit-and-applied-monotone',
@@ -25,7 +26,11 @@ export const commitFalls = rule({
   },
 });
 
-function commitFallBreach(server: Server, { commitIndex }: NodeView, before: Before): Breach {
+function commitFallBreach(
+  server: ServerView,
+  { commitIndex }: NodeView,
+  before: ReadOnly<Before>,
+): Breach {
   return {
     about: { index: before.commitIndex },
     message: `${server.name}’s commitIndex falls from ${before.commitIndex} to ${commitIndex}`,

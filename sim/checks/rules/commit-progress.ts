@@ -2,8 +2,6 @@ import type { NodeId } from '../../../core/index.ts';
 import { endpointNames, positionName } from '../../common/endpoint.ts';
 import { notCheckedGap, NOT_CHECKED_REASONS } from '../../common/findings/gaps.ts';
 import { hasMajority, mayVote } from '../../common/majority.ts';
-import type { Server } from '../../server/server.ts';
-import type { World } from '../../world.ts';
 import { blocksOnWrites, rpcTimeoutTicks } from '../design.ts';
 import {
   healthyLinkGraceTicks,
@@ -20,6 +18,8 @@ import {
 } from '../hold-ups.ts';
 import { commitStallFacts } from '../facts/replication/lag.ts';
 import { type Breach, type Check, like, rule } from '../rule.ts';
+import type { ServerView } from '../../state/view.ts';
+import type { CheckedWorld } from '../checked-world.ts';
 
 /** How long a leader with a full or failing disk may block the others, in longest election timeouts. */
 const BAD_DISK_TIMEOUTS = 3;
@@ -139,8 +139,12 @@ export const failingDisk = rule({
 });
 
 /** Returns a predicate: whether a node of this leader's cluster is running and can write to its disk. */
-function canWritePredicate({ nodes }: World, { identity }: Server): (id: NodeId) => boolean {
-  const takesWrites = ({ disk }: Server): boolean => disk.fullSince < 0 && disk.failingSince < 0;
+function canWritePredicate(
+  { nodes }: CheckedWorld,
+  { identity }: ServerView,
+): (id: NodeId) => boolean {
+  const takesWrites = ({ disk }: ServerView): boolean =>
+    disk.fullSince < 0 && disk.failingSince < 0;
   return (id) =>
     nodes.at(id)?.identity.generation === identity.generation &&
     nodes[id].isLive &&
@@ -151,7 +155,7 @@ type StallCheck = Check<unknown, WaitExemption | 'unseen-wait'>;
 
 function checkRespondingQuorum(
   check: StallCheck,
-  server: Server,
+  server: ServerView,
   stall: CommitStall,
   probes: boolean,
 ): void {
@@ -193,7 +197,7 @@ function checkRespondingQuorum(
  * Fails a leader that commits nothing although a quorum is idle and gets all of its messages. No design
  * permits that.
  */
-function checkReachableQuorum(check: StallCheck, server: Server, stall: CommitStall): void {
+function checkReachableQuorum(check: StallCheck, server: ServerView, stall: CommitStall): void {
   const { world } = check;
   const { now } = world;
   const { sent } = stall;
@@ -221,7 +225,7 @@ function checkReachableQuorum(check: StallCheck, server: Server, stall: CommitSt
     });
 }
 
-function isPaused(world: World, id: NodeId): boolean {
+function isPaused(world: CheckedWorld, id: NodeId): boolean {
   return isHeldUp(world, world.nodes[id], ['pause']);
 }
 
@@ -235,14 +239,19 @@ interface ReadyQuorum {
   readonly does: string;
 }
 
-function reportStall(check: Check, server: Server, stall: CommitStall, quorum: ReadyQuorum): void {
+function reportStall(
+  check: Check,
+  server: ServerView,
+  stall: CommitStall,
+  quorum: ReadyQuorum,
+): void {
   check.world.checks.commitStalls.restart(server.id);
   check.fail(server.id, stallBreach(check.world, server, stall, quorum));
 }
 
 function stallBreach(
-  world: World,
-  server: Server,
+  world: CheckedWorld,
+  server: ServerView,
   stall: CommitStall,
   { bound, counts, does }: ReadyQuorum,
 ): Breach {

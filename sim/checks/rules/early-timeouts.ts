@@ -1,10 +1,10 @@
 import { NOBODY } from '../../../core/index.ts';
 import { endpointName } from '../../common/endpoint.ts';
 import { isSoleVoter, mayVote } from '../../common/majority.ts';
-import type { Server } from '../../server/server.ts';
 import type { ElectionTimer } from '../facts/elections/election-timer.ts';
 import { type Check, rule } from '../rule.ts';
 import { holdUpExemptions, wasHeldUp } from '../hold-ups.ts';
+import type { ServerView } from '../../state/view.ts';
 
 const EARLY_TIMEOUT_EXEMPTIONS = {
   hurried: {
@@ -112,7 +112,7 @@ export const timesOutEarly = rule({
  * library's clock may have advanced within the tick in which the request arrived.
  */
 function isBeforeTimeout(
-  { options, clock }: Server,
+  { options, clock }: ServerView,
   since: number,
   timeout = options.electionTimeoutTicksMin,
 ): boolean {
@@ -124,7 +124,7 @@ function isBeforeTimeout(
  */
 function earlyTimeoutExemption(
   { ledger, world }: Check,
-  server: Server,
+  server: ServerView,
   timer: ElectionTimer,
   since: number,
 ): keyof typeof EARLY_TIMEOUT_EXEMPTIONS | undefined {

@@ -2,8 +2,8 @@ import { isReported } from '../../common/declared/model.ts';
 import { endpointName, isClient, WORLD } from '../../common/endpoint.ts';
 import { grouped } from '../../common/text/grouped.ts';
 import type { Packet } from '../../common/packet.ts';
-import type { World } from '../../world.ts';
 import { type Breach, type Check, like, rule } from '../rule.ts';
+import type { CheckedWorld } from '../checked-world.ts';
 
 /** With more messages in flight than this, a report samples only those due in the next `SAMPLE_TICKS` ticks. */
 const LISTED_PACKETS_MAX = 100_000;
@@ -111,7 +111,7 @@ export const flood = rule({
  * A hint about busy polling, for adapters that do not report `writes`. Such an adapter may run a whole
  * server, whose retry loops rely on requests taking time.
  */
-function busyLoopHint({ raft }: World): Pick<Breach, 'why'> {
+function busyLoopHint({ raft }: CheckedWorld): Pick<Breach, 'why'> {
   if (isReported(raft.about, 'writes')) return {};
   return {
     why: [
@@ -124,7 +124,7 @@ function busyLoopHint({ raft }: World): Pick<Breach, 'why'> {
  * The packets in flight. If there are very many, only those due next, which suffice to find the most frequent
  * route.
  */
-function inFlight({ network: { wheel }, now }: World): readonly Packet[] {
+function inFlight({ network: { wheel }, now }: CheckedWorld): readonly Packet[] {
   if (wheel.count > LISTED_PACKETS_MAX) return wheel.dueNext(now, now + SAMPLE_TICKS);
   return wheel.list(now).map(({ travelling }) => travelling.packet);
 }

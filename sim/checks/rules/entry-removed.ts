@@ -1,10 +1,10 @@
 import type { LogIndex } from '../../../core/index.ts';
 import { positionName } from '../../common/endpoint.ts';
 import { hasMajority } from '../../common/majority.ts';
-import type { Server } from '../../server/server.ts';
 import type { RemovedEntry } from '../facts/replication/logs.ts';
 import { lostWriteHeadline } from '../facts/report-texts.ts';
 import { type Check, like, rule } from '../rule.ts';
+import type { ServerView } from '../../state/view.ts';
 
 const HEADLINE = 'Committed entry removed';
 
@@ -58,7 +58,7 @@ export const entryReplaced = rule({
 
 function checkRemoval(
   check: Check<unknown, 'committed-later'>,
-  server: Server,
+  server: ServerView,
   { index, entry, how, isCommitted, isCommittedLater }: RemovedEntry,
 ): void {
   if (isCommittedLater) return check.exempt('committed-later');
@@ -82,7 +82,7 @@ function checkRemoval(
  * Whether a majority has the committed entry on disk, not counting `without`. If so, every future leader has
  * the entry.
  */
-function isOnMajority({ ledger, world }: Check, without: Server, index: LogIndex): boolean {
+function isOnMajority({ ledger, world }: Check, without: ServerView, index: LogIndex): boolean {
   return hasMajority(ledger.committedConfiguration.configuration, (id) => {
     const server = world.nodes.at(id);
     if (server === undefined || server === without) return false;

@@ -1,8 +1,8 @@
 import { endpointName, positionName } from '../../common/endpoint.ts';
-import type { Server } from '../../server/server.ts';
 import { type GrantedVote, isCandidateLogBehind } from '../facts/elections/receivers.ts';
 import { hasStoredLaterTerm } from '../facts/elections/votes.ts';
 import { type Breach, rule } from '../rule.ts';
+import type { ServerView } from '../../state/view.ts';
 
 /**
  * A node may grant any RequestVote of the leader that it already follows:
@@ -109,7 +109,7 @@ export const voteInOldTerm = rule({
   },
 });
 
-function outdatedLogBreach(server: Server, grant: GrantedVote): Breach | undefined {
+function outdatedLogBreach(server: ServerView, grant: GrantedVote): Breach | undefined {
   const { core } = server;
   const { candidate, term, requests } = grant;
   const asked = requests.at(-1);
@@ -126,7 +126,7 @@ function outdatedLogBreach(server: Server, grant: GrantedVote): Breach | undefin
   };
 }
 
-function wrongTermBreach(server: Server, grant: GrantedVote, although: string): Breach {
+function wrongTermBreach(server: ServerView, grant: GrantedVote, although: string): Breach {
   return {
     about: { nodes: [grant.candidate], term: grant.term },
     message: `${grantText(server, grant)}, although ${although}`,
@@ -135,6 +135,6 @@ function wrongTermBreach(server: Server, grant: GrantedVote, although: string): 
   };
 }
 
-function grantText({ name }: Server, { candidate, term, isPre }: GrantedVote): string {
+function grantText({ name }: ServerView, { candidate, term, isPre }: GrantedVote): string {
   return `${name} gives ${endpointName(candidate)} its ${isPre ? 'pre-vote' : `vote of term ${term}`}`;
 }

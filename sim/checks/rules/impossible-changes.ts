@@ -5,9 +5,9 @@ import type { CoreEvent } from '../../../core/index.ts';
 import { configurationText } from '../../common/text/describe-requests.ts';
 import { isJoint } from '../../common/majority.ts';
 import { writtenMembersOf } from '../../common/written-members.ts';
-import type { Server } from '../../server/server.ts';
 import { isSettledLeader } from '../facts/replication/configurations.ts';
 import { type Breach, like, rule } from '../rule.ts';
+import type { ServerView } from '../../state/view.ts';
 
 export const noVotersLeft = rule({
   property: 'one-change-at-a-time',
@@ -87,7 +87,7 @@ export const nothingToLeave = rule({
     },
   },
   on: {
-    leaveAppended(check, { id, name, configurations }, { log }, index) {
+    leaveAppended(check, { id, name, observed: { configurations } }, { log }, index) {
       const before = configurations.at(-1);
       if (before === undefined || isJoint(before.configuration)) return;
       const unknown = log.entriesFrom(Math.max(before.index, log.baseIndex) + 1);
@@ -107,7 +107,7 @@ export const nothingToLeave = rule({
 
 type ConfigurationTransition = NonNullable<ReturnType<typeof transitionOf>>;
 
-function transitionOf({ name, configurations }: Server, event: CoreEvent) {
+function transitionOf({ name, observed: { configurations } }: ServerView, event: CoreEvent) {
   if (event.kind !== 'configuration-adopted') return undefined;
   const { index, configuration: next } = event;
   const old = configurations.findLast((known) => known.index < index);
@@ -117,7 +117,7 @@ function transitionOf({ name, configurations }: Server, event: CoreEvent) {
   return { index, oldIndex: old.index, old: old.configuration, next, message };
 }
 
-function leavesNoVoter({ state }: Server, { next }: ConfigurationTransition): boolean {
+function leavesNoVoter({ state }: ServerView, { next }: ConfigurationTransition): boolean {
   return next.voters.length === 0 && state === 'leader';
 }
 

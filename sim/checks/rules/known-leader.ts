@@ -3,10 +3,10 @@ import { endpointName } from '../../common/endpoint.ts';
 import { hasMajority } from '../../common/majority.ts';
 import { isReported } from '../../common/declared/model.ts';
 import type { NodeView } from '../../common/node-view.ts';
-import type { Server } from '../../server/server.ts';
 import { blocksOnWrites } from '../design.ts';
 import type { Ledger } from '../facts/ledger.ts';
 import { type Breach, like, rule } from '../rule.ts';
+import type { ServerView } from '../../state/view.ts';
 
 export const leaderNeverElected = rule({
   property: 'known-leader',
@@ -91,7 +91,7 @@ function mayHaveWonUnseen(
   { leaderId: id, currentTerm }: NodeView,
   firstTerm = 0,
 ): boolean {
-  const configuration = world.nodes.at(id)?.configurations.at(-1)?.configuration;
+  const configuration = world.nodes.at(id)?.observed.configurations.at(-1)?.configuration;
   if (configuration === undefined || !blocksOnWrites(world)) return false;
   // A campaign that is still open has not been won. A crash clears the record of a campaign, but a return to
   // follower does not.
@@ -124,7 +124,7 @@ function namesCandidate(
 
 function wrongLeaderBreach(
   { leaders }: Ledger,
-  server: Server,
+  server: ServerView,
   { leaderId, currentTerm: term }: NodeView,
 ): Breach {
   const elected = leaders.get(term);

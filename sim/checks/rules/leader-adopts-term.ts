@@ -8,9 +8,9 @@
 
 import type { NodeId, Term } from '../../../core/index.ts';
 import { endpointName } from '../../common/endpoint.ts';
-import type { Server } from '../../server/server.ts';
 import { keepsLeadingInHigherTerm } from '../facts/elections/leaders.ts';
 import { type Check, rule } from '../rule.ts';
+import type { ServerView } from '../../state/view.ts';
 
 /** With `interleavesIo`, a node may wait this many ticks for I/O that Whitewater does not see as a write. */
 const UNSEEN_IO_TICKS = 3;
@@ -57,7 +57,7 @@ export const leaderAdoptsTerm = rule({
 
 function checkPendingStepDown(
   check: Check<{ updates: Map<NodeId, PendingStepDown> }, 'during-write'>,
-  server: Server,
+  server: ServerView,
 ): void {
   const { world, state, ledger } = check;
   const { id, name, core, disk } = server;

@@ -1,11 +1,11 @@
 import type { LogIndex, Term } from '../../../core/index.ts';
 import { endpointName } from '../../common/endpoint.ts';
-import type { Server } from '../../server/server.ts';
 import { firstDifference } from '../facts/replication/agreement.ts';
 import { DEPOSED_DURING_WRITE } from '../facts/claim.ts';
 import { logText } from '../facts/replication/logs.ts';
 import { lostWriteHeadline } from '../facts/report-texts.ts';
 import { type Check, rule } from '../rule.ts';
+import type { ServerView } from '../../state/view.ts';
 
 export const leaderLacksEntry = rule({
   property: 'leader-completeness',
@@ -44,19 +44,19 @@ export const leaderLacksEntry = rule({
 
 function checkLeaderHasEntries(
   check: Check<unknown, 'during-write'>,
-  server: Server,
+  server: ServerView,
   term: Term,
   upTo: LogIndex,
   isByStatus = false,
 ): void {
   const { ledger } = check;
-  if (server.chain[upTo] === ledger.committed.chain[upTo]) return;
+  if (server.observed.chain[upTo] === ledger.committed.chain[upTo]) return;
   if (ledger.claim.putOff()) return check.exempt('during-write');
   const index = firstDifference(ledger, server, upTo);
   const { by, inTerm, term: ofEntry } = ledger.committed.get(index);
   const missing = ledger.committedText(index);
   const isHeld = check.world.nodes.some(
-    ({ id, chain }) =>
+    ({ id, observed: { chain } }) =>
       ledger.votes[id].get(term) === server.id && chain[index] === ledger.committed.chain[index],
   );
   check.fail(server.id, {
@@ -78,7 +78,12 @@ function checkLeaderHasEntries(
  * Whether a leader's log looked up to date to its voters although it lacks the committed entry: from `index`
  * on, it has an entry from before `ownTerm` whose term is at least that of the commit, `inTerm`.
  */
-function looksUpToDate({ core }: Server, index: LogIndex, inTerm: Term, ownTerm: Term): boolean {
+function looksUpToDate(
+  { core }: ServerView,
+  index: LogIndex,
+  inTerm: Term,
+  ownTerm: Term,
+): boolean {
   if (core === null) return false;
   for (let at = core.log.lastIndex; at >= index; at--) {
     const term = core.log.termAt(at) ?? 0;

@@ -2,7 +2,6 @@ import type { LogIndex, NodeId, VoteRequest } from '../../../core/index.ts';
 import { positionName } from '../../common/endpoint.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import type { Before } from '../../server/before.ts';
-import type { Server } from '../../server/server.ts';
 import {
   deferForNewerLeader,
   STORING_NEWER_TERM_EXEMPTION,
@@ -11,6 +10,8 @@ import {
 import { hasStoredEntry } from '../facts/replication/disks.ts';
 import { logText } from '../facts/replication/logs.ts';
 import { type Breach, type Check, rule } from '../rule.ts';
+import type { ServerView } from '../../state/view.ts';
+import type { ReadOnly } from '../../common/read-only.ts';
 
 export const leaderReplacesEntries = rule({
   property: 'leader-append-only',
@@ -93,7 +94,7 @@ export const leaderDropsClaimedEntry = rule({
  */
 function wasReplicated(
   { world: { nodes, evidence } }: Check,
-  server: Server,
+  server: ServerView,
   { id, currentTerm, log }: NodeView,
   index: LogIndex,
 ): boolean {
@@ -107,14 +108,14 @@ function wasReplicated(
   );
 }
 
-function ledTermBeforeCall({ currentTerm }: NodeView, { role, term }: Before): boolean {
+function ledTermBeforeCall({ currentTerm }: NodeView, { role, term }: ReadOnly<Before>): boolean {
   return role === 'leader' && term === currentTerm;
 }
 
 function replacedLogBreach(
-  { name }: Server,
+  { name }: ServerView,
   { currentTerm: term }: NodeView,
-  before: Before,
+  before: ReadOnly<Before>,
   index: LogIndex,
 ): Breach {
   return {

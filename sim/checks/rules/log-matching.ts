@@ -2,9 +2,9 @@ import { entryText } from '../../common/text/describe-entry.ts';
 import { endpointName, positionName } from '../../common/endpoint.ts';
 import { mayVote } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';
-import type { Server } from '../../server/server.ts';
 import type { LogDivergence } from '../facts/replication/logs.ts';
 import { type Breach, like, rule } from '../rule.ts';
+import type { ServerView } from '../../state/view.ts';
 
 export const positionReused = rule({
   property: 'log-matching',
@@ -36,7 +36,7 @@ export const earlierEntriesDiffer = rule({
 });
 
 function logMismatchBreach(
-  { id, name }: Server,
+  { id, name }: ServerView,
   { role, configuration }: NodeView,
   { entry, first, own, other }: LogDivergence,
 ): Breach {

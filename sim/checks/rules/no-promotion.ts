@@ -4,11 +4,12 @@ import type { Configuration, Leader, LogIndex, Node, Term } from '../../../core/
 import { endpointName, endpointNames } from '../../common/endpoint.ts';
 import { isJoint } from '../../common/majority.ts';
 import { internalStateOf } from '../../common/node-view.ts';
-import type { World } from '../../world.ts';
 import { finalCheckExemptions } from '../final-check-exemptions.ts';
 import { reportNotRecovered, rule } from '../rule.ts';
-import type { Server } from '../../server/server.ts';
 import { isFaultless, isHeldUp } from '../hold-ups.ts';
+import type { CheckedWorld } from '../checked-world.ts';
+import type { ServerView } from '../../state/view.ts';
+import type { ReadOnly } from '../../common/read-only.ts';
 
 /** An unbroken series of ticks in which a leader could have promoted the first learner that waits. */
 interface PromotionWindow {
@@ -87,7 +88,7 @@ export const noPromotion = rule({
   },
 });
 
-function mayChangeMembership(core: Node, role: Leader): boolean {
+function mayChangeMembership(core: ReadOnly<Node>, role: ReadOnly<Leader>): boolean {
   const { configuration, commitIndex } = core;
   return (
     role.transfer === null &&
@@ -98,7 +99,7 @@ function mayChangeMembership(core: Node, role: Leader): boolean {
 }
 
 /** Whether the leader regularly hears from the learner. */
-function isInContact(world: World, leader: Server, learner: Server): boolean {
+function isInContact(world: CheckedWorld, leader: ServerView, learner: ServerView): boolean {
   return (
     world.network.isReliable &&
     !isHeldUp(world, leader, ['slow-messages']) &&

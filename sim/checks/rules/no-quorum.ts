@@ -3,7 +3,6 @@ import { configurationText } from '../../common/text/describe-requests.ts';
 import { endpointName, endpointNames, positionName } from '../../common/endpoint.ts';
 import { hasMajority, isSoleVoter, commitQuorumTestOf } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';
-import type { Server } from '../../server/server.ts';
 import { otherQuorumDetails } from '../facts/causes.ts';
 import {
   OTHER_QUORUM_EXEMPTIONS,
@@ -12,6 +11,7 @@ import {
 import { type CommitToVerify, quorumFacts } from '../facts/replication/commits.ts';
 import { storesWithoutTerm } from '../facts/replication/disks.ts';
 import { type Check, like, rule } from '../rule.ts';
+import type { ServerView } from '../../state/view.ts';
 
 export const noQuorum = rule({
   property: 'commit-durability',
@@ -78,14 +78,14 @@ function likelyCommitConfiguration(id: NodeId, { configurations }: CommitToVerif
   return alone ?? configurations[0];
 }
 
-function lacksOnlyLeadersWrite(check: Check, leader: Server, commit: CommitToVerify): boolean {
+function lacksOnlyLeadersWrite(check: Check, leader: ServerView, commit: CommitToVerify): boolean {
   const counts = (id: NodeId): boolean => id === leader.id || commit.isStored(id);
   return commit.byLeader && hasMajority(likelyCommitConfiguration(leader.id, commit), counts);
 }
 
 function reportCommitWithoutQuorum(
   check: Check,
-  server: Server,
+  server: ServerView,
   { currentTerm: term }: NodeView,
   commit: CommitToVerify,
 ): void {

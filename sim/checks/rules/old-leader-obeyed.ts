@@ -1,11 +1,11 @@
 import type { Term } from '../../../core/index.ts';
 import type { NodeView } from '../../common/node-view.ts';
-import type { Server } from '../../server/server.ts';
-import type { World } from '../../world.ts';
 import { hasStoredLaterTerm } from '../facts/elections/votes.ts';
 import type { LeaderRequest } from '../facts/replication/backlog.ts';
 import { type Check, rule } from '../rule.ts';
 import { holdUpExemptions, currentHoldUpExemption } from '../hold-ups.ts';
+import type { ServerView } from '../../state/view.ts';
+import type { CheckedWorld } from '../checked-world.ts';
 
 export const oldLeaderObeyed = rule({
   property: 'term-and-vote-monotone',
@@ -62,7 +62,7 @@ export const oldLeaderObeyed = rule({
  */
 function storesOldEntries(
   { ledger }: Check,
-  server: Server,
+  server: ServerView,
   { log }: NodeView,
   term: Term,
   follows: CallEffect['follows'],
@@ -86,7 +86,7 @@ interface CallEffect {
 }
 
 function* effectsOf(
-  { before, out }: World,
+  { before, out }: CheckedWorld,
   { log, commitIndex, currentTerm }: NodeView,
 ): Generator<CallEffect> {
   const { install } = out;

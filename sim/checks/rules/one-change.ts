@@ -3,10 +3,10 @@ import { configurationText } from '../../common/text/describe-requests.ts';
 import { positionName } from '../../common/endpoint.ts';
 import { isJoint, isSoleVoter } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';
-import type { Server } from '../../server/server.ts';
 import { countChanged } from '../facts/replication/configurations.ts';
 import { provenCommit } from '../facts/replication/disks.ts';
 import { type Breach, type Check, like, rule } from '../rule.ts';
+import type { ServerView } from '../../state/view.ts';
 
 /**
  * A blocking write can hide the commit that permits the next change:
@@ -116,7 +116,7 @@ function weakenIfCommitProven(
     : {};
 }
 
-function appendedChangeText({ name }: Server, { index, term, configuration }: Entry): string {
+function appendedChangeText({ name }: ServerView, { index, term, configuration }: Entry): string {
   const what =
     configuration === null
       ? 'a membership change'

@@ -3,9 +3,10 @@ import { configurationText } from '../../common/text/describe-requests.ts';
 import { isMember, mayVote } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import type { Before } from '../../server/before.ts';
-import type { Server } from '../../server/server.ts';
 import { type Check, like, rule } from '../rule.ts';
 import { holdUpExemptions } from '../hold-ups.ts';
+import type { ServerView } from '../../state/view.ts';
+import type { ReadOnly } from '../../common/read-only.ts';
 
 /** By node: the tick in which its last write became durable. Recorded only for libraries. */
 interface LastWriteTicks {
@@ -60,15 +61,18 @@ export const nonMemberCampaigns = rule({
   },
 });
 
-function written({ state, world }: Check<LastWriteTicks>, { id }: Server): void {
+function written({ state, world }: Check<LastWriteTicks>, { id }: ServerView): void {
   if (world.raft.library !== undefined) state.endedAt[id] = world.now;
 }
 
 /**
- * A node's latest configurations, including any that it has applied in this call. `Server.configurations`
+ * A node's latest configurations, including any that it has applied in this call. `Observed.configurations`
  * gets those only after the event `campaigning`.
  */
-function configurationsOf({ configurations }: Server, node: NodeView): readonly ConfigurationAt[] {
+function configurationsOf(
+  { observed: { configurations } }: ServerView,
+  node: NodeView,
+): readonly ConfigurationAt[] {
   const last = configurations.at(-1)?.index ?? Infinity;
   return [
     ...configurations.slice(-2),
@@ -76,16 +80,16 @@ function configurationsOf({ configurations }: Server, node: NodeView): readonly 
   ];
 }
 
-function isInNewestConfiguration(server: Server, node: NodeView): boolean {
+function isInNewestConfiguration(server: ServerView, node: NodeView): boolean {
   const newest = configurationsOf(server, node).at(-1);
   return newest !== undefined && isMember(newest.configuration, server.id);
 }
 
 function checkCandidateIsVoter(
   check: Check<LastWriteTicks, 'during-write'>,
-  server: Server,
+  server: ServerView,
   node: NodeView,
-  before: Before,
+  before: ReadOnly<Before>,
 ): void {
   const { id, name } = server;
   const configurations = configurationsOf(server, node);

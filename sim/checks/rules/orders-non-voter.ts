@@ -3,11 +3,11 @@ import { configurationText } from '../../common/text/describe-requests.ts';
 import { endpointName } from '../../common/endpoint.ts';
 import { mayVote } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';
-import type { Server } from '../../server/server.ts';
-import type { World } from '../../world.ts';
 import { rpcTimeoutTicks } from '../design.ts';
 import { rule } from '../rule.ts';
 import { isFaultless, isHeldUp } from '../hold-ups.ts';
+import type { ServerView } from '../../state/view.ts';
+import type { CheckedWorld } from '../checked-world.ts';
 
 /**
  * How long a transfer may last, in longest election timeouts. A leader should abort it after about one
@@ -82,7 +82,7 @@ export const ordersNonVoter = rule({
 
 /** Ages a transfer request by one tick. Returns undefined once the transfer must be over. */
 function ageTransferRequest(
-  world: World,
+  world: CheckedWorld,
   asked: PendingTransferRequest,
   target: NodeId,
 ): PendingTransferRequest | undefined {
@@ -105,7 +105,11 @@ function ageTransferRequest(
  * Whether `target` is electable, as far as this node knows. A voter stays electable until its removal or
  * demotion is committed (thesis 4.2.2).
  */
-function canBeElected({ configurations }: Server, node: NodeView, target: NodeId): boolean {
+function canBeElected(
+  { observed: { configurations } }: ServerView,
+  node: NodeView,
+  target: NodeId,
+): boolean {
   const committed = configurations.findLastIndex(({ index }) => index <= node.commitIndex);
   return [node, ...configurations.slice(Math.max(committed, 0))].some(({ configuration }) =>
     mayVote(configuration, target),

@@ -2,8 +2,8 @@ import type { LogIndex } from '../../../core/index.ts';
 import { endpointName } from '../../common/endpoint.ts';
 import { firstDifference } from '../facts/replication/agreement.ts';
 import { logText } from '../facts/replication/logs.ts';
-import type { Server } from '../../server/server.ts';
 import { type Breach, type Check, rule } from '../rule.ts';
+import type { ServerView } from '../../state/view.ts';
 
 export const otherEntryCommitted = rule({
   property: 'committed-never-changes',
@@ -27,20 +27,24 @@ export const otherEntryCommitted = rule({
       if (!check.world.raft.about.can.has('core') || commitIndex >= chain.length) return;
       if (
         commitIndex > (server.disk.snapshot?.index ?? 0) &&
-        server.chain[commitIndex] !== chain[commitIndex]
+        server.observed.chain[commitIndex] !== chain[commitIndex]
       )
         check.fail(server.id, conflictingCommitBreach(check, server, commitIndex));
     },
     commitIndexChanged(check, server, { commitIndex }, before) {
       const { chain } = check.ledger.committed;
       const known = Math.min(commitIndex, chain.length - 1);
-      if (server.chain[known] !== chain[known] && commitIndex >= before.commitIndex)
+      if (server.observed.chain[known] !== chain[known] && commitIndex >= before.commitIndex)
         check.fail(server.id, conflictingCommitBreach(check, server, known));
     },
   },
 });
 
-function conflictingCommitBreach({ ledger, world }: Check, server: Server, upTo: LogIndex): Breach {
+function conflictingCommitBreach(
+  { ledger, world }: Check,
+  server: ServerView,
+  upTo: LogIndex,
+): Breach {
   const index = firstDifference(ledger, server, upTo);
   const { by, tick, term } = ledger.committed.get(index);
   const leader = world.nodes.find(({ id }) => id === server.core?.leaderId);

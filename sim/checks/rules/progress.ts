@@ -1,8 +1,8 @@
 import type { NodeId } from '../../../core/index.ts';
 import { endpointName } from '../../common/endpoint.ts';
-import type { Server } from '../../server/server.ts';
 import type { PeerProgressChange } from '../events.ts';
 import { type Breach, type Check, like, rule } from '../rule.ts';
+import type { ServerView } from '../../state/view.ts';
 
 export const matchFalls = rule({
   property: 'replication-progress',
@@ -54,7 +54,7 @@ export const matchNotAcknowledged = rule({
 });
 
 function matchFallBreach(
-  server: Server,
+  server: ServerView,
   peer: NodeId,
   { earlier, match }: PeerProgressChange,
 ): Breach {
@@ -67,7 +67,7 @@ function matchFallBreach(
 }
 
 function nextIndexTooLowBreach(
-  server: Server,
+  server: ServerView,
   peer: NodeId,
   { match, next }: PeerProgressChange,
 ): Breach {
@@ -81,7 +81,7 @@ function nextIndexTooLowBreach(
 
 function checkAcknowledged(
   check: Check,
-  server: Server,
+  server: ServerView,
   peer: NodeId,
   { term, earlier, match, next }: PeerProgressChange,
 ): void {

@@ -5,8 +5,8 @@ import type { LogIndex, NodeId } from '../../../core/index.ts';
 import { endpointName } from '../../common/endpoint.ts';
 import { mayVote } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';
-import type { Server } from '../../server/server.ts';
 import { type Check, rule } from '../rule.ts';
+import type { ServerView } from '../../state/view.ts';
 
 /** The end of a leader's log at a tick of its own clock. */
 interface LogEndAtTick {
@@ -53,7 +53,7 @@ export const promotedTooEarly = rule({
       const marks = (check.state.marks[id] ??= [{ tick, lastIndex: 0 }]);
       marks.push({ tick, lastIndex: node.log.lastIndex });
       while (marks[1].tick < tick - 2 * node.options.electionTimeoutTicksMin) marks.shift();
-      const newest = server.configurations.at(-1);
+      const newest = server.observed.configurations.at(-1);
       if (newest === undefined || newest.index < changedFrom) return;
       for (const learner of before.configuration.learners) {
         if (!mayVote(before.configuration, learner) && mayVote(newest.configuration, learner))
@@ -92,7 +92,7 @@ function checkLearner(
 }
 
 /** The index of the entry that made a node a learner. Every catch-up round includes at least that entry. */
-function learnerSince({ configurations }: Server, id: NodeId): LogIndex {
+function learnerSince({ observed: { configurations } }: ServerView, id: NodeId): LogIndex {
   const earlier = configurations.slice(0, -1);
   const last = earlier.findLastIndex(({ configuration }) => !configuration.learners.includes(id));
   return earlier.at(last + 1)?.index ?? 0;

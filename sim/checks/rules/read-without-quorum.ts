@@ -4,11 +4,11 @@ import { requestName } from '../../common/endpoint.ts';
 import { AMBIGUOUS_CAUSE_DETAIL } from '../../common/findings/finding.ts';
 import { mayVote, commitQuorumTestOf } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';
-import type { World } from '../../world.ts';
 import type { ReadStart } from '../facts/clients/reads.ts';
 import { supportText } from '../facts/report-texts.ts';
 import { decisiveMiscount, type ReadQuorumMistake } from '../facts/clients/miscounts.ts';
 import { rule } from '../rule.ts';
+import type { CheckedWorld } from '../checked-world.ts';
 
 export const readWithoutQuorum = rule({
   property: 'confirmed-reads',
@@ -59,7 +59,7 @@ export const readWithoutQuorum = rule({
 });
 
 function unconfirmedReadFacts(
-  world: World,
+  world: CheckedWorld,
   leader: NodeView,
   start: ReadStart,
 ): { facts: string[]; details?: string[] } {
@@ -79,7 +79,7 @@ function unconfirmedReadFacts(
  * cause.
  */
 function possibleMiscount(
-  world: World,
+  world: CheckedWorld,
   leader: NodeView,
   start: ReadStart,
 ): ReadQuorumMistake | undefined {
@@ -96,7 +96,7 @@ function possibleMiscount(
 }
 
 function hasNonVoterAnswered(
-  { evidence, nodes }: World,
+  { evidence, nodes }: CheckedWorld,
   leader: NodeView,
   start: ReadStart,
 ): boolean {

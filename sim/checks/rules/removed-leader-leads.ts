@@ -3,10 +3,10 @@ import { configurationText } from '../../common/text/describe-requests.ts';
 import { designOf } from '../../common/declared/design.ts';
 import { isMember, mayVote } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';
-import type { Server } from '../../server/server.ts';
 import { blocksOnWrites } from '../design.ts';
 import { type Check, rule } from '../rule.ts';
 import { holdUpExemptions, isHeldUp } from '../hold-ups.ts';
+import type { ServerView } from '../../state/view.ts';
 
 /**
  * With the design `steps-down-later`: how long a removed leader may keep leading, in longest election
@@ -75,7 +75,7 @@ export const removedLeaderLeads = rule({
         state.lingering.set(id, { ...known, seenAt: clock.ownTicks, writes: known.writes + 1 });
     },
     leaderCommitted(check, server, node) {
-      const newest = server.configurations.at(-1);
+      const newest = server.observed.configurations.at(-1);
       if (newest === undefined || newest.index > node.commitIndex) return;
       if (!mayVote(newest.configuration, server.id))
         checkRemovedLeader(check, server, node, newest);
@@ -95,7 +95,7 @@ export const removedLeaderLeads = rule({
  */
 function checkRemovedLeader(
   check: RemovalCheck,
-  server: Server,
+  server: ServerView,
   node: NodeView,
   { index, configuration }: ConfigurationAt,
 ): void {

@@ -2,8 +2,8 @@ import type { Entry, LogIndex } from '../../../core/index.ts';
 import { requestName } from '../../common/endpoint.ts';
 import { finalCheckExemptions } from '../final-check-exemptions.ts';
 import { snapshotFact } from '../facts/replication/logs.ts';
-import type { Server } from '../../server/server.ts';
 import { type Breach, rule } from '../rule.ts';
+import type { ServerView } from '../../state/view.ts';
 
 export const requestAppliedTwice = rule({
   property: 'exactly-once',
@@ -21,7 +21,11 @@ export const requestAppliedTwice = rule({
   },
 });
 
-function appliedTwiceBreach(server: Server, { index, request }: Entry, first: LogIndex): Breach {
+function appliedTwiceBreach(
+  server: ServerView,
+  { index, request }: Entry,
+  first: LogIndex,
+): Breach {
   return {
     facts: [snapshotFact(server)],
     about: { index },

@@ -1,6 +1,5 @@
 import { mayVote } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';
-import type { Server } from '../../server/server.ts';
 import {
   hasLostVote,
   hasVotedForOther,
@@ -8,6 +7,7 @@ import {
   voteText,
 } from '../facts/elections/votes.ts';
 import { type Breach, type Check, rule } from '../rule.ts';
+import type { ServerView } from '../../state/view.ts';
 
 export const restartLosesTerm = rule({
   property: 'term-and-vote-monotone',
@@ -74,7 +74,7 @@ export const startsWithDamagedVote = rule({
 /** Whether a voter has forgotten a vote that it has sent. A damaged disk is for `starts-with-damaged-vote`. */
 function canVoteAgain(
   { ledger }: Check,
-  { id, disk }: Server,
+  { id, disk }: ServerView,
   { configuration }: NodeView,
   { term }: TermAndVotedFor,
 ): boolean {
@@ -82,7 +82,11 @@ function canVoteAgain(
   return isIntact && mayVote(configuration, id) && hasVotedForOther(ledger, id, term);
 }
 
-function lostInRestartBreach({ name }: Server, node: NodeView, durable: TermAndVotedFor): Breach {
+function lostInRestartBreach(
+  { name }: ServerView,
+  node: NodeView,
+  durable: TermAndVotedFor,
+): Breach {
   const expected = `term ${durable.term} with ${voteText(durable.votedFor)}`;
   const observed = `term ${node.currentTerm} with ${voteText(node.votedFor)}`;
   return {

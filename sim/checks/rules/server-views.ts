@@ -2,8 +2,8 @@
 // violations as it reads the views, and these rules only report them.
 
 import type { ViewFault } from '../../common/declared/whole-server.ts';
-import type { Server } from '../../server/server.ts';
 import { type Check, rule } from '../rule.ts';
+import type { ServerView } from '../../state/view.ts';
 
 export const cannotRecover = rule({
   property: 'durable-promises',
@@ -54,7 +54,7 @@ export const snapshotFitsNoLog = rule({
 });
 
 function viewFaultHandler(code: NonNullable<ViewFault['rule' | 'laterRule']>) {
-  return (check: Check, { id, name }: Server, fault: ViewFault): void => {
+  return (check: Check, { id, name }: ServerView, fault: ViewFault): void => {
     const { fact, message, expected, observed } = fault;
     if ((fault.laterRule ?? fault.rule) === code)
       check.fail(id, { facts: [fact], message: `${name} ${message}`, expected, observed });

@@ -1,8 +1,8 @@
 import type { LogIndex } from '../../../core/index.ts';
 import { endpointName } from '../../common/endpoint.ts';
 import { foldText } from '../../common/determinism/hash.ts';
-import type { Server } from '../../server/server.ts';
 import { like, rule } from '../rule.ts';
+import type { ServerView } from '../../state/view.ts';
 
 export const otherIndex = rule({
   property: 'snapshot-integrity',
@@ -45,7 +45,7 @@ export const otherContent = rule({
   },
 });
 
-function unknownSnapshotBreach({ name }: Server, index: LogIndex, verb: string) {
+function unknownSnapshotBreach({ name }: ServerView, index: LogIndex, verb: string) {
   return {
     facts: [verb],
     about: { index },

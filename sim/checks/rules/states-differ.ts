@@ -1,7 +1,7 @@
 import type { LogIndex } from '../../../core/index.ts';
 import { snapshotFact } from '../facts/replication/logs.ts';
-import type { Server } from '../../server/server.ts';
 import { type Breach, rule } from '../rule.ts';
+import type { ServerView } from '../../state/view.ts';
 
 export const statesDiffer = rule({
   property: 'state-machine-safety',
@@ -19,7 +19,7 @@ export const statesDiffer = rule({
   },
 });
 
-function divergedStateBreach(server: Server, index: LogIndex): Breach {
+function divergedStateBreach(server: ServerView, index: LogIndex): Breach {
   return {
     facts: [snapshotFact(server)],
     about: { index },

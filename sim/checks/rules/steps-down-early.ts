@@ -2,8 +2,6 @@ import type { LogIndex, NodeId, StepDownReason, Term } from '../../../core/index
 import { configurationText } from '../../common/text/describe-requests.ts';
 import { hasMajority, mayVote } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';
-import type { Server } from '../../server/server.ts';
-import type { World } from '../../world.ts';
 import { commitHiddenByWrite, rpcTimeoutTicks } from '../design.ts';
 import { deferForNewerLeader, termAfterPendingWrites } from '../facts/elections/hidden-terms.ts';
 import { isClusterFaultFreeSince } from '../facts/leadership/leaderships.ts';
@@ -16,6 +14,8 @@ import {
 } from '../facts/leadership/step-downs.ts';
 import { rule } from '../rule.ts';
 import { holdUpExemptions, isHeldUp } from '../hold-ups.ts';
+import type { ServerView } from '../../state/view.ts';
+import type { CheckedWorld } from '../checked-world.ts';
 
 export const stepsDownEarly = rule({
   property: 'orderly-removal',
@@ -83,7 +83,11 @@ export const stepsDownEarly = rule({
     },
     leadershipEnded(check, server, node, leaderships) {
       const { world, state } = check;
-      const { id, name, configurations } = server;
+      const {
+        id,
+        name,
+        observed: { configurations },
+      } = server;
       const term = node.currentTerm;
       const newest = configurations.at(-1);
       if (newest === undefined || newest.configuration.voters.includes(id)) return;
@@ -130,7 +134,7 @@ export const stepsDownEarly = rule({
  * The reason that a leader reports for stepping down in this call. For a library that reports none,
  * `unknown`.
  */
-function reportedStepDownReason({ out }: World, node: NodeView): StepDownReason | undefined {
+function reportedStepDownReason({ out }: CheckedWorld, node: NodeView): StepDownReason | undefined {
   const given = [...out.events].find((event) => event.kind === 'stepped-down')?.reason;
   // After a blocking write, a library may show no step-down, but only the campaign that followed.
   return given ?? (node.isMirror === true ? 'unknown' : undefined);
@@ -141,8 +145,8 @@ function reportedStepDownReason({ out }: World, node: NodeView): StepDownReason 
  * timeout, an exemption if the leader may have missed or ignored responses, and otherwise undefined.
  */
 function quorumCheckFailure(
-  world: World,
-  server: Server,
+  world: CheckedWorld,
+  server: ServerView,
   { configuration, options }: NodeView,
   { reason, hadQuorum }: { reason: StepDownReason | undefined; hadQuorum: boolean },
 ): 'lost' | 'not-promised' | 'earlier-request' | 'during-write' | 'late-answers' | undefined {
@@ -171,6 +175,6 @@ function quorumCheckFailure(
     : undefined;
 }
 
-function halfTimeoutAgo({ options, clock }: Server): number {
+function halfTimeoutAgo({ options, clock }: ServerView): number {
   return clock.ownTicks - (options.electionTimeoutTicksMin >> 1);
 }

@@ -1,7 +1,6 @@
 import type { NodeId } from '../../../core/index.ts';
 import { hasMajority, isJoint, mayVote } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';
-import type { World } from '../../world.ts';
 import { voluntaryStepDownReason } from '../facts/leadership/contacts.ts';
 import {
   DISK_EXEMPTIONS,
@@ -12,6 +11,7 @@ import {
 } from '../facts/leadership/step-downs.ts';
 import { rule } from '../rule.ts';
 import { isHeldUp } from '../hold-ups.ts';
+import type { CheckedWorld } from '../checked-world.ts';
 
 export const stepsDownWithQuorum = rule({
   property: 'no-disruption',
@@ -103,7 +103,7 @@ export const stepsDownWithQuorum = rule({
  * 3. n0 and n1 are a quorum of {0 1 2}. But n0 checks the committed {0 1 2 3}, and steps down.
  */
 function hasQuorumInRecentConfigurations(
-  { checks }: World,
+  { checks }: CheckedWorld,
   node: NodeView,
   hasAnswered: (id: NodeId) => boolean,
 ): boolean {

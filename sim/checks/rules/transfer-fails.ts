@@ -1,7 +1,6 @@
 import type { LogIndex, NodeId, Term, TimeoutNow } from '../../../core/index.ts';
 import { hasMajority, mayVote } from '../../common/majority.ts';
-import { isRunning, type Server } from '../../server/server.ts';
-import type { World } from '../../world.ts';
+import { isRunning } from '../../server/server.ts';
 import { rpcTimeoutTicks } from '../design.ts';
 import { isClusterFaultFreeSince } from '../facts/leadership/leaderships.ts';
 import {
@@ -13,6 +12,8 @@ import {
 import { isFaultless, UNFINISHED_WORK_HOLD_UPS, wasHeldUp } from '../hold-ups.ts';
 import { type Check, rule } from '../rule.ts';
 import type { NodeView } from '../../common/node-view.ts';
+import type { ServerView } from '../../state/view.ts';
+import type { CheckedWorld } from '../checked-world.ts';
 
 type TransferExemption =
   'open-change' | 'other-transfer' | 'appended' | 'slow-messages' | 'backlog' | 'other-candidate';
@@ -145,7 +146,7 @@ export const transferFails = rule({
 });
 
 function newWatchedTransfer(
-  world: World,
+  world: CheckedWorld,
   leader: NodeView,
   target: NodeId,
   isOrdered: boolean,
@@ -167,7 +168,7 @@ function mustSucceed(transfer: WatchedTransfer | undefined): boolean {
  * term, or the TimeoutNow of an aborted transfer may still arrive.
  */
 function hasCompetingTransfer(
-  { now, network }: World,
+  { now, network }: CheckedWorld,
   { order, abortedAt }: TransferRuleState,
   term: Term,
   target: NodeId,
@@ -181,7 +182,7 @@ function hasCompetingTransfer(
  */
 function checkTransfer(
   check: Check<TransferRuleState, TransferExemption>,
-  server: Server,
+  server: ServerView,
   transfer: WatchedTransfer,
 ): void {
   const { target, term, startedAt, obstacles, lastIndex, isEarly } = transfer;
@@ -219,7 +220,7 @@ function checkTransfer(
 
 function ignoresTimeoutNow(
   { world, ledger }: Check,
-  leader: Server,
+  leader: ServerView,
   { target, term }: WatchedTransfer,
 ): boolean {
   const server = world.node(target);
@@ -237,7 +238,7 @@ function ignoresTimeoutNow(
 /** The exemption under which a correct Raft could have failed this transfer too. Undefined if none applies. */
 function failedTransferExemption(
   { world, state }: Check<TransferRuleState>,
-  leader: Server,
+  leader: ServerView,
   transfer: WatchedTransfer,
 ): TransferExemption | undefined {
   const { target, term, startedAt, obstacles, isContested, lastIndex } = transfer;
@@ -266,7 +267,7 @@ function failedTransferExemption(
     : undefined;
 }
 
-function waitsForWrite(leader: Server, { target, obstacles }: WatchedTransfer): boolean {
+function waitsForWrite(leader: ServerView, { target, obstacles }: WatchedTransfer): boolean {
   return obstacles.writers.some(
     (id) => id === leader.id || id === target || !hasReadyQuorum(obstacles),
   );
@@ -277,7 +278,7 @@ function hasReadyQuorum({ configuration, strays, writers }: TransferObstacles): 
 }
 
 /** Whether some node has an entry of a term at an index, or may have had one before it compacted. */
-function mayHaveAppended({ nodes }: World, index: LogIndex, term: Term): boolean {
+function mayHaveAppended({ nodes }: CheckedWorld, index: LogIndex, term: Term): boolean {
   return nodes
     .filter(isRunning)
     .some(({ core: { log } }) => index < log.baseIndex || log.holds(index, term));

@@ -1,9 +1,9 @@
 import type { NodeId } from '../../../core/index.ts';
 import { configurationText } from '../../common/text/describe-requests.ts';
 import { endpointNames, isProbe, requestName } from '../../common/endpoint.ts';
-import type { World } from '../../world.ts';
 import { hasRunningQuorum, runningInGeneration } from '../facts/generations.ts';
 import { type Breach, rule } from '../rule.ts';
+import type { CheckedWorld } from '../checked-world.ts';
 
 /** A write or a linearizable read that a node answered. */
 interface ServedRequest {
@@ -61,13 +61,21 @@ export const twoClustersServe = rule({
  * Whether `other` shows that a second cluster serves beside `generation`. An older cluster counts only if it
  * served after this generation began, and still has a running quorum.
  */
-function isFromRivalCluster(world: World, other: ServedRequest, generation: number): boolean {
+function isFromRivalCluster(
+  world: CheckedWorld,
+  other: ServedRequest,
+  generation: number,
+): boolean {
   if (other.generation >= generation) return other.generation > generation;
   const running = runningInGeneration(world, other.generation);
   return other.newest >= generation && running.some((server) => hasRunningQuorum(world, server));
 }
 
-function splitBrainBreach(world: World, first: ServedRequest, second: ServedRequest): Breach {
+function splitBrainBreach(
+  world: CheckedWorld,
+  first: ServedRequest,
+  second: ServedRequest,
+): Breach {
   const [older, newer] = first.generation < second.generation ? [first, second] : [second, first];
   const old = runningInGeneration(world, older.generation).map(({ id }) => id);
   return {

@@ -4,7 +4,6 @@ import type { Ask } from '../../../core/client/index.ts';
 import { endpointName, isClient, requestName } from '../../common/endpoint.ts';
 import { notCheckedGap, NOT_CHECKED_REASONS } from '../../common/findings/gaps.ts';
 import { isFormerMember } from '../../server/active-configurations.ts';
-import type { Server } from '../../server/server.ts';
 import { healthyLinkGraceTicks } from '../facts/replication/clear-link.ts';
 import {
   type EndedWait,
@@ -14,6 +13,7 @@ import {
 import { requestKindOf } from '../facts/clients/requests.ts';
 import { type Check, type RuleHandlers, rule } from '../rule.ts';
 import { holdUpExemptions, isHeldUp, WAITING_HOLD_UPS } from '../hold-ups.ts';
+import type { ServerView } from '../../state/view.ts';
 
 /** The exemptions that the rules for commands, reads and membership changes share. */
 const DELAY_EXEMPTIONS = {
@@ -144,7 +144,7 @@ function unknownWaitHandlers(kind: Ask['kind']): RuleHandlers<object, 'unseen-wa
 function noteUncheckedIfLongOpen(
   { world }: Check,
   kind: Ask['kind'],
-  server: Server,
+  server: ServerView,
   open: UnansweredRequest,
 ): boolean {
   const bound = healthyLinkGraceTicks(world, server) + server.options.electionTimeoutTicksMin;
@@ -153,13 +153,13 @@ function noteUncheckedIfLongOpen(
   return true;
 }
 
-function isLate({ world }: Check, { options, clock }: Server, since: number): boolean {
+function isLate({ world }: Check, { options, clock }: ServerView, since: number): boolean {
   return !world.halted && clock.ownTicks - since > options.electionTimeoutTicksMin;
 }
 
 function reportUnanswered(
   check: Check,
-  server: Server,
+  server: ServerView,
   open: UnansweredRequest,
   wait: EndedWait,
 ): void {

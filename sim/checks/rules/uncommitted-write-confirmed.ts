@@ -1,13 +1,13 @@
 import { commandText } from '../../common/command.ts';
 import { isReported } from '../../common/declared/model.ts';
 import { endpointName, isProbe, requestName } from '../../common/endpoint.ts';
-import type { Server } from '../../server/server.ts';
 import {
   type ClientWrite,
   type ConfirmedWrite,
   isSameWrite,
 } from '../facts/clients/confirmations.ts';
 import { type Check, rule } from '../rule.ts';
+import type { ServerView } from '../../state/view.ts';
 
 export const uncommittedWriteConfirmed = rule({
   property: 'linearizability',
@@ -33,7 +33,7 @@ export const uncommittedWriteConfirmed = rule({
         const { by, tick, write } = confirmation;
         if (tick < now - 1) continue;
         const holders = nodes.filter((server) => mayHaveWriteInLog(server, write)).length;
-        const sizes = nodes[by].configurations.map(
+        const sizes = nodes[by].observed.configurations.map(
           ({ configuration }) => configuration.voters.length,
         );
         if (sizes.every((size) => 2 * holders < size))
@@ -48,7 +48,7 @@ export const uncommittedWriteConfirmed = rule({
 });
 
 /** Whether a node's log may contain a write. True for a node that is down, whose log is not inspected. */
-function mayHaveWriteInLog({ core }: Server, write: ClientWrite): boolean {
+function mayHaveWriteInLog({ core }: ServerView, write: ClientWrite): boolean {
   if (core === null) return true;
   for (let index = core.log.lastIndex; index > core.log.baseIndex; index--) {
     const entry = core.log.entryAt(index);

@@ -1,6 +1,6 @@
 import { grouped } from '../../common/text/grouped.ts';
-import type { World } from '../../world.ts';
 import { type Breach, like, rule } from '../rule.ts';
+import type { CheckedWorld } from '../checked-world.ts';
 
 const HEAVY_LOAD = {
   'heavy-load': {
@@ -67,6 +67,6 @@ export const outageUnderLoad = rule({
 });
 
 /** Only the built-in Raft promises to bear a load. */
-function withSeverity({ raft }: World, breach: Breach): Breach {
+function withSeverity({ raft }: CheckedWorld, breach: Breach): Breach {
   return raft.library === undefined ? breach : { ...breach, onlyWarns: true };
 }

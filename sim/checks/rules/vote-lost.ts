@@ -1,10 +1,10 @@
 import { NOBODY, type NodeId } from '../../../core/index.ts';
 import { endpointName } from '../../common/endpoint.ts';
 import { isMember, mayVote } from '../../common/majority.ts';
-import type { Server } from '../../server/server.ts';
 import type { Ledger } from '../facts/ledger.ts';
 import { isVoteForOrWinner, type TermAndVotedFor, voteText } from '../facts/elections/votes.ts';
 import { type Breach, like, rule } from '../rule.ts';
+import type { ServerView } from '../../state/view.ts';
 
 /**
  * A vote that nobody has seen binds nobody:
@@ -126,7 +126,7 @@ export const sentVoteErased = rule({
   },
 });
 
-function lostVoteBreach({ name, disk }: Server, given: NodeId, now: TermAndVotedFor): Breach {
+function lostVoteBreach({ name, disk }: ServerView, given: NodeId, now: TermAndVotedFor): Breach {
   const { term, votedFor } = now;
   const isStored = now === disk;
   return {
@@ -138,7 +138,7 @@ function lostVoteBreach({ name, disk }: Server, given: NodeId, now: TermAndVoted
   };
 }
 
-function isRemoved({ committedIndex }: Ledger, { id, core }: Server): boolean {
+function isRemoved({ committedIndex }: Ledger, { id, core }: ServerView): boolean {
   if (core === null) return false;
   const { configuration, configurationIndex, commitIndex } = core;
   const isCommitted = configurationIndex <= Math.max(commitIndex, committedIndex);

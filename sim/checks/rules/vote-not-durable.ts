@@ -1,8 +1,8 @@
 import type { NodeId, Term } from '../../../core/index.ts';
 import { endpointName } from '../../common/endpoint.ts';
-import type { Server } from '../../server/server.ts';
 import { isVoteForOrWinner, voteText } from '../facts/elections/votes.ts';
 import { type Check, like, rule } from '../rule.ts';
+import type { ServerView } from '../../state/view.ts';
 
 const LATER_TERM_STORED_EXEMPTION = {
   when: 'the message leaves after the node has entered a later term',
@@ -69,13 +69,13 @@ export const ownVoteNotDurable = rule({
  * Whether the disk has reached `term`, but does not have this vote. A disk in an earlier term breaks
  * `term-not-durable` instead.
  */
-function diskLacksVote({ disk }: Server, term: Term, candidate: NodeId): boolean {
+function diskLacksVote({ disk }: ServerView, term: Term, candidate: NodeId): boolean {
   return disk.term > term || (disk.term === term && disk.votedFor !== candidate);
 }
 
 function reportVoteNotDurable(
   check: Check,
-  { id, name, disk }: Server,
+  { id, name, disk }: ServerView,
   term: Term,
   candidate: NodeId,
 ): void {

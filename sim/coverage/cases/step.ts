@@ -5,14 +5,15 @@ import type { LogIndex, NodeId, RoleKind, Term } from '../../../core/index.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import type { Packet } from '../../common/packet.ts';
 import type { PendingWrite } from '../../server/disk.ts';
-import type { Server } from '../../server/server.ts';
-import type { World } from '../../world.ts';
+import type { CheckedWorld } from '../../checks/checked-world.ts';
+import type { ServerView } from '../../state/view.ts';
+import type { ReadOnly } from '../../common/read-only.ts';
 
 export type NodeStepInput =
   | Packet
   /** The node has campaigned by its timer, or has waited for the longest election timeout. */
   | { readonly kind: 'timeout'; readonly role: RoleKind }
-  | { readonly kind: 'written'; readonly write: PendingWrite }
+  | { readonly kind: 'written'; readonly write: ReadOnly<PendingWrite> }
   | { readonly kind: 'start' }
   | { readonly kind: 'elected' }
   | { readonly kind: 'own-snapshot'; readonly index: LogIndex };
@@ -25,8 +26,8 @@ export interface NodeStep<out Kind extends NodeStepKind = NodeStepKind> {
   readonly input: InputByKind[Kind];
   /** The node's state: before the input for a packet or a completed write, and after the input otherwise. */
   readonly node: NodeView;
-  readonly server: Server;
-  readonly world: World;
+  readonly server: ServerView;
+  readonly world: CheckedWorld;
   readonly past: NodeHistory;
   /** For a response: the term of its request, if the responder answered in the same step. */
   readonly askedIn: Term | undefined;

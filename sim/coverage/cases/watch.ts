@@ -5,19 +5,20 @@ import { isClient } from '../../common/endpoint.ts';
 import { isMember } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import type { Packet } from '../../common/packet.ts';
-import type { Events } from '../../listener.ts';
+import type { EventHandlers } from '../../listener.ts';
 import type { Before } from '../../server/before.ts';
 import type { PendingWrite } from '../../server/disk.ts';
-import type { Server } from '../../server/server.ts';
-import type { World } from '../../world.ts';
 import type { Coverage } from '../coverage.ts';
 import { acknowledgedIndexIn, isOutdatedCampaign } from './axes.ts';
 import { tablesForInput } from './catalogue.ts';
 import type { NodeStepInput, NodeHistory, NodeStep } from './step.ts';
 import { caseIdOfStep } from './table.ts';
+import type { CheckedWorld } from '../../checks/checked-world.ts';
+import type { ServerView } from '../../state/view.ts';
+import type { ReadOnly } from '../../common/read-only.ts';
 
-export class ProtocolCaseListener implements Partial<Events> {
-  private readonly world: World;
+export class ProtocolCaseListener implements EventHandlers {
+  private readonly world: CheckedWorld;
   private readonly coverage: Coverage;
   private readonly pasts: (NodeHistory | undefined)[];
   /**
@@ -28,14 +29,14 @@ export class ProtocolCaseListener implements Partial<Events> {
   /** The packet or timer that triggers the next call into a node. */
   private cause: Packet | 'timer' | undefined;
 
-  constructor(world: World, coverage: Coverage, original?: ProtocolCaseListener) {
+  constructor(world: CheckedWorld, coverage: Coverage, original?: ProtocolCaseListener) {
     this.world = world;
     this.coverage = coverage;
     this.pasts = structuredClone(original?.pasts ?? []);
     this.askedIn = original?.askedIn ?? new WeakMap();
   }
 
-  started(server: Server, node: NodeView): void {
+  started(server: ServerView, node: NodeView): void {
     this.pasts[node.id] = undefined;
     const past = this.pastOf(node);
     if (server.life.incarnation <= 1) return;
@@ -56,7 +57,7 @@ export class ProtocolCaseListener implements Partial<Events> {
     this.cause = 'timer';
   }
 
-  called(server: Server, node: NodeView, before: Before): void {
+  called(server: ServerView, node: NodeView, before: ReadOnly<Before>): void {
     const { cause } = this;
     this.cause = undefined;
     const past = this.pastOf(node);
@@ -92,19 +93,19 @@ export class ProtocolCaseListener implements Partial<Events> {
     past.wins += 1;
   }
 
-  installed(_server: Server, node: NodeView): void {
+  installed(_server: ServerView, node: NodeView): void {
     this.pastOf(node).after = 'install';
   }
 
-  written(server: Server, node: NodeView, write: PendingWrite): void {
+  written(server: ServerView, node: NodeView, write: ReadOnly<PendingWrite>): void {
     this.recordCases(server, node, { kind: 'written', write });
   }
 
-  snapshotTaken(server: Server, node: NodeView, { index }: Snapshot): void {
+  snapshotTaken(server: ServerView, node: NodeView, { index }: Snapshot): void {
     this.recordCases(server, node, { kind: 'own-snapshot', index });
   }
 
-  private tick(server: Server, node: NodeView, { role, term }: Before): void {
+  private tick(server: ServerView, node: NodeView, { role, term }: ReadOnly<Before>): void {
     const past = this.pastOf(node);
     past.quietTicks += 1;
     const hasActed =
@@ -123,7 +124,7 @@ export class ProtocolCaseListener implements Partial<Events> {
     return [...messages, ...messagesAfterWrite];
   }
 
-  private recordCases(server: Server, node: NodeView, input: NodeStepInput): void {
+  private recordCases(server: ServerView, node: NodeView, input: NodeStepInput): void {
     const { world } = this;
     const past = this.pastOf(node);
     const step: NodeStep = { input, node, server, world, past, askedIn: this.askedIn.get(input) };

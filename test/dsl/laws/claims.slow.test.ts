@@ -1,7 +1,7 @@
 // No drawn test passes by covering less than its lines say: fewer nodes, another test, or nothing at all.
 
 import { expect, it } from 'vitest';
-import { NEVER_CONFIRMED_TICKS, staleTicks } from '../../../core/index.ts';
+import { NEVER_CONFIRMED_TICKS, staleTicks, type Node } from '../../../core/index.ts';
 import { formatSource, runTest } from '../../../dsl/index.ts';
 import { EVENTS } from '../../../dsl/words/vocabulary.ts';
 import { createCluster } from '../../../index.ts';
@@ -228,7 +228,7 @@ it('a node that has just started is not fresh', () => {
       started({ core }) {
         starts += 1;
         if (core?.role.kind !== 'leader')
-          expect(staleTicks(core!)).toBeGreaterThanOrEqual(NEVER_CONFIRMED_TICKS);
+          expect(staleTicks(core as Node)).toBeGreaterThanOrEqual(NEVER_CONFIRMED_TICKS);
       },
       copy: () => null,
     });

@@ -24,11 +24,11 @@ import { leasesAllReads } from '../../../common/declared/implementation.ts';
 import type { SentRequest } from '../../../common/packet.ts';
 import type { Listener } from '../../../listener.ts';
 import type { Step } from '../../../server/service/step.ts';
-import type { World } from '../../../world.ts';
 import type { Breach } from '../../rule.ts';
 import { type HistoryRequest, staleReadHeadline } from '../report-texts.ts';
 import { withServerSemantics } from './server-history.ts';
 import { checkServiceHistory } from './service-history.ts';
+import type { CheckedWorld } from '../../checked-world.ts';
 
 /** The budgets of a test's two searches for a linearization: by the clients' history alone, and with the log. */
 export const SEARCH_STEPS_MAX = { alone: 2_000_000, withLog: HISTORY_STEPS_MAX };
@@ -74,9 +74,9 @@ export class ClientHistory implements Listener {
   private names = new Map<string, RequestId>();
   /** How many invocations and completions there have been. */
   private count = 0;
-  private readonly world: World;
+  private readonly world: CheckedWorld;
 
-  constructor(world: World) {
+  constructor(world: CheckedWorld) {
     this.world = world;
   }
 
@@ -131,7 +131,7 @@ export class ClientHistory implements Listener {
     this.records.push({ ended, sending, endedOrder: this.count, isDoubtful });
   }
 
-  copy(world: World): ClientHistory {
+  copy(world: CheckedWorld): ClientHistory {
     const copy = new ClientHistory(world);
     copy.records = this.records.slice();
     copy.sendings = new Map(this.sendings);
@@ -150,7 +150,7 @@ function keyOf({ client, sequence }: RequestId, command: string): string {
 /**
  * The history's key-value operations, in the order in which they ended. Writes that are still open come last.
  */
-export function historyRequestsOf(world: World): readonly HistoryRequest[] {
+export function historyRequestsOf(world: CheckedWorld): readonly HistoryRequest[] {
   const all = new Map<string, HistoryRequest>();
   for (const record of world.history.records) {
     const operation = operationOf(record);
@@ -179,7 +179,7 @@ function mergeAttempts(earlier: HistoryRequest, later: HistoryRequest): HistoryR
   return { ...decisive, sentAt: earlier.sentAt, operation };
 }
 
-function openWritesOf(world: World): HistoryRequest[] {
+function openWritesOf(world: CheckedWorld): HistoryRequest[] {
   const open: HistoryRequest[] = [];
   for (const client of world.clients.values()) {
     const { outstanding } = client;
@@ -280,7 +280,7 @@ function findMixedTypeKey(operations: readonly HistoryOperation[]): string | nul
  * independent, so the others are still checked.
  */
 function withoutMixedKeys(
-  world: World,
+  world: CheckedWorld,
   all: readonly HistoryOperation[],
 ): readonly HistoryOperation[] {
   let rest = all;
@@ -302,7 +302,7 @@ function withoutMixedKeys(
  * on a server without sessions, has one for each of its entries.
  */
 function inLogOrder(
-  { checker, checks }: World,
+  { checker, checks }: CheckedWorld,
   asked: readonly HistoryRequest[],
 ): readonly HistoryOperation[] {
   const { committed, committedIndex, seen } = checker;
@@ -324,14 +324,14 @@ function inLogOrder(
  * Checks, at the end of a test, that some order of all requests explains every response. Returns `unknown` if
  * the search has given up.
  */
-export function checkClientHistory(world: World): 'unknown' | undefined {
+export function checkClientHistory(world: CheckedWorld): 'unknown' | undefined {
   if (!world.checker.checks('linearizability') || world.halted) return undefined;
   if (world.setup.service === undefined) return checkKeyValueHistory(world);
   checkServiceHistory(world, world.setup.service);
   return undefined;
 }
 
-function checkKeyValueHistory(world: World): 'unknown' | undefined {
+function checkKeyValueHistory(world: CheckedWorld): 'unknown' | undefined {
   const asked = historyRequestsOf(world);
   const operations = withoutMixedKeys(
     world,
@@ -342,8 +342,9 @@ function checkKeyValueHistory(world: World): 'unknown' | undefined {
   if (result.verdict === 'unknown')
     result = checkHistoryAlongLog(operations, inLogOrder(world, asked), SEARCH_STEPS_MAX.withLog);
   if (result.verdict === 'unknown') {
-    world.notes.add(
-      `linearizability is not checked: it would take more than ${SEARCH_STEPS_MAX.withLog} steps`,
+    world.note(
+      'linearizability is not checked',
+      `it would take more than ${SEARCH_STEPS_MAX.withLog} steps`,
     );
     world.noteGap(notCheckedGap('linearizability', 'too-long'));
     return 'unknown';

@@ -16,9 +16,10 @@ import { notCheckedGap } from '../../../common/findings/gaps.ts';
 import { NEVER } from '../../../common/latency.ts';
 import { internalStateOf, type NodeView } from '../../../common/node-view.ts';
 import type { Before } from '../../../server/before.ts';
-import type { Server } from '../../../server/server.ts';
-import type { World } from '../../../world.ts';
 import { isReported } from '../../../common/declared/model.ts';
+import type { CheckedWorld } from '../../checked-world.ts';
+import type { ServerView } from '../../../state/view.ts';
+import type { ReadOnly } from '../../../common/read-only.ts';
 
 /** Notices when a run breaks an assumption of leases. */
 export class LeaseAssumptions {
@@ -30,9 +31,9 @@ export class LeaseAssumptions {
    */
   private allUntil = -1;
   private stoppedTerms: readonly Term[] = [];
-  private readonly world: World;
+  private readonly world: CheckedWorld;
 
-  constructor(world: World) {
+  constructor(world: CheckedWorld) {
     this.world = world;
   }
 
@@ -53,7 +54,7 @@ export class LeaseAssumptions {
   }
 
   /** A node can also be elected while its clock is stopped. */
-  advanced(server: Server, _core: NodeView, before: Before): void {
+  advanced(server: ServerView, _core: NodeView, before: ReadOnly<Before>): void {
     const { stoppedUntil } = server.clock;
     // `stoppedUntil` is 0 for a clock that never stopped, also in tick 0.
     const isStopped = stoppedUntil > 0 && stoppedUntil >= this.world.now;
@@ -61,7 +62,7 @@ export class LeaseAssumptions {
   }
 
   /** While a leader's clock is stopped, its lease does not end. Followers only wait longer. */
-  private stopped(server: Server): void {
+  private stopped(server: ServerView): void {
     if (server.core === null || !leadsByLease(server, this.world)) return;
     const { currentTerm: term } = server.core;
     if (!this.stoppedTerms.includes(term)) this.stoppedTerms = [...this.stoppedTerms, term];
@@ -73,7 +74,7 @@ export class LeaseAssumptions {
     return this.allUntil >= tick || this.stoppedTerms.includes(term);
   }
 
-  optionsChanged(server: Server, before: Options): void {
+  optionsChanged(server: ServerView, before: ReadOnly<Options>): void {
     const { id, name, core, options } = server;
     const isShorter = options.electionTimeoutTicksMin < before.electionTimeoutTicksMin;
     const mayWait =
@@ -91,7 +92,7 @@ export class LeaseAssumptions {
    * second assumption if the node heard from its leader less than the shortest election timeout
    * ago.
    */
-  hurried(server: Server, inTicks = 0): void {
+  hurried(server: ServerView, inTicks = 0): void {
     const { id, name } = server;
     const { now } = this.world;
     if (!mayBeBoundByLease(server, this.world)) return;
@@ -116,12 +117,12 @@ export class LeaseAssumptions {
    * The test tells a node to give up its leader, without force. A node with `leaseReads` must still honour
    * the lease, so only other nodes break it.
    */
-  private toldToLeaveLeader(server: Server): void {
+  private toldToLeaveLeader(server: ServerView): void {
     if (!server.options.leaseReads) this.hurried(server);
   }
 
   /** A timer that a scenario has set may run out before the shortest election timeout. */
-  timerDue(server: Server): void {
+  timerDue(server: ServerView): void {
     const { core } = server;
     if (core === null || core.electionTimeout < 0 || core.role.kind === 'leader') return;
     const isEarly = core.electionTimeout < core.options.electionTimeoutTicksMin;
@@ -129,7 +130,7 @@ export class LeaseAssumptions {
   }
 
   /** Voters accept a forced campaign even while they are in contact with their leader. */
-  voteRequested(server: Server, _core: NodeView, request: VoteRequest): void {
+  voteRequested(server: ServerView, _core: NodeView, request: VoteRequest): void {
     if (request.force && this.world.checker.orders.wasForced(request)) this.hurried(server);
   }
 
@@ -148,7 +149,7 @@ export class LeaseAssumptions {
   }
 
   /** Marks leases as broken if any node has a shorter election timeout than the leader's lease assumes. */
-  leaseUsed(server: Server): void {
+  leaseUsed(server: ServerView): void {
     const { leaseReads, electionTimeoutTicksMin: least } = server.options;
     const hasty = this.world.nodes.find(({ options }) => options.electionTimeoutTicksMin < least);
     if (hasty === undefined || !leaseReads) return;
@@ -156,7 +157,7 @@ export class LeaseAssumptions {
     this.voidLeases(`${hasty.name} ${waits}, but ${server.name} assumes ${least}`);
   }
 
-  private leadersByLease(except: NodeId): readonly Server[] {
+  private leadersByLease(except: NodeId): readonly ServerView[] {
     return this.world.nodes.filter(
       (server) => server.id !== except && leadsByLease(server, this.world),
     );
@@ -166,7 +167,7 @@ export class LeaseAssumptions {
     this.doubt(NEVER, why);
   }
 
-  copy(world: World): LeaseAssumptions {
+  copy(world: CheckedWorld): LeaseAssumptions {
     const copy = new LeaseAssumptions(world);
     copy.doubtUntil = this.doubtUntil;
     copy.allUntil = this.allUntil;
@@ -179,7 +180,7 @@ export class LeaseAssumptions {
  * Whether a node may still have to withhold its vote for a leader's lease, even a lease from before its
  * restart.
  */
-function mayBeBoundByLease(server: Server, { raft }: World): boolean {
+function mayBeBoundByLease(server: ServerView, { raft }: CheckedWorld): boolean {
   const { core: node, options } = server;
   if (node === null || node.role.kind === 'leader') return false;
   const core = internalStateOf(node);
@@ -192,12 +193,12 @@ function mayBeBoundByLease(server: Server, { raft }: World): boolean {
 }
 
 /** The longest time, in ticks of the world, until the present leases of a leader have ended. */
-function leaseTicks({ options, clock }: Server): number {
+function leaseTicks({ options, clock }: ServerView): number {
   return Math.ceil((options.electionTimeoutTicksMin * 100) / clock.ratePercent);
 }
 
 /** Whether a node may serve lease reads. If roles are not reported, any running node with `leaseReads` may. */
-function leadsByLease({ core, options }: Server, { raft }: World): boolean {
+function leadsByLease({ core, options }: ServerView, { raft }: CheckedWorld): boolean {
   if (!options.leaseReads || core === null) return false;
   return core.role.kind === 'leader' || !isReported(raft.about, 'status');
 }

@@ -5,8 +5,8 @@
 import type { NodeId } from '../../../../core/index.ts';
 import { mayVote, commitQuorumTestOf } from '../../../common/majority.ts';
 import type { NodeView } from '../../../common/node-view.ts';
-import type { World } from '../../../world.ts';
 import type { ReadStart } from './reads.ts';
+import type { CheckedWorld } from '../../checked-world.ts';
 
 export type ReadQuorumMistake =
   'earlier-requests-answered' | 'non-voter-answered' | 'leader-is-no-voter';
@@ -16,7 +16,7 @@ export type ReadQuorumMistake =
  * latest response. Undefined if no single mistake remains.
  */
 export function decisiveMiscount(
-  { checks, evidence, nodes, raft, now }: World,
+  { checks, evidence, nodes, raft, now }: CheckedWorld,
   leader: NodeView,
   start: ReadStart,
 ): ReadQuorumMistake | undefined {

@@ -12,10 +12,11 @@ import type { NodeView } from '../../../common/node-view.ts';
 import type { Packet } from '../../../common/packet.ts';
 import type { Before } from '../../../server/before.ts';
 import type { PendingRead } from '../../../server/pending-requests.ts';
-import type { Server } from '../../../server/server.ts';
-import type { World } from '../../../world.ts';
 import type { RuleBook } from '../../rule-book.ts';
 import { FactTracker } from '../fact-tracker.ts';
+import type { CheckedWorld } from '../../checked-world.ts';
+import type { ServerView } from '../../../state/view.ts';
+import type { ReadOnly } from '../../../common/read-only.ts';
 
 /** A configuration that was in effect on a node until the tick `until`. */
 interface FormerConfiguration {
@@ -95,7 +96,11 @@ export class ReadConfirmationTracker extends FactTracker {
     });
   }
 
-  reconfigured({ id }: Server, node: NodeView, { configuration, role }: Before): void {
+  reconfigured(
+    { id }: ServerView,
+    node: NodeView,
+    { configuration, role }: ReadOnly<Before>,
+  ): void {
     const former = { configuration, until: this.world.now, nextIndex: node.configurationIndex };
     // Keep some older configurations too, because a read from before the recent changes may still be open.
     const kept = Math.max(this.recent(id).length, FORMER_QUORUMS_KEPT);
@@ -131,7 +136,7 @@ export class ReadConfirmationTracker extends FactTracker {
     this.vouchedFormerly[packet.to] = [...kept, ...others];
   }
 
-  readAllowed(server: Server, read: PendingRead): void {
+  readAllowed(server: ServerView, read: ReadOnly<PendingRead>): void {
     const { generation } = this.world;
     const { core } = server;
     const start = this.startOf(read.packet.request);
@@ -202,7 +207,7 @@ export class ReadConfirmationTracker extends FactTracker {
     return this.former[id]?.filter(({ until }) => until >= since) ?? [];
   }
 
-  copy(world: World, rules: RuleBook): ReadConfirmationTracker {
+  copy(world: CheckedWorld, rules: RuleBook): ReadConfirmationTracker {
     const copy = new ReadConfirmationTracker(world, rules);
     copy.former = this.former.slice();
     copy.settled = this.settled.slice();

@@ -8,10 +8,10 @@ import type { NodeView } from '../../../common/node-view.ts';
 import { isSameRequest } from '../../../common/packet.ts';
 import type { ClientOrReadRequest } from '../../../listener.ts';
 import type { PendingProposal } from '../../../server/pending-requests.ts';
-import type { Server } from '../../../server/server.ts';
-import type { World } from '../../../world.ts';
 import { healthyLinkGraceTicks, isLinkHealthy } from '../replication/clear-link.ts';
 import type { WaitExemption } from '../../hold-ups.ts';
+import type { ServerView } from '../../../state/view.ts';
+import type { CheckedWorld } from '../../checked-world.ts';
 
 /** What a node may wait for before it answers. */
 export type RequestWait =
@@ -88,7 +88,7 @@ export const UNKNOWN_WAIT: RequestWait = { for: 'unknown' };
 
 const SOLE_QUORUM_REASON = 'it is a quorum by itself';
 
-export function waitEndedOnArrival({ clock }: Server, because: string): EndedWait {
+export function waitEndedOnArrival({ clock }: ServerView, because: string): EndedWait {
   return { for: 'nothing', since: clock.ownTicks, after: 'arrival', because };
 }
 
@@ -100,7 +100,11 @@ function isQuorumAlone({ id, configuration }: NodeView): boolean {
  * Makes a read wait again if its leader is no longer the sole voter. The library may handle the read only
  * after that change.
  */
-export function resumeForNewVoter(world: World, node: NodeView, open: UnansweredRequest): void {
+export function resumeForNewVoter(
+  world: CheckedWorld,
+  node: NodeView,
+  open: UnansweredRequest,
+): void {
   const { wait, ledTerm: term } = open;
   if (wait.for !== 'nothing' || wait.because !== SOLE_QUORUM_REASON) return;
   if (isQuorumAlone(node)) return;
@@ -108,7 +112,7 @@ export function resumeForNewVoter(world: World, node: NodeView, open: Unanswered
 }
 
 export function healthyLinksWait(
-  world: World,
+  world: CheckedWorld,
   node: NodeView,
   term: Term,
   since = world.now,
@@ -119,8 +123,8 @@ export function healthyLinksWait(
 
 /** Why a leader could have confirmed a read by now; undefined while it may still be waiting. */
 export function whyReadIsOverdueOnHealthyLinks(
-  world: World,
-  server: Server,
+  world: CheckedWorld,
+  server: ServerView,
   node: NodeView,
   open: UnansweredRequest,
   wait: Extract<RequestWait, { for: 'clear-links' }>,
@@ -148,7 +152,7 @@ export function whyReadIsOverdueOnHealthyLinks(
  * other entries. Until the command's index is known, the library only has to append it while it leads.
  */
 export function updateCommandWait(
-  server: Server,
+  server: ServerView,
   node: NodeView,
   open: UnansweredRequest,
   placed: ProposalsByRequest,

@@ -11,8 +11,7 @@ import { isSameRequest, type Packet } from '../../../common/packet.ts';
 import { UNPLACED } from '../../../common/raft.ts';
 import type { PeerResponse, ClientOrReadRequest } from '../../../listener.ts';
 import type { PendingRead } from '../../../server/pending-requests.ts';
-import { isRunning, type Server } from '../../../server/server.ts';
-import type { World } from '../../../world.ts';
+import { isRunning } from '../../../server/server.ts';
 import type { ExemptionId } from '../../catalogue.ts';
 import type { RuleBook } from '../../rule-book.ts';
 import { PROGRESS_CHECK_INTERVAL } from '../replication/clear-link.ts';
@@ -31,6 +30,9 @@ import {
   type RequestWait,
 } from './request-waits.ts';
 import { FactTracker } from '../fact-tracker.ts';
+import type { CheckedWorld } from '../../checked-world.ts';
+import type { ServerView } from '../../../state/view.ts';
+import type { ReadOnly } from '../../../common/read-only.ts';
 
 type Response = Extract<Packet, { kind: 'client-response' | 'read-response' }>;
 
@@ -61,7 +63,7 @@ export class UnansweredRequestTracker extends FactTracker {
   /** Whether nodes act on a request at once. If not, they may hold it back or drop it unseen. */
   private readonly isPrompt = this.world.raft.about.can.has('prompt-answers');
 
-  requested(server: Server, core: NodeView, packet: ClientOrReadRequest): void {
+  requested(server: ServerView, core: NodeView, packet: ClientOrReadRequest): void {
     const {
       now,
       counts: { lastMessageId: after },
@@ -104,17 +106,21 @@ export class UnansweredRequestTracker extends FactTracker {
     open.wait = { for: 'quorum', term, configuration, after: this.world.counts.lastMessageId };
   }
 
-  answered(server: Server, response: PeerResponse): void {
+  answered(server: ServerView, response: PeerResponse): void {
     // Only answers to messages that leave after a request has arrived count for it.
     if (this.mayHaveOpen[server.id] === true) this.noteAnswer(server, response);
   }
 
-  private noteAnswer(server: Server, { id, from: by }: PeerResponse): void {
+  private noteAnswer(server: ServerView, { id, from: by }: PeerResponse): void {
     const answered = (this.newestAnswered[server.id] ??= []);
     if (id > (answered[by] ?? 0)) answered[by] = id;
   }
 
-  readReturned({ id, clock: { ownTicks: since } }: Server, by: Endpoint, request: RequestId): void {
+  readReturned(
+    { id, clock: { ownTicks: since } }: ServerView,
+    by: Endpoint,
+    request: RequestId,
+  ): void {
     const because = `${endpointName(by)} has responded to the forwarded read`;
     for (const open of this.readsOf(id, request)) {
       if (open.wait === WAIT_FOR_LEADER)
@@ -137,13 +143,13 @@ export class UnansweredRequestTracker extends FactTracker {
     }
   }
 
-  readAllowed({ id }: Server, { packet, readIndex: index }: PendingRead): void {
+  readAllowed({ id }: ServerView, { packet, readIndex: index }: ReadOnly<PendingRead>): void {
     for (const open of this.readsOf(id, packet.request)) {
       open.wait = { for: 'commit', index, term: NEVER };
     }
   }
 
-  crashing({ id }: Server): void {
+  crashing({ id }: ServerView): void {
     this.open[id] = undefined;
   }
 
@@ -226,7 +232,7 @@ export class UnansweredRequestTracker extends FactTracker {
   }
 
   private checkWait(
-    server: Server,
+    server: ServerView,
     core: NodeView,
     open: UnansweredRequest,
     placed: ProposalsByRequest | undefined,
@@ -260,7 +266,7 @@ export class UnansweredRequestTracker extends FactTracker {
       return;
     }
     // Any library may delay an apply until its write ends, so any write counts while committed entries are
-    // unapplied. This is sampled now, because `Server.holdUps` does not record whether entries waited.
+    // unapplied. This is sampled now, because `Observed.holdUps` does not record whether entries waited.
     const write = core.lastApplied < core.commitIndex ? 'write' : 'blocking-write';
     const by = currentHoldUpExemption(this.world, server, ['pause', write, 'withheld-entries']);
     const isBrief = by === 'slow-apply' && hasNegligibleApplyLag(this.world, server);
@@ -270,7 +276,7 @@ export class UnansweredRequestTracker extends FactTracker {
   }
 
   /** Why a request's wait is over, as a clause for the report. Undefined while the node may still wait. */
-  private endOf(server: Server, core: NodeView, open: UnansweredRequest): string | undefined {
+  private endOf(server: ServerView, core: NodeView, open: UnansweredRequest): string | undefined {
     const { wait } = open;
     const { commitIndex, configuration } = core;
     const committedTerm = core.log.termAt(commitIndex) ?? 0;
@@ -300,7 +306,7 @@ export class UnansweredRequestTracker extends FactTracker {
     }
   }
 
-  copy(world: World, rules: RuleBook): UnansweredRequestTracker {
+  copy(world: CheckedWorld, rules: RuleBook): UnansweredRequestTracker {
     const copy = new UnansweredRequestTracker(world, rules);
     copy.open = this.open.map(
       (bySender) =>
@@ -339,7 +345,7 @@ function isResponseTo(response: Response, packet: ClientOrReadRequest): boolean 
 }
 
 function hasCommitted(
-  { configurations }: Server,
+  { observed: { configurations } }: ServerView,
   { commitIndex }: NodeView,
   { index, change }: Extract<RequestWait, { for: 'members' }>,
 ): boolean {

@@ -2,8 +2,8 @@
 
 import { isSentAsWritten } from '../../../common/declared/whole-server.ts';
 import { requestName } from '../../../common/endpoint.ts';
-import type { World } from '../../../world.ts';
 import type { HistoryRequest } from '../report-texts.ts';
+import type { CheckedWorld } from '../../checked-world.ts';
 
 /**
  * A local read may be stale. And without sessions, each attempt at a write is an operation of its own:
@@ -13,7 +13,7 @@ import type { HistoryRequest } from '../report-texts.ts';
  * 3. The first attempt arrives late, and x is 1 again.
  */
 export function withServerSemantics(
-  world: World,
+  world: CheckedWorld,
   all: readonly HistoryRequest[],
 ): readonly HistoryRequest[] {
   const { server } = world.raft.about;

@@ -12,8 +12,8 @@ import { afterCommands, REJECTS_ADVICE, shown } from '../../../server/service/mi
 import { Replica } from '../../../server/service/replica.ts';
 import type { Service } from '../../../server/service/service.ts';
 import { pathTo } from '../../../server/service/step.ts';
-import type { World } from '../../../world.ts';
 import type { Breach } from '../../rule.ts';
+import type { CheckedWorld } from '../../checked-world.ts';
 
 /** An answer that promises something about the state. */
 interface Answer {
@@ -26,7 +26,7 @@ interface Answer {
 }
 
 /** Keeps the longest sequence of commands that any node has applied. Only a service needs it. */
-export function appliedCommandsListener({ history }: World): Listener {
+export function appliedCommandsListener({ history }: CheckedWorld): Listener {
   return {
     applied({ machine: { replica } }) {
       if (replica !== null && replica.step.count > (history.lastStep?.count ?? 0))
@@ -36,7 +36,7 @@ export function appliedCommandsListener({ history }: World): Listener {
   };
 }
 
-export function checkServiceHistory(world: World, service: Service): void {
+export function checkServiceHistory(world: CheckedWorld, service: Service): void {
   const { answers, invocations } = answersOf(world);
   const log = pathTo(world.history.lastStep ?? service.root).map(({ entry }) => entry);
   const model = new ServiceModel(new Replica(service), log, answers, invocations);
@@ -46,7 +46,7 @@ export function checkServiceHistory(world: World, service: Service): void {
 }
 
 /** A command whose client was told that it is useless to ask again, but which is in the applied history. */
-function appliedAfterRefusal({ history }: World, log: readonly Entry[]): Breach | undefined {
+function appliedAfterRefusal({ history }: CheckedWorld, log: readonly Entry[]): Breach | undefined {
   for (const { ended } of history.records) {
     const { request, outcome, refusal, answeredBy, endedAt } = ended;
     if (outcome.status !== 'error' || refusal?.reason !== 'refused' || !refusal.isFinal) continue;
@@ -65,7 +65,7 @@ function appliedAfterRefusal({ history }: World, log: readonly Entry[]): Breach 
 }
 
 /** The answers to check, and by the name of each request, when it was first sent. */
-function answersOf({ history, clients }: World) {
+function answersOf({ history, clients }: CheckedWorld) {
   const invocations = new Map<string, { readonly order: number; readonly tick: number }>();
   const answers: Answer[] = [];
   for (const { ended, sending, endedOrder: returnedAt, isDoubtful } of history.records) {
@@ -152,7 +152,7 @@ class ServiceModel implements LogModel<Answer> {
   }
 }
 
-function breachOf({ checks, setup }: World, answer: Answer, model: ServiceModel): Breach {
+function breachOf({ checks, setup }: CheckedWorld, answer: Answer, model: ServiceModel): Breach {
   const { name, ended, sentAt } = answer;
   const { request, operation, outcome, answeredBy, endedAt } = ended;
   const { ask } = operation;

@@ -16,9 +16,10 @@ import type { NodeView } from '../../../common/node-view.ts';
 import type { Packet } from '../../../common/packet.ts';
 import type { ClientOrReadRequest } from '../../../listener.ts';
 import type { PendingRead } from '../../../server/pending-requests.ts';
-import type { Server } from '../../../server/server.ts';
-import type { World } from '../../../world.ts';
 import { decisiveMiscount } from './miscounts.ts';
+import type { CheckedWorld } from '../../checked-world.ts';
+import type { ServerView } from '../../../state/view.ts';
+import type { ReadOnly } from '../../../common/read-only.ts';
 
 /** The last read that reached a node: the node's term, the tick, and `Evidence.answers` then. */
 interface ReadArrival {
@@ -40,7 +41,7 @@ interface StaleReadDiagnosis extends StaleReadFacts {
 
 /** Diagnoses each read that a node allows at an index below what was committed when the read began. */
 export class StaleReads {
-  private readonly world: World;
+  private readonly world: CheckedWorld;
   /** The diagnosis of each stale read, by the read's name, such as `c1.2`. */
   private facts = new Map<string, StaleReadDiagnosis>();
   /**
@@ -53,7 +54,7 @@ export class StaleReads {
   /** By node: the last term in which it sent a TimeoutNow. */
   private orderedIn: Term[] = [];
 
-  constructor(world: World) {
+  constructor(world: CheckedWorld) {
     this.world = world;
   }
 
@@ -83,7 +84,11 @@ export class StaleReads {
     return this.circumstancesOf(name)?.facts;
   }
 
-  requested({ id }: Server, { currentTerm: term }: NodeView, packet: ClientOrReadRequest): void {
+  requested(
+    { id }: ServerView,
+    { currentTerm: term }: NodeView,
+    packet: ClientOrReadRequest,
+  ): void {
     if (packet.kind === 'client-request' && packet.ask.kind !== 'read') return;
     this.arrivals[id] = { term, tick: this.world.now, answers: this.world.evidence.answers };
   }
@@ -105,7 +110,7 @@ export class StaleReads {
     }
   }
 
-  readAllowed(server: Server, read: PendingRead): void {
+  readAllowed(server: ServerView, read: ReadOnly<PendingRead>): void {
     const facts = this.diagnose(server, read, read.readIndex);
     if (facts === undefined) return;
     const atLeader = this.forwarded.get(answerKey(read, read.readIndex));
@@ -117,8 +122,8 @@ export class StaleReads {
    * enough.
    */
   private diagnose(
-    server: Server,
-    read: PendingRead,
+    server: ServerView,
+    read: ReadOnly<PendingRead>,
     index: LogIndex,
   ): StaleReadDiagnosis | undefined {
     const { history, clients, checks, nodes } = this.world;
@@ -140,7 +145,7 @@ export class StaleReads {
    * Whether a broken lease can explain a stale read. It can only hide that there is a later leader.
    * For a read at a follower, it is unknown whose lease was used, so any lease counts.
    */
-  private fitsBrokenLease({ core }: Server, index: LogIndex, sentAt: number): boolean {
+  private fitsBrokenLease({ core }: ServerView, index: LogIndex, sentAt: number): boolean {
     const { checker, checks } = this.world;
     const newest = checker.commitOf(checker.committedIndex)?.inTerm ?? Infinity;
     if (core?.role.kind !== 'leader') return newest > (checker.commitOf(index)?.term ?? 0);
@@ -152,8 +157,8 @@ export class StaleReads {
    * began.
    */
   private causeOf(
-    server: Server,
-    read: PendingRead,
+    server: ServerView,
+    read: ReadOnly<PendingRead>,
     index: LogIndex,
     isByLease: boolean,
     since: number,
@@ -190,7 +195,7 @@ export class StaleReads {
    * Whether the last read reached a node in this tick, and no leader has received a response since.
    * @internal
    */
-  isAtOnce({ id }: Server): boolean {
+  isAtOnce({ id }: ServerView): boolean {
     const arrival = this.arrivals[id];
     return arrival?.tick === this.world.now && arrival.answers === this.world.evidence.answers;
   }
@@ -199,7 +204,12 @@ export class StaleReads {
    * The fact that says which peers have answered a deposed leader since the read began, perhaps to earlier
    * requests.
    */
-  private confirmation(server: Server, leader: NodeView, read: PendingRead, since: number): string {
+  private confirmation(
+    server: ServerView,
+    leader: NodeView,
+    read: ReadOnly<PendingRead>,
+    since: number,
+  ): string {
     const { evidence, nodes, out, checks } = this.world;
     const { id, configuration } = leader;
     if (isSoleVoter(configuration, id)) return 'sole-voter';
@@ -220,7 +230,7 @@ export class StaleReads {
   }
 
   /** How another node could be elected while a leader relied on its lease. */
-  private leaseFact({ id, options, transport }: Server, leader: NodeView): string {
+  private leaseFact({ id, options, transport }: ServerView, leader: NodeView): string {
     const { now, nodes } = this.world;
     const { configuration, currentTerm } = leader;
     if (this.orderedIn[id] === currentTerm) return 'after-transfer';
@@ -242,7 +252,7 @@ export class StaleReads {
     return isNeeded ? 'non-voter-answered' : 'lease-outlasts-timeout';
   }
 
-  copy(world: World): StaleReads {
+  copy(world: CheckedWorld): StaleReads {
     const copy = new StaleReads(world);
     copy.facts = new Map(this.facts);
     copy.forwarded = new Map(this.forwarded);
@@ -252,6 +262,6 @@ export class StaleReads {
   }
 }
 
-function answerKey({ packet }: PendingRead, index: LogIndex): string {
+function answerKey({ packet }: ReadOnly<PendingRead>, index: LogIndex): string {
   return `${requestName(packet.request)} at ${index}`;
 }

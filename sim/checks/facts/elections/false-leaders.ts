@@ -3,17 +3,20 @@
 
 import type { Term } from '../../../../core/index.ts';
 import { isOutsideFaultModel } from '../../../common/declared/model.ts';
-import type { Server } from '../../../server/server.ts';
-import type { World } from '../../../world.ts';
 import { isInBlockedCall } from '../../design.ts';
 import type { Breach } from '../../rule.ts';
-import type { CheckedWorld } from '../ledger.ts';
+import type { CheckedWorld } from '../../checked-world.ts';
+import type { ServerView } from '../../../state/view.ts';
 
 /**
  * Whether a node that acts as the leader of `term` is known, by its own status, to have another role in that
  * term.
  */
-export function sendsAsLeaderInOtherRole(world: CheckedWorld, server: Server, term: Term): boolean {
+export function sendsAsLeaderInOtherRole(
+  world: CheckedWorld,
+  server: ServerView,
+  term: Term,
+): boolean {
   const { core } = server;
   if (core?.currentTerm !== term) return false;
   // A blocking write may hide the leader role, unless this implementation's writes never take time.
@@ -27,8 +30,8 @@ export function sendsAsLeaderInOtherRole(world: CheckedWorld, server: Server, te
  * a clause that says why the node cannot be the leader.
  */
 export function falseLeaderBreach(
-  world: World,
-  server: Server,
+  world: CheckedWorld,
+  server: ServerView,
   term: Term,
   why: string,
 ): Breach | undefined {

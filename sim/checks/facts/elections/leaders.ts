@@ -6,11 +6,12 @@ import { isReported } from '../../../common/declared/model.ts';
 import { hasMajority, isSoleVoter } from '../../../common/majority.ts';
 import type { NodeView } from '../../../common/node-view.ts';
 import type { Before } from '../../../server/before.ts';
-import type { Server } from '../../../server/server.ts';
 import { isInBlockedCall } from '../../design.ts';
 import type { SafetyChecker } from '../checker.ts';
 import { sendsAsLeaderInOtherRole } from './false-leaders.ts';
 import { noteVote } from './votes.ts';
+import type { ServerView } from '../../../state/view.ts';
+import type { ReadOnly } from '../../../common/read-only.ts';
 
 /**
  * The exemption of the rules that accept a quorum of any of `Election.configurations`:
@@ -42,9 +43,9 @@ export interface Election {
 /** Checks and records an election when a node's status first shows it as the leader of a term. */
 export function noteLeaderStatus(
   checker: SafetyChecker,
-  server: Server,
+  server: ServerView,
   node: NodeView,
-  before: Before,
+  before: ReadOnly<Before>,
 ): void {
   const { claim, rules } = checker;
   const { id } = server;
@@ -80,7 +81,7 @@ export function noteLeaderStatus(
  */
 export function keepsLeadingInHigherTerm(
   { id, role, currentTerm, configuration }: NodeView,
-  before: Before,
+  before: ReadOnly<Before>,
 ): boolean {
   const leads = before.role === 'leader' && role.kind === 'leader';
   return leads && currentTerm > before.term && !isSoleVoter(configuration, id);
@@ -92,7 +93,7 @@ export function keepsLeadingInHigherTerm(
  */
 export function noteFirstActAsLeader(
   checker: SafetyChecker,
-  server: Server,
+  server: ServerView,
   node: NodeView,
   term: Term,
 ): void {
@@ -118,7 +119,7 @@ export function noteFirstActAsLeader(
  * Records an election and checks its votes, once. A leader that resumes its term after a restart is not
  * checked again, because its configuration may have changed.
  */
-function noteVictory(checker: SafetyChecker, server: Server, node: NodeView, term: Term): void {
+function noteVictory(checker: SafetyChecker, server: ServerView, node: NodeView, term: Term): void {
   if (checker.wasElected(server.id, term)) return;
   checker.rules.elected(server, term, addLeader(checker, server.id, term));
   countVotes(checker, server, node, term);
@@ -133,7 +134,7 @@ function addLeader(checker: SafetyChecker, id: NodeId, term: Term): NodeId {
   return first;
 }
 
-function countVotes(checker: SafetyChecker, server: Server, node: NodeView, term: Term): void {
+function countVotes(checker: SafetyChecker, server: ServerView, node: NodeView, term: Term): void {
   const election = electionOf(checker, server, node, term);
   if (election === undefined) return;
   // A node that only sends like a leader breaks `too-few-votes`. Do not also record a vote for itself.
@@ -144,7 +145,7 @@ function countVotes(checker: SafetyChecker, server: Server, node: NodeView, term
 
 function electionOf(
   { votes, world }: SafetyChecker,
-  server: Server,
+  server: ServerView,
   node: NodeView,
   term: Term,
 ): Election | undefined {
@@ -171,7 +172,7 @@ function electionOf(
  */
 function possibleElectionConfigurations(
   { raft }: SafetyChecker['world'],
-  { configurations }: Server,
+  { observed: { configurations } }: ServerView,
   { currentTerm, log }: NodeView,
   term: Term,
 ): readonly ConfigurationAt[] {

@@ -2,7 +2,7 @@
 // ordered campaign is exempt from the rules against early and disruptive elections.
 
 import type { NodeId, Term, VoteRequest } from '../../../../core/index.ts';
-import type { WorldView } from '../../../listener.ts';
+import type { WorldView } from '../../../state/view.ts';
 import { BLOCKING_HOLD_UPS, isBlocked, wasHeldUp } from '../../hold-ups.ts';
 import type { Fault } from '../../../common/fault.ts';
 import { blocksOnWrites } from '../../design.ts';

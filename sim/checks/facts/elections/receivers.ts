@@ -7,13 +7,14 @@ import type { Fault } from '../../../common/fault.ts';
 import type { NodeView } from '../../../common/node-view.ts';
 import type { Packet } from '../../../common/packet.ts';
 import type { Before } from '../../../server/before.ts';
-import type { Server } from '../../../server/server.ts';
-import type { World } from '../../../world.ts';
 import type { RuleBook } from '../../rule-book.ts';
 import { leaderRequestOutcome } from '../leadership/request-was-read.ts';
 import { newElectionTimer, LONG_AGO, type ElectionTimer } from './election-timer.ts';
 import { isHeldUp, UNFINISHED_WORK_HOLD_UPS } from '../../hold-ups.ts';
 import { FactTracker } from '../fact-tracker.ts';
+import type { CheckedWorld } from '../../checked-world.ts';
+import type { ServerView } from '../../../state/view.ts';
+import type { ReadOnly } from '../../../common/read-only.ts';
 
 type VoteOrPreVoteRequest = Extract<Packet, { kind: 'vote-request' | 'pre-vote-request' }>;
 type VoteOrPreVoteResponse = Extract<Packet, { kind: 'vote-response' | 'pre-vote-response' }>;
@@ -60,7 +61,7 @@ export class VoterAndTimerTracker extends FactTracker {
     this.timers[id] = newElectionTimer(0);
   }
 
-  started({ id, options }: Server): void {
+  started({ id, options }: ServerView): void {
     this.timers[id] = newElectionTimer(options.electionTimeoutTicksMin);
     this.world.checker.orders.started(id);
   }
@@ -77,7 +78,7 @@ export class VoterAndTimerTracker extends FactTracker {
     else if (kind === 'campaign') world.checker.orders.toldToCampaign(world, endpoint, fault);
   }
 
-  optionsChanged({ id, options }: Server): void {
+  optionsChanged({ id, options }: ServerView): void {
     const timer = this.timers[id];
     timer.timeout = Math.min(timer.timeout, options.electionTimeoutTicksMin);
   }
@@ -126,7 +127,7 @@ export class VoterAndTimerTracker extends FactTracker {
    */
   private forgetAnswered(
     asked: Map<string, ReceivedVoteRequest>,
-    voter: Server,
+    voter: ServerView,
     candidate: NodeId,
   ): void {
     const { options } = voter;
@@ -176,7 +177,7 @@ export class VoterAndTimerTracker extends FactTracker {
     return requests;
   }
 
-  heardLeader(server: Server, node: NodeView, term: Term): void {
+  heardLeader(server: ServerView, node: NodeView, term: Term): void {
     const { before } = this.world;
     if (term < before.term && this.isChecked(server)) this.rules.readOldRequest(server, node, term);
     if (term !== node.currentTerm) return;
@@ -191,7 +192,7 @@ export class VoterAndTimerTracker extends FactTracker {
       this.rules.candidateAccepted(server, node);
   }
 
-  timedOut(server: Server): void {
+  timedOut(server: ServerView): void {
     const { id, core, options } = server;
     const timer = this.timers[id];
     const hasFollowed = core !== null && this.world.before.role === 'follower';
@@ -200,7 +201,7 @@ export class VoterAndTimerTracker extends FactTracker {
     if (hasFollowed && this.isChecked(server)) this.rules.followerTimedOut(server, core, timer);
   }
 
-  advanced(server: Server, node: NodeView, before: Before): void {
+  advanced(server: ServerView, node: NodeView, before: ReadOnly<Before>): void {
     const { kind } = node.role;
     if (before.role === 'pre-candidate' && kind === 'candidate' && this.isChecked(server))
       this.rules.preVoteEnded(server, node);
@@ -214,11 +215,11 @@ export class VoterAndTimerTracker extends FactTracker {
     orders.campaigned(server.id, node.currentTerm, false);
   }
 
-  private isChecked({ identity }: Server): boolean {
+  private isChecked({ identity }: ServerView): boolean {
     return identity.generation === this.world.generation;
   }
 
-  copy(world: World, rules: RuleBook): VoterAndTimerTracker {
+  copy(world: CheckedWorld, rules: RuleBook): VoterAndTimerTracker {
     const copy = new VoterAndTimerTracker(world, rules);
     copy.asked = this.asked.map((asked) => asked && new Map(asked));
     copy.timers = this.timers.map((one) => ({ ...one }));
@@ -227,7 +228,7 @@ export class VoterAndTimerTracker extends FactTracker {
 }
 
 /** Whether the present call accepts an AppendEntries. */
-function callAcceptsAppend({ out }: World): boolean {
+function callAcceptsAppend({ out }: CheckedWorld): boolean {
   const sent = [...out.messages, ...out.messagesAfterWrite];
   return sent.some((one) => one.kind === 'append-response' && one.success);
 }
@@ -239,7 +240,7 @@ function campaignKey(kind: VoteOrPreVoteRequest['kind'], candidate: NodeId, term
 /** Whether a voter's log is more up to date than a candidate's. */
 export function isCandidateLogBehind(
   { lastLogIndex, lastLogTerm }: VoteOrPreVoteRequest,
-  { core }: Server,
+  { core }: ServerView,
 ): boolean {
   return (
     core !== null &&

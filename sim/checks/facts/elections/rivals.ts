@@ -2,11 +2,11 @@
 
 import type { Configuration, LogIndex, NodeId } from '../../../../core/index.ts';
 import { hasMajority, mayVote } from '../../../common/majority.ts';
-import type { Server } from '../../../server/server.ts';
 import { isMoreUpToDate } from './receivers.ts';
+import type { ServerView } from '../../../state/view.ts';
 
 export interface ElectableRival {
-  readonly server: Server;
+  readonly server: ServerView;
   readonly configuration: Configuration;
   /** The nodes that would vote for the rival. */
   readonly voters: readonly NodeId[];
@@ -17,7 +17,7 @@ export interface ElectableRival {
  * vote. With `amongAll`, nodes that have it may vote too, as they do for a log that ends in a later term.
  */
 export function electableWithoutEntry(
-  nodes: readonly Server[],
+  nodes: readonly ServerView[],
   isStored: (id: NodeId) => boolean,
   amongAll = false,
 ): readonly ElectableRival[] {
@@ -25,7 +25,9 @@ export function electableWithoutEntry(
   const intact = nodes.filter(({ disk }) => !disk.wiped && !disk.isSpoilt);
   const others = intact.filter(({ id }) => !isStored(id));
   return others.flatMap((server) => {
-    const members = server.configurations.findLast(({ index }) => index <= server.disk.lastIndex);
+    const members = server.observed.configurations.findLast(
+      ({ index }) => index <= server.disk.lastIndex,
+    );
     if (members === undefined || !mayVote(members.configuration, server.id)) return [];
     const voters = (amongAll ? intact : others)
       .filter((voter) => !hasRejoinedSince(voter, members.index) && wouldVote(voter, server))
@@ -38,7 +40,7 @@ export function electableWithoutEntry(
 }
 
 /** Whether a voter's disk is no more up to date than a candidate's (5.4.1). */
-function wouldVote({ disk }: Server, { disk: other }: Server): boolean {
+function wouldVote({ disk }: ServerView, { disk: other }: ServerView): boolean {
   return !isMoreUpToDate(disk.lastIndex, disk.readableTerm, other.lastIndex, other.readableTerm);
 }
 
@@ -47,7 +49,7 @@ function wouldVote({ disk }: Server, { disk: other }: Server): boolean {
  * added again.
  */
 export function hasRejoinedSince(
-  { options: { memberAfterIndex } }: Server,
+  { options: { memberAfterIndex } }: ServerView,
   index: LogIndex,
 ): boolean {
   return memberAfterIndex > 0 && index <= memberAfterIndex;

@@ -13,10 +13,10 @@ import { endpointName } from '../../../common/endpoint.ts';
 import { mayVote } from '../../../common/majority.ts';
 import type { NodeView } from '../../../common/node-view.ts';
 import type { Before } from '../../../server/before.ts';
-import type { Server } from '../../../server/server.ts';
 import type { SafetyChecker } from '../checker.ts';
 import type { Ledger } from '../ledger.ts';
 import { isHeldUp } from '../../hold-ups.ts';
+import type { ServerView } from '../../../state/view.ts';
 
 /** A term and the vote in it, in memory or on a disk. */
 export type TermAndVotedFor = Pick<Before, 'term' | 'votedFor'>;
@@ -43,7 +43,7 @@ export function noteVote(
 }
 
 /** Records and checks a granted vote as it leaves the voter. */
-export function noteSentVote(checker: SafetyChecker, sender: Server, vote: VoteResponse): void {
+export function noteSentVote(checker: SafetyChecker, sender: ServerView, vote: VoteResponse): void {
   const { from, to, term } = vote;
   const { core } = sender;
   // A candidate has implicitly voted for itself, although only its status shows that.
@@ -72,7 +72,7 @@ export function noteSentVote(checker: SafetyChecker, sender: Server, vote: VoteR
 }
 
 /** Records and checks the term and vote on a node's disk after a write has become durable. */
-export function noteStored(checker: SafetyChecker, server: Server): void {
+export function noteStored(checker: SafetyChecker, server: ServerView): void {
   const { id, disk } = server;
   const known = checker.durable[id];
   const earlierIndex = checker.storedIndex[id] ?? 0;
@@ -82,7 +82,7 @@ export function noteStored(checker: SafetyChecker, server: Server): void {
 }
 
 /** A write has changed the term or vote on a disk, whose log ended at `earlierIndex` before. */
-function noteStoredVote(checker: SafetyChecker, server: Server, earlierIndex: LogIndex): void {
+function noteStoredVote(checker: SafetyChecker, server: ServerView, earlierIndex: LogIndex): void {
   const { id, disk } = server;
   const { term, votedFor, state } = disk;
   const known = checker.durable[id];
@@ -99,7 +99,7 @@ function noteStoredVote(checker: SafetyChecker, server: Server, earlierIndex: Lo
     checker.rules.voteErased(server, known);
 }
 
-export function noteRestart(checker: SafetyChecker, server: Server, node: NodeView): void {
+export function noteRestart(checker: SafetyChecker, server: ServerView, node: NodeView): void {
   checker.storedIndex[server.id] = server.disk.lastIndex;
   const known = checker.durable[server.id];
   checker.rules.restarted(server, node, known);
@@ -138,7 +138,7 @@ export function voteText(votedFor: NodeId): string {
  * Whether a node has left a term for good. A later term in its status alone does not show that: its write may
  * fail, or the status may show the term that a pre-vote asks for.
  */
-export function hasStoredLaterTerm({ disk }: Server, term: Term): boolean {
+export function hasStoredLaterTerm({ disk }: ServerView, term: Term): boolean {
   return disk.term > term;
 }
 

@@ -12,8 +12,6 @@ import { internalStateOf, type NodeView } from '../../../common/node-view.ts';
 import type { Packet } from '../../../common/packet.ts';
 import type { PeerResponse } from '../../../listener.ts';
 import type { Before } from '../../../server/before.ts';
-import type { Server } from '../../../server/server.ts';
-import type { World } from '../../../world.ts';
 import type { RuleBook } from '../../rule-book.ts';
 import { blocksOnWrites, rpcTimeoutTicks } from '../../design.ts';
 import {
@@ -27,6 +25,9 @@ import {
 import { leaderRequestOutcome } from './request-was-read.ts';
 import { isBlockedByWrite, isHeldUp, wasHeldUp } from '../../hold-ups.ts';
 import { FactTracker } from '../fact-tracker.ts';
+import type { CheckedWorld } from '../../checked-world.ts';
+import type { ServerView } from '../../../state/view.ts';
+import type { ReadOnly } from '../../../common/read-only.ts';
 
 /** How a node came to a new term. */
 export interface TermRaise {
@@ -73,7 +74,7 @@ export class Contacts extends FactTracker {
     this.contacts.push(noContact());
   }
 
-  voteRequested(server: Server, node: NodeView, request: VoteRequest): void {
+  voteRequested(server: ServerView, node: NodeView, request: VoteRequest): void {
     const isFollowing = node.role.kind === 'follower' || server.id === this.leader;
     const hasLeft = (server.disk.pending.at(-1) ?? server.disk).term > this.term;
     this.hearing =
@@ -93,7 +94,12 @@ export class Contacts extends FactTracker {
     return orders.wasForced(request) || term === transferTerm || (force && transferTerm >= 0);
   }
 
-  voteConsidered(server: Server, node: NodeView, request: VoteRequest, before: Before): void {
+  voteConsidered(
+    server: ServerView,
+    node: NodeView,
+    request: VoteRequest,
+    before: ReadOnly<Before>,
+  ): void {
     const { hearing, world } = this;
     const { from } = request;
     // A forced campaign has taken the node out of the leader's term, and it may grant a pre-vote in the same tick.
@@ -111,7 +117,7 @@ export class Contacts extends FactTracker {
     return this.contacts.at(id);
   }
 
-  heardLeader(server: Server, node: NodeView, term: Term): void {
+  heardLeader(server: ServerView, node: NodeView, term: Term): void {
     if (term !== this.term || term !== node.currentTerm) return;
     const contact = this.contacts[server.id];
     const isPlain = !this.hasRpcs && !isBlockedByWrite(this.world, server);
@@ -126,7 +132,13 @@ export class Contacts extends FactTracker {
       interruptContact(this.contacts[packet.to]);
   }
 
-  answered(server: Server, _node: NodeView, by: NodeId, term: Term, response?: PeerResponse): void {
+  answered(
+    server: ServerView,
+    _node: NodeView,
+    by: NodeId,
+    term: Term,
+    response?: PeerResponse,
+  ): void {
     // A leader that learns of a later term may step down without entering it.
     if (term > this.term && server.id === this.leader) this.isOutdated = true;
     if (term !== this.term || server.id !== this.leader) return;
@@ -135,7 +147,7 @@ export class Contacts extends FactTracker {
       this.contacts[by].answeredAt = server.clock.ownTicks;
   }
 
-  private noteResponse(server: Server, contact: LeaderContact, response?: PeerResponse): void {
+  private noteResponse(server: ServerView, contact: LeaderContact, response?: PeerResponse): void {
     const { requests } = contact;
     contact.requests = requests.filter(({ id }) => id !== response?.id);
     // Count a response only if it answers the only open request. Otherwise the library may have abandoned
@@ -178,12 +190,12 @@ export class Contacts extends FactTracker {
    * Ends an expired contact without waiting for the end of the tick, because the node may vote within this
    * tick.
    */
-  timerDue(server: Server): void {
+  timerDue(server: ServerView): void {
     const contact = this.contacts[server.id];
     if (contact.since !== NEVER && !this.refusesAll(server)) contact.since = NEVER;
   }
 
-  crashing(server: Server): void {
+  crashing(server: ServerView): void {
     const { id, core, disk } = server;
     const { term } = disk.pending.at(-1) ?? disk;
     const isUnshown = core !== null && term > core.currentTerm;
@@ -192,7 +204,7 @@ export class Contacts extends FactTracker {
     this.started(server);
   }
 
-  started({ id }: Server): void {
+  started({ id }: ServerView): void {
     const contact = this.contacts[id];
     if (contact.asked !== null && contact.asked.term !== contact.askedEarlier?.term)
       contact.askedEarlier = contact.asked;
@@ -217,7 +229,7 @@ export class Contacts extends FactTracker {
       for (const one of this.contacts) invalidateLastAnswer(one, 'ordered-campaign');
   }
 
-  optionsChanged({ id, core, clock }: Server): void {
+  optionsChanged({ id, core, clock }: ServerView): void {
     const timeout = internalStateOf(core)?.electionTimeout ?? clock.timeoutGiven;
     if (core !== null && timeout >= 0 && timeout < core.options.electionTimeoutTicksMin) {
       this.contacts[id].hasShortTimer = true;
@@ -256,7 +268,7 @@ export class Contacts extends FactTracker {
     this.leader = NOBODY;
   }
 
-  advanced(server: Server, node: NodeView, before: Before): void {
+  advanced(server: ServerView, node: NodeView, before: ReadOnly<Before>): void {
     if (server.identity.generation !== this.world.generation) return;
     const { id } = server;
     const { ownTicks } = server.clock;
@@ -317,7 +329,7 @@ export class Contacts extends FactTracker {
   }
 
   /** Whether a node has entered its term as a candidate, although no status has shown that. */
-  private hasCampaigned({ id }: Server, { votedFor, currentTerm }: NodeView): boolean {
+  private hasCampaigned({ id }: ServerView, { votedFor, currentTerm }: NodeView): boolean {
     return (
       votedFor === id ||
       (blocksOnWrites(this.world) &&
@@ -338,7 +350,7 @@ export class Contacts extends FactTracker {
     contact.hasShortTimer = false;
   }
 
-  private noteCampaign(server: Server, node: NodeView): void {
+  private noteCampaign(server: ServerView, node: NodeView): void {
     const { now } = this.world;
     const contact = this.contacts[server.id];
     const { asked, askedEarlier } = contact;
@@ -356,7 +368,7 @@ export class Contacts extends FactTracker {
    * The fact `old-order` if one of these nodes received a deposed leader's TimeoutNow, which may explain a
    * disruption.
    */
-  factsOf(...servers: readonly Server[]): string[] {
+  factsOf(...servers: readonly ServerView[]): string[] {
     const { orders } = this.world.checker;
     return servers.some(({ id }) => orders.of(id).oldOrderInTerm === this.term)
       ? ['old-order']
@@ -386,7 +398,7 @@ export class Contacts extends FactTracker {
   }
 
   /** Whether a node must reject every candidate's vote and pre-vote requests now. */
-  private refusesAll(server: Server): boolean {
+  private refusesAll(server: ServerView): boolean {
     const { core } = server;
     const { pausedSince } = server.life;
     return (
@@ -402,7 +414,7 @@ export class Contacts extends FactTracker {
    * The state of a node's contact with the leader: `heard` if the node must ignore candidates, a `ContactLapse` if
    * it is exempt from that, and undefined without recent contact.
    */
-  stateOf({ id, core, clock, identity }: Server): ContactLapse | 'heard' | undefined {
+  stateOf({ id, core, clock, identity }: ServerView): ContactLapse | 'heard' | undefined {
     if (core === null || identity.generation !== this.world.generation) return undefined;
     const { currentTerm, options, role } = core;
     if (!options.checkQuorum || currentTerm !== this.term || this.leader === NOBODY)
@@ -429,7 +441,7 @@ export class Contacts extends FactTracker {
     );
   }
 
-  copy(world: World, rules: RuleBook): Contacts {
+  copy(world: CheckedWorld, rules: RuleBook): Contacts {
     const contacts = this.contacts.map((contact) => ({ ...contact }));
     return Object.assign(new Contacts(world, rules), this, { world, rules, contacts });
   }
@@ -440,8 +452,8 @@ export class Contacts extends FactTracker {
  * none.
  */
 export function voluntaryStepDownReason(
-  world: World,
-  server: Server,
+  world: CheckedWorld,
+  server: ServerView,
   { configuration }: NodeView,
 ): 'removed' | 'transfer' | 'storage-error' | 'stalled-disk' | 'shutdown' | undefined {
   const { out } = world;

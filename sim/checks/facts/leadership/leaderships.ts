@@ -5,12 +5,13 @@ import { haveSameMembers, commitQuorumTestOf, isMember } from '../../../common/m
 import type { NodeView } from '../../../common/node-view.ts';
 import type { Packet } from '../../../common/packet.ts';
 import type { Before } from '../../../server/before.ts';
-import type { Server } from '../../../server/server.ts';
-import type { World } from '../../../world.ts';
 import { blocksOnWrites } from '../../design.ts';
 import type { RuleBook } from '../../rule-book.ts';
 import { diskIdleAt, isFaultless, isHeldUp, wasHeldUp } from '../../hold-ups.ts';
 import { FactTracker } from '../fact-tracker.ts';
+import type { CheckedWorld } from '../../checked-world.ts';
+import type { ServerView } from '../../../state/view.ts';
+import type { ReadOnly } from '../../../common/read-only.ts';
 
 /** The hold-ups during which the leader of a blocking library cannot read its peers' responses. */
 export const RESPONSE_BLOCKING_HOLD_UPS = ['write', 'withheld-entries'] as const;
@@ -104,14 +105,14 @@ export class CheckQuorumTracker extends FactTracker {
   }
 
   /** Whether a leader has learnt of a later term within an election timeout. */
-  isOutdated({ id, options, clock }: Server): boolean {
+  isOutdated({ id, options, clock }: ServerView): boolean {
     return (
       clock.ownTicks - (this.outdatedAt.at(id) ?? -Infinity) <= options.electionTimeoutTicksMin
     );
   }
 
   /** Whether a library's leader got an answer to a request of an earlier term since its disk was last idle. */
-  hasLateAnswer(server: Server): boolean {
+  hasLateAnswer(server: ServerView): boolean {
     return this.answeredLateAt[server.id] >= diskIdleAt(server);
   }
 
@@ -123,7 +124,7 @@ export class CheckQuorumTracker extends FactTracker {
       this.lastStale[from] = Math.max(this.lastStale[from] ?? 0, id);
   }
 
-  answered(server: Server, core: NodeView, by: NodeId, term: Term, request: MessageId): void {
+  answered(server: ServerView, core: NodeView, by: NodeId, term: Term, request: MessageId): void {
     const { id } = server;
     const { ownTicks } = server.clock;
     if (term > core.currentTerm) this.outdatedAt[id] = ownTicks;
@@ -132,7 +133,7 @@ export class CheckQuorumTracker extends FactTracker {
     if (this.isLibrary || this.blocks) this.noteConfirmation(server, by, request);
   }
 
-  private noteConfirmation(server: Server, by: NodeId, request: MessageId): void {
+  private noteConfirmation(server: ServerView, by: NodeId, request: MessageId): void {
     const { id } = server;
     const { ownTicks } = server.clock;
     if (this.isLibrary) {
@@ -150,7 +151,7 @@ export class CheckQuorumTracker extends FactTracker {
    * Records the start of a transfer, which restarts the quorum check in a library that uses one timer for
    * both.
    */
-  coreEvent({ id, core }: Server, { kind }: CoreEvent): void {
+  coreEvent({ id, core }: ServerView, { kind }: CoreEvent): void {
     if (kind !== 'transfer-started' || this.world.raft.about.can.has('steady-quorum-checks'))
       return;
     // A follower may forward the request, and then only that follower reports it.
@@ -163,7 +164,7 @@ export class CheckQuorumTracker extends FactTracker {
     this.leaderships[leader] = { ...known, transferAt: nodes[leader].clock.ownTicks + trip + 1 };
   }
 
-  roleChanged(server: Server, core: NodeView, before: Before): void {
+  roleChanged(server: ServerView, core: NodeView, before: ReadOnly<Before>): void {
     if (this.isLibrary && core.role.kind === 'leader')
       this.lastEarlier[server.id] = this.world.counts.lastMessageId;
     if (before.role !== 'leader') return;
@@ -171,7 +172,7 @@ export class CheckQuorumTracker extends FactTracker {
       this.rules.leadershipEnded(server, core, this);
   }
 
-  reconfigured({ id }: Server, { configuration }: NodeView, before: Before): void {
+  reconfigured({ id }: ServerView, { configuration }: NodeView, before: ReadOnly<Before>): void {
     if (!this.isLibrary || before.role !== 'leader') return;
     for (const peer of this.world.nodes) {
       if (isMember(configuration, peer.id) && !isMember(before.configuration, peer.id))
@@ -192,7 +193,7 @@ export class CheckQuorumTracker extends FactTracker {
   }
 
   private checkQuorumContact(
-    server: Server,
+    server: ServerView,
     { configuration, currentTerm: term, options }: NodeView,
   ): void {
     const { id } = server;
@@ -221,7 +222,7 @@ export class CheckQuorumTracker extends FactTracker {
     } else this.rules.quorumSilent(server, known, this);
   }
 
-  copy(world: World, rules: RuleBook): CheckQuorumTracker {
+  copy(world: CheckedWorld, rules: RuleBook): CheckQuorumTracker {
     const copy = new CheckQuorumTracker(world, rules);
     copy.leaderships = this.leaderships.slice();
     copy.answeredAt = this.answeredAt.map((answered) => answered.slice());
@@ -247,7 +248,7 @@ function withRenewedDeadline(known: CheckQuorumPeriod, now: number): CheckQuorum
 }
 
 /** Whether there has been no fault since a tick. Links may differ in their latency. */
-export function isClusterFaultFreeSince(world: World, tick: number): boolean {
+export function isClusterFaultFreeSince(world: CheckedWorld, tick: number): boolean {
   return (
     world.lastFaultAt <= tick &&
     !world.hasRecurringFault &&

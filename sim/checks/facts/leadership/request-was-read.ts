@@ -2,9 +2,9 @@
 
 import { designOf } from '../../../common/declared/design.ts';
 import type { NodeView } from '../../../common/node-view.ts';
-import type { Server } from '../../../server/server.ts';
-import type { World } from '../../../world.ts';
 import { isBlockedByWrite, wasHeldUp } from '../../hold-ups.ts';
+import type { ServerView } from '../../../state/view.ts';
+import type { CheckedWorld } from '../../checked-world.ts';
 
 /**
  * Whether the leader's request that was just delivered must have reset a follower's election timer.
@@ -15,8 +15,8 @@ import { isBlockedByWrite, wasHeldUp } from '../../hold-ups.ts';
  *   does. That would be unsafe with leases, which a rejection extends too.
  */
 export function leaderRequestOutcome(
-  world: World,
-  server: Server,
+  world: CheckedWorld,
+  server: ServerView,
   node: NodeView,
 ): 'heard' | 'rejected' | 'unread' {
   if (isBlockedByWrite(world, server)) return 'unread';

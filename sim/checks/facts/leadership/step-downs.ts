@@ -2,8 +2,8 @@
 
 import type { Endpoint } from '../../../common/endpoint.ts';
 import type { Fault } from '../../../common/fault.ts';
-import type { Server } from '../../../server/server.ts';
 import { holdUpExemptions, wasHeldUp } from '../../hold-ups.ts';
+import type { ServerView } from '../../../state/view.ts';
 
 /**
  * A follower's rejection of a request from an earlier term carries the follower's own term. So it looks like
@@ -50,7 +50,7 @@ export function countStorageError(
 }
 
 /** Uses up one of a node's recent storage errors to explain a step-down. Returns false if none is left. */
-export function consumeStorageError(errors: StorageErrorCounts, server: Server): boolean {
+export function consumeStorageError(errors: StorageErrorCounts, server: ServerView): boolean {
   const left = wasHeldUp(server, ['storage-error']) ? (errors[server.id] ?? 0) : 0;
   errors[server.id] = Math.max(0, left - 1);
   return left > 0;

@@ -4,11 +4,12 @@ import type { NodeId } from '../../../../core/index.ts';
 import { isJoint, isMember, mayVote } from '../../../common/majority.ts';
 import { internalStateOf, type NodeView } from '../../../common/node-view.ts';
 import { sizeOfEntries } from '../../../common/throughput.ts';
-import { isRunning, type RunningServer, type Server } from '../../../server/server.ts';
-import type { World } from '../../../world.ts';
+import { isRunning } from '../../../server/server.ts';
 import { blocksOnWrites, hasUnappliedChange } from '../../design.ts';
 import { isHeldUp } from '../../hold-ups.ts';
 import { diskBandwidthOf } from '../../../state/strain.ts';
+import type { CheckedWorld } from '../../checked-world.ts';
+import type { ServerView, RunningServerView } from '../../../state/view.ts';
 
 export type TransferObstacles = Readonly<ReturnType<typeof transferObstaclesOf>>;
 
@@ -17,7 +18,7 @@ export type TransferObstacles = Readonly<ReturnType<typeof transferObstaclesOf>>
  * so only the election remains.
  */
 export function transferObstaclesOf(
-  world: World,
+  world: CheckedWorld,
   leader: NodeView,
   target: NodeId,
   isOrdered: boolean,
@@ -33,12 +34,12 @@ export function transferObstaclesOf(
   const wholeTransfer = (): number =>
     5 * latencyMax + 3 * writeTicks + storingTicks(world, leader, world.nodes[target]);
   const running = world.nodes.filter(isRunning);
-  const follows = ({ core }: RunningServer): boolean =>
+  const follows = ({ core }: RunningServerView): boolean =>
     core.role.kind === 'follower' &&
     core.leaderId === id &&
     core.currentTerm === currentTerm &&
     isMember(configuration, core.id);
-  const ticksOf = (server: Server): number => needed + writeBacklogTicks(world, server);
+  const ticksOf = (server: ServerView): number => needed + writeBacklogTicks(world, server);
   return {
     configuration,
     /** Whether a membership change is in progress, or has removed or demoted the leader. */
@@ -68,7 +69,7 @@ export function transferObstaclesOf(
 }
 
 /** The ticks that the disk's bandwidth adds until a target has stored the leader's whole log. */
-function storingTicks(world: World, { log }: NodeView, target: Server): number {
+function storingTicks(world: CheckedWorld, { log }: NodeView, target: ServerView): number {
   if (diskBandwidthOf(world) === 0 || target.core === null) return 0;
   const lacking = log.entriesFrom(Math.max(target.core.log.lastIndex, log.baseIndex) + 1);
   const ticks = Math.floor(sizeOfEntries(lacking) / diskBandwidthOf(world));
@@ -85,7 +86,11 @@ export function hasNoObstacles({
 }
 
 /** Whether a target was sent the whole log, and will not reject a part of it. */
-export function isTransferTargetUpToDate(world: World, leader: NodeView, target: NodeId): boolean {
+export function isTransferTargetUpToDate(
+  world: CheckedWorld,
+  leader: NodeView,
+  target: NodeId,
+): boolean {
   const { min, max } = world.network.latencyOf(leader.id, target);
   return (
     hasSentAll(world, leader, target) &&
@@ -93,7 +98,7 @@ export function isTransferTargetUpToDate(world: World, leader: NodeView, target:
   );
 }
 
-function hasSentAll(world: World, leader: NodeView, target: NodeId): boolean {
+function hasSentAll(world: CheckedWorld, leader: NodeView, target: NodeId): boolean {
   const { id, log } = leader;
   const role = internalStateOf(leader)?.role;
   if (role?.kind === 'leader') {
@@ -107,6 +112,6 @@ function hasSentAll(world: World, leader: NodeView, target: NodeId): boolean {
 }
 
 /** The ticks that a write still takes beyond the usual latency, because it began while the disk was slow. */
-export function writeBacklogTicks({ now, settings }: World, { disk }: Server): number {
+export function writeBacklogTicks({ now, settings }: CheckedWorld, { disk }: ServerView): number {
   return Math.max(0, (disk.pending.at(-1)?.due ?? 0) - now - settings.diskLatency.max);
 }

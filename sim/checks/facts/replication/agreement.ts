@@ -1,8 +1,8 @@
 // How far a node's log agrees with the committed one.
 
 import type { LogIndex } from '../../../../core/index.ts';
-import type { Server } from '../../../server/server.ts';
 import type { Ledger } from '../ledger.ts';
+import type { ServerView } from '../../../state/view.ts';
 
 /**
  * The last index, at most `upTo`, up to which a node's log equals the committed log. A deposed leader can
@@ -10,11 +10,11 @@ import type { Ledger } from '../ledger.ts';
  */
 export function lastIndexMatchingCommittedLog(
   ledger: Ledger,
-  server: Server,
+  server: ServerView,
   upTo: LogIndex,
 ): LogIndex {
   const last = Math.min(ledger.committedIndex, upTo);
-  if (server.chain[last] === ledger.committed.chain[last]) return last;
+  if (server.observed.chain[last] === ledger.committed.chain[last]) return last;
   return firstDifference(ledger, server, last) - 1;
 }
 
@@ -22,12 +22,16 @@ export function lastIndexMatchingCommittedLog(
  * The first index at which a node's log differs from the committed log. Binary search works, because all
  * later hashes differ too.
  */
-export function firstDifference({ committed }: Ledger, server: Server, upTo: LogIndex): LogIndex {
+export function firstDifference(
+  { committed }: Ledger,
+  server: ServerView,
+  upTo: LogIndex,
+): LogIndex {
   let low = 1;
   let high = upTo;
   while (low < high) {
     const middle = (low + high) >> 1;
-    if (server.chain[middle] === committed.chain[middle]) low = middle + 1;
+    if (server.observed.chain[middle] === committed.chain[middle]) low = middle + 1;
     else high = middle;
   }
   return low;

@@ -4,10 +4,10 @@ import type { Entry, NodeId, RequestId } from '../../../../core/index.ts';
 import { readCommand } from '../../../common/command.ts';
 import { isSameRequest } from '../../../common/packet.ts';
 import type { ClientOrReadRequest } from '../../../listener.ts';
-import type { Server } from '../../../server/server.ts';
-import type { World } from '../../../world.ts';
 import type { RuleBook } from '../../rule-book.ts';
 import { FactTracker } from '../fact-tracker.ts';
+import type { ServerView } from '../../../state/view.ts';
+import type { CheckedWorld } from '../../checked-world.ts';
 
 /** A command, with the node that applied it first. The index of its entry counts only commands. */
 export interface AppliedCommand {
@@ -42,7 +42,7 @@ export class AppliedCommands extends FactTracker {
     else if (ask.kind === 'read') this.proposed.add(keyOf(request, readCommand(ask.query)));
   }
 
-  applying(server: Server, entry: Entry, isRestored: boolean): void {
+  applying(server: ServerView, entry: Entry, isRestored: boolean): void {
     const { index, request, command } = entry;
     const first = this.all.at(index - 1);
     if (first?.entry.command === command && isSameRequest(first.entry.request, request)) return;
@@ -52,7 +52,7 @@ export class AppliedCommands extends FactTracker {
       this.rules.commandInDoubt(server, { entry, isRestored, wasProposed, first });
   }
 
-  copy(world: World, rules: RuleBook): AppliedCommands {
+  copy(world: CheckedWorld, rules: RuleBook): AppliedCommands {
     const copy = new AppliedCommands(world, rules);
     copy.all = this.all.slice();
     copy.proposed = new Set(this.proposed);

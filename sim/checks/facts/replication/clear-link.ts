@@ -3,8 +3,6 @@
 // it waits for can be blamed only for a period in which all of them did.
 
 import type { NodeId } from '../../../../core/index.ts';
-import type { Server } from '../../../server/server.ts';
-import type { World } from '../../../world.ts';
 import { rpcTimeoutTicks } from '../../design.ts';
 import {
   hasRunSince,
@@ -12,6 +10,8 @@ import {
   hasNegligibleApplyLag,
   isAffectedByStorageError,
 } from '../../hold-ups.ts';
+import type { ServerView } from '../../../state/view.ts';
+import type { CheckedWorld } from '../../checked-world.ts';
 
 /**
  * Ticks between two checks for unanswered requests and stalled commits. Most requests end before their first
@@ -29,8 +29,8 @@ const ROUND_TRIPS_ALLOWED = 3;
  * tick `since` on, and all with ids up to `sent` have arrived.
  */
 export function isLinkHealthy(
-  world: World,
-  leader: Server,
+  world: CheckedWorld,
+  leader: ServerView,
   id: NodeId,
   since: number,
   sent: number,
@@ -41,7 +41,7 @@ export function isLinkHealthy(
   if (peer.identity.generation !== leader.identity.generation) return false;
   // A storage error may break replication until the restart. The final check reports that, as a stall.
   const errorsLast = leader.core?.commitIndex !== leader.core?.log.lastIndex;
-  const works = (server: Server): boolean =>
+  const works = (server: ServerView): boolean =>
     hasRunSince(world, server, since) &&
     !isHeldUp(
       world,
@@ -63,7 +63,7 @@ export function isLinkHealthy(
 /**
  * For how many ticks the links to a quorum must be healthy before a leader is blamed for making no progress.
  */
-export function healthyLinkGraceTicks(world: World, { options }: Server): number {
+export function healthyLinkGraceTicks(world: CheckedWorld, { options }: ServerView): number {
   return (
     options.electionTimeoutTicksMin +
     rpcTimeoutTicks(world, options) +

@@ -4,11 +4,11 @@ import type { Configuration, ConfigurationAt, LogIndex, NodeId } from '../../../
 import { hasMajority, isJoint, commitQuorumTestOf } from '../../../common/majority.ts';
 import { isReported } from '../../../common/declared/model.ts';
 import type { NodeView } from '../../../common/node-view.ts';
-import type { Server } from '../../../server/server.ts';
 import type { Check } from '../../rule.ts';
 import type { CommitToVerify } from './commits.ts';
 import { hasStoredEntry } from './disks.ts';
 import type { Ledger } from '../ledger.ts';
+import type { ServerView } from '../../../state/view.ts';
 
 export const OTHER_QUORUM_EXEMPTIONS = {
   'half-quorum': {
@@ -43,7 +43,7 @@ export const OTHER_QUORUM_EXEMPTIONS = {
  */
 export function recordQuorumExemptions(
   check: Check<unknown, keyof typeof OTHER_QUORUM_EXEMPTIONS>,
-  server: Server,
+  server: ServerView,
   { configurations }: CommitToVerify,
   counts: (id: NodeId) => boolean,
 ): void {
@@ -54,7 +54,7 @@ export function recordQuorumExemptions(
   if (used === undefined) return;
   if (!hasMajority(used, counts)) check.exempt('half-quorum');
   if (used === own) return;
-  const known = server.configurations.map(({ configuration }) => configuration);
+  const known = server.observed.configurations.map(({ configuration }) => configuration);
   const isPrevious = known.includes(used) && known.lastIndexOf(used) < known.lastIndexOf(own);
   check.exempt(isPrevious ? 'previous-configuration' : 'next-configuration');
 }
@@ -65,7 +65,7 @@ export function recordQuorumExemptions(
  */
 export function commitConfigurationsFor(
   ledger: Ledger,
-  server: Server,
+  server: ServerView,
   node: NodeView,
   index: LogIndex,
   lastIndex: LogIndex,
@@ -73,9 +73,9 @@ export function commitConfigurationsFor(
   const bypassed = bypassedConfiguration(ledger, server, node);
   if (bypassed !== undefined) return [bypassed];
   // The commit may have created the next configuration, so the one from before the call counts.
-  const offset = server.configurations.findLastIndex((at) => at.index <= lastIndex);
+  const offset = server.observed.configurations.findLastIndex((at) => at.index <= lastIndex);
   return [
-    server.configurations[offset]?.configuration ?? node.configuration,
+    server.observed.configurations[offset]?.configuration ?? node.configuration,
     ...adjacentConfigurations(ledger, server, node, offset, index),
   ];
 }
@@ -87,7 +87,7 @@ export function commitConfigurationsFor(
  */
 function bypassedConfiguration(
   { world: { raft, nodes, evidence }, committedIndex, generation }: Ledger,
-  { id, configurations }: Server,
+  { id, observed: { configurations } }: ServerView,
   { log, configurationIndex }: NodeView,
 ): Configuration | undefined {
   if (
@@ -114,7 +114,7 @@ function bypassedConfiguration(
 /** The configurations just before and after `configurations[offset]` whose quorum may also commit `index`. */
 function adjacentConfigurations(
   ledger: Ledger,
-  { configurations }: Server,
+  { observed: { configurations } }: ServerView,
   node: NodeView,
   offset: number,
   index: LogIndex,

@@ -4,17 +4,21 @@
 import type { LogIndex, NodeId, Term } from '../../../../core/index.ts';
 import type { NodeView } from '../../../common/node-view.ts';
 import type { PeerResponse } from '../../../listener.ts';
-import type { Server } from '../../../server/server.ts';
-import type { World } from '../../../world.ts';
 import type { RuleBook } from '../../rule-book.ts';
 import { PROGRESS_CHECK_INTERVAL } from './clear-link.ts';
 import { isHeldUp } from '../../hold-ups.ts';
 import { FactTracker } from '../fact-tracker.ts';
+import type { ServerView } from '../../../state/view.ts';
+import type { CheckedWorld } from '../../checked-world.ts';
 
 /** A time in which a leader has entries of its own term to commit, and commits none. */
 export type CommitStall = ReturnType<typeof newStall>;
 
-function newStall({ now, counts: { lastMessageId } }: World, leader: NodeView, isPaused: boolean) {
+function newStall(
+  { now, counts: { lastMessageId } }: CheckedWorld,
+  leader: NodeView,
+  isPaused: boolean,
+) {
   return {
     term: leader.currentTerm,
     commitIndex: leader.commitIndex,
@@ -63,7 +67,13 @@ export class CommitStalls extends FactTracker {
   /** By leader: its stall. */
   private stalls: (CommitStall | undefined)[] = this.world.nodes.map(() => undefined);
 
-  answered(server: Server, core: NodeView, from: NodeId, term: Term, response: PeerResponse): void {
+  answered(
+    server: ServerView,
+    core: NodeView,
+    from: NodeId,
+    term: Term,
+    response: PeerResponse,
+  ): void {
     const stall = this.stalls[server.id];
     if (stall?.term === term && stall.commitIndex === core.commitIndex)
       this.noteTrip(stall, from, response);
@@ -95,11 +105,11 @@ export class CommitStalls extends FactTracker {
    * Forgets a crashing peer's round trips. It may lose what it was writing, and would then only seem to have
    * been idle.
    */
-  crashing({ id }: Server): void {
+  crashing({ id }: ServerView): void {
     for (const stall of this.stalls) if (stall !== undefined) stall.trips[id] = undefined;
   }
 
-  optionsChanged({ id }: Server): void {
+  optionsChanged({ id }: ServerView): void {
     this.restart(id);
   }
 
@@ -130,12 +140,12 @@ export class CommitStalls extends FactTracker {
   }
 
   /** A disk that completes a write is not blocked, even if it is full again in the same tick. */
-  written({ id }: Server): void {
+  written({ id }: ServerView): void {
     const stall = this.stalls[id];
     if (stall !== undefined) stall.blockedSince = null;
   }
 
-  copy(world: World, rules: RuleBook): CommitStalls {
+  copy(world: CheckedWorld, rules: RuleBook): CommitStalls {
     const copy = new CommitStalls(world, rules);
     copy.stalls = this.stalls.map(
       (stall) => stall && { ...stall, trips: stall.trips.slice(), busyAt: stall.busyAt.slice() },

@@ -5,11 +5,12 @@ import { isJoint, isMember, commitQuorumTestOf } from '../../../common/majority.
 import type { NodeView } from '../../../common/node-view.ts';
 import { writtenMembersOf } from '../../../common/written-members.ts';
 import type { Before } from '../../../server/before.ts';
-import type { Server } from '../../../server/server.ts';
 import type { SafetyChecker } from '../checker.ts';
 import { commitConfigurationsFor } from './commit-quorums.ts';
 import { hasStoredEntry } from './disks.ts';
 import type { Ledger } from '../ledger.ts';
+import type { ServerView } from '../../../state/view.ts';
+import type { ReadOnly } from '../../../common/read-only.ts';
 
 export interface CommitToVerify {
   readonly entry: Entry;
@@ -25,9 +26,9 @@ export interface CommitToVerify {
 /** Checks and records a change of the commitIndex in a node's status. */
 export function noteCommit(
   checker: SafetyChecker,
-  server: Server,
+  server: ServerView,
   node: NodeView,
-  before: Before,
+  before: ReadOnly<Before>,
 ): void {
   checker.rules.commitIndexChanged(server, node, before);
   const { commitIndex } = node;
@@ -38,9 +39,9 @@ export function noteCommit(
 /** Checks and records a commit that the ledger first learns of from a node's status. */
 function noteNewCommit(
   checker: SafetyChecker,
-  server: Server,
+  server: ServerView,
   node: NodeView,
-  before: Before,
+  before: ReadOnly<Before>,
 ): void {
   const { claim, rules } = checker;
   const { commitIndex, role, log } = node;
@@ -66,7 +67,7 @@ function noteNewCommit(
 /** Checks and records a commit that the ledger first learns of from the leaderCommit of an AppendEntries. */
 export function noteAnnouncedCommit(
   checker: SafetyChecker,
-  server: Server,
+  server: ServerView,
   node: NodeView,
   index: LogIndex,
 ): void {
@@ -84,7 +85,7 @@ export function noteAnnouncedCommit(
 /** Checks and records a commit that the ledger first learns of because a node applies the entry. */
 export function noteApplied(
   checker: SafetyChecker,
-  server: Server,
+  server: ServerView,
   node: NodeView,
   entry: Entry,
 ): void {
@@ -100,7 +101,10 @@ export function noteApplied(
  * Whether a node's log contains the whole committed log. Other rules report a node that commits or applies a
  * different entry.
  */
-function containsCommittedLog({ committedIndex, committed }: Ledger, { chain }: Server): boolean {
+function containsCommittedLog(
+  { committedIndex, committed }: Ledger,
+  { observed: { chain } }: ServerView,
+): boolean {
   return chain[committedIndex] === committed.chain[committedIndex];
 }
 
@@ -139,7 +143,7 @@ function votersIn(entry: Entry | undefined): readonly NodeId[] | undefined {
 /** Adds a node's entries up to `to` to those that are committed. */
 function recordCommitted(
   checker: SafetyChecker,
-  server: Server,
+  server: ServerView,
   { log, currentTerm }: NodeView,
   to: LogIndex,
 ): void {
@@ -147,7 +151,7 @@ function recordCommitted(
     const entry = log.entryAt(index);
     checker.committed.push({
       term: entry?.term ?? 0,
-      chain: server.chain[index],
+      chain: server.observed.chain[index],
       by: server.id,
       inTerm: currentTerm,
       tick: checker.world.now,
@@ -164,12 +168,12 @@ function recordCommitted(
  */
 function verifyCommitQuorum(
   checker: SafetyChecker,
-  server: Server,
+  server: ServerView,
   node: NodeView,
   entry: Entry,
   lastIndex: LogIndex,
 ): void {
-  const newest = server.configurations.at(-1);
+  const newest = server.observed.configurations.at(-1);
   const isPlain =
     newest !== undefined && newest.index <= lastIndex && !isJoint(newest.configuration);
   if (
@@ -187,7 +191,7 @@ function verifyCommitQuorum(
  */
 function verifyActedOnCommit(
   checker: SafetyChecker,
-  server: Server,
+  server: ServerView,
   node: NodeView,
   entry: Entry,
   byLeader: boolean,

@@ -12,12 +12,12 @@ import { designOf } from '../../../common/declared/design.ts';
 import { haveSameMembers, isJoint, mayVote } from '../../../common/majority.ts';
 import type { NodeView } from '../../../common/node-view.ts';
 import { writtenMembersOf } from '../../../common/written-members.ts';
-import type { Server } from '../../../server/server.ts';
 import { commitHiddenByWrite, mayBeAcknowledged } from '../../design.ts';
 import { lastIndexMatchingCommittedLog } from './agreement.ts';
 import type { SafetyChecker } from '../checker.ts';
 import type { Ledger } from '../ledger.ts';
 import { isHeldUp } from '../../hold-ups.ts';
+import type { ServerView } from '../../../state/view.ts';
 
 export interface AppendedChange {
   /** Where configurations take effect when they are applied, the entry does not name the members. */
@@ -67,26 +67,29 @@ export function isSettledLeader(ledger: Ledger, node: NodeView): boolean {
 }
 
 /**
- * Resets `server.configurations` after a start or an InstallSnapshot, to the snapshot's or the initial
+ * Resets `server.observed.configurations` after a start or an InstallSnapshot, to the snapshot's or the initial
  * configuration.
  */
 export function startConfigurations(
   ledger: Ledger,
-  server: Server,
+  server: ServerView,
   { snapshot, configurations }: NodeView,
 ): void {
   const { about } = ledger.world.raft;
   if (about.membersCountOn === 'apply') {
-    server.configurations = configurations.slice(-1);
+    server.observed.configurations = configurations.slice(-1);
     // A node may apply membership changes during its startup, even before any other node has applied them.
     const newest = Math.max(snapshot?.index ?? 0, ledger.configurations.at(-1)?.index ?? 0);
     ledger.configurations.push(...configurations.filter(({ index }) => index > newest));
   } else if (snapshot !== null) {
     const { configuration, configurationIndex: index } = snapshot;
-    server.configurations = [{ index, configuration }];
+    server.observed.configurations = [{ index, configuration }];
   } else if (designOf(about).joiners === 'first-members')
-    server.configurations = configurations.slice(0, 1);
-  else server.configurations = [{ index: 0, configuration: server.identity.initialConfiguration }];
+    server.observed.configurations = configurations.slice(0, 1);
+  else
+    server.observed.configurations = [
+      { index: 0, configuration: server.identity.initialConfiguration },
+    ];
 }
 
 /**
@@ -94,16 +97,16 @@ export function startConfigurations(
  */
 export function recordAppliedConfigurations(
   checker: SafetyChecker,
-  server: Server,
+  server: ServerView,
   node: NodeView,
 ): void {
   if (checker.world.raft.about.membersCountOn !== 'apply') return;
   for (const known of node.configurations) {
-    const before = server.configurations.at(-1);
+    const before = server.observed.configurations.at(-1);
     if (known.index > (checker.configurations.at(-1)?.index ?? 0))
       checker.configurations.push(known);
     if (known.index <= (before?.index ?? 0)) continue;
-    server.configurations.push(known);
+    server.observed.configurations.push(known);
     // A node that joined with an empty configuration knows only some members until it has caught up.
     const previous = checker.configurationAt(known.index - 1)?.configuration;
     if (before === undefined || previous === undefined || repeatsConfiguration(before, known))
@@ -119,13 +122,13 @@ export function recordAppliedConfigurations(
  */
 export function noteConfiguration(
   checker: SafetyChecker,
-  server: Server,
+  server: ServerView,
   node: NodeView,
   entry: Entry,
   isNew: boolean,
 ): void {
   const { index, configuration } = entry;
-  const { configurations } = server;
+  const { configurations } = server.observed;
   if (index <= (configurations.at(-1)?.index ?? Infinity)) return;
   const before =
     configurations.findLast(
@@ -167,7 +170,7 @@ export function noteConfiguration(
  */
 function waitingCommitOf(
   { world }: Ledger,
-  { configurations }: Server,
+  { observed: { configurations } }: ServerView,
   node: NodeView,
   next: LogIndex,
 ): LogIndex {

@@ -4,9 +4,9 @@
 
 import type { NodeId } from '../../../../core/index.ts';
 import type { LogWrite } from '../../../common/library.ts';
-import type { Server } from '../../../server/server.ts';
 import type { Ledger } from '../ledger.ts';
 import type { LogDivergence } from './logs.ts';
+import type { ServerView } from '../../../state/view.ts';
 
 /** The conflicting entries, from `next` on, that a node still has after installing a snapshot. */
 export interface EntriesKeptAfterSnapshot extends Extract<LogWrite, { kind: 'rest-kept' }> {
@@ -19,13 +19,16 @@ export interface EntriesKeptAfterSnapshot extends Extract<LogWrite, { kind: 'res
 
 export function isInMemory(
   { snapshot, next }: EntriesKeptAfterSnapshot,
-  { core }: Server,
+  { core }: ServerView,
 ): boolean {
   if (core === null) return false;
   return core.log.baseIndex >= snapshot.index && core.log.entryAt(next.index)?.term === next.term;
 }
 
-export function isOnDisk({ snapshot, next }: EntriesKeptAfterSnapshot, { disk }: Server): boolean {
+export function isOnDisk(
+  { snapshot, next }: EntriesKeptAfterSnapshot,
+  { disk }: ServerView,
+): boolean {
   return disk.base.index >= snapshot.index && disk.writtenAt(next.index)?.term === next.term;
 }
 
@@ -35,7 +38,7 @@ export function isOnDisk({ snapshot, next }: EntriesKeptAfterSnapshot, { disk }:
  */
 export function deferDivergence(
   ledger: Ledger,
-  server: Server,
+  server: ServerView,
   divergence: LogDivergence,
 ): boolean {
   const { index } = divergence.entry;

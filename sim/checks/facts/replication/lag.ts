@@ -3,16 +3,16 @@
 import type { LogIndex, NodeId } from '../../../../core/index.ts';
 import { hasMajority, isMember, mayVote } from '../../../common/majority.ts';
 import type { NodeView } from '../../../common/node-view.ts';
-import type { Server } from '../../../server/server.ts';
-import type { World } from '../../../world.ts';
+import type { ServerView } from '../../../state/view.ts';
+import type { CheckedWorld } from '../../checked-world.ts';
 
 /**
  * Sorted facts on why a leader has not committed `index`: either a quorum has the entry, or how the voters
  * lag.
  */
 export function commitStallFacts(
-  { nodes }: World,
-  { core: leader }: Server,
+  { nodes }: CheckedWorld,
+  { core: leader }: ServerView,
   index: LogIndex,
 ): readonly string[] {
   if (leader === null) return [];

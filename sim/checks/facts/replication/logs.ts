@@ -5,12 +5,13 @@ import { entryText } from '../../../common/text/describe-entry.ts';
 import { positionName } from '../../../common/endpoint.ts';
 import type { NodeView } from '../../../common/node-view.ts';
 import type { Before } from '../../../server/before.ts';
-import type { Server } from '../../../server/server.ts';
 import type { SafetyChecker } from '../checker.ts';
 import { noteConfiguration } from './configurations.ts';
 import { deferDivergence } from './kept-entries.ts';
 import type { Ledger } from '../ledger.ts';
 import { chainedHashAfter, type FirstSeenEntry } from './seen-entries.ts';
+import type { ServerView } from '../../../state/view.ts';
+import type { ReadOnly } from '../../../common/read-only.ts';
 
 export interface RemovedEntry {
   readonly index: LogIndex;
@@ -40,9 +41,9 @@ export interface LogDivergence {
 /** Checks and records a change of a node's log from index `from` on. */
 export function noteLogChange(
   checker: SafetyChecker,
-  server: Server,
+  server: ServerView,
   node: NodeView,
-  before: Before,
+  before: ReadOnly<Before>,
   from: LogIndex,
 ): void {
   if (from <= before.lastIndex) {
@@ -59,19 +60,20 @@ export function noteLogChange(
  */
 function findRemoval(
   checker: SafetyChecker,
-  server: Server,
+  server: ServerView,
   node: NodeView,
-  before: Before,
+  before: ReadOnly<Before>,
   from: LogIndex,
 ): void {
-  let chain = server.chain[from - 1];
+  let chain = server.observed.chain[from - 1];
   for (let index = from; index <= before.lastIndex; index++) {
     const entry = node.log.entryAt(index);
     if (entry !== undefined) chain = chainedHashAfter(chain, entry);
-    if (entry !== undefined && chain === server.chain[index]) continue;
+    if (entry !== undefined && chain === server.observed.chain[index]) continue;
     const isKnown = index <= before.commitIndex;
     const isBelieved =
-      checker.claim.isTrusted || checker.committed.at(index)?.chain === server.chain[index];
+      checker.claim.isTrusted ||
+      checker.committed.at(index)?.chain === server.observed.chain[index];
     const isCommitted = (isKnown && isBelieved) || wasCommitted(checker, server, node, index);
     const how = isKnown ? 'commit-known' : 'commit-unknown';
     return noteRemoval(checker, server, node, { index, isCommitted, how });
@@ -84,7 +86,7 @@ function findRemoval(
  */
 export function noteSnapshotInstalled(
   checker: SafetyChecker,
-  server: Server,
+  server: ServerView,
   node: NodeView,
   from: LogIndex,
   to: LogIndex,
@@ -104,7 +106,7 @@ export function noteSnapshotInstalled(
 
 function noteRemoval(
   { promisedTerm, promisedIndex, rules, committed }: SafetyChecker,
-  server: Server,
+  server: ServerView,
   node: NodeView,
   removal: Pick<RemovedEntry, 'index' | 'isCommitted' | 'how'>,
 ): void {
@@ -114,7 +116,7 @@ function noteRemoval(
   const isCommittedLater =
     !removal.isCommitted &&
     index < committed.length &&
-    committed.chain[index] === server.chain[index];
+    committed.chain[index] === server.observed.chain[index];
   const entry = node.log.entryAt(index);
   rules.entryRemoved(server, node, { ...removal, entry, isAcknowledged, isCommittedLater });
   if (isAcknowledged && !removal.isCommitted) promisedIndex[id] = index - 1;
@@ -123,12 +125,12 @@ function noteRemoval(
 /** Whether the node's entry at `index` was committed, and no leader that it may follow has another there. */
 function wasCommitted(
   { committed, seen }: Ledger,
-  server: Server,
+  server: ServerView,
   node: NodeView,
   index: LogIndex,
 ): boolean {
   const known = committed.at(index);
-  if (known === undefined || known.chain !== server.chain[index]) return false;
+  if (known === undefined || known.chain !== server.observed.chain[index]) return false;
   if (known.inTerm <= Math.max(node.currentTerm, server.disk.term)) return true;
   return !seen.hasTermAt(index, (term) => term !== known.term && term < known.inTerm);
 }
@@ -136,13 +138,14 @@ function wasCommitted(
 /** Updates the hashes and configurations of a log, and compares it with all earlier logs. */
 export function noteEntries(
   checker: SafetyChecker,
-  server: Server,
+  server: ServerView,
   node: NodeView,
   from: LogIndex,
 ): void {
   const { lastIndex } = node.log;
-  const { configurations } = server;
-  if (server.chain.length > lastIndex + 1) server.chain = server.chain.slice(0, lastIndex + 1);
+  const { configurations } = server.observed;
+  if (server.observed.chain.length > lastIndex + 1)
+    server.observed.chain = server.observed.chain.slice(0, lastIndex + 1);
   while (configurations.length > 1 && configurations[configurations.length - 1].index >= from) {
     configurations.pop();
   }
@@ -150,10 +153,10 @@ export function noteEntries(
   for (let index = from; index <= lastIndex; index++) {
     const entry = node.log.entryAt(index);
     if (entry === undefined) continue;
-    const previous = server.chain[index - 1];
+    const previous = server.observed.chain[index - 1];
     const known = checker.seen.sharedChain(previous, entry);
     const chain = known ?? chainedHashAfter(previous, entry);
-    server.chain[index] = chain;
+    server.observed.chain[index] = chain;
     const first = known ?? checker.seen.chainFirstSeen(previous, entry, chain, server.id);
     if (first !== undefined && first !== chain && !differs) {
       differs = true;
@@ -166,7 +169,7 @@ export function noteEntries(
 
 function noteDivergence(
   checker: SafetyChecker,
-  server: Server,
+  server: ServerView,
   node: NodeView,
   entry: Entry,
 ): void {
@@ -176,7 +179,7 @@ function noteDivergence(
   // Walk back to the first index at which the two logs differ.
   let own = entry;
   let other = first;
-  while (other.previous !== server.chain[own.index - 1]) {
+  while (other.previous !== server.observed.chain[own.index - 1]) {
     const ownBefore = node.log.entryAt(own.index - 1);
     const otherBefore = seen.withChain(own.index - 1, other.previous);
     if (ownBefore === undefined || otherBefore === undefined) break;
@@ -193,7 +196,7 @@ function noteDivergence(
  */
 export function forgetUnsent(
   { seen, sentEarly, committed, world }: Ledger,
-  { id, disk }: Server,
+  { id, disk }: ServerView,
 ): void {
   for (const { index, term } of disk.pending.flatMap(({ entries }) => entries)) {
     const hasLeft =
@@ -205,7 +208,7 @@ export function forgetUnsent(
 }
 
 /** Describes, for a report, what a log has at an index where an entry of the term `expected` should be. */
-export function logText({ core }: Server, index: LogIndex, expected?: Term): string {
+export function logText({ core }: ServerView, index: LogIndex, expected?: Term): string {
   const entry = core?.log.entryAt(index);
   if (entry === undefined) return `its log ends at index ${core?.log.lastIndex ?? 0}`;
   if (entry.term === expected) return `its log has another entry there, ${entryText(entry)}`;
@@ -217,6 +220,6 @@ export function isCommittedSnapshot({ committed }: Ledger, { index, term }: Snap
 }
 
 /** The fact that says whether a node has a snapshot. */
-export function snapshotFact({ core }: Server): string {
+export function snapshotFact({ core }: ServerView): string {
   return (core?.snapshot ?? null) === null ? 'without-snapshot' : 'with-snapshot';
 }

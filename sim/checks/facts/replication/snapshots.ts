@@ -3,17 +3,17 @@
 import type { LogBase, LogIndex, Snapshot } from '../../../../core/index.ts';
 import { foldText } from '../../../common/determinism/hash.ts';
 import type { NodeView } from '../../../common/node-view.ts';
-import type { Server } from '../../../server/server.ts';
-import type { World } from '../../../world.ts';
 import type { RuleBook } from '../../rule-book.ts';
 import { FactTracker } from '../fact-tracker.ts';
+import type { ServerView } from '../../../state/view.ts';
+import type { CheckedWorld } from '../../checked-world.ts';
 
 /**
  * A fingerprint of the state of which a node took a snapshot. It has its own hash, because the snapshot's
  * checksum is under test.
  */
 interface SnapshotFingerprint {
-  readonly by: Server['id'];
+  readonly by: ServerView['id'];
   readonly length: number;
   readonly hash: number;
 }
@@ -30,7 +30,7 @@ export class SnapshotTracker extends FactTracker {
   /** By node whose log is too long: its lastApplied when that began, and the limit then. */
   private excess: ({ readonly from: LogIndex; readonly limit: number } | undefined)[] = [];
 
-  snapshotTaken(server: Server, _core: NodeView, snapshot: Snapshot, state: string): void {
+  snapshotTaken(server: ServerView, _core: NodeView, snapshot: Snapshot, state: string): void {
     // A `Host` may finish a snapshot some ticks after it has copied the state.
     const index = server.host === null ? server.machine.lastApplied : snapshot.index;
     const known = this.taken.get(index) ?? [];
@@ -42,13 +42,13 @@ export class SnapshotTracker extends FactTracker {
       this.compare(server, snapshot, 'stores');
   }
 
-  restoring(server: Server, snapshot: Snapshot): void {
+  restoring(server: ServerView, snapshot: Snapshot): void {
     // A library that stores a snapshot of its own keeps its state machine.
     const loads = snapshot === this.world.out.install || server.machine.lastApplied === 0;
     this.compare(server, snapshot, loads ? 'loads' : 'stores');
   }
 
-  private compare(server: Server, snapshot: Snapshot, verb: SnapshotUse['verb']): void {
+  private compare(server: ServerView, snapshot: Snapshot, verb: SnapshotUse['verb']): void {
     this.rules.usesSnapshot(server, snapshot, {
       verb,
       taken: this.taken.get(snapshot.index) ?? [],
@@ -72,7 +72,7 @@ export class SnapshotTracker extends FactTracker {
    * Checks a log's length. A log may be too long after a restart or a new policy, but only until the next
    * snapshot is due.
    */
-  private measure(server: Server, node: NodeView): void {
+  private measure(server: ServerView, node: NodeView): void {
     const { id, disk } = server;
     const { lastApplied, log } = node;
     const { snapshotEvery, snapshotKeep } = this.world.settings;
@@ -98,7 +98,7 @@ export class SnapshotTracker extends FactTracker {
     }
   }
 
-  copy(world: World, rules: RuleBook): SnapshotTracker {
+  copy(world: CheckedWorld, rules: RuleBook): SnapshotTracker {
     const copy = new SnapshotTracker(world, rules);
     copy.taken = new Map(this.taken);
     copy.excess = this.excess.slice();
@@ -110,14 +110,14 @@ export class SnapshotTracker extends FactTracker {
  * Whether a node knows a configuration at or before `upTo`, which a snapshot needs. A node that joined later
  * lacks the initial one.
  */
-function knowsMembers({ configurations }: Server, upTo: LogIndex): boolean {
+function knowsMembers({ observed: { configurations } }: ServerView, upTo: LogIndex): boolean {
   return configurations.some(
     ({ index, configuration }) => index <= upTo && configuration.voters.length > 0,
   );
 }
 
 /** Where the log of a disk begins once its writes are complete. */
-export function logBaseAfterPendingWrites({ pending, base }: Server['disk']): LogBase {
+export function logBaseAfterPendingWrites({ pending, base }: ServerView['disk']): LogBase {
   if (pending.length === 0) return base;
   return pending.findLast((write) => write.base !== null)?.base ?? base;
 }
@@ -129,7 +129,11 @@ const TRANSFER_TIMEOUTS_MAX = 60;
  * Whether the host has kept the log at its last snapshot, and a node to which it has sent a
  * snapshot may still need that. A clock that has been slow stretches every time limit.
  */
-function isKeptForTransfer({ nodes, now }: World, server: Server, node: NodeView): boolean {
+function isKeptForTransfer(
+  { nodes, now }: CheckedWorld,
+  server: ServerView,
+  node: NodeView,
+): boolean {
   if (server.compaction.heldSnapshot !== node.snapshot?.index) return false;
   const bound = TRANSFER_TIMEOUTS_MAX * server.options.electionTimeoutTicksMax;
   const lostTicks = now - server.clock.ownTicks - server.clock.downTicks;
