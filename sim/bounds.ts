@@ -2,7 +2,8 @@
 // They count events and messages, not time, so a run reaches one at the same step on every machine.
 
 import { SPARE_EVENTS } from './common/spare-events.ts';
-import type { World } from './world.ts';
+import type { ExceededBound } from './checks/events.ts';
+import type { HostWorld } from './server/host-world.ts';
 
 const IN_FLIGHT_MAX = 1_000_000;
 /** The budget of events per link and tick. A busy link needs about one. */
@@ -12,14 +13,6 @@ const CATCH_UP_EVENTS_PER_ITEM = 10;
 
 /** Ticks between two checks of the logs' growth, while traffic is normal. */
 const LOG_CHECK_INTERVAL_TICKS = 16;
-
-/**
- * Which bound was exceeded: the output of one call, the events of one tick, the traffic over many ticks, or
- * the deliveries of one `settle`.
- */
-export type ExceededBound =
-  | { readonly of: 'call' | 'tick' | 'traffic' }
-  | { readonly of: 'settle'; readonly deliveries: number };
 
 /** Thrown to break out of a call or a tick that is in a livelock. guard.ts turns it into a violation. */
 export class BoundReached extends Error {
@@ -31,7 +24,7 @@ export class BoundReached extends Error {
   }
 }
 
-export function reportOverrun(world: World, overrun: ExceededBound): void {
+export function reportOverrun(world: HostWorld, overrun: ExceededBound): void {
   world.checks.rules.overran(overrun);
   world.out.clear();
 }
@@ -41,7 +34,7 @@ export function reportOverrun(world: World, overrun: ExceededBound): void {
  * at the end of the tick.
  * Errors: throws `BoundReached` at twice the limit on packets in flight.
  */
-export function checkInFlight({ network }: World): void {
+export function checkInFlight({ network }: HostWorld): void {
   if (network.wheel.count > 2 * IN_FLIGHT_MAX) throw new BoundReached({ of: 'traffic' });
 }
 
@@ -49,14 +42,14 @@ export function checkInFlight({ network }: World): void {
  * Called when one call of a node has produced `count` items, which is unusually many.
  * Errors: throws `BoundReached` if no correct node needs so many.
  */
-export function checkOutputLength(world: World, count: number): void {
+export function checkOutputLength(world: HostWorld, count: number): void {
   // A node may answer every request so far, and send each peer all that it has, piece by piece.
   if (count > world.counts.lastMessageId + catchUpEvents(world))
     throw new BoundReached({ of: 'call' });
 }
 
 /** How many events the next tick may have before `raiseEventLimit` has to raise the limit. */
-export function eventsAllowed(world: World): number {
+export function eventsAllowed(world: HostWorld): number {
   return Math.min(world.counts.eventsPerTick, eventBudgetPerTick(world) + SPARE_EVENTS);
 }
 
@@ -64,7 +57,7 @@ export function eventsAllowed(world: World): number {
  * Raises the event limit of the current tick by what lagging nodes may need to catch up.
  * Errors: throws `BoundReached` if the limit cannot rise any further.
  */
-export function raiseEventLimit(world: World): void {
+export function raiseEventLimit(world: HostWorld): void {
   const most = Math.min(world.counts.eventsPerTick, eventsAllowed(world) + catchUpEvents(world));
   if (most <= world.counts.eventsMax) throw new BoundReached({ of: 'tick' });
   world.counts.limitEvents(most);
@@ -74,7 +67,7 @@ export function raiseEventLimit(world: World): void {
  * Reports a message flood at the end of a tick. Events beyond the usual budget add up across ticks, and quiet
  * ticks reduce that sum, so a short burst passes and a sustained flood fails.
  */
-export function checkTraffic(world: World): void {
+export function checkTraffic(world: HostWorld): void {
   const { count } = world.network.wheel;
   world.counts.chargeTick(eventBudgetPerTick(world));
   const excess = world.counts.surplusEvents - SPARE_EVENTS;
@@ -88,7 +81,7 @@ export function checkTraffic(world: World): void {
  * The deliveries that it takes to send every node the largest snapshot twice, with a request and a response for each
  * chunk, and then the longest log, with the retries that reordering causes.
  */
-export function catchUpDeliveries({ nodes }: World): number {
+export function catchUpDeliveries({ nodes }: HostWorld): number {
   const chunks = nodes.map(({ core, options }) =>
     Math.ceil((core?.snapshot?.data.length ?? 0) / options.snapshotChunkSize),
   );
@@ -98,13 +91,13 @@ export function catchUpDeliveries({ nodes }: World): number {
   return nodes.length * (4 * Math.max(...chunks) + CATCH_UP_EVENTS_PER_ITEM * Math.max(...batches));
 }
 
-function eventBudgetPerTick({ nodes, clients, raft }: World): number {
+function eventBudgetPerTick({ nodes, clients, raft }: HostWorld): number {
   return (
     EVENTS_PER_LINK * nodes.length * (nodes.length + clients.size) * (raft.about.stepsPerTick ?? 1)
   );
 }
 
-function catchUpEvents({ nodes }: World): number {
+function catchUpEvents({ nodes }: HostWorld): number {
   const pieces = nodes.map(
     ({ core }) => (core?.log.lastIndex ?? 0) + (core?.snapshot?.data.length ?? 0),
   );

@@ -3,14 +3,14 @@
 import type { Node, Output } from '../core/index.ts';
 import { endCall } from './fast-path.ts';
 import type { Server } from './server/server.ts';
-import type { World } from './world.ts';
+import type { HostWorld } from './server/host-world.ts';
 
 /**
  * Runs `call` on a node, then checks what it changed and carries out its output. Deliveries and timers are so
  * frequent that they do the same without a closure.
  */
 export function callNode<Result>(
-  world: World,
+  world: HostWorld,
   server: Server,
   core: Node,
   call: (out: Output) => Result,

@@ -21,7 +21,7 @@ import {
 import type { Server } from './server/server.ts';
 import { snapshotByPolicy } from './server/snapshot-policy.ts';
 import { afterTimer, nextElectionTimeout } from './server/timers.ts';
-import type { World } from './world.ts';
+import type { HostWorld } from './server/host-world.ts';
 
 /** The events that this file raises. Any other listener to one of them turns the fast path off. */
 const FAST_PATH_EVENTS: readonly (keyof Events)[] = [
@@ -37,7 +37,7 @@ const FAST_PATH_EVENTS: readonly (keyof Events)[] = [
 ];
 
 /** Whether the functions of this file may run in a world. */
-export function allowsFastPath({ raft, on, checks }: World): boolean {
+export function allowsFastPath({ raft, on, checks }: HostWorld): boolean {
   return (
     raft === CORE &&
     FAST_PATH_EVENTS.every((event) => on[event].every((listener) => listener === checks))
@@ -45,7 +45,7 @@ export function allowsFastPath({ raft, on, checks }: World): boolean {
 }
 
 /** Gives a node one tick of its own clock. No tick is skipped, because the node's timer is under test too. */
-export function fastTick(world: World, server: Server, core: Node): void {
+export function fastTick(world: HostWorld, server: Server, core: Node): void {
   const { before, checks, out } = world;
   checks.timerDue(server);
   before.capture(core, -1);
@@ -59,7 +59,7 @@ export function fastTick(world: World, server: Server, core: Node): void {
  * inline two small functions into their caller, instead of inlining the many that they call.
  */
 export function fastDeliverAppend(
-  world: World,
+  world: HostWorld,
   server: Server,
   core: Node,
   message: AppendRequest | AppendResponse,
@@ -89,7 +89,7 @@ export function fastDeliverAppend(
 }
 
 /** Handles the effects of a call that delivered no peer's response, on the fast path if possible. */
-export function endCall(world: World, server: Server, core: Node): void {
+export function endCall(world: HostWorld, server: Server, core: Node): void {
   const isOrdinary =
     world.isFast &&
     world.counts.eventOrdinal <= world.counts.eventsMax &&
@@ -99,7 +99,7 @@ export function endCall(world: World, server: Server, core: Node): void {
 }
 
 /** The fast version of `afterCall`, for a call that changed at most the log and the commitIndex. */
-function fastAfterCall(world: World, server: Server, core: Node, peer: NodeId): void {
+function fastAfterCall(world: HostWorld, server: Server, core: Node, peer: NodeId): void {
   const { before, checks, out } = world;
   if (out.install !== null) return afterCall(world, server, core, peer);
 
@@ -133,7 +133,7 @@ function fastAfterCall(world: World, server: Server, core: Node, peer: NodeId): 
     snapshotByPolicy(world, server, core);
 }
 
-function confirmWrite(world: World, server: Server, core: Node): void {
+function confirmWrite(world: HostWorld, server: Server, core: Node): void {
   const { before, out } = world;
   before.capture(core, -1);
   CORE.acknowledgeWrite(core, positionOf(core), out);
@@ -142,7 +142,7 @@ function confirmWrite(world: World, server: Server, core: Node): void {
 }
 
 /** Sends a node's messages as `send` does, with a shortcut for AppendEntries requests and responses. */
-function sendAll(world: World, server: Server, { items, count }: Output['messages']): void {
+function sendAll(world: HostWorld, server: Server, { items, count }: Output['messages']): void {
   for (let offset = 0; offset < count; offset++) {
     const message = items[offset];
     const { kind } = message;
@@ -152,13 +152,13 @@ function sendAll(world: World, server: Server, { items, count }: Output['message
   }
 }
 
-function sendRequest(world: World, server: Server, request: AppendRequest): void {
+function sendRequest(world: HostWorld, server: Server, request: AppendRequest): void {
   if (request.id === 0) request.id = world.counts.nextMessageId();
   world.checks.sentRequest(server, request);
   dispatch(world, request, request.from, request.to);
 }
 
-function sendResponse(world: World, server: Server, response: AppendResponse): void {
+function sendResponse(world: HostWorld, server: Server, response: AppendResponse): void {
   if (response.id === 0) response.id = world.counts.nextMessageId();
   world.checks.sentResponse(server, response);
   dispatch(world, response, response.from, response.to);

@@ -5,7 +5,7 @@ import { AssertionFailure, continueAfterFailures } from '../core/index.ts';
 import { BoundReached, reportOverrun } from './bounds.ts';
 import { CannotContinue, type Lack, skipReasonOfError } from './common/findings/gaps.ts';
 import { ImplementationFailure, Unsupported } from './common/declared/implementation.ts';
-import type { World } from './world.ts';
+import type { HostWorld } from './server/host-world.ts';
 
 const UNFINISHED_CALL: Lack = {
   code: 'unfinished-call',
@@ -16,7 +16,10 @@ const UNFINISHED_CALL: Lack = {
  * Runs `run`, and turns a failed assertion or an exceeded bound into a violation. Returns undefined in that
  * case.
  */
-export function guarded<Result>(world: World, run: (world: World) => Result): Result | undefined {
+export function guarded<Given extends HostWorld, Result>(
+  world: Given,
+  run: (world: Given) => Result,
+): Result | undefined {
   if (world.breakOff !== null) throw world.breakOff;
   try {
     return world.setup.lenient === true ? runLeniently(world, run) : run(world);
@@ -30,7 +33,7 @@ export function guarded<Result>(world: World, run: (world: World) => Result): Re
  * Reports the exception that interrupted a world as a violation.
  * Errors: throws if the exception is of a kind that is no violation.
  */
-function reportInterruption(world: World, error: unknown): void {
+function reportInterruption(world: HostWorld, error: unknown): void {
   if (error instanceof BoundReached) reportOverrun(world, error.overrun);
   else {
     // All nodes share one output buffer, so the next call would inherit what the interrupted call left there.
@@ -54,13 +57,16 @@ function reportInterruption(world: World, error: unknown): void {
  * Attaches the earlier known bugs and the facts of the crash to a failure. Existing values stay: the
  * exception may come from a nested copy of the world, which has already described it.
  */
-function addFailureContext(world: World, failure: ImplementationFailure): void {
+function addFailureContext(world: HostWorld, failure: ImplementationFailure): void {
   const crash = { said: failure.ownWords, message: failure.message, expected: '', observed: '' };
   failure.after ??= world.knownBugs.tolerated;
   failure.details ??= world.checks.rules.firstFailure('crashed', crash).details;
 }
 
-function runLeniently<Result>(world: World, run: (world: World) => Result): Result {
+function runLeniently<Given extends HostWorld, Result>(
+  world: Given,
+  run: (world: Given) => Result,
+): Result {
   return continueAfterFailures(
     (sentence, observed) => noteFailedAssertion(world, sentence, observed),
     () => run(world),
@@ -68,7 +74,7 @@ function runLeniently<Result>(world: World, run: (world: World) => Result): Resu
 }
 
 /** Notes a failed assertion that a lenient world does not stop for. */
-export function noteFailedAssertion(world: World, sentence: string, observed: unknown): void {
+export function noteFailedAssertion(world: HostWorld, sentence: string, observed: unknown): void {
   const text = `${sentence} (got ${String(observed)})`;
   world.remark('note', `passed over: ${text}`);
 }

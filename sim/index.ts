@@ -265,7 +265,8 @@ export { StateMachine } from './server/state-machine.ts';
 export { roleText, type StateRow, stateRows } from './explain/state-rows.ts';
 export type { TraceEvent, TraceKind } from './trace/trace.ts';
 export type { TraceChange } from './trace/trace-change.ts';
-export { setupProblems, type WorldSetup } from './setup.ts';
+export type { WorldSetup } from './setup.ts';
+export { setupProblems } from './setup-problems.ts';
 export {
   functionOfPausePoint,
   GOROUTINE_PAUSE_MODES,
@@ -338,7 +339,7 @@ export { topicOfRule } from './checks/stages.ts';
 export { rpcTimeoutTicks } from './checks/design.ts';
 export { reportOverrun, catchUpDeliveries } from './bounds.ts';
 export { HOST_EVENT_KINDS, type NodeEventKind } from './server/event-counts.ts';
-export type { NodeEvent } from './server/node-events.ts';
+export type { NodeEvent } from './state/hooks.ts';
 export { presumedLeader } from './server/presumed-leader.ts';
 export * from './same-bug/index.ts';
 export { mergeNonFatalFindings } from './non-fatal-violations.ts';
@@ -354,3 +355,4 @@ export { BusyClients, busyClientsOf, diskBandwidthOf } from './state/strain.ts';
 export { rejoinsOf } from './clients/operators.ts';
 export { failedCopyOf } from './liveness/failed-copy.ts';
 export type { CheckedWorld } from './checks/checked-world.ts';
+export { TrialsWithoutRetry } from './liveness/confirmed-write.ts';

@@ -8,10 +8,10 @@ import type { Sending } from './network/network.ts';
 import { countSending } from './server/node-events.ts';
 import { reportLoss } from './server/send-reports.ts';
 import { noteSentSnapshot } from './server/transfers.ts';
-import type { World } from './world.ts';
+import type { HostWorld } from './server/host-world.ts';
 
 /** Sends a packet. A request gets a new id, a response keeps the id of its request, and TimeoutNow needs none. */
-export function send(world: World, packet: Packet): void {
+export function send(world: HostWorld, packet: Packet): void {
   const { kind, from, to } = packet;
   const { cause, on } = world;
   if (kind === 'timeout-now') for (const listener of on.handedOver) listener.handedOver(packet);
@@ -28,14 +28,14 @@ export function send(world: World, packet: Packet): void {
 }
 
 /** Gives a packet to the network. The caller passes `from` and `to`, because reading them again is slow. */
-export function dispatch(world: World, packet: Packet, from: Endpoint, to: Endpoint): void {
+export function dispatch(world: HostWorld, packet: Packet, from: Endpoint, to: Endpoint): void {
   const sending = world.network.send(packet, linkKey(from, to), world.cause, world.now);
   if (sending !== 'once') reportLossOrDuplicate(world, packet, sending);
   checkInFlight(world);
 }
 
 function reportLossOrDuplicate(
-  world: World,
+  world: HostWorld,
   packet: Packet,
   sending: Exclude<Sending, 'once'>,
 ): void {

@@ -1,19 +1,17 @@
 // The parameters of a new world, and their validation.
 
-import { DEFAULT_OPTIONS, optionProblems, type Options } from '../core/index.ts';
-import { failOnProblem, waiverProblem } from './checks/catalogue.ts';
-import { type EditionName, editionProblems } from './common/edition.ts';
-import { NODES_MAX } from './common/endpoint.ts';
+import type { Options } from '../core/index.ts';
+import type { EditionName } from './common/edition.ts';
 import type { FindingPattern } from './common/findings/finding.ts';
-import { type LogShape, logsProblem } from './server/initial-logs.ts';
+import type { LogShape } from './server/initial-logs.ts';
 import type { Range } from './common/latency.ts';
 import type { SettingValues } from './common/declared/own-settings.ts';
 import type { Raft } from './common/raft.ts';
 import type { EvidenceKind } from './common/findings/strictness.ts';
 import type { Service } from './server/service/service.ts';
 import type { Workload } from './server/service/workload.ts';
-import { PROPERTIES, type PropertyId } from './common/findings/properties.ts';
-import { isStage, type Stage, STAGES } from './common/declared/stage.ts';
+import type { PropertyId } from './common/findings/properties.ts';
+import type { Stage } from './common/declared/stage.ts';
 
 /** Settings of the world that scenarios may change; none of them is a fault. */
 export interface Settings {
@@ -123,62 +121,4 @@ export interface WorldSetup {
   readonly usesHost?: boolean;
   /** @internal Draws the requests of random runs and busy clients. */
   readonly workload?: Workload;
-}
-
-/** Validates a setup, which may come from untyped code. Returns one sentence for each problem. */
-export function setupProblems(setup: WorldSetup): readonly string[] {
-  const { nodes, learners = 0, seed, options = {}, logs = [], off = [], sessionsMax = 1 } = setup;
-  const { eventsPerTick = 1 } = setup;
-  const problems = [...editionProblems(setup.edition)];
-  const strictness = [failOnProblem(setup.failOn), ...(setup.waive ?? []).map(waiverProblem)];
-  problems.push(...strictness.filter((problem) => problem !== undefined));
-  if (setup.stage !== undefined && !isStage(setup.stage))
-    problems.push(`stage must be one of ${STAGES.join(', ')} (got ${quotedIfString(setup.stage)})`);
-  const whole = (name: string, value: number, least: number, most: number): void => {
-    if (Number.isSafeInteger(value) && value >= least && value <= most) return;
-    const range = most === Infinity ? `from ${least} on` : `from ${least} to ${most}`;
-    problems.push(`${name} must be a whole number ${range} (got ${quotedIfString(value)})`);
-  };
-  whole('nodes', nodes, 1, NODES_MAX);
-  whole('learners', learners, 0, NODES_MAX - 1);
-  if (nodes + learners > NODES_MAX) {
-    problems.push(
-      `nodes and learners must be at most ${NODES_MAX} together (got ${nodes + learners})`,
-    );
-  }
-  whole('sessionsMax', sessionsMax, 1, Infinity);
-  whole('eventsPerTick', eventsPerTick, 1, Infinity);
-  if (typeof seed !== 'string' || seed === '') {
-    problems.push(
-      `seed must be a text that is not empty (got ${seed === '' ? "''" : String(seed)})`,
-    );
-  }
-  for (const name of Object.keys(options)) {
-    if (!(name in DEFAULT_OPTIONS)) {
-      const known = Object.keys(DEFAULT_OPTIONS).join(', ');
-      problems.push(`there is no option ${name}; there are ${known}`);
-    }
-  }
-  problems.push(...optionProblems({ ...DEFAULT_OPTIONS, ...options }));
-  if (!Array.isArray(logs) || !logs.every((terms: unknown) => Array.isArray(terms))) {
-    problems.push('logs must be a list of the terms of each node, such as [[1, 1], [1]]');
-    return problems;
-  }
-  // An impossible number of nodes is reported above.
-  const count = nodes + learners;
-  if (Number.isSafeInteger(count) && count > 0 && logs.length > count) {
-    problems.push(`logs must be at most one a node (got ${logs.length} for ${count} nodes)`);
-  }
-  const clash = logsProblem(logs);
-  if (clash !== undefined) problems.push(`logs: ${clash}`);
-  for (const id of off) {
-    if (PROPERTIES.some((property) => property.id === id)) continue;
-    problems.push(`off names ${String(id)}, which is no property`);
-  }
-  return problems;
-}
-
-/** Formats a value for an error message. Strings are quoted, to tell '3' from 3. */
-function quotedIfString(value: unknown): string {
-  return typeof value === 'string' ? `'${value}'` : String(value);
 }

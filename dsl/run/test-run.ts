@@ -20,6 +20,7 @@ import {
   Unsupported,
   World,
   CarefulOperator,
+  TrialsWithoutRetry,
 } from '../../sim/index.ts';
 import { hostSettingsOf, librarySettingsOf } from '../migrations/scenarios.ts';
 import { statementKinds } from '../kinds/kinds.ts';
@@ -597,6 +598,7 @@ function initialRunState(test: TestCase, options: RunOptions, seed: string): Run
     ...(workload === undefined ? {} : { workload }),
     ...(raft === undefined ? {} : { raft: raft.begin() }),
   });
+  if (world.raft.library !== undefined) world.part(TrialsWithoutRetry);
   const frames = new FrameStack([frameOf(test.statements, test.file, test.variables)]);
   const isPlan = options.plan === true || test.plan;
   return { test, frames, options, isPlan, world, randomRuns: 0 };

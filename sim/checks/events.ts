@@ -21,8 +21,7 @@ import type {
   VoteResponse,
 } from '../../core/index.ts';
 import type { ConfirmedWrite } from './facts/clients/confirmations.ts';
-import type { ExceededBound } from '../bounds.ts';
-import type { LagUnderLoad, OutageUnderLoad } from '../liveness/steady-load.ts';
+import type { LagUnderLoad, OutageUnderLoad, UnservedClients, Stall } from './final-check-facts.ts';
 import type { Endpoint } from '../common/endpoint.ts';
 import type { ViewFault } from '../common/declared/whole-server.ts';
 import type { Fault } from '../common/fault.ts';
@@ -32,8 +31,6 @@ import type { OpenOperation } from '../common/declared/own-operations.ts';
 import type { ClientRequest, ClientResponse, Packet } from '../common/packet.ts';
 import type { Raft } from '../common/raft.ts';
 import type { ClientOrReadRequest } from '../listener.ts';
-import type { Stall } from '../liveness/recovery.ts';
-import type { UnservedClients } from '../liveness/waiting-clients.ts';
 import type { Before } from '../server/before.ts';
 import type { PendingRead } from '../server/pending-requests.ts';
 import type { CommandApplication } from './facts/replication/applied-commands.ts';
@@ -451,3 +448,11 @@ export const IS_IN_CORE_SEARCH: Readonly<Record<RuleEvent, boolean>> = {
   stalled: false,
   answeredWrongly: false,
 };
+
+/**
+ * Which bound was exceeded: the output of one call, the events of one tick, the traffic over many ticks, or
+ * the deliveries of one `settle`.
+ */
+export type ExceededBound =
+  | { readonly of: 'call' | 'tick' | 'traffic' }
+  | { readonly of: 'settle'; readonly deliveries: number };

@@ -5,8 +5,8 @@ import { clientOf, submit } from './simulated-clients.ts';
 import { commandAsk } from '../common/command.ts';
 import { readsThroughLog } from '../common/declared/model.ts';
 import { drawRequest } from '../server/service/workload.ts';
-import type { World } from '../world.ts';
 import { busyClientsOf } from '../state/strain.ts';
+import type { HostWorld } from '../server/host-world.ts';
 
 /** The number of the first load client, far above the numbers that tests use. */
 const FIRST_LOAD_CLIENT = 901;
@@ -16,7 +16,7 @@ export const LOAD_KEY = 'x';
  * Gives each idle load client its next request. Every third request is a read, and every write has a unique
  * value.
  */
-export function tickLoad(world: World): void {
+export function tickLoad(world: HostWorld): void {
   const { about } = world.raft;
   const canRead = about.can.has('reads') || readsThroughLog(about);
   for (
@@ -32,7 +32,7 @@ export function tickLoad(world: World): void {
   }
 }
 
-function nextAsk(world: World, client: number, ordinal: number, isRead: boolean): Ask {
+function nextAsk(world: HostWorld, client: number, ordinal: number, isRead: boolean): Ask {
   const { workload, service } = world.setup;
   if (workload === undefined && service?.needsWorkload !== true) {
     if (isRead) return { kind: 'read', query: LOAD_KEY, manner: 'index' };

@@ -23,9 +23,9 @@ import { send } from '../send.ts';
 import { clientSettingOf } from '../server/host/settings.ts';
 import { noteRefusal } from '../server/last-refusal.ts';
 import type { Server } from '../server/server.ts';
-import type { World } from '../world.ts';
 import { clientOfFormerCluster } from './former-cluster.ts';
 import { HostClient, type Library, type SimulatedRequest } from './host-client.ts';
+import type { HostWorld } from '../server/host-world.ts';
 
 /** Ticks that a client waits before it retries after a temporary rejection. */
 const RETRY_PAUSE_TICKS = 2;
@@ -38,7 +38,7 @@ const HOPS_PER_REQUEST = 4;
 const NODE_IDS_BY_COUNT: (readonly NodeId[] | undefined)[] = [];
 
 /** Returns the client with this number, and creates it on first use. */
-export function clientOf(world: World, number: number): Client {
+export function clientOf(world: HostWorld, number: number): Client {
   let client = world.clients.get(number);
   if (client === undefined) {
     client = usesLibrary(world, number)
@@ -50,11 +50,11 @@ export function clientOf(world: World, number: number): Client {
 }
 
 /** Operators and the checks' own clients choose their numbers, also on a `Host`. */
-function usesLibrary({ setup }: World, number: number): boolean {
+function usesLibrary({ setup }: HostWorld, number: number): boolean {
   return setup.usesHost === true && number < PROBE_CLIENT;
 }
 
-function hostClientOf({ setup, seed, now }: World, number: number): HostClient {
+function hostClientOf({ setup, seed, now }: HostWorld, number: number): HostClient {
   const { ownSettings } = setup;
   let library: Library = new SessionClient();
   if (clientSettingOf('plainClients', ownSettings) === 1) library = new Client(number);
@@ -64,7 +64,7 @@ function hostClientOf({ setup, seed, now }: World, number: number): HostClient {
 }
 
 /** Adds an operation to a client's queue. Returns the sequence number. */
-export function submit(world: World, number: number, operation: Operation): number {
+export function submit(world: HostWorld, number: number, operation: Operation): number {
   const client = clientOf(world, number);
   const sequence = client.submit(operation, world.now);
   startNext(world, client);
@@ -75,7 +75,7 @@ export function submit(world: World, number: number, operation: Operation): numb
  * Makes a client repeat its last request under the same sequence number. Returns that number; 0 when there is
  * none.
  */
-export function retryLast(world: World, number: number): number {
+export function retryLast(world: HostWorld, number: number): number {
   // Do not create a client that has nothing to repeat: the world must stay as it is.
   const client = world.clients.get(number);
   if (client === undefined) return 0;
@@ -85,7 +85,7 @@ export function retryLast(world: World, number: number): number {
 }
 
 /** Sends the request that a client is waiting for, if any, to one more node. */
-export function repeatRequest(world: World, number: number, to: NodeId): void {
+export function repeatRequest(world: HostWorld, number: number, to: NodeId): void {
   const client = world.clients.get(number);
   if (client === undefined || client.outstanding === null) return;
   const { request, operation } = client.outstanding;
@@ -93,7 +93,7 @@ export function repeatRequest(world: World, number: number, to: NodeId): void {
   sendRequest(world, { to, request, ask: operation.ask, sent });
 }
 
-function sendRequest(world: World, { to, request, ask, sent }: SimulatedRequest): void {
+function sendRequest(world: HostWorld, { to, request, ask, sent }: SimulatedRequest): void {
   const from = clientEndpoint(request.client);
   if (!sent) return send(world, { kind: 'client-request', from, to, id: 0, request, ask });
   world.history.noteName(sent, request);
@@ -101,26 +101,26 @@ function sendRequest(world: World, { to, request, ask, sent }: SimulatedRequest)
 }
 
 /** Starts a client's next queued operation, unless one is outstanding. */
-function startNext(world: World, client: Client): void {
+function startNext(world: HostWorld, client: Client): void {
   if (client.outstanding === null) advance(world, client);
 }
 
 /** Runs each tick, and lets the clients whose wait has expired retry or give up. */
-export function tickClients(world: World): void {
+export function tickClients(world: HostWorld): void {
   world.setCause(-1);
   for (const client of world.clients.values()) {
     if (client.isDue(world.now, world.settings.clientTimeout)) advance(world, client);
   }
 }
 
-function advance(world: World, client: Client): void {
+function advance(world: HostWorld, client: Client): void {
   const out: Outbox = { requests: [], ended: [] };
   client.advance(world.now, nodesToAsk(world, client), clientTimeoutsOf(world, client), out);
   emptyOutbox(world, client, out);
 }
 
 /** Gives a response to its client. The operator of a written test first filters the answers to its orders. */
-export function deliverToClient(world: World, response: ClientResponse): void {
+export function deliverToClient(world: HostWorld, response: ClientResponse): void {
   const { from, to, request, answer, sent } = response;
   const client = clientOf(world, clientNumber(to));
   const { outstanding } = client;
@@ -146,7 +146,7 @@ export function deliverToClient(world: World, response: ClientResponse): void {
 }
 
 function receive(
-  world: World,
+  world: HostWorld,
   client: Client,
   from: NodeId,
   request: RequestId,
@@ -164,12 +164,12 @@ function receive(
  * Whether a rejection proves that an attempt had no effect. A library may reject a change that it has
  * forwarded.
  */
-function trustsRefusals({ raft }: World): boolean {
+function trustsRefusals({ raft }: HostWorld): boolean {
   return raft.library === undefined;
 }
 
 /** Sends what a client wants to send, and reports which of its requests ended. */
-function emptyOutbox(world: World, client: Client, out: Outbox): void {
+function emptyOutbox(world: HostWorld, client: Client, out: Outbox): void {
   for (const ended of out.ended) {
     world.hash.add(ended.request.sequence);
     world.hash.addText(ended.outcome.status);
@@ -190,7 +190,7 @@ function emptyOutbox(world: World, client: Client, out: Outbox): void {
  * The nodes that a client may ask: all that were ever started. Operators skip those that a recovery left out.
  * The checks' own clients also skip stopped nodes, because waiting for each would use up the check's time.
  */
-function nodesToAsk({ nodes, generation }: World, { number }: Client): readonly NodeId[] {
+function nodesToAsk({ nodes, generation }: HostWorld, { number }: Client): readonly NodeId[] {
   if (generation === 0 && !isProbe(number) && nodes.every(isPresent)) {
     return (NODE_IDS_BY_COUNT[nodes.length] ??= nodes.map(({ id }) => id));
   }
@@ -207,7 +207,7 @@ function isPresent({ life }: Server): boolean {
 }
 
 /** A client's timeouts. The checks' own clients never give up, because each check has its own deadline. */
-function clientTimeoutsOf({ settings, network }: World, client: Client): Patience {
+function clientTimeoutsOf({ settings, network }: HostWorld, client: Client): Patience {
   const { number } = client;
   const { clientTimeout, clientRetry, diskLatency } = settings;
   if (!isProbe(number))

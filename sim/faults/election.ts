@@ -12,6 +12,7 @@ import { isReported } from '../common/declared/model.ts';
 import { excludesFault } from '../common/declared/stage.ts';
 import { stepDown } from './node-commands.ts';
 import { crash, restart } from './nodes.ts';
+import { dropsAgainstCandidates } from '../favour.ts';
 
 /** Ticks in which an undisturbed node times out and is elected, with room to spare. */
 export function electionRound({ nodes }: World): number {
@@ -50,50 +51,6 @@ export function favour(world: World, id: NodeId, ticks: number): void {
   ];
   nodes[id].clock.setFavoured(true);
   world.noteDisturbance();
-}
-
-/**
- * Blocks new rival candidates between the steps of a tick (`stepsPerTick`), or one could win within that
- * tick.
- */
-export function favourInStep(world: World): void {
-  const { network, nodes, now } = world;
-  const favoured = nodes.find(({ clock }) => clock.isFavoured);
-  if (favoured === undefined || isReported(world.raft.about, 'messages')) return;
-  const rivals = nodes.filter((server) => server !== favoured);
-  const rule = {
-    action: 'drop',
-    remaining: Infinity,
-    since: now,
-    caught: 0,
-    isOfElection: true,
-  } as const;
-  const added = dropsAgainstCandidates(world, favoured.id, rivals).map((filter) => ({
-    ...rule,
-    filter,
-  }));
-  network.rules = [...network.rules, ...added];
-}
-
-/**
- * The packets to drop if votes cannot be told from other messages. A rival candidate then hears only from
- * leaders, and from the favoured node while that campaigns in the same or a higher term.
- */
-function dropsAgainstCandidates(
-  world: World,
-  id: NodeId,
-  rivals: readonly Server[],
-): PacketFilter[] {
-  const { core } = world.node(id);
-  const asks = core !== null && core.role.kind !== 'follower';
-  return rivals.filter(isRunning).flatMap(({ id: rival, core: { role, currentTerm } }) => {
-    if (role.kind !== 'candidate' && role.kind !== 'pre-candidate') return [];
-    const isBeaten = asks && core.currentTerm >= currentTerm;
-    const from = world.nodes.filter(
-      (other) => other.state !== 'leader' && !(other.id === id && isBeaten),
-    );
-    return { from: from.map((other) => other.id), to: [rival] };
-  });
 }
 
 /** Ends what `favour` began. The faults of the scenario stay. */

@@ -16,6 +16,7 @@ import {
 import { crashNode } from '../server/server-lifecycle.ts';
 import { resetApplyLimit, setApplyLimit } from '../server/slow-apply.ts';
 import type { World } from '../world.ts';
+import { noteSetting } from './outside-model.ts';
 
 const APPLY_LAG_TRAIT = 'a state machine lags behind its commit index';
 
@@ -131,13 +132,4 @@ export function chooseSetting(world: World, id: NodeId, name: string, value: num
   const verb = key === 'refusesconnections' ? 'now has' : 'will start with';
   world.noteFault(id, `setting ${key} ${value}`, `${verb} ${name} ${value}`);
   noteSetting(world, name, value);
-}
-
-/** Records a setting that differs from its default, so that a report can say that a failure may depend on it. */
-export function noteSetting(world: World, name: string, value: number): void {
-  const { about } = world.raft;
-  const setting = findLibrarySetting(about, name);
-  if (setting === undefined || value === setting.usual || whySettingUnsupported(about, name, value))
-    return;
-  world.notes.addHostTrait(`the setting ${setting.name} is ${value}`);
 }

@@ -1,44 +1,16 @@
 // Faults on nodes that join later. They are set on the placeholder `FUTURE_NODES`, from which each new node inherits
 // them.
 
-import { type NodeId, NO_CONFIGURATION } from '../../core/index.ts';
+import type { NodeId } from '../../core/index.ts';
 import { endpointName, FUTURE_NODES } from '../common/endpoint.ts';
 import { involvesFutureNodes, type Link } from '../network/link.ts';
-import type { Server } from '../server/server.ts';
 import type { TraceEvent } from '../trace/trace.ts';
 import type { World } from '../world.ts';
 import { atLine } from './at-line.ts';
-import type { Part } from '../state/part.ts';
 
 /** The ids of all nodes, and the placeholder `FUTURE_NODES`. */
 export function everyNode({ nodes }: World): readonly NodeId[] {
   return [...nodes.map(({ id }) => id), FUTURE_NODES];
-}
-
-/** A placeholder that never runs, and holds the faults that nodes inherit when they join later. */
-export class LaterNode implements Part<World> {
-  readonly server: Server;
-  private readonly world: World;
-
-  constructor(world: World, server = world.createServer(FUTURE_NODES, NO_CONFIGURATION)) {
-    this.world = world;
-    this.server = server;
-  }
-
-  calm(): void {
-    this.world.removePart(LaterNode);
-  }
-
-  copy(world: World): LaterNode {
-    return new LaterNode(world, this.server.copy(world.raft));
-  }
-}
-
-/** Gives a new node the faults that were set on the placeholder `FUTURE_NODES`. */
-export function inheritFaults(world: World, server: Server): void {
-  world.network.inherit(server.id, world.now);
-  const laterNode = world.findPart(LaterNode)?.server;
-  if (laterNode !== undefined) server.inheritFaults(laterNode);
 }
 
 /** Shows in the trace which links of a node are cut as it joins. Views cannot tell that from the earlier faults. */

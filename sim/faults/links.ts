@@ -70,18 +70,6 @@ export function clog(world: World, link: Connection, ticks: number): void {
   world.noteFault(from, `clog ${text} ${ticks}`, `the link ${text} is clogged until tick ${until}`);
 }
 
-/** Frees the links whose clog has expired. Runs at the beginning of a tick. */
-export function endClogs(world: World): void {
-  const { network, now } = world;
-  const links = network.clogs.count;
-  const packets = network.unclog(now, now);
-  if (network.clogs.count === links) return;
-  world.noteDisturbance();
-  world.setCause(-1);
-  const what = packets === 1 ? 'one message goes' : `${packets} messages go`;
-  world.remark('note', `clogged links are free again: ${what} on`);
-}
-
 /**
  * Limits the messages in flight on each link between two nodes. Further messages are lost. 0 removes the
  * limit.

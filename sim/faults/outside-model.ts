@@ -10,6 +10,7 @@ import {
 } from '../common/declared/model.ts';
 import type { Server } from '../server/server.ts';
 import type { World } from '../world.ts';
+import { whySettingUnsupported, findLibrarySetting } from '../common/declared/own-settings.ts';
 
 /**
  * Records a fault if the library's fault model excludes it.
@@ -54,4 +55,13 @@ function optionsText({ options, life }: Server): string {
   // Ignore `memberAfterIndex`, which is part of a node's identity rather than a choice of the test.
   const all = [...Object.entries({ ...options, memberAfterIndex: 0 }), ...settings];
   return all.map(String).sort().join();
+}
+
+/** Records a setting that differs from its default, so that a report can say that a failure may depend on it. */
+export function noteSetting(world: World, name: string, value: number): void {
+  const { about } = world.raft;
+  const setting = findLibrarySetting(about, name);
+  if (setting === undefined || value === setting.usual || whySettingUnsupported(about, name, value))
+    return;
+  world.notes.addHostTrait(`the setting ${setting.name} is ${value}`);
 }

@@ -11,10 +11,29 @@ import { electionRound } from '../faults/election.ts';
 import type { World } from '../world.ts';
 import { copyWithoutProgressRules, runUntil, unlessCrashed } from './trials.ts';
 import { noteFailedCopy } from './failed-copy.ts';
+import type { Part } from '../state/part.ts';
 
 const ELECTION_ROUNDS = 10;
 
-export function tryWithoutRetry(world: World, { request, ask, to }: ClientRequest): void {
+/** The interpreter adds this part to each world whose Raft is behind an adapter. */
+export class TrialsWithoutRetry implements Part<World> {
+  private readonly world: World;
+
+  constructor(world: World) {
+    this.world = world;
+  }
+
+  beforeRetry(request: ClientRequest): void {
+    tryWithoutRetry(this.world, request);
+  }
+
+  copy(world: World): TrialsWithoutRetry {
+    return new TrialsWithoutRetry(world);
+  }
+}
+
+/** If the request repeats a confirmed write, checks in a copy that the write takes effect without it. */
+function tryWithoutRetry(world: World, { request, ask, to }: ClientRequest): void {
   const { confirmations } = world.checks;
   if (ask.kind !== 'command' || request.client === FIRST_EXTRA_PROBE) return;
   const write = { request, command: ask.command };

@@ -15,23 +15,13 @@ import {
   adoptViolationsOfCopy,
   silenceOperators,
 } from './trials.ts';
+import type { UnservedRead } from '../checks/final-check-facts.ts';
 
 /** The most members that get a read, besides the leader. */
 const READ_TARGETS_MAX = LAST_READ_PROBE - FIRST_EXTRA_PROBE - 1;
 
 /** How often reads are repeated if a change of leader keeps them from being served. */
 const READ_RETRIES = 3;
-
-/** A read that was not served. */
-export interface UnservedRead {
-  readonly node: NodeId;
-  readonly isAtLeader: boolean;
-  /** Whether the read was rejected. Otherwise it got no answer. */
-  readonly isRefused: boolean;
-  readonly why: string;
-  /** The copy of the world in which the read was sent. */
-  readonly world: World;
-}
 
 /**
  * Sends a read to the leader and to some members, and returns the first that is not served within `ticks`, or
@@ -42,7 +32,7 @@ export function findUnservedRead(
   world: World,
   ticks: number,
   makeCopy = (): World => copyWithoutProgressRules(world),
-): UnservedRead | 'unsteady' | undefined {
+): UnservedRead<World> | 'unsteady' | undefined {
   const leader = world.leader();
   if (leader === undefined || !world.raft.about.can.has('reads')) return undefined;
   const copy = makeCopy();
@@ -70,8 +60,11 @@ function ruleOf({ isAtLeader, isRefused }: UnservedRead) {
  * Retries the reads after a leader change. Returns the unserved read if every retry fails, although each
  * leader stays in place in a copy without reads. The reads themselves are then the problem.
  */
-function retryUnservedReads(copy: World, ticks: number): UnservedRead | 'unsteady' | undefined {
-  let missing: UnservedRead | undefined;
+function retryUnservedReads(
+  copy: World,
+  ticks: number,
+): UnservedRead<World> | 'unsteady' | undefined {
+  let missing: UnservedRead<World> | undefined;
   for (let count = 0; count < READ_RETRIES; count++) {
     runUntil(copy, copy.now + ticks, () => false);
     const idle = copy.copy();
@@ -88,7 +81,11 @@ function retryUnservedReads(copy: World, ticks: number): UnservedRead | 'unstead
 }
 
 /** Sends the reads in `copy`, and returns the first that is not served within `ticks`. */
-function tryReads(copy: World, leader: RunningServer, ticks: number): UnservedRead | undefined {
+function tryReads(
+  copy: World,
+  leader: RunningServer,
+  ticks: number,
+): UnservedRead<World> | undefined {
   const startedAt = copy.now;
   const others = copy.nodes.filter(({ id }) => id !== leader.id && isRunningMember(copy, id));
   const asked = [leader, ...others.slice(0, READ_TARGETS_MAX)].map(({ id }) => id);

@@ -11,14 +11,11 @@ import type { World } from '../world.ts';
 import type { LaggingMembers } from './catch-up.ts';
 import { Deadline, recoveringServers } from './deadline.ts';
 import type { Trial } from './exemption-trials.ts';
-import type { UnservedRead } from './fresh-reads.ts';
+import type { UnservedRead, Stall } from '../checks/final-check-facts.ts';
 import { isInAutoLeavingJoint } from './idle-joint.ts';
 import { FinalCheckWrite } from './new-write.ts';
 import { areReadOnlyPeersUpToDate } from './read-only-peers.ts';
 import { longestTimeout } from './recovery-time.ts';
-
-/** What a cluster has and has not achieved when its deadline passes. */
-export type Stall = Readonly<RecoveryProgress['stall']>;
 
 /** What one liveness check demands, and where it runs. */
 export interface CheckScope {
@@ -52,7 +49,7 @@ export class RecoveryProgress {
   /** Set if the catch-up has failed: the members that have not applied the log up to `owed`. */
   idle: { behind: readonly NodeId[]; owed: number; recoversWithWrite: boolean } | undefined;
   /** The read that was not served at the last attempt. */
-  unread: UnservedRead | undefined;
+  unread: UnservedRead<World> | undefined;
   /**
    * The copy of the world in which the reads were tried. The last phase reuses it, because copying a library
    * replays all of its calls.
@@ -87,26 +84,17 @@ export class RecoveryProgress {
   }
 
   /** What the cluster has achieved so far. The rules that listen to `stalled` turn this into a violation. */
-  get stall() {
+  get stall(): Stall {
     const { world, write } = this;
     const leader = world.currentLeader();
     return {
       leader,
-      /** The members that did not catch up before the new write. */
       idleBehind: this.idle?.behind ?? [],
-      /** Whether the new write has succeeded. */
       hasWritten: write.index > 0 || excludesFault(world.raft.about, 'clients'),
-      /** Learners that have the whole log and were to be promoted. */
       unpromoted: leader === undefined ? [] : learnersDueForPromotion(leader),
       arePeersUpToDate: areReadOnlyPeersUpToDate(world, this.servers, write.index),
-      /** A read that was not served, although all members have the new write. */
       read: this.hasEqualLogs() ? this.unread : undefined,
-      /**
-       * The members that do not name the leader in their status, although all have its term and the new
-       * write.
-       */
       unaware: leader === undefined ? [] : this.unawareOf(leader),
-      /** Whether the leader has a joint configuration to end. */
       isChanging: leader !== undefined && isInAutoLeavingJoint(leader.core),
     };
   }

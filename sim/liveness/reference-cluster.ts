@@ -1,7 +1,7 @@
 // A stall is exempt if delays break the timing requirement, although many Rafts cope with such delays. A new
 // cluster of the built-in Raft with the same timing shows whether recovery was possible.
 
-import { setupProblems } from '../setup.ts';
+import { setupProblems } from '../setup-problems.ts';
 import { World } from '../world.ts';
 
 /**

@@ -36,25 +36,6 @@ export function keepClientsBusy(world: World, count: number): void {
   world.noteFault(WORLD, `load ${count}`, `clients that are kept busy: ${count}`);
 }
 
-/** A member or a read-only peer that has not caught up under load. */
-export interface LagUnderLoad {
-  readonly leader: RunningServer;
-  readonly ticks: number;
-  /** How many snapshots the node has installed in that time. */
-  readonly installs: number;
-  readonly isLoadLight: boolean;
-}
-
-/** A leader that has stopped leading or answering under load. */
-export interface OutageUnderLoad {
-  readonly term: Term;
-  /** The ticks without an answer; undefined if the leader was deposed. */
-  readonly silentTicks: number | undefined;
-  /** The ticks in which the leader's disk has been writing a snapshot, if it still does. */
-  readonly checkpointTicks: number | undefined;
-  readonly isLoadLight: boolean;
-}
-
 /** A time with one leader, the same settings and no fault. */
 interface Period extends Load {
   readonly leader: NodeId;

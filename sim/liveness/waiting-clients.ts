@@ -25,6 +25,7 @@ import { slowDiskExemption } from './slow-disk.ts';
 import { whyUnrecoverable } from './unrecoverable.ts';
 import { CommittedCommands } from './committed-commands.ts';
 import { clientsWaitingFor } from './deadline.ts';
+import type { UnservedClients } from '../checks/final-check-facts.ts';
 
 /**
  * The most rounds of retries, plus one for each waiting client. A cluster that is still busy then is reported
@@ -40,17 +41,6 @@ const FRUITLESS_ROUNDS_MAX = 30;
 
 /** Every library must accept a command of up to this many characters. */
 const ALWAYS_ACCEPTED_COMMAND_LENGTH = 64;
-
-/** Clients that have retried without a result, from the recovery to the tick `until` of a copy. */
-export interface UnservedClients {
-  readonly clients: readonly Client[];
-  readonly until: number;
-  /** For so long the cluster did nothing, or in a livelock only elected and committed no-ops. */
-  readonly idleTicks: number;
-  readonly isLivelock: boolean;
-  /** How the trials of exemptions have changed the copy, such as "without n3". */
-  readonly changes: readonly string[];
-}
 
 export function checkWaitingClients(
   world: World,

@@ -4,8 +4,8 @@
 import type { Configuration, ConfigurationAt, Entry, NodeId } from '../../core/index.ts';
 import { hasMajority, isMember } from '../common/majority.ts';
 import type { NodeView } from '../common/node-view.ts';
-import type { Server } from './server.ts';
-import type { World } from '../world.ts';
+import type { CheckedWorld } from '../checks/checked-world.ts';
+import type { ServerView } from '../state/view.ts';
 
 /** An active configuration, and the node whose log holds it. */
 export interface ActiveConfiguration extends ConfigurationAt {
@@ -18,8 +18,8 @@ export interface ActiveConfiguration extends ConfigurationAt {
  * when they are down.
  */
 export function activeConfigurations(
-  world: World,
-  servers: readonly Server[],
+  world: CheckedWorld,
+  servers: readonly ServerView[],
 ): readonly ActiveConfiguration[] {
   const committed = world.checker.committedConfiguration;
   const open = servers.flatMap((server) =>
@@ -43,7 +43,7 @@ export function configurationsWithoutQuorum(
 
 /** Whether a node was in some committed configuration, but is not in `members`. */
 export function isFormerMember(
-  { checker }: { readonly checker: { readonly configurations: readonly ConfigurationAt[] } },
+  { checker }: CheckedWorld,
   members: Configuration,
   id: NodeId,
 ): boolean {
@@ -63,7 +63,7 @@ export function changesNotInEffect({ log, configurationIndex }: NodeView): reado
   return log.entriesFrom(from).filter(({ kind }) => kind === 'configuration');
 }
 
-function configurationsIn({ core, disk, observed: { configurations } }: Server): readonly {
+function configurationsIn({ core, disk, observed: { configurations } }: ServerView): readonly {
   readonly index: number;
   readonly configuration: Configuration;
 }[] {

@@ -6,10 +6,10 @@ import { valueOfSetting } from '../common/declared/own-settings.ts';
 import { drawChance, saltOf } from '../common/determinism/random.ts';
 import type { Packet } from '../common/packet.ts';
 import { isClient } from '../common/endpoint.ts';
-import type { World } from '../world.ts';
 import type { Server } from './server.ts';
+import type { HostWorld } from './host-world.ts';
 
-export function kitChoicesOf(world: World, server: Server): KitChoices | undefined {
+export function kitChoicesOf(world: HostWorld, server: Server): KitChoices | undefined {
   if (world.raft.about.hasChoices !== true) return undefined;
   return {
     interleavesIo: isChosen(world, server, 'interleavesIo'),
@@ -22,7 +22,7 @@ export function kitChoicesOf(world: World, server: Server): KitChoices | undefin
  * or silence if the machine is. Undefined if the packet counts as an ordinary loss.
  */
 export function reactionOfDownNode(
-  world: World,
+  world: HostWorld,
   { from, to }: Packet,
 ): 'refusal' | 'silence' | undefined {
   const receiver = world.nodes[to];
@@ -36,7 +36,11 @@ export function reactionOfDownNode(
  * Records a packet's arrival. Returns true for a duplicate of a packet that the node received before it
  * crashed, which no real connection could deliver.
  */
-export function isDuplicateFromBeforeCrash(world: World, server: Server, packet: Packet): boolean {
+export function isDuplicateFromBeforeCrash(
+  world: HostWorld,
+  server: Server,
+  packet: Packet,
+): boolean {
   if (isClient(packet.from) || world.raft.about.hasChoices !== true) return false;
   const first = server.transport.takerOf(packet);
   if (first !== undefined) return server.core === null || first < server.life.incarnation;
@@ -44,7 +48,7 @@ export function isDuplicateFromBeforeCrash(world: World, server: Server, packet:
   return false;
 }
 
-function isChosen(world: World, server: Server, name: OsChoice): boolean {
+function isChosen(world: HostWorld, server: Server, name: OsChoice): boolean {
   const isDrawn = drawChance(
     saltOf(world.seed, `${name}/${server.id}`),
     server.life.incarnation,

@@ -3,12 +3,16 @@
 // aims only at reported events.
 
 import { type Node, NOBODY, sameConfiguration } from '../../core/index.ts';
-import type { World } from '../world.ts';
 import type { NodeEventKind } from './event-counts.ts';
 import type { Server } from './server.ts';
+import type { HostWorld } from './host-world.ts';
 
 /** Call this if a call has changed the node's term or role, before its output is carried out. */
-export function deriveRoleEvents(world: World, server: Server, { role, currentTerm }: Node): void {
+export function deriveRoleEvents(
+  world: HostWorld,
+  server: Server,
+  { role, currentTerm }: Node,
+): void {
   const { before } = world;
   const [wasLeader, isLeader] = [before.role === 'leader', role.kind === 'leader'];
   const isNewTerm = currentTerm > before.term;
@@ -19,17 +23,17 @@ export function deriveRoleEvents(world: World, server: Server, { role, currentTe
 }
 
 /** Call this if a call may have changed the node's configuration, as a snapshot can. */
-export function deriveConfigurationEvent(world: World, server: Server, core: Node): void {
+export function deriveConfigurationEvent(world: HostWorld, server: Server, core: Node): void {
   const isSame = sameConfiguration(core.configuration, world.before.configuration);
   if (!isSame && !isReported(world, 'configuration-rolled-back'))
     derive(world, server, 'configuration-adopted');
 }
 
-function isReported({ out }: World, kind: NodeEventKind): boolean {
+function isReported({ out }: HostWorld, kind: NodeEventKind): boolean {
   return [...out.events].some((event) => event.kind === kind);
 }
 
-function derive(world: World, server: Server, kind: NodeEventKind): void {
+function derive(world: HostWorld, server: Server, kind: NodeEventKind): void {
   if (isReported(world, kind)) return;
   server.events.countDerived(kind);
   world.hooks.onEvent?.({ kind, node: server.id, peer: NOBODY, isDerived: true });

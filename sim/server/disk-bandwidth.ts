@@ -3,13 +3,13 @@
 import type { Node, Write } from '../../core/index.ts';
 import type { Stored } from '../common/library.ts';
 import { queueTicks, sizeOfEntries } from '../common/throughput.ts';
-import type { World } from '../world.ts';
 import type { Server } from './server.ts';
 import { diskBandwidthOf } from '../state/strain.ts';
+import type { HostWorld } from './host-world.ts';
 
 /** Queues a write that begins now. Returns the ticks that the bandwidth adds to its latency. */
 export function queueWrite(
-  world: World,
+  world: HostWorld,
   { disk }: Server,
   core: Node,
   asked: Write,

@@ -18,6 +18,7 @@ import {
   termAndVoteChecksum,
   type Write,
   type WritePosition,
+  type ConfigurationAt,
 } from '../../core/index.ts';
 import type { Salt } from '../common/determinism/random.ts';
 import type { Range } from '../common/latency.ts';
@@ -25,7 +26,6 @@ import type { Stored } from '../common/library.ts';
 import type { Packet } from '../common/packet.ts';
 import { queueEndAfter } from '../common/throughput.ts';
 import { Damage } from './damage.ts';
-import type { LastAppliedEntry, StoredMachine } from './durable-machine.ts';
 import type { NodeFolder } from './host/node-folder.ts';
 import type { StorageAccess } from '../common/library.ts';
 import {
@@ -36,6 +36,7 @@ import {
   withErrorCounted,
 } from './injected-errors.ts';
 import type { Sealed } from './sealed.ts';
+import { StateMachine } from './state-machine.ts';
 
 /** A write that is not durable yet. */
 export interface PendingWrite extends WritePosition {
@@ -551,4 +552,19 @@ export const Disk: new () => Disk = WritableDisk;
 export function damagedEntry(entry: Entry): Entry {
   const { index, term, kind, command, configuration, request, checksum } = entry;
   return { index, term, kind, command: `${command}\u0000`, configuration, request, checksum };
+}
+
+/** The last entry that a durable state machine has applied, and the configuration at that entry. */
+export interface LastAppliedEntry {
+  readonly index: LogIndex;
+  readonly checksum: number;
+  readonly members: ConfigurationAt;
+  readonly generation: number;
+}
+
+/** The content of a state machine's separate store. `machine` is never changed, so copies of a world share it. */
+export interface StoredMachine {
+  readonly machine: StateMachine;
+  readonly term: Term;
+  readonly generation: number;
 }

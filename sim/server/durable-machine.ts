@@ -2,18 +2,11 @@
 // disk only records the last applied entry, and a restart replays the log up to it. The
 // state machine of the built-in Raft has a separate store.
 
-import type { ConfigurationAt, DurableState, LogIndex, Node, Term } from '../../core/index.ts';
-import type { World } from '../world.ts';
+import type { DurableState, Node } from '../../core/index.ts';
 import type { Server } from './server.ts';
 import { StateMachine } from './state-machine.ts';
-
-/** The last entry that a durable state machine has applied, and the configuration at that entry. */
-export interface LastAppliedEntry {
-  readonly index: LogIndex;
-  readonly checksum: number;
-  readonly members: ConfigurationAt;
-  readonly generation: number;
-}
+import type { LastAppliedEntry, StoredMachine } from './disk.ts';
+import type { HostWorld } from './host-world.ts';
 
 /** At a crash, records on the disk the last applied entry that the durable log has too. */
 export function recordLastApplied({ disk, machine, identity }: Server, core: Node): void {
@@ -51,16 +44,9 @@ export function lastAppliedIn(
 }
 
 /** Whether a durable state machine has a store of its own, which may be ahead of the log or behind it. */
-export function hasSeparateMachineStore({ setup, raft }: World): boolean {
+export function hasSeparateMachineStore({ setup, raft }: HostWorld): boolean {
   if (setup.usesHost === true && setup.service?.isDurable === true) return true;
   return setup.hasDurableMachines === true && raft.library === undefined;
-}
-
-/** The content of a state machine's separate store. `machine` is never changed, so copies of a world share it. */
-export interface StoredMachine {
-  readonly machine: StateMachine;
-  readonly term: Term;
-  readonly generation: number;
 }
 
 /**
@@ -80,7 +66,7 @@ export function storeMachine({ disk, machine, identity }: Server, core: Node): v
  * The state machine that a starting node finds in its separate store. A disaster recovery empties the store,
  * because the new log may lack its entries.
  */
-export function storedMachineOf({ setup }: World, { disk, identity }: Server): StoredMachine {
+export function storedMachineOf({ setup }: HostWorld, { disk, identity }: Server): StoredMachine {
   if (disk.storedMachine?.generation === identity.generation) return disk.storedMachine;
   return {
     machine: new StateMachine(setup.sessionsMax, setup.service),

@@ -3,12 +3,12 @@
 // keeps running gets one more after the fault has ended.
 
 import type { FailingAccess } from '../common/library.ts';
-import type { World } from '../world.ts';
 import { afterInjection } from './injected-errors.ts';
 import type { Server } from './server.ts';
+import type { HostWorld } from './host-world.ts';
 
 /** Injects another write error if the disk fails all writes, and the adapter has no such error pending. */
-export function keepWritesFailing(world: World, server: Server): void {
+export function keepWritesFailing(world: HostWorld, server: Server): void {
   const { core, disk } = server;
   const { library } = world.raft;
   if (disk.failingSince < 0 || library === undefined || world.halted) return;
@@ -25,7 +25,7 @@ export function keepWritesFailing(world: World, server: Server): void {
  * The injected errors that are pending when a node starts, including a write error if its disk fails all
  * writes.
  */
-export function errorsAtStart(world: World, { disk }: Server): readonly FailingAccess[] {
+export function errorsAtStart(world: HostWorld, { disk }: Server): readonly FailingAccess[] {
   const { raft } = world;
   const keepsErrors = raft.about.can.has('start-errors');
   const due = keepsErrors ? disk.errors.due : [];
@@ -34,10 +34,10 @@ export function errorsAtStart(world: World, { disk }: Server): readonly FailingA
 }
 
 /** Whether a write takes at least a tick to fail. Otherwise a library that retries at once would never let the tick end. */
-export function failsSlowly({ raft }: World, { disk }: Server): boolean {
+export function failsSlowly({ raft }: HostWorld, { disk }: Server): boolean {
   return disk.failingSince >= 0 && raft.about.can.has('late-write-errors');
 }
 
-function failingWrite({ raft }: World): FailingAccess {
+function failingWrite({ raft }: HostWorld): FailingAccess {
   return { access: 'write', ...(raft.about.can.has('late-write-errors') && { when: 'late' }) };
 }

@@ -2,11 +2,11 @@
 
 import type { Node } from '../../core/index.ts';
 import type { PausedGoroutine } from '../common/declared/places.ts';
-import type { World } from '../world.ts';
 import type { Server } from './server.ts';
+import type { HostWorld } from './host-world.ts';
 
 /** Sends the adapter of a running node the pauses that have changed. */
-export function sendGoroutinePauses(world: World, server: Server): void {
+export function sendGoroutinePauses(world: HostWorld, server: Server): void {
   const { library } = world.raft;
   const { wanted } = server.goroutines;
   for (const place of server.goroutines.takeUntold()) {
@@ -18,7 +18,7 @@ export function sendGoroutinePauses(world: World, server: Server): void {
 }
 
 /** Records that a goroutine has paused or resumed. */
-export function notePaused(world: World, server: Server, goroutine: PausedGoroutine): void {
+export function notePaused(world: HostWorld, server: Server, goroutine: PausedGoroutine): void {
   const { id, goroutines } = server;
   const { place, where, waits } = goroutine;
   goroutines.count(goroutine);

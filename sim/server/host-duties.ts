@@ -10,10 +10,10 @@ import {
 } from '../../core/index.ts';
 import { notCheckedGap } from '../common/findings/gaps.ts';
 import { hasMajority, isMember, mayVote } from '../common/majority.ts';
-import type { World } from '../world.ts';
 import { crashNode } from './server-lifecycle.ts';
 import type { Server } from './server.ts';
 import { isSnapshotWanted, snapshotByPolicy, snapshotNow } from './snapshot-policy.ts';
+import type { HostWorld } from './host-world.ts';
 
 /**
  * After this many stops of a leader for the same removal, the host itself is keeping the cluster from
@@ -22,13 +22,13 @@ import { isSnapshotWanted, snapshotByPolicy, snapshotNow } from './snapshot-poli
 const RESTART_LOOP_STOPS = 3;
 
 /** Stops a removed leader before its write is confirmed, because the library may crash on that confirmation. */
-export function dutiesBeforeWriteConfirmation(world: World, server: Server, core: Node): void {
+export function dutiesBeforeWriteConfirmation(world: HostWorld, server: Server, core: Node): void {
   const isDue = !world.raft.about.removedLeaderStepsDown;
   if (isDue && !world.halted) restartRemovedLeader(world, server, core);
 }
 
 /** After a call's output is carried out: takes any snapshot that is due, and stops a removed leader. */
-export function dutiesAfterOutput(world: World, server: Server, core: Node): void {
+export function dutiesAfterOutput(world: HostWorld, server: Server, core: Node): void {
   const { about } = world.raft;
   if (world.halted) return;
   if (isSnapshotWanted(world, server, core)) snapshotNow(world, server, core);
@@ -43,7 +43,7 @@ export function dutiesAfterOutput(world: World, server: Server, core: Node): voi
  * Stops a leader that has applied its own removal, for libraries that leave this to the host. The node
  * restarts one tick later, unless such restarts keep the cluster from recovering.
  */
-function restartRemovedLeader(world: World, server: Server, core: Node): void {
+function restartRemovedLeader(world: HostWorld, server: Server, core: Node): void {
   if (server.core !== core || core.role.kind !== 'leader') return;
   if (mayVote(core.configuration, server.id) || core.lastApplied < core.configurationIndex) return;
   if (world.settings.hostsHelp === false) return;
@@ -74,7 +74,7 @@ function removalStopCount({ identity }: Server): number {
 }
 
 /** Whether a host has stopped a removed leader again and again before its successors learnt that the removal is committed. */
-function isInRemovalRestartLoop(world: World, server: Server): boolean {
+function isInRemovalRestartLoop(world: HostWorld, server: Server): boolean {
   const index = server.identity.removalStops.at(-1);
   if (index === undefined || removalStopCount(server) < RESTART_LOOP_STOPS) return false;
   const { committedConfiguration: committed } = world.checker;
@@ -96,7 +96,7 @@ function storeCommitIndex({ disk }: Server, { commitIndex, configurationIndex, l
  * Takes a new snapshot if the current one lacks a member. A library whose configurations take effect when
  * applied cannot catch up a new member from an older snapshot, so its real hosts do the same.
  */
-function snapshotForNewcomers(world: World, server: Server, core: Node): void {
+function snapshotForNewcomers(world: HostWorld, server: Server, core: Node): void {
   const { snapshot, configuration, configurationIndex, lastApplied } = core;
   if (snapshot === null || snapshot.index >= configurationIndex) return;
   const hasAll = membersOf(configuration).every((id) => isMember(snapshot.configuration, id));
@@ -110,7 +110,7 @@ function snapshotForNewcomers(world: World, server: Server, core: Node): void {
  * Records the host's action in the trace and the report. Only the report gets `more`, because `show` prints
  * the trace, and its output must not change.
  */
-function noteHostHelp(world: World, { name }: Server, help: string, more = ''): void {
+function noteHostHelp(world: HostWorld, { name }: Server, help: string, more = ''): void {
   const text = `the host of ${name} ${help}`;
   world.remark('note', text);
   world.note(

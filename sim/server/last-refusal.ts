@@ -4,10 +4,15 @@ import type { Refusal } from '../../core/client/index.ts';
 import type { NodeId, RequestId } from '../../core/index.ts';
 import { isServer } from '../common/declared/model.ts';
 import { originOfRefusal } from '../common/stand-ins.ts';
-import type { World } from '../world.ts';
 import type { WorldView } from '../state/view.ts';
+import type { HostWorld } from './host-world.ts';
 
-export function noteRefusal(world: World, by: NodeId, request: RequestId, refusal: Refusal): void {
+export function noteRefusal(
+  world: HostWorld,
+  by: NodeId,
+  request: RequestId,
+  refusal: Refusal,
+): void {
   const server = world.nodes.at(by);
   if (server === undefined || !isServer(world.raft.about)) return;
   const origin = originOfRefusal(refusal) ?? { words: 'why' in refusal ? refusal.why : '' };

@@ -5,14 +5,14 @@ import { completeOptions, type Node, type NodeId, type Options } from '../../cor
 import { CannotContinue } from '../common/findings/gaps.ts';
 import { haveSameMembers, isMember } from '../common/majority.ts';
 import type { Packet } from '../common/packet.ts';
-import type { World } from '../world.ts';
 import type { Server } from './server.ts';
+import type { HostWorld } from './host-world.ts';
 
 /**
  * Whether the simulator delivers messages for a wiped node's old identity, which the node must then ignore
  * itself.
  */
-function deliversToOldIdentity({ raft }: World): boolean {
+function deliversToOldIdentity({ raft }: HostWorld): boolean {
   return raft.library === undefined;
 }
 
@@ -20,7 +20,7 @@ function deliversToOldIdentity({ raft }: World): boolean {
  * The options that a node starts with. A node that must recognize messages for its old identity also gets the
  * term of the entry at `memberAfterIndex`, which a real operator would read from the leader.
  */
-export function startOptionsOf(world: World, { options }: Pick<Server, 'options'>): Options {
+export function startOptionsOf(world: HostWorld, { options }: Pick<Server, 'options'>): Options {
   if (options.memberAfterIndex === 0 || !deliversToOldIdentity(world))
     return completeOptions(options);
   const memberAfterTerm = world.checker.committed.at(options.memberAfterIndex)?.term ?? 0;
@@ -31,7 +31,7 @@ export function startOptionsOf(world: World, { options }: Pick<Server, 'options'
  * Whether a packet is meant for a wiped node's old identity, because its sender had not learnt of the new
  * one.
  */
-export function isForOldIdentity(world: World, server: Server, packet: Packet): boolean {
+export function isForOldIdentity(world: HostWorld, server: Server, packet: Packet): boolean {
   if (deliversToOldIdentity(world)) return false;
   // A response must be for the new identity, because the old identity's requests were dropped.
   if (packet.kind === 'fetch-request' || packet.kind.endsWith('-response')) return false;
@@ -45,7 +45,7 @@ export function isForOldIdentity(world: World, server: Server, packet: Packet): 
  * has the old one. Called when `to` hears from that node or is asked to add it, because some libraries add a
  * node only after it has answered and caught up.
  */
-export function learnNewIdentity(world: World, id: NodeId, to: Server): void {
+export function learnNewIdentity(world: HostWorld, id: NodeId, to: Server): void {
   const server = world.nodes.at(id);
   if (server === undefined || server.options.memberAfterIndex === 0) return;
   if (world.raft.library === undefined || server.identity.knownTo.has(to.id)) return;
@@ -61,7 +61,7 @@ export function learnNewIdentity(world: World, id: NodeId, to: Server): void {
  * never had that configuration, the rules judge the node. Errors: throws `CannotContinue`.
  */
 export function abortIfOldIdentityLeads(
-  { checker }: World,
+  { checker }: HostWorld,
   { id, configuration, configurationIndex }: Node,
 ): void {
   const real = checker.configurationAt(configurationIndex)?.configuration;

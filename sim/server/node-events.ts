@@ -3,22 +3,13 @@
 
 import { type LogIndex, NOBODY, type NodeId } from '../../core/index.ts';
 import type { Packet } from '../common/packet.ts';
-import type { World } from '../world.ts';
 import type { NodeEventKind } from './event-counts.ts';
 import type { Server } from './server.ts';
 import { isOfTransferHeartbeat } from '../common/transfer-heartbeats.ts';
-
-export interface NodeEvent {
-  readonly kind: NodeEventKind;
-  readonly node: NodeId;
-  /** The receiver of the message that the event is about; `NOBODY` if there is none. */
-  readonly peer: NodeId;
-  /** Whether only the node's state shows the event, and the node did not report it. */
-  readonly isDerived?: boolean;
-}
+import type { HostWorld } from './host-world.ts';
 
 export function countEvent(
-  world: World,
+  world: HostWorld,
   server: Server,
   kind: NodeEventKind,
   peer: NodeId = NOBODY,
@@ -28,7 +19,7 @@ export function countEvent(
 }
 
 /** Counts the node event that sending this packet amounts to, such as `vote-granted`, if there is one. */
-export function countSending(world: World, packet: Packet): void {
+export function countSending(world: HostWorld, packet: Packet): void {
   const kind = eventOf(packet);
   if (kind !== undefined) countEvent(world, world.nodes[packet.from], kind, packet.to);
 }
@@ -52,7 +43,7 @@ function eventOf(packet: Packet): NodeEventKind | undefined {
  * If a call has overwritten or removed entries from `changedFrom` on, counts the truncation and marks the
  * proposals that it hit. `world.before` must have been captured.
  */
-export function noteTruncation(world: World, server: Server, changedFrom: LogIndex): void {
+export function noteTruncation(world: HostWorld, server: Server, changedFrom: LogIndex): void {
   const { lastIndex } = world.before;
   if (changedFrom === 0 || changedFrom > lastIndex) return;
   countEvent(world, server, 'log-truncated');

@@ -4,7 +4,6 @@
 import type { AppendResponse, Bag, Message, Node } from '../../core/index.ts';
 import { isBeingRemoved, selfStopExemption } from './stops.ts';
 import type { Library, StoppedNotice } from '../common/library.ts';
-import type { World } from '../world.ts';
 import { notePaused } from './goroutine-pauses.ts';
 import { afterStopOnError, afterErrorHit } from './injected-errors.ts';
 import { abortIfOldIdentityLeads } from './new-identity.ts';
@@ -13,6 +12,7 @@ import { restoreCommands } from './own-snapshots.ts';
 import { handleLateRejection } from './request-handler.ts';
 import { crashNode, STOPPED_AT_REMOVAL } from './server-lifecycle.ts';
 import type { Server } from './server.ts';
+import type { HostWorld } from './host-world.ts';
 
 const STORE_NOT_CHECKED = {
   kind: 'unchecked',
@@ -21,7 +21,7 @@ const STORE_NOT_CHECKED = {
 } as const;
 
 export function handleLibraryNotices(
-  world: World,
+  world: HostWorld,
   server: Server,
   core: Node,
   library: Library,
@@ -126,7 +126,7 @@ export function handleLibraryNotices(
   resolveLogEndResponses(world, world.out.messagesAfterWrite);
 }
 
-function handleSelfStop(world: World, server: Server, stopped: StoppedNotice): void {
+function handleSelfStop(world: HostWorld, server: Server, stopped: StoppedNotice): void {
   const { why } = stopped;
   const exemption = selfStopExemption(world, server, stopped);
   if (exemption !== undefined) world.checks.rules.exempt(`crash/${exemption}`);
@@ -156,7 +156,10 @@ function handleSelfStop(world: World, server: Server, stopped: StoppedNotice): v
  * other is rewritten as a rejection, because a node also sends them to followers while it looks for the
  * leader.
  */
-function resolveLogEndResponses({ nodes, checker }: World, { items, count }: Bag<Message>): void {
+function resolveLogEndResponses(
+  { nodes, checker }: HostWorld,
+  { items, count }: Bag<Message>,
+): void {
   for (let offset = 0; offset < count; offset++) {
     const response = items[offset] as AppendResponse & { readonly endTerm?: number };
     const { endTerm, matchIndex: index } = response;

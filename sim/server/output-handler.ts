@@ -15,13 +15,11 @@ import {
 import { drawBetween } from '../common/determinism/random.ts';
 import { raiseEventLimit } from '../bounds.ts';
 import { send } from '../send.ts';
-import type { World } from '../world.ts';
 import type { Before } from './before.ts';
 import { deriveConfigurationEvent, deriveRoleEvents } from './derived-events.ts';
 import { queueWrite } from './disk-bandwidth.ts';
 import type { PendingWrite } from './disk.ts';
 import { failsSlowly, keepWritesFailing } from './failing-disk.ts';
-import type { HostedNode } from './host/hosted-node.ts';
 import { failHostWrite, isOfHost, reportHostError } from './host/lifecycle.ts';
 import { dutiesAfterOutput, dutiesBeforeWriteConfirmation } from './host-duties.ts';
 import { countEvent, noteTruncation } from './node-events.ts';
@@ -39,6 +37,8 @@ import { messageOf } from './service/mistake.ts';
 import type { Server } from './server.ts';
 import { isSnapshotWanted } from './snapshot-policy.ts';
 import { diskBandwidthOf } from '../state/strain.ts';
+import type { ShippedHost } from './shipped-host.ts';
+import type { HostWorld } from './host-world.ts';
 
 /** The tag, plus the node's id, under which a change of a node's state enters the run's hash. */
 const STATE_CHANGE_HASH_TAG = 102;
@@ -63,7 +63,7 @@ function roleCode(kind: RoleKind): number {
  * Tells the listeners what a call changed, and carries out its output. `world.before` must have been
  * captured. `peer` is the sender of the response that the call delivered, or -1.
  */
-export function afterCall(world: World, server: Server, core: Node, peer: NodeId): void {
+export function afterCall(world: HostWorld, server: Server, core: Node, peer: NodeId): void {
   const { before, out, on } = world;
   if (world.counts.eventOrdinal > world.counts.eventsMax) raiseEventLimit(world);
   const { library } = world.raft;
@@ -119,7 +119,7 @@ export function afterCall(world: World, server: Server, core: Node, peer: NodeId
 }
 
 /** Lets a `Host` carry out the core's output, and begins the write that it asks for. */
-function finishHostCall(world: World, server: Server, core: Node, host: HostedNode): void {
+function finishHostCall(world: HostWorld, server: Server, core: Node, host: ShippedHost): void {
   const { lastApplied } = server.machine;
   try {
     host.finish();
@@ -157,7 +157,7 @@ export function mayAffectRules(
  * Crashes a node whose state machine fails to load a snapshot, because a half-loaded state is unusable. The
  * node restarts in the next tick from its disk, which lacks that snapshot.
  */
-function failLoad(world: World, server: Server): void {
+function failLoad(world: HostWorld, server: Server): void {
   server.disk.raise('load');
   world.out.clear();
   crashNode(world, server, 'its state machine cannot load a snapshot');
@@ -165,7 +165,7 @@ function failLoad(world: World, server: Server): void {
 }
 
 /** Installs a snapshot. The state machine is restored first, before the checks see the new log. */
-function install(world: World, server: Server, core: Node, snapshot: Snapshot): void {
+function install(world: HostWorld, server: Server, core: Node, snapshot: Snapshot): void {
   const { before } = world;
   if (server.host !== null) {
     // A `Host` restores its state machine by itself.
@@ -182,7 +182,7 @@ function install(world: World, server: Server, core: Node, snapshot: Snapshot): 
  * Records that a snapshot has replaced the log, so that only later entries count as changes of this call. It
  * leaves the state machine alone, because a durable one may be ahead of the snapshot.
  */
-function replaceLog(world: World, server: Server, core: Node, snapshot: Snapshot): void {
+function replaceLog(world: HostWorld, server: Server, core: Node, snapshot: Snapshot): void {
   const { before, hash } = world;
   for (const listener of world.on.installed) listener.installed(server, core, snapshot, before);
   // A library that loads an old snapshot may keep its newer one.
@@ -201,7 +201,7 @@ function reportedChangedIndex({ log }: Node, { install, write: { fromIndex } }: 
 }
 
 /** Adds a node's term, vote, commitIndex and role to the hash of the run. */
-export function hashState({ hash }: World, server: Server, core: Node): void {
+export function hashState({ hash }: HostWorld, server: Server, core: Node): void {
   hash.addFour(
     STATE_CHANGE_HASH_TAG + server.id,
     core.currentTerm,
@@ -229,7 +229,7 @@ export function firstChange(before: Before, core: Node, reported: LogIndex): Log
  * Carries out a node's output (write, send, apply, answer reads), and clears it. If the write is durable at
  * once, this calls the node again to confirm it.
  */
-export function carryOutOutput(world: World, server: Server, core: Node): void {
+export function carryOutOutput(world: HostWorld, server: Server, core: Node): void {
   const { out } = world;
   const { disk } = server;
   let syncedAtOnce = false;
@@ -271,7 +271,7 @@ export function carryOutOutput(world: World, server: Server, core: Node): void {
 }
 
 /** Applies the entries that a call has committed, and answers the reads that waited for them. */
-export function applyCommitted(world: World, server: Server, core: Node): void {
+export function applyCommitted(world: HostWorld, server: Server, core: Node): void {
   const { out } = world;
   if (server.applier.isSlow) return applySlowly(world, server, core);
   for (let offset = 0; offset < out.committed.count && server.core === core; offset++) {
@@ -281,7 +281,7 @@ export function applyCommitted(world: World, server: Server, core: Node): void {
     answerReads(world, server);
 }
 
-function applySlowly(world: World, server: Server, core: Node): void {
+function applySlowly(world: HostWorld, server: Server, core: Node): void {
   const { committed } = world.out;
   if (committed.count > 0) server.applier.enqueue(committed);
   applyWaiting(world, server, core);
@@ -291,14 +291,14 @@ function applySlowly(world: World, server: Server, core: Node): void {
  * Applies the waiting entries of a lagging state machine up to its limit, and answers the reads that are
  * ready.
  */
-export function applyWaiting(world: World, server: Server, core: Node): void {
+export function applyWaiting(world: HostWorld, server: Server, core: Node): void {
   for (const entry of server.applier.takeAllowed())
     if (server.core === core) apply(world, server, core, entry);
   answerReads(world, server);
 }
 
 /** Whether a write that starts now is durable now, because the disk never takes any time. */
-export function syncsAtOnce(world: World, server: Server): boolean {
+export function syncsAtOnce(world: HostWorld, server: Server): boolean {
   // If the kit cannot see a server's syncs, it cannot hold back the messages that depend on a write.
   if (world.raft.about.unseenSyncs !== undefined) return true;
   const { max } = server.disk.latency ?? world.settings.diskLatency;
@@ -306,13 +306,13 @@ export function syncsAtOnce(world: World, server: Server): boolean {
 }
 
 /** Whether a write that starts now takes a tick even on a disk without latency. */
-function writeNeedsATick(world: World, server: Server): boolean {
+function writeNeedsATick(world: HostWorld, server: Server): boolean {
   if (diskBandwidthOf(world) > 0 || failsSlowly(world, server)) return true;
   return server.core !== null && world.raft.library?.delaysWrite?.(server.core) === true;
 }
 
 /** Whether a write that starts now is durable by `tick`. */
-export function isDurableBy(world: World, server: Server, tick: number): boolean {
+export function isDurableBy(world: HostWorld, server: Server, tick: number): boolean {
   return isDiskIdle(server) && world.now + drawWriteTicks(world, server) <= tick;
 }
 
@@ -323,21 +323,21 @@ function isDiskIdle({ disk, life }: Server): boolean {
 }
 
 /** Draws the latency of a write that starts now, in ticks. */
-function drawWriteTicks(world: World, server: Server): number {
+function drawWriteTicks(world: HostWorld, server: Server): number {
   const { disk } = server;
   const { min, max } = disk.latency ?? world.settings.diskLatency;
   const ticks = drawBetween(disk.salt, world.now, disk.pending.length, min, max);
   return ticks === 0 && writeNeedsATick(world, server) ? 1 : ticks;
 }
 
-function syncNow(world: World, server: Server, core: Node): void {
+function syncNow(world: HostWorld, server: Server, core: Node): void {
   const stored = world.raft.library?.stored(core);
   const { write } = stored?.written ?? world.out;
   server.disk.syncNow(core, write, stored);
   for (const listener of world.on.synced) listener.synced(server, core, write.fromIndex);
 }
 
-function startWrite(world: World, server: Server, core: Node): void {
+function startWrite(world: HostWorld, server: Server, core: Node): void {
   let due = world.now + drawWriteTicks(world, server);
   const stored = world.raft.library?.stored(core);
   if (diskBandwidthOf(world) > 0) due += queueWrite(world, server, core, world.out.write, stored);
@@ -351,7 +351,7 @@ function startWrite(world: World, server: Server, core: Node): void {
  * The write `forced` is completed even if it is not due, or the disk is full.
  */
 export function completeDueWrites(
-  world: World,
+  world: HostWorld,
   server: Server,
   tick: number,
   forced?: PendingWrite,
@@ -384,7 +384,7 @@ export function completeDueWrites(
   }
 }
 
-function completeWrite(world: World, server: Server, core: Node): void {
+function completeWrite(world: HostWorld, server: Server, core: Node): void {
   const write = server.disk.completeWrite();
   if (write === undefined) return;
   world.hash.add(world.now);
@@ -410,7 +410,7 @@ const confirmationQueues = new WeakMap<Node, WritePosition[]>();
  * `unseenSyncs` none can be put off to the next tick. Such writes are confirmed in a loop, since recursion
  * would overflow the stack.
  */
-function confirmAtOnce(world: World, server: Server, core: Node): void {
+function confirmAtOnce(world: HostWorld, server: Server, core: Node): void {
   if (world.raft.about.unseenSyncs === undefined)
     return confirmWrite(world, server, core, positionOf(core));
   const row = confirmationQueues.get(core) ?? [];
@@ -424,7 +424,7 @@ function confirmAtOnce(world: World, server: Server, core: Node): void {
   }
 }
 
-function confirmWrite(world: World, server: Server, core: Node, position: WritePosition): void {
+function confirmWrite(world: HostWorld, server: Server, core: Node, position: WritePosition): void {
   world.before.capture(core, -1);
   world.raft.acknowledgeWrite(core, position, world.out);
   afterCall(world, server, core, -1);
@@ -437,7 +437,7 @@ function fitsChecksum({ log }: Node, entry: Entry): boolean {
 }
 
 function retireForCorruptEntry(
-  world: World,
+  world: HostWorld,
   server: Server,
   { index }: Pick<Entry, 'index'>,
 ): void {
@@ -446,7 +446,7 @@ function retireForCorruptEntry(
   retire(world, server, { condition: 'corrupt', during: 'apply', reason });
 }
 
-function apply(world: World, server: Server, core: Node, entry: Entry): void {
+function apply(world: HostWorld, server: Server, core: Node, entry: Entry): void {
   if (server.disk.hasSeenDamage && !fitsChecksum(core, entry)) {
     return retireForCorruptEntry(world, server, entry);
   }

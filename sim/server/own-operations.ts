@@ -1,11 +1,16 @@
 // Handles the results of the operations that an adapter declares. An error is a legal result, so it
 // is only shown.
 
-import type { World } from '../world.ts';
 import type { Server } from './server.ts';
+import type { HostWorld } from './host-world.ts';
 
 /** Records that an adapter-defined operation has returned. Does nothing if `request` is not pending. */
-export function endOperation(world: World, server: Server, request: string, error?: string): void {
+export function endOperation(
+  world: HostWorld,
+  server: Server,
+  request: string,
+  error?: string,
+): void {
   const ended = server.requests.takeOperation(request);
   if (ended === undefined) return;
   const what = `\`call ${ended.text}\` on ${server.name} returns`;
@@ -18,7 +23,7 @@ export function endOperation(world: World, server: Server, request: string, erro
 }
 
 /** A sentence for each node on which an operation has not returned. */
-export function openOperationNotes({ nodes }: World): string[] {
+export function openOperationNotes({ nodes }: HostWorld): string[] {
   return nodes.flatMap(({ name, requests }) =>
     requests.operations
       .slice(0, 1)

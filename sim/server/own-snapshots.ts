@@ -2,17 +2,17 @@
 // of commands. The host builds its state machine from that list.
 
 import type { Entry, Node } from '../../core/index.ts';
-import type { World } from '../world.ts';
 import { answerApplied, answerReads } from './request-handler.ts';
 import type { Server } from './server.ts';
 import { StateMachine } from './state-machine.ts';
+import type { HostWorld } from './host-world.ts';
 
 /**
  * Replaces a state machine by one that has applied these commands, and answers the clients that wait for
  * them.
  */
 export function restoreCommands(
-  world: World,
+  world: HostWorld,
   server: Server,
   core: Node,
   entries: readonly Entry[],

@@ -2,15 +2,15 @@
 // role.
 
 import { isReported } from '../common/declared/model.ts';
-import type { World } from '../world.ts';
 import { isRunning, type RunningServer } from './server.ts';
+import type { HostWorld } from './host-world.ts';
 
 /**
  * Returns the leader. For a black box it returns a guess, which no check or report may use: the node that
  * first applied the latest command. If that node has crashed since, the guess is the node that last accepted
  * a command, which is weaker evidence, because any node may accept a command and forward it.
  */
-export function presumedLeader(world: World): RunningServer | undefined {
+export function presumedLeader(world: HostWorld): RunningServer | undefined {
   if (isReported(world.raft.about, 'status')) return world.leader();
   const running = world.nodes.filter(isRunning);
   const last = world.checks.commands?.all.at(-1);

@@ -3,14 +3,14 @@
 
 import { ImplementationFailure, Unsupported } from '../common/declared/implementation.ts';
 import { isMember } from '../common/majority.ts';
-import type { World } from '../world.ts';
 import { errorsAtStart } from './failing-disk.ts';
 import type { Server } from './server.ts';
 import { isBeingRemoved } from './stops.ts';
+import type { HostWorld } from './host-world.ts';
 
 /** The failure to throw in place of `error`, if that is a refusal to start which nothing in the test explains. */
 export function failureOfRefusedRestart(
-  world: World,
+  world: HostWorld,
   server: Server,
   error: unknown,
 ): ImplementationFailure | undefined {
@@ -24,7 +24,7 @@ export function failureOfRefusedRestart(
   });
 }
 
-function mustRestart(world: World, server: Server): boolean {
+function mustRestart(world: HostWorld, server: Server): boolean {
   // A whole server without files has nothing to restart from, so Whitewater itself refuses to try.
   const hasNoFiles = world.raft.about.server !== undefined && server.disk.state === undefined;
   return (

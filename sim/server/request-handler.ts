@@ -32,11 +32,11 @@ import { forwardToWholeServer } from './server-answers.ts';
 import { isOf, type PendingProposal, type PendingRead } from './pending-requests.ts';
 import type { Server } from './server.ts';
 import type { ApplyResult } from './state-machine.ts';
-import type { World } from '../world.ts';
+import type { HostWorld } from './host-world.ts';
 
 /** Passes a client's request on to the node, and answers at once if the node rejects it. */
 export function serveRequest(
-  world: World,
+  world: HostWorld,
   server: Server,
   core: Node,
   packet: ClientRequest,
@@ -66,7 +66,7 @@ export function serveRequest(
 
 /** Answers a command that the user's state machine `rejects`, as `Host` does, and returns true. */
 function isRejected(
-  world: World,
+  world: HostWorld,
   server: Server,
   { role }: Node,
   packet: ClientRequest,
@@ -85,7 +85,7 @@ function isRejected(
 }
 
 function serveCommand(
-  world: World,
+  world: HostWorld,
   server: Server,
   core: Node,
   packet: ClientRequest,
@@ -121,7 +121,7 @@ function joinsEarlierAttempt(
 }
 
 function serveRead(
-  world: World,
+  world: HostWorld,
   server: Server,
   core: Node,
   packet: ClientRequest,
@@ -141,7 +141,7 @@ function serveRead(
 
 /** Requests a ReadIndex from the node, and passes a rejection on to the client. A read may be requested again. */
 export function requestReadIndex(
-  world: World,
+  world: HostWorld,
   server: Server,
   core: Node,
   read: PendingRead,
@@ -155,7 +155,7 @@ export function requestReadIndex(
 }
 
 function serveChange(
-  world: World,
+  world: HostWorld,
   server: Server,
   core: Node,
   packet: ClientRequest,
@@ -219,7 +219,7 @@ function serveChange(
  * missed a change, so the answer is really a read. The built-in Raft confirms it by ReadIndex.
  */
 function answerNoChange(
-  world: World,
+  world: HostWorld,
   server: Server,
   core: Node,
   packet: ClientRequest,
@@ -236,7 +236,11 @@ function answerNoChange(
   world.raft.readIndex(core, packet.request, 'index', world.out);
 }
 
-function answerConfirmedNoChange(world: World, server: Server, { request, ok }: ReadOutcome): void {
+function answerConfirmedNoChange(
+  world: HostWorld,
+  server: Server,
+  { request, ok }: ReadOutcome,
+): void {
   const change = server.requests.takeUnconfirmed(request);
   if (change === undefined) return;
   const { packet, configuration } = change;
@@ -250,7 +254,7 @@ function isPromotionPending({ staged }: Configuration, change: MemberChange): bo
 }
 
 /** Handles the result of a ReadIndex request: the read waits until that index is applied, or is rejected. */
-export function takeReadOutcome(world: World, server: Server, outcome: ReadOutcome): void {
+export function takeReadOutcome(world: HostWorld, server: Server, outcome: ReadOutcome): void {
   // A read that was asked for again has several outcomes. The first one counts.
   const read = server.requests.reads.find(
     ({ packet, readIndex }) => readIndex < 0 && isSameRequest(packet.request, outcome.request),
@@ -277,7 +281,7 @@ export function takeReadOutcome(world: World, server: Server, outcome: ReadOutco
 
 /** Handles a library's rejection of a request that it had accepted in an earlier call. */
 export function handleLateRejection(
-  world: World,
+  world: HostWorld,
   server: Server,
   { role, leaderId: leader, currentTerm, configuration }: Node,
   { request, why }: { readonly request: RequestId; readonly why: string },
@@ -308,7 +312,7 @@ export function handleLateRejection(
 }
 
 /** Answers every read whose index is applied. */
-export function answerReads(world: World, server: Server): void {
+export function answerReads(world: HostWorld, server: Server): void {
   if (server.requests.reads.length === 0) return;
   const { lastApplied } = server.machine;
   const ready = server.requests.takeReads(
@@ -318,7 +322,7 @@ export function answerReads(world: World, server: Server): void {
 }
 
 function answerRead(
-  world: World,
+  world: HostWorld,
   server: Server,
   packet: ClientRequest,
   query: string,
@@ -332,7 +336,7 @@ function answerRead(
 
 /** Answers the clients that wait for an applied entry's index, or for the membership change that it completes. */
 export function answerApplied(
-  world: World,
+  world: HostWorld,
   server: Server,
   entry: Entry,
   result: ApplyResult,
@@ -343,12 +347,12 @@ export function answerApplied(
   if (entry.kind === 'configuration') answerConfiguration(world, server, entry);
 }
 
-function answerDecided(world: World, server: Server, entry: Entry, result: ApplyResult): void {
+function answerDecided(world: HostWorld, server: Server, entry: Entry, result: ApplyResult): void {
   for (const proposal of server.requests.takeDecided(entry))
     answerProposal(world, server, proposal, entry, result);
 }
 
-function answerConfiguration(world: World, server: Server, entry: Entry): void {
+function answerConfiguration(world: HostWorld, server: Server, entry: Entry): void {
   // A library may report the configuration of an entry only when it applies that entry.
   const applied = server.core?.configurations.find(({ index }) => index === entry.index);
   const configuration = entry.configuration ?? applied?.configuration;
@@ -356,7 +360,7 @@ function answerConfiguration(world: World, server: Server, entry: Entry): void {
 }
 
 /** Answers the proposals that an installed snapshot decides. Its client sessions show which were applied. */
-export function answerInstalled(world: World, server: Server, snapshot: Snapshot): void {
+export function answerInstalled(world: HostWorld, server: Server, snapshot: Snapshot): void {
   const { index, term, configuration, configurationIndex } = snapshot;
   for (const { packet } of server.requests.takeDecided(snapshot)) {
     if (packet.ask.kind === 'read') redirectRead(world, server, packet);
@@ -376,7 +380,11 @@ export function answerInstalled(world: World, server: Server, snapshot: Snapshot
  * Answers the committed membership changes that a lagging state machine will skip by installing a snapshot.
  * The snapshot's own configuration is not enough, because a later change may have undone them.
  */
-export function answerSkippedChanges(world: World, server: Server, commitIndex: LogIndex): void {
+export function answerSkippedChanges(
+  world: HostWorld,
+  server: Server,
+  commitIndex: LogIndex,
+): void {
   for (const { index, configuration } of server.observed.configurations) {
     if (index > server.machine.lastApplied && index <= commitIndex)
       answerChanges(world, server, index, configuration);
@@ -384,7 +392,7 @@ export function answerSkippedChanges(world: World, server: Server, commitIndex: 
 }
 
 function answerProposal(
-  world: World,
+  world: HostWorld,
   server: Server,
   proposal: PendingProposal,
   entry: Entry,
@@ -416,14 +424,14 @@ function answerProposal(
 }
 
 /** Rejects a read with `not-leader`. Unlike a write, a read can always be repeated safely at the new leader. */
-function redirectRead(world: World, server: Server, packet: ClientRequest): void {
+function redirectRead(world: HostWorld, server: Server, packet: ClientRequest): void {
   const leader = server.core?.leaderId ?? -1;
   answer(world, server, packet, { ok: false, reason: 'not-leader', leader });
 }
 
 /** Answers the pending membership changes that a committed configuration fulfils. */
 export function answerChanges(
-  world: World,
+  world: HostWorld,
   server: Server,
   index: number,
   configuration: Configuration,
@@ -436,7 +444,7 @@ export function answerChanges(
     answer(world, server, packet, { ok: true, kind: 'changed', index });
 }
 
-function answer(world: World, server: Server, packet: ClientRequest, response: Answer): void {
+function answer(world: HostWorld, server: Server, packet: ClientRequest, response: Answer): void {
   send(world, responseTo(server, packet, response));
 }
 

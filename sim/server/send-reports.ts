@@ -2,18 +2,22 @@
 
 import type { Node } from '../../core/index.ts';
 import type { Packet } from '../common/packet.ts';
-import type { World } from '../world.ts';
 import type { Server } from './server.ts';
+import type { HostWorld } from './host-world.ts';
 
 /** Tells the sender of a snapshot whether it arrived, as a real transport would. Ignores other packets. */
-export function reportSnapshot(world: World, packet: Packet, arrived: boolean): void {
+export function reportSnapshot(world: HostWorld, packet: Packet, arrived: boolean): void {
   if (packet.kind !== 'snapshot-request') return;
   const sender = world.nodes[packet.from].core;
   if (sender !== null) world.raft.snapshotSent(sender, packet.to, arrived);
 }
 
 /** Queues the report of a lost packet for its sender's next tick, if the sender would notice the loss. */
-export function reportLoss(world: World, packet: Packet, reaction?: 'refusal' | 'silence'): void {
+export function reportLoss(
+  world: HostWorld,
+  packet: Packet,
+  reaction?: 'refusal' | 'silence',
+): void {
   reportSnapshot(world, packet, false);
   const isTold = reaction ? reaction === 'refusal' : world.raft.library?.hearsOfLosses === true;
   if (!isTold || !('body' in packet && 'incarnation' in packet)) return;
@@ -28,12 +32,12 @@ export function reportLoss(world: World, packet: Packet, reaction?: 'refusal' | 
  * receiver nothing more until it learns what became of a snapshot, as etcd's documentation of
  * `ReportSnapshot` warns.
  */
-export function reportDiscarded(world: World, packet: Packet): void {
+export function reportDiscarded(world: HostWorld, packet: Packet): void {
   reportSnapshot(world, packet, false);
 }
 
 /** Tells a node which of its messages were lost since its last tick. */
-export function deliverLossReports(world: World, server: Server, core: Node): void {
+export function deliverLossReports(world: HostWorld, server: Server, core: Node): void {
   const { lostBodies, refusedBodies } = server.transport;
   server.transport.forgetLosses();
   for (const body of lostBodies) {

@@ -9,13 +9,13 @@ import { type ClientRequest, isSameRequest } from '../common/packet.ts';
 import { UNPLACED } from '../common/raft.ts';
 import { markErrorInferredByHost } from '../common/stand-ins.ts';
 import { send } from '../send.ts';
-import type { World } from '../world.ts';
 import { noteRefusal } from './last-refusal.ts';
 import type { Server } from './server.ts';
+import type { HostWorld } from './host-world.ts';
 
 /** Gives a write or a read to the server. Returns false for any other request. */
 export function forwardToWholeServer(
-  world: World,
+  world: HostWorld,
   server: Server,
   core: Node,
   packet: ClientRequest,
@@ -36,13 +36,13 @@ export function forwardToWholeServer(
 }
 
 /** Passes a whole server's answers on to the clients. The checks must first have seen what the call committed. */
-export function takeServerAnswers(world: World, server: Server, core: Node): void {
+export function takeServerAnswers(world: HostWorld, server: Server, core: Node): void {
   if (world.raft.about.server === undefined) return;
   for (const served of world.raft.library?.takeAnswers?.(core) ?? [])
     takeAnswer(world, server, served);
 }
 
-function takeAnswer(world: World, server: Server, served: ServerAnswer): void {
+function takeAnswer(world: HostWorld, server: Server, served: ServerAnswer): void {
   const { request, error, value, index, term } = served;
   const { core } = server;
   if (core === null) return;
@@ -74,7 +74,7 @@ function takeAnswer(world: World, server: Server, served: ServerAnswer): void {
  * definite rejection, so it gets no answer, and times out with an unknown outcome.
  */
 function handleServerError(
-  world: World,
+  world: HostWorld,
   { id, role, leaderId }: Node,
   packet: ClientRequest,
   why: string,
@@ -95,6 +95,6 @@ function handleServerError(
     outstanding.refused = { by: id, answer: refusal };
 }
 
-function respond(world: World, { from, to, id, request }: ClientRequest, answer: Answer): void {
+function respond(world: HostWorld, { from, to, id, request }: ClientRequest, answer: Answer): void {
   send(world, { kind: 'client-response', from: to, to: from, id, request, answer });
 }

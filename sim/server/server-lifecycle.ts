@@ -13,16 +13,15 @@ import { HELLO_DEFAULTS } from '../common/declared/contract.ts';
 import { type Boot, CORE } from '../common/raft.ts';
 import { saltOf } from '../common/determinism/random.ts';
 import { noteFailedAssertion } from '../guard.ts';
-import type { World } from '../world.ts';
 import { kitChoicesOf } from './choices.ts';
 import {
   lastAppliedIn,
   hasSeparateMachineStore,
   recordLastApplied,
-  type StoredMachine,
   storedMachineOf,
   storeMachine,
 } from './durable-machine.ts';
+import type { StoredMachine } from './disk.ts';
 import { errorsAtStart } from './failing-disk.ts';
 import { crashHost, failToOpenStore, reportHostError, startHost } from './host/lifecycle.ts';
 import { startsWithoutFiles } from './host/node-folder.ts';
@@ -33,9 +32,10 @@ import { failureOfRefusedRestart } from './refused-restart.ts';
 import { reportDiscarded } from './send-reports.ts';
 import type { Server } from './server.ts';
 import { StateMachine } from './state-machine.ts';
+import type { HostWorld } from './host-world.ts';
 
 /** Starts a node from its disk, unless the node is fenced, or its disk is wiped or corrupt. */
-export function startNode(world: World, server: Server): void {
+export function startNode(world: HostWorld, server: Server): void {
   server.life.beginStart();
   server.requests.clear();
   world.hash.add(server.id);
@@ -69,7 +69,7 @@ export function startNode(world: World, server: Server): void {
 }
 
 /** Fails a start of the built-in Raft with an injected storage error. The host tries again in the next tick. */
-function failStart(world: World, server: Server, access: 'read' | 'write' | 'load'): void {
+function failStart(world: HostWorld, server: Server, access: 'read' | 'write' | 'load'): void {
   const what = access === 'load' ? 'load its snapshot' : `${access} its disk`;
   if (access !== 'load') failToOpenStore(world, server);
   server.disk.raise(access);
@@ -79,7 +79,7 @@ function failStart(world: World, server: Server, access: 'read' | 'write' | 'loa
 }
 
 /** Only the host and its store decide whether the node starts. */
-function runHost(world: World, server: Server): void {
+function runHost(world: HostWorld, server: Server): void {
   const { disk } = server;
   if (disk.failsNextLoad && disk.snapshot !== null) return failStart(world, server, 'load');
   // The store writes when it opens.
@@ -105,11 +105,11 @@ function runHost(world: World, server: Server): void {
 }
 
 /** A restart takes at least one tick of the node's clock, so that two incarnations never see the same time. */
-function downTicksOf({ now }: World, { life }: Server): number {
+function downTicksOf({ now }: HostWorld, { life }: Server): number {
   return Math.max(now - life.since, life.incarnation > 1 ? 1 : 0);
 }
 
-function run(world: World, server: Server, durable: DurableState): void {
+function run(world: HostWorld, server: Server, durable: DurableState): void {
   const applied = world.raft.about.can.has('durable-state-machine')
     ? lastAppliedIn(server, durable)
     : undefined;
@@ -161,7 +161,12 @@ function withApplied(
  * Loads a durable state machine from its separate store. The snapshot replaces it only if the node asks for
  * that.
  */
-function openMachine(world: World, server: Server, core: Node, { machine }: StoredMachine): void {
+function openMachine(
+  world: HostWorld,
+  server: Server,
+  core: Node,
+  { machine }: StoredMachine,
+): void {
   server.replaceMachine(machine.copy());
   if (machine.lastApplied === 0 && core.snapshot === null) return;
   const what = machine.lastApplied === 0 ? 'nothing' : `entry ${machine.lastApplied}`;
@@ -175,7 +180,7 @@ function openMachine(world: World, server: Server, core: Node, { machine }: Stor
 
 /** Rebuilds a durable state machine by replaying the log up to `upTo`. */
 function resumeMachine(
-  world: World,
+  world: HostWorld,
   server: Server,
   { entries }: DurableState,
   upTo: number,
@@ -189,7 +194,7 @@ function resumeMachine(
 }
 
 /** Tells a library with the capability `slow-apply` the last index that it may apply. */
-export function sendApplyLimit(world: World, server: Server, core: Node): void {
+export function sendApplyLimit(world: HostWorld, server: Server, core: Node): void {
   const { library, about } = world.raft;
   if (library === undefined || !about.can.has('slow-apply')) return;
   const limit = server.applier.isSlow ? server.applier.limit : -1;
@@ -197,13 +202,13 @@ export function sendApplyLimit(world: World, server: Server, core: Node): void {
 }
 
 /** Replaces the state machine by a snapshot, unless a check has stopped the world. */
-export function restoreMachine(world: World, server: Server, snapshot: Snapshot): void {
+export function restoreMachine(world: HostWorld, server: Server, snapshot: Snapshot): void {
   for (const listener of world.on.restoring) listener.restoring(server, snapshot);
   if (world.halted) return;
   server.replaceMachine(StateMachine.ofText(snapshot.data, world.setup.service, server.machine));
 }
 
-function bootParametersOf(world: World, server: Server): Boot {
+function bootParametersOf(world: HostWorld, server: Server): Boot {
   return {
     members: world.initialConfiguration,
     commitIndex: server.disk.commitIndex,
@@ -227,7 +232,7 @@ function bootParametersOf(world: World, server: Server): Boot {
  * Reads and verifies the disk, and cuts off a torn tail. If it is corrupt, retires the node and returns
  * undefined.
  */
-function readDisk(world: World, server: Server): DurableState | undefined {
+function readDisk(world: HostWorld, server: Server): DurableState | undefined {
   const { disk } = server;
   const verdict = disk.inspect();
   if (verdict.ok) {
@@ -262,7 +267,7 @@ function damageText(verdict: Extract<DiskVerdict, { ok: false }>): string {
  * Errors: throws `AssertionFailure` in that case, unless the world is lenient.
  */
 function isCorruptWithoutFault(
-  world: World,
+  world: HostWorld,
   server: Server,
   verdict: Extract<DiskVerdict, { ok: false }>,
 ): boolean {
@@ -275,7 +280,7 @@ function isCorruptWithoutFault(
 }
 
 /** Stops a node that a recovery leaves out, and keeps it from starting with its old data. */
-export function fence(world: World, server: Server): void {
+export function fence(world: HostWorld, server: Server): void {
   if (['absent', 'wiped', 'fenced'].includes(server.life.condition)) return;
   const reason = 'the cluster was recovered without it';
   if (server.core !== null) crashNode(world, server, reason);
@@ -293,7 +298,7 @@ interface OutOfServiceReason {
 
 /** Marks a node as wiped, corrupt or fenced, which keeps it out of service until an operator steps in. */
 export function retire(
-  world: World,
+  world: HostWorld,
   server: Server,
   { condition, during, reason }: OutOfServiceReason,
 ): void {
@@ -314,14 +319,14 @@ export const SHUT_DOWN = 'it was shut down';
  * Stores the oldest write although it fails. The node gets no confirmation, and its waiting messages are not
  * sent.
  */
-export function storeUnconfirmedWrite(world: World, server: Server, core: Node): void {
+export function storeUnconfirmedWrite(world: HostWorld, server: Server, core: Node): void {
   const write = server.disk.completeWrite();
   if (write === undefined) return;
   for (const listener of world.on.written) listener.written(server, core, write);
 }
 
 /** Crashes a node, which loses its memory and its pending writes. `isTorn` leaves a part of the oldest write. */
-export function crashNode(world: World, server: Server, reason: string, isTorn = false): void {
+export function crashNode(world: HostWorld, server: Server, reason: string, isTorn = false): void {
   const { host } = server;
   if (host !== null && crashHost(host, isTorn))
     storeUnconfirmedWrite(world, server, host.host.node);

@@ -19,13 +19,13 @@ import { Diagnostics } from './diagnostics.ts';
 import { Disk } from './disk.ts';
 import { EventCounts } from './event-counts.ts';
 import { Goroutines } from './goroutines.ts';
-import type { HostedNode } from './host/hosted-node.ts';
 import { Identity } from './identity.ts';
 import { PendingRequests } from './pending-requests.ts';
 import { type Condition, ProcessLife } from './process-life.ts';
 import { StateMachine } from './state-machine.ts';
 import { Transport } from './transport.ts';
 import { Observed } from './observed.ts';
+import type { ShippedHost } from './shipped-host.ts';
 
 /**
  * One node with its host. It is plain data, and is copied with the world. Each part owns its state, and
@@ -43,7 +43,7 @@ export class Server {
   /** The running Raft node; null unless the condition is `up`. */
   core: Node | null = null;
   /** @internal The `Host` around `core`, if the world runs those. The world copies it. */
-  host: HostedNode | null = null;
+  host: ShippedHost | null = null;
 
   readonly life = new ProcessLife();
   readonly identity: Identity;

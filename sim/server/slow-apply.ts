@@ -3,11 +3,11 @@
 import type { LogIndex } from '../../core/index.ts';
 import { NEVER } from '../common/latency.ts';
 import { drawBetween } from '../common/determinism/random.ts';
-import type { World } from '../world.ts';
 import { dutiesAfterOutput } from './host-duties.ts';
 import { applyWaiting } from './output-handler.ts';
 import { sendApplyLimit } from './server-lifecycle.ts';
 import type { Server } from './server.ts';
+import type { HostWorld } from './host-world.ts';
 
 /**
  * The first ordinal for draws of apply lag. It keeps them apart from draws of write latency, which share the
@@ -19,7 +19,7 @@ const FIRST_LAG_DRAW_ORDINAL = 1 << 20;
  * Draws a lag for each newly committed entry, and applies the entries that are due. Runs after the tick's
  * reads.
  */
-export function tickApplier(world: World, server: Server): void {
+export function tickApplier(world: HostWorld, server: Server): void {
   const { applier, core, disk } = server;
   const { lag, limit } = applier;
   if (core === null || !server.isLive || lag === null || applier.pausedSince >= 0) return;
@@ -37,21 +37,21 @@ export function tickApplier(world: World, server: Server): void {
 }
 
 /** Updates the apply limit after a lag or a pause has begun or ended. */
-export function resetApplyLimit(world: World, server: Server): void {
+export function resetApplyLimit(world: HostWorld, server: Server): void {
   const { applier, machine } = server;
   const isSlow = applier.lag !== null || applier.pausedSince >= 0;
   if (isSlow !== applier.isSlow) setApplyLimit(world, server, isSlow ? machine.lastApplied : NEVER);
 }
 
 /** Lets a server apply the entries up to an index. A paused node does so when it continues. */
-export function setApplyLimit(world: World, server: Server, limit: LogIndex): void {
+export function setApplyLimit(world: HostWorld, server: Server, limit: LogIndex): void {
   const isPaused = server.life.pausedSince >= 0;
   server.applier.setLimit(limit, isPaused);
   if (!isPaused) applyUpToLimit(world, server);
 }
 
 /** Applies the waiting entries up to the apply limit, and tells that limit to a library that supports it. */
-export function applyUpToLimit(world: World, server: Server): void {
+export function applyUpToLimit(world: HostWorld, server: Server): void {
   const { core } = server;
   if (core === null) return;
   server.applier.noteTold();

@@ -3,11 +3,11 @@
 
 import type { LogIndex, Node } from '../../core/index.ts';
 import { designOf } from '../common/declared/design.ts';
-import type { World } from '../world.ts';
 import type { Server } from './server.ts';
 import { automaticCompactionLimit } from './transfers.ts';
 import type { Part } from '../state/part.ts';
 import { diskBandwidthOf } from '../state/strain.ts';
+import type { HostWorld } from './host-world.ts';
 
 /**
  * Whether the policy asks for a snapshot once a node has applied `index`. A snapshot without a
@@ -15,7 +15,7 @@ import { diskBandwidthOf } from '../state/strain.ts';
  * One whose compaction waits for a transfer does, or each entry would then cause a snapshot.
  */
 export function isSnapshotDue(
-  { settings, raft, nodes }: World,
+  { settings, raft, nodes }: HostWorld,
   { id, snapshot, log }: Node,
   index: LogIndex,
 ): boolean {
@@ -28,7 +28,7 @@ export function isSnapshotDue(
 }
 
 /** Takes a snapshot and compacts the log, if that is due. */
-export function snapshotByPolicy(world: World, server: Server, core: Node): void {
+export function snapshotByPolicy(world: HostWorld, server: Server, core: Node): void {
   const { snapshotKeep } = world.settings;
   const isDue = isSnapshotDue(world, core, core.lastApplied);
   if (isDue) snapshotNow(world, server, core);
@@ -42,7 +42,7 @@ export function snapshotByPolicy(world: World, server: Server, core: Node): void
   } else if (isDue) compactByPolicy(world, server, core, core.lastApplied - snapshotKeep);
 }
 
-function compactByPolicy(world: World, server: Server, core: Node, wanted: LogIndex): void {
+function compactByPolicy(world: HostWorld, server: Server, core: Node, wanted: LogIndex): void {
   const limit = automaticCompactionLimit(world, server, core);
   if (limit < wanted) server.compaction.noteHeld(core.snapshot?.index ?? -1);
   if (limit >= wanted || limit > core.log.baseIndex)
@@ -50,7 +50,7 @@ function compactByPolicy(world: World, server: Server, core: Node, wanted: LogIn
 }
 
 /** Whether a library has asked for a snapshot, and can get one now. */
-export function isSnapshotWanted(world: World, server: Server, core: Node): boolean {
+export function isSnapshotWanted(world: HostWorld, server: Server, core: Node): boolean {
   return world.raft.library?.wantsSnapshot(core) === true && !isBehindLibrary(world, server);
 }
 
@@ -58,7 +58,7 @@ export function isSnapshotWanted(world: World, server: Server, core: Node): bool
  * Whether the state machine lags behind a library that takes its own snapshots. Such a library expects a
  * snapshot to include every entry that it has handed out.
  */
-function isBehindLibrary({ raft }: World, { applier }: Server): boolean {
+function isBehindLibrary({ raft }: HostWorld, { applier }: Server): boolean {
   return applier.waiting.length > 0 && designOf(raft.about).snapshots === 'library';
 }
 
@@ -66,7 +66,7 @@ function isBehindLibrary({ raft }: World, { applier }: Server): boolean {
  * Takes a snapshot of all that a node has applied. Returns false if there is none to take, as when the last
  * one is current. An injected failure to save returns true.
  */
-export function snapshotNow(world: World, server: Server, core: Node): boolean {
+export function snapshotNow(world: HostWorld, server: Server, core: Node): boolean {
   if (isBehindLibrary(world, server)) return false;
   if (server.disk.failsNextSave && core.lastApplied > (core.snapshot?.index ?? 0)) {
     server.disk.raise('save');
@@ -92,7 +92,7 @@ export function snapshotNow(world: World, server: Server, core: Node): boolean {
  * on the node. A library that joins chunks from several nodes may rule that out. The first snapshot
  * at an index then decides, because the setting can change before the other nodes take theirs.
  */
-function paddingOf(world: World, { id, machine }: Server): number {
+function paddingOf(world: HostWorld, { id, machine }: Server): number {
   const { snapshotPadding = 0 } = world.settings;
   if (world.raft.about.needsIdenticalSnapshots !== true)
     return snapshotPadding === 0 ? 0 : snapshotPadding + id;
@@ -118,6 +118,6 @@ class SharedPaddings implements Part {
 }
 
 /** Drops a node's log up to an index, as far as its snapshot covers it. */
-export function compactNow(world: World, server: Server, core: Node, upTo: LogIndex): void {
+export function compactNow(world: HostWorld, server: Server, core: Node, upTo: LogIndex): void {
   world.call(server, core, (out) => world.raft.compactLog(core, upTo, out));
 }

@@ -8,7 +8,7 @@ import {
   isFormerMember,
 } from './active-configurations.ts';
 import type { Server } from './server.ts';
-import type { World } from '../world.ts';
+import type { HostWorld } from './host-world.ts';
 
 /**
  * Returns the exemption from the rule `crash` that lets a node stop itself, or undefined if the stop is a
@@ -18,7 +18,7 @@ import type { World } from '../world.ts';
  * - `lost-addition`: its log has an entry that adds it, but another entry was committed at that index.
  */
 export function selfStopExemption(
-  world: World,
+  world: HostWorld,
   server: Server,
   { isUnprovoked = false, offered }: StoppedNotice,
 ): 'storage-error' | 'removed' | 'lost-addition' | undefined {
@@ -44,7 +44,7 @@ export function selfStopExemption(
 }
 
 /** Whether some log removes a node that is still a committed member. */
-export function isBeingRemoved(world: World, { id }: Server): boolean {
+export function isBeingRemoved(world: HostWorld, { id }: Server): boolean {
   const [hasGone, ...willGo] = activeConfigurations(world, world.nodes).map(({ configuration }) =>
     isFormerMember(world, configuration, id),
   );
@@ -55,7 +55,7 @@ export function isBeingRemoved(world: World, { id }: Server): boolean {
  * Whether an uncommitted configuration can still commit: its term is not below that of the last committed
  * entry.
  */
-function mayCommit({ nodes, checker }: World, { holder, index }: ActiveConfiguration): boolean {
+function mayCommit({ nodes, checker }: HostWorld, { holder, index }: ActiveConfiguration): boolean {
   const { committed, committedIndex } = checker;
   if (holder === null || index <= committedIndex) return false;
   const { core, disk } = nodes[holder];

@@ -4,25 +4,25 @@ import { type Node, UNDRAWN } from '../../core/index.ts';
 import { afterCall } from './output-handler.ts';
 import { deliverLossReports } from './send-reports.ts';
 import type { Server } from './server.ts';
-import type { World } from '../world.ts';
+import type { HostWorld } from './host-world.ts';
 
 /** The tag under which a timeout that changed a node's role enters the run's hash. */
 const TIMEOUT_HASH_TAG = 101;
 
 /** By how many ticks a node's clock moves in this tick of the world. */
-export function ticksDue({ now }: World, { isLive, clock }: Server): number {
+export function ticksDue({ now }: HostWorld, { isLive, clock }: Server): number {
   const { carry, ratePercent, stoppedUntil } = clock;
   return isLive && stoppedUntil < now ? Math.trunc((carry + ratePercent) / 100) : 0;
 }
 
 /** Gives a node one tick of its own clock. */
-export function tickNodeClock(world: World, server: Server, core: Node): void {
+export function tickNodeClock(world: HostWorld, server: Server, core: Node): void {
   for (const listener of world.on.timerDue) listener.timerDue(server);
   stepNodeClock(world, server, core);
 }
 
 /** Moves a node's clock by one step, which is a whole tick unless its adapter sets `stepsPerTick`. */
-export function stepNodeClock(world: World, server: Server, core: Node): void {
+export function stepNodeClock(world: HostWorld, server: Server, core: Node): void {
   world.before.capture(core, -1);
   world.raft.tick(core, nextElectionTimeout(server, core), world.out);
   afterTimer(world, server, core);
@@ -30,7 +30,7 @@ export function stepNodeClock(world: World, server: Server, core: Node): void {
 }
 
 /** Handles the result of a node's tick: records a change of role as a timeout, and carries out the output. */
-export function afterTimer(world: World, server: Server, core: Node): void {
+export function afterTimer(world: HostWorld, server: Server, core: Node): void {
   if (core.role.kind !== world.before.role) {
     world.hash.add(TIMEOUT_HASH_TAG);
     world.hash.add(server.id);

@@ -2,15 +2,15 @@
 
 import { compactionLimit, type LogIndex, type Node } from '../../core/index.ts';
 import type { Packet } from '../common/packet.ts';
-import type { World } from '../world.ts';
 import type { Server } from './server.ts';
 import { busyClientsOf } from '../state/strain.ts';
+import type { HostWorld } from './host-world.ts';
 
 /** How many of the longest election timeouts the host of a library waits for one transfer. */
 const LIBRARY_PATIENCE = 20;
 
 /** Notes a packet if it carries a snapshot. */
-export function noteSentSnapshot(world: World, packet: Packet): void {
+export function noteSentSnapshot(world: HostWorld, packet: Packet): void {
   const piece = packet.kind === 'fetch-response' ? packet.snapshot : packet;
   if (piece === null || !('index' in piece)) return;
   const { from, to } = packet;
@@ -23,7 +23,7 @@ export function noteSentSnapshot(world: World, packet: Packet): void {
  * library leaves it to its host, which waits for transfers as etcd's server does, but only under a
  * steady load: otherwise a compaction during a transfer is harmless, and a case worth testing.
  */
-export function automaticCompactionLimit(world: World, server: Server, core: Node): LogIndex {
+export function automaticCompactionLimit(world: HostWorld, server: Server, core: Node): LogIndex {
   if (world.raft.library === undefined) return compactionLimit(core);
   if (busyClientsOf(world) === 0 || core.role.kind !== 'leader') return Infinity;
   const patience = LIBRARY_PATIENCE * server.options.electionTimeoutTicksMax;

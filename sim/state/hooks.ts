@@ -1,8 +1,8 @@
 // Callbacks for the code that drives a world, such as the interpreter of a test.
 
-import type { Message } from '../../core/index.ts';
+import type { Message, NodeId } from '../../core/index.ts';
 import type { Packet } from '../common/packet.ts';
-import type { NodeEvent } from '../server/node-events.ts';
+import type { NodeEventKind } from '../server/event-counts.ts';
 
 /** A copy of a world has none of them, because they belong to the driver of the original. */
 export class Hooks {
@@ -22,4 +22,13 @@ export class Hooks {
   set(hooks: Partial<Omit<Hooks, 'set'>>): void {
     Object.assign(this, hooks);
   }
+}
+
+export interface NodeEvent {
+  readonly kind: NodeEventKind;
+  readonly node: NodeId;
+  /** The receiver of the message that the event is about; `NOBODY` if there is none. */
+  readonly peer: NodeId;
+  /** Whether only the node's state shows the event, and the node did not report it. */
+  readonly isDerived?: boolean;
 }

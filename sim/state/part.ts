@@ -1,7 +1,7 @@
 // How a fault, an operator or any other feature keeps state in a world, without being listed in `World`.
 
 import type { NodeId } from '../../core/index.ts';
-import type { Packet } from '../common/packet.ts';
+import type { Packet, ClientRequest } from '../common/packet.ts';
 import type { EventHandlers } from '../listener.ts';
 
 /** The order in which parts act in a tick. Within one turn, the oldest part acts first. */
@@ -24,6 +24,8 @@ export interface Part<World = unknown> extends EventHandlers {
   readonly turn?: (typeof TURNS)[number];
   /** Is asked for each packet that arrives. If it returns true, the packet is lost. */
   drops?(packet: Packet): boolean;
+  /** Runs before a node gets a client's request, while a write that a server has confirmed is not applied. */
+  beforeRetry?(request: ClientRequest): void;
   /**
    * Ends the part's faults, for `calm` and before the final check. `among`: the nodes to repair, or null for
    * all.

@@ -1,5 +1,5 @@
 import { endpointName } from '../../common/endpoint.ts';
-import type { UnservedRead } from '../../liveness/fresh-reads.ts';
+import type { UnservedRead } from '../final-check-facts.ts';
 import { finalCheckExemptions } from '../final-check-exemptions.ts';
 import { type Check, reportNotRecovered, rule } from '../rule.ts';
 

@@ -12,7 +12,6 @@ import { type ClientRequest, type ClientResponse, isSameRequest } from '../../co
 import { CORE } from '../../common/raft.ts';
 import { noteResponse } from '../../common/transfer-heartbeats.ts';
 import { send } from '../../send.ts';
-import type { World } from '../../world.ts';
 import type { Server } from '../server.ts';
 import type { Position } from '../service/instance.ts';
 import type { PendingRead } from '../pending-requests.ts';
@@ -21,6 +20,8 @@ import type { Draw } from './files.ts';
 import type { NodeFolder } from './node-folder.ts';
 import { type HostStart, RecordedHost, type Surroundings } from './recorded-host.ts';
 import { largestCommand } from './settings.ts';
+import type { ShippedHost } from '../shipped-host.ts';
+import type { HostWorld } from '../host-world.ts';
 
 /** On the network, a forwarded read has the name of its client's request, and `sent` is the host's id of it. */
 type Carried = Message & { readonly sent?: RequestId };
@@ -28,13 +29,13 @@ type Carried = Message & { readonly sent?: RequestId };
 const DONE: ApplyResult = { outcome: 'done', value: '' };
 const WITHOUT_EFFECT: ApplyResult = { outcome: 'expired', value: '' };
 
-export class HostedNode implements Surroundings {
+export class HostedNode implements Surroundings, ShippedHost {
   readonly host: RecordedHost;
   /** The write in progress, which the store gets when the disk has got to it. */
   writing: StoredRecord | null = null;
   /** The last `apply` or `restore`, which a durable state machine stores. */
   position: Position;
-  private readonly world: World;
+  private readonly world: HostWorld;
   private readonly server: Server;
   private readonly salt: Salt;
   private draws = 0;
@@ -46,7 +47,7 @@ export class HostedNode implements Surroundings {
   private effects = 0;
 
   /** Errors: throws if the host does not start. */
-  constructor(world: World, server: Server, from: HostStart | HostedNode) {
+  constructor(world: HostWorld, server: Server, from: HostStart | HostedNode) {
     this.world = world;
     this.server = server;
     if (from instanceof HostedNode) {

@@ -3,7 +3,6 @@
 import { AssertionFailure } from '../../../core/index.ts';
 import { BoundReached } from '../../bounds.ts';
 import { drawBetween } from '../../common/determinism/random.ts';
-import type { World } from '../../world.ts';
 import { OwnCodeFailure } from '../custom-state-machine.ts';
 import { hasSeparateMachineStore, storedMachineOf } from '../durable-machine.ts';
 import { startOptionsOf } from '../new-identity.ts';
@@ -14,9 +13,11 @@ import type { Draw } from './files.ts';
 import { HostedNode } from './hosted-node.ts';
 import { NodeFolder } from './node-folder.ts';
 import { chosenLimits } from './settings.ts';
+import type { ShippedHost } from '../shipped-host.ts';
+import type { HostWorld } from '../host-world.ts';
 
 /** Returns why the host or its store refuses to start, if it does. */
-export function startHost(world: World, server: Server): HostedNode | string {
+export function startHost(world: HostWorld, server: Server): HostedNode | string {
   const { setup, initialConfiguration } = world;
   const { disk } = server;
   const own = disk.folder ?? new NodeFolder(server.id, disk.read());
@@ -45,11 +46,11 @@ export function startHost(world: World, server: Server): HostedNode | string {
 }
 
 /** Lets one step of opening the store fail. */
-export function failToOpenStore(world: World, server: Server): void {
+export function failToOpenStore(world: HostWorld, server: Server): void {
   server.disk.folder?.failToOpen(drawsAtStart(world, server));
 }
 
-function drawsAtStart({ now }: World, { disk, life }: Server): Draw {
+function drawsAtStart({ now }: HostWorld, { disk, life }: Server): Draw {
   let count = 0;
   return (limit) => drawBetween(disk.salt, now, -(64 * life.incarnation + ++count), 0, limit - 1);
 }
@@ -60,7 +61,7 @@ export function isOfHost(error: unknown): boolean {
 }
 
 /** Reports that a host stops or does not start, although no fault gives it a reason. */
-export function reportHostError(world: World, message: string, said: string): void {
+export function reportHostError(world: HostWorld, message: string, said: string): void {
   const expected = 'a host that runs unless its disk fails or is damaged';
   world.checks.rules.crashed({ said, message: `${message}: ${said}`, expected, observed: said });
 }
@@ -69,7 +70,7 @@ export function reportHostError(world: World, message: string, said: string): vo
  * Lets a sync or a rename of the write in progress fail. The process ends, but the power stays on. Returns
  * whether the next start will find the write all the same.
  */
-export function failHostWrite(world: World, server: Server, host: HostedNode): boolean {
+export function failHostWrite(world: HostWorld, server: Server, host: ShippedHost): boolean {
   const { writing, folder, draw } = host;
   if (writing === null) return false;
   const fate = server.disk.storesFailingWrite ? 'fails-after-storing' : 'fails';
@@ -91,7 +92,7 @@ export function failHostWrite(world: World, server: Server, host: HostedNode): b
  * Cuts the power, unless the host has stopped by itself. With `isTorn`, the store has got to any step of its
  * write, and it may be only the process that is killed. Returns whether the next start will find that write.
  */
-export function crashHost(host: HostedNode, isTorn: boolean): boolean {
+export function crashHost(host: ShippedHost, isTorn: boolean): boolean {
   const { writing, folder, draw } = host;
   if (host.host.isStopped) return false;
   if (writing !== null && isTorn) folder.writeUntil(writing, 'dies', draw);

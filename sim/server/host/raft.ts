@@ -3,12 +3,12 @@
 
 import type { Node, Output } from '../../../core/index.ts';
 import { CORE, type Raft } from '../../common/raft.ts';
-import type { World } from '../../world.ts';
-import type { HostedNode } from './hosted-node.ts';
 import { HOST } from './settings.ts';
+import type { ShippedHost } from '../shipped-host.ts';
+import type { HostWorld } from '../host-world.ts';
 
-export function hostedRaft(world: World): Raft {
-  const hostOf = ({ id }: Node): HostedNode => {
+export function hostedRaft(world: HostWorld): Raft {
+  const hostOf = ({ id }: Node): ShippedHost => {
     const { host } = world.nodes[id];
     if (host === null) throw new Error(`n${id} has no host`);
     return host;

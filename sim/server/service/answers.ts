@@ -4,7 +4,7 @@ import type { Ended, Operation, Outcome } from '../../../core/client/index.ts';
 import type { RequestId } from '../../../core/index.ts';
 import { commandText } from '../../common/command.ts';
 import { isProbe } from '../../common/endpoint.ts';
-import type { World } from '../../world.ts';
+import type { ServiceWorld } from './service-world.ts';
 
 /** How a command has ended for its client. `unknown`: it got no answer from the service. */
 export interface WorkloadAnswer {
@@ -34,7 +34,7 @@ export interface ClientKnowledge {
 }
 
 /** A command that the client has repeated counts once, with its best answer. */
-export function answersOf({ clients, now }: World, client: number): ClientKnowledge {
+export function answersOf({ clients, now }: ServiceWorld, client: number): ClientKnowledge {
   const answers = new Map<number, WorkloadAnswer>();
   const reads: WorkloadRead[] = [];
   const all: readonly Ended[] = isProbe(client) ? [] : (clients.get(client)?.ended ?? []);
@@ -59,7 +59,7 @@ function told(outcome: Outcome): Pick<WorkloadAnswer, 'outcome' | 'value'> {
  * The open request that has led to the last call of the state machine, unless several could have.
  * It may still be queued here, if a copy of the world has made that call.
  */
-export function requestOfLastCall({ setup, clients }: World): RequestId | undefined {
+export function requestOfLastCall({ setup, clients }: ServiceWorld): RequestId | undefined {
   const text = setup.service?.lastCall?.text;
   const fits = ({ operation: { ask } }: { readonly operation: Operation }): boolean =>
     text === (ask.kind === 'command' ? commandText(ask.command) : ask.kind === 'read' && ask.query);

@@ -1,8 +1,8 @@
 // Counts what the clients of a service have achieved, so that a workload that never gets through shows.
 
 import { grouped } from '../../common/text/grouped.ts';
-import type { World } from '../../world.ts';
 import { answersOf, type WorkloadAnswer } from './answers.ts';
+import type { ServiceWorld } from './service-world.ts';
 
 export type OutcomeCounts = Readonly<Record<WorkloadAnswer['outcome'], number>>;
 
@@ -20,7 +20,7 @@ const SUSPICIOUS_TRIES = 10;
 const KINDS_SHOWN_MAX = 12;
 
 /** Undefined if the world has no service. */
-export function serviceTallyOf(world: World): ServiceTally | undefined {
+export function serviceTallyOf(world: ServiceWorld): ServiceTally | undefined {
   const { service } = world.setup;
   if (service === undefined) return undefined;
   const commands = new Map<string, OutcomeCounts>();

@@ -2,9 +2,9 @@
 
 import { foldNumber, foldText } from '../../common/determinism/hash.ts';
 import { draw } from '../../common/determinism/random.ts';
-import type { World } from '../../world.ts';
 import { answersOf, type ClientKnowledge } from './answers.ts';
 import { ServiceMistake, shown, shownValue, thrownMistake } from './mistake.ts';
+import type { ServiceWorld } from './service-world.ts';
 
 /**
  * Draws the requests of a random run. `random` is like `Math.random`, but follows from the seed,
@@ -32,7 +32,7 @@ const HEADLINE = 'Error in the workload';
 const UNWRITABLE = /[^\P{Cc}\t\n\r\x7f-\x9f]|\p{Cs}/u;
 
 /** Errors: throws a `ServiceMistake` if there is no workload, or if it breaks its contract. */
-export function drawRequest(world: World, kind: keyof Workload, key: DrawKey): string {
+export function drawRequest(world: ServiceWorld, kind: keyof Workload, key: DrawKey): string {
   const { workload } = world.setup;
   if (workload === undefined) {
     throw mistake(

@@ -1,0 +1,65 @@
+// What the checks of `sim/liveness/` tell the rules when a cluster makes no progress.
+
+import type { Term, NodeId } from '../../core/index.ts';
+import type { Client } from '../../core/client/index.ts';
+import type { CheckedWorld } from './checked-world.ts';
+import type { RunningServerView } from '../state/view.ts';
+
+/** A member or a read-only peer that has not caught up under load. */
+export interface LagUnderLoad {
+  readonly leader: RunningServerView;
+  readonly ticks: number;
+  /** How many snapshots the node has installed in that time. */
+  readonly installs: number;
+  readonly isLoadLight: boolean;
+}
+
+/** A leader that has stopped leading or answering under load. */
+export interface OutageUnderLoad {
+  readonly term: Term;
+  /** The ticks without an answer; undefined if the leader was deposed. */
+  readonly silentTicks: number | undefined;
+  /** The ticks in which the leader's disk has been writing a snapshot, if it still does. */
+  readonly checkpointTicks: number | undefined;
+  readonly isLoadLight: boolean;
+}
+
+/** Clients that have retried without a result, from the recovery to the tick `until` of a copy. */
+export interface UnservedClients {
+  readonly clients: readonly Client[];
+  readonly until: number;
+  /** For so long the cluster did nothing, or in a livelock only elected and committed no-ops. */
+  readonly idleTicks: number;
+  readonly isLivelock: boolean;
+  /** How the trials of exemptions have changed the copy, such as "without n3". */
+  readonly changes: readonly string[];
+}
+
+/** A read that was not served. */
+export interface UnservedRead<Copy = CheckedWorld> {
+  readonly node: NodeId;
+  readonly isAtLeader: boolean;
+  /** Whether the read was rejected. Otherwise it got no answer. */
+  readonly isRefused: boolean;
+  readonly why: string;
+  /** The copy of the world in which the read was sent. */
+  readonly world: Copy;
+}
+
+/** What a cluster has and has not achieved when its deadline passes. */
+export interface Stall {
+  readonly leader: RunningServerView | undefined;
+  /** The members that did not catch up before the new write. */
+  readonly idleBehind: readonly NodeId[];
+  /** Whether the new write has succeeded. */
+  readonly hasWritten: boolean;
+  /** Learners that have the whole log and were to be promoted. */
+  readonly unpromoted: readonly NodeId[];
+  readonly arePeersUpToDate: boolean;
+  /** A read that was not served, although all members have the new write. */
+  readonly read: UnservedRead | undefined;
+  /** The members that do not name the leader in their status, although all have its term and the new write. */
+  readonly unaware: readonly NodeId[];
+  /** Whether the leader has a joint configuration to end. */
+  readonly isChanging: boolean;
+}
