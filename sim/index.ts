@@ -3,7 +3,7 @@
 // at its `violations`. `Convergence` checks whether it recovers, `checkIsolatedQuorum` whether some
 // nodes recover without the others, and `explainStall` says what blocks it.
 
-export { Before } from './server/before.ts';
+export { Before } from './node/before.ts';
 export { cellsOf } from './common/text/display-width.ts';
 export {
   evidenceOf,
@@ -113,7 +113,7 @@ export { fateTextsOf, MESSAGE_FATE_TEXTS, type MessageFate } from './trace/fates
 export { faultVerb, findEvent } from './trace/find-event.ts';
 export { sanitizedLine, LINES_LEFT_OUT } from './trace/library-text.ts';
 export { sentenceOf, grammaticalSubjectOf } from './trace/sentence.ts';
-export { Disk } from './server/disk.ts';
+export { Disk } from './node/disk.ts';
 export {
   clientEndpoint,
   clientName,
@@ -168,25 +168,25 @@ export { grouped } from './common/text/grouped.ts';
 export { followsInvalidRequest } from './common/findings/invalid-requests.ts';
 export { hasMajority, isMember, mayVote } from './common/majority.ts';
 export { foldNumber, foldText, RollingHash } from './common/determinism/hash.ts';
-export type { Listener } from './listener.ts';
+export type { Listener } from './state/listener.ts';
 export type { WorldView, ServerView } from './state/view.ts';
 export type { LatencyShape, Range } from './common/latency.ts';
-export { recover, recoverEach } from './clients/recovery.ts';
+export { recover, recoverEach } from './operators/recovery.ts';
 export {
   CarefulOperator,
   type OrderIncident,
   type OperatorOrder,
   type OrderTarget,
-} from './clients/careful-operator.ts';
-export { unfinishedRequests } from './clients/unfinished-requests.ts';
-export * as operators from './clients/operators.ts';
+} from './operators/careful-operator.ts';
+export { unfinishedRequests } from './operators/unfinished-requests.ts';
+export * as operators from './operators/operators.ts';
 export {
   defineStateMachine,
   type MachineDefinition,
   machineOf,
   OwnCodeFailure,
   type OwnStateMachine,
-} from './server/custom-state-machine.ts';
+} from './service/custom-state-machine.ts';
 export type { Chance } from './network/chances.ts';
 export { directionsOf, linksInheritingFaults, type Link, linkKey } from './network/link.ts';
 export type { Network, Rule, Sending } from './network/network.ts';
@@ -196,16 +196,16 @@ export {
   requestOfLastCall,
   type WorkloadAnswer,
   type WorkloadRead,
-} from './server/service/answers.ts';
+} from './service/answers.ts';
 export {
   type AppliedCommand,
   BrokenInvariant,
   type CommandInvariant,
   complaintOf,
   type Sometimes,
-} from './server/service/command-checks.ts';
-export { culpritLines } from './server/service/culprit.ts';
-export { pathTo } from './server/service/step.ts';
+} from './service/command-checks.ts';
+export { culpritLines } from './service/culprit.ts';
+export { pathTo } from './service/step.ts';
 export {
   neverDoneNotes,
   outcomeRows,
@@ -213,11 +213,11 @@ export {
   serviceTallyOf,
   sumServiceTallies,
   unreachedIn,
-} from './server/service/tally.ts';
-export { HOST } from './server/host/settings.ts';
-export { ServiceMistake } from './server/service/mistake.ts';
-export { Service, type StateMachineFactory } from './server/service/service.ts';
-export { drawRequest, type Workload } from './server/service/workload.ts';
+} from './service/tally.ts';
+export { HOST } from './state/host-settings.ts';
+export { ServiceMistake } from './service/mistake.ts';
+export { Service, type StateMachineFactory } from './service/service.ts';
+export { drawRequest, type Workload } from './service/workload.ts';
 export { LOAD_KEY } from './clients/load.ts';
 export { type Packet, PACKET_KINDS, type PacketKind, isSameRequest } from './common/packet.ts';
 export {
@@ -249,10 +249,10 @@ export {
 } from './common/declared/implementation.ts';
 export { pathColumns, pathLines, pathSummary } from './trace/path-lines.ts';
 export { type PathStep, RequestPath } from './trace/request-path.ts';
-export { callNode } from './call.ts';
-export { firstChange, mayAffectRules, positionOf } from './server/output-handler.ts';
-export { STOPPED_AT_REMOVAL } from './server/server-lifecycle.ts';
-export type { Server } from './server/server.ts';
+export { callNode } from './host/call.ts';
+export { firstChange, mayAffectRules, positionOf } from './host/output-handler.ts';
+export { STOPPED_AT_REMOVAL } from './host/server-lifecycle.ts';
+export type { Server } from './node/server.ts';
 export {
   SERVER_FUNCTIONS,
   SERVER_READS,
@@ -261,12 +261,12 @@ export {
   type ViewFault,
   type WholeServer,
 } from './common/declared/whole-server.ts';
-export { StateMachine } from './server/state-machine.ts';
+export { StateMachine } from './node/state-machine.ts';
 export { roleText, type StateRow, stateRows } from './explain/state-rows.ts';
 export type { TraceEvent, TraceKind } from './trace/trace.ts';
 export type { TraceChange } from './trace/trace-change.ts';
-export type { WorldSetup } from './setup.ts';
-export { setupProblems } from './setup-problems.ts';
+export type { WorldSetup } from './state/setup.ts';
+export { setupProblems } from './world/setup-problems.ts';
 export {
   functionOfPausePoint,
   GOROUTINE_PAUSE_MODES,
@@ -284,14 +284,14 @@ export {
   type StandIns,
 } from './common/stand-ins.ts';
 export { withWrittenMembers } from './common/written-members.ts';
-export { isVoteRequestOfOldIdentity, wouldElectItself } from './server/host-duties.ts';
+export { isVoteRequestOfOldIdentity, wouldElectItself } from './host/host-duties.ts';
 export { ADAPTER_RULE_PATTERN, adapterRuleCode } from './checks/adapter-rules.ts';
 export {
   NO_OPERATIONS,
   type OwnOperation,
   findLibraryOperation,
 } from './common/declared/own-operations.ts';
-export { openOperationNotes } from './server/own-operations.ts';
+export { openOperationNotes } from './host/own-operations.ts';
 export { ADDABLE_CAPABILITIES, asOfEdition } from './common/declared/additions.ts';
 export {
   findLibrarySetting,
@@ -299,10 +299,10 @@ export {
   SETTING_MAX,
   valueOfSetting,
 } from './common/declared/own-settings.ts';
-export { canCrashLeaveParts, pendingWriteParts, type WriteParts } from './server/partial-writes.ts';
+export { canCrashLeaveParts, pendingWriteParts, type WriteParts } from './node/partial-writes.ts';
 export { HELLO_DEFAULTS } from './common/declared/contract.ts';
 export { designFromContract, isFounder, designOf } from './common/declared/design.ts';
-export { World } from './world.ts';
+export { World } from './world/world.ts';
 export {
   EDITION_NAMES,
   type EditionName,
@@ -333,16 +333,16 @@ export {
 } from './common/declared/stage.ts';
 export { canAdapterFixSkip } from './common/declared/server-steps.ts';
 export { serverGaps } from './common/findings/server-gaps.ts';
-export { lastRefusalIn } from './server/last-refusal.ts';
+export { lastRefusalIn } from './host/last-refusal.ts';
 export { withDeclarationHint } from './common/declared/declarations.ts';
 export { topicOfRule } from './checks/stages.ts';
 export { rpcTimeoutTicks } from './checks/design.ts';
-export { reportOverrun, catchUpDeliveries } from './bounds.ts';
-export { HOST_EVENT_KINDS, type NodeEventKind } from './server/event-counts.ts';
+export { reportOverrun, catchUpDeliveries } from './host/bounds.ts';
+export { HOST_EVENT_KINDS, type NodeEventKind } from './node/event-counts.ts';
 export type { NodeEvent } from './state/hooks.ts';
-export { presumedLeader } from './server/presumed-leader.ts';
+export { presumedLeader } from './host/presumed-leader.ts';
 export * from './same-bug/index.ts';
-export { mergeNonFatalFindings } from './non-fatal-violations.ts';
+export { mergeNonFatalFindings } from './world/non-fatal-violations.ts';
 export {
   type SuggestedReport,
   suggestNextReport,
@@ -350,9 +350,9 @@ export {
 } from './checks/unreported.ts';
 export { OWN_INVARIANT_SOURCE } from './common/findings/properties.ts';
 export type { Part } from './state/part.ts';
-export { Awaited } from './tick.ts';
+export { Awaited } from './world/tick.ts';
 export { BusyClients, busyClientsOf, diskBandwidthOf } from './state/strain.ts';
-export { rejoinsOf } from './clients/operators.ts';
+export { rejoinsOf } from './operators/operators.ts';
 export { failedCopyOf } from './liveness/failed-copy.ts';
 export type { CheckedWorld } from './checks/checked-world.ts';
 export { TrialsWithoutRetry } from './liveness/confirmed-write.ts';

@@ -2,7 +2,7 @@
 // `currentHoldUpBits` defines the reasons, and `Observed.holdUps` records when each began and ended. A rule lists the
 // reasons that exempt a node, and asks `currentHoldUpExemption` whether one applies.
 
-import type { HoldUpPeriod } from '../server/observed.ts';
+import type { HoldUpPeriod } from '../node/observed.ts';
 import type { Exemption } from './waivers.ts';
 import type { WorldView, ServerView } from '../state/view.ts';
 import { blocksOnWrites } from './design.ts';

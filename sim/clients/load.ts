@@ -4,9 +4,9 @@ import type { Ask } from '../../core/client/index.ts';
 import { clientOf, submit } from './simulated-clients.ts';
 import { commandAsk } from '../common/command.ts';
 import { readsThroughLog } from '../common/declared/model.ts';
-import { drawRequest } from '../server/service/workload.ts';
+import { drawRequest } from '../service/workload.ts';
 import { busyClientsOf } from '../state/strain.ts';
-import type { HostWorld } from '../server/host-world.ts';
+import type { HostWorld } from '../host/host-world.ts';
 
 /** The number of the first load client, far above the numbers that tests use. */
 const FIRST_LOAD_CLIENT = 901;

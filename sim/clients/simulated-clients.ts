@@ -19,13 +19,13 @@ import {
 import { saltOf } from '../common/determinism/random.ts';
 import { NEVER } from '../common/latency.ts';
 import type { ClientResponse } from '../common/packet.ts';
-import { send } from '../send.ts';
-import { clientSettingOf } from '../server/host/settings.ts';
-import { noteRefusal } from '../server/last-refusal.ts';
-import type { Server } from '../server/server.ts';
+import { send } from '../host/send.ts';
+import { clientSettingOf } from '../state/host-settings.ts';
+import { noteRefusal } from '../host/last-refusal.ts';
+import type { Server } from '../node/server.ts';
 import { clientOfFormerCluster } from './former-cluster.ts';
 import { HostClient, type Library, type SimulatedRequest } from './host-client.ts';
-import type { HostWorld } from '../server/host-world.ts';
+import type { HostWorld } from '../host/host-world.ts';
 
 /** Ticks that a client waits before it retries after a temporary rejection. */
 const RETRY_PAUSE_TICKS = 2;

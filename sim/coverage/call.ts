@@ -2,7 +2,7 @@
 
 import type { LogIndex, Message, NodeId, Output, PeerProgress, Term } from '../../core/index.ts';
 import type { NodeView } from '../common/node-view.ts';
-import type { Before } from '../server/before.ts';
+import type { Before } from '../node/before.ts';
 import type { ClientRequest, Packet } from '../common/packet.ts';
 import type { SituationId } from './catalogue.ts';
 import type { CheckedWorld } from '../checks/checked-world.ts';

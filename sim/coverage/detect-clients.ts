@@ -6,7 +6,7 @@ import type { Entry, Output } from '../../core/index.ts';
 import { internalStateOf, type NodeView } from '../common/node-view.ts';
 import { clientNumber } from '../common/endpoint.ts';
 import type { ClientResponse } from '../common/packet.ts';
-import type { ApplyResult } from '../server/state-machine.ts';
+import type { ApplyResult } from '../node/state-machine.ts';
 import type { ObservedCall, DetectorContext } from './call.ts';
 import type { SituationId } from './catalogue.ts';
 import type { ReadOnly } from '../common/read-only.ts';

@@ -2,7 +2,7 @@
 
 import { NOBODY } from '../../core/index.ts';
 import { internalStateOf, type NodeView } from '../common/node-view.ts';
-import type { PendingWrite } from '../server/disk.ts';
+import type { PendingWrite } from '../node/disk.ts';
 import { isClient } from '../common/endpoint.ts';
 import type { Packet } from '../common/packet.ts';
 import type { ObservedCall, DetectorContext } from './call.ts';

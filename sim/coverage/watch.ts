@@ -3,13 +3,13 @@
 import type { Ended } from '../../core/client/index.ts';
 import type { CoreEvent, Entry, Message } from '../../core/index.ts';
 import type { NodeView } from '../common/node-view.ts';
-import type { Before } from '../server/before.ts';
-import type { PendingWrite } from '../server/disk.ts';
+import type { Before } from '../node/before.ts';
+import type { PendingWrite } from '../node/disk.ts';
 import { type Endpoint, isClient } from '../common/endpoint.ts';
 import type { LossReason, Sending } from '../network/network.ts';
 import type { ClientRequest, Packet } from '../common/packet.ts';
-import type { ApplyResult } from '../server/state-machine.ts';
-import type { Listener } from '../listener.ts';
+import type { ApplyResult } from '../node/state-machine.ts';
+import type { Listener } from '../state/listener.ts';
 import { type ObservedCall, DetectorMemory, type DetectorContext } from './call.ts';
 import { ProtocolCaseListener } from './cases/watch.ts';
 import type { SituationId } from './catalogue.ts';

@@ -6,7 +6,7 @@ import { clientEndpoint, FIRST_OPERATOR_CLIENT } from '../common/endpoint.ts';
 import { internalStateOf, type NodeView } from '../common/node-view.ts';
 import { isSameRequest } from '../common/packet.ts';
 import { errorNameIn } from '../common/text/describe-requests.ts';
-import { changesNotInEffect } from '../server/active-configurations.ts';
+import { changesNotInEffect } from '../checks/facts/active-configurations.ts';
 import { cutEvent, nodeObstacle } from './links.ts';
 import { type Clause, clause, type Reason, oneReasonPerClause } from './reason.ts';
 import { commitEventOf, knownMatchIndex } from './seen.ts';

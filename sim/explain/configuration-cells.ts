@@ -5,7 +5,7 @@ import { configurationText } from '../common/text/describe-requests.ts';
 import { positionName } from '../common/endpoint.ts';
 import { haveSameMembers, isJoint } from '../common/majority.ts';
 import type { NodeView } from '../common/node-view.ts';
-import { changesNotInEffect } from '../server/active-configurations.ts';
+import { changesNotInEffect } from '../checks/facts/active-configurations.ts';
 import type { ServerView } from '../state/view.ts';
 import type { CheckedWorld } from '../checks/checked-world.ts';
 

@@ -3,8 +3,8 @@
 
 import { NOBODY, type NodeId } from '../../core/index.ts';
 import { internalStateOf, type NodeView } from '../common/node-view.ts';
-import type { Campaigned } from '../server/diagnostics.ts';
-import { isRunning } from '../server/server.ts';
+import type { Campaigned } from '../node/diagnostics.ts';
+import { isRunning } from '../node/server.ts';
 import {
   isCampaigning,
   recentStepDownClause,

@@ -2,7 +2,7 @@
 
 import { type Configuration, majorityOf, type NodeId } from '../../core/index.ts';
 import { isJoint, mayVote } from '../common/majority.ts';
-import { isRunning } from '../server/server.ts';
+import { isRunning } from '../node/server.ts';
 import { nodeObstacle } from './links.ts';
 import { clause, type Reason } from './reason.ts';
 import type { RunningServerView } from './seen.ts';

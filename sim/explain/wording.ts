@@ -15,7 +15,7 @@ import {
 import type { PacketKind } from '../common/packet.ts';
 import type { Loss, Rule } from '../network/network.ts';
 import { filterText } from '../network/packet-filter.ts';
-import type { VoteRefused } from '../server/diagnostics.ts';
+import type { VoteRefused } from '../node/diagnostics.ts';
 import { entryText } from '../common/text/describe-entry.ts';
 import { voteRefusalText } from '../trace/refusals.ts';
 

@@ -353,7 +353,7 @@ export class CoreCluster implements SearchCluster {
     }
   }
 
-  /** Reports a call to the checker, in the order of sim/server/output-handler.ts. */
+  /** Reports a call to the checker, in the order of sim/host/output-handler.ts. */
   private check(server: Server, old: Node | null, core: Node, call: CachedCall): void {
     const { checker } = this.shared.world;
     const { before, changedFrom, install, peer } = call;

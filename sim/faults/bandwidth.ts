@@ -1,7 +1,7 @@
 // The limits under which sizes take time.
 
 import { WORLD } from '../common/endpoint.ts';
-import type { World } from '../world.ts';
+import type { World } from '../world/world.ts';
 import { DiskBandwidth } from '../state/strain.ts';
 
 /** Limits the characters per tick on each link between nodes. 0 removes the limit. */

@@ -4,7 +4,7 @@ import type { Range } from '../common/latency.ts';
 import { atLine } from './at-line.ts';
 import { crash, restart } from './nodes.ts';
 import { drawBetween, saltOf, type Salt } from '../common/determinism/random.ts';
-import type { World } from '../world.ts';
+import type { World } from '../world/world.ts';
 import { WORLD } from '../common/endpoint.ts';
 import type { Part } from '../state/part.ts';
 

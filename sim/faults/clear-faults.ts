@@ -8,7 +8,7 @@ import { resumeApply } from './hosts.ts';
 import { endLinkFaults } from './links.ts';
 import { restart, resume } from './nodes.ts';
 import { release } from './messages.ts';
-import type { World } from '../world.ts';
+import type { World } from '../world/world.ts';
 
 /**
  * Clears all faults and restarts crashed nodes, as at the end of a random run. Wiped and corrupt nodes stay

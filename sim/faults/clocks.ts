@@ -1,7 +1,7 @@
 // What a scenario does to clocks: they run at another pace, or stop.
 
 import type { NodeId } from '../../core/index.ts';
-import type { World } from '../world.ts';
+import type { World } from '../world/world.ts';
 
 /** Lets a clock run at another pace, in percent of the world's; 100 is normal. */
 export function setClockRate(world: World, id: NodeId, percent: number): void {

@@ -11,7 +11,7 @@ import {
   FUTURE_NODES,
   WORLD,
 } from '../common/endpoint.ts';
-import type { World } from '../world.ts';
+import type { World } from '../world/world.ts';
 import { everyNode } from './later-nodes.ts';
 
 /**

@@ -3,8 +3,8 @@
 import { endpointCodes, WORLD } from '../common/endpoint.ts';
 import type { DelayOrDuplicateRule } from '../network/network.ts';
 import { filterText } from '../network/packet-filter.ts';
-import type { World } from '../world.ts';
-import { noteDeparture } from './outside-model.ts';
+import type { World } from '../world/world.ts';
+import { noteDeparture } from '../world/outside-model.ts';
 
 /** Delays or duplicates the next packets that are sent and match the detour's filter. */
 export function addDetour(world: World, detour: DelayOrDuplicateRule): void {

@@ -2,13 +2,13 @@
 // lost.
 
 import type { LogIndex, NodeId } from '../../core/index.ts';
-import type { DamageKind } from '../server/damage.ts';
+import type { DamageKind } from '../node/damage.ts';
 import { drawBetween, saltOf } from '../common/determinism/random.ts';
-import { damagedEntries, damagedSnapshots } from '../server/damaged-fields.ts';
-import { damagedEntry } from '../server/disk.ts';
-import { completeDueWrites } from '../server/output-handler.ts';
+import { damagedEntries, damagedSnapshots } from '../node/damaged-fields.ts';
+import { damagedEntry } from '../node/disk.ts';
+import { completeDueWrites } from '../host/output-handler.ts';
 import type { Range } from '../common/latency.ts';
-import type { World } from '../world.ts';
+import type { World } from '../world/world.ts';
 
 /** Sets the write latency of one disk; null restores the world's `diskLatency`. */
 export function slowDisk(world: World, id: NodeId, latency: Range | null): void {

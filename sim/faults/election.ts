@@ -6,13 +6,13 @@
 import { type Node, NOBODY, type NodeId } from '../../core/index.ts';
 import { hasMajority, mayVote } from '../common/majority.ts';
 import type { PacketFilter } from '../network/packet-filter.ts';
-import { isRunning, type RunningServer, type Server } from '../server/server.ts';
-import type { World } from '../world.ts';
+import { isRunning, type RunningServer, type Server } from '../node/server.ts';
+import type { World } from '../world/world.ts';
 import { isReported } from '../common/declared/model.ts';
 import { excludesFault } from '../common/declared/stage.ts';
 import { stepDown } from './node-commands.ts';
 import { crash, restart } from './nodes.ts';
-import { dropsAgainstCandidates } from '../favour.ts';
+import { dropsAgainstCandidates } from '../world/favour.ts';
 
 /** Ticks in which an undisturbed node times out and is elected, with room to spare. */
 export function electionRound({ nodes }: World): number {

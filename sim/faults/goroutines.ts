@@ -2,8 +2,8 @@
 
 import type { NodeId } from '../../core/index.ts';
 import type { GoroutinePauseMode } from '../common/declared/places.ts';
-import { sendGoroutinePauses } from '../server/goroutine-pauses.ts';
-import type { World } from '../world.ts';
+import { sendGoroutinePauses } from '../host/goroutine-pauses.ts';
+import type { World } from '../world/world.ts';
 
 const PAUSE_TEXTS = {
   next: 'will pause its next goroutine at',

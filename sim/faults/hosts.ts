@@ -12,11 +12,11 @@ import {
   pendingWriteParts,
   splitWrite,
   type WriteParts,
-} from '../server/partial-writes.ts';
-import { crashNode } from '../server/server-lifecycle.ts';
-import { resetApplyLimit, setApplyLimit } from '../server/slow-apply.ts';
-import type { World } from '../world.ts';
-import { noteSetting } from './outside-model.ts';
+} from '../node/partial-writes.ts';
+import { crashNode } from '../host/server-lifecycle.ts';
+import { resetApplyLimit, setApplyLimit } from '../host/slow-apply.ts';
+import type { World } from '../world/world.ts';
+import { noteSetting } from '../world/outside-model.ts';
 
 const APPLY_LAG_TRAIT = 'a state machine lags behind its commit index';
 

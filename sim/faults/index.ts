@@ -54,7 +54,7 @@ export {
   startCampaign,
   stepDown,
 } from './node-commands.ts';
-export { noteDeparture, noteMixedOptions } from './outside-model.ts';
+export { noteDeparture, noteMixedOptions } from '../world/outside-model.ts';
 export {
   addRule,
   delayKind,

@@ -5,7 +5,7 @@ import type { NodeId } from '../../core/index.ts';
 import { endpointName, FUTURE_NODES } from '../common/endpoint.ts';
 import { involvesFutureNodes, type Link } from '../network/link.ts';
 import type { TraceEvent } from '../trace/trace.ts';
-import type { World } from '../world.ts';
+import type { World } from '../world/world.ts';
 import { atLine } from './at-line.ts';
 
 /** The ids of all nodes, and the placeholder `FUTURE_NODES`. */

@@ -6,8 +6,8 @@ import type { Latency, Range } from '../common/latency.ts';
 import type { ExcludableFault } from '../common/declared/model.ts';
 import type { Chance } from '../network/chances.ts';
 import { type Connection, directionsOf, involvesFutureNodes, linkKey } from '../network/link.ts';
-import type { World } from '../world.ts';
-import { noteDeparture } from './outside-model.ts';
+import type { World } from '../world/world.ts';
+import { noteDeparture } from '../world/outside-model.ts';
 
 /** For each random network fault: its effects that a library's fault model may exclude. */
 const EXCLUDABLE_FAULTS_BY_CHANCE: Readonly<Record<Chance, readonly ExcludableFault[]>> = {

@@ -1,13 +1,13 @@
 // Faults on single messages: a scenario holds, releases, delivers or drops the packets that match a filter.
 
-import { giveToReceiver, losePacket } from '../deliver.ts';
+import { giveToReceiver, losePacket } from '../world/deliver.ts';
 import { endpointCodes, WORLD } from '../common/endpoint.ts';
 import type { Rule } from '../network/network.ts';
 import { filterText, isSelective, matches, type PacketFilter } from '../network/packet-filter.ts';
 import type { Range } from '../common/latency.ts';
 import type { Packet, Travelling } from '../common/packet.ts';
-import { reportDiscarded } from '../server/send-reports.ts';
-import type { World } from '../world.ts';
+import { reportDiscarded } from '../host/send-reports.ts';
+import type { World } from '../world/world.ts';
 
 /**
  * Adds a rule that drops or holds the next `count` matching packets as they arrive. Infinity means until the

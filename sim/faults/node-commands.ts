@@ -10,17 +10,17 @@ import {
   optionProblems,
   type Options,
 } from '../../core/index.ts';
-import { callNode } from '../call.ts';
+import { callNode } from '../host/call.ts';
 import { WORLD } from '../common/endpoint.ts';
 import {
   derivedOptions,
   unsupportedOptionChange,
   Unsupported,
 } from '../common/declared/implementation.ts';
-import { startOptionsOf } from '../server/new-identity.ts';
-import { requestReadIndex } from '../server/request-handler.ts';
-import { compactNow, snapshotNow } from '../server/snapshot-policy.ts';
-import type { World } from '../world.ts';
+import { startOptionsOf } from '../host/new-identity.ts';
+import { requestReadIndex } from '../host/request-handler.ts';
+import { compactNow, snapshotNow } from '../host/snapshot-policy.ts';
+import type { World } from '../world/world.ts';
 
 /**
  * Makes a node take a snapshot of all it has applied. Returns false if it is not live, or its snapshot is

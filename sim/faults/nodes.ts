@@ -4,12 +4,12 @@ import type { NodeId } from '../../core/index.ts';
 import type { Endpoint } from '../common/endpoint.ts';
 import type { Travelling } from '../common/packet.ts';
 import { drawBetween, saltOf } from '../common/determinism/random.ts';
-import { keepWritesFailing } from '../server/failing-disk.ts';
-import { sendGoroutinePauses } from '../server/goroutine-pauses.ts';
-import { crashNode, CRASHED_BY_SCENARIO, startNode } from '../server/server-lifecycle.ts';
-import type { Server } from '../server/server.ts';
-import { applyUpToLimit } from '../server/slow-apply.ts';
-import type { World } from '../world.ts';
+import { keepWritesFailing } from '../host/failing-disk.ts';
+import { sendGoroutinePauses } from '../host/goroutine-pauses.ts';
+import { crashNode, CRASHED_BY_SCENARIO, startNode } from '../host/server-lifecycle.ts';
+import type { Server } from '../node/server.ts';
+import { applyUpToLimit } from '../host/slow-apply.ts';
+import type { World } from '../world/world.ts';
 
 /** Crashes a node at once. Returns false when it was not running. */
 export function crash(world: World, id: NodeId, reason = CRASHED_BY_SCENARIO): boolean {

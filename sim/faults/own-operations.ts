@@ -3,8 +3,8 @@
 
 import type { NodeId } from '../../core/index.ts';
 import { ImplementationFailure } from '../common/declared/implementation.ts';
-import { endOperation } from '../server/own-operations.ts';
-import type { World } from '../world.ts';
+import { endOperation } from '../host/own-operations.ts';
+import type { World } from '../world/world.ts';
 
 /**
  * Starts the adapter-defined operation `name` on a node, with `value` if it takes a number. Returns false if

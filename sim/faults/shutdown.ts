@@ -2,8 +2,8 @@
 
 import type { NodeId } from '../../core/index.ts';
 import { Unsupported } from '../common/declared/implementation.ts';
-import type { World } from '../world.ts';
-import { advanceShutdown } from '../server/shutdown.ts';
+import type { World } from '../world/world.ts';
+import { advanceShutdown } from '../host/shutdown.ts';
 
 /** Begins a shutdown. Returns false if the node does not run. Errors: throws `Unsupported`. */
 export function shutDown(world: World, id: NodeId): boolean {

@@ -3,9 +3,9 @@
 import type { NodeId } from '../../core/index.ts';
 import { Unsupported } from '../common/declared/implementation.ts';
 import type { FailingAccess, StorageAccess } from '../common/library.ts';
-import { keepWritesFailing } from '../server/failing-disk.ts';
-import { afterInjection, ERROR_FLAGS } from '../server/injected-errors.ts';
-import type { World } from '../world.ts';
+import { keepWritesFailing } from '../host/failing-disk.ts';
+import { afterInjection, ERROR_FLAGS } from '../node/injected-errors.ts';
+import type { World } from '../world/world.ts';
 import type { ServerView } from '../state/view.ts';
 
 /**

@@ -6,8 +6,8 @@
 import { hasRejoinedSince } from '../checks/facts/elections/rivals.ts';
 import { hasMajority, mayVote } from '../common/majority.ts';
 import { configurationText } from '../common/text/describe-requests.ts';
-import type { Server } from '../server/server.ts';
-import type { World } from '../world.ts';
+import type { Server } from '../node/server.ts';
+import type { World } from '../world/world.ts';
 import { hasMoreUpToDateLog, wouldSupport } from './electable.ts';
 
 interface BlockedElection {

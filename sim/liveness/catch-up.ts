@@ -7,7 +7,7 @@ import { type GapReason, notCheckedGap } from '../common/findings/gaps.ts';
 import { hasMajority, isMember } from '../common/majority.ts';
 import { isReported } from '../common/declared/model.ts';
 import type { NodeView } from '../common/node-view.ts';
-import type { World } from '../world.ts';
+import type { World } from '../world/world.ts';
 import { Deadline } from './deadline.ts';
 import { liveServers } from './electable.ts';
 import type { Trial } from './exemption-trials.ts';

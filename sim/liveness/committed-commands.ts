@@ -2,8 +2,8 @@
 // raise it too.
 
 import type { Entry, LogIndex } from '../../core/index.ts';
-import type { Listener } from '../listener.ts';
-import type { World } from '../world.ts';
+import type { Listener } from '../state/listener.ts';
+import type { World } from '../world/world.ts';
 import type { ServerView } from '../state/view.ts';
 
 export class CommittedCommands implements Listener {

@@ -8,7 +8,7 @@ import { clientEndpoint, FIRST_EXTRA_PROBE } from '../common/endpoint.ts';
 import type { ClientRequest, Travelling } from '../common/packet.ts';
 import { clearFaults } from '../faults/clear-faults.ts';
 import { electionRound } from '../faults/election.ts';
-import type { World } from '../world.ts';
+import type { World } from '../world/world.ts';
 import { copyWithoutProgressRules, runUntil, unlessCrashed } from './trials.ts';
 import { noteFailedCopy } from './failed-copy.ts';
 import type { Part } from '../state/part.ts';

@@ -6,12 +6,12 @@
 import type { NodeId } from '../../core/index.ts';
 import { checkClientHistory } from '../checks/facts/clients/client-history.ts';
 import { isLastResort } from '../checks/final-check-exemptions.ts';
-import { probeOldClusters } from '../clients/split-brain.ts';
+import { probeOldClusters } from '../operators/split-brain.ts';
 import type { AppliedExemption } from '../common/findings/gaps.ts';
 import { grouped } from '../common/text/grouped.ts';
 import { type Reason, reasonText } from '../explain/index.ts';
 import { clearFaults } from '../faults/clear-faults.ts';
-import type { World } from '../world.ts';
+import type { World } from '../world/world.ts';
 import { builtInClusterWithSameTiming } from './reference-cluster.ts';
 import type { Trial } from './exemption-trials.ts';
 import {

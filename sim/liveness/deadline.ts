@@ -4,8 +4,8 @@
 import type { Ask, Client } from '../../core/client/index.ts';
 import type { NodeId } from '../../core/index.ts';
 import { isProbe } from '../common/endpoint.ts';
-import type { Server } from '../server/server.ts';
-import type { World } from '../world.ts';
+import type { Server } from '../node/server.ts';
+import type { World } from '../world/world.ts';
 import {
   catchUpTicks,
   longestTimeout,

@@ -3,8 +3,8 @@
 
 import type { NodeId } from '../../core/index.ts';
 import { hasMajority, mayVote } from '../common/majority.ts';
-import type { Server } from '../server/server.ts';
-import type { World } from '../world.ts';
+import type { Server } from '../node/server.ts';
+import type { World } from '../world/world.ts';
 import { isMoreUpToDate } from '../checks/facts/elections/receivers.ts';
 import { hasRejoinedSince } from '../checks/facts/elections/rivals.ts';
 

@@ -2,8 +2,8 @@
 
 import type { NodeId } from '../../core/index.ts';
 import { hasMajority, mayVote } from '../common/majority.ts';
-import type { Server } from '../server/server.ts';
-import type { World } from '../world.ts';
+import type { Server } from '../node/server.ts';
+import type { World } from '../world/world.ts';
 import { couldLead, hasMoreUpToDateLog, wouldSupport } from './electable.ts';
 import { hasNoElectionActivity } from './timing-requirement.ts';
 import type { RecentTraffic } from './traffic.ts';

@@ -1,7 +1,7 @@
 // The copy of a world in which the final check found a violation. Reports show its nodes and events.
 
 import type { Part } from '../state/part.ts';
-import type { World } from '../world.ts';
+import type { World } from '../world/world.ts';
 
 class FailedCopy implements Part {
   world: World | null = null;

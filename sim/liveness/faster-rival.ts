@@ -2,8 +2,8 @@
 // Figure 2 of the paper allows only for a granted vote. A candidate that cannot win, but has a shorter
 // timeout, then keeps that node from ever campaigning.
 
-import type { Server } from '../server/server.ts';
-import type { World } from '../world.ts';
+import type { Server } from '../node/server.ts';
+import type { World } from '../world/world.ts';
 import { couldLead, liveServers } from './electable.ts';
 import { timeoutRangeText } from './timing-requirement.ts';
 import type { RecentTraffic } from './traffic.ts';

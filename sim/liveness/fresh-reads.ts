@@ -7,8 +7,8 @@ import { commandAsk } from '../common/command.ts';
 import { endpointName, FIRST_EXTRA_PROBE, LAST_READ_PROBE } from '../common/endpoint.ts';
 import { notCheckedGap } from '../common/findings/gaps.ts';
 import { isMember } from '../common/majority.ts';
-import type { RunningServer, Server } from '../server/server.ts';
-import type { World } from '../world.ts';
+import type { RunningServer, Server } from '../node/server.ts';
+import type { World } from '../world/world.ts';
 import {
   copyWithoutProgressRules,
   runUntil,

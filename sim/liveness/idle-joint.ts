@@ -4,8 +4,8 @@
 
 import { isJoint } from '../common/majority.ts';
 import type { NodeView } from '../common/node-view.ts';
-import { changesNotInEffect } from '../server/active-configurations.ts';
-import type { World } from '../world.ts';
+import { changesNotInEffect } from '../checks/facts/active-configurations.ts';
+import type { World } from '../world/world.ts';
 import type { Deadline } from './deadline.ts';
 import { copyWithoutProgressRules, adoptViolationsOfCopy } from './trials.ts';
 

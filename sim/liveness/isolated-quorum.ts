@@ -6,7 +6,7 @@ import type { NodeId } from '../../core/index.ts';
 import {
   activeConfigurations,
   configurationsWithoutQuorum,
-} from '../server/active-configurations.ts';
+} from '../checks/facts/active-configurations.ts';
 import { hasUnappliedChange } from '../checks/design.ts';
 import { Convergence } from './convergence.ts';
 import { configurationText } from '../common/text/describe-requests.ts';
@@ -16,8 +16,8 @@ import { ImplementationFailure } from '../common/declared/implementation.ts';
 import { isMember, mayVote } from '../common/majority.ts';
 import type { AppliedExemption } from '../common/findings/gaps.ts';
 import { drawChance, type Salt, shuffle } from '../common/determinism/random.ts';
-import type { Server } from '../server/server.ts';
-import type { World } from '../world.ts';
+import type { Server } from '../node/server.ts';
+import type { World } from '../world/world.ts';
 import { noteFailedCopy } from './failed-copy.ts';
 
 /**

@@ -1,7 +1,7 @@
 // What a cluster can carry under a steady load, and how long its steps may then take.
 
-import type { RunningServer, Server } from '../server/server.ts';
-import type { World } from '../world.ts';
+import type { RunningServer, Server } from '../node/server.ts';
+import type { World } from '../world/world.ts';
 import { longestTimeout, requestTicks } from './recovery-time.ts';
 import { diskBandwidthOf } from '../state/strain.ts';
 

@@ -5,9 +5,9 @@ import { clientOf, repeatRequest, submit } from '../clients/simulated-clients.ts
 import { commandAsk } from '../common/command.ts';
 import { PROBE_CLIENT, LAST_EXTRA_PROBE } from '../common/endpoint.ts';
 import type { NodeView } from '../common/node-view.ts';
-import { presumedLeader } from '../server/presumed-leader.ts';
-import type { RunningServer, Server } from '../server/server.ts';
-import type { World } from '../world.ts';
+import { presumedLeader } from '../host/presumed-leader.ts';
+import type { RunningServer, Server } from '../node/server.ts';
+import type { World } from '../world/world.ts';
 
 export class FinalCheckWrite {
   /** What all members must apply: the committed index when the write succeeded. 0 before. */

@@ -3,8 +3,8 @@
 
 import type { RuleCode } from '../checks/catalogue.ts';
 import { excludesFault } from '../common/declared/stage.ts';
-import { mergeKnownBugs, mergeExemptionsAndWaivers } from '../non-fatal-violations.ts';
-import type { World } from '../world.ts';
+import { mergeKnownBugs, mergeExemptionsAndWaivers } from '../world/non-fatal-violations.ts';
+import type { World } from '../world/world.ts';
 import type { ConvergenceState } from './convergence.ts';
 import { Deadline } from './deadline.ts';
 import { findUnservedRead } from './fresh-reads.ts';
@@ -13,7 +13,7 @@ import { requestTicks, usualRecoveryTicks } from './recovery-time.ts';
 import type { RecoveryProgress } from './recovery.ts';
 import { copyWithoutProgressRules, unlessCrashed } from './trials.ts';
 import { checkWaitingClients } from './waiting-clients.ts';
-import type { Server } from '../server/server.ts';
+import type { Server } from '../node/server.ts';
 import {
   awaitCatchUp,
   catchUpInCopy,

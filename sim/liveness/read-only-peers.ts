@@ -5,8 +5,8 @@ import { endpointName, endpointNames } from '../common/endpoint.ts';
 import { notCheckedGap } from '../common/findings/gaps.ts';
 import { isMember } from '../common/majority.ts';
 import { internalStateOf } from '../common/node-view.ts';
-import type { Server } from '../server/server.ts';
-import type { World } from '../world.ts';
+import type { Server } from '../node/server.ts';
+import type { World } from '../world/world.ts';
 import { isRunningMember } from './fresh-reads.ts';
 
 /** How many unfit sources a read-only peer has time to try before the deadline. */

@@ -1,8 +1,8 @@
 // A stall is exempt if delays break the timing requirement, although many Rafts cope with such delays. A new
 // cluster of the built-in Raft with the same timing shows whether recovery was possible.
 
-import { setupProblems } from '../setup-problems.ts';
-import { World } from '../world.ts';
+import { setupProblems } from '../world/setup-problems.ts';
+import { World } from '../world/world.ts';
 
 /**
  * A new cluster of the built-in Raft with a world's number of voters, timeouts and delays. Undefined if the

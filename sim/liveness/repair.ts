@@ -13,8 +13,8 @@ import type { LogIndex, Term } from '../../core/index.ts';
 import type { Endpoint } from '../common/endpoint.ts';
 import type { NodeView } from '../common/node-view.ts';
 import type { Packet } from '../common/packet.ts';
-import type { Listener } from '../listener.ts';
-import type { World } from '../world.ts';
+import type { Listener } from '../state/listener.ts';
+import type { World } from '../world/world.ts';
 import { longestTimeout, replicationRoundTicks } from './recovery-time.ts';
 
 /**

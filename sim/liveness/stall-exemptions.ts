@@ -9,8 +9,8 @@ import {
 } from '../checks/final-check-exemptions.ts';
 import { isReported } from '../common/declared/model.ts';
 import { type AppliedExemption, GAP_REASONS, type GapReason } from '../common/findings/gaps.ts';
-import { mergeNonFatalFindings } from '../non-fatal-violations.ts';
-import type { World } from '../world.ts';
+import { mergeNonFatalFindings } from '../world/non-fatal-violations.ts';
+import type { World } from '../world/world.ts';
 import { liveServers } from './electable.ts';
 import { beginTrial, type Trial } from './exemption-trials.ts';
 import { lostTermRaceExemption } from './term-race.ts';

@@ -4,7 +4,7 @@ import { NOBODY } from '../../core/index.ts';
 import { findRule } from '../checks/catalogue.ts';
 import { isReported } from '../common/declared/model.ts';
 import { type Reason, whyStalled } from '../explain/index.ts';
-import type { World } from '../world.ts';
+import type { World } from '../world/world.ts';
 import { blockedElection } from './blocked-election.ts';
 import { couldLead, liveServers } from './electable.ts';
 import type { Trial } from './exemption-trials.ts';

@@ -11,10 +11,10 @@ import { isClusterFaultFreeSince } from '../checks/facts/leadership/leaderships.
 import { WORLD } from '../common/endpoint.ts';
 import { hasMajority, isJoint, isMember, mayVote } from '../common/majority.ts';
 import { sizeOfEntry } from '../common/throughput.ts';
-import type { Listener } from '../listener.ts';
+import type { Listener } from '../state/listener.ts';
 import type { ServerView } from '../state/view.ts';
-import { isRunning, type RunningServer, type Server } from '../server/server.ts';
-import type { World } from '../world.ts';
+import { isRunning, type RunningServer, type Server } from '../node/server.ts';
+import type { World } from '../world/world.ts';
 import {
   type Load,
   answerTicks,

@@ -8,8 +8,8 @@
 // That takes far more elections than a split vote does. If n1's timeouts are shorter than n3's, n1 has begun
 // another term whenever n3's next request arrives, and n3 never wins.
 
-import type { Server } from '../server/server.ts';
-import type { World } from '../world.ts';
+import type { Server } from '../node/server.ts';
+import type { World } from '../world/world.ts';
 import { couldLead, liveServers } from './electable.ts';
 import { longestTimeout, messageAndWriteTicks } from './recovery-time.ts';
 import { copyWithoutProgressRules, runUntil, unlessCrashed } from './trials.ts';

@@ -14,8 +14,8 @@ import {
   usualRecoveryTicks,
 } from './recovery-time.ts';
 import { couldLead } from './electable.ts';
-import type { Server } from '../server/server.ts';
-import type { World } from '../world.ts';
+import type { Server } from '../node/server.ts';
+import type { World } from '../world/world.ts';
 import { isReported } from '../common/declared/model.ts';
 import { isHeldUp } from '../checks/hold-ups.ts';
 

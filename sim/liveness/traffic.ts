@@ -2,7 +2,7 @@
 
 import type { Endpoint } from '../common/endpoint.ts';
 import type { Packet } from '../common/packet.ts';
-import type { Listener } from '../listener.ts';
+import type { Listener } from '../state/listener.ts';
 
 /**
  * How many packets are kept for each link and kind. A few suffice, because a stalled cluster repeats itself.

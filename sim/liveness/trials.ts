@@ -2,8 +2,8 @@
 
 import type { NodeId } from '../../core/index.ts';
 import { ImplementationFailure } from '../common/declared/implementation.ts';
-import { mergeNonFatalFindings } from '../non-fatal-violations.ts';
-import type { World } from '../world.ts';
+import { mergeNonFatalFindings } from '../world/non-fatal-violations.ts';
+import type { World } from '../world/world.ts';
 import {
   endpointCodes,
   endpointNames,
@@ -12,10 +12,10 @@ import {
   isProbe,
   FIRST_OPERATOR_CLIENT,
 } from '../common/endpoint.ts';
-import { crashNode } from '../server/server-lifecycle.ts';
+import { crashNode } from '../host/server-lifecycle.ts';
 import { dropInFlight } from '../faults/messages.ts';
-import { CarefulOperator } from '../clients/careful-operator.ts';
-import { Rejoins } from '../clients/operators.ts';
+import { CarefulOperator } from '../operators/careful-operator.ts';
+import { Rejoins } from '../operators/operators.ts';
 import { noteFailedCopy, failedCopyOf } from './failed-copy.ts';
 
 /**

@@ -6,18 +6,18 @@ import {
   NO_CONFIGURATION,
   type NodeId,
 } from '../../core/index.ts';
-import { activeConfigurations } from '../server/active-configurations.ts';
+import { activeConfigurations } from '../checks/facts/active-configurations.ts';
 import { configurationText } from '../common/text/describe-requests.ts';
 import { missingQuorum, newestConfiguration } from '../explain/explain.ts';
 import { endpointName } from '../common/endpoint.ts';
 import { hasMajority, isMember, mayVote } from '../common/majority.ts';
-import type { Server } from '../server/server.ts';
+import type { Server } from '../node/server.ts';
 import { type AppliedExemption, appliedExemption } from '../common/findings/gaps.ts';
 import { blockedElection } from './blocked-election.ts';
 import { couldLead, liveServers } from './electable.ts';
 import { hasRejoinedSince } from '../checks/facts/elections/rivals.ts';
 import { timingExemption } from './timing-requirement.ts';
-import type { World } from '../world.ts';
+import type { World } from '../world/world.ts';
 
 /** A possible cause of a stall. It exempts the stall only through `tryExemption`. */
 export interface StallExemption extends AppliedExemption {

@@ -5,9 +5,9 @@
 import { clientEndpoint } from '../common/endpoint.ts';
 import type { Ask, Client } from '../../core/client/index.ts';
 import { NEVER } from '../common/latency.ts';
-import type { Server } from '../server/server.ts';
+import type { Server } from '../node/server.ts';
 import { RecentTraffic } from './traffic.ts';
-import type { World } from '../world.ts';
+import type { World } from '../world/world.ts';
 import { catchUpTicks, longestTimeout, requestTicks, usualRecoveryTicks } from './recovery-time.ts';
 import { type GapReason, notCheckedGap } from '../common/findings/gaps.ts';
 import type { TrialKind } from '../checks/final-check-exemptions.ts';

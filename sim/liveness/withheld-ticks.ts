@@ -12,7 +12,7 @@
 
 import { NOBODY } from '../../core/index.ts';
 import { endpointNames } from '../common/endpoint.ts';
-import type { World } from '../world.ts';
+import type { World } from '../world/world.ts';
 import { liveServers } from './electable.ts';
 import type { StallExemption } from './unrecoverable.ts';
 

@@ -2,7 +2,7 @@
 
 import type { Message, NodeId } from '../../core/index.ts';
 import type { Packet } from '../common/packet.ts';
-import type { NodeEventKind } from '../server/event-counts.ts';
+import type { NodeEventKind } from '../node/event-counts.ts';
 
 /** A copy of a world has none of them, because they belong to the driver of the original. */
 export class Hooks {

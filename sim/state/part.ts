@@ -2,7 +2,7 @@
 
 import type { NodeId } from '../../core/index.ts';
 import type { Packet, ClientRequest } from '../common/packet.ts';
-import type { EventHandlers } from '../listener.ts';
+import type { EventHandlers } from './listener.ts';
 
 /** The order in which parts act in a tick. Within one turn, the oldest part acts first. */
 const TURNS = ['rejoining', 'orders', 'faults'] as const;

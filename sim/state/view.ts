@@ -8,15 +8,15 @@ import type { EvidenceKind } from '../common/findings/strictness.ts';
 import type { ReportViolation } from '../common/findings/violation.ts';
 import type { ReadOnly } from '../common/read-only.ts';
 import type { Network } from '../network/network.ts';
-import type { Before } from '../server/before.ts';
-import type { Server } from '../server/server.ts';
-import type { Settings, WorldSetup } from '../setup.ts';
+import type { Before } from '../node/before.ts';
+import type { Server } from '../node/server.ts';
+import type { Settings, WorldSetup } from './setup.ts';
 import type { Clients } from './clients.ts';
 import type { Counts } from './counts.ts';
 import type { KnownBugs } from './known-bugs.ts';
 import type { Notes } from './notes.ts';
 import type { MayBeStrained } from './strain.ts';
-import type { Service } from '../server/service/service.ts';
+import type { Service } from '../service/service.ts';
 import type { Stored } from '../common/library.ts';
 
 /** A node with its host. Only `observed`, in which the checks keep their own records, can be changed. */

@@ -3,7 +3,7 @@
 import { type AppendRequest, type CoreEvent, NOBODY } from '../../core/index.ts';
 import { endpointName, positionName } from '../common/endpoint.ts';
 import { internalStateOf, type NodeView } from '../common/node-view.ts';
-import type { VoteRefused } from '../server/diagnostics.ts';
+import type { VoteRefused } from '../node/diagnostics.ts';
 
 /** Why a vote was rejected, as the end of a sentence: `: its log is longer, 3@2 over 2@2`. Empty if unknown. */
 export function voteRefusalText(refused: VoteRefused): string {

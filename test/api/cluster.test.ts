@@ -17,7 +17,7 @@ import { expectFile, runFile } from '../../integrations/node/index.ts';
 import { sweep } from '../setup/sweep.ts';
 import { slow } from '../setup/tier.ts';
 import { linesWith } from '../excerpts.ts';
-import { CarefulOperator } from '../../sim/clients/careful-operator.ts';
+import { CarefulOperator } from '../../sim/operators/careful-operator.ts';
 
 /** A cluster that n0 leads. */
 function led(options: ClusterOptions = {}): Cluster {

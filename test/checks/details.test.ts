@@ -11,7 +11,7 @@ import type { Packet } from '../../sim/common/packet.ts';
 import { faults, type World } from '../../sim/index.ts';
 import { stallDetails } from '../../sim/liveness/stall-facts.ts';
 import { RecentTraffic } from '../../sim/liveness/traffic.ts';
-import { Before } from '../../sim/server/before.ts';
+import { Before } from '../../sim/node/before.ts';
 import { loadBug, plantBug } from '../../tools/detection/planting/index.ts';
 import { withoutExpectation, runText, scenarioOf } from '../bugs/planted.ts';
 import { long } from '../setup/tier.ts';

@@ -12,7 +12,7 @@ import {
 import { createRandomPort } from '../../fuzz/index.ts';
 import { sweep } from '../setup/sweep.ts';
 import { slow } from '../setup/tier.ts';
-import { CarefulOperator } from '../../sim/clients/careful-operator.ts';
+import { CarefulOperator } from '../../sim/operators/careful-operator.ts';
 
 const ELECT = 'cluster of 3\nset 0.leaderTimeout to 0\ntick until 0.state is leader';
 

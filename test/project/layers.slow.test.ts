@@ -16,7 +16,7 @@ const sound: Record<string, string> = {
   'sim/checks/rules/index.ts': "import './one-more.ts';",
   'sim/checks/rules/one-more.ts': '',
   'sim/disk.ts': "import type { world } from './world.ts';\nexport type Disk = typeof world;",
-  'sim/world.ts':
+  'sim/world/world.ts':
     "import seedrandom from 'seedrandom';\nimport './disk.ts';\nexport const world = seedrandom;",
   'sim/trace/log.ts': "import type { world } from '../world.ts';\nexport type Log = typeof world;",
   'dsl/index.ts': "import { step } from '../core/index.ts';\nexport const run = step;",
@@ -75,7 +75,7 @@ const faults: [file: string, code: string, rule: string][] = [
   ['api/files.ts', "import '../apps/system/read.ts';", 'arrow-api'],
   ['apps/web/system.ts', "import '../system/read.ts';", 'page-without-system'],
   ['sim/past-the-door.ts', "import '../core/inputs.ts';", 'through-the-door'],
-  ['apps/cli/past-the-door.ts', "import '../../sim/world.ts';", 'through-the-door'],
+  ['apps/cli/past-the-door.ts', "import '../../sim/world/world.ts';", 'through-the-door'],
   ['core/tested.ts', "import '../test/core.test.ts';", 'arrow-core'],
   ['apps/cli/tested.ts', "import '../../test/core.test.ts';", 'product-without-tests'],
   ['apps/cli/tooled.ts', "import 'typescript';", 'product-without-tools'],

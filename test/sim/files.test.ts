@@ -1,7 +1,7 @@
 // The simulated files behave as Linux's do, as far as a store may rely on that.
 
 import { expect, it } from 'vitest';
-import { type Fate, SimulatedFiles } from '../../sim/server/host/files.ts';
+import { type Fate, SimulatedFiles } from '../../sim/node/shipped/files.ts';
 
 const IGNORE = (): void => undefined;
 

@@ -1,7 +1,7 @@
 // A host takes a snapshot at exactly the entry that `snapshot.every` names.
 
 import { expect, test } from 'vitest';
-import { isSnapshotDue } from '../../sim/server/snapshot-policy.ts';
+import { isSnapshotDue } from '../../sim/host/snapshot-policy.ts';
 import { parseFile, TestRun } from '../../dsl/index.ts';
 
 /** One node with a snapshot at index 4, and a log that is not compacted. */

@@ -13,7 +13,7 @@ import type { Endpoint } from '../../common/endpoint.ts';
 import type { Fault } from '../../common/fault.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import type { Packet } from '../../common/packet.ts';
-import type { Listener, PeerResponse } from '../../listener.ts';
+import type { Listener, PeerResponse } from '../../state/listener.ts';
 import type { WorldView, ServerView } from '../../state/view.ts';
 import { isHeldUp } from '../hold-ups.ts';
 

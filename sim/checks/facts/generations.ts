@@ -2,7 +2,7 @@
 // still run.
 
 import { hasMajority } from '../../common/majority.ts';
-import { isRunning } from '../../server/server.ts';
+import { isRunning } from '../../node/server.ts';
 import type { CheckedWorld } from '../checked-world.ts';
 import type { RunningServerView } from '../../state/view.ts';
 

@@ -1,5 +1,5 @@
 import type { NodeView } from '../../common/node-view.ts';
-import type { Before } from '../../server/before.ts';
+import type { Before } from '../../node/before.ts';
 import { type Breach, rule } from '../rule.ts';
 import type { ServerView } from '../../state/view.ts';
 import type { ReadOnly } from '../../common/read-only.ts';

@@ -1,7 +1,7 @@
 import type { LogIndex, NodeId, VoteRequest } from '../../../core/index.ts';
 import { positionName } from '../../common/endpoint.ts';
 import type { NodeView } from '../../common/node-view.ts';
-import type { Before } from '../../server/before.ts';
+import type { Before } from '../../node/before.ts';
 import {
   deferForNewerLeader,
   STORING_NEWER_TERM_EXEMPTION,

@@ -2,7 +2,7 @@ import type { ConfigurationAt } from '../../../core/index.ts';
 import { configurationText } from '../../common/text/describe-requests.ts';
 import { isMember, mayVote } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';
-import type { Before } from '../../server/before.ts';
+import type { Before } from '../../node/before.ts';
 import { type Check, like, rule } from '../rule.ts';
 import { holdUpExemptions } from '../hold-ups.ts';
 import type { ServerView } from '../../state/view.ts';

@@ -3,7 +3,7 @@
 import type { Ask } from '../../../core/client/index.ts';
 import { endpointName, isClient, requestName } from '../../common/endpoint.ts';
 import { notCheckedGap, NOT_CHECKED_REASONS } from '../../common/findings/gaps.ts';
-import { isFormerMember } from '../../server/active-configurations.ts';
+import { isFormerMember } from '../facts/active-configurations.ts';
 import { healthyLinkGraceTicks } from '../facts/replication/clear-link.ts';
 import {
   type EndedWait,

@@ -1,6 +1,6 @@
 import { endpointNames, isClient } from '../../common/endpoint.ts';
 import { configurationText } from '../../common/text/describe-requests.ts';
-import { refusesUnsafeChanges } from '../../server/host/settings.ts';
+import { refusesUnsafeChanges } from '../../state/host-settings.ts';
 import { rule } from '../rule.ts';
 
 export const unsafeChange = rule({

@@ -34,7 +34,7 @@ export interface Design {
 
 /**
  * The order in which the parts of a write reach the disk, which decides what survives a crash during the write.
- * See sim/server/partial-writes.ts.
+ * See sim/node/partial-writes.ts.
  */
 export type WriteOrder = 'atomic' | 'entries-first' | 'state-first' | 'any';
 

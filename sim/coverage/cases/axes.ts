@@ -3,7 +3,7 @@
 import type { LogIndex, Message, NodeId, VoteRequest } from '../../../core/index.ts';
 import { hasHalfOfVoters, hasMajority } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';
-import type { PeerResponse } from '../../listener.ts';
+import type { PeerResponse } from '../../state/listener.ts';
 import type { NodeStep } from './step.ts';
 import { axis } from './table.ts';
 

@@ -4,7 +4,7 @@
 import type { LogIndex, NodeId, RoleKind, Term } from '../../../core/index.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import type { Packet } from '../../common/packet.ts';
-import type { PendingWrite } from '../../server/disk.ts';
+import type { PendingWrite } from '../../node/disk.ts';
 import type { CheckedWorld } from '../../checks/checked-world.ts';
 import type { ServerView } from '../../state/view.ts';
 import type { ReadOnly } from '../../common/read-only.ts';

@@ -22,8 +22,8 @@ import type {
 } from '../../../linearizability/index.ts';
 import { leasesAllReads } from '../../../common/declared/implementation.ts';
 import type { SentRequest } from '../../../common/packet.ts';
-import type { Listener } from '../../../listener.ts';
-import type { Step } from '../../../server/service/step.ts';
+import type { Listener } from '../../../state/listener.ts';
+import type { Step } from '../../../service/step.ts';
 import type { Breach } from '../../rule.ts';
 import { type HistoryRequest, staleReadHeadline } from '../report-texts.ts';
 import { withServerSemantics } from './server-history.ts';

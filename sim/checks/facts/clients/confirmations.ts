@@ -3,7 +3,7 @@
 // every write that is first proposed later, so if such a write is applied first, the confirmed one is lost.
 
 import type { Entry, NodeId } from '../../../../core/index.ts';
-import type { ClientOrReadRequest } from '../../../listener.ts';
+import type { ClientOrReadRequest } from '../../../state/listener.ts';
 import type { RuleBook } from '../../rule-book.ts';
 import { FactTracker } from '../fact-tracker.ts';
 import type { ServerView } from '../../../state/view.ts';

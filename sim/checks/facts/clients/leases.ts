@@ -15,7 +15,7 @@ import type { Fault } from '../../../common/fault.ts';
 import { notCheckedGap } from '../../../common/findings/gaps.ts';
 import { NEVER } from '../../../common/latency.ts';
 import { internalStateOf, type NodeView } from '../../../common/node-view.ts';
-import type { Before } from '../../../server/before.ts';
+import type { Before } from '../../../node/before.ts';
 import { isReported } from '../../../common/declared/model.ts';
 import type { CheckedWorld } from '../../checked-world.ts';
 import type { ServerView } from '../../../state/view.ts';

@@ -10,8 +10,8 @@ import type {
 import { commitQuorumTestOf } from '../../../common/majority.ts';
 import type { NodeView } from '../../../common/node-view.ts';
 import type { Packet } from '../../../common/packet.ts';
-import type { Before } from '../../../server/before.ts';
-import type { PendingRead } from '../../../server/pending-requests.ts';
+import type { Before } from '../../../node/before.ts';
+import type { PendingRead } from '../../../node/pending-requests.ts';
 import type { RuleBook } from '../../rule-book.ts';
 import { FactTracker } from '../fact-tracker.ts';
 import type { CheckedWorld } from '../../checked-world.ts';

@@ -7,11 +7,11 @@ import { commandText } from '../../../common/command.ts';
 import { endpointName, isProbe, requestName } from '../../../common/endpoint.ts';
 import { isSameRequest } from '../../../common/packet.ts';
 import { firstUnexplained, type LogModel } from '../../../linearizability/index.ts';
-import type { Listener } from '../../../listener.ts';
-import { afterCommands, REJECTS_ADVICE, shown } from '../../../server/service/mistake.ts';
-import { Replica } from '../../../server/service/replica.ts';
-import type { Service } from '../../../server/service/service.ts';
-import { pathTo } from '../../../server/service/step.ts';
+import type { Listener } from '../../../state/listener.ts';
+import { afterCommands, REJECTS_ADVICE, shown } from '../../../service/mistake.ts';
+import { Replica } from '../../../service/replica.ts';
+import type { Service } from '../../../service/service.ts';
+import { pathTo } from '../../../service/step.ts';
 import type { Breach } from '../../rule.ts';
 import type { CheckedWorld } from '../../checked-world.ts';
 

@@ -5,7 +5,7 @@ import type { Configuration, ConfigurationAt, NodeId, Term } from '../../../../c
 import { isReported } from '../../../common/declared/model.ts';
 import { hasMajority, isSoleVoter } from '../../../common/majority.ts';
 import type { NodeView } from '../../../common/node-view.ts';
-import type { Before } from '../../../server/before.ts';
+import type { Before } from '../../../node/before.ts';
 import { isInBlockedCall } from '../../design.ts';
 import type { SafetyChecker } from '../checker.ts';
 import { sendsAsLeaderInOtherRole } from './false-leaders.ts';

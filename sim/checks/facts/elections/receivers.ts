@@ -6,7 +6,7 @@ import type { Endpoint } from '../../../common/endpoint.ts';
 import type { Fault } from '../../../common/fault.ts';
 import type { NodeView } from '../../../common/node-view.ts';
 import type { Packet } from '../../../common/packet.ts';
-import type { Before } from '../../../server/before.ts';
+import type { Before } from '../../../node/before.ts';
 import type { RuleBook } from '../../rule-book.ts';
 import { leaderRequestOutcome } from '../leadership/request-was-read.ts';
 import { newElectionTimer, LONG_AGO, type ElectionTimer } from './election-timer.ts';

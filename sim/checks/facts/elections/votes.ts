@@ -12,7 +12,7 @@ import {
 import { endpointName } from '../../../common/endpoint.ts';
 import { mayVote } from '../../../common/majority.ts';
 import type { NodeView } from '../../../common/node-view.ts';
-import type { Before } from '../../../server/before.ts';
+import type { Before } from '../../../node/before.ts';
 import type { SafetyChecker } from '../checker.ts';
 import type { Ledger } from '../ledger.ts';
 import { isHeldUp } from '../../hold-ups.ts';

@@ -10,8 +10,8 @@ import { NEVER } from '../../../common/latency.ts';
 import { mayVote } from '../../../common/majority.ts';
 import { internalStateOf, type NodeView } from '../../../common/node-view.ts';
 import type { Packet } from '../../../common/packet.ts';
-import type { PeerResponse } from '../../../listener.ts';
-import type { Before } from '../../../server/before.ts';
+import type { PeerResponse } from '../../../state/listener.ts';
+import type { Before } from '../../../node/before.ts';
 import type { RuleBook } from '../../rule-book.ts';
 import { blocksOnWrites, rpcTimeoutTicks } from '../../design.ts';
 import {

@@ -4,7 +4,7 @@ import type { Configuration, CoreEvent, MessageId, NodeId, Term } from '../../..
 import { haveSameMembers, commitQuorumTestOf, isMember } from '../../../common/majority.ts';
 import type { NodeView } from '../../../common/node-view.ts';
 import type { Packet } from '../../../common/packet.ts';
-import type { Before } from '../../../server/before.ts';
+import type { Before } from '../../../node/before.ts';
 import { blocksOnWrites } from '../../design.ts';
 import type { RuleBook } from '../../rule-book.ts';
 import { diskIdleAt, isFaultless, isHeldUp, wasHeldUp } from '../../hold-ups.ts';

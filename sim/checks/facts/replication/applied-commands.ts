@@ -3,7 +3,7 @@
 import type { Entry, NodeId, RequestId } from '../../../../core/index.ts';
 import { readCommand } from '../../../common/command.ts';
 import { isSameRequest } from '../../../common/packet.ts';
-import type { ClientOrReadRequest } from '../../../listener.ts';
+import type { ClientOrReadRequest } from '../../../state/listener.ts';
 import type { RuleBook } from '../../rule-book.ts';
 import { FactTracker } from '../fact-tracker.ts';
 import type { ServerView } from '../../../state/view.ts';

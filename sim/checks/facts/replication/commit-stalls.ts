@@ -3,7 +3,7 @@
 
 import type { LogIndex, NodeId, Term } from '../../../../core/index.ts';
 import type { NodeView } from '../../../common/node-view.ts';
-import type { PeerResponse } from '../../../listener.ts';
+import type { PeerResponse } from '../../../state/listener.ts';
 import type { RuleBook } from '../../rule-book.ts';
 import { PROGRESS_CHECK_INTERVAL } from './clear-link.ts';
 import { isHeldUp } from '../../hold-ups.ts';

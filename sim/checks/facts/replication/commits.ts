@@ -4,7 +4,7 @@ import type { Configuration, Entry, LogIndex, NodeId } from '../../../../core/in
 import { isJoint, isMember, commitQuorumTestOf } from '../../../common/majority.ts';
 import type { NodeView } from '../../../common/node-view.ts';
 import { writtenMembersOf } from '../../../common/written-members.ts';
-import type { Before } from '../../../server/before.ts';
+import type { Before } from '../../../node/before.ts';
 import type { SafetyChecker } from '../checker.ts';
 import { commitConfigurationsFor } from './commit-quorums.ts';
 import { hasStoredEntry } from './disks.ts';

@@ -4,7 +4,7 @@ import type { Entry, LogIndex, Snapshot, Term } from '../../../../core/index.ts'
 import { entryText } from '../../../common/text/describe-entry.ts';
 import { positionName } from '../../../common/endpoint.ts';
 import type { NodeView } from '../../../common/node-view.ts';
-import type { Before } from '../../../server/before.ts';
+import type { Before } from '../../../node/before.ts';
 import type { SafetyChecker } from '../checker.ts';
 import { noteConfiguration } from './configurations.ts';
 import { deferDivergence } from './kept-entries.ts';

@@ -1,0 +1,29 @@
+// Tells an adapter where to pause goroutines, and records those that pause.
+
+import type { Node } from '../../core/index.ts';
+import type { PausedGoroutine } from '../common/declared/places.ts';
+import type { Server } from '../node/server.ts';
+import type { HostWorld } from './host-world.ts';
+
+/** Sends the adapter of a running node the pauses that have changed. */
+export function sendGoroutinePauses(world: HostWorld, server: Server): void {
+  const { library } = world.raft;
+  const { wanted } = server.goroutines;
+  for (const place of server.goroutines.takeUntold()) {
+    const core: Node | null = server.core;
+    if (core === null || library === undefined || world.halted) return;
+    const order = { call: 'pause', place, goroutines: wanted.get(place) ?? 'none' };
+    world.call(server, core, (out) => library.order(core, order, out));
+  }
+}
+
+/** Records that a goroutine has paused or resumed. */
+export function notePaused(world: HostWorld, server: Server, goroutine: PausedGoroutine): void {
+  const { id, goroutines } = server;
+  const { place, where, waits } = goroutine;
+  goroutines.count(goroutine);
+  world.noteDisturbance();
+  world.checks.faultNoted(id, { kind: 'goroutine-pause' });
+  const text = `${waits ? 'pauses' : 'resumes'} a goroutine at ${where}`;
+  world.trace?.note(id, 'fault', text, { kind: 'goroutine', place, where, waits });
+}

@@ -1,0 +1,51 @@
+// The events that a test can wait for, and that a random run aims its faults at. The node reports
+// some of them. The host sees the others itself, so those work with any implementation.
+
+import { type LogIndex, NOBODY, type NodeId } from '../../core/index.ts';
+import type { Packet } from '../common/packet.ts';
+import type { NodeEventKind } from '../node/event-counts.ts';
+import type { Server } from '../node/server.ts';
+import { isOfTransferHeartbeat } from '../common/transfer-heartbeats.ts';
+import type { HostWorld } from './host-world.ts';
+
+export function countEvent(
+  world: HostWorld,
+  server: Server,
+  kind: NodeEventKind,
+  peer: NodeId = NOBODY,
+): void {
+  server.events.count(kind);
+  world.hooks.onEvent?.({ kind, node: server.id, peer });
+}
+
+/** Counts the node event that sending this packet amounts to, such as `vote-granted`, if there is one. */
+export function countSending(world: HostWorld, packet: Packet): void {
+  const kind = eventOf(packet);
+  if (kind !== undefined) countEvent(world, world.nodes[packet.from], kind, packet.to);
+}
+
+function eventOf(packet: Packet): NodeEventKind | undefined {
+  switch (packet.kind) {
+    case 'vote-request':
+      return 'vote-requested';
+    case 'vote-response':
+      return packet.granted ? 'vote-granted' : undefined;
+    case 'snapshot-request':
+      return isOfTransferHeartbeat(packet) ? undefined : 'snapshot-sent';
+    case 'timeout-now':
+      return 'timeout-now-sent';
+    default:
+      return undefined;
+  }
+}
+
+/**
+ * If a call has overwritten or removed entries from `changedFrom` on, counts the truncation and marks the
+ * proposals that it hit. `world.before` must have been captured.
+ */
+export function noteTruncation(world: HostWorld, server: Server, changedFrom: LogIndex): void {
+  const { lastIndex } = world.before;
+  if (changedFrom === 0 || changedFrom > lastIndex) return;
+  countEvent(world, server, 'log-truncated');
+  server.requests.markTruncated(changedFrom, lastIndex);
+}

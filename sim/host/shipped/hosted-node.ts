@@ -1,0 +1,333 @@
+// A running `Host` in the simulated world. This gives it time, randomness, the network, the disk and the user's
+// state machine, and tells the listeners what it does. It answers nothing in the host's place.
+
+import type { Answer, Applied } from '../../../core/client/index.ts';
+import type { StoredRecord } from '../../../core/host/index.ts';
+import type { CoreEvent, Entry, Message, MessageId, Node, RequestId } from '../../../core/index.ts';
+import { commandText, isReadCommand, readCommand } from '../../common/command.ts';
+import { foldNumber } from '../../common/determinism/hash.ts';
+import { draw, drawBetween, type Salt, saltOf } from '../../common/determinism/random.ts';
+import { isProbe } from '../../common/endpoint.ts';
+import { type ClientRequest, type ClientResponse, isSameRequest } from '../../common/packet.ts';
+import { CORE } from '../../common/raft.ts';
+import { noteResponse } from '../../common/transfer-heartbeats.ts';
+import { send } from '../send.ts';
+import type { Server } from '../../node/server.ts';
+import type { Position } from '../../service/instance.ts';
+import type { PendingRead } from '../../node/pending-requests.ts';
+import { type ApplyResult, StateMachine } from '../../node/state-machine.ts';
+import type { Draw } from '../../node/shipped/files.ts';
+import type { NodeFolder } from '../../node/shipped/node-folder.ts';
+import {
+  type HostStart,
+  RecordedHost,
+  type Surroundings,
+} from '../../node/shipped/recorded-host.ts';
+import { largestCommand } from '../../state/host-settings.ts';
+import type { ShippedHost } from '../../node/shipped/shipped-host.ts';
+import type { HostWorld } from '../host-world.ts';
+
+/** On the network, a forwarded read has the name of its client's request, and `sent` is the host's id of it. */
+type Carried = Message & { readonly sent?: RequestId };
+
+const DONE: ApplyResult = { outcome: 'done', value: '' };
+const WITHOUT_EFFECT: ApplyResult = { outcome: 'expired', value: '' };
+
+export class HostedNode implements Surroundings, ShippedHost {
+  readonly host: RecordedHost;
+  /** The write in progress, which the store gets when the disk has got to it. */
+  writing: StoredRecord | null = null;
+  /** The last `apply` or `restore`, which a durable state machine stores. */
+  position: Position;
+  private readonly world: HostWorld;
+  private readonly server: Server;
+  private readonly salt: Salt;
+  private draws = 0;
+  /** The next random number, if the simulator has chosen it. */
+  private chosen = -1;
+  private events: CoreEvent[] = [];
+  private isServingProbe = false;
+  /** How many commands had taken effect before the entry that is being applied. */
+  private effects = 0;
+
+  /** Errors: throws if the host does not start. */
+  constructor(world: HostWorld, server: Server, from: HostStart | HostedNode) {
+    this.world = world;
+    this.server = server;
+    if (from instanceof HostedNode) {
+      ({ writing: this.writing, position: this.position } = from);
+      ({ salt: this.salt, draws: this.draws } = from);
+      this.host = from.host.copy(this, world.out);
+      // The checks recognize entries and configurations by their identity.
+      Object.assign(this.host.node, CORE.copyNode(from.host.node));
+      return;
+    }
+    this.position = from.applied ?? { index: 0, term: 0 };
+    this.salt = saltOf(world.seed, `host/${server.id}/${server.life.incarnation}`);
+    this.host = new RecordedHost(from, this, world.out);
+    this.installed();
+  }
+
+  /** Draws for the faults of this node's files. */
+  readonly draw: Draw = (limit) => drawBetween(this.salt, -1, ++this.draws, 0, limit - 1);
+
+  get folder(): NodeFolder {
+    const { folder } = this.server.disk;
+    if (folder === null) throw new Error(`${this.server.name} runs without its files`);
+    return folder;
+  }
+
+  /** `timeout` is the election timeout that the simulator has drawn, or 0 if the node needs none. */
+  tick(timeout: number): void {
+    const { electionTimeoutTicksMin: min, electionTimeoutTicksMax: max } = this.host.node.options;
+    if (timeout > 0) this.chosen = (timeout - min + 0.5) / (max - min + 1);
+    this.host.tick();
+    this.chosen = -1;
+  }
+
+  receive(packet: Carried): void {
+    if (packet.sent === undefined) return this.host.receive(packet, packet);
+    const { sent, ...message } = packet;
+    this.host.receive({ ...message, request: sent } as Message, packet);
+  }
+
+  serve(packet: ClientRequest): void {
+    const { world, server, host } = this;
+    const { log } = host.node;
+    const { lastIndex } = log;
+    const { request, ask } = packet.sent ?? packet;
+    this.isServingProbe = isProbe(packet.request.client);
+    if (ask.kind === 'read') return this.serveRead(packet, request, ask);
+    host.serve(packet, { request, ask });
+    const entry = log.entryAt(lastIndex + 1);
+    if (entry === undefined) return;
+    const { index, term, kind } = entry;
+    if (kind === 'command') server.requests.noteAccepted(world.now);
+    // `Host` answers a change only once, but the checks must know what it waits for.
+    if (kind === 'configuration')
+      world.checks.requests.sent(responseTo(packet, { ok: true, kind: 'accepted', index, term }));
+  }
+
+  private serveRead(packet: ClientRequest, request: RequestId, ask: ReadAsk): void {
+    const { world, server, host } = this;
+    const { query, manner } = ask;
+    const { sequence, client } = host.lastRead;
+    // The entry in `reads` is only for the checks and the reports.
+    const id = { client, sequence: sequence + 1 };
+    if (manner !== 'stale') server.requests.addRead({ packet, query, manner, readIndex: -1, id });
+    if (manner === 'lease') for (const listener of world.on.leaseUsed) listener.leaseUsed(server);
+    host.serve(packet, {
+      request,
+      ask: this.isServingProbe ? { ...ask, query: readCommand(query) } : ask,
+    });
+  }
+
+  completeWrite(): void {
+    this.host.written(this.storeWrite());
+  }
+
+  /** Returns the store's error, if it has one. */
+  storeWrite(): unknown {
+    const { writing } = this;
+    this.writing = null;
+    return writing === null ? undefined : this.folder.write(writing);
+  }
+
+  /** False if the last snapshot is current, or a durable state machine is ahead of the node or behind it. */
+  takeSnapshot(): boolean {
+    const { host } = this;
+    const { lastApplied, snapshot } = host.node;
+    if (host.lastApplied !== lastApplied || lastApplied === (snapshot?.index ?? 0)) return false;
+    const data = host.snapshotData();
+    return host.steer((node, out) => CORE.takeSnapshot(node, data, out)) !== null;
+  }
+
+  /**
+   * Lets the host carry out the core's output, once the checks have seen it. That leaves in `world.out` what
+   * the simulator does next: a write of the disk, and the events.
+   */
+  finish(): void {
+    const { world, host, writing } = this;
+    const { out } = world;
+    const { node } = host;
+    const { snapshot } = node;
+    if (out.reads.count > 0) this.noteAllowedReads();
+    const hasTaken = (event: CoreEvent): boolean => event.kind === 'snapshot-taken';
+    if (out.write.snapshot !== null && [...out.events].some(hasTaken)) this.noteSnapshot(node);
+    host.finish();
+    if (node.snapshot !== snapshot) this.noteSnapshot(node);
+    if (this.writing !== null && this.writing !== writing) this.describe(this.writing);
+    if (this.events.length === 0) return;
+    for (const event of this.events) out.events.push(event);
+    this.events = [];
+  }
+
+  private noteSnapshot(node: Node): void {
+    const { snapshot } = node;
+    if (snapshot === null) return;
+    for (const listener of this.world.on.snapshotTaken)
+      listener.snapshotTaken(this.server, node, snapshot, snapshot.data);
+  }
+
+  private noteAllowedReads(): void {
+    const { world, server } = this;
+    for (const outcome of world.out.reads) {
+      const read = this.readOf(outcome.request);
+      if (!outcome.ok || read === undefined || read.readIndex >= 0) continue;
+      server.requests.confirmRead(read, outcome.readIndex);
+      for (const listener of world.on.readAllowed) listener.readAllowed(server, read);
+    }
+  }
+
+  private readOf(request: RequestId) {
+    return this.server.requests.reads.find(
+      ({ id }) => id !== undefined && isSameRequest(id, request),
+    );
+  }
+
+  /** Tells the simulated disk what the host expects a record to make durable. */
+  private describe(record: StoredRecord): void {
+    const { out } = this.world;
+    const { disk } = this.server;
+    out.hardStateChanged();
+    if (record.kind === 'append') {
+      if (record.fromIndex > 0) out.logChangedFrom(record.fromIndex);
+      return;
+    }
+    const { snapshot, base } = record.state;
+    if (snapshot !== null && snapshot.index !== disk.snapshot?.index) out.snapshotChanged(snapshot);
+    if (base.index !== disk.base.index) out.baseMoved();
+    out.logChangedFrom(base.index + 1);
+  }
+
+  random(): number {
+    const { chosen, salt } = this;
+    this.chosen = -1;
+    if (chosen >= 0) return chosen;
+    this.draws += 1;
+    return (draw(salt, this.draws, 0) + (draw(salt, this.draws, 1) >>> 11) / 2 ** 21) / 2 ** 32;
+  }
+
+  clock(): number {
+    return this.world.now;
+  }
+
+  send(message: Message): MessageId {
+    const { world } = this;
+    const id = world.counts.nextMessageId();
+    if (message.kind === 'append-request' && !this.fitsBus(message.entries))
+      world.remark('note', `the bus drops a message of ${this.server.name} that is too large`);
+    else if (message.kind !== 'read-request') send(world, { ...message, id });
+    else {
+      const request = this.readOf(message.request)?.packet.request ?? message.request;
+      send(world, { ...message, id, request, sent: message.request } as Carried);
+    }
+    return id;
+  }
+
+  private fitsBus(entries: readonly Entry[]): boolean {
+    if (entries.length === 0) return true;
+    const most = largestCommand(this.world.setup.ownSettings);
+    return entries.every(({ kind, command }) => kind !== 'command' || command.length <= most);
+  }
+
+  respond(request: Message, response: Message): void {
+    noteResponse(request, response);
+    if (request.kind !== 'read-request' || response.kind !== 'read-response')
+      return send(this.world, response);
+    send(this.world, { ...response, request: request.request, sent: response.request } as Carried);
+  }
+
+  reply(packet: ClientRequest, answer: Answer | null): void {
+    const { world, server } = this;
+    const first = server.requests.reads.find((read) => read.packet === packet);
+    const ended = first && answer?.ok !== true ? this.lastCopyOf(packet, first) : first;
+    if (ended !== undefined) server.requests.takeReads((read) => read === ended);
+    if (answer !== null) return send(world, responseTo(packet, answer));
+    // The client hears nothing, but the host owes no further answer.
+    world.checks.requests.sent(responseTo(packet, { ok: false, reason: 'session-expired' }));
+  }
+
+  /** The network may deliver a packet twice. A refusal of the second copy leaves the first one waiting. */
+  private lastCopyOf(packet: ClientRequest, first: PendingRead): PendingRead {
+    const { sequence } = this.host.lastRead;
+    const last = this.server.requests.reads.at(-1);
+    const isRefusedNow = last?.packet === packet && (last.id?.sequence ?? 0) >= sequence;
+    return isRefusedNow ? last : first;
+  }
+
+  write(record: StoredRecord): void {
+    this.writing = record;
+  }
+
+  note(event: CoreEvent): void {
+    this.events.push(event);
+  }
+
+  apply(entry: Entry): Applied {
+    this.position = { index: entry.index, term: entry.term };
+    return this.server.machine.applyCommand(this.named(entry));
+  }
+
+  read(query: string): string {
+    return isReadCommand(query) ? '' : (this.server.machine.valueOf(query) ?? '');
+  }
+
+  rejects(command: string): string | undefined {
+    if (this.isServingProbe) return undefined;
+    return this.server.machine.replica?.rejects(commandText(command));
+  }
+
+  snapshot(): string {
+    const { snapshotPadding = 0 } = this.world.settings;
+    const { id, machine } = this.server;
+    return machine.toText() + ' '.repeat(snapshotPadding === 0 ? 0 : snapshotPadding + id);
+  }
+
+  restore(data: string, position: Position): void {
+    const { world, server } = this;
+    this.position = position;
+    server.replaceMachine(StateMachine.ofText(data, world.setup.service, server.machine));
+  }
+
+  applying(entry: Entry): void {
+    const { world, server, host } = this;
+    this.effects = server.machine.effects;
+    for (const listener of world.on.applying) listener.applying(server, host.node, entry);
+  }
+
+  applied(entry: Entry, result: unknown): void {
+    const { world, server } = this;
+    const { machine } = server;
+    this.installed();
+    const { outcome } = Object(result) as Partial<Applied>;
+    const isAnswer = outcome === 'done' || outcome === 'mismatch';
+    const shown = entry.kind !== 'command' ? DONE : isAnswer ? (result as Applied) : WITHOUT_EFFECT;
+    const named = this.named(entry);
+    for (const listener of world.on.applied)
+      listener.applied(server, named, shown, machine.effects > this.effects);
+    world.hash.addFour(server.id, entry.index, entry.term, machine.digest);
+  }
+
+  /** Adds the host's part to the state that replicas must agree on. They need not keep the same responses. */
+  installed(): void {
+    const { lastApplied, sessions } = this.host;
+    let digest = sessions.chosenMax ?? 0;
+    for (const [client, sequence] of [...sessions.sessions, ...(sessions.issued?.sessions ?? [])])
+      digest = foldNumber(foldNumber(digest, client), sequence);
+    this.server.machine.followHost(lastApplied, digest);
+  }
+
+  /** The entry with the name that the test has for its request. */
+  private named(entry: Entry): Entry {
+    const request = this.world.history.nameOf(entry);
+    return request === undefined ? entry : { ...entry, request };
+  }
+}
+
+type ReadAsk = Extract<ClientRequest['ask'], { kind: 'read' }>;
+
+function responseTo(packet: ClientRequest, answer: Answer): ClientResponse {
+  const { from: to, to: from, id, request, sent } = packet;
+  return { kind: 'client-response', from, to, id, request, answer, ...(sent && { sent }) };
+}

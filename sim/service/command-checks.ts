@@ -1,0 +1,105 @@
+// The user's own checks of single commands: invariants, and coverage points that a fuzz session must reach.
+
+import type { Applied } from '../../core/client/index.ts';
+import { OwnCodeFailure } from './custom-state-machine.ts';
+import {
+  afterCommands,
+  isThenable,
+  messageOf,
+  ServiceMistake,
+  shown,
+  shownValue,
+  thrownMistake,
+} from './mistake.ts';
+import { firstDifference, type Observation } from './observation.ts';
+
+/** A command that was applied, with its result. */
+export interface AppliedCommand<Machine = unknown> extends Applied {
+  readonly command: string;
+  /** Copies of the state machine. */
+  readonly before: Machine;
+  readonly after: Machine;
+  /** All commands before this one, in the order of the log. */
+  readonly earlier: readonly (Applied & { readonly command: string })[];
+}
+
+/** An invariant that is checked once for each command, in the order of the log. */
+export interface CommandInvariant<Machine = unknown> {
+  readonly name: string;
+  /** Returns what is wrong, in a sentence, or nothing. It can also throw, so `assert` works. */
+  afterCommand(applied: AppliedCommand<Machine>): string | undefined | void;
+}
+
+/** Something that at least one command of a fuzz session must do. */
+export interface Sometimes<Machine = unknown> {
+  readonly name: string;
+  afterCommand(applied: AppliedCommand<Machine>): boolean;
+}
+
+export interface CommandChecks {
+  readonly invariants?: readonly CommandInvariant[];
+  readonly sometimes?: readonly Sometimes[] | undefined;
+}
+
+/** Ends a run in which a command has broken an invariant. The message is the invariant's sentence. */
+export class BrokenInvariant extends OwnCodeFailure {
+  readonly invariant: string;
+  readonly why: readonly string[];
+
+  constructor(invariant: string, sentence: string, why: readonly string[]) {
+    super(sentence);
+    this.invariant = invariant;
+    this.why = why;
+  }
+}
+
+/** What is wrong according to the invariant `name`, which `check` runs. Untyped code may return anything. */
+export function complaintOf(name: string, check: () => unknown): string | undefined {
+  let said: unknown;
+  try {
+    said = check() ?? undefined;
+  } catch (error) {
+    // A report leads with one line, and `assert` has the values in its later ones.
+    return messageOf(error)
+      .replace(/\s*\n\s*/g, ' ')
+      .trim();
+  }
+  if (said === undefined) return undefined;
+  if (said === '') return `${name} does not hold`;
+  if (typeof said === 'string') return said;
+  const what = isThenable(said) ? 'a promise' : `a ${typeof said}`;
+  return `the invariant returned ${what}; it must return a string that says what is wrong, or undefined`;
+}
+
+/** Errors: throws a `ServiceMistake` unless the user's function gives a yes or a no. */
+export function isReachedBy(point: Sometimes, applied: AppliedCommand): boolean {
+  const name = `\`sometimes\` ${shown(point.name)}`;
+  let said: unknown;
+  try {
+    said = point.afterCommand(applied);
+  } catch (error) {
+    throw thrownMistake(name, `after ${shown(applied.command)}, it`, error);
+  }
+  if (!isThenable(said)) return Boolean(said);
+  throw new ServiceMistake(`${name} must not be async`, {
+    expected: 'true or false',
+    observed: shownValue(said),
+  });
+}
+
+const STATE_SHOWN_MAX = 400;
+
+/** The lines of a report that show a command, and the snapshots on both sides of it. */
+export function commandLines(
+  command: string,
+  before: { readonly count: number; readonly text: string },
+  { kind, value, text }: Observation,
+): string[] {
+  const offset = firstDifference(before.text, text);
+  const state = (snapshot: string): string => shown(snapshot, offset, STATE_SHOWN_MAX);
+  return [
+    `${before.count === 0 ? 'as the first command' : afterCommands(before)}, apply(${shown(command)}) broke it, and answered ${kind} ${shown(value)}`,
+    `state before: ${state(before.text)}`,
+    `state after: ${text === before.text ? 'the same' : state(text)}`,
+  ];
+}

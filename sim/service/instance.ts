@@ -1,0 +1,125 @@
+// One object of the user's state machine. Untyped code may throw or return anything, so every call
+// into it goes through here.
+
+import type { Applied, StateMachine } from '../../core/client/index.ts';
+import type { Entry } from '../../core/index.ts';
+import { OwnCodeFailure } from './custom-state-machine.ts';
+import { isThenable, ServiceMistake, shown, shownValue, thrownMistake } from './mistake.ts';
+
+export type Position = Pick<Entry, 'index' | 'term'>;
+
+const METHODS = ['apply', 'read', 'snapshot', 'restore'] as const;
+
+export class Instance {
+  readonly machine: StateMachine;
+
+  /** Errors: throws a `ServiceMistake` unless `create` returns a state machine. */
+  constructor(create: () => StateMachine) {
+    this.machine = madeBy(create);
+    this.mustBeAt({ index: 0, term: 0 }, 'a new machine');
+  }
+
+  apply(entry: Entry): Applied {
+    const call = (): string => `apply(${shown(entry.command)})`;
+    // The machine gets its own entry, so that it cannot change what other copies will get.
+    const own = { ...entry, request: { ...entry.request } };
+    const result: unknown = this.call('apply', call, () => this.machine.apply(own));
+    const { outcome, value } = (result ?? {}) as Partial<Applied>;
+    if ((outcome !== 'done' && outcome !== 'mismatch') || typeof value !== 'string')
+      throw wrongResult(
+        'apply',
+        call(),
+        "{ outcome: 'done' or 'mismatch', value: a string }",
+        result,
+      );
+    this.mustBeAt(entry, 'apply');
+    return { outcome, value };
+  }
+
+  read(query: string): string {
+    const call = (): string => `read(${shown(query)})`;
+    const text: unknown = this.call('read', call, () => this.machine.read(query));
+    if (typeof text === 'string') return text;
+    throw wrongResult('read', call(), 'a string', text);
+  }
+
+  /** Undefined if the command may enter the log. */
+  rejects(command: string): string | undefined {
+    const call = (): string => `rejects(${shown(command)})`;
+    const text: unknown = this.call('rejects', call, () => this.machine.rejects?.(command));
+    if (text === undefined || typeof text === 'string') return text;
+    throw wrongResult('rejects', call(), 'a string or undefined', text);
+  }
+
+  snapshot(): string {
+    const call = (): string => 'snapshot()';
+    const text: unknown = this.call('snapshot', call, () => this.machine.snapshot());
+    if (typeof text === 'string') return text;
+    throw wrongResult('snapshot', call(), 'a string', text);
+  }
+
+  restore(text: string, { index, term }: Position): void {
+    const call = (): string => `restore(${shown(text)})`;
+    const result = this.call<unknown>('restore', call, () =>
+      this.machine.restore(text, { index, term }),
+    );
+    if (isThenable(result)) throw wrongResult('restore', call(), 'nothing', result);
+    this.mustBeAt({ index, term }, 'restore');
+  }
+
+  private call<Result>(method: string, call: () => string, run: () => Result): Result {
+    try {
+      return run();
+    } catch (error) {
+      if (error instanceof OwnCodeFailure) throw error;
+      throw thrownMistake(`the state machine's ${method}`, call(), error);
+    }
+  }
+
+  /** A `Host` that restarts relies on `applied` to skip the entries that the state contains. */
+  private mustBeAt({ index, term }: Position, after: string): void {
+    const { applied } = this.machine as { readonly applied?: Position | null };
+    if (applied === undefined || (applied?.index === index && applied.term === term)) return;
+    throw new ServiceMistake(
+      `the state machine's \`applied\` must be the position of its last apply or restore, and { index: 0, term: 0 } before`,
+      {
+        expected: `{ index: ${index}, term: ${term} }`,
+        observed: `${after} leaves it at ${shownValue(applied)}`,
+      },
+    );
+  }
+}
+
+function madeBy(create: () => StateMachine): StateMachine {
+  let made: unknown;
+  try {
+    made = create();
+  } catch (error) {
+    const isClass = /^class\b/.test(Function.prototype.toString.call(create));
+    if (!isClass) throw thrownMistake('service', 'service()', error);
+    throw setupMistake(`service is a class: write \`() => new ${create.name}()\``);
+  }
+  if (typeof made !== 'object' || made === null || isThenable(made))
+    throw setupMistake(`service must return a state machine (got ${shownValue(made)})`);
+  const machine = made as Record<string, unknown>;
+  const names = machine['rejects'] === undefined ? METHODS : [...METHODS, 'rejects'];
+  const problems = names.flatMap((name) => {
+    const method = machine[name];
+    if (typeof method !== 'function') return `${name} must be a function`;
+    return method.constructor.name === 'AsyncFunction' ? `${name} must not be async` : [];
+  });
+  if (problems.length > 0) throw setupMistake(`correct the state machine: ${problems.join('; ')}`);
+  return made as StateMachine;
+}
+
+function setupMistake(message: string): ServiceMistake {
+  const expected = 'a function that returns a new state machine';
+  return new ServiceMistake(message, { expected, observed: message });
+}
+
+function wrongResult(method: string, call: string, expected: string, got: unknown): ServiceMistake {
+  const message = isThenable(got)
+    ? `the state machine's ${method} returns a promise, but must be synchronous`
+    : `the state machine's ${method} must return ${expected}`;
+  return new ServiceMistake(message, { expected, observed: `${call} returns ${shownValue(got)}` });
+}

@@ -1,0 +1,208 @@
+// The user's service in one run: the state machine that `Host` takes. Such a machine is a mutable
+// object that the simulator cannot look into, so it is checked by comparing copies of it:
+//
+// - The reference applies each command first. It is never restored, and answers no query.
+// - A throwaway copy, restored from the snapshot just before, repeats each command and each query.
+//   So state that a snapshot lacks shows in the first call that needs it, without any fault.
+// - Another one restores each snapshot over the one before, which shows what `restore` leaves
+// behind.
+// - Each node has a copy of its own (replica.ts), which lives as long as it would in a `Host`.
+//
+// When two copies disagree, diagnose.ts finds out why.
+
+import type { StateMachine } from '../../core/client/index.ts';
+import type { Entry } from '../../core/index.ts';
+import { foldNumber, foldText } from '../common/determinism/hash.ts';
+import {
+  type AppliedCommand,
+  BrokenInvariant,
+  type CommandChecks,
+  commandLines,
+  complaintOf,
+  isReachedBy,
+} from './command-checks.ts';
+import { plainStateOf } from './custom-state-machine.ts';
+import { diagnose, replayed } from './diagnose.ts';
+import { Instance } from './instance.ts';
+import { ServiceMistake, shown } from './mistake.ts';
+import {
+  applyProbe,
+  brief,
+  isSame,
+  type Observation,
+  observe,
+  SNAPSHOT_PROBE,
+} from './observation.ts';
+import type { Replica } from './replica.ts';
+import { type Copies, pathTo, relived, type Step } from './step.ts';
+
+/** A function that returns a new, empty state machine, of the type that `Host` takes. */
+export type StateMachineFactory = () => StateMachine;
+
+/** A command or a query that a node has given to its copy, which was in the state `after`. */
+export interface ServiceCall {
+  readonly replica: Replica;
+  readonly after: Step;
+  readonly method: 'apply' | 'read' | 'rejects';
+  readonly text: string;
+}
+
+/** Copies of a world share the service. What it remembers depends only on the commands. */
+export class Service implements Copies {
+  /** The state before the first command, and its snapshot. */
+  readonly root: Step;
+  readonly emptyText: string;
+  readonly canReject: boolean;
+  readonly isDurable: boolean;
+  /** Whether random runs need a workload. `defineStateMachine` also takes their usual requests, as text. */
+  readonly needsWorkload: boolean;
+  /** The name of the state machine's class, by which tests name the service. */
+  readonly name: string;
+  /** By the name of each `sometimes`: whether a command has reached it. */
+  readonly reached: Map<string, boolean>;
+  /** All commands and queries so far, and the last call, for reports and for the shrinker. */
+  readonly requests = new Set<string>();
+  lastCall: ServiceCall | undefined;
+  private readonly checks: CommandChecks;
+  private readonly factory: StateMachineFactory;
+  private readonly made = new WeakSet<object>();
+  private readonly steps = new Map<string, Step>();
+  private reference: { readonly instance: Instance; readonly step: Step } | null;
+
+  /** Errors: throws a `ServiceMistake` unless `factory` returns new and equal state machines. */
+  constructor(factory: StateMachineFactory, checks: CommandChecks = {}) {
+    this.factory = factory;
+    this.checks = checks;
+    this.reached = new Map(checks.sometimes?.map(({ name }) => [name, false]));
+    const instance = new Instance(factory);
+    this.name = classNameOf(instance.machine);
+    this.made.add(instance.machine);
+    this.emptyText = instance.snapshot();
+    this.canReject = instance.machine.rejects !== undefined;
+    this.needsWorkload = plainStateOf(instance.machine) === undefined;
+    this.isDurable = instance.machine.applied !== undefined;
+    const seen = brief({ kind: 'snapshot', value: '', text: this.emptyText });
+    this.root = { id: '0', count: 0, parent: null, entry: null, seen };
+    this.steps.set(this.root.id, this.root);
+    this.reference = { instance, step: this.root };
+    this.create();
+  }
+
+  create(): Instance {
+    const instance = new Instance(this.factory);
+    const expected = 'a new, empty state machine from each call';
+    if (this.made.has(instance.machine)) {
+      throw new ServiceMistake(
+        'service returns the same object twice, but each node needs its own: create the machine inside the function',
+        { expected, observed: 'an object that it has returned before' },
+      );
+    }
+    this.made.add(instance.machine);
+    const text = instance.snapshot();
+    if (text === this.emptyText) return instance;
+    throw new ServiceMistake(
+      'new state machines do not start equal: they share state, or depend on something outside, such as a clock',
+      {
+        expected: `the snapshot of the first new machine, ${shown(this.emptyText)}`,
+        observed: `a later one starts with ${shown(text)}`,
+      },
+    );
+  }
+
+  restored(step: Step, text: string): Instance {
+    const instance = this.create();
+    instance.restore(text, step.entry ?? { index: 0, term: 0 });
+    return instance;
+  }
+
+  /** The step that a snapshot names. */
+  stepOf(id: string): Step {
+    const step = this.steps.get(id);
+    if (step === undefined) throw new Error('a snapshot has a state that no node has reached');
+    return step;
+  }
+
+  /** The step after `parent`, whose snapshot is `text`. The reference computes it once. */
+  next(parent: Step, text: string, entry: Entry): Step {
+    const id = idAfter(parent, entry);
+    const known = this.steps.get(id);
+    if (known !== undefined) return known;
+    const probe = applyProbe(entry);
+    // Only a fork or a disaster recovery continues from another state than the newest.
+    const { reference } = this;
+    this.reference = null;
+    const instance = reference?.step === parent ? reference.instance : replayed(this, parent);
+    const first = probe.run(instance);
+    const step = { id, count: parent.count + 1, parent, entry, seen: brief(first) };
+    this.reference = { instance, step };
+    const copy = this.restored(parent, text);
+    const seen = observe(probe, copy);
+    if (!isSame(seen, first))
+      throw diagnose(this, { step: parent, text, probe, seen, first: step.seen });
+    this.checkRestore(parent, text, step, first.text);
+    this.checkCommand({ ...parent, text }, entry, first, copy);
+    this.steps.set(id, step);
+    return step;
+  }
+
+  /** Runs the user's own checks on throwaway copies. Errors: throws a `BrokenInvariant`. */
+  private checkCommand(
+    parent: Step & { readonly text: string },
+    { command }: Entry,
+    seen: Observation,
+    { machine: after }: Instance,
+  ): void {
+    const { invariants = [], sometimes = [] } = this.checks;
+    const open = sometimes.filter(({ name }) => this.reached.get(name) === false);
+    if (invariants.length + open.length === 0) return;
+    const { machine: before } = this.restored(parent, parent.text);
+    let earlier: AppliedCommand['earlier'] | undefined;
+    const applied: AppliedCommand = {
+      ...resultOf(command, seen),
+      before,
+      after,
+      get earlier() {
+        return (earlier ??= pathTo(parent).map((one) => resultOf(one.entry.command, one.seen)));
+      },
+    };
+    for (const invariant of invariants) {
+      const { name } = invariant;
+      const complaint = complaintOf(name, () => invariant.afterCommand(applied));
+      if (complaint !== undefined)
+        throw new BrokenInvariant(name, complaint, commandLines(command, parent, seen));
+    }
+    for (const point of open) this.reached.set(point.name, isReachedBy(point, applied));
+  }
+
+  /** Restores a state over the one before it, as a node does that has missed one command. */
+  private checkRestore(parent: Step, parentText: string, step: Step, text: string): void {
+    const before = { earlier: null, step: parent, restored: parentText };
+    const life = { earlier: before, step, restored: text };
+    const seen = observe(SNAPSHOT_PROBE, relived(this, [before, life]));
+    if (seen.text !== text) throw diagnose(this, { step, text, probe: SNAPSHOT_PROBE, seen, life });
+  }
+}
+
+function resultOf(command: string, { kind, value }: Observation) {
+  return { command, outcome: kind === 'done' ? 'done' : 'mismatch', value } as const;
+}
+
+/** The first class that has `apply`, so that a subclass with a bug or with its fix is the same service. */
+function classNameOf(machine: object): string {
+  let name = '';
+  for (let at: unknown = machine; (at = Object.getPrototypeOf(at)) !== null;) {
+    const prototype = at as { readonly apply?: unknown; readonly constructor?: { name?: string } };
+    if (prototype.apply !== undefined) name = prototype.constructor?.name ?? '';
+  }
+  return name === '' || name === 'Object' ? 'anonymous' : name;
+}
+
+/** A hash of all commands so far, which does not depend on what other copies of the world did. */
+function idAfter(parent: Step, { index, term, request, command }: Entry): string {
+  const lanes = [1, 2].map((lane) => {
+    const texts = foldText(foldText(lane, parent.id), command);
+    const hash = [index, term, request.client, request.sequence].reduce(foldNumber, texts);
+    return (hash >>> 0).toString(16).padStart(8, '0');
+  });
+  return lanes.join('');
+}

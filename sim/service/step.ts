@@ -1,0 +1,62 @@
+// The states of the user's state machine, each named by the commands that lead to it.
+
+import type { Entry } from '../../core/index.ts';
+import type { Instance } from './instance.ts';
+import type { Observation } from './observation.ts';
+
+/** The state after some commands. Steps form a tree, because forks apply different commands. */
+export interface Step {
+  readonly id: string;
+  /** How many commands lead here. */
+  readonly count: number;
+  /** The state before the last command, and that command. Both are null at the root. */
+  readonly parent: Step | null;
+  readonly entry: Entry | null;
+  /** What the reference showed when it applied the command. A long snapshot is only a hash. */
+  readonly seen: Observation;
+}
+
+/** What has changed one node's copy, the newest event first. Copies of a world share the list. */
+export interface Life {
+  readonly earlier: Life | null;
+  /** The state after the event. */
+  readonly step: Step;
+  /** The snapshot that was restored. Null if the step's command was applied. */
+  readonly restored: string | null;
+}
+
+/** Makes copies of the state machine. */
+export interface Copies {
+  /** An empty copy. */
+  create(): Instance;
+  /** A new copy that has restored `text`, the snapshot of `step`. */
+  restored(step: Step, text: string): Instance;
+}
+
+/** The commands that lead to a step, in order, each with the step after it. */
+export function pathTo(last: Step): (Step & { readonly entry: Entry })[] {
+  const path: (Step & { readonly entry: Entry })[] = [];
+  for (let step: Step | null = last; hasEntry(step); step = step.parent) path.push(step);
+  return path.reverse();
+}
+
+function hasEntry(step: Step | null): step is Step & { readonly entry: Entry } {
+  return step !== null && step.entry !== null;
+}
+
+/** The events of a life, the oldest first. */
+export function eventsOf(life: Life | null): Life[] {
+  const events: Life[] = [];
+  for (let event = life; event !== null; event = event.earlier) events.push(event);
+  return events.reverse();
+}
+
+/** A new copy that has gone through these events. */
+export function relived(copies: Copies, events: readonly Life[]): Instance {
+  const instance = copies.create();
+  for (const { step, restored } of events) {
+    if (restored !== null) instance.restore(restored, step.entry ?? { index: 0, term: 0 });
+    else if (step.entry !== null) instance.apply(step.entry);
+  }
+  return instance;
+}
