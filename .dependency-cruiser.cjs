@@ -55,29 +55,13 @@ const arrows = {
   public: ['core', 'client', 'host', 'linearizability', 'sim', 'dsl', 'fuzz', 'api'],
 };
 
-/** Folder of sim/ -> those whose code it may run. Types may come from all of sim/, except in common. */
-const simArrows = {
-  common: [],
-  network: [],
-  checks: ['server'],
-  'same-bug': ['checks'],
-  trace: [],
-  coverage: [],
-  server: [],
-  faults: ['network', 'server', 'checks'],
-  clients: ['server', 'faults', 'checks'],
-  explain: ['network', 'server', 'trace'],
-  liveness: ['server', 'faults', 'clients', 'explain', 'checks'],
-};
-
-/** Those that may also run what lies in sim/ itself: the event loop. */
-const DRIVE_THE_WORLD = ['server', 'faults', 'clients', 'liveness'];
-
 /**
  * Folder -> its subfolders, bottom first. Each may import only those before it, even for types. The files in the
  * folder itself come last.
  */
 const ORDER = {
+  sim: `common service network node state trace checks same-bug coverage explain host clients world faults
+    operators liveness`,
   dsl: `words syntax results scope conditions context actions probes statements kinds migrations parser needs
     untested warnings run cause runner session editing`,
   'dsl/parser': 'standard wordings hints review',
@@ -140,18 +124,8 @@ const arrowRules = pure.map((folder) => ({
   },
 }));
 
-const simRules = Object.entries(simArrows).map(([folder, others]) => {
-  const allowed = [`^sim/${anyOf(['common', folder, ...others])}/`];
-  if (DRIVE_THE_WORLD.includes(folder)) allowed.push('^sim/[^/]+$');
-  const types = folder === 'common' ? {} : { dependencyTypesNot: ['type-only'] };
-  return {
-    name: `arrow-sim-${folder}`,
-    severity: 'error',
-    comment: `sim/${folder}/ may run code of ${['common', ...others].join(', ')} in sim/.`,
-    from: { path: `^sim/${folder}/` },
-    to: { path: filesOf('sim'), pathNot: allowed, ...types },
-  };
-});
+/** These lie in sim/, but are layers of their own, with `arrows` and a door. */
+const LAYERS_IN_SIM = '^sim/(linearizability|explore|protocol|view)/';
 
 const orderRules = Object.entries(ORDER).flatMap(([parent, words]) => {
   const folders = words.split(/\s+/);
@@ -162,13 +136,13 @@ const orderRules = Object.entries(ORDER).flatMap(([parent, words]) => {
     from: { path: `^${parent}/${folder}/` },
     to: {
       path: `^${parent}/`,
-      pathNot: [`^${parent}/${anyOf(folders.slice(0, at + 1))}/`, '/node_modules/'],
+      pathNot: [`^${parent}/${anyOf(folders.slice(0, at + 1))}/`, '/node_modules/', LAYERS_IN_SIM],
     },
   }));
   const unlisted = {
     ...rule,
     comment: `Add the new folder of ${parent}/ to ORDER.`,
-    from: { path: `^${parent}/[^/]+/`, pathNot: `^${parent}/${anyOf(folders)}/` },
+    from: { path: `^${parent}/[^/]+/`, pathNot: [`^${parent}/${anyOf(folders)}/`, LAYERS_IN_SIM] },
     to: { path: `^${parent}/` },
   };
   return [...arrows, unlisted];
@@ -215,7 +189,6 @@ const doorRules = layers
 module.exports = {
   forbidden: [
     ...arrowRules,
-    ...simRules,
     ...orderRules,
     ...packageRules,
     ...topRules,

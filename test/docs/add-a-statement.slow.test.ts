@@ -1,4 +1,4 @@
-// "How to add a statement" and "How to add a call" work: their steps are followed in a copy.
+// The recipes for a statement, a fault and a call work: their steps are followed in a copy.
 
 import {
   appendFileSync,
@@ -73,6 +73,22 @@ test('one new file and one line in the list add a statement', async () => {
   expect(dsl.commands.map(({ name }) => name)).toContain('flicker');
   expect(dsl.helpFor('flicker leader')?.help).toMatch(/^Stops nodes/);
   expect(dsl.highlightPattern().exec('flicker leader')?.groups?.statement).toBe('flicker');
+});
+
+test('a fault with state of its own needs two new files and two lines', async () => {
+  for (const file of ['sim/faults/deafness.ts', 'dsl/statements/deafen.ts'])
+    writeFileSync(join(copy, file), blockFor(file));
+  appendFileSync(join(copy, 'sim/faults/index.ts'), blockFor('sim/faults/index.ts'));
+  appendFileSync(join(copy, 'dsl/statements/index.ts'), "export { deafen } from './deafen.ts';");
+  const dsl = await bundled('deafen');
+  const text = blockFor('dsl/statements/deafen.raft');
+  const verdictOf = (source: string) => {
+    const { diagnostics, tests } = dsl.parseFile('a.raft', source);
+    expect(diagnostics).toEqual([]);
+    return dsl.runTest(tests[0]).verdict;
+  };
+  expect(verdictOf(text)).toBe('passed');
+  expect(verdictOf(text.replace(/^deafen.*/m, ''))).toBe('failed');
 });
 
 test('five files add a call, which only adapters get that declare it', async () => {

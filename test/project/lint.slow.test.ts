@@ -44,7 +44,7 @@ describe.each(sampleOf(pureFolders, 1))('%s/ refuses', (folder) => {
 test('in sim/, only the interface for implementations may change a node', async () => {
   const code = "import { step } from '../../core/index.ts';\nexport const run = step;\n";
   const rule = '@typescript-eslint/no-restricted-imports';
-  expect(await rulesBroken('sim/server/planted.ts', code)).toEqual([rule]);
+  expect(await rulesBroken('sim/host/planted.ts', code)).toEqual([rule]);
   expect(await rulesBroken('sim/common/raft.ts', code)).toEqual([]);
 });
 

@@ -56,7 +56,11 @@ export const AREAS: readonly Area[] = [
     guards: ['scenarios/scenarios'],
     longer: [ci('explore host')],
   },
-  { name: 'the simulated host', paths: ['sim/server/'], guards: ['scenarios/scenarios'] },
+  {
+    name: 'the simulated host',
+    paths: ['sim/node/', 'sim/host/', 'sim/service/'],
+    guards: ['scenarios/scenarios'],
+  },
   { name: 'the options', paths: ['core/options.ts'], guards: ['api/'], longer: [ci('released')] },
   {
     name: 'a rule',
