@@ -131,7 +131,7 @@ class WritableDisk {
   /** Entries that were damaged, here or in the node's memory. Known by identity, since entries are shared. */
   private damagedEntries: readonly Entry[] = [];
   /** Corruption that is only on the disk, so that the node notices it only when it restarts. */
-  damage = new Damage();
+  damage: Damage = new Damage();
   /**
    * The range of entries that the disk has lost after it reported them durable; both are 0 if there is none.
    * Later entries are still stored, but cannot be read across the hole.

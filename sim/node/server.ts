@@ -45,21 +45,21 @@ export class Server {
   /** @internal The `Host` around `core`, if the world runs those. The world copies it. */
   host: ShippedHost | null = null;
 
-  readonly life = new ProcessLife();
+  readonly life: ProcessLife = new ProcessLife();
   readonly identity: Identity;
-  readonly clock = new Clock();
-  readonly transport = new Transport();
-  disk = new Disk();
-  machine = new StateMachine();
-  applier = new Applier();
-  readonly compaction = new Compaction();
-  readonly requests = new PendingRequests();
-  goroutines = new Goroutines();
-  readonly events = new EventCounts();
-  readonly diagnostics = new Diagnostics();
+  readonly clock: Clock = new Clock();
+  readonly transport: Transport = new Transport();
+  disk: Disk = new Disk();
+  machine: StateMachine = new StateMachine();
+  applier: Applier = new Applier();
+  readonly compaction: Compaction = new Compaction();
+  readonly requests: PendingRequests = new PendingRequests();
+  goroutines: Goroutines = new Goroutines();
+  readonly events: EventCounts = new EventCounts();
+  readonly diagnostics: Diagnostics = new Diagnostics();
 
   /** @internal The checks' own records of the node. */
-  readonly observed = new Observed();
+  readonly observed: Observed = new Observed();
 
   constructor(id: NodeId, options: Options, initial: Configuration, hasOpaqueDisk: boolean) {
     this.id = id;
