@@ -16,16 +16,13 @@ import {
   type Term,
 } from '../index.ts';
 import { noteIn, textOf, valueIn } from './notes.ts';
-import { LOST, REFUSED } from './session-rows.ts';
+import { CHANGE, LOST, REFUSED } from './session-rows.ts';
 import { Sessions, type StoredSessions, TAKEN } from './sessions.ts';
 import type { CompleteSettings, Position, StateMachine } from './settings.ts';
 import { checkSynchronous, settled } from './synchronous.ts';
 
 /** `unknown`: the sessions no longer have the result of this request. */
 export type Result = Applied | 'unknown' | { readonly outcome: 'refused'; readonly value: string };
-
-/** The digest of every membership change, because its entries do not show what was asked for. */
-export const CHANGE = -1;
 
 /** What tells a command from another one with the same request id. */
 export function digestOf(command: string): number {

@@ -15,9 +15,10 @@ import {
   recordRequest,
   type RequestId,
 } from '../index.ts';
-import { type Applier, CHANGE } from './applier.ts';
+import type { Applier } from './applier.ts';
 import type { Contacts } from './contacts.ts';
 import { proposeNote } from './notes.ts';
+import { CHANGE } from './session-rows.ts';
 import type { CompleteSettings, Position } from './settings.ts';
 import type { Upgrade } from './upgrade.ts';
 import { NOT_YET, refused, rejected } from './waiting.ts';

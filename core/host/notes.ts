@@ -16,11 +16,13 @@ import {
  */
 const NEEDS_UPGRADE = 'needs 2.0 ';
 
+export type OpenSession = readonly [client: number, sequence: number];
+
 /** Ends the rules of 1.2, or changes a limit afterwards. */
 export interface Rules {
   readonly chosenMax: number;
-  /** So many of the most recently used sessions of 1.2 stay open. */
-  readonly keeps: number;
+  /** The sessions of 1.2 that stay open, oldest first. Nodes may differ in those that they have. */
+  readonly open: readonly OpenSession[];
 }
 
 /** Issues a session. */

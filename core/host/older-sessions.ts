@@ -6,32 +6,28 @@
 // a request only in a session that is certainly open on all nodes.
 
 import type { LogIndex } from '../index.ts';
-import { LOST, REFUSED, type Row, type SessionRows } from './session-rows.ts';
+import type { OpenSession } from './notes.ts';
+import { CHANGE, LOST, REFUSED, type Row, type SessionRows } from './session-rows.ts';
 
 /** Such a number is this plus the index of its entry. */
 export const OLDER_BASE = 7_000_000_000_000_000;
 const RESPONSES_SIZE_MAX = 16_000_000;
+/** The bus must carry the entry that lists them, with about 30 characters for each. */
+const LISTED_MAX = 1000;
 
 export class OlderSessions {
   /** The last number that was issued in this way. */
   newest: number;
   private readonly rows: SessionRows;
   /**
-   * The sessions that were used after the last lost response, and after the snapshot. The node that
-   * took that may have lost a response, and replaced it since.
+   * The sessions that were issued, or had a command applied, after the last lost response and after
+   * the snapshot. The node that took that may have lost a response, and replaced it since.
    */
   private readonly certain = new Set<number>();
-  private lastUsed: number | undefined;
 
   constructor(rows: SessionRows, newest: number) {
     this.rows = rows;
     this.newest = newest;
-    this.lastUsed = rows.all().at(-1)?.[0];
-  }
-
-  /** How many of the most recently used sessions are open on all nodes. */
-  get certainCount(): number {
-    return Math.max(this.certain.size, Math.min(1, this.rows.size));
   }
 
   hasIssued(client: number): boolean {
@@ -39,33 +35,46 @@ export class OlderSessions {
   }
 
   isOpenOnAll(client: number): boolean {
-    return client === this.lastUsed || this.certain.has(client);
+    return this.certain.has(client);
+  }
+
+  /** The most recently used of those sessions, oldest first. */
+  openOnAll(): OpenSession[] {
+    const rows = this.rows.all().filter(([client]) => this.isOpenOnAll(client));
+    return rows.slice(-LISTED_MAX).map(([client, sequence]) => [client, sequence]);
+  }
+
+  /** Leaves exactly these sessions, in this order, whichever this node had. */
+  keepOnly(open: readonly OpenSession[]): void {
+    for (const [client, sequence] of open) {
+      const own = this.rows.get(client);
+      this.rows.put(own?.[1] === sequence ? own : [client, sequence, LOST]);
+    }
+    this.rows.endWhile(() => this.rows.size > open.length);
   }
 
   open(index: LogIndex, capacity: number): number {
     this.newest = OLDER_BASE + index;
+    this.certain.add(this.newest);
     this.put([this.newest, 0, ''], () => this.rows.size > capacity);
     return this.newest;
   }
 
   record(row: Row): void {
-    const [client, sequence, response] = row;
-    // Its size must be as in 1.2, which stores a refusal as a mismatch. Without a digest, a retry ends
-    // as unknown, and not as that mismatch.
+    const [client, sequence, response, digest] = row;
     const isRefusal = response.startsWith(REFUSED);
+    // A restarted node cannot tell whether the others have skipped an entry, because its session had
+    // expired. So neither a lost response nor an entry without a command shows that one is open.
+    if (response === LOST) this.certain.clear();
+    else if (!isRefusal && digest !== CHANGE) this.certain.add(client);
+    // The size must be as in 1.2, which stores a refusal as a mismatch. Without a digest, a retry ends
+    // as unknown, and not as that mismatch.
     const stored: Row = isRefusal ? [client, sequence, `!${response.slice(REFUSED.length)}`] : row;
     this.put(stored, () => this.rows.responsesSize > RESPONSES_SIZE_MAX && this.rows.size > 1);
   }
 
   private put(row: Row, areTooMany: () => boolean): void {
     this.rows.put(row);
-    this.note(row);
     for (const client of this.rows.endWhile(areTooMany)) this.certain.delete(client);
-  }
-
-  private note([client, , response]: Row): void {
-    this.lastUsed = client;
-    if (response === LOST) this.certain.clear();
-    else this.certain.add(client);
   }
 }

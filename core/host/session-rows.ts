@@ -7,6 +7,9 @@ export const LOST = '?';
 /** Begins the stored response to a refused command. A node of 1.2 takes that for a mismatch. */
 export const REFUSED = '!\u0000refused: ';
 
+/** The digest of every membership change, because its entries do not show what was asked for. */
+export const CHANGE = -1;
+
 /** `digest` tells the request from another with the same id. Releases before 2.0 store none. */
 export type Row = readonly [client: number, sequence: number, response: string, digest?: number];
 

@@ -52,9 +52,8 @@ export class Sessions {
     this.older = new OlderSessions(this.issued, stored.issued?.newest ?? OLDER_BASE);
   }
 
-  adopt({ chosenMax, keeps }: Rules): void {
-    // Nodes may disagree about the other sessions of 1.2.
-    if (!this.isUpgraded) this.issued.endWhile(() => this.issued.size > keeps);
+  adopt({ chosenMax, open }: Rules): void {
+    if (!this.isUpgraded) this.older.keepOnly(open);
     this.isUpgraded = true;
     this.chosenMax = chosenMax;
     this.forgetOldest();

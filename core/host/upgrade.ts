@@ -52,7 +52,7 @@ export class Upgrade {
     const progress = isUpgraded ? 'done' : this.readiness(leader, out);
     if (progress !== 'done') return progress;
     if (leader.transfer !== null) return isUpgraded ? 'done' : 'soon';
-    const rules = { chosenMax: wanted, keeps: isUpgraded ? 0 : older.certainCount };
+    const rules = { chosenMax: wanted, open: isUpgraded ? [] : older.openOnAll() };
     const outcome = proposeNote(node, NO_REQUEST, { rules }, out);
     if (outcome.ok) this.proposed = outcome;
     return 'done';

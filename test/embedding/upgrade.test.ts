@@ -137,6 +137,38 @@ describe('a session of 1.2 that only restarted durable nodes still have', () => 
     expect(outcome).toMatchObject({ reason: 'session-expired' });
   });
 
+  describe('and that has a command in the log which no node has applied', () => {
+    function withSkippedCommand() {
+      const cluster = oldCluster({}, [0]).elect(1);
+      const [ann, bob] = [0, 1].map(() => cluster.client(BUSY));
+      ann.run(command('a'));
+      bob.run(command('large16000000'));
+      expect(ann.run(command('skipped'))).toMatchObject({ reason: 'session-expired' });
+      const request = cluster
+        .tick(5)
+        .disks[0].flatMap((one) => ('entries' in one ? one.entries : []))
+        .at(-1)?.request;
+      cluster.ask(command('later'));
+      return { cluster: cluster.tick(5), bob, next: { client: request?.client ?? 0, sequence: 3 } };
+    }
+
+    it('is not served as the last one that was used', () => {
+      const { cluster, next } = withSkippedCommand();
+      const answer = restart(cluster, 0).tick(40).elect(0).ask(command('b'), next);
+      expect(agreedItems(cluster)).toHaveLength(3);
+      expect(answer).toMatchObject({ reason: 'session-expired' });
+    });
+
+    it('does not take the place of another session in the upgrade', () => {
+      const { cluster, bob } = withSkippedCommand();
+      for (const id of ALL) restart(cluster, id);
+      cluster.tick(40).elect(1).client().run(command('b'));
+      expect(isUpgraded(cluster)).toBe(true);
+      expect(bob.run(command('c'))).toMatchObject({ status: 'ok' });
+      expect(agreedItems(cluster).slice(3)).toEqual(['b', 'c']);
+    });
+  });
+
   it('cannot come about while its command is in flight', () => {
     const cluster = oldCluster({}, [1]).elect(0);
     const [ann, bob, eve] = ALL.map(() => cluster.client(BUSY));
