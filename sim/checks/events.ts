@@ -75,13 +75,13 @@ export interface RuleEvents {
   faulted(endpoint: Endpoint, fault: Fault): void;
   optionsChanged(server: ServerView): void;
   /** A packet leaves its sender. */
-  sent(packet: Packet): void;
+  sent(packet: Readonly<Packet>): void;
   /** A packet has arrived, and its receiver is about to handle it. */
-  delivered(packet: Packet): void;
+  delivered(packet: Readonly<Packet>): void;
   /** A leader sends a TimeoutNow. */
-  handedOver(order: TimeoutNow): void;
+  handedOver(order: Readonly<TimeoutNow>): void;
   /** A node is about to handle a client's request, or a read that another node has forwarded. */
-  requested(server: ServerView, node: NodeView, request: ClientOrReadRequest): void;
+  requested(server: ServerView, node: NodeView, request: Readonly<ClientOrReadRequest>): void;
   /** A call may have changed a node. `changedFrom`: the first index of its log that is new; 0 for none. */
   changed(
     server: ServerView,
@@ -117,7 +117,7 @@ export interface RuleEvents {
   /** A message leaves that depends on its sender's vote for `candidate`. */
   reliesOnVote(server: ServerView, term: Term, candidate: NodeId): void;
   /** A node sends a RequestVote. */
-  requestsVote(server: ServerView, request: VoteRequest): void;
+  requestsVote(server: ServerView, request: Readonly<VoteRequest>): void;
   /** A node has become a candidate or a pre-candidate. */
   campaigning(server: ServerView, node: NodeView, before: ReadOnly<Before>): void;
   /** A status or a message shows a node as the leader of a term. `first`: the term's first leader. */
@@ -296,7 +296,7 @@ export interface RuleEvents {
   fetched(
     server: ServerView,
     node: NodeView,
-    response: FetchResponse,
+    response: Readonly<FetchResponse>,
     staleTicks: { readonly before: number; readonly after: number },
   ): void;
   /** A client reports a membership change as done. */

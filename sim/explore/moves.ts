@@ -2,8 +2,7 @@
 
 import type { Ask, MemberChange } from '../../core/client/index.ts';
 import { isMember, type Node, type NodeId } from '../../core/index.ts';
-import type { Capability, Server, World } from '../index.ts';
-import type { Condition } from '../node/process-life.ts';
+import type { Capability, Server, World, Condition } from '../index.ts';
 import { type ScopeLimit, limitOf, SEARCH_NODES_MAX, type Scope } from './scope.ts';
 
 /** What a move does to its node or to the network, as data for the fast mode. */

@@ -52,7 +52,7 @@ export function compact(world: World, id: NodeId, index: LogIndex, keep = 0): bo
   return true;
 }
 
-/** Turns off what hosts do for their libraries without being asked. See server/host-duties.ts. */
+/** Turns off what hosts do for their libraries without being asked. See sim/host/host-duties.ts. */
 export function endHostHelp(world: World): void {
   world.changeSettings({ hostsHelp: false });
   world.notes.addHostTrait('hosts give no help');

@@ -70,29 +70,29 @@ export interface Events {
   violated(violation: Violation): void;
 
   /** A packet leaves its sender. */
-  sent(packet: Packet): void;
+  sent(packet: Readonly<Packet>): void;
   /** A leader sends TimeoutNow to transfer its leadership. */
-  handedOver(order: TimeoutNow): void;
+  handedOver(order: Readonly<TimeoutNow>): void;
   /** The network has dropped or duplicated a packet as it was sent. */
-  diverted(packet: Packet, sending: Exclude<Sending, 'once'>): void;
+  diverted(packet: Readonly<Packet>, sending: Exclude<Sending, 'once'>): void;
   /** A packet has reached the end of its link, and is held back there. */
-  held(packet: Packet, why: 'clogged' | 'rule' | 'paused'): void;
+  held(packet: Readonly<Packet>, why: 'clogged' | 'rule' | 'paused'): void;
   /** A packet is dropped on arrival. `isRefused`: its sender sees a refused connection. */
-  lost(packet: Packet, reason: LossReason, isRefused?: boolean): void;
+  lost(packet: Readonly<Packet>, reason: LossReason, isRefused?: boolean): void;
   /** A packet arrives, and its receiver is about to take it. */
-  delivered(packet: Packet): void;
+  delivered(packet: Readonly<Packet>): void;
 
   /** A node is about to get one tick of its own clock. */
   timerDue(server: ServerView): void;
   /** A tick of a node's clock has changed the node's role, as an election timeout does. */
   timedOut(server: ServerView): void;
   /** A node is about to handle a RequestVote. */
-  voteRequested(server: ServerView, core: ReadOnly<Node>, request: VoteRequest): void;
+  voteRequested(server: ServerView, core: ReadOnly<Node>, request: Readonly<VoteRequest>): void;
   /** A node has handled a RequestVote. */
   voteConsidered(
     server: ServerView,
     core: ReadOnly<Node>,
-    request: VoteRequest,
+    request: Readonly<VoteRequest>,
     before: ReadOnly<Before>,
   ): void;
   /** A node has handled an AppendEntries or an InstallSnapshot from the leader of `term`. */
@@ -103,10 +103,10 @@ export interface Events {
     core: ReadOnly<Node>,
     by: NodeId,
     term: Term,
-    response: PeerResponse,
+    response: Readonly<PeerResponse>,
   ): void;
   /** A node is about to take a client's request, or a read that another node forwards. */
-  requested(server: ServerView, core: ReadOnly<Node>, request: ClientOrReadRequest): void;
+  requested(server: ServerView, core: ReadOnly<Node>, request: Readonly<ClientOrReadRequest>): void;
   /** A node is about to take the response to a read that it forwarded. */
   readReturned(server: ServerView, by: NodeId, request: RequestId): void;
   /** A client asks a node for a lease read. */

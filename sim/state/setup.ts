@@ -1,4 +1,4 @@
-// The parameters of a new world, and their validation.
+// The parameters of a new world.
 
 import type { Options } from '../../core/index.ts';
 import type { EditionName } from '../common/edition.ts';
@@ -72,7 +72,7 @@ export interface WorldSetup {
   readonly logs?: readonly LogShape[];
   /** Lets a wiped node restart under its old identity with an empty disk, to show why that is unsafe. */
   readonly unsafeRejoin?: boolean;
-  /** State machines survive a crash with what they have applied. See server/durable-machine.ts. */
+  /** State machines survive a crash with what they have applied. See sim/host/durable-machine.ts. */
   readonly hasDurableMachines?: boolean;
   /** The initial values of library-specific settings, for all nodes. */
   readonly ownSettings?: SettingValues;

@@ -1,5 +1,5 @@
 // The world: nodes, disks, clocks, network and clients, moved tick by tick. The order within a tick is in
-// tick.ts, and the handling of a node's output in server/output-handler.ts. A packet sent in tick t arrives
+// tick.ts, and the handling of a node's output in sim/host/output-handler.ts. A packet sent in tick t arrives
 // in tick t + latency. Everything here is plain data, so a world can be copied between any two events, and
 // the copy continues to the same hash.
 

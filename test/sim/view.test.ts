@@ -3,16 +3,23 @@
 import { expect, test } from 'vitest';
 import type { Check } from '../../sim/checks/rule.ts';
 import type { CoverageWatch } from '../../sim/coverage/watch.ts';
-import { type explainStall, faults, type Listener, type Server, World } from '../../sim/index.ts';
-import type { WorldView } from '../../sim/index.ts';
+import {
+  type explainStall,
+  faults,
+  type Listener,
+  type Server,
+  World,
+  type WorldView,
+} from '../../sim/index.ts';
 import type { Tracer } from '../../sim/trace/tracer.ts';
 
-type GivenToObservers =
-  | Check['world']
-  | ConstructorParameters<typeof Tracer>[0]
-  | ConstructorParameters<typeof CoverageWatch>[0]
-  | Parameters<typeof explainStall>[0]
-  | Parameters<Listener['copy']>[0];
+type GivenToObservers = [
+  rule: Check['world'],
+  trace: ConstructorParameters<typeof Tracer>[0],
+  coverage: ConstructorParameters<typeof CoverageWatch>[0],
+  report: Parameters<typeof explainStall>[0],
+  listener: Parameters<Listener['copy']>[0],
+][number];
 
 /** Whether an observer can reach the method with this name. */
 type Has<Value, Name extends string> = Value extends unknown
