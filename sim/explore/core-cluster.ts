@@ -260,8 +260,7 @@ export class CoreCluster implements SearchCluster {
     checks.rules.states = this.states;
     for (let id = 0; id < nodes.length; id++) {
       const { core, disk, checked } = this.nodes[id];
-      nodes[id].core = core;
-      nodes[id].disk = disk;
+      nodes[id].swapIn(core, disk);
       nodes[id].observed.chain = checked?.chain ?? [];
       nodes[id].observed.configurations = checked?.configurations ?? [];
     }
@@ -282,10 +281,10 @@ export class CoreCluster implements SearchCluster {
     if (next.core === null) this.noteCrash(server);
     else if ('packet' in input && local.core !== null)
       this.noteArrival(server, local.core, input.packet);
-    server.core = next.core;
+    server.swapIn(next.core, server.disk);
     if (next.core !== null && 'packet' in input) this.noteAnswer(server, next.core, input.packet);
     if (next.core !== null) this.check(server, local.core, next.core, call);
-    server.disk = next.disk;
+    server.swapIn(next.core, next.disk);
     next.checked ??= {
       chain: server.observed.chain,
       configurations: server.observed.configurations,
@@ -372,7 +371,7 @@ export class CoreCluster implements SearchCluster {
       checker.changed(server, core, before, changedFrom, peer);
       checker.rules.changed(server, core, before, changedFrom);
     }
-    server.disk = call.next.disk;
+    server.swapIn(core, call.next.disk);
     if (call.writes) checker.synced(server, core);
   }
 

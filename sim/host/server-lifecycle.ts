@@ -97,7 +97,7 @@ function runHost(world: HostWorld, server: Server): void {
   if (missing > 0) world.checks.rules.startsDamaged(server, missing);
   if (world.halted) return;
   server.clock.addDownTicks(downTicksOf(world, server));
-  server.host = host;
+  server.attach(host, core);
   server.started(core, world.now);
   if (hasSeparateMachineStore(world)) world.notes.addHostTrait('state machines are durable');
   for (const listener of world.on.started) listener.started(server, core);

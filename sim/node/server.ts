@@ -22,6 +22,7 @@ import { Goroutines } from './goroutines.ts';
 import { Identity } from './identity.ts';
 import { PendingRequests } from './pending-requests.ts';
 import { type Condition, ProcessLife } from './process-life.ts';
+import type { Sealed } from './sealed.ts';
 import { StateMachine } from './state-machine.ts';
 import { Transport } from './transport.ts';
 import { Observed } from './observed.ts';
@@ -34,7 +35,7 @@ import type { ShippedHost } from './shipped/shipped-host.ts';
  * - A server lasts for the whole run, but each start gives it a new `core`. `core` is null unless its condition
  *   is `up`. Any call may crash the node, so callers compare `server.core` with their own `core` afterwards.
  */
-export class Server {
+class WritableServer {
   readonly id: NodeId;
   /** The options that the node gets at each start. */
   readonly options: Readonly<Options>;
@@ -141,6 +142,18 @@ export class Server {
     this.goroutines.crashed();
   }
 
+  /** @internal Puts a `Host` and its core in place: at a start, or in a copy of the world. */
+  attach(host: ShippedHost, core: Node): void {
+    this.host = host;
+    this.core = core;
+  }
+
+  /** @internal Shows the checks a state that the exhaustive search keeps itself. */
+  swapIn(core: Node | null, disk: Disk): void {
+    this.core = core;
+    this.disk = disk;
+  }
+
   replaceMachine(machine: StateMachine): void {
     this.machine = machine;
   }
@@ -162,7 +175,7 @@ export class Server {
 
   copy(raft: Raft): Server {
     const { id, options, identity, hasOpaqueDisk } = this;
-    const copy = new Server(id, options, identity.initialConfiguration, hasOpaqueDisk);
+    const copy = new WritableServer(id, options, identity.initialConfiguration, hasOpaqueDisk);
     return Object.assign(copy, this, {
       options: completeOptions(options),
       core: this.core === null ? null : raft.copyNode(this.core),
@@ -183,9 +196,13 @@ export class Server {
   }
 }
 
+export type Server = Sealed<WritableServer>;
+export const Server: new (...given: ConstructorParameters<typeof WritableServer>) => Server =
+  WritableServer;
+
 /** A server whose node is running. */
 export interface RunningServer extends Server {
-  core: Node;
+  readonly core: Node;
 }
 
 /** Whether a server's node is running; it may be paused. */

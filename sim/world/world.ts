@@ -204,8 +204,8 @@ export class World implements HostWorld {
       ids.map((id) => this.createServer(id, this.initialConfiguration));
     for (const server of this.nodes) {
       if (!(server.host instanceof HostedNode)) continue;
-      server.host = new HostedNode(this, server, server.host);
-      server.core = server.host.host.node;
+      const host = new HostedNode(this, server, server.host);
+      server.attach(host, host.host.node);
     }
     this.coverage =
       setup.coverage === true ? (original?.coverage?.copy(this) ?? new CoverageWatch(this)) : null;
