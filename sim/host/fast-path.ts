@@ -1,7 +1,12 @@
 // A fast path for the events that make up most of a run: timers, AppendEntries and their responses. It is
 // used for the built-in Raft, if only the checks listen to these events. The checks get every event that the
-// general path (deliver.ts, server/timers.ts and server/output-handler.ts) would raise, and anything unusual
+// general path (deliver.ts, timers.ts and output-handler.ts) would raise, and anything unusual
 // falls back to that path. A traced run always takes the general path, and must reach the same hash.
+//
+// Why this copy stays: in `npm run bench -- replication`, the general path takes 1.3 to 1.4 times as long. With
+// its rare cases moved out of line, an early exit for idle calls, and direct calls of the checks, it still takes
+// 1.10 to 1.16 times as long. Getting closer needs code for each kind of message and for the checks as the
+// only listener, which is this file again.
 
 import type { AppendRequest, AppendResponse, Node, NodeId, Output } from '../../core/index.ts';
 import { hashAppendRequest, hashAppendResponse } from '../common/determinism/packet-hash.ts';
