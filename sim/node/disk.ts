@@ -36,7 +36,7 @@ import {
   withErrorCounted,
 } from './injected-errors.ts';
 import type { Sealed } from './sealed.ts';
-import { StateMachine } from './state-machine.ts';
+import type { StateMachine } from './state-machine.ts';
 
 /** A write that is not durable yet. */
 export interface PendingWrite extends WritePosition {

@@ -1,6 +1,5 @@
 // The life of a node's process: whether it runs, why not, and what it starts with next.
 
-import type { LogIndex } from '../../core/index.ts';
 import type { KitChoices } from '../common/declared/choices.ts';
 import type { SettingValues } from '../common/declared/own-settings.ts';
 import type { Sealed } from './sealed.ts';

@@ -3,13 +3,7 @@
 // nodes, and give a wiped node a new identity.
 
 import type { Ask, MemberChange } from '../../core/client/index.ts';
-import {
-  type AttachOutcome,
-  type Configuration,
-  NO_CONFIGURATION,
-  type NodeId,
-  type Output,
-} from '../../core/index.ts';
+import type { AttachOutcome, Configuration, NodeId, Output } from '../../core/index.ts';
 import { Unsupported } from '../common/declared/implementation.ts';
 import { activeConfigurations, isFormerMember } from '../checks/facts/active-configurations.ts';
 import { clientOf, submit } from '../clients/simulated-clients.ts';
