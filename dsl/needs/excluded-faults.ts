@@ -2,15 +2,11 @@
 // depend on what happens in the run, so the simulator detects those itself.
 
 import { type ExcludableFault, type Implementation, isOutsideFaultModel } from '../../sim/index.ts';
+import { statementKinds } from '../kinds/kinds.ts';
 import type { Action } from '../syntax/ast.ts';
 
-const STATEMENTS_BY_FAULT: Partial<Record<ExcludableFault, RegExp>> = {
-  'disk-faults':
-    /^(disk(Completes|Errs.*|Fails|Full|Loses|Slow)|corrupt.*|wipe|apply.*|pauseApply|torn|disk\.latency)$/,
-  'timing-faults': /^(clock.*|pause|tickNode|network\.latency)$/,
-  crashes: /^(crash|shutDown|torn|restart|chaos|wipe)$/,
-  clients: /^(client|keepBusy)/,
-};
+/** In the order in which a report prefers them. */
+const STATEMENT_FAULTS = ['disk-faults', 'timing-faults', 'crashes', 'clients'] as const;
 
 /** The excluded fault that a statement, or the statement after its colon, injects. Undefined if there is none. */
 export function excludedFaultOf(
@@ -19,8 +15,9 @@ export function excludedFaultOf(
 ): ExcludableFault | undefined {
   if (about.model?.excludes === undefined) return undefined;
   if (about.server?.takesOnlyWriteErrors === true && isWriteError(action)) return undefined;
-  const faults = Object.keys(STATEMENTS_BY_FAULT) as ExcludableFault[];
-  return faults.find((fault) => isOutsideFaultModel(about, fault) && causesFault(action, fault));
+  return STATEMENT_FAULTS.find(
+    (fault) => isOutsideFaultModel(about, fault) && causesFault(action, fault),
+  );
 }
 
 /**
@@ -47,18 +44,16 @@ function isWriteError(action: Action): boolean {
 /** Whether a statement, or the statement after its colon, causes `fault`. */
 export function causesFault(action: Action, fault: ExcludableFault): boolean {
   if ('statement' in action) return causesFault(action.statement.action, fault);
-  return STATEMENTS_BY_FAULT[fault]?.test(faultLookupName(action)) === true;
+  return faultsOf(action).includes(fault);
 }
 
-/**
- * The name to match against `STATEMENTS_BY_FAULT`: the statement's kind, except for torn writes,
- * and for latency settings, which include bandwidths.
- */
-function faultLookupName(action: Action): string {
-  if (action.kind === 'crash' && (action.kept || action.how === 'with torn tail')) return 'torn';
-  if (action.kind !== 'set') return action.kind;
+/** What a statement `injects`. For torn writes, latencies and bandwidths, that depends on its words. */
+function faultsOf(action: Action): readonly ExcludableFault[] {
+  if (action.kind === 'crash' && (action.kept || action.how === 'with torn tail'))
+    return ['disk-faults', 'crashes'];
+  if (action.kind !== 'set') return statementKinds.get(action.kind)?.injects ?? [];
   const { selector, names } = action.target;
-  const owner = selector?.kind === 'word' ? selector.text : '';
-  const isSpeed = /^(latency|bandwidth)$/i.test(names[0]?.text ?? '');
-  return isSpeed ? `${owner.toLowerCase()}.latency` : 'set';
+  const owner = selector?.kind === 'word' ? selector.text.toLowerCase() : '';
+  if (!/^(latency|bandwidth)$/i.test(names[0]?.text ?? '')) return [];
+  return owner === 'disk' ? ['disk-faults'] : owner === 'network' ? ['timing-faults'] : [];
 }

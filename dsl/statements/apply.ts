@@ -8,6 +8,7 @@ import { nodeFaultProbes } from '../probes/effects/on-nodes.ts';
 
 export const pauseApply = statement({
   family: 'disks and clocks',
+  injects: ['disk-faults'],
   syntax: ['pause apply on', { nodes }, { duration }],
   help: 'Keeps nodes from applying committed entries, also across restarts.',
   options: DURATION_HELP,
@@ -45,6 +46,7 @@ export const resumeApply = statement({
 
 export const applyLags = statement({
   family: 'disks and clocks',
+  injects: ['disk-faults'],
   syntax: ['apply on', { nodes: node }, 'lags', { ticks: range('the lag') }, { duration }],
   help: 'Sets the ticks between commit and apply. With 0, entries are applied after the reads of the same tick.',
   options: DURATION_HELP,
@@ -64,6 +66,7 @@ export const applyLags = statement({
 
 export const applyNext = statement({
   family: 'disks and clocks',
+  injects: ['disk-faults'],
   syntax: [
     'apply next',
     { count: count('the number of entries', 1, 1_000_000) },

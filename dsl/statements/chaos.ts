@@ -7,6 +7,7 @@ import { neverTookEffect } from '../probes/probe.ts';
 
 export const chaos = statement({
   family: 'random runs',
+  injects: ['crashes'],
   syntax: [
     'chaos leader dies every',
     { every: range('the time between two deaths', 1) },

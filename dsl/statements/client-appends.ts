@@ -14,6 +14,7 @@ import { TO_NODE_HELP } from './shared-options.ts';
 
 export const clientAppends = statement({
   family: 'clients',
+  injects: ['clients'],
   syntax: [
     'client',
     { client },

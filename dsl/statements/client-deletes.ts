@@ -13,6 +13,7 @@ import { TO_NODE_HELP } from './shared-options.ts';
 
 export const clientDeletes = statement({
   family: 'clients',
+  injects: ['clients'],
   syntax: [
     'client',
     { client },

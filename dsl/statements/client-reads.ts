@@ -20,6 +20,7 @@ import { otherReadMethodProbe, otherResponderProbes } from '../probes/substitute
 
 export const clientReads = statement({
   family: 'clients',
+  injects: ['clients'],
   syntax: [
     'client',
     { client },

@@ -5,6 +5,7 @@ import { rejectWithChoices } from '../syntax/wording.ts';
 
 export const clientRetries = statement({
   family: 'clients',
+  injects: ['clients'],
   syntax: ['client', { client }, 'retries'],
   help: 'Repeats the client’s last request, with the same sequence number.',
   example: 'client 1 retries',

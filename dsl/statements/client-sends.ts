@@ -14,6 +14,7 @@ import { otherResponderProbes } from '../probes/substitutes/of-requests.ts';
 
 export const clientSends = statement({
   family: 'clients',
+  injects: ['clients'],
   syntax: [
     'client',
     { client },

@@ -15,6 +15,7 @@ import { otherResponderProbes } from '../probes/substitutes/of-requests.ts';
 
 export const clientWrites = statement({
   family: 'clients',
+  injects: ['clients'],
   syntax: [
     'client',
     { client },

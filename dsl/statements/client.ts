@@ -14,6 +14,7 @@ import type { Hint } from '../syntax/diagnostics.ts';
 
 export const client = statement({
   family: 'clients',
+  injects: ['clients'],
   syntax: ['client', { commands: list(valueWithPlaceholder('COMMAND')) }],
   help: 'The default client c0 sends commands, one at a time.',
   example: 'client foo bar baz',

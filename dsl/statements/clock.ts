@@ -9,6 +9,7 @@ import { nodeFaultProbes } from '../probes/effects/on-nodes.ts';
 
 export const clockRuns = statement({
   family: 'disks and clocks',
+  injects: ['timing-faults'],
   syntax: [
     'clock',
     { nodes: node },
@@ -63,6 +64,7 @@ export const clockRuns = statement({
 
 export const clockStops = statement({
   family: 'disks and clocks',
+  injects: ['timing-faults'],
   syntax: [
     'clock',
     { nodes: node },

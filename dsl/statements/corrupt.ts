@@ -11,6 +11,7 @@ const KINDS = { zeros: 'zeroed', 'stale data': 'stale' } as const;
 
 export const corruptEntry = statement({
   family: 'disks and clocks',
+  injects: ['disk-faults'],
   syntax: [
     'corrupt',
     { nodes: node },
@@ -50,6 +51,7 @@ export const corruptEntry = statement({
 
 export const corruptRecord = statement({
   family: 'disks and clocks',
+  injects: ['disk-faults'],
   syntax: ['corrupt', { nodes: node }, { record: oneOf('snapshot', 'term', 'vote') }, { how }],
   help: 'Corrupts a record on disk, which the node reads when it restarts.',
   options: {

@@ -38,6 +38,7 @@ const part = either({
 
 export const crash = statement({
   family: 'nodes',
+  injects: ['crashes'],
   syntax: [
     'crash',
     { nodes },

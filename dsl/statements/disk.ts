@@ -25,6 +25,7 @@ import {
 
 export const diskSlow = statement({
   family: 'disks and clocks',
+  injects: ['disk-faults'],
   syntax: ['disk', { nodes: node }, 'slow', { ticks: range('the time of a write') }, { duration }],
   help: 'Sets how many ticks a write takes to become durable.',
   options: DURATION_HELP,
@@ -57,6 +58,7 @@ export const diskSlow = statement({
 
 export const diskFails = statement({
   family: 'disks and clocks',
+  injects: ['disk-faults'],
   syntax: ['disk', { nodes: node }, 'fails next sync'],
   help: 'Fails the next fsync, which crashes the node.',
   example: 'disk 0 fails next sync',
@@ -78,6 +80,7 @@ export const diskFails = statement({
 
 export const diskErrs = statement({
   family: 'disks and clocks',
+  injects: ['disk-faults'],
   syntax: [
     'disk',
     { nodes: node },
@@ -103,6 +106,7 @@ export const diskErrs = statement({
 
 export const diskErrsOnWrites = statement({
   family: 'disks and clocks',
+  injects: ['disk-faults'],
   syntax: ['disk', { nodes: node }, 'fails all writes', { duration }],
   help: 'Returns an error from every write until the disk works again. A node that stops is restarted in the next tick.',
   options: DURATION_HELP,
@@ -120,6 +124,7 @@ export const diskErrsOnWrites = statement({
 
 export const diskErrsOnSnapshot = statement({
   family: 'disks and clocks',
+  injects: ['disk-faults'],
   syntax: ['disk', { nodes: node }, 'fails next snapshot', { access: oneOf('save', 'load') }],
   help: 'Returns an error when the state machine next takes a snapshot, or loads one. The library may continue or stop.',
   example: 'disk 0 fails next snapshot save',
@@ -140,6 +145,7 @@ export const diskErrsOnSnapshot = statement({
 
 export const diskFull = statement({
   family: 'disks and clocks',
+  injects: ['disk-faults'],
   syntax: ['disk', { nodes: node }, 'full', { duration }],
   help: 'Blocks all writes until the disk works again.',
   options: DURATION_HELP,
@@ -161,6 +167,7 @@ export const diskFull = statement({
 
 export const diskLoses = statement({
   family: 'disks and clocks',
+  injects: ['disk-faults'],
   syntax: [
     'disk',
     { nodes: node },
@@ -180,6 +187,7 @@ export const diskLoses = statement({
 
 export const diskCompletes = statement({
   family: 'disks and clocks',
+  injects: ['disk-faults'],
   syntax: [
     'disk',
     { nodes: node },

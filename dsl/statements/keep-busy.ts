@@ -7,6 +7,7 @@ import { clientLoadProbes } from '../probes/effects/on-clients.ts';
 
 export const keepBusy = statement({
   family: 'clients',
+  injects: ['clients'],
   syntax: [
     'keep',
     { clients: count('the number of clients', 0, 100) },

@@ -7,6 +7,7 @@ import { nodeFaultProbes } from '../probes/effects/on-nodes.ts';
 
 export const pause = statement({
   family: 'nodes',
+  injects: ['timing-faults'],
   syntax: ['pause', { nodes }, { duration }],
   help: 'Freezes nodes: their clocks stop, and messages wait for them.',
   options: DURATION_HELP,

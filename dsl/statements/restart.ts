@@ -7,6 +7,7 @@ import { blockedStartProbes } from '../probes/substitutes/of-starts.ts';
 
 export const restart = statement({
   family: 'nodes',
+  injects: ['crashes'],
   syntax: [
     'restart',
     { nodes },

@@ -7,6 +7,7 @@ import { DURATION_HELP } from './shared-options.ts';
 
 export const shutDown = statement({
   family: 'nodes',
+  injects: ['crashes'],
   syntax: ['shut down', { nodes }, { how: optional(oneOf('cleanly')) }, { duration }],
   help: 'Calls the library’s own shutdown, and advances time until it has ended. Pending writes are kept.',
   options: { cleanly: 'skips the test if the library has no shutdown', ...DURATION_HELP },

@@ -1,6 +1,6 @@
 // The interface with which the files in `dsl/statements/` declare a statement's syntax, help and behaviour.
 
-import type { Implementation, Requirement } from '../../sim/index.ts';
+import type { Implementation, Requirement, ExcludableFault } from '../../sim/index.ts';
 import type { UndoRecord } from '../context/undo-record.ts';
 import type { Problem } from '../results/result.ts';
 import type { Run } from '../context/run.ts';
@@ -69,6 +69,8 @@ export interface StatementKind<T> {
   changes?(fields: T, run: Scope): readonly UndoRecord[];
   /** How to detect that the statement's fault took effect. The test gets a note if it never did. */
   readonly effect?: Effect<T> | undefined;
+  /** The statement's faults that a library's fault model may exclude. */
+  readonly injects?: readonly ExcludableFault[];
   /** Whether the fault waits for an event, a message or a tick. The test fails if it never strikes. */
   strikesOnce?(fields: T): boolean;
   /** Probes that detect if another node or read method than the named one is used. Called just before `act`. */

@@ -69,6 +69,7 @@ export const tickUntil = statement({
 
 export const tickNode = statement({
   family: 'time',
+  injects: ['timing-faults'],
   syntax: ['tick', { nodes: node }, { count: ticks }, 'times'],
   help: 'Advances only the clocks of these nodes, and delivers nothing.',
   example: 'tick 0 3 times',

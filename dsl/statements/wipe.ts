@@ -4,6 +4,7 @@ import { nodes, statement } from './building-blocks.ts';
 
 export const wipe = statement({
   family: 'nodes',
+  injects: ['disk-faults', 'crashes'],
   syntax: ['wipe', { nodes }],
   help: 'Stops nodes and erases their disks.',
   example: 'wipe 0',

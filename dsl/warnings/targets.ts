@@ -7,7 +7,6 @@ import {
   type World,
   busyClientsOf,
   diskBandwidthOf,
-  chaosOf,
 } from '../../sim/index.ts';
 import { nodeProperty } from '../words/properties.ts';
 import { nodesOf, numberOf, type Scope } from '../scope/scope.ts';
@@ -76,7 +75,7 @@ const AFFECTED_STATE_BY_KIND: Partial<Record<Action['kind'], AffectedState>> = {
     (world) => [
       readNetworkState(world),
       readNodeFaults(world),
-      chaosOf(world),
+      world.hasRecurringFault,
       busyClientsOf(world),
     ],
     'there was no fault to end',

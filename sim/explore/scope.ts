@@ -8,7 +8,6 @@ import {
   type Server,
   type World,
   diskBandwidthOf,
-  chaosOf,
 } from '../index.ts';
 import { STATE_BYTES } from './visited.ts';
 
@@ -153,7 +152,7 @@ function unsearchableFeatures(world: World): [is: boolean, what: string, hint?: 
       `leaders that take turns, ${timeless}`,
       'leave out `maxLeaderTicks`',
     ],
-    [chaosOf(world) !== null, `chaos, ${timeless}`],
+    [world.hasRecurringFault, `chaos, ${timeless}`],
     [some(({ life }) => life.pausedSince >= 0), 'paused nodes'],
     [
       some(({ applier }) => applier.isSlow) || setup.hasDurableMachines === true,
