@@ -5,7 +5,7 @@ import type { Invariant } from '../dsl/index.ts';
 import {
   commandText,
   explainStall,
-  type Server,
+  type SimulatedHost,
   type TraceEvent,
   type Violation,
   type World,
@@ -41,13 +41,13 @@ export class NodeView<Machine = unknown> {
   }
 
   /** Its role, or `down`, `wiped`, `corrupt`, `fenced` or `absent` if it is not running. */
-  get state(): Server['state'] {
-    return this.server.state;
+  get state(): SimulatedHost['state'] {
+    return this.host.state;
   }
 
   /** Whether it is running. A paused node is. */
   get isUp(): boolean {
-    return this.server.core !== null;
+    return this.host.core !== null;
   }
 
   get isLeader(): boolean {
@@ -56,42 +56,42 @@ export class NodeView<Machine = unknown> {
 
   /** Its term; if it is down, the one on its disk. */
   get term(): number {
-    return this.server.core?.currentTerm ?? this.server.disk.term;
+    return this.host.core?.currentTerm ?? this.host.disk.term;
   }
 
   /** The node it voted for in its term; undefined if it has not voted. */
   get votedFor(): number | undefined {
-    return numberOrNone(this.server.core?.votedFor ?? this.server.disk.votedFor);
+    return numberOrNone(this.host.core?.votedFor ?? this.host.disk.votedFor);
   }
 
   /** The leader of its term, as far as it knows. */
   get leader(): number | undefined {
-    return numberOrNone(this.server.core?.leaderId ?? NOBODY);
+    return numberOrNone(this.host.core?.leaderId ?? NOBODY);
   }
 
   /** The last entry it knows to be committed; 0 if it is down, because disks do not have it. */
   get commitIndex(): number {
-    return this.server.core?.commitIndex ?? 0;
+    return this.host.core?.commitIndex ?? 0;
   }
 
   /** The last entry its state machine has applied; 0 if it is down. */
   get lastApplied(): number {
-    return this.server.core?.lastApplied ?? 0;
+    return this.host.core?.lastApplied ?? 0;
   }
 
   /** Index of the last entry of its log. */
   get lastIndex(): number {
-    return this.server.core?.log.lastIndex ?? this.server.disk.readableIndex;
+    return this.host.core?.log.lastIndex ?? this.host.disk.readableIndex;
   }
 
   /** The last index before its log begins; 0 if no entries were replaced by a snapshot. */
   get baseIndex(): number {
-    return this.server.core?.log.baseIndex ?? this.server.disk.base.index;
+    return this.host.core?.log.baseIndex ?? this.host.disk.base.index;
   }
 
   /** Its entries after `baseIndex`; if it is down, those on its disk. */
   get log(): readonly LogEntry[] {
-    const { core, disk } = this.server;
+    const { core, disk } = this.host;
     const entries =
       core === null ? disk.read().entries : core.log.entriesFrom(core.log.baseIndex + 1);
     return entries.map(({ index, term, kind, command }) => ({
@@ -104,17 +104,17 @@ export class NodeView<Machine = unknown> {
 
   /** The newest configuration in its log, committed or not; undefined if it is down. */
   get members(): Members | undefined {
-    return this.server.core?.configuration;
+    return this.host.core?.configuration;
   }
 
   /** The value of the last command it applied; undefined before the first, and if it is down. */
   get data(): string | undefined {
-    return this.isUp ? this.server.machine.data : undefined;
+    return this.isUp ? this.host.machine.data : undefined;
   }
 
   /** The value of a key in its state machine; undefined if it was never written or the node is down. */
   valueOf(key: string): string | undefined {
-    return this.isUp ? this.server.machine.valueOf(key) : undefined;
+    return this.isUp ? this.host.machine.valueOf(key) : undefined;
   }
 
   /**
@@ -122,10 +122,10 @@ export class NodeView<Machine = unknown> {
    * from `defineStateMachine`. Undefined for the built-in one, and if the node is down.
    */
   get machineState(): Machine | undefined {
-    return this.isUp ? (this.server.machine.ownState as Machine) : undefined;
+    return this.isUp ? (this.host.machine.ownState as Machine) : undefined;
   }
 
-  private get server(): Server {
+  private get host(): SimulatedHost {
     return this.cluster.world.node(this.id);
   }
 }

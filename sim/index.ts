@@ -169,7 +169,7 @@ export { followsInvalidRequest } from './common/findings/invalid-requests.ts';
 export { hasMajority, isMember, mayVote } from './common/majority.ts';
 export { foldNumber, foldText, RollingHash } from './common/determinism/hash.ts';
 export type { Listener } from './state/listener.ts';
-export type { WorldView, ServerView } from './state/view.ts';
+export type { WorldView, HostView } from './state/view.ts';
 export type { LatencyShape, Range } from './common/latency.ts';
 export { recover, recoverEach } from './operators/recovery.ts';
 export {
@@ -252,7 +252,7 @@ export { type PathStep, RequestPath } from './trace/request-path.ts';
 export { callNode } from './host/call.ts';
 export { firstChange, mayAffectRules, positionOf } from './host/output-handler.ts';
 export { STOPPED_AT_REMOVAL } from './host/server-lifecycle.ts';
-export type { Server } from './node/server.ts';
+export type { SimulatedHost } from './node/server.ts';
 export {
   SERVER_FUNCTIONS,
   SERVER_READS,

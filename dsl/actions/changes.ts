@@ -9,7 +9,7 @@ import {
   FUTURE_NODES,
   type Link as Direction,
   type PacketFilter,
-  type Server,
+  type SimulatedHost,
   type World,
   WORLD,
 } from '../../sim/index.ts';
@@ -28,30 +28,30 @@ export function noteFaultEnd(world: World, text: string): void {
 export function undoOnNodes(
   selectors: readonly Operand[],
   scope: Scope,
-  ...changes: readonly ((server: Server) => UndoRecord | readonly UndoRecord[])[]
+  ...changes: readonly ((host: SimulatedHost) => UndoRecord | readonly UndoRecord[])[]
 ): readonly UndoRecord[] {
   const ids = faultTargetsOfEach(selectors, scope).flat();
   return ids.flatMap((id) => changes.flatMap((change) => change(scope.world.node(id))));
 }
 
 /** Undoes a crash by restarting the node, unless another statement has restarted or wiped it meanwhile. */
-export function undoCrash({ id, core, life }: Server): readonly UndoRecord[] {
+export function undoCrash({ id, core, life }: SimulatedHost): readonly UndoRecord[] {
   if (core === null) return [];
   const undo = (world: World): void => {
-    const server = world.node(id);
-    const isSame = server.life.incarnation === life.incarnation && server.life.condition === 'down';
-    if (isSame && server.life.restartAt === 0) faults.restart(world, id);
+    const host = world.node(id);
+    const isSame = host.life.incarnation === life.incarnation && host.life.condition === 'down';
+    if (isSame && host.life.restartAt === 0) faults.restart(world, id);
   };
   const beganAt = (world: World): number => {
-    const server = world.node(id);
-    return server.core !== null && server.life.incarnation === life.incarnation
+    const host = world.node(id);
+    return host.core !== null && host.life.incarnation === life.incarnation
       ? Infinity
-      : server.life.since;
+      : host.life.since;
   };
   return [{ key: `crash ${id} ${life.incarnation}`, undo, beganAt }];
 }
 
-export function undoPause({ id, isLive }: Server): readonly UndoRecord[] {
+export function undoPause({ id, isLive }: SimulatedHost): readonly UndoRecord[] {
   return isLive ? [{ key: `pause ${id}`, undo: (world) => faults.resume(world, id) }] : [];
 }
 
@@ -84,41 +84,41 @@ function linkUndoRecord(
   };
 }
 
-export function undoApplyPause({ id, applier: { pausedSince } }: Server): UndoRecord {
+export function undoApplyPause({ id, applier: { pausedSince } }: SimulatedHost): UndoRecord {
   return nodeUndoRecord('pause apply', id, (world, node) =>
     pausedSince < 0 ? faults.resumeApply(world, node, true) : faults.pauseApply(world, node),
   );
 }
 
-export function undoGoroutinePause({ id, goroutines }: Server, place: string): UndoRecord {
+export function undoGoroutinePause({ id, goroutines }: SimulatedHost, place: string): UndoRecord {
   const before = goroutines.wanted.get(place) ?? 'none';
   return nodeUndoRecord(`pause goroutines ${place}`, id, (world, node) =>
     faults.pauseGoroutines(world, node, place, before),
   );
 }
 
-export function undoApplyLag({ id, applier: { lag } }: Server): UndoRecord {
+export function undoApplyLag({ id, applier: { lag } }: SimulatedHost): UndoRecord {
   return nodeUndoRecord('lag', id, (world, node) => faults.lagApply(world, node, lag));
 }
 
-export function undoClockRate({ id, clock: { ratePercent } }: Server): UndoRecord {
+export function undoClockRate({ id, clock: { ratePercent } }: SimulatedHost): UndoRecord {
   return nodeUndoRecord('clock', id, (world, node) =>
     faults.setClockRate(world, node, ratePercent),
   );
 }
 
-export function undoDiskLatency({ id, disk: { latency } }: Server): UndoRecord {
+export function undoDiskLatency({ id, disk: { latency } }: SimulatedHost): UndoRecord {
   return nodeUndoRecord('slow', id, (world, node) => faults.slowDisk(world, node, latency));
 }
 
-export function undoFullDisk({ id, disk: { fullSince } }: Server): UndoRecord {
+export function undoFullDisk({ id, disk: { fullSince } }: SimulatedHost): UndoRecord {
   const change = nodeUndoRecord('full', id, (world, node) =>
     world.node(node).disk.setFullSince(fullSince),
   );
   return { ...change, note: noteFaultEnd };
 }
 
-export function undoFailingDisk({ id, disk: { failingSince } }: Server): UndoRecord {
+export function undoFailingDisk({ id, disk: { failingSince } }: SimulatedHost): UndoRecord {
   return nodeUndoRecord('fails', id, failingSince < 0 ? faults.acceptWrites : faults.failAllWrites);
 }
 

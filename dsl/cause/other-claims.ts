@@ -155,7 +155,7 @@ function ofUnknown(claim: Claim): Meaning | undefined {
     return { because: `${because}; to ask only the others,`, text: about(claim, setText(up)) };
   }
   if (!('names' in path) || propertyText(path) !== 'settledConfig') return undefined;
-  const changing = readPath(path, scope).find(({ isUnknown }) => isUnknown === true)?.server;
+  const changing = readPath(path, scope).find(({ isUnknown }) => isUnknown === true)?.host;
   return changing
     ? allowing('no configuration is settled during a change', `${changing.id}.settledConfig is {}`)
     : undefined;

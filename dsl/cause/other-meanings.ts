@@ -140,9 +140,9 @@ function ofRoles(action: Action, line: string, world: World): readonly Meaning[]
 /** The nodes that a role would select among all nodes, if one of them is no member. */
 export function withNonMembers(word: string, world: World): Meaning | undefined {
   const state = word.replace(/^a |s$/g, '');
-  const inState = world.nodes.filter((server) => server.state === state);
+  const inState = world.nodes.filter((host) => host.state === state);
   const selected = word.endsWith('s') ? inState : inState.slice(0, 1);
-  const outsider = selected.find((server) => !countsAsMember(server, world));
+  const outsider = selected.find((host) => !countsAsMember(host, world));
   if (outsider === undefined) return undefined;
   const because = `\`${word}\` picks among the members, and ${endpointName(outsider.id)} is none; to include it,`;
   return { because, text: setText(selected.map(({ id }) => id)) };

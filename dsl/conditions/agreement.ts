@@ -2,13 +2,13 @@
 // The properties list only voters, but two nodes agree only on the whole configuration.
 
 import type { Configuration } from '../../core/index.ts';
-import type { Server } from '../../sim/index.ts';
+import type { SimulatedHost } from '../../sim/index.ts';
 import type { Scope } from '../scope/scope.ts';
 import type { Operand, Path, PathOperand } from '../syntax/ast.ts';
 import { nodeProperty } from '../words/properties.ts';
 import { isMarkedPath, propertyText, readPath } from './readings.ts';
 
-type ConfigurationOf = (server: Server) => Configuration | undefined;
+type ConfigurationOf = (host: SimulatedHost) => Configuration | undefined;
 
 /** How to read the configurations that a comparison is about. Undefined for other comparisons. */
 export function comparedConfigurations(
@@ -37,10 +37,10 @@ export function describeDisagreement(
   const configurationOf = comparedConfigurations(left, right);
   if (configurationOf === undefined || right.kind !== 'path') return [];
   const namesByRest = new Map<string, Set<string>>();
-  for (const { server } of [...readPath(left, scope), ...readPath(right, scope)]) {
-    if (!server?.core) continue;
-    const rest = restOf(configurationOf(server));
-    namesByRest.set(rest, (namesByRest.get(rest) ?? new Set<string>()).add(server.name));
+  for (const { host } of [...readPath(left, scope), ...readPath(right, scope)]) {
+    if (!host?.core) continue;
+    const rest = restOf(configurationOf(host));
+    namesByRest.set(rest, (namesByRest.get(rest) ?? new Set<string>()).add(host.name));
   }
   if (namesByRest.size < 2) return [];
   return [...namesByRest].map(

@@ -161,7 +161,7 @@ export const compare = predicate({
       withoutNodes: undefined,
     });
     const responsible = readings.filter((_, at) => results[at] !== !value);
-    const nodes = (responsible.length > 0 ? responsible : readings).map(({ server }) => server?.id);
+    const nodes = (responsible.length > 0 ? responsible : readings).map(({ host }) => host?.id);
     const explanation = explainPath(left, nodes, scope);
     if (right.kind !== 'path') return explanation;
     const other = explainPath(right, nodesIn(right, scope), scope);
@@ -192,13 +192,13 @@ function comparisonResults(
   const compareOne = (one: NodeValue, other: NodeValue): Truth => {
     const result = compareReadings(kind, one, comparison, other, question);
     const haveSameVoters = result === (comparison === 'is') && !one.isUnknown && !other.isUnknown;
-    if (!configurationOf || !haveSameVoters || !one.server || !other.server) return result;
-    const isSame = restOf(configurationOf(one.server)) === restOf(configurationOf(other.server));
+    if (!configurationOf || !haveSameVoters || !one.host || !other.host) return result;
+    const isSame = restOf(configurationOf(one.host)) === restOf(configurationOf(other.host));
     return isSame === (comparison === 'is');
   };
   return readings.map((reading) => {
     const partners = isPaired
-      ? others.filter(({ server, value }) => (server?.id ?? value) === reading.server?.id)
+      ? others.filter(({ host, value }) => (host?.id ?? value) === reading.host?.id)
       : others;
     const results = partners.map((other) => compareOne(reading, other));
     return combineTruths(results, question);

@@ -2,7 +2,7 @@
 
 import {
   isReported,
-  type Server,
+  type SimulatedHost,
   whereIsCommand,
   whyLeading,
   explainMembership,
@@ -69,11 +69,11 @@ const countReporting: Pick<PredicateKind<CountFields>, 'observe' | 'explain'> = 
     if (predicate.which === null && ['voter', 'learner'].includes(singular(predicate.role.text)))
       return { facts: explainMembership(world), cause: 'replication' };
     const leader = world.leader();
-    const servers =
+    const hosts =
       singular(predicate.role.text) === 'node'
         ? world.nodes.filter(({ isLive }) => !isLive)
         : nodesMatchingCount(predicate, scope);
-    const facts = servers
+    const facts = hosts
       .slice(0, EXPLAINED_NODES_MAX)
       .flatMap(({ id }) => explainNodeState(world, id, 'role'));
     return {
@@ -127,11 +127,11 @@ export const count = predicate({
     const wanted = predicate.count === 'no' ? 0 : 1;
     if (wanted === 0 || singular(predicate.role.text) !== 'leader')
       return countFits(predicate, scope, (nodes) => nodes === wanted);
-    const servers = nodesMatchingCount(predicate, scope);
-    if (scope.widenedRole === 'one leader' && predicate.which === null) return servers.length === 1;
+    const hosts = nodesMatchingCount(predicate, scope);
+    if (scope.widenedRole === 'one leader' && predicate.which === null) return hosts.length === 1;
     // Only leaders of the highest term count: an older one has not yet noticed that it was replaced.
-    const highest = Math.max(...servers.map(({ core }) => core?.currentTerm ?? 0));
-    return servers.filter(({ core }) => core?.currentTerm === highest).length === 1;
+    const highest = Math.max(...hosts.map(({ core }) => core?.currentTerm ?? 0));
+    return hosts.filter(({ core }) => core?.currentTerm === highest).length === 1;
   },
 });
 
@@ -197,12 +197,12 @@ function countFits(predicate: CountFields, scope: Scope, fits: (nodes: number) =
 }
 
 /** The nodes that definitely match the noun and its `in`, `have` or `are` clause. */
-function nodesMatchingCount(predicate: CountFields, scope: Scope): readonly Server[] {
+function nodesMatchingCount(predicate: CountFields, scope: Scope): readonly SimulatedHost[] {
   return nodesOfCountedNoun(predicate, scope).filter(countClauseTest(predicate, scope));
 }
 
 /** Returns the test of one node against the predicate's `in`, `have` or `are` clause. */
-function countClauseTest({ which }: CountFields, scope: Scope): (server: Server) => Truth {
+function countClauseTest({ which }: CountFields, scope: Scope): (host: SimulatedHost) => Truth {
   if (which === null) return () => true;
   switch (which.kind) {
     case 'in': {
@@ -213,11 +213,11 @@ function countClauseTest({ which }: CountFields, scope: Scope): (server: Server)
       return ({ id }) => holdsOn(id, which.each, scope);
     case 'have': {
       const command = textOf(which.command, scope);
-      return (server) =>
-        negatedIf(which.not !== null, hasCommandAtStage(scope, server, command, which.stage));
+      return (host) =>
+        negatedIf(which.not !== null, hasCommandAtStage(scope, host, command, which.stage));
     }
     case 'are':
-      return (server) => isNodeInState(singular(which.state.text), server) !== which.not;
+      return (host) => isNodeInState(singular(which.state.text), host) !== which.not;
   }
 }
 
@@ -225,7 +225,7 @@ function countClauseTest({ which }: CountFields, scope: Scope): (server: Server)
  * The nodes that the counted noun selects. `nodes` excludes those that are down, unless `have` or `are`
  * follows.
  */
-function nodesOfCountedNoun({ role, which }: CountFields, scope: Scope): readonly Server[] {
+function nodesOfCountedNoun({ role, which }: CountFields, scope: Scope): readonly SimulatedHost[] {
   const { world } = scope;
   const noun = singular(role.text);
   if (noun === 'voter' || noun === 'learner') return committedMembers(world)[`${noun}s`];
@@ -244,38 +244,36 @@ function comparisonOf(predicate: CountFields, scope: Scope): readonly NodeCompar
   return ids.length === 0 ? [] : [about(ids, predicate.which.each)];
 }
 
-function isNodeInState(state: string, server: Server): boolean {
-  if (state === 'up') return server.core !== null;
-  if (state === 'running') return server.isLive;
-  if (state === 'paused') return server.life.pausedSince >= 0;
-  return comparisonHolds('role', server.state, 'is', state);
+function isNodeInState(state: string, host: SimulatedHost): boolean {
+  if (state === 'up') return host.core !== null;
+  if (state === 'running') return host.isLive;
+  if (state === 'paused') return host.life.pausedSince >= 0;
+  return comparisonHolds('role', host.state, 'is', state);
 }
 
 function countSentence(predicate: CountFields, scope: Scope): string {
-  const servers = nodesMatchingCount(predicate, scope);
+  const hosts = nodesMatchingCount(predicate, scope);
   const noun = singular(predicate.role.text);
   if (predicate.which !== null) {
-    const names = servers.length === 0 ? '' : `: ${namesOf(servers.map(({ id }) => id))}`;
+    const names = hosts.length === 0 ? '' : `: ${namesOf(hosts.map(({ id }) => id))}`;
     const all = nodesOfCountedNoun(predicate, scope).length;
     const test = countClauseTest(predicate, scope);
-    const unknown = nodesOfCountedNoun(predicate, scope).filter(
-      (server) => test(server) === undefined,
-    );
+    const unknown = nodesOfCountedNoun(predicate, scope).filter((host) => test(host) === undefined);
     const rest =
       unknown.length === 0 ? '' : `, and unknown for ${namesOf(unknown.map(({ id }) => id))}`;
-    return `that is true of ${servers.length} of ${all} ${noun}${all === 1 ? '' : 's'}${names}${rest}`;
+    return `that is true of ${hosts.length} of ${all} ${noun}${all === 1 ? '' : 's'}${names}${rest}`;
   }
   const role = noun === 'node' ? 'running node' : noun;
-  if (servers.length === 0) return `there is no ${role}`;
+  if (hosts.length === 0) return `there is no ${role}`;
   const hasStatus = isReported(scope.world.raft.about, 'status');
   const marksRemoved = noun === 'leader';
-  const names = servers.map((server) => {
-    const { name, core, disk, hasOpaqueDisk } = server;
+  const names = hosts.map((host) => {
+    const { name, core, disk, hasOpaqueDisk } = host;
     if (!hasStatus || (core === null && hasOpaqueDisk)) return name;
-    const mark = marksRemoved && !countsAsMember(server, scope.world) ? ' (no member)' : '';
+    const mark = marksRemoved && !countsAsMember(host, scope.world) ? ' (no member)' : '';
     return `${name} in term ${core?.currentTerm ?? disk.term}${mark}`;
   });
-  return servers.length === 1
+  return hosts.length === 1
     ? `the only ${role} is ${names.join('')}`
-    : `there are ${servers.length} ${role}s: ${names.join(', ')}`;
+    : `there are ${hosts.length} ${role}s: ${names.join(', ')}`;
 }

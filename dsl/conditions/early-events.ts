@@ -10,8 +10,8 @@ import type { Scope } from '../scope/scope.ts';
 
 /** Records how often each event has happened so far. */
 export function eventTallies(world: World): EventTallies {
-  const nodes = world.nodes.map((server) => ({
-    events: server.events.copy(),
+  const nodes = world.nodes.map((host) => ({
+    events: host.events.copy(),
   }));
   return { nodes };
 }

@@ -5,7 +5,7 @@ import {
   endpointName,
   endpointNames,
   type NodeEventKind,
-  type Server,
+  type SimulatedHost,
   whyNoSnapshot,
 } from '../../sim/index.ts';
 import { nodesOf, numberOf, type Scope } from '../scope/scope.ts';
@@ -26,7 +26,7 @@ import { bound, isWithin } from './bounds.ts';
 import { EVENT_VERB_HINTS } from './event-verbs.ts';
 import { combineTruths } from './truth.ts';
 
-type EventTally = Pick<Server, 'events'>;
+type EventTally = Pick<SimulatedHost, 'events'>;
 
 /** The events that each node has had, as a world or a record of one gives them. */
 export interface EventTallies {

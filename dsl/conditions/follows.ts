@@ -1,7 +1,7 @@
 // The predicate `all follow 0`: the nodes are in the leader's term, and have replicated and committed its
 // log.
 
-import type { Server, World } from '../../sim/index.ts';
+import type { SimulatedHost, World } from '../../sim/index.ts';
 import { nodesOf } from '../scope/scope.ts';
 import { singleNodeOperand, selector } from '../syntax/values.ts';
 import { namesLeader, whileAbsent } from './absence.ts';
@@ -47,8 +47,8 @@ export const follows = predicate({
 });
 
 function whyNotCaughtUpWithLeader(
-  { name, core }: Server,
-  leader: Server,
+  { name, core }: SimulatedHost,
+  leader: SimulatedHost,
   { raft }: World,
 ): string | null {
   if (leader.core?.role.kind !== 'leader') return `${leader.name} is not a leader`;

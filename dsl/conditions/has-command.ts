@@ -1,7 +1,7 @@
 // Whether one node has a command: in its log or snapshot, and at a stage such as `committed`.
 
 import type { Entry, LogIndex } from '../../core/index.ts';
-import { commandText, type Server, type World } from '../../sim/index.ts';
+import { commandText, type SimulatedHost, type World } from '../../sim/index.ts';
 import type { Scope } from '../scope/scope.ts';
 import { entriesOf } from '../words/properties.ts';
 import type { Truth } from './truth.ts';
@@ -20,12 +20,12 @@ type CommandStage = 'committed' | 'applied' | 'acknowledged' | null;
  */
 export function hasCommandAtStage(
   scope: Scope,
-  server: Server,
+  host: SimulatedHost,
   text: string,
   stage: CommandStage,
 ): Truth {
   const { world } = scope;
-  const { core, disk } = server;
+  const { core, disk } = host;
   const { commands } = world.checks;
   if (commands !== null) {
     // The implementation reports no log, so only the applied commands are known.
@@ -35,14 +35,14 @@ export function hasCommandAtStage(
   }
   const covered = core?.log.baseIndex ?? disk.snapshot?.index ?? 0;
   const entry =
-    firstCommitted(world, server, text, covered) ??
-    entriesOf(server).find((entry) => isCommand(entry, text));
-  if (entry === undefined) return hasLostHistory(world, server, covered) ? undefined : false;
+    firstCommitted(world, host, text, covered) ??
+    entriesOf(host).find((entry) => isCommand(entry, text));
+  if (entry === undefined) return hasLostHistory(world, host, covered) ? undefined : false;
   if (stage === null) return true;
   if (stage === 'acknowledged') {
     const leader = world.leader();
     if (leader === undefined) return undefined;
-    return entry.index <= world.evidence.acknowledged(leader.core, server.id);
+    return entry.index <= world.evidence.acknowledged(leader.core, host.id);
   }
   if (core !== null)
     return entry.index <= (stage === 'committed' ? core.commitIndex : core.lastApplied);
@@ -58,12 +58,12 @@ export function hasCommandAtStage(
  */
 function firstCommitted(
   world: World,
-  server: Server,
+  host: SimulatedHost,
   text: string,
   upTo: LogIndex,
 ): Entry | undefined {
   const { committed, seen, generation } = world.checker;
-  if (server.identity.generation !== generation) return undefined;
+  if (host.identity.generation !== generation) return undefined;
   for (let index = 1; index <= Math.min(upTo, committed.length - 1); index += 1) {
     const entry = seen.at(index, committed.term[index])?.entry;
     if (isCommand(entry, text)) return entry;
@@ -75,10 +75,10 @@ function firstCommitted(
  * Whether the contents of a node's snapshot are unknown, because the checker discarded history at a
  * `recover`.
  */
-function hasLostHistory({ checker }: World, server: Server, covered: LogIndex): boolean {
+function hasLostHistory({ checker }: World, host: SimulatedHost, covered: LogIndex): boolean {
   const { committed, seen, generation } = checker;
   if (covered === 0 || generation === 0) return false;
-  if (server.identity.generation !== generation) return true;
+  if (host.identity.generation !== generation) return true;
   const terms = Array.from(
     { length: Math.min(covered, committed.length - 1) },
     (_, at) => committed.term[at + 1],

@@ -1,7 +1,7 @@
 // `leader hears a quorum`. The simulator answers from the messages it has delivered, so this works for any implementation.
 // Source: thesis section 6.2.
 
-import { hasMajority, mayVote, type Server, type World } from '../../sim/index.ts';
+import { hasMajority, mayVote, type SimulatedHost, type World } from '../../sim/index.ts';
 import { nodesOf } from '../scope/scope.ts';
 import { oneOf } from '../syntax/parts.ts';
 import { selector } from '../syntax/values.ts';
@@ -34,27 +34,27 @@ export const hears = predicate({
   explain: () => ({ facts: [], cause: 'replication' }),
 });
 
-function hearsQuorum(server: Server, world: World): boolean {
-  const { core, isLive } = server;
+function hearsQuorum(host: SimulatedHost, world: World): boolean {
+  const { core, isLive } = host;
   if (!isLive || core?.role.kind !== 'leader') return false;
-  return hasMajority(core.configuration, (id) => id === server.id || isHeard(id, server, world));
+  return hasMajority(core.configuration, (id) => id === host.id || isHeard(id, host, world));
 }
 
 /** Whether a node has answered a leader within the shortest election timeout, and still can. */
-function isHeard(id: number, leader: Server, world: World): boolean {
+function isHeard(id: number, leader: SimulatedHost, world: World): boolean {
   const at = leader.transport.answeredAt[id];
   if (at === undefined || world.now - at >= leader.options.electionTimeoutTicksMin) return false;
   return world.node(id).isLive && !world.network.isCut(id, leader.id);
 }
 
-function hearingSentence(server: Server, world: World): string {
-  const { core, name, isLive } = server;
+function hearingSentence(host: SimulatedHost, world: World): string {
+  const { core, name, isLive } = host;
   if (core?.role.kind !== 'leader') return `${name} is not a leader`;
   if (!isLive) return `${name} is paused`;
   const others = world.nodes
     .map(({ id }) => id)
-    .filter((id) => id !== server.id && mayVote(core.configuration, id));
-  const heard = others.filter((id) => isHeard(id, server, world));
+    .filter((id) => id !== host.id && mayVote(core.configuration, id));
+  const heard = others.filter((id) => isHeard(id, host, world));
   const silent = others.filter((id) => !heard.includes(id));
   if (heard.length === 0) return `${name} hears no other voter`;
   return `${name} hears ${namesOf(heard)}${silent.length === 0 ? '' : `, but not ${namesOf(silent)}`}`;

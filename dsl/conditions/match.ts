@@ -24,9 +24,9 @@ export const match = predicate({
     by.accept('wrong-kind', name.span, message, hint);
   },
   holds(path, { scope }) {
-    const servers = readPath(path, scope).flatMap(({ server }) => server ?? []);
-    const [first, ...rest] = servers;
-    return first === undefined ? undefined : rest.every((server) => haveSameLog(first, server));
+    const hosts = readPath(path, scope).flatMap(({ host }) => host ?? []);
+    const [first, ...rest] = hosts;
+    return first === undefined ? undefined : rest.every((host) => haveSameLog(first, host));
   },
   observe: (path, scope) => [describePath(path, scope)],
   explain: (path, scope) => explainPath(path, nodesIn(path, scope), scope),

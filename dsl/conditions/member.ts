@@ -89,7 +89,7 @@ export const member = predicate({
       return value === undefined ? undefined : whileAbsent(question, !not);
     };
     const results = ids.flatMap((id) =>
-      sets.filter(({ server }) => !isPaired || server?.id === id).map((set) => fits(id, set)),
+      sets.filter(({ host }) => !isPaired || host?.id === id).map((set) => fits(id, set)),
     );
     return combineTruths(results, question);
   },

@@ -1,7 +1,7 @@
 // Compares the two sides of a predicate: which nodes' values are paired, and when the result is unknown.
 
 import type { Entry } from '../../core/index.ts';
-import type { Server } from '../../sim/index.ts';
+import type { SimulatedHost } from '../../sim/index.ts';
 import type { Scope } from '../scope/scope.ts';
 import type { Comparison, Operand } from '../syntax/ast.ts';
 import { operandText, withVariablesResolved } from '../syntax/operands.ts';
@@ -28,20 +28,20 @@ export function compareReadings(
       return isReadable ? whileAbsent(question, comparison === 'is') : undefined;
     }
   }
-  if (kind === 'terms' && left.server && right.server)
-    return negatedIf(comparison === 'is not', haveSameLog(left.server, right.server));
+  if (kind === 'terms' && left.host && right.host)
+    return negatedIf(comparison === 'is not', haveSameLog(left.host, right.host));
   return comparisonHolds(kind, left.value, comparison, right.value);
 }
 
 /** Whether this is the literal `nothing`. Comparing a down node's key with it is unknown. */
-function isLiteralNothing({ server, value }: NodeValue): boolean {
+function isLiteralNothing({ host, value }: NodeValue): boolean {
   return (
-    server === null && typeof value === 'string' && UNSET_VALUE_WORDS.includes(value.toLowerCase())
+    host === null && typeof value === 'string' && UNSET_VALUE_WORDS.includes(value.toLowerCase())
   );
 }
 
-function isLiteralEmptySet({ server, value, isUnknown }: NodeValue): boolean {
-  return server === null && isUnknown !== true && Array.isArray(value) && value.length === 0;
+function isLiteralEmptySet({ host, value, isUnknown }: NodeValue): boolean {
+  return host === null && isUnknown !== true && Array.isArray(value) && value.length === 0;
 }
 
 /** Whether each node is compared only with itself, because both selectors are written alike. */
@@ -56,7 +56,7 @@ export function comparesEachNodeWithItself(one: Operand, other: Operand, scope: 
 }
 
 /** Whether two logs end at the same entry, and agree wherever both still have entries. */
-export function haveSameLog(one: Server, other: Server): boolean {
+export function haveSameLog(one: SimulatedHost, other: SimulatedHost): boolean {
   const mine = entriesOf(one);
   const theirs = entriesOf(other);
   const myEnd = mine.at(-1) ?? lastCompactedEntry(one);
@@ -66,7 +66,7 @@ export function haveSameLog(one: Server, other: Server): boolean {
   return mine.every((entry, at) => at + shift < 0 || isSameEntry(entry, theirs[at + shift]));
 }
 
-function lastCompactedEntry({ core, disk }: Server): Pick<Entry, 'index' | 'term'> {
+function lastCompactedEntry({ core, disk }: SimulatedHost): Pick<Entry, 'index' | 'term'> {
   return core === null ? disk.base : { index: core.log.baseIndex, term: core.log.baseTerm };
 }
 

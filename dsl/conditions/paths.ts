@@ -135,13 +135,13 @@ export function describePath(path: Path, scope: Scope): string {
   if (only === undefined) return noMatchSentence(path.selector, scope);
   if (isMarkedPath(path)) return `marked.${name} is ${nodeValueText(kind, only)}`;
   if (readings.length === 1) {
-    const whose = only.server === null ? '' : `${endpointName(only.server.id)}.`;
+    const whose = only.host === null ? '' : `${endpointName(only.host.id)}.`;
     return `${whose}${name} is ${textOf(only)}`;
   }
   const groups = new Map<string, number[]>();
   for (const reading of readings) {
     const words = textOf(reading);
-    groups.set(words, [...(groups.get(words) ?? []), reading.server?.id ?? 0]);
+    groups.set(words, [...(groups.get(words) ?? []), reading.host?.id ?? 0]);
   }
   const parts = [...groups].map(([words, ids]) => `${words} at ${namesOf(ids)}`);
   return `${name} is ${parts.join(', ')}`;
@@ -149,15 +149,15 @@ export function describePath(path: Path, scope: Scope): string {
 
 function nodeValueText(
   kind: ReturnType<typeof kindOf>,
-  { server, value, isUnknown }: NodeValue,
+  { host, value, isUnknown }: NodeValue,
 ): string {
   if (isUnknown !== true || value !== undefined) return propertyValueText(kind, value);
-  return server?.core === null ? 'unknown (it is down)' : 'unknown';
+  return host?.core === null ? 'unknown (it is down)' : 'unknown';
 }
 
 /** The nodes of a path; undefined means the cluster as a whole. */
 export function nodesIn(path: Path, scope: Scope): readonly (number | undefined)[] {
-  return readPath(path, scope).map(({ server }) => server?.id);
+  return readPath(path, scope).map(({ host }) => host?.id);
 }
 
 /** Explains the value of a path at some nodes. */

@@ -57,8 +57,8 @@ function nonMemberHint(predicate: Predicate, scope: Scope): string | undefined {
 function changeInProgressHint(predicate: Predicate, scope: Scope): string | undefined {
   const path = predicate.kind === 'member' ? predicate.group : predicate;
   if (!('names' in path) || propertyText(path) !== 'settledConfig') return undefined;
-  const changing = readPath(path, scope).flatMap(({ server, isUnknown }) =>
-    isUnknown === true && server?.core?.configuration.voters.length ? server.id : [],
+  const changing = readPath(path, scope).flatMap(({ host, isUnknown }) =>
+    isUnknown === true && host?.core?.configuration.voters.length ? host.id : [],
   );
   if (changing.length === 0) return undefined;
   return `a change is in progress at ${namesOf(changing)}, so \`settledConfig\` satisfies no comparison there but \`is {}\``;

@@ -1,7 +1,7 @@
 // Reads the values of paths such as `0.commitIndex`, and compares and prints them.
 
 import { NOBODY } from '../../core/index.ts';
-import { endpointName, sanitizedLine, type Server, type World } from '../../sim/index.ts';
+import { endpointName, sanitizedLine, type SimulatedHost, type World } from '../../sim/index.ts';
 import type { Comparison, Operand, Path, PathOperand } from '../syntax/ast.ts';
 import { withVariablesResolved, valueText } from '../syntax/operands.ts';
 import { numberIfNumeric, isAdapterValuePath, readAdapterValue } from '../syntax/own-values.ts';
@@ -15,9 +15,9 @@ import { nodesOf, numberOf, rangeOf, type Scope } from '../scope/scope.ts';
 import { NOBODY_WORDS, nodeIndex, UNSET_VALUE_WORDS } from '../words/vocabulary.ts';
 import { Marks } from '../scope/marks.ts';
 
-/** One value in a comparison, with its node. `server` is null for a cluster-wide value or a literal. */
+/** One value in a comparison, with its node. `host` is null for a cluster-wide value or a literal. */
 export interface NodeValue {
-  readonly server: Server | null;
+  readonly host: SimulatedHost | null;
   readonly value: PropertyValue;
   /** Tells an unknown value from an unset key or an empty set, which look the same. */
   readonly isUnknown?: boolean;
@@ -40,12 +40,12 @@ export function readPath(path: Path, scope: Scope): readonly NodeValue[] {
   );
 }
 
-function isUnknownValue({ server, value }: NodeValue, path: Path, world: World): boolean {
+function isUnknownValue({ host, value }: NodeValue, path: Path, world: World): boolean {
   if (value !== undefined)
     return Array.isArray(value) && value.length === 0 && propertyText(path) === 'settledConfig';
   const kind = kindOf(path);
   if (kind !== 'text' && kind !== 'own') return true;
-  return isClusterWidePath(path) ? nodeWithMostApplied(world) === undefined : server?.core === null;
+  return isClusterWidePath(path) ? nodeWithMostApplied(world) === undefined : host?.core === null;
 }
 
 function readValues(path: Path, scope: Scope): readonly NodeValue[] {
@@ -53,40 +53,40 @@ function readValues(path: Path, scope: Scope): readonly NodeValue[] {
   const [first, second] = path.names;
   if (first === undefined) return [];
   if (isClusterWidePath(path)) {
-    const server = nodeWithMostApplied(world);
-    return [
-      { server: null, value: server === undefined ? undefined : machineValue(server, first.text) },
-    ];
+    const host = nodeWithMostApplied(world);
+    return [{ host: null, value: host === undefined ? undefined : machineValue(host, first.text) }];
   }
   if (isMarkedPath(path))
     return [
       {
-        server: null,
+        host: null,
         value: world.findPart(Marks)?.values.get(propertyText(path)) as PropertyValue,
       },
     ];
-  const servers = nodesOf(path.selector, scope).map((id) => world.node(id));
+  const hosts = nodesOf(path.selector, scope).map((id) => world.node(id));
   if (isAdapterValuePath(path))
-    return servers.map((server) => ({
-      server,
-      value: readAdapterValue(world, server, second?.text ?? ''),
+    return hosts.map((host) => ({
+      host,
+      value: readAdapterValue(world, host, second?.text ?? ''),
     }));
   const ofPeer = nodeProperty(first.text)?.ofPeer;
   if (ofPeer !== undefined && second !== undefined) {
-    return servers.map((server) => ({
-      server,
-      value: ofPeer(server, nodeIndex(second.text) ?? -1),
+    return hosts.map((host) => ({
+      host,
+      value: ofPeer(host, nodeIndex(second.text) ?? -1),
     }));
   }
   if (second !== undefined) {
-    return servers.map((server) => ({ server, value: machineValue(server, second.text) }));
+    return hosts.map((host) => ({ host, value: machineValue(host, second.text) }));
   }
   const read = propertyGetterOf(path);
-  return read === undefined ? [] : servers.map((server) => ({ server, value: read(server) }));
+  return read === undefined ? [] : hosts.map((host) => ({ host, value: read(host) }));
 }
 
 /** The getter of a simple node property. Undefined for other paths, such as `0.stateMachine.x`. */
-export function propertyGetterOf({ names }: Path): ((server: Server) => PropertyValue) | undefined {
+export function propertyGetterOf({
+  names,
+}: Path): ((host: SimulatedHost) => PropertyValue) | undefined {
   const [first, second] = names;
   return first === undefined || second !== undefined ? undefined : nodeProperty(first.text)?.read;
 }
@@ -107,18 +107,18 @@ export function propertyText(path: Path): string {
 }
 
 /** The running node whose state machine has applied most; of several, the first. */
-export function nodeWithMostApplied(world: World): Server | undefined {
-  let best: Server | undefined;
-  for (const server of world.nodes) {
-    if (!server.isLive) continue;
-    if (best === undefined || server.machine.lastApplied > best.machine.lastApplied) best = server;
+export function nodeWithMostApplied(world: World): SimulatedHost | undefined {
+  let best: SimulatedHost | undefined;
+  for (const host of world.nodes) {
+    if (!host.isLive) continue;
+    if (best === undefined || host.machine.lastApplied > best.machine.lastApplied) best = host;
   }
   return best;
 }
 
-function machineValue(server: Server, key: string): PropertyValue {
-  if (server.core === null) return undefined;
-  return key.toLowerCase() === 'data' ? server.machine.data : server.machine.valueOf(key);
+function machineValue(host: SimulatedHost, key: string): PropertyValue {
+  if (host.core === null) return undefined;
+  return key.toLowerCase() === 'data' ? host.machine.data : host.machine.valueOf(key);
 }
 
 /** Evaluates the right side of a comparison, which is a path or a literal. */
@@ -128,7 +128,7 @@ export function readRightSide(
   scope: Scope,
 ): readonly NodeValue[] {
   if (right.kind === 'path') return readPath(right, scope);
-  return literalValues(right, kind, scope).map((value) => ({ server: null, value }));
+  return literalValues(right, kind, scope).map((value) => ({ host: null, value }));
 }
 
 /**

@@ -1,7 +1,7 @@
 // How a statement declares the effect of its fault: as probes, which watch the run from that statement on.
 
 import type { Ended } from '../../core/client/index.ts';
-import type { Packet, Sending, World, ServerView } from '../../sim/index.ts';
+import type { Packet, Sending, World, HostView } from '../../sim/index.ts';
 import type { StatementContext } from '../syntax/statement-context.ts';
 import type { Scope } from '../scope/scope.ts';
 import { noEffect } from '../results/warning.ts';
@@ -32,13 +32,13 @@ export interface ProbeEvents {
   readonly sent: Packet;
   readonly delivered: Packet;
   readonly diverted: { readonly packet: Packet; readonly how: PacketFate };
-  readonly writing: ServerView;
-  readonly advanced: ServerView;
-  readonly crashing: ServerView;
-  readonly started: ServerView;
+  readonly writing: HostView;
+  readonly advanced: HostView;
+  readonly crashing: HostView;
+  readonly started: HostView;
   readonly readAllowed: {
-    readonly server: ServerView;
-    readonly read: ServerView['requests']['reads'][number];
+    readonly host: HostView;
+    readonly read: HostView['requests']['reads'][number];
   };
   /** A client's request has its outcome. */
   readonly ended: Ended;

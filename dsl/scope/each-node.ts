@@ -5,7 +5,7 @@ import {
   clause,
   endpointName,
   isReported,
-  type Server,
+  type SimulatedHost,
   explainNodeState,
   whyNoLeader,
   type World,
@@ -44,7 +44,7 @@ export function eachNode(
   scope: Scope,
   state: string,
   act: (id: NodeId) => boolean,
-  why = (server: Server): Why => explainRole(scope.world, server),
+  why = (host: SimulatedHost): Why => explainRole(scope.world, host),
 ): Problem | undefined {
   // Select all nodes first: crashing the leader must not change which nodes are `followers`.
   const selected = selectors.map((selector) => ({ selector, ids: nodesOf(selector, scope) }));
@@ -54,13 +54,13 @@ export function eachNode(
     for (const id of ids) {
       if (act(id)) continue;
       const name = endpointName(id);
-      const server = scope.world.node(id);
-      const observed = `${name} is ${describeState(server, scope.world)}`;
+      const host = scope.world.node(id);
+      const observed = `${name} is ${describeState(host, scope.world)}`;
       problem ??= {
         message: `this needs a node that ${state}, but ${observed}`,
         expected: `${name} ${state}`,
         observed,
-        why: () => why(server),
+        why: () => why(host),
       };
     }
   }
@@ -94,13 +94,13 @@ export function requestOnNodes(
   scope: Scope,
   state: string,
   act: (id: NodeId) => boolean,
-  errorOf: (server: Server) => string,
+  errorOf: (host: SimulatedHost) => string,
 ): Problem | undefined {
   const errors: string[] = [];
   const problem = eachNode(selectors, scope, state, (id) => {
     if (act(id)) return true;
-    const server = scope.world.node(id);
-    errors.push(server.isLive ? errorOf(server) : 'refused');
+    const host = scope.world.node(id);
+    errors.push(host.isLive ? errorOf(host) : 'refused');
     return false;
   });
   const [refusal] = errors;
@@ -108,17 +108,17 @@ export function requestOnNodes(
 }
 
 /** Why a node is in its role. */
-export function explainRole(world: World, server: Server): Why {
-  return explainNodeState(world, server.id, 'role');
+export function explainRole(world: World, host: SimulatedHost): Why {
+  return explainNodeState(world, host.id, 'role');
 }
 
 /** Completes the sentence "n0 is …", as with "down" or "a follower that knows no leader". */
-function describeState(server: Server, { raft }: World): string {
-  if (server.life.pausedSince >= 0) return 'paused';
-  if (server.core === null) return server.state;
+function describeState(host: SimulatedHost, { raft }: World): string {
+  if (host.life.pausedSince >= 0) return 'paused';
+  if (host.core === null) return host.state;
   if (!isReported(raft.about, 'status')) return 'running';
-  const knows = server.core.leaderId < 0 ? ' that knows no leader' : '';
-  return `a ${server.state}${server.state === 'follower' ? knows : ''}`;
+  const knows = host.core.leaderId < 0 ? ' that knows no leader' : '';
+  return `a ${host.state}${host.state === 'follower' ? knows : ''}`;
 }
 
 export function noMatchProblem(selector: Operand, scope: Scope): Problem {

@@ -45,9 +45,9 @@ export function nodesOf(selector: Operand, scope: Scope): readonly NodeId[] {
   }
   const word = operand.text.toLowerCase();
   scope.noteRole?.(word);
-  const servers = nodesMatchingWord(word, world);
-  const all = word === scope.widenedRole ? [...servers, ...nodesLeftOutOf(word, world)] : servers;
-  return all.map((server) => server.id);
+  const hosts = nodesMatchingWord(word, world);
+  const all = word === scope.widenedRole ? [...hosts, ...nodesLeftOutOf(word, world)] : hosts;
+  return all.map((host) => host.id);
 }
 
 /**

@@ -1,4 +1,4 @@
-import { faults, type ServerView } from '../../sim/index.ts';
+import { faults, type HostView } from '../../sim/index.ts';
 import { undoApplyLag, undoApplyPause, undoOnNodes } from '../actions/changes.ts';
 import { actOnPresentAndFutureNodes, eachNode, futureNodesOf } from '../scope/each-node.ts';
 import { numberOf, rangeOf } from '../scope/scope.ts';
@@ -83,22 +83,22 @@ export const applyNext = statement({
   },
 });
 
-function whyPaused({ name, applier }: ServerView): readonly string[] {
+function whyPaused({ name, applier }: HostView): readonly string[] {
   return [`${name} has applied nothing since tick ${applier.pausedSince}`];
 }
 
-function whyApplyIsNotDelayed({ id, name }: ServerView): readonly string[] {
+function whyApplyIsNotDelayed({ id, name }: HostView): readonly string[] {
   return [`${name} applies each entry at once; write \`pause apply on ${id}\` first`];
 }
 
-function whyNoEntries(server: ServerView): readonly string[] {
-  const { name, core, applier } = server;
-  if (!applier.isSlow) return whyApplyIsNotDelayed(server);
-  if (core === null || !server.isLive) return [];
+function whyNoEntries(host: HostView): readonly string[] {
+  const { name, core, applier } = host;
+  if (!applier.isSlow) return whyApplyIsNotDelayed(host);
+  if (core === null || !host.isLive) return [];
   return [`${name} has committed up to ${core.commitIndex}, and applied up to ${core.lastApplied}`];
 }
 
-const hasApplyBacklog = ({ core, applier }: ServerView): boolean =>
+const hasApplyBacklog = ({ core, applier }: HostView): boolean =>
   core !== null && core.commitIndex > applier.limit;
 
 const APPLY_DELAY_EFFECT = {

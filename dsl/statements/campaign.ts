@@ -1,4 +1,4 @@
-import { faults, type Server } from '../../sim/index.ts';
+import { faults, type SimulatedHost } from '../../sim/index.ts';
 import { requestOnNodes } from '../scope/each-node.ts';
 import { requireElection } from '../actions/founder.ts';
 import { rejectionProblem } from '../scope/members.ts';
@@ -24,12 +24,12 @@ export const campaign = statement({
     const start = (id: number): boolean => {
       requireElection(world, id);
       if (!faults.startCampaign(world, id, force ? { preVote: false, force } : {})) return false;
-      const server = world.node(id);
+      const host = world.node(id);
       // A library with blocking storage may campaign only after its pending write, so it cannot be judged
       // yet.
       const isKnown =
-        world.raft.about.can.has('concurrent-writes') || server.disk.pending.length === 0;
-      if (isKnown && !world.halted) ignored ??= ignoredCampaignProblem(server);
+        world.raft.about.can.has('concurrent-writes') || host.disk.pending.length === 0;
+      if (isKnown && !world.halted) ignored ??= ignoredCampaignProblem(host);
       return true;
     };
     return (
@@ -39,7 +39,7 @@ export const campaign = statement({
 });
 
 /** Returns a problem if a node that was told to campaign has not started an election. */
-function ignoredCampaignProblem({ id, core }: Server): Problem | undefined {
+function ignoredCampaignProblem({ id, core }: SimulatedHost): Problem | undefined {
   if (core?.role.kind !== 'follower' && core?.role.kind !== 'read-only') return undefined;
   return core.configuration.voters.includes(id)
     ? rejectionProblem(id, 'to campaign', 'it remains a follower')

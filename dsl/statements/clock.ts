@@ -1,4 +1,4 @@
-import { faults, type World, type ServerView } from '../../sim/index.ts';
+import { faults, type World, type HostView } from '../../sim/index.ts';
 import { actOnPresentAndFutureNodes } from '../scope/each-node.ts';
 import { numberOf } from '../scope/scope.ts';
 import { count, duration, node, statement } from './building-blocks.ts';
@@ -86,6 +86,6 @@ export const clockStops = statement({
 });
 
 const CLOCK_FAULT_EFFECT = {
-  shownBy: { tick: ({ clock }: ServerView, { now }: World) => clock.lastTick === now },
+  shownBy: { tick: ({ clock }: HostView, { now }: World) => clock.lastTick === now },
   reason: 'the node ran for no tick while it lasted',
 };

@@ -1,4 +1,4 @@
-import { faults, type Server } from '../../sim/index.ts';
+import { faults, type SimulatedHost } from '../../sim/index.ts';
 import { noMatchProblem } from '../scope/each-node.ts';
 import type { Problem } from '../results/result.ts';
 import { nodesOf, numberOf } from '../scope/scope.ts';
@@ -87,7 +87,7 @@ export const corruptRecord = statement({
 });
 
 /** Why an entry could not be damaged. */
-function entryProblem({ id, name, core, disk }: Server, index: number): Problem {
+function entryProblem({ id, name, core, disk }: SimulatedHost, index: number): Problem {
   const problem = (what: string, observed: string, hint: string): Problem => ({
     message: `there is no ${what}: ${observed}`,
     expected: `${name} has an ${what}`,

@@ -3,7 +3,7 @@ import {
   pendingWriteParts,
   type World,
   type WriteParts,
-  type ServerView,
+  type HostView,
 } from '../../sim/index.ts';
 import { eachNode } from '../scope/each-node.ts';
 import { numberOf, type Scope } from '../scope/scope.ts';
@@ -98,8 +98,7 @@ export const crash = statement({
           lasts: () => false,
         },
       ];
-    const stops = ({ core, life }: ServerView): number =>
-      life.incarnation + (core === null ? 1 : 0);
+    const stops = ({ core, life }: HostView): number => life.incarnation + (core === null ? 1 : 0);
     return [
       ...partialStrikeProbes(nodes, run, stops),
       ...nodeFaultProbes(nodes, run, {
@@ -137,7 +136,7 @@ function partsIn(kept: readonly { kind: string; count?: Operand }[], scope: Scop
   return { term: has('term'), vote: has('vote'), commit: has('commit'), entries };
 }
 
-function whyWriteLacksParts({ id, name, disk }: ServerView): readonly string[] {
+function whyWriteLacksParts({ id, name, disk }: HostView): readonly string[] {
   if (disk.pending.length === 0)
     return [`${name} has no write under way; \`disk ${id} full\` holds writes back from then on`];
   const count = pendingWriteParts(disk)?.entries;

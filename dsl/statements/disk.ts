@@ -1,4 +1,4 @@
-import { endpointName, faults, type Server, type StorageAccess } from '../../sim/index.ts';
+import { endpointName, faults, type SimulatedHost, type StorageAccess } from '../../sim/index.ts';
 import { actOnPresentAndFutureNodes, eachNode, futureNodesOf } from '../scope/each-node.ts';
 import type { Problem } from '../results/result.ts';
 import type { Operand } from '../syntax/ast.ts';
@@ -205,10 +205,8 @@ export const diskCompletes = statement({
     const complete = (id: number): boolean =>
       faults.completeWrites(run.world, id, writes) ||
       (isOptional === true && run.world.node(id).isLive);
-    return eachNode([nodes], run, 'runs and has so many writes under way', complete, (server) =>
-      run.world.raft.about.unseenSyncs === undefined
-        ? whyNoWrites(server)
-        : whyWritesNeverPend(server),
+    return eachNode([nodes], run, 'runs and has so many writes under way', complete, (host) =>
+      run.world.raft.about.unseenSyncs === undefined ? whyNoWrites(host) : whyWritesNeverPend(host),
     );
   },
 });
@@ -238,18 +236,18 @@ function injectError(
   return problem;
 }
 
-function whyWritesNeverPend({ id }: Server): readonly string[] {
+function whyWritesNeverPend({ id }: SimulatedHost): readonly string[] {
   return [
     `the adapter does not see syncs, so no write ever waits; use \`crash ${id} before next sync\`, or turn on power cuts in a server’s adapter`,
   ];
 }
 
-function whyNoWrites({ id, name, disk }: Server): readonly string[] {
+function whyNoWrites({ id, name, disk }: SimulatedHost): readonly string[] {
   if (disk.pending.length > 0) return [`${name} is paused`];
   return [`${name} has no write left; \`disk ${id} full\` holds writes back from then on`];
 }
 
-function whyNoEntries({ id, disk }: Server): readonly string[] {
+function whyNoEntries({ id, disk }: SimulatedHost): readonly string[] {
   const { snapshot } = disk;
   const covered = snapshot === null ? '' : `: its snapshot covers all up to ${snapshot.index}`;
   return [`there is no entry in the log on the disk of ${endpointName(id)}${covered}`];

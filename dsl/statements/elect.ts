@@ -6,7 +6,7 @@ import {
   hasMajority,
   excludesFault,
   mayVote,
-  type Server,
+  type SimulatedHost,
   type World,
 } from '../../sim/index.ts';
 import { eachNode, explainRole } from '../scope/each-node.ts';
@@ -88,8 +88,8 @@ function hasWon(world: World, id: NodeId): boolean {
   );
 }
 
-function notElectedProblem(world: World, server: Server, ticks: number): Problem {
-  const { id, name, core, state } = server;
+function notElectedProblem(world: World, host: SimulatedHost, ticks: number): Problem {
+  const { id, name, core, state } = host;
   const facts = {
     expected: `${name} is the leader`,
     observed: `its state is ${state} after ${grouped(ticks)} ticks`,
@@ -99,7 +99,7 @@ function notElectedProblem(world: World, server: Server, ticks: number): Problem
     ...facts,
     why,
   });
-  if (core === null || !server.isLive) return cannot('it does not run');
+  if (core === null || !host.isLive) return cannot('it does not run');
   if (!mayVote(core.configuration, id)) return cannot('it is not a voter');
   const obstacles = world.nodes.map((voter) =>
     voter.id === id || !mayVote(core.configuration, voter.id)
@@ -118,21 +118,19 @@ function notElectedProblem(world: World, server: Server, ticks: number): Problem
       ...why,
       ...(leader === undefined ? [] : [`${leader.name} still leads`]),
       ...(isBlockedByLeader(world, id) ? whyNotDeposed(world) : []),
-      ...explainRole(world, server),
-      ...whyNoCampaign(world, server, ticks),
+      ...explainRole(world, host),
+      ...whyNoCampaign(world, host, ticks),
     ],
   };
 }
 
 /** A hint that the library may appoint its leaders, if the node stayed a follower throughout a full `elect`. */
-function whyNoCampaign(world: World, server: Server, ticks: number): readonly string[] {
-  const { name, state } = server;
-  const { roleSince } = server.diagnostics;
+function whyNoCampaign(world: World, host: SimulatedHost, ticks: number): readonly string[] {
+  const { name, state } = host;
+  const { roleSince } = host.diagnostics;
   const hasWaited = state === 'follower' && roleSince <= world.now - ticks;
   // A rejected vote shows that the node did campaign: some libraries ask for pre-votes as followers.
-  const wasRejected = world.nodes.some(({ diagnostics }) =>
-    diagnostics.voteRefusals.has(server.id),
-  );
+  const wasRejected = world.nodes.some(({ diagnostics }) => diagnostics.voteRefusals.has(host.id));
   if (
     !hasWaited ||
     wasRejected ||
@@ -151,14 +149,14 @@ function whyNotDeposed({ raft: { about } }: World): readonly string[] {
   return [`${needed}, and \`elect\` can neither make it step down nor restart it`];
 }
 
-function whyOutOfReach({ network }: World, voter: Server, id: NodeId): string | undefined {
+function whyOutOfReach({ network }: World, voter: SimulatedHost, id: NodeId): string | undefined {
   const { name, core, isLive, state } = voter;
   if (!isLive) return `${name} is ${core === null ? state : 'paused'}`;
   const isCut = network.isCut(id, voter.id) || network.isCut(voter.id, id);
   return isCut ? `a link between ${endpointName(id)} and ${name} is cut` : undefined;
 }
 
-function whyNoVote({ name, core }: Server, node: Node): string | undefined {
+function whyNoVote({ name, core }: SimulatedHost, node: Node): string | undefined {
   if (core === null || !faults.isAhead(core, node)) return undefined;
   const [theirs, ours] = [core, node].map(({ log }) => `${log.lastIndex}@${log.lastTerm}`);
   return `the log of ${name} ends at ${theirs}, ahead of ${ours} on ${endpointName(node.id)}`;

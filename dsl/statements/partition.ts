@@ -1,4 +1,4 @@
-import { faults, FUTURE_NODES, type Server } from '../../sim/index.ts';
+import { faults, FUTURE_NODES, type SimulatedHost } from '../../sim/index.ts';
 import { noMatchProblem } from '../scope/each-node.ts';
 import { faultTargetsOf, includesAllSelector, nodesOf } from '../scope/scope.ts';
 import type { Operand } from '../syntax/ast.ts';
@@ -76,7 +76,7 @@ export const partition = statement({
     // Detect a partition that cuts nothing. A node named twice belongs to the later group, so look at the
     // last one.
     const last = members.at(-1)?.filter((id) => id !== FUTURE_NODES) ?? [];
-    const isOutside = ({ id, life }: Server): boolean =>
+    const isOutside = ({ id, life }: SimulatedHost): boolean =>
       !last.includes(id) && (life.condition !== 'absent' || members.length > 1);
     if (run.world.nodes.some(isOutside)) return undefined;
     const half = Math.trunc(last.length / 2);

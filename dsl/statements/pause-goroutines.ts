@@ -3,7 +3,7 @@ import {
   functionOfPausePoint,
   type PausePoint,
   Unsupported,
-  type ServerView,
+  type HostView,
 } from '../../sim/index.ts';
 import { undoGoroutinePause, undoOnNodes } from '../actions/changes.ts';
 import { actOnPresentAndFutureNodes } from '../scope/each-node.ts';
@@ -40,14 +40,14 @@ export const pauseGoroutines = statement({
   },
   example: 'pause goroutines at "Start/1" on 0 for 5',
   changes: ({ place, nodes }, run) =>
-    undoOnNodes(nodes, run, (server) => undoGoroutinePause(server, textOf(place, run))),
+    undoOnNodes(nodes, run, (host) => undoGoroutinePause(host, textOf(place, run))),
   effect: ({ place, nodes }, run) => {
     const name = textOf(place, run);
     // A pause at a place that the library's code no longer has gets another note, so it needs no
     // probe.
     if (run.world.raft.about.places?.some((known) => known.name === name) !== true) return [];
-    const holds = ({ goroutines }: ServerView): boolean => goroutines.wanted.has(name);
-    const caught = ({ goroutines }: ServerView): number => goroutines.caught?.get(name) ?? 0;
+    const holds = ({ goroutines }: HostView): boolean => goroutines.wanted.has(name);
+    const caught = ({ goroutines }: HostView): number => goroutines.caught?.get(name) ?? 0;
     const effect = counterIncreaseProbe(
       nodes,
       run,

@@ -1,4 +1,4 @@
-import { endpointName, faults, type Server } from '../../sim/index.ts';
+import { endpointName, faults, type SimulatedHost } from '../../sim/index.ts';
 import { eachNode } from '../scope/each-node.ts';
 import { numberOf } from '../scope/scope.ts';
 import { after, count, flag, nodes, optional, statement } from './building-blocks.ts';
@@ -50,14 +50,14 @@ export const restart = statement({
   },
 });
 
-function whyNoLoss(server: Server): readonly string[] {
-  if (server.core !== null) return whyRunning(server);
+function whyNoLoss(host: SimulatedHost): readonly string[] {
+  if (host.core !== null) return whyRunning(host);
   return [
-    `the disk of ${server.name} has lost nothing; write \`disk ${server.id} loses 1 entry\` first`,
+    `the disk of ${host.name} has lost nothing; write \`disk ${host.id} loses 1 entry\` first`,
   ];
 }
 
-function whyRunning({ id, life }: Server): readonly string[] {
+function whyRunning({ id, life }: SimulatedHost): readonly string[] {
   if (life.condition === 'absent')
     return [
       `${endpointName(id)} has not joined the cluster; \`add ${id}\` starts it, and makes it a voter`,

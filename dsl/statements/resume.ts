@@ -1,4 +1,4 @@
-import { endpointName, faults, type Server } from '../../sim/index.ts';
+import { endpointName, faults, type SimulatedHost } from '../../sim/index.ts';
 import { eachNode, explainRole } from '../scope/each-node.ts';
 import type { Why } from '../results/result.ts';
 import type { Run } from '../context/run.ts';
@@ -22,11 +22,11 @@ export const resume = statement({
       run,
       'is paused',
       (id) => (order === null ? faults.resume : faults.resumeInAnyOrder)(run.world, id),
-      (server) => whyNotPaused(server, run),
+      (host) => whyNotPaused(host, run),
     ),
 });
 
-function whyNotPaused(server: Server, { world }: Run): Why {
-  if (server.core === null) return explainRole(world, server);
-  return [`${endpointName(server.id)} was not paused; pause it first: \`pause ${server.id}\``];
+function whyNotPaused(host: SimulatedHost, { world }: Run): Why {
+  if (host.core === null) return explainRole(world, host);
+  return [`${endpointName(host.id)} was not paused; pause it first: \`pause ${host.id}\``];
 }

@@ -11,7 +11,7 @@ import {
   roleText,
   type StateRow,
   stateRows,
-  type Server,
+  type SimulatedHost,
   type World,
 } from '../../sim/index.ts';
 import type { Operand, ShowTarget } from '../syntax/ast.ts';
@@ -168,10 +168,10 @@ function widest(texts: readonly string[]): number {
 
 /** The output of `show log`, one line per entry: `n0 1@1 no-op  applied`. */
 function logLines(world: World, id: number): readonly string[] {
-  const server = world.node(id);
+  const host = world.node(id);
   const name = endpointName(id);
-  const entries = entriesOf(server);
-  const { core, disk } = server;
+  const entries = entriesOf(host);
+  const { core, disk } = host;
   const snapshot = core === null ? disk.snapshot : core.snapshot;
   const lines =
     snapshot === null ? [] : [`${name} ${positionName(snapshot.index, snapshot.term)} snapshot`];
@@ -180,13 +180,13 @@ function logLines(world: World, id: number): readonly string[] {
     const { index, term, kind, command, configuration } = entry;
     const what = kind === 'command' ? commandText(command) : kind;
     const content = configuration === null ? what : `${what} ${configurationText(configuration)}`;
-    const stage = entryStage(server, index);
+    const stage = entryStage(host, index);
     return `${name} ${index}@${term} ${printable(content)}  ${stage}`;
   });
   return [...lines, ...entryLines];
 }
 
-function entryStage({ core }: Server, index: number): string {
+function entryStage({ core }: SimulatedHost, index: number): string {
   if (core === null) return 'durable';
   if (index <= core.lastApplied) return 'applied';
   if (index <= core.commitIndex) return 'committed';

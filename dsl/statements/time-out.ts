@@ -1,4 +1,4 @@
-import { faults, isReported, mayVote, type Server, type World } from '../../sim/index.ts';
+import { faults, isReported, mayVote, type SimulatedHost, type World } from '../../sim/index.ts';
 import { eachNode } from '../scope/each-node.ts';
 import { requireElection } from '../actions/founder.ts';
 import type { Problem } from '../results/result.ts';
@@ -51,15 +51,15 @@ function expireElectionTimers(selectors: readonly Operand[], scope: Scope): Prob
   const { world } = scope;
   let idle: Problem | undefined;
   const problem = eachNode(selectors, scope, 'runs and does not lead', (id) => {
-    const server = world.node(id);
+    const host = world.node(id);
     requireElection(world, id);
-    if (!server.isLive || server.state === 'leader') return false;
-    const observed = advanceClockUntilCampaign(world, server);
-    const { core, name } = server;
+    if (!host.isLive || host.state === 'leader') return false;
+    const observed = advanceClockUntilCampaign(world, host);
+    const { core, name } = host;
     // A node that is down or is no voter is right not to campaign.
     if (observed === undefined || core === null || !mayVote(core.configuration, id)) return true;
     const message = `${name} did not ask for votes or pre-votes: ${observed}`;
-    const mayPollUnseen = server.options.preVote && !isReported(world.raft.about, 'messages');
+    const mayPollUnseen = host.options.preVote && !isReported(world.raft.about, 'messages');
     const why = mayPollUnseen ? { why: [UNSEEN_PRE_VOTES] } : {};
     idle ??= { message, expected: `${name} begins an election`, observed, ...why };
     return true;
@@ -68,18 +68,17 @@ function expireElectionTimers(selectors: readonly Operand[], scope: Scope): Prob
 }
 
 /** Advances a node's clock until it starts an election. Returns undefined on success, or else what happened. */
-function advanceClockUntilCampaign(world: World, server: Server): string | undefined {
+function advanceClockUntilCampaign(world: World, host: SimulatedHost): string | undefined {
   const { about } = world.raft;
-  const { disk, core, id } = server;
-  const isCampaigning = (): boolean =>
-    server.state === 'pre-candidate' || server.state === 'candidate';
+  const { disk, core, id } = host;
+  const isCampaigning = (): boolean => host.state === 'pre-candidate' || host.state === 'candidate';
   // Watch pending writes too: with blocking storage, writing the new term is the first sign of a campaign.
   const campaignSigns = (): string =>
     [world.counts.voteRequests, core?.currentTerm, disk.pending.at(-1)?.term ?? disk.term].join();
   const before = campaignSigns();
   const wasCampaigning = isCampaigning();
-  const most = TIMEOUTS_MAX * server.options.electionTimeoutTicksMax * (about.stepsPerTick ?? 1);
-  for (let steps = 0; steps < most && !world.halted && server.core === core; steps += 1) {
+  const most = TIMEOUTS_MAX * host.options.electionTimeoutTicksMax * (about.stepsPerTick ?? 1);
+  for (let steps = 0; steps < most && !world.halted && host.core === core; steps += 1) {
     const sent = world.counts.lastMessageId;
     const writes = disk.pending.length;
     world.stepNode(id, most - steps);
@@ -96,5 +95,5 @@ function advanceClockUntilCampaign(world: World, server: Server): string | undef
     break;
   }
   if (disk.pending.length > 0) return 'it waits for a write; let that end first, with `settle`';
-  return `it is still a ${server.state} after ${TIMEOUTS_MAX} election timeouts`;
+  return `it is still a ${host.state} after ${TIMEOUTS_MAX} election timeouts`;
 }

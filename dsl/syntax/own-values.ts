@@ -1,6 +1,6 @@
 // Adapter-defined values, which a node reports under any name, and conditions read as in `0.own.termStart`.
 
-import { type Server, Unsupported, type World } from '../../sim/index.ts';
+import { type SimulatedHost, Unsupported, type World } from '../../sim/index.ts';
 import type { Path } from './ast.ts';
 import type { PropertyValue } from '../words/properties.ts';
 
@@ -15,7 +15,11 @@ export function isAdapterValuePath({ selector, names }: Path): boolean {
  * Reads `NODE.own.NAME`. Undefined if the node is down or lacks it. Throws `Unsupported` for the built-in
  * Raft.
  */
-export function readAdapterValue({ raft }: World, { core }: Server, name: string): PropertyValue {
+export function readAdapterValue(
+  { raft }: World,
+  { core }: SimulatedHost,
+  name: string,
+): PropertyValue {
   const own = raft.library?.own;
   if (own === undefined) throw new Unsupported('only a node behind an adapter has `own` values');
   const text = core === null ? '' : own.valueOf(core, name);

@@ -150,10 +150,10 @@ export class FaultWatch {
       held: (packet, how) => {
         if (how !== 'rule') this.dispatch('diverted', { packet, how });
       },
-      writing: (server) => this.dispatch('writing', server),
-      crashing: (server) => this.dispatch('crashing', server),
-      started: (server) => this.dispatch('started', server),
-      readAllowed: (server, read) => this.dispatch('readAllowed', { server, read }),
+      writing: (host) => this.dispatch('writing', host),
+      crashing: (host) => this.dispatch('crashing', host),
+      started: (host) => this.dispatch('started', host),
+      readAllowed: (host, read) => this.dispatch('readAllowed', { host, read }),
       requestEnded: (ended) => this.dispatch('ended', ended),
       tickEnded: () => {
         this.dispatch('tick', null);
@@ -162,7 +162,7 @@ export class FaultWatch {
       ...(isCostly && {
         sent: (packet) => this.dispatch('sent', packet),
         delivered: (packet) => this.dispatch('delivered', packet),
-        advanced: (server) => this.dispatch('advanced', server),
+        advanced: (host) => this.dispatch('advanced', host),
       }),
       copy: () => null,
     };

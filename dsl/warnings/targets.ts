@@ -3,7 +3,7 @@
 
 import {
   faults,
-  type Server,
+  type SimulatedHost,
   type World,
   busyClientsOf,
   diskBandwidthOf,
@@ -114,6 +114,6 @@ export function affectedStateOf(action: Action, scope: Scope): AffectedState | u
 }
 
 /** Whether a node has a fault that waits for its next write. */
-export function hasFaultAtNextWrite({ disk, life }: Server): boolean {
+export function hasFaultAtNextWrite({ disk, life }: SimulatedHost): boolean {
   return life.crashesBeforeSync || disk.failsNextSync;
 }

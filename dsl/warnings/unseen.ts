@@ -3,7 +3,7 @@
 // down, or a value that a node overwrites within one event. The author may intend that, so these
 // notes never fail a strict run.
 
-import { askText, type World, type ServerView } from '../../sim/index.ts';
+import { askText, type World, type HostView } from '../../sim/index.ts';
 import { predicatesOf, type Condition, type Predicate } from '../conditions/condition.ts';
 import { type EvaluatedCondition, holds } from '../conditions/evaluate.ts';
 import { isClusterWidePath, nodeWithMostApplied, propertyText } from '../conditions/readings.ts';
@@ -41,7 +41,7 @@ export class UnseenNotes {
   watch(watched: Watched): void {
     if (!this.isOpen(watched.place) || !predicatesOf(watched.condition).every(readsMachine)) return;
     if (this.ofMachines.length === 0)
-      this.state.world.listen({ applied: (server) => this.applied(server), copy: () => null });
+      this.state.world.listen({ applied: (host) => this.applied(host), copy: () => null });
     this.ofMachines = [...this.ofMachines, watched];
   }
 
@@ -121,7 +121,7 @@ export class UnseenNotes {
     if (!predicatesOf(condition).some((one) => 'names' in one && isClusterWidePath(one)))
       return undefined;
     const { committedIndex } = world.checker;
-    const lacksCommitted = ({ core }: ServerView): boolean =>
+    const lacksCommitted = ({ core }: HostView): boolean =>
       (core?.log.lastIndex ?? -1) < committedIndex;
     const read = nodeWithMostApplied(world);
     if (read === undefined || read.hasOpaqueDisk || !world.nodes.every(lacksCommitted))
@@ -132,7 +132,7 @@ export class UnseenNotes {
     );
   }
 
-  private applied({ name }: ServerView): void {
+  private applied({ name }: HostView): void {
     const { world } = this.state;
     for (const { place, condition, asker, marks } of this.ofMachines) {
       const scope = { world, variables: place.variables, isReadOnly: true } as const;
@@ -155,11 +155,7 @@ export class UnseenNotes {
   }
 }
 
-function leftOutRemark(
-  role: string,
-  [{ name, state }]: readonly ServerView[],
-  world: World,
-): Remark {
+function leftOutRemark(role: string, [{ name, state }]: readonly HostView[], world: World): Remark {
   const what = role === 'followers' ? `is a ${state}` : 'still leads an older term';
   const instead = role === 'one leader' ? 'write `exactly one leader`' : 'name the nodes by number';
   return substitutionRemark(

@@ -360,13 +360,13 @@ export class Warnings implements RunWarnings {
         this.addRule(place, world.network.rules[length]);
       if (!['crash', 'diskFails'].includes(place.statement.action.kind)) return;
       const armedNodes = world.nodes
-        .filter((server) => hasFaultAtNextWrite(server) && !alreadyArmed.includes(server))
+        .filter((host) => hasFaultAtNextWrite(host) && !alreadyArmed.includes(host))
         .map(({ id, life }) => ({ id, incarnation: life.incarnation }));
       if (armedNodes.length === 0) return;
       this.add(place, ({ state }) => {
         const hasSurvived = armedNodes.every(({ id, incarnation }) => {
-          const server = state.world.node(id);
-          return server.core !== null && server.life.incarnation === incarnation;
+          const host = state.world.node(id);
+          return host.core !== null && host.life.incarnation === incarnation;
         });
         return hasSurvived ? noEffect('no write followed') : undefined;
       });

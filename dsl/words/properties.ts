@@ -14,7 +14,7 @@ import {
   type Capability,
   faults,
   type AdapterReport,
-  type Server,
+  type SimulatedHost,
   type Topic,
   type World,
 } from '../../sim/index.ts';
@@ -50,11 +50,11 @@ export interface Property {
 export interface NodeProperty extends Property {
   readonly reads: PropertyValueKind;
   /** Reads the property. For a node that is down, the term, vote and log come from its disk. */
-  readonly read: (server: Server) => PropertyValue;
+  readonly read: (host: SimulatedHost) => PropertyValue;
   /** Replaces `read` for a property with one value per peer, as in `0.matchIndex.1`. */
-  readonly ofPeer?: (server: Server, peer: number) => PropertyValue;
+  readonly ofPeer?: (host: SimulatedHost, peer: number) => PropertyValue;
   /** For a list of voters: the configuration that it is from. */
-  readonly configuration?: (server: Server) => Configuration | undefined;
+  readonly configuration?: (host: SimulatedHost) => Configuration | undefined;
   /** The capability that an implementation needs for this property to be readable. */
   readonly needs?: Capability;
   /** What the adapter must report for this property to be readable. Defaults to `writes`; null means nothing. */
@@ -76,7 +76,7 @@ const NODE_STATE_PROPERTIES: readonly (Omit<NodeProperty, 'aliases'> & Partial<P
     reads: 'role',
     help: 'follower, pre-candidate, candidate, leader or read-only; or why the node is down',
     topic: 'role',
-    read: (server) => server.state,
+    read: (host) => host.state,
   },
   {
     name: 'term',
@@ -133,7 +133,7 @@ const NODE_STATE_PROPERTIES: readonly (Omit<NodeProperty, 'aliases'> & Partial<P
     reads: 'number',
     help: 'the number of its entries after compaction',
     topic: 'log',
-    read: (server) => entriesOf(server).length,
+    read: (host) => entriesOf(host).length,
   },
   {
     name: 'lastTerm',
@@ -147,7 +147,7 @@ const NODE_STATE_PROPERTIES: readonly (Omit<NodeProperty, 'aliases'> & Partial<P
     reads: 'terms',
     help: 'the terms of its entries, such as `[1 1 2]`',
     topic: 'log',
-    read: (server) => entriesOf(server).map(({ term }) => term),
+    read: (host) => entriesOf(host).map(({ term }) => term),
   },
   ...(['matchIndex', 'nextIndex'] as const).map((name) => ({
     name,
@@ -157,7 +157,7 @@ const NODE_STATE_PROPERTIES: readonly (Omit<NodeProperty, 'aliases'> & Partial<P
     needs: 'progress' as const,
     topic: 'log' as const,
     read: () => undefined,
-    ofPeer: ({ core }: Server, peer: number) =>
+    ofPeer: ({ core }: SimulatedHost, peer: number) =>
       core?.role.kind === 'leader' ? core.role[name][peer] : undefined,
   })),
   {
@@ -188,7 +188,7 @@ const NODE_STATE_PROPERTIES: readonly (Omit<NodeProperty, 'aliases'> & Partial<P
     reads: 'nodes',
     help: 'the voters in the newest configuration it knows to be committed',
     topic: 'members',
-    read: (server) => committedConfigurationOf(server)?.voters,
+    read: (host) => committedConfigurationOf(host)?.voters,
     configuration: committedConfigurationOf,
   },
   {
@@ -264,11 +264,11 @@ const NODE_STATE_PROPERTIES: readonly (Omit<NodeProperty, 'aliases'> & Partial<P
 ];
 
 /** The entries in a node's log, or on its disk if the node is down. */
-export function entriesOf({ core, disk }: Server): readonly Entry[] {
+export function entriesOf({ core, disk }: SimulatedHost): readonly Entry[] {
   return core === null ? disk.read().entries : core.log.entriesFrom(core.log.baseIndex + 1);
 }
 
-function committedConfigurationOf({ core }: Server): Configuration | undefined {
+function committedConfigurationOf({ core }: SimulatedHost): Configuration | undefined {
   return core?.configurations.findLast(({ index }) => index <= core.commitIndex)?.configuration;
 }
 
@@ -303,7 +303,7 @@ export const NODE_PROPERTIES: readonly NodeProperty[] = [
   ...OPTION_NAMES.map((name): NodeProperty => {
     const [aliases, sets, help] = OPTIONS[name];
     const reads = sets === 'switch' ? 'text' : 'number';
-    const read = ({ options }: Server): PropertyValue => {
+    const read = ({ options }: SimulatedHost): PropertyValue => {
       const value = options[name];
       return typeof value === 'number' ? value : value ? 'on' : 'off';
     };

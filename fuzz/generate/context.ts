@@ -2,7 +2,12 @@
 
 import { membersOf, type NodeId } from '../../core/index.ts';
 import type { RandomFault } from '../../dsl/index.ts';
-import { newestConfiguration, presumedLeader, type Server, type World } from '../../sim/index.ts';
+import {
+  newestConfiguration,
+  presumedLeader,
+  type SimulatedHost,
+  type World,
+} from '../../sim/index.ts';
 import type { Dice } from './dice.ts';
 import type { Profile } from './profile.ts';
 import { tuningOf } from './tuning.ts';
@@ -35,12 +40,12 @@ export type GeneratorStep =
 export type FaultGenerator = (context: GeneratorContext) => GeneratorStep;
 
 /** Nodes that were started at some time, in whatever condition they are. */
-export function everStartedNodes({ world }: GeneratorContext): Server[] {
+export function everStartedNodes({ world }: GeneratorContext): SimulatedHost[] {
   return world.nodes.filter(({ life }) => life.condition !== 'absent');
 }
 
 /** Nodes that run and are not paused. */
-export function liveNodes({ world }: GeneratorContext): Server[] {
+export function liveNodes({ world }: GeneratorContext): SimulatedHost[] {
   return world.nodes.filter(({ isLive }) => isLive);
 }
 
@@ -52,8 +57,8 @@ export function isFaultEnabled(
   return profile.faults.some(([{ name }]) => name === fault);
 }
 
-export function ids(servers: readonly Server[]): NodeId[] {
-  return servers.map(({ id }) => id);
+export function ids(hosts: readonly SimulatedHost[]): NodeId[] {
+  return hosts.map(({ id }) => id);
 }
 
 /** The running leader, and the ids of the other running nodes. Null if either is missing. */
@@ -105,7 +110,7 @@ export function canLoseDisk({ world, profile }: GeneratorContext, id: NodeId): b
 }
 
 function hasLostData(world: World, id: NodeId): boolean {
-  const server = world.nodes[id] as Server | undefined;
-  if (server === undefined || server.disk.wiped) return true;
-  return server.disk.damagedRecord !== undefined || !['up', 'down'].includes(server.life.condition);
+  const host = world.nodes[id] as SimulatedHost | undefined;
+  if (host === undefined || host.disk.wiped) return true;
+  return host.disk.damagedRecord !== undefined || !['up', 'down'].includes(host.life.condition);
 }

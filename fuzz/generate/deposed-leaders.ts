@@ -2,7 +2,7 @@
 // another reads from the old leader. Any fault can open this short window, so the generator checks before
 // every statement.
 
-import { hasMajority, type Server, type World } from '../../sim/index.ts';
+import { hasMajority, type SimulatedHost, type World } from '../../sim/index.ts';
 import { drawKey } from './client-requests.ts';
 import {
   type GeneratorContext,
@@ -14,10 +14,10 @@ import {
 import { freeClient, minElectionTimeoutOf, waitUntil } from './fault-sequences/parts.ts';
 
 /** A node that acts as the leader of an earlier term than `world.leader()`. */
-export function deposedLeader(world: World): Server | undefined {
+export function deposedLeader(world: World): SimulatedHost | undefined {
   const leader = world.leader();
   if (leader === undefined) return undefined;
-  return world.nodes.find((server) => server !== leader && server.core?.role.kind === 'leader');
+  return world.nodes.find((host) => host !== leader && host.core?.role.kind === 'leader');
 }
 
 /**

@@ -10,7 +10,7 @@ import {
   type Implementation,
   pendingWriteParts,
   presumedLeader,
-  type Server,
+  type SimulatedHost,
   type World,
   type WriteParts,
 } from '../../sim/index.ts';
@@ -71,20 +71,20 @@ export function partialWrites(context: GeneratorContext): GeneratorStep {
   ];
 }
 
-function crashKeeping(context: GeneratorContext, server: Server): GeneratorStep {
+function crashKeeping(context: GeneratorContext, host: SimulatedHost): GeneratorStep {
   const { dice } = context;
-  const choices = partialWritesOf(context, server);
+  const choices = partialWritesOf(context, host);
   if (choices.length === 0) return null;
   return [
-    `crash ${server.id} keeping ${dice.pick(choices)}`,
-    `restart ${server.id}${dice.pick(['', '', ' after 10'])}`,
+    `crash ${host.id} keeping ${dice.pick(choices)}`,
+    `restart ${host.id}${dice.pick(['', '', ' after 10'])}`,
   ];
 }
 
 /** The parts of a node's oldest pending write that can survive a crash, as arguments for `crash … keeping`. */
 export function partialWritesOf(
   { dice, world }: GeneratorContext,
-  { disk }: Server,
+  { disk }: SimulatedHost,
 ): readonly string[] {
   const all = pendingWriteParts(disk);
   if (all === undefined) return [];
@@ -233,7 +233,7 @@ export function optionChanges(context: GeneratorContext, id: NodeId): ((node: No
   const { options, settings = [] } = capabilitiesInEdition(world);
   const now = world.node(id).options;
   // Leases rely on the check-quorum of all nodes.
-  const hasLeases = everStartedNodes(context).some((server) => server.options.leaseReads);
+  const hasLeases = everStartedNodes(context).some((host) => host.options.leaseReads);
   const other = (value: boolean | number): string | number => {
     if (typeof value === 'number') return dice.pick([1, 2, 5, 64]);
     return value ? 'off' : 'on';

@@ -19,7 +19,7 @@ export function crashes(context: GeneratorContext): GeneratorStep {
   const writing = world.nodes.filter(({ isLive, disk }) => isLive && disk.pending.length > 0);
   const id = writing.length > 0 && dice.chance(60) ? dice.pick(writing).id : drawVictim(context);
   if (id === null) return null;
-  const others = liveNodes(context).filter((server) => server.id !== id);
+  const others = liveNodes(context).filter((host) => host.id !== id);
   const second = others.length > 0 && dice.chance(12) ? ` ${dice.pick(others).id}` : '';
   return [`crash ${id}${second}`, dice.chance(60) && restart(context, `${id}${second}`)];
 }

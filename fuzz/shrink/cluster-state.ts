@@ -1,7 +1,7 @@
 // Summarizes a cluster in mid-run, so that the shrinker can recreate a similar one in a few lines.
 
 import type { NodeId } from '../../core/index.ts';
-import type { Server, World } from '../../sim/index.ts';
+import type { SimulatedHost, World } from '../../sim/index.ts';
 
 export interface ClusterState {
   readonly leader: NodeId;
@@ -50,7 +50,7 @@ export function clusterStateOf(world: World): ClusterState | undefined {
   };
 }
 
-function faultsOf({ id, core, isLive, disk, clock }: Server): string[] {
+function faultsOf({ id, core, isLive, disk, clock }: SimulatedHost): string[] {
   return [
     disk.latency !== null && `disk ${id} slow ${disk.latency.min}..${disk.latency.max}`,
     disk.fullSince >= 0 && `disk ${id} full`,

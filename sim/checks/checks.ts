@@ -44,7 +44,7 @@ import { StaleReads } from './facts/clients/stale-reads.ts';
 import type { RuleBook } from './rule-book.ts';
 import { recordStorageError, recordHoldUps, recordPause } from './hold-ups.ts';
 import type { CheckedWorld } from './checked-world.ts';
-import type { ServerView } from '../state/view.ts';
+import type { HostView } from '../state/view.ts';
 import type { ReadOnly } from '../common/read-only.ts';
 
 /**
@@ -118,28 +118,28 @@ export class Checks implements EventHandlers {
     this.receivers.nodeAdded(id);
   }
 
-  started(server: ServerView, node: NodeView): void {
-    this.contacts.started(server);
-    this.checker.started(server, node);
-    this.receivers.started(server);
-    this.rules.started(server, node);
+  started(host: HostView, node: NodeView): void {
+    this.contacts.started(host);
+    this.checker.started(host, node);
+    this.receivers.started(host);
+    this.rules.started(host, node);
   }
 
-  rejoinedUnsafely(server: ServerView): void {
-    this.checker.rejoinedUnsafely(server);
+  rejoinedUnsafely(host: HostView): void {
+    this.checker.rejoinedUnsafely(host);
   }
 
-  crashing(server: ServerView): void {
-    this.evidence.crashing(server);
-    this.contacts.crashing(server);
-    this.checker.crashing(server);
-    this.requests.crashing(server);
-    this.leasePromises.crashing(server);
-    this.commitStalls.crashing(server);
-    this.rules.crashing(server);
+  crashing(host: HostView): void {
+    this.evidence.crashing(host);
+    this.contacts.crashing(host);
+    this.checker.crashing(host);
+    this.requests.crashing(host);
+    this.leasePromises.crashing(host);
+    this.commitStalls.crashing(host);
+    this.rules.crashing(host);
   }
 
-  recovered(source: ServerView, voters: readonly NodeId[]): void {
+  recovered(source: HostView, voters: readonly NodeId[]): void {
     this.contacts.recovered();
     // The statement `recover` may lose committed writes, so earlier confirmations no longer bind the cluster.
     this.confirmations.open = [];
@@ -162,25 +162,25 @@ export class Checks implements EventHandlers {
   }
 
   /** An injected storage error has reached a library. */
-  errorRaised(server: ServerView): void {
-    recordStorageError(server);
+  errorRaised(host: HostView): void {
+    recordStorageError(host);
   }
 
   /** The test has forced a node to campaign, and the node is now in `term`. */
-  campaignForced({ id }: ServerView, term: Term): void {
+  campaignForced({ id }: HostView, term: Term): void {
     this.checker.orders.noteForced(id, term);
   }
 
-  optionsChanged(server: ServerView, before: ReadOnly<Options>): void {
-    this.contacts.optionsChanged(server);
-    this.leases.optionsChanged(server, before);
-    this.commitStalls.optionsChanged(server);
-    this.receivers.optionsChanged(server);
-    this.rules.optionsChanged(server);
+  optionsChanged(host: HostView, before: ReadOnly<Options>): void {
+    this.contacts.optionsChanged(host);
+    this.leases.optionsChanged(host, before);
+    this.commitStalls.optionsChanged(host);
+    this.receivers.optionsChanged(host);
+    this.rules.optionsChanged(host);
   }
 
-  hurried(server: ServerView): void {
-    this.leases.hurried(server);
+  hurried(host: HostView): void {
+    this.leases.hurried(host);
   }
 
   sent(packet: Packet): void {
@@ -205,14 +205,14 @@ export class Checks implements EventHandlers {
   }
 
   /** The fast form of `sent` for an AppendEntries. With its response, that is the most frequent message. */
-  sentRequest(sender: ServerView, request: AppendRequest): void {
+  sentRequest(sender: HostView, request: AppendRequest): void {
     if (this.contacts.hasRpcs) this.contacts.sent(request);
     this.offers.sentEntries(request, this.world.now);
     this.checker.sentRequest(sender, request);
     if (this.rules.hearsEveryMessage) this.rules.sent(request);
   }
 
-  sentResponse(sender: ServerView, response: AppendResponse): void {
+  sentResponse(sender: HostView, response: AppendResponse): void {
     this.checker.sentResponse(sender, response);
     if (this.rules.hearsEveryMessage) this.rules.sent(response);
   }
@@ -232,77 +232,66 @@ export class Checks implements EventHandlers {
     this.rules.delivered(packet);
   }
 
-  timerDue(server: ServerView): void {
-    this.contacts.timerDue(server);
-    this.leases.timerDue(server);
+  timerDue(host: HostView): void {
+    this.contacts.timerDue(host);
+    this.leases.timerDue(host);
   }
 
-  timedOut(server: ServerView): void {
-    this.receivers.timedOut(server);
+  timedOut(host: HostView): void {
+    this.receivers.timedOut(host);
   }
 
-  voteRequested(server: ServerView, node: NodeView, request: VoteRequest): void {
-    this.contacts.voteRequested(server, node, request);
-    this.leases.voteRequested(server, node, request);
+  voteRequested(host: HostView, node: NodeView, request: VoteRequest): void {
+    this.contacts.voteRequested(host, node, request);
+    this.leases.voteRequested(host, node, request);
   }
 
   voteConsidered(
-    server: ServerView,
+    host: HostView,
     node: NodeView,
     request: VoteRequest,
     before: ReadOnly<Before>,
   ): void {
-    this.contacts.voteConsidered(server, node, request, before);
+    this.contacts.voteConsidered(host, node, request, before);
   }
 
-  heardLeader(server: ServerView, node: NodeView, term: Term): void {
-    this.contacts.heardLeader(server, node, term);
-    this.receivers.heardLeader(server, node, term);
-    if (server.options.leaseReads) this.leasePromises.heardLeader(server, node, term);
+  heardLeader(host: HostView, node: NodeView, term: Term): void {
+    this.contacts.heardLeader(host, node, term);
+    this.receivers.heardLeader(host, node, term);
+    if (host.options.leaseReads) this.leasePromises.heardLeader(host, node, term);
   }
 
-  answered(
-    server: ServerView,
-    node: NodeView,
-    by: NodeId,
-    term: Term,
-    response: PeerResponse,
-  ): void {
+  answered(host: HostView, node: NodeView, by: NodeId, term: Term, response: PeerResponse): void {
     this.checker.causes.answered(node, response, this.world.before);
-    this.evidence.answered(server, node, by, term, response);
-    this.contacts.answered(server, node, by, term, response);
-    this.leaderships.answered(server, node, by, term, response.id);
-    this.requests.answered(server, response);
-    this.commitStalls.answered(server, node, by, term, response);
+    this.evidence.answered(host, node, by, term, response);
+    this.contacts.answered(host, node, by, term, response);
+    this.leaderships.answered(host, node, by, term, response.id);
+    this.requests.answered(host, response);
+    this.commitStalls.answered(host, node, by, term, response);
   }
 
-  requested(server: ServerView, node: NodeView, request: ClientOrReadRequest): void {
+  requested(host: HostView, node: NodeView, request: ClientOrReadRequest): void {
     this.commands?.requested(request);
     if (this.world.raft.library !== undefined) this.confirmations.requested(request);
-    this.checker.requested(server, node, request);
-    this.requests.requested(server, node, request);
-    this.staleReads.requested(server, node, request);
-    this.rules.requested(server, node, request);
+    this.checker.requested(host, node, request);
+    this.requests.requested(host, node, request);
+    this.staleReads.requested(host, node, request);
+    this.rules.requested(host, node, request);
   }
 
-  readReturned(server: ServerView, by: NodeId, request: RequestId): void {
-    this.requests.readReturned(server, by, request);
+  readReturned(host: HostView, by: NodeId, request: RequestId): void {
+    this.requests.readReturned(host, by, request);
   }
 
-  leaseUsed(server: ServerView): void {
-    this.leases.leaseUsed(server);
+  leaseUsed(host: HostView): void {
+    this.leases.leaseUsed(host);
   }
 
-  installed(
-    server: ServerView,
-    node: NodeView,
-    snapshot: Snapshot,
-    before: ReadOnly<Before>,
-  ): void {
-    this.checker.installed(server, node, snapshot, before);
+  installed(host: HostView, node: NodeView, snapshot: Snapshot, before: ReadOnly<Before>): void {
+    this.checker.installed(host, node, snapshot, before);
   }
 
-  advanced(server: ServerView, node: NodeView, before: ReadOnly<Before>): void {
+  advanced(host: HostView, node: NodeView, before: ReadOnly<Before>): void {
     // Skip the common case: a follower that stays in its term has only advanced its commit index.
     if (
       before.role === 'follower' &&
@@ -310,85 +299,85 @@ export class Checks implements EventHandlers {
       node.currentTerm === before.term
     )
       return;
-    this.contacts.advanced(server, node, before);
-    this.leases.advanced(server, node, before);
-    this.receivers.advanced(server, node, before);
+    this.contacts.advanced(host, node, before);
+    this.leases.advanced(host, node, before);
+    this.receivers.advanced(host, node, before);
   }
 
   changed(
-    server: ServerView,
+    host: HostView,
     node: NodeView,
     before: ReadOnly<Before>,
     from: LogIndex,
     peer: NodeId,
   ): void {
-    this.checker.changed(server, node, before, from, peer);
-    if (node.role.kind !== before.role) this.leaderships.roleChanged(server, node, before);
+    this.checker.changed(host, node, before, from, peer);
+    if (node.role.kind !== before.role) this.leaderships.roleChanged(host, node, before);
     if (node.configuration !== before.configuration) {
-      this.leaderships.reconfigured(server, node, before);
-      this.reads.reconfigured(server, node, before);
+      this.leaderships.reconfigured(host, node, before);
+      this.reads.reconfigured(host, node, before);
     }
-    if (this.rules.hearsEveryMessage) this.rules.changed(server, node, before, from);
+    if (this.rules.hearsEveryMessage) this.rules.changed(host, node, before, from);
   }
 
   /**
    * The fast form of `changed`, for a call that handled a response of `peer` and changed at most that peer's
    * progress.
    */
-  progressed(server: ServerView, node: NodeView, before: ReadOnly<Before>, peer: NodeId): void {
-    this.checker.progressed(server, node, before, peer);
-    if (this.rules.hearsEveryMessage) this.rules.changed(server, node, before, 0);
+  progressed(host: HostView, node: NodeView, before: ReadOnly<Before>, peer: NodeId): void {
+    this.checker.progressed(host, node, before, peer);
+    if (this.rules.hearsEveryMessage) this.rules.changed(host, node, before, 0);
   }
 
-  coreEvent(server: ServerView, event: CoreEvent): void {
-    this.leaderships.coreEvent(server, event);
-    this.rules.coreEvent(server, event);
+  coreEvent(host: HostView, event: CoreEvent): void {
+    this.leaderships.coreEvent(host, event);
+    this.rules.coreEvent(host, event);
   }
 
-  synced(server: ServerView, node: NodeView): void {
-    this.checker.synced(server, node);
+  synced(host: HostView, node: NodeView): void {
+    this.checker.synced(host, node);
   }
 
-  written(server: ServerView, node: NodeView, write: ReadOnly<PendingWrite>): void {
-    this.evidence.written(server);
-    this.checker.written(server, node, write);
-    this.commitStalls.written(server);
-    this.rules.written(server);
+  written(host: HostView, node: NodeView, write: ReadOnly<PendingWrite>): void {
+    this.evidence.written(host);
+    this.checker.written(host, node, write);
+    this.commitStalls.written(host);
+    this.rules.written(host);
   }
 
-  snapshotTaken(server: ServerView, node: NodeView, snapshot: Snapshot, state: string): void {
-    this.checker.snapshotTaken(server, node, snapshot);
-    this.snapshots.snapshotTaken(server, node, snapshot, state);
+  snapshotTaken(host: HostView, node: NodeView, snapshot: Snapshot, state: string): void {
+    this.checker.snapshotTaken(host, node, snapshot);
+    this.snapshots.snapshotTaken(host, node, snapshot, state);
   }
 
   /** A library stores a snapshot that the simulated host has taken for it. */
-  snapshotStored(server: ServerView, node: NodeView, snapshot: Snapshot): void {
-    this.checker.snapshotTaken(server, node, snapshot);
-    this.snapshots.restoring(server, snapshot);
+  snapshotStored(host: HostView, node: NodeView, snapshot: Snapshot): void {
+    this.checker.snapshotTaken(host, node, snapshot);
+    this.snapshots.restoring(host, snapshot);
   }
 
-  restoring(server: ServerView, snapshot: Snapshot): void {
-    this.checker.restoring(server, snapshot);
-    this.snapshots.restoring(server, snapshot);
+  restoring(host: HostView, snapshot: Snapshot): void {
+    this.checker.restoring(host, snapshot);
+    this.snapshots.restoring(host, snapshot);
   }
 
-  applying(server: ServerView, node: NodeView, entry: Entry): void {
-    if (this.commands !== null) return this.commands.applying(server, entry, false);
-    this.checker.applying(server, node, entry);
+  applying(host: HostView, node: NodeView, entry: Entry): void {
+    if (this.commands !== null) return this.commands.applying(host, entry, false);
+    this.checker.applying(host, node, entry);
   }
 
-  applied(server: ServerView, entry: Entry, result: ApplyResult, hadEffect: boolean): void {
-    this.checker.applied(server, entry, result, hadEffect);
+  applied(host: HostView, entry: Entry, result: ApplyResult, hadEffect: boolean): void {
+    this.checker.applied(host, entry, result, hadEffect);
     if (this.history.attempts.size > 0) this.history.attemptApplied(entry);
     if (this.world.raft.library === undefined) return;
     this.rules.libraryApplied(entry);
     this.confirmations.applied(entry);
   }
 
-  readAllowed(server: ServerView, read: ReadOnly<PendingRead>): void {
-    this.requests.readAllowed(server, read);
-    this.staleReads.readAllowed(server, read);
-    this.reads.readAllowed(server, read);
+  readAllowed(host: HostView, read: ReadOnly<PendingRead>): void {
+    this.requests.readAllowed(host, read);
+    this.staleReads.readAllowed(host, read);
+    this.reads.readAllowed(host, read);
   }
 
   requestSent(client: number): void {

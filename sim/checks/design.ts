@@ -8,7 +8,7 @@ import { commitQuorumTestOf } from '../common/majority.ts';
 import { isReported } from '../common/declared/model.ts';
 import type { NodeView } from '../common/node-view.ts';
 import { NO_OPERATIONS } from '../common/declared/own-operations.ts';
-import type { WorldView, ServerView } from '../state/view.ts';
+import type { WorldView, HostView } from '../state/view.ts';
 import { provenCommit } from './facts/replication/disks.ts';
 import type { CheckedWorld } from './checked-world.ts';
 import type { ReadOnly } from '../common/read-only.ts';
@@ -90,7 +90,7 @@ export function blocksOnWrites({ raft }: WorldView): boolean {
 }
 
 /** Whether the status of the present call may come from the middle of a call that blocks on a write. */
-export function isInBlockedCall(world: WorldView, { disk }: ServerView): boolean {
+export function isInBlockedCall(world: WorldView, { disk }: HostView): boolean {
   return blocksOnWrites(world) && (disk.pending.length > 0 || world.out.write.needed);
 }
 
@@ -146,7 +146,7 @@ export function rpcTimeoutTicks({ raft }: WorldView, options: ReadOnly<Options>)
  * Whether a node's log has an unapplied membership change, in a library whose changes take effect on apply.
  * Until the node applies the change, it is unknown which quorum the node will need.
  */
-export function hasUnappliedChange({ raft }: WorldView, { core, disk }: ServerView): boolean {
+export function hasUnappliedChange({ raft }: WorldView, { core, disk }: HostView): boolean {
   if (raft.about.membersCountOn === 'append') return false;
   const applied = core?.lastApplied ?? disk.commitIndex;
   const entries = core?.log.entriesFrom(core.log.baseIndex + 1) ?? disk.read().entries;

@@ -50,7 +50,7 @@ import type { SnapshotUse } from './facts/replication/snapshots.ts';
 import type { SentVote, TermMessage, TermAndVotedFor } from './facts/elections/votes.ts';
 import type { Breach } from './rule.ts';
 import type { Ended, MemberChange } from '../../core/client/index.ts';
-import type { ServerView, RunningServerView } from '../state/view.ts';
+import type { HostView, RunningHostView } from '../state/view.ts';
 import type { ReadOnly } from '../common/read-only.ts';
 
 /** A panic or a failed assertion in the implementation. `said` is its own error message. */
@@ -68,12 +68,12 @@ export interface PeerProgressChange {
 
 export interface RuleEvents {
   /** A node has started or restarted from its disk. */
-  started(server: ServerView, node: NodeView): void;
+  started(host: HostView, node: NodeView): void;
   /** A node is about to crash. */
-  crashing(server: ServerView): void;
+  crashing(host: HostView): void;
   /** A fault was injected, or an operator intervened. */
   faulted(endpoint: Endpoint, fault: Fault): void;
-  optionsChanged(server: ServerView): void;
+  optionsChanged(host: HostView): void;
   /** A packet leaves its sender. */
   sent(packet: Readonly<Packet>): void;
   /** A packet has arrived, and its receiver is about to handle it. */
@@ -81,129 +81,119 @@ export interface RuleEvents {
   /** A leader sends a TimeoutNow. */
   handedOver(order: Readonly<TimeoutNow>): void;
   /** A node is about to handle a client's request, or a read that another node has forwarded. */
-  requested(server: ServerView, node: NodeView, request: Readonly<ClientOrReadRequest>): void;
+  requested(host: HostView, node: NodeView, request: Readonly<ClientOrReadRequest>): void;
   /** A call may have changed a node. `changedFrom`: the first index of its log that is new; 0 for none. */
-  changed(
-    server: ServerView,
-    node: NodeView,
-    before: ReadOnly<Before>,
-    changedFrom: LogIndex,
-  ): void;
+  changed(host: HostView, node: NodeView, before: ReadOnly<Before>, changedFrom: LogIndex): void;
   /** A node reports an internal event, such as a step-down or the start of a transfer. */
-  coreEvent(server: ServerView, event: CoreEvent): void;
+  coreEvent(host: HostView, event: CoreEvent): void;
   /** A write that took time became durable. */
-  written(server: ServerView): void;
+  written(host: HostView): void;
   tickEnded(): void;
 
   // Events from the ledger. They are not raised for the nodes of an old cluster that `recover` has replaced.
 
   /**
-   * A node's term or vote has changed. `now` is `server.disk` if the change is on disk, and otherwise from
+   * A node's term or vote has changed. `now` is `host.disk` if the change is on disk, and otherwise from
    * its status.
    */
-  termOrVoteChanged(server: ServerView, before: TermAndVotedFor, now: TermAndVotedFor): void;
+  termOrVoteChanged(host: HostView, before: TermAndVotedFor, now: TermAndVotedFor): void;
   /** A node has erased its vote from disk within the same term, and has stored nothing in its place. */
-  voteErased(server: ServerView, before: TermAndVotedFor): void;
+  voteErased(host: HostView, before: TermAndVotedFor): void;
   /** The inspected state of a whole server, or of a second instance started from its files, violates a rule. */
-  viewFaulted(server: ServerView, fault: ViewFault): void;
+  viewFaulted(host: HostView, fault: ViewFault): void;
   /** A node has started, and its disk had this term and vote. */
-  restarted(server: ServerView, node: NodeView, durable: TermAndVotedFor): void;
+  restarted(host: HostView, node: NodeView, durable: TermAndVotedFor): void;
   /** A node sends its vote, or counts it for itself. `first`: its first vote in that term. */
   voted(voter: NodeId, term: Term, candidate: NodeId, first: NodeId): void;
   /** Instead of `voted`: a node sends its first vote of a term in which its status shows it as a candidate. */
   votedAsCandidate(voter: NodeId, term: Term, candidate: NodeId): void;
   /** A node sends a vote or an acknowledgement in a term below that of its latest vote, `last`. */
-  answersBelowVote(server: ServerView, answer: VoteResponse | AppendResponse, last: SentVote): void;
+  answersBelowVote(host: HostView, answer: VoteResponse | AppendResponse, last: SentVote): void;
   /** A message leaves that depends on its sender's vote for `candidate`. */
-  reliesOnVote(server: ServerView, term: Term, candidate: NodeId): void;
+  reliesOnVote(host: HostView, term: Term, candidate: NodeId): void;
   /** A node sends a RequestVote. */
-  requestsVote(server: ServerView, request: Readonly<VoteRequest>): void;
+  requestsVote(host: HostView, request: Readonly<VoteRequest>): void;
   /** A node has become a candidate or a pre-candidate. */
-  campaigning(server: ServerView, node: NodeView, before: ReadOnly<Before>): void;
+  campaigning(host: HostView, node: NodeView, before: ReadOnly<Before>): void;
   /** A status or a message shows a node as the leader of a term. `first`: the term's first leader. */
-  elected(server: ServerView, term: Term, first: NodeId): void;
+  elected(host: HostView, term: Term, first: NodeId): void;
   /** Raised after `elected`, with the votes that were sent to the new leader. */
-  votesCounted(server: ServerView, node: NodeView, election: Election): void;
+  votesCounted(host: HostView, node: NodeView, election: Election): void;
   /** A node's status has changed to that of a leader, or it acts as one for the first time. */
-  becameLeader(server: ServerView, term: Term): void;
+  becameLeader(host: HostView, term: Term): void;
   /**
    * A leader's commitIndex has changed. If `mayLinger` is true, this is raised after every call that may
    * change a leader.
    */
-  leaderCommitted(server: ServerView, node: NodeView): void;
+  leaderCommitted(host: HostView, node: NodeView): void;
   /** A node has become leader, or a leader's log has changed. `from` is the first new index, or 0 for none. */
-  leaderAppended(
-    server: ServerView,
-    node: NodeView,
-    before: ReadOnly<Before>,
-    from: LogIndex,
-  ): void;
+  leaderAppended(host: HostView, node: NodeView, before: ReadOnly<Before>, from: LogIndex): void;
   /** A follower's term or leader has changed, or it commits under a leader for which it did not vote. */
-  followerChanged(server: ServerView, node: NodeView, before: ReadOnly<Before>): void;
+  followerChanged(host: HostView, node: NodeView, before: ReadOnly<Before>): void;
   /** A message leaves whose term is above that on its sender's disk. */
-  sendsUnwrittenTerm(server: ServerView, message: TermMessage): void;
+  sendsUnwrittenTerm(host: HostView, message: TermMessage): void;
   /**
    * A node acknowledges a snapshot, or entries that may be missing from its disk or differ from its leader's.
    */
-  acknowledgementInDoubt(server: ServerView, response: AppendResponse | SnapshotResponse): void;
+  acknowledgementInDoubt(host: HostView, response: AppendResponse | SnapshotResponse): void;
   /**
    * A leader has handled a peer's response. Not raised if matchIndex is unchanged, committed and below
    * nextIndex.
    */
-  progressed(server: ServerView, peer: NodeId, progress: PeerProgressChange): void;
+  progressed(host: HostView, peer: NodeId, progress: PeerProgressChange): void;
   /**
    * A call has overwritten or truncated a log from index `from`. Next come `entryRemoved`, if any, and
    * `overwritten`.
    */
-  overwriting(server: ServerView, node: NodeView, before: ReadOnly<Before>, from: LogIndex): void;
-  overwritten(server: ServerView, node: NodeView, before: ReadOnly<Before>, from: LogIndex): void;
+  overwriting(host: HostView, node: NodeView, before: ReadOnly<Before>, from: LogIndex): void;
+  overwritten(host: HostView, node: NodeView, before: ReadOnly<Before>, from: LogIndex): void;
   /** A call has removed entries from a log. `removal` describes the first of them. */
-  entryRemoved(server: ServerView, node: NodeView, removal: RemovedEntry): void;
+  entryRemoved(host: HostView, node: NodeView, removal: RemovedEntry): void;
   /** Two logs have an entry with the same index and term, but differ at or before that entry. */
-  logsDiverge(server: ServerView, node: NodeView, divergence: LogDivergence): void;
+  logsDiverge(host: HostView, node: NodeView, divergence: LogDivergence): void;
   /** A leader appends a membership change. */
-  changeAppended(server: ServerView, node: NodeView, change: AppendedChange): void;
+  changeAppended(host: HostView, node: NodeView, change: AppendedChange): void;
   /** A node moves from the committed configuration `before` to the configuration `next`. */
   configurationFollows(
-    server: ServerView,
+    host: HostView,
     node: NodeView,
     before: ConfigurationAt,
     next: ConfigurationAt,
   ): void;
-  commitIndexChanged(server: ServerView, node: NodeView, before: ReadOnly<Before>): void;
+  commitIndexChanged(host: HostView, node: NodeView, before: ReadOnly<Before>): void;
   /** A node is the first to commit `entry`. `asLeader`: the node leads, or was elected in the entry's term. */
-  committing(server: ServerView, node: NodeView, entry: Entry, asLeader: boolean): void;
+  committing(host: HostView, node: NodeView, entry: Entry, asLeader: boolean): void;
   /**
    * A commit needs a closer look. Not raised in the normal case, where a simple majority has stored and
    * acknowledged an entry of the leader's term.
    */
-  commitInDoubt(server: ServerView, node: NodeView, commit: CommitToVerify): void;
+  commitInDoubt(host: HostView, node: NodeView, commit: CommitToVerify): void;
   /** The ledger has noted that the log is committed up to `index`, by a node in `term`. */
   committed(index: LogIndex, term: Term): void;
   /** A node takes or installs a snapshot, or starts with one. */
-  holdsSnapshot(server: ServerView, snapshot: Snapshot): void;
+  holdsSnapshot(host: HostView, snapshot: Snapshot): void;
   /** A node has started, or has a new snapshot. `covered`: the end of its snapshot; 0 for none. */
-  logBegins(server: ServerView, node: NodeView, covered: LogIndex): void;
+  logBegins(host: HostView, node: NodeView, covered: LogIndex): void;
   /** A state machine is about to be replaced by a snapshot from another node. */
-  restoring(server: ServerView, snapshot: Snapshot): void;
+  restoring(host: HostView, snapshot: Snapshot): void;
   /** A node is about to apply an entry. */
-  applying(server: ServerView, node: NodeView, entry: Entry): void;
+  applying(host: HostView, node: NodeView, entry: Entry): void;
   /**
    * Raised after `applying` if the entry is out of order, above the node's commitIndex, or not the committed
    * entry.
    */
-  applyInDoubt(server: ServerView, node: NodeView, entry: Entry): void;
+  applyInDoubt(host: HostView, node: NodeView, entry: Entry): void;
   /**
    * A state machine has reached `index`. `first` is the digest of the first state machine that reached that
    * index.
    */
-  stateReached(server: ServerView, index: LogIndex, first: number): void;
+  stateReached(host: HostView, index: LogIndex, first: number): void;
   /** A client's request takes effect with `entry`. `first`: the index at which it first did. */
-  tookEffect(server: ServerView, entry: Entry, first: LogIndex): void;
+  tookEffect(host: HostView, entry: Entry, first: LogIndex): void;
   /** A node has accepted or rejected one attempt at a request that goes through the log. */
-  proposed(server: ServerView, packet: ClientRequest, outcome: ReturnType<Raft['propose']>): void;
+  proposed(host: HostView, packet: ClientRequest, outcome: ReturnType<Raft['propose']>): void;
   /** A library rejects a request that it had accepted. */
-  rejectedLate(server: ServerView, request: RequestId, why: string): void;
+  rejectedLate(host: HostView, request: RequestId, why: string): void;
   /** A node of a library has applied an entry, even if a session kept it from taking effect. */
   libraryApplied(entry: Entry): void;
   /**
@@ -218,83 +208,78 @@ export interface RuleEvents {
    * Only if the log is not reported: a node applies a command that nobody proposed, or that differs from the
    * command first applied at that position.
    */
-  commandInDoubt(server: ServerView, application: CommandApplication): void;
+  commandInDoubt(host: HostView, application: CommandApplication): void;
   /** Only if the log is not reported: a node is about to load a snapshot that covers `count` commands. */
-  restoringCommands(server: ServerView, count: number): void;
+  restoringCommands(host: HostView, count: number): void;
   /** A node adopts a term from a candidate, although it leads or is in contact with the leader. */
   heedsCandidate(
-    server: ServerView,
+    host: HostView,
     node: NodeView,
     heeding: CandidateTermAdoption,
     contacts: Contacts,
   ): void;
   /** A node enters a new term as a candidate, or enters a term for which no node has campaigned. */
-  termRaised(server: ServerView, node: NodeView, newTerm: TermRaise, contacts: Contacts): void;
+  termRaised(host: HostView, node: NodeView, newTerm: TermRaise, contacts: Contacts): void;
   /** A leader steps down in its own term. */
-  steppedDown(server: ServerView, node: NodeView, contacts: Contacts): void;
+  steppedDown(host: HostView, node: NodeView, contacts: Contacts): void;
   /**
    * Like `steppedDown`, but raised after the ledger has recorded the call's other changes, such as a commit.
    */
-  leadershipEnded(server: ServerView, node: NodeView, leaderships: CheckQuorumTracker): void;
+  leadershipEnded(host: HostView, node: NodeView, leaderships: CheckQuorumTracker): void;
   /** A leader with check-quorum has heard from no quorum for an election timeout. */
   quorumSilent(
-    server: ServerView,
+    host: HostView,
     leadership: CheckQuorumPeriod,
     leaderships: CheckQuorumTracker,
   ): void;
   /** A node grants a vote or a pre-vote. */
-  granted(server: ServerView, grant: GrantedVote): void;
+  granted(host: HostView, grant: GrantedVote): void;
   /** A node has read an AppendEntries or InstallSnapshot of an earlier term. */
-  readOldRequest(server: ServerView, node: NodeView, term: Term): void;
+  readOldRequest(host: HostView, node: NodeView, term: Term): void;
   /** A candidate has accepted an AppendEntries of its term. */
-  candidateAccepted(server: ServerView, node: NodeView): void;
-  followerTimedOut(server: ServerView, node: NodeView, timer: ElectionTimer): void;
+  candidateAccepted(host: HostView, node: NodeView): void;
+  followerTimedOut(host: HostView, node: NodeView, timer: ElectionTimer): void;
   /** A pre-candidate becomes a candidate. */
-  preVoteEnded(server: ServerView, node: NodeView): void;
+  preVoteEnded(host: HostView, node: NodeView): void;
   /** A node may answer a read, once it has applied the read's index. */
-  readAllowed(
-    server: ServerView,
-    node: NodeView,
-    read: ReadOnly<PendingRead>,
-    start: ReadStart,
-  ): void;
+  readAllowed(host: HostView, node: NodeView, read: ReadOnly<PendingRead>, start: ReadStart): void;
   /** A node stores or loads a snapshot. */
-  usesSnapshot(server: ServerView, snapshot: Snapshot, use: SnapshotUse): void;
+  usesSnapshot(host: HostView, snapshot: Snapshot, use: SnapshotUse): void;
   /** A log has been longer than `limit` for a whole interval of the snapshot policy. */
-  logStaysLong(server: ServerView, node: NodeView, limit: number): void;
+  logStaysLong(host: HostView, node: NodeView, limit: number): void;
   /** Raised every few ticks for each open request that its node could answer without waiting for a peer. */
-  requestOwed(server: ServerView, node: NodeView, open: UnansweredRequest, wait: EndedWait): void;
+  requestOwed(host: HostView, node: NodeView, open: UnansweredRequest, wait: EndedWait): void;
   /**
    * Raised every few ticks for each open request whose node may be waiting for something that it does not
    * report.
    */
-  requestUnseen(server: ServerView, open: UnansweredRequest): void;
+  requestUnseen(host: HostView, open: UnansweredRequest): void;
   /**
    * Raised every few ticks for each leader that has uncommitted entries of its term, and has committed none
    * meanwhile.
    */
-  commitStalls(server: ServerView, node: NodeView, stall: CommitStall): void;
+  commitStalls(host: HostView, node: NodeView, stall: CommitStall): void;
 
   // Events from the simulated host, and from the final check.
 
   /** A node starts, although an entry that it had made durable is damaged or missing. */
-  startsDamaged(server: ServerView, index: LogIndex): void;
+  startsDamaged(host: HostView, index: LogIndex): void;
   /**
    * A library makes a write or an apply that must be checked now, because its resulting log will not show it.
    */
   libraryWrote(
-    server: ServerView,
+    host: HostView,
     write: LogWrite | StoredConfigurationNotice | CoveredApplyNotice,
   ): void;
   /** The host rejects a pending read because the leader has changed. The library knows that read as `name`. */
-  readDropped(server: ServerView, name: string, request: RequestId): void;
+  readDropped(host: HostView, name: string, request: RequestId): void;
   /** A library confirms a read for which its host no longer waits. */
-  readConfirmedLate(server: ServerView, name: string, index: LogIndex): void;
+  readConfirmedLate(host: HostView, name: string, index: LogIndex): void;
   /** A leader has appended an entry at `index` because it was asked to leave a joint configuration. */
-  leaveAppended(server: ServerView, node: NodeView, index: LogIndex): void;
+  leaveAppended(host: HostView, node: NodeView, index: LogIndex): void;
   /** A read-only peer has handled a response of the node from which it fetches entries. */
   fetched(
-    server: ServerView,
+    host: HostView,
     node: NodeView,
     response: Readonly<FetchResponse>,
     staleTicks: { readonly before: number; readonly after: number },
@@ -315,20 +300,20 @@ export interface RuleEvents {
    * In the final check, a leader has stayed in a committed joint configuration for `ticks`. A new write would
    * make it leave.
    */
-  idledInJoint(server: ServerView, node: NodeView, ticks: number): void;
+  idledInJoint(host: HostView, node: NodeView, ticks: number): void;
   /**
    * A clean shutdown is overdue after `ticks`. If it has returned, `open` is the number of requests that it
    * left unanswered. Otherwise `open` is undefined, and `takesEntries` is set if the node still accepts
    * entries.
    */
   shutdownOverdue(
-    server: ServerView,
+    host: HostView,
     ticks: number,
     open: number | undefined,
     takesEntries?: true,
   ): void;
   /** An adapter-defined operation on a member has not returned, `ticks` after the cluster recovered. */
-  operationOverdue(server: ServerView, operation: OpenOperation, ticks: number): void;
+  operationOverdue(host: HostView, operation: OpenOperation, ticks: number): void;
   /** The cluster has recovered, but some clients get no result. */
   leftWaiting(wait: UnservedClients): void;
   /**
@@ -339,9 +324,9 @@ export interface RuleEvents {
   /** A majority of every configuration runs, but a non-voter's newer log lets no node win. */
   majorityBlocked(reason: string): void;
   /** A node has not caught up in time under a steady load without faults. */
-  lagsUnderLoad(server: RunningServerView, lag: LagUnderLoad): void;
+  lagsUnderLoad(host: RunningHostView, lag: LagUnderLoad): void;
   /** A leader has stopped leading or answering under a steady load without faults. */
-  failsUnderLoad(server: RunningServerView, outage: OutageUnderLoad): void;
+  failsUnderLoad(host: RunningHostView, outage: OutageUnderLoad): void;
   /** The cluster has not recovered in time. The stall is reported under the first rule that fails. */
   stalled(stall: Stall): void;
   /** The clients' history is not linearizable. */

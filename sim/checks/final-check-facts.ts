@@ -3,11 +3,11 @@
 import type { Term, NodeId } from '../../core/index.ts';
 import type { Client } from '../../core/client/index.ts';
 import type { CheckedWorld } from './checked-world.ts';
-import type { RunningServerView } from '../state/view.ts';
+import type { RunningHostView } from '../state/view.ts';
 
 /** A member or a read-only peer that has not caught up under load. */
 export interface LagUnderLoad {
-  readonly leader: RunningServerView;
+  readonly leader: RunningHostView;
   readonly ticks: number;
   /** How many snapshots the node has installed in that time. */
   readonly installs: number;
@@ -48,7 +48,7 @@ export interface UnservedRead<Copy = CheckedWorld> {
 
 /** What a cluster has and has not achieved when its deadline passes. */
 export interface Stall {
-  readonly leader: RunningServerView | undefined;
+  readonly leader: RunningHostView | undefined;
   /** The members that did not catch up before the new write. */
   readonly idleBehind: readonly NodeId[];
   /** Whether the new write has succeeded. */

@@ -4,7 +4,7 @@
 
 import type { HoldUpPeriod } from '../node/observed.ts';
 import type { Exemption } from './waivers.ts';
-import type { WorldView, ServerView } from '../state/view.ts';
+import type { WorldView, HostView } from '../state/view.ts';
 import { blocksOnWrites } from './design.ts';
 import { isReported } from '../common/declared/model.ts';
 import type { CheckedWorld } from './checked-world.ts';
@@ -68,33 +68,31 @@ export const BLOCKING_HOLD_UPS = ['write', 'slow-applier'] as const;
 const FAULT_HOLD_UPS = ['bad-disk', 'failing-disk', 'pause', 'clock', 'shutdown'] as const;
 
 /** The bit mask of the reasons that hold up a node now. */
-function currentHoldUpBits(world: WorldView, server: ServerView): number {
+function currentHoldUpBits(world: WorldView, host: HostView): number {
   const {
     disk,
     core,
     observed: { errorTerms },
-  } = server;
-  let reasons = server.observed.holdUps.reasons & HOLD_UP_BITS['slow-messages'];
+  } = host;
+  let reasons = host.observed.holdUps.reasons & HOLD_UP_BITS['slow-messages'];
   if (disk.pending.length > 0) {
     reasons |= HOLD_UP_BITS.write | (blocksOnWrites(world) ? HOLD_UP_BITS['blocking-write'] : 0);
-    const ticks = server.clock.ownTicks - diskIdleAt(server);
-    if (2 * ticks >= server.options.electionTimeoutTicksMin)
-      reasons |= HOLD_UP_BITS['stalled-disk'];
+    const ticks = host.clock.ownTicks - diskIdleAt(host);
+    if (2 * ticks >= host.options.electionTimeoutTicksMin) reasons |= HOLD_UP_BITS['stalled-disk'];
   }
   if (disk.latency !== null || disk.fullSince >= 0 || disk.failsNextSync)
     reasons |= HOLD_UP_BITS['bad-disk'];
   if (disk.failingSince >= 0) reasons |= HOLD_UP_BITS['failing-disk'];
-  if (server.life.hasStorageError && errorTerms !== null && core !== null) {
-    if (errorTerms.to === Infinity || hasUnraisedStorageError(world, server))
+  if (host.life.hasStorageError && errorTerms !== null && core !== null) {
+    if (errorTerms.to === Infinity || hasUnraisedStorageError(world, host))
       reasons |= HOLD_UP_BITS['storage-error'];
     if (core.currentTerm <= errorTerms.to) reasons |= HOLD_UP_BITS['error-in-term'];
   }
-  if (server.applier.isSlow) reasons |= HOLD_UP_BITS['slow-applier'];
-  if (hasWithheldEntries(world, server)) reasons |= HOLD_UP_BITS['withheld-entries'];
-  if (server.goroutines.waiting > 0) reasons |= HOLD_UP_BITS.pause;
-  if (server.life.pausedSince >= 0 || server.clock.ratePercent !== 100)
-    reasons |= HOLD_UP_BITS.clock;
-  return server.life.shutdown === null ? reasons : reasons | HOLD_UP_BITS.shutdown;
+  if (host.applier.isSlow) reasons |= HOLD_UP_BITS['slow-applier'];
+  if (hasWithheldEntries(world, host)) reasons |= HOLD_UP_BITS['withheld-entries'];
+  if (host.goroutines.waiting > 0) reasons |= HOLD_UP_BITS.pause;
+  if (host.life.pausedSince >= 0 || host.clock.ratePercent !== 100) reasons |= HOLD_UP_BITS.clock;
+  return host.life.shutdown === null ? reasons : reasons | HOLD_UP_BITS.shutdown;
 }
 
 /** Declares a rule's exemptions for these hold-ups. `still` says what the rule checks instead. */
@@ -112,29 +110,29 @@ export function holdUpExemptions<Accepted extends ExemptingHoldUp>(
 /** The exemption for the first of the `accepted` reasons that holds up a node now. Undefined if none does. */
 export function currentHoldUpExemption<Accepted extends ExemptingHoldUp>(
   world: WorldView,
-  server: ServerView,
+  host: HostView,
   accepted: readonly Accepted[],
 ): ExemptionNameOf<Accepted> | undefined {
-  const reason = firstAmong(currentHoldUpBits(world, server), accepted);
+  const reason = firstAmong(currentHoldUpBits(world, host), accepted);
   return reason && EXEMPTION_BY_HOLD_UP[reason][0];
 }
 
 export function isHeldUp(
   world: WorldView,
-  server: ServerView,
+  host: HostView,
   accepted: readonly HoldUpReason[],
 ): boolean {
-  return firstAmong(currentHoldUpBits(world, server), accepted) !== undefined;
+  return firstAmong(currentHoldUpBits(world, host), accepted) !== undefined;
 }
 
 /** A fast form of `isHeldUp` for the reason `blocking-write`, for code that runs on every message. */
-export function isBlockedByWrite(world: WorldView, { disk }: ServerView): boolean {
+export function isBlockedByWrite(world: WorldView, { disk }: HostView): boolean {
   return disk.pending.length > 0 && blocksOnWrites(world);
 }
 
 /** Whether a node is blocked and handles no messages or ticks, so that its status may be out of date. */
-export function isBlocked(world: WorldView, server: ServerView): boolean {
-  return blocksOnWrites(world) && isHeldUp(world, server, BLOCKING_HOLD_UPS);
+export function isBlocked(world: WorldView, host: HostView): boolean {
+  return blocksOnWrites(world) && isHeldUp(world, host, BLOCKING_HOLD_UPS);
 }
 
 /**
@@ -142,11 +140,11 @@ export function isBlocked(world: WorldView, server: ServerView): boolean {
  * back one election timeout, which gives the node time to react after the hold-up.
  */
 export function wasHeldUp(
-  server: ServerView,
+  host: HostView,
   accepted: readonly HoldUpReason[],
-  since = server.clock.ownTicks - server.options.electionTimeoutTicksMax,
+  since = host.clock.ownTicks - host.options.electionTimeoutTicksMax,
 ): boolean {
-  for (let period: HoldUpPeriod | null = server.observed.holdUps; period; period = period.earlier) {
+  for (let period: HoldUpPeriod | null = host.observed.holdUps; period; period = period.earlier) {
     if (firstAmong(period.reasons, accepted) !== undefined) return true;
     if (period.after < since) break;
   }
@@ -159,17 +157,13 @@ export function wasHeldUp(
  * 85.
  */
 export function freeTicksAgo(
-  server: ServerView,
+  host: HostView,
   accepted: readonly HoldUpReason[],
   ticks: number,
 ): number {
-  let start = server.clock.ownTicks - ticks;
-  let end = server.clock.ownTicks;
-  for (
-    let period = server.observed.holdUps;
-    period.earlier && end > start;
-    period = period.earlier
-  ) {
+  let start = host.clock.ownTicks - ticks;
+  let end = host.clock.ownTicks;
+  for (let period = host.observed.holdUps; period.earlier && end > start; period = period.earlier) {
     if (firstAmong(period.reasons, accepted)) start -= end - period.after;
     else if (firstAmong(period.earlier.reasons, accepted) && period.from > start)
       start -= period.from - period.after;
@@ -179,7 +173,7 @@ export function freeTicksAgo(
 }
 
 /** The last tick, by a node's own clock, at whose end the node had no pending write. */
-export function diskIdleAt({ observed: { holdUps, holdUpsUntil } }: ServerView): number {
+export function diskIdleAt({ observed: { holdUps, holdUpsUntil } }: HostView): number {
   let end = holdUpsUntil;
   for (let one = holdUps; one.earlier && one.reasons & HOLD_UP_BITS.write; one = one.earlier)
     end = one.after;
@@ -190,7 +184,7 @@ export function diskIdleAt({ observed: { holdUps, holdUpsUntil } }: ServerView):
  * The lengths in ticks of a node's periods of continuous writing that ended after `since`, by its own clock.
  */
 export function writeBursts(
-  { observed: { holdUps, holdUpsUntil } }: ServerView,
+  { observed: { holdUps, holdUpsUntil } }: HostView,
   since: number,
 ): number[] {
   const bursts = [0];
@@ -206,22 +200,22 @@ export function writeBursts(
  * Whether a node has been running since the world's tick `since`, and no fault affects it now. Also true for
  * a node that was never started.
  */
-export function isFaultless(world: CheckedWorld, server: ServerView, since: number): boolean {
-  const isImpaired = server.applier.isSlow || isAffectedByStorageError(server);
-  return !(isImpaired && server.core !== null) && hasRunSince(world, server, since);
+export function isFaultless(world: CheckedWorld, host: HostView, since: number): boolean {
+  const isImpaired = host.applier.isSlow || isAffectedByStorageError(host);
+  return !(isImpaired && host.core !== null) && hasRunSince(world, host, since);
 }
 
 /** Whether an injected storage error may still affect a node. */
-export function isAffectedByStorageError(server: ServerView): boolean {
-  return server.life.hasStorageError && wasHeldUp(server, ['storage-error']);
+export function isAffectedByStorageError(host: HostView): boolean {
+  return host.life.hasStorageError && wasHeldUp(host, ['storage-error']);
 }
 
 /** Like `isFaultless`, but ignores storage errors and a slow state machine. */
-export function hasRunSince(world: WorldView, server: ServerView, since: number): boolean {
-  if (server.core === null) return server.life.condition === 'absent';
-  if (server.life.since > since || server.clock.stoppedUntil > since || server.disk.isSpoilt)
+export function hasRunSince(world: WorldView, host: HostView, since: number): boolean {
+  if (host.core === null) return host.life.condition === 'absent';
+  if (host.life.since > since || host.clock.stoppedUntil > since || host.disk.isSpoilt)
     return false;
-  return !isHeldUp(world, server, FAULT_HOLD_UPS);
+  return !isHeldUp(world, host, FAULT_HOLD_UPS);
 }
 
 /**
@@ -230,7 +224,7 @@ export function hasRunSince(world: WorldView, server: ServerView, since: number)
  */
 export function hasNegligibleApplyLag(
   world: CheckedWorld,
-  { applier, clock, options }: ServerView,
+  { applier, clock, options }: HostView,
 ): boolean {
   const { lag, pausedSince, dueAt } = applier;
   if (lag === null || pausedSince >= 0) return false;
@@ -245,57 +239,57 @@ export function hasNegligibleApplyLag(
 export function recordHoldUps(world: CheckedWorld): void {
   const trip = 2 * world.network.latencyMax;
   for (let at = 0; at < world.nodes.length; at++) {
-    const server = world.nodes[at];
-    if (server.life.hasStorageError) maybeEndStorageError(world, server);
-    const isSlow = server.options.heartbeatTicks + trip >= server.options.electionTimeoutTicksMin;
-    const own = currentHoldUpBits(world, server) & ~HOLD_UP_BITS['slow-messages'];
-    recordHoldUpBits(server, isSlow ? own | HOLD_UP_BITS['slow-messages'] : own);
+    const host = world.nodes[at];
+    if (host.life.hasStorageError) maybeEndStorageError(world, host);
+    const isSlow = host.options.heartbeatTicks + trip >= host.options.electionTimeoutTicksMin;
+    const own = currentHoldUpBits(world, host) & ~HOLD_UP_BITS['slow-messages'];
+    recordHoldUpBits(host, isSlow ? own | HOLD_UP_BITS['slow-messages'] : own);
   }
 }
 
 /** Records a goroutine's pause at once, because it may be over before the end of the tick. */
-export function recordPause(server: ServerView): void {
-  recordHoldUpBits(server, server.observed.holdUps.reasons | HOLD_UP_BITS.pause);
+export function recordPause(host: HostView): void {
+  recordHoldUpBits(host, host.observed.holdUps.reasons | HOLD_UP_BITS.pause);
 }
 
 /** Records that a storage error was injected into a running library, or has been returned to it. */
-export function recordStorageError(server: ServerView): void {
-  const { term, lastIndex } = server.disk.pending.at(-1) ?? server.disk;
-  server.observed.errorTerms = { from: term, to: Infinity, lastIndex };
-  recordHoldUpBits(server, server.observed.holdUps.reasons | HOLD_UP_BITS['storage-error']);
+export function recordStorageError(host: HostView): void {
+  const { term, lastIndex } = host.disk.pending.at(-1) ?? host.disk;
+  host.observed.errorTerms = { from: term, to: Infinity, lastIndex };
+  recordHoldUpBits(host, host.observed.holdUps.reasons | HOLD_UP_BITS['storage-error']);
 }
 
-function recordHoldUpBits(server: ServerView, reasons: number): void {
-  const { holdUps: earlier, holdUpsUntil: after } = server.observed;
-  const { ownTicks: from } = server.clock;
-  if (reasons !== earlier.reasons) server.observed.holdUps = { reasons, after, from, earlier };
-  server.observed.holdUpsUntil = from;
+function recordHoldUpBits(host: HostView, reasons: number): void {
+  const { holdUps: earlier, holdUpsUntil: after } = host.observed;
+  const { ownTicks: from } = host.clock;
+  if (reasons !== earlier.reasons) host.observed.holdUps = { reasons, after, from, earlier };
+  host.observed.holdUpsUntil = from;
 }
 
 function firstAmong<Accepted extends HoldUpReason>(reasons: number, accepted: readonly Accepted[]) {
   return reasons === 0 ? undefined : accepted.find((reason) => reasons & HOLD_UP_BITS[reason]);
 }
 
-function maybeEndStorageError(world: WorldView, server: ServerView): void {
+function maybeEndStorageError(world: WorldView, host: HostView): void {
   const {
     core,
     disk,
     observed: { errorTerms: error },
-  } = server;
-  if (core === null || error?.to !== Infinity || isHeldUp(world, server, UNFINISHED_WORK_HOLD_UPS))
+  } = host;
+  if (core === null || error?.to !== Infinity || isHeldUp(world, host, UNFINISHED_WORK_HOLD_UPS))
     return;
   // Not every adapter reports when it raises the error. A newer term or entry on disk shows that the failing
   // write is over.
   const hasWritten = disk.term > error.from || disk.lastIndex > error.lastIndex;
   if (hasWritten || !disk.errors.told.includes('write'))
-    server.observed.errorTerms = { ...error, to: Math.max(core.currentTerm, disk.term) };
+    host.observed.errorTerms = { ...error, to: Math.max(core.currentTerm, disk.term) };
 }
 
 /**
  * Whether an adapter has yet to raise an injected storage error. Write errors count only with the capability
  * `start-errors`; without it, `maybeEndStorageError` infers when they end.
  */
-function hasUnraisedStorageError({ raft }: WorldView, { disk }: ServerView): boolean {
+function hasUnraisedStorageError({ raft }: WorldView, { disk }: HostView): boolean {
   return disk.errors.told.some((one) => one !== 'write' || raft.about.can.has('start-errors'));
 }
 
@@ -303,7 +297,7 @@ function hasUnraisedStorageError({ raft }: WorldView, { disk }: ServerView): boo
  * Whether entries are waiting for a state machine that the test slows. A library that blocks or is shutting
  * down may wait before its status shows the commit, so its whole log counts.
  */
-function hasWithheldEntries(world: WorldView, { core, applier, life }: ServerView): boolean {
+function hasWithheldEntries(world: WorldView, { core, applier, life }: HostView): boolean {
   if (core === null || !applier.isSlow) return false;
   if (!isReported(world.raft.about, 'writes')) return true;
   const known =

@@ -22,7 +22,7 @@ import type { ClientResponse } from '../common/packet.ts';
 import { send } from '../host/send.ts';
 import { clientSettingOf } from '../state/host-settings.ts';
 import { noteRefusal } from '../host/last-refusal.ts';
-import type { Server } from '../node/server.ts';
+import type { SimulatedHost } from '../node/server.ts';
 import { clientOfFormerCluster } from './former-cluster.ts';
 import { HostClient, type Library, type SimulatedRequest } from './host-client.ts';
 import type { HostWorld } from '../host/host-world.ts';
@@ -194,15 +194,15 @@ function nodesToAsk({ nodes, generation }: HostWorld, { number }: Client): reado
   if (generation === 0 && !isProbe(number) && nodes.every(isPresent)) {
     return (NODE_IDS_BY_COUNT[nodes.length] ??= nodes.map(({ id }) => id));
   }
-  const mayAsk = (server: Server): boolean => {
-    const isCurrent = server.identity.generation === generation;
-    if (isProbe(number)) return isCurrent && server.isLive;
-    return isPresent(server) && (isCurrent || number < FIRST_OPERATOR_CLIENT);
+  const mayAsk = (host: SimulatedHost): boolean => {
+    const isCurrent = host.identity.generation === generation;
+    if (isProbe(number)) return isCurrent && host.isLive;
+    return isPresent(host) && (isCurrent || number < FIRST_OPERATOR_CLIENT);
   };
   return nodes.filter(mayAsk).map(({ id }) => id);
 }
 
-function isPresent({ life }: Server): boolean {
+function isPresent({ life }: SimulatedHost): boolean {
   return life.condition !== 'absent';
 }
 

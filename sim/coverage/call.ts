@@ -6,7 +6,7 @@ import type { Before } from '../node/before.ts';
 import type { ClientRequest, Packet } from '../common/packet.ts';
 import type { SituationId } from './catalogue.ts';
 import type { CheckedWorld } from '../checks/checked-world.ts';
-import type { ServerView } from '../state/view.ts';
+import type { HostView } from '../state/view.ts';
 import type { ReadOnly } from '../common/read-only.ts';
 
 /** The context that every coverage detector gets. */
@@ -22,7 +22,7 @@ export interface DetectorContext {
  * next call, so a detector must not keep it.
  */
 export interface ObservedCall extends DetectorContext {
-  readonly server: ServerView;
+  readonly host: HostView;
   readonly core: NodeView;
   /** The node's state before the call. */
   readonly before: ReadOnly<Before>;

@@ -45,9 +45,9 @@ function coverReadOutcomes(
 }
 
 function coverStaleOrLeaseRead(call: ObservedCall, manner: 'index' | 'lease' | 'stale'): void {
-  const { world, server, core, out, reach } = call;
+  const { world, host, core, out, reach } = call;
   if (manner === 'stale') {
-    const isBehind = server.machine.lastApplied < world.checker.committedIndex;
+    const isBehind = host.machine.lastApplied < world.checker.committedIndex;
     if (isBehind) reach('stale-read-behind');
   } else if (manner === 'lease' && core.options.leaseReads && core.role.kind === 'leader') {
     reach(out.reads.count > 0 ? 'lease-read-at-once' : 'lease-run-out');

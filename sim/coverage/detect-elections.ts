@@ -80,7 +80,7 @@ function coverLostLeadership({ core, before, message, reach }: ObservedCall): vo
   if (core.log.termAt(before.commitIndex) !== before.term) reach('reign-without-commit');
 }
 
-function coverElectionWin({ world, server, core, memory, reach }: ObservedCall): void {
+function coverElectionWin({ world, host, core, memory, reach }: ObservedCall): void {
   const { id, currentTerm: term } = core;
   for (const other of world.nodes) {
     const rival = other.core;
@@ -93,7 +93,7 @@ function coverElectionWin({ world, server, core, memory, reach }: ObservedCall):
     reach('transfer-succeeds');
   if (
     core.commitIndex < world.checker.committedIndex &&
-    server.identity.generation === world.generation
+    host.identity.generation === world.generation
   ) {
     reach('commit-unknown-to-new-leader');
   }
@@ -141,7 +141,7 @@ function coverStepDown({ core, reach }: ObservedCall, reason: StepDownReason | u
 }
 
 function coverVoteRejection(
-  { server, memory, reach }: ObservedCall,
+  { host, memory, reach }: ObservedCall,
   { reason, pre, term }: Extract<CoreEvent, { kind: 'vote-refused' }>,
 ): void {
   if (reason === 'hears-leader') {
@@ -152,6 +152,6 @@ function coverVoteRejection(
     reach('vote-refused-term-over');
   } else if (!pre && reason === 'voted') {
     reach('vote-refused-voted');
-    if (memory.votedBeforeRestart[server.id] === term) reach('restarted-voter-refuses');
+    if (memory.votedBeforeRestart[host.id] === term) reach('restarted-voter-refuses');
   }
 }

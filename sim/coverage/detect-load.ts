@@ -31,5 +31,5 @@ export function coverProgressUnderLoad({
 function isHealthyAndBusy({ network, nodes, clients, now }: WorldView): boolean {
   if (!network.isReliable || network.latencyMin === network.latencyMax) return false;
   const waiting = [...clients.values()].filter(({ outstanding }) => outstanding !== null);
-  return waiting.length >= BUSY_REQUESTS && nodes.every((server) => server.isHealthySince(now));
+  return waiting.length >= BUSY_REQUESTS && nodes.every((host) => host.isHealthySince(now));
 }

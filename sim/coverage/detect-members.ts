@@ -10,7 +10,7 @@ export function coverAdoptedConfiguration(call: ObservedCall, configuration: Con
   const earlier = before.configuration;
   const { learners } = configuration;
   const isNew =
-    call.server.identity.initialConfiguration.voters.length === 0 && !isMember(earlier, core.id);
+    call.host.identity.initialConfiguration.voters.length === 0 && !isMember(earlier, core.id);
   if (earlier.voters.length === 0 || isNew) reach('newcomer-fed');
   if (earlier.voters.some((id) => learners.includes(id))) reach('voter-demoted');
   if (core.role.kind === 'leader') coverLeaderMembershipChange(call, earlier, configuration);
@@ -21,12 +21,11 @@ function coverLeaderMembershipChange(
   earlier: Configuration,
   configuration: Configuration,
 ): void {
-  const { server, message, request, reach } = call;
+  const { host, message, request, reach } = call;
   const { voters, outgoing } = configuration;
   if (isJoint(configuration)) {
     reach('joint-configuration');
-    if (!voters.includes(server.id) && outgoing.includes(server.id))
-      reach('leader-leaves-while-joint');
+    if (!voters.includes(host.id) && outgoing.includes(host.id)) reach('leader-leaves-while-joint');
   } else if (!isJoint(earlier) && !areSameNodes(earlier.voters, voters)) {
     reach('change-in-one-step');
   }

@@ -6,12 +6,12 @@ import type { PendingWrite } from '../node/disk.ts';
 import { isClient } from '../common/endpoint.ts';
 import type { Packet } from '../common/packet.ts';
 import type { ObservedCall, DetectorContext } from './call.ts';
-import type { ServerView } from '../state/view.ts';
+import type { HostView } from '../state/view.ts';
 import type { ReadOnly } from '../common/read-only.ts';
 
 /** Runs just before a node crashes, and detects which state the crash loses. */
-export function coverCrash({ world, reach }: DetectorContext, server: ServerView): void {
-  const { core, disk } = server;
+export function coverCrash({ world, reach }: DetectorContext, host: HostView): void {
+  const { core, disk } = host;
   if (core === null) return;
   if (core.role.kind === 'leader') reach('leader-crashes');
   if (internalStateOf(core)?.receiving) reach('crash-while-receiving-snapshot');
@@ -19,27 +19,25 @@ export function coverCrash({ world, reach }: DetectorContext, server: ServerView
     if (entries.length > 0) reach('crash-loses-entries');
     if (term !== disk.term || votedFor !== disk.votedFor) reach('crash-loses-term-or-vote');
   }
-  const others = world.nodes.filter(
-    (other) => other !== server && other.life.condition !== 'absent',
-  );
+  const others = world.nodes.filter((other) => other !== host && other.life.condition !== 'absent');
   if (others.length > 0 && others.every((other) => other.core === null)) reach('all-nodes-down');
 }
 
 /** Records a node's restart, and detects a leader that restarts in its own term. */
 export function coverRestart(
   { memory, reach }: DetectorContext,
-  server: ServerView,
+  host: HostView,
   core: NodeView,
 ): void {
-  if (server.life.incarnation <= 1) return;
+  if (host.life.incarnation <= 1) return;
   const { id, currentTerm, votedFor } = core;
   memory.idAtRestart[id] = memory.newestId;
   memory.votedBeforeRestart[id] = votedFor === NOBODY ? undefined : currentTerm;
   if (memory.leaderOf.get(currentTerm) === id) reach('leader-restarts-in-its-term');
 }
 
-/** Detects damaged records when a server reads its disk, whether or not the node then starts. */
-export function coverDiskDamage({ reach }: DetectorContext, { disk }: ServerView): void {
+/** Detects damaged records when a host reads its disk, whether or not the node then starts. */
+export function coverDiskDamage({ reach }: DetectorContext, { disk }: HostView): void {
   const { entries, snapshot, termAndVote } = disk.damage;
   if (termAndVote !== null) reach('damaged-term-or-vote-read');
   const records: { readonly index: number }[] = entries.map(([, entry]) => entry);
@@ -62,8 +60,8 @@ export function coverCompletedWrite(
 }
 
 /** Detects a node that must write while its disk is full. */
-export function coverFullDisk({ server, out, reach }: ObservedCall): void {
-  if (out.write.needed && server.disk.fullSince >= 0) reach('write-waits-for-room');
+export function coverFullDisk({ host, out, reach }: ObservedCall): void {
+  if (out.write.needed && host.disk.fullSince >= 0) reach('write-waits-for-room');
 }
 
 /** Detects one-way links and responses from before a restart, just before a packet is delivered. */

@@ -65,12 +65,12 @@ function leaderStateOf(node: NodeView): ReadOnly<Leader> | undefined {
 }
 
 function coverAppendRequest(call: ObservedCall, message: AppendRequest): void {
-  const { server, core, before, out, memory, reach } = call;
+  const { host, core, before, out, memory, reach } = call;
   const { fromIndex } = out.write;
   const { entries, prevLogIndex, leaderCommit } = message;
   if (fromIndex > 0 && fromIndex <= before.lastIndex) {
     reach('conflicting-suffix-overwritten');
-    if (memory.leaderOf.get(before.lastTerm) === server.id) reach('deposed-leader-drops-entries');
+    if (memory.leaderOf.get(before.lastTerm) === host.id) reach('deposed-leader-drops-entries');
   }
   if (out.events.count > 0 && coverAppendRejection(call)) return;
   const matched = prevLogIndex + entries.length;

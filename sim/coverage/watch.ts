@@ -51,7 +51,7 @@ import {
   coverSnapshotTaken,
 } from './detect-snapshots.ts';
 import type { CheckedWorld } from '../checks/checked-world.ts';
-import type { ServerView } from '../state/view.ts';
+import type { HostView } from '../state/view.ts';
 import type { ReadOnly } from '../common/read-only.ts';
 
 /** The coverage points that a fault reaches just by happening, keyed by the fault's code. */
@@ -91,9 +91,9 @@ export class CoverageWatch implements Listener, DetectorContext {
     if (/^(cut|isolate|partition)\b/.test(code)) recordDeliveryBeforeCut(this);
   }
 
-  retired(server: ServerView, during: 'start' | 'apply' | 'recovery'): void {
-    const { condition } = server.life;
-    if (during === 'start') coverDiskDamage(this, server);
+  retired(host: HostView, during: 'start' | 'apply' | 'recovery'): void {
+    const { condition } = host.life;
+    if (during === 'start') coverDiskDamage(this, host);
     if (condition === 'wiped') this.reach('wiped-node-stays-out');
     else if (condition === 'fenced') this.reach('server-fenced-off');
     else if (during === 'start') this.reach('damaged-disk-refused');
@@ -153,13 +153,13 @@ export class CoverageWatch implements Listener, DetectorContext {
     }
   }
 
-  called(server: ServerView, core: NodeView, before: ReadOnly<Before>): void {
+  called(host: HostView, core: NodeView, before: ReadOnly<Before>): void {
     const { out } = this.world;
     const { message, request } = this;
     this.message = null;
     this.request = null;
     if (message === null && request === null && out.isEmpty && isUnchanged(before, core)) return;
-    const call = this.callOf(server, core);
+    const call = this.callOf(host, core);
     call.message = message;
     call.request = request;
     // Detect role changes first, because the other detectors look up who led each term.
@@ -176,14 +176,14 @@ export class CoverageWatch implements Listener, DetectorContext {
   }
 
   /** Fills in and returns the one shared call object, to avoid an allocation for every message. */
-  private callOf(server: ServerView, core: NodeView): WithoutReadonly<ObservedCall> {
+  private callOf(host: HostView, core: NodeView): WithoutReadonly<ObservedCall> {
     const { call } = this;
     if (call === null) {
       const { world, memory, reach } = this;
       const { before, out } = world;
       return (this.call = {
         world,
-        server,
+        host,
         core,
         before,
         out,
@@ -194,25 +194,25 @@ export class CoverageWatch implements Listener, DetectorContext {
       });
     }
     // The other fields stay valid: this listener has one world, which reuses its `before` and `out`.
-    call.server = server;
+    call.host = host;
     call.core = core;
     return call;
   }
 
-  crashing(server: ServerView): void {
-    coverCrash(this, server);
+  crashing(host: HostView): void {
+    coverCrash(this, host);
   }
 
-  started(server: ServerView, core: NodeView): void {
-    coverDiskDamage(this, server);
-    coverRestart(this, server, core);
+  started(host: HostView, core: NodeView): void {
+    coverDiskDamage(this, host);
+    coverRestart(this, host, core);
   }
 
-  written(_server: ServerView, core: NodeView, write: ReadOnly<PendingWrite>): void {
+  written(_host: HostView, core: NodeView, write: ReadOnly<PendingWrite>): void {
     coverCompletedWrite(this, core, write);
   }
 
-  applied(_server: ServerView, entry: Entry, result: ApplyResult, hadEffect: boolean): void {
+  applied(_host: HostView, entry: Entry, result: ApplyResult, hadEffect: boolean): void {
     coverAppliedEntry(this, entry, result, hadEffect);
   }
 

@@ -37,15 +37,15 @@ function requestObstacle(
   world: CheckedWorld,
   { request, target: node, refused }: Outstanding,
 ): Clause | undefined {
-  const server = world.nodes[node];
-  const obstacle = nodeObstacle(server);
+  const host = world.nodes[node];
+  const obstacle = nodeObstacle(host);
   if (obstacle !== undefined) return obstacle;
   const client = clientEndpoint(request.client);
   const there = world.network.cutSince(client, node);
   const tick = there ?? world.network.cutSince(node, client);
   if (tick !== undefined)
     return clause('client-cut', [], { node, tick, isBack: there === undefined }, cutEvent(tick));
-  const index = server.requests.proposals.find(({ packet }) =>
+  const index = host.requests.proposals.find(({ packet }) =>
     isSameRequest(packet.request, request),
   )?.index;
   if (index !== undefined)

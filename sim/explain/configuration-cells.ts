@@ -6,7 +6,7 @@ import { positionName } from '../common/endpoint.ts';
 import { haveSameMembers, isJoint } from '../common/majority.ts';
 import type { NodeView } from '../common/node-view.ts';
 import { changesNotInEffect } from '../checks/facts/active-configurations.ts';
-import type { ServerView } from '../state/view.ts';
+import type { HostView } from '../state/view.ts';
 import type { CheckedWorld } from '../checks/checked-world.ts';
 
 export interface ConfigurationCells {
@@ -28,7 +28,7 @@ export function hasMembershipChange({
   // Some libraries begin each log with an entry for the initial configuration, which is not a change.
   const isChange = ({ configuration }: Pick<Entry, 'configuration'>): boolean =>
     configuration === null || !haveSameMembers(configuration, initialConfiguration);
-  const inLog = ({ core, disk }: ServerView): readonly Pick<Entry, 'configuration'>[] => {
+  const inLog = ({ core, disk }: HostView): readonly Pick<Entry, 'configuration'>[] => {
     if (core === null) return configurationEntriesIn(disk.read().entries);
     return [...(core.configurationIndex > 0 ? [core] : []), ...changesNotInEffect(core)];
   };
@@ -37,11 +37,11 @@ export function hasMembershipChange({
 
 export function configurationCells(
   world: CheckedWorld,
-  server: ServerView,
+  host: HostView,
   hasChange: boolean,
 ): ConfigurationCells {
   const { configuration, entries } =
-    server.core === null ? configurationOnDisk(world, server) : configurationInUse(server.core);
+    host.core === null ? configurationOnDisk(world, host) : configurationInUse(host.core);
   return {
     configuration: configurationCellText(configuration),
     ...(hasChange && { configurationEntries: entries.join(', ') || '-' }),
@@ -73,7 +73,7 @@ function configurationInUse(node: NodeView): KnownConfiguration {
  */
 function configurationOnDisk(
   { raft }: CheckedWorld,
-  { disk, life, identity }: ServerView,
+  { disk, life, identity }: HostView,
 ): KnownConfiguration {
   const { snapshot, entries } = disk.read();
   const last = configurationEntriesIn(entries).at(-1);

@@ -10,26 +10,26 @@ import { isRunning } from '../node/server.ts';
 import { StateMachine } from '../node/state-machine.ts';
 import { requestOutcomeClause } from './clients.ts';
 import { type Clause, clause, type Reason, oneReasonPerClause } from './reason.ts';
-import { commitEventOf, type RunningServerView } from './seen.ts';
+import { commitEventOf, type RunningHostView } from './seen.ts';
 import { applyLagClause } from './unreported.ts';
-import type { ServerView } from '../state/view.ts';
+import type { HostView } from '../state/view.ts';
 import type { CheckedWorld } from '../checks/checked-world.ts';
 
 /** Why a key has its value at a node; `key` null stands for the value of the last command. */
 export function whyValue(world: CheckedWorld, id: NodeId, key: string | null): readonly Reason[] {
-  const server = world.node(id);
+  const host = world.node(id);
   // Only the built-in state machine has keys.
-  if (!isRunning(server) || world.setup.service !== undefined) return [];
-  if (server.hasOpaqueDisk) return oneReasonPerClause(applyLagClause(world, server));
-  const { lastApplied: applied } = server.machine;
+  if (!isRunning(host) || world.setup.service !== undefined) return [];
+  if (host.hasOpaqueDisk) return oneReasonPerClause(applyLagClause(world, host));
+  const { lastApplied: applied } = host.machine;
   const { committedIndex: committed } = world.checker;
-  const writes = effectiveWritesOf(world, server);
+  const writes = effectiveWritesOf(world, host);
   const last = writes.findLast((entry) => isWriteOf(key, entry));
   const commit = last && commitEventOf(world, last);
   const written = last && clause('written', [id], { ...last, key, tick: commit?.tick }, commit);
-  const missed = unappliedWriteClause(world, server, key);
+  const missed = unappliedWriteClause(world, host, key);
   return oneReasonPerClause(
-    missed ?? written ?? neverWrittenClause(server, writes, key),
+    missed ?? written ?? neverWrittenClause(host, writes, key),
     applied < committed
       ? clause('applied', [id], { applied, committed }, { kind: 'apply', node: id })
       : undefined,
@@ -37,15 +37,14 @@ export function whyValue(world: CheckedWorld, id: NodeId, key: string | null): r
 }
 
 /** The commands that took effect at a node after its snapshot, found by applying them again. */
-function effectiveWritesOf(world: CheckedWorld, server: RunningServerView): readonly Entry[] {
-  const { log, snapshot } = server.core;
+function effectiveWritesOf(world: CheckedWorld, host: RunningHostView): readonly Entry[] {
+  const { log, snapshot } = host.core;
   const replayed =
     log.baseIndex > 0 && snapshot !== null
       ? StateMachine.ofText(snapshot.data)
       : new StateMachine(world.setup.sessionsMax);
-  return entriesOf(server).filter((entry) => {
-    if (entry.index <= replayed.lastApplied || entry.index > server.machine.lastApplied)
-      return false;
+  return entriesOf(host).filter((entry) => {
+    if (entry.index <= replayed.lastApplied || entry.index > host.machine.lastApplied) return false;
     const { effects } = replayed;
     return replayed.apply(entry).outcome === 'done' && replayed.effects > effects;
   });
@@ -64,7 +63,7 @@ function isWriteOf(key: string | null, entry: Entry): boolean {
 /** The clause about the last committed write of `key` that the node has not applied, if there is one. */
 function unappliedWriteClause(
   world: CheckedWorld,
-  { id, core, machine }: RunningServerView,
+  { id, core, machine }: RunningHostView,
   key: string | null,
 ): Clause | undefined {
   const isMissed = (entry: Entry): boolean =>
@@ -72,7 +71,7 @@ function unappliedWriteClause(
     isWriteOf(key, entry) &&
     commitEventOf(world, entry) !== undefined;
   const entry = world.nodes
-    .flatMap((server) => entriesOf(server).findLast(isMissed) ?? [])
+    .flatMap((host) => entriesOf(host).findLast(isMissed) ?? [])
     .sort((one, other) => other.index - one.index)
     .at(0);
   if (entry === undefined) return undefined;
@@ -81,7 +80,7 @@ function unappliedWriteClause(
 }
 
 function neverWrittenClause(
-  { id, core }: RunningServerView,
+  { id, core }: RunningHostView,
   writes: readonly Entry[],
   key: string | null,
 ): Clause {
@@ -98,13 +97,13 @@ function neverWrittenClause(
 /** Explains which logs hold a command, or why no log does. `command` is in the form that reports print. */
 export function whereIsCommand(world: CheckedWorld, command: string): readonly Reason[] {
   const places = new Map<string, { readonly entry: Entry; readonly holders: NodeId[] }>();
-  for (const server of world.nodes) {
-    const entry = entriesOf(server).find(
+  for (const host of world.nodes) {
+    const entry = entriesOf(host).find(
       (each) => each.kind === 'command' && commandText(each.command) === command,
     );
     if (entry === undefined) continue;
     const position = positionName(entry.index, entry.term);
-    places.set(position, { entry, holders: [...(places.get(position)?.holders ?? []), server.id] });
+    places.set(position, { entry, holders: [...(places.get(position)?.holders ?? []), host.id] });
   }
   if (places.size === 0) return oneReasonPerClause(...clausesForUnloggedCommand(world, command));
   const found = [...places.values()].map(({ entry: { index, term }, holders }) => {
@@ -115,20 +114,17 @@ export function whereIsCommand(world: CheckedWorld, command: string): readonly R
     ];
   });
   const first = Math.min(...[...places.values()].map(({ entry }) => entry.index));
-  return [...found, ...world.nodes.flatMap((server) => whyPeerLacks(server, first))];
+  return [...found, ...world.nodes.flatMap((host) => whyPeerLacks(host, first))];
 }
 
 /** Names the source of a read-only peer that lacks the entry at `index`. */
-function whyPeerLacks(
-  { id, core }: ServerView | RunningServerView,
-  index: number,
-): readonly Reason[] {
+function whyPeerLacks({ id, core }: HostView | RunningHostView, index: number): readonly Reason[] {
   const role = internalStateOf(core)?.role;
   if (role?.kind !== 'read-only' || (core?.commitIndex ?? 0) >= index) return [];
   return [[clause('copies-from', [id, role.source])]];
 }
 
-function entriesOf({ core, disk }: ServerView | RunningServerView): readonly Entry[] {
+function entriesOf({ core, disk }: HostView | RunningHostView): readonly Entry[] {
   return core === null ? disk.read().entries : core.log.entriesFrom(core.log.baseIndex + 1);
 }
 

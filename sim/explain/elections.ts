@@ -9,7 +9,7 @@ import { isRunning } from '../node/server.ts';
 import { type RpcExchange, linkObstacle, unreliableLinkClause, nodeObstacle } from './links.ts';
 import { voterGroupsOf, newestConfiguration, whyNoQuorum } from './quorum.ts';
 import { type Clause, clause, type Reason, oneReasonPerClause } from './reason.ts';
-import { roleEvent, type RunningServerView } from './seen.ts';
+import { roleEvent, type RunningHostView } from './seen.ts';
 import { whyStalledWithFewReports } from './unreported.ts';
 import { isReported } from '../common/declared/model.ts';
 import type { CheckedWorld } from '../checks/checked-world.ts';
@@ -22,8 +22,8 @@ export function whyNoLeader(world: CheckedWorld): readonly Reason[] {
   if (!isReported(world.raft.about, 'messages')) return whyStalledWithFewReports(world);
   const members = newestConfiguration(world);
   const missing = whyNoQuorum(world, members);
-  const running: readonly RunningServerView[] = world.nodes.filter(isRunning);
-  const campaigns = running.filter(isCampaigning).map((server) => whyNotElected(world, server));
+  const running: readonly RunningHostView[] = world.nodes.filter(isRunning);
+  const campaigns = running.filter(isCampaigning).map((host) => whyNotElected(world, host));
   const voters = running.filter(
     ({ id, isLive, core }) => isLive && (mayVote(core.configuration, id) || mayVote(members, id)),
   );
@@ -34,11 +34,9 @@ export function whyNoLeader(world: CheckedWorld): readonly Reason[] {
   return [
     ...(missing === undefined ? [] : [missing]),
     ...(isVoting || showsTimers ? [] : overdueFollowerReasons(world, voters)),
-    ...(campaigns.length > 0
-      ? campaigns
-      : voters.map((server) => whyNotCampaigning(world, server))),
+    ...(campaigns.length > 0 ? campaigns : voters.map((host) => whyNotCampaigning(world, host))),
     ...oneReasonPerClause(
-      ...running.map((server) => recentStepDownClause(world, server)),
+      ...running.map((host) => recentStepDownClause(world, host)),
       equalTimeoutsClause(world),
       ...(missing === undefined ? world.nodes.map(nodeObstacle) : []),
     ),
@@ -48,7 +46,7 @@ export function whyNoLeader(world: CheckedWorld): readonly Reason[] {
 /** The followers that have let several election timeouts pass without a leader. */
 function overdueFollowerReasons(
   world: CheckedWorld,
-  voters: readonly RunningServerView[],
+  voters: readonly RunningHostView[],
 ): readonly Reason[] {
   const clauses = voters.flatMap(({ id, core, options, diagnostics, life }) => {
     if (core.role.kind !== 'follower' || !mayVote(core.configuration, id)) return [];
@@ -66,14 +64,14 @@ function overdueFollowerReasons(
   return clauses.length === 0 ? [] : [clauses];
 }
 
-export function isCampaigning({ core: { role } }: RunningServerView): boolean {
+export function isCampaigning({ core: { role } }: RunningHostView): boolean {
   return role.kind === 'candidate' || role.kind === 'pre-candidate';
 }
 
 /** The clause that says a leader recently stepped down by itself. Undefined if it did not. */
 export function recentStepDownClause(
   world: CheckedWorld,
-  { id, core, options, diagnostics }: RunningServerView,
+  { id, core, options, diagnostics }: RunningHostView,
 ): Clause | undefined {
   if (diagnostics.steppedDown === null || core.role.kind === 'leader') return undefined;
   const { tick, reason } = diagnostics.steppedDown;
@@ -101,14 +99,14 @@ export function equalTimeoutsClause(world: CheckedWorld): Clause | undefined {
 }
 
 /** Explains how many votes a candidate or pre-candidate has, and why each other vote is missing. */
-export function whyNotElected(world: CheckedWorld, server: RunningServerView): Reason {
-  const { id, core } = server;
+export function whyNotElected(world: CheckedWorld, host: RunningHostView): Reason {
+  const { id, core } = host;
   const pre = core.role.kind === 'pre-candidate';
   const last = world.evidence.campaignOf(id);
   const isCurrent =
     last?.pre === pre &&
     last.term >= core.currentTerm &&
-    last.askedAt.some((tick = -1) => tick >= server.diagnostics.roleSince);
+    last.askedAt.some((tick = -1) => tick >= host.diagnostics.roleSince);
   const campaign = isCurrent ? last : undefined;
   const role = internalStateOf(core)?.role;
   const isGranted = (voter: NodeId): boolean =>
@@ -128,14 +126,14 @@ export function whyNotElected(world: CheckedWorld, server: RunningServerView): R
       whyNoVote(world, { from: id, to, term, topics: [pre ? 'pre-vote' : 'vote'] }, campaign),
     );
   // A node does not count its own vote while a lease may still rely on it.
-  const withholds = !isGranted(id) && server.disk.term === term && server.disk.votedFor === id;
+  const withholds = !isGranted(id) && host.disk.term === term && host.disk.votedFor === id;
   const head = clause(
     'campaigning',
     [id],
     { term: core.currentTerm, pre, withholds, tallies },
-    roleEvent(server),
+    roleEvent(host),
   );
-  return [head, nodeObstacle(server) ?? [], details].flat();
+  return [head, nodeObstacle(host) ?? [], details].flat();
 }
 
 function whyNoVote(
@@ -195,8 +193,8 @@ function nonVoterClause({ id, configuration, configurationIndex, commitIndex }: 
 }
 
 /** A node's election timer, the leader it follows, and why its last campaign failed. */
-export function whyNotCampaigning(world: CheckedWorld, server: RunningServerView): Reason {
-  const { id, core } = server;
+export function whyNotCampaigning(world: CheckedWorld, host: RunningHostView): Reason {
+  const { id, core } = host;
   const { role, currentTerm: term } = core;
   if (!mayVote(core.configuration, id)) return [nonVoterClause(core)];
   const refusals = world.nodes.flatMap(({ diagnostics }) => {
@@ -204,7 +202,7 @@ export function whyNotCampaigning(world: CheckedWorld, server: RunningServerView
     return refused?.term === term + Number(refused?.pre) ? whyVoteRejected(world, refused, id) : [];
   });
   return [
-    clause('role', [id], { role: role.kind, term }, roleEvent(server)),
+    clause('role', [id], { role: role.kind, term }, roleEvent(host)),
     ...electionTimerReason(core),
     ...refusals,
   ];

@@ -15,10 +15,10 @@ import {
 import { nodeObstacle } from './links.ts';
 import { type Clause, clause, type Reason, oneReasonPerClause } from './reason.ts';
 import { followerObstacle } from './replication.ts';
-import { commitEventOf, roleEvent, type RunningServerView } from './seen.ts';
+import { commitEventOf, roleEvent, type RunningHostView } from './seen.ts';
 import { roleClause } from './unreported.ts';
 import { isReported } from '../common/declared/model.ts';
-import type { ServerView } from '../state/view.ts';
+import type { HostView } from '../state/view.ts';
 import type { CheckedWorld } from '../checks/checked-world.ts';
 
 /** The part of a node's state that is explained. */
@@ -26,40 +26,40 @@ export type Topic = 'role' | 'term' | 'vote' | 'leader' | 'log' | 'commit';
 
 /** Explains one aspect of a node's state, such as its role or its log. The most important reason comes first. */
 export function explainNodeState(world: CheckedWorld, id: NodeId, topic: Topic): readonly Reason[] {
-  const server = world.node(id);
-  const facts = isRunning(server) ? explainRunningNode(world, server, topic) : [];
-  return [...facts, ...oneReasonPerClause(nodeObstacle(server))];
+  const host = world.node(id);
+  const facts = isRunning(host) ? explainRunningNode(world, host, topic) : [];
+  return [...facts, ...oneReasonPerClause(nodeObstacle(host))];
 }
 
 function explainRunningNode(
   world: CheckedWorld,
-  server: RunningServerView,
+  host: RunningHostView,
   topic: Topic,
 ): readonly Reason[] {
   const isOfLog = topic === 'log' || topic === 'commit' || topic === 'vote';
   if (!isReported(world.raft.about, isOfLog ? 'writes' : 'messages'))
-    return isOfLog ? [] : oneReasonPerClause(roleClause(world, world.node(server.id)));
+    return isOfLog ? [] : oneReasonPerClause(roleClause(world, world.node(host.id)));
   if (topic === 'vote' && !isReported(world.raft.about, 'messages')) return [];
   switch (topic) {
     case 'role':
     case 'leader':
-      return whyRole(world, server);
+      return whyRole(world, host);
     case 'term':
-      return whyTerm(world, server);
+      return whyTerm(world, host);
     case 'vote':
-      return whyVote(world, server);
+      return whyVote(world, host);
     case 'log':
-      return oneReasonPerClause(logEndClause(server.core));
+      return oneReasonPerClause(logEndClause(host.core));
     case 'commit':
-      return oneReasonPerClause(commitIndexClause(world, server.core));
+      return oneReasonPerClause(commitIndexClause(world, host.core));
   }
 }
 
 /** How a leader was elected, and which node has challenged it since. */
-export function whyLeading(world: CheckedWorld, server: RunningServerView): Reason {
-  const { id, core } = server;
-  const { roleSince: tick, campaigned } = server.diagnostics;
-  const { since } = server.life;
+export function whyLeading(world: CheckedWorld, host: RunningHostView): Reason {
+  const { id, core } = host;
+  const { roleSince: tick, campaigned } = host.diagnostics;
+  const { since } = host.life;
   const term = core.currentTerm;
   const isFirst = term === 1 && world.checker.elections === 1;
   // A sole voter may lead without an election, and a leader may resume its term after a restart.
@@ -68,14 +68,14 @@ export function whyLeading(world: CheckedWorld, server: RunningServerView): Reas
     hasWon ? 'won' : 'leads-since',
     [id],
     { term, tick, isFirst },
-    roleEvent(server),
+    roleEvent(host),
   );
-  return [start, leaderChallengeClause(world, server) ?? []].flat();
+  return [start, leaderChallengeClause(world, host) ?? []].flat();
 }
 
 function leaderChallengeClause(
   world: CheckedWorld,
-  { id, core, diagnostics }: RunningServerView,
+  { id, core, diagnostics }: RunningHostView,
 ): Clause | undefined {
   const newest = world.leader();
   if (newest !== undefined && newest.core.currentTerm > core.currentTerm) {
@@ -109,7 +109,7 @@ type Candidacy = Campaigned & { readonly id: NodeId };
  */
 function lastCampaignOf(
   world: CheckedWorld,
-  { id, diagnostics }: ServerView | RunningServerView,
+  { id, diagnostics }: HostView | RunningHostView,
 ): Candidacy | undefined {
   const asked = world.evidence.campaignOf(id);
   const tick = Math.max(-1, ...(asked?.askedAt.filter((each) => each !== undefined) ?? []));
@@ -126,14 +126,14 @@ function campaignClause(
   return clause(code, [id], { tick, term, pre }, { kind: 'send', node: id, tick });
 }
 
-function whyRole(world: CheckedWorld, server: RunningServerView): readonly Reason[] {
-  const revival = oneReasonPerClause(restartedAfterRemovalClause(server));
-  if (server.core.role.kind === 'leader') return [...revival, whyLeading(world, server)];
+function whyRole(world: CheckedWorld, host: RunningHostView): readonly Reason[] {
+  const revival = oneReasonPerClause(restartedAfterRemovalClause(host));
+  if (host.core.role.kind === 'leader') return [...revival, whyLeading(world, host)];
   return [
-    ...(isCampaigning(server) ? revival : []),
-    ...whyNotLeading(world, server),
-    ...oneReasonPerClause(recentStepDownClause(world, server)),
-    ...whyNotFollowing(world, server),
+    ...(isCampaigning(host) ? revival : []),
+    ...whyNotLeading(world, host),
+    ...oneReasonPerClause(recentStepDownClause(world, host)),
+    ...whyNotFollowing(world, host),
   ];
 }
 
@@ -142,7 +142,7 @@ function restartedAfterRemovalClause({
   id,
   diagnostics,
   life,
-}: RunningServerView): Clause | undefined {
+}: RunningHostView): Clause | undefined {
   if (diagnostics.revival?.incarnation !== life.incarnation) return undefined;
   const { tick, index } = diagnostics.revival;
   return clause(
@@ -153,26 +153,26 @@ function restartedAfterRemovalClause({
   );
 }
 
-function whyNotLeading(world: CheckedWorld, server: RunningServerView): readonly Reason[] {
-  const inside = internalStateOf(server.core);
+function whyNotLeading(world: CheckedWorld, host: RunningHostView): readonly Reason[] {
+  const inside = internalStateOf(host.core);
   if (inside?.role.kind === 'read-only') {
     const { source, silentTicks: ticks } = inside.role;
-    return [[clause('read-only', [server.id]), clause('source', [], { source, ticks })]];
+    return [[clause('read-only', [host.id]), clause('source', [], { source, ticks })]];
   }
-  if (!isCampaigning(server)) return [whyNotCampaigning(world, server)];
-  const { id } = server;
-  const { campaigned } = server.diagnostics;
-  const last = inside && campaigned ? { id, ...campaigned } : lastCampaignOf(world, server);
+  if (!isCampaigning(host)) return [whyNotCampaigning(world, host)];
+  const { id } = host;
+  const { campaigned } = host.diagnostics;
+  const last = inside && campaigned ? { id, ...campaigned } : lastCampaignOf(world, host);
   // Blame the timer only for a pre-vote. A real election can also follow won pre-votes or a transfer.
   const cause = inside !== undefined && last?.pre === true ? 'timed-out' : 'campaigned';
   return [
     ...oneReasonPerClause(last && campaignClause(last.isOrdered ? 'ordered' : cause, last)),
-    whyNotElected(world, server),
+    whyNotElected(world, host),
   ];
 }
 
 /** Explains why a node does not follow the current leader. Empty if it does, or if there is no leader. */
-function whyNotFollowing(world: CheckedWorld, { id, core }: RunningServerView): readonly Reason[] {
+function whyNotFollowing(world: CheckedWorld, { id, core }: RunningHostView): readonly Reason[] {
   const leader = world.leader();
   if (leader === undefined) return [];
   if (core.leaderId === leader.id && core.currentTerm === leader.core.currentTerm) return [];
@@ -182,18 +182,18 @@ function whyNotFollowing(world: CheckedWorld, { id, core }: RunningServerView): 
   ];
 }
 
-function whyTerm(world: CheckedWorld, server: RunningServerView): readonly Reason[] {
+function whyTerm(world: CheckedWorld, host: RunningHostView): readonly Reason[] {
   const leader = world.leader();
-  if (leader?.core.currentTerm === server.core.currentTerm) return [whyLeading(world, leader)];
+  if (leader?.core.currentTerm === host.core.currentTerm) return [whyLeading(world, leader)];
   const isQuiet =
     world.checker.elections === 0 &&
     world.nodes.every((each) => lastCampaignOf(world, each) === undefined);
-  return [...(isQuiet ? [[clause('no-campaign', [])]] : []), ...whyRole(world, server)];
+  return [...(isQuiet ? [[clause('no-campaign', [])]] : []), ...whyRole(world, host)];
 }
 
 function whyVote(
   world: CheckedWorld,
-  { id, core, diagnostics }: RunningServerView,
+  { id, core, diagnostics }: RunningHostView,
 ): readonly Reason[] {
   const { currentTerm: term, votedFor } = core;
   if (

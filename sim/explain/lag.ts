@@ -4,13 +4,13 @@ import type { NodeId } from '../../core/index.ts';
 import { internalStateOf, type NodeView } from '../common/node-view.ts';
 import { isRunning } from '../node/server.ts';
 import { type Clause, clause, type Reason, oneReasonPerClause } from './reason.ts';
-import type { RunningServerView } from './seen.ts';
+import type { RunningHostView } from './seen.ts';
 import type { CheckedWorld } from '../checks/checked-world.ts';
 
 /** What a member needs from its leader, what it is sent, and whether it answers. */
 export function explainLagFromMessages(
   world: CheckedWorld,
-  leader: RunningServerView,
+  leader: RunningHostView,
   member: NodeView,
 ): Reason {
   const { log } = leader.core;
@@ -37,7 +37,7 @@ function needsCompactedEntries(
 /** Whether more than a minimum election timeout has passed since `tick`. Shorter silences are normal. */
 function isOverElectionTimeoutAgo(
   { now }: CheckedWorld,
-  { options }: RunningServerView,
+  { options }: RunningHostView,
   tick: number,
 ): boolean {
   return now - tick > options.electionTimeoutTicksMin;
@@ -45,7 +45,7 @@ function isOverElectionTimeoutAgo(
 
 function lastSentClause(
   world: CheckedWorld,
-  leader: RunningServerView,
+  leader: RunningHostView,
   id: NodeId,
   lack: 'snapshot' | 'entries',
 ): Clause | undefined {
@@ -69,7 +69,7 @@ function lastSentClause(
 
 function silentLeaderClause(
   world: CheckedWorld,
-  leader: RunningServerView,
+  leader: RunningHostView,
   id: NodeId,
 ): Clause | undefined {
   const { appendAt, snapshotAt } = world.checks.offers.of(leader.core, id);
@@ -81,7 +81,7 @@ function silentLeaderClause(
 
 function sentCommitIndexClause(
   world: CheckedWorld,
-  leader: RunningServerView,
+  leader: RunningHostView,
   member: NodeView,
 ): Clause | undefined {
   if (member.commitIndex >= leader.core.commitIndex) return undefined;
@@ -97,7 +97,7 @@ function sentCommitIndexClause(
 
 function silentFollowerClause(
   world: CheckedWorld,
-  leader: RunningServerView,
+  leader: RunningHostView,
   id: NodeId,
 ): Clause | undefined {
   const tick = Math.max(leader.transport.answeredAt[id] ?? 0, leader.diagnostics.roleSince);
@@ -113,24 +113,24 @@ function silentFollowerClause(
  */
 export function whyNoSnapshot(world: CheckedWorld, id: NodeId): readonly Reason[] {
   const leader = world.leader();
-  const server = world.node(id);
-  if (leader === undefined || !isRunning(server) || server.hasOpaqueDisk) return [];
-  if (leader === server)
+  const host = world.node(id);
+  if (leader === undefined || !isRunning(host) || host.hasOpaqueDisk) return [];
+  if (leader === host)
     return oneReasonPerClause(clause('leads', [id], { term: leader.core.currentTerm }));
   const { log, snapshot, commitIndex } = leader.core;
-  if (needsCompactedEntries(server.core, leader.core) || server.core.commitIndex < commitIndex)
+  if (needsCompactedEntries(host.core, leader.core) || host.core.commitIndex < commitIndex)
     return [];
   const { baseIndex: base } = log;
   const isInexact =
     leader.compaction.toldToDrop > base && !world.raft.about.can.has('exact-snapshots');
   const isFromLog =
-    !server.events.counts.has('snapshot-installed') &&
-    server.core.log.lastIndex > 0 &&
-    log.holds(server.core.log.lastIndex, server.core.log.lastTerm);
+    !host.events.counts.has('snapshot-installed') &&
+    host.core.log.lastIndex > 0 &&
+    log.holds(host.core.log.lastIndex, host.core.log.lastTerm);
   return [
     [
       isFromLog
-        ? clause('caught-up-by-log', [id], { index: server.core.log.lastIndex })
+        ? clause('caught-up-by-log', [id], { index: host.core.log.lastIndex })
         : clause('needs-no-snapshot', [id]),
       isInexact
         ? clause('compacts-inexactly', [leader.id, id], {

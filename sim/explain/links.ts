@@ -6,8 +6,8 @@ import { linkKey } from '../network/link.ts';
 import { isAmong, type PacketFilter } from '../network/packet-filter.ts';
 import type { EventPointer } from '../trace/find-event.ts';
 import { type Clause, clause, renderClause } from './reason.ts';
-import type { RunningServerView } from './seen.ts';
-import type { ServerView } from '../state/view.ts';
+import type { RunningHostView } from './seen.ts';
+import type { HostView } from '../state/view.ts';
 import type { CheckedWorld } from '../checks/checked-world.ts';
 
 /**
@@ -22,9 +22,9 @@ export interface RpcExchange {
 }
 
 /** What keeps a node from working; undefined when nothing does. */
-export function nodeObstacle(server: ServerView | RunningServerView): Clause | undefined {
-  const { id, disk, clock } = server;
-  const { condition, since: tick, reason, restartAt, pausedSince } = server.life;
+export function nodeObstacle(host: HostView | RunningHostView): Clause | undefined {
+  const { id, disk, clock } = host;
+  const { condition, since: tick, reason, restartAt, pausedSince } = host.life;
   const fault = (at: number, verb: string): EventPointer => ({
     kind: 'fault',
     node: id,
@@ -43,9 +43,9 @@ export function nodeObstacle(server: ServerView | RunningServerView): Clause | u
   }
   const { failingSince } = disk;
   // Check for a failing disk before `down`: a node with such a disk may stop and restart in every tick.
-  if (failingSince >= 0 && (server.core !== null || restartAt > 0))
+  if (failingSince >= 0 && (host.core !== null || restartAt > 0))
     return clause('disk-fails', [id], { tick: failingSince }, fault(failingSince, 'disk-fails'));
-  if (server.core === null)
+  if (host.core === null)
     return clause('down', [id], { tick, reason, restartAt }, fault(tick, 'crash'));
   if (pausedSince >= 0)
     return clause('paused', [id], { tick: pausedSince }, fault(pausedSince, 'pause'));
@@ -62,28 +62,28 @@ export function nodeObstacle(server: ServerView | RunningServerView): Clause | u
   }
   const stop = { kind: 'fault', node: id, verbs: ['clock'] } as const;
   if (clock.ratePercent === 0) return clause('clock-stopped', [id], undefined, stop);
-  return clock.stoppedUntil > server.clock.lastTick
+  return clock.stoppedUntil > host.clock.lastTick
     ? clause('clock-waits', [id], { until: clock.stoppedUntil }, stop)
     : undefined;
 }
 
 /** `nodeObstacle` as text that follows the node's name, such as `has been paused since tick 40`. */
-export function nodeProblem(server: ServerView): string | undefined {
-  const obstacle = nodeObstacle(server);
-  return obstacle && renderClause(obstacle).text.slice(server.name.length + 1);
+export function nodeProblem(host: HostView): string | undefined {
+  const obstacle = nodeObstacle(host);
+  return obstacle && renderClause(obstacle).text.slice(host.name.length + 1);
 }
 
 /** What stops the requests or the responses of an exchange; undefined if nothing does. */
 export function linkObstacle(world: CheckedWorld, exchange: RpcExchange): Clause | undefined {
   const { from, to } = exchange;
-  const server = world.nodes.at(to);
-  if (server === undefined) return clause('absent', [to]);
+  const host = world.nodes.at(to);
+  if (host === undefined) return clause('absent', [to]);
   const { generation } = world.nodes[from].identity;
   return (
-    nodeObstacle(server) ??
-    (generation === server.identity.generation
+    nodeObstacle(host) ??
+    (generation === host.identity.generation
       ? undefined
-      : clause('left-out', [generation < server.identity.generation ? from : to])) ??
+      : clause('left-out', [generation < host.identity.generation ? from : to])) ??
     cutBetween(world, exchange) ??
     clogBetween(world, exchange) ??
     blockingPacketRuleClause(world, exchange)

@@ -5,7 +5,7 @@ import { isJoint, mayVote } from '../common/majority.ts';
 import { isRunning } from '../node/server.ts';
 import { nodeObstacle } from './links.ts';
 import { clause, type Reason } from './reason.ts';
-import type { RunningServerView } from './seen.ts';
+import type { RunningHostView } from './seen.ts';
 import type { VoterGroup } from './wording.ts';
 import type { CheckedWorld } from '../checks/checked-world.ts';
 
@@ -36,9 +36,9 @@ export function whyNoQuorum(
     if (count >= needed) continue;
     const idle = running.flatMap((runs, id) => (runs && !mayVote(configuration, id) ? id : []));
     const details = absent.map((id) => {
-      const server = world.nodes.at(id);
-      if (server === undefined) return clause('absent', [id]);
-      return (server.isLive ? undefined : nodeObstacle(server)) ?? clause('left-out', [id]);
+      const host = world.nodes.at(id);
+      if (host === undefined) return clause('absent', [id]);
+      return (host.isLive ? undefined : nodeObstacle(host)) ?? clause('left-out', [id]);
     });
     return [clause('no-quorum', [], { voters, half, count, needed, idle }), ...details];
   }
@@ -49,11 +49,11 @@ export function whyNoQuorum(
  * The configuration of the running node with the highest commitIndex, or else the committed one.
  */
 export function newestConfiguration(world: CheckedWorld): Configuration {
-  let best: RunningServerView | undefined;
-  for (const server of world.nodes) {
-    if (!isRunning(server) || server.core.configuration.voters.length === 0) continue;
-    if (server.identity.generation !== world.generation) continue;
-    if (best === undefined || server.core.commitIndex > best.core.commitIndex) best = server;
+  let best: RunningHostView | undefined;
+  for (const host of world.nodes) {
+    if (!isRunning(host) || host.core.configuration.voters.length === 0) continue;
+    if (host.identity.generation !== world.generation) continue;
+    if (best === undefined || host.core.commitIndex > best.core.commitIndex) best = host;
   }
   return best?.core.configuration ?? world.checker.committedConfiguration.configuration;
 }

@@ -9,16 +9,16 @@ import { explainLagFromMessages } from './lag.ts';
 import { type RpcExchange, linkObstacle, unreliableLinkClause, nodeObstacle } from './links.ts';
 import { voterGroupsOf, whyNoQuorum } from './quorum.ts';
 import { type Clause, clause, type Reason, oneReasonPerClause } from './reason.ts';
-import { commitEventOf, knownMatchIndex, roleEvent, type RunningServerView } from './seen.ts';
-import type { ServerView } from '../state/view.ts';
+import { commitEventOf, knownMatchIndex, roleEvent, type RunningHostView } from './seen.ts';
+import type { HostView } from '../state/view.ts';
 import type { CheckedWorld } from '../checks/checked-world.ts';
 
 /** What keeps a leader from bringing its log to all members. */
-export function whyUnreplicated(world: CheckedWorld, leader: RunningServerView): readonly Reason[] {
+export function whyUnreplicated(world: CheckedWorld, leader: RunningHostView): readonly Reason[] {
   const { core } = leader;
-  const running: readonly RunningServerView[] = world.nodes.filter(isRunning);
-  const leading = (code: 'leads' | 'still-leads', server: RunningServerView): Clause =>
-    clause(code, [server.id], { term: server.core.currentTerm }, roleEvent(server));
+  const running: readonly RunningHostView[] = world.nodes.filter(isRunning);
+  const leading = (code: 'leads' | 'still-leads', host: RunningHostView): Clause =>
+    clause(code, [host.id], { term: host.core.currentTerm }, roleEvent(host));
   const own = nodeObstacle(leader);
   const role = internalStateOf(core)?.role;
   // List the members here: a planted bug may drop one from the leader's targets, or from `membersOf`.
@@ -31,7 +31,7 @@ export function whyUnreplicated(world: CheckedWorld, leader: RunningServerView):
     whyLeaderCannotCommit(world, leader),
     whyUncommitted(world, leader),
     ...peers.map((id) => whyBehind(world, leader, id)),
-    ...oneReasonPerClause(...running.map((server) => recentStepDownClause(world, server))),
+    ...oneReasonPerClause(...running.map((host) => recentStepDownClause(world, host))),
     ...running
       .filter((rival) => rival !== leader && rival.core.role.kind === 'leader')
       .map((rival) => [leading('still-leads', rival), leading('leads', leader)]),
@@ -41,10 +41,10 @@ export function whyUnreplicated(world: CheckedWorld, leader: RunningServerView):
 /** Explains why a leader cannot commit at all: another node has a higher term, or no quorum is running. */
 export function whyLeaderCannotCommit(
   world: CheckedWorld,
-  { id, core, identity }: RunningServerView,
+  { id, core, identity }: RunningHostView,
 ): Reason | undefined {
   const peers = world.nodes.filter((each) => each.identity.generation === identity.generation);
-  const termOf = (server: ServerView): number => server.core?.currentTerm ?? server.disk.term;
+  const termOf = (host: HostView): number => host.core?.currentTerm ?? host.disk.term;
   const term = Math.max(...peers.map(termOf));
   if (term <= core.currentTerm) {
     return whyNoQuorum(world, core.configuration, (voters) => commitQuorumSize(world, voters));
@@ -65,7 +65,7 @@ function commitQuorumSize(world: CheckedWorld, voters: readonly NodeId[]): numbe
   return isHalf ? Math.ceil(voters.length / 2) : majorityOf(voters);
 }
 
-function whyUncommitted(world: CheckedWorld, leader: RunningServerView): Reason | undefined {
+function whyUncommitted(world: CheckedWorld, leader: RunningHostView): Reason | undefined {
   const { id, core } = leader;
   const { log, currentTerm: own } = core;
   const index = core.commitIndex + 1;
@@ -147,15 +147,11 @@ export function followerObstacle(
   );
 }
 
-function whyBehind(
-  world: CheckedWorld,
-  leading: RunningServerView,
-  id: NodeId,
-): Reason | undefined {
+function whyBehind(world: CheckedWorld, leading: RunningHostView, id: NodeId): Reason | undefined {
   const leader = leading.core;
-  const server = world.nodes.at(id);
-  if (server === undefined) return [clause('absent', [id])];
-  const node: NodeView | null = server.core;
+  const host = world.nodes.at(id);
+  if (host === undefined) return [clause('absent', [id])];
+  const node: NodeView | null = host.core;
   const isEqual =
     node?.log.lastIndex === leader.log.lastIndex &&
     node.log.lastTerm === leader.log.lastTerm &&
@@ -165,7 +161,7 @@ function whyBehind(
     const { lastApplied: applied, commitIndex: index } = node;
     return applied < index ? [clause('apply-lags', [id], { applied, index })] : undefined;
   }
-  const last = node?.log.lastIndex ?? server.disk.readableIndex;
+  const last = node?.log.lastIndex ?? host.disk.readableIndex;
   const head = clause('behind', [id, leader.id], {
     last,
     commit: node?.commitIndex,

@@ -1,13 +1,13 @@
-// Helpers through which explanations read a server, limited to the state that every implementation exposes.
+// Helpers through which explanations read a host, limited to the state that every implementation exposes.
 
 import type { LogIndex, NodeId, Term } from '../../core/index.ts';
 import { internalStateOf, type NodeView } from '../common/node-view.ts';
 import type { EventPointer } from '../trace/find-event.ts';
-import type { ServerView } from '../state/view.ts';
+import type { HostView } from '../state/view.ts';
 import type { CheckedWorld } from '../checks/checked-world.ts';
 
-/** A server whose node runs. */
-export type RunningServerView = Omit<ServerView, 'core'> & { readonly core: NodeView };
+/** A host whose node runs. */
+export type RunningHostView = Omit<HostView, 'core'> & { readonly core: NodeView };
 
 /** The highest index that the leader knows to be durable at node `id`, which may be the leader itself. */
 export function knownMatchIndex(world: CheckedWorld, leader: NodeView, id: NodeId): LogIndex {
@@ -29,6 +29,6 @@ export function commitEventOf(
 }
 
 /** The event in which a node took its present role. */
-export function roleEvent({ id, diagnostics }: RunningServerView): EventPointer {
+export function roleEvent({ id, diagnostics }: RunningHostView): EventPointer {
   return { kind: 'role', node: id, tick: diagnostics.roleSince };
 }

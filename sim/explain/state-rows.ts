@@ -9,7 +9,7 @@ import {
   configurationCells,
   hasMembershipChange,
 } from './configuration-cells.ts';
-import type { ServerView } from '../state/view.ts';
+import type { HostView } from '../state/view.ts';
 import type { CheckedWorld } from '../checks/checked-world.ts';
 
 /** One node's row in the state table. A cell is empty if the adapter does not report its value. */
@@ -41,13 +41,13 @@ export interface StateRow extends ConfigurationCells {
 /** A row per node, in order of their numbers. */
 export function stateRows(world: CheckedWorld): readonly StateRow[] {
   const { about } = world.raft;
-  const servers = world.nodes.filter(({ life }) => life.condition !== 'absent');
+  const hosts = world.nodes.filter(({ life }) => life.condition !== 'absent');
   if (!isReported(about, 'writes'))
-    return servers.map((server) => rowWithoutLog(server, isReported(about, 'status')));
+    return hosts.map((host) => rowWithoutLog(host, isReported(about, 'status')));
   const hasChange = hasMembershipChange(world);
-  return servers.map((server) => ({
-    ...stateRow(server),
-    ...configurationCells(world, server, hasChange),
+  return hosts.map((host) => ({
+    ...stateRow(host),
+    ...configurationCells(world, host, hasChange),
   }));
 }
 
@@ -61,14 +61,14 @@ function isLearner({ id, role, configuration }: NodeView): boolean {
   return role.kind === 'follower' && learners.includes(id) && !outgoing.includes(id);
 }
 
-function stateRow(server: ServerView): StateRow {
-  const { core, disk, name, state } = server;
+function stateRow(host: HostView): StateRow {
+  const { core, disk, name, state } = host;
   const stored = logEndText(disk.readableIndex, disk.readableTerm);
   const count = disk.pending.length;
   const pending = count === 0 ? '' : ` (${count} ${count === 1 ? 'write' : 'writes'} pending)`;
   return {
     node: name,
-    state: server.life.pausedSince >= 0 ? `${state}, paused` : state,
+    state: host.life.pausedSince >= 0 ? `${state}, paused` : state,
     ...(core !== null && isLearner(core) && { membership: 'learner' }),
     term: `${core?.currentTerm ?? disk.term}`,
     vote: nameOrDash(core?.votedFor ?? disk.votedFor),
@@ -78,15 +78,15 @@ function stateRow(server: ServerView): StateRow {
     applied: `${core?.lastApplied ?? '-'}`,
     timer: timerText(core),
     disk: `${stored}${pending}`,
-    remark: remarkText(server),
+    remark: remarkText(host),
   };
 }
 
 /** The row of a node whose adapter does not report writes. `applied` then counts commands, not log entries. */
-function rowWithoutLog(server: ServerView, hasStatus: boolean): StateRow {
-  const { core, disk } = server;
-  const { pausedSince } = server.life;
-  const row = { ...stateRow(server), vote: '', log: '', commit: '', timer: '' };
+function rowWithoutLog(host: HostView, hasStatus: boolean): StateRow {
+  const { core, disk } = host;
+  const { pausedSince } = host.life;
+  const row = { ...stateRow(host), vote: '', log: '', commit: '', timer: '' };
   const { length } = disk.pending;
   const pending = {
     disk: length === 0 ? '' : `${length} ${length === 1 ? 'write' : 'writes'} pending`,
@@ -104,9 +104,9 @@ function timerText(core: NodeView | null): string {
   return `${inside.electionElapsed}/${inside.electionTimeout < 0 ? '?' : inside.electionTimeout}`;
 }
 
-function remarkText(server: ServerView): string {
-  const { core, disk, clock, applier } = server;
-  const { since, reason, pausedSince } = server.life;
+function remarkText(host: HostView): string {
+  const { core, disk, clock, applier } = host;
+  const { since, reason, pausedSince } = host.life;
   return [
     core === null ? `since tick ${since}: ${reason}` : [],
     pausedSince >= 0 ? `paused since tick ${pausedSince}` : [],

@@ -11,7 +11,7 @@ import {
   type Reason,
   oneReasonPerClause,
 } from './reason.ts';
-import type { ServerView } from '../state/view.ts';
+import type { HostView } from '../state/view.ts';
 import type { CheckedWorld } from '../checks/checked-world.ts';
 
 /** Explains a stall by the injected faults, the nodes that lag, and the roles if the adapter reports them. */
@@ -21,20 +21,20 @@ export function whyStalledWithFewReports(world: CheckedWorld): readonly Reason[]
   return withoutRepeatedClauses([
     ...(missing === undefined ? [] : [missing]),
     ...oneReasonPerClause(
-      ...nodes.map((server) => nodeObstacle(server) ?? faultyLinkClause(world, server)),
+      ...nodes.map((host) => nodeObstacle(host) ?? faultyLinkClause(world, host)),
     ),
-    ...oneReasonPerClause(...nodes.map((server) => applyLagClause(world, server))),
-    nodes.flatMap((server) => roleClause(world, server) ?? []),
+    ...oneReasonPerClause(...nodes.map((host) => applyLagClause(world, host))),
+    nodes.flatMap((host) => roleClause(world, host) ?? []),
   ]);
 }
 
-export function roleClause({ raft }: CheckedWorld, { id, core }: ServerView): Clause | undefined {
+export function roleClause({ raft }: CheckedWorld, { id, core }: HostView): Clause | undefined {
   if (core === null || !isReported(raft.about, 'status')) return undefined;
   return clause('role', [id], { role: core.role.kind, term: core.currentTerm });
 }
 
 /** The clause about the first faulty link between this node and a running node with a lower id. */
-function faultyLinkClause(world: CheckedWorld, { id: to }: ServerView): Clause | undefined {
+function faultyLinkClause(world: CheckedWorld, { id: to }: HostView): Clause | undefined {
   for (const { id: from, core } of world.nodes.filter(isRunning)) {
     if (from >= to) break;
     const exchange = { from, to, term: core.currentTerm, topics: ['vote', 'append'] } as const;
@@ -47,7 +47,7 @@ function faultyLinkClause(world: CheckedWorld, { id: to }: ServerView): Clause |
 /** The clause that says a node has applied fewer commands than others. Undefined if it has applied all. */
 export function applyLagClause(
   { checks }: CheckedWorld,
-  { id, core }: ServerView,
+  { id, core }: HostView,
 ): Clause | undefined {
   const all = checks.commands?.all ?? [];
   if (core === null || core.lastApplied >= all.length) return undefined;

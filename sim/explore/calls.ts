@@ -17,7 +17,7 @@ import {
   firstChange,
   type Packet,
   positionOf,
-  type Server,
+  type SimulatedHost,
   StateMachine,
   type World,
 } from '../index.ts';
@@ -33,7 +33,7 @@ export interface InternedNodeState extends MoveNodeState {
   readonly label: Label;
   readonly calls: Map<CachedCallInput, CachedCall>;
   /** The safety checker's data about this node's log; null until the checker has seen this state. */
-  checked: Pick<Server['observed'], 'chain' | 'configurations'> | null;
+  checked: Pick<SimulatedHost['observed'], 'chain' | 'configurations'> | null;
 }
 
 /** An interned packet: equal packets are the same object, so that they can be keys of the call cache. */
@@ -199,7 +199,7 @@ export class CallCache {
   }
 }
 
-function restartFromDisk({ id, options, identity }: Server, disk: Disk): Node {
+function restartFromDisk({ id, options, identity }: SimulatedHost, disk: Disk): Node {
   const verdict = disk.inspect();
   if (!verdict.ok) throw new Error('a node cannot read what it wrote');
   return restoreNode(id, options, identity.initialConfiguration, verdict.state);

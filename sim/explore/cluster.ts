@@ -64,9 +64,9 @@ export class WorldCluster implements SearchCluster {
 
   get nodes(): FingerprintedState['nodes'] {
     return (this.labelled ??= Array.from({ length: this.size }, (_, id) => {
-      const server = this.trial.world.nodes.at(id);
+      const host = this.trial.world.nodes.at(id);
       const { core, condition, disk } =
-        server === undefined ? ABSENT_NODE : { ...moveStateOf(server), disk: server.disk };
+        host === undefined ? ABSENT_NODE : { ...moveStateOf(host), disk: host.disk };
       return { core, condition, disk, label: Label.ofNode({ core, condition }, disk, this.size) };
     }));
   }

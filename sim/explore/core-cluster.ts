@@ -12,7 +12,7 @@ import {
   type Packet,
   type RuleStates,
   type SafetyChecker,
-  type Server,
+  type SimulatedHost,
   type World,
 } from '../index.ts';
 import {
@@ -46,7 +46,7 @@ type CheckerHistory = Pick<
 /** What all states of a search share. */
 interface SharedSearchContext {
   /**
-   * A world that never runs. Each cluster state is loaded into its servers in turn, so that its checks can see
+   * A world that never runs. Each cluster state is loaded into its hosts in turn, so that its checks can see
    * it.
    */
   readonly world: World;
@@ -67,7 +67,7 @@ export function canUseFastMode({
   nodes,
   failOn,
 }: World): boolean {
-  const isPlain = ({ disk, options, life }: Server): boolean =>
+  const isPlain = ({ disk, options, life }: SimulatedHost): boolean =>
     (life.condition === 'up' || life.condition === 'down') &&
     disk.inspect().ok &&
     disk.syncedIndex === disk.lastIndex &&
@@ -146,13 +146,13 @@ export class CoreCluster implements SearchCluster {
     world.makeRoom(cuts.length - 1);
     world.checks.rules.limitToCoreSearch();
     const calls = new CallCache(world, bytesMax);
-    const nodes = world.nodes.map((server) => {
+    const nodes = world.nodes.map((host) => {
       const {
         id,
         disk,
         observed: { chain, configurations },
-      } = server;
-      return Object.assign(calls.localOf(id, moveStateOf(server), disk), {
+      } = host;
+      return Object.assign(calls.localOf(id, moveStateOf(host), disk), {
         checked: { chain, configurations },
       });
     });
@@ -274,27 +274,27 @@ export class CoreCluster implements SearchCluster {
     const call = local.calls.get(input) ?? this.make(id, input);
     this.hasFailed = call === undefined;
     if (call === undefined) return;
-    const server = world.nodes[id];
+    const host = world.nodes[id];
     const { next, sent } = call;
     this.nodes[id] = next;
     this.unshareEvidence();
-    if (next.core === null) this.noteCrash(server);
+    if (next.core === null) this.noteCrash(host);
     else if ('packet' in input && local.core !== null)
-      this.noteArrival(server, local.core, input.packet);
-    server.swapIn(next.core, server.disk);
-    if (next.core !== null && 'packet' in input) this.noteAnswer(server, next.core, input.packet);
-    if (next.core !== null) this.check(server, local.core, next.core, call);
-    server.swapIn(next.core, next.disk);
+      this.noteArrival(host, local.core, input.packet);
+    host.swapIn(next.core, host.disk);
+    if (next.core !== null && 'packet' in input) this.noteAnswer(host, next.core, input.packet);
+    if (next.core !== null) this.check(host, local.core, next.core, call);
+    host.swapIn(next.core, next.disk);
     next.checked ??= {
-      chain: server.observed.chain,
-      configurations: server.observed.configurations,
+      chain: host.observed.chain,
+      configurations: host.observed.configurations,
     };
     for (let at = 0; at < sent.length; at++) {
       this.noteSent(sent[at].packet);
       if (!this.isCut(sent[at])) this.queue.push(sent[at]);
     }
     if (local.core !== null && next.core !== null)
-      this.noteApplying(server, local.core, next.core, call);
+      this.noteApplying(host, local.core, next.core, call);
     this.hasFailed = world.halted;
     if (call.writes) this.handleInput(id, WRITE_DURABLE_INPUT);
   }
@@ -311,24 +311,24 @@ export class CoreCluster implements SearchCluster {
     checker.promisedIndex = history.promisedIndex = history.promisedIndex.slice();
   }
 
-  private noteCrash(server: Server): void {
-    this.evidence.crashing(server);
-    this.shared.world.checks.rules.crashing(server);
+  private noteCrash(host: SimulatedHost): void {
+    this.evidence.crashing(host);
+    this.shared.world.checks.rules.crashing(host);
   }
 
-  private noteArrival(server: Server, core: Node, packet: Packet): void {
+  private noteArrival(host: SimulatedHost, core: Node, packet: Packet): void {
     const { checker } = this.shared.world;
     this.evidence.delivered(packet);
     checker.rules.delivered(packet);
     if (packet.kind !== 'client-request') return;
-    checker.requested(server, core, packet);
+    checker.requested(host, core, packet);
     this.history.askedVoters = checker.askedVoters;
-    checker.rules.requested(server, core, packet);
+    checker.rules.requested(host, core, packet);
   }
 
-  private noteAnswer(server: Server, core: Node, packet: Packet): void {
+  private noteAnswer(host: SimulatedHost, core: Node, packet: Packet): void {
     if (packet.kind === 'append-response' || packet.kind === 'snapshot-response')
-      this.evidence.answered(server, core, packet.from, packet.term, packet);
+      this.evidence.answered(host, core, packet.from, packet.term, packet);
   }
 
   private noteSent(packet: Packet): void {
@@ -353,46 +353,45 @@ export class CoreCluster implements SearchCluster {
   }
 
   /** Reports a call to the checker, in the order of sim/host/output-handler.ts. */
-  private check(server: Server, old: Node | null, core: Node, call: CachedCall): void {
+  private check(host: SimulatedHost, old: Node | null, core: Node, call: CachedCall): void {
     const { checker } = this.shared.world;
     const { before, changedFrom, install, peer } = call;
-    this.unshare(server, core, call);
+    this.unshare(host, core, call);
     // There are no state machines in this mode. An impossible index keeps the checker from comparing one.
-    server.machine.moveTo(-1);
+    host.machine.moveTo(-1);
     if (old === null) {
-      checker.started(server, core);
-      return checker.rules.started(server, core);
+      checker.started(host, core);
+      return checker.rules.started(host, core);
     }
-    if (install !== null)
-      checker.installed(server, core, install, { lastIndex: old.log.lastIndex });
+    if (install !== null) checker.installed(host, core, install, { lastIndex: old.log.lastIndex });
     else if (core.snapshot !== null && core.snapshot.index !== old.snapshot?.index)
-      checker.snapshotTaken(server, core, core.snapshot);
+      checker.snapshotTaken(host, core, core.snapshot);
     if (mayAffectRules(before, core, changedFrom, peer)) {
-      checker.changed(server, core, before, changedFrom, peer);
-      checker.rules.changed(server, core, before, changedFrom);
+      checker.changed(host, core, before, changedFrom, peer);
+      checker.rules.changed(host, core, before, changedFrom);
     }
-    server.swapIn(core, call.next.disk);
-    if (call.writes) checker.synced(server, core);
+    host.swapIn(core, call.next.disk);
+    if (call.writes) checker.synced(host, core);
   }
 
   private noteApplying(
-    server: Server,
+    host: SimulatedHost,
     old: Node,
     core: Node,
     { install, committed }: CachedCall,
   ): void {
     const { checker } = this.shared.world;
     for (let at = 0; at < committed.length; at++) {
-      server.machine.moveTo((install?.index ?? old.lastApplied) + at);
-      checker.applying(server, core, committed[at]);
+      host.machine.moveTo((install?.index ?? old.lastApplied) + at);
+      checker.applying(host, core, committed[at]);
     }
   }
 
   /** Copy-on-write for the parts of the checker's history that this particular call may change. */
-  private unshare(server: Server, core: Node, { changedFrom, votes }: CachedCall): void {
+  private unshare(host: SimulatedHost, core: Node, { changedFrom, votes }: CachedCall): void {
     const { history } = this;
     const { checker } = this.shared.world;
-    const durable = history.durable[server.id];
+    const durable = history.durable[host.id];
     if (
       !this.ownsVotes &&
       (votes || durable.term !== core.currentTerm || durable.votedFor !== core.votedFor)
@@ -404,8 +403,8 @@ export class CoreCluster implements SearchCluster {
       checker.shortClaims = history.shortClaims = new Map(history.shortClaims);
     }
     if (changedFrom > 0) {
-      server.observed.chain = server.observed.chain.slice();
-      server.observed.configurations = server.observed.configurations.slice();
+      host.observed.chain = host.observed.chain.slice();
+      host.observed.configurations = host.observed.configurations.slice();
       if (!this.ownsEntries) checker.seen = history.seen = history.seen.copy();
       this.ownsEntries = true;
     }

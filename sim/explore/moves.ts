@@ -2,7 +2,7 @@
 
 import type { Ask, MemberChange } from '../../core/client/index.ts';
 import { isMember, type Node, type NodeId } from '../../core/index.ts';
-import type { Capability, Server, World, Condition } from '../index.ts';
+import type { Capability, SimulatedHost, World, Condition } from '../index.ts';
 import { type ScopeLimit, limitOf, SEARCH_NODES_MAX, type Scope } from './scope.ts';
 
 /** What a move does to its node or to the network, as data for the fast mode. */
@@ -19,7 +19,7 @@ export interface MoveNodeState {
   readonly condition: Condition;
 }
 
-export function moveStateOf({ core, life }: Server): MoveNodeState {
+export function moveStateOf({ core, life }: SimulatedHost): MoveNodeState {
   return { core, condition: life.condition };
 }
 

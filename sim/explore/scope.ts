@@ -5,7 +5,7 @@ import {
   CORE,
   grouped,
   isTopicBeyondStage,
-  type Server,
+  type SimulatedHost,
   type World,
   diskBandwidthOf,
 } from '../index.ts';
@@ -118,7 +118,7 @@ export function whyScopeRejected(
  */
 function unsearchableFeatures(world: World): [is: boolean, what: string, hint?: string][] {
   const { nodes, network, settings, setup } = world;
-  const some = (is: (server: Server) => boolean): boolean => nodes.some(is);
+  const some = (is: (host: SimulatedHost) => boolean): boolean => nodes.some(is);
   const timeless = 'because it lets no time pass';
   return [
     [

@@ -24,22 +24,22 @@ export function clearFaults(world: World, among: readonly NodeId[] | null = null
   // The test never asked for those packets, so the overtaken ones are dropped instead.
   if (world.setup.staysInModel === true) world.network.order?.tighten();
   if (world.network.held.length > 0) release(world);
-  for (const server of world.nodes) {
-    if (among !== null && !among.includes(server.id)) continue;
-    server.clock.mend();
-    server.life.setCrashBeforeSync(false);
-    server.disk.mend();
-    if (server.life.pausedSince >= 0) resume(world, server.id);
-    resumeApply(world, server.id);
-    resumeGoroutines(world, server.id);
+  for (const host of world.nodes) {
+    if (among !== null && !among.includes(host.id)) continue;
+    host.clock.mend();
+    host.life.setCrashBeforeSync(false);
+    host.disk.mend();
+    if (host.life.pausedSince >= 0) resume(world, host.id);
+    resumeApply(world, host.id);
+    resumeGoroutines(world, host.id);
     // The operator has given up the nodes that a recovery left out.
-    if (server.identity.generation < world.generation) continue;
+    if (host.identity.generation < world.generation) continue;
     if (
       isTopicBeyondStage(world.raft.about, 'restarts') ||
       world.raft.about.server?.inMemory === true
     )
       continue;
-    if (server.core === null && (server.life.condition === 'down' || server.disk.wiped))
-      restart(world, server.id);
+    if (host.core === null && (host.life.condition === 'down' || host.disk.wiped))
+      restart(world, host.id);
   }
 }

@@ -33,12 +33,12 @@ export function fillDisk(world: World, id: NodeId): void {
 
 /** Makes the oldest writes durable now. Returns false when the node does not run, or runs out of writes. */
 export function completeWrites(world: World, id: NodeId, count: number): boolean {
-  const server = world.node(id);
+  const host = world.node(id);
   for (let done = 0; done < count && !world.halted; done++) {
-    const write = server.disk.pending.at(0);
-    if (write === undefined || !server.isLive) return false;
+    const write = host.disk.pending.at(0);
+    if (write === undefined || !host.isLive) return false;
     world.noteFault(id, 'disk-completes', 'its disk completes a write');
-    world.guarded(() => completeDueWrites(world, server, -1, write));
+    world.guarded(() => completeDueWrites(world, host, -1, write));
   }
   return true;
 }
@@ -54,17 +54,17 @@ export function mendDisk(world: World, id: NodeId): void {
  * stays, so the next check finds the damage. Returns false when there is no such entry.
  */
 export function corrupt(world: World, id: NodeId, index: LogIndex): boolean {
-  const server = world.node(id);
-  const stored = server.disk.entryAt(index);
-  const entry = server.core?.log.entryAt(index) ?? stored;
+  const host = world.node(id);
+  const stored = host.disk.entryAt(index);
+  const entry = host.core?.log.entryAt(index) ?? stored;
   if (entry === undefined) return false;
   const damaged = damagedEntry(entry);
-  server.disk.replaceDamaged(damaged);
+  host.disk.replaceDamaged(damaged);
   if (stored !== undefined && damagesAnyField(world)) {
-    server.disk.damage.misreadEntry(index, drawOne(world, id, damagedEntries(stored)));
+    host.disk.damage.misreadEntry(index, drawOne(world, id, damagedEntries(stored)));
   }
   // The entry may be only on the disk, if the node has truncated its log and that write is still pending.
-  const { core } = server;
+  const { core } = host;
   if (core?.log.entryAt(index) !== undefined) world.raft.damageEntry(core, damaged);
   world.noteFault(id, `corrupt ${index}`, `its entry ${index} is damaged`);
   return true;
@@ -143,13 +143,13 @@ export function loseSynced(world: World, id: NodeId, most: number): boolean {
  * notice. Returns false when it runs, or has lost none.
  */
 export function acceptLoss(world: World, id: NodeId): boolean {
-  const server = world.node(id);
-  const { disk } = server;
-  if (server.core !== null || !disk.hasLost) return false;
+  const host = world.node(id);
+  const { disk } = host;
+  if (host.core !== null || !disk.hasLost) return false;
   disk.acceptLoss();
   const text = `its host does not notice that the log ends early, at index ${disk.lastIndex}`;
   world.noteFault(id, 'accept-loss', text);
   world.notes.addHostTrait('a node comes back with a shorter log');
-  world.note(`${server.name} starts with a shorter log`, 'Raft assumes that durable entries stay');
+  world.note(`${host.name} starts with a shorter log`, 'Raft assumes that durable entries stay');
   return true;
 }

@@ -6,7 +6,7 @@
 import { type Node, NOBODY, type NodeId } from '../../core/index.ts';
 import { hasMajority, mayVote } from '../common/majority.ts';
 import type { PacketFilter } from '../network/packet-filter.ts';
-import { isRunning, type RunningServer, type Server } from '../node/server.ts';
+import { isRunning, type RunningHost, type SimulatedHost } from '../node/server.ts';
 import type { World } from '../world/world.ts';
 import { isReported } from '../common/declared/model.ts';
 import { excludesFault } from '../common/declared/stage.ts';
@@ -28,8 +28,8 @@ export function favour(world: World, id: NodeId, ticks: number): void {
   const round = Math.trunc(ticks / electionRound(world));
   if (ticks > 0 && ticks % (2 * electionRound(world)) === 0)
     for (const leader of blockingLeaders(world, id)) depose(world, leader);
-  const rivals = nodes.filter((server) => server.id !== id);
-  const to = rivals.map((server) => server.id);
+  const rivals = nodes.filter((host) => host.id !== id);
+  const to = rivals.map((host) => host.id);
   // Drop only the responses to rivals. Their vote requests still arrive, so the favoured node learns the term
   // to beat.
   const lost: PacketFilter[] = isReported(world.raft.about, 'messages')
@@ -56,7 +56,7 @@ export function favour(world: World, id: NodeId, ticks: number): void {
 /** Ends what `favour` began. The faults of the scenario stay. */
 export function endFavour({ network, nodes, now }: World): void {
   network.rules = network.rules.filter(({ isOfElection }) => isOfElection !== true);
-  for (const server of nodes) server.clock.setFavoured(false);
+  for (const host of nodes) host.clock.setFavoured(false);
   for (const { clock } of nodes)
     if (now > 0 && clock.stoppedUntil === now) clock.stopUntil(now - 1);
 }
@@ -85,7 +85,7 @@ function dropsAgainstLeader(world: World, id: NodeId, leader: Node, round: numbe
   // The leader has outlasted an election, so it ignores the term of a vote request (thesis 4.2.3). It learns that term
   // when the node rejects its heartbeat.
   const isSticky = core.currentTerm > leader.currentTerm + 1;
-  const others = world.nodes.map((server) => server.id).filter((other) => other !== id);
+  const others = world.nodes.map((host) => host.id).filter((other) => other !== id);
   const link = { from: [leader.id], ...(isSticky && { to: others }) };
   if (!isReported(world.raft.about, 'messages')) return [requests, link];
   const kinds = ['append-request', 'snapshot-request'] as const;
@@ -93,7 +93,7 @@ function dropsAgainstLeader(world: World, id: NodeId, leader: Node, round: numbe
 }
 
 /** The rival leaders whose votes the node `id` needs: it can win with them, and cannot without them. */
-export function blockingLeaders({ network, nodes }: World, id: NodeId): readonly RunningServer[] {
+export function blockingLeaders({ network, nodes }: World, id: NodeId): readonly RunningHost[] {
   const { core, isLive } = nodes[id];
   if (core === null || !isLive || !mayVote(core.configuration, id)) return [];
   const voters = nodes
@@ -101,8 +101,8 @@ export function blockingLeaders({ network, nodes }: World, id: NodeId): readonly
     .filter((voter) => voter.isLive && !isAhead(voter.core, core))
     .filter((voter) => !network.isCut(id, voter.id) && !network.isCut(voter.id, id));
   const leaders = voters.filter((voter) => voter.id !== id && voter.state === 'leader');
-  const winsWith = (servers: readonly Server[]): boolean =>
-    hasMajority(core.configuration, (voter) => servers.includes(nodes[voter]));
+  const winsWith = (hosts: readonly SimulatedHost[]): boolean =>
+    hasMajority(core.configuration, (voter) => hosts.includes(nodes[voter]));
   const isBlocked = winsWith(voters) && !winsWith(voters.filter((one) => !leaders.includes(one)));
   return isBlocked ? leaders : [];
 }
@@ -111,7 +111,7 @@ export function blockingLeaders({ network, nodes }: World, id: NodeId): readonly
  * Makes a leader step down, or else restarts it. With pre-vote no term rises, and without
  * check-quorum no loss of messages makes a leader step down.
  */
-function depose(world: World, { id, core }: RunningServer): void {
+function depose(world: World, { id, core }: RunningHost): void {
   const { about } = world.raft;
   if (core.options.checkQuorum) return;
   if (about.can.has('step-down')) stepDown(world, id);
@@ -125,7 +125,7 @@ function depose(world: World, { id, core }: RunningServer): void {
  * Whether a rival's clock stops, so that its term does not rise. A follower needs time to give up its
  * leader. Other nodes may need time too, for instance after a start, so later rounds stop fewer clocks.
  */
-function shouldStopRivalClock({ core, state, disk }: RunningServer, round: number): boolean {
+function shouldStopRivalClock({ core, state, disk }: RunningHost, round: number): boolean {
   // A candidate may need only this write to become the leader.
   if (round % 3 === 2 || disk.pending.length > 0) return false;
   return state === 'candidate' || (round % 3 === 0 && core.leaderId === NOBODY);

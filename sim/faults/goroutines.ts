@@ -18,12 +18,12 @@ export function pauseGoroutines(
   place: string,
   which: GoroutinePauseMode,
 ): void {
-  const server = world.node(id);
-  const { goroutines } = server;
+  const host = world.node(id);
+  const { goroutines } = host;
   if (which === 'none' && !goroutines.wanted.has(place)) return;
   world.noteFault(id, `goroutines ${which} ${place}`, `${PAUSE_TEXTS[which]} ${place}`);
-  goroutines.want(place, which, server.core !== null);
-  if (server.isLive) world.guarded(() => sendGoroutinePauses(world, server));
+  goroutines.want(place, which, host.core !== null);
+  if (host.isLive) world.guarded(() => sendGoroutinePauses(world, host));
 }
 
 /** Ends all pauses of a node's goroutines, the oldest first. */

@@ -22,23 +22,23 @@ const APPLY_LAG_TRAIT = 'a state machine lags behind its commit index';
 
 /** Lets a node apply each entry some ticks after it has committed it; null ends that. */
 export function lagApply(world: World, id: NodeId, lag: Range | null): void {
-  const server = world.node(id);
-  server.applier.setLag(lag);
+  const host = world.node(id);
+  host.applier.setLag(lag);
   const code = lag === null ? 'none' : `${lag.min}..${lag.max}`;
   const text = lag === null ? 'without a lag' : `${code} ticks after it commits them`;
   world.noteFault(id, `apply-lag ${code}`, `applies entries ${text}`);
   if (lag !== null) world.notes.addHostTrait(APPLY_LAG_TRAIT);
-  world.guarded(() => resetApplyLimit(world, server));
+  world.guarded(() => resetApplyLimit(world, host));
 }
 
 /** Pauses a node's state machine, even across restarts. Returns false if it is paused already. */
 export function pauseApply(world: World, id: NodeId): boolean {
-  const server = world.node(id);
-  if (server.applier.pausedSince >= 0) return false;
-  server.applier.pause(world.now);
+  const host = world.node(id);
+  if (host.applier.pausedSince >= 0) return false;
+  host.applier.pause(world.now);
   world.noteFault(id, 'pause-apply', 'stops applying entries');
   world.notes.addHostTrait(APPLY_LAG_TRAIT);
-  world.guarded(() => resetApplyLimit(world, server));
+  world.guarded(() => resetApplyLimit(world, host));
   return true;
 }
 
@@ -47,24 +47,24 @@ export function pauseApply(world: World, id: NodeId): boolean {
  * nor lagging.
  */
 export function resumeApply(world: World, id: NodeId, keepsLag = false): boolean {
-  const server = world.node(id);
-  const { applier } = server;
+  const host = world.node(id);
+  const { applier } = host;
   if (!applier.isSlow) return false;
   applier.resume();
   if (!keepsLag) applier.setLag(null);
   world.noteFault(id, 'resume-apply', 'goes on applying entries');
-  world.guarded(() => resetApplyLimit(world, server));
+  world.guarded(() => resetApplyLimit(world, host));
   return true;
 }
 
 /** Lets a state machine that lags apply its next entries now. Returns false if fewer are waiting. */
 export function applyEntries(world: World, id: NodeId, count: number): boolean {
-  const server = world.node(id);
-  const { core, applier, isLive } = server;
+  const host = world.node(id);
+  const { core, applier, isLive } = host;
   if (core === null || !isLive || applier.limit + count > core.commitIndex) return false;
   const limit = applier.limit + count;
   world.noteFault(id, `apply ${count}`, `may apply the entries up to ${limit}`);
-  world.guarded(() => setApplyLimit(world, server, limit));
+  world.guarded(() => setApplyLimit(world, host, limit));
   return true;
 }
 
@@ -74,8 +74,8 @@ export function applyEntries(world: World, id: NodeId, count: number): boolean {
  * Errors: throws `Unsupported` if the implementation's `writeOrder` rules out that result.
  */
 export function crashKeeping(world: World, id: NodeId, kept: WriteParts): boolean {
-  const server = world.node(id);
-  const { core, disk } = server;
+  const host = world.node(id);
+  const { core, disk } = host;
   const all = pendingWriteParts(disk);
   if (core === null || all === undefined || kept.entries > all.entries) return false;
   const { writeOrder = HELLO_DEFAULTS.writeOrder } = world.raft.about;
@@ -87,31 +87,31 @@ export function crashKeeping(world: World, id: NodeId, kept: WriteParts): boolea
   const isAnyKept = Object.entries(kept).some(
     ([name, part]) => part && all[name as keyof WriteParts],
   );
-  if (isAnyKept) server.host?.storeWrite();
+  if (isAnyKept) host.shipped?.storeWrite();
   splitWrite(disk, kept);
   const write = disk.completeWrite();
   if (write === undefined) return false;
   world.hash.addFour(write.term, write.votedFor, write.commitIndex, write.lastIndex);
   world.notes.addHostTrait('a crash leaves a part of a write');
   world.guarded(() => {
-    for (const listener of world.on.written) listener.written(server, core, write);
-    crashNode(world, server, 'in the middle of a write');
+    for (const listener of world.on.written) listener.written(host, core, write);
+    crashNode(world, host, 'in the middle of a write');
   });
   return true;
 }
 
 /** Tells a node that a peer cannot be reached, whether or not that is so. Returns false if it does not run. */
 export function reportUnreachable(world: World, id: NodeId, peer: NodeId): boolean {
-  const server = world.node(id);
-  const { core } = server;
-  if (core === null || !server.isLive) return false;
+  const host = world.node(id);
+  const { core } = host;
+  if (core === null || !host.isLive) return false;
   world.noteFault(id, `unreachable ${peer}`, `is told that ${endpointName(peer)} is unreachable`, {
     kind: 'unreachable',
     peer,
   });
   world.notes.addHostTrait('peers are reported as unreachable');
   world.guarded(() =>
-    world.call(server, core, (out) => world.raft.reportUnreachable?.(core, peer, out)),
+    world.call(host, core, (out) => world.raft.reportUnreachable?.(core, peer, out)),
   );
   return true;
 }
@@ -125,10 +125,10 @@ export function chooseSetting(world: World, id: NodeId, name: string, value: num
     throw new Unsupported(
       `its \`${name}\` is the same for all nodes, so only \`cluster of\` can set it`,
     );
-  const server = world.node(id);
+  const host = world.node(id);
   const key = name.toLowerCase();
-  const others = [...server.life.ownSettings].filter(([other]) => other.toLowerCase() !== key);
-  server.life.setOwnSettings(new Map([...others, [name, value]]));
+  const others = [...host.life.ownSettings].filter(([other]) => other.toLowerCase() !== key);
+  host.life.setOwnSettings(new Map([...others, [name, value]]));
   const verb = key === 'refusesconnections' ? 'now has' : 'will start with';
   world.noteFault(id, `setting ${key} ${value}`, `${verb} ${name} ${value}`);
   noteSetting(world, name, value);

@@ -27,11 +27,11 @@ import type { World } from '../world/world.ts';
  * current.
  */
 export function snapshot(world: World, id: NodeId): boolean {
-  const server = world.node(id);
-  const { core } = server;
-  if (core === null || !server.isLive) return false;
+  const host = world.node(id);
+  const { core } = host;
+  if (core === null || !host.isLive) return false;
   world.noteFault(id, 'snapshot', 'is instructed to take a snapshot');
-  return world.guarded(() => snapshotNow(world, server, core)) ?? false;
+  return world.guarded(() => snapshotNow(world, host, core)) ?? false;
 }
 
 /**
@@ -39,15 +39,15 @@ export function snapshot(world: World, id: NodeId): boolean {
  * last `keep` of these entries stay. Returns false when it does not run, or has not applied `index` yet.
  */
 export function compact(world: World, id: NodeId, index: LogIndex, keep = 0): boolean {
-  const server = world.node(id);
-  const { core } = server;
-  if (core === null || !server.isLive || core.lastApplied < index) return false;
+  const host = world.node(id);
+  const { core } = host;
+  if (core === null || !host.isLive || core.lastApplied < index) return false;
   const upTo = Math.max(0, index - keep);
   world.noteFault(id, `compact ${upTo}`, `is instructed to drop its log up to entry ${upTo}`);
-  server.compaction.noteToldToDrop(upTo);
+  host.compaction.noteToldToDrop(upTo);
   world.guarded(() => {
-    if ((core.snapshot?.index ?? 0) < index) snapshotNow(world, server, core);
-    if (server.core === core) compactNow(world, server, core, upTo);
+    if ((core.snapshot?.index ?? 0) < index) snapshotNow(world, host, core);
+    if (host.core === core) compactNow(world, host, core, upTo);
   });
   return true;
 }
@@ -61,46 +61,45 @@ export function endHostHelp(world: World): void {
 
 /** Makes a node start an election now. Returns false if the node is down or paused, or leads already. */
 export function startCampaign(world: World, id: NodeId, manner?: Partial<CampaignManner>): boolean {
-  const server = world.node(id);
-  const { core } = server;
-  if (core === null || !server.isLive || core.role.kind === 'leader') return false;
+  const host = world.node(id);
+  const { core } = host;
+  if (core === null || !host.isLive || core.role.kind === 'leader') return false;
   const whole = { preVote: core.options.preVote, force: false, ...manner };
   world.noteFault(id, 'campaign', 'is instructed to campaign', { kind: 'campaign', ...whole });
   world.guarded(() =>
-    callNode(world, server, core, (out) => {
+    callNode(world, host, core, (out) => {
       world.raft.campaign(core, whole, out);
       // A forced campaign bypasses leader stickiness, so the checks must know of it before its requests are
       // sent.
-      if (whole.force) world.checks.campaignForced(server, core.currentTerm);
+      if (whole.force) world.checks.campaignForced(host, core.currentTerm);
     }),
   );
-  server.diagnostics.noteOrderedCampaign(world.now);
+  host.diagnostics.noteOrderedCampaign(world.now);
   return true;
 }
 
 /** Makes a leader step down in its term. Returns false when the node does not lead. */
 export function stepDown(world: World, id: NodeId): boolean {
-  const server = world.node(id);
-  const { core } = server;
-  if (core === null || !server.isLive || core.role.kind !== 'leader') return false;
+  const host = world.node(id);
+  const { core } = host;
+  if (core === null || !host.isLive || core.role.kind !== 'leader') return false;
   world.noteFault(id, 'step-down', 'is instructed to step down', { kind: 'step-down' });
-  world.guarded(() => callNode(world, server, core, (out) => world.raft.stepDown(core, out)));
+  world.guarded(() => callNode(world, host, core, (out) => world.raft.stepDown(core, out)));
   return true;
 }
 
 /** Makes a follower forget its leader. Returns false when it knows none, or refuses. */
 export function forget(world: World, id: NodeId): boolean {
-  const server = world.node(id);
-  const { core } = server;
-  if (core === null || !server.isLive) return false;
+  const host = world.node(id);
+  const { core } = host;
+  if (core === null || !host.isLive) return false;
   if (core.role.kind !== 'follower' || core.leaderId === NOBODY) return false;
   world.noteFault(id, 'forget-leader', 'is instructed to forget its leader', {
     kind: 'forget-leader',
   });
   return (
-    world.guarded(() =>
-      callNode(world, server, core, (out) => world.raft.forgetLeader(core, out)),
-    ) ?? true
+    world.guarded(() => callNode(world, host, core, (out) => world.raft.forgetLeader(core, out))) ??
+    true
   );
 }
 
@@ -109,16 +108,16 @@ export function forget(world: World, id: NodeId): boolean {
  * there is none.
  */
 export function retryReads(world: World, id: NodeId): boolean {
-  const server = world.node(id);
-  const { core } = server;
-  const unconfirmed = server.requests.reads.filter(({ readIndex }) => readIndex < 0);
-  if (core === null || !server.isLive || unconfirmed.length === 0) return false;
+  const host = world.node(id);
+  const { core } = host;
+  const unconfirmed = host.requests.reads.filter(({ readIndex }) => readIndex < 0);
+  if (core === null || !host.isLive || unconfirmed.length === 0) return false;
   world.noteFault(id, 'retry-reads', 'asks again for reads that are not confirmed yet');
   world.guarded(() => {
     for (const read of unconfirmed) {
-      if (server.core !== core || !server.requests.reads.includes(read)) continue;
-      callNode(world, server, core, () => {
-        requestReadIndex(world, server, core, read);
+      if (host.core !== core || !host.requests.reads.includes(read)) continue;
+      callNode(world, host, core, () => {
+        requestReadIndex(world, host, core, read);
       });
     }
   });
@@ -127,10 +126,10 @@ export function retryReads(world: World, id: NodeId): boolean {
 
 /** Sets the length of a node's current election timeout only. Returns false if the node is down. */
 export function setLeaderTimeout(world: World, id: NodeId, ticks: number): boolean {
-  const server = world.node(id);
-  const { core } = server;
+  const host = world.node(id);
+  const { core } = host;
   if (core === null) return false;
-  server.clock.setTimeoutGiven(ticks);
+  host.clock.setTimeoutGiven(ticks);
   world.raft.setElectionTimeout(core, ticks);
   world.noteFault(id, `leaderTimeout ${ticks}`, `waits ${ticks} ticks for a leader`, {
     kind: 'election-timeout',
@@ -143,21 +142,21 @@ export function setLeaderTimeout(world: World, id: NodeId, ticks: number): boole
  * the problems.
  */
 export function setOptions(world: World, id: NodeId, options: Partial<Options>): readonly string[] {
-  const server = world.node(id);
-  const before = completeOptions(server.options);
+  const host = world.node(id);
+  const before = completeOptions(host.options);
   const derived = derivedOptions({ ...before, ...options }, world.raft.about);
   const changed = { ...before, ...derived, ...options };
   const problems = optionProblems(changed);
   if (problems.length > 0) return problems;
   const lacking = unsupportedOptionChange(before, changed, world.raft.about);
-  if (server.core === null && lacking !== undefined)
+  if (host.core === null && lacking !== undefined)
     throw Unsupported.ofSetting(lacking, `its \`${lacking}\` cannot change`);
-  if (server.core !== null)
-    world.raft.setOptions(server.core, startOptionsOf(world, { options: changed }));
-  server.changeOptions({ ...derived, ...options });
-  server.life.noteChangedSetup();
+  if (host.core !== null)
+    world.raft.setOptions(host.core, startOptionsOf(world, { options: changed }));
+  host.changeOptions({ ...derived, ...options });
+  host.life.noteChangedSetup();
   const values = Object.entries(options).map(([name, value]) => `${name} ${value}`);
   world.noteFault(id, `options ${JSON.stringify(options)}`, `is set to ${values.join(', ')}`);
-  for (const listener of world.on.optionsChanged) listener.optionsChanged(server, before);
+  for (const listener of world.on.optionsChanged) listener.optionsChanged(host, before);
   return [];
 }

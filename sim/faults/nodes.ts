@@ -7,23 +7,23 @@ import { drawBetween, saltOf } from '../common/determinism/random.ts';
 import { keepWritesFailing } from '../host/failing-disk.ts';
 import { sendGoroutinePauses } from '../host/goroutine-pauses.ts';
 import { crashNode, CRASHED_BY_SCENARIO, startNode } from '../host/server-lifecycle.ts';
-import type { Server } from '../node/server.ts';
+import type { SimulatedHost } from '../node/server.ts';
 import { applyUpToLimit } from '../host/slow-apply.ts';
 import type { World } from '../world/world.ts';
 
 /** Crashes a node at once. Returns false when it was not running. */
 export function crash(world: World, id: NodeId, reason = CRASHED_BY_SCENARIO): boolean {
-  const server = world.node(id);
-  if (server.core === null) return false;
-  crashNode(world, server, reason);
+  const host = world.node(id);
+  if (host.core === null) return false;
+  crashNode(world, host, reason);
   return true;
 }
 
 /** Crashes a node when its next write would become durable: the write is lost, what was sent before it is not. */
 export function crashBeforeSync(world: World, id: NodeId): boolean {
-  const server = world.node(id);
-  if (server.core === null) return false;
-  server.life.setCrashBeforeSync(true);
+  const host = world.node(id);
+  if (host.core === null) return false;
+  host.life.setCrashBeforeSync(true);
   world.noteFault(id, 'crash-before-sync', 'will crash before its next write is durable');
   return true;
 }
@@ -33,34 +33,34 @@ export function crashBeforeSync(world: World, id: NodeId): boolean {
  * damaged.
  */
 export function crashTorn(world: World, id: NodeId): boolean {
-  const server = world.node(id);
-  if (server.core === null) return false;
-  crashNode(world, server, 'in the middle of a write', true);
+  const host = world.node(id);
+  if (host.core === null) return false;
+  crashNode(world, host, 'in the middle of a write', true);
   return true;
 }
 
 /** Starts a node that is down, now or after some ticks. Returns false when it runs. */
 export function restart(world: World, id: NodeId, afterTicks = 0): boolean {
-  const server = world.node(id);
-  if (server.core !== null || server.life.condition === 'absent') return false;
+  const host = world.node(id);
+  if (host.core !== null || host.life.condition === 'absent') return false;
   world.noteFault(
     id,
     'restart',
     afterTicks === 0 ? 'is restarted' : `restarts in ${afterTicks} ticks`,
   );
-  if (afterTicks > 0) server.life.scheduleRestart(world.now + afterTicks);
-  else world.guarded(() => startNode(world, server));
+  if (afterTicks > 0) host.life.scheduleRestart(world.now + afterTicks);
+  else world.guarded(() => startNode(world, host));
   return true;
 }
 
 /** Crashes a node and empties its disk. */
 export function wipe(world: World, id: NodeId): boolean {
-  const server = world.node(id);
-  if (server.core !== null) crashNode(world, server, 'its disk is wiped');
+  const host = world.node(id);
+  if (host.core !== null) crashNode(world, host, 'its disk is wiped');
   world.noteFault(id, 'wipe', 'loses its whole disk');
-  server.disk.wipe();
-  server.life.noteChangedSetup();
-  server.life.enter('wiped', 'its disk was wiped', world.now);
+  host.disk.wipe();
+  host.life.noteChangedSetup();
+  host.life.enter('wiped', 'its disk was wiped', world.now);
   return true;
 }
 
@@ -69,29 +69,29 @@ export function wipe(world: World, id: NodeId): boolean {
  * if it is down or paused already.
  */
 export function pause(world: World, id: NodeId): boolean {
-  const server = world.node(id);
-  if (!server.isLive) return false;
+  const host = world.node(id);
+  if (!host.isLive) return false;
   world.noteFault(id, 'pause', 'is paused', { kind: 'pause' });
-  server.life.pause(world.now);
+  host.life.pause(world.now);
   return true;
 }
 
 /** Resumes a paused node, which gets its waiting messages in the next tick. False when it was not paused. */
 export function resume(world: World, id: NodeId): boolean {
-  const server = world.node(id);
-  if (server.life.pausedSince < 0) return false;
+  const host = world.node(id);
+  if (host.life.pausedSince < 0) return false;
   world.noteFault(id, 'resume', 'resumes');
-  server.life.resume();
-  world.network.putBack(server.transport.takeBacklog(), world.now);
-  applyChangesAfterPause(world, server);
+  host.life.resume();
+  world.network.putBack(host.transport.takeBacklog(), world.now);
+  applyChangesAfterPause(world, host);
   return true;
 }
 
 /** Tells a resumed node what changed during its pause: the apply limit, goroutine pauses, and a failing disk. */
-function applyChangesAfterPause(world: World, server: Server): void {
-  if (server.applier.isUntold) world.guarded(() => applyUpToLimit(world, server));
-  if (server.goroutines.untold.length > 0) world.guarded(() => sendGoroutinePauses(world, server));
-  if (server.disk.failingSince >= 0) world.guarded(() => keepWritesFailing(world, server));
+function applyChangesAfterPause(world: World, host: SimulatedHost): void {
+  if (host.applier.isUntold) world.guarded(() => applyUpToLimit(world, host));
+  if (host.goroutines.untold.length > 0) world.guarded(() => sendGoroutinePauses(world, host));
+  if (host.disk.failingSince >= 0) world.guarded(() => keepWritesFailing(world, host));
 }
 
 /**
@@ -99,16 +99,16 @@ function applyChangesAfterPause(world: World, server: Server): void {
  * everything that is sent later.
  */
 export function resumeInAnyOrder(world: World, id: NodeId): boolean {
-  const server = world.node(id);
-  if (server.life.pausedSince < 0) return false;
+  const host = world.node(id);
+  if (host.life.pausedSince < 0) return false;
   world.noteFault(id, 'resume in any order', 'resumes, and reads its connections in any order');
-  server.life.resume();
+  host.life.resume();
   const { network, now } = world;
   network.wheel.putFirst(
-    shuffledBacklog(world, id, server.transport.takeBacklog()),
+    shuffledBacklog(world, id, host.transport.takeBacklog()),
     network.order === null ? now + 1 : now,
   );
-  applyChangesAfterPause(world, server);
+  applyChangesAfterPause(world, host);
   return true;
 }
 

@@ -11,22 +11,22 @@ import type { World } from '../world/world.ts';
  * the node is not live.
  */
 export function operate(world: World, id: NodeId, name: string, value?: number): boolean {
-  const server = world.node(id);
-  const { core } = server;
+  const host = world.node(id);
+  const { core } = host;
   const { library } = world.raft;
-  if (core === null || library === undefined || !server.isLive) return false;
+  if (core === null || library === undefined || !host.isLive) return false;
   const text = value === undefined ? name : `${name} ${value}`;
   world.noteFault(id, `call ${text}`, `gets the call \`${text}\``);
-  const request = server.requests.beginOperation(name, text, world.now);
+  const request = host.requests.beginOperation(name, text, world.now);
   const order = { call: 'operate', name, value: value ?? 0, request };
   try {
     world.guarded(() => {
-      const refused = world.call(server, core, (out) => library.order(core, order, out));
-      if (refused !== undefined) endOperation(world, server, request, refused);
+      const refused = world.call(host, core, (out) => library.order(core, order, out));
+      if (refused !== undefined) endOperation(world, host, request, refused);
     });
   } catch (error) {
     if (error instanceof ImplementationFailure && error.isSilent)
-      error.message = `\`call ${text}\` on ${server.name} does not return: ${error.message}`;
+      error.message = `\`call ${text}\` on ${host.name} does not return: ${error.message}`;
     throw error;
   }
   return true;

@@ -7,19 +7,19 @@ import { advanceShutdown } from '../host/shutdown.ts';
 
 /** Begins a shutdown. Returns false if the node does not run. Errors: throws `Unsupported`. */
 export function shutDown(world: World, id: NodeId): boolean {
-  const server = world.node(id);
-  const { core, disk } = server;
+  const host = world.node(id);
+  const { core, disk } = host;
   const { library, about } = world.raft;
   if (!about.can.has('shutdown')) throw Unsupported.of('shutdown');
-  if (core === null || !server.isLive) return false;
-  if (server.life.shutdown !== null) return true;
+  if (core === null || !host.isLive) return false;
+  if (host.life.shutdown !== null) return true;
   world.noteFault(id, 'shutdown', 'begins to shut down');
   const writesDue = disk.pending.at(-1)?.due ?? 0;
-  server.life.setShutdown({ since: world.now, writesDue, freeSince: server.clock.ownTicks });
+  host.life.setShutdown({ since: world.now, writesDue, freeSince: host.clock.ownTicks });
   world.guarded(() => {
     if (library !== undefined)
-      world.call(server, core, (out) => library.order(core, { call: 'shutdown' }, out));
-    advanceShutdown(world, server);
+      world.call(host, core, (out) => library.order(core, { call: 'shutdown' }, out));
+    advanceShutdown(world, host);
   });
   return true;
 }

@@ -6,7 +6,7 @@ import type { FailingAccess, StorageAccess } from '../common/library.ts';
 import { keepWritesFailing } from '../host/failing-disk.ts';
 import { afterInjection, ERROR_FLAGS } from '../node/injected-errors.ts';
 import type { World } from '../world/world.ts';
-import type { ServerView } from '../state/view.ts';
+import type { HostView } from '../state/view.ts';
 
 /**
  * Makes a node's next access of this kind return an error. With `isStored`, a write reaches the disk all the
@@ -19,10 +19,10 @@ export function failStorage(
   access: StorageAccess,
   isStored = false,
 ): boolean {
-  const server = world.node(id);
-  const { core, disk } = server;
+  const host = world.node(id);
+  const { core, disk } = host;
   const { library, about } = world.raft;
-  if (core !== null && !server.isLive) return false;
+  if (core !== null && !host.isLive) return false;
   if (core === null && !about.can.has('start-errors')) throw Unsupported.of('start-errors');
   const isOfSnapshot = access === 'save' || access === 'load';
   const text = `its next ${isOfSnapshot ? 'snapshot ' : ''}${access} will return an error`;
@@ -41,20 +41,20 @@ export function failStorage(
   const failing: FailingAccess = { access, ...(when && { when }) };
   disk.setErrors(afterInjection(disk.errors, failing, core !== null));
   if (core === null) return true;
-  server.life.noteStorageError();
+  host.life.noteStorageError();
   const order = { call: 'failStorage', ...failing };
-  world.guarded(() => world.call(server, core, (out) => library.order(core, order, out)));
+  world.guarded(() => world.call(host, core, (out) => library.order(core, order, out)));
   return true;
 }
 
 /** Makes every write of a node return an error, also after a restart. Errors: throws `Unsupported`. */
 export function failAllWrites(world: World, id: NodeId): void {
   if (!world.raft.about.can.has('start-errors')) throw Unsupported.of('start-errors');
-  const server = world.node(id);
-  server.disk.failAllWrites(world.now);
+  const host = world.node(id);
+  host.disk.failAllWrites(world.now);
   world.noteFault(id, 'disk-fails all', 'its disk fails all writes', { kind: 'storage-error' });
   world.notes.addHostTrait('storage returns errors');
-  world.guarded(() => keepWritesFailing(world, server));
+  world.guarded(() => keepWritesFailing(world, host));
 }
 
 /** Ends `failAllWrites`, and no other fault of the disk. */
@@ -66,7 +66,7 @@ export function acceptWrites(world: World, id: NodeId): void {
 }
 
 /** Whether an injected error for this kind of storage access is still pending. */
-export function isErrorDue({ disk, core }: ServerView, access: StorageAccess): boolean {
+export function isErrorDue({ disk, core }: HostView, access: StorageAccess): boolean {
   const { due, told } = disk.errors;
   const isTold = core !== null && told.includes(access);
   return isTold || disk[ERROR_FLAGS[access]] || due.some((one) => one.access === access);

@@ -2,7 +2,7 @@
 
 import type { Node, Output } from '../../core/index.ts';
 import { endCall } from './fast-path.ts';
-import type { Server } from '../node/server.ts';
+import type { SimulatedHost } from '../node/server.ts';
 import type { HostWorld } from './host-world.ts';
 
 /**
@@ -11,13 +11,13 @@ import type { HostWorld } from './host-world.ts';
  */
 export function callNode<Result>(
   world: HostWorld,
-  server: Server,
+  host: SimulatedHost,
   core: Node,
   call: (out: Output) => Result,
 ): Result {
   world.before.capture(core, -1);
   const result = call(world.out);
   world.counts.addEntriesAsked(Math.max(0, core.log.lastIndex - world.before.lastIndex));
-  endCall(world, server, core);
+  endCall(world, host, core);
   return result;
 }

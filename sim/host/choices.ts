@@ -6,14 +6,14 @@ import { valueOfSetting } from '../common/declared/own-settings.ts';
 import { drawChance, saltOf } from '../common/determinism/random.ts';
 import type { Packet } from '../common/packet.ts';
 import { isClient } from '../common/endpoint.ts';
-import type { Server } from '../node/server.ts';
+import type { SimulatedHost } from '../node/server.ts';
 import type { HostWorld } from './host-world.ts';
 
-export function kitChoicesOf(world: HostWorld, server: Server): KitChoices | undefined {
+export function kitChoicesOf(world: HostWorld, host: SimulatedHost): KitChoices | undefined {
   if (world.raft.about.hasChoices !== true) return undefined;
   return {
-    interleavesIo: isChosen(world, server, 'interleavesIo'),
-    splitsStreams: isChosen(world, server, 'splitsStreams'),
+    interleavesIo: isChosen(world, host, 'interleavesIo'),
+    splitsStreams: isChosen(world, host, 'splitsStreams'),
   };
 }
 
@@ -38,24 +38,24 @@ export function reactionOfDownNode(
  */
 export function isDuplicateFromBeforeCrash(
   world: HostWorld,
-  server: Server,
+  host: SimulatedHost,
   packet: Packet,
 ): boolean {
   if (isClient(packet.from) || world.raft.about.hasChoices !== true) return false;
-  const first = server.transport.takerOf(packet);
-  if (first !== undefined) return server.core === null || first < server.life.incarnation;
-  if (server.core !== null) server.transport.noteTaken(packet, server.life.incarnation);
+  const first = host.transport.takerOf(packet);
+  if (first !== undefined) return host.core === null || first < host.life.incarnation;
+  if (host.core !== null) host.transport.noteTaken(packet, host.life.incarnation);
   return false;
 }
 
-function isChosen(world: HostWorld, server: Server, name: OsChoice): boolean {
+function isChosen(world: HostWorld, host: SimulatedHost, name: OsChoice): boolean {
   const isDrawn = drawChance(
-    saltOf(world.seed, `${name}/${server.id}`),
-    server.life.incarnation,
+    saltOf(world.seed, `${name}/${host.id}`),
+    host.life.incarnation,
     0,
     50,
   );
   return (
-    valueOfSetting({ name, min: 0, max: 1, usual: Number(isDrawn) }, server.life.ownSettings) === 1
+    valueOfSetting({ name, min: 0, max: 1, usual: Number(isDrawn) }, host.life.ownSettings) === 1
   );
 }

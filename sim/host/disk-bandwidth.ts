@@ -3,14 +3,14 @@
 import type { Node, Write } from '../../core/index.ts';
 import type { Stored } from '../common/library.ts';
 import { queueTicks, sizeOfEntries } from '../common/throughput.ts';
-import type { Server } from '../node/server.ts';
+import type { SimulatedHost } from '../node/server.ts';
 import { diskBandwidthOf } from '../state/strain.ts';
 import type { HostWorld } from './host-world.ts';
 
 /** Queues a write that begins now. Returns the ticks that the bandwidth adds to its latency. */
 export function queueWrite(
   world: HostWorld,
-  { disk }: Server,
+  { disk }: SimulatedHost,
   core: Node,
   asked: Write,
   stored: Stored | undefined,

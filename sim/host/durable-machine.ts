@@ -3,13 +3,13 @@
 // state machine of the built-in Raft has a separate store.
 
 import type { DurableState, Node } from '../../core/index.ts';
-import type { Server } from '../node/server.ts';
+import type { SimulatedHost } from '../node/server.ts';
 import { StateMachine } from '../node/state-machine.ts';
 import type { LastAppliedEntry, StoredMachine } from '../node/disk.ts';
 import type { HostWorld } from './host-world.ts';
 
 /** At a crash, records on the disk the last applied entry that the durable log has too. */
-export function recordLastApplied({ disk, machine, identity }: Server, core: Node): void {
+export function recordLastApplied({ disk, machine, identity }: SimulatedHost, core: Node): void {
   for (
     let index = Math.min(machine.lastApplied, disk.lastIndex);
     index > disk.base.index;
@@ -30,7 +30,7 @@ export function recordLastApplied({ disk, machine, identity }: Server, core: Nod
  * with.
  */
 export function lastAppliedIn(
-  { disk, identity }: Server,
+  { disk, identity }: SimulatedHost,
   durable: DurableState,
 ): LastAppliedEntry | undefined {
   const { applied } = disk;
@@ -54,7 +54,7 @@ export function hasSeparateMachineStore({ setup, raft }: HostWorld): boolean {
  * entries. If the durable snapshot covers them all, the store loses its writes since the node started
  * instead. So a restart may find the state machine ahead of the log, or behind the snapshot.
  */
-export function storeMachine({ disk, machine, identity }: Server, core: Node): void {
+export function storeMachine({ disk, machine, identity }: SimulatedHost, core: Node): void {
   const { lastApplied } = machine;
   // A state machine that is ahead of the commit index has applied nothing since the node started.
   if (lastApplied <= (disk.snapshot?.index ?? 0) || lastApplied > core.commitIndex) return;
@@ -66,7 +66,10 @@ export function storeMachine({ disk, machine, identity }: Server, core: Node): v
  * The state machine that a starting node finds in its separate store. A disaster recovery empties the store,
  * because the new log may lack its entries.
  */
-export function storedMachineOf({ setup }: HostWorld, { disk, identity }: Server): StoredMachine {
+export function storedMachineOf(
+  { setup }: HostWorld,
+  { disk, identity }: SimulatedHost,
+): StoredMachine {
   if (disk.storedMachine?.generation === identity.generation) return disk.storedMachine;
   return {
     machine: new StateMachine(setup.sessionsMax, setup.service),

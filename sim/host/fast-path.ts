@@ -23,7 +23,7 @@ import {
   positionOf,
   syncsAtOnce,
 } from './output-handler.ts';
-import type { Server } from '../node/server.ts';
+import type { SimulatedHost } from '../node/server.ts';
 import { snapshotByPolicy } from './snapshot-policy.ts';
 import { afterTimer, nextElectionTimeout } from './timers.ts';
 import type { HostWorld } from './host-world.ts';
@@ -50,13 +50,13 @@ export function allowsFastPath({ raft, on, checks }: HostWorld): boolean {
 }
 
 /** Gives a node one tick of its own clock. No tick is skipped, because the node's timer is under test too. */
-export function fastTick(world: HostWorld, server: Server, core: Node): void {
+export function fastTick(world: HostWorld, host: SimulatedHost, core: Node): void {
   const { before, checks, out } = world;
-  checks.timerDue(server);
+  checks.timerDue(host);
   before.capture(core, -1);
-  CORE.tick(core, nextElectionTimeout(server, core), out);
-  if (!before.hasSameRole(core)) afterTimer(world, server, core);
-  else if (!out.isEmpty || !before.hasSameLog(core)) fastAfterCall(world, server, core, -1);
+  CORE.tick(core, nextElectionTimeout(host, core), out);
+  if (!before.hasSameRole(core)) afterTimer(world, host, core);
+  else if (!out.isEmpty || !before.hasSameLog(core)) fastAfterCall(world, host, core, -1);
 }
 
 /**
@@ -65,7 +65,7 @@ export function fastTick(world: HostWorld, server: Server, core: Node): void {
  */
 export function fastDeliverAppend(
   world: HostWorld,
-  server: Server,
+  host: SimulatedHost,
   core: Node,
   message: AppendRequest | AppendResponse,
 ): void {
@@ -75,96 +75,98 @@ export function fastDeliverAppend(
   if (message.kind === 'append-request') {
     hashAppendRequest(world.hash, now, message);
     // Of the checks' fact trackers, only `causes` needs to see an AppendEntries reach the built-in Raft.
-    checks.checker.causes.deliveredAppend(message, server);
+    checks.checker.causes.deliveredAppend(message, host);
   } else {
     peer = message.from;
     hashAppendResponse(world.hash, now, message);
     if (term > core.currentTerm) checks.leasePromises.delivered(message, world.nodes);
   }
   if (checks.rules.hearsEveryMessage) checks.rules.delivered(message);
-  if (peer >= 0) server.transport.noteAnswer(peer, now);
+  if (peer >= 0) host.transport.noteAnswer(peer, now);
   before.capture(core, peer);
   CORE.step(core, message, out);
-  if (message.kind === 'append-request') checks.heardLeader(server, core, term);
-  else checks.answered(server, core, peer, term, message);
-  if (!before.hasSameRole(core)) afterCall(world, server, core, peer);
+  if (message.kind === 'append-request') checks.heardLeader(host, core, term);
+  else checks.answered(host, core, peer, term, message);
+  if (!before.hasSameRole(core)) afterCall(world, host, core, peer);
   else if (peer < 0 || !out.isEmpty || !before.hasSameLog(core))
-    fastAfterCall(world, server, core, peer);
-  else checks.progressed(server, core, before, peer);
+    fastAfterCall(world, host, core, peer);
+  else checks.progressed(host, core, before, peer);
 }
 
 /** Handles the effects of a call that delivered no peer's response, on the fast path if possible. */
-export function endCall(world: HostWorld, server: Server, core: Node): void {
+export function endCall(world: HostWorld, host: SimulatedHost, core: Node): void {
   const isOrdinary =
     world.isFast &&
     world.counts.eventOrdinal <= world.counts.eventsMax &&
     world.before.hasSameRole(core);
-  if (isOrdinary) fastAfterCall(world, server, core, -1);
-  else afterCall(world, server, core, -1);
+  if (isOrdinary) fastAfterCall(world, host, core, -1);
+  else afterCall(world, host, core, -1);
 }
 
 /** The fast version of `afterCall`, for a call that changed at most the log and the commitIndex. */
-function fastAfterCall(world: HostWorld, server: Server, core: Node, peer: NodeId): void {
+function fastAfterCall(world: HostWorld, host: SimulatedHost, core: Node, peer: NodeId): void {
   const { before, checks, out } = world;
-  if (out.install !== null) return afterCall(world, server, core, peer);
+  if (out.install !== null) return afterCall(world, host, core, peer);
 
   const changedFrom = firstChange(before, core, out.write.fromIndex);
-  if (changedFrom > 0 && changedFrom <= before.lastIndex)
-    noteTruncation(world, server, changedFrom);
+  if (changedFrom > 0 && changedFrom <= before.lastIndex) noteTruncation(world, host, changedFrom);
   const hasCommitted = core.commitIndex !== before.commitIndex;
   if (hasCommitted) {
-    hashState(world, server, core);
-    checks.advanced(server, core, before);
+    hashState(world, host, core);
+    checks.advanced(host, core, before);
   }
   if (hasCommitted || changedFrom > 0 || peer >= 0)
-    checks.changed(server, core, before, changedFrom, peer);
+    checks.changed(host, core, before, changedFrom, peer);
 
   const writes = out.write.needed;
   if (!writes && out.messages.count === 0 && out.isEmpty) return;
-  const waits = writes ? !syncsAtOnce(world, server) : server.disk.pending.length > 0;
+  const waits = writes ? !syncsAtOnce(world, host) : host.disk.pending.length > 0;
   if (waits || out.reads.count > 0 || out.events.count > 0)
-    return carryOutOutput(world, server, core);
+    return carryOutOutput(world, host, core);
   if (writes) {
-    server.disk.syncNow(core, out.write);
-    checks.synced(server, core);
+    host.disk.syncNow(core, out.write);
+    checks.synced(host, core);
   }
-  if (out.messages.count > 0) sendAll(world, server, out.messages);
-  if (out.messagesAfterWrite.count > 0) sendAll(world, server, out.messagesAfterWrite);
-  if (out.committed.count > 0 || server.applier.isSlow) applyCommitted(world, server, core);
+  if (out.messages.count > 0) sendAll(world, host, out.messages);
+  if (out.messagesAfterWrite.count > 0) sendAll(world, host, out.messagesAfterWrite);
+  if (out.committed.count > 0 || host.applier.isSlow) applyCommitted(world, host, core);
   out.clear();
-  if (world.halted || server.core !== core) return;
-  if (writes) confirmWrite(world, server, core);
-  if (world.settings.snapshotEvery > 0 && server.core === core)
-    snapshotByPolicy(world, server, core);
+  if (world.halted || host.core !== core) return;
+  if (writes) confirmWrite(world, host, core);
+  if (world.settings.snapshotEvery > 0 && host.core === core) snapshotByPolicy(world, host, core);
 }
 
-function confirmWrite(world: HostWorld, server: Server, core: Node): void {
+function confirmWrite(world: HostWorld, host: SimulatedHost, core: Node): void {
   const { before, out } = world;
   before.capture(core, -1);
   CORE.acknowledgeWrite(core, positionOf(core), out);
   const isUnchanged = out.isEmpty && before.hasSameRole(core) && before.hasSameLog(core);
-  if (!isUnchanged) afterCall(world, server, core, -1);
+  if (!isUnchanged) afterCall(world, host, core, -1);
 }
 
 /** Sends a node's messages as `send` does, with a shortcut for AppendEntries requests and responses. */
-function sendAll(world: HostWorld, server: Server, { items, count }: Output['messages']): void {
+function sendAll(
+  world: HostWorld,
+  host: SimulatedHost,
+  { items, count }: Output['messages'],
+): void {
   for (let offset = 0; offset < count; offset++) {
     const message = items[offset];
     const { kind } = message;
-    if (kind === 'append-request') sendRequest(world, server, message);
-    else if (kind === 'append-response') sendResponse(world, server, message);
+    if (kind === 'append-request') sendRequest(world, host, message);
+    else if (kind === 'append-response') sendResponse(world, host, message);
     else send(world, message);
   }
 }
 
-function sendRequest(world: HostWorld, server: Server, request: AppendRequest): void {
+function sendRequest(world: HostWorld, host: SimulatedHost, request: AppendRequest): void {
   if (request.id === 0) request.id = world.counts.nextMessageId();
-  world.checks.sentRequest(server, request);
+  world.checks.sentRequest(host, request);
   dispatch(world, request, request.from, request.to);
 }
 
-function sendResponse(world: HostWorld, server: Server, response: AppendResponse): void {
+function sendResponse(world: HostWorld, host: SimulatedHost, response: AppendResponse): void {
   if (response.id === 0) response.id = world.counts.nextMessageId();
-  world.checks.sentResponse(server, response);
+  world.checks.sentResponse(host, response);
   dispatch(world, response, response.from, response.to);
 }

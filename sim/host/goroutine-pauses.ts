@@ -2,24 +2,28 @@
 
 import type { Node } from '../../core/index.ts';
 import type { PausedGoroutine } from '../common/declared/places.ts';
-import type { Server } from '../node/server.ts';
+import type { SimulatedHost } from '../node/server.ts';
 import type { HostWorld } from './host-world.ts';
 
 /** Sends the adapter of a running node the pauses that have changed. */
-export function sendGoroutinePauses(world: HostWorld, server: Server): void {
+export function sendGoroutinePauses(world: HostWorld, host: SimulatedHost): void {
   const { library } = world.raft;
-  const { wanted } = server.goroutines;
-  for (const place of server.goroutines.takeUntold()) {
-    const core: Node | null = server.core;
+  const { wanted } = host.goroutines;
+  for (const place of host.goroutines.takeUntold()) {
+    const core: Node | null = host.core;
     if (core === null || library === undefined || world.halted) return;
     const order = { call: 'pause', place, goroutines: wanted.get(place) ?? 'none' };
-    world.call(server, core, (out) => library.order(core, order, out));
+    world.call(host, core, (out) => library.order(core, order, out));
   }
 }
 
 /** Records that a goroutine has paused or resumed. */
-export function notePaused(world: HostWorld, server: Server, goroutine: PausedGoroutine): void {
-  const { id, goroutines } = server;
+export function notePaused(
+  world: HostWorld,
+  host: SimulatedHost,
+  goroutine: PausedGoroutine,
+): void {
+  const { id, goroutines } = host;
   const { place, where, waits } = goroutine;
   goroutines.count(goroutine);
   world.noteDisturbance();

@@ -16,7 +16,7 @@ import type { Notes } from '../state/notes.ts';
 import type { Part } from '../state/part.ts';
 import type { Tracer } from '../trace/tracer.ts';
 import type { Before } from '../node/before.ts';
-import type { RunningServer, Server } from '../node/server.ts';
+import type { RunningHost, SimulatedHost } from '../node/server.ts';
 
 /** `World` describes each member. */
 export interface HostWorld extends CheckedWorld {
@@ -24,7 +24,7 @@ export interface HostWorld extends CheckedWorld {
   readonly raft: Raft;
   readonly seed: string;
   readonly hash: RollingHash;
-  readonly nodes: readonly Server[];
+  readonly nodes: readonly SimulatedHost[];
   readonly network: Network;
   readonly out: Output;
   readonly before: Before;
@@ -36,11 +36,11 @@ export interface HostWorld extends CheckedWorld {
   readonly on: ListenersByEvent;
   readonly isFast: boolean;
   readonly breakOff: Error | null;
-  node(id: NodeId): Server;
-  leader(): RunningServer | undefined;
-  currentLeader(): RunningServer | undefined;
+  node(id: NodeId): SimulatedHost;
+  leader(): RunningHost | undefined;
+  currentLeader(): RunningHost | undefined;
   part<Instance extends Part>(kind: new () => Instance): Readonly<Instance>;
-  call<Result>(server: Server, core: Node, call: (out: Output) => Result): Result;
+  call<Result>(host: SimulatedHost, core: Node, call: (out: Output) => Result): Result;
   guarded<Result>(run: () => Result): Result | undefined;
   abort(error: Error): never;
   setCause(cause: number): void;

@@ -13,12 +13,12 @@ export function noteRefusal(
   request: RequestId,
   refusal: Refusal,
 ): void {
-  const server = world.nodes.at(by);
-  if (server === undefined || !isServer(world.raft.about)) return;
+  const host = world.nodes.at(by);
+  if (host === undefined || !isServer(world.raft.about)) return;
   const origin = originOfRefusal(refusal) ?? { words: 'why' in refusal ? refusal.why : '' };
   if (!('words' in origin) || origin.words === '') return;
   const asLeader = refusal.reason !== 'not-leader';
-  server.diagnostics.noteRefusal({ request, words: origin.words, tick: world.now, asLeader });
+  host.diagnostics.noteRefusal({ request, words: origin.words, tick: world.now, asLeader });
 }
 
 /**

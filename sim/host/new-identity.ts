@@ -5,7 +5,7 @@ import { completeOptions, type Node, type NodeId, type Options } from '../../cor
 import { CannotContinue } from '../common/findings/gaps.ts';
 import { haveSameMembers, isMember } from '../common/majority.ts';
 import type { Packet } from '../common/packet.ts';
-import type { Server } from '../node/server.ts';
+import type { SimulatedHost } from '../node/server.ts';
 import type { HostWorld } from './host-world.ts';
 
 /**
@@ -20,7 +20,10 @@ function deliversToOldIdentity({ raft }: HostWorld): boolean {
  * The options that a node starts with. A node that must recognize messages for its old identity also gets the
  * term of the entry at `memberAfterIndex`, which a real operator would read from the leader.
  */
-export function startOptionsOf(world: HostWorld, { options }: Pick<Server, 'options'>): Options {
+export function startOptionsOf(
+  world: HostWorld,
+  { options }: Pick<SimulatedHost, 'options'>,
+): Options {
   if (options.memberAfterIndex === 0 || !deliversToOldIdentity(world))
     return completeOptions(options);
   const memberAfterTerm = world.checker.committed.at(options.memberAfterIndex)?.term ?? 0;
@@ -31,13 +34,13 @@ export function startOptionsOf(world: HostWorld, { options }: Pick<Server, 'opti
  * Whether a packet is meant for a wiped node's old identity, because its sender had not learnt of the new
  * one.
  */
-export function isForOldIdentity(world: HostWorld, server: Server, packet: Packet): boolean {
+export function isForOldIdentity(world: HostWorld, host: SimulatedHost, packet: Packet): boolean {
   if (deliversToOldIdentity(world)) return false;
   // A response must be for the new identity, because the old identity's requests were dropped.
   if (packet.kind === 'fetch-request' || packet.kind.endsWith('-response')) return false;
   const sender = world.nodes[packet.from];
-  if (knowsAddition(sender, server)) return false;
-  return packet.id <= (server.identity.knownTo.get(sender.id) ?? Infinity);
+  if (knowsAddition(sender, host)) return false;
+  return packet.id <= (host.identity.knownTo.get(sender.id) ?? Infinity);
 }
 
 /**
@@ -45,14 +48,13 @@ export function isForOldIdentity(world: HostWorld, server: Server, packet: Packe
  * has the old one. Called when `to` hears from that node or is asked to add it, because some libraries add a
  * node only after it has answered and caught up.
  */
-export function learnNewIdentity(world: HostWorld, id: NodeId, to: Server): void {
-  const server = world.nodes.at(id);
-  if (server === undefined || server.options.memberAfterIndex === 0) return;
-  if (world.raft.library === undefined || server.identity.knownTo.has(to.id)) return;
+export function learnNewIdentity(world: HostWorld, id: NodeId, to: SimulatedHost): void {
+  const host = world.nodes.at(id);
+  if (host === undefined || host.options.memberAfterIndex === 0) return;
+  if (world.raft.library === undefined || host.identity.knownTo.has(to.id)) return;
   const known = [to.core?.configuration, to.observed.configurations.at(-1)?.configuration];
-  if (knowsAddition(to, server) || known.some((members) => members && isMember(members, id)))
-    return;
-  server.identity.becomeKnownTo(to.id, world.counts.lastMessageId);
+  if (knowsAddition(to, host) || known.some((members) => members && isMember(members, id))) return;
+  host.identity.becomeKnownTo(to.id, world.counts.lastMessageId);
 }
 
 /**
@@ -76,6 +78,9 @@ export function abortIfOldIdentityLeads(
   });
 }
 
-function knowsAddition({ observed: { configurations } }: Server, { options }: Server): boolean {
+function knowsAddition(
+  { observed: { configurations } }: SimulatedHost,
+  { options }: SimulatedHost,
+): boolean {
   return (configurations.at(-1)?.index ?? Infinity) > options.memberAfterIndex;
 }

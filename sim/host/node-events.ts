@@ -4,18 +4,18 @@
 import { type LogIndex, NOBODY, type NodeId } from '../../core/index.ts';
 import type { Packet } from '../common/packet.ts';
 import type { NodeEventKind } from '../node/event-counts.ts';
-import type { Server } from '../node/server.ts';
+import type { SimulatedHost } from '../node/server.ts';
 import { isOfTransferHeartbeat } from '../common/transfer-heartbeats.ts';
 import type { HostWorld } from './host-world.ts';
 
 export function countEvent(
   world: HostWorld,
-  server: Server,
+  host: SimulatedHost,
   kind: NodeEventKind,
   peer: NodeId = NOBODY,
 ): void {
-  server.events.count(kind);
-  world.hooks.onEvent?.({ kind, node: server.id, peer });
+  host.events.count(kind);
+  world.hooks.onEvent?.({ kind, node: host.id, peer });
 }
 
 /** Counts the node event that sending this packet amounts to, such as `vote-granted`, if there is one. */
@@ -43,9 +43,9 @@ function eventOf(packet: Packet): NodeEventKind | undefined {
  * If a call has overwritten or removed entries from `changedFrom` on, counts the truncation and marks the
  * proposals that it hit. `world.before` must have been captured.
  */
-export function noteTruncation(world: HostWorld, server: Server, changedFrom: LogIndex): void {
+export function noteTruncation(world: HostWorld, host: SimulatedHost, changedFrom: LogIndex): void {
   const { lastIndex } = world.before;
   if (changedFrom === 0 || changedFrom > lastIndex) return;
-  countEvent(world, server, 'log-truncated');
-  server.requests.markTruncated(changedFrom, lastIndex);
+  countEvent(world, host, 'log-truncated');
+  host.requests.markTruncated(changedFrom, lastIndex);
 }

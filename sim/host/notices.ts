@@ -11,7 +11,7 @@ import { endOperation } from './own-operations.ts';
 import { restoreCommands } from './own-snapshots.ts';
 import { handleLateRejection } from './request-handler.ts';
 import { crashNode, STOPPED_AT_REMOVAL } from './server-lifecycle.ts';
-import type { Server } from '../node/server.ts';
+import type { SimulatedHost } from '../node/server.ts';
 import type { HostWorld } from './host-world.ts';
 
 const STORE_NOT_CHECKED = {
@@ -22,7 +22,7 @@ const STORE_NOT_CHECKED = {
 
 export function handleLibraryNotices(
   world: HostWorld,
-  server: Server,
+  host: SimulatedHost,
   core: Node,
   library: Library,
 ): void {
@@ -31,37 +31,37 @@ export function handleLibraryNotices(
       case 'log':
       case 'view':
       case 'own':
-        for (const listener of world.on.said) listener.said(server, notice.kind, notice.text);
+        for (const listener of world.on.said) listener.said(host, notice.kind, notice.text);
         break;
       case 'stack':
-        world.trace?.stacks.add({ node: server.id, tick: world.now, ...notice.stack });
+        world.trace?.stacks.add({ node: host.id, tick: world.now, ...notice.stack });
         break;
       case 'paused':
-        notePaused(world, server, notice.goroutine);
+        notePaused(world, host, notice.goroutine);
         break;
       case 'failed':
-        handleLateRejection(world, server, core, notice);
+        handleLateRejection(world, host, core, notice);
         break;
       case 'confirmed':
-        world.checks.confirmations.confirmed(server, notice.write);
+        world.checks.confirmations.confirmed(host, notice.write);
         break;
       case 'read-dropped':
-        world.checks.rules.readDropped(server, notice.name, notice.request);
+        world.checks.rules.readDropped(host, notice.name, notice.request);
         break;
       case 'late-read':
-        world.checks.rules.readConfirmedLate(server, notice.name, notice.index);
+        world.checks.rules.readConfirmedLate(host, notice.name, notice.index);
         break;
       case 'taken':
-        world.checks.snapshotStored(server, core, notice.snapshot);
+        world.checks.snapshotStored(host, core, notice.snapshot);
         break;
       case 'older-snapshot':
         // No restart will load this older snapshot, so this is the only chance to check it.
-        world.checks.snapshotStored(server, core, notice.snapshot);
+        world.checks.snapshotStored(host, core, notice.snapshot);
         world.checks.rules.exempt('crash/older-snapshot');
         break;
       case 'commit-fell':
         world.checks.rules.commitIndexChanged(
-          server,
+          host,
           { ...core, commitIndex: notice.commitIndex },
           world.before,
         );
@@ -77,38 +77,38 @@ export function handleLibraryNotices(
         break;
       case 'restored':
         for (const entry of notice.entries) world.checks.confirmations.applied(entry);
-        restoreCommands(world, server, core, notice.entries);
+        restoreCommands(world, host, core, notice.entries);
         break;
       case 'wrote':
-        world.checks.rules.libraryWrote(server, notice.write);
+        world.checks.rules.libraryWrote(host, notice.write);
         break;
       case 'stored-members':
       case 'covered-apply':
         if (notice.kind === 'covered-apply') world.checks.confirmations.applied(notice.entry);
-        world.checks.rules.libraryWrote(server, notice);
+        world.checks.rules.libraryWrote(host, notice);
         break;
       case 'shut-down':
-        if (server.life.shutdown !== null)
-          server.life.setShutdown({ ...server.life.shutdown, open: notice.open });
+        if (host.life.shutdown !== null)
+          host.life.setShutdown({ ...host.life.shutdown, open: notice.open });
         break;
       case 'returned':
-        endOperation(world, server, notice.request, notice.error);
+        endOperation(world, host, notice.request, notice.error);
         break;
       case 'raised':
-        server.life.noteStorageError();
-        server.disk.setErrors(afterErrorHit(server.disk.errors, notice.access));
-        world.checks.errorRaised(server);
+        host.life.noteStorageError();
+        host.disk.setErrors(afterErrorHit(host.disk.errors, notice.access));
+        world.checks.errorRaised(host);
         break;
       case 'adapter-sign':
-        server.diagnostics.noteAdapterSign(
+        host.diagnostics.noteAdapterSign(
           `check the adapter first: in tick ${world.now}, ${notice.seen}; ${notice.advice}`,
         );
         break;
       case 'files':
-        server.disk.storeState(notice.files);
+        host.disk.storeState(notice.files);
         break;
       case 'view-fault':
-        world.checks.rules.viewFaulted(server, notice.fault);
+        world.checks.rules.viewFaulted(host, notice.fault);
         break;
       case 'no-store':
         world.noteGap(STORE_NOT_CHECKED);
@@ -117,32 +117,32 @@ export function handleLibraryNotices(
         world.checks.rules.exempt(notice.name);
         break;
       case 'stopped':
-        return handleSelfStop(world, server, notice);
+        return handleSelfStop(world, host, notice);
       case 'violation':
-        world.reportViolation({ ...notice.violation, node: server.id });
+        world.reportViolation({ ...notice.violation, node: host.id });
     }
   }
   resolveLogEndResponses(world, world.out.messages);
   resolveLogEndResponses(world, world.out.messagesAfterWrite);
 }
 
-function handleSelfStop(world: HostWorld, server: Server, stopped: StoppedNotice): void {
+function handleSelfStop(world: HostWorld, host: SimulatedHost, stopped: StoppedNotice): void {
   const { why } = stopped;
-  const exemption = selfStopExemption(world, server, stopped);
+  const exemption = selfStopExemption(world, host, stopped);
   if (exemption !== undefined) world.checks.rules.exempt(`crash/${exemption}`);
   if (exemption === 'storage-error') {
-    server.disk.setErrors(afterStopOnError(server.disk.errors));
-    crashNode(world, server, `it gives up after an error of its storage: ${why}`);
-    server.life.scheduleRestart(world.now + 1);
-  } else if (exemption !== undefined) crashNode(world, server, STOPPED_AT_REMOVAL);
+    host.disk.setErrors(afterStopOnError(host.disk.errors));
+    crashNode(world, host, `it gives up after an error of its storage: ${why}`);
+    host.life.scheduleRestart(world.now + 1);
+  } else if (exemption !== undefined) crashNode(world, host, STOPPED_AT_REMOVAL);
   else {
-    const state = isBeingRemoved(world, server)
+    const state = isBeingRemoved(world, host)
       ? 'has not received the removal that is under way'
       : 'is not being removed';
     world.checks.rules.crashed({
       said: why,
-      about: { nodes: [server.id] },
-      message: `${server.name} stops, although it ${state} and had no error of its storage: ${why}`,
+      about: { nodes: [host.id] },
+      message: `${host.name} stops, although it ${state} and had no error of its storage: ${why}`,
       expected:
         'a member keeps running; if a removed node cannot come back, declare `contract.ids` as `never-reused`, but first rule out a bug that looks the same: a node may take its old removal in the log for a new one',
       observed: why,

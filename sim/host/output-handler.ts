@@ -20,7 +20,7 @@ import { deriveConfigurationEvent, deriveRoleEvents } from './derived-events.ts'
 import { queueWrite } from './disk-bandwidth.ts';
 import type { PendingWrite } from '../node/disk.ts';
 import { failsSlowly, keepWritesFailing } from './failing-disk.ts';
-import { failHostWrite, isOfHost, reportHostError } from './shipped/lifecycle.ts';
+import { failShippedWrite, isOfShippedHost, reportShippedError } from './shipped/lifecycle.ts';
 import { dutiesAfterOutput, dutiesBeforeWriteConfirmation } from './host-duties.ts';
 import { countEvent, noteTruncation } from './node-events.ts';
 import { handleLibraryNotices } from './notices.ts';
@@ -34,7 +34,7 @@ import {
 import { takeServerAnswers } from './server-answers.ts';
 import { crashNode, restoreMachine, retire, storeUnconfirmedWrite } from './server-lifecycle.ts';
 import { messageOf } from '../service/mistake.ts';
-import type { Server } from '../node/server.ts';
+import type { SimulatedHost } from '../node/server.ts';
 import { isSnapshotWanted } from './snapshot-policy.ts';
 import { diskBandwidthOf } from '../state/strain.ts';
 import type { ShippedHost } from '../node/shipped/shipped-host.ts';
@@ -63,76 +63,80 @@ function roleCode(kind: RoleKind): number {
  * Tells the listeners what a call changed, and carries out its output. `world.before` must have been
  * captured. `peer` is the sender of the response that the call delivered, or -1.
  */
-export function afterCall(world: HostWorld, server: Server, core: Node, peer: NodeId): void {
+export function afterCall(world: HostWorld, host: SimulatedHost, core: Node, peer: NodeId): void {
   const { before, out, on } = world;
   if (world.counts.eventOrdinal > world.counts.eventsMax) raiseEventLimit(world);
   const { library } = world.raft;
   if (library !== undefined) {
-    handleLibraryNotices(world, server, core, library);
-    if (server.core !== core) return out.clear();
+    handleLibraryNotices(world, host, core, library);
+    if (host.core !== core) return out.clear();
   }
-  if (out.install !== null && server.disk.failsNextLoad) return failLoad(world, server);
+  if (out.install !== null && host.disk.failsNextLoad) return failLoad(world, host);
   for (let offset = 0; offset < on.called.length; offset++) {
-    on.called[offset].called(server, core, before);
+    on.called[offset].called(host, core, before);
   }
-  if (out.install !== null) install(world, server, core, out.install);
+  if (out.install !== null) install(world, host, core, out.install);
   else if (
     library === undefined &&
     out.write.snapshot !== null &&
     out.write.snapshot.index > before.commitIndex &&
     out.write.movesBase
   )
-    replaceLog(world, server, core, out.write.snapshot);
+    replaceLog(world, host, core, out.write.snapshot);
   const changedFrom = firstChange(before, core, reportedChangedIndex(core, out));
-  noteTruncation(world, server, changedFrom);
+  noteTruncation(world, host, changedFrom);
   const hasAdvanced =
     core.currentTerm !== before.term ||
     core.role.kind !== before.role ||
     core.votedFor !== before.votedFor ||
     core.commitIndex !== before.commitIndex;
   if (hasAdvanced) {
-    if (core.role.kind !== before.role) server.diagnostics.noteNewRole(world.now);
-    if (core.currentTerm > before.term) countEvent(world, server, 'term-raised');
-    if (core.role.kind === 'leader' && before.role !== 'leader')
-      countEvent(world, server, 'elected');
+    if (core.role.kind !== before.role) host.diagnostics.noteNewRole(world.now);
+    if (core.currentTerm > before.term) countEvent(world, host, 'term-raised');
+    if (core.role.kind === 'leader' && before.role !== 'leader') countEvent(world, host, 'elected');
     if (core.role.kind !== before.role || core.currentTerm !== before.term)
-      deriveRoleEvents(world, server, core);
-    hashState(world, server, core);
-    for (const listener of on.advanced) listener.advanced(server, core, before);
+      deriveRoleEvents(world, host, core);
+    hashState(world, host, core);
+    for (const listener of on.advanced) listener.advanced(host, core, before);
   }
-  if (core.configuration !== before.configuration) deriveConfigurationEvent(world, server, core);
+  if (core.configuration !== before.configuration) deriveConfigurationEvent(world, host, core);
   if (mayAffectRules(before, core, changedFrom, peer)) {
     for (let offset = 0; offset < on.changed.length; offset++) {
-      on.changed[offset].changed(server, core, before, changedFrom, peer);
+      on.changed[offset].changed(host, core, before, changedFrom, peer);
     }
   }
-  if (server.host !== null) return finishHostCall(world, server, core, server.host);
-  if (!out.isEmpty) return carryOutOutput(world, server, core);
+  if (host.shipped !== null) return finishShippedCall(world, host, core, host.shipped);
+  if (!out.isEmpty) return carryOutOutput(world, host, core);
   // A library may have changed its log only in memory.
   if (library !== undefined) {
     out.clear();
-    takeServerAnswers(world, server, core);
-    keepWritesFailing(world, server);
-    if (server.core !== core) return;
+    takeServerAnswers(world, host, core);
+    keepWritesFailing(world, host);
+    if (host.core !== core) return;
   }
-  if (isSnapshotWanted(world, server, core)) dutiesAfterOutput(world, server, core);
+  if (isSnapshotWanted(world, host, core)) dutiesAfterOutput(world, host, core);
 }
 
 /** Lets a `Host` carry out the core's output, and begins the write that it asks for. */
-function finishHostCall(world: HostWorld, server: Server, core: Node, host: ShippedHost): void {
-  const { lastApplied } = server.machine;
+function finishShippedCall(
+  world: HostWorld,
+  host: SimulatedHost,
+  core: Node,
+  shipped: ShippedHost,
+): void {
+  const { lastApplied } = host.machine;
   try {
-    host.finish();
+    shipped.finish();
   } catch (error) {
-    if (!isOfHost(error)) throw error;
+    if (!isOfShippedHost(error)) throw error;
     world.out.clear();
-    const index = server.disk.firstDamagedIn((at) => core.log.entryAt(at));
-    if (index === server.machine.lastApplied + 1) retireForCorruptEntry(world, server, { index });
-    else reportHostError(world, `${server.name} stops`, messageOf(error));
+    const index = host.disk.firstDamagedIn((at) => core.log.entryAt(at));
+    if (index === host.machine.lastApplied + 1) retireForCorruptEntry(world, host, { index });
+    else reportShippedError(world, `${host.name} stops`, messageOf(error));
     return;
   }
-  if (!world.out.isEmpty) carryOutOutput(world, server, core);
-  else if (server.machine.lastApplied !== lastApplied) dutiesAfterOutput(world, server, core);
+  if (!world.out.isEmpty) carryOutOutput(world, host, core);
+  else if (host.machine.lastApplied !== lastApplied) dutiesAfterOutput(world, host, core);
 }
 
 /**
@@ -157,34 +161,34 @@ export function mayAffectRules(
  * Crashes a node whose state machine fails to load a snapshot, because a half-loaded state is unusable. The
  * node restarts in the next tick from its disk, which lacks that snapshot.
  */
-function failLoad(world: HostWorld, server: Server): void {
-  server.disk.raise('load');
+function failLoad(world: HostWorld, host: SimulatedHost): void {
+  host.disk.raise('load');
   world.out.clear();
-  crashNode(world, server, 'its state machine cannot load a snapshot');
-  server.life.scheduleRestart(world.now + 1);
+  crashNode(world, host, 'its state machine cannot load a snapshot');
+  host.life.scheduleRestart(world.now + 1);
 }
 
 /** Installs a snapshot. The state machine is restored first, before the checks see the new log. */
-function install(world: HostWorld, server: Server, core: Node, snapshot: Snapshot): void {
+function install(world: HostWorld, host: SimulatedHost, core: Node, snapshot: Snapshot): void {
   const { before } = world;
-  if (server.host !== null) {
+  if (host.shipped !== null) {
     // A `Host` restores its state machine by itself.
-    for (const listener of world.on.restoring) listener.restoring(server, snapshot);
-    return replaceLog(world, server, core, snapshot);
+    for (const listener of world.on.restoring) listener.restoring(host, snapshot);
+    return replaceLog(world, host, core, snapshot);
   }
-  if (server.applier.isSlow) answerSkippedChanges(world, server, before.commitIndex);
-  restoreMachine(world, server, snapshot);
-  server.applier.beginAt(snapshot.index);
-  replaceLog(world, server, core, snapshot);
+  if (host.applier.isSlow) answerSkippedChanges(world, host, before.commitIndex);
+  restoreMachine(world, host, snapshot);
+  host.applier.beginAt(snapshot.index);
+  replaceLog(world, host, core, snapshot);
 }
 
 /**
  * Records that a snapshot has replaced the log, so that only later entries count as changes of this call. It
  * leaves the state machine alone, because a durable one may be ahead of the snapshot.
  */
-function replaceLog(world: HostWorld, server: Server, core: Node, snapshot: Snapshot): void {
+function replaceLog(world: HostWorld, host: SimulatedHost, core: Node, snapshot: Snapshot): void {
   const { before, hash } = world;
-  for (const listener of world.on.installed) listener.installed(server, core, snapshot, before);
+  for (const listener of world.on.installed) listener.installed(host, core, snapshot, before);
   // A library that loads an old snapshot may keep its newer one.
   before.skipTo(core.snapshot ?? snapshot);
   hash.add(snapshot.index);
@@ -201,13 +205,8 @@ function reportedChangedIndex({ log }: Node, { install, write: { fromIndex } }: 
 }
 
 /** Adds a node's term, vote, commitIndex and role to the hash of the run. */
-export function hashState({ hash }: HostWorld, server: Server, core: Node): void {
-  hash.addFour(
-    STATE_CHANGE_HASH_TAG + server.id,
-    core.currentTerm,
-    core.votedFor,
-    core.commitIndex,
-  );
+export function hashState({ hash }: HostWorld, host: SimulatedHost, core: Node): void {
+  hash.addFour(STATE_CHANGE_HASH_TAG + host.id, core.currentTerm, core.votedFor, core.commitIndex);
   hash.add(roleCode(core.role.kind));
 }
 
@@ -229,14 +228,14 @@ export function firstChange(before: Before, core: Node, reported: LogIndex): Log
  * Carries out a node's output (write, send, apply, answer reads), and clears it. If the write is durable at
  * once, this calls the node again to confirm it.
  */
-export function carryOutOutput(world: HostWorld, server: Server, core: Node): void {
+export function carryOutOutput(world: HostWorld, host: SimulatedHost, core: Node): void {
   const { out } = world;
-  const { disk } = server;
+  const { disk } = host;
   let syncedAtOnce = false;
   if (out.write.needed) {
-    syncedAtOnce = syncsAtOnce(world, server);
-    if (syncedAtOnce) syncNow(world, server, core);
-    else startWrite(world, server, core);
+    syncedAtOnce = syncsAtOnce(world, host);
+    if (syncedAtOnce) syncNow(world, host, core);
+    else startWrite(world, host, core);
   }
   for (let offset = 0; offset < out.messages.count; offset++)
     send(world, out.messages.items[offset]);
@@ -246,103 +245,103 @@ export function carryOutOutput(world: HostWorld, server: Server, core: Node): vo
     if (last === undefined) send(world, message);
     else last.waiting.push(message);
   }
-  if (out.install !== null) answerInstalled(world, server, out.install);
-  applyCommitted(world, server, core);
+  if (out.install !== null) answerInstalled(world, host, out.install);
+  applyCommitted(world, host, core);
   for (let offset = 0; offset < out.reads.count; offset++) {
-    takeReadOutcome(world, server, out.reads.items[offset]);
+    takeReadOutcome(world, host, out.reads.items[offset]);
   }
-  if (server.requests.unplaced.length > 0) takeServerAnswers(world, server, core);
+  if (host.requests.unplaced.length > 0) takeServerAnswers(world, host, core);
   for (let offset = 0; offset < out.events.count; offset++) {
     const event = out.events.items[offset];
-    server.diagnostics.noteEvent(server.core, event, world.now);
-    countEvent(world, server, event.kind);
-    for (const listener of world.on.coreEvent) listener.coreEvent(server, event);
+    host.diagnostics.noteEvent(host.core, event, world.now);
+    countEvent(world, host, event.kind);
+    for (const listener of world.on.coreEvent) listener.coreEvent(host, event);
   }
   out.clear();
-  if (disk.failingSince >= 0) keepWritesFailing(world, server);
-  dutiesBeforeWriteConfirmation(world, server, core);
-  if (world.halted || server.core !== core) return;
-  if (syncedAtOnce && server.life.crashesBeforeSync && world.raft.about.unseenSyncs !== undefined)
-    return crashNode(world, server, 'after a write, because its syncs are not seen');
-  if (syncedAtOnce) confirmAtOnce(world, server, core);
-  else if (last !== undefined) completeDueWrites(world, server, world.now);
-  if (server.core !== core) return;
-  dutiesAfterOutput(world, server, core);
+  if (disk.failingSince >= 0) keepWritesFailing(world, host);
+  dutiesBeforeWriteConfirmation(world, host, core);
+  if (world.halted || host.core !== core) return;
+  if (syncedAtOnce && host.life.crashesBeforeSync && world.raft.about.unseenSyncs !== undefined)
+    return crashNode(world, host, 'after a write, because its syncs are not seen');
+  if (syncedAtOnce) confirmAtOnce(world, host, core);
+  else if (last !== undefined) completeDueWrites(world, host, world.now);
+  if (host.core !== core) return;
+  dutiesAfterOutput(world, host, core);
 }
 
 /** Applies the entries that a call has committed, and answers the reads that waited for them. */
-export function applyCommitted(world: HostWorld, server: Server, core: Node): void {
+export function applyCommitted(world: HostWorld, host: SimulatedHost, core: Node): void {
   const { out } = world;
-  if (server.applier.isSlow) return applySlowly(world, server, core);
-  for (let offset = 0; offset < out.committed.count && server.core === core; offset++) {
-    apply(world, server, core, out.committed.items[offset]);
+  if (host.applier.isSlow) return applySlowly(world, host, core);
+  for (let offset = 0; offset < out.committed.count && host.core === core; offset++) {
+    apply(world, host, core, out.committed.items[offset]);
   }
-  if (server.requests.reads.length > 0 && (out.committed.count > 0 || out.install !== null))
-    answerReads(world, server);
+  if (host.requests.reads.length > 0 && (out.committed.count > 0 || out.install !== null))
+    answerReads(world, host);
 }
 
-function applySlowly(world: HostWorld, server: Server, core: Node): void {
+function applySlowly(world: HostWorld, host: SimulatedHost, core: Node): void {
   const { committed } = world.out;
-  if (committed.count > 0) server.applier.enqueue(committed);
-  applyWaiting(world, server, core);
+  if (committed.count > 0) host.applier.enqueue(committed);
+  applyWaiting(world, host, core);
 }
 
 /**
  * Applies the waiting entries of a lagging state machine up to its limit, and answers the reads that are
  * ready.
  */
-export function applyWaiting(world: HostWorld, server: Server, core: Node): void {
-  for (const entry of server.applier.takeAllowed())
-    if (server.core === core) apply(world, server, core, entry);
-  answerReads(world, server);
+export function applyWaiting(world: HostWorld, host: SimulatedHost, core: Node): void {
+  for (const entry of host.applier.takeAllowed())
+    if (host.core === core) apply(world, host, core, entry);
+  answerReads(world, host);
 }
 
 /** Whether a write that starts now is durable now, because the disk never takes any time. */
-export function syncsAtOnce(world: HostWorld, server: Server): boolean {
+export function syncsAtOnce(world: HostWorld, host: SimulatedHost): boolean {
   // If the kit cannot see a server's syncs, it cannot hold back the messages that depend on a write.
   if (world.raft.about.unseenSyncs !== undefined) return true;
-  const { max } = server.disk.latency ?? world.settings.diskLatency;
-  return max === 0 && isDiskIdle(server) && !writeNeedsATick(world, server);
+  const { max } = host.disk.latency ?? world.settings.diskLatency;
+  return max === 0 && isDiskIdle(host) && !writeNeedsATick(world, host);
 }
 
 /** Whether a write that starts now takes a tick even on a disk without latency. */
-function writeNeedsATick(world: HostWorld, server: Server): boolean {
-  if (diskBandwidthOf(world) > 0 || failsSlowly(world, server)) return true;
-  return server.core !== null && world.raft.library?.delaysWrite?.(server.core) === true;
+function writeNeedsATick(world: HostWorld, host: SimulatedHost): boolean {
+  if (diskBandwidthOf(world) > 0 || failsSlowly(world, host)) return true;
+  return host.core !== null && world.raft.library?.delaysWrite?.(host.core) === true;
 }
 
 /** Whether a write that starts now is durable by `tick`. */
-export function isDurableBy(world: HostWorld, server: Server, tick: number): boolean {
-  return isDiskIdle(server) && world.now + drawWriteTicks(world, server) <= tick;
+export function isDurableBy(world: HostWorld, host: SimulatedHost, tick: number): boolean {
+  return isDiskIdle(host) && world.now + drawWriteTicks(world, host) <= tick;
 }
 
 /** Whether a disk has no pending write, and no fault that would block or fail the next one. */
-function isDiskIdle({ disk, life }: Server): boolean {
+function isDiskIdle({ disk, life }: SimulatedHost): boolean {
   const { pending, fullSince, failsNextSync } = disk;
   return pending.length === 0 && fullSince < 0 && !failsNextSync && !life.crashesBeforeSync;
 }
 
 /** Draws the latency of a write that starts now, in ticks. */
-function drawWriteTicks(world: HostWorld, server: Server): number {
-  const { disk } = server;
+function drawWriteTicks(world: HostWorld, host: SimulatedHost): number {
+  const { disk } = host;
   const { min, max } = disk.latency ?? world.settings.diskLatency;
   const ticks = drawBetween(disk.salt, world.now, disk.pending.length, min, max);
-  return ticks === 0 && writeNeedsATick(world, server) ? 1 : ticks;
+  return ticks === 0 && writeNeedsATick(world, host) ? 1 : ticks;
 }
 
-function syncNow(world: HostWorld, server: Server, core: Node): void {
+function syncNow(world: HostWorld, host: SimulatedHost, core: Node): void {
   const stored = world.raft.library?.stored(core);
   const { write } = stored?.written ?? world.out;
-  server.disk.syncNow(core, write, stored);
-  for (const listener of world.on.synced) listener.synced(server, core, write.fromIndex);
+  host.disk.syncNow(core, write, stored);
+  for (const listener of world.on.synced) listener.synced(host, core, write.fromIndex);
 }
 
-function startWrite(world: HostWorld, server: Server, core: Node): void {
-  let due = world.now + drawWriteTicks(world, server);
+function startWrite(world: HostWorld, host: SimulatedHost, core: Node): void {
+  let due = world.now + drawWriteTicks(world, host);
   const stored = world.raft.library?.stored(core);
-  if (diskBandwidthOf(world) > 0) due += queueWrite(world, server, core, world.out.write, stored);
-  const write = server.disk.startWrite(core, world.out.write, due, stored);
-  for (const listener of world.on.writing) listener.writing(server, core, write);
+  if (diskBandwidthOf(world) > 0) due += queueWrite(world, host, core, world.out.write, stored);
+  const write = host.disk.startWrite(core, world.out.write, due, stored);
+  for (const listener of world.on.writing) listener.writing(host, core, write);
   if (world.trace !== null) write.cause = world.trace.lastWrite;
 }
 
@@ -352,48 +351,50 @@ function startWrite(world: HostWorld, server: Server, core: Node): void {
  */
 export function completeDueWrites(
   world: HostWorld,
-  server: Server,
+  host: SimulatedHost,
   tick: number,
   forced?: PendingWrite,
 ): void {
-  const { disk } = server;
-  while (server.core !== null && server.life.pausedSince < 0 && !world.halted) {
+  const { disk } = host;
+  while (host.core !== null && host.life.pausedSince < 0 && !world.halted) {
     const next = disk.pending.at(0);
     if (next === undefined || (next !== forced && (next.due > tick || disk.fullSince >= 0))) return;
     world.counts.addEvent();
     if (world.hooks.beforeEvent !== null) world.hooks.beforeEvent(world.counts.eventOrdinal, null);
     if (disk.pending.at(0) !== next) return;
-    if (server.life.crashesBeforeSync) {
-      crashNode(world, server, 'between a write and its durability');
+    if (host.life.crashesBeforeSync) {
+      crashNode(world, host, 'between a write and its durability');
       return;
     }
     const failsAll = disk.failingSince >= 0 && world.raft.library === undefined;
     if (disk.failsNextSync || failsAll) {
       const isStored =
-        server.host === null ? disk.storesFailingWrite : failHostWrite(world, server, server.host);
+        host.shipped === null
+          ? disk.storesFailingWrite
+          : failShippedWrite(world, host, host.shipped);
       disk.setStoresFailingWrite(false);
-      if (isStored) storeUnconfirmedWrite(world, server, server.core);
-      for (const listener of world.on.writeFailed) listener.writeFailed(server);
+      if (isStored) storeUnconfirmedWrite(world, host, host.core);
+      for (const listener of world.on.writeFailed) listener.writeFailed(host);
       disk.raise('write');
-      crashNode(world, server, 'a write failed, and nothing can be said of what is on the disk');
-      if (failsAll) server.life.scheduleRestart(world.now + 1);
+      crashNode(world, host, 'a write failed, and nothing can be said of what is on the disk');
+      if (failsAll) host.life.scheduleRestart(world.now + 1);
       return;
     }
-    completeWrite(world, server, server.core);
+    completeWrite(world, host, host.core);
     world.hooks.afterEvent?.();
   }
 }
 
-function completeWrite(world: HostWorld, server: Server, core: Node): void {
-  const write = server.disk.completeWrite();
+function completeWrite(world: HostWorld, host: SimulatedHost, core: Node): void {
+  const write = host.disk.completeWrite();
   if (write === undefined) return;
   world.hash.add(world.now);
   world.hash.add(write.lastIndex);
   const { cause } = world;
   world.setCause(write.cause);
-  for (const listener of world.on.written) listener.written(server, core, write);
+  for (const listener of world.on.written) listener.written(host, core, write);
   for (const packet of write.waiting) send(world, packet);
-  confirmWrite(world, server, core, write);
+  confirmWrite(world, host, core, write);
   world.setCause(cause);
 }
 
@@ -410,24 +411,29 @@ const confirmationQueues = new WeakMap<Node, WritePosition[]>();
  * `unseenSyncs` none can be put off to the next tick. Such writes are confirmed in a loop, since recursion
  * would overflow the stack.
  */
-function confirmAtOnce(world: HostWorld, server: Server, core: Node): void {
+function confirmAtOnce(world: HostWorld, host: SimulatedHost, core: Node): void {
   if (world.raft.about.unseenSyncs === undefined)
-    return confirmWrite(world, server, core, positionOf(core));
+    return confirmWrite(world, host, core, positionOf(core));
   const row = confirmationQueues.get(core) ?? [];
   if (row.push(positionOf(core)) > 1) return;
   confirmationQueues.set(core, row);
   try {
     for (const position of row)
-      if (server.core === core && !world.halted) confirmWrite(world, server, core, position);
+      if (host.core === core && !world.halted) confirmWrite(world, host, core, position);
   } finally {
     confirmationQueues.delete(core);
   }
 }
 
-function confirmWrite(world: HostWorld, server: Server, core: Node, position: WritePosition): void {
+function confirmWrite(
+  world: HostWorld,
+  host: SimulatedHost,
+  core: Node,
+  position: WritePosition,
+): void {
   world.before.capture(core, -1);
   world.raft.acknowledgeWrite(core, position, world.out);
-  afterCall(world, server, core, -1);
+  afterCall(world, host, core, -1);
 }
 
 /** Whether an entry's checksum continues the chain of the log. Only a corrupted entry fails this. */
@@ -438,26 +444,26 @@ function fitsChecksum({ log }: Node, entry: Entry): boolean {
 
 function retireForCorruptEntry(
   world: HostWorld,
-  server: Server,
+  host: SimulatedHost,
   { index }: Pick<Entry, 'index'>,
 ): void {
-  crashNode(world, server, `it read entry ${index} to apply it`);
+  crashNode(world, host, `it read entry ${index} to apply it`);
   const reason = `its entry ${index} does not fit its checksum`;
-  retire(world, server, { condition: 'corrupt', during: 'apply', reason });
+  retire(world, host, { condition: 'corrupt', during: 'apply', reason });
 }
 
-function apply(world: HostWorld, server: Server, core: Node, entry: Entry): void {
-  if (server.disk.hasSeenDamage && !fitsChecksum(core, entry)) {
-    return retireForCorruptEntry(world, server, entry);
+function apply(world: HostWorld, host: SimulatedHost, core: Node, entry: Entry): void {
+  if (host.disk.hasSeenDamage && !fitsChecksum(core, entry)) {
+    return retireForCorruptEntry(world, host, entry);
   }
   const { hash, on } = world;
-  for (let at = 0; at < on.applying.length; at++) on.applying[at].applying(server, core, entry);
-  const { effects } = server.machine;
-  const result = server.machine.apply(entry);
-  const hadEffect = server.machine.effects > effects;
+  for (let at = 0; at < on.applying.length; at++) on.applying[at].applying(host, core, entry);
+  const { effects } = host.machine;
+  const result = host.machine.apply(entry);
+  const hadEffect = host.machine.effects > effects;
   for (let at = 0; at < on.applied.length; at++)
-    on.applied[at].applied(server, entry, result, hadEffect);
+    on.applied[at].applied(host, entry, result, hadEffect);
   world.raft.acknowledgeApply(core, entry.index);
-  hash.addFour(server.id, entry.index, entry.term, server.machine.digest);
-  answerApplied(world, server, entry, result);
+  hash.addFour(host.id, entry.index, entry.term, host.machine.digest);
+  answerApplied(world, host, entry, result);
 }

@@ -1,24 +1,24 @@
 // Handles the results of the operations that an adapter declares. An error is a legal result, so it
 // is only shown.
 
-import type { Server } from '../node/server.ts';
+import type { SimulatedHost } from '../node/server.ts';
 import type { HostWorld } from './host-world.ts';
 
 /** Records that an adapter-defined operation has returned. Does nothing if `request` is not pending. */
 export function endOperation(
   world: HostWorld,
-  server: Server,
+  host: SimulatedHost,
   request: string,
   error?: string,
 ): void {
-  const ended = server.requests.takeOperation(request);
+  const ended = host.requests.takeOperation(request);
   if (ended === undefined) return;
-  const what = `\`call ${ended.text}\` on ${server.name} returns`;
+  const what = `\`call ${ended.text}\` on ${host.name} returns`;
   if (error === undefined) return world.remark('note', what);
-  world.checker.causes.operationFailed(server);
+  world.checker.causes.operationFailed(host);
   world.remark('note', `${what} an error: ${error}`);
   // A random run makes many calls, so a report has only the first error of each operation.
-  const place = `${server.name}, tick ${world.now}`;
+  const place = `${host.name}, tick ${world.now}`;
   world.note(`\`${ended.name}\` has returned an error`, `${error} (${place})`);
 }
 

@@ -3,7 +3,7 @@
 
 import type { Entry, Node } from '../../core/index.ts';
 import { answerApplied, answerReads } from './request-handler.ts';
-import type { Server } from '../node/server.ts';
+import type { SimulatedHost } from '../node/server.ts';
 import { StateMachine } from '../node/state-machine.ts';
 import type { HostWorld } from './host-world.ts';
 
@@ -13,25 +13,25 @@ import type { HostWorld } from './host-world.ts';
  */
 export function restoreCommands(
   world: HostWorld,
-  server: Server,
+  host: SimulatedHost,
   core: Node,
   entries: readonly Entry[],
 ): void {
   const { checks, setup, hash, trace } = world;
-  const { lastApplied } = server.machine;
+  const { lastApplied } = host.machine;
   const count = entries.length === 1 ? '1 command' : `${entries.length} commands`;
-  trace?.note(server.id, 'note', `loads a snapshot of ${count}`);
-  checks.rules.restoringCommands(server, entries.length);
+  trace?.note(host.id, 'note', `loads a snapshot of ${count}`);
+  checks.rules.restoringCommands(host, entries.length);
   const machine = new StateMachine(setup.sessionsMax, setup.service);
-  server.replaceMachine(machine);
+  host.replaceMachine(machine);
   for (const entry of entries) {
     if (world.halted) return;
-    checks.commands?.applying(server, entry, true);
+    checks.commands?.applying(host, entry, true);
     const result = machine.apply(entry);
-    if (entry.index > lastApplied && !world.halted) answerApplied(world, server, entry, result);
+    if (entry.index > lastApplied && !world.halted) answerApplied(world, host, entry, result);
   }
   world.raft.acknowledgeApply(core, entries.length);
-  hash.addFour(server.id, entries.length, 0, machine.digest);
-  server.applier.beginAt(entries.length);
-  answerReads(world, server);
+  hash.addFour(host.id, entries.length, 0, machine.digest);
+  host.applier.beginAt(entries.length);
+  answerReads(world, host);
 }

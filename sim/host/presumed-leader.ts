@@ -2,7 +2,7 @@
 // role.
 
 import { isReported } from '../common/declared/model.ts';
-import { isRunning, type RunningServer } from '../node/server.ts';
+import { isRunning, type RunningHost } from '../node/server.ts';
 import type { HostWorld } from './host-world.ts';
 
 /**
@@ -10,7 +10,7 @@ import type { HostWorld } from './host-world.ts';
  * first applied the latest command. If that node has crashed since, the guess is the node that last accepted
  * a command, which is weaker evidence, because any node may accept a command and forward it.
  */
-export function presumedLeader(world: HostWorld): RunningServer | undefined {
+export function presumedLeader(world: HostWorld): RunningHost | undefined {
   if (isReported(world.raft.about, 'status')) return world.leader();
   const running = world.nodes.filter(isRunning);
   const last = world.checks.commands?.all.at(-1);

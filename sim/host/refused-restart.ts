@@ -4,19 +4,19 @@
 import { ImplementationFailure, Unsupported } from '../common/declared/implementation.ts';
 import { isMember } from '../common/majority.ts';
 import { errorsAtStart } from './failing-disk.ts';
-import type { Server } from '../node/server.ts';
+import type { SimulatedHost } from '../node/server.ts';
 import { isBeingRemoved } from './stops.ts';
 import type { HostWorld } from './host-world.ts';
 
 /** The failure to throw in place of `error`, if that is a refusal to start which nothing in the test explains. */
 export function failureOfRefusedRestart(
   world: HostWorld,
-  server: Server,
+  host: SimulatedHost,
   error: unknown,
 ): ImplementationFailure | undefined {
-  if (!(error instanceof Unsupported) || !mustRestart(world, server)) return undefined;
+  if (!(error instanceof Unsupported) || !mustRestart(world, host)) return undefined;
   const said = error.message;
-  const message = `${server.name} refuses to restart from its own intact disk: ${said}`;
+  const message = `${host.name} refuses to restart from its own intact disk: ${said}`;
   return Object.assign(new ImplementationFailure(message, false), {
     headline: 'Node refuses to restart',
     ownWords: said,
@@ -24,15 +24,15 @@ export function failureOfRefusedRestart(
   });
 }
 
-function mustRestart(world: HostWorld, server: Server): boolean {
+function mustRestart(world: HostWorld, host: SimulatedHost): boolean {
   // A whole server without files has nothing to restart from, so Whitewater itself refuses to try.
-  const hasNoFiles = world.raft.about.server !== undefined && server.disk.state === undefined;
+  const hasNoFiles = world.raft.about.server !== undefined && host.disk.state === undefined;
   return (
-    server.life.hasStartedAsItIs &&
+    host.life.hasStartedAsItIs &&
     !hasNoFiles &&
-    !server.disk.isSpoilt &&
-    errorsAtStart(world, server).length === 0 &&
-    isMember(world.checker.committedConfiguration.configuration, server.id) &&
-    !isBeingRemoved(world, server)
+    !host.disk.isSpoilt &&
+    errorsAtStart(world, host).length === 0 &&
+    isMember(world.checker.committedConfiguration.configuration, host.id) &&
+    !isBeingRemoved(world, host)
   );
 }

@@ -30,36 +30,36 @@ import { isFormerMember } from '../checks/facts/active-configurations.ts';
 import { learnNewIdentity } from './new-identity.ts';
 import { forwardToWholeServer } from './server-answers.ts';
 import { isOf, type PendingProposal, type PendingRead } from '../node/pending-requests.ts';
-import type { Server } from '../node/server.ts';
+import type { SimulatedHost } from '../node/server.ts';
 import type { ApplyResult } from '../node/state-machine.ts';
 import type { HostWorld } from './host-world.ts';
 
 /** Passes a client's request on to the node, and answers at once if the node rejects it. */
 export function serveRequest(
   world: HostWorld,
-  server: Server,
+  host: SimulatedHost,
   core: Node,
   packet: ClientRequest,
 ): void {
-  if (server.host !== null) return server.host.serve(packet);
-  if (world.raft.about.server !== undefined && forwardToWholeServer(world, server, core, packet))
+  if (host.shipped !== null) return host.shipped.serve(packet);
+  if (world.raft.about.server !== undefined && forwardToWholeServer(world, host, core, packet))
     return;
   const { ask } = packet;
   switch (ask.kind) {
     case 'command':
-      if (server.machine.replica !== null && isRejected(world, server, core, packet, ask.command))
+      if (host.machine.replica !== null && isRejected(world, host, core, packet, ask.command))
         return;
-      serveCommand(world, server, core, packet, ask.command);
+      serveCommand(world, host, core, packet, ask.command);
       return;
     case 'read':
-      serveRead(world, server, core, packet, ask);
+      serveRead(world, host, core, packet, ask);
       return;
     case 'change':
-      serveChange(world, server, core, packet, ask.change);
+      serveChange(world, host, core, packet, ask.change);
       return;
     case 'transfer': {
       const outcome = world.raft.transferLeadership(core, ask.target, world.out);
-      answer(world, server, packet, outcome.ok ? { ok: true, kind: 'transferring' } : outcome);
+      answer(world, host, packet, outcome.ok ? { ok: true, kind: 'transferring' } : outcome);
     }
   }
 }
@@ -67,40 +67,40 @@ export function serveRequest(
 /** Answers a command that the user's state machine `rejects`, as `Host` does, and returns true. */
 function isRejected(
   world: HostWorld,
-  server: Server,
+  host: SimulatedHost,
   { role }: Node,
   packet: ClientRequest,
   command: string,
 ): boolean {
-  const { machine } = server;
+  const { machine } = host;
   if (role.kind !== 'leader' || isProbe(packet.request.client)) return false;
   const value = machine.replica?.rejects(commandText(command));
   if (value === undefined) return false;
   // The command may be a retry, which is rejected only because its first attempt took effect.
   const result = machine.resultFor(packet.request) ?? { outcome: 'mismatch', value };
   if (result.outcome === 'expired')
-    answer(world, server, packet, { ok: false, reason: 'session-expired' });
-  else answer(world, server, packet, { ok: true, kind: 'applied', result, index: 0, term: 0 });
+    answer(world, host, packet, { ok: false, reason: 'session-expired' });
+  else answer(world, host, packet, { ok: true, kind: 'applied', result, index: 0, term: 0 });
   return true;
 }
 
 function serveCommand(
   world: HostWorld,
-  server: Server,
+  host: SimulatedHost,
   core: Node,
   packet: ClientRequest,
   command: string,
 ): void {
   const outcome = world.raft.propose(core, command, packet.request, world.out);
-  world.checks.rules.proposed(server, packet, outcome);
-  if (!outcome.ok) return answer(world, server, packet, outcome);
-  server.requests.noteAccepted(world.now);
+  world.checks.rules.proposed(host, packet, outcome);
+  if (!outcome.ok) return answer(world, host, packet, outcome);
+  host.requests.noteAccepted(world.now);
   const { index, term } = outcome;
   const mayShareEntry =
     index === UNPLACED && core.role.kind === 'leader' && world.raft.about.can.has('prompt-answers');
-  if (!mayShareEntry) server.requests.addProposal({ packet, index, term });
-  else if (!joinsEarlierAttempt(server, core, packet))
-    server.requests.addProposal({ packet, index, term, mayShareEntry });
+  if (!mayShareEntry) host.requests.addProposal({ packet, index, term });
+  else if (!joinsEarlierAttempt(host, core, packet))
+    host.requests.addProposal({ packet, index, term, mayShareEntry });
 }
 
 /**
@@ -108,7 +108,7 @@ function serveCommand(
  * may never apply that entry, so the retry must also end if it is overwritten or in a snapshot.
  */
 function joinsEarlierAttempt(
-  { machine, requests }: Server,
+  { machine, requests }: SimulatedHost,
   { log, currentTerm: term }: Node,
   packet: ClientRequest,
 ): boolean {
@@ -122,41 +122,41 @@ function joinsEarlierAttempt(
 
 function serveRead(
   world: HostWorld,
-  server: Server,
+  host: SimulatedHost,
   core: Node,
   packet: ClientRequest,
   { query, manner }: Extract<Ask, { kind: 'read' }>,
 ): void {
   if (manner === 'stale') {
-    answerRead(world, server, packet, query, staleTicks(core));
+    answerRead(world, host, packet, query, staleTicks(core));
     return;
   }
   if (readsThroughLog(world.raft.about))
-    return serveCommand(world, server, core, packet, readCommand(query));
+    return serveCommand(world, host, core, packet, readCommand(query));
   const isLeased = leasesAllReads(world.raft.about, core.options);
   const read: PendingRead = { packet, query, manner: isLeased ? 'lease' : manner, readIndex: -1 };
-  server.requests.addRead(read);
-  requestReadIndex(world, server, core, read);
+  host.requests.addRead(read);
+  requestReadIndex(world, host, core, read);
 }
 
 /** Requests a ReadIndex from the node, and passes a rejection on to the client. A read may be requested again. */
 export function requestReadIndex(
   world: HostWorld,
-  server: Server,
+  host: SimulatedHost,
   core: Node,
   read: PendingRead,
 ): void {
   const { packet, manner } = read;
-  if (manner === 'lease') for (const listener of world.on.leaseUsed) listener.leaseUsed(server);
+  if (manner === 'lease') for (const listener of world.on.leaseUsed) listener.leaseUsed(host);
   const start = world.raft.readIndex(core, packet.request, manner, world.out);
   if (start.ok) return;
-  server.requests.takeReads((other) => other === read);
-  answer(world, server, packet, start);
+  host.requests.takeReads((other) => other === read);
+  answer(world, host, packet, start);
 }
 
 function serveChange(
   world: HostWorld,
-  server: Server,
+  host: SimulatedHost,
   core: Node,
   packet: ClientRequest,
   change: MemberChange,
@@ -172,7 +172,7 @@ function serveChange(
     const why = 'ids are never reused';
     answer(
       world,
-      server,
+      host,
       packet,
       markRejectedByHost({ ok: false, reason: 'refused', why }, `the adapter declares that ${why}`),
     );
@@ -182,7 +182,7 @@ function serveChange(
   // because the leader may still be talking to an old identity.
   const introduceAll = (): void => {
     for (const id of [...members.voters, ...(members.learners ?? [])])
-      learnNewIdentity(world, id, server);
+      learnNewIdentity(world, id, host);
   };
   if (core.role.kind === 'leader' && !world.raft.about.can.has('telling-removed')) introduceAll();
   // If the requested joint configuration is already committed, the host answers without calling the node.
@@ -192,7 +192,7 @@ function serveChange(
     core.configuration.staysJoint === true &&
     core.configurationIndex <= core.commitIndex &&
     isDone(core.configuration, change);
-  const from = server.applier.isSlow ? core.commitIndex + 1 : 0;
+  const from = host.applier.isSlow ? core.commitIndex + 1 : 0;
   const outcome = isThere
     ? markRejectedByHost({ ok: false, reason: 'no-change' }, 'that joint configuration is in force')
     : world.raft.changeConfiguration(core, members, packet.request, world.out);
@@ -201,17 +201,17 @@ function serveChange(
     ({ index } = outcome);
     // A leader that accepts a change without appending it may be contacting the new nodes first.
     if (index === UNPLACED && core.role.kind === 'leader') introduceAll();
-    server.requests.addProposal({ packet, index, term: outcome.term });
+    host.requests.addProposal({ packet, index, term: outcome.term });
     if (members.joint === 'leave' && index !== UNPLACED)
-      world.checks.rules.leaveAppended(server, core, index);
+      world.checks.rules.leaveAppended(host, core, index);
   } else if (outcome.reason !== 'no-change') {
-    return answer(world, server, packet, outcome);
+    return answer(world, host, packet, outcome);
   } else if (!isPromotionPending(core.configuration, change)) {
-    return answerNoChange(world, server, core, packet, outcome);
+    return answerNoChange(world, host, core, packet, outcome);
   }
-  server.requests.addChange({ packet, change, from });
+  host.requests.addChange({ packet, change, from });
   const term = core.log.termAt(index) ?? 0;
-  answer(world, server, packet, { ok: true, kind: 'accepted', index, term });
+  answer(world, host, packet, { ok: true, kind: 'accepted', index, term });
 }
 
 /**
@@ -220,32 +220,32 @@ function serveChange(
  */
 function answerNoChange(
   world: HostWorld,
-  server: Server,
+  host: SimulatedHost,
   core: Node,
   packet: ClientRequest,
   refusal: { readonly ok: false },
 ): void {
   const { configuration, log, commitIndex, currentTerm, options } = core;
   if (world.raft.library !== undefined)
-    return answer(world, server, packet, { ...refusal, reason: 'no-change', configuration });
+    return answer(world, host, packet, { ...refusal, reason: 'no-change', configuration });
   // Without a no-op, the read would wait for the next write.
   if (!options.noOp && log.termAt(commitIndex) !== currentTerm)
-    return answer(world, server, packet, { ok: false, reason: 'no-commit-in-term' });
-  server.requests.addUnconfirmed({ packet, configuration });
+    return answer(world, host, packet, { ok: false, reason: 'no-commit-in-term' });
+  host.requests.addUnconfirmed({ packet, configuration });
   world.checks.requests.confirming(core, packet);
   world.raft.readIndex(core, packet.request, 'index', world.out);
 }
 
 function answerConfirmedNoChange(
   world: HostWorld,
-  server: Server,
+  host: SimulatedHost,
   { request, ok }: ReadOutcome,
 ): void {
-  const change = server.requests.takeUnconfirmed(request);
+  const change = host.requests.takeUnconfirmed(request);
   if (change === undefined) return;
   const { packet, configuration } = change;
-  if (ok) answer(world, server, packet, { ok: false, reason: 'no-change', configuration });
-  else redirectRead(world, server, packet);
+  if (ok) answer(world, host, packet, { ok: false, reason: 'no-change', configuration });
+  else redirectRead(world, host, packet);
 }
 
 /** Whether an `add-then-promote` is half done: its node is already a learner that the leader will promote. */
@@ -254,26 +254,26 @@ function isPromotionPending({ staged }: Configuration, change: MemberChange): bo
 }
 
 /** Handles the result of a ReadIndex request: the read waits until that index is applied, or is rejected. */
-export function takeReadOutcome(world: HostWorld, server: Server, outcome: ReadOutcome): void {
+export function takeReadOutcome(world: HostWorld, host: SimulatedHost, outcome: ReadOutcome): void {
   // A read that was asked for again has several outcomes. The first one counts.
-  const read = server.requests.reads.find(
+  const read = host.requests.reads.find(
     ({ packet, readIndex }) => readIndex < 0 && isSameRequest(packet.request, outcome.request),
   );
-  if (read === undefined) return answerConfirmedNoChange(world, server, outcome);
+  if (read === undefined) return answerConfirmedNoChange(world, host, outcome);
   if (outcome.ok) {
-    server.requests.confirmRead(read, outcome.readIndex);
-    for (const listener of world.on.readAllowed) listener.readAllowed(server, read);
-    answerReads(world, server);
+    host.requests.confirmRead(read, outcome.readIndex);
+    for (const listener of world.on.readAllowed) listener.readAllowed(host, read);
+    answerReads(world, host);
     return;
   }
-  server.requests.takeReads((other) => other === read);
-  const leader = server.core?.leaderId ?? -1;
+  host.requests.takeReads((other) => other === read);
+  const leader = host.core?.leaderId ?? -1;
   // A library's own rejections go through `handleLateRejection`.
   const because = 'the host ends the pending reads of a node whose leader changes';
   const refusal = { ok: false, reason: outcome.reason, leader } as const;
   answer(
     world,
-    server,
+    host,
     read.packet,
     world.raft.library ? markRejectedByHost(refusal, because) : refusal,
   );
@@ -282,22 +282,22 @@ export function takeReadOutcome(world: HostWorld, server: Server, outcome: ReadO
 /** Handles a library's rejection of a request that it had accepted in an earlier call. */
 export function handleLateRejection(
   world: HostWorld,
-  server: Server,
+  host: SimulatedHost,
   { role, leaderId: leader, currentTerm, configuration }: Node,
   { request, why }: { readonly request: RequestId; readonly why: string },
 ): void {
-  world.checks.rules.rejectedLate(server, request, why);
-  const packet = server.requests.takeAttempt(request, currentTerm);
+  world.checks.rules.rejectedLate(host, request, why);
+  const packet = host.requests.takeAttempt(request, currentTerm);
   if (packet === undefined) return;
   // Another attempt at the same write may still take effect, so the client must not see a rejection. All
   // attempts at a read share one request in the library, and end together.
-  if (server.requests.hasProposal(request)) {
+  if (host.requests.hasProposal(request)) {
     // The client hears nothing, but the library owes no further answer to this attempt.
-    world.checks.requests.sent(responseTo(server, packet, { ok: false, reason: 'refused', why }));
+    world.checks.requests.sent(responseTo(host, packet, { ok: false, reason: 'refused', why }));
     return;
   }
-  server.requests.takeReads(isOf(request));
-  server.requests.takeChanges(isOf(request));
+  host.requests.takeReads(isOf(request));
+  host.requests.takeChanges(isOf(request));
   // A library may report `no-change` late, after confirming its leadership. Passing that on as `refused`
   // would make the client retry for ever.
   if (
@@ -305,75 +305,78 @@ export function handleLateRejection(
     packet.ask.kind === 'change' &&
     isDone(configuration, packet.ask.change)
   )
-    answer(world, server, packet, { ok: false, reason: why, configuration });
+    answer(world, host, packet, { ok: false, reason: why, configuration });
   else if (role.kind === 'leader' || !isReported(world.raft.about, 'status'))
-    answer(world, server, packet, { ok: false, reason: 'refused', why });
-  else answer(world, server, packet, { ok: false, reason: 'not-leader', leader });
+    answer(world, host, packet, { ok: false, reason: 'refused', why });
+  else answer(world, host, packet, { ok: false, reason: 'not-leader', leader });
 }
 
 /** Answers every read whose index is applied. */
-export function answerReads(world: HostWorld, server: Server): void {
-  if (server.requests.reads.length === 0) return;
-  const { lastApplied } = server.machine;
-  const ready = server.requests.takeReads(
-    ({ readIndex: from }) => from >= 0 && from <= lastApplied,
-  );
-  for (const read of ready) answerRead(world, server, read.packet, read.query, -1);
+export function answerReads(world: HostWorld, host: SimulatedHost): void {
+  if (host.requests.reads.length === 0) return;
+  const { lastApplied } = host.machine;
+  const ready = host.requests.takeReads(({ readIndex: from }) => from >= 0 && from <= lastApplied);
+  for (const read of ready) answerRead(world, host, read.packet, read.query, -1);
 }
 
 function answerRead(
   world: HostWorld,
-  server: Server,
+  host: SimulatedHost,
   packet: ClientRequest,
   query: string,
   age: number,
 ): void {
-  const { lastApplied: index, replica } = server.machine;
+  const { lastApplied: index, replica } = host.machine;
   const isHidden = replica !== null && isProbe(packet.request.client);
-  const value = isHidden ? '' : (server.machine.valueOf(query) ?? '');
-  answer(world, server, packet, { ok: true, kind: 'read', value, index, staleTicks: age });
+  const value = isHidden ? '' : (host.machine.valueOf(query) ?? '');
+  answer(world, host, packet, { ok: true, kind: 'read', value, index, staleTicks: age });
 }
 
 /** Answers the clients that wait for an applied entry's index, or for the membership change that it completes. */
 export function answerApplied(
   world: HostWorld,
-  server: Server,
+  host: SimulatedHost,
   entry: Entry,
   result: ApplyResult,
 ): void {
-  if (server.requests.unplaced.length > 0 && world.raft.about.server === undefined)
-    server.requests.place(entry);
-  if (server.requests.proposals.length > 0) answerDecided(world, server, entry, result);
-  if (entry.kind === 'configuration') answerConfiguration(world, server, entry);
+  if (host.requests.unplaced.length > 0 && world.raft.about.server === undefined)
+    host.requests.place(entry);
+  if (host.requests.proposals.length > 0) answerDecided(world, host, entry, result);
+  if (entry.kind === 'configuration') answerConfiguration(world, host, entry);
 }
 
-function answerDecided(world: HostWorld, server: Server, entry: Entry, result: ApplyResult): void {
-  for (const proposal of server.requests.takeDecided(entry))
-    answerProposal(world, server, proposal, entry, result);
+function answerDecided(
+  world: HostWorld,
+  host: SimulatedHost,
+  entry: Entry,
+  result: ApplyResult,
+): void {
+  for (const proposal of host.requests.takeDecided(entry))
+    answerProposal(world, host, proposal, entry, result);
 }
 
-function answerConfiguration(world: HostWorld, server: Server, entry: Entry): void {
+function answerConfiguration(world: HostWorld, host: SimulatedHost, entry: Entry): void {
   // A library may report the configuration of an entry only when it applies that entry.
-  const applied = server.core?.configurations.find(({ index }) => index === entry.index);
+  const applied = host.core?.configurations.find(({ index }) => index === entry.index);
   const configuration = entry.configuration ?? applied?.configuration;
-  if (configuration !== undefined) answerChanges(world, server, entry.index, configuration);
+  if (configuration !== undefined) answerChanges(world, host, entry.index, configuration);
 }
 
 /** Answers the proposals that an installed snapshot decides. Its client sessions show which were applied. */
-export function answerInstalled(world: HostWorld, server: Server, snapshot: Snapshot): void {
+export function answerInstalled(world: HostWorld, host: SimulatedHost, snapshot: Snapshot): void {
   const { index, term, configuration, configurationIndex } = snapshot;
-  for (const { packet } of server.requests.takeDecided(snapshot)) {
-    if (packet.ask.kind === 'read') redirectRead(world, server, packet);
+  for (const { packet } of host.requests.takeDecided(snapshot)) {
+    if (packet.ask.kind === 'read') redirectRead(world, host, packet);
     if (packet.ask.kind !== 'command') continue;
-    const result = server.machine.resultFor(packet.request);
+    const result = host.machine.resultFor(packet.request);
     if (result !== undefined && result.outcome !== 'expired') {
-      answer(world, server, packet, { ok: true, kind: 'applied', result, index, term });
+      answer(world, host, packet, { ok: true, kind: 'applied', result, index, term });
     } else {
       const reason = result === undefined ? 'superseded' : 'session-expired';
-      answer(world, server, packet, { ok: false, reason });
+      answer(world, host, packet, { ok: false, reason });
     }
   }
-  answerChanges(world, server, configurationIndex, configuration);
+  answerChanges(world, host, configurationIndex, configuration);
 }
 
 /**
@@ -382,18 +385,18 @@ export function answerInstalled(world: HostWorld, server: Server, snapshot: Snap
  */
 export function answerSkippedChanges(
   world: HostWorld,
-  server: Server,
+  host: SimulatedHost,
   commitIndex: LogIndex,
 ): void {
-  for (const { index, configuration } of server.observed.configurations) {
-    if (index > server.machine.lastApplied && index <= commitIndex)
-      answerChanges(world, server, index, configuration);
+  for (const { index, configuration } of host.observed.configurations) {
+    if (index > host.machine.lastApplied && index <= commitIndex)
+      answerChanges(world, host, index, configuration);
   }
 }
 
 function answerProposal(
   world: HostWorld,
-  server: Server,
+  host: SimulatedHost,
   proposal: PendingProposal,
   entry: Entry,
   result: ApplyResult,
@@ -404,51 +407,55 @@ function answerProposal(
   // truncated entry can be reused too, which `log-matching` reports. The library has promised nothing, so the
   // outcome is unknown.
   const mayBeReused =
-    (server.life.hasStorageError || proposal.wasTruncated) && proposal.term === term;
+    (host.life.hasStorageError || proposal.wasTruncated) && proposal.term === term;
   if (mayBeReused && !isSameRequest(entry.request, packet.request)) {
-    if (packet.ask.kind === 'read') redirectRead(world, server, packet);
+    if (packet.ask.kind === 'read') redirectRead(world, host, packet);
     return;
   }
   // The index alone proves nothing: another leader may have filled it with another entry.
   if (proposal.term !== term) {
-    if (packet.ask.kind === 'read') return redirectRead(world, server, packet);
-    server.requests.takeChanges(isOf(packet.request));
-    answer(world, server, packet, { ok: false, reason: 'superseded' });
+    if (packet.ask.kind === 'read') return redirectRead(world, host, packet);
+    host.requests.takeChanges(isOf(packet.request));
+    answer(world, host, packet, { ok: false, reason: 'superseded' });
   } else if (packet.ask.kind === 'read') {
-    answerRead(world, server, packet, packet.ask.query, -1);
+    answerRead(world, host, packet, packet.ask.query, -1);
   } else if (result.outcome === 'expired') {
-    answer(world, server, packet, { ok: false, reason: 'session-expired' });
+    answer(world, host, packet, { ok: false, reason: 'session-expired' });
   } else if (entry.kind === 'command') {
-    answer(world, server, packet, { ok: true, kind: 'applied', result, index, term });
+    answer(world, host, packet, { ok: true, kind: 'applied', result, index, term });
   }
 }
 
 /** Rejects a read with `not-leader`. Unlike a write, a read can always be repeated safely at the new leader. */
-function redirectRead(world: HostWorld, server: Server, packet: ClientRequest): void {
-  const leader = server.core?.leaderId ?? -1;
-  answer(world, server, packet, { ok: false, reason: 'not-leader', leader });
+function redirectRead(world: HostWorld, host: SimulatedHost, packet: ClientRequest): void {
+  const leader = host.core?.leaderId ?? -1;
+  answer(world, host, packet, { ok: false, reason: 'not-leader', leader });
 }
 
 /** Answers the pending membership changes that a committed configuration fulfils. */
 export function answerChanges(
   world: HostWorld,
-  server: Server,
+  host: SimulatedHost,
   index: number,
   configuration: Configuration,
 ): void {
-  if (server.requests.changes.length === 0) return;
-  const done = server.requests.takeChanges(
+  if (host.requests.changes.length === 0) return;
+  const done = host.requests.takeChanges(
     ({ change, from = 0 }) => index >= from && isDone(configuration, change),
   );
-  for (const { packet } of done)
-    answer(world, server, packet, { ok: true, kind: 'changed', index });
+  for (const { packet } of done) answer(world, host, packet, { ok: true, kind: 'changed', index });
 }
 
-function answer(world: HostWorld, server: Server, packet: ClientRequest, response: Answer): void {
-  send(world, responseTo(server, packet, response));
+function answer(
+  world: HostWorld,
+  host: SimulatedHost,
+  packet: ClientRequest,
+  response: Answer,
+): void {
+  send(world, responseTo(host, packet, response));
 }
 
-function responseTo(server: Server, packet: ClientRequest, response: Answer): Packet {
+function responseTo(host: SimulatedHost, packet: ClientRequest, response: Answer): Packet {
   const { from: to, id, request } = packet;
-  return { kind: 'client-response', from: server.id, to, id, request, answer: response };
+  return { kind: 'client-response', from: host.id, to, id, request, answer: response };
 }

@@ -2,7 +2,7 @@
 
 import type { Node } from '../../core/index.ts';
 import type { Packet } from '../common/packet.ts';
-import type { Server } from '../node/server.ts';
+import type { SimulatedHost } from '../node/server.ts';
 import type { HostWorld } from './host-world.ts';
 
 /** Tells the sender of a snapshot whether it arrived, as a real transport would. Ignores other packets. */
@@ -37,12 +37,12 @@ export function reportDiscarded(world: HostWorld, packet: Packet): void {
 }
 
 /** Tells a node which of its messages were lost since its last tick. */
-export function deliverLossReports(world: HostWorld, server: Server, core: Node): void {
-  const { lostBodies, refusedBodies } = server.transport;
-  server.transport.forgetLosses();
+export function deliverLossReports(world: HostWorld, host: SimulatedHost, core: Node): void {
+  const { lostBodies, refusedBodies } = host.transport;
+  host.transport.forgetLosses();
   for (const body of lostBodies) {
-    if (server.core !== core || world.halted) return;
+    if (host.core !== core || world.halted) return;
     const lost = { call: 'lost', body, ...(refusedBodies.includes(body) && { refused: true }) };
-    world.call(server, core, (out) => world.raft.library?.order(core, lost, out));
+    world.call(host, core, (out) => world.raft.library?.order(core, lost, out));
   }
 }

@@ -10,43 +10,43 @@ import { UNPLACED } from '../common/raft.ts';
 import { markErrorInferredByHost } from '../common/stand-ins.ts';
 import { send } from './send.ts';
 import { noteRefusal } from './last-refusal.ts';
-import type { Server } from '../node/server.ts';
+import type { SimulatedHost } from '../node/server.ts';
 import type { HostWorld } from './host-world.ts';
 
 /** Gives a write or a read to the server. Returns false for any other request. */
 export function forwardToWholeServer(
   world: HostWorld,
-  server: Server,
+  host: SimulatedHost,
   core: Node,
   packet: ClientRequest,
 ): boolean {
   const { ask, request } = packet;
   if (ask.kind !== 'command' && ask.kind !== 'read') return false;
   if (ask.kind === 'read' && core.options.leaseReads)
-    for (const listener of world.on.leaseUsed) listener.leaseUsed(server);
+    for (const listener of world.on.leaseUsed) listener.leaseUsed(host);
   const ledTerm = core.role.kind === 'leader' ? core.currentTerm : 0;
   const command = ask.kind === 'read' ? readCommand(ask.query) : ask.command;
   const outcome = world.raft.propose(core, command, request, world.out);
   if (outcome.ok) {
     if (ask.kind === 'command') world.history.attempted(request);
-    server.requests.noteAccepted(world.now);
-    server.requests.addProposal({ packet, index: UNPLACED, term: ledTerm });
+    host.requests.noteAccepted(world.now);
+    host.requests.addProposal({ packet, index: UNPLACED, term: ledTerm });
   } else respond(world, packet, outcome);
   return true;
 }
 
 /** Passes a whole server's answers on to the clients. The checks must first have seen what the call committed. */
-export function takeServerAnswers(world: HostWorld, server: Server, core: Node): void {
+export function takeServerAnswers(world: HostWorld, host: SimulatedHost, core: Node): void {
   if (world.raft.about.server === undefined) return;
   for (const served of world.raft.library?.takeAnswers?.(core) ?? [])
-    takeAnswer(world, server, served);
+    takeAnswer(world, host, served);
 }
 
-function takeAnswer(world: HostWorld, server: Server, served: ServerAnswer): void {
+function takeAnswer(world: HostWorld, host: SimulatedHost, served: ServerAnswer): void {
   const { request, error, value, index, term } = served;
-  const { core } = server;
+  const { core } = host;
   if (core === null) return;
-  const proposal = server.requests.takeUnplaced(request);
+  const proposal = host.requests.takeUnplaced(request);
   if (proposal === undefined) return;
   const { packet, term: ledTerm } = proposal;
   const { ask } = packet;
@@ -63,7 +63,7 @@ function takeAnswer(world: HostWorld, server: Server, served: ServerAnswer): voi
   ) {
     const manner = core.options.leaseReads ? 'lease' : 'index';
     for (const listener of world.on.readAllowed)
-      listener.readAllowed(server, { packet, query: ask.query, manner, readIndex: index });
+      listener.readAllowed(host, { packet, query: ask.query, manner, readIndex: index });
   }
   respond(world, packet, { ok: true, kind: 'read', value, index, staleTicks: -1 });
 }

@@ -23,126 +23,129 @@ import {
 } from './durable-machine.ts';
 import type { StoredMachine } from '../node/disk.ts';
 import { errorsAtStart } from './failing-disk.ts';
-import { crashHost, failToOpenStore, reportHostError, startHost } from './shipped/lifecycle.ts';
+import {
+  crashShippedHost,
+  failToOpenStore,
+  reportShippedError,
+  startShippedHost,
+} from './shipped/lifecycle.ts';
 import { startsWithoutFiles } from '../node/shipped/node-folder.ts';
 import { afterBoot } from '../node/injected-errors.ts';
 import { startOptionsOf } from './new-identity.ts';
 import { countEvent } from './node-events.ts';
 import { failureOfRefusedRestart } from './refused-restart.ts';
 import { reportDiscarded } from './send-reports.ts';
-import type { Server } from '../node/server.ts';
+import type { SimulatedHost } from '../node/server.ts';
 import { StateMachine } from '../node/state-machine.ts';
 import type { HostWorld } from './host-world.ts';
 
 /** Starts a node from its disk, unless the node is fenced, or its disk is wiped or corrupt. */
-export function startNode(world: HostWorld, server: Server): void {
-  server.life.beginStart();
-  server.requests.clear();
-  world.hash.add(server.id);
-  world.hash.add(server.life.incarnation);
-  if (server.life.condition === 'fenced') {
-    retire(world, server, { condition: 'fenced', during: 'start', reason: server.life.reason });
+export function startNode(world: HostWorld, host: SimulatedHost): void {
+  host.life.beginStart();
+  host.requests.clear();
+  world.hash.add(host.id);
+  world.hash.add(host.life.incarnation);
+  if (host.life.condition === 'fenced') {
+    retire(world, host, { condition: 'fenced', during: 'start', reason: host.life.reason });
     return;
   }
-  if (server.disk.failsNextRead) return failStart(world, server, 'read');
-  if (server.disk.wiped && world.setup.unsafeRejoin !== true) {
-    if (world.setup.usesHost === true && startsWithoutFiles(server.id))
-      return reportHostError(world, `${server.name} starts as new`, 'its files are gone');
+  if (host.disk.failsNextRead) return failStart(world, host, 'read');
+  if (host.disk.wiped && world.setup.unsafeRejoin !== true) {
+    if (world.setup.usesHost === true && startsWithoutFiles(host.id))
+      return reportShippedError(world, `${host.name} starts as new`, 'its files are gone');
     const reason = 'its disk was wiped, and it was not added again';
-    retire(world, server, { condition: 'wiped', during: 'start', reason });
+    retire(world, host, { condition: 'wiped', during: 'start', reason });
     return;
   }
-  if (server.disk.wiped) {
-    server.disk.reuse();
-    for (const listener of world.on.rejoinedUnsafely) listener.rejoinedUnsafely(server);
+  if (host.disk.wiped) {
+    host.disk.reuse();
+    for (const listener of world.on.rejoinedUnsafely) listener.rejoinedUnsafely(host);
     world.notes.addHostTrait('a node comes back with an empty disk');
   }
-  if (world.setup.usesHost === true) return runHost(world, server);
-  const { brokenIndex } = server.disk;
-  const durable = readDisk(world, server);
-  if (durable !== undefined && brokenIndex > 0)
-    world.checks.rules.startsDamaged(server, brokenIndex);
+  if (world.setup.usesHost === true) return runShippedHost(world, host);
+  const { brokenIndex } = host.disk;
+  const durable = readDisk(world, host);
+  if (durable !== undefined && brokenIndex > 0) world.checks.rules.startsDamaged(host, brokenIndex);
   if (brokenIndex > 0 && world.halted) return;
   if (durable === undefined) return;
-  if (server.disk.failsNextLoad && durable.snapshot !== null) failStart(world, server, 'load');
-  else run(world, server, durable);
+  if (host.disk.failsNextLoad && durable.snapshot !== null) failStart(world, host, 'load');
+  else run(world, host, durable);
 }
 
 /** Fails a start of the built-in Raft with an injected storage error. The host tries again in the next tick. */
-function failStart(world: HostWorld, server: Server, access: 'read' | 'write' | 'load'): void {
+function failStart(world: HostWorld, host: SimulatedHost, access: 'read' | 'write' | 'load'): void {
   const what = access === 'load' ? 'load its snapshot' : `${access} its disk`;
-  if (access !== 'load') failToOpenStore(world, server);
-  server.disk.raise(access);
-  server.life.scheduleRestart(world.now + 1);
-  server.life.enter('down', `it could not ${what}`);
-  world.noteFault(server.id, `${access}-fails`, `cannot ${what}, and tries again in the next tick`);
+  if (access !== 'load') failToOpenStore(world, host);
+  host.disk.raise(access);
+  host.life.scheduleRestart(world.now + 1);
+  host.life.enter('down', `it could not ${what}`);
+  world.noteFault(host.id, `${access}-fails`, `cannot ${what}, and tries again in the next tick`);
 }
 
 /** Only the host and its store decide whether the node starts. */
-function runHost(world: HostWorld, server: Server): void {
-  const { disk } = server;
-  if (disk.failsNextLoad && disk.snapshot !== null) return failStart(world, server, 'load');
+function runShippedHost(world: HostWorld, host: SimulatedHost): void {
+  const { disk } = host;
+  if (disk.failsNextLoad && disk.snapshot !== null) return failStart(world, host, 'load');
   // The store writes when it opens.
-  if (disk.failingSince >= 0) return failStart(world, server, 'write');
+  if (disk.failingSince >= 0) return failStart(world, host, 'write');
   const { brokenIndex, syncedIndex } = disk;
   const verdict = disk.inspect();
-  const host = startHost(world, server);
-  if (typeof host === 'string') {
-    if (verdict.ok) return reportHostError(world, `${server.name} does not start`, host);
+  const shipped = startShippedHost(world, host);
+  if (typeof shipped === 'string') {
+    if (verdict.ok) return reportShippedError(world, `${host.name} does not start`, shipped);
     const reason = damageText(verdict);
-    return retire(world, server, { condition: 'corrupt', during: 'start', reason });
+    return retire(world, host, { condition: 'corrupt', during: 'start', reason });
   }
-  const core = host.host.node;
+  const core = shipped.recorded.node;
   const missing = core.log.lastIndex < syncedIndex ? core.log.lastIndex + 1 : brokenIndex;
-  if (missing > 0) world.checks.rules.startsDamaged(server, missing);
+  if (missing > 0) world.checks.rules.startsDamaged(host, missing);
   if (world.halted) return;
-  server.clock.addDownTicks(downTicksOf(world, server));
-  server.attach(host, core);
-  server.started(core, world.now);
+  host.clock.addDownTicks(downTicksOf(world, host));
+  host.attach(shipped, core);
+  host.started(core, world.now);
   if (hasSeparateMachineStore(world)) world.notes.addHostTrait('state machines are durable');
-  for (const listener of world.on.started) listener.started(server, core);
-  countEvent(world, server, 'node-started');
+  for (const listener of world.on.started) listener.started(host, core);
+  countEvent(world, host, 'node-started');
 }
 
 /** A restart takes at least one tick of the node's clock, so that two incarnations never see the same time. */
-function downTicksOf({ now }: HostWorld, { life }: Server): number {
+function downTicksOf({ now }: HostWorld, { life }: SimulatedHost): number {
   return Math.max(now - life.since, life.incarnation > 1 ? 1 : 0);
 }
 
-function run(world: HostWorld, server: Server, durable: DurableState): void {
+function run(world: HostWorld, host: SimulatedHost, durable: DurableState): void {
   const applied = world.raft.about.can.has('durable-state-machine')
-    ? lastAppliedIn(server, durable)
+    ? lastAppliedIn(host, durable)
     : undefined;
-  const stored = hasSeparateMachineStore(world) ? storedMachineOf(world, server) : undefined;
-  server.clock.addDownTicks(downTicksOf(world, server));
-  server.life.setChoices(kitChoicesOf(world, server));
-  const failing = errorsAtStart(world, server);
+  const stored = hasSeparateMachineStore(world) ? storedMachineOf(world, host) : undefined;
+  host.clock.addDownTicks(downTicksOf(world, host));
+  host.life.setChoices(kitChoicesOf(world, host));
+  const failing = errorsAtStart(world, host);
   let core: Node;
   try {
     core = world.raft.restoreNode(
-      server.id,
-      startOptionsOf(world, server),
-      server.identity.initialConfiguration,
+      host.id,
+      startOptionsOf(world, host),
+      host.identity.initialConfiguration,
       withApplied(durable, applied?.index, stored),
-      { ...bootParametersOf(world, server), appliedMembers: applied?.members, failing },
+      { ...bootParametersOf(world, host), appliedMembers: applied?.members, failing },
     );
   } catch (error) {
-    throw failureOfRefusedRestart(world, server, error) ?? error;
+    throw failureOfRefusedRestart(world, host, error) ?? error;
   }
-  server.started(core, world.now);
+  host.started(core, world.now);
   const { sessionsMax, service } = world.setup;
-  if (stored !== undefined) openMachine(world, server, core, stored);
-  else if (core.snapshot === null) server.replaceMachine(new StateMachine(sessionsMax, service));
-  else restoreMachine(world, server, core.snapshot);
-  if (applied !== undefined) resumeMachine(world, server, durable, applied.index);
-  server.applier.beginAt(server.machine.lastApplied);
-  for (const listener of world.on.started) listener.started(server, core);
-  countEvent(world, server, 'node-started');
-  server.disk.setErrors(afterBoot(server.disk.errors, failing));
+  if (stored !== undefined) openMachine(world, host, core, stored);
+  else if (core.snapshot === null) host.replaceMachine(new StateMachine(sessionsMax, service));
+  else restoreMachine(world, host, core.snapshot);
+  if (applied !== undefined) resumeMachine(world, host, durable, applied.index);
+  host.applier.beginAt(host.machine.lastApplied);
+  for (const listener of world.on.started) listener.started(host, core);
+  countEvent(world, host, 'node-started');
+  host.disk.setErrors(afterBoot(host.disk.errors, failing));
   const { library } = world.raft;
-  if (library && !world.halted) world.call(server, core, (out) => library.afterStart(core, out));
-  if (server.applier.isSlow && server.core === core && !world.halted)
-    sendApplyLimit(world, server, core);
+  if (library && !world.halted) world.call(host, core, (out) => library.afterStart(core, out));
+  if (host.applier.isSlow && host.core === core && !world.halted) sendApplyLimit(world, host, core);
 }
 
 function withApplied(
@@ -163,29 +166,29 @@ function withApplied(
  */
 function openMachine(
   world: HostWorld,
-  server: Server,
+  host: SimulatedHost,
   core: Node,
   { machine }: StoredMachine,
 ): void {
-  server.replaceMachine(machine.copy());
+  host.replaceMachine(machine.copy());
   if (machine.lastApplied === 0 && core.snapshot === null) return;
   const what = machine.lastApplied === 0 ? 'nothing' : `entry ${machine.lastApplied}`;
-  world.remark('note', `the state machine of ${server.name} is durable, and has applied ${what}`);
+  world.remark('note', `the state machine of ${host.name} is durable, and has applied ${what}`);
   world.notes.addHostTrait('state machines are durable');
   // An empty confirmation, only to collect the node's first output before any client can read.
   const out = new Output();
   world.raft.acknowledgeWrite(core, { term: 0, lastIndex: 0, lastTerm: 0 }, out);
-  if (out.install !== null) restoreMachine(world, server, out.install);
+  if (out.install !== null) restoreMachine(world, host, out.install);
 }
 
 /** Rebuilds a durable state machine by replaying the log up to `upTo`. */
 function resumeMachine(
   world: HostWorld,
-  server: Server,
+  host: SimulatedHost,
   { entries }: DurableState,
   upTo: number,
 ): void {
-  const { machine, name } = server;
+  const { machine, name } = host;
   for (const entry of entries) {
     if (entry.index > machine.lastApplied && entry.index <= upTo) machine.apply(entry);
   }
@@ -194,37 +197,37 @@ function resumeMachine(
 }
 
 /** Tells a library with the capability `slow-apply` the last index that it may apply. */
-export function sendApplyLimit(world: HostWorld, server: Server, core: Node): void {
+export function sendApplyLimit(world: HostWorld, host: SimulatedHost, core: Node): void {
   const { library, about } = world.raft;
   if (library === undefined || !about.can.has('slow-apply')) return;
-  const limit = server.applier.isSlow ? server.applier.limit : -1;
-  world.call(server, core, (out) => library.order(core, { call: 'apply', limit }, out));
+  const limit = host.applier.isSlow ? host.applier.limit : -1;
+  world.call(host, core, (out) => library.order(core, { call: 'apply', limit }, out));
 }
 
 /** Replaces the state machine by a snapshot, unless a check has stopped the world. */
-export function restoreMachine(world: HostWorld, server: Server, snapshot: Snapshot): void {
-  for (const listener of world.on.restoring) listener.restoring(server, snapshot);
+export function restoreMachine(world: HostWorld, host: SimulatedHost, snapshot: Snapshot): void {
+  for (const listener of world.on.restoring) listener.restoring(host, snapshot);
   if (world.halted) return;
-  server.replaceMachine(StateMachine.ofText(snapshot.data, world.setup.service, server.machine));
+  host.replaceMachine(StateMachine.ofText(snapshot.data, world.setup.service, host.machine));
 }
 
-function bootParametersOf(world: HostWorld, server: Server): Boot {
+function bootParametersOf(world: HostWorld, host: SimulatedHost): Boot {
   return {
     members: world.initialConfiguration,
-    commitIndex: server.disk.commitIndex,
-    incarnation: server.life.incarnation,
-    state: server.disk.state,
-    isWrittenApart: server.disk.isWrittenApart,
-    settings: server.life.ownSettings,
-    choices: server.life.choices,
-    pauses: server.goroutines.wanted,
-    clock: server.clock.ownTicks + server.clock.downTicks,
+    commitIndex: host.disk.commitIndex,
+    incarnation: host.life.incarnation,
+    state: host.disk.state,
+    isWrittenApart: host.disk.isWrittenApart,
+    settings: host.life.ownSettings,
+    choices: host.life.choices,
+    pauses: host.goroutines.wanted,
+    clock: host.clock.ownTicks + host.clock.downTicks,
     isVerbose: world.on.said.length > 0,
     // The built-in Raft makes no random choices of its own, so skip the cost of deriving a seed.
     seed:
       world.raft === CORE
         ? 0
-        : saltOf(world.seed, `raft/${server.id}/${server.life.incarnation}`) & 0x7fffffff,
+        : saltOf(world.seed, `raft/${host.id}/${host.life.incarnation}`) & 0x7fffffff,
   };
 }
 
@@ -232,20 +235,20 @@ function bootParametersOf(world: HostWorld, server: Server): Boot {
  * Reads and verifies the disk, and cuts off a torn tail. If it is corrupt, retires the node and returns
  * undefined.
  */
-function readDisk(world: HostWorld, server: Server): DurableState | undefined {
-  const { disk } = server;
+function readDisk(world: HostWorld, host: SimulatedHost): DurableState | undefined {
+  const { disk } = host;
   const verdict = disk.inspect();
   if (verdict.ok) {
     if (verdict.tornEntries > 0) {
       disk.format(verdict.state);
       const { tornEntries: count } = verdict;
       const what = count === 1 ? 'one entry' : `${count} entries`;
-      world.noteFault(server.id, 'torn', `cuts off a torn tail of ${what} that no node counted on`);
+      world.noteFault(host.id, 'torn', `cuts off a torn tail of ${what} that no node counted on`);
     }
     return verdict.state;
   }
-  if (isCorruptWithoutFault(world, server, verdict)) return disk.damage.applyTo(disk.read());
-  retire(world, server, { condition: 'corrupt', during: 'start', reason: damageText(verdict) });
+  if (isCorruptWithoutFault(world, host, verdict)) return disk.damage.applyTo(disk.read());
+  retire(world, host, { condition: 'corrupt', during: 'start', reason: damageText(verdict) });
   return undefined;
 }
 
@@ -268,10 +271,10 @@ function damageText(verdict: Extract<DiskVerdict, { ok: false }>): string {
  */
 function isCorruptWithoutFault(
   world: HostWorld,
-  server: Server,
+  host: SimulatedHost,
   verdict: Extract<DiskVerdict, { ok: false }>,
 ): boolean {
-  if (server.disk.isSpoilt) return false;
+  if (host.disk.isSpoilt) return false;
   const sentence = 'what was written is what is read';
   const observed = damageText(verdict);
   if (world.setup.lenient !== true) throw new AssertionFailure(sentence, observed);
@@ -280,13 +283,13 @@ function isCorruptWithoutFault(
 }
 
 /** Stops a node that a recovery leaves out, and keeps it from starting with its old data. */
-export function fence(world: HostWorld, server: Server): void {
-  if (['absent', 'wiped', 'fenced'].includes(server.life.condition)) return;
+export function fence(world: HostWorld, host: SimulatedHost): void {
+  if (['absent', 'wiped', 'fenced'].includes(host.life.condition)) return;
   const reason = 'the cluster was recovered without it';
-  if (server.core !== null) crashNode(world, server, reason);
-  world.noteFault(server.id, 'fence', 'is fenced');
-  server.life.enter('fenced', reason, world.now);
-  retire(world, server, { condition: 'fenced', during: 'recovery', reason });
+  if (host.core !== null) crashNode(world, host, reason);
+  world.noteFault(host.id, 'fence', 'is fenced');
+  host.life.enter('fenced', reason, world.now);
+  retire(world, host, { condition: 'fenced', during: 'recovery', reason });
 }
 
 /** Why a node is out of service, and during which activity that was decided. */
@@ -299,11 +302,11 @@ interface OutOfServiceReason {
 /** Marks a node as wiped, corrupt or fenced, which keeps it out of service until an operator steps in. */
 export function retire(
   world: HostWorld,
-  server: Server,
+  host: SimulatedHost,
   { condition, during, reason }: OutOfServiceReason,
 ): void {
-  server.life.enter(condition, reason);
-  for (const listener of world.on.retired) listener.retired(server, during);
+  host.life.enter(condition, reason);
+  for (const listener of world.on.retired) listener.retired(host, during);
 }
 
 /** The `ProcessLife.reason` of a node that the scenario has crashed. */
@@ -319,34 +322,39 @@ export const SHUT_DOWN = 'it was shut down';
  * Stores the oldest write although it fails. The node gets no confirmation, and its waiting messages are not
  * sent.
  */
-export function storeUnconfirmedWrite(world: HostWorld, server: Server, core: Node): void {
-  const write = server.disk.completeWrite();
+export function storeUnconfirmedWrite(world: HostWorld, host: SimulatedHost, core: Node): void {
+  const write = host.disk.completeWrite();
   if (write === undefined) return;
-  for (const listener of world.on.written) listener.written(server, core, write);
+  for (const listener of world.on.written) listener.written(host, core, write);
 }
 
 /** Crashes a node, which loses its memory and its pending writes. `isTorn` leaves a part of the oldest write. */
-export function crashNode(world: HostWorld, server: Server, reason: string, isTorn = false): void {
-  const { host } = server;
-  if (host !== null && crashHost(host, isTorn))
-    storeUnconfirmedWrite(world, server, host.host.node);
+export function crashNode(
+  world: HostWorld,
+  host: SimulatedHost,
+  reason: string,
+  isTorn = false,
+): void {
+  const { shipped } = host;
+  if (shipped !== null && crashShippedHost(shipped, isTorn))
+    storeUnconfirmedWrite(world, host, shipped.recorded.node);
   const text = reason === CRASHED_BY_SCENARIO ? 'crashes' : `crashes: ${reason}`;
-  world.noteFault(server.id, 'crash', reason === SHUT_DOWN ? 'has shut down' : text);
-  for (const listener of world.on.crashing) listener.crashing(server);
-  countEvent(world, server, 'node-crashed');
-  if (host !== null) server.machine.moveTo(host.position.index);
-  if (server.core !== null && hasSeparateMachineStore(world)) storeMachine(server, server.core);
-  else if (server.core !== null && world.setup.hasDurableMachines === true)
-    recordLastApplied(server, server.core);
-  if (server.core !== null) world.raft.stopNode(server.core);
-  server.crashed(world.now, reason, new StateMachine(world.setup.sessionsMax, world.setup.service));
-  server.observed.forgetHoldUps();
-  for (const { packet } of server.transport.takeBacklog()) reportDiscarded(world, packet);
-  if (server.disk.pending.at(0)?.partialState !== undefined)
-    world.remark('note', `the disk of ${server.name} keeps some of what was not synced`);
+  world.noteFault(host.id, 'crash', reason === SHUT_DOWN ? 'has shut down' : text);
+  for (const listener of world.on.crashing) listener.crashing(host);
+  countEvent(world, host, 'node-crashed');
+  if (shipped !== null) host.machine.moveTo(shipped.position.index);
+  if (host.core !== null && hasSeparateMachineStore(world)) storeMachine(host, host.core);
+  else if (host.core !== null && world.setup.hasDurableMachines === true)
+    recordLastApplied(host, host.core);
+  if (host.core !== null) world.raft.stopNode(host.core);
+  host.crashed(world.now, reason, new StateMachine(world.setup.sessionsMax, world.setup.service));
+  host.observed.forgetHoldUps();
+  for (const { packet } of host.transport.takeBacklog()) reportDiscarded(world, packet);
+  if (host.disk.pending.at(0)?.partialState !== undefined)
+    world.remark('note', `the disk of ${host.name} keeps some of what was not synced`);
   const { writeOrder = HELLO_DEFAULTS.writeOrder } = world.raft.about;
   const isAtomic = writeOrder === 'atomic';
   // For a whole server or a `Host`, only its files tear, because it recovers its log from them.
-  const hasFiles = world.raft.about.server !== undefined || host !== null;
-  server.disk.losePending(isTorn && !hasFiles, isAtomic);
+  const hasFiles = world.raft.about.server !== undefined || shipped !== null;
+  host.disk.losePending(isTorn && !hasFiles, isAtomic);
 }

@@ -10,7 +10,7 @@ import {
 } from '../checks/hold-ups.ts';
 import { completeDueWrites } from './output-handler.ts';
 import { crashNode, SHUT_DOWN } from './server-lifecycle.ts';
-import type { Server } from '../node/server.ts';
+import type { SimulatedHost } from '../node/server.ts';
 import type { HostWorld } from './host-world.ts';
 
 /** A shutdown's time limit in election timeouts, on top of the time for which the library may wait for a peer. */
@@ -26,7 +26,7 @@ const INTERRUPTED_LIMIT_FACTOR = 2;
 const KILL_LIMIT_FACTOR = 5;
 
 /** How many ticks the adapter's `bounds` allow for a shutdown. */
-function declaredShutdownTicks(world: HostWorld, { options }: Server): number {
+function declaredShutdownTicks(world: HostWorld, { options }: SimulatedHost): number {
   const declared = world.raft.about.waivers?.find(({ rule }) => rule === 'shutdown-hangs');
   return (
     (declared?.timeouts ?? 0) * options.electionTimeoutTicksMin + rpcTimeoutTicks(world, options)
@@ -37,49 +37,42 @@ function declaredShutdownTicks(world: HostWorld, { options }: Server): number {
  * Runs each tick of a shutdown. Stops the node once the shutdown is complete, and reports one that is
  * overdue. Time in which a fault or the disk holds the node up is exempt from the limit.
  */
-export function advanceShutdown(world: HostWorld, server: Server): void {
-  const { disk, options } = server;
-  const { shutdown } = server.life;
-  const { ownTicks } = server.clock;
+export function advanceShutdown(world: HostWorld, host: SimulatedHost): void {
+  const { disk, options } = host;
+  const { shutdown } = host.life;
+  const { ownTicks } = host.clock;
   if (shutdown === null || world.halted) return;
   const isCore = world.raft.library === undefined;
-  if (isCore && world.now >= shutdown.writesDue) completeDueWrites(world, server, Infinity);
-  if (server.life.shutdown === null) return;
+  if (isCore && world.now >= shutdown.writesDue) completeDueWrites(world, host, Infinity);
+  if (host.life.shutdown === null) return;
   const isWriting = disk.pending.length > 0;
   // Pending adapter-defined operations count as open requests too.
   const open =
-    shutdown.open === undefined ? undefined : shutdown.open + server.requests.operations.length;
-  if (!isWriting && (isCore || open === 0)) return crashNode(world, server, SHUT_DOWN);
+    shutdown.open === undefined ? undefined : shutdown.open + host.requests.operations.length;
+  if (!isWriting && (isCore || open === 0)) return crashNode(world, host, SHUT_DOWN);
   const usual =
     SHUTDOWN_ELECTION_TIMEOUTS * options.electionTimeoutTicksMax + rpcTimeoutTicks(world, options);
-  const bound = Math.max(usual, declaredShutdownTicks(world, server));
-  const holdUp = currentHoldUpExemption(world, server, WAITING_HOLD_UPS);
+  const bound = Math.max(usual, declaredShutdownTicks(world, host));
+  const holdUp = currentHoldUpExemption(world, host, WAITING_HOLD_UPS);
   const { ticks = 0, at = ownTicks } = shutdown.free ?? {};
   const free = { ticks: holdUp === undefined ? ticks + ownTicks - at : ticks, at: ownTicks };
-  const freeSince = isHeldUp(world, server, UNFINISHED_WORK_HOLD_UPS)
-    ? ownTicks
-    : shutdown.freeSince;
-  const lastIndex = server.core?.log.lastIndex ?? 0;
-  server.life.setShutdown({ ...shutdown, freeSince, free, lastIndex });
+  const freeSince = isHeldUp(world, host, UNFINISHED_WORK_HOLD_UPS) ? ownTicks : shutdown.freeSince;
+  const lastIndex = host.core?.log.lastIndex ?? 0;
+  host.life.setShutdown({ ...shutdown, freeSince, free, lastIndex });
   const hasReturned = open !== undefined;
   // A library that blocks may still be working off what arrived before the shutdown.
   const takesEntries =
     !isCore && !blocksOnWrites(world) && lastIndex > (shutdown.lastIndex ?? lastIndex);
   const isLate = !hasReturned && world.now - shutdown.since > INTERRUPTED_LIMIT_FACTOR * bound;
   if (takesEntries && isLate && holdUp === 'during-write')
-    world.checks.rules.shutdownOverdue(
-      server,
-      INTERRUPTED_LIMIT_FACTOR * bound,
-      open,
-      takesEntries,
-    );
+    world.checks.rules.shutdownOverdue(host, INTERRUPTED_LIMIT_FACTOR * bound, open, takesEntries);
   if (
     ownTicks - freeSince > bound ||
     (!hasReturned && free.ticks > INTERRUPTED_LIMIT_FACTOR * bound)
   ) {
-    world.checks.rules.shutdownOverdue(server, bound, open);
+    world.checks.rules.shutdownOverdue(host, bound, open);
     if (world.halted) return;
-    return crashNode(world, server, hasReturned ? SHUT_DOWN : 'its shutdown hangs');
+    return crashNode(world, host, hasReturned ? SHUT_DOWN : 'its shutdown hangs');
   }
   if (!hasReturned && ownTicks - freeSince > usual)
     world.checks.rules.exempt('shutdown-hangs/by-adapter');
@@ -90,13 +83,13 @@ export function advanceShutdown(world: HostWorld, server: Server): void {
     free.ticks > INTERRUPTED_LIMIT_FACTOR * bound &&
     open !== 0
   )
-    world.checks.rules.shutdownOverdue(server, bound, open);
+    world.checks.rules.shutdownOverdue(host, bound, open);
   if (holdUp !== undefined && open !== 0 && world.now - shutdown.since > bound)
     world.checks.rules.exempt(
       `${hasReturned ? 'open-after-shutdown' : 'shutdown-hangs'}/${holdUp}`,
     );
   if (world.now - shutdown.since <= KILL_LIMIT_FACTOR * bound) return;
   const why = `its disk, state machine or clock has held it up for ${KILL_LIMIT_FACTOR * bound} ticks, so its host kills it`;
-  world.note(`the shutdown of ${server.name} is not checked`, why);
-  crashNode(world, server, 'a fault holds up its shutdown');
+  world.note(`the shutdown of ${host.name} is not checked`, why);
+  crashNode(world, host, 'a fault holds up its shutdown');
 }

@@ -3,7 +3,7 @@
 
 import type { LogIndex, Node } from '../../core/index.ts';
 import { designOf } from '../common/declared/design.ts';
-import type { Server } from '../node/server.ts';
+import type { SimulatedHost } from '../node/server.ts';
 import { automaticCompactionLimit } from './transfers.ts';
 import type { Part } from '../state/part.ts';
 import { diskBandwidthOf } from '../state/strain.ts';
@@ -28,37 +28,42 @@ export function isSnapshotDue(
 }
 
 /** Takes a snapshot and compacts the log, if that is due. */
-export function snapshotByPolicy(world: HostWorld, server: Server, core: Node): void {
+export function snapshotByPolicy(world: HostWorld, host: SimulatedHost, core: Node): void {
   const { snapshotKeep } = world.settings;
   const isDue = isSnapshotDue(world, core, core.lastApplied);
-  if (isDue) snapshotNow(world, server, core);
+  if (isDue) snapshotNow(world, host, core);
   // Writing the snapshot may have crashed the node.
-  if (server.core !== core) return;
-  if (server.host !== null || designOf(world.raft.about).snapshots === 'library') {
+  if (host.core !== core) return;
+  if (host.shipped !== null || designOf(world.raft.about).snapshots === 'library') {
     // Compact even if no snapshot is due, because the library may only now have stored one that was offered
     // earlier. A `Host` also takes snapshots by its own policy.
     const upTo = (core.snapshot?.index ?? 0) - snapshotKeep;
-    if (upTo > core.log.baseIndex) compactByPolicy(world, server, core, upTo);
-  } else if (isDue) compactByPolicy(world, server, core, core.lastApplied - snapshotKeep);
+    if (upTo > core.log.baseIndex) compactByPolicy(world, host, core, upTo);
+  } else if (isDue) compactByPolicy(world, host, core, core.lastApplied - snapshotKeep);
 }
 
-function compactByPolicy(world: HostWorld, server: Server, core: Node, wanted: LogIndex): void {
-  const limit = automaticCompactionLimit(world, server, core);
-  if (limit < wanted) server.compaction.noteHeld(core.snapshot?.index ?? -1);
+function compactByPolicy(
+  world: HostWorld,
+  host: SimulatedHost,
+  core: Node,
+  wanted: LogIndex,
+): void {
+  const limit = automaticCompactionLimit(world, host, core);
+  if (limit < wanted) host.compaction.noteHeld(core.snapshot?.index ?? -1);
   if (limit >= wanted || limit > core.log.baseIndex)
-    compactNow(world, server, core, Math.min(wanted, limit));
+    compactNow(world, host, core, Math.min(wanted, limit));
 }
 
 /** Whether a library has asked for a snapshot, and can get one now. */
-export function isSnapshotWanted(world: HostWorld, server: Server, core: Node): boolean {
-  return world.raft.library?.wantsSnapshot(core) === true && !isBehindLibrary(world, server);
+export function isSnapshotWanted(world: HostWorld, host: SimulatedHost, core: Node): boolean {
+  return world.raft.library?.wantsSnapshot(core) === true && !isBehindLibrary(world, host);
 }
 
 /**
  * Whether the state machine lags behind a library that takes its own snapshots. Such a library expects a
  * snapshot to include every entry that it has handed out.
  */
-function isBehindLibrary({ raft }: HostWorld, { applier }: Server): boolean {
+function isBehindLibrary({ raft }: HostWorld, { applier }: SimulatedHost): boolean {
   return applier.waiting.length > 0 && designOf(raft.about).snapshots === 'library';
 }
 
@@ -66,22 +71,22 @@ function isBehindLibrary({ raft }: HostWorld, { applier }: Server): boolean {
  * Takes a snapshot of all that a node has applied. Returns false if there is none to take, as when the last
  * one is current. An injected failure to save returns true.
  */
-export function snapshotNow(world: HostWorld, server: Server, core: Node): boolean {
-  if (isBehindLibrary(world, server)) return false;
-  if (server.disk.failsNextSave && core.lastApplied > (core.snapshot?.index ?? 0)) {
-    server.disk.raise('save');
-    world.noteFault(server.id, 'save-fails', 'cannot save a snapshot, and keeps its log');
+export function snapshotNow(world: HostWorld, host: SimulatedHost, core: Node): boolean {
+  if (isBehindLibrary(world, host)) return false;
+  if (host.disk.failsNextSave && core.lastApplied > (core.snapshot?.index ?? 0)) {
+    host.disk.raise('save');
+    world.noteFault(host.id, 'save-fails', 'cannot save a snapshot, and keeps its log');
     return true;
   }
-  const isAsked = isSnapshotWanted(world, server, core);
-  return world.call(server, core, (out) => {
-    if (server.host !== null) return server.host.takeSnapshot();
-    const state = server.machine.toText() + ' '.repeat(paddingOf(world, server));
+  const isAsked = isSnapshotWanted(world, host, core);
+  return world.call(host, core, (out) => {
+    if (host.shipped !== null) return host.shipped.takeSnapshot();
+    const state = host.machine.toText() + ' '.repeat(paddingOf(world, host));
     const snapshot = world.raft.takeSnapshot(core, state, out);
     if (snapshot === null) return false;
-    if (diskBandwidthOf(world) > 0 && !isAsked) server.disk.writeInBackground(snapshot);
+    if (diskBandwidthOf(world) > 0 && !isAsked) host.disk.writeInBackground(snapshot);
     for (const listener of world.on.snapshotTaken) {
-      listener.snapshotTaken(server, core, snapshot, state);
+      listener.snapshotTaken(host, core, snapshot, state);
     }
     return true;
   });
@@ -92,7 +97,7 @@ export function snapshotNow(world: HostWorld, server: Server, core: Node): boole
  * on the node. A library that joins chunks from several nodes may rule that out. The first snapshot
  * at an index then decides, because the setting can change before the other nodes take theirs.
  */
-function paddingOf(world: HostWorld, { id, machine }: Server): number {
+function paddingOf(world: HostWorld, { id, machine }: SimulatedHost): number {
   const { snapshotPadding = 0 } = world.settings;
   if (world.raft.about.needsIdenticalSnapshots !== true)
     return snapshotPadding === 0 ? 0 : snapshotPadding + id;
@@ -118,6 +123,11 @@ class SharedPaddings implements Part {
 }
 
 /** Drops a node's log up to an index, as far as its snapshot covers it. */
-export function compactNow(world: HostWorld, server: Server, core: Node, upTo: LogIndex): void {
-  world.call(server, core, (out) => world.raft.compactLog(core, upTo, out));
+export function compactNow(
+  world: HostWorld,
+  host: SimulatedHost,
+  core: Node,
+  upTo: LogIndex,
+): void {
+  world.call(host, core, (out) => world.raft.compactLog(core, upTo, out));
 }

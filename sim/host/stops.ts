@@ -7,7 +7,7 @@ import {
   activeConfigurations,
   isFormerMember,
 } from '../checks/facts/active-configurations.ts';
-import type { Server } from '../node/server.ts';
+import type { SimulatedHost } from '../node/server.ts';
 import type { HostWorld } from './host-world.ts';
 
 /**
@@ -19,14 +19,14 @@ import type { HostWorld } from './host-world.ts';
  */
 export function selfStopExemption(
   world: HostWorld,
-  server: Server,
+  host: SimulatedHost,
   { isUnprovoked = false, offered }: StoppedNotice,
 ): 'storage-error' | 'removed' | 'lost-addition' | undefined {
   if (!isUnprovoked) return 'storage-error';
   const {
     id,
     observed: { configurations },
-  } = server;
+  } = host;
   const [committed, ...open] = activeConfigurations(world, world.nodes);
   const includesNode = ({ configuration }: Pick<ActiveConfiguration, 'configuration'>): boolean =>
     isMember(configuration, id);
@@ -44,7 +44,7 @@ export function selfStopExemption(
 }
 
 /** Whether some log removes a node that is still a committed member. */
-export function isBeingRemoved(world: HostWorld, { id }: Server): boolean {
+export function isBeingRemoved(world: HostWorld, { id }: SimulatedHost): boolean {
   const [hasGone, ...willGo] = activeConfigurations(world, world.nodes).map(({ configuration }) =>
     isFormerMember(world, configuration, id),
   );

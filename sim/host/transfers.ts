@@ -2,7 +2,7 @@
 
 import { compactionLimit, type LogIndex, type Node } from '../../core/index.ts';
 import type { Packet } from '../common/packet.ts';
-import type { Server } from '../node/server.ts';
+import type { SimulatedHost } from '../node/server.ts';
 import { busyClientsOf } from '../state/strain.ts';
 import type { HostWorld } from './host-world.ts';
 
@@ -23,12 +23,16 @@ export function noteSentSnapshot(world: HostWorld, packet: Packet): void {
  * library leaves it to its host, which waits for transfers as etcd's server does, but only under a
  * steady load: otherwise a compaction during a transfer is harmless, and a case worth testing.
  */
-export function automaticCompactionLimit(world: HostWorld, server: Server, core: Node): LogIndex {
+export function automaticCompactionLimit(
+  world: HostWorld,
+  host: SimulatedHost,
+  core: Node,
+): LogIndex {
   if (world.raft.library === undefined) return compactionLimit(core);
   if (busyClientsOf(world) === 0 || core.role.kind !== 'leader') return Infinity;
-  const patience = LIBRARY_PATIENCE * server.options.electionTimeoutTicksMax;
-  const needs = server.compaction.sentSnapshots
-    .filter(({ since }) => server.clock.ownTicks - since < patience)
+  const patience = LIBRARY_PATIENCE * host.options.electionTimeoutTicksMax;
+  const needs = host.compaction.sentSnapshots
+    .filter(({ since }) => host.clock.ownTicks - since < patience)
     .map(({ to, index }) => Math.max(index, world.evidence.acknowledged(core, to)));
   return Math.min(...needs);
 }

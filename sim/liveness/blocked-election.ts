@@ -6,14 +6,14 @@
 import { hasRejoinedSince } from '../checks/facts/elections/rivals.ts';
 import { hasMajority, mayVote } from '../common/majority.ts';
 import { configurationText } from '../common/text/describe-requests.ts';
-import type { Server } from '../node/server.ts';
+import type { SimulatedHost } from '../node/server.ts';
 import type { World } from '../world/world.ts';
 import { hasMoreUpToDateLog, wouldSupport } from './electable.ts';
 
 interface BlockedElection {
   readonly reason: string;
   /**
-   * False if the change counts on servers that were wiped, and whose ids others have taken over.
+   * False if the change counts on nodes that were wiped, and whose ids others have taken over.
    */
   readonly hasQuorum: boolean;
 }
@@ -25,24 +25,24 @@ interface BlockedElection {
  */
 export function blockedElection(
   world: World,
-  live: readonly Server[],
+  live: readonly SimulatedHost[],
 ): BlockedElection | undefined {
   const committed = world.checker.committedConfiguration;
   const { voters, outgoing } = committed.configuration;
-  const isWhole = [...voters, ...outgoing].every((id) => live.some((server) => server.id === id));
+  const isWhole = [...voters, ...outgoing].every((id) => live.some((host) => host.id === id));
   if (isWhole) return undefined;
-  for (const server of live) {
-    const newest = server.observed.configurations.at(-1);
+  for (const host of live) {
+    const newest = host.observed.configurations.at(-1);
     if (newest === undefined || newest.index <= committed.index) continue;
-    if (!mayVote(committed.configuration, server.id)) continue;
-    if (!hasMajority(committed.configuration, (id) => wouldSupport(id, server, live))) continue;
+    if (!mayVote(committed.configuration, host.id)) continue;
+    if (!hasMajority(committed.configuration, (id) => wouldSupport(id, host, live))) continue;
     const refuser = live.find(
-      (other) => mayVote(newest.configuration, other.id) && hasMoreUpToDateLog(other, server),
+      (other) => mayVote(newest.configuration, other.id) && hasMoreUpToDateLog(other, host),
     );
     if (refuser === undefined) continue;
     const members = configurationText(newest.configuration);
     return {
-      reason: `${server.name} needs votes from the configuration ${members} of its entry ${newest.index}, which is not committed, but the log of ${refuser.name} is newer`,
+      reason: `${host.name} needs votes from the configuration ${members} of its entry ${newest.index}, which is not committed, but the log of ${refuser.name} is newer`,
       hasQuorum: hasMajority(newest.configuration, (id) =>
         live.some((voter) => voter.id === id && !hasRejoinedSince(voter, newest.index)),
       ),

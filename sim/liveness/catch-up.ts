@@ -9,7 +9,7 @@ import { isReported } from '../common/declared/model.ts';
 import type { NodeView } from '../common/node-view.ts';
 import type { World } from '../world/world.ts';
 import { Deadline } from './deadline.ts';
-import { liveServers } from './electable.ts';
+import { liveHosts } from './electable.ts';
 import type { Trial } from './exemption-trials.ts';
 import { type FailedTrial, RecoveryProgress } from './recovery.ts';
 import { type Attempt, stallExemptionOf, tryExemption } from './stall-exemptions.ts';
@@ -114,7 +114,7 @@ function judgeAtDeadline(world: World, end: LogIndex, within: TrialKind | undefi
     return { reason: 'unknown-leader' };
   }
   const exemption = stallExemptionOf(world, within);
-  if (exemption?.code === 'damaged-leader' && hasSteadyLeader(world, liveServers(world))) {
+  if (exemption?.code === 'damaged-leader' && hasSteadyLeader(world, liveHosts(world))) {
     const unaffected = behindDespiteDamage(world, behind);
     if (unaffected.length > 0) return { behind: unaffected, owed };
   }
@@ -162,7 +162,7 @@ function behindDespiteDamage(world: World, behind: readonly NodeId[]): readonly 
 /** The running voters and learners of the leader's configuration. All running nodes if no leader is known. */
 function membersOf(world: World): readonly NodeView[] {
   const configuration = world.currentLeader()?.core.configuration;
-  return liveServers(world).flatMap(({ id, core }) =>
+  return liveHosts(world).flatMap(({ id, core }) =>
     core !== null && (configuration === undefined || isMember(configuration, id)) ? core : [],
   );
 }

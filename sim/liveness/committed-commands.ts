@@ -4,7 +4,7 @@
 import type { Entry, LogIndex } from '../../core/index.ts';
 import type { Listener } from '../state/listener.ts';
 import type { World } from '../world/world.ts';
-import type { ServerView } from '../state/view.ts';
+import type { HostView } from '../state/view.ts';
 
 export class CommittedCommands implements Listener {
   private readonly world: World;
@@ -20,7 +20,7 @@ export class CommittedCommands implements Listener {
     return this.world.checks.commands?.all.length ?? this.lastIndex;
   }
 
-  applied(_: ServerView, { kind, index }: Entry): void {
+  applied(_: HostView, { kind, index }: Entry): void {
     if (kind === 'command') this.lastIndex = Math.max(this.lastIndex, index);
   }
 

@@ -63,7 +63,7 @@ function endRequestsAndFaults(world: World): void {
   const { network, nodes, clients, now } = world;
   const isKept = ({ packet }: Travelling): boolean => packet.kind !== 'client-request';
   network.held = network.held.filter(isKept);
-  for (const server of nodes) server.transport.filterBacklog(isKept);
+  for (const host of nodes) host.transport.filterBacklog(isKept);
   clearFaults(world);
   const from = [...clients.keys()]
     .filter((client) => client !== FIRST_EXTRA_PROBE)

@@ -114,7 +114,7 @@ export class Convergence {
 
   private endAsConverged(): void {
     const { world, recovery } = this;
-    recordPeerExemptions(world, recovery.servers, recovery.write.index);
+    recordPeerExemptions(world, recovery.hosts, recovery.write.index);
     if (recovery.obeysAsCandidate && recovery.hasEqualLogs() && !recovery.hasEqualLogs(false))
       world.checks.rules.exempt('member-behind/obeys-as-candidate');
     if (world.generation > 0) probeOldClusters(world, usualRecoveryTicks(world, world.nodes));

@@ -4,7 +4,7 @@
 import type { Ask, Client } from '../../core/client/index.ts';
 import type { NodeId } from '../../core/index.ts';
 import { isProbe } from '../common/endpoint.ts';
-import type { Server } from '../node/server.ts';
+import type { SimulatedHost } from '../node/server.ts';
 import type { World } from '../world/world.ts';
 import {
   catchUpTicks,
@@ -25,10 +25,10 @@ import { RecentTraffic } from './traffic.ts';
 const NO_OPS_MAX = 30;
 
 /** The nodes that must recover: those that `recover` has not replaced, limited to `among` if that is given. */
-export function recoveringServers(
+export function recoveringHosts(
   world: World,
   among: readonly NodeId[] | null = null,
-): readonly Server[] {
+): readonly SimulatedHost[] {
   return world.nodes.filter(
     ({ id, identity }) => identity.generation === world.generation && (among?.includes(id) ?? true),
   );
@@ -82,14 +82,14 @@ export class Deadline {
   private electedLateAt: number | undefined;
 
   constructor(world: World, among: readonly NodeId[] | null = null) {
-    const servers = recoveringServers(world, among);
-    const usual = usualRecoveryTicks(world, servers);
+    const hosts = recoveringHosts(world, among);
+    const usual = usualRecoveryTicks(world, hosts);
     this.world = world;
     this.among = among;
     this.startedAt = world.now;
     this.ledAt = world.now;
-    this.longestTimeout = longestTimeout(servers);
-    this.at = world.now + leftoverDelayTicks(world, servers) + usual;
+    this.longestTimeout = longestTimeout(hosts);
+    this.at = world.now + leftoverDelayTicks(world, hosts) + usual;
     this.listenTicks = usual >> 1;
     const { committedIndex } = world.checker;
     this.queue = {
@@ -126,7 +126,7 @@ export class Deadline {
   extendForLateLeader(): boolean {
     const { world, electedLateAt } = this;
     if (electedLateAt === undefined) return false;
-    const at = electedLateAt + usualRecoveryTicks(world, recoveringServers(world, this.among));
+    const at = electedLateAt + usualRecoveryTicks(world, recoveringHosts(world, this.among));
     if (at <= world.now) return false;
     this.at = at;
     return true;
@@ -166,7 +166,7 @@ export class Deadline {
   /** Notes whether the members have much left to copy, and whether clients are adding to it. */
   private noteBacklog(): void {
     const { world } = this;
-    if (catchUpTicks(world, recoveringServers(world, this.among)) === 0) return;
+    if (catchUpTicks(world, recoveringHosts(world, this.among)) === 0) return;
     this.backlogAt = world.now;
     const { committedIndex } = world.checker;
     const isLoaded = clientsWaitingFor(world, 'command').length > 0;
@@ -199,18 +199,18 @@ export class Deadline {
 
   private extend(): boolean {
     const { world } = this;
-    const servers = recoveringServers(world, this.among);
-    const usual = usualRecoveryTicks(world, servers);
+    const hosts = recoveringHosts(world, this.among);
+    const usual = usualRecoveryTicks(world, hosts);
     // Until its damage is discovered, a node takes part and may disturb the others, which then need
     // the whole time without it.
-    const damaged = servers.filter(({ life }) => life.condition === 'corrupt');
+    const damaged = hosts.filter(({ life }) => life.condition === 'corrupt');
     let from = Math.max(0, ...damaged.map(({ life }) => life.since));
-    const remaining = remainingTicks(world, servers, world.now - this.startedAt);
+    const remaining = remainingTicks(world, hosts, world.now - this.startedAt);
     // Extend only if the cluster has less work left than at the previous deadline.
     if (
       !this.commitsOnlyNoOps() &&
       from + usual <= world.now &&
-      (this.lacksFewer(servers) || remaining < this.remaining)
+      (this.lacksFewer(hosts) || remaining < this.remaining)
     ) {
       this.remaining = Math.min(this.remaining, remaining);
       from = remaining > 0 ? world.now + remaining : this.backlogAt;
@@ -219,7 +219,7 @@ export class Deadline {
     if (world.now - this.queue.at < this.listenTicks) from = Math.max(from, this.queue.at);
     if (from + usual <= world.now && !this.hasRaced) {
       this.hasRaced = true;
-      const ticks = ticksToWinRace(world, servers);
+      const ticks = ticksToWinRace(world, hosts);
       if (ticks !== undefined) from = world.now + ticks;
     }
     if (from + usual <= world.now) return false;
@@ -231,8 +231,8 @@ export class Deadline {
    * Whether the logs lack fewer entries than at the last deadline. That is progress even without commits,
    * because a new leader commits nothing until a quorum has caught up.
    */
-  private lacksFewer(servers: readonly Server[]): boolean {
-    const ends = servers.flatMap(({ core }) => core?.log.lastIndex ?? []);
+  private lacksFewer(hosts: readonly SimulatedHost[]): boolean {
+    const ends = hosts.flatMap(({ core }) => core?.log.lastIndex ?? []);
     const longest = Math.max(...ends);
     const lackingUpTo = (last: number): number =>
       ends.reduce((sum, end) => sum + Math.max(0, last - end), 0);

@@ -8,7 +8,7 @@ import { endpointNames } from '../common/endpoint.ts';
 import { setOptions } from '../faults/index.ts';
 import { crashNode } from '../host/server-lifecycle.ts';
 import type { World } from '../world/world.ts';
-import { couldLead, liveServers } from './electable.ts';
+import { couldLead, liveHosts } from './electable.ts';
 import { messageAndWriteTicks, usualRecoveryTicks } from './recovery-time.ts';
 import { lostTermRaces } from './term-race.ts';
 import { copyWithoutProgressRules, freezeOthers, runUntil, silenceOthers } from './trials.ts';
@@ -57,7 +57,7 @@ function copyWithBetterTiming(world: World): World {
 }
 
 function widenTimeouts(copy: World): void {
-  const live = liveServers(copy);
+  const live = liveHosts(copy);
   // A heartbeat and its round trip must fit into a timeout. Leases depend on the shortest one.
   const contact = Math.max(...live.map(({ options }) => options.heartbeatTicks)) + 2;
   const floor = copy.nodes.some(({ options }) => options.leaseReads) ? 0 : contact;
@@ -76,21 +76,21 @@ function tyingRivals(copy: World): readonly NodeId[] {
   const { library, about } = copy.raft;
   if (library === undefined || !isReported(about, 'status') || copy.currentLeader()) return [];
   if (whyUnrecoverable(copy)?.code !== 'equal-timeouts') return [];
-  const live = liveServers(copy);
-  const winner = live.find((server) => couldLead(server, live));
-  return live.flatMap((server) => (server === winner ? [] : server.id));
+  const live = liveHosts(copy);
+  const winner = live.find((host) => couldLead(host, live));
+  return live.flatMap((host) => (host === winner ? [] : host.id));
 }
 
 /** Stops the clocks of some nodes until there is a leader, or the usual time for that is over. */
 function stopClocksUntilElection(copy: World, ids: readonly NodeId[]): void {
-  const end = copy.now + usualRecoveryTicks(copy, liveServers(copy));
+  const end = copy.now + usualRecoveryTicks(copy, liveHosts(copy));
   for (const id of ids) copy.node(id).clock.stopUntil(end);
   runUntil(copy, end, () => copy.currentLeader() !== undefined);
   for (const id of ids) copy.node(id).clock.stopUntil(0);
 }
 
 function copyWithout(world: World, culprits: readonly NodeId[]): Pick<Trial, 'copy' | 'among'> {
-  const among = liveServers(world).flatMap(({ id }) => (culprits.includes(id) ? [] : id));
+  const among = liveHosts(world).flatMap(({ id }) => (culprits.includes(id) ? [] : id));
   const copy = copyWithoutProgressRules(world);
   freezeOthers(copy, among);
   silenceOthers(copy, among);

@@ -2,16 +2,16 @@
 // Figure 2 of the paper allows only for a granted vote. A candidate that cannot win, but has a shorter
 // timeout, then keeps that node from ever campaigning.
 
-import type { Server } from '../node/server.ts';
+import type { SimulatedHost } from '../node/server.ts';
 import type { World } from '../world/world.ts';
-import { couldLead, liveServers } from './electable.ts';
+import { couldLead, liveHosts } from './electable.ts';
 import { timeoutRangeText } from './timing-requirement.ts';
 import type { RecentTraffic } from './traffic.ts';
 
 export interface FasterRival {
   /** A node that could win. */
-  readonly slower: Server;
-  readonly rival: Server;
+  readonly slower: SimulatedHost;
+  readonly rival: SimulatedHost;
 }
 
 /**
@@ -20,14 +20,14 @@ export interface FasterRival {
  */
 export function fasterRival(world: World, traffic: RecentTraffic): FasterRival | undefined {
   if (world.currentLeader() !== undefined) return undefined;
-  const live = liveServers(world);
-  const electable = live.filter((server) => couldLead(server, live));
+  const live = liveHosts(world);
+  const electable = live.filter((host) => couldLead(host, live));
   const asking = electable.filter(({ id }) =>
     traffic.from(id).some(({ kind }) => kind === 'vote-request'),
   );
   const hopeful = asking.length > 0 ? asking : electable;
   const rival = live
-    .filter((server) => !electable.includes(server))
+    .filter((host) => !electable.includes(host))
     .find(({ id, options }) =>
       hopeful.every(
         (one) =>

@@ -7,7 +7,7 @@ import { commandAsk } from '../common/command.ts';
 import { endpointName, FIRST_EXTRA_PROBE, LAST_READ_PROBE } from '../common/endpoint.ts';
 import { notCheckedGap } from '../common/findings/gaps.ts';
 import { isMember } from '../common/majority.ts';
-import type { RunningServer, Server } from '../node/server.ts';
+import type { RunningHost, SimulatedHost } from '../node/server.ts';
 import type { World } from '../world/world.ts';
 import {
   copyWithoutProgressRules,
@@ -83,7 +83,7 @@ function retryUnservedReads(
 /** Sends the reads in `copy`, and returns the first that is not served within `ticks`. */
 function tryReads(
   copy: World,
-  leader: RunningServer,
+  leader: RunningHost,
   ticks: number,
 ): UnservedRead<World> | undefined {
   const startedAt = copy.now;
@@ -115,7 +115,7 @@ function tryReads(
 }
 
 /** Why a node has not answered a read. */
-function whySilent({ name, core, requests }: Server, probe: number): string {
+function whySilent({ name, core, requests }: SimulatedHost, probe: number): string {
   const read = requests.reads.find(({ packet }) => packet.request.client === probe);
   if (read === undefined) return `${name} no longer knows the read`;
   if (read.readIndex >= 0) {

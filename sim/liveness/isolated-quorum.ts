@@ -16,7 +16,7 @@ import { ImplementationFailure } from '../common/declared/implementation.ts';
 import { isMember, mayVote } from '../common/majority.ts';
 import type { AppliedExemption } from '../common/findings/gaps.ts';
 import { drawChance, type Salt, shuffle } from '../common/determinism/random.ts';
-import type { Server } from '../node/server.ts';
+import type { SimulatedHost } from '../node/server.ts';
 import type { World } from '../world/world.ts';
 import { noteFailedCopy } from './failed-copy.ts';
 
@@ -76,7 +76,7 @@ function impossibleResult(world: World, { code, detail }: AppliedExemption): Iso
 function recoverAlone(copy: World, ids: readonly NodeId[]): IsolatedQuorumResult {
   const startedAt = copy.now;
   const convergence = Convergence.alone(copy, ids);
-  const broken = copy.nodes.find((server) => ids.includes(server.id) && server.core === null);
+  const broken = copy.nodes.find((host) => ids.includes(host.id) && host.core === null);
   if (broken !== undefined && !copy.halted) {
     return impossibleResult(copy, { code: 'lost-data', detail: whyNodeCannotServe(broken) });
   }
@@ -100,10 +100,10 @@ function recoverAlone(copy: World, ids: readonly NodeId[]): IsolatedQuorumResult
 
 /** Why some nodes cannot be expected to recover alone; undefined when they can. */
 function whyCannotRecoverAlone(world: World, ids: readonly NodeId[]): AppliedExemption | undefined {
-  const servers = ids.map((id) => world.node(id));
-  const unable = servers.find((server) => !canServe(world, server));
+  const hosts = ids.map((id) => world.node(id));
+  const unable = hosts.find((host) => !canServe(world, host));
   if (unable !== undefined) return { code: 'lost-data', detail: whyNodeCannotServe(unable) };
-  const [missed] = configurationsWithoutQuorum(activeConfigurations(world, servers), ids);
+  const [missed] = configurationsWithoutQuorum(activeConfigurations(world, hosts), ids);
   if (missed === undefined) return undefined;
   const { configuration, index, holder } = missed;
   const source =
@@ -115,24 +115,24 @@ function whyCannotRecoverAlone(world: World, ids: readonly NodeId[]): AppliedExe
 }
 
 /** Whether a node runs or can be restarted, and has an undamaged disk. */
-function canServe(world: World, server: Server): boolean {
-  const { disk } = server;
-  const { condition } = server.life;
-  const { generation } = server.identity;
+function canServe(world: World, host: SimulatedHost): boolean {
+  const { disk } = host;
+  const { condition } = host.life;
+  const { generation } = host.identity;
   const canRun = condition === 'up' || condition === 'down';
   return canRun && !disk.isSpoilt && !disk.wiped && generation === world.generation;
 }
 
-function whyNodeCannotServe(server: Server): string {
-  const { name, disk } = server;
-  const { condition } = server.life;
+function whyNodeCannotServe(host: SimulatedHost): string {
+  const { name, disk } = host;
+  const { condition } = host.life;
   if (condition === 'up' || condition === 'down') {
     if (disk.wiped) return `${name} lost its disk, and it was not added again`;
     if (disk.damagedRecord !== undefined) return `${disk.damagedRecord} of ${name} is damaged`;
     if (disk.hasLost) return `the disk of ${name} lost entries that were durable`;
-    if (server.core !== null) return `${name} belongs to a cluster that was recovered without it`;
+    if (host.core !== null) return `${name} belongs to a cluster that was recovered without it`;
   }
-  return `${name} ${nodeProblem(server) ?? 'does not run'}`;
+  return `${name} ${nodeProblem(host) ?? 'does not run'}`;
 }
 
 /**
@@ -147,21 +147,21 @@ export function drawIsolatedQuorum(
   ordinal: number,
   prefersSettled = false,
 ): readonly NodeId[] | null {
-  const draw = (fits: (server: Server) => boolean) =>
+  const draw = (fits: (host: SimulatedHost) => boolean) =>
     drawMajorityAmong(world, candidatesOf(world, fits), salt, ordinal);
-  const isSettled = (server: Server): boolean =>
-    server.options.preVote && server.options.checkQuorum && !hasUnappliedChange(world, server);
+  const isSettled = (host: SimulatedHost): boolean =>
+    host.options.preVote && host.options.checkQuorum && !hasUnappliedChange(world, host);
   return (prefersSettled ? draw(isSettled) : null) ?? draw(() => true);
 }
 
 function drawMajorityAmong(
   world: World,
-  servers: readonly Server[],
+  hosts: readonly SimulatedHost[],
   salt: Salt,
   ordinal: number,
 ): readonly NodeId[] | null {
-  const ids = servers.map(({ id }) => id);
-  const active = activeConfigurations(world, servers);
+  const ids = hosts.map(({ id }) => id);
+  const active = activeConfigurations(world, hosts);
   if (configurationsWithoutQuorum(active, ids).length > 0) return null;
   shuffle(ids, salt, world.now, ordinal);
   const chosen: NodeId[] = [];
@@ -182,16 +182,19 @@ const EXTRA_NODE_PERCENT = 25;
  * The usable nodes from which a majority is drawn. Their logs may name further members, so this repeats until
  * no more appear.
  */
-function candidatesOf(world: World, fits: (server: Server) => boolean): readonly Server[] {
+function candidatesOf(
+  world: World,
+  fits: (host: SimulatedHost) => boolean,
+): readonly SimulatedHost[] {
   let count = -1;
-  let servers: readonly Server[] = [];
+  let hosts: readonly SimulatedHost[] = [];
   for (;;) {
-    const active = activeConfigurations(world, servers);
+    const active = activeConfigurations(world, hosts);
     const members = world.nodes.filter(({ id }) =>
       active.some(({ configuration }) => isMember(configuration, id)),
     );
-    if (members.length === count) return servers;
+    if (members.length === count) return hosts;
     count = members.length;
-    servers = members.filter((server) => canServe(world, server) && fits(server));
+    hosts = members.filter((host) => canServe(world, host) && fits(host));
   }
 }

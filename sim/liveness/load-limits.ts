@@ -1,6 +1,6 @@
 // What a cluster can carry under a steady load, and how long its steps may then take.
 
-import type { RunningServer, Server } from '../node/server.ts';
+import type { RunningHost, SimulatedHost } from '../node/server.ts';
 import type { World } from '../world/world.ts';
 import { longestTimeout, requestTicks } from './recovery-time.ts';
 import { diskBandwidthOf } from '../state/strain.ts';
@@ -23,7 +23,7 @@ const SNAPSHOT_COPIES = 6;
  * Whether the load has taken at most half of what a link, a disk and the window of replication can
  * carry. A member then gains at least one tick on the leader in each tick.
  */
-export function isLoadLight(world: World, leader: RunningServer, load: Load): boolean {
+export function isLoadLight(world: World, leader: RunningHost, load: Load): boolean {
   const ticks = world.now - load.since;
   const fits = (amount: number, rate: number): boolean => rate === 0 || 2 * amount <= rate * ticks;
   return (
@@ -34,15 +34,15 @@ export function isLoadLight(world: World, leader: RunningServer, load: Load): bo
 }
 
 /** The longest round after which a member counts as caught up. */
-export function shortRoundTicks(world: World, leader: RunningServer): number {
+export function shortRoundTicks(world: World, leader: RunningHost): number {
   return leader.options.electionTimeoutTicksMin + 2 * roundTicks(world, leader);
 }
 
 /** The ticks in which a node must catch up, if half of each link and disk is free for that. */
 export function catchUpTicksUnderLoad(
   world: World,
-  leader: RunningServer,
-  { core }: RunningServer,
+  leader: RunningHost,
+  { core }: RunningHost,
   load: Load,
 ): number {
   const round = roundTicks(world, leader);
@@ -57,12 +57,12 @@ export function catchUpTicksUnderLoad(
 }
 
 /** The longest time without an answer to any client. A request may wait for two checkpoints. */
-export function answerTicks(world: World, servers: readonly Server[]): number {
+export function answerTicks(world: World, hosts: readonly SimulatedHost[]): number {
   const { clientTimeout, clientRetry } = world.settings;
   // Clients that give up sooner than this may never see an answer.
-  const usual = requestTicks(world, longestTimeout(servers)) + 4 * linkTicks(world);
+  const usual = requestTicks(world, longestTimeout(hosts)) + 4 * linkTicks(world);
   if (clientTimeout < usual) return Infinity;
-  const retries = clientRetry * servers.length;
+  const retries = clientRetry * hosts.length;
   return usual + retries + 2 * transferTicks(world, largestSnapshot(world));
 }
 
@@ -82,7 +82,7 @@ export function hasTimeForHeartbeats(world: World): boolean {
 }
 
 /** Ticks for a request, its write and its response, and for the heartbeat that may start them. */
-function roundTicks(world: World, { options }: Server): number {
+function roundTicks(world: World, { options }: SimulatedHost): number {
   return options.heartbeatTicks + 2 * linkTicks(world) + writeTicks(world);
 }
 

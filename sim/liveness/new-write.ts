@@ -6,7 +6,7 @@ import { commandAsk } from '../common/command.ts';
 import { PROBE_CLIENT, LAST_EXTRA_PROBE } from '../common/endpoint.ts';
 import type { NodeView } from '../common/node-view.ts';
 import { presumedLeader } from '../host/presumed-leader.ts';
-import type { RunningServer, Server } from '../node/server.ts';
+import type { RunningHost, SimulatedHost } from '../node/server.ts';
 import type { World } from '../world/world.ts';
 
 export class FinalCheckWrite {
@@ -29,7 +29,7 @@ export class FinalCheckWrite {
   }
 
   /** Called in each tick: sends the write to the leader, repeats it if necessary, and records its success. */
-  sendTo({ id, core, diagnostics }: RunningServer): void {
+  sendTo({ id, core, diagnostics }: RunningHost): void {
     const { world } = this;
     const leadersTakeTurns = world.nodes.some(({ options }) => options.maxLeaderTicks > 0);
     if (this.needsOtherWrite(core) && this.hasEnded) {
@@ -47,9 +47,9 @@ export class FinalCheckWrite {
   /**
    * Replaces `sendTo` if the log is not reported. The client itself looks for a node that accepts the write.
    */
-  sendToAny(live: readonly Server[], isApplied: () => boolean): void {
+  sendToAny(live: readonly SimulatedHost[], isApplied: () => boolean): void {
     const { world } = this;
-    const { id } = live.find((server) => server === presumedLeader(world)) ?? live[0];
+    const { id } = live.find((host) => host === presumedLeader(world)) ?? live[0];
     if (this.index === 0) this.pursue(id);
     if (this.index === 0 || isApplied()) return;
     // Without a no-op, a new leader may need a write of its own. That cannot be seen here, so write

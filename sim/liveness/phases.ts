@@ -13,7 +13,7 @@ import { requestTicks, usualRecoveryTicks } from './recovery-time.ts';
 import type { RecoveryProgress } from './recovery.ts';
 import { copyWithoutProgressRules, unlessCrashed } from './trials.ts';
 import { checkWaitingClients } from './waiting-clients.ts';
-import type { Server } from '../node/server.ts';
+import type { SimulatedHost } from '../node/server.ts';
 import {
   awaitCatchUp,
   catchUpInCopy,
@@ -63,7 +63,7 @@ function* electionPhase(recovery: RecoveryProgress): RunningPhase {
   const mayHaveLeader = (): boolean =>
     world.checks.reportsLog
       ? world.currentLeader() !== undefined
-      : recovery.servers.some(({ isLive }) => isLive);
+      : recovery.hosts.some(({ isLive }) => isLive);
   while (!mayHaveLeader()) yield 'missing';
 }
 
@@ -141,7 +141,7 @@ function* writePhase(recovery: RecoveryProgress): RunningPhase {
     const leader = world.currentLeader();
     if (leader !== undefined && world.checks.reportsLog) recovery.write.sendTo(leader);
     else {
-      const live = recovery.servers.filter(({ isLive }) => isLive);
+      const live = recovery.hosts.filter(({ isLive }) => isLive);
       recovery.write.sendToAny(live, () => recovery.hasEqualLogs());
     }
     if (recovery.isWritten()) return;
@@ -192,10 +192,10 @@ function* openRequestsPhase(recovery: RecoveryProgress): RunningPhase {
  * Waits for overdue answers. Even in a run where a late answer only warns, an answer that never comes is a
  * failure.
  */
-function* overdueRequestsPhase({ world, among, servers }: RecoveryProgress): RunningPhase {
+function* overdueRequestsPhase({ world, among, hosts }: RecoveryProgress): RunningPhase {
   if (world.failOn === 'convention' || among !== null) return;
   const { requests } = world.checks;
-  const due = world.now + usualRecoveryTicks(world, servers);
+  const due = world.now + usualRecoveryTicks(world, hosts);
   while (requests.hasOverdue && world.now < due) yield 'waiting';
   requests.closeOverdue();
 }
@@ -205,15 +205,15 @@ function* overdueRequestsPhase({ world, among, servers }: RecoveryProgress): Run
  * only on members.
  */
 function* awaitAdapterOperations(world: World): RunningPhase {
-  const owes = ({ id, hasOpaqueDisk, requests }: Server): boolean =>
+  const owes = ({ id, hasOpaqueDisk, requests }: SimulatedHost): boolean =>
     requests.operations.length > 0 &&
     (hasOpaqueDisk || isMember(world.checker.committedConfiguration.configuration, id));
   const ticks = usualRecoveryTicks(world, world.nodes);
   for (let left = ticks; left > 0 && world.nodes.some(owes); left--) yield 'waiting';
-  for (const server of world.nodes.filter(owes)) {
+  for (const host of world.nodes.filter(owes)) {
     // No message has caused the violation.
     world.setCause(-1);
-    for (const operation of server.requests.operations)
-      if (!world.halted) world.checks.rules.operationOverdue(server, operation, ticks);
+    for (const operation of host.requests.operations)
+      if (!world.halted) world.checks.rules.operationOverdue(host, operation, ticks);
   }
 }

@@ -5,7 +5,7 @@ import { endpointName, endpointNames } from '../common/endpoint.ts';
 import { notCheckedGap } from '../common/findings/gaps.ts';
 import { isMember } from '../common/majority.ts';
 import { internalStateOf } from '../common/node-view.ts';
-import type { Server } from '../node/server.ts';
+import type { SimulatedHost } from '../node/server.ts';
 import type { World } from '../world/world.ts';
 import { isRunningMember } from './fresh-reads.ts';
 
@@ -21,19 +21,19 @@ interface PeerExemption {
 /** Whether every read-only peer that must get the new write has it. */
 export function areReadOnlyPeersUpToDate(
   world: World,
-  servers: readonly Server[],
+  hosts: readonly SimulatedHost[],
   target: LogIndex,
 ): boolean {
-  return laggingPeers(servers, target).every((peer) => exemptionOf(world, peer) !== undefined);
+  return laggingPeers(hosts, target).every((peer) => exemptionOf(world, peer) !== undefined);
 }
 
 /** Reports the read-only peers that lack the new write and are exempt. */
 export function recordPeerExemptions(
   world: World,
-  servers: readonly Server[],
+  hosts: readonly SimulatedHost[],
   target: LogIndex,
 ): void {
-  for (const peer of laggingPeers(servers, target)) {
+  for (const peer of laggingPeers(hosts, target)) {
     const exemption = exemptionOf(world, peer);
     if (exemption === undefined) continue;
     world.noteGap(notCheckedGap('read-only-peers', exemption.reason, exemption.detail));
@@ -44,10 +44,10 @@ export function recordPeerExemptions(
 /** Names the source of each read-only peer that must have the new write, and lacks it. */
 export function laggingPeerReasons(
   world: World,
-  servers: readonly Server[],
+  hosts: readonly SimulatedHost[],
   target: LogIndex,
 ): readonly string[] {
-  return laggingPeers(servers, target).flatMap((peer) => {
+  return laggingPeers(hosts, target).flatMap((peer) => {
     const role = peerRoleOf(peer);
     if (role === undefined || exemptionOf(world, peer) !== undefined) return [];
     const problem = sourceProblem(world, peer);
@@ -57,16 +57,16 @@ export function laggingPeerReasons(
   });
 }
 
-function laggingPeers(servers: readonly Server[], target: LogIndex): readonly Server[] {
-  return servers.filter((one) => peerRoleOf(one) && (one.core?.commitIndex ?? 0) < target);
+function laggingPeers(hosts: readonly SimulatedHost[], target: LogIndex): readonly SimulatedHost[] {
+  return hosts.filter((one) => peerRoleOf(one) && (one.core?.commitIndex ?? 0) < target);
 }
 
-function peerRoleOf({ core }: Server) {
+function peerRoleOf({ core }: SimulatedHost) {
   const role = internalStateOf(core)?.role;
   return role?.kind === 'read-only' ? role : undefined;
 }
 
-function exemptionOf(world: World, peer: Server): PeerExemption | undefined {
+function exemptionOf(world: World, peer: SimulatedHost): PeerExemption | undefined {
   const role = peerRoleOf(peer);
   const problem = sourceProblem(world, peer);
   if (role === undefined || problem === undefined) return undefined;
@@ -85,7 +85,7 @@ function exemptionOf(world: World, peer: Server): PeerExemption | undefined {
  * The intact, running members that a peer knows of. Those in its own log count too, so that a peer
  * cannot become exempt by forgetting them.
  */
-function intactSourcesOf(world: World, peer: Server): readonly NodeId[] {
+function intactSourcesOf(world: World, peer: SimulatedHost): readonly NodeId[] {
   const reported = peerRoleOf(peer)?.members ?? [];
   const own = peer.observed.configurations.at(-1)?.configuration;
   return world.nodes.flatMap(({ id, damagedIndex }) => {
@@ -99,7 +99,7 @@ function withKnownMembers(problem: string, members: readonly NodeId[]): string {
 }
 
 /** Why a peer gets no undamaged entries from a member, directly or through other peers. */
-function sourceProblem(world: World, peer: Server): string | undefined {
+function sourceProblem(world: World, peer: SimulatedHost): string | undefined {
   const chain: NodeId[] = [];
   const because = (why: string): string =>
     `${peer.name} copies from ${chain.map(endpointName).join(', which copies from ')}, which ${why}`;
@@ -108,14 +108,14 @@ function sourceProblem(world: World, peer: Server): string | undefined {
     const isCycle = source === peer.id || chain.includes(source);
     chain.push(source);
     if (isCycle) return because('closes a cycle');
-    const server = world.nodes.at(source);
-    if (server === undefined || server.core === null) return because('does not run');
-    if (server.identity.generation !== peer.identity.generation)
+    const host = world.nodes.at(source);
+    if (host === undefined || host.core === null) return because('does not run');
+    if (host.identity.generation !== peer.identity.generation)
       return because('belongs to another cluster');
     // Damaged entries fail the peer's checksums, and it asks no other node for them.
-    if (server.damagedIndex > 0) return because('has a damaged entry');
+    if (host.damagedIndex > 0) return because('has a damaged entry');
     if (isRunningMember(world, source)) return undefined;
-    role = peerRoleOf(server);
+    role = peerRoleOf(host);
   }
   return because('is not a running member');
 }

@@ -5,7 +5,7 @@ import { entrySize, majorityOf } from '../../core/index.ts';
 import { internalStateOf, type NodeView } from '../common/node-view.ts';
 import { rpcTimeoutTicks } from '../checks/design.ts';
 import { drawBetween } from '../common/determinism/random.ts';
-import type { Server } from '../node/server.ts';
+import type { SimulatedHost } from '../node/server.ts';
 import type { World } from '../world/world.ts';
 import type { AppliedCommands } from '../checks/facts/replication/applied-commands.ts';
 import { isBlockedByWrite } from '../checks/hold-ups.ts';
@@ -60,18 +60,18 @@ export function messageAndWriteTicks({ network, settings }: World): number {
 }
 
 /** The usual deadline for a phase of the recovery, in ticks, before any extension. */
-export function usualRecoveryTicks(world: World, servers: readonly Server[]): number {
+export function usualRecoveryTicks(world: World, hosts: readonly SimulatedHost[]): number {
   if (world.setup.impatient === true)
     return Math.max(
-      IMPATIENT_TIMEOUTS * longestTimeout(servers),
+      IMPATIENT_TIMEOUTS * longestTimeout(hosts),
       RECOVERY_TRIPS_MAX * messageAndWriteTicks(world),
     );
   const waits =
-    RPC_WAITS * Math.max(...servers.map(({ options }) => rpcTimeoutTicks(world, options)));
+    RPC_WAITS * Math.max(...hosts.map(({ options }) => rpcTimeoutTicks(world, options)));
   return (
     waits +
     Math.max(
-      RECOVERY_TIMEOUTS * longestTimeout(servers),
+      RECOVERY_TIMEOUTS * longestTimeout(hosts),
       RECOVERY_TRIPS_MAX * messageAndWriteTicks(world),
     )
   );
@@ -86,8 +86,8 @@ export function requestTicks(world: World, longest: number): number {
 }
 
 /** The longest election timeout that a node may draw. */
-export function longestTimeout(servers: readonly Server[]): number {
-  return Math.max(...servers.map(({ options }) => options.electionTimeoutTicksMax));
+export function longestTimeout(hosts: readonly SimulatedHost[]): number {
+  return Math.max(...hosts.map(({ options }) => options.electionTimeoutTicksMax));
 }
 
 /**
@@ -96,22 +96,26 @@ export function longestTimeout(servers: readonly Server[]): number {
  * Without a leader, elections may tie for longer than usual. In any case, the members must get
  * the entries that they lack.
  */
-export function remainingTicks(world: World, servers: readonly Server[], elapsed: number): number {
-  const pending = leftoverDelayTicks(world, servers);
-  const catchUp = catchUpTicks(world, servers) + blockedWriteTicks(world, servers);
+export function remainingTicks(
+  world: World,
+  hosts: readonly SimulatedHost[],
+  elapsed: number,
+): number {
+  const pending = leftoverDelayTicks(world, hosts);
+  const catchUp = catchUpTicks(world, hosts) + blockedWriteTicks(world, hosts);
   if (pending > 0 || world.currentLeader() !== undefined) return pending + catchUp;
-  const elections = electionsNeeded(decidedElectionsPercent(world, servers));
-  return catchUp + Math.max(0, elections * longestTimeout(servers) - elapsed);
+  const elections = electionsNeeded(decidedElectionsPercent(world, hosts));
+  return catchUp + Math.max(0, elections * longestTimeout(hosts) - elapsed);
 }
 
 /**
  * Extra ticks for a node that is blocked by a write now: one write for each entry that it lacks, because a
  * library that blocks may store a batch entry by entry.
  */
-function blockedWriteTicks(world: World, servers: readonly Server[]): number {
-  const end = Math.max(...servers.map(({ core }) => core?.log.lastIndex ?? 0));
-  const lacking = servers
-    .filter((server) => isBlockedByWrite(world, server))
+function blockedWriteTicks(world: World, hosts: readonly SimulatedHost[]): number {
+  const end = Math.max(...hosts.map(({ core }) => core?.log.lastIndex ?? 0));
+  const lacking = hosts
+    .filter((host) => isBlockedByWrite(world, host))
     .map(({ core }) => end - (core?.log.lastIndex ?? end));
   return Math.max(0, ...lacking) * world.settings.diskLatency.max;
 }
@@ -130,9 +134,9 @@ function electionsNeeded(decided: number): number {
  * Estimates the percentage of elections without a split vote, by sampling the nodes' timeouts. An election
  * has a winner if enough voters have not campaigned yet when the first RequestVote arrives.
  */
-export function decidedElectionsPercent(world: World, servers: readonly Server[]): number {
+export function decidedElectionsPercent(world: World, hosts: readonly SimulatedHost[]): number {
   const { voters } = world.checker.committedConfiguration.configuration;
-  const candidates = servers.filter(({ id, isLive }) => isLive && voters.includes(id));
+  const candidates = hosts.filter(({ id, isLive }) => isLive && voters.includes(id));
   const tiedMax = candidates.length + 1 - majorityOf(voters);
   const trip = Math.max(1, messageAndWriteTicks(world));
   let decided = 0;
@@ -148,19 +152,16 @@ export function decidedElectionsPercent(world: World, servers: readonly Server[]
 }
 
 /** Ticks until all slow writes and long timeouts from earlier settings have ended. */
-export function leftoverDelayTicks(world: World, servers: readonly Server[]): number {
-  return Math.max(...servers.map((server) => leftoverDelayTicksOf(world, server)));
+export function leftoverDelayTicks(world: World, hosts: readonly SimulatedHost[]): number {
+  return Math.max(...hosts.map((host) => leftoverDelayTicksOf(world, host)));
 }
 
-function leftoverDelayTicksOf(world: World, server: Server): number {
-  const { core, options } = server;
-  const { timeoutGiven } = server.clock;
+function leftoverDelayTicksOf(world: World, host: SimulatedHost): number {
+  const { core, options } = host;
+  const { timeoutGiven } = host.clock;
   const isLong = core !== null && timeoutGiven > options.electionTimeoutTicksMax;
   const isWaiting = isLong && !world.currentLeader();
-  return Math.max(
-    writeBacklogTicks(world, server),
-    isWaiting ? timeoutLeft(core, timeoutGiven) : 0,
-  );
+  return Math.max(writeBacklogTicks(world, host), isWaiting ? timeoutLeft(core, timeoutGiven) : 0);
 }
 
 /**
@@ -177,8 +178,8 @@ function timeoutLeft(node: NodeView, given: number): number {
  * Estimates the ticks that all members need to catch up: a round trip for each window of entries, snapshot
  * chunk and conflicting term.
  */
-export function catchUpTicks(world: World, servers: readonly Server[]): number {
-  const cores = servers.flatMap(({ core }) => core ?? []);
+export function catchUpTicks(world: World, hosts: readonly SimulatedHost[]): number {
+  const cores = hosts.flatMap(({ core }) => core ?? []);
   const { commands } = world.checks;
   if (commands !== null) return opaqueCatchUpTicks(world, cores, commands);
   // Between two leaders, the longest log stands in for that of the next one.
@@ -205,7 +206,7 @@ export function catchUpTicks(world: World, servers: readonly Server[]): number {
       committed < log.baseIndex ? (snapshot?.data.length ?? 0) : 0,
     ),
   );
-  const piece = Math.min(...servers.map(({ options }) => options.snapshotChunkSize));
+  const piece = Math.min(...hosts.map(({ options }) => options.snapshotChunkSize));
   const terms = new Set(
     leader.log.entriesFrom(Math.max(committed, leader.log.baseIndex) + 1).map(({ term }) => term),
   ).size;

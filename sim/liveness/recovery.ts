@@ -6,10 +6,10 @@ import { hasMajority, isMember } from '../common/majority.ts';
 import { isReported } from '../common/declared/model.ts';
 import { excludesFault } from '../common/declared/stage.ts';
 import type { NodeView } from '../common/node-view.ts';
-import type { RunningServer, Server } from '../node/server.ts';
+import type { RunningHost, SimulatedHost } from '../node/server.ts';
 import type { World } from '../world/world.ts';
 import type { LaggingMembers } from './catch-up.ts';
-import { Deadline, recoveringServers } from './deadline.ts';
+import { Deadline, recoveringHosts } from './deadline.ts';
 import type { Trial } from './exemption-trials.ts';
 import type { UnservedRead, Stall } from '../checks/final-check-facts.ts';
 import { isInAutoLeavingJoint } from './idle-joint.ts';
@@ -61,7 +61,7 @@ export class RecoveryProgress {
     this.world = world;
     this.among = among;
     this.scope = scope;
-    this.longestTimeout = longestTimeout(this.servers);
+    this.longestTimeout = longestTimeout(this.hosts);
     this.write = new FinalCheckWrite(world, this.longestTimeout);
     this.deadline = new Deadline(world, among);
   }
@@ -71,8 +71,8 @@ export class RecoveryProgress {
     this.failedTrial = failedTrial;
   }
 
-  get servers(): readonly Server[] {
-    return recoveringServers(this.world, this.among);
+  get hosts(): readonly SimulatedHost[] {
+    return recoveringHosts(this.world, this.among);
   }
 
   /**
@@ -92,15 +92,15 @@ export class RecoveryProgress {
       idleBehind: this.idle?.behind ?? [],
       hasWritten: write.index > 0 || excludesFault(world.raft.about, 'clients'),
       unpromoted: leader === undefined ? [] : learnersDueForPromotion(leader),
-      arePeersUpToDate: areReadOnlyPeersUpToDate(world, this.servers, write.index),
+      arePeersUpToDate: areReadOnlyPeersUpToDate(world, this.hosts, write.index),
       read: this.hasEqualLogs() ? this.unread : undefined,
       unaware: leader === undefined ? [] : this.unawareOf(leader),
       isChanging: leader !== undefined && isInAutoLeavingJoint(leader.core),
     };
   }
 
-  private unawareOf({ core: leader }: RunningServer): readonly NodeId[] {
-    const members = this.servers.flatMap(({ id, core }) =>
+  private unawareOf({ core: leader }: RunningHost): readonly NodeId[] {
+    const members = this.hosts.flatMap(({ id, core }) =>
       core !== null && isMember(leader.configuration, id) ? core : [],
     );
     const isDone = ({ currentTerm, lastApplied }: NodeView): boolean =>
@@ -126,10 +126,10 @@ export class RecoveryProgress {
     const { world } = this;
     const target = this.write.index;
     if (!isReported(world.raft.about, 'status'))
-      return this.servers.every(({ core }) => core === null || core.lastApplied >= target);
+      return this.hosts.every(({ core }) => core === null || core.lastApplied >= target);
     const leader = world.currentLeader()?.core;
     if (leader === undefined || isInAutoLeavingJoint(leader)) return false;
-    const members = this.servers.filter(
+    const members = this.hosts.filter(
       ({ id, core, life }) =>
         life.condition === 'up' && core !== null && isMember(leader.configuration, id),
     );
@@ -149,7 +149,7 @@ export class RecoveryProgress {
 /** Learners that have the whole log and were to be promoted, but are not voters yet. */
 function learnersDueForPromotion({
   core: { role, configuration, log },
-}: RunningServer): readonly NodeId[] {
+}: RunningHost): readonly NodeId[] {
   // A promotion is a membership change, so it waits until an operator ends the joint configuration.
   if (role.kind !== 'leader' || configuration.staysJoint === true) return [];
   return configuration.staged.filter((id) => role.matchIndex[id] === log.lastIndex);

@@ -13,10 +13,10 @@ import { diskIdleAt, writeBursts } from '../checks/hold-ups.ts';
 import { isReported } from '../common/declared/model.ts';
 import type { AppliedExemption } from '../common/findings/gaps.ts';
 import { grouped } from '../common/text/grouped.ts';
-import type { Server } from '../node/server.ts';
+import type { SimulatedHost } from '../node/server.ts';
 import type { World } from '../world/world.ts';
 import { clientsWaitingFor } from './deadline.ts';
-import { liveServers } from './electable.ts';
+import { liveHosts } from './electable.ts';
 import { usualRecoveryTicks } from './recovery-time.ts';
 import { hasSteadyLeader } from './timing-requirement.ts';
 
@@ -34,7 +34,7 @@ export function slowDiskExemption(world: World): AppliedExemption | undefined {
   const { max } = world.settings.diskLatency;
   // Only libraries are exempt: the built-in Raft never makes one write wait for another.
   if (max === 0 || world.raft.library === undefined) return undefined;
-  const live = liveServers(world);
+  const live = liveHosts(world);
   // Look only at the second half of the deadline. The first may go to an election, with few writes.
   const ticks = usualRecoveryTicks(world, live) / 2;
   if (live.some((one) => campaignsEarly(world, one)) || floodsNoOps(world, ticks)) return undefined;
@@ -50,7 +50,7 @@ export function slowDiskExemption(world: World): AppliedExemption | undefined {
  * Whether a node keeps campaigning before its shortest election timeout is over. A candidate that starts
  * again every 3 ticks keeps a disk of latency 3 busy, and wins on a fast disk, but the fault is its timer's.
  */
-function campaignsEarly({ now }: World, { options, diagnostics }: Server): boolean {
+function campaignsEarly({ now }: World, { options, diagnostics }: SimulatedHost): boolean {
   const first = diagnostics.campaigns.at(-EARLY_CAMPAIGNS_MIN);
   if (first === undefined) return false;
   // With pre-vote, one timeout can start two campaigns: the pre-vote and the vote.
@@ -64,7 +64,7 @@ function campaignsEarly({ now }: World, { options, diagnostics }: Server): boole
  */
 function floodsNoOps(world: World, ticks: number): boolean {
   if (clientsWaitingFor(world, 'read').length > 0) return false;
-  return liveServers(world).some(({ core }) => {
+  return liveHosts(world).some(({ core }) => {
     if (core === null) return false;
     const { log } = core;
     const needless = log
@@ -74,7 +74,7 @@ function floodsNoOps(world: World, ticks: number): boolean {
   });
 }
 
-function backlogReason(live: readonly Server[], ticks: number): string | undefined {
+function backlogReason(live: readonly SimulatedHost[], ticks: number): string | undefined {
   const busy = live.find((one) => one.clock.ownTicks - diskIdleAt(one) >= ticks);
   if (busy === undefined) return undefined;
   return `${busy.name} has been writing for ${grouped(busy.clock.ownTicks - diskIdleAt(busy))} ticks without a break`;
@@ -86,15 +86,19 @@ function backlogReason(live: readonly Server[], ticks: number): string | undefin
  * reported, where one save can be many file operations. Otherwise a save is one write, and bursts may come
  * from a livelock.
  */
-function burstsReason(world: World, live: readonly Server[], ticks: number): string | undefined {
+function burstsReason(
+  world: World,
+  live: readonly SimulatedHost[],
+  ticks: number,
+): string | undefined {
   if (isReported(world.raft.about, 'writes') || hasSteadyLeader(world, live)) return undefined;
   const timeout = Math.min(...live.map(({ options }) => options.electionTimeoutTicksMin));
   const isLong = (burst: number): boolean =>
     burst > world.settings.diskLatency.max && 2 * (world.network.latency.max + burst) >= timeout;
-  for (const server of live) {
-    const long = writeBursts(server, server.clock.ownTicks - ticks).filter(isLong);
+  for (const host of live) {
+    const long = writeBursts(host, host.clock.ownTicks - ticks).filter(isLong);
     if (long.length < LONG_WRITE_BURSTS_MIN) continue;
-    return `${server.name} keeps writing for up to ${grouped(Math.max(...long))} ticks at a time, so an election may outlast the shortest election timeout of ${timeout}`;
+    return `${host.name} keeps writing for up to ${grouped(Math.max(...long))} ticks at a time, so an election may outlast the shortest election timeout of ${timeout}`;
   }
   return undefined;
 }

@@ -11,7 +11,7 @@ import { isReported } from '../common/declared/model.ts';
 import { type AppliedExemption, GAP_REASONS, type GapReason } from '../common/findings/gaps.ts';
 import { mergeNonFatalFindings } from '../world/non-fatal-violations.ts';
 import type { World } from '../world/world.ts';
-import { liveServers } from './electable.ts';
+import { liveHosts } from './electable.ts';
 import { beginTrial, type Trial } from './exemption-trials.ts';
 import { lostTermRaceExemption } from './term-race.ts';
 import { hasSteadyLeader } from './timing-requirement.ts';
@@ -143,7 +143,7 @@ function exemptionIdFor(
   rule: string,
 ): ExemptionId | undefined {
   const id = declaredExemption(rule, code) ?? EXEMPTION_CONDITIONS[code].proves;
-  if (id !== undefined || hasSteadyLeader(world, liveServers(world))) return id;
+  if (id !== undefined || hasSteadyLeader(world, liveHosts(world))) return id;
   return declaredExemption(isReported(world.raft.about, 'status') ? 'no-leader' : 'no-write', code);
 }
 

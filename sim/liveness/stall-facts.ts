@@ -6,9 +6,9 @@ import type { AppendRequest, LogIndex, NodeId } from '../../core/index.ts';
 import { memberLagFact } from '../checks/facts/replication/lag.ts';
 import { hasMajority, isMember, mayVote } from '../common/majority.ts';
 import type { NodeView } from '../common/node-view.ts';
-import type { RunningServer, Server } from '../node/server.ts';
+import type { RunningHost, SimulatedHost } from '../node/server.ts';
 import type { World } from '../world/world.ts';
-import { liveServers } from './electable.ts';
+import { liveHosts } from './electable.ts';
 import { electionFacts } from './election-facts.ts';
 import { fasterRival } from './faster-rival.ts';
 import { longestTimeout } from './recovery-time.ts';
@@ -24,7 +24,7 @@ export function stallFacts(
   target: LogIndex,
   traffic: RecentTraffic,
 ): readonly string[] {
-  const live = liveServers(world);
+  const live = liveHosts(world);
   if (omitsSomeReport(world.raft.about)) return coarseStallFacts(world, target, traffic);
   const leader = world.currentLeader();
   if (leader === undefined) return sortedUniqueFacts(electionFacts(world, live, traffic));
@@ -41,7 +41,7 @@ export function stallFacts(
  */
 export function stallDetails(world: World, traffic: RecentTraffic): readonly string[] {
   const leader = world.currentLeader();
-  const details = liveServers(world).flatMap(({ id, core, options }): OptionalFacts => {
+  const details = liveHosts(world).flatMap(({ id, core, options }): OptionalFacts => {
     if (leader === undefined) return [];
     const requests = traffic.from(leader.id, id).filter((one) => one.kind === 'append-request');
     const offers = requests.filter(({ entries }) => entries.length > 0);
@@ -71,7 +71,7 @@ function coarseStallFacts(
 ): readonly string[] {
   const { nodes } = world;
   const term = world.currentLeader()?.core.currentTerm;
-  const hasAll = ({ core }: Server): boolean =>
+  const hasAll = ({ core }: SimulatedHost): boolean =>
     core === null || (core.lastApplied >= target && core.currentTerm === term);
   if (target > 0)
     return [nodes.every(hasAll) ? 'member-names-other-leader' : 'member-does-not-apply'];
@@ -87,8 +87,8 @@ type OptionalFacts = readonly (string | false)[];
 
 function leaderFacts(
   world: World,
-  live: readonly Server[],
-  { core: leader, diagnostics }: RunningServer,
+  live: readonly SimulatedHost[],
+  { core: leader, diagnostics }: RunningHost,
   target: LogIndex,
   traffic: RecentTraffic,
 ): OptionalFacts {

@@ -6,7 +6,7 @@ import { isReported } from '../common/declared/model.ts';
 import { type Reason, whyStalled } from '../explain/index.ts';
 import type { World } from '../world/world.ts';
 import { blockedElection } from './blocked-election.ts';
-import { couldLead, liveServers } from './electable.ts';
+import { couldLead, liveHosts } from './electable.ts';
 import type { Trial } from './exemption-trials.ts';
 import { fasterRival, fasterRivalText } from './faster-rival.ts';
 import { laggingPeerReasons } from './read-only-peers.ts';
@@ -82,7 +82,7 @@ function shownTrialNote({ kind, change }: Trial): string {
 function ownReasons(recovery: RecoveryProgress): readonly (Reason | string)[] {
   const { world } = recovery;
   const why = whyStalled(world);
-  const live = liveServers(world);
+  const live = liveHosts(world);
   const isStuck = world.currentLeader() === undefined && !live.some((one) => couldLead(one, live));
   const blocked = isStuck ? blockedElection(world, live) : undefined;
   if (blocked !== undefined) return [blocked.reason, ...why];
@@ -103,6 +103,6 @@ function ownReasons(recovery: RecoveryProgress): readonly (Reason | string)[] {
   if (isUnnamed && isUntracked && world.raft.library !== undefined)
     return [...why, LEADER_FIELD_ADAPTER_HINT];
   if (stallViolation(recovery).rule === 'peer-behind')
-    return [...laggingPeerReasons(world, recovery.servers, recovery.write.index), ...why];
+    return [...laggingPeerReasons(world, recovery.hosts, recovery.write.index), ...why];
   return read === undefined ? why : [read.why, ...why];
 }

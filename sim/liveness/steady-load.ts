@@ -12,8 +12,8 @@ import { WORLD } from '../common/endpoint.ts';
 import { hasMajority, isJoint, isMember, mayVote } from '../common/majority.ts';
 import { sizeOfEntry } from '../common/throughput.ts';
 import type { Listener } from '../state/listener.ts';
-import type { ServerView } from '../state/view.ts';
-import { isRunning, type RunningServer, type Server } from '../node/server.ts';
+import type { HostView } from '../state/view.ts';
+import { isRunning, type RunningHost, type SimulatedHost } from '../node/server.ts';
 import type { World } from '../world/world.ts';
 import {
   type Load,
@@ -74,18 +74,18 @@ class SteadyLoadWatch implements Listener {
     this.world = world;
   }
 
-  applied({ id }: ServerView, entry: Entry): void {
+  applied({ id }: HostView, entry: Entry): void {
     if (id !== this.period?.leader) return;
     this.period.entries += 1;
     this.period.size += sizeOfEntry(entry);
   }
 
-  installed({ id }: ServerView): void {
+  installed({ id }: HostView): void {
     const known = this.progress[id];
     if (known !== undefined) this.progress[id] = { ...known, installs: known.installs + 1 };
   }
 
-  writing({ id }: ServerView, _core: unknown, { snapshot }: { readonly snapshot: unknown }): void {
+  writing({ id }: HostView, _core: unknown, { snapshot }: { readonly snapshot: unknown }): void {
     if (id === this.period?.leader && snapshot !== null) this.period.checkpointAt = this.world.now;
   }
 
@@ -98,7 +98,7 @@ class SteadyLoadWatch implements Listener {
     this.unsettle();
   }
 
-  coreEvent(_server: ServerView, { kind }: CoreEvent): void {
+  coreEvent(_host: HostView, { kind }: CoreEvent): void {
     if (kind === 'transfer-started') this.unsettle();
   }
 
@@ -114,9 +114,9 @@ class SteadyLoadWatch implements Listener {
       if (core !== null && keepsLeader(core)) this.reportOutage(period, undefined);
       return this.begin();
     }
-    const servers = world.nodes.filter(isRunning);
-    for (const server of servers) this.watchProgress(period, leader, server, servers);
-    this.watchLeader(period, leader, servers);
+    const hosts = world.nodes.filter(isRunning);
+    for (const host of hosts) this.watchProgress(period, leader, host, hosts);
+    this.watchLeader(period, leader, hosts);
   }
 
   private begin(): void {
@@ -153,14 +153,14 @@ class SteadyLoadWatch implements Listener {
 
   private watchProgress(
     period: Period,
-    leader: RunningServer,
-    server: RunningServer,
-    servers: readonly Server[],
+    leader: RunningHost,
+    host: RunningHost,
+    hosts: readonly SimulatedHost[],
   ): void {
     const { world, progress } = this;
     const { now } = world;
-    const { id, core } = server;
-    if (!isFed(leader, server)) return void (progress[id] = undefined);
+    const { id, core } = host;
+    if (!isFed(leader, host)) return void (progress[id] = undefined);
     const round = { roundAt: now, target: leader.core.commitIndex };
     const fresh: Progress = { caughtUpAt: now, installs: 0, ...round };
     let known = progress[id] ?? fresh;
@@ -169,8 +169,8 @@ class SteadyLoadWatch implements Listener {
       known = isShort ? fresh : { ...known, ...round };
     }
     const ticks = now - known.caughtUpAt;
-    if (known.deadline === undefined && ticks > 0 && ticks > usualRecoveryTicks(world, servers))
-      known = { ...known, deadline: now + catchUpTicksUnderLoad(world, leader, server, period) };
+    if (known.deadline === undefined && ticks > 0 && ticks > usualRecoveryTicks(world, hosts))
+      known = { ...known, deadline: now + catchUpTicksUnderLoad(world, leader, host, period) };
     progress[id] = known;
     const { installs, deadline = Infinity } = known;
     // A leader may send any number of snapshots before the first response can reach it.
@@ -178,33 +178,33 @@ class SteadyLoadWatch implements Listener {
     if (!repeats && now <= deadline) return;
     const isLight = isLoadLight(world, leader, period);
     progress[id] = fresh;
-    world.checks.rules.lagsUnderLoad(server, { leader, ticks, installs, isLoadLight: isLight });
+    world.checks.rules.lagsUnderLoad(host, { leader, ticks, installs, isLoadLight: isLight });
   }
 
-  private watchLeader(period: Period, leader: RunningServer, servers: RunningServer[]): void {
+  private watchLeader(period: Period, leader: RunningHost, hosts: RunningHost[]): void {
     const { world } = this;
     const { now, network } = world;
     const { configuration } = leader.core;
     const hasEntries = (id: NodeId): boolean =>
       (world.nodes.at(id)?.core?.log.lastIndex ?? -1) >= leader.core.commitIndex;
-    const isFollowing = ({ state, core }: RunningServer): boolean =>
+    const isFollowing = ({ state, core }: RunningHost): boolean =>
       core.currentTerm <= period.term && state !== 'candidate' && state !== 'pre-candidate';
     // A removed node hears no heartbeats, and may disrupt the cluster (thesis 4.2.3).
-    const isOutsider = ({ id, state }: Server): boolean =>
+    const isOutsider = ({ id, state }: SimulatedHost): boolean =>
       state !== 'read-only' && !isMember(configuration, id);
-    if (!keepsLeader(leader.core) || servers.some(isOutsider)) return this.unsettle();
+    if (!keepsLeader(leader.core) || hosts.some(isOutsider)) return this.unsettle();
     if (period.isSettled) {
       const silentTicks = now - period.answeredAt;
-      if (silentTicks <= answerTicks(world, servers)) return;
+      if (silentTicks <= answerTicks(world, hosts)) return;
       this.reportOutage(period, silentTicks);
       return this.unsettle();
     }
-    if (!servers.every(isFollowing)) return this.unsettle();
-    if (now - period.unsettledAt < longestTimeout(servers)) return;
+    if (!hosts.every(isFollowing)) return this.unsettle();
+    if (now - period.unsettledAt < longestTimeout(hosts)) return;
     period.answeredAt = now;
     period.isSettled =
       hasMajority(configuration, hasEntries) &&
-      leftoverDelayTicks(world, servers) === 0 &&
+      leftoverDelayTicks(world, hosts) === 0 &&
       network.wheel.list(now).every(({ travelling: { packet } }) => {
         return packet.kind.includes('snapshot') || packet.id > period.unsettledMessage;
       });
@@ -240,14 +240,14 @@ function settingsOf(world: World): string {
 }
 
 /** Whether a node gets its entries from the leader, or as a read-only peer from a member. */
-function isFed({ id: leader, core: { configuration } }: RunningServer, server: RunningServer) {
-  const { role } = server.core;
+function isFed({ id: leader, core: { configuration } }: RunningHost, host: RunningHost) {
+  const { role } = host.core;
   if (role.kind === 'read-only') return isMember(configuration, role.source);
-  return server.id !== leader && isMember(configuration, server.id);
+  return host.id !== leader && isMember(configuration, host.id);
 }
 
 /** Whether a node's configuration is committed, and gives it no reason to stop leading. */
-function keepsLeader(core: RunningServer['core']): boolean {
+function keepsLeader(core: RunningHost['core']): boolean {
   const { id, configuration, configurationIndex, commitIndex, options } = core;
   return (
     mayVote(configuration, id) &&

@@ -8,9 +8,9 @@
 // That takes far more elections than a split vote does. If n1's timeouts are shorter than n3's, n1 has begun
 // another term whenever n3's next request arrives, and n3 never wins.
 
-import type { Server } from '../node/server.ts';
+import type { SimulatedHost } from '../node/server.ts';
 import type { World } from '../world/world.ts';
-import { couldLead, liveServers } from './electable.ts';
+import { couldLead, liveHosts } from './electable.ts';
 import { longestTimeout, messageAndWriteTicks } from './recovery-time.ts';
 import { copyWithoutProgressRules, runUntil, unlessCrashed } from './trials.ts';
 import type { AppliedExemption } from '../common/findings/gaps.ts';
@@ -27,15 +27,15 @@ const TERMS_BEHIND_MAX = 3;
  * The ticks until a term race elects a leader, tried in a copy. Undefined if there is no race, or if it
  * elects nobody.
  */
-export function ticksToWinRace(world: World, servers: readonly Server[]): number | undefined {
+export function ticksToWinRace(world: World, hosts: readonly SimulatedHost[]): number | undefined {
   if (world.setup.impatient === true || world.currentLeader() !== undefined) return undefined;
-  const live = servers.filter(({ isLive }) => isLive);
+  const live = hosts.filter(({ isLive }) => isLive);
   const races = live
-    .filter((server) => couldLead(server, live))
+    .filter((host) => couldLead(host, live))
     .flatMap((one) => live.filter((rival) => isTermRace(one, rival)).map(({ id }) => [one.id, id]));
   if (races.length === 0) return undefined;
   const copy = copyWithoutProgressRules(world);
-  const end = world.now + TERM_RACE_TIMEOUTS * longestTimeout(servers);
+  const end = world.now + TERM_RACE_TIMEOUTS * longestTimeout(hosts);
   const goesOn = (): boolean =>
     races.some(([one, rival]) => isTermRace(copy.node(one), copy.node(rival)));
   return unlessCrashed(undefined, () => {
@@ -44,7 +44,7 @@ export function ticksToWinRace(world: World, servers: readonly Server[]): number
   });
 }
 
-function isTermRace(one: Server, rival: Server): boolean {
+function isTermRace(one: SimulatedHost, rival: SimulatedHost): boolean {
   const apart = Math.abs((rival.core?.currentTerm ?? 0) - (one.core?.currentTerm ?? 0));
   return isUnknownToRival(one, rival) && apart <= TERMS_BEHIND_MAX;
 }
@@ -53,7 +53,10 @@ function isTermRace(one: Server, rival: Server): boolean {
  * Whether the second node is a voter of the first, but campaigns without pre-vote and does not know the first
  * as a voter.
  */
-function isUnknownToRival({ core: one }: Server, { core: rival, options }: Server): boolean {
+function isUnknownToRival(
+  { core: one }: SimulatedHost,
+  { core: rival, options }: SimulatedHost,
+): boolean {
   if (one === null || rival === null || options.preVote) return false;
   return (
     mayVote(one.configuration, rival.id) &&
@@ -66,10 +69,12 @@ function isUnknownToRival({ core: one }: Server, { core: rival, options }: Serve
  * Pairs each possible winner with the rivals that stay ahead of it in terms. Empty if there is a leader, or
  * if some possible winner has no such rival.
  */
-export function lostTermRaces(world: World): readonly { one: Server; rival: Server }[] {
+export function lostTermRaces(
+  world: World,
+): readonly { one: SimulatedHost; rival: SimulatedHost }[] {
   if (world.currentLeader() !== undefined) return [];
-  const live = liveServers(world);
-  const electable = live.filter((server) => couldLead(server, live));
+  const live = liveHosts(world);
+  const electable = live.filter((host) => couldLead(host, live));
   const races = electable.map((one) =>
     live
       .filter((rival) => !electable.includes(rival) && staysAheadInTerms(world, rival, one))
@@ -94,13 +99,13 @@ export function lostTermRaceExemption(world: World): AppliedExemption | undefine
  * Whether `rival` stays ahead of `one` in terms only because its timeouts are shorter. Both must keep
  * campaigning, and `one` must adopt the term of each rejection.
  */
-function staysAheadInTerms(world: World, rival: Server, one: Server): boolean {
+function staysAheadInTerms(world: World, rival: SimulatedHost, one: SimulatedHost): boolean {
   if (one.core === null || rival.core === null || !isUnknownToRival(one, rival)) return false;
   const { electionTimeoutTicksMin: least, electionTimeoutTicksMax: most } = rival.options;
   const { electionTimeoutTicksMin: ownLeast, electionTimeoutTicksMax: ownMost } = one.options;
   // From one rejection to the next, a candidate waits for a timeout and for an answer.
   const round = ownMost + 4 * messageAndWriteTicks(world);
-  const campaigns = ({ diagnostics }: Server): boolean =>
+  const campaigns = ({ diagnostics }: SimulatedHost): boolean =>
     diagnostics.campaigned !== null && world.now - diagnostics.campaigned.tick <= 2 * round;
   const behind = rival.core.currentTerm - one.core.currentTerm;
   return (

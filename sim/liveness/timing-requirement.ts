@@ -14,42 +14,41 @@ import {
   usualRecoveryTicks,
 } from './recovery-time.ts';
 import { couldLead } from './electable.ts';
-import type { Server } from '../node/server.ts';
+import type { SimulatedHost } from '../node/server.ts';
 import type { World } from '../world/world.ts';
 import { isReported } from '../common/declared/model.ts';
 import { isHeldUp } from '../checks/hold-ups.ts';
 
 /**
  * Why the settings may keep a cluster without faults from recovering; undefined when they do not.
- * `candidates`: the nodes among `servers` that may disturb each other's elections.
+ * `candidates`: the nodes among `hosts` that may disturb each other's elections.
  */
 export function timingExemption(
   world: World,
-  servers: readonly Server[],
-  candidates: readonly Server[],
+  hosts: readonly SimulatedHost[],
+  candidates: readonly SimulatedHost[],
 ): AppliedExemption | undefined {
-  if (hasNoElectionActivity(world, servers)) return undefined;
+  if (hasNoElectionActivity(world, hosts)) return undefined;
   return (
     appliedExemption(
       'slow-messages',
-      latencyReason(world, servers) ??
-        lateVotesReason(world, servers) ??
-        latePreVotesReason(world, servers),
+      latencyReason(world, hosts) ??
+        lateVotesReason(world, hosts) ??
+        latePreVotesReason(world, hosts),
     ) ??
-    appliedExemption('equal-timeouts', splitVoteReason(world, servers, candidates)) ??
+    appliedExemption('equal-timeouts', splitVoteReason(world, hosts, candidates)) ??
     appliedExemption(
       'short-terms',
-      shortLeadershipReason(world, servers) ??
-        slowSnapshotReason(servers, world.network.latency.max),
+      shortLeadershipReason(world, hosts) ?? slowSnapshotReason(hosts, world.network.latency.max),
     )
   );
 }
 
 /** Whether no node has led or campaigned for a long time, which no timing can explain. */
-export function hasNoElectionActivity(world: World, servers: readonly Server[]): boolean {
+export function hasNoElectionActivity(world: World, hosts: readonly SimulatedHost[]): boolean {
   if (!isReported(world.raft.about, 'status')) return false;
-  const since = world.now - RECENT_TIMEOUTS * longestTimeout(servers);
-  return servers.every(
+  const since = world.now - RECENT_TIMEOUTS * longestTimeout(hosts);
+  return hosts.every(
     (one) =>
       one.state === 'follower' &&
       one.diagnostics.roleSince < since &&
@@ -58,11 +57,11 @@ export function hasNoElectionActivity(world: World, servers: readonly Server[]):
 }
 
 /** Whether one node has led for all the time that a recovery usually takes. */
-export function hasSteadyLeader(world: World, servers: readonly Server[]): boolean {
+export function hasSteadyLeader(world: World, hosts: readonly SimulatedHost[]): boolean {
   const leader = world.currentLeader();
   return (
     leader !== undefined &&
-    world.now - leader.diagnostics.roleSince >= usualRecoveryTicks(world, servers)
+    world.now - leader.diagnostics.roleSince >= usualRecoveryTicks(world, hosts)
   );
 }
 
@@ -70,11 +69,11 @@ export function hasSteadyLeader(world: World, servers: readonly Server[]): boole
  * Explains how the slowest messages and writes break the timing requirement, or returns undefined if they
  * meet it. Unlike the hold-up `slow-messages`, this counts a whole election.
  */
-export function latencyReason(world: World, servers: readonly Server[]): string | undefined {
+export function latencyReason(world: World, hosts: readonly SimulatedHost[]): string | undefined {
   const message = world.network.latency.max;
   const write = world.settings.diskLatency.max;
-  const least = Math.min(...servers.map(({ options }) => options.electionTimeoutTicksMin));
-  if (servers.length === 1) {
+  const least = Math.min(...hosts.map(({ options }) => options.electionTimeoutTicksMin));
+  if (hosts.length === 1) {
     if (write < least) return undefined;
     return `a write may take ${write} ticks, and the shortest election timeout is ${least}: a candidate starts another election before its own vote is durable (paper section 5.6)`;
   }
@@ -82,7 +81,7 @@ export function latencyReason(world: World, servers: readonly Server[]): string 
   if (election >= least) {
     return `an election may take ${election} ticks, two messages of up to ${message} and two writes of up to ${write}, and the shortest election timeout is ${least} (paper section 5.6)`;
   }
-  const heartbeat = Math.max(...servers.map(({ options }) => options.heartbeatTicks));
+  const heartbeat = Math.max(...hosts.map(({ options }) => options.heartbeatTicks));
   const contact = heartbeat + 2 * message;
   if (contact > least) {
     return `a leader may wait ${contact} ticks for an answer, with a heartbeat every ${heartbeat} and messages of up to ${message}, and the shortest election timeout is ${least} (paper section 5.6)`;
@@ -101,13 +100,13 @@ const RECENT_TERMS = 3;
  * write. A voter may store term and vote separately, if it blocks or handles the request as an RPC, even with
  * concurrent log writes. `rpcTimeout` is rounded, so the real limit may be half an election timeout less.
  */
-function lateVotesReason(world: World, servers: readonly Server[]): string | undefined {
+function lateVotesReason(world: World, hosts: readonly SimulatedHost[]): string | undefined {
   const { rpcTimeout } = designOf(world.raft.about);
   const blocks = blocksOnWrites(world);
   if ((rpcTimeout === 0 && !blocks) || world.currentLeader() !== undefined) return undefined;
   const { votes, leaders } = world.checker;
   const ticks = 2 * world.network.latency.max + 3 * world.settings.diskLatency.max;
-  for (const { id, name, core, options } of servers) {
+  for (const { id, name, core, options } of hosts) {
     const deadline = Math.floor(((2 * rpcTimeout - 1) * options.electionTimeoutTicksMin) / 2);
     const missesRpc = blocks && rpcTimeout > 0 && ticks > deadline;
     if (!missesRpc && ticks < options.electionTimeoutTicksMax) continue;
@@ -134,13 +133,13 @@ function lateVotesReason(world: World, servers: readonly Server[]): string | und
  *
  * Every possible winner must keep trying, so a node whose timer is reset by each rejection still fails.
  */
-function latePreVotesReason(world: World, servers: readonly Server[]): string | undefined {
+function latePreVotesReason(world: World, hosts: readonly SimulatedHost[]): string | undefined {
   if (world.currentLeader() !== undefined) return undefined;
-  const electable = servers.filter((server) => couldLead(server, servers));
-  const isTrying = (server: Server): boolean => recentCampaigns(server, world.now).length > 0;
-  if (!electable.every((server) => server.options.preVote && isTrying(server))) return undefined;
+  const electable = hosts.filter((host) => couldLead(host, hosts));
+  const isTrying = (host: SimulatedHost): boolean => recentCampaigns(host, world.now).length > 0;
+  if (!electable.every((host) => host.options.preVote && isTrying(host))) return undefined;
   const ticks = 4 * world.network.latency.max + 2 * world.settings.diskLatency.max;
-  const rival = servers.find(
+  const rival = hosts.find(
     (one) => !one.options.preVote && isTrying(one) && one.options.electionTimeoutTicksMax < ticks,
   );
   return (
@@ -153,8 +152,8 @@ function latePreVotesReason(world: World, servers: readonly Server[]): string | 
  * Explains a stall by a `maxLeaderTicks` so short that leadership moves before a write reaches all members.
  * Otherwise undefined.
  */
-function shortLeadershipReason(world: World, servers: readonly Server[]): string | undefined {
-  for (const { name, options } of servers) {
+function shortLeadershipReason(world: World, hosts: readonly SimulatedHost[]): string | undefined {
+  for (const { name, options } of hosts) {
     const { heartbeatTicks, maxLeaderTicks } = options;
     const ticks =
       heartbeatTicks + 2 * Math.max(1, world.network.latency.max) + messageAndWriteTicks(world);
@@ -174,12 +173,12 @@ const RECENT_TIMEOUTS = 10;
  */
 function splitVoteReason(
   world: World,
-  servers: readonly Server[],
-  candidates: readonly Server[],
+  hosts: readonly SimulatedHost[],
+  candidates: readonly SimulatedHost[],
 ): string | undefined {
-  if (hasSteadyLeader(world, servers)) return undefined;
+  if (hasSteadyLeader(world, hosts)) return undefined;
   const ticks = Math.max(1, messageAndWriteTicks(world));
-  const isRarelyDecided = decidedElectionsPercent(world, servers) < DECIDED_PERCENT_MIN;
+  const isRarelyDecided = decidedElectionsPercent(world, hosts) < DECIDED_PERCENT_MIN;
   const tying = candidates.filter(
     ({ options }) =>
       isRarelyDecided || options.electionTimeoutTicksMax - options.electionTimeoutTicksMin <= ticks,
@@ -202,13 +201,16 @@ function splitVoteReason(
 }
 
 /** Whether two nodes keep up with each other's terms, and one does not ask the other for its vote. */
-function areRacingWithoutAsking({ core: one }: Server, { core: other }: Server): boolean {
+function areRacingWithoutAsking(
+  { core: one }: SimulatedHost,
+  { core: other }: SimulatedHost,
+): boolean {
   if (one === null || other === null) return false;
   const areKnown = mayVote(one.configuration, other.id) && mayVote(other.configuration, one.id);
   return !areKnown && Math.abs(one.currentTerm - other.currentTerm) <= 1;
 }
 
-function recentCampaigns({ options, diagnostics }: Server, now: number): readonly number[] {
+function recentCampaigns({ options, diagnostics }: SimulatedHost, now: number): readonly number[] {
   return diagnostics.campaigns.filter(
     (tick) => now - tick <= RECENT_TIMEOUTS * options.electionTimeoutTicksMax,
   );
@@ -219,7 +221,7 @@ function haveCoincided(some: readonly number[], others: readonly number[], ticks
 }
 
 /** The range of a node's election timeout, as a test writes it. */
-export function timeoutRangeText({ options }: Server): string {
+export function timeoutRangeText({ options }: SimulatedHost): string {
   return `${options.electionTimeoutTicksMin}..${options.electionTimeoutTicksMax}`;
 }
 
@@ -228,8 +230,8 @@ export function timeoutRangeText({ options }: Server): string {
  * over. Otherwise undefined. Leadership may just have changed, so every node that might send a snapshot
  * counts.
  */
-function slowSnapshotReason(servers: readonly Server[], message: number): string | undefined {
-  const cores = servers.flatMap(({ core }) => (core === null ? [] : [core]));
+function slowSnapshotReason(hosts: readonly SimulatedHost[], message: number): string | undefined {
+  const cores = hosts.flatMap(({ core }) => (core === null ? [] : [core]));
   for (const { snapshot, log, options } of cores) {
     const { snapshotChunkSize: piece, maxLeaderTicks } = options;
     const size = snapshot?.data.length ?? 0;

@@ -63,12 +63,12 @@ export function runUntil(world: World, tick: number, isOver: () => boolean): voi
  */
 export function freezeOthers(world: World, ids: readonly NodeId[]): void {
   world.removePart(Rejoins);
-  for (const server of world.nodes) {
-    if (ids.includes(server.id)) continue;
-    if (server.core !== null) {
-      crashNode(world, server, 'frozen, because another majority must recover alone');
+  for (const host of world.nodes) {
+    if (ids.includes(host.id)) continue;
+    if (host.core !== null) {
+      crashNode(world, host, 'frozen, because another majority must recover alone');
     }
-    server.life.cancelRestart();
+    host.life.cancelRestart();
   }
   const text = `${endpointNames(ids)} must recover alone`;
   world.noteFault(WORLD, `alone ${endpointCodes(ids)}`, text);

@@ -11,10 +11,10 @@ import { configurationText } from '../common/text/describe-requests.ts';
 import { missingQuorum, newestConfiguration } from '../explain/explain.ts';
 import { endpointName } from '../common/endpoint.ts';
 import { hasMajority, isMember, mayVote } from '../common/majority.ts';
-import type { Server } from '../node/server.ts';
+import type { SimulatedHost } from '../node/server.ts';
 import { type AppliedExemption, appliedExemption } from '../common/findings/gaps.ts';
 import { blockedElection } from './blocked-election.ts';
-import { couldLead, liveServers } from './electable.ts';
+import { couldLead, liveHosts } from './electable.ts';
 import { hasRejoinedSince } from '../checks/facts/elections/rivals.ts';
 import { timingExemption } from './timing-requirement.ts';
 import type { World } from '../world/world.ts';
@@ -42,8 +42,8 @@ export function whyUnrecoverable(world: World): StallExemption | undefined {
   // An empty configuration is never exempt: no fault causes it, so the implementation has accepted that
   // change.
   if (world.checker.committedConfiguration.configuration.voters.length === 0) return undefined;
-  const live = liveServers(world);
-  const electable = live.filter((server) => couldLead(server, live));
+  const live = liveHosts(world);
+  const electable = live.filter((host) => couldLead(host, live));
   const isStuck = electable.length === 0;
   const countsOnApply = world.raft.about.membersCountOn === 'apply';
   // If changes take effect on apply, a node may lead under an outdated configuration, so check the quorum
@@ -63,7 +63,7 @@ export function whyUnrecoverable(world: World): StallExemption | undefined {
   // could have won it.
   const isDecided = world.currentLeader() !== undefined;
   const candidates = live.filter(
-    (server) => isDecided || electable.includes(server) || !server.options.preVote,
+    (host) => isDecided || electable.includes(host) || !host.options.preVote,
   );
   return (
     damagedLeaderExemption(world, live) ??
@@ -82,7 +82,7 @@ export function whyUnrecoverable(world: World): StallExemption | undefined {
  *
  * If one running node knew of the commit, it could tell the others, and the stall would not be exempt.
  */
-function noKnownQuorumReason(world: World, live: readonly Server[]): string | undefined {
+function noKnownQuorumReason(world: World, live: readonly SimulatedHost[]): string | undefined {
   const commitIndex = Math.max(...live.map(({ core }) => core?.commitIndex ?? 0));
   const known = world.checker.configurationAt(commitIndex);
   if (known === undefined) return undefined;
@@ -91,9 +91,9 @@ function noKnownQuorumReason(world: World, live: readonly Server[]): string | un
   const missing = missingQuorum(world, configuration);
   if (missing !== undefined) return `${missing} (${members})`;
   const voters = live.filter(({ id }) => mayVote(configuration, id));
-  const replaced = voters.filter((server) => hasRejoinedSince(server, index)).map(({ id }) => id);
+  const replaced = voters.filter((host) => hasRejoinedSince(host, index)).map(({ id }) => id);
   const isIntact = (id: NodeId): boolean =>
-    voters.some((server) => server.id === id) && !replaced.includes(id);
+    voters.some((host) => host.id === id) && !replaced.includes(id);
   if (hasMajority(configuration, isIntact)) return undefined;
   return `${endpointName(replaced[0])} lost its disk and was added again, but no running node knows it yet (${members})`;
 }
@@ -106,7 +106,7 @@ function noKnownQuorumReason(world: World, live: readonly Server[]): string | un
  * 2. n1 loses its disk before it gets the entry, and does not return.
  * 3. n0 now needs n1 for every commit and every election.
  */
-function uncommittedQuorumReason(world: World, live: readonly Server[]): string | undefined {
+function uncommittedQuorumReason(world: World, live: readonly SimulatedHost[]): string | undefined {
   for (const { configuration, index, holder } of activeConfigurations(world, live)) {
     const missing = missingQuorum(world, configuration);
     if (missing === undefined || holder === null) continue;
@@ -119,7 +119,10 @@ function uncommittedQuorumReason(world: World, live: readonly Server[]): string 
  * The built-in Raft must avoid a blocked election by its barrier. The thesis has no cure,
  * so any other Raft gets the exemption `non-voter-ahead`, and a warning.
  */
-function blockedChangeExemption(world: World, live: readonly Server[]): StallExemption | undefined {
+function blockedChangeExemption(
+  world: World,
+  live: readonly SimulatedHost[],
+): StallExemption | undefined {
   const blocked = blockedElection(world, live);
   if (blocked === undefined) return undefined;
   if (!blocked.hasQuorum) return { code: 'open-change', detail: blocked.reason };
@@ -134,8 +137,8 @@ function blockedChangeExemption(world: World, live: readonly Server[]): StallExe
  */
 function removedDisrupterExemption(
   world: World,
-  live: readonly Server[],
-  electable: readonly Server[],
+  live: readonly SimulatedHost[],
+  electable: readonly SimulatedHost[],
 ): StallExemption | undefined {
   for (const {
     id,
@@ -168,7 +171,7 @@ function configurationThatRemoved(
   world: World,
   id: NodeId,
   known: LogIndex,
-  electable: readonly Server[],
+  electable: readonly SimulatedHost[],
 ): ConfigurationAt | undefined {
   const { committedConfiguration: committed } = world.checker;
   if (known < committed.index && !mayVote(committed.configuration, id)) return committed;
@@ -181,14 +184,17 @@ function configurationThatRemoved(
  * The exemption for a stall in which a fault has corrupted an entry of the leader, so that a follower rejects
  * it.
  */
-function damagedLeaderExemption(world: World, live: readonly Server[]): StallExemption | undefined {
+function damagedLeaderExemption(
+  world: World,
+  live: readonly SimulatedHost[],
+): StallExemption | undefined {
   const leader = world.currentLeader();
   if (leader === undefined || leader.damagedIndex === 0) return undefined;
   const exemption = appliedExemption('damaged-leader', damageReason(leader, live));
   return exemption && { ...exemption, culprits: [leader.id] };
 }
 
-function damageReason(leader: Server, live: readonly Server[]): string | undefined {
+function damageReason(leader: SimulatedHost, live: readonly SimulatedHost[]): string | undefined {
   for (const { name, diagnostics } of live) {
     if (
       diagnostics.appendRefused?.leader !== leader.id ||

@@ -5,7 +5,7 @@
 import { clientEndpoint } from '../common/endpoint.ts';
 import type { Ask, Client } from '../../core/client/index.ts';
 import { NEVER } from '../common/latency.ts';
-import type { Server } from '../node/server.ts';
+import type { SimulatedHost } from '../node/server.ts';
 import { RecentTraffic } from './traffic.ts';
 import type { World } from '../world/world.ts';
 import { catchUpTicks, longestTimeout, requestTicks, usualRecoveryTicks } from './recovery-time.ts';
@@ -13,7 +13,7 @@ import { type GapReason, notCheckedGap } from '../common/findings/gaps.ts';
 import type { TrialKind } from '../checks/final-check-exemptions.ts';
 import { type Attempt, type StalledStep, tryExemption } from './stall-exemptions.ts';
 import { isReported } from '../common/declared/model.ts';
-import { liveServers } from './electable.ts';
+import { liveHosts } from './electable.ts';
 import {
   copyWithoutProgressRules,
   runUntil,
@@ -99,7 +99,7 @@ function retryWaitingClients(
     if (waiting.every((one) => isRejectedAsTooLong(copy, one, traffic)))
       return exemptWaitingClients(world, 'long-command');
     idleTicks = isLivelock ? fruitless * round : idleTicks + round;
-    if (idleTicks <= usualRecoveryTicks(copy, copy.nodes) + catchUpTicks(copy, liveServers(copy)))
+    if (idleTicks <= usualRecoveryTicks(copy, copy.nodes) + catchUpTicks(copy, liveHosts(copy)))
       continue;
     const unserved = { clients: waiting, until: copy.now, idleTicks, isLivelock, changes: [] };
     return judgeStall(world, copy, within, unserved);
@@ -163,14 +163,15 @@ function isRejectedAsTooLong(
       (most, { ended }) => Math.max(most, lengthOf(ended.operation.ask)),
       ALWAYS_ACCEPTED_COMMAND_LENGTH,
     );
-  const rejects = ({ id }: Server): boolean => traffic.hasRejected(id, clientEndpoint(number));
+  const rejects = ({ id }: SimulatedHost): boolean =>
+    traffic.hasRejected(id, clientEndpoint(number));
   return lengthOf(outstanding?.operation.ask) > longest && possibleLeaders(copy).some(rejects);
 }
 
 /** The current leader, or all running nodes if the adapter does not report roles. */
-function possibleLeaders(copy: World): readonly Server[] {
+function possibleLeaders(copy: World): readonly SimulatedHost[] {
   const isBlackBox = !isReported(copy.raft.about, 'status');
-  return liveServers(copy).filter((server) => isBlackBox || server === copy.currentLeader());
+  return liveHosts(copy).filter((host) => isBlackBox || host === copy.currentLeader());
 }
 
 /**

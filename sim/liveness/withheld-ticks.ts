@@ -13,14 +13,14 @@
 import { NOBODY } from '../../core/index.ts';
 import { endpointNames } from '../common/endpoint.ts';
 import type { World } from '../world/world.ts';
-import { liveServers } from './electable.ts';
+import { liveHosts } from './electable.ts';
 import type { StallExemption } from './unrecoverable.ts';
 
 /** The exemption `withheld-ticks`, if there is no leader and a node without ticks names one. */
 export function withheldTicksExemption(world: World): StallExemption | undefined {
   const { library } = world.raft;
   if (library === undefined || world.currentLeader() !== undefined) return undefined;
-  const ids = liveServers(world)
+  const ids = liveHosts(world)
     .filter(({ core }) => core !== null && core.leaderId !== NOBODY && library.getsNoTicks?.(core))
     .map(({ id }) => id);
   if (ids.length === 0) return undefined;

@@ -232,7 +232,7 @@ class WritableDisk {
     return this.entryAt(this.readableIndex)?.term ?? this.base.term;
   }
 
-  /** Reads and checks everything, as a server does before it starts its node. */
+  /** Reads and checks everything, as a host does before it starts its node. */
   inspect(): DiskVerdict {
     return inspectDisk(this.damage.applyTo(this.read()), this.syncedIndex, {
       log: (this.writtenAt(this.syncedIndex) ?? this.base).checksum,

@@ -10,7 +10,7 @@ import {
   type Term,
 } from '../../core/index.ts';
 import type { Design } from '../common/declared/design.ts';
-import type { Server } from './server.ts';
+import type { SimulatedHost } from './server.ts';
 
 /** The terms of a log's entries, from index 1 on. */
 export type LogShape = readonly Term[];
@@ -54,16 +54,16 @@ function indexBreakingLogMatching(one: LogShape, other: LogShape): number {
 
 /** Writes the given logs onto fresh disks. Equal prefixes share their entries. */
 export function writeInitialLogs(
-  nodes: readonly Server[],
+  nodes: readonly SimulatedHost[],
   logs: readonly LogShape[],
   design: Design,
 ): void {
   if (logs.length === 0) return;
   const term = Math.max(0, ...logs.map((log) => log.at(-1) ?? 0));
   const shared = new Map<string, Entry>();
-  for (const server of nodes) {
-    const entries = buildLog(logs[server.id] ?? [], shared, design);
-    server.disk.format({ term, votedFor: NOBODY, snapshot: null, base: LOG_START, entries });
+  for (const host of nodes) {
+    const entries = buildLog(logs[host.id] ?? [], shared, design);
+    host.disk.format({ term, votedFor: NOBODY, snapshot: null, base: LOG_START, entries });
   }
 }
 

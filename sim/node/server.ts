@@ -1,4 +1,4 @@
-// The simulated machine of one node: the running Raft node, and the parts that hold its host's state.
+// The simulated host of one node: the running Raft node, and the parts that hold the state around it.
 
 import {
   completeOptions,
@@ -32,10 +32,10 @@ import type { ShippedHost } from './shipped/shipped-host.ts';
  * One node with its host. It is plain data, and is copied with the world. Each part owns its state, and
  * copies it.
  *
- * - A server lasts for the whole run, but each start gives it a new `core`. `core` is null unless its condition
- *   is `up`. Any call may crash the node, so callers compare `server.core` with their own `core` afterwards.
+ * - A host lasts for the whole run, but each start gives it a new `core`. `core` is null unless its condition
+ *   is `up`. Any call may crash the node, so callers compare `host.core` with their own `core` afterwards.
  */
-class WritableServer {
+class WritableSimulatedHost {
   readonly id: NodeId;
   /** The options that the node gets at each start. */
   readonly options: Readonly<Options>;
@@ -43,8 +43,8 @@ class WritableServer {
   readonly hasOpaqueDisk: boolean;
   /** The running Raft node; null unless the condition is `up`. */
   core: Node | null = null;
-  /** @internal The `Host` around `core`, if the world runs those. The world copies it. */
-  host: ShippedHost | null = null;
+  /** @internal The shipped `Host` around `core`, if the world runs those. The world copies it. */
+  shipped: ShippedHost | null = null;
 
   readonly life: ProcessLife = new ProcessLife();
   readonly identity: Identity;
@@ -133,7 +133,7 @@ class WritableServer {
   crashed(now: number, reason: string, machine: StateMachine): void {
     if (this.core !== null) this.diagnostics.noteCrash(this.core.currentTerm);
     this.core = null;
-    this.host = null;
+    this.shipped = null;
     this.machine = machine;
     this.life.crashed(now, reason);
     this.transport.forgetLosses();
@@ -143,8 +143,8 @@ class WritableServer {
   }
 
   /** @internal Puts a `Host` and its core in place: at a start, or in a copy of the world. */
-  attach(host: ShippedHost, core: Node): void {
-    this.host = host;
+  attach(shipped: ShippedHost, core: Node): void {
+    this.shipped = shipped;
     this.core = core;
   }
 
@@ -163,7 +163,7 @@ class WritableServer {
   }
 
   /** Gives a node that has never run the faults of `other`. */
-  inheritFaults(other: Server): void {
+  inheritFaults(other: SimulatedHost): void {
     const { salt } = this.disk;
     this.disk = other.disk.copy();
     this.disk.seed(salt);
@@ -173,9 +173,14 @@ class WritableServer {
     this.goroutines = other.goroutines.copy();
   }
 
-  copy(raft: Raft): Server {
+  copy(raft: Raft): SimulatedHost {
     const { id, options, identity, hasOpaqueDisk } = this;
-    const copy = new WritableServer(id, options, identity.initialConfiguration, hasOpaqueDisk);
+    const copy = new WritableSimulatedHost(
+      id,
+      options,
+      identity.initialConfiguration,
+      hasOpaqueDisk,
+    );
     return Object.assign(copy, this, {
       options: completeOptions(options),
       core: this.core === null ? null : raft.copyNode(this.core),
@@ -196,18 +201,19 @@ class WritableServer {
   }
 }
 
-export type Server = Sealed<WritableServer>;
-export const Server: new (...given: ConstructorParameters<typeof WritableServer>) => Server =
-  WritableServer;
+export type SimulatedHost = Sealed<WritableSimulatedHost>;
+export const SimulatedHost: new (
+  ...given: ConstructorParameters<typeof WritableSimulatedHost>
+) => SimulatedHost = WritableSimulatedHost;
 
-/** A server whose node is running. */
-export interface RunningServer extends Server {
+/** A host whose node is running. */
+export interface RunningHost extends SimulatedHost {
   readonly core: Node;
 }
 
-/** Whether a server's node is running; it may be paused. */
+/** Whether a host's node is running; it may be paused. */
 export function isRunning<Given extends { readonly core: unknown }>(
-  server: Given,
-): server is Given & { readonly core: NonNullable<Given['core']> } {
-  return server.core !== null;
+  host: Given,
+): host is Given & { readonly core: NonNullable<Given['core']> } {
+  return host.core !== null;
 }

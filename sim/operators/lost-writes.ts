@@ -9,7 +9,7 @@ import { endpointName, isProbe, requestName } from '../common/endpoint.ts';
 import type { Listener } from '../state/listener.ts';
 import type { ApplyResult } from '../node/state-machine.ts';
 import type { World } from '../world/world.ts';
-import type { ServerView } from '../state/view.ts';
+import type { HostView } from '../state/view.ts';
 
 /** The log index of each write in one generation of the cluster, by the name of its request. */
 type WriteIndexByRequest = Map<string, LogIndex>;
@@ -33,7 +33,7 @@ export class LostWrites implements Listener {
     this.note = original?.note ?? '';
   }
 
-  recovered({ disk, identity }: ServerView): void {
+  recovered({ disk, identity }: HostView): void {
     const { snapshot, entries } = disk.read();
     const covered = snapshot?.index ?? 0;
     const kept = new Map(
@@ -49,7 +49,7 @@ export class LostWrites implements Listener {
     this.updateNote();
   }
 
-  applied({ identity }: ServerView, entry: Entry, _result: ApplyResult, hadEffect: boolean): void {
+  applied({ identity }: HostView, entry: Entry, _result: ApplyResult, hadEffect: boolean): void {
     if (!hadEffect) return;
     const name = requestName(entry.request);
     this.writes[identity.generation].set(name, entry.index);

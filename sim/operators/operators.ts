@@ -13,7 +13,7 @@ import { callNode } from '../host/call.ts';
 import { startNode, STOPPED_AT_REMOVAL } from '../host/server-lifecycle.ts';
 import { dropInFlight } from '../faults/messages.ts';
 import { restart } from '../faults/nodes.ts';
-import type { Server } from '../node/server.ts';
+import type { SimulatedHost } from '../node/server.ts';
 import type { World } from '../world/world.ts';
 import { traceCuts } from '../faults/later-nodes.ts';
 import type { Part } from '../state/part.ts';
@@ -51,8 +51,8 @@ export function prepareChange(world: World, change: MemberChange, members: Confi
   if (!can.has('reused-ids') && !isHost && reusesId(world, change, members)) {
     throw Unsupported.of('reused-ids');
   }
-  const newcomers = newcomersOf(change).map((id) => ensureServerExists(world, id));
-  for (const server of newcomers) if (server.life.condition === 'absent') startNew(world, server);
+  const newcomers = newcomersOf(change).map((id) => ensureNodeExists(world, id));
+  for (const host of newcomers) if (host.life.condition === 'absent') startNew(world, host);
 }
 
 /** Sends a leadership transfer, or a membership change for which `prepareChange` was called. */
@@ -82,9 +82,9 @@ function beginMembershipChange(
   route: Route,
 ): void {
   const newcomers = newcomersOf(change).map((id) => world.node(id));
-  for (const server of newcomers) {
-    if (server.life.condition !== 'down' || server.life.reason !== STOPPED_AT_REMOVAL) continue;
-    restart(world, server.id);
+  for (const host of newcomers) {
+    if (host.life.condition !== 'down' || host.life.reason !== STOPPED_AT_REMOVAL) continue;
+    restart(world, host.id);
   }
   const wiped = newcomers.find(({ life }) => life.condition === 'wiped');
   if (wiped === undefined || world.raft.about.isHost === true)
@@ -137,7 +137,7 @@ function newcomersOf(change: MemberChange): readonly NodeId[] {
   }
 }
 
-function ensureServerExists(world: World, id: NodeId): Server {
+function ensureNodeExists(world: World, id: NodeId): SimulatedHost {
   world.makeRoom(id);
   return world.node(id);
 }
@@ -146,11 +146,11 @@ function ensureServerExists(world: World, id: NodeId): Server {
  * Starts a node for the first time, with an empty disk and no configuration. It waits for a leader to contact
  * it.
  */
-function startNew(world: World, server: Server): void {
-  traceCuts(world, server.id);
-  world.noteFault(server.id, 'start', 'is started for the first time');
-  server.identity.renew(world.generation);
-  world.guarded(() => startNode(world, server));
+function startNew(world: World, host: SimulatedHost): void {
+  traceCuts(world, host.id);
+  world.noteFault(host.id, 'start', 'is started for the first time');
+  host.identity.renew(world.generation);
+  world.guarded(() => startNode(world, host));
 }
 
 /**
@@ -160,12 +160,12 @@ function startNew(world: World, server: Server): void {
 function rejoin(
   world: World,
   operator: number,
-  server: Server,
+  host: SimulatedHost,
   change: MemberChange,
   route: Route,
 ): void {
-  world.part(Rejoins).begin(operator, { node: server.id, change, through: route.through });
-  const { id: node } = server;
+  world.part(Rejoins).begin(operator, { node: host.id, change, through: route.through });
+  const { id: node } = host;
   if (isInActiveConfiguration(world, node)) {
     submitAsOperator(world, operator, { kind: 'change', change: { kind: 'remove', node } }, route);
   } else {
@@ -178,8 +178,8 @@ function rejoin(
  * or by what is in some log. Operators know that even while the nodes with these logs are down.
  */
 function isInActiveConfiguration(world: World, id: NodeId): boolean {
-  const servers = world.nodes.filter(({ identity }) => identity.generation === world.generation);
-  return activeConfigurations(world, servers).some(({ configuration }) =>
+  const hosts = world.nodes.filter(({ identity }) => identity.generation === world.generation);
+  return activeConfigurations(world, hosts).some(({ configuration }) =>
     isMember(configuration, id),
   );
 }
@@ -237,34 +237,34 @@ export function rejoinsOf(world: World): ReadonlyMap<number, Rejoin> {
 function finishRejoin(world: World, operator: number): void {
   const plan = world.part(Rejoins).end(operator);
   if (plan === undefined) return;
-  const server = world.node(plan.node);
+  const host = world.node(plan.node);
   // The removal may have happened in a generation that a disaster recovery has since replaced.
-  if (server.life.condition === 'wiped' && isInActiveConfiguration(world, plan.node)) return;
-  if (server.life.condition === 'wiped') restartWithNewIdentity(world, server);
-  if (world.halted || server.life.condition === 'wiped') return;
+  if (host.life.condition === 'wiped' && isInActiveConfiguration(world, plan.node)) return;
+  if (host.life.condition === 'wiped') restartWithNewIdentity(world, host);
+  if (world.halted || host.life.condition === 'wiped') return;
   beginMembershipChange(world, operator, plan.change, plan);
 }
 
 /** Gives a wiped node a new identity, which is not bound by what the old one promised. */
-function restartWithNewIdentity(world: World, server: Server): void {
-  world.noteFault(server.id, 'renew', 'comes back as a new node', { kind: 'renew' });
-  server.disk.reuse();
-  server.identity.renew(world.generation);
+function restartWithNewIdentity(world: World, host: SimulatedHost): void {
+  world.noteFault(host.id, 'renew', 'comes back as a new node', { kind: 'renew' });
+  host.disk.reuse();
+  host.identity.renew(world.generation);
   // The entry that removed the old identity may not be committed yet.
   const { committedIndex, committedConfiguration } = world.checker;
-  server.changeOptions({
+  host.changeOptions({
     memberAfterIndex: Math.max(committedIndex, committedConfiguration.index),
   });
-  forgetMessages(world, server.id);
-  world.guarded(() => startNode(world, server));
+  forgetMessages(world, host.id);
+  world.guarded(() => startNode(world, host));
 }
 
 /** Drops the messages from and to the old identity. */
 function forgetMessages(world: World, id: NodeId): void {
   dropInFlight(world, { from: [id] });
   dropInFlight(world, { to: [id] });
-  for (const server of world.nodes) {
-    server.transport.filterBacklog(({ packet }) => packet.from !== id);
+  for (const host of world.nodes) {
+    host.transport.filterBacklog(({ packet }) => packet.from !== id);
   }
 }
 
@@ -277,17 +277,17 @@ export function attach(
   id: NodeId,
   source: NodeId,
 ): AttachOutcome | { readonly ok: false; readonly reason: 'down' | 'loop' } {
-  const server = ensureServerExists(world, id);
-  if (server.life.condition === 'absent') startNew(world, server);
-  else if (server.life.condition === 'wiped' && !isInActiveConfiguration(world, id)) {
-    restartWithNewIdentity(world, server);
+  const host = ensureNodeExists(world, id);
+  if (host.life.condition === 'absent') startNew(world, host);
+  else if (host.life.condition === 'wiped' && !isInActiveConfiguration(world, id)) {
+    restartWithNewIdentity(world, host);
   }
-  const { core } = server;
-  if (core === null || !server.isLive) return { ok: false, reason: 'down' };
+  const { core } = host;
+  if (core === null || !host.isLive) return { ok: false, reason: 'down' };
   if (source !== id && isUpstreamOf(world, id, source)) return { ok: false, reason: 'loop' };
   world.noteFault(id, `attach ${source}`, `is instructed to copy from ${endpointName(source)}`);
   const attach = (out: Output): AttachOutcome => world.raft.attach(core, source, out);
-  return world.guarded(() => callNode(world, server, core, attach)) ?? { ok: true };
+  return world.guarded(() => callNode(world, host, core, attach)) ?? { ok: true };
 }
 
 /** Whether `source` replicates from the node `id`, directly or through other read-only nodes. */

@@ -8,7 +8,7 @@ import type { PropertyId } from '../common/findings/properties.ts';
 import { dropInFlight } from '../faults/messages.ts';
 import { crash } from '../faults/nodes.ts';
 import { fence, startNode } from '../host/server-lifecycle.ts';
-import type { Server } from '../node/server.ts';
+import type { SimulatedHost } from '../node/server.ts';
 import type { World } from '../world/world.ts';
 import { LostWrites } from './lost-writes.ts';
 
@@ -48,19 +48,19 @@ export function recoverEach(
 ): void {
   stopAll(world, voters, fencing);
   const survivors = voters.map((id) => world.node(id));
-  const behind = (server: Server): number =>
-    survivors.filter((other) => newestFirst(server, other) < 0).length;
+  const behind = (host: SimulatedHost): number =>
+    survivors.filter((other) => newestFirst(host, other) < 0).length;
   // Give the configuration entry a higher term on a more up-to-date log. With the same term on logs that
   // differ, it would break Log Matching.
   const first = newestTerm(survivors);
   const term = first + 1 + Math.max(...survivors.map(behind));
   const states = new Map(
-    survivors.map((server) => {
-      const own = { ...server.disk.read(), term: first + behind(server) };
-      return [server, { ...recoveredState(voters, own), term }];
+    survivors.map((host) => {
+      const own = { ...host.disk.read(), term: first + behind(host) };
+      return [host, { ...recoveredState(voters, own), term }];
     }),
   );
-  const stateOf = (server: Server): DurableState => states.get(server) ?? server.disk.read();
+  const stateOf = (host: SimulatedHost): DurableState => states.get(host) ?? host.disk.read();
   const source = survivorWithGuaranteedLog(world, survivors);
   const how = ', each with its own disk';
   restartAll(world, { survivors, source, stateOf, how, fencing });
@@ -71,17 +71,20 @@ export function recoverEach(
  * the one with the fewest. It must also have all that any survivor's snapshot holds, because that
  * cannot be undone.
  */
-function survivorWithGuaranteedLog({ checker }: World, survivors: readonly Server[]): Server {
-  const held = (server: Server): number => checker.heldBy(server) ?? 0;
-  const canWin = (server: Server): boolean =>
-    2 * survivors.filter((other) => newestFirst(server, other) <= 0).length > survivors.length;
+function survivorWithGuaranteedLog(
+  { checker }: World,
+  survivors: readonly SimulatedHost[],
+): SimulatedHost {
+  const held = (host: SimulatedHost): number => checker.heldBy(host) ?? 0;
+  const canWin = (host: SimulatedHost): boolean =>
+    2 * survivors.filter((other) => newestFirst(host, other) <= 0).length > survivors.length;
   const applied = survivors.map(({ disk }) => disk.snapshot?.index ?? 0);
   const winners = survivors.filter(canWin).sort(newestFirst);
-  const enough = winners.filter((server) => held(server) >= Math.max(...applied));
+  const enough = winners.filter((host) => held(host) >= Math.max(...applied));
   return enough.sort((one, other) => held(one) - held(other)).at(0) ?? winners[0];
 }
 
-function newestTerm(survivors: readonly Server[]): number {
+function newestTerm(survivors: readonly SimulatedHost[]): number {
   return Math.max(...survivors.map(({ disk }) => disk.term));
 }
 
@@ -93,10 +96,10 @@ function stopAll(world: World, voters: readonly NodeId[], fencing: readonly Node
 }
 
 interface Recovery {
-  readonly survivors: readonly Server[];
+  readonly survivors: readonly SimulatedHost[];
   /** The survivor whose committed entries stay committed. */
-  readonly source: Server;
-  readonly stateOf: (survivor: Server) => DurableState;
+  readonly source: SimulatedHost;
+  readonly stateOf: (survivor: SimulatedHost) => DurableState;
   /** The end of the report's sentence, such as ", each with its own disk". */
   readonly how: string;
   /** Clauses for the report about lost and kept entries, if they are known already. */
@@ -114,9 +117,9 @@ function restartAll(world: World, recovery: Recovery): void {
   if (world.setup.hasDurableMachines === true) world.notes.add(describeResetMachines(voters));
   suspendChecksForRecovery(world, what);
   beginGeneration(world, recovery);
-  for (const server of survivors) {
-    world.noteFault(server.id, 'recover', 'is made a voter of a new generation');
-    world.guarded(() => startNode(world, server));
+  for (const host of survivors) {
+    world.noteFault(host.id, 'recover', 'is made a voter of a new generation');
+    world.guarded(() => startNode(world, host));
   }
 }
 
@@ -138,7 +141,7 @@ function suspendChecksForRecovery(world: World, why: string): void {
   for (const property of voided) world.suspend(property, why, 'recovery');
 }
 
-function stopForRecovery(world: World, { id, disk }: Server): void {
+function stopForRecovery(world: World, { id, disk }: SimulatedHost): void {
   crash(world, id, 'an operator recovers it');
   // Cut off a torn tail. No node relied on it, and the new configuration cannot be appended after it.
   const verdict = disk.inspect();
@@ -146,7 +149,7 @@ function stopForRecovery(world: World, { id, disk }: Server): void {
 }
 
 /** Orders disks as an election orders logs (paper section 5.4.1), within the newest generation. */
-function newestFirst(one: Server, other: Server): number {
+function newestFirst(one: SimulatedHost, other: SimulatedHost): number {
   const [a, b] = [one, other].map(({ disk: { snapshot, readableTerm, readableIndex } }) => ({
     term: Math.max(readableTerm, snapshot?.term ?? 0),
     index: Math.max(readableIndex, snapshot?.index ?? 0),
@@ -162,21 +165,21 @@ function beginGeneration(world: World, { survivors, source, stateOf }: Recovery)
   if (world.generation === 0) world.listen(new LostWrites(world));
   world.recoveries.beginGeneration();
   const voters = survivors.map(({ id }) => id);
-  for (const server of survivors) {
-    server.disk.reuse();
-    server.disk.format(stateOf(server));
-    server.life.noteChangedSetup();
+  for (const host of survivors) {
+    host.disk.reuse();
+    host.disk.format(stateOf(host));
+    host.life.noteChangedSetup();
   }
   for (const listener of world.on.recovered) listener.recovered(source, voters);
-  for (const server of world.nodes) server.changeOptions({ memberAfterIndex: 0 });
-  for (const server of survivors) {
-    server.identity.enterGeneration(world.generation);
-    server.life.enter('down');
+  for (const host of world.nodes) host.changeOptions({ memberAfterIndex: 0 });
+  for (const host of survivors) {
+    host.identity.enterGeneration(world.generation);
+    host.life.enter('down');
   }
 }
 
 /** How the recovered log differs from the committed one. */
-function describeLogLoss({ checker }: World, source: Server): readonly string[] {
+function describeLogLoss({ checker }: World, source: SimulatedHost): readonly string[] {
   const held = checker.heldBy(source);
   if (held === undefined) return [`${source.name} has the log of an earlier generation`];
   const { readableIndex, snapshot } = source.disk;

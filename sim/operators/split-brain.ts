@@ -18,8 +18,7 @@ export function probeOldClusters(world: World, ticks: number): void {
     const able = world.nodes
       .filter(isRunning)
       .filter(
-        (server) =>
-          server.identity.generation < world.generation && hasRunningQuorum(world, server),
+        (host) => host.identity.generation < world.generation && hasRunningQuorum(world, host),
       );
     if (able.length === 0) return;
     const leader = able.find(({ core }) => core.role.kind === 'leader');

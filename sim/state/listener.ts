@@ -23,7 +23,7 @@ import type { Before } from '../node/before.ts';
 import type { PendingWrite } from '../node/disk.ts';
 import type { PendingRead } from '../node/pending-requests.ts';
 import type { ApplyResult } from '../node/state-machine.ts';
-import type { WorldView, ServerView } from './view.ts';
+import type { WorldView, HostView } from './view.ts';
 import type { ReadOnly } from '../common/read-only.ts';
 
 /** A response to AppendEntries or InstallSnapshot. */
@@ -36,21 +36,21 @@ export interface Events {
   /** The world has made room for a new node, which has not started yet. */
   nodeAdded(id: NodeId): void;
   /** A node has started or restarted from its disk. */
-  started(server: ServerView, core: ReadOnly<Node>): void;
+  started(host: HostView, core: ReadOnly<Node>): void;
   /** A wiped node restarts under its old identity with an empty disk (`unsafeRejoin`). */
-  rejoinedUnsafely(server: ServerView): void;
+  rejoinedUnsafely(host: HostView): void;
   /** A node is about to crash. */
-  crashing(server: ServerView): void;
+  crashing(host: HostView): void;
   /**
    * A node is out of service as wiped, corrupt or fenced; see `ProcessLife.condition`. `during`: when that was
    * decided.
    */
-  retired(server: ServerView, during: 'start' | 'apply' | 'recovery'): void;
+  retired(host: HostView, during: 'start' | 'apply' | 'recovery'): void;
   /**
    * A disaster recovery is about to restart `voters` as a new generation. `source` is the voter whose log
    * counts.
    */
-  recovered(source: ServerView, voters: readonly NodeId[]): void;
+  recovered(source: HostView, voters: readonly NodeId[]): void;
 
   /**
    * A fault or an operator's action happened. `code` is its stable name with arguments, and `text` is for
@@ -58,9 +58,9 @@ export interface Events {
    */
   faulted(endpoint: Endpoint, code: string, text: string): void;
   /** The options of a node changed. */
-  optionsChanged(server: ServerView, before: ReadOnly<Options>): void;
+  optionsChanged(host: HostView, before: ReadOnly<Options>): void;
   /** A node's clock is about to move by one tick while all others stand still. */
-  hurried(server: ServerView): void;
+  hurried(host: HostView): void;
   /**
    * A line of commentary for the trace. The kind `phase` marks the start of a new phase, such as the final
    * check.
@@ -83,85 +83,85 @@ export interface Events {
   delivered(packet: Readonly<Packet>): void;
 
   /** A node is about to get one tick of its own clock. */
-  timerDue(server: ServerView): void;
+  timerDue(host: HostView): void;
   /** A tick of a node's clock has changed the node's role, as an election timeout does. */
-  timedOut(server: ServerView): void;
+  timedOut(host: HostView): void;
   /** A node is about to handle a RequestVote. */
-  voteRequested(server: ServerView, core: ReadOnly<Node>, request: Readonly<VoteRequest>): void;
+  voteRequested(host: HostView, core: ReadOnly<Node>, request: Readonly<VoteRequest>): void;
   /** A node has handled a RequestVote. */
   voteConsidered(
-    server: ServerView,
+    host: HostView,
     core: ReadOnly<Node>,
     request: Readonly<VoteRequest>,
     before: ReadOnly<Before>,
   ): void;
   /** A node has handled an AppendEntries or an InstallSnapshot from the leader of `term`. */
-  heardLeader(server: ServerView, core: ReadOnly<Node>, term: Term): void;
+  heardLeader(host: HostView, core: ReadOnly<Node>, term: Term): void;
   /** A node has handled a response of the peer `by` to AppendEntries or InstallSnapshot. */
   answered(
-    server: ServerView,
+    host: HostView,
     core: ReadOnly<Node>,
     by: NodeId,
     term: Term,
     response: Readonly<PeerResponse>,
   ): void;
   /** A node is about to take a client's request, or a read that another node forwards. */
-  requested(server: ServerView, core: ReadOnly<Node>, request: Readonly<ClientOrReadRequest>): void;
+  requested(host: HostView, core: ReadOnly<Node>, request: Readonly<ClientOrReadRequest>): void;
   /** A node is about to take the response to a read that it forwarded. */
-  readReturned(server: ServerView, by: NodeId, request: RequestId): void;
+  readReturned(host: HostView, by: NodeId, request: RequestId): void;
   /** A client asks a node for a lease read. */
-  leaseUsed(server: ServerView): void;
+  leaseUsed(host: HostView): void;
   /**
    * A call into a node has returned. Its output is not carried out yet, nor is it in `installed` and
    * `advanced`.
    */
-  called(server: ServerView, core: ReadOnly<Node>, before: ReadOnly<Before>): void;
+  called(host: HostView, core: ReadOnly<Node>, before: ReadOnly<Before>): void;
   /** The call replaced the log by a snapshot. */
   installed(
-    server: ServerView,
+    host: HostView,
     core: ReadOnly<Node>,
     snapshot: Snapshot,
     before: ReadOnly<Before>,
   ): void;
   /** The call changed the term, the vote, the role or the commitIndex. */
-  advanced(server: ServerView, core: ReadOnly<Node>, before: ReadOnly<Before>): void;
+  advanced(host: HostView, core: ReadOnly<Node>, before: ReadOnly<Before>): void;
   /**
    * The call may have changed something that a property depends on. `changedFrom`: the first index of the log
    * that is new; 0 for none. `peer`: the sender of the response that the node handled; -1 for none.
    */
   changed(
-    server: ServerView,
+    host: HostView,
     core: ReadOnly<Node>,
     before: ReadOnly<Before>,
     changedFrom: LogIndex,
     peer: NodeId,
   ): void;
   /** A node reports an internal event, such as a rejected vote or a step-down. */
-  coreEvent(server: ServerView, event: CoreEvent): void;
+  coreEvent(host: HostView, event: CoreEvent): void;
   /**
    * A library has logged a line, described its state, or changed a library-specific value. No check reads the
    * text.
    */
-  said(server: ServerView, kind: 'log' | 'view' | 'own', text: string): void;
+  said(host: HostView, kind: 'log' | 'view' | 'own', text: string): void;
 
   /** A disk write has begun, and will become durable later. */
-  writing(server: ServerView, core: ReadOnly<Node>, write: ReadOnly<PendingWrite>): void;
+  writing(host: HostView, core: ReadOnly<Node>, write: ReadOnly<PendingWrite>): void;
   /** A disk write became durable at once. `fromIndex`: the first log index that it wrote; 0 for none. */
-  synced(server: ServerView, core: ReadOnly<Node>, fromIndex: LogIndex): void;
+  synced(host: HostView, core: ReadOnly<Node>, fromIndex: LogIndex): void;
   /** A pending disk write became durable. */
-  written(server: ServerView, core: ReadOnly<Node>, write: ReadOnly<PendingWrite>): void;
+  written(host: HostView, core: ReadOnly<Node>, write: ReadOnly<PendingWrite>): void;
   /** A write failed, and its node is about to crash. */
-  writeFailed(server: ServerView): void;
+  writeFailed(host: HostView): void;
   /** A node took a snapshot of `state`, the text of its state machine. */
-  snapshotTaken(server: ServerView, core: ReadOnly<Node>, snapshot: Snapshot, state: string): void;
+  snapshotTaken(host: HostView, core: ReadOnly<Node>, snapshot: Snapshot, state: string): void;
   /** A state machine is about to parse a snapshot, from the disk or from another node. */
-  restoring(server: ServerView, snapshot: Snapshot): void;
+  restoring(host: HostView, snapshot: Snapshot): void;
   /** A node is about to apply an entry. */
-  applying(server: ServerView, core: ReadOnly<Node>, entry: Entry): void;
+  applying(host: HostView, core: ReadOnly<Node>, entry: Entry): void;
   /** A node applied an entry. `hadEffect`: the command took effect, unlike a no-op or a duplicate. */
-  applied(server: ServerView, entry: Entry, result: ApplyResult, hadEffect: boolean): void;
+  applied(host: HostView, entry: Entry, result: ApplyResult, hadEffect: boolean): void;
   /** A node may answer a read, once it has applied the read's index. */
-  readAllowed(server: ServerView, read: ReadOnly<PendingRead>): void;
+  readAllowed(host: HostView, read: ReadOnly<PendingRead>): void;
 
   /** A client sends a request for the first time. */
   requestSent(client: number): void;

@@ -9,7 +9,7 @@ import type { ReportViolation } from '../common/findings/violation.ts';
 import type { ReadOnly } from '../common/read-only.ts';
 import type { Network } from '../network/network.ts';
 import type { Before } from '../node/before.ts';
-import type { Server } from '../node/server.ts';
+import type { SimulatedHost } from '../node/server.ts';
 import type { Settings, WorldSetup } from './setup.ts';
 import type { Clients } from './clients.ts';
 import type { Counts } from './counts.ts';
@@ -20,12 +20,12 @@ import type { Service } from '../service/service.ts';
 import type { Stored } from '../common/library.ts';
 
 /** A node with its host. Only `observed`, in which the checks keep their own records, can be changed. */
-export interface ServerView extends ReadOnly<Omit<Server, 'observed' | 'host'>> {
-  readonly observed: Server['observed'];
-  readonly host: { readonly host: { readonly requestTicks: number } } | null;
+export interface HostView extends ReadOnly<Omit<SimulatedHost, 'observed' | 'shipped'>> {
+  readonly observed: SimulatedHost['observed'];
+  readonly shipped: { readonly recorded: { readonly requestTicks: number } } | null;
 }
 
-export interface RunningServerView extends ServerView {
+export interface RunningHostView extends HostView {
   readonly core: ReadOnly<Node>;
 }
 
@@ -53,7 +53,7 @@ export interface WorldView extends MayBeStrained {
   readonly generation: number;
   /** The trace event that caused the current event; -1 for none. */
   readonly cause: number;
-  readonly nodes: readonly ServerView[];
+  readonly nodes: readonly HostView[];
   readonly network: ReadOnly<Network>;
   /** The state of the last called node before that call. `out` is the call's output. */
   readonly before: ReadOnly<Before>;
@@ -69,11 +69,11 @@ export interface WorldView extends MayBeStrained {
   readonly knownBugs: ReadOnly<KnownBugs>;
   /** @internal Whether a fault will strike again by itself. */
   readonly hasRecurringFault: boolean;
-  node(id: NodeId): ServerView;
+  node(id: NodeId): HostView;
   /** The live leader of the highest term, if there is one. */
-  leader(): RunningServerView | undefined;
+  leader(): RunningHostView | undefined;
   /** Like `leader`, but undefined if a disaster recovery has left that leader out. */
-  currentLeader(): RunningServerView | undefined;
+  currentLeader(): RunningHostView | undefined;
 
   readonly reportViolation: ReportViolation;
   /** Stops checking a property, and says why in the report. */

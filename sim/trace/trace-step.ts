@@ -10,13 +10,13 @@ import type { ApplyResult } from '../node/state-machine.ts';
 import type { ApplyOutcome, LogEnd, TraceChange } from './trace-change.ts';
 import type { TraceLog } from './trace.ts';
 import type { AdapterReport } from '../common/declared/model.ts';
-import type { ServerView } from '../state/view.ts';
+import type { HostView } from '../state/view.ts';
 import type { ReadOnly } from '../common/read-only.ts';
 
 /** Records changes of term, vote, role, log and commitIndex. `changedFrom` is 0 when the log is as it was. */
 export function traceStateChanges(
   trace: TraceLog,
-  server: ServerView,
+  host: HostView,
   core: NodeView,
   before: ReadOnly<Before>,
   changedFrom: LogIndex,
@@ -25,7 +25,7 @@ export function traceStateChanges(
   if (term !== before.term) {
     const text = `enters term ${term}, from ${before.term}`;
     const keepsVote = candidate === before.votedFor && candidate !== NOBODY;
-    trace.note(server.id, 'term', text, {
+    trace.note(host.id, 'term', text, {
       kind: 'term',
       from: before.term,
       to: term,
@@ -33,25 +33,25 @@ export function traceStateChanges(
     });
   }
   if (candidate !== before.votedFor && candidate !== NOBODY) {
-    const whom = candidate === server.id ? 'itself' : endpointName(candidate);
+    const whom = candidate === host.id ? 'itself' : endpointName(candidate);
     // Some implementations store the winner in place of their vote.
     const isWinner =
       internalStateOf(core) === undefined &&
       trace.arrived?.kind !== 'vote-request' &&
-      candidate !== server.id &&
+      candidate !== host.id &&
       candidate === core.leaderId;
     const text = isWinner
       ? `stores ${whom} as its vote of term ${term}`
       : `votes for ${whom} in term ${term}`;
-    trace.note(server.id, 'vote', text, { kind: 'vote', candidate, term });
+    trace.note(host.id, 'vote', text, { kind: 'vote', candidate, term });
   }
   if (core.role.kind !== before.role) {
     const { kind: to } = core.role;
     const text = `becomes ${to} in term ${term}${whyFollowerText(before, core)}`;
-    trace.note(server.id, 'role', text, { kind: 'role', from: before.role, to, term });
+    trace.note(host.id, 'role', text, { kind: 'role', from: before.role, to, term });
   }
-  if (changedFrom > 0) traceLogChange(trace, server, core, before, changedFrom);
-  if (core.commitIndex !== before.commitIndex) traceCommit(trace, server, core, before);
+  if (changedFrom > 0) traceLogChange(trace, host, core, before, changedFrom);
+  if (core.commitIndex !== before.commitIndex) traceCommit(trace, host, core, before);
 }
 
 /**
@@ -68,7 +68,7 @@ function whyFollowerText(before: ReadOnly<Before>, core: NodeView): string {
 
 function traceCommit(
   trace: TraceLog,
-  server: ServerView,
+  host: HostView,
   core: NodeView,
   before: ReadOnly<Before>,
 ): void {
@@ -76,7 +76,7 @@ function traceCommit(
   const { commitIndex: to } = core;
   trace.record({
     kind: 'commit',
-    node: server.id,
+    node: host.id,
     text: `commits up to ${to}, from ${from}`,
     requests: requestsAfter(core, from, to),
     change: { kind: 'commit', from, to },
@@ -104,7 +104,7 @@ export function logEnd({ log }: NodeView): LogEnd {
 
 function traceLogChange(
   trace: TraceLog,
-  server: ServerView,
+  host: HostView,
   core: NodeView,
   before: ReadOnly<Before>,
   changedFrom: LogIndex,
@@ -112,7 +112,7 @@ function traceLogChange(
   if (changedFrom <= before.lastIndex) {
     const text = `cuts its log off from index ${changedFrom}; it ended at ${before.lastIndex}`;
     const end = { index: changedFrom - 1, term: core.log.termAt(changedFrom - 1) ?? 0 };
-    trace.note(server.id, 'truncate', text, {
+    trace.note(host.id, 'truncate', text, {
       kind: 'truncate',
       from: changedFrom,
       to: before.lastIndex,
@@ -125,7 +125,7 @@ function traceLogChange(
     if (entry === undefined) continue;
     trace.record({
       kind: 'append',
-      node: server.id,
+      node: host.id,
       text: `appends ${entryText(entry)}`,
       request: entry.request,
       change: {
@@ -146,15 +146,15 @@ function traceLogChange(
  */
 export function traceStart(
   trace: TraceLog,
-  server: ServerView,
+  host: HostView,
   core: NodeView,
   unreported: readonly AdapterReport[],
 ): void {
   const { role, currentTerm: term, votedFor, commitIndex } = core;
   const end = logEnd(core);
-  const isFirst = server.life.incarnation === 1;
+  const isFirst = host.life.incarnation === 1;
   const hasStatus = !unreported.includes('status');
-  if (isFirst && term === 0 && end.index === 0 && !server.hasOpaqueDisk) return;
+  if (isFirst && term === 0 && end.index === 0 && !host.hasOpaqueDisk) return;
   const entries = end.index === 1 ? '1 entry' : `${end.index} entries`;
   const change: TraceChange = {
     kind: 'start',
@@ -164,10 +164,10 @@ export function traceStart(
     end,
     commitIndex,
     log: logShape(core),
-    ...(server.hasOpaqueDisk && { unreported }),
+    ...(host.hasOpaqueDisk && { unreported }),
   };
-  const text = `starts${hasStatus ? ` in term ${term}` : ''}${server.hasOpaqueDisk ? '' : ` with ${entries}`}`;
-  trace.note(server.id, isFirst ? 'note' : 'fault', text, change);
+  const text = `starts${hasStatus ? ` in term ${term}` : ''}${host.hasOpaqueDisk ? '' : ` with ${entries}`}`;
+  trace.note(host.id, isFirst ? 'note' : 'fault', text, change);
 }
 
 function logShape({ log }: NodeView): { base: LogIndex; terms: LogEnd[] } {

@@ -16,7 +16,7 @@ import { type Packet, requestOf, requestsOf } from '../common/packet.ts';
 import { propertyOf } from '../common/findings/properties.ts';
 import type { Violation } from '../common/findings/violation.ts';
 import type { Listener } from '../state/listener.ts';
-import type { ServerView } from '../state/view.ts';
+import type { HostView } from '../state/view.ts';
 import type { LossReason, Sending } from '../network/network.ts';
 import type { Before } from '../node/before.ts';
 import type { PendingWrite } from '../node/disk.ts';
@@ -46,7 +46,7 @@ export class Tracer extends TraceLog implements Listener {
   stacks = new CallStacks();
   private library = new LibraryTextLimiter();
 
-  said({ id }: ServerView, said: 'log' | 'view' | 'own', foreign: string): void {
+  said({ id }: HostView, said: 'log' | 'view' | 'own', foreign: string): void {
     const text = this.library.admit(id, said, foreign, this.world.now + this.count);
     if (text !== undefined) this.record({ kind: 'note', node: id, text, said });
   }
@@ -57,18 +57,18 @@ export class Tracer extends TraceLog implements Listener {
       this.record({ kind: 'note', node, text: sanitizedLine(line), said: 'log' });
   }
 
-  crashing({ id }: ServerView): void {
+  crashing({ id }: HostView): void {
     this.library.forget(id);
   }
 
-  started(server: ServerView, core: NodeView): void {
-    traceStart(this, server, core, missingReports(this.world.raft.about));
-    const choices = Object.entries(server.life.choices ?? {});
+  started(host: HostView, core: NodeView): void {
+    traceStart(this, host, core, missingReports(this.world.raft.about));
+    const choices = Object.entries(host.life.choices ?? {});
     const settings = choices.map(([name, isOn]) => `${name} ${Number(isOn)}`).join(' and ');
-    if (settings !== '') this.note(server.id, 'note', `has the settings ${settings}`);
+    if (settings !== '') this.note(host.id, 'note', `has the settings ${settings}`);
   }
 
-  retired({ id, life }: ServerView): void {
+  retired({ id, life }: HostView): void {
     this.note(id, 'refuse', `is kept out by its host: ${life.reason}`, {
       kind: 'stop',
       condition: life.condition,
@@ -130,38 +130,33 @@ export class Tracer extends TraceLog implements Listener {
     this.world.setCause(this.recordPacket(packet.to, 'deliver', packet));
   }
 
-  timerDue({ id }: ServerView): void {
+  timerDue({ id }: HostView): void {
     this.stacks.begin(id);
   }
 
-  timedOut({ id, core }: ServerView): void {
+  timedOut({ id, core }: HostView): void {
     // A library does not say which timer fired. If the node is now a follower, it may not have been the
     // election timer.
     if (internalStateOf(core) === undefined && core?.role.kind === 'follower') return;
     this.note(id, 'timer', 'its election timer runs out');
   }
 
-  changed(
-    server: ServerView,
-    core: NodeView,
-    before: ReadOnly<Before>,
-    changedFrom: LogIndex,
-  ): void {
-    traceStateChanges(this, server, core, before, changedFrom);
+  changed(host: HostView, core: NodeView, before: ReadOnly<Before>, changedFrom: LogIndex): void {
+    traceStateChanges(this, host, core, before, changedFrom);
   }
 
-  coreEvent(server: ServerView, event: CoreEvent): void {
-    const { core } = server;
+  coreEvent(host: HostView, event: CoreEvent): void {
+    const { core } = host;
     const kind = event.kind.endsWith('refused') ? 'refuse' : 'note';
-    const text = this.textOf(server, event);
+    const text = this.textOf(host, event);
     if (event.kind === 'snapshot-installed' && core !== null) {
       const { index } = event;
       const term = core.log.termAt(index) ?? 0;
-      this.note(server.id, kind, text, { kind: 'install', index, term, end: logEnd(core) });
-    } else this.note(server.id, kind, text, { kind: 'core', event });
+      this.note(host.id, kind, text, { kind: 'install', index, term, end: logEnd(core) });
+    } else this.note(host.id, kind, text, { kind: 'core', event });
   }
 
-  private textOf({ core, diagnostics }: ServerView, event: CoreEvent): string {
+  private textOf({ core, diagnostics }: HostView, event: CoreEvent): string {
     if (event.kind === 'vote-refused') {
       const refused = diagnostics.voteRefusals.get(event.candidate);
       return `${coreEventText(event)}${refused === undefined ? '' : voteRefusalText(refused)}`;
@@ -174,18 +169,18 @@ export class Tracer extends TraceLog implements Listener {
     return appendRefusalText(core, event, request);
   }
 
-  writing(server: ServerView, core: NodeView, write: ReadOnly<PendingWrite>): void {
-    this.lastWrite = this.recordWrite(server, core, 'write', write.fromIndex, write);
-    this.stacks.writing(server.id, this.world.now, this.lastWrite);
+  writing(host: HostView, core: NodeView, write: ReadOnly<PendingWrite>): void {
+    this.lastWrite = this.recordWrite(host, core, 'write', write.fromIndex, write);
+    this.stacks.writing(host.id, this.world.now, this.lastWrite);
   }
 
-  synced(server: ServerView, core: NodeView, fromIndex: LogIndex): void {
-    this.recordWrite(server, core, 'sync', fromIndex, server.disk);
+  synced(host: HostView, core: NodeView, fromIndex: LogIndex): void {
+    this.recordWrite(host, core, 'sync', fromIndex, host.disk);
   }
 
   /** Records a write, with the requests whose entries are in it. */
   private recordWrite(
-    { id, hasOpaqueDisk }: ServerView,
+    { id, hasOpaqueDisk }: HostView,
     core: NodeView,
     kind: 'write' | 'sync',
     fromIndex: LogIndex,
@@ -207,7 +202,7 @@ export class Tracer extends TraceLog implements Listener {
   }
 
   written(
-    { id, hasOpaqueDisk }: ServerView,
+    { id, hasOpaqueDisk }: HostView,
     _core: NodeView,
     { term, lastIndex, entries, cause }: ReadOnly<PendingWrite>,
   ): void {
@@ -227,7 +222,7 @@ export class Tracer extends TraceLog implements Listener {
     );
   }
 
-  applied({ id }: ServerView, entry: Entry, result: ApplyResult, hadEffect: boolean): void {
+  applied({ id }: HostView, entry: Entry, result: ApplyResult, hadEffect: boolean): void {
     const outcome = outcomeOf(entry, result, hadEffect);
     const { index, term, request } = entry;
     const text = `applies ${entryText(entry)}${outcomeText(request, outcome, result.value)}`;
@@ -241,7 +236,7 @@ export class Tracer extends TraceLog implements Listener {
     this.record({ kind: 'apply', node: id, text, request, change });
   }
 
-  readAllowed({ id, machine }: ServerView, { packet, readIndex }: ReadOnly<PendingRead>): void {
+  readAllowed({ id, machine }: HostView, { packet, readIndex }: ReadOnly<PendingRead>): void {
     const { request } = packet;
     const isApplied = readIndex <= machine.lastApplied;
     const when = isApplied ? 'which is applied' : 'once it has applied that';

@@ -17,7 +17,7 @@ import { countEvent } from '../host/node-events.ts';
 import { afterCall, carryOutOutput } from '../host/output-handler.ts';
 import { serveRequest } from '../host/request-handler.ts';
 import { reportLoss, reportSnapshot } from '../host/send-reports.ts';
-import type { Server } from '../node/server.ts';
+import type { SimulatedHost } from '../node/server.ts';
 import type { World } from './world.ts';
 import { noteResponseTo } from '../common/transfer-heartbeats.ts';
 
@@ -31,12 +31,12 @@ export function deliver(world: World, packet: Packet, cause: number): Endpoint {
   if (mayBeStopped && interceptPacket(world, packet, cause)) return packet.to;
   const { kind } = packet;
   if (world.isFast && (kind === 'append-request' || kind === 'append-response')) {
-    const server = world.nodes[packet.to];
-    const { core } = server;
-    if (core !== null && acceptsAllPackets(world, server)) {
-      fastDeliverAppend(world, server, core, packet);
+    const host = world.nodes[packet.to];
+    const { core } = host;
+    if (core !== null && acceptsAllPackets(world, host)) {
+      fastDeliverAppend(world, host, core, packet);
       world.hooks.afterEvent?.();
-      return server.id;
+      return host.id;
     }
   }
   giveToReceiver(world, packet, cause);
@@ -44,7 +44,7 @@ export function deliver(world: World, packet: Packet, cause: number): Endpoint {
 }
 
 /** Whether a running node accepts packets from every sender. */
-function acceptsAllPackets(world: World, { options, life }: Server): boolean {
+function acceptsAllPackets(world: World, { options, life }: SimulatedHost): boolean {
   return life.pausedSince < 0 && world.generation === 0 && options.memberAfterIndex === 0;
 }
 
@@ -85,17 +85,17 @@ export function giveToReceiver(world: World, packet: Packet, cause: number): voi
     noteDelivery(world, packet);
     if (kind === 'client-response') deliverToClient(world, packet);
   } else {
-    const server = world.nodes[to];
-    const { core } = server;
-    if (server.life.pausedSince >= 0) {
+    const host = world.nodes[to];
+    const { core } = host;
+    if (host.life.pausedSince >= 0) {
       for (const listener of world.on.held) listener.held(packet, 'paused');
-      server.transport.queue({ packet, cause });
+      host.transport.queue({ packet, cause });
       return;
     }
-    if (world.network.hasDuplicated && isDuplicateFromBeforeCrash(world, server, packet)) {
+    if (world.network.hasDuplicated && isDuplicateFromBeforeCrash(world, host, packet)) {
       world.remark(
         'note',
-        `a copy of a message ends with its connection, because ${server.name} has crashed since`,
+        `a copy of a message ends with its connection, because ${host.name} has crashed since`,
       );
       return losePacket(world, packet, 'dropped');
     }
@@ -107,15 +107,15 @@ export function giveToReceiver(world: World, packet: Packet, cause: number): voi
       world.remark('note', 'the operator withdraws a late copy of a request that is over');
       return losePacket(world, packet, 'dropped');
     }
-    if (!isClient(from) && dropIfWrongIdentity(world, server, packet)) return;
+    if (!isClient(from) && dropIfWrongIdentity(world, host, packet)) return;
     if (world.network.order !== null && dropIfOutOfOrder(world, packet)) return;
     if (kind === 'client-request' && world.checks.confirmations.open.length > 0) {
       for (const part of world.parts.all) part.beforeRetry?.(packet);
       if (world.halted) return;
     }
     noteDelivery(world, packet);
-    if (kind === 'other') stepWithOtherMessage(world, server, core, packet);
-    else if (kind !== 'client-response') stepWithPacket(world, server, core, packet);
+    if (kind === 'other') stepWithOtherMessage(world, host, core, packet);
+    else if (kind !== 'client-response') stepWithPacket(world, host, core, packet);
   }
   world.hooks.afterEvent?.();
 }
@@ -134,18 +134,18 @@ function dropIfOutOfOrder(world: World, packet: Packet): boolean {
 
 function stepWithOtherMessage(
   world: World,
-  server: Server,
+  host: SimulatedHost,
   core: Node,
   packet: OtherMessage,
 ): void {
   const step = { call: 'step', body: packet.body } as const;
-  world.call(server, core, (out) => world.raft.library?.order(core, step, out, packet));
+  world.call(host, core, (out) => world.raft.library?.order(core, step, out, packet));
 }
 
 /** Steps a node with a message or a client's request, notifies the listeners, and carries out the output. */
 function stepWithPacket(
   world: World,
-  server: Server,
+  host: SimulatedHost,
   core: Node,
   packet: Exclude<Packet, { kind: 'client-response' | 'other' }>,
 ): void {
@@ -154,36 +154,36 @@ function stepWithPacket(
   if (kind !== 'client-request' && world.hooks.onArrival?.(packet) === true) return;
   const isAnswer = kind === 'append-response' || kind === 'snapshot-response';
   const peer = isAnswer ? from : -1;
-  if (isAnswer || kind === 'vote-response') server.transport.noteAnswer(from, world.now);
+  if (isAnswer || kind === 'vote-response') host.transport.noteAnswer(from, world.now);
   before.capture(core, peer);
   switch (kind) {
     case 'client-request':
     case 'read-request':
-      for (const listener of on.requested) listener.requested(server, core, packet);
+      for (const listener of on.requested) listener.requested(host, core, packet);
       if (packet.kind === 'read-request' || packet.ask.kind === 'read')
-        countEvent(world, server, 'read-requested');
-      if (packet.kind === 'client-request') serveRequest(world, server, core, packet);
+        countEvent(world, host, 'read-requested');
+      if (packet.kind === 'client-request') serveRequest(world, host, core, packet);
       else world.raft.step(core, packet, out);
       break;
     case 'read-response':
-      for (const listener of on.readReturned) listener.readReturned(server, from, packet.request);
+      for (const listener of on.readReturned) listener.readReturned(host, from, packet.request);
       world.raft.step(core, packet, out);
       break;
     case 'fetch-response': {
       const earlier = staleTicks(core);
       world.raft.step(core, packet, out);
       if (core.role.kind === 'read-only' && core.role.source === from)
-        world.checks.rules.fetched(server, core, packet, {
+        world.checks.rules.fetched(host, core, packet, {
           before: earlier,
           after: staleTicks(core),
         });
       break;
     }
     case 'vote-request':
-      for (const listener of on.voteRequested) listener.voteRequested(server, core, packet);
+      for (const listener of on.voteRequested) listener.voteRequested(host, core, packet);
       world.raft.step(core, packet, out);
       for (const listener of on.voteConsidered) {
-        listener.voteConsidered(server, core, packet, before);
+        listener.voteConsidered(host, core, packet, before);
       }
       break;
     case 'append-request':
@@ -193,7 +193,7 @@ function stepWithPacket(
       world.raft.step(core, packet, out);
       noteResponseTo(packet, out);
       for (let offset = 0; offset < on.heardLeader.length; offset++) {
-        on.heardLeader[offset].heardLeader(server, core, term);
+        on.heardLeader[offset].heardLeader(host, core, term);
       }
       break;
     }
@@ -202,7 +202,7 @@ function stepWithPacket(
       const { term } = packet;
       world.raft.step(core, packet, out);
       for (let offset = 0; offset < on.answered.length; offset++) {
-        on.answered[offset].answered(server, core, from, term, packet);
+        on.answered[offset].answered(host, core, from, term, packet);
       }
       break;
     }
@@ -210,29 +210,29 @@ function stepWithPacket(
       world.raft.step(core, packet, out);
   }
   const isIgnored = out.isEmpty && (kind === 'vote-request' || kind === 'pre-vote-request');
-  afterCall(world, server, core, peer);
+  afterCall(world, host, core, peer);
   // The built-in Raft emits an event when it ignores a vote request, and carrying out that output completes
   // the due writes. Stored replay ids rely on the same order of events for a library.
-  if (isIgnored && world.raft.library !== undefined) carryOutOutput(world, server, core);
+  if (isIgnored && world.raft.library !== undefined) carryOutOutput(world, host, core);
 }
 
 /**
  * Drops a packet that crosses the generations of a disaster recovery, or that is meant for the old identity
  * of a wiped node. Returns whether the packet was dropped.
  */
-function dropIfWrongIdentity(world: World, server: Server, packet: Packet): boolean {
+function dropIfWrongIdentity(world: World, host: SimulatedHost, packet: Packet): boolean {
   if (
     world.generation > 0 &&
-    world.nodes[packet.from].identity.generation !== server.identity.generation
+    world.nodes[packet.from].identity.generation !== host.identity.generation
   ) {
     losePacket(world, packet, 'refused');
     return true;
   }
-  if (server.options.memberAfterIndex > 0 && isForOldIdentity(world, server, packet)) {
+  if (host.options.memberAfterIndex > 0 && isForOldIdentity(world, host, packet)) {
     losePacket(world, packet, 'down');
     return true;
   }
-  learnNewIdentity(world, packet.from, server);
+  learnNewIdentity(world, packet.from, host);
   return false;
 }
 

@@ -2,7 +2,7 @@
 
 import type { NodeId } from '../../core/index.ts';
 import type { PacketFilter } from '../network/packet-filter.ts';
-import { isRunning, type Server } from '../node/server.ts';
+import { isRunning, type SimulatedHost } from '../node/server.ts';
 import type { World } from './world.ts';
 import { isReported } from '../common/declared/model.ts';
 
@@ -14,7 +14,7 @@ export function favourInStep(world: World): void {
   const { network, nodes, now } = world;
   const favoured = nodes.find(({ clock }) => clock.isFavoured);
   if (favoured === undefined || isReported(world.raft.about, 'messages')) return;
-  const rivals = nodes.filter((server) => server !== favoured);
+  const rivals = nodes.filter((host) => host !== favoured);
   const rule = {
     action: 'drop',
     remaining: Infinity,
@@ -36,7 +36,7 @@ export function favourInStep(world: World): void {
 export function dropsAgainstCandidates(
   world: World,
   id: NodeId,
-  rivals: readonly Server[],
+  rivals: readonly SimulatedHost[],
 ): PacketFilter[] {
   const { core } = world.node(id);
   const asks = core !== null && core.role.kind !== 'follower';

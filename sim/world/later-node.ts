@@ -2,18 +2,18 @@
 
 import { NO_CONFIGURATION } from '../../core/index.ts';
 import { FUTURE_NODES } from '../common/endpoint.ts';
-import type { Server } from '../node/server.ts';
+import type { SimulatedHost } from '../node/server.ts';
 import type { World } from './world.ts';
 import type { Part } from '../state/part.ts';
 
 /** A placeholder that never runs, and holds the faults that nodes inherit when they join later. */
 export class LaterNode implements Part<World> {
-  readonly server: Server;
+  readonly host: SimulatedHost;
   private readonly world: World;
 
-  constructor(world: World, server = world.createServer(FUTURE_NODES, NO_CONFIGURATION)) {
+  constructor(world: World, host = world.createHost(FUTURE_NODES, NO_CONFIGURATION)) {
     this.world = world;
-    this.server = server;
+    this.host = host;
   }
 
   calm(): void {
@@ -21,13 +21,13 @@ export class LaterNode implements Part<World> {
   }
 
   copy(world: World): LaterNode {
-    return new LaterNode(world, this.server.copy(world.raft));
+    return new LaterNode(world, this.host.copy(world.raft));
   }
 }
 
 /** Gives a new node the faults that were set on the placeholder `FUTURE_NODES`. */
-export function inheritFaults(world: World, server: Server): void {
-  world.network.inherit(server.id, world.now);
-  const laterNode = world.findPart(LaterNode)?.server;
-  if (laterNode !== undefined) server.inheritFaults(laterNode);
+export function inheritFaults(world: World, host: SimulatedHost): void {
+  world.network.inherit(host.id, world.now);
+  const laterNode = world.findPart(LaterNode)?.host;
+  if (laterNode !== undefined) host.inheritFaults(laterNode);
 }

@@ -14,7 +14,7 @@ import { drawBetween, type Salt } from '../common/determinism/random.ts';
 import { linkKey } from '../network/link.ts';
 import { matches } from '../network/packet-filter.ts';
 import { isDurableBy, syncsAtOnce } from '../host/output-handler.ts';
-import { isRunning, type RunningServer, type Server } from '../node/server.ts';
+import { isRunning, type RunningHost, type SimulatedHost } from '../node/server.ts';
 import { isSnapshotDue } from '../host/snapshot-policy.ts';
 import { ticksDue } from '../host/timers.ts';
 import type { World } from './world.ts';
@@ -23,8 +23,8 @@ import type { World } from './world.ts';
 interface UpcomingEvents {
   /** Packets that are about to be delivered one after the other. */
   readonly due: readonly Packet[];
-  /** Servers whose clocks tick after the packets are delivered. */
-  readonly ticking: readonly Server[];
+  /** Nodes whose clocks tick after the packets are delivered. */
+  readonly ticking: readonly SimulatedHost[];
   /** Writes that are due by this tick are durable before the next packet arrives. */
   readonly writesUntil: number;
 }
@@ -73,28 +73,28 @@ export function lookAhead(world: World, { due, ticking, writesUntil }: UpcomingE
     const packet = due[offset];
     const { to } = packet;
     if (isClient(to) || packet.kind === 'client-response') continue;
-    const server = world.nodes[to];
-    if (!isRunning(server) || !willReachNode(world, server, packet)) continue;
+    const host = world.nodes[to];
+    if (!isRunning(host) || !willReachNode(world, host, packet)) continue;
     if (unpredictable.includes(to) || unlisted.includes(to))
       untilLookAhead = Math.min(untilLookAhead, offset);
     if (unpredictable.includes(to)) continue;
     if (packet.kind === 'other') unlisted.push(to);
     if (isCallPredictable(world, packet)) {
-      const isDurable = isDurableBy(world, server, writesUntil);
-      const isLate = isDurable && writesUntil > world.now && !syncsAtOnce(world, server);
+      const isDurable = isDurableBy(world, host, writesUntil);
+      const isLate = isDurable && writesUntil > world.now && !syncsAtOnce(world, host);
       const isInDoubt = isLate || world.network.order?.isBehind(packet) === true;
-      const isLast = mayLeadToSnapshot(world, server.core, packet, steps.length);
-      steps.push({ node: server.core, packet, isDurable, isInDoubt, isLast });
-      if (mayHostCallInBetween(world, server)) unpredictable.push(to);
+      const isLast = mayLeadToSnapshot(world, host.core, packet, steps.length);
+      steps.push({ node: host.core, packet, isDurable, isInDoubt, isLast });
+      if (mayHostCallInBetween(world, host)) unpredictable.push(to);
     } else unpredictable.push(to);
   }
   const clocks: Node[] = [];
   const writing: Node[] = [];
-  for (const server of ticking) {
-    const ticks = ticksDue(world, server);
-    if (ticks === 0 || !isRunning(server) || unpredictable.includes(server.id)) continue;
-    clocks.push(server.core);
-    if (ticks === 1 && confirmsWriteNext(world, server)) writing.push(server.core);
+  for (const host of ticking) {
+    const ticks = ticksDue(world, host);
+    if (ticks === 0 || !isRunning(host) || unpredictable.includes(host.id)) continue;
+    clocks.push(host.core);
+    if (ticks === 1 && confirmsWriteNext(world, host)) writing.push(host.core);
   }
   if (steps.length + clocks.length > 0)
     world.raft.workAhead?.(steps, clocks, writing, isSafeToPredict(world, due));
@@ -106,9 +106,9 @@ export function lookAhead(world: World, { due, ticking, writesUntil }: UpcomingE
 }
 
 /** Lets the adapter run up to `count` ticks of a node in one batch, unless another call may come between them. */
-export function lookAheadAtTicks(world: World, server: Server, count: number): void {
-  const { core, disk } = server;
-  const { lostBodies } = server.transport;
+export function lookAheadAtTicks(world: World, host: SimulatedHost, count: number): void {
+  const { core, disk } = host;
+  const { lostBodies } = host.transport;
   const isUndisturbed = disk.pending.length === 0 && lostBodies.length === 0;
   if (core !== null && isUndisturbed && world.hooks.beforeEvent === null)
     world.raft.library?.tickAhead?.(core, count);
@@ -147,15 +147,15 @@ function predictShuffledOrder(world: World, due: readonly Packet[], salt: Salt):
     order[offset] = packet;
     if (isRead(packet)) return order.slice(0, offset);
     if (isClient(packet.to)) continue;
-    const server = world.nodes[packet.to];
-    const isPrompt = !syncsAtOnce(world, server) && isDurableBy(world, server, now);
-    if (isPrompt || hasDueWrite(world, server)) return order.slice(0, offset + 1);
+    const host = world.nodes[packet.to];
+    const isPrompt = !syncsAtOnce(world, host) && isDurableBy(world, host, now);
+    if (isPrompt || hasDueWrite(world, host)) return order.slice(0, offset + 1);
   }
   return order;
 }
 
 /** Whether a packet will reach the Raft node, given the current faults. */
-function willReachNode({ network }: World, { isLive }: Server, packet: Packet): boolean {
+function willReachNode({ network }: World, { isLive }: SimulatedHost, packet: Packet): boolean {
   if (!isLive || (network.hasObstacles && isBlockedByNetwork(network, packet))) return false;
   // The host answers a stale read without calling the node.
   return !(
@@ -198,10 +198,10 @@ function isRead(packet: Packet): boolean {
  * Whether the host may call its node between two packets, to confirm a write, take a snapshot or inject an
  * error.
  */
-function mayHostCallInBetween(world: World, server: RunningServer): boolean {
-  const { core, disk } = server;
+function mayHostCallInBetween(world: World, host: RunningHost): boolean {
+  const { core, disk } = host;
   if (disk.failingSince >= 0) return true;
-  return hasDueWrite(world, server) || isSnapshotDue(world, core, core.log.lastIndex);
+  return hasDueWrite(world, host) || isSnapshotDue(world, core, core.log.lastIndex);
 }
 
 /**
@@ -224,14 +224,14 @@ function mayLeadToSnapshot(world: World, core: Node, packet: AheadPacket, others
   return false;
 }
 
-function hasDueWrite({ now }: World, { disk: { pending, fullSince } }: Server): boolean {
+function hasDueWrite({ now }: World, { disk: { pending, fullSince } }: SimulatedHost): boolean {
   return pending.length > 0 && pending[0].due <= now && fullSince < 0;
 }
 
 /** Whether the first call after a node's tick will be the confirmation of a durable write. */
-function confirmsWriteNext(world: World, server: Server): boolean {
-  const { disk } = server;
-  const { crashesBeforeSync } = server.life;
+function confirmsWriteNext(world: World, host: SimulatedHost): boolean {
+  const { disk } = host;
+  const { crashesBeforeSync } = host.life;
   const mayFail = crashesBeforeSync || disk.failsNextSync || disk.failingSince >= 0;
-  return hasDueWrite(world, server) && !mayFail && server.transport.lostBodies.length === 0;
+  return hasDueWrite(world, host) && !mayFail && host.transport.lostBodies.length === 0;
 }

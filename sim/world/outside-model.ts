@@ -8,7 +8,7 @@ import {
   isOutsideFaultModel,
   OutsideModel,
 } from '../common/declared/model.ts';
-import type { Server } from '../node/server.ts';
+import type { SimulatedHost } from '../node/server.ts';
 import type { World } from './world.ts';
 import { whySettingUnsupported, findLibrarySetting } from '../common/declared/own-settings.ts';
 
@@ -50,7 +50,7 @@ function noteOptions(world: World): void {
     noteDeparture(world, 'mixed-options');
 }
 
-function optionsText({ options, life }: Server): string {
+function optionsText({ options, life }: SimulatedHost): string {
   const settings = [...life.ownSettings].filter(([name]) => osChoiceNamed(name) === undefined);
   // Ignore `memberAfterIndex`, which is part of a node's identity rather than a choice of the test.
   const all = [...Object.entries({ ...options, memberAfterIndex: 0 }), ...settings];

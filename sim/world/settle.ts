@@ -6,7 +6,7 @@ import { isClient } from '../common/endpoint.ts';
 import { completeDueWrites } from '../host/output-handler.ts';
 import { lookAhead } from './look-ahead.ts';
 import type { Packet } from '../common/packet.ts';
-import type { Server } from '../node/server.ts';
+import type { SimulatedHost } from '../node/server.ts';
 import type { World } from './world.ts';
 
 /**
@@ -63,8 +63,8 @@ export function settle(world: World, only: readonly NodeId[] | null, most: numbe
   return hasRecentRequest ? 'busy' : 'endless';
 }
 
-function completeWrites(world: World, server: Server): void {
-  if (server.disk.pending.length > 0) completeDueWrites(world, server, Number.MAX_SAFE_INTEGER);
+function completeWrites(world: World, host: SimulatedHost): void {
+  if (host.disk.pending.length > 0) completeDueWrites(world, host, Number.MAX_SAFE_INTEGER);
 }
 
 /**

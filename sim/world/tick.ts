@@ -13,7 +13,7 @@ import { advanceShutdown } from '../host/shutdown.ts';
 import { lookAhead, lookAheadAtDuePackets } from './look-ahead.ts';
 import { drawBetween, type Salt } from '../common/determinism/random.ts';
 import { fastTick } from '../host/fast-path.ts';
-import type { Server } from '../node/server.ts';
+import type { SimulatedHost } from '../node/server.ts';
 import { tickApplier } from '../host/slow-apply.ts';
 import { stepNodeClock, tickNodeClock } from '../host/timers.ts';
 import type { World } from './world.ts';
@@ -84,8 +84,7 @@ function runExtraStep(world: World): void {
   deliverDue(world, now, true);
   lookAhead(world, { due: [], ticking: nodes, writesUntil: now });
   tickClocks(world);
-  for (const server of nodes)
-    if (server.disk.pending.length > 0) completeDueWrites(world, server, now);
+  for (const host of nodes) if (host.disk.pending.length > 0) completeDueWrites(world, host, now);
   deliverDue(world, now);
 }
 
@@ -94,30 +93,30 @@ function tickClocks(world: World): void {
   const { nodes, now } = world;
   const order = world.shuffle?.orderOfTimers(nodes.length, now);
   for (let place = 0; place < (order ?? nodes).length; place++) {
-    const server = nodes[order === undefined ? place : order[place]];
-    if (!server.isLive || world.halted) continue;
-    const { clock } = server;
+    const host = nodes[order === undefined ? place : order[place]];
+    if (!host.isLive || world.halted) continue;
+    const { clock } = host;
     if (!clock.advance(now)) continue;
-    while (server.isLive && !world.halted && clock.takeDueStep()) runTimer(world, server);
+    while (host.isLive && !world.halted && clock.takeDueStep()) runTimer(world, host);
   }
 }
 
 /** Moves a node by one step of its own clock, which is one event. Nothing happens when it is down. */
-export function runTimer(world: World, server: Server): void {
-  const { core } = server;
+export function runTimer(world: World, host: SimulatedHost): void {
+  const { core } = host;
   if (core === null) return;
   world.counts.addEvent();
   world.hooks.beforeEvent?.(world.counts.eventOrdinal, null);
   // The hook `beforeEvent` may have crashed the node.
-  if (server.core !== core) return;
+  if (host.core !== core) return;
   world.setCause(-1);
-  if (!server.clock.countStep(world.raft.about.stepsPerTick ?? 1)) {
-    stepNodeClock(world, server, core);
+  if (!host.clock.countStep(world.raft.about.stepsPerTick ?? 1)) {
+    stepNodeClock(world, host, core);
     return world.hooks.afterEvent?.();
   }
   if (world.isFast && world.counts.eventOrdinal <= world.counts.eventsMax)
-    fastTick(world, server, core);
-  else tickNodeClock(world, server, core);
+    fastTick(world, host, core);
+  else tickNodeClock(world, host, core);
   world.hooks.afterEvent?.();
 }
 

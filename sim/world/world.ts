@@ -59,7 +59,7 @@ import { HostedNode } from '../host/shipped/hosted-node.ts';
 import { hostedRaft } from '../host/shipped/raft.ts';
 import { writeInitialLogs } from '../node/initial-logs.ts';
 import { startNode } from '../host/server-lifecycle.ts';
-import { isRunning, type RunningServer, Server } from '../node/server.ts';
+import { isRunning, type RunningHost, SimulatedHost } from '../node/server.ts';
 import { DEFAULT_SETTINGS, type Settings, type WorldSetup } from '../state/setup.ts';
 import { setupProblems } from './setup-problems.ts';
 import { lookAheadAtTicks } from './look-ahead.ts';
@@ -92,7 +92,7 @@ function own(world: World): { -readonly [Field in keyof World]: World[Field] } {
  * One simulated cluster with its network, clients and checks. It holds only what every run has. All other
  * state is in a `Part`; see `part`.
  *
- * - `nodes[id].id` is `id`, and no server is ever removed, so a node's id is always a valid index.
+ * - `nodes[id].id` is `id`, and no host is ever removed, so a node's id is always a valid index.
  * - `out` and `before` serve one call at a time. The output of a call must be carried out and cleared before
  *   the next call of any node.
  * - Once `violations` has an item, the world is halted, so a report shows the state in which it failed.
@@ -120,9 +120,9 @@ export class World implements HostWorld {
   /** The trace event that caused the current event; -1 for none, and always without a trace. */
   readonly cause: number = -1;
 
-  readonly nodes: readonly Server[];
+  readonly nodes: readonly SimulatedHost[];
   /** The same array as `nodes`. */
-  private readonly allNodes: Server[];
+  private readonly allNodes: SimulatedHost[];
   readonly network: Network;
   /** The output buffer that all calls of nodes share. It is cleared after each call. */
   readonly out: Output = new Output((count) => checkOutputLength(this, count));
@@ -200,12 +200,12 @@ export class World implements HostWorld {
     this.knownBugs = original?.knownBugs.copy() ?? new KnownBugs();
     this.network = original?.network.copy() ?? new Network(seed);
     this.nodes = this.allNodes =
-      original?.nodes.map((server) => server.copy(this.raft)) ??
-      ids.map((id) => this.createServer(id, this.initialConfiguration));
-    for (const server of this.nodes) {
-      if (!(server.host instanceof HostedNode)) continue;
-      const host = new HostedNode(this, server, server.host);
-      server.attach(host, host.host.node);
+      original?.nodes.map((host) => host.copy(this.raft)) ??
+      ids.map((id) => this.createHost(id, this.initialConfiguration));
+    for (const host of this.nodes) {
+      if (!(host.shipped instanceof HostedNode)) continue;
+      const shipped = new HostedNode(this, host, host.shipped);
+      host.attach(shipped, shipped.recorded.node);
     }
     this.coverage =
       setup.coverage === true ? (original?.coverage?.copy(this) ?? new CoverageWatch(this)) : null;
@@ -231,7 +231,7 @@ export class World implements HostWorld {
       noteDeparture(this, 'cluster-size');
       noteShortTimeouts(this);
       this.guarded(() => {
-        for (const server of this.nodes) startNode(this, server);
+        for (const host of this.nodes) startNode(this, host);
       });
     } catch (error) {
       const isExpected = error instanceof ImplementationFailure || error instanceof Unsupported;
@@ -241,13 +241,13 @@ export class World implements HostWorld {
   }
 
   /** @internal Creates a node that is not started, and not in `nodes`. */
-  createServer(id: NodeId, initial: Configuration): Server {
+  createHost(id: NodeId, initial: Configuration): SimulatedHost {
     const options = completeOptions({ ...this.setup.options, ...this.raft.about.fixed });
     Object.assign(options, derivedOptions(options, this.raft.about));
-    const server = new Server(id, options, initial, !isReported(this.raft.about, 'writes'));
-    server.seed(this.seed);
-    if (this.setup.ownSettings !== undefined) server.life.setOwnSettings(this.setup.ownSettings);
-    return server;
+    const host = new SimulatedHost(id, options, initial, !isReported(this.raft.about, 'writes'));
+    host.seed(this.seed);
+    if (this.setup.ownSettings !== undefined) host.life.setOwnSettings(this.setup.ownSettings);
+    return host;
   }
 
   /** Only the generator of random runs depends on it. */
@@ -288,27 +288,27 @@ export class World implements HostWorld {
   }
 
   /**
-   * Returns the server with this id, or the placeholder for `FUTURE_NODES`.
+   * Returns the host with this id, or the placeholder for `FUTURE_NODES`.
    * Errors: throws `RangeError` if there is none.
    */
-  node(id: NodeId): Server {
-    const server = this.nodes[id] as Server | undefined;
-    if (server === undefined) {
-      if (id === FUTURE_NODES) return this.part(LaterNode).server;
+  node(id: NodeId): SimulatedHost {
+    const host = this.nodes[id] as SimulatedHost | undefined;
+    if (host === undefined) {
+      if (id === FUTURE_NODES) return this.part(LaterNode).host;
       throw new RangeError(`no node n${id}; this cluster has n0 to n${this.nodes.length - 1}`);
     }
-    return server;
+    return host;
   }
 
-  /** Creates the missing servers up to `id`, without starting them. */
+  /** Creates the missing hosts up to `id`, without starting them. */
   makeRoom(id: NodeId): void {
     while (this.nodes.length <= id) {
-      const server = this.createServer(this.nodes.length, NO_CONFIGURATION);
-      server.life.enter('absent');
-      server.identity.enterGeneration(this.generation);
-      inheritFaults(this, server);
-      this.allNodes.push(server);
-      for (const listener of this.on.nodeAdded) listener.nodeAdded(server.id);
+      const host = this.createHost(this.nodes.length, NO_CONFIGURATION);
+      host.life.enter('absent');
+      host.identity.enterGeneration(this.generation);
+      inheritFaults(this, host);
+      this.allNodes.push(host);
+      for (const listener of this.on.nodeAdded) listener.nodeAdded(host.id);
     }
   }
 
@@ -316,24 +316,24 @@ export class World implements HostWorld {
    * The running leader with the highest term, in the newest generation that has a leader. It may be paused.
    * This is the simulator's global view, not any node's belief.
    */
-  leader(): RunningServer | undefined {
-    let best: RunningServer | undefined;
+  leader(): RunningHost | undefined {
+    let best: RunningHost | undefined;
     for (let at = 0; at < this.nodes.length; at++) {
-      const server = this.nodes[at];
-      if (!isRunning(server) || server.core.role.kind !== 'leader') continue;
-      const { core } = server;
-      const { generation } = server.identity;
+      const host = this.nodes[at];
+      if (!isRunning(host) || host.core.role.kind !== 'leader') continue;
+      const { core } = host;
+      const { generation } = host.identity;
       const isNewer =
         best === undefined ||
         generation > best.identity.generation ||
         (generation === best.identity.generation && core.currentTerm > best.core.currentTerm);
-      if (isNewer) best = server;
+      if (isNewer) best = host;
     }
     return best;
   }
 
   /** Like `leader`, but undefined if a disaster recovery has left that leader out. */
-  currentLeader(): RunningServer | undefined {
+  currentLeader(): RunningHost | undefined {
     const leader = this.leader();
     return leader?.identity.generation === this.generation ? leader : undefined;
   }
@@ -360,13 +360,13 @@ export class World implements HostWorld {
 
   /** @internal Like `tickNode`, for a single step of a tick. See `stepsPerTick`. */
   stepNode(id: NodeId, count: number): void {
-    const server = this.node(id);
-    if (this.halted || !server.isLive) return;
-    for (const listener of this.on.hurried) listener.hurried(server);
+    const host = this.node(id);
+    if (this.halted || !host.isLive) return;
+    for (const listener of this.on.hurried) listener.hurried(host);
     this.noteDisturbance();
     this.guarded(() => {
-      if (count > 1) lookAheadAtTicks(this, server, count);
-      runTimer(this, server);
+      if (count > 1) lookAheadAtTicks(this, host, count);
+      runTimer(this, host);
     });
   }
 
@@ -388,8 +388,8 @@ export class World implements HostWorld {
   }
 
   /** Runs `call` on a node, then checks what it changed and carries out its output. */
-  call<Result>(server: Server, core: Node, call: (out: Output) => Result): Result {
-    return callNode(this, server, core, call);
+  call<Result>(host: SimulatedHost, core: Node, call: (out: Output) => Result): Result {
+    return callNode(this, host, core, call);
   }
 
   /** @internal Returns the world's part of this class, and creates it on first use. */
@@ -557,7 +557,7 @@ export class World implements HostWorld {
     own(this).seed = seed;
     this.network.reseed(seed);
     this.setShuffled(this.shuffle !== null);
-    for (const server of this.nodes) server.seed(seed);
+    for (const host of this.nodes) host.seed(seed);
     this.noteFault(WORLD, 'reseed', `draws follow seed ${seed} from here on`);
     this.hash.addText(seed);
   }

@@ -51,9 +51,9 @@ test('a failure has the detail `log-ends-at-a-truncation` if a node with a stora
   world.node(1).life.noteStorageError();
   const { causes } = world.checker;
   const detailsAfterTruncating = (id: number, kept: number): string[] => {
-    const server = world.node(id);
-    const { lastIndex } = server.core!.log;
-    causes.logChanged(server, server.core!, lastIndex + 1 - kept, lastIndex + 1);
+    const host = world.node(id);
+    const { lastIndex } = host.core!.log;
+    causes.logChanged(host, host.core!, lastIndex + 1 - kept, lastIndex + 1);
     return causes.ofRun('convergence', world.nodes);
   };
   expect(detailsAfterTruncating(0, 0)).toEqual([]);
@@ -66,8 +66,8 @@ test('a failure has the detail `disk-was-ahead-of-memory` if a node with a stora
   world.node(1).life.noteStorageError();
   const { causes } = world.checker;
   const detailsAfterStoring = (id: number, unknown: number): string[] => {
-    const server = world.node(id);
-    causes.stored(server, { log: { lastIndex: server.disk.lastIndex - unknown } } as NodeView);
+    const host = world.node(id);
+    causes.stored(host, { log: { lastIndex: host.disk.lastIndex - unknown } } as NodeView);
     return causes.ofRun('convergence', world.nodes);
   };
   expect(detailsAfterStoring(0, 1)).toEqual([]);

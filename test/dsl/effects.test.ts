@@ -165,13 +165,13 @@ test.each([
     const takeSnapshot: typeof raft.takeSnapshot = (node, data) =>
       raft.takeSnapshot(raft.copyNode(node), data, new Output());
     Object.assign(world, { raft: { ...raft, takeSnapshot } });
-    const server = world.node(0);
+    const host = world.node(0);
     while (!running.advance(1)) {
-      const { log, lastApplied } = server.core!;
+      const { log, lastApplied } = host.core!;
       if (upTo === null || log.lastIndex < 3 || lastApplied < upTo || world.raft === raft) continue;
       Object.assign(world, { raft });
       faults.compact(world, 0, upTo);
-      server.compaction.noteToldToDrop(0);
+      host.compaction.noteToldToDrop(0);
     }
     const { notes, doubts } = running.result();
     expect([notes, doubts?.length]).toEqual([[expect.stringContaining(note)], 1]);

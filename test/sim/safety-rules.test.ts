@@ -140,11 +140,11 @@ it.each([
     Object.assign(world, { raft: { about: { ...CORE.about, membersCountOn: 'apply' } } });
     const checker = world.checker.copy(world);
     checker.leaders.delete(2);
-    const server = world.node(1);
+    const host = world.node(1);
     const old = { configuration: configurationOf([0, 1, 2]), index: 0 };
-    server.observed.configurations = [old];
-    const node = { ...server.core!, configuration: old.configuration, configurationIndex: 0 };
-    noteFirstActAsLeader(checker, server, node, node.currentTerm);
+    host.observed.configurations = [old];
+    const node = { ...host.core!, configuration: old.configuration, configurationIndex: 0 };
+    noteFirstActAsLeader(checker, host, node, node.currentTerm);
     expect(world.violations.map(({ rule }) => rule)).toEqual(rules);
   },
 );
@@ -188,15 +188,15 @@ describe('a leader loses an entry in a crash', () => {
     'if it had sent the entry, reusing the index and term on n%i is a violation that shows both entries',
     (id) => {
       const world = worldAfter(`cluster of 3\nwhen 2.commitIndex is 1: isolate 2\n${LOSS}`);
-      const server = world.node(id);
-      const { log } = server.core!;
+      const host = world.node(id);
+      const { log } = host.core!;
       const content = {
         kind: 'no-op',
         command: '',
         configuration: null,
         request: NO_REQUEST,
       } as const;
-      callNode(world, server, server.core!, () =>
+      callNode(world, host, host.core!, () =>
         log.append(makeEntry(log.lastChecksum, 2, 1, content)),
       );
       expect(world.violation?.message).toMatchSnapshot();

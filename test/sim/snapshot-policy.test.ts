@@ -19,11 +19,11 @@ no convergence`;
   const run = new TestRun(tests[0], {});
   while (!run.advance(1_000)) continue;
   const { world } = run.scope;
-  const server = world.node(0);
-  const core = server.core!;
+  const host = world.node(0);
+  const core = host.core!;
   expect([core.snapshot?.index, core.log.baseIndex]).toEqual([4, 0]);
   const firstDue = () => [5, 6, 7, 8, 9, 10].find((index) => isSnapshotDue(world, core, index));
-  return { server, firstDue };
+  return { host, firstDue };
 }
 
 test('a snapshot that left more than `snapshot.keep` entries does not postpone the next', () => {
@@ -31,7 +31,7 @@ test('a snapshot that left more than `snapshot.keep` entries does not postpone t
 });
 
 test('one whose compaction waits for a transfer does', () => {
-  const { server, firstDue } = afterSnapshot();
-  server.compaction.noteHeld(4);
+  const { host, firstDue } = afterSnapshot();
+  host.compaction.noteHeld(4);
   expect(firstDue()).toBe(4 + 5);
 });

@@ -7,7 +7,7 @@ import {
   type explainStall,
   faults,
   type Listener,
-  type Server,
+  type SimulatedHost,
   World,
   type WorldView,
 } from '../../sim/index.ts';
@@ -46,20 +46,20 @@ test('no observer has a method that changes the run', () => {
 
 test('no observer can write a field, or pass its view on to a fault', () => {
   function meddle(world: WorldView): Listener {
-    const [server] = world.nodes;
+    const [host] = world.nodes;
     // @ts-expect-error: the time is read-only.
     world.now = 5;
     // @ts-expect-error: so is a node,
-    server.core = null;
+    host.core = null;
     // @ts-expect-error: and all that is in it,
-    server.options.preVote = false;
+    host.options.preVote = false;
     // @ts-expect-error: also a list.
-    server.disk.pending.length = 0;
+    host.disk.pending.length = 0;
     // @ts-expect-error: a fault needs the world itself.
     faults.crash(world, 1);
     return {
       // @ts-expect-error: a handler cannot ask for more than the view.
-      crashing: (_node: Server) => undefined,
+      crashing: (_node: SimulatedHost) => undefined,
       copy: () => null,
     };
   }

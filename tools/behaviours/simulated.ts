@@ -83,12 +83,10 @@ function restart(world: World, id: number): void {
 /** Gives node 0 a command, and returns the number of the next event. */
 function begin(world: World, data: string): number {
   const since = eventCount(world);
-  const server = world.node(0);
-  const { core } = server;
+  const host = world.node(0);
+  const { core } = host;
   if (core === null) throw new Error('n0 has stopped');
-  world.call(server, core, (out) =>
-    world.raft.library?.order(core, { call: 'propose', data }, out),
-  );
+  world.call(host, core, (out) => world.raft.library?.order(core, { call: 'propose', data }, out));
   return since;
 }
 

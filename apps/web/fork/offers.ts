@@ -6,7 +6,7 @@ import {
   isClient,
   type Link,
   type Packet,
-  type Server,
+  type SimulatedHost,
   type World,
 } from '../../../sim/index.ts';
 import { unusedClient } from './edits.ts';
@@ -57,9 +57,9 @@ export function offersAt(scenario: Scenario, moment: number, target: Target, tic
 function rowsFor(target: Target, world: World, gap: Gap, client: number): readonly Row[] {
   switch (target.kind) {
     case 'node': {
-      const server = world.nodes.find(({ id }) => id === target.node);
-      if (server === undefined || server.life.condition === 'absent') return [];
-      return [...faultRows(world, server), ...requestRows(server, client)];
+      const host = world.nodes.find(({ id }) => id === target.node);
+      if (host === undefined || host.life.condition === 'absent') return [];
+      return [...faultRows(world, host), ...requestRows(host, client)];
     }
     case 'links':
       return linkRows(world, target.links);
@@ -84,7 +84,7 @@ function startedNodes({ nodes }: World): number[] {
   return nodes.filter(({ life }) => life.condition !== 'absent').map(({ id }) => id);
 }
 
-function faultRows(world: World, { id, core, isLive, life }: Server): Row[] {
+function faultRows(world: World, { id, core, isLive, life }: SimulatedHost): Row[] {
   const cuts = startedNodes(world)
     .filter((other) => other !== id)
     .flatMap((other) => [world.network.isCut(id, other), world.network.isCut(other, id)]);
@@ -98,7 +98,7 @@ function faultRows(world: World, { id, core, isLive, life }: Server): Row[] {
   ];
 }
 
-function requestRows({ id, core, isLive }: Server, client: number): Row[] {
+function requestRows({ id, core, isLive }: SimulatedHost, client: number): Row[] {
   if (core === null || !isLive) return [];
   const { role, configuration, lastApplied, log } = core;
   const isLeader = role.kind === 'leader';

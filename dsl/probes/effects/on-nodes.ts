@@ -1,13 +1,13 @@
 // Probes that check whether a fault on a node had any effect.
 
-import { endpointNames, FUTURE_NODES, type World, type ServerView } from '../../../sim/index.ts';
+import { endpointNames, FUTURE_NODES, type World, type HostView } from '../../../sim/index.ts';
 import { nodesOf, faultTargetsOfEach, type Scope } from '../../scope/scope.ts';
 import type { Operand } from '../../syntax/ast.ts';
 import { substitutionRemark } from '../../results/warning.ts';
 import type { Remark } from '../../results/result.ts';
 import { neverTookEffect, type Probe } from '../probe.ts';
 
-type NodePredicate = (server: ServerView, world: World) => boolean;
+type NodePredicate = (host: HostView, world: World) => boolean;
 
 /** A fault that lasts on a node. */
 interface NodeFaultSymptoms {
@@ -28,7 +28,7 @@ interface NodeFaultSymptoms {
 export function faultedNodesFinder(
   selectors: readonly Operand[],
   scope: Scope,
-): (world: World) => readonly ServerView[] {
+): (world: World) => readonly HostView[] {
   const ids = faultTargetsOfEach(selectors, scope).flat();
   if (ids.includes(FUTURE_NODES)) return (world) => [...world.nodes, world.node(FUTURE_NODES)];
   return (world) => ids.map((id) => world.node(id));
@@ -39,12 +39,12 @@ export function nodeFaultProbes(
   scope: Scope,
   { holds, shownBy, reason }: NodeFaultSymptoms,
 ): readonly Probe[] {
-  const servers = faultedNodesFinder(selectors, scope);
+  const hosts = faultedNodesFinder(selectors, scope);
   const { state, tick, writing, advanced, crashing, held } = shownBy;
   const onAny = (shows: NodePredicate) => (world: World) =>
-    servers(world).some((server) => holds(server, world) && shows(server, world));
-  const onIt = (shows: NodePredicate) => (world: World, server: ServerView) =>
-    servers(world).includes(server) && holds(server, world) && shows(server, world);
+    hosts(world).some((host) => holds(host, world) && shows(host, world));
+  const onIt = (shows: NodePredicate) => (world: World, host: HostView) =>
+    hosts(world).includes(host) && holds(host, world) && shows(host, world);
   const effect: Probe = {
     on: {
       ...(state && { state: onAny(state) }),
@@ -70,15 +70,14 @@ export function nodeFaultProbes(
 export function counterIncreaseProbe(
   selectors: readonly Operand[],
   scope: Scope,
-  count: (server: ServerView) => number,
+  count: (host: HostView) => number,
   otherwise: Remark,
 ): Probe {
-  const servers = faultedNodesFinder(selectors, scope);
-  const before = new Map(servers(scope.world).map((server) => [server.id, count(server)]));
+  const hosts = faultedNodesFinder(selectors, scope);
+  const before = new Map(hosts(scope.world).map((host) => [host.id, count(host)]));
   return {
     on: {
-      state: (world) =>
-        servers(world).some((server) => count(server) > (before.get(server.id) ?? 0)),
+      state: (world) => hosts(world).some((host) => count(host) > (before.get(host.id) ?? 0)),
     },
     otherwise: () => otherwise,
   };
@@ -88,7 +87,7 @@ export function counterIncreaseProbe(
 export function partialStrikeProbes(
   selectors: readonly Operand[],
   scope: Scope,
-  count: (server: ServerView) => number,
+  count: (host: HostView) => number,
 ): readonly Probe[] {
   const ids = [...new Set(selectors.flatMap((selector) => nodesOf(selector, scope)))];
   const before = ids.map((id) => count(scope.world.node(id)));

@@ -2,7 +2,7 @@
 // happened.
 
 import type { NodeId } from '../../../core/index.ts';
-import { faults, type StorageAccess, type World, type ServerView } from '../../../sim/index.ts';
+import { faults, type StorageAccess, type World, type HostView } from '../../../sim/index.ts';
 import { includesAllSelector, type Scope } from '../../scope/scope.ts';
 import type { Operand } from '../../syntax/ast.ts';
 import type { Remark } from '../../results/result.ts';
@@ -25,7 +25,7 @@ const UNCONFIRMED_ERROR_REMARK: Remark = {
 
 /** Probes for a failing fsync. The host gets this error, so the adapter need not report it. */
 export function syncErrorProbes(nodes: Operand, scope: Scope): readonly Probe[] {
-  const isDue = ({ disk }: ServerView): boolean => disk.failsNextSync;
+  const isDue = ({ disk }: HostView): boolean => disk.failsNextSync;
   return [
     errorRaisedProbe(nodes, 'write', scope, isDue),
     ...partialStrikeProbes([nodes], scope, ({ disk }) => disk.errors.raised.write),
@@ -33,7 +33,7 @@ export function syncErrorProbes(nodes: Operand, scope: Scope): readonly Probe[] 
 }
 
 export function failingDiskProbes(nodes: Operand, scope: Scope): readonly Probe[] {
-  const isDue = ({ disk }: ServerView): boolean => disk.failingSince >= 0;
+  const isDue = ({ disk }: HostView): boolean => disk.failingSince >= 0;
   return [errorRaisedProbe(nodes, 'write', scope, isDue)];
 }
 
@@ -42,12 +42,12 @@ export function storageErrorProbes(
   access: StorageAccess,
   scope: Scope,
 ): readonly Probe[] {
-  const servers = faultedNodesFinder([nodes], scope);
-  const isDue = (server: ServerView): boolean => faults.isErrorDue(server, access);
+  const hosts = faultedNodesFinder([nodes], scope);
+  const isDue = (host: HostView): boolean => faults.isErrorDue(host, access);
   const { raft } = scope.world;
   const isReported = raft.about.can.has('start-errors');
   const stops = (world: World): number =>
-    servers(world).reduce((sum, { disk }) => sum + disk.errors.unclearStops, 0);
+    hosts(world).reduce((sum, { disk }) => sum + disk.errors.unclearStops, 0);
   const before = stops(scope.world);
   const effect = {
     ...errorRaisedProbe(nodes, access, scope, isDue),
@@ -79,13 +79,13 @@ function errorRaisedProbe(
   nodes: Operand,
   access: StorageAccess,
   scope: Scope,
-  isDue: (server: ServerView) => boolean,
+  isDue: (host: HostView) => boolean,
 ): Probe & Required<Pick<Probe, 'lasts'>> {
-  const servers = faultedNodesFinder([nodes], scope);
-  const count = ({ disk }: ServerView): number => disk.errors.raised[access];
+  const hosts = faultedNodesFinder([nodes], scope);
+  const count = ({ disk }: HostView): number => disk.errors.raised[access];
   return {
     ...counterIncreaseProbe([nodes], scope, count, neverTookEffect(NO_ERROR_RAISED_TEXT[access])),
-    lasts: (world) => servers(world).some(isDue),
+    lasts: (world) => hosts(world).some(isDue),
   };
 }
 
@@ -93,12 +93,12 @@ function errorRaisedProbe(
  * Counts injected save and write errors. A snapshot that hits one gets no warning, because the test asked for
  * it.
  */
-const raisedWriteErrors = ({ disk: { errors } }: ServerView): number =>
+const raisedWriteErrors = ({ disk: { errors } }: HostView): number =>
   errors.raised.save + errors.raised.write;
-const compactedIndexOf = ({ core, disk }: ServerView): number =>
+const compactedIndexOf = ({ core, disk }: HostView): number =>
   core?.log.baseIndex ?? disk.base.index;
 
-const snapshotIndexOf = ({ core, disk }: ServerView): number => (core ?? disk).snapshot?.index ?? 0;
+const snapshotIndexOf = ({ core, disk }: HostView): number => (core ?? disk).snapshot?.index ?? 0;
 
 function notObeyedRemark(instead: string): Remark {
   return {
@@ -113,10 +113,10 @@ function notObeyedRemark(instead: string): Remark {
  * entries.
  */
 export function snapshotProbe(id: NodeId, { world }: Scope): Probe {
-  const server = world.node(id);
-  const { name } = server;
-  const failed = raisedWriteErrors(server);
-  const applied = server.core?.lastApplied ?? 0;
+  const host = world.node(id);
+  const { name } = host;
+  const failed = raisedWriteErrors(host);
+  const applied = host.core?.lastApplied ?? 0;
   const state = (later: World): boolean | Remark => {
     const index = snapshotIndexOf(later.node(id));
     if (index <= applied) return index === applied || raisedWriteErrors(later.node(id)) > failed;
@@ -132,11 +132,11 @@ export function snapshotProbe(id: NodeId, { world }: Scope): Probe {
 
 /** Checks that a node compacts its log exactly up to entry `upTo`. A library may drop fewer or more entries. */
 export function compactionProbe(id: NodeId, upTo: number, { world }: Scope): Probe {
-  const server = world.node(id);
-  const { name } = server;
-  const before = compactedIndexOf(server);
-  const failed = raisedWriteErrors(server);
-  const applied = server.core?.lastApplied ?? 0;
+  const host = world.node(id);
+  const { name } = host;
+  const before = compactedIndexOf(host);
+  const failed = raisedWriteErrors(host);
+  const applied = host.core?.lastApplied ?? 0;
   const inexact = (base: number): Remark =>
     notObeyedRemark(`${name} dropped its log up to entry ${base} instead of ${upTo}`);
   if (upTo <= before) {

@@ -1,7 +1,7 @@
 // Probes that warn if a request is served by another node, or a read by another method, than its line names.
 
 import { NOBODY, type NodeId, type RequestId } from '../../../core/index.ts';
-import { endpointName, isSameRequest, type World, type ServerView } from '../../../sim/index.ts';
+import { endpointName, isSameRequest, type World, type HostView } from '../../../sim/index.ts';
 import type { ClientRequestFields } from '../../actions/requests.ts';
 import { nodesOf, numberOf, textOf, type Scope } from '../../scope/scope.ts';
 import type { Probe, ProbeEvents } from '../probe.ts';
@@ -57,9 +57,9 @@ export function otherReadMethodProbe(
   const own = nextRequest(fields, scope);
   return {
     on: {
-      readAllowed: (world, { server, read }) => {
+      readAllowed: (world, { host, read }) => {
         if (!isSameRequest(read.packet.request, own)) return false;
-        if (named === 'lease') return unusedLeaseRemark(world, server, own);
+        if (named === 'lease') return unusedLeaseRemark(world, host, own);
         return read.manner === 'lease' && FORCED_LEASE_REMARK;
       },
       ended: (_, { request }) => isSameRequest(request, own),
@@ -72,12 +72,8 @@ const FORCED_LEASE_REMARK = substitutionRemark(
   'start the cluster `with leaseReads off`',
 );
 
-function unusedLeaseRemark(
-  { checks }: World,
-  server: ServerView,
-  request: RequestId,
-): Remark | false {
-  const { name, options, core } = server;
+function unusedLeaseRemark({ checks }: World, host: HostView, request: RequestId): Remark | false {
+  const { name, options, core } = host;
   if (!options.leaseReads)
     return substitutionRemark(
       `used no lease, because \`leaseReads\` is off on ${name}`,
@@ -85,7 +81,7 @@ function unusedLeaseRemark(
     );
   // Libraries do not report their leases, and a slow disk can also delay a read. So warn only if the read was
   // delayed and a quorum has confirmed the leader since.
-  if (core?.role.kind !== 'leader' || checks.staleReads.isAtOnce(server)) return false;
+  if (core?.role.kind !== 'leader' || checks.staleReads.isAtOnce(host)) return false;
   const start = checks.reads.startOf(request);
   if (start === undefined || !checks.reads.isConfirmed(core, start)) return false;
   return substitutionRemark(

@@ -2,7 +2,7 @@
 // sees.
 
 import type { NodeId } from '../../../core/index.ts';
-import type { World, ServerView } from '../../../sim/index.ts';
+import type { World, HostView } from '../../../sim/index.ts';
 import { namedNodes } from '../../scope/members.ts';
 import { requiredPredicates } from '../../conditions/required-predicates.ts';
 import type { Run } from '../../context/run.ts';
@@ -51,13 +51,13 @@ function blockedStartProbe(id: NodeId, ticks: number, run: Run): Probe {
   const { now } = run.world;
   const { test } = run.state;
   const state = (world: World): boolean | Remark => {
-    const server = world.node(id);
-    if (server.life.incarnation === incarnation) return false;
-    const hint = blockedStartHint(server);
+    const host = world.node(id);
+    if (host.life.incarnation === incarnation) return false;
+    const hint = blockedStartHint(host);
     if (hint === undefined) return true;
-    if (expectedStates(id, test, { world, variables }).includes(server.life.condition)) return true;
+    if (expectedStates(id, test, { world, variables }).includes(host.life.condition)) return true;
     return substitutionRemark(
-      `did not start ${server.name}: the host kept the node out, because ${server.life.reason}`,
+      `did not start ${host.name}: the host kept the node out, because ${host.life.reason}`,
       hint,
     );
   };
@@ -69,7 +69,7 @@ function blockedStartProbe(id: NodeId, ticks: number, run: Run): Probe {
 }
 
 /** A hint for a node that the host refuses to start. Undefined for any other node. */
-function blockedStartHint({ id, disk, life }: ServerView): string | undefined {
+function blockedStartHint({ id, disk, life }: HostView): string | undefined {
   if (life.condition === 'wiped')
     return 'start the cluster `with unsafe rejoin` to run the node on its empty disk';
   if (life.condition === 'fenced') return 'leave the node out of `fencing`';

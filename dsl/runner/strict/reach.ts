@@ -1,7 +1,7 @@
 // Tracks the terms, indexes and roles that a test reaches in all its reruns. A check far outside that range,
 // such as `never 0.term > 1000`, cannot fail.
 
-import type { Listener, World, ServerView } from '../../../sim/index.ts';
+import type { Listener, World, HostView } from '../../../sim/index.ts';
 import { nodeProperty } from '../../words/properties.ts';
 import { comparisonHolds, propertyText } from '../../conditions/readings.ts';
 import { numberOf, type Scope, textOf } from '../../scope/scope.ts';
@@ -30,7 +30,7 @@ export class ReachedValues {
 
   /** Watches one more run. */
   watch(world: World): void {
-    const look = ({ core }: ServerView): void => {
+    const look = ({ core }: HostView): void => {
       if (core === null) return;
       this.highestTerm = Math.max(this.highestTerm, core.currentTerm);
       this.highestIndex = Math.max(this.highestIndex, core.log.lastIndex);

@@ -2,23 +2,23 @@
 // another value or none.
 
 import type { Options } from '../../../core/index.ts';
-import { designOf, type Server, type StandIns, type World } from '../../../sim/index.ts';
+import { designOf, type SimulatedHost, type StandIns, type World } from '../../../sim/index.ts';
 import { OPTION_NAMES } from '../../words/properties.ts';
 import { substitutionRemark } from '../../results/warning.ts';
 import type { Remark } from '../../results/result.ts';
 
 /** Returns a note if Whitewater has supplied a node's value, and undefined if the value is the library's own. */
-export type SubstitutedValueCheck = (server: Server, world: World) => Remark | undefined;
+export type SubstitutedValueCheck = (host: SimulatedHost, world: World) => Remark | undefined;
 
 const REPORT_OWN_VALUE_HINT = 'let the adapter report the library’s value in `own`';
 
-function standInsAt({ core }: Server, { raft }: World): StandIns | undefined {
+function standInsAt({ core }: SimulatedHost, { raft }: World): StandIns | undefined {
   return core === null ? undefined : raft.library?.standIns?.(core);
 }
 
-export const correctedCommitNote: SubstitutedValueCheck = (server, world) => {
-  const own = standInsAt(server, world)?.commitIndex;
-  const { core, name } = server;
+export const correctedCommitNote: SubstitutedValueCheck = (host, world) => {
+  const own = standInsAt(host, world)?.commitIndex;
+  const { core, name } = host;
   if (own === undefined || core === null) return undefined;
   let because = 'the report takes effect only with a later call';
   if (own < core.commitIndex) because = 'its snapshot or its applied entries reach that far';
@@ -38,12 +38,12 @@ export function noteIfCommitCorrectionMatters(
   world: World,
   ask: () => boolean,
 ): Remark | undefined {
-  const corrected = world.nodes.flatMap((server) => {
-    const own = standInsAt(server, world)?.commitIndex;
-    const { core } = server;
+  const corrected = world.nodes.flatMap((host) => {
+    const own = standInsAt(host, world)?.commitIndex;
+    const { core } = host;
     return own === undefined || core === null
       ? []
-      : { core, own, counted: core.commitIndex, remark: correctedCommitNote(server, world) };
+      : { core, own, counted: core.commitIndex, remark: correctedCommitNote(host, world) };
   });
   if (corrected.length === 0) return undefined;
   const answer = ask();
@@ -67,11 +67,11 @@ const CONFIGURATION_SOURCE_TEXT = {
 
 const CHECK_BY_BEHAVIOUR_HINT = 'also check which nodes it needs to win an election or to commit';
 
-const inferredConfigurationNote: SubstitutedValueCheck = (server, world) => {
-  const from = standInsAt(server, world)?.members;
+const inferredConfigurationNote: SubstitutedValueCheck = (host, world) => {
+  const from = standInsAt(host, world)?.members;
   if (from === undefined) return undefined;
   return substitutionRemark(
-    `depends on the configuration of ${server.name}, which the library does not report: Whitewater ${CONFIGURATION_SOURCE_TEXT[from]}`,
+    `depends on the configuration of ${host.name}, which the library does not report: Whitewater ${CONFIGURATION_SOURCE_TEXT[from]}`,
     CHECK_BY_BEHAVIOUR_HINT,
   );
 };
@@ -82,11 +82,11 @@ const LOG_START_CAUSE_TEXT = {
   'covered-write': 'has rewritten entries that its snapshot covers',
 };
 
-const differentLogStartNote: SubstitutedValueCheck = (server, world) => {
-  const cause = standInsAt(server, world)?.logStart;
+const differentLogStartNote: SubstitutedValueCheck = (host, world) => {
+  const cause = standInsAt(host, world)?.logStart;
   if (cause === undefined) return undefined;
   return substitutionRemark(
-    `depends on Whitewater’s copy of the log of ${server.name}, which begins at another entry: the library ${LOG_START_CAUSE_TEXT[cause]}`,
+    `depends on Whitewater’s copy of the log of ${host.name}, which begins at another entry: the library ${LOG_START_CAUSE_TEXT[cause]}`,
     REPORT_OWN_VALUE_HINT,
   );
 };
@@ -99,10 +99,10 @@ const lastReportedTermNote: SubstitutedValueCheck = ({ id, name, hasOpaqueDisk, 
   );
 };
 
-const campaignBlockedByHostNote: SubstitutedValueCheck = (server, world) => {
-  if (standInsAt(server, world)?.isHeldBack !== true) return undefined;
+const campaignBlockedByHostNote: SubstitutedValueCheck = (host, world) => {
+  if (standInsAt(host, world)?.isHeldBack !== true) return undefined;
   return substitutionRemark(
-    `depends on the simulated host, which keeps the wiped ${server.name} from campaigning until it knows that it was added again`,
+    `depends on the simulated host, which keeps the wiped ${host.name} from campaigning until it knows that it was added again`,
     'add the node under a new number',
   );
 };
@@ -129,24 +129,24 @@ function assumedOptionNote(option: keyof Options): SubstitutedValueCheck {
 }
 
 /** How often an event has happened on a node. */
-function countOf({ events }: Server, event: string): number {
+function countOf({ events }: SimulatedHost, event: string): number {
   const counts: ReadonlyMap<string, number> = events.counts;
   return counts.get(event) ?? 0;
 }
 
-const inferredRollbackNote: SubstitutedValueCheck = (server) => {
-  if (countOf(server, 'configuration-rolled-back') === 0) return undefined;
+const inferredRollbackNote: SubstitutedValueCheck = (host) => {
+  if (countOf(host, 'configuration-rolled-back') === 0) return undefined;
   return substitutionRemark(
-    `depends on an event that the library does not report: Whitewater inferred it when ${server.name} truncated a configuration entry`,
+    `depends on an event that the library does not report: Whitewater inferred it when ${host.name} truncated a configuration entry`,
     CHECK_BY_BEHAVIOUR_HINT,
   );
 };
 
-const inferredTransferNote: SubstitutedValueCheck = (server) => {
-  const proven = countOf(server, 'timeout-now-sent') + countOf(server, 'transfer-aborted');
-  if (countOf(server, 'transfer-started') <= proven) return undefined;
+const inferredTransferNote: SubstitutedValueCheck = (host) => {
+  const proven = countOf(host, 'timeout-now-sent') + countOf(host, 'transfer-aborted');
+  if (countOf(host, 'transfer-started') <= proven) return undefined;
   return substitutionRemark(
-    `depends on an event that the library does not report: ${server.name} did not reject the transfer, but may have ignored it`,
+    `depends on an event that the library does not report: ${host.name} did not reject the transfer, but may have ignored it`,
     'wait for `event timeout-now-sent`',
   );
 };

@@ -99,10 +99,10 @@ export class StandInNotes {
     const reads = this.reads.get(action) ?? readsOf(action, test);
     this.reads.set(action, reads);
     for (const { nodes, standIn } of reads) {
-      for (const server of world.nodes) {
-        const remark = standIn(server, world);
+      for (const host of world.nodes) {
+        const remark = standIn(host, world);
         if (remark === undefined) continue;
-        if (nodes === null || namedNodes(nodes, this.scopeOf(place)).includes(server.id))
+        if (nodes === null || namedNodes(nodes, this.scopeOf(place)).includes(host.id))
           return remark;
       }
     }

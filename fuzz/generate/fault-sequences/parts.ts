@@ -11,7 +11,7 @@ import {
   mayVote,
   presumedLeader,
   saltOf,
-  type Server,
+  type SimulatedHost,
   type World,
 } from '../../../sim/index.ts';
 import { drawCommand, drawKey, drawWrite } from '../client-requests.ts';
@@ -227,7 +227,7 @@ export function election(among: readonly NodeId[], forcedPercent = 70): Generato
  * Drops the leader's appends and lets a node campaign after the minimum election timeout. Tries again after
  * the maximum, because some libraries reject votes for that long.
  */
-function silenceLeaderAndCampaign(leader: NodeId, { id, options }: Server): GeneratorStep {
+function silenceLeaderAndCampaign(leader: NodeId, { id, options }: SimulatedHost): GeneratorStep {
   const { electionTimeoutTicksMin: least, electionTimeoutTicksMax: most } = options;
   const campaignAfter = (ticks: number): GeneratorStep => [
     `tick ${ticks}`,
@@ -287,7 +287,7 @@ function likelyWinners(world: World, among: readonly NodeId[]): readonly NodeId[
  * An election for a black box, which reports no roles: waits until the old leader may have timed out,
  * fast-forwards one node's clock, and sends a command that reveals who has won.
  */
-function blackBoxElection({ id, options }: Server): GeneratorStep {
+function blackBoxElection({ id, options }: SimulatedHost): GeneratorStep {
   const { electionTimeoutTicksMin: least, electionTimeoutTicksMax: most } = options;
   return [
     `tick ${least}`,

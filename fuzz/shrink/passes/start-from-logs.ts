@@ -1,7 +1,7 @@
 // Replaces a test's first lines by `cluster of … with logs`, with the logs that those lines produce.
 
 import { traitsOf } from '../../../dsl/index.ts';
-import type { Server, World } from '../../../sim/index.ts';
+import type { SimulatedHost, World } from '../../../sim/index.ts';
 import {
   actionOf,
   parseClusterOptions,
@@ -88,7 +88,7 @@ function initialLogCandidates(world: World): readonly InitialLogsCandidate[] {
     .map(({ removed, logs }) => ({ removed, logs: withLowTerms(logs) }));
 }
 
-function termsOf({ core, disk }: Server): number[] {
+function termsOf({ core, disk }: SimulatedHost): number[] {
   const log = core?.log ?? disk;
   // Entries covered by a snapshot are gone. All of those entries get the snapshot's term.
   const base = core === null ? disk.base.term : core.log.baseTerm;

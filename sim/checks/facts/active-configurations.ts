@@ -5,7 +5,7 @@ import type { Configuration, ConfigurationAt, Entry, NodeId } from '../../../cor
 import { hasMajority, isMember } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import type { CheckedWorld } from '../checked-world.ts';
-import type { ServerView } from '../../state/view.ts';
+import type { HostView } from '../../state/view.ts';
 
 /** An active configuration, and the node whose log holds it. */
 export interface ActiveConfiguration extends ConfigurationAt {
@@ -14,18 +14,18 @@ export interface ActiveConfiguration extends ConfigurationAt {
 }
 
 /**
- * The newest committed configuration, then later ones in the logs of `servers`, or on their disks
+ * The newest committed configuration, then later ones in the logs of `hosts`, or on their disks
  * when they are down.
  */
 export function activeConfigurations(
   world: CheckedWorld,
-  servers: readonly ServerView[],
+  hosts: readonly HostView[],
 ): readonly ActiveConfiguration[] {
   const committed = world.checker.committedConfiguration;
-  const open = servers.flatMap((server) =>
-    configurationsIn(server)
+  const open = hosts.flatMap((host) =>
+    configurationsIn(host)
       .filter(({ index }) => index > committed.index)
-      .map(({ index, configuration }) => ({ index, configuration, holder: server.id })),
+      .map(({ index, configuration }) => ({ index, configuration, holder: host.id })),
   );
   const { index, configuration } = committed;
   return [{ index, configuration, holder: null }, ...open];
@@ -63,7 +63,7 @@ export function changesNotInEffect({ log, configurationIndex }: NodeView): reado
   return log.entriesFrom(from).filter(({ kind }) => kind === 'configuration');
 }
 
-function configurationsIn({ core, disk, observed: { configurations } }: ServerView): readonly {
+function configurationsIn({ core, disk, observed: { configurations } }: HostView): readonly {
   readonly index: number;
   readonly configuration: Configuration;
 }[] {

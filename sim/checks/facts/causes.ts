@@ -10,7 +10,7 @@ import type { PropertyId } from '../../common/findings/properties.ts';
 import type { PeerResponse, ClientOrReadRequest } from '../../state/listener.ts';
 import type { Before } from '../../node/before.ts';
 import type { Ledger } from './ledger.ts';
-import type { ServerView } from '../../state/view.ts';
+import type { HostView } from '../../state/view.ts';
 import type { ReadOnly } from '../../common/read-only.ts';
 
 /**
@@ -75,7 +75,7 @@ export class Causes {
     this.hasTransfer ||= request.ask.kind === 'transfer';
   }
 
-  delivered(packet: Packet, nodes: readonly ServerView[]): void {
+  delivered(packet: Packet, nodes: readonly HostView[]): void {
     const { kind, to } = packet;
     if (kind === 'timeout-now') this.hasTransfer = true;
     else if (kind === 'append-request') this.deliveredAppend(packet, nodes[to]);
@@ -96,7 +96,7 @@ export class Causes {
     }
   }
 
-  deliveredAppend(request: AppendRequest, receiver: ServerView): void {
+  deliveredAppend(request: AppendRequest, receiver: HostView): void {
     const { prevLogIndex, entries } = request;
     const end = prevLogIndex + entries.length;
     if (end > prevLogIndex) this.offered(receiver, prevLogIndex + 1);
@@ -109,13 +109,13 @@ export class Causes {
       this.shortRequests = withItemAt(this.shortRequests, to, { term, end });
   }
 
-  private offered({ id, core }: ServerView, first: LogIndex): void {
+  private offered({ id, core }: HostView, first: LogIndex): void {
     const isCovered = first <= (core?.snapshot?.index ?? 0);
     if (isCovered !== (this.gotCoveredEntries.at(id) ?? false))
       this.gotCoveredEntries = withItemAt(this.gotCoveredEntries, id, isCovered);
   }
 
-  operationFailed({ core }: ServerView): void {
+  operationFailed({ core }: HostView): void {
     this.hasFailedOperation ||= core?.role.kind === 'leader';
   }
 
@@ -144,13 +144,13 @@ export class Causes {
   }
 
   /** A log that ended at `oldEnd` has changed from `from` on. */
-  logChanged(server: ServerView, node: NodeView, from: LogIndex, oldEnd: LogIndex): void {
+  logChanged(host: HostView, node: NodeView, from: LogIndex, oldEnd: LogIndex): void {
     if (from <= oldEnd || node.log.lastIndex < from || this.truncated.length > 0)
-      this.noteTruncation(server, node, from, oldEnd);
+      this.noteTruncation(host, node, from, oldEnd);
   }
 
   private noteTruncation(
-    { id, life }: ServerView,
+    { id, life }: HostView,
     { log }: NodeView,
     from: LogIndex,
     oldEnd: LogIndex,
@@ -169,7 +169,7 @@ export class Causes {
       this.hasChangeOverEntry ||= log.entryAt(index)?.kind === 'configuration';
   }
 
-  stored({ disk, life }: ServerView, { log }: NodeView): void {
+  stored({ disk, life }: HostView, { log }: NodeView): void {
     if (life.hasStorageError) this.hasDiskAhead ||= disk.lastIndex > log.lastIndex;
   }
 
@@ -177,11 +177,11 @@ export class Causes {
    * The details that describe the whole run: which Raft features it has used so far, and what storage errors
    * have left behind.
    */
-  ofRun(property: PropertyId, nodes: readonly ServerView[]): string[] {
+  ofRun(property: PropertyId, nodes: readonly HostView[]): string[] {
     if (READ_PROPERTIES.includes(property)) return [];
-    const hasSnapshot = ({ id, disk, core }: ServerView): boolean =>
+    const hasSnapshot = ({ id, disk, core }: HostView): boolean =>
       (core?.snapshot ?? disk.snapshot) !== null || this.snapshotIn.at(id) !== undefined;
-    const endsAtTruncation = ({ id, core, life }: ServerView): boolean =>
+    const endsAtTruncation = ({ id, core, life }: HostView): boolean =>
       life.hasStorageError && core !== null && core.log.lastIndex === this.truncatedTo.at(id);
     return [
       ...(this.hasChange ? ['after-a-membership-change'] : []),
@@ -197,7 +197,7 @@ export class Causes {
   }
 
   /** The details for a violation in which a node damages its own log. */
-  ofLog({ id, life }: ServerView): string[] {
+  ofLog({ id, life }: HostView): string[] {
     return [
       ...(this.snapshotIn.at(id) === life.incarnation ? ['node-got-a-snapshot'] : []),
       ...(this.gotCoveredEntries.at(id) === true ? ['request-began-in-its-snapshot'] : []),
@@ -218,7 +218,7 @@ export class Causes {
    * The details about the leader of a follower with a wrong entry. The leader may have kept that entry from
    * before it installed a snapshot.
    */
-  ofSender({ id, core }: ServerView, index: LogIndex): string[] {
+  ofSender({ id, core }: HostView, index: LogIndex): string[] {
     const isCovered = this.snapshotIn.at(id) !== undefined && index <= (core?.snapshot?.index ?? 0);
     return isCovered ? ['leader-got-a-later-snapshot'] : [];
   }
@@ -251,8 +251,8 @@ export class Causes {
 }
 
 /** Details that tell panics with the same message apart: whether any node is writing, or is a sole voter. */
-export function panicStateDetails(nodes: readonly ServerView[]): string[] {
-  const isAlone = ({ id, core }: ServerView): boolean =>
+export function panicStateDetails(nodes: readonly HostView[]): string[] {
+  const isAlone = ({ id, core }: HostView): boolean =>
     core !== null && isSoleVoter(core.configuration, id);
   return [
     ...(nodes.some(({ disk }) => disk.pending.length > 0) ? ['during-a-write'] : []),
@@ -266,12 +266,12 @@ export function panicStateDetails(nodes: readonly ServerView[]): string[] {
  */
 export function otherQuorumDetails(
   ledger: Ledger,
-  server: ServerView,
+  host: HostView,
   supports: (id: NodeId) => boolean,
 ): string[] {
   const isQuorum = ({ configuration }: { configuration: Configuration }): boolean =>
     configuration.voters.length > 0 && hasMajority(configuration, supports);
-  return [...ledger.configurations, ...server.observed.configurations].some(isQuorum)
+  return [...ledger.configurations, ...host.observed.configurations].some(isQuorum)
     ? ['quorum-of-another-configuration']
     : [];
 }

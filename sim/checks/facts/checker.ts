@@ -42,12 +42,12 @@ import {
 } from './replication/logs.ts';
 import { noteRestart, noteSentVote, noteStored } from './elections/votes.ts';
 import { isHeldUp } from '../hold-ups.ts';
-import type { ServerView } from '../../state/view.ts';
+import type { HostView } from '../../state/view.ts';
 import type { ReadOnly } from '../../common/read-only.ts';
 
 /**
- * The listener that keeps a run's `Ledger` up to date. It also keeps each server's `chain` and
- * `configurations` in step with that server's log, so that two logs can be compared by one hash. It checks
+ * The listener that keeps a run's `Ledger` up to date. It also keeps each node's `chain` and
+ * `configurations` in step with that node's log, so that two logs can be compared by one hash. It checks
  * only nodes of the newest generation, because a cluster that `recover` has replaced may reuse terms and
  * indexes.
  */
@@ -101,115 +101,114 @@ export class SafetyChecker extends Ledger implements Listener {
   }
 
   /** A wiped node rejoins under its old identity. Its disk is empty, but its earlier votes still bind it. */
-  rejoinedUnsafely({ id }: ServerView): void {
+  rejoinedUnsafely({ id }: HostView): void {
     this.durable[id] = NO_VOTE;
     this.lastVote[id] = NO_SENT_VOTE;
   }
 
-  started(server: ServerView, node: NodeView): void {
-    if (!this.isChecked(server)) return;
+  started(host: HostView, node: NodeView): void {
+    if (!this.isChecked(host)) return;
     const { snapshot, log } = node;
     // An acknowledgement still binds the node after a restart, unless a fault has removed the entries from
     // its disk.
-    this.promisedIndex[server.id] = Math.min(this.promisedIndex[server.id], log.lastIndex);
-    server.observed.chain = this.chainsUpTo(log.baseIndex);
-    startConfigurations(this, server, node);
-    if (snapshot === null) this.rules.logBegins(server, node, 0);
-    else this.noteSnapshotOf(server, node, snapshot);
-    noteEntries(this, server, node, log.baseIndex + 1);
-    noteRestart(this, server, node);
+    this.promisedIndex[host.id] = Math.min(this.promisedIndex[host.id], log.lastIndex);
+    host.observed.chain = this.chainsUpTo(log.baseIndex);
+    startConfigurations(this, host, node);
+    if (snapshot === null) this.rules.logBegins(host, node, 0);
+    else this.noteSnapshotOf(host, node, snapshot);
+    noteEntries(this, host, node, log.baseIndex + 1);
+    noteRestart(this, host, node);
   }
 
-  crashing(server: ServerView): void {
-    if (this.isChecked(server)) forgetUnsent(this, server);
-    this.backlog.crashing(server);
-    this.deferred = this.deferred.filter(({ id }) => id !== server.id);
+  crashing(host: HostView): void {
+    if (this.isChecked(host)) forgetUnsent(this, host);
+    this.backlog.crashing(host);
+    this.deferred = this.deferred.filter(({ id }) => id !== host.id);
   }
 
-  requested(_server: ServerView, node: NodeView, request: ClientOrReadRequest): void {
+  requested(_host: HostView, node: NodeView, request: ClientOrReadRequest): void {
     this.causes.requested(request);
     if (request.kind === 'client-request' && request.ask.kind === 'change')
       noteMembershipRequest(this, node, request.ask.change);
   }
 
-  restoring(server: ServerView, snapshot: Snapshot): void {
-    if (this.isChecked(server) && snapshot === this.world.out.install)
-      this.rules.restoring(server, snapshot);
+  restoring(host: HostView, snapshot: Snapshot): void {
+    if (this.isChecked(host) && snapshot === this.world.out.install)
+      this.rules.restoring(host, snapshot);
   }
 
   installed(
-    server: ServerView,
+    host: HostView,
     node: NodeView,
     snapshot: Snapshot,
     before: Pick<Before, 'lastIndex'>,
   ): void {
-    if (!this.isChecked(server)) return;
+    if (!this.isChecked(host)) return;
     const covered = (node.snapshot ?? snapshot).index;
-    if (this.isOfLibrary) this.backlog.replacing(server, this.world.before.commitIndex + 1);
-    noteSnapshotInstalled(this, server, node, covered + 1, before.lastIndex);
-    server.observed.chain = this.chainsUpTo(covered);
-    startConfigurations(this, server, node);
-    this.noteSnapshotOf(server, node, snapshot);
+    if (this.isOfLibrary) this.backlog.replacing(host, this.world.before.commitIndex + 1);
+    noteSnapshotInstalled(this, host, node, covered + 1, before.lastIndex);
+    host.observed.chain = this.chainsUpTo(covered);
+    startConfigurations(this, host, node);
+    this.noteSnapshotOf(host, node, snapshot);
   }
 
-  snapshotTaken(server: ServerView, node: NodeView, snapshot: Snapshot): void {
-    if (this.isChecked(server)) this.noteSnapshotOf(server, node, snapshot);
+  snapshotTaken(host: HostView, node: NodeView, snapshot: Snapshot): void {
+    if (this.isChecked(host)) this.noteSnapshotOf(host, node, snapshot);
   }
 
-  private noteSnapshotOf(server: ServerView, node: NodeView, snapshot: Snapshot): void {
+  private noteSnapshotOf(host: HostView, node: NodeView, snapshot: Snapshot): void {
     const { index } = snapshot;
     const isCommitted = isCommittedSnapshot(this, snapshot);
-    if (isCommitted && server.machine.lastApplied === index) this.noteDigest(server, index);
-    this.rules.holdsSnapshot(server, snapshot);
+    if (isCommitted && host.machine.lastApplied === index) this.noteDigest(host, index);
+    this.rules.holdsSnapshot(host, snapshot);
     // A newer snapshot may have arrived while the node took this one.
-    if (isCommitted) this.rules.logBegins(server, node, Math.max(index, node.snapshot?.index ?? 0));
+    if (isCommitted) this.rules.logBegins(host, node, Math.max(index, node.snapshot?.index ?? 0));
   }
 
-  applying(server: ServerView, node: NodeView, entry: Entry): void {
-    if (!this.isChecked(server)) return;
+  applying(host: HostView, node: NodeView, entry: Entry): void {
+    if (!this.isChecked(host)) return;
     const { index } = entry;
-    if (!this.claim.isTrusted) this.noteApplyAsAct(server, node, entry);
-    this.rules.applying(server, node, entry);
+    if (!this.claim.isTrusted) this.noteApplyAsAct(host, node, entry);
+    this.rules.applying(host, node, entry);
     const isUsual =
-      index === server.machine.lastApplied + 1 &&
+      index === host.machine.lastApplied + 1 &&
       index <= node.commitIndex &&
-      this.committed.chain[index] === this.seen.chainOf(server.observed.chain[index - 1], entry);
-    if (!isUsual) this.rules.applyInDoubt(server, node, entry);
+      this.committed.chain[index] === this.seen.chainOf(host.observed.chain[index - 1], entry);
+    if (!isUsual) this.rules.applyInDoubt(host, node, entry);
   }
 
-  private noteApplyAsAct(server: ServerView, node: NodeView, entry: Entry): void {
+  private noteApplyAsAct(host: HostView, node: NodeView, entry: Entry): void {
     const { index, term } = entry;
     // Applying an entry of its own term counts as acting as leader, because a sole voter may never send
     // anything.
     const leads = node.role.kind === 'leader' && term === node.currentTerm;
-    const isSure =
-      isSoleVoter(node.configuration, server.id) || !isInBlockedCall(this.world, server);
-    if (leads && isSure && this.actedInTerm[server.id] !== term)
-      noteFirstActAsLeader(this, server, node, term);
-    if (index > this.committedIndex) noteApplied(this, server, node, entry);
+    const isSure = isSoleVoter(node.configuration, host.id) || !isInBlockedCall(this.world, host);
+    if (leads && isSure && this.actedInTerm[host.id] !== term)
+      noteFirstActAsLeader(this, host, node, term);
+    if (index > this.committedIndex) noteApplied(this, host, node, entry);
   }
 
-  applied(server: ServerView, entry: Entry, _result: ApplyResult, hadEffect: boolean): void {
-    if (!this.isChecked(server)) return;
+  applied(host: HostView, entry: Entry, _result: ApplyResult, hadEffect: boolean): void {
+    if (!this.isChecked(host)) return;
     const { index, request } = entry;
-    this.noteDigest(server, index);
+    this.noteDigest(host, index);
     if (!hadEffect || request.sequence === 0) return;
     let places = this.effects.get(request.client);
     if (places === undefined) this.effects.set(request.client, (places = []));
-    this.rules.tookEffect(server, entry, (places[request.sequence] ??= index));
+    this.rules.tookEffect(host, entry, (places[request.sequence] ??= index));
   }
 
-  private noteDigest(server: ServerView, index: LogIndex): void {
-    this.rules.stateReached(server, index, (this.digests[index] ??= server.machine.digest));
+  private noteDigest(host: HostView, index: LogIndex): void {
+    this.rules.stateReached(host, index, (this.digests[index] ??= host.machine.digest));
   }
 
-  synced(server: ServerView, node: NodeView): void {
-    this.causes.stored(server, node);
-    if (this.isChecked(server)) noteStored(this, server);
+  synced(host: HostView, node: NodeView): void {
+    this.causes.stored(host, node);
+    if (this.isChecked(host)) noteStored(this, host);
   }
 
-  written(server: ServerView, node: NodeView, _write: ReadOnly<PendingWrite>): void {
-    this.synced(server, node);
+  written(host: HostView, node: NodeView, _write: ReadOnly<PendingWrite>): void {
+    this.synced(host, node);
   }
 
   /**
@@ -265,13 +264,13 @@ export class SafetyChecker extends Ledger implements Listener {
   }
 
   /** The fast form of `sent` for an AppendEntries or its response, which are the most frequent messages. */
-  sentAppend(sender: ServerView, message: AppendRequest | AppendResponse): void {
+  sentAppend(sender: HostView, message: AppendRequest | AppendResponse): void {
     if (message.kind === 'append-request') this.sentRequest(sender, message);
     else this.sentResponse(sender, message);
   }
 
   /** @internal */
-  sentRequest(sender: ServerView, message: AppendRequest): void {
+  sentRequest(sender: HostView, message: AppendRequest): void {
     if (!this.isChecked(sender)) return;
     const { id, core, disk } = sender;
     const { term } = message;
@@ -287,7 +286,7 @@ export class SafetyChecker extends Ledger implements Listener {
   }
 
   /** @internal */
-  sentResponse(sender: ServerView, response: AppendResponse): void {
+  sentResponse(sender: HostView, response: AppendResponse): void {
     if (!this.isChecked(sender)) return;
     const { term, matchIndex } = response;
     const {
@@ -321,10 +320,7 @@ export class SafetyChecker extends Ledger implements Listener {
    * call. An acknowledgement came first if it does not wait for the call's write, and is true of the disk
    * before that write.
    */
-  private noteEarlyAcknowledgements(
-    { disk, observed: { chain } }: ServerView,
-    from: LogIndex,
-  ): void {
+  private noteEarlyAcknowledgements({ disk, observed: { chain } }: HostView, from: LogIndex): void {
     const { out, nodes } = this.world;
     const early = [...out.messages].filter(
       (message): message is AppendResponse =>
@@ -342,7 +338,7 @@ export class SafetyChecker extends Ledger implements Listener {
    * A node sends a message that only leaders send. That reveals its election and commit index, even if no
    * status has.
    */
-  private sentAsLeader(sender: ServerView, term: Term, commitIndex: LogIndex): void {
+  private sentAsLeader(sender: HostView, term: Term, commitIndex: LogIndex): void {
     const { id, core } = sender;
     if (core === null) return;
     if (this.actedInTerm[id] !== term || !this.wasElected(id, term))
@@ -364,14 +360,14 @@ export class SafetyChecker extends Ledger implements Listener {
   }
 
   changed(
-    server: ServerView,
+    host: HostView,
     node: NodeView,
     before: ReadOnly<Before>,
     changedFrom: LogIndex,
     peer: NodeId,
   ): void {
-    if (!this.isChecked(server)) {
-      if (node.role.kind === 'leader' && before.role !== 'leader') this.noteLastElected(server.id);
+    if (!this.isChecked(host)) {
+      if (node.role.kind === 'leader' && before.role !== 'leader') this.noteLastElected(host.id);
       return;
     }
     const { rules } = this;
@@ -379,46 +375,46 @@ export class SafetyChecker extends Ledger implements Listener {
     const { kind } = node.role;
     const isSameTerm = term === before.term;
     if (!isSameTerm || votedFor !== before.votedFor)
-      rules.termOrVoteChanged(server, before, { term, votedFor });
+      rules.termOrVoteChanged(host, before, { term, votedFor });
     if (this.isOfLibrary && changedFrom > 0 && changedFrom <= before.lastIndex) {
-      this.noteEarlyAcknowledgements(server, changedFrom);
-      this.backlog.replacing(server, changedFrom);
+      this.noteEarlyAcknowledgements(host, changedFrom);
+      this.backlog.replacing(host, changedFrom);
     }
     if (changedFrom > 0) {
-      this.causes.logChanged(server, node, changedFrom, before.lastIndex);
-      noteLogChange(this, server, node, before, changedFrom);
+      this.causes.logChanged(host, node, changedFrom, before.lastIndex);
+      noteLogChange(this, host, node, before, changedFrom);
     }
     if (kind === 'follower') {
       const commitsUnderOther = leaderId !== votedFor && commitIndex !== before.commitIndex;
       if (leaderId !== before.leaderId || !isSameTerm || commitsUnderOther)
-        rules.followerChanged(server, node, before);
-    } else if (kind !== before.role || !isSameTerm) this.noteRole(server, node, before);
-    if (commitIndex !== before.commitIndex) noteCommit(this, server, node, before);
+        rules.followerChanged(host, node, before);
+    } else if (kind !== before.role || !isSameTerm) this.noteRole(host, node, before);
+    if (commitIndex !== before.commitIndex) noteCommit(this, host, node, before);
     if (kind === 'leader') {
-      if (commitIndex !== before.commitIndex || this.mayLinger) rules.leaderCommitted(server, node);
-      if (before.matchIndex >= 0 && isSameTerm) this.noteProgress(server, node, before, peer);
+      if (commitIndex !== before.commitIndex || this.mayLinger) rules.leaderCommitted(host, node);
+      if (before.matchIndex >= 0 && isSameTerm) this.noteProgress(host, node, before, peer);
     }
     if (
       configurationIndex > 0 &&
-      configurationIndex > (server.observed.configurations.at(-1)?.index ?? 0)
+      configurationIndex > (host.observed.configurations.at(-1)?.index ?? 0)
     )
-      recordAppliedConfigurations(this, server, node);
+      recordAppliedConfigurations(this, host, node);
     if (kind === 'leader' && (changedFrom > 0 || before.role !== 'leader'))
-      rules.leaderAppended(server, node, before, changedFrom);
+      rules.leaderAppended(host, node, before, changedFrom);
   }
 
   /**
    * The fast form of `changed`, for a call that handled a response of `peer` and changed at most that peer's
    * progress.
    */
-  progressed(server: ServerView, node: NodeView, before: ReadOnly<Before>, peer: NodeId): void {
-    if (before.role !== 'leader' || !this.isChecked(server)) return;
-    if (this.mayLinger) this.rules.leaderCommitted(server, node);
-    if (before.matchIndex >= 0) this.noteProgress(server, node, before, peer);
+  progressed(host: HostView, node: NodeView, before: ReadOnly<Before>, peer: NodeId): void {
+    if (before.role !== 'leader' || !this.isChecked(host)) return;
+    if (this.mayLinger) this.rules.leaderCommitted(host, node);
+    if (before.matchIndex >= 0) this.noteProgress(host, node, before, peer);
   }
 
   private noteProgress(
-    server: ServerView,
+    host: HostView,
     { role, currentTerm: term }: NodeView,
     before: ReadOnly<Before>,
     peer: NodeId,
@@ -430,19 +426,19 @@ export class SafetyChecker extends Ledger implements Listener {
     // Skip a removed peer, which has no matchIndex, and a response that only repeats a committed index.
     if (match === undefined || (match === earlier && match < next && match <= this.committedIndex))
       return;
-    this.rules.progressed(server, peer, { term, earlier, match, next });
+    this.rules.progressed(host, peer, { term, earlier, match, next });
   }
 
-  private noteRole(server: ServerView, node: NodeView, before: ReadOnly<Before>): void {
+  private noteRole(host: HostView, node: NodeView, before: ReadOnly<Before>): void {
     const { kind } = node.role;
-    if (kind === 'leader') noteLeaderStatus(this, server, node, before);
+    if (kind === 'leader') noteLeaderStatus(this, host, node, before);
     else if (kind !== before.role && kind !== 'read-only')
-      this.rules.campaigning(server, node, before);
+      this.rules.campaigning(host, node, before);
   }
 
   /** Whether a node belongs to the current cluster, and not to one that `recover` has replaced. */
-  private isChecked(server: ServerView): boolean {
-    return server.identity.generation === this.generation;
+  private isChecked(host: HostView): boolean {
+    return host.identity.generation === this.generation;
   }
 
   copy(world: CheckedWorld): SafetyChecker {

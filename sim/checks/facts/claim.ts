@@ -10,7 +10,7 @@ import { isReported } from '../../common/declared/model.ts';
 import { isInBlockedCall } from '../design.ts';
 import type { Exemption } from '../waivers.ts';
 import type { CheckedWorld } from '../checked-world.ts';
-import type { ServerView } from '../../state/view.ts';
+import type { HostView } from '../../state/view.ts';
 import type { ReadOnly } from '../../common/read-only.ts';
 
 /**
@@ -28,7 +28,7 @@ export const DEPOSED_DURING_WRITE: Exemption = {
 };
 
 /**
- * The claim to lead or to have committed that the rules are checking now. `server` is set only between
+ * The claim to lead or to have committed that the rules are checking now. `host` is set only between
  * `begin` and `end`, within one call of a node, so a copy of the world needs none of this state.
  */
 export class StatusClaim {
@@ -38,7 +38,7 @@ export class StatusClaim {
    */
   readonly isTrusted: boolean;
   private readonly world: CheckedWorld;
-  private server: ServerView | null = null;
+  private host: HostView | null = null;
   /** The commit index that the node claims; 0 if it claims to lead. */
   private index: LogIndex = 0;
   private mayBeUnfinished = false;
@@ -53,8 +53,8 @@ export class StatusClaim {
    * Starts checking a claim. With `mayBeUnfinished`, rules may call `putOff` if the node is in a blocked
    * call.
    */
-  begin(server: ServerView, index: LogIndex, mayBeUnfinished = !this.isTrusted): void {
-    this.server = server;
+  begin(host: HostView, index: LogIndex, mayBeUnfinished = !this.isTrusted): void {
+    this.host = host;
     this.index = index;
     this.mayBeUnfinished = mayBeUnfinished;
     this.isBroken = false;
@@ -62,7 +62,7 @@ export class StatusClaim {
 
   /** Ends the check. Returns true if no rule failed or put the claim off. */
   end(): boolean {
-    this.server = null;
+    this.host = null;
     return !this.isBroken;
   }
 
@@ -71,8 +71,8 @@ export class StatusClaim {
    * and the rules judge it when the node acts on it.
    */
   putOff(): boolean {
-    const { server, world } = this;
-    if (server === null || !this.mayBeUnfinished || !isInBlockedCall(world, server)) return false;
+    const { host, world } = this;
+    if (host === null || !this.mayBeUnfinished || !isInBlockedCall(world, host)) return false;
     // A stale leader role is possible only on a node that led before this call.
     if (this.index === 0 && world.before.role !== 'leader') return false;
     this.isBroken = true;
@@ -84,16 +84,16 @@ export class StatusClaim {
    * status.
    */
   noteBreach(): 'act' | 'status' {
-    const { server } = this;
-    if (server === null) return 'act';
+    const { host } = this;
+    if (host === null) return 'act';
     this.isBroken = true;
     // If messages are not reported, no act of a leader will ever be seen, so its status must count as one.
     if (this.index === 0 && !isReported(this.world.raft.about, 'messages')) return 'act';
-    return this.isTrusted && this.isActedOn(server) ? 'act' : 'status';
+    return this.isTrusted && this.isActedOn(host) ? 'act' : 'status';
   }
 
   /** Whether the node acts on its claim in the same call, by sending an AppendEntries or applying the entry. */
-  private isActedOn({ core, disk }: ServerView): boolean {
+  private isActedOn({ core, disk }: HostView): boolean {
     const { out } = this.world;
     const shows = (message: Message): boolean =>
       message.kind === 'append-request' &&

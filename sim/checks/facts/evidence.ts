@@ -14,7 +14,7 @@ import type { Fault } from '../../common/fault.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import type { Packet } from '../../common/packet.ts';
 import type { Listener, PeerResponse } from '../../state/listener.ts';
-import type { WorldView, ServerView } from '../../state/view.ts';
+import type { WorldView, HostView } from '../../state/view.ts';
 import { isHeldUp } from '../hold-ups.ts';
 
 /** The requests of one node for votes or pre-votes in one term. A voter without a ballot was silent. */
@@ -289,13 +289,7 @@ export class Evidence implements Listener {
     if (ballots[from] !== 'granted') ballots[from] = granted ? 'granted' : 'refused';
   }
 
-  answered(
-    { id }: ServerView,
-    node: NodeView,
-    by: NodeId,
-    term: Term,
-    response: PeerResponse,
-  ): void {
+  answered({ id }: HostView, node: NodeView, by: NodeId, term: Term, response: PeerResponse): void {
     // In a library, another goroutine may start the next term in the same call, so the term before the call
     // counts too.
     if (term !== node.currentTerm && !(node.isMirror && term === this.world.before.term)) return;
@@ -338,8 +332,8 @@ export class Evidence implements Listener {
   }
 
   /** @internal */
-  written(server: ServerView): void {
-    if (!isHeldUp(this.world, server, ['write'])) this.endWrites(server.id, this.world.now);
+  written(host: HostView): void {
+    if (!isHeldUp(this.world, host, ['write'])) this.endWrites(host.id, this.world.now);
   }
 
   private endWrites(id: NodeId, end: number): void {
@@ -348,7 +342,7 @@ export class Evidence implements Listener {
     this.preVotes[id] = { ...known, duringWrite: { ...known.duringWrite, end } };
   }
 
-  crashing({ id }: ServerView): void {
+  crashing({ id }: HostView): void {
     this.endWrites(id, -1);
     this.campaigns[id] = undefined;
     this.retire(id);

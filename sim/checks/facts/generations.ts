@@ -4,19 +4,19 @@
 import { hasMajority } from '../../common/majority.ts';
 import { isRunning } from '../../node/server.ts';
 import type { CheckedWorld } from '../checked-world.ts';
-import type { RunningServerView } from '../../state/view.ts';
+import type { RunningHostView } from '../../state/view.ts';
 
 export function runningInGeneration(
   { nodes }: CheckedWorld,
   generation: number,
-): readonly RunningServerView[] {
-  return nodes.filter(isRunning).filter((server) => server.identity.generation === generation);
+): readonly RunningHostView[] {
+  return nodes.filter(isRunning).filter((host) => host.identity.generation === generation);
 }
 
 /** Whether a quorum of a node's configuration is running in its generation. */
 export function hasRunningQuorum(
   { nodes }: CheckedWorld,
-  { core, identity }: RunningServerView,
+  { core, identity }: RunningHostView,
 ): boolean {
   return hasMajority(
     core.configuration,

@@ -15,7 +15,7 @@ import {
 import { designOf } from '../../common/declared/design.ts';
 import { positionName } from '../../common/endpoint.ts';
 import { foldNumber } from '../../common/determinism/hash.ts';
-import type { ServerView } from '../../state/view.ts';
+import type { HostView } from '../../state/view.ts';
 import { DelayedWorkTracker } from './replication/backlog.ts';
 import { Causes } from './causes.ts';
 import { StatusClaim } from './claim.ts';
@@ -310,7 +310,7 @@ export class Ledger {
    * The last index up to which a node's disk holds the committed log. Undefined when that is
    * unknown, because the start of its log was compacted and its older generation was not checked.
    */
-  heldBy({ disk, identity }: ServerView): LogIndex | undefined {
+  heldBy({ disk, identity }: HostView): LogIndex | undefined {
     if (disk.base.index > 0 && identity.generation !== this.generation) return undefined;
     let { index } = disk.base;
     let chain = this.committed.chain.at(index) ?? 0;
@@ -327,10 +327,10 @@ export class Ledger {
    * Rewinds the ledger after `recover`: only the committed entries on the surviving disk still count as
    * committed.
    */
-  recovered(server: ServerView, voters: readonly NodeId[]): void {
-    const { id, disk } = server;
+  recovered(host: HostView, voters: readonly NodeId[]): void {
+    const { id, disk } = host;
     const { base, snapshot, term: inTerm } = disk;
-    const held = this.heldBy(server);
+    const held = this.heldBy(host);
     const last = held ?? 0;
     const commit = (chain: number, term: Term): void => {
       this.committed.push({ term, chain, by: id, inTerm, tick: this.world.now });

@@ -16,17 +16,12 @@ export const acknowledgedEntryRemoved = rule({
     'during-write': STORING_NEWER_TERM_EXEMPTION,
   },
   on: {
-    entryRemoved(
-      check,
-      server,
-      { currentTerm: term },
-      { index, isCommitted, isAcknowledged, how },
-    ) {
+    entryRemoved(check, host, { currentTerm: term }, { index, isCommitted, isAcknowledged, how }) {
       if (isCommitted || !isAcknowledged) return;
-      const { id, name } = server;
+      const { id, name } = host;
       const breach = {
         facts: how === 'by-snapshot' ? [how] : [],
-        details: check.ledger.causes.ofLog(server),
+        details: check.ledger.causes.ofLog(host),
         about: { index, term },
         message: `${name} removes entry ${index} in term ${term}, although it has acknowledged it to the leader of that term`,
         expected: `its log keeps the entries up to ${check.ledger.promisedIndex[id]}`,
@@ -34,7 +29,7 @@ export const acknowledgedEntryRemoved = rule({
       };
       const code = 'acknowledged-entry-removed';
       if (!deferForNewerLeader(check, { id, term, code, breach })) return check.fail(id, breach);
-      if (termAfterPendingWrites(check, server) > term) return check.exempt('during-write');
+      if (termAfterPendingWrites(check, host) > term) return check.exempt('during-write');
       // The node may already follow the newer leader and store its term next, so the evidence is weaker.
       check.fail(id, { ...breach, evidence: 'convention' });
     },

@@ -2,7 +2,7 @@ import type { AppendResponse, LogIndex, SnapshotResponse, Term } from '../../../
 import { hasStoredEntry } from '../facts/replication/disks.ts';
 import type { Ledger } from '../facts/ledger.ts';
 import { type Check, rule } from '../rule.ts';
-import type { ServerView } from '../../state/view.ts';
+import type { HostView } from '../../state/view.ts';
 
 export const entriesNotDurable = rule({
   property: 'durable-promises',
@@ -26,18 +26,17 @@ export const entriesNotDurable = rule({
     },
   },
   on: {
-    acknowledgementInDoubt(check, server, response) {
-      const { disk } = server;
+    acknowledgementInDoubt(check, host, response) {
+      const { disk } = host;
       const { matchIndex: index } = response;
-      if (index > disk.coveredIndex) return checkBeyondDisk(check, server, response);
+      if (index > disk.coveredIndex) return checkBeyondDisk(check, host, response);
       const stored = disk.writtenAt(index)?.term;
       const isOther =
-        stored !== undefined &&
-        stored !== (acknowledgedEntryTerm(check, server, response) ?? stored);
+        stored !== undefined && stored !== (acknowledgedEntryTerm(check, host, response) ?? stored);
       if (!isOther && index <= disk.lastIndex) return;
       if (index <= (disk.snapshot?.index ?? 0)) return check.exempt('under-snapshot');
       const expected = `less than ${index}, where its disk has an entry of term ${stored ?? 0}`;
-      reportNotDurable(check, server, index, expected);
+      reportNotDurable(check, host, index, expected);
     },
   },
 });
@@ -60,23 +59,23 @@ export const acknowledgesOtherEntries = rule({
     },
   },
   on: {
-    acknowledgementInDoubt(check, server, response) {
+    acknowledgementInDoubt(check, host, response) {
       const { term, matchIndex: index } = response;
       const leader = check.world.nodes[response.to];
       if (
-        server.observed.chain[index] === leader.observed.chain[index] ||
+        host.observed.chain[index] === leader.observed.chain[index] ||
         !isToLeader(leader, response)
       )
         return;
-      const { core } = server;
+      const { core } = host;
       if (index >= leader.observed.chain.length && core?.log.termAt(index) === term)
         return check.exempt('unreported-entries');
-      if (hasLeftTerm(server, term) && hadEntries(check.ledger, server, leader, response))
+      if (hasLeftTerm(host, term) && hadEntries(check.ledger, host, leader, response))
         return check.exempt('replaced-since');
-      check.fail(server.id, {
+      check.fail(host.id, {
         details: check.ledger.causes.ofSender(leader, index),
         about: { nodes: [leader.id], index },
-        message: `${server.name} acknowledges entries up to ${index} to ${leader.name}, but their logs differ there`,
+        message: `${host.name} acknowledges entries up to ${index} to ${leader.name}, but their logs differ there`,
         expected: `the log of ${leader.name} up to ${index}`,
         observed: 'a log that differs at or below it',
       });
@@ -98,17 +97,16 @@ type ReplicationResponse = AppendResponse | SnapshotResponse;
  */
 function checkBeyondDisk(
   check: Check<unknown, 'replaced-since' | 'replaced-before-write'>,
-  server: ServerView,
+  host: HostView,
   response: ReplicationResponse,
 ): void {
-  const { id, disk } = server;
+  const { id, disk } = host;
   const { term, matchIndex: index } = response;
   let { left } = check.ledger.durable[id];
   while (left !== undefined && left.term > term) left = left.before;
   if (left?.term === term && index <= left.lastIndex) return check.exempt('replaced-since');
-  if (wereNeverWritten(check.ledger, server, response))
-    return check.exempt('replaced-before-write');
-  reportNotDurable(check, server, index, `at most ${disk.coveredIndex}`);
+  if (wereNeverWritten(check.ledger, host, response)) return check.exempt('replaced-before-write');
+  reportNotDurable(check, host, index, `at most ${disk.coveredIndex}`);
 }
 
 /**
@@ -123,7 +121,7 @@ function checkBeyondDisk(
  */
 function wereNeverWritten(
   ledger: Ledger,
-  { id, disk }: ServerView,
+  { id, disk }: HostView,
   { term, matchIndex }: ReplicationResponse,
 ): boolean {
   return matchIndex <= (ledger.gotWhileWriting[id]?.get(term) ?? 0) && disk.readableTerm > term;
@@ -135,50 +133,45 @@ function wereNeverWritten(
  */
 function acknowledgedEntryTerm(
   { world, ledger }: Check,
-  server: ServerView,
+  host: HostView,
   response: ReplicationResponse,
 ): Term | undefined {
   const { kind, to, matchIndex: index } = response;
   if (kind === 'snapshot-response') return ledger.committed.at(index)?.term;
   const leader = world.nodes[to];
   const isShared =
-    server.observed.chain[index] === leader.observed.chain[index] && isToLeader(leader, response);
-  return isShared ? server.core?.log.termAt(index) : undefined;
+    host.observed.chain[index] === leader.observed.chain[index] && isToLeader(leader, response);
+  return isShared ? host.core?.log.termAt(index) : undefined;
 }
 
 /** Whether this is an AppendEntries response whose receiver still leads the response's term. */
-function isToLeader({ core }: ServerView, { kind, term }: ReplicationResponse): boolean {
+function isToLeader({ core }: HostView, { kind, term }: ReplicationResponse): boolean {
   return kind === 'append-response' && core?.currentTerm === term && core.role.kind === 'leader';
 }
 
-function hasLeftTerm({ core }: ServerView, term: Term): boolean {
+function hasLeftTerm({ core }: HostView, term: Term): boolean {
   return core !== null && core.currentTerm > term;
 }
 
 /** Whether a follower had the entries that it acknowledges, before its log changed. */
 function hadEntries(
   ledger: Ledger,
-  server: ServerView,
-  leader: ServerView,
+  host: HostView,
+  leader: HostView,
   response: ReplicationResponse,
 ): boolean {
   const { matchIndex: index } = response;
   const entry = leader.core?.log.entryAt(index);
-  if (wereNeverWritten(ledger, server, response)) return true;
+  if (wereNeverWritten(ledger, host, response)) return true;
   if (entry === undefined) return false;
   return (
-    hasStoredEntry(server, entry) ||
-    ledger.backlog.hadEntry(server.id, index, leader.observed.chain[index])
+    hasStoredEntry(host, entry) ||
+    ledger.backlog.hadEntry(host.id, index, leader.observed.chain[index])
   );
 }
 
-function reportNotDurable(
-  check: Check,
-  server: ServerView,
-  index: LogIndex,
-  expected: string,
-): void {
-  const { id, name, disk } = server;
+function reportNotDurable(check: Check, host: HostView, index: LogIndex, expected: string): void {
+  const { id, name, disk } = host;
   const isWriting = disk.pending.some(({ lastIndex }) => lastIndex >= index);
   check.fail(id, {
     facts: [isWriting ? 'write-pending' : 'never-written'],

@@ -14,12 +14,12 @@ export const commandNotProposed = rule({
   reports: [],
   needs: ['opaque-writes'],
   on: {
-    commandInDoubt(check, server, { entry, wasProposed, isRestored }) {
+    commandInDoubt(check, host, { entry, wasProposed, isRestored }) {
       if (wasProposed) return;
       const verb = isRestored ? 'loads a snapshot with' : 'applies';
-      check.fail(server.id, {
+      check.fail(host.id, {
         facts: [isRestored ? 'from-snapshot' : 'from-log'],
-        message: `${server.name} ${verb} ${appliedCommandText(entry)}, which no client has proposed`,
+        message: `${host.name} ${verb} ${appliedCommandText(entry)}, which no client has proposed`,
         expected: 'only the `data` of a call `propose`',
         observed: appliedCommandText(entry),
         why: [
@@ -37,16 +37,16 @@ export const commandsDiffer = rule({
   says: 'All nodes apply the same sequence of commands, also across restarts and snapshots.',
   source: 'paper 5.4.3',
   on: {
-    commandInDoubt(check, server, { entry, first, wasProposed, isRestored }) {
+    commandInDoubt(check, host, { entry, first, wasProposed, isRestored }) {
       if (first === undefined || !wasProposed) return;
-      const { id, name } = server;
+      const { id, name } = host;
       const verb = isRestored ? 'loads a snapshot with' : 'applies';
       const who = first.by === id ? 'it' : endpointName(first.by);
       const { request } = first.entry;
       const answer = check.world.history.records.find(
         ({ ended }) => isSameRequest(ended.request, request) && ended.outcome.status === 'ok',
       )?.ended;
-      check.fail(server.id, {
+      check.fail(host.id, {
         facts: [isRestored ? 'from-snapshot' : 'from-log'],
         about: { nodes: [first.by], index: entry.index, requests: [request, entry.request] },
         message: `${name} ${verb} ${appliedCommandText(entry)} as command ${entry.index}, but ${who} applied ${appliedCommandText(first.entry)} there in tick ${first.tick}`,

@@ -10,7 +10,7 @@ import { hasStoredEntry } from '../facts/replication/disks.ts';
 import type { Ledger } from '../facts/ledger.ts';
 import { chainedHashAfter } from '../facts/replication/seen-entries.ts';
 import { type Breach, type Check, rule } from '../rule.ts';
-import type { ServerView } from '../../state/view.ts';
+import type { HostView } from '../../state/view.ts';
 
 export const uncommittedEntryApplied = rule({
   property: 'state-machine-safety',
@@ -28,14 +28,14 @@ export const uncommittedEntryApplied = rule({
     },
   },
   on: {
-    applyInDoubt(check, server, node, entry) {
+    applyInDoubt(check, host, node, entry) {
       if (isCommitted(check.ledger, node, entry.index)) return;
       if (isCommittedBeyondLog(check, node, entry)) return check.exempt('beyond-log');
       const { index, term } = entry;
-      check.fail(server.id, {
+      check.fail(host.id, {
         facts: [node.role.kind === 'leader' ? 'by-leader' : 'by-follower'],
         about: { index },
-        message: `${server.name} applies ${positionName(index, term)}, which is not committed`,
+        message: `${host.name} applies ${positionName(index, term)}, which is not committed`,
         expected: `nothing beyond commitIndex ${node.commitIndex} is applied`,
         observed: `entry ${positionName(index, term)} is applied`,
       });
@@ -59,15 +59,15 @@ export const otherEntryApplied = rule({
     },
   },
   on: {
-    libraryWrote(check, server, write) {
-      if (write.kind === 'covered-apply' && differsFromCommitted(check.ledger, server, write.entry))
-        check.fail(server.id, wrongEntryAppliedBreach(check.ledger, server, write.entry));
+    libraryWrote(check, host, write) {
+      if (write.kind === 'covered-apply' && differsFromCommitted(check.ledger, host, write.entry))
+        check.fail(host.id, wrongEntryAppliedBreach(check.ledger, host, write.entry));
       if (write.kind !== 'stored-members') return;
-      const { id, name } = server;
+      const { id, name } = host;
       const { index, configuration } = write.members;
       const known = check.ledger.configurations.find((one) => one.index === index)?.configuration;
       if (known !== undefined && haveSameMembers(known, configuration)) return;
-      if (known === undefined && mayBeAppliedUnseen(check, server, write.members))
+      if (known === undefined && mayBeAppliedUnseen(check, host, write.members))
         return check.exempt('unseen-commit');
       check.fail(id, {
         about: { index },
@@ -76,13 +76,13 @@ export const otherEntryApplied = rule({
         observed: configurationText(configuration),
       });
     },
-    applyInDoubt(check, server, node, entry) {
+    applyInDoubt(check, host, node, entry) {
       const { claim, committed, seen } = check.ledger;
       const { index } = entry;
       // If conventions fail the run, `uncommitted-entry-applied` already reports an entry beyond commitIndex.
       if (index >= committed.length || (claim.isTrusted && index > node.commitIndex)) return;
-      if (committed.chain[index] !== seen.chainOf(server.observed.chain[index - 1], entry))
-        check.fail(server.id, wrongEntryAppliedBreach(check.ledger, server, entry));
+      if (committed.chain[index] !== seen.chainOf(host.observed.chain[index - 1], entry))
+        check.fail(host.id, wrongEntryAppliedBreach(check.ledger, host, entry));
     },
   },
 });
@@ -105,7 +105,7 @@ function isCommittedBeyondLog({ ledger }: Check, node: NodeView, { index, term }
  * only its term and command are compared. If nothing is committed there, `snapshot-not-committed`
  * fails instead.
  */
-function differsFromCommitted(ledger: Ledger, { identity }: ServerView, entry: Entry): boolean {
+function differsFromCommitted(ledger: Ledger, { identity }: HostView, entry: Entry): boolean {
   const { index, term, command } = entry;
   if (identity.generation !== ledger.generation || index > ledger.committedIndex) return false;
   const known = ledger.seen.withChain(index, ledger.committed.chain[index])?.entry;
@@ -115,7 +115,7 @@ function differsFromCommitted(ledger: Ledger, { identity }: ServerView, entry: E
 
 function wrongEntryAppliedBreach(
   { committed, seen }: Ledger,
-  { name }: ServerView,
+  { name }: HostView,
   entry: Entry,
 ): Breach {
   const { index } = entry;
@@ -151,7 +151,7 @@ function wrongEntryAppliedBreach(
  */
 function mayBeAppliedUnseen(
   { ledger, world }: Check,
-  { id, disk }: ServerView,
+  { id, disk }: HostView,
   { index, configuration }: ConfigurationAt,
 ): boolean {
   const entry = disk.writtenAt(index);

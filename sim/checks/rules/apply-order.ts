@@ -1,6 +1,6 @@
 import type { LogIndex } from '../../../core/index.ts';
 import { type Breach, like, rule } from '../rule.ts';
-import type { ServerView } from '../../state/view.ts';
+import type { HostView } from '../../state/view.ts';
 
 export const entrySkipped = rule({
   property: 'commit-and-applied-monotone',
@@ -11,9 +11,8 @@ export const entrySkipped = rule({
   source: 'paper Figure 2',
   reports: ['status', 'writes'],
   on: {
-    applyInDoubt(check, server, _node, { index }) {
-      if (index > server.machine.lastApplied + 1)
-        check.fail(server.id, outOfOrderBreach(server, index));
+    applyInDoubt(check, host, _node, { index }) {
+      if (index > host.machine.lastApplied + 1) check.fail(host.id, outOfOrderBreach(host, index));
     },
   },
 });
@@ -24,14 +23,13 @@ export const entryAppliedAgain = rule({
   headline: 'Entry applied twice',
   says: 'Between restarts, a node applies each index once.',
   on: {
-    applyInDoubt(check, server, _node, { index }) {
-      if (index <= server.machine.lastApplied)
-        check.fail(server.id, outOfOrderBreach(server, index));
+    applyInDoubt(check, host, _node, { index }) {
+      if (index <= host.machine.lastApplied) check.fail(host.id, outOfOrderBreach(host, index));
     },
   },
 });
 
-function outOfOrderBreach({ name, machine: { lastApplied } }: ServerView, index: LogIndex): Breach {
+function outOfOrderBreach({ name, machine: { lastApplied } }: HostView, index: LogIndex): Breach {
   return {
     about: { index },
     message: `${name} applies entry ${index} after entry ${lastApplied}`,

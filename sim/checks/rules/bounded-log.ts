@@ -2,7 +2,7 @@ import type { LogIndex } from '../../../core/index.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import { logBaseAfterPendingWrites } from '../facts/replication/snapshots.ts';
 import { type Check, like, rule } from '../rule.ts';
-import type { ServerView } from '../../state/view.ts';
+import type { HostView } from '../../state/view.ts';
 
 export const logGrows = rule({
   property: 'bounded-log',
@@ -23,10 +23,10 @@ export const logGrows = rule({
     },
   },
   on: {
-    logStaysLong(check, server, node, limit) {
+    logStaysLong(check, host, node, limit) {
       const { baseIndex } = node.log;
-      if (logBaseAfterPendingWrites(server.disk).index >= baseIndex)
-        reportGrowth(check, server, node, { baseIndex, limit, where: 'in its log' });
+      if (logBaseAfterPendingWrites(host.disk).index >= baseIndex)
+        reportGrowth(check, host, node, { baseIndex, limit, where: 'in its log' });
     },
   },
 });
@@ -38,17 +38,17 @@ export const diskGrows = rule({
   says: 'With a snapshot policy and an intact disk, the log on disk stays bounded.',
   source: 'thesis 5.1.2',
   on: {
-    logStaysLong(check, server, node, limit) {
-      const baseIndex = logBaseAfterPendingWrites(server.disk).index;
+    logStaysLong(check, host, node, limit) {
+      const baseIndex = logBaseAfterPendingWrites(host.disk).index;
       if (baseIndex < node.log.baseIndex)
-        reportGrowth(check, server, node, { baseIndex, limit, where: 'on its disk' });
+        reportGrowth(check, host, node, { baseIndex, limit, where: 'on its disk' });
     },
   },
 });
 
 function reportGrowth(
   check: Check,
-  { id, name }: ServerView,
+  { id, name }: HostView,
   { lastApplied }: NodeView,
   { baseIndex, limit, where }: { baseIndex: LogIndex; limit: number; where: string },
 ): void {

@@ -21,11 +21,11 @@ export const candidateStays = rule({
     ...holdUpExemptions(['pause'], 'the rule applies again one election timeout after the pause'),
   },
   on: {
-    candidateAccepted(check, server, { currentTerm: term }) {
-      const { id, name } = server;
-      if (isHeldUp(check.world, server, ['blocking-write'])) return check.exempt('during-write');
+    candidateAccepted(check, host, { currentTerm: term }) {
+      const { id, name } = host;
+      if (isHeldUp(check.world, host, ['blocking-write'])) return check.exempt('during-write');
       if (check.ledger.orders.openTo(id).length > 0) return check.exempt('hurried');
-      if (wasHeldUp(server, ['pause'])) return check.exempt('paused-goroutine');
+      if (wasHeldUp(host, ['pause'])) return check.exempt('paused-goroutine');
       check.fail(id, {
         about: { term },
         message: `${name} accepts a request of the leader of term ${term}, but stays a candidate`,

@@ -25,7 +25,7 @@ export const changeNotCommitted = rule({
     since: new Map<string, LogIndex>(),
   }),
   on: {
-    requested({ state, ledger }, _server, _node, packet) {
+    requested({ state, ledger }, _host, _node, packet) {
       if (packet.kind !== 'client-request' || packet.ask.kind !== 'change') return;
       if (state.since.has(keyOf(packet.request))) return;
       state.since.set(keyOf(packet.request), ledger.committedConfiguration.index);

@@ -1,7 +1,7 @@
 import type { NodeView } from '../../common/node-view.ts';
 import type { Before } from '../../node/before.ts';
 import { type Breach, rule } from '../rule.ts';
-import type { ServerView } from '../../state/view.ts';
+import type { HostView } from '../../state/view.ts';
 import type { ReadOnly } from '../../common/read-only.ts';
 
 export const commitFalls = rule({
@@ -19,21 +19,21 @@ export const commitFalls = rule({
     },
   },
   on: {
-    commitIndexChanged(check, server, node, before) {
+    commitIndexChanged(check, host, node, before) {
       if (node.commitIndex < before.commitIndex)
-        check.fail(server.id, commitFallBreach(server, node, before));
+        check.fail(host.id, commitFallBreach(host, node, before));
     },
   },
 });
 
 function commitFallBreach(
-  server: ServerView,
+  host: HostView,
   { commitIndex }: NodeView,
   before: ReadOnly<Before>,
 ): Breach {
   return {
     about: { index: before.commitIndex },
-    message: `${server.name}’s commitIndex falls from ${before.commitIndex} to ${commitIndex}`,
+    message: `${host.name}’s commitIndex falls from ${before.commitIndex} to ${commitIndex}`,
     expected: `a commitIndex of at least ${before.commitIndex}`,
     observed: `commitIndex ${commitIndex}`,
   };

@@ -18,7 +18,7 @@ import {
 } from '../hold-ups.ts';
 import { commitStallFacts } from '../facts/replication/lag.ts';
 import { type Breach, type Check, like, rule } from '../rule.ts';
-import type { ServerView } from '../../state/view.ts';
+import type { HostView } from '../../state/view.ts';
 import type { CheckedWorld } from '../checked-world.ts';
 
 /** How long a leader with a full or failing disk may block the others, in longest election timeouts. */
@@ -47,13 +47,13 @@ export const quorumIsReady = rule({
     },
   },
   on: {
-    commitStalls(check, server, _node, stall) {
-      if (isHeldUp(check.world, server, ['shutdown'])) return check.exempt('shutdown');
+    commitStalls(check, host, _node, stall) {
+      if (isHeldUp(check.world, host, ['shutdown'])) return check.exempt('shutdown');
       // A library with `rpcTimeout` ignores late responses, so a response that has arrived may not count.
-      const countsAll = rpcTimeoutTicks(check.world, server.options) === 0;
+      const countsAll = rpcTimeoutTicks(check.world, host.options) === 0;
       const probes = countsAll && check.world.raft.about.can.has('probing-heartbeats');
-      if (countsAll) checkRespondingQuorum(check, server, stall, probes);
-      if (!probes) checkReachableQuorum(check, server, stall);
+      if (countsAll) checkRespondingQuorum(check, host, stall, probes);
+      if (!probes) checkReachableQuorum(check, host, stall);
     },
   },
 });
@@ -74,30 +74,28 @@ export const fullDisk = rule({
     ...holdUpExemptions(['pause'], 'the leader steps down in time once its own goroutines run'),
   },
   on: {
-    commitStalls(check, server, { options }, stall) {
+    commitStalls(check, host, { options }, stall) {
       const { world } = check;
-      const { disk } = server;
-      const { ownTicks } = server.clock;
+      const { disk } = host;
+      const { ownTicks } = host.clock;
       const isBlocked =
         disk.fullSince >= 0 && disk.pending.some(({ entries }) => entries.length > 0);
       stall.blockedSince =
         isBlocked && options.checkQuorum ? (stall.blockedSince ?? ownTicks) : null;
       const bound = BAD_DISK_TIMEOUTS * options.electionTimeoutTicksMax;
       if (stall.blockedSince === null || ownTicks - stall.blockedSince <= bound) return;
-      const canWrite = canWritePredicate(world, server);
+      const canWrite = canWritePredicate(world, host);
       if (!hasMajority(stall.configuration, canWrite)) return;
       if (stall.isPaused) return check.exempt('paused-goroutine');
       const quorum = { bound, counts: canWrite, does: 'is running and can write' };
-      if (world.raft.about.can.has('stalled-disks'))
-        return reportStall(check, server, stall, quorum);
+      if (world.raft.about.can.has('stalled-disks')) return reportStall(check, host, stall, quorum);
       check.exempt('not-promised');
       // A leader that is blocked in a write still reports that it leads after another node has replaced it.
-      if (world.leader() !== server)
-        return world.noteGap(notCheckedGap('full-disk', 'not-promised'));
+      if (world.leader() !== host) return world.noteGap(notCheckedGap('full-disk', 'not-promised'));
       if (world.notes.warnings.some(({ rule }) => rule === 'full-disk')) return;
-      const breach = stallBreach(world, server, stall, quorum);
+      const breach = stallBreach(world, host, stall, quorum);
       const message = `${breach.message}; its own disk has been full since tick ${disk.fullSince}`;
-      check.fail(server.id, { ...breach, message, onlyWarns: true });
+      check.fail(host.id, { ...breach, message, onlyWarns: true });
     },
   },
 });
@@ -114,18 +112,17 @@ export const failingDisk = rule({
   state: () => ({ first: [] as ({ readonly spell: string; readonly at: number } | undefined)[] }),
   on: {
     // A leader that rejects every command has nothing to commit, so the event `commitStalls` is never raised.
-    proposed(check, server) {
+    proposed(check, host) {
       const { world, state } = check;
-      const { id, name, core, disk, options } = server;
-      const { ownTicks } = server.clock;
+      const { id, name, core, disk, options } = host;
+      const { ownTicks } = host.clock;
       const { failingSince } = disk;
-      if (failingSince < 0 || core === null || world.leader() !== server) return;
+      if (failingSince < 0 || core === null || world.leader() !== host) return;
       const { currentTerm: term, commitIndex, configuration } = core;
       const first = state.first[id];
       const spell = `${term} ${commitIndex} ${failingSince}`;
       const bound = BAD_DISK_TIMEOUTS * options.electionTimeoutTicksMax;
-      if (!hasMajority(configuration, canWritePredicate(world, server)))
-        state.first[id] = undefined;
+      if (!hasMajority(configuration, canWritePredicate(world, host))) state.first[id] = undefined;
       else if (first?.spell !== spell) state.first[id] = { spell, at: ownTicks };
       else if (ownTicks - first.at > bound)
         check.fail(id, {
@@ -141,10 +138,9 @@ export const failingDisk = rule({
 /** Returns a predicate: whether a node of this leader's cluster is running and can write to its disk. */
 function canWritePredicate(
   { nodes }: CheckedWorld,
-  { identity }: ServerView,
+  { identity }: HostView,
 ): (id: NodeId) => boolean {
-  const takesWrites = ({ disk }: ServerView): boolean =>
-    disk.fullSince < 0 && disk.failingSince < 0;
+  const takesWrites = ({ disk }: HostView): boolean => disk.fullSince < 0 && disk.failingSince < 0;
   return (id) =>
     nodes.at(id)?.identity.generation === identity.generation &&
     nodes[id].isLive &&
@@ -155,17 +151,17 @@ type StallCheck = Check<unknown, WaitExemption | 'unseen-wait'>;
 
 function checkRespondingQuorum(
   check: StallCheck,
-  server: ServerView,
+  host: HostView,
   stall: CommitStall,
   probes: boolean,
 ): void {
   const { world } = check;
-  const { id, options } = server;
-  const { ownTicks } = server.clock;
+  const { id, options } = host;
+  const { ownTicks } = host.clock;
   const hasAll = (other: NodeId): boolean =>
     (stall.trips[other]?.matchIndex ?? 0) >= stall.lastIndex;
   const seemsReady = (other: NodeId): boolean => {
-    if (other === id) return !isHeldUp(world, server, ['write', 'failing-disk']);
+    if (other === id) return !isHeldUp(world, host, ['write', 'failing-disk']);
     if (other in world.nodes && isHeldUp(world, world.nodes[other], ['failing-disk']))
       return hasAll(other);
     // Heartbeats may get through while entries are lost. So answered heartbeats show that a peer is ready
@@ -180,13 +176,13 @@ function checkRespondingQuorum(
     return;
   }
   let holdUp = blocksOnWrites(world)
-    ? currentHoldUpExemption(world, server, WAITING_HOLD_UPS)
+    ? currentHoldUpExemption(world, host, WAITING_HOLD_UPS)
     : undefined;
   if (stall.isPaused || !hasMajority(stall.configuration, isReady)) holdUp = 'paused-goroutine';
   if (holdUp !== undefined && world.now - stall.since > bound) check.exempt(holdUp);
   stall.readySince = holdUp === undefined ? (stall.readySince ?? ownTicks) : null;
   if (stall.readySince !== null && ownTicks - stall.readySince > bound)
-    reportStall(check, server, stall, {
+    reportStall(check, host, stall, {
       bound,
       counts: isReady,
       does: 'has it or is ready to store it',
@@ -197,19 +193,19 @@ function checkRespondingQuorum(
  * Fails a leader that commits nothing although a quorum is idle and gets all of its messages. No design
  * permits that.
  */
-function checkReachableQuorum(check: StallCheck, server: ServerView, stall: CommitStall): void {
+function checkReachableQuorum(check: StallCheck, host: HostView, stall: CommitStall): void {
   const { world } = check;
   const { now } = world;
   const { sent } = stall;
   stall.sent = world.counts.lastMessageId;
   const isIdle = (id: NodeId): boolean =>
-    id === server.id ||
+    id === host.id ||
     ((stall.trips[id]?.count ?? 0) >= IDLE_ROUND_TRIPS_MIN &&
       (stall.busyAt[id] ?? 0) < now - PROGRESS_CHECK_INTERVAL);
   const isReady = (id: NodeId): boolean =>
-    isIdle(id) && isLinkHealthy(world, server, id, now - PROGRESS_CHECK_INTERVAL, sent);
+    isIdle(id) && isLinkHealthy(world, host, id, now - PROGRESS_CHECK_INTERVAL, sent);
   stall.clearSince = hasMajority(stall.configuration, isReady) ? (stall.clearSince ?? now) : null;
-  const bound = healthyLinkGraceTicks(world, server);
+  const bound = healthyLinkGraceTicks(world, host);
   if (stall.clearSince === null) {
     if (now - stall.since <= bound || !hasMajority(stall.configuration, isIdle)) return;
     const runs = (id: NodeId): boolean => isIdle(id) && !isPaused(world, id);
@@ -218,7 +214,7 @@ function checkReachableQuorum(check: StallCheck, server: ServerView, stall: Comm
     world.noteGap(notCheckedGap('slow-commits', 'unseen-wait'));
     check.exempt('unseen-wait');
   } else if (now - stall.clearSince > bound)
-    reportStall(check, server, stall, {
+    reportStall(check, host, stall, {
       bound,
       counts: isReady,
       does: 'is idle and gets all its messages',
@@ -239,29 +235,24 @@ interface ReadyQuorum {
   readonly does: string;
 }
 
-function reportStall(
-  check: Check,
-  server: ServerView,
-  stall: CommitStall,
-  quorum: ReadyQuorum,
-): void {
-  check.world.checks.commitStalls.restart(server.id);
-  check.fail(server.id, stallBreach(check.world, server, stall, quorum));
+function reportStall(check: Check, host: HostView, stall: CommitStall, quorum: ReadyQuorum): void {
+  check.world.checks.commitStalls.restart(host.id);
+  check.fail(host.id, stallBreach(check.world, host, stall, quorum));
 }
 
 function stallBreach(
   world: CheckedWorld,
-  server: ServerView,
+  host: HostView,
   stall: CommitStall,
   { bound, counts, does }: ReadyQuorum,
 ): Breach {
-  const { name, disk } = server;
+  const { name, disk } = host;
   const voters = [...world.nodes.keys()].filter(
     (other) => mayVote(stall.configuration, other) && counts(other),
   );
   const full = disk.fullSince < 0 ? '' : `; its disk has been full since tick ${disk.fullSince}`;
   return {
-    facts: commitStallFacts(world, server, stall.lastIndex),
+    facts: commitStallFacts(world, host, stall.lastIndex),
     message: `${name} keeps leading without committing ${positionName(stall.lastIndex, stall.term)}, although a quorum (${endpointNames(voters)}) ${does}`,
     expected: `it commits or steps down within ${bound} ticks`,
     observed: `its commitIndex stays at ${stall.commitIndex}${full}`,

@@ -4,7 +4,7 @@ import { isSoleVoter, mayVote } from '../../common/majority.ts';
 import type { ElectionTimer } from '../facts/elections/election-timer.ts';
 import { type Check, rule } from '../rule.ts';
 import { holdUpExemptions, wasHeldUp } from '../hold-ups.ts';
-import type { ServerView } from '../../state/view.ts';
+import type { HostView } from '../../state/view.ts';
 
 const EARLY_TIMEOUT_EXEMPTIONS = {
   hurried: {
@@ -36,14 +36,14 @@ export const voteRestartsNoTimer = rule({
     },
   },
   on: {
-    followerTimedOut(check, server, node, timer) {
+    followerTimedOut(check, host, node, timer) {
       const { votedAt } = timer;
-      if (!isBeforeTimeout(server, votedAt)) return;
-      if (isSoleVoter(node.configuration, server.id)) return check.exempt('sole-voter');
-      const exemption = earlyTimeoutExemption(check, server, timer, votedAt);
+      if (!isBeforeTimeout(host, votedAt)) return;
+      if (isSoleVoter(node.configuration, host.id)) return check.exempt('sole-voter');
+      const exemption = earlyTimeoutExemption(check, host, timer, votedAt);
       if (exemption !== undefined) return check.exempt(exemption);
-      const { id, name, options } = server;
-      const { ownTicks } = server.clock;
+      const { id, name, options } = host;
+      const { ownTicks } = host.clock;
       check.fail(id, {
         about: { term: check.world.before.term },
         message: `${name} campaigns before the shortest election timeout has passed since its vote`,
@@ -79,22 +79,22 @@ export const timesOutEarly = rule({
     },
   },
   on: {
-    followerTimedOut(check, server, node, timer) {
+    followerTimedOut(check, host, node, timer) {
       const { term, heardAt, rejectedAt, unreadAt } = timer;
-      if (!isBeforeTimeout(server, Math.max(heardAt, rejectedAt, unreadAt))) return;
+      if (!isBeforeTimeout(host, Math.max(heardAt, rejectedAt, unreadAt))) return;
       const { before } = check.world;
       // A node may clear its `leaderId` some ticks before it campaigns.
       const hasDropped = before.leaderId === NOBODY && before.term === term;
       const leader = hasDropped ? (check.ledger.leaders.get(term) ?? NOBODY) : before.leaderId;
       if (!mayVote(node.configuration, leader)) return;
-      if (!isBeforeTimeout(server, heardAt))
+      if (!isBeforeTimeout(host, heardAt))
         return check.exempt(
-          isBeforeTimeout(server, rejectedAt) ? 'rejected-request' : 'unread-request',
+          isBeforeTimeout(host, rejectedAt) ? 'rejected-request' : 'unread-request',
         );
-      const exemption = earlyTimeoutExemption(check, server, timer, heardAt);
+      const exemption = earlyTimeoutExemption(check, host, timer, heardAt);
       if (exemption !== undefined) return check.exempt(exemption);
-      const { id, name, options } = server;
-      const { ownTicks } = server.clock;
+      const { id, name, options } = host;
+      const { ownTicks } = host.clock;
       check.fail(id, {
         facts: node.configurationIndex > node.commitIndex ? ['change-is-open'] : [],
         details: check.ledger.orders.of(id).oldOrderInTerm === term ? ['old-order'] : [],
@@ -112,7 +112,7 @@ export const timesOutEarly = rule({
  * library's clock may have advanced within the tick in which the request arrived.
  */
 function isBeforeTimeout(
-  { options, clock }: ServerView,
+  { options, clock }: HostView,
   since: number,
   timeout = options.electionTimeoutTicksMin,
 ): boolean {
@@ -124,12 +124,12 @@ function isBeforeTimeout(
  */
 function earlyTimeoutExemption(
   { ledger, world }: Check,
-  server: ServerView,
+  host: HostView,
   timer: ElectionTimer,
   since: number,
 ): keyof typeof EARLY_TIMEOUT_EXEMPTIONS | undefined {
-  if (!isBeforeTimeout(server, since, timer.timeout)) return 'hurried';
-  const orders = ledger.orders.openTo(server.id, world.before.term);
+  if (!isBeforeTimeout(host, since, timer.timeout)) return 'hurried';
+  const orders = ledger.orders.openTo(host.id, world.before.term);
   if (orders.length > 0 || timer.suspectedAt >= since) return 'ordered';
-  return wasHeldUp(server, ['pause']) ? 'paused-goroutine' : undefined;
+  return wasHeldUp(host, ['pause']) ? 'paused-goroutine' : undefined;
 }

@@ -21,11 +21,11 @@ export const endlessLog = rule({
         counts: { entriesAsked },
       } = check.world;
       const most = SPARE_EVENTS + ENTRIES_PER_CAUSE * (now + check.ledger.elections + entriesAsked);
-      for (const server of nodes) {
-        if (server.core === null || server.core.log.lastIndex <= most) continue;
-        const count = grouped(server.core.log.lastIndex);
-        return check.fail(server.id, {
-          message: `a log grows without end: ${server.name} has ${count} entries after tick ${now}`,
+      for (const host of nodes) {
+        if (host.core === null || host.core.log.lastIndex <= most) continue;
+        const count = grouped(host.core.log.lastIndex);
+        return check.fail(host.id, {
+          message: `a log grows without end: ${host.name} has ${count} entries after tick ${now}`,
           expected: `at most ${grouped(most)} entries, which the requests and elections so far can explain`,
           observed: `${count} entries`,
         });

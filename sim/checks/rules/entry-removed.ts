@@ -4,7 +4,7 @@ import { hasMajority } from '../../common/majority.ts';
 import type { RemovedEntry } from '../facts/replication/logs.ts';
 import { lostWriteHeadline } from '../facts/report-texts.ts';
 import { type Check, like, rule } from '../rule.ts';
-import type { ServerView } from '../../state/view.ts';
+import type { HostView } from '../../state/view.ts';
 
 const HEADLINE = 'Committed entry removed';
 
@@ -35,8 +35,8 @@ export const entryRemoved = rule({
     'committed-later': COMMITTED_LATER,
   },
   on: {
-    entryRemoved(check, server, _node, removal) {
-      if (removal.entry === undefined) checkRemoval(check, server, removal);
+    entryRemoved(check, host, _node, removal) {
+      if (removal.entry === undefined) checkRemoval(check, host, removal);
     },
   },
 });
@@ -50,27 +50,27 @@ export const entryReplaced = rule({
     'committed-later': COMMITTED_LATER,
   },
   on: {
-    entryRemoved(check, server, _node, removal) {
-      if (removal.entry !== undefined) checkRemoval(check, server, removal);
+    entryRemoved(check, host, _node, removal) {
+      if (removal.entry !== undefined) checkRemoval(check, host, removal);
     },
   },
 });
 
 function checkRemoval(
   check: Check<unknown, 'committed-later'>,
-  server: ServerView,
+  host: HostView,
   { index, entry, how, isCommitted, isCommittedLater }: RemovedEntry,
 ): void {
   if (isCommittedLater) return check.exempt('committed-later');
   if (!isCommitted) return;
-  const { id, name } = server;
+  const { id, name } = host;
   const removed = check.ledger.committedText(index);
   check.fail(id, {
-    ...(isOnMajority(check, server, index)
+    ...(isOnMajority(check, host, index)
       ? { headline: HEADLINE }
       : lostWriteHeadline(check.ledger, index)),
     facts: [how],
-    details: check.ledger.causes.ofLog(server),
+    details: check.ledger.causes.ofLog(host),
     about: { index, term: check.ledger.committed.at(index)?.term },
     message: `${name} removes entry ${removed} from its log, although it is committed`,
     expected: `the committed entry ${removed}`,
@@ -82,11 +82,11 @@ function checkRemoval(
  * Whether a majority has the committed entry on disk, not counting `without`. If so, every future leader has
  * the entry.
  */
-function isOnMajority({ ledger, world }: Check, without: ServerView, index: LogIndex): boolean {
+function isOnMajority({ ledger, world }: Check, without: HostView, index: LogIndex): boolean {
   return hasMajority(ledger.committedConfiguration.configuration, (id) => {
-    const server = world.nodes.at(id);
-    if (server === undefined || server === without) return false;
-    const held = Math.max(ledger.heldBy(server) ?? 0, server.disk.snapshot?.index ?? 0);
+    const host = world.nodes.at(id);
+    if (host === undefined || host === without) return false;
+    const held = Math.max(ledger.heldBy(host) ?? 0, host.disk.snapshot?.index ?? 0);
     return held >= index;
   });
 }

@@ -10,12 +10,12 @@ export const gapBeforeLog = rule({
   source: 'paper 7',
   reports: ['status', 'writes'],
   on: {
-    logBegins(check, server, { log: { baseIndex } }, covered) {
+    logBegins(check, host, { log: { baseIndex } }, covered) {
       if (baseIndex <= covered) return;
-      check.fail(server.id, {
-        facts: [snapshotFact(server)],
+      check.fail(host.id, {
+        facts: [snapshotFact(host)],
         about: { index: baseIndex },
-        message: `${server.name} has neither a snapshot nor entries between ${covered} and ${baseIndex}`,
+        message: `${host.name} has neither a snapshot nor entries between ${covered} and ${baseIndex}`,
         expected: `a log that begins at or before entry ${covered + 1}`,
         observed: `a log that begins after entry ${baseIndex}`,
       });

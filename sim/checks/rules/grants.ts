@@ -2,7 +2,7 @@ import { endpointName, positionName } from '../../common/endpoint.ts';
 import { type GrantedVote, isCandidateLogBehind } from '../facts/elections/receivers.ts';
 import { hasStoredLaterTerm } from '../facts/elections/votes.ts';
 import { type Breach, rule } from '../rule.ts';
-import type { ServerView } from '../../state/view.ts';
+import type { HostView } from '../../state/view.ts';
 
 /**
  * A node may grant any RequestVote of the leader that it already follows:
@@ -25,11 +25,11 @@ export const voteForShorterLog = rule({
   source: 'paper 5.4.1',
   exemptions: { winner: VOTE_FOR_WINNER_EXEMPTION },
   on: {
-    granted(check, server, grant) {
-      const breach = grant.isPre ? undefined : outdatedLogBreach(server, grant);
+    granted(check, host, grant) {
+      const breach = grant.isPre ? undefined : outdatedLogBreach(host, grant);
       if (breach === undefined) return;
       if (check.ledger.wasElected(grant.candidate, grant.term)) return check.exempt('winner');
-      check.fail(server.id, breach);
+      check.fail(host.id, breach);
     },
   },
 });
@@ -48,12 +48,12 @@ export const preVoteForShorterLog = rule({
     },
   },
   on: {
-    granted(check, server, grant) {
-      const breach = grant.isPre ? outdatedLogBreach(server, grant) : undefined;
+    granted(check, host, grant) {
+      const breach = grant.isPre ? outdatedLogBreach(host, grant) : undefined;
       if (breach === undefined) return;
       if (grant.requests.some(({ wasBehindDisk }) => !wasBehindDisk))
         return check.exempt('during-write');
-      check.fail(server.id, breach);
+      check.fail(host.id, breach);
     },
   },
 });
@@ -74,13 +74,10 @@ export const voteNotAskedFor = rule({
     },
   },
   on: {
-    granted(check, server, grant) {
+    granted(check, host, grant) {
       if (grant.isPre || grant.requests.length > 0) return;
       if (check.ledger.wasElected(grant.candidate, grant.term)) return check.exempt('winner');
-      check.fail(
-        server.id,
-        wrongTermBreach(server, grant, 'no request of that term has reached it'),
-      );
+      check.fail(host.id, wrongTermBreach(host, grant, 'no request of that term has reached it'));
     },
   },
 });
@@ -96,45 +93,45 @@ export const voteInOldTerm = rule({
   source: 'paper 5.1',
   reports: ['status', 'messages'],
   on: {
-    granted(check, server, grant) {
+    granted(check, host, grant) {
       if (grant.requests.at(-1)?.objection !== 'old-term') return;
       const isUnsafe =
-        hasStoredLaterTerm(server, grant.term) &&
+        hasStoredLaterTerm(host, grant.term) &&
         !check.ledger.wasElected(grant.candidate, grant.term);
-      check.fail(server.id, {
-        ...wrongTermBreach(server, grant, 'it was in a later term when the request arrived'),
+      check.fail(host.id, {
+        ...wrongTermBreach(host, grant, 'it was in a later term when the request arrived'),
         ...(isUnsafe && { evidence: 'act' }),
       });
     },
   },
 });
 
-function outdatedLogBreach(server: ServerView, grant: GrantedVote): Breach | undefined {
-  const { core } = server;
+function outdatedLogBreach(host: HostView, grant: GrantedVote): Breach | undefined {
+  const { core } = host;
   const { candidate, term, requests } = grant;
   const asked = requests.at(-1);
   if (asked?.objection !== 'shorter-log' || core === null) return undefined;
-  if (!requests.every(({ request }) => isCandidateLogBehind(request, server))) return undefined;
+  if (!requests.every(({ request }) => isCandidateLogBehind(request, host))) return undefined;
   const { lastLogIndex, lastLogTerm } = asked.request;
   const byLog = lastLogTerm === core.log.lastTerm ? 'same-last-term' : 'earlier-last-term';
   return {
     details: [asked.wasStored ? 'vote-was-stored' : byLog],
     about: { nodes: [candidate], term },
-    message: `${grantText(server, grant)}, although its own log is more up to date`,
+    message: `${grantText(host, grant)}, although its own log is more up to date`,
     expected: `a log that ends at ${positionName(core.log.lastIndex, core.log.lastTerm)} or later`,
     observed: `the log of ${endpointName(candidate)} ends at ${positionName(lastLogIndex, lastLogTerm)}`,
   };
 }
 
-function wrongTermBreach(server: ServerView, grant: GrantedVote, although: string): Breach {
+function wrongTermBreach(host: HostView, grant: GrantedVote, although: string): Breach {
   return {
     about: { nodes: [grant.candidate], term: grant.term },
-    message: `${grantText(server, grant)}, although ${although}`,
+    message: `${grantText(host, grant)}, although ${although}`,
     expected: 'it rejects a request of an earlier term',
     observed: 'it grants its vote',
   };
 }
 
-function grantText({ name }: ServerView, { candidate, term, isPre }: GrantedVote): string {
+function grantText({ name }: HostView, { candidate, term, isPre }: GrantedVote): string {
   return `${name} gives ${endpointName(candidate)} its ${isPre ? 'pre-vote' : `vote of term ${term}`}`;
 }

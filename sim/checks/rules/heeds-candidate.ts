@@ -25,8 +25,8 @@ export const leaderHeedsCandidate = rule({
   needs: ['check-quorum'],
   exemptions: { 'during-write': PRE_VOTE_ONLY_EXEMPTION },
   on: {
-    heedsCandidate(check, server, node, { candidate, term: currentTerm }, contacts) {
-      const { id, name } = server;
+    heedsCandidate(check, host, node, { candidate, term: currentTerm }, contacts) {
+      const { id, name } = host;
       const { leader, term } = contacts;
       if (id !== leader) return;
       if (reliesOnPreVote(node, currentTerm)) return check.exempt('during-write');
@@ -67,9 +67,9 @@ export const followerHeedsCandidate = rule({
     },
   },
   on: {
-    heedsCandidate(check, server, node, { candidate, term: currentTerm, hearing }, contacts) {
-      const { id, name } = server;
-      const { ownTicks } = server.clock;
+    heedsCandidate(check, host, node, { candidate, term: currentTerm, hearing }, contacts) {
+      const { id, name } = host;
+      const { ownTicks } = host.clock;
       const { leader } = contacts;
       if (id === leader) return;
       if (candidate === leader) return check.exempt('own-leader');

@@ -7,7 +7,7 @@ import { isJoint } from '../../common/majority.ts';
 import { writtenMembersOf } from '../../common/written-members.ts';
 import { isSettledLeader } from '../facts/replication/configurations.ts';
 import { type Breach, like, rule } from '../rule.ts';
-import type { ServerView } from '../../state/view.ts';
+import type { HostView } from '../../state/view.ts';
 
 export const noVotersLeft = rule({
   property: 'one-change-at-a-time',
@@ -20,11 +20,11 @@ export const noVotersLeft = rule({
   // Users see this failure: without voters, no leader can ever be elected again.
   level: 'harm',
   on: {
-    coreEvent(check, server, event) {
-      const step = transitionOf(server, event);
-      if (step === undefined || !leavesNoVoter(server, step)) return;
+    coreEvent(check, host, event) {
+      const step = transitionOf(host, event);
+      if (step === undefined || !leavesNoVoter(host, step)) return;
       const facts = [step.old.voters.length === 1 ? 'last-voter' : 'several-voters'];
-      check.fail(server.id, {
+      check.fail(host.id, {
         ...forbiddenChangeBreach(step, 'a change that leaves no voter is rejected'),
         facts,
       });
@@ -50,7 +50,7 @@ export const jointLeftUnasked = rule({
   // leader has acted on the last such request.
   state: () => ({ askedUpTo: 0, isOpen: false }),
   on: {
-    requested({ state, ledger }, _server, node, packet) {
+    requested({ state, ledger }, _host, node, packet) {
       if (packet.kind !== 'client-request' || packet.ask.kind !== 'change') return;
       const { change } = packet.ask;
       if (change.kind === 'set' && change.joint === 'leave') {
@@ -59,15 +59,15 @@ export const jointLeftUnasked = rule({
       } else if (!state.isOpen && isSettledLeader(ledger, node))
         state.askedUpTo = Math.min(state.askedUpTo, node.configurationIndex);
     },
-    coreEvent(check, server, event) {
-      const step = transitionOf(server, event);
+    coreEvent(check, host, event) {
+      const step = transitionOf(host, event);
       if (step?.old.staysJoint !== true || isJoint(step.next)) return;
-      const leads = server.state === 'leader';
+      const leads = host.state === 'leader';
       if (leads) check.state.isOpen = false;
-      if (step.oldIndex <= check.state.askedUpTo || leavesNoVoter(server, step)) return;
+      if (step.oldIndex <= check.state.askedUpTo || leavesNoVoter(host, step)) return;
       if (check.world.generation > 0 && !leads) return check.exempt('recovery');
       check.fail(
-        server.id,
+        host.id,
         forbiddenChangeBreach(step, 'the configuration stays joint until `leave joint`'),
       );
     },
@@ -107,7 +107,7 @@ export const nothingToLeave = rule({
 
 type ConfigurationTransition = NonNullable<ReturnType<typeof transitionOf>>;
 
-function transitionOf({ name, observed: { configurations } }: ServerView, event: CoreEvent) {
+function transitionOf({ name, observed: { configurations } }: HostView, event: CoreEvent) {
   if (event.kind !== 'configuration-adopted') return undefined;
   const { index, configuration: next } = event;
   const old = configurations.findLast((known) => known.index < index);
@@ -117,7 +117,7 @@ function transitionOf({ name, observed: { configurations } }: ServerView, event:
   return { index, oldIndex: old.index, old: old.configuration, next, message };
 }
 
-function leavesNoVoter({ state }: ServerView, { next }: ConfigurationTransition): boolean {
+function leavesNoVoter({ state }: HostView, { next }: ConfigurationTransition): boolean {
   return next.voters.length === 0 && state === 'leader';
 }
 

@@ -23,13 +23,13 @@ export const jointStepMissing = rule({
     },
   },
   on: {
-    configurationFollows(check, server, node, { configuration: old }, next) {
+    configurationFollows(check, host, node, { configuration: old }, next) {
       if (isJoint(old)) return;
       const { configuration } = next;
       const report = (expected: string, weaker?: Pick<Breach, 'evidence'>): void =>
         isBootstrap(check.ledger, node, next)
           ? check.exempt('bootstrap')
-          : check.fail(server.id, {
+          : check.fail(host.id, {
               ...wrongTransitionBreach(check, node, old, next),
               expected,
               ...weaker,
@@ -66,7 +66,7 @@ export const jointLeftWrongly = rule({
   // The nodes that operators have asked to add as learners, and the nodes that they have asked to remove.
   state: () => ({ added: [] as readonly NodeId[], removed: [] as readonly NodeId[] }),
   on: {
-    requested({ state }, _server, { configuration }, request) {
+    requested({ state }, _host, { configuration }, request) {
       if (request.kind !== 'client-request' || request.ask.kind !== 'change') return;
       const { change } = request.ask;
       const { voters, learners = [] } = membersAfter(configuration, change);
@@ -78,12 +78,12 @@ export const jointLeftWrongly = rule({
       ];
       state.removed = [...new Set([...state.removed, ...removed])];
     },
-    configurationFollows(check, server, node, { configuration: old }, next) {
+    configurationFollows(check, host, node, { configuration: old }, next) {
       if (!isJoint(old)) return;
       const { configuration } = next;
       const expected = configurationText({ ...old, outgoing: [] });
       const report = (weaker?: Pick<Breach, 'evidence'>): void =>
-        check.fail(server.id, {
+        check.fail(host.id, {
           ...wrongTransitionBreach(check, node, old, next),
           expected,
           ...weaker,

@@ -6,7 +6,7 @@ import type { NodeView } from '../../common/node-view.ts';
 import { blocksOnWrites } from '../design.ts';
 import type { Ledger } from '../facts/ledger.ts';
 import { type Breach, like, rule } from '../rule.ts';
-import type { ServerView } from '../../state/view.ts';
+import type { HostView } from '../../state/view.ts';
 
 export const leaderNeverElected = rule({
   property: 'known-leader',
@@ -27,13 +27,13 @@ export const leaderNeverElected = rule({
     },
   },
   on: {
-    followerChanged(check, server, node) {
+    followerChanged(check, host, node) {
       const { ledger } = check;
       if (!namesUnelectedLeader(ledger, node) || ledger.hasLed(node.leaderId, -1, node.currentTerm))
         return;
       if (mayHaveWonUnseen(ledger, node)) return check.exempt('during-write');
       if (namesCandidate(ledger, node)) return check.exempt('leader-hint');
-      check.fail(server.id, wrongLeaderBreach(ledger, server, node));
+      check.fail(host.id, wrongLeaderBreach(ledger, host, node));
     },
   },
 });
@@ -55,7 +55,7 @@ export const leaderOfEarlierTerm = rule({
     },
   },
   on: {
-    followerChanged(check, server, node, before) {
+    followerChanged(check, host, node, before) {
       const { ledger, world } = check;
       const { leaderId, currentTerm: term } = node;
       if (!namesUnelectedLeader(ledger, node) || !ledger.hasLed(leaderId, -1, term)) return;
@@ -63,7 +63,7 @@ export const leaderOfEarlierTerm = rule({
       const isHint = isKept && node.log.termAt(node.commitIndex) !== term;
       if (isHint && !world.raft.about.can.has('exact-leader')) return check.exempt('leader-hint');
       if (mayHaveWonUnseen(ledger, node, term)) return check.exempt('during-write');
-      check.fail(server.id, wrongLeaderBreach(ledger, server, node));
+      check.fail(host.id, wrongLeaderBreach(ledger, host, node));
     },
   },
 });
@@ -124,14 +124,14 @@ function namesCandidate(
 
 function wrongLeaderBreach(
   { leaders }: Ledger,
-  server: ServerView,
+  host: HostView,
   { leaderId, currentTerm: term }: NodeView,
 ): Breach {
   const elected = leaders.get(term);
   const name = endpointName(leaderId);
   return {
     about: { nodes: [leaderId], term },
-    message: `${server.name} follows ${name} as the leader of term ${term}, but ${name} was not elected in that term`,
+    message: `${host.name} follows ${name} as the leader of term ${term}, but ${name} was not elected in that term`,
     expected: elected === undefined ? 'no leader' : endpointName(elected),
     observed: name,
   };

@@ -10,7 +10,7 @@ import type { NodeId, Term } from '../../../core/index.ts';
 import { endpointName } from '../../common/endpoint.ts';
 import { keepsLeadingInHigherTerm } from '../facts/elections/leaders.ts';
 import { type Check, rule } from '../rule.ts';
-import type { ServerView } from '../../state/view.ts';
+import type { HostView } from '../../state/view.ts';
 
 /** With `interleavesIo`, a node may wait this many ticks for I/O that Whitewater does not see as a write. */
 const UNSEEN_IO_TICKS = 3;
@@ -39,11 +39,11 @@ export const leaderAdoptsTerm = rule({
   },
   state: () => ({ updates: new Map<NodeId, PendingStepDown>() }),
   on: {
-    changed(check, server, node, before) {
+    changed(check, host, node, before) {
       const { updates } = check.state;
-      if (keepsLeadingInHigherTerm(node, before) && !updates.has(server.id))
-        updates.set(server.id, { from: before.term, activeAt: server.clock.ownTicks });
-      checkPendingStepDown(check, server);
+      if (keepsLeadingInHigherTerm(node, before) && !updates.has(host.id))
+        updates.set(host.id, { from: before.term, activeAt: host.clock.ownTicks });
+      checkPendingStepDown(check, host);
     },
     tickEnded(check) {
       for (const id of check.state.updates.keys())
@@ -57,18 +57,18 @@ export const leaderAdoptsTerm = rule({
 
 function checkPendingStepDown(
   check: Check<{ updates: Map<NodeId, PendingStepDown> }, 'during-write'>,
-  server: ServerView,
+  host: HostView,
 ): void {
   const { world, state, ledger } = check;
-  const { id, name, core, disk } = server;
-  const { ownTicks } = server.clock;
+  const { id, name, core, disk } = host;
+  const { ownTicks } = host.clock;
   const update = state.updates.get(id);
   if (update === undefined) return;
   if (core?.role.kind !== 'leader') return void state.updates.delete(id);
   const isWriting = disk.pending.length > 0 || world.out.write.needed;
   if (isWriting) state.updates.set(id, { ...update, activeAt: ownTicks });
   const mayWaitUnseen =
-    server.life.choices?.interleavesIo === true && ownTicks - update.activeAt < UNSEEN_IO_TICKS;
+    host.life.choices?.interleavesIo === true && ownTicks - update.activeAt < UNSEEN_IO_TICKS;
   if (isWriting || mayWaitUnseen) return check.exempt('during-write');
   state.updates.delete(id);
   const { currentTerm: term } = core;

@@ -5,7 +5,7 @@ import { DEPOSED_DURING_WRITE } from '../facts/claim.ts';
 import { logText } from '../facts/replication/logs.ts';
 import { lostWriteHeadline } from '../facts/report-texts.ts';
 import { type Check, rule } from '../rule.ts';
-import type { ServerView } from '../../state/view.ts';
+import type { HostView } from '../../state/view.ts';
 
 export const leaderLacksEntry = rule({
   property: 'leader-completeness',
@@ -24,19 +24,19 @@ export const leaderLacksEntry = rule({
     'during-write': DEPOSED_DURING_WRITE,
   },
   on: {
-    becameLeader(check, server, term) {
+    becameLeader(check, host, term) {
       const index = check.ledger.committed.inTerm.findLastIndex((inTerm) => inTerm < term);
-      if (index > 0) checkLeaderHasEntries(check, server, term, index);
+      if (index > 0) checkLeaderHasEntries(check, host, term, index);
     },
     // A deposed leader may still commit an entry. Every leader of a newer term must already have that entry.
     committed(check, index, term) {
-      for (const server of check.world.nodes) {
-        const { core } = server;
-        const { generation } = server.identity;
+      for (const host of check.world.nodes) {
+        const { core } = host;
+        const { generation } = host.identity;
         if (core === null || core.currentTerm <= term || core.role.kind !== 'leader') continue;
         if (generation !== check.ledger.generation) continue;
-        const hasActed = check.ledger.actedInTerm[server.id] === core.currentTerm;
-        checkLeaderHasEntries(check, server, core.currentTerm, index, !hasActed);
+        const hasActed = check.ledger.actedInTerm[host.id] === core.currentTerm;
+        checkLeaderHasEntries(check, host, core.currentTerm, index, !hasActed);
       }
     },
   },
@@ -44,33 +44,33 @@ export const leaderLacksEntry = rule({
 
 function checkLeaderHasEntries(
   check: Check<unknown, 'during-write'>,
-  server: ServerView,
+  host: HostView,
   term: Term,
   upTo: LogIndex,
   isByStatus = false,
 ): void {
   const { ledger } = check;
-  if (server.observed.chain[upTo] === ledger.committed.chain[upTo]) return;
+  if (host.observed.chain[upTo] === ledger.committed.chain[upTo]) return;
   if (ledger.claim.putOff()) return check.exempt('during-write');
-  const index = firstDifference(ledger, server, upTo);
+  const index = firstDifference(ledger, host, upTo);
   const { by, inTerm, term: ofEntry } = ledger.committed.get(index);
   const missing = ledger.committedText(index);
   const isHeld = check.world.nodes.some(
     ({ id, observed: { chain } }) =>
-      ledger.votes[id].get(term) === server.id && chain[index] === ledger.committed.chain[index],
+      ledger.votes[id].get(term) === host.id && chain[index] === ledger.committed.chain[index],
   );
-  check.fail(server.id, {
+  check.fail(host.id, {
     details: [
       isHeld ? 'voter-has-entry' : 'no-voter-has-entry',
-      ...(looksUpToDate(server, index, inTerm, term) ? ['has-later-entry'] : []),
+      ...(looksUpToDate(host, index, inTerm, term) ? ['has-later-entry'] : []),
     ],
     ...(isByStatus && { evidence: 'convention' }),
     ...lostWriteHeadline(ledger, index),
-    facts: by === server.id ? ['own-commit'] : [],
+    facts: by === host.id ? ['own-commit'] : [],
     about: { nodes: [by], index, term },
-    message: `${server.name} leads term ${term} without entry ${missing}, which ${endpointName(by)} committed in term ${inTerm}`,
+    message: `${host.name} leads term ${term} without entry ${missing}, which ${endpointName(by)} committed in term ${inTerm}`,
     expected: `entry ${missing} in its log`,
-    observed: logText(server, index, ofEntry),
+    observed: logText(host, index, ofEntry),
   });
 }
 
@@ -78,12 +78,7 @@ function checkLeaderHasEntries(
  * Whether a leader's log looked up to date to its voters although it lacks the committed entry: from `index`
  * on, it has an entry from before `ownTerm` whose term is at least that of the commit, `inTerm`.
  */
-function looksUpToDate(
-  { core }: ServerView,
-  index: LogIndex,
-  inTerm: Term,
-  ownTerm: Term,
-): boolean {
+function looksUpToDate({ core }: HostView, index: LogIndex, inTerm: Term, ownTerm: Term): boolean {
   if (core === null) return false;
   for (let at = core.log.lastIndex; at >= index; at--) {
     const term = core.log.termAt(at) ?? 0;

@@ -10,7 +10,7 @@ import {
 import { hasStoredEntry } from '../facts/replication/disks.ts';
 import { logText } from '../facts/replication/logs.ts';
 import { type Breach, type Check, rule } from '../rule.ts';
-import type { ServerView } from '../../state/view.ts';
+import type { HostView } from '../../state/view.ts';
 import type { ReadOnly } from '../../common/read-only.ts';
 
 export const leaderReplacesEntries = rule({
@@ -27,28 +27,28 @@ export const leaderReplacesEntries = rule({
     'during-write': STORING_NEWER_TERM_EXEMPTION,
   },
   on: {
-    overwriting(check, server, node, before, from) {
+    overwriting(check, host, node, before, from) {
       if (!ledTermBeforeCall(node, before)) return;
       const { id, currentTerm: term } = node;
-      const breach = replacedLogBreach(server, node, before, from);
+      const breach = replacedLogBreach(host, node, before, from);
       const deferred = { id, term, code: 'leader-replaces-entries', breach };
-      if (termAfterPendingWrites(check, server) > term && deferForNewerLeader(check, deferred))
+      if (termAfterPendingWrites(check, host) > term && deferForNewerLeader(check, deferred))
         return check.exempt('during-write');
-      const isUnsafe = wasReplicated(check, server, node, from);
+      const isUnsafe = wasReplicated(check, host, node, from);
       check.fail(id, { ...breach, ...(isUnsafe && { evidence: 'act' }) });
     },
     // A node that has just won may have lost the entries before its victory. So this check runs after
     // `entryRemoved`, whose rules report first.
-    overwritten(check, server, node, before, from) {
+    overwritten(check, host, node, before, from) {
       const { role, log, currentTerm } = node;
       // During one write, a follower may accept an earlier leader's entries and then win. It did not replace
       // those entries as a leader.
       const leads = role.kind === 'leader' && (log.termAt(from) ?? Infinity) >= currentTerm;
       // If the node's RequestVote did not advertise the old entries, the node lost them before it led.
-      const claimed = check.ledger.shortClaims.get(server.id);
+      const claimed = check.ledger.shortClaims.get(host.id);
       const wereLost = claimed?.term === currentTerm && claimed.lastLogIndex < from;
       if (leads && !ledTermBeforeCall(node, before) && !wereLost)
-        check.fail(server.id, replacedLogBreach(server, node, before, from));
+        check.fail(host.id, replacedLogBreach(host, node, before, from));
     },
   },
 });
@@ -70,18 +70,18 @@ export const leaderDropsClaimedEntry = rule({
     crashing({ state }, { id }) {
       state.requests.delete(id);
     },
-    becameLeader(check, server, term) {
-      const request = check.state.requests.get(server.id);
-      const log = server.core?.log;
+    becameLeader(check, host, term) {
+      const request = check.state.requests.get(host.id);
+      const log = host.core?.log;
       if (request?.term !== term || log === undefined) return;
       const { lastLogIndex: index, lastLogTerm } = request;
       if (index <= log.baseIndex || log.holds(index, lastLogTerm)) return;
       const entry = positionName(index, lastLogTerm);
-      check.fail(server.id, {
+      check.fail(host.id, {
         about: { index, term },
-        message: `${server.name} asked for the votes of term ${term} with a log up to ${entry}, but leads without that entry`,
+        message: `${host.name} asked for the votes of term ${term} with a log up to ${entry}, but leads without that entry`,
         expected: `entry ${entry} in its log`,
-        observed: logText(server, index),
+        observed: logText(host, index),
       });
     },
   },
@@ -94,15 +94,15 @@ export const leaderDropsClaimedEntry = rule({
  */
 function wasReplicated(
   { world: { nodes, evidence } }: Check,
-  server: ServerView,
+  host: HostView,
   { id, currentTerm, log }: NodeView,
   index: LogIndex,
 ): boolean {
-  const replaced = server.disk.writtenAt(index);
+  const replaced = host.disk.writtenAt(index);
   if (replaced === undefined || log.termAt(index) !== currentTerm) return false;
   return nodes.some(
     (peer) =>
-      peer !== server &&
+      peer !== host &&
       hasStoredEntry(peer, replaced) &&
       evidence.acknowledgedIn(id, currentTerm, peer.id) >= index,
   );
@@ -113,7 +113,7 @@ function ledTermBeforeCall({ currentTerm }: NodeView, { role, term }: ReadOnly<B
 }
 
 function replacedLogBreach(
-  { name }: ServerView,
+  { name }: HostView,
   { currentTerm: term }: NodeView,
   before: ReadOnly<Before>,
   index: LogIndex,

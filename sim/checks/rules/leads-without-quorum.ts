@@ -49,10 +49,10 @@ export const leadsWithoutQuorum = rule({
     last: [] as ({ readonly term: Term; readonly at: number } | undefined)[],
   }),
   on: {
-    quorumSilent(check, server, leadership, leaderships) {
+    quorumSilent(check, host, leadership, leaderships) {
       const { world, state } = check;
-      const { id, name } = server;
-      const { ownTicks } = server.clock;
+      const { id, name } = host;
+      const { ownTicks } = host.clock;
       const { term, configuration, timeout, configuredAt, transferAt } = leadership;
       const hadQuorum = (after: number): boolean =>
         commitQuorumTestOf(world.raft.about)(configuration, leaderships.heardBy(id, after));
@@ -65,7 +65,7 @@ export const leadsWithoutQuorum = rule({
       const bound = world.raft.about.waivers?.find((one) => one.rule === CODE)?.timeouts;
       const span = (bound ?? 2) * timeout;
       if (hasTime(ownTicks - span)) return check.exempt('by-adapter');
-      if (blocksOnWrites(world) && hasTime(freeTicksAgo(server, RESPONSE_BLOCKING_HOLD_UPS, span)))
+      if (blocksOnWrites(world) && hasTime(freeTicksAgo(host, RESPONSE_BLOCKING_HOLD_UPS, span)))
         return check.exempt('during-write');
       const isRecent = leaderships.heardBy(id, ownTicks - span);
       leaderships.restart(id);

@@ -46,15 +46,15 @@ export const conflictKeptAfterSnapshot = rule({
     tickEnded(check) {
       const { ledger, world } = check;
       for (const kept of ledger.keptEntries) {
-        const server = world.node(kept.id);
+        const host = world.node(kept.id);
         // Wait for the node's writes. A library may report the writes of its startup only with its next call.
         if (
-          !server.isLive ||
-          server.life.since === world.now ||
-          isHeldUp(world, server, UNFINISHED_WORK_HOLD_UPS)
+          !host.isLive ||
+          host.life.since === world.now ||
+          isHeldUp(world, host, UNFINISHED_WORK_HOLD_UPS)
         )
           continue;
-        if (isInMemory(kept, server) || isOnDisk(kept, server)) reportKeptEntries(check, kept);
+        if (isInMemory(kept, host) || isOnDisk(kept, host)) reportKeptEntries(check, kept);
         else {
           ledger.keptEntries = ledger.keptEntries.filter((one) => one !== kept);
           check.exempt('dropped-next');
@@ -77,9 +77,9 @@ function dependsOnLog(packet: Packet): boolean {
 function reportKeptEntries(check: Check, kept: EntriesKeptAfterSnapshot): void {
   const { ledger, world } = check;
   const { id, snapshot, ownTerm, next, divergence } = kept;
-  const server = world.node(id);
-  const { name, core } = server;
-  const { incarnation } = server.life;
+  const host = world.node(id);
+  const { name, core } = host;
+  const { incarnation } = host.life;
   const end = positionName(snapshot.index, snapshot.term);
   const own = positionName(snapshot.index, ownTerm);
   const keeps =
@@ -94,7 +94,7 @@ function reportKeptEntries(check: Check, kept: EntriesKeptAfterSnapshot): void {
   });
   // If the failure above is a known bug, the run goes on, so the divergence is reported too.
   if (divergence !== undefined && core !== null && !world.halted)
-    world.checks.rules.logsDiverge(server, core, divergence);
+    world.checks.rules.logsDiverge(host, core, divergence);
 }
 
 export const coveredEntryReplaced = rule({

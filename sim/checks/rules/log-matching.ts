@@ -4,7 +4,7 @@ import { mayVote } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import type { LogDivergence } from '../facts/replication/logs.ts';
 import { type Breach, like, rule } from '../rule.ts';
-import type { ServerView } from '../../state/view.ts';
+import type { HostView } from '../../state/view.ts';
 
 export const positionReused = rule({
   property: 'log-matching',
@@ -15,9 +15,9 @@ export const positionReused = rule({
   source: 'paper 5.3',
   reports: ['status', 'writes'],
   on: {
-    logsDiverge(check, server, node, divergence) {
+    logsDiverge(check, host, node, divergence) {
       if (divergence.own.term === divergence.other.term)
-        check.fail(server.id, logMismatchBreach(server, node, divergence));
+        check.fail(host.id, logMismatchBreach(host, node, divergence));
     },
   },
 });
@@ -28,15 +28,15 @@ export const earlierEntriesDiffer = rule({
   headline: 'Logs differ below a matching entry',
   says: 'Logs that share an index and term share all earlier entries.',
   on: {
-    logsDiverge(check, server, node, divergence) {
+    logsDiverge(check, host, node, divergence) {
       if (divergence.own.term !== divergence.other.term)
-        check.fail(server.id, logMismatchBreach(server, node, divergence));
+        check.fail(host.id, logMismatchBreach(host, node, divergence));
     },
   },
 });
 
 function logMismatchBreach(
-  { id, name }: ServerView,
+  { id, name }: HostView,
   { role, configuration }: NodeView,
   { entry, first, own, other }: LogDivergence,
 ): Breach {

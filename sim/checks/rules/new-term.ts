@@ -52,17 +52,17 @@ export const termWithoutCampaign = rule({
     'unfinished-campaign': UNFINISHED_CAMPAIGN_EXEMPTION,
   },
   on: {
-    termRaised(check, server, node, { by, since }, contacts) {
+    termRaised(check, host, node, { by, since }, contacts) {
       if (by !== 'no-campaign' || !disruptsLiveLeader(check, node, since, contacts)) return;
       if (isFormerLeader(check, node, contacts)) return check.exempt('former-leader');
       if (orderedCampaignExemption(check, node, contacts) !== undefined)
         return check.exempt('hurried');
       if (!hasKeptQuorum(node, since, contacts)) return check.exempt('lapsed-contact');
       if (node.currentTerm === contacts.unfinishedTerm) return check.exempt('unfinished-campaign');
-      check.fail(server.id, {
-        facts: contacts.factsOf(server),
+      check.fail(host.id, {
+        facts: contacts.factsOf(host),
         about: { nodes: [contacts.leader], term: contacts.term },
-        message: `${server.name} enters term ${node.currentTerm} without any campaign for it`,
+        message: `${host.name} enters term ${node.currentTerm} without any campaign for it`,
         expected: 'a new term begins only with an election',
         observed: `term ${node.currentTerm} in tick ${since}`,
       });
@@ -81,7 +81,7 @@ export const campaignWithoutPreVotes = rule({
     'lapsed-contact': LAPSED_CONTACT_EXEMPTION,
   },
   on: {
-    termRaised(check, _server, node, { by, since }, contacts) {
+    termRaised(check, _host, node, { by, since }, contacts) {
       if (by !== 'no-pre-votes' || !disruptsLiveLeader(check, node, since, contacts)) return;
       checkCampaign(check, node, since, 'it requested no pre-votes');
     },
@@ -100,7 +100,7 @@ export const preVotesAgainstLeader = rule({
     'lapsed-contact': LAPSED_CONTACT_EXEMPTION,
   },
   on: {
-    termRaised(check, _server, node, { by, since }, contacts) {
+    termRaised(check, _host, node, { by, since }, contacts) {
       if (by !== 'pre-votes' || !disruptsLiveLeader(check, node, since, contacts)) return;
       if (isFormerLeader(check, node, contacts)) return check.exempt('former-leader');
       const observed = `pre-votes requested in tick ${since} were granted by tick ${check.world.now}`;
@@ -161,14 +161,14 @@ type CampaignCheck = Check<unknown, 'hurried' | 'during-write' | 'lapsed-contact
 
 function checkCampaign(check: CampaignCheck, node: NodeView, since: number, observed: string) {
   const { contacts } = check.world.checks;
-  const server = check.world.node(node.id);
+  const host = check.world.node(node.id);
   const order = orderedCampaignExemption(check, node, contacts);
   if (order !== undefined) return check.exempt(order);
   if (!hasKeptQuorum(node, since, contacts)) return check.exempt('lapsed-contact');
-  check.fail(server.id, {
-    facts: contacts.factsOf(server),
+  check.fail(host.id, {
+    facts: contacts.factsOf(host),
     about: { nodes: [contacts.leader], term: contacts.term },
-    message: `${server.name} campaigns for term ${node.currentTerm} although a quorum ${contacts.text()}`,
+    message: `${host.name} campaigns for term ${node.currentTerm} although a quorum ${contacts.text()}`,
     expected: `the term stays ${contacts.term} while a quorum has recently heard from its leader`,
     observed,
   });

@@ -24,12 +24,12 @@ export const noLeaderCommitted = rule({
     },
   },
   on: {
-    committing(check, server, { role, commitIndex }, { index }, asLeader) {
+    committing(check, host, { role, commitIndex }, { index }, asLeader) {
       const leads = role.kind === 'leader' || check.world.before.role === 'leader';
       if (asLeader) return leads ? undefined : check.exempt('former-leader');
-      check.fail(server.id, {
+      check.fail(host.id, {
         about: { index },
-        message: `${server.name}, a ${role.kind}, commits entries up to ${commitIndex}, which no leader has committed`,
+        message: `${host.name}, a ${role.kind}, commits entries up to ${commitIndex}, which no leader has committed`,
         expected: `a commitIndex of at most ${check.ledger.committedIndex}`,
         observed: `commitIndex ${commitIndex}`,
       });

@@ -8,7 +8,7 @@ import { finalCheckExemptions } from '../final-check-exemptions.ts';
 import { reportNotRecovered, rule } from '../rule.ts';
 import { isFaultless, isHeldUp } from '../hold-ups.ts';
 import type { CheckedWorld } from '../checked-world.ts';
-import type { ServerView } from '../../state/view.ts';
+import type { HostView } from '../../state/view.ts';
 import type { ReadOnly } from '../../common/read-only.ts';
 
 /** An unbroken series of ticks in which a leader could have promoted the first learner that waits. */
@@ -99,7 +99,7 @@ function mayChangeMembership(core: ReadOnly<Node>, role: ReadOnly<Leader>): bool
 }
 
 /** Whether the leader regularly hears from the learner. */
-function isInContact(world: CheckedWorld, leader: ServerView, learner: ServerView): boolean {
+function isInContact(world: CheckedWorld, leader: HostView, learner: HostView): boolean {
   return (
     world.network.isReliable &&
     !isHeldUp(world, leader, ['slow-messages']) &&

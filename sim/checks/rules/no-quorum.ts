@@ -11,7 +11,7 @@ import {
 import { type CommitToVerify, quorumFacts } from '../facts/replication/commits.ts';
 import { storesWithoutTerm } from '../facts/replication/disks.ts';
 import { type Check, like, rule } from '../rule.ts';
-import type { ServerView } from '../../state/view.ts';
+import type { HostView } from '../../state/view.ts';
 
 export const noQuorum = rule({
   property: 'commit-durability',
@@ -34,16 +34,16 @@ export const noQuorum = rule({
     },
   },
   on: {
-    commitInDoubt(check, server, node, commit) {
+    commitInDoubt(check, host, node, commit) {
       const { nodes, raft } = check.world;
       const { configurations, isStored, isDurable } = commit;
       if (isDurable) {
-        recordQuorumExemptions(check, server, commit, isStored);
+        recordQuorumExemptions(check, host, commit, isStored);
         const isKept = (id: NodeId): boolean => isStored(id) && !nodes[id].disk.wiped;
         if (!configurations.some((one) => commitQuorumTestOf(raft.about)(one, isKept)))
           check.exempt('wiped-disk');
-      } else if (!lacksOnlyLeadersWrite(check, server, commit))
-        reportCommitWithoutQuorum(check, server, node, commit);
+      } else if (!lacksOnlyLeadersWrite(check, host, commit))
+        reportCommitWithoutQuorum(check, host, node, commit);
     },
   },
 });
@@ -61,10 +61,10 @@ export const ownWriteCountedEarly = rule({
     },
   },
   on: {
-    commitInDoubt(check, server, node, commit) {
-      if (commit.isDurable || !lacksOnlyLeadersWrite(check, server, commit)) return;
+    commitInDoubt(check, host, node, commit) {
+      if (commit.isDurable || !lacksOnlyLeadersWrite(check, host, commit)) return;
       if (check.ledger.claim.putOff()) return check.exempt('during-write');
-      reportCommitWithoutQuorum(check, server, node, commit);
+      reportCommitWithoutQuorum(check, host, node, commit);
     },
   },
 });
@@ -78,18 +78,18 @@ function likelyCommitConfiguration(id: NodeId, { configurations }: CommitToVerif
   return alone ?? configurations[0];
 }
 
-function lacksOnlyLeadersWrite(check: Check, leader: ServerView, commit: CommitToVerify): boolean {
+function lacksOnlyLeadersWrite(check: Check, leader: HostView, commit: CommitToVerify): boolean {
   const counts = (id: NodeId): boolean => id === leader.id || commit.isStored(id);
   return commit.byLeader && hasMajority(likelyCommitConfiguration(leader.id, commit), counts);
 }
 
 function reportCommitWithoutQuorum(
   check: Check,
-  server: ServerView,
+  host: HostView,
   { currentTerm: term }: NodeView,
   commit: CommitToVerify,
 ): void {
-  const { id, name } = server;
+  const { id, name } = host;
   const { entry, isStored } = commit;
   const configuration = likelyCommitConfiguration(id, commit);
   const holders = [...check.world.nodes.keys()].filter(isStored);
@@ -100,7 +100,7 @@ function reportCommitWithoutQuorum(
   const have = termless.length === 1 ? 'has' : 'have';
   check.fail(id, {
     facts: isSoleVoter(configuration, id) ? ['sole-voter'] : quorumFacts(configuration, holders),
-    details: otherQuorumDetails(check.ledger, server, isStored),
+    details: otherQuorumDetails(check.ledger, host, isStored),
     about: { index: entry.index, term },
     message: `${name} commits ${positionName(entry.index, entry.term)} in term ${term}, but no quorum has it on disk`,
     expected: `it is on the disks of a quorum of ${configurationText(configuration)}`,

@@ -32,8 +32,8 @@ export const notAcknowledged = rule({
     },
   },
   on: {
-    commitInDoubt(check, server, node, commit) {
-      const { id, name } = server;
+    commitInDoubt(check, host, node, commit) {
+      const { id, name } = host;
       const tally = tallyAcknowledgements(check.ledger, node, commit);
       const {
         entry,
@@ -45,7 +45,7 @@ export const notAcknowledged = rule({
       const counted = tally.terms.find((each) => tally.isCounted(each, index));
       if (counted !== undefined) {
         if (counted !== term) check.exempt('earlier-term');
-        return recordQuorumExemptions(check, server, commit, (peer) =>
+        return recordQuorumExemptions(check, host, commit, (peer) =>
           tally.has(peer, counted, index),
         );
       }
@@ -99,8 +99,8 @@ export const earlierTermCounted = rule({
         return term === undefined ? undefined : check.exempt('on-all-voters');
       const position = positionName(index, entry.term);
       const rival = electableWithoutEntry(check.world.nodes, isStored, true).find(
-        ({ server }) => server.disk.readableTerm > entry.term,
-      )?.server;
+        ({ host }) => host.disk.readableTerm > entry.term,
+      )?.host;
       // No quorum has acknowledged the entry. If conventions fail the run, `not-acknowledged` has reported
       // that.
       if (term === undefined) {

@@ -4,7 +4,7 @@ import { hasStoredLaterTerm } from '../facts/elections/votes.ts';
 import type { LeaderRequest } from '../facts/replication/backlog.ts';
 import { type Check, rule } from '../rule.ts';
 import { holdUpExemptions, currentHoldUpExemption } from '../hold-ups.ts';
-import type { ServerView } from '../../state/view.ts';
+import type { HostView } from '../../state/view.ts';
 import type { CheckedWorld } from '../checked-world.ts';
 
 export const oldLeaderObeyed = rule({
@@ -32,9 +32,9 @@ export const oldLeaderObeyed = rule({
     },
   },
   on: {
-    readOldRequest(check, server, node, term) {
-      const { id, name } = server;
-      const holdUp = currentHoldUpExemption(check.world, server, ['write']);
+    readOldRequest(check, host, node, term) {
+      const { id, name } = host;
+      const holdUp = currentHoldUpExemption(check.world, host, ['write']);
       const { before } = check.world;
       const leads = node.role.kind === 'leader' && before.role === 'leader';
       for (const { fact, words, isOwn, follows } of effectsOf(check.world, node)) {
@@ -43,7 +43,7 @@ export const oldLeaderObeyed = rule({
         else
           return check.fail(id, {
             ...(fact === 'entries' &&
-              storesOldEntries(check, server, node, term, follows) && { evidence: 'act' }),
+              storesOldEntries(check, host, node, term, follows) && { evidence: 'act' }),
             facts: [fact],
             about: { term },
             message: `${name} is in term ${before.term}, but obeys a request of term ${term}`,
@@ -62,16 +62,16 @@ export const oldLeaderObeyed = rule({
  */
 function storesOldEntries(
   { ledger }: Check,
-  server: ServerView,
+  host: HostView,
   { log }: NodeView,
   term: Term,
   follows: CallEffect['follows'],
 ): boolean {
   return (
     log.lastTerm <= term &&
-    hasStoredLaterTerm(server, term) &&
-    !server.life.hasStorageError &&
-    !ledger.backlog.hasRequest(server.id, follows)
+    hasStoredLaterTerm(host, term) &&
+    !host.life.hasStorageError &&
+    !ledger.backlog.hasRequest(host.id, follows)
   );
 }
 

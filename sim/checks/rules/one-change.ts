@@ -6,7 +6,7 @@ import type { NodeView } from '../../common/node-view.ts';
 import { countChanged } from '../facts/replication/configurations.ts';
 import { provenCommit } from '../facts/replication/disks.ts';
 import { type Breach, type Check, like, rule } from '../rule.ts';
-import type { ServerView } from '../../state/view.ts';
+import type { HostView } from '../../state/view.ts';
 
 /**
  * A blocking write can hide the commit that permits the next change:
@@ -36,7 +36,7 @@ export const earlierChangeOpen = rule({
     },
   },
   on: {
-    changeAppended(check, server, node, change) {
+    changeAppended(check, host, node, change) {
       const { entry, before, earlierIndex, commitIndex, hiddenCommit, isRepeat } = change;
       if (earlierIndex <= commitIndex) return;
       if (earlierIndex <= hiddenCommit) return check.exempt('hidden-commit');
@@ -44,10 +44,10 @@ export const earlierChangeOpen = rule({
         return check.exempt('repeated-configuration');
       const { index, configuration } = entry;
       const earlier = configuration === null ? 'another' : configurationText(before.configuration);
-      check.fail(server.id, {
+      check.fail(host.id, {
         ...weakenIfCommitProven(check, node, { ...before, index: earlierIndex }, entry),
         about: { index },
-        message: `${appendedChangeText(server, entry)} after ${earlier}, which is at index ${earlierIndex} and not committed`,
+        message: `${appendedChangeText(host, entry)} after ${earlier}, which is at index ${earlierIndex} and not committed`,
         expected: 'no other configuration until it is committed',
         observed: configuration === null ? 'a change' : configurationText(configuration),
       });
@@ -65,12 +65,7 @@ export const noCommitInTerm = rule({
     'hidden-commit': HIDDEN_COMMIT_EXEMPTION,
   },
   on: {
-    changeAppended(
-      check,
-      server,
-      node,
-      { entry, before, earlierIndex, commitIndex, hiddenCommit },
-    ) {
+    changeAppended(check, host, node, { entry, before, earlierIndex, commitIndex, hiddenCommit }) {
       const { index, term, configuration } = entry;
       const { configuration: old } = before;
       if (earlierIndex > hiddenCommit || configuration === null) return;
@@ -82,12 +77,12 @@ export const noCommitInTerm = rule({
         (check.ledger.committed.at(at)?.term ?? node.log.termAt(at) ?? 0) >= term;
       // The danger is that an earlier leader's uncommitted change of another voter still wins an election.
       // That cannot happen after a commit in this term, or without the vote of a sole voter.
-      if (!isSingle || isOwn(commitIndex) || isSoleVoter(old, server.id)) return;
+      if (!isSingle || isOwn(commitIndex) || isSoleVoter(old, host.id)) return;
       if (isOwn(hiddenCommit)) return check.exempt('hidden-commit');
-      check.fail(server.id, {
+      check.fail(host.id, {
         ...weakenIfCommitProven(check, node, before, entry),
         about: { index, term },
-        message: `${appendedChangeText(server, entry)} before it has committed an entry of term ${term}`,
+        message: `${appendedChangeText(host, entry)} before it has committed an entry of term ${term}`,
         expected: 'without a joint configuration, a leader first commits an entry of its own term',
         observed: `commitIndex ${node.commitIndex}`,
       });
@@ -116,7 +111,7 @@ function weakenIfCommitProven(
     : {};
 }
 
-function appendedChangeText({ name }: ServerView, { index, term, configuration }: Entry): string {
+function appendedChangeText({ name }: HostView, { index, term, configuration }: Entry): string {
   const what =
     configuration === null
       ? 'a membership change'

@@ -5,7 +5,7 @@ import type { NodeView } from '../../common/node-view.ts';
 import type { Before } from '../../node/before.ts';
 import { type Check, like, rule } from '../rule.ts';
 import { holdUpExemptions } from '../hold-ups.ts';
-import type { ServerView } from '../../state/view.ts';
+import type { HostView } from '../../state/view.ts';
 import type { ReadOnly } from '../../common/read-only.ts';
 
 /** By node: the tick in which its last write became durable. Recorded only for libraries. */
@@ -38,8 +38,8 @@ export const learnerCampaigns = rule({
   state: (): LastWriteTicks => ({ endedAt: [] }),
   on: {
     written,
-    campaigning(check, server, node, before) {
-      if (isInNewestConfiguration(server, node)) checkCandidateIsVoter(check, server, node, before);
+    campaigning(check, host, node, before) {
+      if (isInNewestConfiguration(host, node)) checkCandidateIsVoter(check, host, node, before);
     },
   },
 });
@@ -54,14 +54,13 @@ export const nonMemberCampaigns = rule({
   state: (): LastWriteTicks => ({ endedAt: [] }),
   on: {
     written,
-    campaigning(check, server, node, before) {
-      if (!isInNewestConfiguration(server, node))
-        checkCandidateIsVoter(check, server, node, before);
+    campaigning(check, host, node, before) {
+      if (!isInNewestConfiguration(host, node)) checkCandidateIsVoter(check, host, node, before);
     },
   },
 });
 
-function written({ state, world }: Check<LastWriteTicks>, { id }: ServerView): void {
+function written({ state, world }: Check<LastWriteTicks>, { id }: HostView): void {
   if (world.raft.library !== undefined) state.endedAt[id] = world.now;
 }
 
@@ -70,7 +69,7 @@ function written({ state, world }: Check<LastWriteTicks>, { id }: ServerView): v
  * gets those only after the event `campaigning`.
  */
 function configurationsOf(
-  { observed: { configurations } }: ServerView,
+  { observed: { configurations } }: HostView,
   node: NodeView,
 ): readonly ConfigurationAt[] {
   const last = configurations.at(-1)?.index ?? Infinity;
@@ -80,19 +79,19 @@ function configurationsOf(
   ];
 }
 
-function isInNewestConfiguration(server: ServerView, node: NodeView): boolean {
-  const newest = configurationsOf(server, node).at(-1);
-  return newest !== undefined && isMember(newest.configuration, server.id);
+function isInNewestConfiguration(host: HostView, node: NodeView): boolean {
+  const newest = configurationsOf(host, node).at(-1);
+  return newest !== undefined && isMember(newest.configuration, host.id);
 }
 
 function checkCandidateIsVoter(
   check: Check<LastWriteTicks, 'during-write'>,
-  server: ServerView,
+  host: HostView,
   node: NodeView,
   before: ReadOnly<Before>,
 ): void {
-  const { id, name } = server;
-  const configurations = configurationsOf(server, node);
+  const { id, name } = host;
+  const configurations = configurationsOf(host, node);
   const newest = configurations.at(-1);
   const previous = configurations.at(-2);
   if (newest === undefined || mayVote(newest.configuration, id)) return;

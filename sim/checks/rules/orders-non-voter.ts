@@ -6,7 +6,7 @@ import type { NodeView } from '../../common/node-view.ts';
 import { rpcTimeoutTicks } from '../design.ts';
 import { rule } from '../rule.ts';
 import { isFaultless, isHeldUp } from '../hold-ups.ts';
-import type { ServerView } from '../../state/view.ts';
+import type { HostView } from '../../state/view.ts';
 import type { CheckedWorld } from '../checked-world.ts';
 
 /**
@@ -47,14 +47,14 @@ export const ordersNonVoter = rule({
   // By target: the last transfer request that arrived while the target was electable.
   state: () => ({ asked: [] as (PendingTransferRequest | undefined)[] }),
   on: {
-    requested({ state, world }, server, node, request) {
+    requested({ state, world }, host, node, request) {
       if (request.kind !== 'client-request' || request.ask.kind !== 'transfer') return;
       const { target } = request.ask;
       const { currentTerm: term } = node;
       const age = world.now - (state.asked[target]?.tick ?? world.now);
-      if (canBeElected(server, node, target))
-        state.asked[target] = { through: server.id, term, tick: world.now, freeTicks: 0 };
-      else if (age > node.options.electionTimeoutTicksMax && !isHeldUp(world, server, ['write']))
+      if (canBeElected(host, node, target))
+        state.asked[target] = { through: host.id, term, tick: world.now, freeTicks: 0 };
+      else if (age > node.options.electionTimeoutTicksMax && !isHeldUp(world, host, ['write']))
         state.asked[target] = undefined;
     },
     tickEnded({ state: { asked }, world }) {
@@ -64,11 +64,11 @@ export const ordersNonVoter = rule({
       }
     },
     handedOver(check, { from, to, term }) {
-      const server = check.world.nodes[from];
-      const { core, name } = server;
+      const host = check.world.nodes[from];
+      const { core, name } = host;
       // The sender may have stepped down in the same call, so its term is checked, and not its
       // role.
-      if (core?.currentTerm !== term || canBeElected(server, core, to)) return;
+      if (core?.currentTerm !== term || canBeElected(host, core, to)) return;
       if (check.state.asked[to]?.term === term) return check.exempt('former-voter');
       check.fail(from, {
         about: { nodes: [to], term },
@@ -106,7 +106,7 @@ function ageTransferRequest(
  * demotion is committed (thesis 4.2.2).
  */
 function canBeElected(
-  { observed: { configurations } }: ServerView,
+  { observed: { configurations } }: HostView,
   node: NodeView,
   target: NodeId,
 ): boolean {

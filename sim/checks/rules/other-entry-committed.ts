@@ -3,7 +3,7 @@ import { endpointName } from '../../common/endpoint.ts';
 import { firstDifference } from '../facts/replication/agreement.ts';
 import { logText } from '../facts/replication/logs.ts';
 import { type Breach, type Check, rule } from '../rule.ts';
-import type { ServerView } from '../../state/view.ts';
+import type { HostView } from '../../state/view.ts';
 
 export const otherEntryCommitted = rule({
   property: 'committed-never-changes',
@@ -22,41 +22,37 @@ export const otherEntryCommitted = rule({
   },
   on: {
     // Only the built-in Raft is checked at a restart. A library has not reported its commit index yet.
-    restarted(check, server, { commitIndex }) {
+    restarted(check, host, { commitIndex }) {
       const { chain } = check.ledger.committed;
       if (!check.world.raft.about.can.has('core') || commitIndex >= chain.length) return;
       if (
-        commitIndex > (server.disk.snapshot?.index ?? 0) &&
-        server.observed.chain[commitIndex] !== chain[commitIndex]
+        commitIndex > (host.disk.snapshot?.index ?? 0) &&
+        host.observed.chain[commitIndex] !== chain[commitIndex]
       )
-        check.fail(server.id, conflictingCommitBreach(check, server, commitIndex));
+        check.fail(host.id, conflictingCommitBreach(check, host, commitIndex));
     },
-    commitIndexChanged(check, server, { commitIndex }, before) {
+    commitIndexChanged(check, host, { commitIndex }, before) {
       const { chain } = check.ledger.committed;
       const known = Math.min(commitIndex, chain.length - 1);
-      if (server.observed.chain[known] !== chain[known] && commitIndex >= before.commitIndex)
-        check.fail(server.id, conflictingCommitBreach(check, server, known));
+      if (host.observed.chain[known] !== chain[known] && commitIndex >= before.commitIndex)
+        check.fail(host.id, conflictingCommitBreach(check, host, known));
     },
   },
 });
 
-function conflictingCommitBreach(
-  { ledger, world }: Check,
-  server: ServerView,
-  upTo: LogIndex,
-): Breach {
-  const index = firstDifference(ledger, server, upTo);
+function conflictingCommitBreach({ ledger, world }: Check, host: HostView, upTo: LogIndex): Breach {
+  const index = firstDifference(ledger, host, upTo);
   const { by, tick, term } = ledger.committed.get(index);
-  const leader = world.nodes.find(({ id }) => id === server.core?.leaderId);
+  const leader = world.nodes.find(({ id }) => id === host.core?.leaderId);
   return {
     details: [
-      ...ledger.causes.ofLog(server),
-      ...ledger.causes.ofCommit(server.id, index),
+      ...ledger.causes.ofLog(host),
+      ...ledger.causes.ofCommit(host.id, index),
       ...(leader === undefined ? [] : ledger.causes.ofSender(leader, index)),
     ],
     about: { nodes: [by], index },
-    message: `${server.name} commits a different entry at index ${index} than ${endpointName(by)} did in tick ${tick}`,
+    message: `${host.name} commits a different entry at index ${index} than ${endpointName(by)} did in tick ${tick}`,
     expected: `entry ${ledger.committedText(index)}`,
-    observed: logText(server, index, term),
+    observed: logText(host, index, term),
   };
 }

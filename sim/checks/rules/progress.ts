@@ -2,7 +2,7 @@ import type { NodeId } from '../../../core/index.ts';
 import { endpointName } from '../../common/endpoint.ts';
 import type { PeerProgressChange } from '../events.ts';
 import { type Breach, type Check, like, rule } from '../rule.ts';
-import type { ServerView } from '../../state/view.ts';
+import type { HostView } from '../../state/view.ts';
 
 export const matchFalls = rule({
   property: 'replication-progress',
@@ -13,9 +13,9 @@ export const matchFalls = rule({
   source: 'paper Figure 2',
   reports: ['status', 'writes'],
   on: {
-    progressed(check, server, peer, progress) {
+    progressed(check, host, peer, progress) {
       if (progress.match < progress.earlier)
-        check.fail(server.id, matchFallBreach(server, peer, progress));
+        check.fail(host.id, matchFallBreach(host, peer, progress));
     },
   },
 });
@@ -27,11 +27,11 @@ export const nextNotAboveMatch = rule({
   says: 'A peer’s nextIndex is above its matchIndex.',
   source: 'thesis 3.5',
   on: {
-    progressed(check, server, peer, progress) {
+    progressed(check, host, peer, progress) {
       if (progress.next <= progress.match && progress.match >= progress.earlier)
-        check.fail(server.id, {
-          ...nextIndexTooLowBreach(server, peer, progress),
-          details: check.ledger.causes.ofProgress(server.id, peer),
+        check.fail(host.id, {
+          ...nextIndexTooLowBreach(host, peer, progress),
+          details: check.ledger.causes.ofProgress(host.id, peer),
         });
     },
   },
@@ -46,34 +46,34 @@ export const matchNotAcknowledged = rule({
   says: 'Above the commit index, matchIndex covers only acknowledged entries.',
   source: 'paper Figure 2',
   on: {
-    progressed(check, server, peer, progress) {
+    progressed(check, host, peer, progress) {
       if (progress.match > check.ledger.committedIndex)
-        checkAcknowledged(check, server, peer, progress);
+        checkAcknowledged(check, host, peer, progress);
     },
   },
 });
 
 function matchFallBreach(
-  server: ServerView,
+  host: HostView,
   peer: NodeId,
   { earlier, match }: PeerProgressChange,
 ): Breach {
   return {
     about: { nodes: [peer], index: earlier },
-    message: `${server.name}’s matchIndex of ${endpointName(peer)} falls from ${earlier} to ${match}`,
+    message: `${host.name}’s matchIndex of ${endpointName(peer)} falls from ${earlier} to ${match}`,
     expected: `a matchIndex of at least ${earlier}`,
     observed: `matchIndex ${match}`,
   };
 }
 
 function nextIndexTooLowBreach(
-  server: ServerView,
+  host: HostView,
   peer: NodeId,
   { match, next }: PeerProgressChange,
 ): Breach {
   return {
     about: { nodes: [peer], index: next },
-    message: `${server.name} would send ${endpointName(peer)} entry ${next}, which ${endpointName(peer)} acknowledged`,
+    message: `${host.name} would send ${endpointName(peer)} entry ${next}, which ${endpointName(peer)} acknowledged`,
     expected: `a nextIndex above its matchIndex of ${match}`,
     observed: `nextIndex ${next}`,
   };
@@ -81,16 +81,16 @@ function nextIndexTooLowBreach(
 
 function checkAcknowledged(
   check: Check,
-  server: ServerView,
+  host: HostView,
   peer: NodeId,
   { term, earlier, match, next }: PeerProgressChange,
 ): void {
   if (match < earlier || next <= match) return;
-  const acknowledged = check.ledger.world.evidence?.acknowledgedIn(server.id, term, peer) ?? match;
+  const acknowledged = check.ledger.world.evidence?.acknowledgedIn(host.id, term, peer) ?? match;
   if (match <= acknowledged) return;
-  check.fail(server.id, {
+  check.fail(host.id, {
     about: { nodes: [peer], index: match, term },
-    message: `${server.name}’s matchIndex of ${endpointName(peer)} is ${match}, which ${endpointName(peer)} has not acknowledged in term ${term}`,
+    message: `${host.name}’s matchIndex of ${endpointName(peer)} is ${match}, which ${endpointName(peer)} has not acknowledged in term ${term}`,
     expected: `a matchIndex of at most ${acknowledged}`,
     observed: `matchIndex ${match}`,
   });

@@ -6,7 +6,7 @@ import { endpointName } from '../../common/endpoint.ts';
 import { mayVote } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import { type Check, rule } from '../rule.ts';
-import type { ServerView } from '../../state/view.ts';
+import type { HostView } from '../../state/view.ts';
 
 /** The end of a leader's log at a tick of its own clock. */
 interface LogEndAtTick {
@@ -42,9 +42,9 @@ export const promotedTooEarly = rule({
   },
   state: (): CatchUpRounds => ({ marks: [], timeouts: [] }),
   on: {
-    leaderAppended(check, server, node, before, changedFrom) {
-      const { id } = server;
-      const { ownTicks: tick } = server.clock;
+    leaderAppended(check, host, node, before, changedFrom) {
+      const { id } = host;
+      const { ownTicks: tick } = host.clock;
       if (before.role !== 'leader') {
         check.state.marks[id] = [{ tick, lastIndex: before.lastIndex }];
         check.state.timeouts[id] = { ticks: node.options.electionTimeoutTicksMin, mixedUntil: -1 };
@@ -53,7 +53,7 @@ export const promotedTooEarly = rule({
       const marks = (check.state.marks[id] ??= [{ tick, lastIndex: 0 }]);
       marks.push({ tick, lastIndex: node.log.lastIndex });
       while (marks[1].tick < tick - 2 * node.options.electionTimeoutTicksMin) marks.shift();
-      const newest = server.observed.configurations.at(-1);
+      const newest = host.observed.configurations.at(-1);
       if (newest === undefined || newest.index < changedFrom) return;
       for (const learner of before.configuration.learners) {
         if (!mayVote(before.configuration, learner) && mayVote(newest.configuration, learner))
@@ -75,24 +75,24 @@ function checkLearner(
   learner: NodeId,
   index: LogIndex,
 ): void {
-  const server = check.world.nodes[leader.id];
-  const since = learnerSince(server, learner);
-  const needed = Math.max(check.state.marks[server.id][0].lastIndex, since);
+  const host = check.world.nodes[leader.id];
+  const since = learnerSince(host, learner);
+  const needed = Math.max(check.state.marks[host.id][0].lastIndex, since);
   const has = check.world.evidence.acknowledged(leader, learner);
   if (has >= needed) return;
-  if (has >= since && server.clock.ownTicks <= (check.state.timeouts[server.id]?.mixedUntil ?? -1))
+  if (has >= since && host.clock.ownTicks <= (check.state.timeouts[host.id]?.mixedUntil ?? -1))
     return check.exempt('changed-timeout');
   const name = endpointName(learner);
-  check.fail(server.id, {
+  check.fail(host.id, {
     about: { nodes: [learner], index },
-    message: `${server.name} makes the learner ${name} a voter in entry ${index}, although ${name} has not caught up`,
+    message: `${host.name} makes the learner ${name} a voter in entry ${index}, although ${name} has not caught up`,
     expected: `${name} has confirmed the log at least up to entry ${needed}`,
     observed: has === 0 ? 'it has confirmed nothing' : `it has confirmed it up to entry ${has}`,
   });
 }
 
 /** The index of the entry that made a node a learner. Every catch-up round includes at least that entry. */
-function learnerSince({ observed: { configurations } }: ServerView, id: NodeId): LogIndex {
+function learnerSince({ observed: { configurations } }: HostView, id: NodeId): LogIndex {
   const earlier = configurations.slice(0, -1);
   const last = earlier.findLastIndex(({ configuration }) => !configuration.learners.includes(id));
   return earlier.at(last + 1)?.index ?? 0;

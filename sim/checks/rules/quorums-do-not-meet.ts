@@ -13,14 +13,14 @@ export const quorumsDoNotMeet = rule({
   source: 'paper 5.4.1',
   needs: ['half-quorums'],
   on: {
-    commitInDoubt(check, server, _node, { entry, configurations, isStored, isDurable }) {
+    commitInDoubt(check, host, _node, { entry, configurations, isStored, isDurable }) {
       if (!isDurable || configurations.some((one) => hasMajority(one, isStored))) return;
       const rival = electableWithoutEntry(check.world.nodes, isStored).at(0);
       if (rival === undefined) return;
       const { configuration, voters } = rival;
-      check.fail(server.id, {
-        about: { nodes: [rival.server.id], index: entry.index },
-        message: `${server.name} commits ${positionName(entry.index, entry.term)} with half of its voters, but ${rival.server.name} can still be elected without it by ${configurationText(configuration)}`,
+      check.fail(host.id, {
+        about: { nodes: [rival.host.id], index: entry.index },
+        message: `${host.name} commits ${positionName(entry.index, entry.term)} with half of its voters, but ${rival.host.name} can still be elected without it by ${configurationText(configuration)}`,
         expected: 'every quorum that can elect a leader has a node with the entry',
         observed: `it is on none of the disks of ${endpointNames(voters.filter((id) => mayVote(configuration, id)))}`,
       });

@@ -29,21 +29,21 @@ export const readOutlivesLeader = rule({
   },
   state: () => ({ dropped: [] as readonly DroppedRead[] }),
   on: {
-    readDropped({ state, world }, _server, name, request) {
+    readDropped({ state, world }, _host, name, request) {
       const start = world.checks.reads.startOf(request);
       if (start === undefined) return;
       state.dropped = [...state.dropped.slice(1 - DROPPED_READS_MAX), { name, request, ...start }];
     },
     // The simulated host has dropped this read, but a real host might still wait, and serve it at `index`.
-    readConfirmedLate(check, server, name, index) {
+    readConfirmedLate(check, host, name, index) {
       const read = check.state.dropped.find((each) => each.name === name);
       if (read === undefined || index >= read.answeredIndex) return;
-      if (server.options.leaseReads && check.world.checks.leases.doubtUntil >= read.tick)
+      if (host.options.leaseReads && check.world.checks.leases.doubtUntil >= read.tick)
         return check.exempt('broken-lease');
-      check.fail(server.id, {
-        details: server.options.leaseReads ? ['with-leases'] : [],
+      check.fail(host.id, {
+        details: host.options.leaseReads ? ['with-leases'] : [],
         about: { requests: [read.request], index: read.answeredIndex },
-        message: `${server.name} confirms the read ${requestName(read.request)} after a change of leader, without entry ${read.answeredIndex}, which was answered before the read began`,
+        message: `${host.name} confirms the read ${requestName(read.request)} after a change of leader, without entry ${read.answeredIndex}, which was answered before the read began`,
         expected: 'a read that still waits when the leader changes is dropped, or gets a new index',
         observed: `it is allowed from index ${index} on`,
       });

@@ -30,9 +30,9 @@ export const readWithoutQuorum = rule({
     },
   },
   on: {
-    readAllowed(check, server, node, read, start) {
+    readAllowed(check, host, node, read, start) {
       const { world } = check;
-      const { id, name, options } = server;
+      const { id, name, options } = host;
       if (
         (read.manner === 'lease' && options.leaseReads) ||
         world.checks.reads.isConfirmed(node, start)

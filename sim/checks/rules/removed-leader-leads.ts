@@ -6,7 +6,7 @@ import type { NodeView } from '../../common/node-view.ts';
 import { blocksOnWrites } from '../design.ts';
 import { type Check, rule } from '../rule.ts';
 import { holdUpExemptions, isHeldUp } from '../hold-ups.ts';
-import type { ServerView } from '../../state/view.ts';
+import type { HostView } from '../../state/view.ts';
 
 /**
  * With the design `steps-down-later`: how long a removed leader may keep leading, in longest election
@@ -74,12 +74,11 @@ export const removedLeaderLeads = rule({
       if (known !== undefined && known.writes < EXEMPT_WRITES_MAX)
         state.lingering.set(id, { ...known, seenAt: clock.ownTicks, writes: known.writes + 1 });
     },
-    leaderCommitted(check, server, node) {
-      const newest = server.observed.configurations.at(-1);
+    leaderCommitted(check, host, node) {
+      const newest = host.observed.configurations.at(-1);
       if (newest === undefined || newest.index > node.commitIndex) return;
-      if (!mayVote(newest.configuration, server.id))
-        checkRemovedLeader(check, server, node, newest);
-      else if (check.state.lingering.size > 0) check.state.lingering.delete(server.id);
+      if (!mayVote(newest.configuration, host.id)) checkRemovedLeader(check, host, node, newest);
+      else if (check.state.lingering.size > 0) check.state.lingering.delete(host.id);
     },
   },
 });
@@ -95,13 +94,13 @@ export const removedLeaderLeads = rule({
  */
 function checkRemovedLeader(
   check: RemovalCheck,
-  server: ServerView,
+  host: HostView,
   node: NodeView,
   { index, configuration }: ConfigurationAt,
 ): void {
   const { world, state } = check;
-  const { id, name } = server;
-  const { ownTicks } = server.clock;
+  const { id, name } = host;
+  const { ownTicks } = host.clock;
   const { removedLeader, rpcTimeout } = designOf(world.raft.about);
   if (removedLeader === 'keeps-leading') return check.exempt('left-to-host');
   const isLater = removedLeader === 'steps-down-later';
@@ -115,9 +114,9 @@ function checkRemovedLeader(
     freeTicks: 0,
     writes: 0,
   };
-  const isWriting = isHeldUp(world, server, ['write']) && known.writes < EXEMPT_WRITES_MAX;
+  const isWriting = isHeldUp(world, host, ['write']) && known.writes < EXEMPT_WRITES_MAX;
   const isUnapplied = node.lastApplied < index && blocksOnWrites(world);
-  if (isUnapplied && isHeldUp(world, server, ['slow-applier'])) {
+  if (isUnapplied && isHeldUp(world, host, ['slow-applier'])) {
     state.lingering.delete(id);
     return check.exempt('not-applied');
   }

@@ -3,7 +3,7 @@ import { requestName } from '../../common/endpoint.ts';
 import { finalCheckExemptions } from '../final-check-exemptions.ts';
 import { snapshotFact } from '../facts/replication/logs.ts';
 import { type Breach, rule } from '../rule.ts';
-import type { ServerView } from '../../state/view.ts';
+import type { HostView } from '../../state/view.ts';
 
 export const requestAppliedTwice = rule({
   property: 'exactly-once',
@@ -15,22 +15,18 @@ export const requestAppliedTwice = rule({
   reports: [],
   exemptions: finalCheckExemptions('recovery'),
   on: {
-    tookEffect(check, server, entry, first) {
-      if (entry.index !== first) check.fail(server.id, appliedTwiceBreach(server, entry, first));
+    tookEffect(check, host, entry, first) {
+      if (entry.index !== first) check.fail(host.id, appliedTwiceBreach(host, entry, first));
     },
   },
 });
 
-function appliedTwiceBreach(
-  server: ServerView,
-  { index, request }: Entry,
-  first: LogIndex,
-): Breach {
+function appliedTwiceBreach(host: HostView, { index, request }: Entry, first: LogIndex): Breach {
   return {
-    facts: [snapshotFact(server)],
+    facts: [snapshotFact(host)],
     about: { index },
     message: `request ${requestName(request)} takes effect at index ${first} and at index ${index}`,
     expected: 'one effect',
-    observed: `${server.name} applies it again`,
+    observed: `${host.name} applies it again`,
   };
 }

@@ -7,7 +7,7 @@ import {
   voteText,
 } from '../facts/elections/votes.ts';
 import { type Breach, type Check, rule } from '../rule.ts';
-import type { ServerView } from '../../state/view.ts';
+import type { HostView } from '../../state/view.ts';
 
 export const restartLosesTerm = rule({
   property: 'term-and-vote-monotone',
@@ -20,11 +20,11 @@ export const restartLosesTerm = rule({
   source: 'paper Figure 2',
   reports: ['status', 'writes'],
   on: {
-    restarted(check, server, node, durable) {
+    restarted(check, host, node, durable) {
       if (node.currentTerm < durable.term)
-        check.fail(server.id, {
-          ...lostInRestartBreach(server, node, durable),
-          ...(canVoteAgain(check, server, node, durable) && { evidence: 'act' }),
+        check.fail(host.id, {
+          ...lostInRestartBreach(host, node, durable),
+          ...(canVoteAgain(check, host, node, durable) && { evidence: 'act' }),
         });
     },
   },
@@ -40,11 +40,11 @@ export const restartLosesVote = rule({
   says: 'A node that restarts in the same term has its stored vote.',
   source: 'paper Figure 2',
   on: {
-    restarted(check, server, node, durable) {
+    restarted(check, host, node, durable) {
       if (hasLostVote(node, durable))
-        check.fail(server.id, {
-          ...lostInRestartBreach(server, node, durable),
-          ...(canVoteAgain(check, server, node, durable) && { evidence: 'act' }),
+        check.fail(host.id, {
+          ...lostInRestartBreach(host, node, durable),
+          ...(canVoteAgain(check, host, node, durable) && { evidence: 'act' }),
         });
     },
   },
@@ -60,12 +60,12 @@ export const startsWithDamagedVote = rule({
   source: 'thesis 3.8',
   needs: ['own-host'],
   on: {
-    restarted(check, server, node, durable) {
+    restarted(check, host, node, durable) {
       const hasLost = node.currentTerm < durable.term || hasLostVote(node, durable);
-      if (!hasLost || server.disk.damage.termAndVote === null) return;
-      check.fail(server.id, {
-        ...lostInRestartBreach(server, node, durable),
-        message: `${server.name} starts although the term or vote that it had made durable is damaged`,
+      if (!hasLost || host.disk.damage.termAndVote === null) return;
+      check.fail(host.id, {
+        ...lostInRestartBreach(host, node, durable),
+        message: `${host.name} starts although the term or vote that it had made durable is damaged`,
       });
     },
   },
@@ -74,7 +74,7 @@ export const startsWithDamagedVote = rule({
 /** Whether a voter has forgotten a vote that it has sent. A damaged disk is for `starts-with-damaged-vote`. */
 function canVoteAgain(
   { ledger }: Check,
-  { id, disk }: ServerView,
+  { id, disk }: HostView,
   { configuration }: NodeView,
   { term }: TermAndVotedFor,
 ): boolean {
@@ -82,11 +82,7 @@ function canVoteAgain(
   return isIntact && mayVote(configuration, id) && hasVotedForOther(ledger, id, term);
 }
 
-function lostInRestartBreach(
-  { name }: ServerView,
-  node: NodeView,
-  durable: TermAndVotedFor,
-): Breach {
+function lostInRestartBreach({ name }: HostView, node: NodeView, durable: TermAndVotedFor): Breach {
   const expected = `term ${durable.term} with ${voteText(durable.votedFor)}`;
   const observed = `term ${node.currentTerm} with ${voteText(node.votedFor)}`;
   return {

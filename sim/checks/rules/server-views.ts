@@ -3,7 +3,7 @@
 
 import type { ViewFault } from '../../common/declared/whole-server.ts';
 import { type Check, rule } from '../rule.ts';
-import type { ServerView } from '../../state/view.ts';
+import type { HostView } from '../../state/view.ts';
 
 export const cannotRecover = rule({
   property: 'durable-promises',
@@ -54,7 +54,7 @@ export const snapshotFitsNoLog = rule({
 });
 
 function viewFaultHandler(code: NonNullable<ViewFault['rule' | 'laterRule']>) {
-  return (check: Check, { id, name }: ServerView, fault: ViewFault): void => {
+  return (check: Check, { id, name }: HostView, fault: ViewFault): void => {
     const { fact, message, expected, observed } = fault;
     if ((fault.laterRule ?? fault.rule) === code)
       check.fail(id, { facts: [fact], message: `${name} ${message}`, expected, observed });

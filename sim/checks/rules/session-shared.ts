@@ -12,13 +12,13 @@ export const sessionShared = rule({
   /** By session: the client that has used it first. */
   state: () => ({ owners: new Map<number, number>() }),
   on: {
-    requested(check, server, _node, packet) {
+    requested(check, host, _node, packet) {
       if (packet.kind !== 'client-request' || packet.sent?.ask.kind !== 'command') return;
       const { request, sent } = packet;
       const owner = check.state.owners.get(sent.request.client) ?? request.client;
       check.state.owners.set(sent.request.client, owner);
       if (owner === request.client) return;
-      check.fail(server.id, {
+      check.fail(host.id, {
         about: { requests: [request] },
         message: `${clientName(request.client)} sends a command in the session of ${clientName(owner)}`,
         expected: 'a session for each client, or one gets the result of the other’s command',

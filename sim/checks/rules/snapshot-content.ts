@@ -2,7 +2,7 @@ import type { LogIndex } from '../../../core/index.ts';
 import { endpointName } from '../../common/endpoint.ts';
 import { foldText } from '../../common/determinism/hash.ts';
 import { like, rule } from '../rule.ts';
-import type { ServerView } from '../../state/view.ts';
+import type { HostView } from '../../state/view.ts';
 
 export const otherIndex = rule({
   property: 'snapshot-integrity',
@@ -14,10 +14,10 @@ export const otherIndex = rule({
   reports: ['status', 'writes'],
   needs: ['reported-snapshots'],
   on: {
-    usesSnapshot(check, server, { index }, { verb, taken }) {
+    usesSnapshot(check, host, { index }, { verb, taken }) {
       if (taken.length > 0) return;
-      check.fail(server.id, {
-        ...unknownSnapshotBreach(server, index, verb),
+      check.fail(host.id, {
+        ...unknownSnapshotBreach(host, index, verb),
         expected: 'a snapshot that ends where it was taken',
         observed: `no node took one at entry ${index}`,
       });
@@ -32,12 +32,12 @@ export const otherContent = rule({
   says: 'A snapshot has the content that was taken at its index.',
   source: 'paper 7, Figure 13',
   on: {
-    usesSnapshot(check, server, { index, data }, { verb, taken }) {
+    usesSnapshot(check, host, { index, data }, { verb, taken }) {
       const last = taken.at(-1);
       const hash = foldText(0, data);
       if (last === undefined || taken.some((one) => one.hash === hash)) return;
-      check.fail(server.id, {
-        ...unknownSnapshotBreach(server, index, verb),
+      check.fail(host.id, {
+        ...unknownSnapshotBreach(host, index, verb),
         expected: `the ${last.length} characters that ${endpointName(last.by)} took`,
         observed: `different content of ${data.length} characters`,
       });
@@ -45,7 +45,7 @@ export const otherContent = rule({
   },
 });
 
-function unknownSnapshotBreach({ name }: ServerView, index: LogIndex, verb: string) {
+function unknownSnapshotBreach({ name }: HostView, index: LogIndex, verb: string) {
   return {
     facts: [verb],
     about: { index },

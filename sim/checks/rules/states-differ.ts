@@ -1,7 +1,7 @@
 import type { LogIndex } from '../../../core/index.ts';
 import { snapshotFact } from '../facts/replication/logs.ts';
 import { type Breach, rule } from '../rule.ts';
-import type { ServerView } from '../../state/view.ts';
+import type { HostView } from '../../state/view.ts';
 
 export const statesDiffer = rule({
   property: 'state-machine-safety',
@@ -12,18 +12,17 @@ export const statesDiffer = rule({
   source: 'paper 5.4.3',
   reports: [],
   on: {
-    stateReached(check, server, index, first) {
-      if (server.machine.digest !== first)
-        check.fail(server.id, divergedStateBreach(server, index));
+    stateReached(check, host, index, first) {
+      if (host.machine.digest !== first) check.fail(host.id, divergedStateBreach(host, index));
     },
   },
 });
 
-function divergedStateBreach(server: ServerView, index: LogIndex): Breach {
+function divergedStateBreach(host: HostView, index: LogIndex): Breach {
   return {
-    facts: [snapshotFact(server)],
+    facts: [snapshotFact(host)],
     about: { index },
-    message: `${server.name}’s state after entry ${index} differs from the state when that entry was first applied`,
+    message: `${host.name}’s state after entry ${index} differs from the state when that entry was first applied`,
     expected: 'equal states after equal entries',
     observed: `a different value, session or answer than when entry ${index} was first applied`,
   };

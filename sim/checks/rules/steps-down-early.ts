@@ -14,7 +14,7 @@ import {
 } from '../facts/leadership/step-downs.ts';
 import { rule } from '../rule.ts';
 import { holdUpExemptions, isHeldUp } from '../hold-ups.ts';
-import type { ServerView } from '../../state/view.ts';
+import type { HostView } from '../../state/view.ts';
 import type { CheckedWorld } from '../checked-world.ts';
 
 export const stepsDownEarly = rule({
@@ -72,22 +72,22 @@ export const stepsDownEarly = rule({
       if (fault.kind === 'step-down')
         state.toldIn[endpoint] = world.nodes[endpoint].core?.currentTerm;
     },
-    steppedDown({ state }, server, { configuration }, contacts) {
-      const after = Math.max(0, halfTimeoutAgo(server));
+    steppedDown({ state }, host, { configuration }, contacts) {
+      const after = Math.max(0, halfTimeoutAgo(host));
       // A leader that has sent a TimeoutNow may stop reading responses.
-      const reads = !contacts.hasHandedOver || server.id !== contacts.leader;
+      const reads = !contacts.hasHandedOver || host.id !== contacts.leader;
       state.hadQuorum = hasMajority(
         configuration,
-        (id) => id === server.id || (reads && (contacts.of(id)?.answeredAt ?? -1) > after),
+        (id) => id === host.id || (reads && (contacts.of(id)?.answeredAt ?? -1) > after),
       );
     },
-    leadershipEnded(check, server, node, leaderships) {
+    leadershipEnded(check, host, node, leaderships) {
       const { world, state } = check;
       const {
         id,
         name,
         observed: { configurations },
-      } = server;
+      } = host;
       const term = node.currentTerm;
       const newest = configurations.at(-1);
       if (newest === undefined || newest.configuration.voters.includes(id)) return;
@@ -99,31 +99,30 @@ export const stepsDownEarly = rule({
       };
       if (isRemovedAt(node.commitIndex) || state.toldIn[id] === term) return;
       const reason = reportedStepDownReason(world, node);
-      const quorum = quorumCheckFailure(world, server, node, {
+      const quorum = quorumCheckFailure(world, host, node, {
         reason,
         hadQuorum: state.hadQuorum,
       });
       if (quorum === 'lost') return;
-      const isWriting = world.out.write.needed || isHeldUp(world, server, ['write']);
+      const isWriting = world.out.write.needed || isHeldUp(world, host, ['write']);
       const blocked = isWriting ? commitHiddenByWrite(world, node, newest, node.log.lastIndex) : 0;
       if (blocked > 0 && isRemovedAt(blocked)) return check.exempt('hidden-commit');
-      if (isHeldUp(world, server, ['shutdown'])) return check.exempt('shutdown');
+      if (isHeldUp(world, host, ['shutdown'])) return check.exempt('shutdown');
       const watchesDisk = node.options.checkQuorum && world.raft.about.can.has('stalled-disks');
       const mayBeDisk = reason === 'stalled-disk' || (reason === 'unknown' && watchesDisk);
-      if (mayBeDisk && isHeldUp(world, server, ['stalled-disk']))
-        return check.exempt('stalled-disk');
+      if (mayBeDisk && isHeldUp(world, host, ['stalled-disk'])) return check.exempt('stalled-disk');
       if (quorum !== undefined) return check.exempt(quorum);
       const isOutdated = check.ledger.causes.ofLeader(id, term).length > 0;
-      if (isOutdated && leaderships.isOutdated(server)) return check.exempt('later-term');
+      if (isOutdated && leaderships.isOutdated(host)) return check.exempt('later-term');
       const breach = {
         message: `${name} steps down in term ${term} before its removal is committed`,
         expected: 'it leads until it has committed a configuration in which it has no vote',
         observed: `entry ${newest.index} has the configuration ${configurationText(newest.configuration)}, and its commitIndex is ${node.commitIndex}`,
       };
       const deferred = { id, term, code: 'steps-down-early', breach };
-      if (isWriting && termAfterPendingWrites(check, server) > term)
+      if (isWriting && termAfterPendingWrites(check, host) > term)
         return check.exempt('hidden-term');
-      if (consumeStorageError(state.errors, server)) return check.exempt('storage-error');
+      if (consumeStorageError(state.errors, host)) return check.exempt('storage-error');
       if (isWriting && deferForNewerLeader(check, deferred)) return check.exempt('hidden-term');
       check.fail(id, breach);
     },
@@ -146,13 +145,13 @@ function reportedStepDownReason({ out }: CheckedWorld, node: NodeView): StepDown
  */
 function quorumCheckFailure(
   world: CheckedWorld,
-  server: ServerView,
+  host: HostView,
   { configuration, options }: NodeView,
   { reason, hadQuorum }: { reason: StepDownReason | undefined; hadQuorum: boolean },
 ): 'lost' | 'not-promised' | 'earlier-request' | 'during-write' | 'late-answers' | undefined {
   if ((reason !== 'lost-quorum' && reason !== 'unknown') || !options.checkQuorum) return undefined;
-  const { id } = server;
-  const { ownTicks } = server.clock;
+  const { id } = host;
+  const { ownTicks } = host.clock;
   const { leaderships } = world.checks;
   const timeout = options.electionTimeoutTicksMin;
   const lacks = (heard: (id: NodeId) => boolean): boolean => !hasMajority(configuration, heard);
@@ -162,7 +161,7 @@ function quorumCheckFailure(
     !world.raft.about.can.has('steady-quorum-checks') ||
     known?.configuration !== configuration ||
     lacks(leaderships.heardBy(id, known.configuredAt));
-  const recently = halfTimeoutAgo(server);
+  const recently = halfTimeoutAgo(host);
   const wasShort = reason === 'lost-quorum' || lacks(leaderships.heardBy(id, recently));
   if (wasShort && mayBeShort) return 'not-promised';
   if (lacks(leaderships.confirmedBy(id, mayBeShort ? recently : ownTicks - timeout)))
@@ -175,6 +174,6 @@ function quorumCheckFailure(
     : undefined;
 }
 
-function halfTimeoutAgo({ options, clock }: ServerView): number {
+function halfTimeoutAgo({ options, clock }: HostView): number {
   return clock.ownTicks - (options.electionTimeoutTicksMin >> 1);
 }

@@ -44,10 +44,10 @@ export const stepsDownWithQuorum = rule({
   state: () => ({ errors: [] as number[] }),
   on: {
     faulted: ({ state }, endpoint, fault) => countStorageError(state.errors, endpoint, fault),
-    steppedDown(check, server, node, contacts) {
+    steppedDown(check, host, node, contacts) {
       const { world } = check;
-      const { id, name } = server;
-      const { ownTicks } = server.clock;
+      const { id, name } = host;
+      const { ownTicks } = host.clock;
       const { leader, term, isOutdated, configuredAt } = contacts;
       if (id !== leader || node.currentTerm !== term) return;
       const span = node.options.electionTimeoutTicksMin;
@@ -61,7 +61,7 @@ export const stepsDownWithQuorum = rule({
       const hadAnswered = (voter: NodeId): boolean =>
         hasAnswered(voter) || voidedBy[voter] !== undefined;
       if (!hasMajority(node.configuration, hadAnswered)) return;
-      const reason = voluntaryStepDownReason(world, server, node);
+      const reason = voluntaryStepDownReason(world, host, node);
       if (reason === 'removed' || reason === 'transfer' || reason === 'shutdown') return;
       const isNew = ownTicks - configuredAt < span;
       // `steps-down-early` judges a leader that has just begun its removal.
@@ -70,21 +70,18 @@ export const stepsDownWithQuorum = rule({
       if (!hasMajority(node.configuration, hasAnswered))
         return check.exempt(voidedBy.includes('new-options') ? 'new-options' : 'ordered-campaign');
       const { leaderships } = world.checks;
-      if (isOutdated && leaderships.isOutdated(server)) return check.exempt('later-term');
+      if (isOutdated && leaderships.isOutdated(host)) return check.exempt('later-term');
       if (isNew && !hasQuorumInRecentConfigurations(world, node, hasAnswered))
         return check.exempt('new-configuration');
-      if (reason !== undefined && isHeldUp(world, server, ['stalled-disk']))
+      if (reason !== undefined && isHeldUp(world, host, ['stalled-disk']))
         return check.exempt('stalled-disk');
       const hasConfirmed = leaderships.confirmedBy(id, ownTicks - span);
       if (!hasMajority(node.configuration, (voter) => hasAnswered(voter) && hasConfirmed(voter)))
         return check.exempt('earlier-request');
-      if (consumeStorageError(check.state.errors, server)) return check.exempt('storage-error');
+      if (consumeStorageError(check.state.errors, host)) return check.exempt('storage-error');
       check.fail(id, {
-        facts: contacts.factsOf(
-          server,
-          ...world.nodes.filter(({ state }) => state === 'candidate'),
-        ),
-        details: leaderships.hasLateAnswer(server) ? ['earlier-request-answered'] : [],
+        facts: contacts.factsOf(host, ...world.nodes.filter(({ state }) => state === 'candidate')),
+        details: leaderships.hasLateAnswer(host) ? ['earlier-request-answered'] : [],
         about: { term },
         message: `${name} steps down in term ${term} although a quorum answered it within ${span} ticks`,
         expected: 'a leader that a quorum answers continues to lead',

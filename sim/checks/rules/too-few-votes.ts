@@ -26,21 +26,21 @@ export const tooFewVotes = rule({
     },
   },
   on: {
-    votesCounted(check, server, _node, { term, configuration, voted, hasQuorum }) {
-      const { id, name } = server;
+    votesCounted(check, host, _node, { term, configuration, voted, hasQuorum }) {
+      const { id, name } = host;
       if (hasMajority(configuration, (voter) => voter === id || voted(voter))) return;
       if (hasQuorum) return check.exempt('late-leader');
       const { about } = check.world.raft;
-      if (term === 1 && isFounder(about, id, server.identity.initialConfiguration))
+      if (term === 1 && isFounder(about, id, host.identity.initialConfiguration))
         return check.exempt('founder');
       if (check.ledger.claim.putOff()) return check.exempt('during-write');
-      const pretence = falseLeaderBreach(check.world, server, term, 'no quorum has voted for it');
+      const pretence = falseLeaderBreach(check.world, host, term, 'no quorum has voted for it');
       if (pretence !== undefined) return check.fail(id, { ...pretence, about: { term } });
       const voters = new Set([...configuration.voters, ...configuration.outgoing]);
       check.fail(id, {
         facts: quorumFacts(configuration, [...check.world.nodes.keys()].filter(voted)),
         details: [
-          ...otherQuorumDetails(check.ledger, server, (voter) => voter === id || voted(voter)),
+          ...otherQuorumDetails(check.ledger, host, (voter) => voter === id || voted(voter)),
           ...check.ledger.causes.ofCount(id, term),
         ],
         about: { term },

@@ -12,7 +12,7 @@ import {
 import { isFaultless, UNFINISHED_WORK_HOLD_UPS, wasHeldUp } from '../hold-ups.ts';
 import { type Check, rule } from '../rule.ts';
 import type { NodeView } from '../../common/node-view.ts';
-import type { ServerView } from '../../state/view.ts';
+import type { HostView } from '../../state/view.ts';
 import type { CheckedWorld } from '../checked-world.ts';
 
 type TransferExemption =
@@ -182,7 +182,7 @@ function hasCompetingTransfer(
  */
 function checkTransfer(
   check: Check<TransferRuleState, TransferExemption>,
-  server: ServerView,
+  host: HostView,
   transfer: WatchedTransfer,
 ): void {
   const { target, term, startedAt, obstacles, lastIndex, isEarly } = transfer;
@@ -190,16 +190,16 @@ function checkTransfer(
   const { core, name } = world.node(target);
   // The target may already have transferred leadership to another node in the same tick.
   const hasLed = core !== null && ledger.hasLed(target, term, core.currentTerm);
-  const { electionTimeoutTicksMin: shortest, electionTimeoutTicksMax: longest } = server.options;
-  const delay = waitsForWrite(server, transfer) ? obstacles.ticks : 0;
+  const { electionTimeoutTicksMin: shortest, electionTimeoutTicksMax: longest } = host.options;
+  const delay = waitsForWrite(host, transfer) ? obstacles.ticks : 0;
   const usual = lastIndex === undefined ? shortest : 2 * shortest;
   const span = usual + delay;
-  if (ignoresTimeoutNow(check, server, transfer))
-    state.open[server.id] = { ...transfer, isIgnored: true };
+  if (ignoresTimeoutNow(check, host, transfer))
+    state.open[host.id] = { ...transfer, isIgnored: true };
   if (!hasLed && world.now - startedAt <= span) return;
-  state.open[server.id] = undefined;
+  state.open[host.id] = undefined;
   // Messages lost shortly before the transfer may be missing at the target.
-  const since = startedAt - longest - rpcTimeoutTicks(world, server.options);
+  const since = startedAt - longest - rpcTimeoutTicks(world, host.options);
   const isInTime = hasLed && world.now - startedAt <= usual + 1;
   const isIgnored =
     transfer.isIgnored === true &&
@@ -208,11 +208,11 @@ function checkTransfer(
   if (isInTime || !isClusterFaultFreeSince(world, isIgnored ? startedAt - 1 : since)) return;
   if (hasLed) return check.exempt(obstacles.isSlow ? 'slow-messages' : 'backlog');
   if (isEarly === true && core?.currentTerm === term) return;
-  const exemption = failedTransferExemption(check, server, transfer);
+  const exemption = failedTransferExemption(check, host, transfer);
   if (exemption !== undefined) return check.exempt(exemption);
   check.fail(target, {
     facts: [state.order?.term === term ? 'target-was-ordered' : 'no-order'],
-    message: `${server.name}, leader of term ${term}, transfers leadership to ${name} in tick ${startedAt}, nothing fails, but ${name} is not elected within ${span} ticks`,
+    message: `${host.name}, leader of term ${term}, transfers leadership to ${name} in tick ${startedAt}, nothing fails, but ${name} is not elected within ${span} ticks`,
     expected: `${name} leads a term above ${term}`,
     observed: `${name} ${core === null ? 'does not run' : `is a ${core.role.kind} in term ${core.currentTerm}`}`,
   });
@@ -220,25 +220,25 @@ function checkTransfer(
 
 function ignoresTimeoutNow(
   { world, ledger }: Check,
-  leader: ServerView,
+  leader: HostView,
   { target, term }: WatchedTransfer,
 ): boolean {
-  const server = world.node(target);
+  const host = world.node(target);
   const order = ledger.orders.openTo(target, term).find(({ by }) => by === 'timeout-now');
   if (order === undefined || leader.core === null) return false;
   const { lastIndex, lastTerm } = leader.core.log;
   return (
-    server.state === 'follower' &&
-    server.core?.log.termAt(lastIndex) === lastTerm &&
-    2 * (server.clock.ownTicks - order.at) >= server.options.electionTimeoutTicksMin &&
-    !wasHeldUp(server, UNFINISHED_WORK_HOLD_UPS, order.at + 1)
+    host.state === 'follower' &&
+    host.core?.log.termAt(lastIndex) === lastTerm &&
+    2 * (host.clock.ownTicks - order.at) >= host.options.electionTimeoutTicksMin &&
+    !wasHeldUp(host, UNFINISHED_WORK_HOLD_UPS, order.at + 1)
   );
 }
 
 /** The exemption under which a correct Raft could have failed this transfer too. Undefined if none applies. */
 function failedTransferExemption(
   { world, state }: Check<TransferRuleState>,
-  leader: ServerView,
+  leader: HostView,
   transfer: WatchedTransfer,
 ): TransferExemption | undefined {
   const { target, term, startedAt, obstacles, isContested, lastIndex } = transfer;
@@ -267,7 +267,7 @@ function failedTransferExemption(
     : undefined;
 }
 
-function waitsForWrite(leader: ServerView, { target, obstacles }: WatchedTransfer): boolean {
+function waitsForWrite(leader: HostView, { target, obstacles }: WatchedTransfer): boolean {
   return obstacles.writers.some(
     (id) => id === leader.id || id === target || !hasReadyQuorum(obstacles),
   );

@@ -68,7 +68,7 @@ function isFromRivalCluster(
 ): boolean {
   if (other.generation >= generation) return other.generation > generation;
   const running = runningInGeneration(world, other.generation);
-  return other.newest >= generation && running.some((server) => hasRunningQuorum(world, server));
+  return other.newest >= generation && running.some((host) => hasRunningQuorum(world, host));
 }
 
 function splitBrainBreach(

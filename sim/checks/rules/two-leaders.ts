@@ -17,14 +17,14 @@ export const twoLeaders = rule({
     'during-write': DEPOSED_DURING_WRITE,
   },
   on: {
-    elected(check, server, term, first) {
-      const { id, name, core } = server;
+    elected(check, host, term, first) {
+      const { id, name, core } = host;
       if (first === id) return;
       if (check.ledger.claim.putOff()) return check.exempt('during-write');
       const about = { nodes: [first], term };
       const pretence = falseLeaderBreach(
         check.world,
-        server,
+        host,
         term,
         `${endpointName(first)} leads that term`,
       );

@@ -13,7 +13,7 @@ import {
 import { requestKindOf } from '../facts/clients/requests.ts';
 import { type Check, type RuleHandlers, rule } from '../rule.ts';
 import { holdUpExemptions, isHeldUp, WAITING_HOLD_UPS } from '../hold-ups.ts';
-import type { ServerView } from '../../state/view.ts';
+import type { HostView } from '../../state/view.ts';
 
 /** The exemptions that the rules for commands, reads and membership changes share. */
 const DELAY_EXEMPTIONS = {
@@ -79,8 +79,7 @@ export const unansweredChange = rule({
     ...overdueAnswerHandlers('change'),
     // No exemption is recorded here. A change gets an unknown wait only through `removed`, which is already
     // counted.
-    requestUnseen: (check, server, open) =>
-      void noteUncheckedIfLongOpen(check, 'change', server, open),
+    requestUnseen: (check, host, open) => void noteUncheckedIfLongOpen(check, 'change', host, open),
   },
 });
 
@@ -89,9 +88,9 @@ export const unansweredTransfer = rule({
   needs: ['own-host'],
   on: {
     // The host answers a transfer request in the same call, so no delay is exempt.
-    requestOwed(check, server, _node, open, wait) {
-      if (requestKindOf(open.packet) === 'transfer' && isLate(check, server, wait.since))
-        reportUnanswered(check, server, open, wait);
+    requestOwed(check, host, _node, open, wait) {
+      if (requestKindOf(open.packet) === 'transfer' && isLate(check, host, wait.since))
+        reportUnanswered(check, host, open, wait);
     },
   },
 });
@@ -111,18 +110,18 @@ function overdueAnswerHandlers(
   kind: Ask['kind'],
 ): RuleHandlers<object, keyof typeof DELAY_EXEMPTIONS> {
   return {
-    requestOwed(check, server, _node, open, wait) {
+    requestOwed(check, host, _node, open, wait) {
       const { world } = check;
       const { since, held } = wait;
-      if (requestKindOf(open.packet) !== kind || !isLate(check, server, since)) return;
-      if (held !== undefined && !isLate(check, server, held.until)) return check.exempt(held.by);
-      if (isHeldUp(world, server, ['shutdown'])) return check.exempt('shutdown');
+      if (requestKindOf(open.packet) !== kind || !isLate(check, host, since)) return;
+      if (held !== undefined && !isLate(check, host, held.until)) return check.exempt(held.by);
+      if (isHeldUp(world, host, ['shutdown'])) return check.exempt('shutdown');
       const { configuration } = world.checker.committedConfiguration;
       if (
         world.raft.about.can.has('prompt-answers') ||
-        !isFormerMember(world, configuration, server.id)
+        !isFormerMember(world, configuration, host.id)
       )
-        return reportUnanswered(check, server, open, wait);
+        return reportUnanswered(check, host, open, wait);
       open.wait = UNKNOWN_WAIT;
       check.exempt('removed');
     },
@@ -131,8 +130,8 @@ function overdueAnswerHandlers(
 
 function unknownWaitHandlers(kind: Ask['kind']): RuleHandlers<object, 'unseen-wait'> {
   return {
-    requestUnseen(check, server, open) {
-      if (noteUncheckedIfLongOpen(check, kind, server, open)) check.exempt('unseen-wait');
+    requestUnseen(check, host, open) {
+      if (noteUncheckedIfLongOpen(check, kind, host, open)) check.exempt('unseen-wait');
     },
   };
 }
@@ -144,29 +143,29 @@ function unknownWaitHandlers(kind: Ask['kind']): RuleHandlers<object, 'unseen-wa
 function noteUncheckedIfLongOpen(
   { world }: Check,
   kind: Ask['kind'],
-  server: ServerView,
+  host: HostView,
   open: UnansweredRequest,
 ): boolean {
-  const bound = healthyLinkGraceTicks(world, server) + server.options.electionTimeoutTicksMin;
+  const bound = healthyLinkGraceTicks(world, host) + host.options.electionTimeoutTicksMin;
   if (requestKindOf(open.packet) !== kind || world.now - open.arrivedAt <= 2 * bound) return false;
   world.noteGap(notCheckedGap('slow-answers', 'unseen-wait'));
   return true;
 }
 
-function isLate({ world }: Check, { options, clock }: ServerView, since: number): boolean {
+function isLate({ world }: Check, { options, clock }: HostView, since: number): boolean {
   return !world.halted && clock.ownTicks - since > options.electionTimeoutTicksMin;
 }
 
 function reportUnanswered(
   check: Check,
-  server: ServerView,
+  host: HostView,
   open: UnansweredRequest,
   wait: EndedWait,
 ): void {
   const { since, held, after, because, isFinal = false } = wait;
   const { packet, arrivedAt } = open;
-  const { id, name, options } = server;
-  const { ownTicks } = server.clock;
+  const { id, name, options } = host;
+  const { ownTicks } = host.clock;
   const { configuration } = check.world.checker.committedConfiguration;
   const via = isClient(packet.from) ? '' : ` from ${endpointName(packet.from)}`;
   const when = isFinal

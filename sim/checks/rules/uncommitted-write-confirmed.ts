@@ -7,7 +7,7 @@ import {
   isSameWrite,
 } from '../facts/clients/confirmations.ts';
 import { type Check, rule } from '../rule.ts';
-import type { ServerView } from '../../state/view.ts';
+import type { HostView } from '../../state/view.ts';
 
 export const uncommittedWriteConfirmed = rule({
   property: 'linearizability',
@@ -32,7 +32,7 @@ export const uncommittedWriteConfirmed = rule({
       for (const confirmation of checks.confirmations.open) {
         const { by, tick, write } = confirmation;
         if (tick < now - 1) continue;
-        const holders = nodes.filter((server) => mayHaveWriteInLog(server, write)).length;
+        const holders = nodes.filter((host) => mayHaveWriteInLog(host, write)).length;
         const sizes = nodes[by].observed.configurations.map(
           ({ configuration }) => configuration.voters.length,
         );
@@ -48,7 +48,7 @@ export const uncommittedWriteConfirmed = rule({
 });
 
 /** Whether a node's log may contain a write. True for a node that is down, whose log is not inspected. */
-function mayHaveWriteInLog({ core }: ServerView, write: ClientWrite): boolean {
+function mayHaveWriteInLog({ core }: HostView, write: ClientWrite): boolean {
   if (core === null) return true;
   for (let index = core.log.lastIndex; index > core.log.baseIndex; index--) {
     const entry = core.log.entryAt(index);

@@ -4,7 +4,7 @@ import { isMember, mayVote } from '../../common/majority.ts';
 import type { Ledger } from '../facts/ledger.ts';
 import { isVoteForOrWinner, type TermAndVotedFor, voteText } from '../facts/elections/votes.ts';
 import { type Breach, like, rule } from '../rule.ts';
-import type { ServerView } from '../../state/view.ts';
+import type { HostView } from '../../state/view.ts';
 
 /**
  * A vote that nobody has seen binds nobody:
@@ -35,9 +35,9 @@ export const voteCleared = rule({
   source: 'paper Figure 2',
   exemptions: { 'unsent-vote': UNSENT_VOTE_EXEMPTION, removed: REMOVED_VOTER_EXEMPTION },
   on: {
-    termOrVoteChanged(check, server, before, now) {
+    termOrVoteChanged(check, host, before, now) {
       const { ledger } = check;
-      const { id, core, disk } = server;
+      const { id, core, disk } = host;
       if (now.term !== before.term || now.votedFor !== NOBODY) return;
       // The disk only catches up with the node's memory, which was checked when the vote was cleared there.
       if (now === disk && core?.currentTerm === now.term && core.votedFor === NOBODY) return;
@@ -46,17 +46,17 @@ export const voteCleared = rule({
       const given = ledger.votes[id].get(now.term) ?? (dropsOwn ? id : undefined);
       if (given === undefined) return check.exempt('unsent-vote');
       if (!isVoteForOrWinner(ledger, given, before)) return;
-      if (isRemoved(ledger, server)) return check.exempt('removed');
+      if (isRemoved(ledger, host)) return check.exempt('removed');
       // A library's mirror starts with the vote on its disk, so `restart-loses-vote` cannot see this. A node
       // that knows the term's leader may keep that in place of its vote.
       const isLostInRestart =
-        server.life.since === check.world.now &&
+        host.life.since === check.world.now &&
         core?.leaderId === NOBODY &&
         given !== id &&
         disk.term === now.term &&
         disk.votedFor === given;
       check.fail(id, {
-        ...lostVoteBreach(server, given, now),
+        ...lostVoteBreach(host, given, now),
         ...(isLostInRestart && { evidence: 'act' }),
       });
     },
@@ -71,10 +71,10 @@ export const voteChanged = rule({
   says: 'Within a term, a vote changes only to the winner.',
   exemptions: { 'unsent-vote': UNSENT_VOTE_EXEMPTION },
   on: {
-    termOrVoteChanged(check, server, before, now) {
+    termOrVoteChanged(check, host, before, now) {
       const { ledger } = check;
       if (now.term !== before.term || now.votedFor === NOBODY) return;
-      const sent = ledger.votes[server.id].get(now.term);
+      const sent = ledger.votes[host.id].get(now.term);
       const given = sent ?? before.votedFor;
       if (given === NOBODY || isVoteForOrWinner(ledger, given, now)) return;
       if (sent === undefined) return check.exempt('unsent-vote');
@@ -82,16 +82,14 @@ export const voteChanged = rule({
       // then.
       const wasKept =
         before.votedFor === NOBODY
-          ? isRemoved(ledger, server)
+          ? isRemoved(ledger, host)
           : isVoteForOrWinner(ledger, given, before);
       if (!wasKept) return;
       // A candidate may give up its own vote, and a vote for itself only keeps a node from voting again.
       const isUnsafe =
-        now === server.disk &&
-        before.votedFor !== NOBODY &&
-        ![sent, now.votedFor].includes(server.id);
-      check.fail(server.id, {
-        ...lostVoteBreach(server, given, now),
+        now === host.disk && before.votedFor !== NOBODY && ![sent, now.votedFor].includes(host.id);
+      check.fail(host.id, {
+        ...lostVoteBreach(host, given, now),
         ...(isUnsafe && { evidence: 'act' }),
       });
     },
@@ -110,12 +108,12 @@ export const sentVoteErased = rule({
   source: 'paper Figure 2',
   exemptions: { removed: REMOVED_VOTER_EXEMPTION },
   on: {
-    voteErased(check, server, before) {
-      const { id, name, disk } = server;
+    voteErased(check, host, before) {
+      const { id, name, disk } = host;
       const { term, votedFor } = before;
       const isSent = votedFor !== id && check.ledger.votes[id].get(term) === votedFor;
       if (!isSent) return;
-      if (isRemoved(check.ledger, server)) return check.exempt('removed');
+      if (isRemoved(check.ledger, host)) return check.exempt('removed');
       check.fail(id, {
         about: { nodes: [votedFor], term },
         message: `${name} has sent ${endpointName(votedFor)} its vote of term ${term}, and now erases it from its disk`,
@@ -126,7 +124,7 @@ export const sentVoteErased = rule({
   },
 });
 
-function lostVoteBreach({ name, disk }: ServerView, given: NodeId, now: TermAndVotedFor): Breach {
+function lostVoteBreach({ name, disk }: HostView, given: NodeId, now: TermAndVotedFor): Breach {
   const { term, votedFor } = now;
   const isStored = now === disk;
   return {
@@ -138,7 +136,7 @@ function lostVoteBreach({ name, disk }: ServerView, given: NodeId, now: TermAndV
   };
 }
 
-function isRemoved({ committedIndex }: Ledger, { id, core }: ServerView): boolean {
+function isRemoved({ committedIndex }: Ledger, { id, core }: HostView): boolean {
   if (core === null) return false;
   const { configuration, configurationIndex, commitIndex } = core;
   const isCommitted = configurationIndex <= Math.max(commitIndex, committedIndex);

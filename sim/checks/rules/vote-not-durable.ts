@@ -2,7 +2,7 @@ import type { NodeId, Term } from '../../../core/index.ts';
 import { endpointName } from '../../common/endpoint.ts';
 import { isVoteForOrWinner, voteText } from '../facts/elections/votes.ts';
 import { type Check, like, rule } from '../rule.ts';
-import type { ServerView } from '../../state/view.ts';
+import type { HostView } from '../../state/view.ts';
 
 const LATER_TERM_STORED_EXEMPTION = {
   when: 'the message leaves after the node has entered a later term',
@@ -33,13 +33,13 @@ export const voteNotDurable = rule({
     },
   },
   on: {
-    reliesOnVote(check, server, term, candidate) {
-      const { id, disk } = server;
-      if (candidate === id || !diskLacksVote(server, term, candidate)) return;
+    reliesOnVote(check, host, term, candidate) {
+      const { id, disk } = host;
+      if (candidate === id || !diskLacksVote(host, term, candidate)) return;
       if (disk.term > term) return check.exempt('later-term');
       if (check.ledger.wasElected(candidate, term)) return check.exempt('for-winner');
       if (isVoteForOrWinner(check.ledger, candidate, disk)) return check.exempt('winner-stored');
-      reportVoteNotDurable(check, server, term, candidate);
+      reportVoteNotDurable(check, host, term, candidate);
     },
   },
 });
@@ -53,14 +53,14 @@ export const ownVoteNotDurable = rule({
     'later-term': LATER_TERM_STORED_EXEMPTION,
   },
   on: {
-    reliesOnVote(check, server, term, candidate) {
-      const { id, disk } = server;
-      if (candidate !== id || !diskLacksVote(server, term, id)) return;
+    reliesOnVote(check, host, term, candidate) {
+      const { id, disk } = host;
+      if (candidate !== id || !diskLacksVote(host, term, id)) return;
       // The node's own vote was durable earlier in this term. `vote-cleared` checks its later loss.
       if (check.ledger.durable[id].ownVoteTerm === term) return;
       if (disk.term > term) return check.exempt('later-term');
       // If its disk names another winner, `two-leaders` reports that.
-      if (!isVoteForOrWinner(check.ledger, id, disk)) reportVoteNotDurable(check, server, term, id);
+      if (!isVoteForOrWinner(check.ledger, id, disk)) reportVoteNotDurable(check, host, term, id);
     },
   },
 });
@@ -69,13 +69,13 @@ export const ownVoteNotDurable = rule({
  * Whether the disk has reached `term`, but does not have this vote. A disk in an earlier term breaks
  * `term-not-durable` instead.
  */
-function diskLacksVote({ disk }: ServerView, term: Term, candidate: NodeId): boolean {
+function diskLacksVote({ disk }: HostView, term: Term, candidate: NodeId): boolean {
   return disk.term > term || (disk.term === term && disk.votedFor !== candidate);
 }
 
 function reportVoteNotDurable(
   check: Check,
-  { id, name, disk }: ServerView,
+  { id, name, disk }: HostView,
   term: Term,
   candidate: NodeId,
 ): void {

@@ -16,8 +16,8 @@ export const votesNotArrived = rule({
   reports: ['status', 'messages'],
   exemptions: { 'late-leader': LATE_LEADER_EXEMPTION },
   on: {
-    votesCounted(check, server, _node, { term, configurations, configuration, hasQuorum }) {
-      const { id, name } = server;
+    votesCounted(check, host, _node, { term, configurations, configuration, hasQuorum }) {
+      const { id, name } = host;
       const { evidence, nodes } = check.ledger.world;
       // `too-few-votes` reports votes that were never sent.
       if (!hasQuorum || evidence === undefined) return;
@@ -30,7 +30,7 @@ export const votesNotArrived = rule({
       check.fail(id, {
         facts: mayVote(configuration, id) ? [] : ['non-voter-leads'],
         details: [
-          ...otherQuorumDetails(check.ledger, server, hasArrived),
+          ...otherQuorumDetails(check.ledger, host, hasArrived),
           ...check.ledger.causes.ofCount(id, term),
         ],
         about: { term },

@@ -96,9 +96,9 @@ export const ELECTION_CASE_TABLES: readonly CaseTable[] = [
           restarted: 'A follower that has restarted in its term',
           led: 'A follower that has heard the leader of its term',
         },
-        ({ node, past, server }: NodeStep) => {
+        ({ node, past, host }: NodeStep) => {
           if (past.followedIn === node.currentTerm) return 'led';
-          return server.life.incarnation > 1 && past.startTerm === node.currentTerm
+          return host.life.incarnation > 1 && past.startTerm === node.currentTerm
             ? 'restarted'
             : 'plain';
         },

@@ -51,7 +51,7 @@ export const PERSISTENCE_CASE_TABLES: readonly CaseTable[] = [
           write: 'During an unfinished write',
           'snapshot-write': ['During the unfinished write of a snapshot', 'snapshots'],
         },
-        ({ past, server: { disk } }: NodeStep) => {
+        ({ past, host: { disk } }: NodeStep) => {
           if (disk.pending.length === 0) return past.after;
           return disk.pending.some(({ snapshot }) => snapshot !== null)
             ? 'snapshot-write'
@@ -75,7 +75,7 @@ export const PERSISTENCE_CASE_TABLES: readonly CaseTable[] = [
     name: 'before-restart',
     source: 'thesis 3.8',
     on: ['vote-response', 'append-response'],
-    when: ({ input, past, server }) => server.life.incarnation > 1 && input.term <= past.startTerm,
+    when: ({ input, past, host }) => host.life.incarnation > 1 && input.term <= past.startTerm,
     sentence: [
       axis(
         {
@@ -101,7 +101,7 @@ export const PERSISTENCE_CASE_TABLES: readonly CaseTable[] = [
       'A follower gets an AppendEntries while the write of a snapshot',
       axis(
         { longer: 'replaces a longer log', queued: 'waits behind a write of entries' },
-        ({ node, server: { disk } }: NodeStep) => {
+        ({ node, host: { disk } }: NodeStep) => {
           const at = disk.pending.findIndex(({ snapshot }) => snapshot !== null);
           if (at < 0) return undefined;
           if (disk.pending.slice(0, at).some(({ entries }) => entries.length > 0)) return 'queued';
@@ -127,7 +127,7 @@ export const PERSISTENCE_CASE_TABLES: readonly CaseTable[] = [
         (step: NodeStep<'append-request'>) => {
           const index = firstConflictingEntry(step)?.index;
           if (index === undefined) return undefined;
-          const first = step.server.disk.pending.find(({ entries }) => entries.length > 0);
+          const first = step.host.disk.pending.find(({ entries }) => entries.length > 0);
           if (first === undefined) return 'durable';
           if (index === first.fromIndex) return 'writing';
           return index > first.fromIndex ? 'inside' : 'both';

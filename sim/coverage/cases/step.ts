@@ -6,7 +6,7 @@ import type { NodeView } from '../../common/node-view.ts';
 import type { Packet } from '../../common/packet.ts';
 import type { PendingWrite } from '../../node/disk.ts';
 import type { CheckedWorld } from '../../checks/checked-world.ts';
-import type { ServerView } from '../../state/view.ts';
+import type { HostView } from '../../state/view.ts';
 import type { ReadOnly } from '../../common/read-only.ts';
 
 export type NodeStepInput =
@@ -26,7 +26,7 @@ export interface NodeStep<out Kind extends NodeStepKind = NodeStepKind> {
   readonly input: InputByKind[Kind];
   /** The node's state: before the input for a packet or a completed write, and after the input otherwise. */
   readonly node: NodeView;
-  readonly server: ServerView;
+  readonly host: HostView;
   readonly world: CheckedWorld;
   readonly past: NodeHistory;
   /** For a response: the term of its request, if the responder answered in the same step. */

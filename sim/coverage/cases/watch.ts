@@ -14,7 +14,7 @@ import { tablesForInput } from './catalogue.ts';
 import type { NodeStepInput, NodeHistory, NodeStep } from './step.ts';
 import { caseIdOfStep } from './table.ts';
 import type { CheckedWorld } from '../../checks/checked-world.ts';
-import type { ServerView } from '../../state/view.ts';
+import type { HostView } from '../../state/view.ts';
 import type { ReadOnly } from '../../common/read-only.ts';
 
 export class ProtocolCaseListener implements EventHandlers {
@@ -36,28 +36,28 @@ export class ProtocolCaseListener implements EventHandlers {
     this.askedIn = original?.askedIn ?? new WeakMap();
   }
 
-  started(server: ServerView, node: NodeView): void {
+  started(host: HostView, node: NodeView): void {
     this.pasts[node.id] = undefined;
     const past = this.pastOf(node);
-    if (server.life.incarnation <= 1) return;
-    this.recordCases(server, node, { kind: 'start' });
+    if (host.life.incarnation <= 1) return;
+    this.recordCases(host, node, { kind: 'start' });
     past.after = node.snapshot === null ? 'start' : 'restore';
   }
 
   delivered(packet: Packet): void {
     if (isClient(packet.to) || packet.kind === 'other') return;
-    const server = this.world.nodes[packet.to];
-    if (server.core === null) return;
+    const host = this.world.nodes[packet.to];
+    if (host.core === null) return;
     this.cause = packet;
-    this.recordCases(server, server.core, packet);
-    recordPacketInHistory(this.pastOf(server.core), server.core, packet);
+    this.recordCases(host, host.core, packet);
+    recordPacketInHistory(this.pastOf(host.core), host.core, packet);
   }
 
   timerDue(): void {
     this.cause = 'timer';
   }
 
-  called(server: ServerView, node: NodeView, before: ReadOnly<Before>): void {
+  called(host: HostView, node: NodeView, before: ReadOnly<Before>): void {
     const { cause } = this;
     this.cause = undefined;
     const past = this.pastOf(node);
@@ -69,7 +69,7 @@ export class ProtocolCaseListener implements EventHandlers {
       node.role.kind !== 'follower' &&
       (before.role === 'follower' || before.term !== node.currentTerm);
     past.hasTicked = cause === 'timer';
-    if (cause === 'timer' || showsLate) this.tick(server, node, before);
+    if (cause === 'timer' || showsLate) this.tick(host, node, before);
     else if (cause?.kind === 'append-request' || cause?.kind === 'snapshot-request') {
       for (const sent of this.outgoing())
         if (sent.to === cause.from) this.askedIn.set(sent, cause.term);
@@ -89,23 +89,23 @@ export class ProtocolCaseListener implements EventHandlers {
     if (before.role === node.role.kind && before.term === node.currentTerm) return;
     Object.assign(past, emptyRoleHistory());
     if (node.role.kind !== 'leader') return;
-    this.recordCases(server, node, { kind: 'elected' });
+    this.recordCases(host, node, { kind: 'elected' });
     past.wins += 1;
   }
 
-  installed(_server: ServerView, node: NodeView): void {
+  installed(_host: HostView, node: NodeView): void {
     this.pastOf(node).after = 'install';
   }
 
-  written(server: ServerView, node: NodeView, write: ReadOnly<PendingWrite>): void {
-    this.recordCases(server, node, { kind: 'written', write });
+  written(host: HostView, node: NodeView, write: ReadOnly<PendingWrite>): void {
+    this.recordCases(host, node, { kind: 'written', write });
   }
 
-  snapshotTaken(server: ServerView, node: NodeView, { index }: Snapshot): void {
-    this.recordCases(server, node, { kind: 'own-snapshot', index });
+  snapshotTaken(host: HostView, node: NodeView, { index }: Snapshot): void {
+    this.recordCases(host, node, { kind: 'own-snapshot', index });
   }
 
-  private tick(server: ServerView, node: NodeView, { role, term }: ReadOnly<Before>): void {
+  private tick(host: HostView, node: NodeView, { role, term }: ReadOnly<Before>): void {
     const past = this.pastOf(node);
     past.quietTicks += 1;
     const hasActed =
@@ -113,7 +113,7 @@ export class ProtocolCaseListener implements EventHandlers {
       node.currentTerm !== term ||
       this.outgoing().some(({ kind }) => kind === 'pre-vote-request');
     if (!hasActed && past.quietTicks < node.options.electionTimeoutTicksMax) return;
-    this.recordCases(server, node, { kind: 'timeout', role });
+    this.recordCases(host, node, { kind: 'timeout', role });
     past.quietTicks = 0;
     past.heard = [];
     past.after = undefined;
@@ -124,14 +124,14 @@ export class ProtocolCaseListener implements EventHandlers {
     return [...messages, ...messagesAfterWrite];
   }
 
-  private recordCases(server: ServerView, node: NodeView, input: NodeStepInput): void {
+  private recordCases(host: HostView, node: NodeView, input: NodeStepInput): void {
     const { world } = this;
     const past = this.pastOf(node);
-    const step: NodeStep = { input, node, server, world, past, askedIn: this.askedIn.get(input) };
+    const step: NodeStep = { input, node, host, world, past, askedIn: this.askedIn.get(input) };
     // A node that is blocked on a disk write handles the packet later, in a state that is not known yet.
     const isBlocked =
       'from' in input &&
-      server.disk.pending.length > 0 &&
+      host.disk.pending.length > 0 &&
       !world.raft.about.can.has('concurrent-writes');
     for (const table of tablesForInput(input.kind)) {
       const id = isBlocked && !table.seesBlocked ? undefined : caseIdOfStep(table, step);

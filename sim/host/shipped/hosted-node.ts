@@ -12,7 +12,7 @@ import { type ClientRequest, type ClientResponse, isSameRequest } from '../../co
 import { CORE } from '../../common/raft.ts';
 import { noteResponse } from '../../common/transfer-heartbeats.ts';
 import { send } from '../send.ts';
-import type { Server } from '../../node/server.ts';
+import type { SimulatedHost } from '../../node/server.ts';
 import type { Position } from '../../service/instance.ts';
 import type { PendingRead } from '../../node/pending-requests.ts';
 import { type ApplyResult, StateMachine } from '../../node/state-machine.ts';
@@ -34,13 +34,13 @@ const DONE: ApplyResult = { outcome: 'done', value: '' };
 const WITHOUT_EFFECT: ApplyResult = { outcome: 'expired', value: '' };
 
 export class HostedNode implements Surroundings, ShippedHost {
-  readonly host: RecordedHost;
+  readonly recorded: RecordedHost;
   /** The write in progress, which the store gets when the disk has got to it. */
   writing: StoredRecord | null = null;
   /** The last `apply` or `restore`, which a durable state machine stores. */
   position: Position;
   private readonly world: HostWorld;
-  private readonly server: Server;
+  private readonly host: SimulatedHost;
   private readonly salt: Salt;
   private draws = 0;
   /** The next random number, if the simulator has chosen it. */
@@ -51,20 +51,20 @@ export class HostedNode implements Surroundings, ShippedHost {
   private effects = 0;
 
   /** Errors: throws if the host does not start. */
-  constructor(world: HostWorld, server: Server, from: HostStart | HostedNode) {
+  constructor(world: HostWorld, host: SimulatedHost, from: HostStart | HostedNode) {
     this.world = world;
-    this.server = server;
+    this.host = host;
     if (from instanceof HostedNode) {
       ({ writing: this.writing, position: this.position } = from);
       ({ salt: this.salt, draws: this.draws } = from);
-      this.host = from.host.copy(this, world.out);
+      this.recorded = from.recorded.copy(this, world.out);
       // The checks recognize entries and configurations by their identity.
-      Object.assign(this.host.node, CORE.copyNode(from.host.node));
+      Object.assign(this.recorded.node, CORE.copyNode(from.recorded.node));
       return;
     }
     this.position = from.applied ?? { index: 0, term: 0 };
-    this.salt = saltOf(world.seed, `host/${server.id}/${server.life.incarnation}`);
-    this.host = new RecordedHost(from, this, world.out);
+    this.salt = saltOf(world.seed, `host/${host.id}/${host.life.incarnation}`);
+    this.recorded = new RecordedHost(from, this, world.out);
     this.installed();
   }
 
@@ -72,58 +72,59 @@ export class HostedNode implements Surroundings, ShippedHost {
   readonly draw: Draw = (limit) => drawBetween(this.salt, -1, ++this.draws, 0, limit - 1);
 
   get folder(): NodeFolder {
-    const { folder } = this.server.disk;
-    if (folder === null) throw new Error(`${this.server.name} runs without its files`);
+    const { folder } = this.host.disk;
+    if (folder === null) throw new Error(`${this.host.name} runs without its files`);
     return folder;
   }
 
   /** `timeout` is the election timeout that the simulator has drawn, or 0 if the node needs none. */
   tick(timeout: number): void {
-    const { electionTimeoutTicksMin: min, electionTimeoutTicksMax: max } = this.host.node.options;
+    const { electionTimeoutTicksMin: min, electionTimeoutTicksMax: max } =
+      this.recorded.node.options;
     if (timeout > 0) this.chosen = (timeout - min + 0.5) / (max - min + 1);
-    this.host.tick();
+    this.recorded.tick();
     this.chosen = -1;
   }
 
   receive(packet: Carried): void {
-    if (packet.sent === undefined) return this.host.receive(packet, packet);
+    if (packet.sent === undefined) return this.recorded.receive(packet, packet);
     const { sent, ...message } = packet;
-    this.host.receive({ ...message, request: sent } as Message, packet);
+    this.recorded.receive({ ...message, request: sent } as Message, packet);
   }
 
   serve(packet: ClientRequest): void {
-    const { world, server, host } = this;
-    const { log } = host.node;
+    const { world, host, recorded } = this;
+    const { log } = recorded.node;
     const { lastIndex } = log;
     const { request, ask } = packet.sent ?? packet;
     this.isServingProbe = isProbe(packet.request.client);
     if (ask.kind === 'read') return this.serveRead(packet, request, ask);
-    host.serve(packet, { request, ask });
+    recorded.serve(packet, { request, ask });
     const entry = log.entryAt(lastIndex + 1);
     if (entry === undefined) return;
     const { index, term, kind } = entry;
-    if (kind === 'command') server.requests.noteAccepted(world.now);
+    if (kind === 'command') host.requests.noteAccepted(world.now);
     // `Host` answers a change only once, but the checks must know what it waits for.
     if (kind === 'configuration')
       world.checks.requests.sent(responseTo(packet, { ok: true, kind: 'accepted', index, term }));
   }
 
   private serveRead(packet: ClientRequest, request: RequestId, ask: ReadAsk): void {
-    const { world, server, host } = this;
+    const { world, host, recorded } = this;
     const { query, manner } = ask;
-    const { sequence, client } = host.lastRead;
+    const { sequence, client } = recorded.lastRead;
     // The entry in `reads` is only for the checks and the reports.
     const id = { client, sequence: sequence + 1 };
-    if (manner !== 'stale') server.requests.addRead({ packet, query, manner, readIndex: -1, id });
-    if (manner === 'lease') for (const listener of world.on.leaseUsed) listener.leaseUsed(server);
-    host.serve(packet, {
+    if (manner !== 'stale') host.requests.addRead({ packet, query, manner, readIndex: -1, id });
+    if (manner === 'lease') for (const listener of world.on.leaseUsed) listener.leaseUsed(host);
+    recorded.serve(packet, {
       request,
       ask: this.isServingProbe ? { ...ask, query: readCommand(query) } : ask,
     });
   }
 
   completeWrite(): void {
-    this.host.written(this.storeWrite());
+    this.recorded.written(this.storeWrite());
   }
 
   /** Returns the store's error, if it has one. */
@@ -135,11 +136,12 @@ export class HostedNode implements Surroundings, ShippedHost {
 
   /** False if the last snapshot is current, or a durable state machine is ahead of the node or behind it. */
   takeSnapshot(): boolean {
-    const { host } = this;
-    const { lastApplied, snapshot } = host.node;
-    if (host.lastApplied !== lastApplied || lastApplied === (snapshot?.index ?? 0)) return false;
-    const data = host.snapshotData();
-    return host.steer((node, out) => CORE.takeSnapshot(node, data, out)) !== null;
+    const { recorded } = this;
+    const { lastApplied, snapshot } = recorded.node;
+    if (recorded.lastApplied !== lastApplied || lastApplied === (snapshot?.index ?? 0))
+      return false;
+    const data = recorded.snapshotData();
+    return recorded.steer((node, out) => CORE.takeSnapshot(node, data, out)) !== null;
   }
 
   /**
@@ -147,14 +149,14 @@ export class HostedNode implements Surroundings, ShippedHost {
    * the simulator does next: a write of the disk, and the events.
    */
   finish(): void {
-    const { world, host, writing } = this;
+    const { world, recorded, writing } = this;
     const { out } = world;
-    const { node } = host;
+    const { node } = recorded;
     const { snapshot } = node;
     if (out.reads.count > 0) this.noteAllowedReads();
     const hasTaken = (event: CoreEvent): boolean => event.kind === 'snapshot-taken';
     if (out.write.snapshot !== null && [...out.events].some(hasTaken)) this.noteSnapshot(node);
-    host.finish();
+    recorded.finish();
     if (node.snapshot !== snapshot) this.noteSnapshot(node);
     if (this.writing !== null && this.writing !== writing) this.describe(this.writing);
     if (this.events.length === 0) return;
@@ -166,21 +168,21 @@ export class HostedNode implements Surroundings, ShippedHost {
     const { snapshot } = node;
     if (snapshot === null) return;
     for (const listener of this.world.on.snapshotTaken)
-      listener.snapshotTaken(this.server, node, snapshot, snapshot.data);
+      listener.snapshotTaken(this.host, node, snapshot, snapshot.data);
   }
 
   private noteAllowedReads(): void {
-    const { world, server } = this;
+    const { world, host } = this;
     for (const outcome of world.out.reads) {
       const read = this.readOf(outcome.request);
       if (!outcome.ok || read === undefined || read.readIndex >= 0) continue;
-      server.requests.confirmRead(read, outcome.readIndex);
-      for (const listener of world.on.readAllowed) listener.readAllowed(server, read);
+      host.requests.confirmRead(read, outcome.readIndex);
+      for (const listener of world.on.readAllowed) listener.readAllowed(host, read);
     }
   }
 
   private readOf(request: RequestId) {
-    return this.server.requests.reads.find(
+    return this.host.requests.reads.find(
       ({ id }) => id !== undefined && isSameRequest(id, request),
     );
   }
@@ -188,7 +190,7 @@ export class HostedNode implements Surroundings, ShippedHost {
   /** Tells the simulated disk what the host expects a record to make durable. */
   private describe(record: StoredRecord): void {
     const { out } = this.world;
-    const { disk } = this.server;
+    const { disk } = this.host;
     out.hardStateChanged();
     if (record.kind === 'append') {
       if (record.fromIndex > 0) out.logChangedFrom(record.fromIndex);
@@ -216,7 +218,7 @@ export class HostedNode implements Surroundings, ShippedHost {
     const { world } = this;
     const id = world.counts.nextMessageId();
     if (message.kind === 'append-request' && !this.fitsBus(message.entries))
-      world.remark('note', `the bus drops a message of ${this.server.name} that is too large`);
+      world.remark('note', `the bus drops a message of ${this.host.name} that is too large`);
     else if (message.kind !== 'read-request') send(world, { ...message, id });
     else {
       const request = this.readOf(message.request)?.packet.request ?? message.request;
@@ -239,10 +241,10 @@ export class HostedNode implements Surroundings, ShippedHost {
   }
 
   reply(packet: ClientRequest, answer: Answer | null): void {
-    const { world, server } = this;
-    const first = server.requests.reads.find((read) => read.packet === packet);
+    const { world, host } = this;
+    const first = host.requests.reads.find((read) => read.packet === packet);
     const ended = first && answer?.ok !== true ? this.lastCopyOf(packet, first) : first;
-    if (ended !== undefined) server.requests.takeReads((read) => read === ended);
+    if (ended !== undefined) host.requests.takeReads((read) => read === ended);
     if (answer !== null) return send(world, responseTo(packet, answer));
     // The client hears nothing, but the host owes no further answer.
     world.checks.requests.sent(responseTo(packet, { ok: false, reason: 'session-expired' }));
@@ -250,8 +252,8 @@ export class HostedNode implements Surroundings, ShippedHost {
 
   /** The network may deliver a packet twice. A refusal of the second copy leaves the first one waiting. */
   private lastCopyOf(packet: ClientRequest, first: PendingRead): PendingRead {
-    const { sequence } = this.host.lastRead;
-    const last = this.server.requests.reads.at(-1);
+    const { sequence } = this.recorded.lastRead;
+    const last = this.host.requests.reads.at(-1);
     const isRefusedNow = last?.packet === packet && (last.id?.sequence ?? 0) >= sequence;
     return isRefusedNow ? last : first;
   }
@@ -266,56 +268,56 @@ export class HostedNode implements Surroundings, ShippedHost {
 
   apply(entry: Entry): Applied {
     this.position = { index: entry.index, term: entry.term };
-    return this.server.machine.applyCommand(this.named(entry));
+    return this.host.machine.applyCommand(this.named(entry));
   }
 
   read(query: string): string {
-    return isReadCommand(query) ? '' : (this.server.machine.valueOf(query) ?? '');
+    return isReadCommand(query) ? '' : (this.host.machine.valueOf(query) ?? '');
   }
 
   rejects(command: string): string | undefined {
     if (this.isServingProbe) return undefined;
-    return this.server.machine.replica?.rejects(commandText(command));
+    return this.host.machine.replica?.rejects(commandText(command));
   }
 
   snapshot(): string {
     const { snapshotPadding = 0 } = this.world.settings;
-    const { id, machine } = this.server;
+    const { id, machine } = this.host;
     return machine.toText() + ' '.repeat(snapshotPadding === 0 ? 0 : snapshotPadding + id);
   }
 
   restore(data: string, position: Position): void {
-    const { world, server } = this;
+    const { world, host } = this;
     this.position = position;
-    server.replaceMachine(StateMachine.ofText(data, world.setup.service, server.machine));
+    host.replaceMachine(StateMachine.ofText(data, world.setup.service, host.machine));
   }
 
   applying(entry: Entry): void {
-    const { world, server, host } = this;
-    this.effects = server.machine.effects;
-    for (const listener of world.on.applying) listener.applying(server, host.node, entry);
+    const { world, host, recorded } = this;
+    this.effects = host.machine.effects;
+    for (const listener of world.on.applying) listener.applying(host, recorded.node, entry);
   }
 
   applied(entry: Entry, result: unknown): void {
-    const { world, server } = this;
-    const { machine } = server;
+    const { world, host } = this;
+    const { machine } = host;
     this.installed();
     const { outcome } = Object(result) as Partial<Applied>;
     const isAnswer = outcome === 'done' || outcome === 'mismatch';
     const shown = entry.kind !== 'command' ? DONE : isAnswer ? (result as Applied) : WITHOUT_EFFECT;
     const named = this.named(entry);
     for (const listener of world.on.applied)
-      listener.applied(server, named, shown, machine.effects > this.effects);
-    world.hash.addFour(server.id, entry.index, entry.term, machine.digest);
+      listener.applied(host, named, shown, machine.effects > this.effects);
+    world.hash.addFour(host.id, entry.index, entry.term, machine.digest);
   }
 
   /** Adds the host's part to the state that replicas must agree on. They need not keep the same responses. */
   installed(): void {
-    const { lastApplied, sessions } = this.host;
+    const { lastApplied, sessions } = this.recorded;
     let digest = sessions.chosenMax ?? 0;
     for (const [client, sequence] of [...sessions.sessions, ...(sessions.issued?.sessions ?? [])])
       digest = foldNumber(foldNumber(digest, client), sequence);
-    this.server.machine.followHost(lastApplied, digest);
+    this.host.machine.followHost(lastApplied, digest);
   }
 
   /** The entry with the name that the test has for its request. */

@@ -9,12 +9,12 @@ import type { HostWorld } from '../host-world.ts';
 
 export function hostedRaft(world: HostWorld): Raft {
   const hostOf = ({ id }: Node): ShippedHost => {
-    const { host } = world.nodes[id];
-    if (host === null) throw new Error(`n${id} has no host`);
-    return host;
+    const { shipped } = world.nodes[id];
+    if (shipped === null) throw new Error(`n${id} has no host`);
+    return shipped;
   };
   const steer = <Result>(node: Node, call: (own: Node, out: Output) => Result) =>
-    hostOf(node).host.steer(call);
+    hostOf(node).recorded.steer(call);
   return {
     ...CORE,
     about: HOST,
@@ -23,7 +23,7 @@ export function hostedRaft(world: HostWorld): Raft {
     acknowledgeWrite: (node) => hostOf(node).completeWrite(),
     stepDown(node) {
       const leads = node.role.kind === 'leader';
-      hostOf(node).host.stepDown();
+      hostOf(node).recorded.stepDown();
       return leads;
     },
     compactLog: (node, upTo) => steer(node, (own, out) => CORE.compactLog(own, upTo, out)),

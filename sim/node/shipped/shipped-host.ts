@@ -9,7 +9,7 @@ import type { Draw } from './files.ts';
 import type { NodeFolder } from './node-folder.ts';
 
 export interface ShippedHost {
-  readonly host: RecordedHost;
+  readonly recorded: RecordedHost;
   /** The record that the disk is writing. */
   writing: StoredRecord | null;
   /** The last entry that the state machine has applied. */

@@ -167,16 +167,16 @@ export const CLIENTS = {
     lines: 'client 1 retries; tick 9',
     // State machines forget their sessions.
     hostBug({ nodes }) {
-      for (const server of nodes)
-        server.replaceMachine(Object.assign(new StateMachine(), { lastApplied: 2 }));
+      for (const host of nodes)
+        host.replaceMachine(Object.assign(new StateMachine(), { lastApplied: 2 }));
     },
   },
   'session-shared': {
     given: 'cluster of 1; elect 0; client 1 sends a; tick 9',
     lines: 'client 2 sends b; tick 9',
     isOnHost: true,
-    hostBug({ nodes: [{ host }] }) {
-      const { sessions } = host!.host['host']['applier'];
+    hostBug({ nodes: [{ shipped }] }) {
+      const { sessions } = shipped!.recorded['host']['applier'];
       const [[first]] = sessions.stored().issued!.sessions;
       sessions.open = () => first;
     },
@@ -198,7 +198,7 @@ export const CLIENTS = {
     // The host answers each transfer itself, in the same call. This one answers another client.
     hostBug: (world) =>
       world.listen({
-        requested: (_server, _node, request) =>
+        requested: (_host, _node, request) =>
           void Object.assign(request, { from: clientEndpoint(1) }),
         copy: () => null,
       }),

@@ -69,8 +69,8 @@ export const MEMBERS = {
     given: 'cluster of 3; elect 0; crash 1; tick 30',
     lines: 'add 3; crash 3; tick 30',
     isOnHost: true,
-    hostBug({ nodes: [{ host }] }) {
-      host!.host['host']['contacts'].missingFromQuorum = () => [];
+    hostBug({ nodes: [{ shipped }] }) {
+      shipped!.recorded['host']['contacts'].missingFromQuorum = () => [];
     },
   },
   'promoted-too-early': {

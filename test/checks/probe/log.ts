@@ -2,7 +2,7 @@
 
 import type { RuleEvent } from '../../../sim/checks/events.ts';
 import { isClient } from '../../../sim/common/endpoint.ts';
-import type { NodeView, Server } from '../../../sim/index.ts';
+import type { NodeView, SimulatedHost } from '../../../sim/index.ts';
 
 export interface Heard {
   readonly events: Set<RuleEvent>;
@@ -55,7 +55,7 @@ function inShort(key: string, value: unknown): unknown {
   if (typeof value !== 'object' || value === null) return value;
   if ('world' in value) return value.constructor.name;
   if ('disk' in value) {
-    const { name, disk } = value as Server;
+    const { name, disk } = value as SimulatedHost;
     return `${name}, disk ${disk.term} ${disk.votedFor} ${disk.lastIndex}`;
   }
   if (!('log' in value)) return value;

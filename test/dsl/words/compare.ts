@@ -160,7 +160,7 @@ function* properties(scope: Scope): Iterable<Answer> {
     for (const name of NAMES[property] ?? ['']) {
       const path = name === '' ? property : `${property}.${name}`;
       for (const reading of readPath(pathOf(`all.${path}`), scope)) {
-        const { id } = reading.server!;
+        const { id } = reading.host!;
         yield {
           word,
           asked: `${id}.${path}`,

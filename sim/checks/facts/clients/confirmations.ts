@@ -6,7 +6,7 @@ import type { Entry, NodeId } from '../../../../core/index.ts';
 import type { ClientOrReadRequest } from '../../../state/listener.ts';
 import type { RuleBook } from '../../rule-book.ts';
 import { FactTracker } from '../fact-tracker.ts';
-import type { ServerView } from '../../../state/view.ts';
+import type { HostView } from '../../../state/view.ts';
 import type { CheckedWorld } from '../../checked-world.ts';
 
 export type ClientWrite = Pick<Entry, 'request' | 'command'>;
@@ -39,7 +39,7 @@ export class ConfirmedWriteTracker extends FactTracker {
     if (!this.ordinals.has(key)) this.ordinals.set(key, this.ordinals.size + 1);
   }
 
-  confirmed({ id: by, identity }: ServerView, write: ClientWrite): void {
+  confirmed({ id: by, identity }: HostView, write: ClientWrite): void {
     const isUnapplied = (this.ordinals.get(keyOf(write)) ?? ORDINAL_APPLIED) !== ORDINAL_APPLIED;
     if (!isUnapplied || identity.generation < this.world.generation || this.isOpen(write)) return;
     this.open = [

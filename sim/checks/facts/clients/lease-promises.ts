@@ -5,7 +5,7 @@ import { NOBODY, type NodeId, type Term } from '../../../../core/index.ts';
 import { hasMajority } from '../../../common/majority.ts';
 import type { NodeView } from '../../../common/node-view.ts';
 import type { Packet } from '../../../common/packet.ts';
-import type { ServerView } from '../../../state/view.ts';
+import type { HostView } from '../../../state/view.ts';
 
 /** What may have made a voter forget its leader, other than its own timer or a vote request. */
 type PromiseReleaseReason =
@@ -21,21 +21,21 @@ export class LeasePromises {
    */
   private releases: (Map<Term, PromiseReleaseReason> | undefined)[] = [];
 
-  heardLeader({ id, clock }: ServerView, { currentTerm, leaderId }: NodeView, term: Term): void {
+  heardLeader({ id, clock }: HostView, { currentTerm, leaderId }: NodeView, term: Term): void {
     if (term !== currentTerm || leaderId === NOBODY) return;
     (this.heardAt[leaderId] ??= [])[id] = clock.ownTicks;
     this.releases.at(id)?.delete(term);
   }
 
-  toldToCampaign({ id, core }: ServerView): void {
+  toldToCampaign({ id, core }: HostView): void {
     if (core !== null) this.release(id, core.currentTerm, 'voter-told-to-campaign');
   }
 
-  crashing({ id, core }: ServerView): void {
+  crashing({ id, core }: HostView): void {
     if (core !== null) this.release(id, core.currentTerm, 'voter-restarted-during-lease');
   }
 
-  delivered(packet: Packet, nodes: readonly ServerView[]): void {
+  delivered(packet: Packet, nodes: readonly HostView[]): void {
     if (!isResponseWithSendersTerm(packet)) return;
     const { id, core } = nodes[packet.to];
     if (core !== null && packet.term > core.currentTerm)
@@ -51,7 +51,7 @@ export class LeasePromises {
    * The reasons why a leader's lease is no longer backed by a quorum. Empty if a quorum should still withhold
    * its votes, in which case a voter has broken its promise.
    */
-  detailsOf({ id, configuration, currentTerm }: NodeView, nodes: readonly ServerView[]): string[] {
+  detailsOf({ id, configuration, currentTerm }: NodeView, nodes: readonly HostView[]): string[] {
     const hasPromised = (voter: NodeId): boolean => {
       const { options, clock } = nodes[voter];
       const heardAt = this.heardAt.at(id)?.[voter] ?? -Infinity;

@@ -18,7 +18,7 @@ import { internalStateOf, type NodeView } from '../../../common/node-view.ts';
 import type { Before } from '../../../node/before.ts';
 import { isReported } from '../../../common/declared/model.ts';
 import type { CheckedWorld } from '../../checked-world.ts';
-import type { ServerView } from '../../../state/view.ts';
+import type { HostView } from '../../../state/view.ts';
 import type { ReadOnly } from '../../../common/read-only.ts';
 
 /** Notices when a run breaks an assumption of leases. */
@@ -39,34 +39,34 @@ export class LeaseAssumptions {
 
   faultNoted(endpoint: Endpoint, fault: Fault): void {
     if (endpoint < 0) return;
-    const server = this.world.nodes[endpoint];
+    const host = this.world.nodes[endpoint];
     const { kind } = fault;
-    if (kind === 'campaign' || kind === 'forget-leader') this.toldToLeaveLeader(server);
-    if (kind === 'campaign' && fault.force) this.hurried(server);
-    else if (kind === 'pause' || kind === 'clock-stop') this.stopped(server);
+    if (kind === 'campaign' || kind === 'forget-leader') this.toldToLeaveLeader(host);
+    if (kind === 'campaign' && fault.force) this.hurried(host);
+    else if (kind === 'pause' || kind === 'clock-stop') this.stopped(host);
     else if (kind === 'clock-rate') this.checkClockRates();
-    else if (kind === 'election-timeout' && internalStateOf(server.core) === undefined) {
+    else if (kind === 'election-timeout' && internalStateOf(host.core) === undefined) {
       // A library does not show when its timer expires, so assume the whole timeout that the test has set.
-      const { options } = server;
-      const { timeoutGiven } = server.clock;
-      if (timeoutGiven < options.electionTimeoutTicksMin) this.hurried(server, timeoutGiven + 1);
+      const { options } = host;
+      const { timeoutGiven } = host.clock;
+      if (timeoutGiven < options.electionTimeoutTicksMin) this.hurried(host, timeoutGiven + 1);
     }
   }
 
   /** A node can also be elected while its clock is stopped. */
-  advanced(server: ServerView, _core: NodeView, before: ReadOnly<Before>): void {
-    const { stoppedUntil } = server.clock;
+  advanced(host: HostView, _core: NodeView, before: ReadOnly<Before>): void {
+    const { stoppedUntil } = host.clock;
     // `stoppedUntil` is 0 for a clock that never stopped, also in tick 0.
     const isStopped = stoppedUntil > 0 && stoppedUntil >= this.world.now;
-    if (isStopped && before.role !== 'leader') this.stopped(server);
+    if (isStopped && before.role !== 'leader') this.stopped(host);
   }
 
   /** While a leader's clock is stopped, its lease does not end. Followers only wait longer. */
-  private stopped(server: ServerView): void {
-    if (server.core === null || !leadsByLease(server, this.world)) return;
-    const { currentTerm: term } = server.core;
+  private stopped(host: HostView): void {
+    if (host.core === null || !leadsByLease(host, this.world)) return;
+    const { currentTerm: term } = host.core;
     if (!this.stoppedTerms.includes(term)) this.stoppedTerms = [...this.stoppedTerms, term];
-    this.noteDoubt(NEVER, `the clock of ${server.name} was stopped while it led`);
+    this.noteDoubt(NEVER, `the clock of ${host.name} was stopped while it led`);
   }
 
   /** Whether the test has broken the lease of the leader of a term, for a read that began in a tick. */
@@ -74,11 +74,11 @@ export class LeaseAssumptions {
     return this.allUntil >= tick || this.stoppedTerms.includes(term);
   }
 
-  optionsChanged(server: ServerView, before: ReadOnly<Options>): void {
-    const { id, name, core, options } = server;
+  optionsChanged(host: HostView, before: ReadOnly<Options>): void {
+    const { id, name, core, options } = host;
     const isShorter = options.electionTimeoutTicksMin < before.electionTimeoutTicksMin;
     const mayWait =
-      core !== null && (core.leaderId !== NOBODY || mayBeBoundByLease(server, this.world));
+      core !== null && (core.leaderId !== NOBODY || mayBeBoundByLease(host, this.world));
     if (isShorter && mayWait && this.leadersByLease(id).length > 0) {
       this.voidLeases(
         `${name} got a shorter election timeout while it was in contact with a leader`,
@@ -92,10 +92,10 @@ export class LeaseAssumptions {
    * second assumption if the node heard from its leader less than the shortest election timeout
    * ago.
    */
-  hurried(server: ServerView, inTicks = 0): void {
-    const { id, name } = server;
+  hurried(host: HostView, inTicks = 0): void {
+    const { id, name } = host;
     const { now } = this.world;
-    if (!mayBeBoundByLease(server, this.world)) return;
+    if (!mayBeBoundByLease(host, this.world)) return;
     const until = now + inTicks + Math.max(...this.leadersByLease(id).map(leaseTicks));
     this.doubt(until, `the scenario kept ${name} from waiting for its leader`);
   }
@@ -117,21 +117,21 @@ export class LeaseAssumptions {
    * The test tells a node to give up its leader, without force. A node with `leaseReads` must still honour
    * the lease, so only other nodes break it.
    */
-  private toldToLeaveLeader(server: ServerView): void {
-    if (!server.options.leaseReads) this.hurried(server);
+  private toldToLeaveLeader(host: HostView): void {
+    if (!host.options.leaseReads) this.hurried(host);
   }
 
   /** A timer that a scenario has set may run out before the shortest election timeout. */
-  timerDue(server: ServerView): void {
-    const { core } = server;
+  timerDue(host: HostView): void {
+    const { core } = host;
     if (core === null || core.electionTimeout < 0 || core.role.kind === 'leader') return;
     const isEarly = core.electionTimeout < core.options.electionTimeoutTicksMin;
-    if (isEarly && core.electionElapsed + 1 >= core.electionTimeout) this.toldToLeaveLeader(server);
+    if (isEarly && core.electionElapsed + 1 >= core.electionTimeout) this.toldToLeaveLeader(host);
   }
 
   /** Voters accept a forced campaign even while they are in contact with their leader. */
-  voteRequested(server: ServerView, _core: NodeView, request: VoteRequest): void {
-    if (request.force && this.world.checker.orders.wasForced(request)) this.hurried(server);
+  voteRequested(host: HostView, _core: NodeView, request: VoteRequest): void {
+    if (request.force && this.world.checker.orders.wasForced(request)) this.hurried(host);
   }
 
   /** Marks leases as broken if clock rates differ by more than `leaseDriftPercent`. */
@@ -140,7 +140,7 @@ export class LeaseAssumptions {
     for (const { name, options, clock } of nodes) {
       if (!options.leaseReads) continue;
       const { leaseDriftPercent: drift } = options;
-      const fastest = Math.max(...nodes.map((server) => server.clock.ratePercent));
+      const fastest = Math.max(...nodes.map((host) => host.clock.ratePercent));
       if (clock.ratePercent * 100 >= fastest * (100 - drift)) continue;
       const paces = `the clock of ${name} runs at ${clock.ratePercent} %, but another at ${fastest} %`;
       this.voidLeases(`${paces}, which is more than the ${drift} % that leases allow for`);
@@ -149,18 +149,16 @@ export class LeaseAssumptions {
   }
 
   /** Marks leases as broken if any node has a shorter election timeout than the leader's lease assumes. */
-  leaseUsed(server: ServerView): void {
-    const { leaseReads, electionTimeoutTicksMin: least } = server.options;
+  leaseUsed(host: HostView): void {
+    const { leaseReads, electionTimeoutTicksMin: least } = host.options;
     const hasty = this.world.nodes.find(({ options }) => options.electionTimeoutTicksMin < least);
     if (hasty === undefined || !leaseReads) return;
     const waits = `waits ${hasty.options.electionTimeoutTicksMin} ticks for a leader`;
-    this.voidLeases(`${hasty.name} ${waits}, but ${server.name} assumes ${least}`);
+    this.voidLeases(`${hasty.name} ${waits}, but ${host.name} assumes ${least}`);
   }
 
-  private leadersByLease(except: NodeId): readonly ServerView[] {
-    return this.world.nodes.filter(
-      (server) => server.id !== except && leadsByLease(server, this.world),
-    );
+  private leadersByLease(except: NodeId): readonly HostView[] {
+    return this.world.nodes.filter((host) => host.id !== except && leadsByLease(host, this.world));
   }
 
   private voidLeases(why: string): void {
@@ -180,8 +178,8 @@ export class LeaseAssumptions {
  * Whether a node may still have to withhold its vote for a leader's lease, even a lease from before its
  * restart.
  */
-function mayBeBoundByLease(server: ServerView, { raft }: CheckedWorld): boolean {
-  const { core: node, options } = server;
+function mayBeBoundByLease(host: HostView, { raft }: CheckedWorld): boolean {
+  const { core: node, options } = host;
   if (node === null || node.role.kind === 'leader') return false;
   const core = internalStateOf(node);
   if (core === undefined) {
@@ -193,12 +191,12 @@ function mayBeBoundByLease(server: ServerView, { raft }: CheckedWorld): boolean 
 }
 
 /** The longest time, in ticks of the world, until the present leases of a leader have ended. */
-function leaseTicks({ options, clock }: ServerView): number {
+function leaseTicks({ options, clock }: HostView): number {
   return Math.ceil((options.electionTimeoutTicksMin * 100) / clock.ratePercent);
 }
 
 /** Whether a node may serve lease reads. If roles are not reported, any running node with `leaseReads` may. */
-function leadsByLease({ core, options }: ServerView, { raft }: CheckedWorld): boolean {
+function leadsByLease({ core, options }: HostView, { raft }: CheckedWorld): boolean {
   if (!options.leaseReads || core === null) return false;
   return core.role.kind === 'leader' || !isReported(raft.about, 'status');
 }

@@ -15,7 +15,7 @@ import type { PendingRead } from '../../../node/pending-requests.ts';
 import type { RuleBook } from '../../rule-book.ts';
 import { FactTracker } from '../fact-tracker.ts';
 import type { CheckedWorld } from '../../checked-world.ts';
-import type { ServerView } from '../../../state/view.ts';
+import type { HostView } from '../../../state/view.ts';
 import type { ReadOnly } from '../../../common/read-only.ts';
 
 /** A configuration that was in effect on a node until the tick `until`. */
@@ -96,11 +96,7 @@ export class ReadConfirmationTracker extends FactTracker {
     });
   }
 
-  reconfigured(
-    { id }: ServerView,
-    node: NodeView,
-    { configuration, role }: ReadOnly<Before>,
-  ): void {
+  reconfigured({ id }: HostView, node: NodeView, { configuration, role }: ReadOnly<Before>): void {
     const former = { configuration, until: this.world.now, nextIndex: node.configurationIndex };
     // Keep some older configurations too, because a read from before the recent changes may still be open.
     const kept = Math.max(this.recent(id).length, FORMER_QUORUMS_KEPT);
@@ -136,12 +132,12 @@ export class ReadConfirmationTracker extends FactTracker {
     this.vouchedFormerly[packet.to] = [...kept, ...others];
   }
 
-  readAllowed(server: ServerView, read: ReadOnly<PendingRead>): void {
+  readAllowed(host: HostView, read: ReadOnly<PendingRead>): void {
     const { generation } = this.world;
-    const { core } = server;
+    const { core } = host;
     const start = this.startOf(read.packet.request);
-    if (core === null || start === undefined || server.identity.generation !== generation) return;
-    this.rules.readAllowed(server, core, read, start);
+    if (core === null || start === undefined || host.identity.generation !== generation) return;
+    this.rules.readAllowed(host, core, read, start);
   }
 
   /** When a read began. Undefined if its client has begun another since. */

@@ -10,7 +10,7 @@ import type { ClientOrReadRequest } from '../../../state/listener.ts';
 import type { PendingProposal } from '../../../node/pending-requests.ts';
 import { healthyLinkGraceTicks, isLinkHealthy } from '../replication/clear-link.ts';
 import type { WaitExemption } from '../../hold-ups.ts';
-import type { ServerView } from '../../../state/view.ts';
+import type { HostView } from '../../../state/view.ts';
 import type { CheckedWorld } from '../../checked-world.ts';
 
 /** What a node may wait for before it answers. */
@@ -81,14 +81,14 @@ export interface UnansweredRequest {
   wait: RequestWait;
 }
 
-/** A server's proposals, indexed by request, because retries at a slow leader can add up to thousands. */
+/** A host's proposals, indexed by request, because retries at a slow leader can add up to thousands. */
 export type ProposalsByRequest = ReadonlyMap<ClientOrReadRequest, PendingProposal>;
 
 export const UNKNOWN_WAIT: RequestWait = { for: 'unknown' };
 
 const SOLE_QUORUM_REASON = 'it is a quorum by itself';
 
-export function waitEndedOnArrival({ clock }: ServerView, because: string): EndedWait {
+export function waitEndedOnArrival({ clock }: HostView, because: string): EndedWait {
   return { for: 'nothing', since: clock.ownTicks, after: 'arrival', because };
 }
 
@@ -124,7 +124,7 @@ export function healthyLinksWait(
 /** Why a leader could have confirmed a read by now; undefined while it may still be waiting. */
 export function whyReadIsOverdueOnHealthyLinks(
   world: CheckedWorld,
-  server: ServerView,
+  host: HostView,
   node: NodeView,
   open: UnansweredRequest,
   wait: Extract<RequestWait, { for: 'clear-links' }>,
@@ -140,9 +140,9 @@ export function whyReadIsOverdueOnHealthyLinks(
   const couldConfirm =
     configuration === wait.configuration &&
     isEstablished &&
-    hasMajority(configuration, (id) => isLinkHealthy(world, server, id, open.arrivedAt, sent));
+    hasMajority(configuration, (id) => isLinkHealthy(world, host, id, open.arrivedAt, sent));
   open.wait = healthyLinksWait(world, node, term, couldConfirm ? since : world.now);
-  return couldConfirm && world.now - since > healthyLinkGraceTicks(world, server)
+  return couldConfirm && world.now - since > healthyLinkGraceTicks(world, host)
     ? 'no message between it and a quorum was lost or late'
     : undefined;
 }
@@ -152,7 +152,7 @@ export function whyReadIsOverdueOnHealthyLinks(
  * other entries. Until the command's index is known, the library only has to append it while it leads.
  */
 export function updateCommandWait(
-  server: ServerView,
+  host: HostView,
   node: NodeView,
   open: UnansweredRequest,
   placed: ProposalsByRequest,
@@ -169,14 +169,14 @@ export function updateCommandWait(
   }
   const { log } = node;
   const isOwed =
-    server.requests.unplaced.some((each) => each.packet === packet) &&
+    host.requests.unplaced.some((each) => each.packet === packet) &&
     leadsTerm(node, ledTerm) &&
     log.baseIndex <= lastIndex &&
     !log.entriesFrom(lastIndex + 1).some(({ request }) => isSameRequest(request, packet.request));
   if (!isOwed) open.wait = UNKNOWN_WAIT;
   // A leader may hold commands back until earlier ones are committed.
   else if (wait.for !== 'nothing' || node.commitIndex < log.lastIndex)
-    open.wait = waitEndedOnArrival(server, 'it leads, and did not append the command');
+    open.wait = waitEndedOnArrival(host, 'it leads, and did not append the command');
 }
 
 /** Lets a retry wait for an uncommitted entry of its request, if the leader has appended one. */

@@ -31,7 +31,7 @@ import {
 } from './request-waits.ts';
 import { FactTracker } from '../fact-tracker.ts';
 import type { CheckedWorld } from '../../checked-world.ts';
-import type { ServerView } from '../../../state/view.ts';
+import type { HostView } from '../../../state/view.ts';
 import type { ReadOnly } from '../../../common/read-only.ts';
 
 type Response = Extract<Packet, { kind: 'client-response' | 'read-response' }>;
@@ -63,7 +63,7 @@ export class UnansweredRequestTracker extends FactTracker {
   /** Whether nodes act on a request at once. If not, they may hold it back or drop it unseen. */
   private readonly isPrompt = this.world.raft.about.can.has('prompt-answers');
 
-  requested(server: ServerView, core: NodeView, packet: ClientOrReadRequest): void {
+  requested(host: HostView, core: NodeView, packet: ClientOrReadRequest): void {
     const {
       now,
       counts: { lastMessageId: after },
@@ -75,17 +75,17 @@ export class UnansweredRequestTracker extends FactTracker {
     if (kind === 'read' && !this.isPrompt) {
       wait = role.kind === 'leader' ? healthyLinksWait(this.world, core, term) : UNKNOWN_WAIT;
     } else if (role.kind !== 'leader') {
-      wait = waitEndedOnArrival(server, 'it was not the leader, and did not ask one');
-    } else if (server.host !== null && mayAskPeersFirst(packet)) wait = ENDLESS_WAIT;
+      wait = waitEndedOnArrival(host, 'it was not the leader, and did not ask one');
+    } else if (host.shipped !== null && mayAskPeersFirst(packet)) wait = ENDLESS_WAIT;
     else if (kind === 'command') wait = { for: 'commit', index: log.lastIndex + 1, term };
     else if (kind === 'read') wait = { for: 'quorum', term, configuration, after };
-    else wait = waitEndedOnArrival(server, 'a leader accepts or rejects it by itself');
+    else wait = waitEndedOnArrival(host, 'a leader accepts or rejects it by itself');
     const bySender = (this.open[packet.to] ??= new Map<Endpoint, UnansweredRequest[]>());
     this.mayHaveOpen[core.id] = true;
     const ledTerm = role.kind === 'leader' ? term : 0;
-    const { host } = server;
-    const { ownTicks } = server.clock;
-    const expiresAt = host === null ? NEVER : ownTicks + host.host.requestTicks;
+    const { shipped } = host;
+    const { ownTicks } = host.clock;
+    const expiresAt = shipped === null ? NEVER : ownTicks + shipped.recorded.requestTicks;
     const open = { packet, arrivedAt: now, expiresAt, ledTerm, lastIndex: log.lastIndex, wait };
     const requests = bySender.get(packet.from);
     if (requests === undefined) bySender.set(packet.from, [open]);
@@ -106,18 +106,18 @@ export class UnansweredRequestTracker extends FactTracker {
     open.wait = { for: 'quorum', term, configuration, after: this.world.counts.lastMessageId };
   }
 
-  answered(server: ServerView, response: PeerResponse): void {
+  answered(host: HostView, response: PeerResponse): void {
     // Only answers to messages that leave after a request has arrived count for it.
-    if (this.mayHaveOpen[server.id] === true) this.noteAnswer(server, response);
+    if (this.mayHaveOpen[host.id] === true) this.noteAnswer(host, response);
   }
 
-  private noteAnswer(server: ServerView, { id, from: by }: PeerResponse): void {
-    const answered = (this.newestAnswered[server.id] ??= []);
+  private noteAnswer(host: HostView, { id, from: by }: PeerResponse): void {
+    const answered = (this.newestAnswered[host.id] ??= []);
     if (id > (answered[by] ?? 0)) answered[by] = id;
   }
 
   readReturned(
-    { id, clock: { ownTicks: since } }: ServerView,
+    { id, clock: { ownTicks: since } }: HostView,
     by: Endpoint,
     request: RequestId,
   ): void {
@@ -143,21 +143,21 @@ export class UnansweredRequestTracker extends FactTracker {
     }
   }
 
-  readAllowed({ id }: ServerView, { packet, readIndex: index }: ReadOnly<PendingRead>): void {
+  readAllowed({ id }: HostView, { packet, readIndex: index }: ReadOnly<PendingRead>): void {
     for (const open of this.readsOf(id, packet.request)) {
       open.wait = { for: 'commit', index, term: NEVER };
     }
   }
 
-  crashing({ id }: ServerView): void {
+  crashing({ id }: HostView): void {
     this.open[id] = undefined;
   }
 
   tickEnded(): void {
     const { now, nodes } = this.world;
     if (now % PROGRESS_CHECK_INTERVAL !== 0) return;
-    for (const server of nodes) {
-      const { core, id } = server;
+    for (const host of nodes) {
+      const { core, id } = host;
       const bySender = this.open[id];
       if (core === null || bySender === undefined) continue;
       if (!this.mayHaveOpen[id]) continue;
@@ -165,10 +165,10 @@ export class UnansweredRequestTracker extends FactTracker {
       const placed =
         this.isPrompt && this.world.raft.about.can.has('reads')
           ? undefined
-          : new Map(server.requests.proposals.map((one) => [one.packet, one]));
+          : new Map(host.requests.proposals.map((one) => [one.packet, one]));
       for (const requests of bySender.values()) {
         this.mayHaveOpen[id] ||= requests.length > 0;
-        for (const open of requests) this.checkWait(server, core, open, placed);
+        for (const open of requests) this.checkWait(host, core, open, placed);
       }
     }
   }
@@ -183,9 +183,9 @@ export class UnansweredRequestTracker extends FactTracker {
    * exempt.
    */
   closeOverdue(): void {
-    for (const { server, core, open, ended, dropped } of this.overdue()) {
+    for (const { host, core, open, ended, dropped } of this.overdue()) {
       if (dropped !== undefined) this.rules.exempt(dropped);
-      else this.rules.requestOwed(server, core, open, { ...ended, isFinal: true });
+      else this.rules.requestOwed(host, core, open, { ...ended, isFinal: true });
     }
   }
 
@@ -193,10 +193,10 @@ export class UnansweredRequestTracker extends FactTracker {
     const { nodes, generation } = this.world;
     const running = nodes
       .filter(isRunning)
-      .filter((server) => server.identity.generation === generation);
-    return running.flatMap((server) =>
-      [...(this.open[server.id]?.values() ?? [])].flat().flatMap((open) => {
-        const { core } = server;
+      .filter((host) => host.identity.generation === generation);
+    return running.flatMap((host) =>
+      [...(this.open[host.id]?.values() ?? [])].flat().flatMap((open) => {
+        const { core } = host;
         const { wait, ledTerm, packet } = open;
         if (wait.for !== 'overdue') return [];
         // A library may drop what it held back when it steps down.
@@ -204,7 +204,7 @@ export class UnansweredRequestTracker extends FactTracker {
         const dropped = mayBeDropped
           ? DROPPED_REQUEST_EXEMPTIONS[requestKindOf(packet)]
           : undefined;
-        return { server, core, open, ended: wait.ended, dropped };
+        return { host, core, open, ended: wait.ended, dropped };
       }),
     );
   }
@@ -232,26 +232,26 @@ export class UnansweredRequestTracker extends FactTracker {
   }
 
   private checkWait(
-    server: ServerView,
+    host: HostView,
     core: NodeView,
     open: UnansweredRequest,
     placed: ProposalsByRequest | undefined,
   ): void {
     // For a client's request, `Host` says when it gives up. For a forwarded read, it does not.
     const isForwarded = open.packet.kind === 'read-request';
-    if (isForwarded && open.wait.for !== 'nothing' && server.clock.ownTicks >= open.expiresAt)
+    if (isForwarded && open.wait.for !== 'nothing' && host.clock.ownTicks >= open.expiresAt)
       open.wait = ENDLESS_WAIT;
     if (!this.isPrompt && placed && requestKindOf(open.packet) === 'command')
-      updateCommandWait(server, core, open, placed);
+      updateCommandWait(host, core, open, placed);
     resumeForNewVoter(this.world, core, open);
     const { wait } = open;
-    const { ownTicks } = server.clock;
+    const { ownTicks } = host.clock;
     if (wait.for !== 'nothing') {
-      const because = this.endOf(server, core, open);
+      const because = this.endOf(host, core, open);
       if (because !== undefined)
         open.wait = { for: 'nothing', since: ownTicks, after: wait.for, because };
       else if (wait === UNKNOWN_WAIT || wait.for === 'clear-links')
-        this.rules.requestUnseen(server, open);
+        this.rules.requestUnseen(host, open);
       return;
     }
     // A read that goes through the log needs more than a quorum's answers: all entries before its own must be committed.
@@ -260,7 +260,7 @@ export class UnansweredRequestTracker extends FactTracker {
       (placed?.get(open.packet)?.index ?? 0) > core.commitIndex
     ) {
       const { confirmedAt = wait.since } = wait;
-      if (ownTicks - confirmedAt > server.options.electionTimeoutTicksMin)
+      if (ownTicks - confirmedAt > host.options.electionTimeoutTicksMin)
         this.rules.exempt('unanswered-read/in-the-log');
       open.wait = { ...wait, since: ownTicks, confirmedAt };
       return;
@@ -268,15 +268,15 @@ export class UnansweredRequestTracker extends FactTracker {
     // Any library may delay an apply until its write ends, so any write counts while committed entries are
     // unapplied. This is sampled now, because `Observed.holdUps` does not record whether entries waited.
     const write = core.lastApplied < core.commitIndex ? 'write' : 'blocking-write';
-    const by = currentHoldUpExemption(this.world, server, ['pause', write, 'withheld-entries']);
-    const isBrief = by === 'slow-apply' && hasNegligibleApplyLag(this.world, server);
+    const by = currentHoldUpExemption(this.world, host, ['pause', write, 'withheld-entries']);
+    const isBrief = by === 'slow-apply' && hasNegligibleApplyLag(this.world, host);
     const owed = by === undefined || isBrief ? wait : { ...wait, held: { by, until: ownTicks } };
     open.wait = owed;
-    this.rules.requestOwed(server, core, open, owed);
+    this.rules.requestOwed(host, core, open, owed);
   }
 
   /** Why a request's wait is over, as a clause for the report. Undefined while the node may still wait. */
-  private endOf(server: ServerView, core: NodeView, open: UnansweredRequest): string | undefined {
+  private endOf(host: HostView, core: NodeView, open: UnansweredRequest): string | undefined {
     const { wait } = open;
     const { commitIndex, configuration } = core;
     const committedTerm = core.log.termAt(commitIndex) ?? 0;
@@ -287,20 +287,20 @@ export class UnansweredRequestTracker extends FactTracker {
         if (!leadsTerm(core, wait.term) || core.log.lastIndex >= wait.index) return undefined;
         return awaitsEarlierAttempt(core, open) ? undefined : 'it did not append the command';
       case 'members':
-        return hasCommitted(server, core, wait) ? 'it has committed the change' : undefined;
+        return hasCommitted(host, core, wait) ? 'it has committed the change' : undefined;
       case 'quorum': {
         if (!leadsTerm(core, wait.term)) return `it no longer leads term ${wait.term}`;
         if (configuration !== wait.configuration) {
           open.wait = { ...wait, configuration, after: this.world.counts.lastMessageId };
           return undefined;
         }
-        const answered = this.newestAnswered.at(server.id) ?? [];
-        const confirms = (id: Endpoint): boolean => id === server.id || answered[id] > wait.after;
+        const answered = this.newestAnswered.at(host.id) ?? [];
+        const confirms = (id: Endpoint): boolean => id === host.id || answered[id] > wait.after;
         const isConfirmed = committedTerm === wait.term && hasMajority(configuration, confirms);
         return isConfirmed ? 'a quorum has confirmed that it leads' : undefined;
       }
       case 'clear-links':
-        return whyReadIsOverdueOnHealthyLinks(this.world, server, core, open, wait);
+        return whyReadIsOverdueOnHealthyLinks(this.world, host, core, open, wait);
       default:
         return undefined;
     }
@@ -345,7 +345,7 @@ function isResponseTo(response: Response, packet: ClientOrReadRequest): boolean 
 }
 
 function hasCommitted(
-  { observed: { configurations } }: ServerView,
+  { observed: { configurations } }: HostView,
   { commitIndex }: NodeView,
   { index, change }: Extract<RequestWait, { for: 'members' }>,
 ): boolean {

@@ -18,7 +18,7 @@ import type { ClientOrReadRequest } from '../../../state/listener.ts';
 import type { PendingRead } from '../../../node/pending-requests.ts';
 import { decisiveMiscount } from './miscounts.ts';
 import type { CheckedWorld } from '../../checked-world.ts';
-import type { ServerView } from '../../../state/view.ts';
+import type { HostView } from '../../../state/view.ts';
 import type { ReadOnly } from '../../../common/read-only.ts';
 
 /** The last read that reached a node: the node's term, the tick, and `Evidence.answers` then. */
@@ -84,11 +84,7 @@ export class StaleReads {
     return this.circumstancesOf(name)?.facts;
   }
 
-  requested(
-    { id }: ServerView,
-    { currentTerm: term }: NodeView,
-    packet: ClientOrReadRequest,
-  ): void {
+  requested({ id }: HostView, { currentTerm: term }: NodeView, packet: ClientOrReadRequest): void {
     if (packet.kind === 'client-request' && packet.ask.kind !== 'read') return;
     this.arrivals[id] = { term, tick: this.world.now, answers: this.world.evidence.answers };
   }
@@ -110,19 +106,19 @@ export class StaleReads {
     }
   }
 
-  readAllowed(server: ServerView, read: ReadOnly<PendingRead>): void {
-    const facts = this.diagnose(server, read, read.readIndex);
+  readAllowed(host: HostView, read: ReadOnly<PendingRead>): void {
+    const facts = this.diagnose(host, read, read.readIndex);
     if (facts === undefined) return;
     const atLeader = this.forwarded.get(answerKey(read, read.readIndex));
     this.facts.set(requestName(read.packet.request), atLeader ?? facts);
   }
 
   /**
-   * Diagnoses a read for which `server` now gives `index` as the ReadIndex. Undefined if that index is high
+   * Diagnoses a read for which `host` now gives `index` as the ReadIndex. Undefined if that index is high
    * enough.
    */
   private diagnose(
-    server: ServerView,
+    host: HostView,
     read: ReadOnly<PendingRead>,
     index: LogIndex,
   ): StaleReadDiagnosis | undefined {
@@ -131,21 +127,21 @@ export class StaleReads {
     const sending = history.sendings.get(client);
     if (sending === undefined || index >= (sending.committedIndex ?? 0)) return undefined;
     if (clients.get(client)?.outstanding?.request.sequence !== sequence) return undefined;
-    const isByLease = read.manner === 'lease' && server.options.leaseReads;
-    const facts = this.causeOf(server, read, index, isByLease, sending.answers ?? 0).sort();
+    const isByLease = read.manner === 'lease' && host.options.leaseReads;
+    const facts = this.causeOf(host, read, index, isByLease, sending.answers ?? 0).sort();
     const isOfLease = facts.includes('by-lease') && facts.includes('replaced-leader');
-    const { core } = server;
+    const { core } = host;
     const details = isOfLease && core !== null ? checks.leasePromises.detailsOf(core, nodes) : [];
     // A leader's confirmation can wait behind a write until the node has stepped down.
     if (isByLease && core?.role.kind !== 'leader') details.push('with-leases');
-    return { facts, details, fitsBrokenLease: this.fitsBrokenLease(server, index, sending.tick) };
+    return { facts, details, fitsBrokenLease: this.fitsBrokenLease(host, index, sending.tick) };
   }
 
   /**
    * Whether a broken lease can explain a stale read. It can only hide that there is a later leader.
    * For a read at a follower, it is unknown whose lease was used, so any lease counts.
    */
-  private fitsBrokenLease({ core }: ServerView, index: LogIndex, sentAt: number): boolean {
+  private fitsBrokenLease({ core }: HostView, index: LogIndex, sentAt: number): boolean {
     const { checker, checks } = this.world;
     const newest = checker.commitOf(checker.committedIndex)?.inTerm ?? Infinity;
     if (core?.role.kind !== 'leader') return newest > (checker.commitOf(index)?.term ?? 0);
@@ -157,37 +153,34 @@ export class StaleReads {
    * began.
    */
   private causeOf(
-    server: ServerView,
+    host: HostView,
     read: ReadOnly<PendingRead>,
     index: LogIndex,
     isByLease: boolean,
     since: number,
   ): string[] {
     const { checker } = this.world;
-    const { core } = server;
+    const { core } = host;
     if (core === null) return ['no-leader'];
     if (core.role.kind !== 'leader')
       return [core.leaderId === NOBODY ? 'no-leader' : 'allowed-by-follower'];
     // A lease read that had to wait has fallen back to ReadIndex, so the lease is not its cause.
-    const lease = isByLease && this.isAtOnce(server) ? ['by-lease'] : [];
+    const lease = isByLease && this.isAtOnce(host) ? ['by-lease'] : [];
     const next = checker.commitOf(index + 1);
     if ((next?.inTerm ?? 0) > core.currentTerm) {
       const how =
-        lease.length > 0
-          ? this.leaseFact(server, core)
-          : this.confirmation(server, core, read, since);
+        lease.length > 0 ? this.leaseFact(host, core) : this.confirmation(host, core, read, since);
       return [...lease, 'replaced-leader', how];
     }
     if (checker.commitOf(index)?.term !== core.currentTerm) {
       if (core.log.termAt(core.commitIndex) === core.currentTerm) {
-        const isOld = this.arrivals[server.id]?.term !== core.currentTerm;
+        const isOld = this.arrivals[host.id]?.term !== core.currentTerm;
         if (isOld) return [...lease, 'read-from-earlier-term'];
       }
       const alone = isSoleVoter(core.configuration, core.id) ? ['sole-voter'] : [];
       return [...lease, ...alone, 'no-commit-in-term'];
     }
-    const isForgotten =
-      (next?.tick ?? Infinity) <= server.life.since && server.life.incarnation > 1;
+    const isForgotten = (next?.tick ?? Infinity) <= host.life.since && host.life.incarnation > 1;
     return [...lease, isForgotten ? 'commit-lost-in-restart' : 'index-behind-commit'];
   }
 
@@ -195,7 +188,7 @@ export class StaleReads {
    * Whether the last read reached a node in this tick, and no leader has received a response since.
    * @internal
    */
-  isAtOnce({ id }: ServerView): boolean {
+  isAtOnce({ id }: HostView): boolean {
     const arrival = this.arrivals[id];
     return arrival?.tick === this.world.now && arrival.answers === this.world.evidence.answers;
   }
@@ -205,7 +198,7 @@ export class StaleReads {
    * requests.
    */
   private confirmation(
-    server: ServerView,
+    host: HostView,
     leader: NodeView,
     read: ReadOnly<PendingRead>,
     since: number,
@@ -213,7 +206,7 @@ export class StaleReads {
     const { evidence, nodes, out, checks } = this.world;
     const { id, configuration } = leader;
     if (isSoleVoter(configuration, id)) return 'sole-voter';
-    if (this.isAtOnce(server)) {
+    if (this.isAtOnce(host)) {
       const asks = [...out.messages].some(({ kind }) => kind === 'append-request');
       return asks ? 'answers-not-awaited' : 'no-peer-asked';
     }
@@ -230,7 +223,7 @@ export class StaleReads {
   }
 
   /** How another node could be elected while a leader relied on its lease. */
-  private leaseFact({ id, options, transport }: ServerView, leader: NodeView): string {
+  private leaseFact({ id, options, transport }: HostView, leader: NodeView): string {
     const { now, nodes } = this.world;
     const { configuration, currentTerm } = leader;
     if (this.orderedIn[id] === currentTerm) return 'after-transfer';

@@ -6,22 +6,18 @@ import { isOutsideFaultModel } from '../../../common/declared/model.ts';
 import { isInBlockedCall } from '../../design.ts';
 import type { Breach } from '../../rule.ts';
 import type { CheckedWorld } from '../../checked-world.ts';
-import type { ServerView } from '../../../state/view.ts';
+import type { HostView } from '../../../state/view.ts';
 
 /**
  * Whether a node that acts as the leader of `term` is known, by its own status, to have another role in that
  * term.
  */
-export function sendsAsLeaderInOtherRole(
-  world: CheckedWorld,
-  server: ServerView,
-  term: Term,
-): boolean {
-  const { core } = server;
+export function sendsAsLeaderInOtherRole(world: CheckedWorld, host: HostView, term: Term): boolean {
+  const { core } = host;
   if (core?.currentTerm !== term) return false;
   // A blocking write may hide the leader role, unless this implementation's writes never take time.
   const isHidden =
-    isInBlockedCall(world, server) && !isOutsideFaultModel(world.raft.about, 'disk-faults');
+    isInBlockedCall(world, host) && !isOutsideFaultModel(world.raft.about, 'disk-faults');
   return core.role.kind !== 'leader' && !isHidden;
 }
 
@@ -31,12 +27,12 @@ export function sendsAsLeaderInOtherRole(
  */
 export function falseLeaderBreach(
   world: CheckedWorld,
-  server: ServerView,
+  host: HostView,
   term: Term,
   why: string,
 ): Breach | undefined {
-  const { name, core } = server;
-  if (core === null || !sendsAsLeaderInOtherRole(world, server, term)) return undefined;
+  const { name, core } = host;
+  if (core === null || !sendsAsLeaderInOtherRole(world, host, term)) return undefined;
   const role = core.role.kind;
   return {
     facts: ['sender-does-not-lead'],

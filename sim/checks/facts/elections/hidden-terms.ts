@@ -6,7 +6,7 @@ import { isBlocked, isHeldUp } from '../../hold-ups.ts';
 import type { Breach, Check } from '../../rule.ts';
 import type { Exemption } from '../../waivers.ts';
 import type { SafetyChecker } from '../checker.ts';
-import type { ServerView } from '../../../state/view.ts';
+import type { HostView } from '../../../state/view.ts';
 
 /**
  * A node can seem to replace entries in its old term:
@@ -38,7 +38,7 @@ export function deferForNewerLeader({ ledger }: Check, deferred: DeferredBreach)
 }
 
 /** The term on a node's disk once all of its writes are durable, including that of the present call. */
-export function termAfterPendingWrites({ world }: Check, { core, disk }: ServerView): Term {
+export function termAfterPendingWrites({ world }: Check, { core, disk }: HostView): Term {
   return (core && world.raft.library?.stored(core).currentTerm) ?? disk.term;
 }
 
@@ -48,7 +48,7 @@ export function termAfterPendingWrites({ world }: Check, { core, disk }: ServerV
  */
 export function resolveDeferredBreaches(checker: SafetyChecker): void {
   const { world, rules, deferred } = checker;
-  const waits = (one: ServerView): boolean =>
+  const waits = (one: HostView): boolean =>
     isHeldUp(world, one, ['write']) || isBlocked(world, one);
   checker.deferred = deferred.filter(({ id }) => waits(world.nodes[id]));
   for (const one of deferred) {

@@ -10,7 +10,7 @@ import { isInBlockedCall } from '../../design.ts';
 import type { SafetyChecker } from '../checker.ts';
 import { sendsAsLeaderInOtherRole } from './false-leaders.ts';
 import { noteVote } from './votes.ts';
-import type { ServerView } from '../../../state/view.ts';
+import type { HostView } from '../../../state/view.ts';
 import type { ReadOnly } from '../../../common/read-only.ts';
 
 /**
@@ -43,33 +43,31 @@ export interface Election {
 /** Checks and records an election when a node's status first shows it as the leader of a term. */
 export function noteLeaderStatus(
   checker: SafetyChecker,
-  server: ServerView,
+  host: HostView,
   node: NodeView,
   before: ReadOnly<Before>,
 ): void {
   const { claim, rules } = checker;
-  const { id } = server;
+  const { id } = host;
   const { currentTerm: term } = node;
   // If messages are not reported, `leader-adopts-term` checks a leader whose term rises, once its write has
   // ended.
   if (!isReported(checker.world.raft.about, 'messages') && keepsLeadingInHigherTerm(node, before))
     return;
   // A deposed leader may block on the write of the new term just before it changes its role.
-  const isSuspect = before.role === 'leader' && isInBlockedCall(checker.world, server);
+  const isSuspect = before.role === 'leader' && isInBlockedCall(checker.world, host);
   if (claim.isTrusted && !isSuspect) {
-    claim.begin(server, 0);
-    noteVictory(checker, server, node, term);
-    rules.becameLeader(server, term);
+    claim.begin(host, 0);
+    noteVictory(checker, host, node, term);
+    rules.becameLeader(host, term);
     return void claim.end();
   }
-  const election = checker.wasElected(id, term)
-    ? undefined
-    : electionOf(checker, server, node, term);
-  claim.begin(server, 0, true);
-  if (!checker.wasElected(id, term)) rules.elected(server, term, checker.leaders.get(term) ?? id);
+  const election = checker.wasElected(id, term) ? undefined : electionOf(checker, host, node, term);
+  claim.begin(host, 0, true);
+  if (!checker.wasElected(id, term)) rules.elected(host, term, checker.leaders.get(term) ?? id);
   if (election?.hasOwnVote === true) rules.voted(id, term, id, checker.votes[id].get(term) ?? id);
-  if (election !== undefined) rules.votesCounted(server, node, election);
-  rules.becameLeader(server, term);
+  if (election !== undefined) rules.votesCounted(host, node, election);
+  rules.becameLeader(host, term);
   if (!claim.end() || checker.wasElected(id, term)) return;
   addLeader(checker, id, term);
   if (election?.hasOwnVote === true) checker.unusedOwnVote[id] = term;
@@ -93,36 +91,36 @@ export function keepsLeadingInHigherTerm(
  */
 export function noteFirstActAsLeader(
   checker: SafetyChecker,
-  server: ServerView,
+  host: HostView,
   node: NodeView,
   term: Term,
 ): void {
-  const { id } = server;
+  const { id } = host;
   const { rules, claim } = checker;
   const first = checker.firstToAct.get(term) ?? id;
   checker.firstToAct.set(term, first);
   checker.actedInTerm[id] = term;
   const isKnown = checker.wasElected(id, term);
-  if (claim.isTrusted) noteVictory(checker, server, node, term);
+  if (claim.isTrusted) noteVictory(checker, host, node, term);
   else {
     if (!isKnown) addLeader(checker, id, term);
-    rules.elected(server, term, first);
-    if (!isKnown) countVotes(checker, server, node, term);
+    rules.elected(host, term, first);
+    if (!isKnown) countVotes(checker, host, node, term);
   }
   if (checker.unusedOwnVote[id] === term) noteVote(checker, id, term, id);
   const isJudged = claim.isTrusted && isKnown;
   if (!isJudged && node.currentTerm === term && node.role.kind === 'leader')
-    rules.becameLeader(server, term);
+    rules.becameLeader(host, term);
 }
 
 /**
  * Records an election and checks its votes, once. A leader that resumes its term after a restart is not
  * checked again, because its configuration may have changed.
  */
-function noteVictory(checker: SafetyChecker, server: ServerView, node: NodeView, term: Term): void {
-  if (checker.wasElected(server.id, term)) return;
-  checker.rules.elected(server, term, addLeader(checker, server.id, term));
-  countVotes(checker, server, node, term);
+function noteVictory(checker: SafetyChecker, host: HostView, node: NodeView, term: Term): void {
+  if (checker.wasElected(host.id, term)) return;
+  checker.rules.elected(host, term, addLeader(checker, host.id, term));
+  countVotes(checker, host, node, term);
 }
 
 /** Records a node as a leader of a term, and returns that term's first leader. */
@@ -134,23 +132,23 @@ function addLeader(checker: SafetyChecker, id: NodeId, term: Term): NodeId {
   return first;
 }
 
-function countVotes(checker: SafetyChecker, server: ServerView, node: NodeView, term: Term): void {
-  const election = electionOf(checker, server, node, term);
+function countVotes(checker: SafetyChecker, host: HostView, node: NodeView, term: Term): void {
+  const election = electionOf(checker, host, node, term);
   if (election === undefined) return;
   // A node that only sends like a leader breaks `too-few-votes`. Do not also record a vote for itself.
-  const isUnelected = !election.hasQuorum && sendsAsLeaderInOtherRole(checker.world, server, term);
-  if (election.hasOwnVote && !isUnelected) noteVote(checker, server.id, term, server.id);
-  checker.rules.votesCounted(server, node, election);
+  const isUnelected = !election.hasQuorum && sendsAsLeaderInOtherRole(checker.world, host, term);
+  if (election.hasOwnVote && !isUnelected) noteVote(checker, host.id, term, host.id);
+  checker.rules.votesCounted(host, node, election);
 }
 
 function electionOf(
   { votes, world }: SafetyChecker,
-  server: ServerView,
+  host: HostView,
   node: NodeView,
   term: Term,
 ): Election | undefined {
-  const { id, disk } = server;
-  const configurations = possibleElectionConfigurations(world, server, node, term).map(
+  const { id, disk } = host;
+  const configurations = possibleElectionConfigurations(world, host, node, term).map(
     (at) => at.configuration,
   );
   const configuration = configurations.at(-1);
@@ -172,7 +170,7 @@ function electionOf(
  */
 function possibleElectionConfigurations(
   { raft }: SafetyChecker['world'],
-  { observed: { configurations } }: ServerView,
+  { observed: { configurations } }: HostView,
   { currentTerm, log }: NodeView,
   term: Term,
 ): readonly ConfigurationAt[] {

@@ -70,11 +70,11 @@ export class CampaignOrders {
     world: WorldView,
     order: Pick<PendingCampaignOrder, 'to' | 'by' | 'skipsPreVote' | 'term'>,
   ): void {
-    const server = world.nodes[order.to];
-    const isQueued = isBlocked(world, server);
+    const host = world.nodes[order.to];
+    const isQueued = isBlocked(world, host);
     this.open = [
       ...this.open,
-      { ...order, isQueued, hasCampaigned: false, at: server.clock.ownTicks },
+      { ...order, isQueued, hasCampaigned: false, at: host.clock.ownTicks },
     ];
   }
 
@@ -120,10 +120,10 @@ export class CampaignOrders {
   tickEnded(world: WorldView): void {
     if (this.open.length === 0) return;
     this.close(({ to, at, hasCampaigned }) => {
-      const server = world.nodes[to];
+      const host = world.nodes[to];
       const since =
-        server.clock.ownTicks - (hasCampaigned ? 0 : server.options.electionTimeoutTicksMin);
-      return at < since && !(blocksOnWrites(world) && wasHeldUp(server, BLOCKING_HOLD_UPS, since));
+        host.clock.ownTicks - (hasCampaigned ? 0 : host.options.electionTimeoutTicksMin);
+      return at < since && !(blocksOnWrites(world) && wasHeldUp(host, BLOCKING_HOLD_UPS, since));
     });
   }
 

@@ -13,7 +13,7 @@ import { newElectionTimer, LONG_AGO, type ElectionTimer } from './election-timer
 import { isHeldUp, UNFINISHED_WORK_HOLD_UPS } from '../../hold-ups.ts';
 import { FactTracker } from '../fact-tracker.ts';
 import type { CheckedWorld } from '../../checked-world.ts';
-import type { ServerView } from '../../../state/view.ts';
+import type { HostView } from '../../../state/view.ts';
 import type { ReadOnly } from '../../../common/read-only.ts';
 
 type VoteOrPreVoteRequest = Extract<Packet, { kind: 'vote-request' | 'pre-vote-request' }>;
@@ -61,7 +61,7 @@ export class VoterAndTimerTracker extends FactTracker {
     this.timers[id] = newElectionTimer(0);
   }
 
-  started({ id, options }: ServerView): void {
+  started({ id, options }: HostView): void {
     this.timers[id] = newElectionTimer(options.electionTimeoutTicksMin);
     this.world.checker.orders.started(id);
   }
@@ -78,7 +78,7 @@ export class VoterAndTimerTracker extends FactTracker {
     else if (kind === 'campaign') world.checker.orders.toldToCampaign(world, endpoint, fault);
   }
 
-  optionsChanged({ id, options }: ServerView): void {
+  optionsChanged({ id, options }: HostView): void {
     const timer = this.timers[id];
     timer.timeout = Math.min(timer.timeout, options.electionTimeoutTicksMin);
   }
@@ -127,7 +127,7 @@ export class VoterAndTimerTracker extends FactTracker {
    */
   private forgetAnswered(
     asked: Map<string, ReceivedVoteRequest>,
-    voter: ServerView,
+    voter: HostView,
     candidate: NodeId,
   ): void {
     const { options } = voter;
@@ -151,7 +151,7 @@ export class VoterAndTimerTracker extends FactTracker {
   }
 
   private noteGrant({ kind, from, to: candidate, term }: VoteOrPreVoteResponse): void {
-    const server = this.world.nodes[from];
+    const host = this.world.nodes[from];
     const isPre = kind === 'pre-vote-response';
     // A pre-vote response may carry the voter's term, so it cannot be matched to a request by term.
     const requests = isPre
@@ -159,7 +159,7 @@ export class VoterAndTimerTracker extends FactTracker {
       : this.voteRequests(from, candidate, term);
     const granted = requests.find(({ objection }) => objection === 'none');
     if (!isPre) this.timers[from].votedAt = granted?.at ?? LONG_AGO;
-    if (this.isChecked(server)) this.rules.granted(server, { candidate, term, isPre, requests });
+    if (this.isChecked(host)) this.rules.granted(host, { candidate, term, isPre, requests });
   }
 
   private voteRequests(voter: NodeId, candidate: NodeId, term: Term): ReceivedVoteRequest[] {
@@ -177,45 +177,44 @@ export class VoterAndTimerTracker extends FactTracker {
     return requests;
   }
 
-  heardLeader(server: ServerView, node: NodeView, term: Term): void {
+  heardLeader(host: HostView, node: NodeView, term: Term): void {
     const { before } = this.world;
-    if (term < before.term && this.isChecked(server)) this.rules.readOldRequest(server, node, term);
+    if (term < before.term && this.isChecked(host)) this.rules.readOldRequest(host, node, term);
     if (term !== node.currentTerm) return;
-    const timer = this.timers[server.id];
-    const hearing =
-      node.isMirror === true ? leaderRequestOutcome(this.world, server, node) : 'heard';
+    const timer = this.timers[host.id];
+    const hearing = node.isMirror === true ? leaderRequestOutcome(this.world, host, node) : 'heard';
     timer.term = term;
-    if (hearing === 'heard') timer.heardAt = server.clock.ownTicks;
-    else if (hearing === 'rejected') timer.rejectedAt = server.clock.ownTicks;
-    else timer.unreadAt = server.clock.ownTicks;
-    if (node.role.kind === 'candidate' && callAcceptsAppend(this.world) && this.isChecked(server))
-      this.rules.candidateAccepted(server, node);
+    if (hearing === 'heard') timer.heardAt = host.clock.ownTicks;
+    else if (hearing === 'rejected') timer.rejectedAt = host.clock.ownTicks;
+    else timer.unreadAt = host.clock.ownTicks;
+    if (node.role.kind === 'candidate' && callAcceptsAppend(this.world) && this.isChecked(host))
+      this.rules.candidateAccepted(host, node);
   }
 
-  timedOut(server: ServerView): void {
-    const { id, core, options } = server;
+  timedOut(host: HostView): void {
+    const { id, core, options } = host;
     const timer = this.timers[id];
     const hasFollowed = core !== null && this.world.before.role === 'follower';
     const timeout = hasFollowed ? options.electionTimeoutTicksMin : timer.timeout;
     this.timers[id] = newElectionTimer(timeout);
-    if (hasFollowed && this.isChecked(server)) this.rules.followerTimedOut(server, core, timer);
+    if (hasFollowed && this.isChecked(host)) this.rules.followerTimedOut(host, core, timer);
   }
 
-  advanced(server: ServerView, node: NodeView, before: ReadOnly<Before>): void {
+  advanced(host: HostView, node: NodeView, before: ReadOnly<Before>): void {
     const { kind } = node.role;
-    if (before.role === 'pre-candidate' && kind === 'candidate' && this.isChecked(server))
-      this.rules.preVoteEnded(server, node);
+    if (before.role === 'pre-candidate' && kind === 'candidate' && this.isChecked(host))
+      this.rules.preVoteEnded(host, node);
     // A status may show the term of a campaign before the role.
     const isNew =
       node.currentTerm > before.term ||
-      (kind === 'candidate' && before.role === 'follower' && node.votedFor === server.id);
+      (kind === 'candidate' && before.role === 'follower' && node.votedFor === host.id);
     if ((kind !== 'candidate' && kind !== 'leader') || !isNew) return;
     const { orders } = this.world.checker;
-    orders.noteTransfer(server.id, before.term, node.currentTerm);
-    orders.campaigned(server.id, node.currentTerm, false);
+    orders.noteTransfer(host.id, before.term, node.currentTerm);
+    orders.campaigned(host.id, node.currentTerm, false);
   }
 
-  private isChecked({ identity }: ServerView): boolean {
+  private isChecked({ identity }: HostView): boolean {
     return identity.generation === this.world.generation;
   }
 
@@ -240,7 +239,7 @@ function campaignKey(kind: VoteOrPreVoteRequest['kind'], candidate: NodeId, term
 /** Whether a voter's log is more up to date than a candidate's. */
 export function isCandidateLogBehind(
   { lastLogIndex, lastLogTerm }: VoteOrPreVoteRequest,
-  { core }: ServerView,
+  { core }: HostView,
 ): boolean {
   return (
     core !== null &&

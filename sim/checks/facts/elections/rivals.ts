@@ -3,10 +3,10 @@
 import type { Configuration, LogIndex, NodeId } from '../../../../core/index.ts';
 import { hasMajority, mayVote } from '../../../common/majority.ts';
 import { isMoreUpToDate } from './receivers.ts';
-import type { ServerView } from '../../../state/view.ts';
+import type { HostView } from '../../../state/view.ts';
 
 export interface ElectableRival {
-  readonly server: ServerView;
+  readonly host: HostView;
   readonly configuration: Configuration;
   /** The nodes that would vote for the rival. */
   readonly voters: readonly NodeId[];
@@ -17,39 +17,39 @@ export interface ElectableRival {
  * vote. With `amongAll`, nodes that have it may vote too, as they do for a log that ends in a later term.
  */
 export function electableWithoutEntry(
-  nodes: readonly ServerView[],
+  nodes: readonly HostView[],
   isStored: (id: NodeId) => boolean,
   amongAll = false,
 ): readonly ElectableRival[] {
   // A disk that the test has damaged no longer shows what its node has acknowledged.
   const intact = nodes.filter(({ disk }) => !disk.wiped && !disk.isSpoilt);
   const others = intact.filter(({ id }) => !isStored(id));
-  return others.flatMap((server) => {
-    const members = server.observed.configurations.findLast(
-      ({ index }) => index <= server.disk.lastIndex,
+  return others.flatMap((host) => {
+    const members = host.observed.configurations.findLast(
+      ({ index }) => index <= host.disk.lastIndex,
     );
-    if (members === undefined || !mayVote(members.configuration, server.id)) return [];
+    if (members === undefined || !mayVote(members.configuration, host.id)) return [];
     const voters = (amongAll ? intact : others)
-      .filter((voter) => !hasRejoinedSince(voter, members.index) && wouldVote(voter, server))
+      .filter((voter) => !hasRejoinedSince(voter, members.index) && wouldVote(voter, host))
       .map(({ id }) => id);
     const { configuration } = members;
     const wins =
-      voters.includes(server.id) && hasMajority(configuration, (id) => voters.includes(id));
-    return wins ? [{ server, configuration, voters }] : [];
+      voters.includes(host.id) && hasMajority(configuration, (id) => voters.includes(id));
+    return wins ? [{ host, configuration, voters }] : [];
   });
 }
 
 /** Whether a voter's disk is no more up to date than a candidate's (5.4.1). */
-function wouldVote({ disk }: ServerView, { disk: other }: ServerView): boolean {
+function wouldVote({ disk }: HostView, { disk: other }: HostView): boolean {
   return !isMoreUpToDate(disk.lastIndex, disk.readableTerm, other.lastIndex, other.readableTerm);
 }
 
 /**
- * Whether the configuration at `index` refers to an earlier server with this id, which was since wiped and
+ * Whether the configuration at `index` refers to an earlier node with this id, which was since wiped and
  * added again.
  */
 export function hasRejoinedSince(
-  { options: { memberAfterIndex } }: ServerView,
+  { options: { memberAfterIndex } }: HostView,
   index: LogIndex,
 ): boolean {
   return memberAfterIndex > 0 && index <= memberAfterIndex;

@@ -16,7 +16,7 @@ import type { Before } from '../../../node/before.ts';
 import type { SafetyChecker } from '../checker.ts';
 import type { Ledger } from '../ledger.ts';
 import { isHeldUp } from '../../hold-ups.ts';
-import type { ServerView } from '../../../state/view.ts';
+import type { HostView } from '../../../state/view.ts';
 
 /** A term and the vote in it, in memory or on a disk. */
 export type TermAndVotedFor = Pick<Before, 'term' | 'votedFor'>;
@@ -43,7 +43,7 @@ export function noteVote(
 }
 
 /** Records and checks a granted vote as it leaves the voter. */
-export function noteSentVote(checker: SafetyChecker, sender: ServerView, vote: VoteResponse): void {
+export function noteSentVote(checker: SafetyChecker, sender: HostView, vote: VoteResponse): void {
   const { from, to, term } = vote;
   const { core } = sender;
   // A candidate has implicitly voted for itself, although only its status shows that.
@@ -72,18 +72,18 @@ export function noteSentVote(checker: SafetyChecker, sender: ServerView, vote: V
 }
 
 /** Records and checks the term and vote on a node's disk after a write has become durable. */
-export function noteStored(checker: SafetyChecker, server: ServerView): void {
-  const { id, disk } = server;
+export function noteStored(checker: SafetyChecker, host: HostView): void {
+  const { id, disk } = host;
   const known = checker.durable[id];
   const earlierIndex = checker.storedIndex[id] ?? 0;
   checker.storedIndex[id] = disk.lastIndex;
   if (known.term !== disk.term || known.votedFor !== disk.votedFor)
-    noteStoredVote(checker, server, earlierIndex);
+    noteStoredVote(checker, host, earlierIndex);
 }
 
 /** A write has changed the term or vote on a disk, whose log ended at `earlierIndex` before. */
-function noteStoredVote(checker: SafetyChecker, server: ServerView, earlierIndex: LogIndex): void {
-  const { id, disk } = server;
+function noteStoredVote(checker: SafetyChecker, host: HostView, earlierIndex: LogIndex): void {
+  const { id, disk } = host;
   const { term, votedFor, state } = disk;
   const known = checker.durable[id];
   // One write can both raise the term and truncate the log.
@@ -91,22 +91,22 @@ function noteStoredVote(checker: SafetyChecker, server: ServerView, earlierIndex
   const left = known.term < term ? { term: known.term, lastIndex, before: known.left } : known.left;
   const ownVoteTerm = votedFor === id ? term : known.ownVoteTerm;
   checker.durable[id] = { term, votedFor, state, left, ownVoteTerm };
-  checker.rules.termOrVoteChanged(server, known, disk);
+  checker.rules.termOrVoteChanged(host, known, disk);
   // For a whole server, `state` covers all of its files, so a change does not show that something replaced
   // the vote.
   const hasNoSubstitute = state === known.state || checker.world.raft.about.server !== undefined;
   if (term === known.term && votedFor === NOBODY && hasNoSubstitute)
-    checker.rules.voteErased(server, known);
+    checker.rules.voteErased(host, known);
 }
 
-export function noteRestart(checker: SafetyChecker, server: ServerView, node: NodeView): void {
-  checker.storedIndex[server.id] = server.disk.lastIndex;
-  const known = checker.durable[server.id];
-  checker.rules.restarted(server, node, known);
-  checker.lastVote[server.id] = { ...checker.lastVote[server.id], hasRestarted: true };
+export function noteRestart(checker: SafetyChecker, host: HostView, node: NodeView): void {
+  checker.storedIndex[host.id] = host.disk.lastIndex;
+  const known = checker.durable[host.id];
+  checker.rules.restarted(host, node, known);
+  checker.lastVote[host.id] = { ...checker.lastVote[host.id], hasRestarted: true };
   // Adopt the node's term and vote, so that a run that continues reports the loss only once.
   if (node.currentTerm < known.term || hasLostVote(node, known))
-    checker.durable[server.id] = { term: node.currentTerm, votedFor: node.votedFor };
+    checker.durable[host.id] = { term: node.currentTerm, votedFor: node.votedFor };
 }
 
 export function hasLostVote(
@@ -138,7 +138,7 @@ export function voteText(votedFor: NodeId): string {
  * Whether a node has left a term for good. A later term in its status alone does not show that: its write may
  * fail, or the status may show the term that a pre-vote asks for.
  */
-export function hasStoredLaterTerm({ disk }: ServerView, term: Term): boolean {
+export function hasStoredLaterTerm({ disk }: HostView, term: Term): boolean {
   return disk.term > term;
 }
 

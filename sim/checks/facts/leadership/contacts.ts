@@ -26,7 +26,7 @@ import { leaderRequestOutcome } from './request-was-read.ts';
 import { isBlockedByWrite, isHeldUp, wasHeldUp } from '../../hold-ups.ts';
 import { FactTracker } from '../fact-tracker.ts';
 import type { CheckedWorld } from '../../checked-world.ts';
-import type { ServerView } from '../../../state/view.ts';
+import type { HostView } from '../../../state/view.ts';
 import type { ReadOnly } from '../../../common/read-only.ts';
 
 /** How a node came to a new term. */
@@ -74,11 +74,11 @@ export class Contacts extends FactTracker {
     this.contacts.push(noContact());
   }
 
-  voteRequested(server: ServerView, node: NodeView, request: VoteRequest): void {
-    const isFollowing = node.role.kind === 'follower' || server.id === this.leader;
-    const hasLeft = (server.disk.pending.at(-1) ?? server.disk).term > this.term;
+  voteRequested(host: HostView, node: NodeView, request: VoteRequest): void {
+    const isFollowing = node.role.kind === 'follower' || host.id === this.leader;
+    const hasLeft = (host.disk.pending.at(-1) ?? host.disk).term > this.term;
     this.hearing =
-      isFollowing && !hasLeft && !this.isForced(request) ? this.stateOf(server) : undefined;
+      isFollowing && !hasLeft && !this.isForced(request) ? this.stateOf(host) : undefined;
   }
 
   /**
@@ -95,7 +95,7 @@ export class Contacts extends FactTracker {
   }
 
   voteConsidered(
-    server: ServerView,
+    host: HostView,
     node: NodeView,
     request: VoteRequest,
     before: ReadOnly<Before>,
@@ -104,12 +104,12 @@ export class Contacts extends FactTracker {
     const { from } = request;
     // A forced campaign has taken the node out of the leader's term, and it may grant a pre-vote in the same tick.
     if (node.currentTerm > this.term && this.isForced(request))
-      this.contacts[server.id].since = NEVER;
-    if (hearing === undefined || server.core === null) return;
-    const stored = world.out.write.needed ? world.raft.library?.stored(server.core) : undefined;
+      this.contacts[host.id].since = NEVER;
+    if (hearing === undefined || host.core === null) return;
+    const stored = world.out.write.needed ? world.raft.library?.stored(host.core) : undefined;
     const term = Math.max(node.currentTerm, stored?.currentTerm ?? 0);
     if (term > before.term)
-      this.rules.heedsCandidate(server, node, { candidate: from, term, hearing }, this);
+      this.rules.heedsCandidate(host, node, { candidate: from, term, hearing }, this);
   }
 
   /** A node's contact. Undefined for a node that does not exist. */
@@ -117,14 +117,14 @@ export class Contacts extends FactTracker {
     return this.contacts.at(id);
   }
 
-  heardLeader(server: ServerView, node: NodeView, term: Term): void {
+  heardLeader(host: HostView, node: NodeView, term: Term): void {
     if (term !== this.term || term !== node.currentTerm) return;
-    const contact = this.contacts[server.id];
-    const isPlain = !this.hasRpcs && !isBlockedByWrite(this.world, server);
-    const hearing = isPlain ? 'heard' : leaderRequestOutcome(this.world, server, node);
-    if (hearing === 'heard') contact.heardAt = server.clock.ownTicks;
-    else if (hearing === 'rejected') contact.rejectedAt = server.clock.ownTicks;
-    else contact.unreadAt = server.clock.ownTicks;
+    const contact = this.contacts[host.id];
+    const isPlain = !this.hasRpcs && !isBlockedByWrite(this.world, host);
+    const hearing = isPlain ? 'heard' : leaderRequestOutcome(this.world, host, node);
+    if (hearing === 'heard') contact.heardAt = host.clock.ownTicks;
+    else if (hearing === 'rejected') contact.rejectedAt = host.clock.ownTicks;
+    else contact.unreadAt = host.clock.ownTicks;
   }
 
   delivered(packet: Packet): void {
@@ -132,22 +132,16 @@ export class Contacts extends FactTracker {
       interruptContact(this.contacts[packet.to]);
   }
 
-  answered(
-    server: ServerView,
-    _node: NodeView,
-    by: NodeId,
-    term: Term,
-    response?: PeerResponse,
-  ): void {
+  answered(host: HostView, _node: NodeView, by: NodeId, term: Term, response?: PeerResponse): void {
     // A leader that learns of a later term may step down without entering it.
-    if (term > this.term && server.id === this.leader) this.isOutdated = true;
-    if (term !== this.term || server.id !== this.leader) return;
-    if (this.hasRpcs) this.noteResponse(server, this.contacts[by], response);
-    else if (!isBlockedByWrite(this.world, server))
-      this.contacts[by].answeredAt = server.clock.ownTicks;
+    if (term > this.term && host.id === this.leader) this.isOutdated = true;
+    if (term !== this.term || host.id !== this.leader) return;
+    if (this.hasRpcs) this.noteResponse(host, this.contacts[by], response);
+    else if (!isBlockedByWrite(this.world, host))
+      this.contacts[by].answeredAt = host.clock.ownTicks;
   }
 
-  private noteResponse(server: ServerView, contact: LeaderContact, response?: PeerResponse): void {
+  private noteResponse(host: HostView, contact: LeaderContact, response?: PeerResponse): void {
     const { requests } = contact;
     contact.requests = requests.filter(({ id }) => id !== response?.id);
     // Count a response only if it answers the only open request. Otherwise the library may have abandoned
@@ -155,7 +149,7 @@ export class Contacts extends FactTracker {
     if (
       requests.length === 1 &&
       contact.requests.length === 0 &&
-      !isBlockedByWrite(this.world, server)
+      !isBlockedByWrite(this.world, host)
     )
       contact.answeredAt = requests[0].at;
   }
@@ -190,21 +184,21 @@ export class Contacts extends FactTracker {
    * Ends an expired contact without waiting for the end of the tick, because the node may vote within this
    * tick.
    */
-  timerDue(server: ServerView): void {
-    const contact = this.contacts[server.id];
-    if (contact.since !== NEVER && !this.refusesAll(server)) contact.since = NEVER;
+  timerDue(host: HostView): void {
+    const contact = this.contacts[host.id];
+    if (contact.since !== NEVER && !this.refusesAll(host)) contact.since = NEVER;
   }
 
-  crashing(server: ServerView): void {
-    const { id, core, disk } = server;
+  crashing(host: HostView): void {
+    const { id, core, disk } = host;
     const { term } = disk.pending.at(-1) ?? disk;
     const isUnshown = core !== null && term > core.currentTerm;
     if (isUnshown && (this.contacts[id].asked?.term === term || this.maySkipPreVote(id)))
       this.unfinishedTerm = term;
-    this.started(server);
+    this.started(host);
   }
 
-  started({ id }: ServerView): void {
+  started({ id }: HostView): void {
     const contact = this.contacts[id];
     if (contact.asked !== null && contact.asked.term !== contact.askedEarlier?.term)
       contact.askedEarlier = contact.asked;
@@ -229,7 +223,7 @@ export class Contacts extends FactTracker {
       for (const one of this.contacts) invalidateLastAnswer(one, 'ordered-campaign');
   }
 
-  optionsChanged({ id, core, clock }: ServerView): void {
+  optionsChanged({ id, core, clock }: HostView): void {
     const timeout = internalStateOf(core)?.electionTimeout ?? clock.timeoutGiven;
     if (core !== null && timeout >= 0 && timeout < core.options.electionTimeoutTicksMin) {
       this.contacts[id].hasShortTimer = true;
@@ -268,10 +262,10 @@ export class Contacts extends FactTracker {
     this.leader = NOBODY;
   }
 
-  advanced(server: ServerView, node: NodeView, before: ReadOnly<Before>): void {
-    if (server.identity.generation !== this.world.generation) return;
-    const { id } = server;
-    const { ownTicks } = server.clock;
+  advanced(host: HostView, node: NodeView, before: ReadOnly<Before>): void {
+    if (host.identity.generation !== this.world.generation) return;
+    const { id } = host;
+    const { ownTicks } = host.clock;
     const { role, currentTerm, configurationIndex } = node;
     if (id === this.leader && configurationIndex !== this.configurationIndex) {
       this.configurationIndex = configurationIndex;
@@ -293,22 +287,22 @@ export class Contacts extends FactTracker {
     if (role.kind !== 'leader' && before.role === 'leader' && before.term === currentTerm) {
       // The former leader may grant a pre-vote before this tick ends.
       loseContact(this.contacts[id]);
-      this.rules.steppedDown(server, node, this);
+      this.rules.steppedDown(host, node, this);
       if (this.hasHandedOver && id === this.leader) this.forgetLeader();
-      if (voluntaryStepDownReason(this.world, server, node) !== undefined) this.forgetLeader();
+      if (voluntaryStepDownReason(this.world, host, node) !== undefined) this.forgetLeader();
     }
     if (currentTerm <= before.term) {
       if (role.kind === 'candidate')
         this.campaignedTerm = Math.max(this.campaignedTerm, currentTerm);
       return;
     }
-    if (role.kind === 'candidate' || this.hasCampaigned(server, node)) {
+    if (role.kind === 'candidate' || this.hasCampaigned(host, node)) {
       // A node that needs only its own vote requests no pre-votes.
       if (before.role === 'follower') this.noteTimeout(id);
-      this.noteCampaign(server, node);
+      this.noteCampaign(host, node);
       this.campaignedTerm = Math.max(this.campaignedTerm, currentTerm);
     } else if (currentTerm > this.campaignedTerm) {
-      this.rules.termRaised(server, node, { by: 'no-campaign', since: this.world.now }, this);
+      this.rules.termRaised(host, node, { by: 'no-campaign', since: this.world.now }, this);
       if (this.maySkipPreVote(id)) this.unfinishedTerm = currentTerm;
     }
   }
@@ -329,7 +323,7 @@ export class Contacts extends FactTracker {
   }
 
   /** Whether a node has entered its term as a candidate, although no status has shown that. */
-  private hasCampaigned({ id }: ServerView, { votedFor, currentTerm }: NodeView): boolean {
+  private hasCampaigned({ id }: HostView, { votedFor, currentTerm }: NodeView): boolean {
     return (
       votedFor === id ||
       (blocksOnWrites(this.world) &&
@@ -350,9 +344,9 @@ export class Contacts extends FactTracker {
     contact.hasShortTimer = false;
   }
 
-  private noteCampaign(server: ServerView, node: NodeView): void {
+  private noteCampaign(host: HostView, node: NodeView): void {
     const { now } = this.world;
-    const contact = this.contacts[server.id];
+    const contact = this.contacts[host.id];
     const { asked, askedEarlier } = contact;
     contact.asked = null;
     // A node that needs pre-votes but requested none is checked as if it had requested them now.
@@ -361,18 +355,16 @@ export class Contacts extends FactTracker {
     const isLate = askedEarlier?.term === node.currentTerm;
     const askedAt = isLate ? Math.min(own, askedEarlier.at) : own;
     const by = asked === null ? 'no-pre-votes' : 'pre-votes';
-    this.rules.termRaised(server, node, { by, since: askedAt }, this);
+    this.rules.termRaised(host, node, { by, since: askedAt }, this);
   }
 
   /**
    * The fact `old-order` if one of these nodes received a deposed leader's TimeoutNow, which may explain a
    * disruption.
    */
-  factsOf(...servers: readonly ServerView[]): string[] {
+  factsOf(...hosts: readonly HostView[]): string[] {
     const { orders } = this.world.checker;
-    return servers.some(({ id }) => orders.of(id).oldOrderInTerm === this.term)
-      ? ['old-order']
-      : [];
+    return hosts.some(({ id }) => orders.of(id).oldOrderInTerm === this.term) ? ['old-order'] : [];
   }
 
   /**
@@ -391,22 +383,22 @@ export class Contacts extends FactTracker {
     if (this.leader === NOBODY) return;
     const { nodes, now } = this.world;
     for (let at = 0; at < nodes.length; at++) {
-      const server = nodes[at];
-      const contact = this.contacts[server.id];
-      contact.since = this.refusesAll(server) ? Math.min(contact.since, now) : NEVER;
+      const host = nodes[at];
+      const contact = this.contacts[host.id];
+      contact.since = this.refusesAll(host) ? Math.min(contact.since, now) : NEVER;
     }
   }
 
   /** Whether a node must reject every candidate's vote and pre-vote requests now. */
-  private refusesAll(server: ServerView): boolean {
-    const { core } = server;
-    const { pausedSince } = server.life;
+  private refusesAll(host: HostView): boolean {
+    const { core } = host;
+    const { pausedSince } = host.life;
     return (
       core !== null &&
       pausedSince < 0 &&
       core.options.preVote &&
-      this.stateOf(server) === 'heard' &&
-      !isBlockedByWrite(this.world, server)
+      this.stateOf(host) === 'heard' &&
+      !isBlockedByWrite(this.world, host)
     );
   }
 
@@ -414,7 +406,7 @@ export class Contacts extends FactTracker {
    * The state of a node's contact with the leader: `heard` if the node must ignore candidates, a `ContactLapse` if
    * it is exempt from that, and undefined without recent contact.
    */
-  stateOf({ id, core, clock, identity }: ServerView): ContactLapse | 'heard' | undefined {
+  stateOf({ id, core, clock, identity }: HostView): ContactLapse | 'heard' | undefined {
     if (core === null || identity.generation !== this.world.generation) return undefined;
     const { currentTerm, options, role } = core;
     if (!options.checkQuorum || currentTerm !== this.term || this.leader === NOBODY)
@@ -453,17 +445,17 @@ export class Contacts extends FactTracker {
  */
 export function voluntaryStepDownReason(
   world: CheckedWorld,
-  server: ServerView,
+  host: HostView,
   { configuration }: NodeView,
 ): 'removed' | 'transfer' | 'storage-error' | 'stalled-disk' | 'shutdown' | undefined {
   const { out } = world;
-  if (isHeldUp(world, server, ['shutdown'])) return 'shutdown';
-  if (!mayVote(configuration, server.id)) return 'removed';
+  if (isHeldUp(world, host, ['shutdown'])) return 'shutdown';
+  if (!mayVote(configuration, host.id)) return 'removed';
   if ([...out.messages, ...out.messagesAfterWrite].some(({ kind }) => kind === 'timeout-now'))
     return 'transfer';
-  if (wasHeldUp(server, ['storage-error'])) return 'storage-error';
+  if (wasHeldUp(host, ['storage-error'])) return 'storage-error';
   const givesOtherReason = [...out.events].some(
     (event) => event.kind === 'stepped-down' && !['stalled-disk', 'unknown'].includes(event.reason),
   );
-  return isHeldUp(world, server, ['write']) && !givesOtherReason ? 'stalled-disk' : undefined;
+  return isHeldUp(world, host, ['write']) && !givesOtherReason ? 'stalled-disk' : undefined;
 }

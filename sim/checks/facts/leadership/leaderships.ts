@@ -10,7 +10,7 @@ import type { RuleBook } from '../../rule-book.ts';
 import { diskIdleAt, isFaultless, isHeldUp, wasHeldUp } from '../../hold-ups.ts';
 import { FactTracker } from '../fact-tracker.ts';
 import type { CheckedWorld } from '../../checked-world.ts';
-import type { ServerView } from '../../../state/view.ts';
+import type { HostView } from '../../../state/view.ts';
 import type { ReadOnly } from '../../../common/read-only.ts';
 
 /** The hold-ups during which the leader of a blocking library cannot read its peers' responses. */
@@ -105,15 +105,15 @@ export class CheckQuorumTracker extends FactTracker {
   }
 
   /** Whether a leader has learnt of a later term within an election timeout. */
-  isOutdated({ id, options, clock }: ServerView): boolean {
+  isOutdated({ id, options, clock }: HostView): boolean {
     return (
       clock.ownTicks - (this.outdatedAt.at(id) ?? -Infinity) <= options.electionTimeoutTicksMin
     );
   }
 
   /** Whether a library's leader got an answer to a request of an earlier term since its disk was last idle. */
-  hasLateAnswer(server: ServerView): boolean {
-    return this.answeredLateAt[server.id] >= diskIdleAt(server);
+  hasLateAnswer(host: HostView): boolean {
+    return this.answeredLateAt[host.id] >= diskIdleAt(host);
   }
 
   delivered(packet: Packet): void {
@@ -124,18 +124,18 @@ export class CheckQuorumTracker extends FactTracker {
       this.lastStale[from] = Math.max(this.lastStale[from] ?? 0, id);
   }
 
-  answered(server: ServerView, core: NodeView, by: NodeId, term: Term, request: MessageId): void {
-    const { id } = server;
-    const { ownTicks } = server.clock;
+  answered(host: HostView, core: NodeView, by: NodeId, term: Term, request: MessageId): void {
+    const { id } = host;
+    const { ownTicks } = host.clock;
     if (term > core.currentTerm) this.outdatedAt[id] = ownTicks;
     if (term !== core.currentTerm) return;
     (this.answeredAt[id] ??= [])[by] = ownTicks;
-    if (this.isLibrary || this.blocks) this.noteConfirmation(server, by, request);
+    if (this.isLibrary || this.blocks) this.noteConfirmation(host, by, request);
   }
 
-  private noteConfirmation(server: ServerView, by: NodeId, request: MessageId): void {
-    const { id } = server;
-    const { ownTicks } = server.clock;
+  private noteConfirmation(host: HostView, by: NodeId, request: MessageId): void {
+    const { id } = host;
+    const { ownTicks } = host.clock;
     if (this.isLibrary) {
       const lastEarlier = this.lastEarlier[id] ?? 0;
       if (request <= Math.max(lastEarlier, this.lastStale[id] ?? 0))
@@ -143,7 +143,7 @@ export class CheckQuorumTracker extends FactTracker {
       if (request <= Math.max(lastEarlier, this.lastBeforeAddition.at(id)?.[by] ?? 0)) return;
       (this.confirmedAt[id] ??= [])[by] = ownTicks;
     }
-    if (this.blocks && !isHeldUp(this.world, server, RESPONSE_BLOCKING_HOLD_UPS))
+    if (this.blocks && !isHeldUp(this.world, host, RESPONSE_BLOCKING_HOLD_UPS))
       (this.takenAt[id] ??= [])[by] = ownTicks;
   }
 
@@ -151,7 +151,7 @@ export class CheckQuorumTracker extends FactTracker {
    * Records the start of a transfer, which restarts the quorum check in a library that uses one timer for
    * both.
    */
-  coreEvent({ id, core }: ServerView, { kind }: CoreEvent): void {
+  coreEvent({ id, core }: HostView, { kind }: CoreEvent): void {
     if (kind !== 'transfer-started' || this.world.raft.about.can.has('steady-quorum-checks'))
       return;
     // A follower may forward the request, and then only that follower reports it.
@@ -164,15 +164,15 @@ export class CheckQuorumTracker extends FactTracker {
     this.leaderships[leader] = { ...known, transferAt: nodes[leader].clock.ownTicks + trip + 1 };
   }
 
-  roleChanged(server: ServerView, core: NodeView, before: ReadOnly<Before>): void {
+  roleChanged(host: HostView, core: NodeView, before: ReadOnly<Before>): void {
     if (this.isLibrary && core.role.kind === 'leader')
-      this.lastEarlier[server.id] = this.world.counts.lastMessageId;
+      this.lastEarlier[host.id] = this.world.counts.lastMessageId;
     if (before.role !== 'leader') return;
-    if (core.currentTerm === before.term && server.identity.generation === this.world.generation)
-      this.rules.leadershipEnded(server, core, this);
+    if (core.currentTerm === before.term && host.identity.generation === this.world.generation)
+      this.rules.leadershipEnded(host, core, this);
   }
 
-  reconfigured({ id }: ServerView, { configuration }: NodeView, before: ReadOnly<Before>): void {
+  reconfigured({ id }: HostView, { configuration }: NodeView, before: ReadOnly<Before>): void {
     if (!this.isLibrary || before.role !== 'leader') return;
     for (const peer of this.world.nodes) {
       if (isMember(configuration, peer.id) && !isMember(before.configuration, peer.id))
@@ -182,22 +182,22 @@ export class CheckQuorumTracker extends FactTracker {
 
   tickEnded(): void {
     for (let at = 0; at < this.world.nodes.length; at++) {
-      const server = this.world.nodes[at];
-      const { core, id } = server;
+      const host = this.world.nodes[at];
+      const { core, id } = host;
       const leads = core?.role.kind === 'leader';
-      if (leads && this.isOutdated(server) && isHeldUp(this.world, server, ['write']))
-        this.outdatedAt[id] = server.clock.ownTicks;
-      if (leads && core.options.checkQuorum && server.isLive) this.checkQuorumContact(server, core);
+      if (leads && this.isOutdated(host) && isHeldUp(this.world, host, ['write']))
+        this.outdatedAt[id] = host.clock.ownTicks;
+      if (leads && core.options.checkQuorum && host.isLive) this.checkQuorumContact(host, core);
       else this.leaderships[id] = undefined;
     }
   }
 
   private checkQuorumContact(
-    server: ServerView,
+    host: HostView,
     { configuration, currentTerm: term, options }: NodeView,
   ): void {
-    const { id } = server;
-    const { ownTicks: now } = server.clock;
+    const { id } = host;
+    const { ownTicks: now } = host.clock;
     const timeout = options.electionTimeoutTicksMin;
     const known = this.leaderships[id];
     if (known?.term !== term || known.timeout !== timeout) {
@@ -219,7 +219,7 @@ export class CheckQuorumTracker extends FactTracker {
     ) {
       // A quorum has responded within the last timeout, so the leader may lead for at least one more.
       this.leaderships[id] = withRenewedDeadline(known, now);
-    } else this.rules.quorumSilent(server, known, this);
+    } else this.rules.quorumSilent(host, known, this);
   }
 
   copy(world: CheckedWorld, rules: RuleBook): CheckQuorumTracker {
@@ -253,6 +253,6 @@ export function isClusterFaultFreeSince(world: CheckedWorld, tick: number): bool
     world.lastFaultAt <= tick &&
     !world.hasRecurringFault &&
     world.network.isReliable &&
-    world.nodes.every((server) => isFaultless(world, server, tick))
+    world.nodes.every((host) => isFaultless(world, host, tick))
   );
 }

@@ -3,7 +3,7 @@
 import { designOf } from '../../../common/declared/design.ts';
 import type { NodeView } from '../../../common/node-view.ts';
 import { isBlockedByWrite, wasHeldUp } from '../../hold-ups.ts';
-import type { ServerView } from '../../../state/view.ts';
+import type { HostView } from '../../../state/view.ts';
 import type { CheckedWorld } from '../../checked-world.ts';
 
 /**
@@ -16,13 +16,13 @@ import type { CheckedWorld } from '../../checked-world.ts';
  */
 export function leaderRequestOutcome(
   world: CheckedWorld,
-  server: ServerView,
+  host: HostView,
   node: NodeView,
 ): 'heard' | 'rejected' | 'unread' {
-  if (isBlockedByWrite(world, server)) return 'unread';
+  if (isBlockedByWrite(world, host)) return 'unread';
   const { out, before, raft } = world;
   const hasAppended = node.log.lastIndex > before.lastIndex && out.install === null;
-  if (hasAppended && !wasHeldUp(server, ['storage-error'])) return 'heard';
+  if (hasAppended && !wasHeldUp(host, ['storage-error'])) return 'heard';
   let hasAnswered = false;
   for (const { items, count } of [out.messages, out.messagesAfterWrite]) {
     for (let at = 0; at < count; at++) {

@@ -3,7 +3,7 @@
 import type { Endpoint } from '../../../common/endpoint.ts';
 import type { Fault } from '../../../common/fault.ts';
 import { holdUpExemptions, wasHeldUp } from '../../hold-ups.ts';
-import type { ServerView } from '../../../state/view.ts';
+import type { HostView } from '../../../state/view.ts';
 
 /**
  * A follower's rejection of a request from an earlier term carries the follower's own term. So it looks like
@@ -50,8 +50,8 @@ export function countStorageError(
 }
 
 /** Uses up one of a node's recent storage errors to explain a step-down. Returns false if none is left. */
-export function consumeStorageError(errors: StorageErrorCounts, server: ServerView): boolean {
-  const left = wasHeldUp(server, ['storage-error']) ? (errors[server.id] ?? 0) : 0;
-  errors[server.id] = Math.max(0, left - 1);
+export function consumeStorageError(errors: StorageErrorCounts, host: HostView): boolean {
+  const left = wasHeldUp(host, ['storage-error']) ? (errors[host.id] ?? 0) : 0;
+  errors[host.id] = Math.max(0, left - 1);
   return left > 0;
 }

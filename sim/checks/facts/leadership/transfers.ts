@@ -9,7 +9,7 @@ import { blocksOnWrites, hasUnappliedChange } from '../../design.ts';
 import { isHeldUp } from '../../hold-ups.ts';
 import { diskBandwidthOf } from '../../../state/strain.ts';
 import type { CheckedWorld } from '../../checked-world.ts';
-import type { ServerView, RunningServerView } from '../../../state/view.ts';
+import type { HostView, RunningHostView } from '../../../state/view.ts';
 
 export type TransferObstacles = Readonly<ReturnType<typeof transferObstaclesOf>>;
 
@@ -34,12 +34,12 @@ export function transferObstaclesOf(
   const wholeTransfer = (): number =>
     5 * latencyMax + 3 * writeTicks + storingTicks(world, leader, world.nodes[target]);
   const running = world.nodes.filter(isRunning);
-  const follows = ({ core }: RunningServerView): boolean =>
+  const follows = ({ core }: RunningHostView): boolean =>
     core.role.kind === 'follower' &&
     core.leaderId === id &&
     core.currentTerm === currentTerm &&
     isMember(configuration, core.id);
-  const ticksOf = (server: ServerView): number => needed + writeBacklogTicks(world, server);
+  const ticksOf = (host: HostView): number => needed + writeBacklogTicks(world, host);
   return {
     configuration,
     /** Whether a membership change is in progress, or has removed or demoted the leader. */
@@ -47,21 +47,19 @@ export function transferObstaclesOf(
       isJoint(configuration) ||
       configurationIndex > leader.commitIndex ||
       !mayVote(configuration, id) ||
-      running.some(
-        (server) => isMember(configuration, server.id) && hasUnappliedChange(world, server),
-      ),
+      running.some((host) => isMember(configuration, host.id) && hasUnappliedChange(world, host)),
     /**
      * Whether messages and writes are so slow that the transfer may outlast an election timeout. This counts
      * more round trips and writes than the hold-up `slow-messages` does.
      */
     isSlow:
-      running.some((server) => needed >= server.options.electionTimeoutTicksMin) ||
+      running.some((host) => needed >= host.options.electionTimeoutTicksMin) ||
       (!isOrdered && wholeTransfer() >= options.electionTimeoutTicksMin),
     /** The running nodes that are not members, or do not follow the leader. */
-    strays: running.filter((server) => server.id !== id && !follows(server)).map((one) => one.id),
+    strays: running.filter((host) => host.id !== id && !follows(host)).map((one) => one.id),
     /** The nodes whose pending writes leave too little time for the election. */
     writers: running
-      .filter((server) => ticksOf(server) >= server.options.electionTimeoutTicksMin)
+      .filter((host) => ticksOf(host) >= host.options.electionTimeoutTicksMin)
       .map((one) => one.id),
     /** How many ticks the election may take, including pending writes. */
     ticks: Math.max(...running.map(ticksOf)),
@@ -69,7 +67,7 @@ export function transferObstaclesOf(
 }
 
 /** The ticks that the disk's bandwidth adds until a target has stored the leader's whole log. */
-function storingTicks(world: CheckedWorld, { log }: NodeView, target: ServerView): number {
+function storingTicks(world: CheckedWorld, { log }: NodeView, target: HostView): number {
   if (diskBandwidthOf(world) === 0 || target.core === null) return 0;
   const lacking = log.entriesFrom(Math.max(target.core.log.lastIndex, log.baseIndex) + 1);
   const ticks = Math.floor(sizeOfEntries(lacking) / diskBandwidthOf(world));
@@ -112,6 +110,6 @@ function hasSentAll(world: CheckedWorld, leader: NodeView, target: NodeId): bool
 }
 
 /** The ticks that a write still takes beyond the usual latency, because it began while the disk was slow. */
-export function writeBacklogTicks({ now, settings }: CheckedWorld, { disk }: ServerView): number {
+export function writeBacklogTicks({ now, settings }: CheckedWorld, { disk }: HostView): number {
   return Math.max(0, (disk.pending.at(-1)?.due ?? 0) - now - settings.diskLatency.max);
 }

@@ -6,7 +6,7 @@ import { isSameRequest } from '../../../common/packet.ts';
 import type { ClientOrReadRequest } from '../../../state/listener.ts';
 import type { RuleBook } from '../../rule-book.ts';
 import { FactTracker } from '../fact-tracker.ts';
-import type { ServerView } from '../../../state/view.ts';
+import type { HostView } from '../../../state/view.ts';
 import type { CheckedWorld } from '../../checked-world.ts';
 
 /** A command, with the node that applied it first. The index of its entry counts only commands. */
@@ -42,14 +42,14 @@ export class AppliedCommands extends FactTracker {
     else if (ask.kind === 'read') this.proposed.add(keyOf(request, readCommand(ask.query)));
   }
 
-  applying(server: ServerView, entry: Entry, isRestored: boolean): void {
+  applying(host: HostView, entry: Entry, isRestored: boolean): void {
     const { index, request, command } = entry;
     const first = this.all.at(index - 1);
     if (first?.entry.command === command && isSameRequest(first.entry.request, request)) return;
     const wasProposed = this.proposed.has(keyOf(request, command));
-    if (first === undefined) this.all.push({ entry, by: server.id, tick: this.world.now });
+    if (first === undefined) this.all.push({ entry, by: host.id, tick: this.world.now });
     if (first !== undefined || !wasProposed)
-      this.rules.commandInDoubt(server, { entry, isRestored, wasProposed, first });
+      this.rules.commandInDoubt(host, { entry, isRestored, wasProposed, first });
   }
 
   copy(world: CheckedWorld, rules: RuleBook): AppliedCommands {

@@ -2,7 +2,7 @@
 // the requests that may still be queued at a node, and the entries that its log once had.
 
 import type { AppendRequest, LogIndex, NodeId, SnapshotRequest } from '../../../../core/index.ts';
-import type { WorldView, ServerView } from '../../../state/view.ts';
+import type { WorldView, HostView } from '../../../state/view.ts';
 import { isHeldUp } from '../../hold-ups.ts';
 
 export type LeaderRequest = AppendRequest | SnapshotRequest;
@@ -28,18 +28,18 @@ export class DelayedWorkTracker {
   /** By node: the log suffixes that it has removed since it started. */
   private ends: (List<RemovedLogSuffix> | undefined)[] = [];
 
-  delivered(world: WorldView, server: ServerView, item: LeaderRequest): void {
-    const { id, core } = server;
-    const rest = isHeldUp(world, server, ['write']) ? this.requests[id] : undefined;
+  delivered(world: WorldView, host: HostView, item: LeaderRequest): void {
+    const { id, core } = host;
+    const rest = isHeldUp(world, host, ['write']) ? this.requests[id] : undefined;
     this.requests[id] = item.term < (core?.currentTerm ?? 0) ? rest : { item, rest };
   }
 
   /** A log is about to lose its entries from an index on. */
-  replacing({ id, observed: { chain } }: ServerView, from: LogIndex): void {
+  replacing({ id, observed: { chain } }: HostView, from: LogIndex): void {
     this.ends[id] = { item: { from, chain: chain.slice(from) }, rest: this.ends[id] };
   }
 
-  crashing({ id }: ServerView): void {
+  crashing({ id }: HostView): void {
     this.requests[id] = this.ends[id] = undefined;
   }
 

@@ -10,7 +10,7 @@ import {
   hasNegligibleApplyLag,
   isAffectedByStorageError,
 } from '../../hold-ups.ts';
-import type { ServerView } from '../../../state/view.ts';
+import type { HostView } from '../../../state/view.ts';
 import type { CheckedWorld } from '../../checked-world.ts';
 
 /**
@@ -30,7 +30,7 @@ const ROUND_TRIPS_ALLOWED = 3;
  */
 export function isLinkHealthy(
   world: CheckedWorld,
-  leader: ServerView,
+  leader: HostView,
   id: NodeId,
   since: number,
   sent: number,
@@ -41,14 +41,14 @@ export function isLinkHealthy(
   if (peer.identity.generation !== leader.identity.generation) return false;
   // A storage error may break replication until the restart. The final check reports that, as a stall.
   const errorsLast = leader.core?.commitIndex !== leader.core?.log.lastIndex;
-  const works = (server: ServerView): boolean =>
-    hasRunSince(world, server, since) &&
+  const works = (host: HostView): boolean =>
+    hasRunSince(world, host, since) &&
     !isHeldUp(
       world,
-      server,
-      hasNegligibleApplyLag(world, server) ? ['write'] : ['write', 'slow-applier'],
+      host,
+      hasNegligibleApplyLag(world, host) ? ['write'] : ['write', 'slow-applier'],
     ) &&
-    !(errorsLast ? server.life.hasStorageError : isAffectedByStorageError(server));
+    !(errorsLast ? host.life.hasStorageError : isAffectedByStorageError(host));
   const hasLost = (from: NodeId, to: NodeId): boolean =>
     (network.lastLoss(from, to)?.tick ?? -1) >= since;
   if (!works(leader) || !works(peer) || hasLost(leader.id, id) || hasLost(id, leader.id))
@@ -63,7 +63,7 @@ export function isLinkHealthy(
 /**
  * For how many ticks the links to a quorum must be healthy before a leader is blamed for making no progress.
  */
-export function healthyLinkGraceTicks(world: CheckedWorld, { options }: ServerView): number {
+export function healthyLinkGraceTicks(world: CheckedWorld, { options }: HostView): number {
   return (
     options.electionTimeoutTicksMin +
     rpcTimeoutTicks(world, options) +

@@ -8,7 +8,7 @@ import type { Check } from '../../rule.ts';
 import type { CommitToVerify } from './commits.ts';
 import { hasStoredEntry } from './disks.ts';
 import type { Ledger } from '../ledger.ts';
-import type { ServerView } from '../../../state/view.ts';
+import type { HostView } from '../../../state/view.ts';
 
 export const OTHER_QUORUM_EXEMPTIONS = {
   'half-quorum': {
@@ -43,7 +43,7 @@ export const OTHER_QUORUM_EXEMPTIONS = {
  */
 export function recordQuorumExemptions(
   check: Check<unknown, keyof typeof OTHER_QUORUM_EXEMPTIONS>,
-  server: ServerView,
+  host: HostView,
   { configurations }: CommitToVerify,
   counts: (id: NodeId) => boolean,
 ): void {
@@ -54,7 +54,7 @@ export function recordQuorumExemptions(
   if (used === undefined) return;
   if (!hasMajority(used, counts)) check.exempt('half-quorum');
   if (used === own) return;
-  const known = server.observed.configurations.map(({ configuration }) => configuration);
+  const known = host.observed.configurations.map(({ configuration }) => configuration);
   const isPrevious = known.includes(used) && known.lastIndexOf(used) < known.lastIndexOf(own);
   check.exempt(isPrevious ? 'previous-configuration' : 'next-configuration');
 }
@@ -65,18 +65,18 @@ export function recordQuorumExemptions(
  */
 export function commitConfigurationsFor(
   ledger: Ledger,
-  server: ServerView,
+  host: HostView,
   node: NodeView,
   index: LogIndex,
   lastIndex: LogIndex,
 ): Configuration[] {
-  const bypassed = bypassedConfiguration(ledger, server, node);
+  const bypassed = bypassedConfiguration(ledger, host, node);
   if (bypassed !== undefined) return [bypassed];
   // The commit may have created the next configuration, so the one from before the call counts.
-  const offset = server.observed.configurations.findLastIndex((at) => at.index <= lastIndex);
+  const offset = host.observed.configurations.findLastIndex((at) => at.index <= lastIndex);
   return [
-    server.observed.configurations[offset]?.configuration ?? node.configuration,
-    ...adjacentConfigurations(ledger, server, node, offset, index),
+    host.observed.configurations[offset]?.configuration ?? node.configuration,
+    ...adjacentConfigurations(ledger, host, node, offset, index),
   ];
 }
 
@@ -87,7 +87,7 @@ export function commitConfigurationsFor(
  */
 function bypassedConfiguration(
   { world: { raft, nodes, evidence }, committedIndex, generation }: Ledger,
-  { id, observed: { configurations } }: ServerView,
+  { id, observed: { configurations } }: HostView,
   { log, configurationIndex }: NodeView,
 ): Configuration | undefined {
   if (
@@ -114,7 +114,7 @@ function bypassedConfiguration(
 /** The configurations just before and after `configurations[offset]` whose quorum may also commit `index`. */
 function adjacentConfigurations(
   ledger: Ledger,
-  { observed: { configurations } }: ServerView,
+  { observed: { configurations } }: HostView,
   node: NodeView,
   offset: number,
   index: LogIndex,

@@ -8,7 +8,7 @@ import type { RuleBook } from '../../rule-book.ts';
 import { PROGRESS_CHECK_INTERVAL } from './clear-link.ts';
 import { isHeldUp } from '../../hold-ups.ts';
 import { FactTracker } from '../fact-tracker.ts';
-import type { ServerView } from '../../../state/view.ts';
+import type { HostView } from '../../../state/view.ts';
 import type { CheckedWorld } from '../../checked-world.ts';
 
 /** A time in which a leader has entries of its own term to commit, and commits none. */
@@ -67,14 +67,8 @@ export class CommitStalls extends FactTracker {
   /** By leader: its stall. */
   private stalls: (CommitStall | undefined)[] = this.world.nodes.map(() => undefined);
 
-  answered(
-    server: ServerView,
-    core: NodeView,
-    from: NodeId,
-    term: Term,
-    response: PeerResponse,
-  ): void {
-    const stall = this.stalls[server.id];
+  answered(host: HostView, core: NodeView, from: NodeId, term: Term, response: PeerResponse): void {
+    const stall = this.stalls[host.id];
     if (stall?.term === term && stall.commitIndex === core.commitIndex)
       this.noteTrip(stall, from, response);
   }
@@ -105,11 +99,11 @@ export class CommitStalls extends FactTracker {
    * Forgets a crashing peer's round trips. It may lose what it was writing, and would then only seem to have
    * been idle.
    */
-  crashing({ id }: ServerView): void {
+  crashing({ id }: HostView): void {
     for (const stall of this.stalls) if (stall !== undefined) stall.trips[id] = undefined;
   }
 
-  optionsChanged({ id }: ServerView): void {
+  optionsChanged({ id }: HostView): void {
     this.restart(id);
   }
 
@@ -120,13 +114,13 @@ export class CommitStalls extends FactTracker {
 
   tickEnded(): void {
     if (this.world.now % PROGRESS_CHECK_INTERVAL !== 0) return;
-    for (const server of this.world.nodes) {
-      const { core, id } = server;
+    for (const host of this.world.nodes) {
+      const { core, id } = host;
       if (core === null || !hasUncommitted(core)) {
         this.stalls[id] = undefined;
         continue;
       }
-      const isPaused = isHeldUp(this.world, server, ['pause']);
+      const isPaused = isHeldUp(this.world, host, ['pause']);
       const { currentTerm: term, commitIndex, configuration } = core;
       const stall = this.stalls[id];
       const isSame =
@@ -134,13 +128,13 @@ export class CommitStalls extends FactTracker {
         stall.commitIndex === commitIndex &&
         stall.configuration === configuration &&
         stall.isPaused === isPaused;
-      if (isSame) this.rules.commitStalls(server, core, stall);
+      if (isSame) this.rules.commitStalls(host, core, stall);
       else this.stalls[id] = newStall(this.world, core, isPaused);
     }
   }
 
   /** A disk that completes a write is not blocked, even if it is full again in the same tick. */
-  written({ id }: ServerView): void {
+  written({ id }: HostView): void {
     const stall = this.stalls[id];
     if (stall !== undefined) stall.blockedSince = null;
   }

@@ -9,7 +9,7 @@ import type { SafetyChecker } from '../checker.ts';
 import { commitConfigurationsFor } from './commit-quorums.ts';
 import { hasStoredEntry } from './disks.ts';
 import type { Ledger } from '../ledger.ts';
-import type { ServerView } from '../../../state/view.ts';
+import type { HostView } from '../../../state/view.ts';
 import type { ReadOnly } from '../../../common/read-only.ts';
 
 export interface CommitToVerify {
@@ -26,75 +26,74 @@ export interface CommitToVerify {
 /** Checks and records a change of the commitIndex in a node's status. */
 export function noteCommit(
   checker: SafetyChecker,
-  server: ServerView,
+  host: HostView,
   node: NodeView,
   before: ReadOnly<Before>,
 ): void {
-  checker.rules.commitIndexChanged(server, node, before);
+  checker.rules.commitIndexChanged(host, node, before);
   const { commitIndex } = node;
   if (commitIndex >= before.commitIndex && commitIndex > checker.committedIndex)
-    noteNewCommit(checker, server, node, before);
+    noteNewCommit(checker, host, node, before);
 }
 
 /** Checks and records a commit that the ledger first learns of from a node's status. */
 function noteNewCommit(
   checker: SafetyChecker,
-  server: ServerView,
+  host: HostView,
   node: NodeView,
   before: ReadOnly<Before>,
 ): void {
   const { claim, rules } = checker;
   const { commitIndex, role, log } = node;
-  if (!claim.isTrusted && !containsCommittedLog(checker, server)) return;
+  if (!claim.isTrusted && !containsCommittedLog(checker, host)) return;
   const to = Math.min(commitIndex, log.lastIndex);
   const entry = log.entryAt(to);
-  if (entry === undefined) return recordCommitted(checker, server, node, to);
+  if (entry === undefined) return recordCommitted(checker, host, node, to);
   if (isBootstrapEntry(checker, node, entry)) {
     rules.exempt('no-leader-committed/first-entries');
-    return recordCommitted(checker, server, node, to);
+    return recordCommitted(checker, host, node, to);
   }
   // A leader may have stepped down in the same call, or before its write let the commit show.
   const asLeader =
-    role.kind === 'leader' || before.role === 'leader' || checker.wasElected(server.id, entry.term);
-  claim.begin(server, to);
-  rules.committing(server, node, entry, asLeader);
-  if (asLeader) verifyCommitQuorum(checker, server, node, entry, before.lastIndex);
-  if (claim.end() || claim.isTrusted) return recordCommitted(checker, server, node, to);
-  const by = commitConfigurationsFor(checker, server, node, to, before.lastIndex);
-  checker.doubtedCommit[server.id] = { index: to, lastIndex: before.lastIndex, by };
+    role.kind === 'leader' || before.role === 'leader' || checker.wasElected(host.id, entry.term);
+  claim.begin(host, to);
+  rules.committing(host, node, entry, asLeader);
+  if (asLeader) verifyCommitQuorum(checker, host, node, entry, before.lastIndex);
+  if (claim.end() || claim.isTrusted) return recordCommitted(checker, host, node, to);
+  const by = commitConfigurationsFor(checker, host, node, to, before.lastIndex);
+  checker.doubtedCommit[host.id] = { index: to, lastIndex: before.lastIndex, by };
 }
 
 /** Checks and records a commit that the ledger first learns of from the leaderCommit of an AppendEntries. */
 export function noteAnnouncedCommit(
   checker: SafetyChecker,
-  server: ServerView,
+  host: HostView,
   node: NodeView,
   index: LogIndex,
 ): void {
   const entry = node.log.entryAt(index);
-  if (entry === undefined || !containsCommittedLog(checker, server)) return;
+  if (entry === undefined || !containsCommittedLog(checker, host)) return;
   if (index > checker.givenIndex) {
-    checker.rules.committing(server, node, entry, true);
-    if (checker.claim.isTrusted)
-      verifyCommitQuorum(checker, server, node, entry, node.log.lastIndex);
-    else verifyActedOnCommit(checker, server, node, entry, true);
+    checker.rules.committing(host, node, entry, true);
+    if (checker.claim.isTrusted) verifyCommitQuorum(checker, host, node, entry, node.log.lastIndex);
+    else verifyActedOnCommit(checker, host, node, entry, true);
   }
-  recordCommitted(checker, server, node, index);
+  recordCommitted(checker, host, node, index);
 }
 
 /** Checks and records a commit that the ledger first learns of because a node applies the entry. */
 export function noteApplied(
   checker: SafetyChecker,
-  server: ServerView,
+  host: HostView,
   node: NodeView,
   entry: Entry,
 ): void {
   const { index, term } = entry;
-  if (!containsCommittedLog(checker, server)) return;
-  const byLeader = node.role.kind === 'leader' || checker.wasElected(server.id, term);
+  if (!containsCommittedLog(checker, host)) return;
+  const byLeader = node.role.kind === 'leader' || checker.wasElected(host.id, term);
   if (!isBootstrapEntry(checker, node, entry))
-    verifyActedOnCommit(checker, server, node, entry, byLeader);
-  if (node.log.termAt(index) === term) recordCommitted(checker, server, node, index);
+    verifyActedOnCommit(checker, host, node, entry, byLeader);
+  if (node.log.termAt(index) === term) recordCommitted(checker, host, node, index);
 }
 
 /**
@@ -103,7 +102,7 @@ export function noteApplied(
  */
 function containsCommittedLog(
   { committedIndex, committed }: Ledger,
-  { observed: { chain } }: ServerView,
+  { observed: { chain } }: HostView,
 ): boolean {
   return chain[committedIndex] === committed.chain[committedIndex];
 }
@@ -143,7 +142,7 @@ function votersIn(entry: Entry | undefined): readonly NodeId[] | undefined {
 /** Adds a node's entries up to `to` to those that are committed. */
 function recordCommitted(
   checker: SafetyChecker,
-  server: ServerView,
+  host: HostView,
   { log, currentTerm }: NodeView,
   to: LogIndex,
 ): void {
@@ -151,8 +150,8 @@ function recordCommitted(
     const entry = log.entryAt(index);
     checker.committed.push({
       term: entry?.term ?? 0,
-      chain: server.observed.chain[index],
-      by: server.id,
+      chain: host.observed.chain[index],
+      by: host.id,
       inTerm: currentTerm,
       tick: checker.world.now,
     });
@@ -168,12 +167,12 @@ function recordCommitted(
  */
 function verifyCommitQuorum(
   checker: SafetyChecker,
-  server: ServerView,
+  host: HostView,
   node: NodeView,
   entry: Entry,
   lastIndex: LogIndex,
 ): void {
-  const newest = server.observed.configurations.at(-1);
+  const newest = host.observed.configurations.at(-1);
   const isPlain =
     newest !== undefined && newest.index <= lastIndex && !isJoint(newest.configuration);
   if (
@@ -181,8 +180,8 @@ function verifyCommitQuorum(
     isStoredAndAckedByMajority(checker.world, node, newest.configuration.voters, entry)
   )
     return;
-  const configurations = commitConfigurationsFor(checker, server, node, entry.index, lastIndex);
-  checker.rules.commitInDoubt(server, node, commitToVerify(checker, entry, configurations, true));
+  const configurations = commitConfigurationsFor(checker, host, node, entry.index, lastIndex);
+  checker.rules.commitInDoubt(host, node, commitToVerify(checker, entry, configurations, true));
 }
 
 /**
@@ -191,28 +190,24 @@ function verifyCommitQuorum(
  */
 function verifyActedOnCommit(
   checker: SafetyChecker,
-  server: ServerView,
+  host: HostView,
   node: NodeView,
   entry: Entry,
   byLeader: boolean,
 ): void {
-  const doubted = checker.doubtedCommit[server.id];
+  const doubted = checker.doubtedCommit[host.id];
   const { index } = entry;
   const isDoubted = doubted !== undefined && index <= doubted.index;
   const lastIndex = isDoubted ? doubted.lastIndex : node.log.lastIndex;
   const configurations = [
     ...(isDoubted ? doubted.by : []),
-    ...commitConfigurationsFor(checker, server, node, index, lastIndex),
+    ...commitConfigurationsFor(checker, host, node, index, lastIndex),
   ];
   // No leader's status shows when the commit happened. The entry may itself be a membership change, so the
   // configuration before it counts too.
   if (!byLeader || index > node.commitIndex)
-    configurations.push(...commitConfigurationsFor(checker, server, node, index, index - 1));
-  checker.rules.commitInDoubt(
-    server,
-    node,
-    commitToVerify(checker, entry, configurations, byLeader),
-  );
+    configurations.push(...commitConfigurationsFor(checker, host, node, index, index - 1));
+  checker.rules.commitInDoubt(host, node, commitToVerify(checker, entry, configurations, byLeader));
 }
 
 /**

@@ -17,7 +17,7 @@ import { lastIndexMatchingCommittedLog } from './agreement.ts';
 import type { SafetyChecker } from '../checker.ts';
 import type { Ledger } from '../ledger.ts';
 import { isHeldUp } from '../../hold-ups.ts';
-import type { ServerView } from '../../../state/view.ts';
+import type { HostView } from '../../../state/view.ts';
 
 export interface AppendedChange {
   /** Where configurations take effect when they are applied, the entry does not name the members. */
@@ -67,28 +67,28 @@ export function isSettledLeader(ledger: Ledger, node: NodeView): boolean {
 }
 
 /**
- * Resets `server.observed.configurations` after a start or an InstallSnapshot, to the snapshot's or the initial
+ * Resets `host.observed.configurations` after a start or an InstallSnapshot, to the snapshot's or the initial
  * configuration.
  */
 export function startConfigurations(
   ledger: Ledger,
-  server: ServerView,
+  host: HostView,
   { snapshot, configurations }: NodeView,
 ): void {
   const { about } = ledger.world.raft;
   if (about.membersCountOn === 'apply') {
-    server.observed.configurations = configurations.slice(-1);
+    host.observed.configurations = configurations.slice(-1);
     // A node may apply membership changes during its startup, even before any other node has applied them.
     const newest = Math.max(snapshot?.index ?? 0, ledger.configurations.at(-1)?.index ?? 0);
     ledger.configurations.push(...configurations.filter(({ index }) => index > newest));
   } else if (snapshot !== null) {
     const { configuration, configurationIndex: index } = snapshot;
-    server.observed.configurations = [{ index, configuration }];
+    host.observed.configurations = [{ index, configuration }];
   } else if (designOf(about).joiners === 'first-members')
-    server.observed.configurations = configurations.slice(0, 1);
+    host.observed.configurations = configurations.slice(0, 1);
   else
-    server.observed.configurations = [
-      { index: 0, configuration: server.identity.initialConfiguration },
+    host.observed.configurations = [
+      { index: 0, configuration: host.identity.initialConfiguration },
     ];
 }
 
@@ -97,22 +97,22 @@ export function startConfigurations(
  */
 export function recordAppliedConfigurations(
   checker: SafetyChecker,
-  server: ServerView,
+  host: HostView,
   node: NodeView,
 ): void {
   if (checker.world.raft.about.membersCountOn !== 'apply') return;
   for (const known of node.configurations) {
-    const before = server.observed.configurations.at(-1);
+    const before = host.observed.configurations.at(-1);
     if (known.index > (checker.configurations.at(-1)?.index ?? 0))
       checker.configurations.push(known);
     if (known.index <= (before?.index ?? 0)) continue;
-    server.observed.configurations.push(known);
+    host.observed.configurations.push(known);
     // A node that joined with an empty configuration knows only some members until it has caught up.
     const previous = checker.configurationAt(known.index - 1)?.configuration;
     if (before === undefined || previous === undefined || repeatsConfiguration(before, known))
       continue;
     if (haveSameMembers(before.configuration, previous))
-      checker.rules.configurationFollows(server, node, before, known);
+      checker.rules.configurationFollows(host, node, before, known);
   }
 }
 
@@ -122,13 +122,13 @@ export function recordAppliedConfigurations(
  */
 export function noteConfiguration(
   checker: SafetyChecker,
-  server: ServerView,
+  host: HostView,
   node: NodeView,
   entry: Entry,
   isNew: boolean,
 ): void {
   const { index, configuration } = entry;
-  const { configurations } = server.observed;
+  const { configurations } = host.observed;
   if (index <= (configurations.at(-1)?.index ?? Infinity)) return;
   const before =
     configurations.findLast(
@@ -142,19 +142,19 @@ export function noteConfiguration(
     : unapplied?.at(-1) !== index;
   // The call that appended the entry may also have committed others, which is checked later.
   const commitIndex = Math.max(
-    lastIndexMatchingCommittedLog(checker, server, index),
+    lastIndexMatchingCommittedLog(checker, host, index),
     checker.givenIndex,
     node.commitIndex,
   );
   const hiddenCommit = Math.max(
     commitIndex,
-    waitingCommitOf(checker, server, node, index),
+    waitingCommitOf(checker, host, node, index),
     isJoint(before.configuration) ? commitHiddenByWrite(checker.world, node, before, index - 1) : 0,
   );
   const earlierIndex = unapplied ? (unapplied.findLast((one) => one < index) ?? 0) : before.index;
   if (earlierIndex <= hiddenCommit && configuration !== null && !isRepeat)
-    checker.rules.configurationFollows(server, node, before, { index, configuration });
-  checker.rules.changeAppended(server, node, {
+    checker.rules.configurationFollows(host, node, before, { index, configuration });
+  checker.rules.changeAppended(host, node, {
     entry,
     before,
     earlierIndex,
@@ -170,7 +170,7 @@ export function noteConfiguration(
  */
 function waitingCommitOf(
   { world }: Ledger,
-  { observed: { configurations } }: ServerView,
+  { observed: { configurations } }: HostView,
   node: NodeView,
   next: LogIndex,
 ): LogIndex {

@@ -3,15 +3,15 @@
 import type { ConfigurationAt, Entry, LogIndex } from '../../../../core/index.ts';
 import { hasMajority } from '../../../common/majority.ts';
 import type { NodeView } from '../../../common/node-view.ts';
-import type { ServerView } from '../../../state/view.ts';
+import type { HostView } from '../../../state/view.ts';
 
 /**
  * Whether a node has stored an entry and a term at least as high. A wiped disk counts if it had the entry,
  * because its acknowledgement may still arrive.
  */
-export function hasStoredEntry(server: ServerView | undefined, entry: Entry): boolean {
-  if (server === undefined) return false;
-  const { disk } = server;
+export function hasStoredEntry(host: HostView | undefined, entry: Entry): boolean {
+  if (host === undefined) return false;
+  const { disk } = host;
   const written = disk.term < entry.term ? undefined : disk.writtenAt(entry.index);
   const stored = written ?? disk.lostEntryAt(entry.index);
   return stored !== undefined && isSameEntry(stored, entry);
@@ -21,7 +21,7 @@ export function hasStoredEntry(server: ServerView | undefined, entry: Entry): bo
  * Whether a disk has an entry, but its stored term is below the entry's. Such a copy does not count toward a
  * quorum.
  */
-export function storesWithoutTerm({ disk }: ServerView, entry: Entry): boolean {
+export function storesWithoutTerm({ disk }: HostView, entry: Entry): boolean {
   const written = disk.term < entry.term ? disk.writtenAt(entry.index) : undefined;
   return written !== undefined && isSameEntry(written, entry);
 }
@@ -31,7 +31,7 @@ export function storesWithoutTerm({ disk }: ServerView, entry: Entry): boolean {
  * between a configuration and `upTo`, if a majority of that configuration has stored the entry (paper 5.4.2).
  */
 export function provenCommit(
-  nodes: readonly ServerView[],
+  nodes: readonly HostView[],
   { log, currentTerm }: NodeView,
   { index: from, configuration }: ConfigurationAt,
   upTo: LogIndex,

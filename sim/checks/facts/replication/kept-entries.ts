@@ -6,7 +6,7 @@ import type { NodeId } from '../../../../core/index.ts';
 import type { LogWrite } from '../../../common/library.ts';
 import type { Ledger } from '../ledger.ts';
 import type { LogDivergence } from './logs.ts';
-import type { ServerView } from '../../../state/view.ts';
+import type { HostView } from '../../../state/view.ts';
 
 /** The conflicting entries, from `next` on, that a node still has after installing a snapshot. */
 export interface EntriesKeptAfterSnapshot extends Extract<LogWrite, { kind: 'rest-kept' }> {
@@ -19,7 +19,7 @@ export interface EntriesKeptAfterSnapshot extends Extract<LogWrite, { kind: 'res
 
 export function isInMemory(
   { snapshot, next }: EntriesKeptAfterSnapshot,
-  { core }: ServerView,
+  { core }: HostView,
 ): boolean {
   if (core === null) return false;
   return core.log.baseIndex >= snapshot.index && core.log.entryAt(next.index)?.term === next.term;
@@ -27,7 +27,7 @@ export function isInMemory(
 
 export function isOnDisk(
   { snapshot, next }: EntriesKeptAfterSnapshot,
-  { disk }: ServerView,
+  { disk }: HostView,
 ): boolean {
   return disk.base.index >= snapshot.index && disk.writtenAt(next.index)?.term === next.term;
 }
@@ -38,12 +38,12 @@ export function isOnDisk(
  */
 export function deferDivergence(
   ledger: Ledger,
-  server: ServerView,
+  host: HostView,
   divergence: LogDivergence,
 ): boolean {
   const { index } = divergence.entry;
   const kept = ledger.keptEntries.find(
-    (one) => one.id === server.id && one.next.index <= index && isInMemory(one, server),
+    (one) => one.id === host.id && one.next.index <= index && isInMemory(one, host),
   );
   if (kept === undefined) return false;
   ledger.keptEntries = ledger.keptEntries.map((one) =>

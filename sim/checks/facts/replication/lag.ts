@@ -3,7 +3,7 @@
 import type { LogIndex, NodeId } from '../../../../core/index.ts';
 import { hasMajority, isMember, mayVote } from '../../../common/majority.ts';
 import type { NodeView } from '../../../common/node-view.ts';
-import type { ServerView } from '../../../state/view.ts';
+import type { HostView } from '../../../state/view.ts';
 import type { CheckedWorld } from '../../checked-world.ts';
 
 /**
@@ -12,7 +12,7 @@ import type { CheckedWorld } from '../../checked-world.ts';
  */
 export function commitStallFacts(
   { nodes }: CheckedWorld,
-  { core: leader }: ServerView,
+  { core: leader }: HostView,
   index: LogIndex,
 ): readonly string[] {
   if (leader === null) return [];

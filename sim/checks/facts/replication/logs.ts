@@ -10,7 +10,7 @@ import { noteConfiguration } from './configurations.ts';
 import { deferDivergence } from './kept-entries.ts';
 import type { Ledger } from '../ledger.ts';
 import { chainedHashAfter, type FirstSeenEntry } from './seen-entries.ts';
-import type { ServerView } from '../../../state/view.ts';
+import type { HostView } from '../../../state/view.ts';
 import type { ReadOnly } from '../../../common/read-only.ts';
 
 export interface RemovedEntry {
@@ -41,17 +41,17 @@ export interface LogDivergence {
 /** Checks and records a change of a node's log from index `from` on. */
 export function noteLogChange(
   checker: SafetyChecker,
-  server: ServerView,
+  host: HostView,
   node: NodeView,
   before: ReadOnly<Before>,
   from: LogIndex,
 ): void {
   if (from <= before.lastIndex) {
-    checker.rules.overwriting(server, node, before, from);
-    findRemoval(checker, server, node, before, from);
-    checker.rules.overwritten(server, node, before, from);
+    checker.rules.overwriting(host, node, before, from);
+    findRemoval(checker, host, node, before, from);
+    checker.rules.overwritten(host, node, before, from);
   }
-  noteEntries(checker, server, node, from);
+  noteEntries(checker, host, node, from);
 }
 
 /**
@@ -60,23 +60,22 @@ export function noteLogChange(
  */
 function findRemoval(
   checker: SafetyChecker,
-  server: ServerView,
+  host: HostView,
   node: NodeView,
   before: ReadOnly<Before>,
   from: LogIndex,
 ): void {
-  let chain = server.observed.chain[from - 1];
+  let chain = host.observed.chain[from - 1];
   for (let index = from; index <= before.lastIndex; index++) {
     const entry = node.log.entryAt(index);
     if (entry !== undefined) chain = chainedHashAfter(chain, entry);
-    if (entry !== undefined && chain === server.observed.chain[index]) continue;
+    if (entry !== undefined && chain === host.observed.chain[index]) continue;
     const isKnown = index <= before.commitIndex;
     const isBelieved =
-      checker.claim.isTrusted ||
-      checker.committed.at(index)?.chain === server.observed.chain[index];
-    const isCommitted = (isKnown && isBelieved) || wasCommitted(checker, server, node, index);
+      checker.claim.isTrusted || checker.committed.at(index)?.chain === host.observed.chain[index];
+    const isCommitted = (isKnown && isBelieved) || wasCommitted(checker, host, node, index);
     const how = isKnown ? 'commit-known' : 'commit-unknown';
-    return noteRemoval(checker, server, node, { index, isCommitted, how });
+    return noteRemoval(checker, host, node, { index, isCommitted, how });
   }
 }
 
@@ -86,7 +85,7 @@ function findRemoval(
  */
 export function noteSnapshotInstalled(
   checker: SafetyChecker,
-  server: ServerView,
+  host: HostView,
   node: NodeView,
   from: LogIndex,
   to: LogIndex,
@@ -94,58 +93,58 @@ export function noteSnapshotInstalled(
   const how = 'by-snapshot';
   const { log } = node;
   for (let index = from; index <= to; index++) {
-    if (!wasCommitted(checker, server, node, index)) {
+    if (!wasCommitted(checker, host, node, index)) {
       if (log.lastIndex < to)
-        noteRemoval(checker, server, node, { index: log.lastIndex + 1, isCommitted: false, how });
+        noteRemoval(checker, host, node, { index: log.lastIndex + 1, isCommitted: false, how });
       return;
     }
     if (!log.holds(index, checker.committed.term[index]))
-      return noteRemoval(checker, server, node, { index, isCommitted: true, how });
+      return noteRemoval(checker, host, node, { index, isCommitted: true, how });
   }
 }
 
 function noteRemoval(
   { promisedTerm, promisedIndex, rules, committed }: SafetyChecker,
-  server: ServerView,
+  host: HostView,
   node: NodeView,
   removal: Pick<RemovedEntry, 'index' | 'isCommitted' | 'how'>,
 ): void {
-  const { id } = server;
+  const { id } = host;
   const { index } = removal;
   const isAcknowledged = promisedTerm[id] === node.currentTerm && index <= promisedIndex[id];
   const isCommittedLater =
     !removal.isCommitted &&
     index < committed.length &&
-    committed.chain[index] === server.observed.chain[index];
+    committed.chain[index] === host.observed.chain[index];
   const entry = node.log.entryAt(index);
-  rules.entryRemoved(server, node, { ...removal, entry, isAcknowledged, isCommittedLater });
+  rules.entryRemoved(host, node, { ...removal, entry, isAcknowledged, isCommittedLater });
   if (isAcknowledged && !removal.isCommitted) promisedIndex[id] = index - 1;
 }
 
 /** Whether the node's entry at `index` was committed, and no leader that it may follow has another there. */
 function wasCommitted(
   { committed, seen }: Ledger,
-  server: ServerView,
+  host: HostView,
   node: NodeView,
   index: LogIndex,
 ): boolean {
   const known = committed.at(index);
-  if (known === undefined || known.chain !== server.observed.chain[index]) return false;
-  if (known.inTerm <= Math.max(node.currentTerm, server.disk.term)) return true;
+  if (known === undefined || known.chain !== host.observed.chain[index]) return false;
+  if (known.inTerm <= Math.max(node.currentTerm, host.disk.term)) return true;
   return !seen.hasTermAt(index, (term) => term !== known.term && term < known.inTerm);
 }
 
 /** Updates the hashes and configurations of a log, and compares it with all earlier logs. */
 export function noteEntries(
   checker: SafetyChecker,
-  server: ServerView,
+  host: HostView,
   node: NodeView,
   from: LogIndex,
 ): void {
   const { lastIndex } = node.log;
-  const { configurations } = server.observed;
-  if (server.observed.chain.length > lastIndex + 1)
-    server.observed.chain = server.observed.chain.slice(0, lastIndex + 1);
+  const { configurations } = host.observed;
+  if (host.observed.chain.length > lastIndex + 1)
+    host.observed.chain = host.observed.chain.slice(0, lastIndex + 1);
   while (configurations.length > 1 && configurations[configurations.length - 1].index >= from) {
     configurations.pop();
   }
@@ -153,23 +152,23 @@ export function noteEntries(
   for (let index = from; index <= lastIndex; index++) {
     const entry = node.log.entryAt(index);
     if (entry === undefined) continue;
-    const previous = server.observed.chain[index - 1];
+    const previous = host.observed.chain[index - 1];
     const known = checker.seen.sharedChain(previous, entry);
     const chain = known ?? chainedHashAfter(previous, entry);
-    server.observed.chain[index] = chain;
-    const first = known ?? checker.seen.chainFirstSeen(previous, entry, chain, server.id);
+    host.observed.chain[index] = chain;
+    const first = known ?? checker.seen.chainFirstSeen(previous, entry, chain, host.id);
     if (first !== undefined && first !== chain && !differs) {
       differs = true;
-      noteDivergence(checker, server, node, entry);
+      noteDivergence(checker, host, node, entry);
     }
     if (entry.kind === 'configuration')
-      noteConfiguration(checker, server, node, entry, first === undefined);
+      noteConfiguration(checker, host, node, entry, first === undefined);
   }
 }
 
 function noteDivergence(
   checker: SafetyChecker,
-  server: ServerView,
+  host: HostView,
   node: NodeView,
   entry: Entry,
 ): void {
@@ -179,7 +178,7 @@ function noteDivergence(
   // Walk back to the first index at which the two logs differ.
   let own = entry;
   let other = first;
-  while (other.previous !== server.observed.chain[own.index - 1]) {
+  while (other.previous !== host.observed.chain[own.index - 1]) {
     const ownBefore = node.log.entryAt(own.index - 1);
     const otherBefore = seen.withChain(own.index - 1, other.previous);
     if (ownBefore === undefined || otherBefore === undefined) break;
@@ -187,7 +186,7 @@ function noteDivergence(
     other = otherBefore;
   }
   const divergence = { entry, first, own, other: other.entry };
-  if (!deferDivergence(checker, server, divergence)) rules.logsDiverge(server, node, divergence);
+  if (!deferDivergence(checker, host, divergence)) rules.logsDiverge(host, node, divergence);
 }
 
 /**
@@ -196,7 +195,7 @@ function noteDivergence(
  */
 export function forgetUnsent(
   { seen, sentEarly, committed, world }: Ledger,
-  { id, disk }: ServerView,
+  { id, disk }: HostView,
 ): void {
   for (const { index, term } of disk.pending.flatMap(({ entries }) => entries)) {
     const hasLeft =
@@ -208,7 +207,7 @@ export function forgetUnsent(
 }
 
 /** Describes, for a report, what a log has at an index where an entry of the term `expected` should be. */
-export function logText({ core }: ServerView, index: LogIndex, expected?: Term): string {
+export function logText({ core }: HostView, index: LogIndex, expected?: Term): string {
   const entry = core?.log.entryAt(index);
   if (entry === undefined) return `its log ends at index ${core?.log.lastIndex ?? 0}`;
   if (entry.term === expected) return `its log has another entry there, ${entryText(entry)}`;
@@ -220,6 +219,6 @@ export function isCommittedSnapshot({ committed }: Ledger, { index, term }: Snap
 }
 
 /** The fact that says whether a node has a snapshot. */
-export function snapshotFact({ core }: ServerView): string {
+export function snapshotFact({ core }: HostView): string {
   return (core?.snapshot ?? null) === null ? 'without-snapshot' : 'with-snapshot';
 }
