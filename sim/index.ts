@@ -251,8 +251,8 @@ export { pathColumns, pathLines, pathSummary } from './trace/path-lines.ts';
 export { type PathStep, RequestPath } from './trace/request-path.ts';
 export { callNode } from './host/call.ts';
 export { firstChange, mayAffectRules, positionOf } from './host/output-handler.ts';
-export { STOPPED_AT_REMOVAL } from './host/server-lifecycle.ts';
-export type { SimulatedHost } from './node/server.ts';
+export { STOPPED_AT_REMOVAL } from './host/lifecycle.ts';
+export type { SimulatedHost } from './node/simulated-host.ts';
 export {
   SERVER_FUNCTIONS,
   SERVER_READS,

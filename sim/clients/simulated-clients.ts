@@ -22,7 +22,7 @@ import type { ClientResponse } from '../common/packet.ts';
 import { send } from '../host/send.ts';
 import { clientSettingOf } from '../state/host-settings.ts';
 import { noteRefusal } from '../host/last-refusal.ts';
-import type { SimulatedHost } from '../node/server.ts';
+import type { SimulatedHost } from '../node/simulated-host.ts';
 import { clientOfFormerCluster } from './former-cluster.ts';
 import { HostClient, type Library, type SimulatedRequest } from './host-client.ts';
 import type { HostWorld } from '../host/host-world.ts';

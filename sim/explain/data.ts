@@ -6,7 +6,7 @@ import { commandText, decodeCommand, isReadCommand } from '../common/command.ts'
 import { askText } from '../common/text/describe-requests.ts';
 import { positionName } from '../common/endpoint.ts';
 import { internalStateOf } from '../common/node-view.ts';
-import { isRunning } from '../node/server.ts';
+import { isRunning } from '../node/simulated-host.ts';
 import { StateMachine } from '../node/state-machine.ts';
 import { requestOutcomeClause } from './clients.ts';
 import { type Clause, clause, type Reason, oneReasonPerClause } from './reason.ts';

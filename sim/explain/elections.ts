@@ -5,7 +5,7 @@ import { mayVote } from '../common/majority.ts';
 import { internalStateOf, type NodeView } from '../common/node-view.ts';
 import type { Campaign } from '../checks/facts/evidence.ts';
 import type { VoteRefused } from '../node/diagnostics.ts';
-import { isRunning } from '../node/server.ts';
+import { isRunning } from '../node/simulated-host.ts';
 import { type RpcExchange, linkObstacle, unreliableLinkClause, nodeObstacle } from './links.ts';
 import { voterGroupsOf, newestConfiguration, whyNoQuorum } from './quorum.ts';
 import { type Clause, clause, type Reason, oneReasonPerClause } from './reason.ts';

@@ -4,7 +4,7 @@
 import { NOBODY, type NodeId } from '../../core/index.ts';
 import { internalStateOf, type NodeView } from '../common/node-view.ts';
 import type { Campaigned } from '../node/diagnostics.ts';
-import { isRunning } from '../node/server.ts';
+import { isRunning } from '../node/simulated-host.ts';
 import {
   isCampaigning,
   recentStepDownClause,

@@ -2,7 +2,7 @@
 
 import type { NodeId } from '../../core/index.ts';
 import { internalStateOf, type NodeView } from '../common/node-view.ts';
-import { isRunning } from '../node/server.ts';
+import { isRunning } from '../node/simulated-host.ts';
 import { type Clause, clause, type Reason, oneReasonPerClause } from './reason.ts';
 import type { RunningHostView } from './seen.ts';
 import type { CheckedWorld } from '../checks/checked-world.ts';

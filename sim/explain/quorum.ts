@@ -2,7 +2,7 @@
 
 import { type Configuration, majorityOf, type NodeId } from '../../core/index.ts';
 import { isJoint, mayVote } from '../common/majority.ts';
-import { isRunning } from '../node/server.ts';
+import { isRunning } from '../node/simulated-host.ts';
 import { nodeObstacle } from './links.ts';
 import { clause, type Reason } from './reason.ts';
 import type { RunningHostView } from './seen.ts';

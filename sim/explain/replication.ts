@@ -3,7 +3,7 @@
 import { majorityOf, type NodeId } from '../../core/index.ts';
 import { designOf } from '../common/declared/design.ts';
 import { internalStateOf, type NodeView } from '../common/node-view.ts';
-import { isRunning } from '../node/server.ts';
+import { isRunning } from '../node/simulated-host.ts';
 import { recentStepDownClause } from './elections.ts';
 import { explainLagFromMessages } from './lag.ts';
 import { type RpcExchange, linkObstacle, unreliableLinkClause, nodeObstacle } from './links.ts';

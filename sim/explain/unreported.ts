@@ -1,7 +1,7 @@
 // Explains a stall when the adapter does not report all of status, messages and writes.
 
 import { isReported } from '../common/declared/model.ts';
-import { isRunning } from '../node/server.ts';
+import { isRunning } from '../node/simulated-host.ts';
 import { linkObstacle, unreliableLinkClause, nodeObstacle } from './links.ts';
 import { newestConfiguration, whyNoQuorum } from './quorum.ts';
 import {

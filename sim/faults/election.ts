@@ -6,7 +6,7 @@
 import { type Node, NOBODY, type NodeId } from '../../core/index.ts';
 import { hasMajority, mayVote } from '../common/majority.ts';
 import type { PacketFilter } from '../network/packet-filter.ts';
-import { isRunning, type RunningHost, type SimulatedHost } from '../node/server.ts';
+import { isRunning, type RunningHost, type SimulatedHost } from '../node/simulated-host.ts';
 import type { World } from '../world/world.ts';
 import { isReported } from '../common/declared/model.ts';
 import { excludesFault } from '../common/declared/stage.ts';

@@ -13,7 +13,7 @@ import {
   splitWrite,
   type WriteParts,
 } from '../node/partial-writes.ts';
-import { crashNode } from '../host/server-lifecycle.ts';
+import { crashNode } from '../host/lifecycle.ts';
 import { resetApplyLimit, setApplyLimit } from '../host/slow-apply.ts';
 import type { World } from '../world/world.ts';
 import { noteSetting } from '../world/outside-model.ts';

@@ -6,8 +6,8 @@ import type { Travelling } from '../common/packet.ts';
 import { drawBetween, saltOf } from '../common/determinism/random.ts';
 import { keepWritesFailing } from '../host/failing-disk.ts';
 import { sendGoroutinePauses } from '../host/goroutine-pauses.ts';
-import { crashNode, CRASHED_BY_SCENARIO, startNode } from '../host/server-lifecycle.ts';
-import type { SimulatedHost } from '../node/server.ts';
+import { crashNode, CRASHED_BY_SCENARIO, startNode } from '../host/lifecycle.ts';
+import type { SimulatedHost } from '../node/simulated-host.ts';
 import { applyUpToLimit } from '../host/slow-apply.ts';
 import type { World } from '../world/world.ts';
 

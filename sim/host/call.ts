@@ -2,7 +2,7 @@
 
 import type { Node, Output } from '../../core/index.ts';
 import { endCall } from './fast-path.ts';
-import type { SimulatedHost } from '../node/server.ts';
+import type { SimulatedHost } from '../node/simulated-host.ts';
 import type { HostWorld } from './host-world.ts';
 
 /**

@@ -6,7 +6,7 @@ import { valueOfSetting } from '../common/declared/own-settings.ts';
 import { drawChance, saltOf } from '../common/determinism/random.ts';
 import type { Packet } from '../common/packet.ts';
 import { isClient } from '../common/endpoint.ts';
-import type { SimulatedHost } from '../node/server.ts';
+import type { SimulatedHost } from '../node/simulated-host.ts';
 import type { HostWorld } from './host-world.ts';
 
 export function kitChoicesOf(world: HostWorld, host: SimulatedHost): KitChoices | undefined {

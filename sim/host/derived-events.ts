@@ -4,7 +4,7 @@
 
 import { type Node, NOBODY, sameConfiguration } from '../../core/index.ts';
 import type { NodeEventKind } from '../node/event-counts.ts';
-import type { SimulatedHost } from '../node/server.ts';
+import type { SimulatedHost } from '../node/simulated-host.ts';
 import type { HostWorld } from './host-world.ts';
 
 /** Call this if a call has changed the node's term or role, before its output is carried out. */

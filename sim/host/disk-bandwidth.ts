@@ -3,7 +3,7 @@
 import type { Node, Write } from '../../core/index.ts';
 import type { Stored } from '../common/library.ts';
 import { queueTicks, sizeOfEntries } from '../common/throughput.ts';
-import type { SimulatedHost } from '../node/server.ts';
+import type { SimulatedHost } from '../node/simulated-host.ts';
 import { diskBandwidthOf } from '../state/strain.ts';
 import type { HostWorld } from './host-world.ts';
 

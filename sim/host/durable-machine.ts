@@ -3,7 +3,7 @@
 // state machine of the built-in Raft has a separate store.
 
 import type { DurableState, Node } from '../../core/index.ts';
-import type { SimulatedHost } from '../node/server.ts';
+import type { SimulatedHost } from '../node/simulated-host.ts';
 import { StateMachine } from '../node/state-machine.ts';
 import type { LastAppliedEntry, StoredMachine } from '../node/disk.ts';
 import type { HostWorld } from './host-world.ts';

@@ -4,7 +4,7 @@
 
 import type { FailingAccess } from '../common/library.ts';
 import { afterInjection } from '../node/injected-errors.ts';
-import type { SimulatedHost } from '../node/server.ts';
+import type { SimulatedHost } from '../node/simulated-host.ts';
 import type { HostWorld } from './host-world.ts';
 
 /** Injects another write error if the disk fails all writes, and the adapter has no such error pending. */

@@ -23,7 +23,7 @@ import {
   positionOf,
   syncsAtOnce,
 } from './output-handler.ts';
-import type { SimulatedHost } from '../node/server.ts';
+import type { SimulatedHost } from '../node/simulated-host.ts';
 import { snapshotByPolicy } from './snapshot-policy.ts';
 import { afterTimer, nextElectionTimeout } from './timers.ts';
 import type { HostWorld } from './host-world.ts';

@@ -2,7 +2,7 @@
 
 import type { Node } from '../../core/index.ts';
 import type { PausedGoroutine } from '../common/declared/places.ts';
-import type { SimulatedHost } from '../node/server.ts';
+import type { SimulatedHost } from '../node/simulated-host.ts';
 import type { HostWorld } from './host-world.ts';
 
 /** Sends the adapter of a running node the pauses that have changed. */

@@ -10,8 +10,8 @@ import {
 } from '../../core/index.ts';
 import { notCheckedGap } from '../common/findings/gaps.ts';
 import { hasMajority, isMember, mayVote } from '../common/majority.ts';
-import { crashNode } from './server-lifecycle.ts';
-import type { SimulatedHost } from '../node/server.ts';
+import { crashNode } from './lifecycle.ts';
+import type { SimulatedHost } from '../node/simulated-host.ts';
 import { isSnapshotWanted, snapshotByPolicy, snapshotNow } from './snapshot-policy.ts';
 import type { HostWorld } from './host-world.ts';
 

@@ -16,7 +16,7 @@ import type { Notes } from '../state/notes.ts';
 import type { Part } from '../state/part.ts';
 import type { Tracer } from '../trace/tracer.ts';
 import type { Before } from '../node/before.ts';
-import type { RunningHost, SimulatedHost } from '../node/server.ts';
+import type { RunningHost, SimulatedHost } from '../node/simulated-host.ts';
 
 /** `World` describes each member. */
 export interface HostWorld extends CheckedWorld {

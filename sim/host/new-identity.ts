@@ -5,7 +5,7 @@ import { completeOptions, type Node, type NodeId, type Options } from '../../cor
 import { CannotContinue } from '../common/findings/gaps.ts';
 import { haveSameMembers, isMember } from '../common/majority.ts';
 import type { Packet } from '../common/packet.ts';
-import type { SimulatedHost } from '../node/server.ts';
+import type { SimulatedHost } from '../node/simulated-host.ts';
 import type { HostWorld } from './host-world.ts';
 
 /**

@@ -4,7 +4,7 @@
 import { type LogIndex, NOBODY, type NodeId } from '../../core/index.ts';
 import type { Packet } from '../common/packet.ts';
 import type { NodeEventKind } from '../node/event-counts.ts';
-import type { SimulatedHost } from '../node/server.ts';
+import type { SimulatedHost } from '../node/simulated-host.ts';
 import { isOfTransferHeartbeat } from '../common/transfer-heartbeats.ts';
 import type { HostWorld } from './host-world.ts';
 

@@ -10,8 +10,8 @@ import { abortIfOldIdentityLeads } from './new-identity.ts';
 import { endOperation } from './own-operations.ts';
 import { restoreCommands } from './own-snapshots.ts';
 import { handleLateRejection } from './request-handler.ts';
-import { crashNode, STOPPED_AT_REMOVAL } from './server-lifecycle.ts';
-import type { SimulatedHost } from '../node/server.ts';
+import { crashNode, STOPPED_AT_REMOVAL } from './lifecycle.ts';
+import type { SimulatedHost } from '../node/simulated-host.ts';
 import type { HostWorld } from './host-world.ts';
 
 const STORE_NOT_CHECKED = {

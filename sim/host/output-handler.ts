@@ -32,9 +32,9 @@ import {
   takeReadOutcome,
 } from './request-handler.ts';
 import { takeServerAnswers } from './server-answers.ts';
-import { crashNode, restoreMachine, retire, storeUnconfirmedWrite } from './server-lifecycle.ts';
+import { crashNode, restoreMachine, retire, storeUnconfirmedWrite } from './lifecycle.ts';
 import { messageOf } from '../service/mistake.ts';
-import type { SimulatedHost } from '../node/server.ts';
+import type { SimulatedHost } from '../node/simulated-host.ts';
 import { isSnapshotWanted } from './snapshot-policy.ts';
 import { diskBandwidthOf } from '../state/strain.ts';
 import type { ShippedHost } from '../node/shipped/shipped-host.ts';

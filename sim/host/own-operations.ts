@@ -1,7 +1,7 @@
 // Handles the results of the operations that an adapter declares. An error is a legal result, so it
 // is only shown.
 
-import type { SimulatedHost } from '../node/server.ts';
+import type { SimulatedHost } from '../node/simulated-host.ts';
 import type { HostWorld } from './host-world.ts';
 
 /** Records that an adapter-defined operation has returned. Does nothing if `request` is not pending. */

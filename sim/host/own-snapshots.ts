@@ -3,7 +3,7 @@
 
 import type { Entry, Node } from '../../core/index.ts';
 import { answerApplied, answerReads } from './request-handler.ts';
-import type { SimulatedHost } from '../node/server.ts';
+import type { SimulatedHost } from '../node/simulated-host.ts';
 import { StateMachine } from '../node/state-machine.ts';
 import type { HostWorld } from './host-world.ts';
 

@@ -2,7 +2,7 @@
 // role.
 
 import { isReported } from '../common/declared/model.ts';
-import { isRunning, type RunningHost } from '../node/server.ts';
+import { isRunning, type RunningHost } from '../node/simulated-host.ts';
 import type { HostWorld } from './host-world.ts';
 
 /**

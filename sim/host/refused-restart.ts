@@ -4,7 +4,7 @@
 import { ImplementationFailure, Unsupported } from '../common/declared/implementation.ts';
 import { isMember } from '../common/majority.ts';
 import { errorsAtStart } from './failing-disk.ts';
-import type { SimulatedHost } from '../node/server.ts';
+import type { SimulatedHost } from '../node/simulated-host.ts';
 import { isBeingRemoved } from './stops.ts';
 import type { HostWorld } from './host-world.ts';
 

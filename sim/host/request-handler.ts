@@ -30,7 +30,7 @@ import { isFormerMember } from '../checks/facts/active-configurations.ts';
 import { learnNewIdentity } from './new-identity.ts';
 import { forwardToWholeServer } from './server-answers.ts';
 import { isOf, type PendingProposal, type PendingRead } from '../node/pending-requests.ts';
-import type { SimulatedHost } from '../node/server.ts';
+import type { SimulatedHost } from '../node/simulated-host.ts';
 import type { ApplyResult } from '../node/state-machine.ts';
 import type { HostWorld } from './host-world.ts';
 

@@ -2,7 +2,7 @@
 
 import type { Node } from '../../core/index.ts';
 import type { Packet } from '../common/packet.ts';
-import type { SimulatedHost } from '../node/server.ts';
+import type { SimulatedHost } from '../node/simulated-host.ts';
 import type { HostWorld } from './host-world.ts';
 
 /** Tells the sender of a snapshot whether it arrived, as a real transport would. Ignores other packets. */

@@ -10,7 +10,7 @@ import { UNPLACED } from '../common/raft.ts';
 import { markErrorInferredByHost } from '../common/stand-ins.ts';
 import { send } from './send.ts';
 import { noteRefusal } from './last-refusal.ts';
-import type { SimulatedHost } from '../node/server.ts';
+import type { SimulatedHost } from '../node/simulated-host.ts';
 import type { HostWorld } from './host-world.ts';
 
 /** Gives a write or a read to the server. Returns false for any other request. */

@@ -9,8 +9,8 @@ import {
   WAITING_HOLD_UPS,
 } from '../checks/hold-ups.ts';
 import { completeDueWrites } from './output-handler.ts';
-import { crashNode, SHUT_DOWN } from './server-lifecycle.ts';
-import type { SimulatedHost } from '../node/server.ts';
+import { crashNode, SHUT_DOWN } from './lifecycle.ts';
+import type { SimulatedHost } from '../node/simulated-host.ts';
 import type { HostWorld } from './host-world.ts';
 
 /** A shutdown's time limit in election timeouts, on top of the time for which the library may wait for a peer. */

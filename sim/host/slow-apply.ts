@@ -5,8 +5,8 @@ import { NEVER } from '../common/latency.ts';
 import { drawBetween } from '../common/determinism/random.ts';
 import { dutiesAfterOutput } from './host-duties.ts';
 import { applyWaiting } from './output-handler.ts';
-import { sendApplyLimit } from './server-lifecycle.ts';
-import type { SimulatedHost } from '../node/server.ts';
+import { sendApplyLimit } from './lifecycle.ts';
+import type { SimulatedHost } from '../node/simulated-host.ts';
 import type { HostWorld } from './host-world.ts';
 
 /**

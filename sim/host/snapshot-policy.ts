@@ -3,7 +3,7 @@
 
 import type { LogIndex, Node } from '../../core/index.ts';
 import { designOf } from '../common/declared/design.ts';
-import type { SimulatedHost } from '../node/server.ts';
+import type { SimulatedHost } from '../node/simulated-host.ts';
 import { automaticCompactionLimit } from './transfers.ts';
 import type { Part } from '../state/part.ts';
 import { diskBandwidthOf } from '../state/strain.ts';

@@ -7,7 +7,7 @@ import {
   activeConfigurations,
   isFormerMember,
 } from '../checks/facts/active-configurations.ts';
-import type { SimulatedHost } from '../node/server.ts';
+import type { SimulatedHost } from '../node/simulated-host.ts';
 import type { HostWorld } from './host-world.ts';
 
 /**

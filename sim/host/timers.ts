@@ -3,7 +3,7 @@
 import { type Node, UNDRAWN } from '../../core/index.ts';
 import { afterCall } from './output-handler.ts';
 import { deliverLossReports } from './send-reports.ts';
-import type { SimulatedHost } from '../node/server.ts';
+import type { SimulatedHost } from '../node/simulated-host.ts';
 import type { HostWorld } from './host-world.ts';
 
 /** The tag under which a timeout that changed a node's role enters the run's hash. */

@@ -2,7 +2,7 @@
 
 import { compactionLimit, type LogIndex, type Node } from '../../core/index.ts';
 import type { Packet } from '../common/packet.ts';
-import type { SimulatedHost } from '../node/server.ts';
+import type { SimulatedHost } from '../node/simulated-host.ts';
 import { busyClientsOf } from '../state/strain.ts';
 import type { HostWorld } from './host-world.ts';
 

@@ -6,7 +6,7 @@
 import { hasRejoinedSince } from '../checks/facts/elections/rivals.ts';
 import { hasMajority, mayVote } from '../common/majority.ts';
 import { configurationText } from '../common/text/describe-requests.ts';
-import type { SimulatedHost } from '../node/server.ts';
+import type { SimulatedHost } from '../node/simulated-host.ts';
 import type { World } from '../world/world.ts';
 import { hasMoreUpToDateLog, wouldSupport } from './electable.ts';
 

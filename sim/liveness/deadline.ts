@@ -4,7 +4,7 @@
 import type { Ask, Client } from '../../core/client/index.ts';
 import type { NodeId } from '../../core/index.ts';
 import { isProbe } from '../common/endpoint.ts';
-import type { SimulatedHost } from '../node/server.ts';
+import type { SimulatedHost } from '../node/simulated-host.ts';
 import type { World } from '../world/world.ts';
 import {
   catchUpTicks,

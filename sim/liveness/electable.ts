@@ -3,7 +3,7 @@
 
 import type { NodeId } from '../../core/index.ts';
 import { hasMajority, mayVote } from '../common/majority.ts';
-import type { SimulatedHost } from '../node/server.ts';
+import type { SimulatedHost } from '../node/simulated-host.ts';
 import type { World } from '../world/world.ts';
 import { isMoreUpToDate } from '../checks/facts/elections/receivers.ts';
 import { hasRejoinedSince } from '../checks/facts/elections/rivals.ts';

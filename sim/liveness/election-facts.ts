@@ -2,7 +2,7 @@
 
 import type { NodeId } from '../../core/index.ts';
 import { hasMajority, mayVote } from '../common/majority.ts';
-import type { SimulatedHost } from '../node/server.ts';
+import type { SimulatedHost } from '../node/simulated-host.ts';
 import type { World } from '../world/world.ts';
 import { couldLead, hasMoreUpToDateLog, wouldSupport } from './electable.ts';
 import { hasNoElectionActivity } from './timing-requirement.ts';

@@ -6,7 +6,7 @@ import type { TrialKind } from '../checks/final-check-exemptions.ts';
 import { isReported } from '../common/declared/model.ts';
 import { endpointNames } from '../common/endpoint.ts';
 import { setOptions } from '../faults/index.ts';
-import { crashNode } from '../host/server-lifecycle.ts';
+import { crashNode } from '../host/lifecycle.ts';
 import type { World } from '../world/world.ts';
 import { couldLead, liveHosts } from './electable.ts';
 import { messageAndWriteTicks, usualRecoveryTicks } from './recovery-time.ts';

@@ -2,7 +2,7 @@
 // Figure 2 of the paper allows only for a granted vote. A candidate that cannot win, but has a shorter
 // timeout, then keeps that node from ever campaigning.
 
-import type { SimulatedHost } from '../node/server.ts';
+import type { SimulatedHost } from '../node/simulated-host.ts';
 import type { World } from '../world/world.ts';
 import { couldLead, liveHosts } from './electable.ts';
 import { timeoutRangeText } from './timing-requirement.ts';

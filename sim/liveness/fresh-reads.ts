@@ -7,7 +7,7 @@ import { commandAsk } from '../common/command.ts';
 import { endpointName, FIRST_EXTRA_PROBE, LAST_READ_PROBE } from '../common/endpoint.ts';
 import { notCheckedGap } from '../common/findings/gaps.ts';
 import { isMember } from '../common/majority.ts';
-import type { RunningHost, SimulatedHost } from '../node/server.ts';
+import type { RunningHost, SimulatedHost } from '../node/simulated-host.ts';
 import type { World } from '../world/world.ts';
 import {
   copyWithoutProgressRules,

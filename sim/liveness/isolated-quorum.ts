@@ -16,7 +16,7 @@ import { ImplementationFailure } from '../common/declared/implementation.ts';
 import { isMember, mayVote } from '../common/majority.ts';
 import type { AppliedExemption } from '../common/findings/gaps.ts';
 import { drawChance, type Salt, shuffle } from '../common/determinism/random.ts';
-import type { SimulatedHost } from '../node/server.ts';
+import type { SimulatedHost } from '../node/simulated-host.ts';
 import type { World } from '../world/world.ts';
 import { noteFailedCopy } from './failed-copy.ts';
 

@@ -1,6 +1,6 @@
 // What a cluster can carry under a steady load, and how long its steps may then take.
 
-import type { RunningHost, SimulatedHost } from '../node/server.ts';
+import type { RunningHost, SimulatedHost } from '../node/simulated-host.ts';
 import type { World } from '../world/world.ts';
 import { longestTimeout, requestTicks } from './recovery-time.ts';
 import { diskBandwidthOf } from '../state/strain.ts';

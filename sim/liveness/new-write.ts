@@ -6,7 +6,7 @@ import { commandAsk } from '../common/command.ts';
 import { PROBE_CLIENT, LAST_EXTRA_PROBE } from '../common/endpoint.ts';
 import type { NodeView } from '../common/node-view.ts';
 import { presumedLeader } from '../host/presumed-leader.ts';
-import type { RunningHost, SimulatedHost } from '../node/server.ts';
+import type { RunningHost, SimulatedHost } from '../node/simulated-host.ts';
 import type { World } from '../world/world.ts';
 
 export class FinalCheckWrite {

@@ -13,7 +13,7 @@ import { requestTicks, usualRecoveryTicks } from './recovery-time.ts';
 import type { RecoveryProgress } from './recovery.ts';
 import { copyWithoutProgressRules, unlessCrashed } from './trials.ts';
 import { checkWaitingClients } from './waiting-clients.ts';
-import type { SimulatedHost } from '../node/server.ts';
+import type { SimulatedHost } from '../node/simulated-host.ts';
 import {
   awaitCatchUp,
   catchUpInCopy,

@@ -5,7 +5,7 @@ import { endpointName, endpointNames } from '../common/endpoint.ts';
 import { notCheckedGap } from '../common/findings/gaps.ts';
 import { isMember } from '../common/majority.ts';
 import { internalStateOf } from '../common/node-view.ts';
-import type { SimulatedHost } from '../node/server.ts';
+import type { SimulatedHost } from '../node/simulated-host.ts';
 import type { World } from '../world/world.ts';
 import { isRunningMember } from './fresh-reads.ts';
 

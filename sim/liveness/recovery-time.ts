@@ -5,7 +5,7 @@ import { entrySize, majorityOf } from '../../core/index.ts';
 import { internalStateOf, type NodeView } from '../common/node-view.ts';
 import { rpcTimeoutTicks } from '../checks/design.ts';
 import { drawBetween } from '../common/determinism/random.ts';
-import type { SimulatedHost } from '../node/server.ts';
+import type { SimulatedHost } from '../node/simulated-host.ts';
 import type { World } from '../world/world.ts';
 import type { AppliedCommands } from '../checks/facts/replication/applied-commands.ts';
 import { isBlockedByWrite } from '../checks/hold-ups.ts';

@@ -6,7 +6,7 @@ import { hasMajority, isMember } from '../common/majority.ts';
 import { isReported } from '../common/declared/model.ts';
 import { excludesFault } from '../common/declared/stage.ts';
 import type { NodeView } from '../common/node-view.ts';
-import type { RunningHost, SimulatedHost } from '../node/server.ts';
+import type { RunningHost, SimulatedHost } from '../node/simulated-host.ts';
 import type { World } from '../world/world.ts';
 import type { LaggingMembers } from './catch-up.ts';
 import { Deadline, recoveringHosts } from './deadline.ts';

@@ -13,7 +13,7 @@ import { diskIdleAt, writeBursts } from '../checks/hold-ups.ts';
 import { isReported } from '../common/declared/model.ts';
 import type { AppliedExemption } from '../common/findings/gaps.ts';
 import { grouped } from '../common/text/grouped.ts';
-import type { SimulatedHost } from '../node/server.ts';
+import type { SimulatedHost } from '../node/simulated-host.ts';
 import type { World } from '../world/world.ts';
 import { clientsWaitingFor } from './deadline.ts';
 import { liveHosts } from './electable.ts';

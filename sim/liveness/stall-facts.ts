@@ -6,7 +6,7 @@ import type { AppendRequest, LogIndex, NodeId } from '../../core/index.ts';
 import { memberLagFact } from '../checks/facts/replication/lag.ts';
 import { hasMajority, isMember, mayVote } from '../common/majority.ts';
 import type { NodeView } from '../common/node-view.ts';
-import type { RunningHost, SimulatedHost } from '../node/server.ts';
+import type { RunningHost, SimulatedHost } from '../node/simulated-host.ts';
 import type { World } from '../world/world.ts';
 import { liveHosts } from './electable.ts';
 import { electionFacts } from './election-facts.ts';

@@ -13,7 +13,7 @@ import { hasMajority, isJoint, isMember, mayVote } from '../common/majority.ts';
 import { sizeOfEntry } from '../common/throughput.ts';
 import type { Listener } from '../state/listener.ts';
 import type { HostView } from '../state/view.ts';
-import { isRunning, type RunningHost, type SimulatedHost } from '../node/server.ts';
+import { isRunning, type RunningHost, type SimulatedHost } from '../node/simulated-host.ts';
 import type { World } from '../world/world.ts';
 import {
   type Load,

@@ -8,7 +8,7 @@
 // That takes far more elections than a split vote does. If n1's timeouts are shorter than n3's, n1 has begun
 // another term whenever n3's next request arrives, and n3 never wins.
 
-import type { SimulatedHost } from '../node/server.ts';
+import type { SimulatedHost } from '../node/simulated-host.ts';
 import type { World } from '../world/world.ts';
 import { couldLead, liveHosts } from './electable.ts';
 import { longestTimeout, messageAndWriteTicks } from './recovery-time.ts';

@@ -14,7 +14,7 @@ import {
   usualRecoveryTicks,
 } from './recovery-time.ts';
 import { couldLead } from './electable.ts';
-import type { SimulatedHost } from '../node/server.ts';
+import type { SimulatedHost } from '../node/simulated-host.ts';
 import type { World } from '../world/world.ts';
 import { isReported } from '../common/declared/model.ts';
 import { isHeldUp } from '../checks/hold-ups.ts';

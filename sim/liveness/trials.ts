@@ -12,7 +12,7 @@ import {
   isProbe,
   FIRST_OPERATOR_CLIENT,
 } from '../common/endpoint.ts';
-import { crashNode } from '../host/server-lifecycle.ts';
+import { crashNode } from '../host/lifecycle.ts';
 import { dropInFlight } from '../faults/messages.ts';
 import { CarefulOperator } from '../operators/careful-operator.ts';
 import { Rejoins } from '../operators/operators.ts';

@@ -11,7 +11,7 @@ import { configurationText } from '../common/text/describe-requests.ts';
 import { missingQuorum, newestConfiguration } from '../explain/explain.ts';
 import { endpointName } from '../common/endpoint.ts';
 import { hasMajority, isMember, mayVote } from '../common/majority.ts';
-import type { SimulatedHost } from '../node/server.ts';
+import type { SimulatedHost } from '../node/simulated-host.ts';
 import { type AppliedExemption, appliedExemption } from '../common/findings/gaps.ts';
 import { blockedElection } from './blocked-election.ts';
 import { couldLead, liveHosts } from './electable.ts';

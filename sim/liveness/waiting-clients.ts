@@ -5,7 +5,7 @@
 import { clientEndpoint } from '../common/endpoint.ts';
 import type { Ask, Client } from '../../core/client/index.ts';
 import { NEVER } from '../common/latency.ts';
-import type { SimulatedHost } from '../node/server.ts';
+import type { SimulatedHost } from '../node/simulated-host.ts';
 import { RecentTraffic } from './traffic.ts';
 import type { World } from '../world/world.ts';
 import { catchUpTicks, longestTimeout, requestTicks, usualRecoveryTicks } from './recovery-time.ts';

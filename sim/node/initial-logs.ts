@@ -10,7 +10,7 @@ import {
   type Term,
 } from '../../core/index.ts';
 import type { Design } from '../common/declared/design.ts';
-import type { SimulatedHost } from './server.ts';
+import type { SimulatedHost } from './simulated-host.ts';
 
 /** The terms of a log's entries, from index 1 on. */
 export type LogShape = readonly Term[];

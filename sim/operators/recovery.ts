@@ -7,8 +7,8 @@ import { endpointNames } from '../common/endpoint.ts';
 import type { PropertyId } from '../common/findings/properties.ts';
 import { dropInFlight } from '../faults/messages.ts';
 import { crash } from '../faults/nodes.ts';
-import { fence, startNode } from '../host/server-lifecycle.ts';
-import type { SimulatedHost } from '../node/server.ts';
+import { fence, startNode } from '../host/lifecycle.ts';
+import type { SimulatedHost } from '../node/simulated-host.ts';
 import type { World } from '../world/world.ts';
 import { LostWrites } from './lost-writes.ts';
 

@@ -3,7 +3,7 @@
 import { hasRunningQuorum } from '../checks/facts/generations.ts';
 import { commandAsk } from '../common/command.ts';
 import { PROBE_CLIENT } from '../common/endpoint.ts';
-import { isRunning } from '../node/server.ts';
+import { isRunning } from '../node/simulated-host.ts';
 import type { World } from '../world/world.ts';
 import { clientOf, submit } from '../clients/simulated-clients.ts';
 

@@ -9,7 +9,7 @@ import type { ReportViolation } from '../common/findings/violation.ts';
 import type { ReadOnly } from '../common/read-only.ts';
 import type { Network } from '../network/network.ts';
 import type { Before } from '../node/before.ts';
-import type { SimulatedHost } from '../node/server.ts';
+import type { SimulatedHost } from '../node/simulated-host.ts';
 import type { Settings, WorldSetup } from './setup.ts';
 import type { Clients } from './clients.ts';
 import type { Counts } from './counts.ts';

@@ -17,7 +17,7 @@ import { countEvent } from '../host/node-events.ts';
 import { afterCall, carryOutOutput } from '../host/output-handler.ts';
 import { serveRequest } from '../host/request-handler.ts';
 import { reportLoss, reportSnapshot } from '../host/send-reports.ts';
-import type { SimulatedHost } from '../node/server.ts';
+import type { SimulatedHost } from '../node/simulated-host.ts';
 import type { World } from './world.ts';
 import { noteResponseTo } from '../common/transfer-heartbeats.ts';
 

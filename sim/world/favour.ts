@@ -2,7 +2,7 @@
 
 import type { NodeId } from '../../core/index.ts';
 import type { PacketFilter } from '../network/packet-filter.ts';
-import { isRunning, type SimulatedHost } from '../node/server.ts';
+import { isRunning, type SimulatedHost } from '../node/simulated-host.ts';
 import type { World } from './world.ts';
 import { isReported } from '../common/declared/model.ts';
 

@@ -2,7 +2,7 @@
 
 import { NO_CONFIGURATION } from '../../core/index.ts';
 import { FUTURE_NODES } from '../common/endpoint.ts';
-import type { SimulatedHost } from '../node/server.ts';
+import type { SimulatedHost } from '../node/simulated-host.ts';
 import type { World } from './world.ts';
 import type { Part } from '../state/part.ts';
 

@@ -14,7 +14,7 @@ import { drawBetween, type Salt } from '../common/determinism/random.ts';
 import { linkKey } from '../network/link.ts';
 import { matches } from '../network/packet-filter.ts';
 import { isDurableBy, syncsAtOnce } from '../host/output-handler.ts';
-import { isRunning, type RunningHost, type SimulatedHost } from '../node/server.ts';
+import { isRunning, type RunningHost, type SimulatedHost } from '../node/simulated-host.ts';
 import { isSnapshotDue } from '../host/snapshot-policy.ts';
 import { ticksDue } from '../host/timers.ts';
 import type { World } from './world.ts';

@@ -8,7 +8,7 @@ import {
   isOutsideFaultModel,
   OutsideModel,
 } from '../common/declared/model.ts';
-import type { SimulatedHost } from '../node/server.ts';
+import type { SimulatedHost } from '../node/simulated-host.ts';
 import type { World } from './world.ts';
 import { whySettingUnsupported, findLibrarySetting } from '../common/declared/own-settings.ts';
 

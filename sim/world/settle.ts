@@ -6,7 +6,7 @@ import { isClient } from '../common/endpoint.ts';
 import { completeDueWrites } from '../host/output-handler.ts';
 import { lookAhead } from './look-ahead.ts';
 import type { Packet } from '../common/packet.ts';
-import type { SimulatedHost } from '../node/server.ts';
+import type { SimulatedHost } from '../node/simulated-host.ts';
 import type { World } from './world.ts';
 
 /**

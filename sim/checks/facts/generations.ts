@@ -2,7 +2,7 @@
 // still run.
 
 import { hasMajority } from '../../common/majority.ts';
-import { isRunning } from '../../node/server.ts';
+import { isRunning } from '../../node/simulated-host.ts';
 import type { CheckedWorld } from '../checked-world.ts';
 import type { RunningHostView } from '../../state/view.ts';
 

@@ -1,6 +1,6 @@
 import type { LogIndex, NodeId, Term, TimeoutNow } from '../../../core/index.ts';
 import { hasMajority, mayVote } from '../../common/majority.ts';
-import { isRunning } from '../../node/server.ts';
+import { isRunning } from '../../node/simulated-host.ts';
 import { rpcTimeoutTicks } from '../design.ts';
 import { isClusterFaultFreeSince } from '../facts/leadership/leaderships.ts';
 import {

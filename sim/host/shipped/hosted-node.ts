@@ -12,7 +12,7 @@ import { type ClientRequest, type ClientResponse, isSameRequest } from '../../co
 import { CORE } from '../../common/raft.ts';
 import { noteResponse } from '../../common/transfer-heartbeats.ts';
 import { send } from '../send.ts';
-import type { SimulatedHost } from '../../node/server.ts';
+import type { SimulatedHost } from '../../node/simulated-host.ts';
 import type { Position } from '../../service/instance.ts';
 import type { PendingRead } from '../../node/pending-requests.ts';
 import { type ApplyResult, StateMachine } from '../../node/state-machine.ts';

@@ -6,7 +6,7 @@ import { drawBetween } from '../../common/determinism/random.ts';
 import { OwnCodeFailure } from '../../service/custom-state-machine.ts';
 import { hasSeparateMachineStore, storedMachineOf } from '../durable-machine.ts';
 import { startOptionsOf } from '../new-identity.ts';
-import type { SimulatedHost } from '../../node/server.ts';
+import type { SimulatedHost } from '../../node/simulated-host.ts';
 import { messageOf } from '../../service/mistake.ts';
 import { StateMachine } from '../../node/state-machine.ts';
 import type { Draw } from '../../node/shipped/files.ts';

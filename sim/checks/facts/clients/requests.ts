@@ -11,7 +11,7 @@ import { isSameRequest, type Packet } from '../../../common/packet.ts';
 import { UNPLACED } from '../../../common/raft.ts';
 import type { PeerResponse, ClientOrReadRequest } from '../../../state/listener.ts';
 import type { PendingRead } from '../../../node/pending-requests.ts';
-import { isRunning } from '../../../node/server.ts';
+import { isRunning } from '../../../node/simulated-host.ts';
 import type { ExemptionId } from '../../catalogue.ts';
 import type { RuleBook } from '../../rule-book.ts';
 import { PROGRESS_CHECK_INTERVAL } from '../replication/clear-link.ts';

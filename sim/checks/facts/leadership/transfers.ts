@@ -4,7 +4,7 @@ import type { NodeId } from '../../../../core/index.ts';
 import { isJoint, isMember, mayVote } from '../../../common/majority.ts';
 import { internalStateOf, type NodeView } from '../../../common/node-view.ts';
 import { sizeOfEntries } from '../../../common/throughput.ts';
-import { isRunning } from '../../../node/server.ts';
+import { isRunning } from '../../../node/simulated-host.ts';
 import { blocksOnWrites, hasUnappliedChange } from '../../design.ts';
 import { isHeldUp } from '../../hold-ups.ts';
 import { diskBandwidthOf } from '../../../state/strain.ts';

@@ -35,7 +35,7 @@ import { startOptionsOf } from './new-identity.ts';
 import { countEvent } from './node-events.ts';
 import { failureOfRefusedRestart } from './refused-restart.ts';
 import { reportDiscarded } from './send-reports.ts';
-import type { SimulatedHost } from '../node/server.ts';
+import type { SimulatedHost } from '../node/simulated-host.ts';
 import { StateMachine } from '../node/state-machine.ts';
 import type { HostWorld } from './host-world.ts';
 
