@@ -12,7 +12,7 @@ import {
   type Runner,
 } from '../../../dsl/index.ts';
 import type { Exploration } from '../../../sim/explore/index.ts';
-import type { Server, TraceEvent } from '../../../sim/index.ts';
+import type { SimulatedHost, TraceEvent } from '../../../sim/index.ts';
 import { printable, testTitle } from '../../../sim/view/index.ts';
 import { traceCommandLine, replayOf } from '../../command-line/index.ts';
 import { GALLERY } from '../content/index.ts';
@@ -180,7 +180,7 @@ async function record(
   return { result: finished(runner.judged(test, run.result())), recorder };
 }
 
-function timerPercentage({ core }: Server): number {
+function timerPercentage({ core }: SimulatedHost): number {
   if (core === null || core.electionTimeout <= 0) return 0;
   return Math.min(100, Math.round((100 * core.electionElapsed) / core.electionTimeout));
 }
