@@ -34,7 +34,7 @@ export const LAB = 'lab course --runs 2 --out lab';
 const ETCD_LIST = 'adapters/known/etcd-3.7.0.json';
 
 /** So many replay ids go through `replay`. The others save the start of a process. */
-const REPLAYED_REPLAY_IDS = 7;
+const IDS_THROUGH_REPLAY = 7;
 
 /** Where a sample ends the session of an older release. No stored session has got this far. */
 const SAMPLED_CAMPAIGN_RUNS = 40;
@@ -98,9 +98,9 @@ export const PARTS: Record<string, Part> = {
     verdicts(user, 'saved failure', 'run failures --adapter', FORGETFUL);
     if (!user.leavesToNewest(FAILURES)) user.whitewater(FAILURES, FORGETFUL);
   },
-  async 'replay-ids'(user) {
+  async tickets(user) {
     const { RandomRun, readReplayId } = await user.load<typeof Fuzz>('fuzz/index.ts');
-    const replayIds = user.read('tickets.txt').split('\n').slice(REPLAYED_REPLAY_IDS);
+    const replayIds = user.read('tickets.txt').split('\n').slice(IDS_THROUGH_REPLAY);
     // This step shares no factor with the numbers of profiles, editions and overrides.
     const taken = user.some(replayIds, 11);
     for (const replayId of replayIds) {
@@ -117,7 +117,7 @@ export const PARTS: Record<string, Part> = {
     const replayIds = user.read('tickets.txt').split('\n');
     const ofAdapter = replayIds.filter((replayId) => replayId.includes(':on='));
     const step = user.leavesToNewest() ? Infinity : 1;
-    const kinds = [replayIds.slice(0, REPLAYED_REPLAY_IDS), ofAdapter];
+    const kinds = [replayIds.slice(0, IDS_THROUGH_REPLAY), ofAdapter];
     for (const replayId of kinds.flatMap((kind) => user.some(kind, step))) {
       const adapter = ofAdapter.includes(replayId) ? ['--adapter', ADAPTER] : [];
       user.gives(
