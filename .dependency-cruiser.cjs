@@ -85,7 +85,7 @@ const packages = {
   dsl: ['chevrotain', 'diff', 'leven'],
   fuzz: [],
   explore: [],
-  view: ['@exodus/bytes', 'fast-wrap-ansi'],
+  view: ['fast-wrap-ansi'],
   protocol: ['@sinclair/typebox'],
   api: [],
   public: [],
@@ -105,6 +105,8 @@ const GENERATORS = '^tools/(docs|kits)/';
 const MIGRATIONS = '^dsl/migrations/index\\.ts$';
 /** The layers between the pure ones and the top. They have no door, so that a command loads only what it needs. */
 const ON_NODE = ['system', 'bugs', 'engine'];
+/** It is a door of its own, so that reading a file loads no simulator. */
+const DECODING = '^apps/page-data/decoding\\.ts$';
 
 const pure = Object.keys(arrows);
 const top = ['cli', 'web', 'integrations', 'adapters', 'tools'];
@@ -182,7 +184,12 @@ const doorRules = layers
     },
     to: {
       path: filesOf(layer),
-      pathNot: [doorOf(layer), '^tools/(build|detection/planting)/index\\.ts$', MIGRATIONS],
+      pathNot: [
+        doorOf(layer),
+        '^tools/(build|detection/planting)/index\\.ts$',
+        MIGRATIONS,
+        DECODING,
+      ],
     },
   }));
 

@@ -5,7 +5,7 @@ import { grouped, isNewerVersion, NODES_MAX } from '../../sim/index.ts';
 import { TRACE_FORMAT } from '../../sim/view/index.ts';
 import { shellQuoted } from '../command-line/index.ts';
 import { type CarriedRun, type Recorded, recordedOf, scenarioOf } from './carried.ts';
-import { decoderFor } from '../../sim/view/index.ts';
+import { decoderFor } from './decoding.ts';
 import { EventWindow } from './event-window.ts';
 import { eventOf, failureOf, fits, type Line } from './trace-lines.ts';
 

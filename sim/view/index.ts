@@ -2,7 +2,6 @@
 // supplies the colours.
 
 export { rateText, renderCoverage } from './text/coverage.ts';
-export { decoderFor } from './text/decoding.ts';
 export * from './diagram/index.ts';
 export { EventStream } from './text/events.ts';
 export { renderFacts } from './text/facts.ts';

@@ -1,7 +1,7 @@
 // Reads one file, after checking its size, kind and encoding.
 
 import { closeSync, constants, fstatSync, openSync, readFileSync } from 'node:fs';
-import { decoderFor } from '../../../sim/view/index.ts';
+import { decoderFor } from '../../page-data/decoding.ts';
 import { describeSystemError } from '../common/exit.ts';
 import type { FileReadResult, FileDecoder } from '../common/host.ts';
 

@@ -2,7 +2,7 @@
 
 import { effect, signal } from '@preact/signals';
 import { GALLERY, STORIES } from '../content/index.ts';
-import { decoderFor } from '../../../sim/view/index.ts';
+import { decoderFor } from '../../page-data/decoding.ts';
 import {
   decodeLink,
   encodeLink,
