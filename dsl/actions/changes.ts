@@ -37,18 +37,17 @@ export function undoOnNodes(
 /** Undoes a crash by restarting the node, unless another statement has restarted or wiped it meanwhile. */
 export function undoCrash({ id, core, life }: SimulatedHost): readonly UndoRecord[] {
   if (core === null) return [];
+  const { incarnation } = life;
   const undo = (world: World): void => {
     const host = world.node(id);
-    const isSame = host.life.incarnation === life.incarnation && host.life.condition === 'down';
+    const isSame = host.life.incarnation === incarnation && host.life.condition === 'down';
     if (isSame && host.life.restartAt === 0) faults.restart(world, id);
   };
   const beganAt = (world: World): number => {
     const host = world.node(id);
-    return host.core !== null && host.life.incarnation === life.incarnation
-      ? Infinity
-      : host.life.since;
+    return host.core !== null && host.life.incarnation === incarnation ? Infinity : host.life.since;
   };
-  return [{ key: `crash ${id} ${life.incarnation}`, undo, beganAt }];
+  return [{ key: `crash ${id} ${incarnation}`, undo, beganAt }];
 }
 
 export function undoPause({ id, isLive }: SimulatedHost): readonly UndoRecord[] {
