@@ -1,6 +1,5 @@
-// The engine is what a command has loaded: the runner for the Raft under test, the list of known
-// bugs, and the parser with the project's defaults. The simulator is imported on first use, which
-// keeps `--help` fast. Tests can supply their own engine.
+// Loads the engine of a command from its options, with its list of known bugs. The simulator is imported on
+// first use, which keeps `--help` fast.
 
 import { existsSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
@@ -19,8 +18,6 @@ import { hasStatementChecksum } from '../system/files/seal.ts';
 import type { KnownBugList } from '../bugs/known/list.ts';
 import { describeTestForMatching } from '../bugs/known/own-tests.ts';
 import { defaultEditionForFile, findEnclosingProject } from '../system/project/project-search.ts';
-import type * as Dsl from '../../dsl/index.ts';
-import type { FuzzRunner } from '../../fuzz/index.ts';
 import type { EngineOptions, BareEngine } from '../system/runs/engine.ts';
 
 /** The engine of a command. Its list of known bugs reruns scenarios on the bare engine. */

@@ -114,7 +114,7 @@ async function buildStudentRaft(
 }
 
 async function testStudentRaft(lab: LabContext) {
-  const { host, options, progress, report, results } = lab;
+  const { host, progress, report, results } = lab;
   const search = new LabSearch(lab);
   const saved = await rerunSavedFailures(search, lab);
   await searchOnThreads(search, lab);
