@@ -40,7 +40,7 @@ test('--no-cause leaves out the search', async () => {
 });
 
 slow.test.each(REPORTER_NAMES)(
-  'a campaign as %s that tested nothing does not pass',
+  'a session as %s that tested nothing does not pass',
   async (reporter) => {
     const host = hostIn(folderWith({ 'refuses.mjs': REFUSES }));
     const adapter = `"${process.execPath}" "${host.folder}/refuses.mjs"`;

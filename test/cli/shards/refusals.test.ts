@@ -54,7 +54,7 @@ slow.test.each<[Options]>([
   [{ edition: '0.5' }],
   [{ bail: true }],
   [{ bug, runs: 2, shrink: false }],
-])('a shard with other options is of another campaign: %#', async (other) => {
+])('a shard with other options is of another session: %#', async (other) => {
   const folder = folderWith({});
   await fuzzSession(hostIn(folder), { ...CLEAN, shard: '1/2', out: 'a' });
   await fuzzSession(hostIn(folder), { ...CLEAN, shard: '2/2', out: 'b', ...other });

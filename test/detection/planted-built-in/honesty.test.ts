@@ -308,7 +308,7 @@ describe('the arguments', () => {
     ['no budget', { budget: '0' }],
     ['a budget in words', { budget: 'soon' }],
     ['no seeds', { seeds: '0' }],
-    ['a seed that no ticket can hold', { seed: 'a b' }],
+    ['a seed that no replay id can hold', { seed: 'a b' }],
     ['a bug that is not there', { only: ['won'] }],
     ['a folder that is not there', { bugs: 'cages' }],
     ['a folder without bugs', { bugs: 'bugs/one' }],
