@@ -49,7 +49,7 @@ class TwoFiles implements FileStore {
   }
 
   /**
-   * Writes both files anew. A sync alone would not do: what an earlier process has failed to sync is
+   * Rewrites both files. A sync alone would not do: what an earlier process has failed to sync is
    * still readable, but counts as written.
    */
   *open(): Steps {
