@@ -1,5 +1,7 @@
 // Divides the shrinking budget of a fuzz session among its bugs. Work is in the units of `Meter`.
 
+import { type Implementation, isServer } from '../../sim/index.ts';
+
 /**
  * The estimated work of fuzzing: for the final checks of each passed run, and for each tick. Measured on
  * etcd's raft, raft-rs and hashicorp/raft.
@@ -13,6 +15,8 @@ const WORK_PER_FUZZED_TICK = 17;
 const SHRINK_BUDGET_PERCENT = 72;
 /** Even a short session gets this much work for each of its first `BUGS_WITH_GUARANTEED_WORK` bugs, enough for a typical one. */
 const GUARANTEED_WORK_PER_BUG = 600_000;
+/** Work on a server takes dozens of times as long. */
+const GUARANTEED_WORK_PER_BUG_OF_SERVER = 100_000;
 const BUGS_WITH_GUARANTEED_WORK = 4;
 /** The smallest useful budget. If the total cannot give every bug this much, the later bugs are not shrunk. */
 const WORK_PER_BUG_MIN = 100_000;
@@ -39,18 +43,21 @@ interface SmallestFailedRun {
 }
 
 /**
- * Returns each bug's `budgetWork`, or 0 if it is not to be shrunk. `bugs` are in the order of discovery. The
+ * Returns each bug's `budgetWork`, or 0 if it is not to be shrunk. `bugs` has the worst first. The
  * total depends on the work spent on fuzzing, and does not keep growing with the number of bugs.
  */
 export function allotShrinkBudgets(
   search: { readonly runs: number; readonly failed: number; readonly ticks: number },
   bugs: readonly SmallestFailedRun[],
+  about?: Implementation,
 ): number[] {
+  const guaranteed =
+    about && isServer(about) ? GUARANTEED_WORK_PER_BUG_OF_SERVER : GUARANTEED_WORK_PER_BUG;
   const searched =
     (search.runs - search.failed) * WORK_PER_PASSED_RUN + search.ticks * WORK_PER_FUZZED_TICK;
   const total = Math.max(
     Math.floor((searched * SHRINK_BUDGET_PERCENT) / 100),
-    GUARANTEED_WORK_PER_BUG * Math.min(bugs.length, BUGS_WITH_GUARANTEED_WORK),
+    guaranteed * Math.min(bugs.length, BUGS_WITH_GUARANTEED_WORK),
   );
   const weights = bugs.slice(0, Math.floor(total / WORK_PER_BUG_MIN)).map(weightOf);
   const sum = weights.reduce((one, other) => one + other, 0);
@@ -67,9 +74,10 @@ export function workOfRandomRun(ticks: number): number {
 
 /**
  * For a bug that `work` has shrunk to so many statements: the work for shrinking a shorter run
- * instead. 0 if the scenario is readable, or if many bugs share the budget.
+ * instead. 0 if the scenario is readable, if many bugs share the budget, or on a server.
  */
-export function secondTryBudget(statements: number, work: number): number {
+export function secondTryBudget(statements: number, work: number, about?: Implementation): number {
+  if (about && isServer(about)) return 0;
   if (statements <= READABLE_LINES_MAX || 2 * work < GUARANTEED_WORK_PER_BUG) return 0;
   return Math.min(work, GUARANTEED_WORK_PER_BUG);
 }

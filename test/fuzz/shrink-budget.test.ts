@@ -2,7 +2,9 @@
 
 import { describe, expect, it } from 'vitest';
 import * as dsl from '../../dsl/index.ts';
-import { allotShrinkBudgets, Shrinker } from '../../fuzz/index.ts';
+import { allotShrinkBudgets, secondTryBudget, Shrinker } from '../../fuzz/index.ts';
+import { workOfRandomRun } from '../../fuzz/shrink/budget.ts';
+import { CORE } from '../../sim/index.ts';
 import { slow } from '../setup/tier.ts';
 import { stillAdapter } from './still-adapter.ts';
 
@@ -34,6 +36,15 @@ describe('the shrinking budget of a fuzz session', () => {
     expect(allotShrinkBudgets({ ...search, failed: 600 }, [bug])[0]).toBeLessThan(
       allotShrinkBudgets(search, [bug])[0],
     );
+  });
+
+  it('stays near the work of a short search on a server', () => {
+    const server = { ...CORE.about, unseenSyncs: "the node's own files" };
+    const short = { runs: 100, failed: 0, ticks: 20_000 };
+    const budgets = allotShrinkBudgets(short, Array<typeof bug>(10).fill(bug), server);
+    expect(sum(budgets)).toBeLessThanOrEqual(workOfRandomRun(200) * short.runs);
+    expect(secondTryBudget(40, 600_000)).toBeGreaterThan(0);
+    expect(secondTryBudget(40, 600_000, server)).toBe(0);
   });
 
   it('favours long runs and stalls', () => {

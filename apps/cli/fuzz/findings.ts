@@ -14,6 +14,7 @@ import {
 import { shortFormOf } from '../../../sim/view/index.ts';
 import { pickTargetOptions } from '../../command-line/index.ts';
 import {
+  bySeverity,
   groupBugsIntoReportBlocks,
   groupBugsWorstFirst,
   needsInvalidRequest,
@@ -106,8 +107,10 @@ export class SessionBugs {
       ? undefined
       : await commonCauseOfRuns(totals, this.context);
     const families = groupBugsWorstFirst(totals.bugs, ({ smallest }) => smallest, bugFamilyKeyOf);
-    // The report begins with the common cause.
-    const order = [...new Set([cause?.cases[0].bug ?? [], families].flat(2))];
+    // The worst bug comes first, and then the common cause, with which the report begins.
+    const order = [
+      ...new Set([families.at(0)?.[0] ?? [], cause?.cases[0].bug ?? [], families].flat(2)),
+    ];
     const ready = new Map<Bug, BugReport>();
     const pool = new RunPool(sourceOf(order), {
       width: Math.max(options.jobs, runner.width),
@@ -157,10 +160,13 @@ export class SessionBugs {
   /** Saves the shortest run of each new bug before any shrinking, and allots the shrink budgets. */
   private record({ bugs, ...search }: FuzzTotals, before: SessionProgress): void {
     const { session } = this.context;
-    const fresh = bugs.filter((bug) => this.isNew(bug));
+    const fresh = bugs
+      .filter((bug) => this.isNew(bug))
+      .sort((one, other) => bySeverity(one.smallest, other.smallest));
     const budgets = allotShrinkBudgets(
       search,
       fresh.map(({ smallest }) => smallest),
+      this.context.bugChecker.raft?.about,
     );
     const resumed = new Map(before.totals.bugs.map((bug) => [groupKeyOfBug(bug), bug.smallest]));
     for (const [at, bug] of fresh.entries()) {

@@ -219,6 +219,15 @@ async function makeRemainingRuns(
     progressStore.saveProgress({ ...before, totals, different, samples, elapsedMs: elapsed() });
     show();
   };
+  /** By the time limit, or else by the speed of the runs so far, whichever ends the search first. */
+  const timeLeft = (): string[] => {
+    const { runs } = summary.totals;
+    const made = runs - before.totals.runs;
+    const byRuns = made === 0 ? Infinity : ((host.now() - started) / made) * (wanted - runs);
+    const byTime = timeMs - elapsed();
+    if (byRuns < byTime) return [`about ${timeLeftText(byRuns)}`];
+    return byTime === Infinity ? [] : [timeLeftText(byTime)];
+  };
   const show = (): void => {
     const { totals } = summary;
     bar.update(Math.max(totals.runs / wanted, elapsed() / timeMs), () =>
@@ -226,7 +235,7 @@ async function makeRemainingRuns(
         wanted === Infinity
           ? counted(totals.runs, 'run')
           : `${grouped(totals.runs)} of ${counted(wanted, 'run')}`,
-        ...(timeMs === Infinity ? [] : [timeLeftText(timeMs - elapsed())]),
+        ...timeLeft(),
         speedText(totals.runs - before.totals.runs, host.now() - started),
         ...(runner.state === undefined ? [] : [runner.state]),
         ...(totals.failed === 0 ? [] : [`${grouped(totals.failed)} failed`]),

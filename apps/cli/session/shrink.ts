@@ -44,7 +44,7 @@ export async function retryShrinkWithShorterRun(
   watcher: Omit<ShrinkWatcher, 'advanced'> & { advanced(): void },
 ): Promise<ShrunkScenario> {
   const statements = countStatements(first.text);
-  const budgetWork = secondTryBudget(statements, work ?? 0);
+  const budgetWork = secondTryBudget(statements, work ?? 0, engine.implementation);
   const read = readReplayId(replayIdInComments(text) ?? '');
   if (budgetWork === 0 || !read.ok || first.unfinished === 'interrupted') return first;
   const search = shorterRunLike(read.spec, (spec) => engine.runner.startRandom(spec), budgetWork);

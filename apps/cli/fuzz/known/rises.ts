@@ -81,6 +81,7 @@ export async function findRateIncreases(
   const works = allotShrinkBudgets(
     totals,
     rises.map(() => ({ ticks: 0, statements: 0 })),
+    context.bugChecker.raft?.about,
   );
   for (const [at, rise] of rises.entries())
     shown.push(
