@@ -256,7 +256,10 @@ export type { SimulatedHost } from './node/simulated-host.ts';
 export {
   SERVER_FUNCTIONS,
   SERVER_READS,
+  FAILING_CALLS,
+  type FailingCall,
   isSentAsWritten,
+  isUntidy,
   type ServerAnswer,
   type ViewFault,
   type WholeServer,

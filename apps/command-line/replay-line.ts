@@ -19,6 +19,8 @@ export interface TestTargetOptions extends Strictness {
   readonly adapter?: string | undefined;
   /** Seconds that the adapter may take for an answer. */
   readonly adapterTimeout?: number | undefined;
+  /** Whether a server's files survive each crash, whatever its adapter declares. */
+  readonly withoutPowerCuts?: true | undefined;
   /** The edition of tests without an `edition` line. */
   readonly edition?: EditionName | undefined;
   /**
@@ -153,12 +155,13 @@ function rerunCommandLine(replay: Replay, command = 'run'): string {
 export function pickTargetOptions(tested: TestTargetOptions): TestTargetOptions {
   const { bug, adapter, adapterTimeout, edition, known, failOn, waive, stage, project, builtIn } =
     tested;
-  const { projectEdition } = tested;
+  const { projectEdition, withoutPowerCuts } = tested;
   return {
     projectEdition,
     bug,
     adapter,
     adapterTimeout,
+    withoutPowerCuts,
     edition,
     known,
     failOn,
@@ -198,6 +201,7 @@ export function targetFlagsText(tested: TestTargetOptions = {}): string {
     ...(bug === undefined ? [] : [` --bug ${shellQuoted(bug)}`]),
     ...(adapter === undefined ? [] : [` --adapter ${quotedCommand(adapter)}`]),
     ...(adapterTimeout === undefined ? [] : [` --adapter-timeout ${adapterTimeout}`]),
+    ...(typed.withoutPowerCuts === true ? [' --without-power-cuts'] : []),
     ...(edition === undefined ? [] : [` --edition ${edition}`]),
     ...(typed.stage === undefined ? [] : [` --stage ${typed.stage}`]),
     ...(known === undefined ? [] : [` --known ${shellQuoted(known)}`]),

@@ -147,7 +147,8 @@ async function openAdapterOf(
   const { adapter, adapterTimeout, stderrOut, project, sharesCore = !isMainThread } = tested;
   if (adapter === undefined) return undefined;
   const stderrPath = stderrOut && resolve(folder, stderrOut);
-  const options = { adapter, adapterTimeout, stderrPath, sharesCore, project };
+  const { withoutPowerCuts } = tested;
+  const options = { adapter, adapterTimeout, stderrPath, sharesCore, project, withoutPowerCuts };
   return ADAPTER_LAUNCHER.open({ ...options, isDebugged: tested.debugger }, isStopped);
 }
 

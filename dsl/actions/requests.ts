@@ -1,7 +1,15 @@
 // Requests of clients, and the answers that statements wait for.
 
 import type { Ask } from '../../core/client/index.ts';
-import { clientOf, submit, type World } from '../../sim/index.ts';
+import {
+  clientOf,
+  decodeCommand,
+  isUntidy,
+  submit,
+  Unsupported,
+  type World,
+} from '../../sim/index.ts';
+import { quoted } from '../syntax/operands.ts';
 import type { NumberOperand, Operand } from '../syntax/ast.ts';
 import { noMatchProblem } from '../scope/each-node.ts';
 import type { Problem } from '../results/result.ts';
@@ -15,6 +23,22 @@ export interface ClientRequestFields {
   readonly redirects: boolean;
 }
 
+/**
+ * Skips a test whose value would reach a server in a tidier form than its line says.
+ * Errors: throws `Unsupported`.
+ */
+function requireValueAsWritten(value: string, { world }: Run): void {
+  const { server } = world.raft.about;
+  if (server === undefined) return;
+  if (isUntidy(value) && server.anyValues !== true)
+    throw new Unsupported(
+      `its adapter has \`anyValues\` off, so it cannot be sent ${quoted(value)}`,
+    );
+  // The text that identifies a write comes first in the stored value.
+  if (!/^\S/.test(value))
+    throw new Unsupported('a server cannot be sent a value that is empty or begins with a space');
+}
+
 /** Queues a client request. Returns a problem if its target matches no node. */
 export function submitClientRequest(
   request: ClientRequestFields,
@@ -26,6 +50,11 @@ export function submitClientRequest(
   const client = numberOf(request.client, run);
   const to = request.to === null ? null : nodesOf(request.to, run)[0];
   if (request.to !== null && to === undefined) return noMatchProblem(request.to, run);
+  if (asked.kind === 'command') {
+    const command = decodeCommand(asked.command);
+    if (command.kind === 'write' || command.kind === 'value')
+      requireValueAsWritten(command.value, run);
+  }
   const operation = { ask: asked, to: to ?? null, redirects: request.redirects };
   submit(world, client, isPinned ? { ...operation, isPinned } : operation);
   run.outcome.noteRequest(client, run.place);

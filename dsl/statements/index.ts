@@ -53,6 +53,7 @@ export { edition } from './edition.ts';
 export { elect } from './elect.ts';
 export { eventually } from './eventually.ts';
 export { allowError, expectError } from './expect-error.ts';
+export { failNext } from './fail-next.ts';
 export { failOn } from './fail-on.ts';
 export { expectViolation } from './expect-violation.ts';
 export { forEach as for } from './for.ts';

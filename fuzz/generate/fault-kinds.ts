@@ -38,6 +38,7 @@ import * as network from './network-faults.ts';
 import * as nodes from './node-faults.ts';
 import * as operations from './operations.ts';
 import { customOperationCalls } from './own-operations.ts';
+import { failingCalls, thinLinks } from './server-faults.ts';
 import { TUNINGS } from './tuning.ts';
 
 /** One kind of fault or operation. */
@@ -149,6 +150,8 @@ const FAULT_GENERATORS: Readonly<Record<RandomFault, FaultGenerator>> = {
   'weak-sources': sequences.electingLeaderFirst(sequences.weakSources),
   'lost-promotions': sequences.electingLeaderFirst(sequences.lostPromotions),
   'large-states': sequences.otherBandwidth,
+  'failing-calls': failingCalls,
+  'thin-links': sequences.electingLeaderFirst(thinLinks),
 };
 
 /** Whether the runs of an edition draw a kind. */

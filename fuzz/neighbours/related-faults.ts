@@ -44,6 +44,7 @@ const FAULTS_BY_TOPIC: readonly (readonly [readonly string[], readonly RandomFau
     ['clientReads', 'retryReads'],
     ['stale-leaders', 'paused-leaders', 'crossed-operations', 'retried-reads'],
   ],
+  [['failNext'], ['failing-calls']],
   [['lease'], ['lease-reads', 'strained-leases']],
   [
     ['diskFails', 'diskErrs', 'diskErrsOnWrites', 'diskErrsOnSnapshot'],
@@ -66,7 +67,14 @@ const FAULTS_BY_TOPIC: readonly (readonly [readonly string[], readonly RandomFau
   ],
   [
     ['hold', 'delay', 'delayKind', 'delayNext', 'clog', 'duplicate', 'duplicateNext'],
-    ['late-messages', 'overdue-messages', 'near-timeouts', 'slow-links', 'duplicates'],
+    [
+      'late-messages',
+      'overdue-messages',
+      'near-timeouts',
+      'slow-links',
+      'thin-links',
+      'duplicates',
+    ],
   ],
   [
     ['isolate', 'cut', 'partition', 'drop', 'dropIt', 'dropPending'],

@@ -54,6 +54,8 @@ export type Notice =
   | { readonly kind: 'late-read'; readonly name: string; readonly index: LogIndex }
   /** An injected storage error has been returned to the library. */
   | { readonly kind: 'raised'; readonly access: StorageAccess }
+  /** A system call of a server has returned an injected error. */
+  | { readonly kind: 'call-failed' }
   | StoppedNotice
   /**
    * A wiped node leads as the sole voter of an old configuration that it has received. It does not

@@ -31,7 +31,13 @@ export { everyNode } from './later-nodes.ts';
 export { setDiskBandwidth, setLinkBandwidth } from './bandwidth.ts';
 export { operate } from './own-operations.ts';
 export { shutDown } from './shutdown.ts';
-export { acceptWrites, failAllWrites, failStorage, isErrorDue } from './storage-errors.ts';
+export {
+  acceptWrites,
+  failAllWrites,
+  failCall,
+  failStorage,
+  isErrorDue,
+} from './storage-errors.ts';
 export { clog, delay, setChance, setLatency, setQueue, setShuffle } from './links.ts';
 export {
   crash,

@@ -1,7 +1,8 @@
-// Injects errors into a node's storage reads and writes, and into saving and loading snapshots.
+// Injects errors into a node's storage reads and writes, its snapshots, and a server's system calls.
 
 import type { NodeId } from '../../core/index.ts';
 import { Unsupported } from '../common/declared/implementation.ts';
+import type { FailingCall } from '../common/declared/whole-server.ts';
 import type { FailingAccess, StorageAccess } from '../common/library.ts';
 import { keepWritesFailing } from '../host/failing-disk.ts';
 import { afterInjection, ERROR_FLAGS } from '../node/injected-errors.ts';
@@ -43,6 +44,20 @@ export function failStorage(
   if (core === null) return true;
   host.life.noteStorageError();
   const order = { call: 'failStorage', ...failing };
+  world.guarded(() => world.call(host, core, (out) => library.order(core, order, out)));
+  return true;
+}
+
+/** Makes a server's next such call return an error. Returns false unless the node runs. */
+export function failCall(world: World, id: NodeId, call: FailingCall): boolean {
+  const host = world.node(id);
+  const { core } = host;
+  const { library } = world.raft;
+  if (core === null || !host.isLive || library === undefined) return false;
+  const text = `its next ${call} will return an error`;
+  world.noteFault(id, `call-fails ${call}`, text, { kind: 'storage-error' });
+  host.life.noteStorageError();
+  const order = { call: 'failStorage', access: call };
   world.guarded(() => world.call(host, core, (out) => library.order(core, order, out)));
   return true;
 }

@@ -5,7 +5,7 @@ import type { AppendResponse, Bag, Message, Node } from '../../core/index.ts';
 import { isBeingRemoved, selfStopExemption } from './stops.ts';
 import type { Library, StoppedNotice } from '../common/library.ts';
 import { notePaused } from './goroutine-pauses.ts';
-import { afterStopOnError, afterErrorHit } from '../node/injected-errors.ts';
+import { afterStopOnError, afterErrorHit, afterFailedCall } from '../node/injected-errors.ts';
 import { abortIfOldIdentityLeads } from './new-identity.ts';
 import { endOperation } from './own-operations.ts';
 import { restoreCommands } from './own-snapshots.ts';
@@ -99,6 +99,11 @@ export function handleLibraryNotices(
         host.disk.setErrors(afterErrorHit(host.disk.errors, notice.access));
         world.checks.errorRaised(host);
         break;
+      case 'call-failed':
+        host.life.noteStorageError();
+        host.disk.setErrors(afterFailedCall(host.disk.errors));
+        world.checks.errorRaised(host);
+        break;
       case 'adapter-sign':
         host.diagnostics.noteAdapterSign(
           `check the adapter first: in tick ${world.now}, ${notice.seen}; ${notice.advice}`,
@@ -132,7 +137,7 @@ function handleSelfStop(world: HostWorld, host: SimulatedHost, stopped: StoppedN
   if (exemption !== undefined) world.checks.rules.exempt(`crash/${exemption}`);
   if (exemption === 'storage-error') {
     host.disk.setErrors(afterStopOnError(host.disk.errors));
-    crashNode(world, host, `it gives up after an error of its storage: ${why}`);
+    crashNode(world, host, `it gives up after an injected error: ${why}`);
     host.life.scheduleRestart(world.now + 1);
   } else if (exemption !== undefined) crashNode(world, host, STOPPED_AT_REMOVAL);
   else {

@@ -60,6 +60,12 @@ export function afterErrorHit(errors: InjectedErrors, access: StorageAccess): In
   return { ...withErrorCounted(withoutErrorFor(errors, access), access), hasRaised: true };
 }
 
+/** A server's failed system call holds its node up as a failing write does: until its next write. */
+export function afterFailedCall(errors: InjectedErrors): InjectedErrors {
+  const counted = withErrorCounted(afterInjection(errors, { access: 'write' }, true), 'write');
+  return { ...counted, hasRaised: true };
+}
+
 /**
  * The state after a library has stopped on a storage error. A panic can keep the adapter from reporting which
  * error was hit. The pending errors are used up anyway, or the node could never start again.

@@ -43,14 +43,17 @@ test.each([
   ['suite', 'clients/no-leader-yet.raft'],
   ['fuzz', '--runs', '1', '--ticks', '20'],
 ])('a green %s says what it has not checked', async (...words) => {
-  const lacks = /^ *(rpcs|can|store|powerCuts): .*$/gm;
-  expect((await edited(lacks, '', ...words)).out).toMatch(
-    /^not checked: .*power cuts.*--verbose/im,
+  const edits = [
+    [/^ *(rpcs|can|store): .*$/gm, ''],
+    ["reads: 'log',", '$& powerCuts: false, anyValues: false,'],
+  ] as const;
+  expect((await onEditedExample(edits, ...words)).sentences).toMatch(
+    /not checked: (?=.*power cuts \(waived\))(?=.*odd values \(waived\)).*--verbose/i,
   );
-  const { status, sentences } = await edited(lacks, '', ...words, '--verbose');
+  const { status, sentences } = await onEditedExample(edits, ...words, '--verbose');
   expect(status).toBe(0);
   expect(sentences).toContain('name the RPCs in the adapter’s `rpcs`');
-  expect(sentences).toContain('turn power cuts on');
+  expect(sentences).toContain('stop turning them off');
   expect(sentences).toContain('the function `snapshot`');
   expect(sentences).toContain('add `store`');
   expect(sentences).not.toContain('`reports`');

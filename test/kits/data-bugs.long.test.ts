@@ -47,3 +47,10 @@ test('with power cuts off, random runs inject write errors from edition 1.2 on',
   expect((await runOn(server, `${fuzz} 1.2`)).out).toMatch(/"rule":"\w+-not-durable"/);
   expect(await runOn(server, `${fuzz} 1.1`)).toMatchObject({ status: 0 });
 });
+
+test('random runs fail a sync of a folder from edition 2.0 on', async () => {
+  const { edits } = BUGS['a failed sync of the folder is ignored'];
+  const server = { edits, language: 'go', cuts: true } as const;
+  const fuzz = 'fuzz --seed 1 --runs 20 --bail --no-shrink --no-cause';
+  expect((await runOn(server, fuzz)).out).toMatch(/"rule":"\w+-not-durable"/);
+});

@@ -21,9 +21,9 @@ export interface Bug extends Variant {
 const EITHER = [true, false];
 
 export const POWER_CUTS_OFF: Record<Language, Edit> = {
-  go: ['adapter', 'runtime.GOOS == "linux"', 'runtime.GOOS == ""'],
-  javascript: ['adapter', 'powerCuts: true', 'powerCuts: false'],
-  python: ['adapter', 'power_cuts=True', 'power_cuts=False'],
+  go: ['adapter', 'Heartbeat: ', 'PowerCuts: false, $&'],
+  javascript: ['adapter', "reads: 'log',", '$& powerCuts: false,'],
+  python: ['adapter', 'address=address,', '$& power_cuts=False,'],
 };
 
 /** The files keep the entries that a conflict has removed. `count`: how many new ones they hide. */
@@ -44,7 +44,85 @@ const replaysWrongly = (count: string): readonly Edit[] => [
 const NEWEST_IN_LOG =
   '(log.findLast((entry) => entry.key === key) ?? { value: values.get(key) }).value';
 
+const NEVER_SYNCS: Variant['edits'] = {
+  javascript: [
+    ['server', ', { flush: true }', ''],
+    ['server', 'fs.fsyncSync(folder);', ''],
+  ],
+  python: [
+    ['server', 'os.fsync(file)', 'pass'],
+    ['server', 'os.fsync(folder)', 'pass'],
+  ],
+  go: [
+    ['disk', 'file.Sync(), ', ''],
+    ['disk', 'folder.Sync(), ', ''],
+  ],
+};
+
+const SYSTEM_CALLS = 'storage/failed-system-calls.raft';
+
 export const BUGS: Record<string, Bug> = {
+  'it never syncs': {
+    tests: 'elections/sole-node.raft',
+    finds: /"property":"(durable-promises|commit-durability)"/,
+    edits: NEVER_SYNCS,
+  },
+  'a failed sync of the folder is ignored': {
+    tests: SYSTEM_CALLS,
+    finds: /"rule":"entries-not-durable"/,
+    edits: {
+      javascript: [['server', "if (process.platform !== 'win32') throw error;", '']],
+      python: [['server', 'suppress(PermissionError)', 'suppress(OSError)']],
+      go: [['disk', 'check(errors.Join(folder.Sync(), folder.Close()))', 'folder.Sync()']],
+    },
+  },
+  'a failed sync of the file is ignored': {
+    tests: SYSTEM_CALLS,
+    finds: /"rule":"(entries-not-durable|cannot-recover)"/,
+    edits: {
+      python: [['server', 'os.fsync(file)', 'with contextlib.suppress(OSError): $&']],
+      go: [['disk', 'file.Sync(), ', 'func() error { file.Sync(); return nil }(), ']],
+    },
+  },
+  'a failed rename is ignored': {
+    tests: SYSTEM_CALLS,
+    powerCuts: EITHER,
+    finds: /"rule":"entries-not-durable"/,
+    edits: {
+      javascript: [['server', 'fs.renameSync(`${file}.new`, file);', 'try { $& } catch {}']],
+      python: [['server', 'os.replace(', 'with contextlib.suppress(OSError): $&']],
+      go: [['disk', 'check(os.Rename(file.Name(), name))', 'os.Rename(file.Name(), name)']],
+    },
+  },
+  'it stops accepting after an error': {
+    tests: 'replication/failed-accept.raft',
+    finds: /"verdict":"(failed|stalled)"/,
+    edits: {
+      python: [
+        [
+          'server',
+          'await asyncio.start_server(serve, host, port)',
+          `import socket
+    listener, loop = socket.create_server((host, int(port))), asyncio.get_running_loop()
+    listener.setblocking(False)
+    async def accept():
+        with contextlib.suppress(OSError):
+            while True:
+                connection, _ = await loop.sock_accept(listener)
+                raft.tasks.add(loop.create_task(serve(*await asyncio.open_connection(sock=connection))))
+    raft.tasks.add(loop.create_task(accept()))`,
+        ],
+      ],
+    },
+  },
+  'a snapshot gets no more time than a heartbeat': {
+    tests: 'snapshots/slow-to-arrive.raft',
+    finds: /"verdict":"(failed|stalled)"/,
+    edits: {
+      javascript: [['server', 'timeout(5 * ELECTION_MILLISECONDS)', 'timeout(200)']],
+      python: [['server', '5 * ELECTION_SECONDS', '0.2']],
+    },
+  },
   'write errors are ignored': {
     tests: 'storage/failed-write-is-not-acknowledged.raft',
     powerCuts: EITHER,
@@ -207,26 +285,13 @@ export const BUGS: Record<string, Bug> = {
 
 export const LEGAL: Record<string, Variant> = {
   'the example': {
-    tests: 'clients/untidy-values.raft clients/repeated-values.raft reads/write-that-is-lost.raft',
+    tests: `clients/untidy-values.raft clients/repeated-values.raft reads/write-that-is-lost.raft ${SYSTEM_CALLS} replication/failed-accept.raft snapshots/slow-to-arrive.raft`,
     edits: { javascript: [], python: [], go: [] },
   },
   'a server that never syncs': {
     tests: 'storage persistence',
     powerCuts: [false],
-    edits: {
-      javascript: [
-        ['server', ', { flush: true }', ''],
-        ['server', 'fs.fsyncSync(folder);', ''],
-      ],
-      python: [
-        ['server', 'os.fsync(file)', 'pass'],
-        ['server', 'os.fsync(folder)', 'pass'],
-      ],
-      go: [
-        ['disk', 'file.Sync(), ', ''],
-        ['disk', 'folder.Sync(), ', ''],
-      ],
-    },
+    edits: NEVER_SYNCS,
   },
   'a server that panics at a write error': {
     tests: 'storage/failed-write-is-not-acknowledged.raft',
@@ -237,6 +302,18 @@ export const LEGAL: Record<string, Variant> = {
           'disk',
           'check(errors.Join(json.NewEncoder(file).Encode(s), ',
           'if err := json.NewEncoder(file).Encode(s); err != nil { panic(err) }; check(errors.Join(',
+        ],
+      ],
+    },
+  },
+  'a server that panics at a failed rename': {
+    tests: SYSTEM_CALLS,
+    edits: {
+      go: [
+        [
+          'disk',
+          'check(os.Rename(file.Name(), name))',
+          'if err := os.Rename(file.Name(), name); err != nil { panic(err) }',
         ],
       ],
     },

@@ -18,7 +18,7 @@ function run(edits: Record<string, string>, scenario: string, settings = '', ...
     'server.mjs': server,
     'adapter.mjs': read('adapter.mjs')
       .replace('../kit/', KIT.href)
-      .replace('const about = {', `$& ${settings}`),
+      .replace('const about = {', `$& powerCuts: false, ${settings}`),
     'a.raft': scenario,
   });
   const adapter = `node --experimental-vm-modules "${folder}/adapter.mjs"`;

@@ -83,11 +83,18 @@ it.fails.each<[Bug, string]>([
   expect(run({ bug }, lines).failure).toBeDefined();
 });
 
-it('without `anyValues`, a server gets only tidy values, and tests that need others are skipped', () => {
+it('a test is skipped, and sends no tidier value than its line says', () => {
   const shape = { bug: 'cuts values at a space' } as const;
-  expect(outcomeOf(run(shape, `${UNTIDY}; client 1 reads x expecting "a b"`))).toBe('passed');
+  for (const line of [UNTIDY, 'client "a b"'])
+    expect(run(shape, line).skipped?.reason).toContain('cannot be sent "a b"');
+  for (const value of ['""', '" a"']) {
+    const { skipped } = run({ declares: { anyValues: true } }, `client 1 writes x = ${value}`);
+    expect(skipped?.reason).toContain('empty or begins with a space');
+  }
+  const cut = run({ ...shape, declares: { anyValues: true } }, 'client "a b"; tick 20');
+  expect(outcomeOf(cut)).toBe('store-differs');
   const [result] = runSuite(viewedServer(shape), suiteTests(/untidy-values/).slice(0, 1));
-  expect(JSON.stringify(result)).toContain('its adapter does not declare `anyValues: true`');
+  expect(JSON.stringify(result)).toContain('its adapter has `anyValues` off');
 });
 
 it.each([true, false])(

@@ -4,6 +4,9 @@ package folder
 
 import "os"
 
+// SeesSyncs says whether Watch can work in this build.
+const SeesSyncs = false
+
 // Watch reports that this build cannot see syncs.
 func Watch(func(os.FileInfo)) bool { return false }
 

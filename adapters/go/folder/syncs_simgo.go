@@ -23,6 +23,9 @@ var (
 
 const syncFlagsOfPwritev2 = 0x2 | 0x4 // RWF_DSYNC, RWF_SYNC
 
+// SeesSyncs says whether Watch can work in this build.
+const SeesSyncs = true
+
 // Watch calls synced after each sync, with its file or folder. A sync of everything has nil.
 func Watch(synced func(os.FileInfo)) bool {
 	report := func(path string) {

@@ -22,7 +22,7 @@ func (d Disk) Change(file os.FileInfo) {
 	f.fail(f.folder.Change(time.Now(), file))
 }
 
-// NoteInjectedError says that a test has made a write fail for lack of space.
+// NoteInjectedError says that a test has made a call fail for lack of space or of descriptors.
 func (d Disk) NoteInjectedError() { d.files.hasInjectedError = true }
 
 // TimeOf returns the time of a file by the node's clock.

@@ -41,6 +41,8 @@ type About struct {
 
 	// UnseenSyncs names what makes syncs that Folder cannot see, such as "RocksDB".
 	UnseenSyncs string `json:"unseenSyncs,omitempty"`
+	// CannotCutPower is set by the package sockets, where it sees no syncs.
+	CannotCutPower bool `json:"cannotCutPower,omitempty"`
 	// Each of the Operations arrives as the call `operate`, with Name and Value.
 	Operations []Operation `json:"operations,omitempty"`
 	// WantsChoices asks for Call.Choices. The kit for sockets sets it.

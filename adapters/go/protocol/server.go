@@ -9,14 +9,15 @@ import (
 
 // Server is the part of About that describes such a server.
 type Server struct {
-	Reads      string                       `json:"reads"`
-	Functions  []string                     `json:"functions"`
-	Sessions   bool                         `json:"sessions,omitempty"`
-	InMemory   bool                         `json:"inMemory,omitempty"`
-	AnyValues  bool                         `json:"anyValues,omitempty"`
-	FirstIndex int                          `json:"firstIndex"`
-	IDs        [][]string                   `json:"ids"`
-	RPCs       map[string]map[string]string `json:"rpcs,omitempty"`
+	Reads        string                       `json:"reads"`
+	Functions    []string                     `json:"functions"`
+	Sessions     bool                         `json:"sessions,omitempty"`
+	InMemory     bool                         `json:"inMemory,omitempty"`
+	AnyValues    bool                         `json:"anyValues,omitempty"`
+	FailingCalls []string                     `json:"failingCalls"`
+	FirstIndex   int                          `json:"firstIndex"`
+	IDs          [][]string                   `json:"ids"`
+	RPCs         map[string]map[string]string `json:"rpcs,omitempty"`
 }
 
 // ServerCall is the call `request`. Unlike that of a Call, its Value is a text.

@@ -6,7 +6,6 @@ package sockets
 
 import (
 	"os"
-	"syscall"
 	"time"
 )
 
@@ -18,8 +17,6 @@ type changes struct {
 	// In half of a node's lives, a power cut loses all that was not synced.
 	writesBack  bool
 	writeBackAt int // the earliest tick
-	// Set by the call failStorage.
-	failsNextWrite bool
 }
 
 func (system) Change(file *os.File, isSync bool) {
@@ -30,16 +27,6 @@ func (system) Change(file *os.File, isSync bool) {
 			n.beforeChange(file, change{verbOfOpenFile(), pathOfDescriptor(int(file.Fd()))})
 		}
 	}
-}
-
-// WriteError returns the error that a test has injected into the node's next write, if any.
-func (system) WriteError(file *os.File) error {
-	if !current.changes.failsNextWrite || !current.watches(file) {
-		return nil
-	}
-	current.changes.failsNextWrite = false
-	current.files.disk.NoteInjectedError()
-	return syscall.ENOSPC
 }
 
 // Changed lets other goroutines see what is written and not yet synced.
@@ -71,12 +58,12 @@ func (n *node) beforeChange(file *os.File, next change) {
 	c := &n.changes
 	if c.inCall == 0 {
 		c.storeAfter = 1 + n.choices.below(2*max(c.inCallMax-1, 2))
-	} else if c.inCall == c.storeAfter && !n.server.PowerCuts && n.calls > 0 {
+	} else if c.inCall == c.storeAfter && !n.server.cutsPower() && n.calls > 0 {
 		n.files.disk.Store()
 	}
 	c.inCall++
 	var info os.FileInfo
-	if file != nil && n.server.PowerCuts {
+	if file != nil && n.server.cutsPower() {
 		info, _ = file.Stat() // If this fails, so does the change.
 	}
 	n.files.disk.Change(info)
@@ -86,7 +73,7 @@ func (n *node) beforeChange(file *os.File, next change) {
 // in an election timeout.
 func (n *node) finishChanges() {
 	n.fileWaits.finish()
-	if n.server.PowerCuts {
+	if n.server.cutsPower() {
 		n.reportKillState()
 	} else if n.kills != nil {
 		n.kills.untried = change{} // The call ends with a write of all files.

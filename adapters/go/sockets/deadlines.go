@@ -12,6 +12,7 @@ import (
 	"context"
 	"runtime"
 	"slices"
+	"strings"
 	"time"
 )
 
@@ -25,6 +26,7 @@ const (
 type deadlines struct {
 	hop, electionTimeout time.Duration
 	short                []*shortContext
+	snapshotMethod       string // its end, in lower case
 	slow                 map[target]slowResponse
 }
 
@@ -63,7 +65,7 @@ func newDeadlines(s *Server) deadlines {
 	if model := s.About.Model; model != nil {
 		hops = max(hops, model.ElectionTimeoutTicksMin)
 	}
-	return deadlines{hop: s.ElectionTimeout / time.Duration(hops), electionTimeout: s.ElectionTimeout, slow: map[target]slowResponse{}}
+	return deadlines{hop: s.ElectionTimeout / time.Duration(hops), electionTimeout: s.ElectionTimeout, slow: map[target]slowResponse{}, snapshotMethod: strings.ToLower(s.RPCs["snapshot"]["name"])}
 }
 
 // noteResponse also takes one that has come too late.
@@ -77,6 +79,10 @@ func (d *deadlines) lengthFor(to target) time.Duration {
 	length := deadlineHopsMin * d.hop
 	if last := d.slow[to]; !hasPassed(last.countsUntil) {
 		length = max(length, last.took*3/2)
+	}
+	// A snapshot takes long on a real network too, so the server itself must allow for that.
+	if d.snapshotMethod != "" && strings.HasSuffix(strings.ToLower(to.method), d.snapshotMethod) {
+		return min(length, d.electionTimeout)
 	}
 	return min(length, deadlineTimeoutsMax*d.electionTimeout)
 }

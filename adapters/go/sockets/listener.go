@@ -25,6 +25,9 @@ func (l *listener) Accept() (net.SimConn, error) {
 		case hasPassed(l.deadline):
 			return nil, os.ErrDeadlineExceeded
 		case len(l.backlog) > 0:
+			if err := current.acceptError(); err != nil {
+				return nil, os.NewSyscallError("accept4", err)
+			}
 			c := l.backlog[0]
 			l.backlog = l.backlog[1:]
 			return c, nil

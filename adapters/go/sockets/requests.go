@@ -43,7 +43,7 @@ func (s *Server) hasView() bool { return s.Reads != "" }
 
 func (s *Server) viewMistake() string {
 	switch {
-	case !s.hasView() && s.RPCs == nil && s.ID == nil && !s.Sessions && !s.InMemory && !s.ZeroBased && !s.AnyValues:
+	case !s.hasView() && s.RPCs == nil && s.ID == nil && !s.Sessions && !s.InMemory && !s.ZeroBased && s.AnyValues != true:
 		return ""
 	case !slices.Contains([]string{"quorum", "lease", "log", "local"}, s.Reads):
 		return `needs Reads: "quorum", "lease", "log" or "local"`
@@ -65,7 +65,7 @@ func (s *Server) declareView(about *protocol.About) {
 	about.Reports, about.Can, about.Places = []string{}, nil, declaredPlaces()
 	about.Server = &protocol.Server{
 		Reads: s.Reads, Functions: append([]string{}, s.About.Can...), Sessions: s.Sessions, InMemory: s.InMemory,
-		AnyValues: s.AnyValues, FirstIndex: 1, RPCs: s.RPCs,
+		AnyValues: s.AnyValues != false, FailingCalls: failingCalls, FirstIndex: 1, RPCs: s.RPCs,
 	}
 	if s.ZeroBased {
 		about.Server.FirstIndex = 0

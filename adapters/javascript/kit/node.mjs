@@ -125,7 +125,8 @@ export class Node {
     this.onParts?.(parts);
     if (this.failure === undefined) return parts;
     const violations = parts.flatMap((part) => part.violations ?? []);
-    return [{ log: parts.flatMap(({ log = [] }) => log), violations, ...this.failure }];
+    const raised = parts.flatMap((part) => part.raised ?? []);
+    return [{ log: parts.flatMap(({ log = [] }) => log), violations, raised, ...this.failure }];
   }
 
   async tick() {

@@ -34,7 +34,7 @@ export { currentHost } from './promises.mjs';
  * @property {number} heartbeatMilliseconds
  * @property {(id: number) => string} [address] Such as `localhost:8001`. Node 1 is also the host `n1`.
  * @property {Record<number, number>} [delays] With `{ 100: 900 }`, each timer of 100 ms takes 900.
- * @property {boolean} [powerCuts] A crash loses what was not synced.
+ * @property {boolean} [powerCuts] False keeps a crash from losing what was not synced.
  * @property {boolean} [hasView] The kit sets this and the next.
  * @property {boolean} [changesMembers] Nodes may join later, and need addresses.
  * @property {RegExp} [logFiles] Paths of files that nothing reads. What is written to them is dropped.
@@ -53,7 +53,8 @@ const ELECTION_TICKS = 10;
  */
 export function connect(declared, start) {
   const { electionMilliseconds, heartbeatMilliseconds, address, describe, ...rest } = declared;
-  const { powerCuts, logFiles, sharedPackages, delays, ...others } = rest;
+  const { powerCuts: wantsCuts = true, logFiles, sharedPackages, delays, ...others } = rest;
+  const powerCuts = wantsCuts && !others.inMemory && process.env.WHITEWATER_POWER_CUTS !== 'off';
   const about = withView(others, address);
   const changesMembers = declared.can?.includes('change');
   const hasView = 'server' in about;
@@ -103,7 +104,7 @@ export function connect(declared, start) {
       hasView ? new Viewer(node, /** @type {Viewed} */ (started)) : started
     );
     library.serve = (body, from) => network.serve(/** @type {HttpRequest} */ (body), from);
-    if (hasView) library.failStorage = () => void (disk.failsNextWrite = true);
+    if (hasView) library.failStorage = ({ access }) => void disk.failing.add(access);
     return library;
   });
   guardRealFiles(adapterFilesOf([]));

@@ -158,7 +158,8 @@ class Running:
             return {"refused": str(refusal)}
         except Exception as error:  # noqa: BLE001
             printer.is_listening = False  # The traceback is not for the log.
-            return answer_to(error, self.adapter.files)
+            last_words = getattr(getattr(self, "node", None), "last_words", dict)
+            return {**answer_to(error, self.adapter.files), **last_words()}
 
     def stop(self) -> None:
         surroundings.current = self.surroundings

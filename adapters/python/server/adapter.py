@@ -53,8 +53,7 @@ about = {
     "reads": "log",  # Or "quorum", "lease" or "local".
     "can": ["delete", "snapshot", "save", "transfer"],
     "fixed": {"noOp": True},  # Whether a new leader appends an empty entry.
-    "anyValues": True,  # `put` passes on any text, with quotes, spaces and line ends.
     "rpcs": rpcs,
 }
-# The election timeout is the shortest one. Turn power cuts off if your server never calls `fsync`.
-connect(about, start, address=address, election_seconds=0.3, heartbeat_seconds=0.1, power_cuts=True)
+# The election timeout is the shortest one.
+connect(about, start, address=address, election_seconds=0.3, heartbeat_seconds=0.1)

@@ -15,7 +15,8 @@ const MOST_USED_FLAGS = 'adapter part grep runs minutes seed seeds bail watch ve
 const FLAGS_BY_HELP_HEADING: Readonly<Record<string, string>> = {
   'Shape of a run:': 'profile nodes learners clients keys ticks gap pace unrestricted',
   'What is drawn:': 'from to around margin heartbeats title width',
-  'What fails:': 'stage strict fail-on waive known update-known coverage check-determinism',
+  'What fails:':
+    'stage strict fail-on waive without-power-cuts known update-known coverage check-determinism',
   'Reports and saved files:': 'json reporter output no-cause no-shrink shrink-runs',
   'Debugging:': 'trace-form trace-out request repl-on-failure debugger',
   'Long fuzz sessions:': 'jobs seconds fresh shard queue queue-timeout',

@@ -66,6 +66,10 @@ export async function validateStageOption(typed: unknown): Promise<void> {
   if (mistake !== undefined) throw new UsageError(`--stage: ${mistake.message}`, ...mistake.hints);
 }
 
+export function withoutPowerCutsOption() {
+  return new Option('--without-power-cuts', 'let a server’s unsynced data survive each crash');
+}
+
 /** The `--waive` option. Its values are validated later, by `validateWaiveOption`. */
 export function waiveOption() {
   return new Option('--waive <rule>', 'turn off this rule; can be repeated').argParser(

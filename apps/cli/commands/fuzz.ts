@@ -24,6 +24,7 @@ import {
   updateKnownBugsOption,
   verboseOption,
   waiveOption,
+  withoutPowerCutsOption,
   addRandomRunOptions,
   outputOption,
   reporterOption,
@@ -108,6 +109,7 @@ export function addFuzzCommand({ program, host, onStatus }: CommandContext): voi
     .addOption(stageOption())
     .addOption(failOnOption())
     .addOption(waiveOption())
+    .addOption(withoutPowerCutsOption())
     .addOption(knownBugsOption())
     .addOption(updateKnownBugsOption())
     .addOption(stderrOutOption())

@@ -24,6 +24,7 @@ import {
   updateKnownBugsOption,
   verboseOption,
   waiveOption,
+  withoutPowerCutsOption,
   reporterOption,
   OUTPUT_HELP,
 } from '../arguments/shared-options.ts';
@@ -153,6 +154,7 @@ function addRunAndSuiteOptions(command: Command<[string[]]>, coverageHelp: strin
     .addOption(noCauseOption())
     .addOption(failOnOption())
     .addOption(waiveOption())
+    .addOption(withoutPowerCutsOption())
     .addOption(stageOption())
     .addOption(knownBugsOption())
     .addOption(

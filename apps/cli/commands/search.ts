@@ -25,6 +25,7 @@ import {
   parseOutputFilePath,
   verboseOption,
   waiveOption,
+  withoutPowerCutsOption,
   addRandomRunOptions,
   outputOption,
   reporterOption,
@@ -79,6 +80,7 @@ export function addReplayCommand({ program, host, onStatus }: CommandContext): v
     .addOption(noCauseOption())
     .addOption(failOnOption('as for `fuzz`, or as recorded in the replay id'))
     .addOption(waiveOption())
+    .addOption(withoutPowerCutsOption())
     .addOption(stageOption())
     .addOption(knownBugsOption())
     .addOption(stderrOutOption())
@@ -119,6 +121,7 @@ export function addShrinkCommand({ program, host, onStatus }: CommandContext): v
     .option('--json', 'print one JSON object per line')
     .addOption(failOnOption())
     .addOption(waiveOption())
+    .addOption(withoutPowerCutsOption())
     .addOption(stageOption())
     .addOption(knownBugsOption())
     .addHelpText('after', SHRINK_HELP)
@@ -172,6 +175,7 @@ export function addExploreCommand({ program, host, onStatus }: CommandContext): 
     .addOption(noCauseOption())
     .addOption(failOnOption())
     .addOption(waiveOption())
+    .addOption(withoutPowerCutsOption())
     .addOption(stageOption())
     .addHelpText('after', EXPLORE_HELP)
     .action(async (file, typed) => {

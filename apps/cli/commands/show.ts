@@ -19,6 +19,7 @@ import {
   knownBugsOption,
   stageOption,
   waiveOption,
+  withoutPowerCutsOption,
   addRandomRunOptions,
 } from '../arguments/shared-options.ts';
 
@@ -58,6 +59,7 @@ export function addViewCommand({ program, host, onStatus }: CommandContext): voi
     .addOption(noCauseOption())
     .addOption(failOnOption())
     .addOption(waiveOption())
+    .addOption(withoutPowerCutsOption())
     .addOption(stageOption())
     .addOption(knownBugsOption())
     .option('-p, --profile <name>', 'which faults and operations can occur (default: everything)')
@@ -155,6 +157,7 @@ export function addDiagramCommand({ program, host, onStatus }: CommandContext): 
     .addOption(plantedBugOption())
     .addOption(failOnOption())
     .addOption(waiveOption())
+    .addOption(withoutPowerCutsOption())
     .addOption(stageOption())
     .addOption(knownBugsOption())
     .addHelpText('after', DIAGRAM_HELP)

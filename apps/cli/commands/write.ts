@@ -13,6 +13,7 @@ import {
   knownBugsOption,
   stageOption,
   waiveOption,
+  withoutPowerCutsOption,
 } from '../arguments/shared-options.ts';
 
 const REPL_HELP = `
@@ -40,6 +41,7 @@ export function addReplCommand({ program, host, onStatus }: CommandContext): voi
     .addOption(plantedBugOption())
     .addOption(failOnOption())
     .addOption(waiveOption())
+    .addOption(withoutPowerCutsOption())
     .addOption(stageOption())
     .addOption(knownBugsOption())
     .addHelpText('after', REPL_HELP)

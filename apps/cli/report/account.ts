@@ -26,6 +26,7 @@ export const NOT_CHECKED_LABELS = {
 
 /** The most items that the brief "not checked" line names. */
 const NOT_CHECKED_NAMED_MAX = 2;
+const TURNED_OFF_CODES = ['server/no-power-cuts', 'server/cannot-cut-power', 'server/tidy-values'];
 
 /**
  * A gap, which is something that was skipped or not checked, and the number of runs that had it.
@@ -190,12 +191,16 @@ export function briefCaveatLines(account: ResultCaveats, areUsual = false): stri
   const gaps = notCheckedForSummary(account.gaps).filter(
     (gap) => !isUnreachedStateGap(gap) && !isSkippedTestGap(gap),
   );
+  const subjectOf = ({ text }: NotCheckedCount): string => text.split(':', 1)[0];
+  // Only the adapter shows that these were turned off, so they come first.
+  const turnedOff = gaps.filter(({ code }) => TURNED_OFF_CODES.includes(code)).map(subjectOf);
   const subjects = new Set([
+    ...turnedOff,
     ...gaps.filter(isStageGap).map(({ text }) => text.replace(/.*: /, '')),
     ...waivers.map(({ rule }) => `${rule} (waived)`),
-    ...gaps.filter((gap) => !isStageGap(gap)).map(({ text }) => text.split(':', 1)[0]),
+    ...gaps.filter((gap) => !isStageGap(gap)).map(subjectOf),
   ]);
-  const isUsual = areUsual && waivers.length === 0 && !gaps.some(isStageGap);
+  const isUsual = areUsual && waivers.length + turnedOff.length === 0 && !gaps.some(isStageGap);
   const named = [...subjects].slice(0, NOT_CHECKED_NAMED_MAX).join('; ');
   const more =
     subjects.size > NOT_CHECKED_NAMED_MAX ? `; ${subjects.size - NOT_CHECKED_NAMED_MAX} more` : '';

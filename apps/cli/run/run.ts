@@ -28,6 +28,7 @@ import {
   bundledKnownBugsNotes,
 } from '../report/option-notes.ts';
 import { failedOnlyByKnownBug, isFailure, type TestOutcome } from '../report/reporter.ts';
+import { BugsBehind } from './behind.ts';
 import { TestRunsInThreads } from './lookahead.ts';
 import {
   isInSuite,
@@ -104,6 +105,7 @@ class TestFilesRunner {
   private readonly tally: ResultTotals;
   private readonly runner: TestRunner;
   private readonly lookahead: TestRunsInThreads;
+  private readonly behind: BugsBehind;
   /**
    * Files that were read early so that worker threads could run their tests, kept until their turn.
    */
@@ -139,6 +141,12 @@ class TestFilesRunner {
     this.score = new SuiteScore(this.aboutAt(options.stage));
     this.lookahead = new TestRunsInThreads(options, tools, () => this.allTests());
     this.runner = new TestRunner(options, tools, this.tally, this.lookahead, files.length);
+    this.behind = new BugsBehind(options, tools, (others, theirs) => {
+      const alone = new TestRunsInThreads(others, theirs, () => this.allTests());
+      const runner = new TestRunner(others, theirs, this.tally, alone, files.length);
+      runner.hasFailed = true;
+      return (test, loaded) => runner.run(test, loaded);
+    });
   }
 
   async go(): Promise<RunFilesResult> {
@@ -171,6 +179,7 @@ class TestFilesRunner {
       mistake = error;
     } finally {
       await this.lookahead.close();
+      this.behind.close();
       progress.hide();
       if (this.unansweredInARow >= CONSECUTIVE_TIMEOUTS_MAX)
         this.tools.host.err.write(`${REPEATED_TIMEOUTS_MESSAGE}\n`);
@@ -399,7 +408,7 @@ class TestFilesRunner {
       if (this.stopped) this.tally.notRun += 1;
       else {
         const test = await this.prepared(picked);
-        const ran = await this.runner.run(test, loaded);
+        const ran = await this.behind.deepest(await this.runner.run(test, loaded), test, loaded);
         const outcome = { ...ran, result: failedIfSkipUnexplained(test, ran.result) };
         const { file, parsed } = loaded;
         const { seed, skipped } = ran.result;

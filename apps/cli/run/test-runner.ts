@@ -52,7 +52,8 @@ export class TestRunner {
   readonly later: DeferredCauseSearches | undefined;
   /** The number of finished files, for the progress bar. */
   filesDone = 0;
-  private hasFailed = false;
+  /** On a server, only the first failure gets the whole report. */
+  hasFailed = false;
   private readonly files: number;
   private readonly options: RunOptions;
   private readonly tools: RunDependencies;

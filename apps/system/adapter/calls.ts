@@ -22,7 +22,7 @@ export type AdapterCallSaver = (start: (raft: RaftFactory) => RunningTest) => Pr
  * that option. Errors: a `UsageError` for unusable options, thrown now and not after a long run.
  */
 export function createAdapterCallSaver(
-  { callsOut: file, adapter, adapterTimeout }: EngineOptions,
+  { callsOut: file, adapter, adapterTimeout, withoutPowerCuts }: EngineOptions,
   host: CommandHost,
 ): AdapterCallSaver | undefined {
   if (file === undefined) return undefined;
@@ -52,7 +52,7 @@ export function createAdapterCallSaver(
         problem ??= error as UsageError;
       }
     };
-    const raft = openAdapter({ adapter, adapterTimeout, onCalls });
+    const raft = openAdapter({ adapter, adapterTimeout, withoutPowerCuts, onCalls });
     const { test, seed } = await runToEnd(start(raft), host.interrupted, {}).finally(() => {
       raft.end();
       opened.close();

@@ -52,7 +52,8 @@ const nodeOutputPath = isDebugged ? '' : uniqueTempPath;
 // killed adapter cannot.
 const scratchFolder = `${uniqueTempPath}-scratch`;
 
-const [interval, grace, log, cwd, thread, program, ...parameters] = process.argv.slice(2);
+const [interval, grace, log, cwd, powerCuts, thread, program, ...parameters] =
+  process.argv.slice(2);
 let keptStderr = '';
 let stderrCharCount = 0;
 let isLoggingStderr = log !== '';
@@ -83,6 +84,7 @@ const { WHITEWATER_ADAPTER_CERTS: certificates, ...env } = process.env;
 if (certificates !== undefined) env.NODE_EXTRA_CA_CERTS = certificates;
 env.WHITEWATER_PRINTED = nodeOutputPath;
 env.WHITEWATER_SCRATCH = scratchFolder;
+env.WHITEWATER_POWER_CUTS = powerCuts;
 // Without PYTHONHASHSEED, the Python kit restarts its program to set it, and a debugger would not
 // follow that restart.
 env.PYTHONHASHSEED ??= '0';

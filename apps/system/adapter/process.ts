@@ -75,6 +75,8 @@ interface GuardStatusLine extends Partial<AdapterExit> {
 export interface AdapterProcessOptions {
   /** The folder in which the adapter starts. Default: the current one. */
   readonly cwd?: string | undefined;
+  /** Whether the kit of a server is told to turn power cuts off. */
+  readonly withoutPowerCuts?: boolean | undefined;
   /** The path of a file to which the adapter's standard error is appended. */
   readonly stderrPath?: string | undefined;
   /**
@@ -143,6 +145,7 @@ export class AdapterProcess implements Connection {
       String(CHILD_EXIT_GRACE_MS),
       processOptions.stderrPath ?? '',
       processOptions.cwd ?? '.',
+      processOptions.withoutPowerCuts === true ? 'off' : '',
     ];
     const { isDebugged = false } = processOptions;
     this.pipes =

@@ -64,6 +64,11 @@ export function storageErrorProbes(
   return includesAllSelector(nodes, scope) ? [effect, JOINER_MISSES_ERROR_PROBE] : [effect];
 }
 
+export function failedCallProbe(nodes: readonly Operand[], call: string, scope: Scope): Probe {
+  const count = ({ disk }: HostView): number => disk.errors.raised.write;
+  return counterIncreaseProbe(nodes, scope, count, neverTookEffect(`no ${call} failed`));
+}
+
 const JOINER_MISSES_ERROR_PROBE: Probe = {
   on: {
     started: (_, { name, life }) =>

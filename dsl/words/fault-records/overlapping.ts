@@ -1,6 +1,6 @@
 // Faults that overlap with each other or with operations, or that are aimed at events.
 
-import type { Implementation } from '../../../sim/index.ts';
+import { type Implementation, isReported } from '../../../sim/index.ts';
 import type { FaultRecord } from './record.ts';
 
 export const OVERLAPPING_FAULTS = {
@@ -131,6 +131,28 @@ export const OVERLAPPING_FAULTS = {
     causes: ['timing-faults', 'disk-faults', 'clients'],
     needs: ['status', 'snapshots'],
     since: '1.2',
+    isDrawnOnlyIfPossible: true,
+  },
+  'failing-calls': {
+    help: 'A server’s accept, sync or rename returns an error.',
+    family: 'nodes',
+    likelihood: 40,
+    weight: 5,
+    isSequence: true,
+    needs: ({ server }: Implementation): boolean => server?.failingCalls !== undefined,
+    since: '2.0',
+    isDrawnOnlyIfPossible: true,
+  },
+  'thin-links': {
+    help: 'A server’s messages take time by their size, while a follower has much to catch up on.',
+    family: 'network',
+    likelihood: 25,
+    weight: 4,
+    isSequence: true,
+    causes: ['timing-faults', 'clients'],
+    needs: (about: Implementation): boolean =>
+      about.server !== undefined && isReported(about, 'messages'),
+    since: '2.0',
     isDrawnOnlyIfPossible: true,
   },
 } as const satisfies Record<string, FaultRecord>;

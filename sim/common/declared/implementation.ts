@@ -108,6 +108,8 @@ export interface Implementation {
   readonly isHost?: boolean;
   /** @internal Whether this is a server whose kit supports the operating-system behaviours in `choices.ts`. */
   readonly hasChoices?: boolean;
+  /** @internal Whether this is a server whose kit sees no syncs on this operating system. */
+  readonly cannotCutPower?: boolean;
   /** @internal Whether this is a server whose kit runs its threads one at a time. */
   readonly hasThreads?: boolean;
   /** @internal How many adapter ticks, and how many message hops, fit into one simulator tick. Default 1. */

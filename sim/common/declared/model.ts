@@ -177,7 +177,9 @@ function exclusionSourceText(about: Implementation, departure: FaultModelDepartu
   if (server?.inMemory === true && (departure === 'disk-faults' || departure === 'crashes'))
     return 'its adapter declares `inMemory`, which';
   if (departure === 'disk-faults' && server !== undefined && unseenSyncs !== undefined)
-    return 'its adapter has power cuts off, which';
+    return about.cannotCutPower === true
+      ? 'its kit cannot cut the power on this system, which'
+      : 'its adapter has power cuts off, which';
   if (departure === 'disk-faults' && unseenSyncs !== undefined)
     return `its adapter does not see the syncs of ${unseenSyncs}, which`;
   const isOfTimes = departure === 'mixed-options' || departure === 'short-timeout';

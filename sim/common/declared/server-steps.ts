@@ -19,7 +19,7 @@ const REASONS_WITH_VIEW = new Map([
   ['transfer', missingFunctionReason('transfer')],
   ['snapshots', missingFunctionReason('snapshot')],
   ['given-logs', missingFunctionReason('save')],
-  ['any-values', missingDeclarationReason('anyValues: true')],
+  ['any-values', 'its adapter has `anyValues` off'],
   ['reads', 'its adapter’s `reads` is neither "quorum" nor "lease"'],
   ['messages', 'its adapter names no `rpcs`'],
 ]);

@@ -8,6 +8,10 @@ export const SERVER_READS = ['quorum', 'lease', 'log', 'local'] as const;
 /** The optional functions that a server's adapter can provide. */
 export const SERVER_FUNCTIONS = ['delete', 'snapshot', 'save', 'change', 'transfer'] as const;
 
+/** The system calls, besides a write, into which a test can inject an error. */
+export const FAILING_CALLS = ['accept', 'file sync', 'folder sync', 'rename'] as const;
+export type FailingCall = (typeof FAILING_CALLS)[number];
+
 export interface WholeServer {
   readonly reads: (typeof SERVER_READS)[number];
   readonly functions: readonly (typeof SERVER_FUNCTIONS)[number][];
@@ -17,6 +21,8 @@ export interface WholeServer {
   readonly takesOnlyWriteErrors?: boolean;
   /** Whether the adapter passes on any text as a value: see `isSentAsWritten`. */
   readonly anyValues?: boolean;
+  /** The calls that its kit can make fail. */
+  readonly failingCalls?: readonly FailingCall[];
   /** Whether `rpcs` names other RPCs but not InstallSnapshot, so that no filter can match it. */
   readonly hasUnnamedSnapshots?: boolean;
 }
@@ -26,7 +32,12 @@ export interface WholeServer {
  * does not name its request, so that a later put can have the very same value.
  */
 export function isSentAsWritten(value: string, anyValues: boolean | undefined): boolean {
-  return anyValues === true && /[^A-Za-z\d-]/.test(value);
+  return anyValues === true && isUntidy(value);
+}
+
+/** Whether a value has a character that needs escaping in a URL or in a command of several words. */
+export function isUntidy(value: string): boolean {
+  return /[^A-Za-z\d-]/.test(value);
 }
 
 /** What a server has answered to one attempt of a client. */

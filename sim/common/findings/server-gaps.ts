@@ -13,7 +13,11 @@ const NOT_CHECKED_TEXTS = {
   'no-rpcs':
     'what messages say: name the RPCs in the adapter’s `rpcs`, if they use HTTP, gRPC or net/rpc',
   'no-power-cuts':
-    'power cuts, which lose what was not synced: if the server calls fsync, turn power cuts on in the adapter',
+    'power cuts (waived): once the server calls fsync, stop turning them off; a kit of 1.2 or older has them off by default',
+  'cannot-cut-power':
+    'power cuts, which the kit cannot simulate on this system: run the tests on Linux too',
+  'tidy-values':
+    'odd values (waived): once `put` passes on any text, stop turning `anyValues` off; a kit of 1.2 or older has it off by default',
   'in-memory':
     'restarts and power cuts: once the server stores its state, take `inMemory` out of the adapter',
   'local-reads':
@@ -33,16 +37,19 @@ type ServerGapName = keyof typeof NOT_CHECKED_TEXTS;
  */
 export function serverGaps(about: Implementation, hasSnapshot: boolean) {
   if (!isServer(about)) return [];
-  const { server, unseenSyncs } = about;
+  const { server, unseenSyncs, cannotCutPower = false } = about;
   const hasFiles = server?.inMemory !== true;
   const hasRestarts = !isTopicBeyondStage(about, 'restarts');
   const hasClients = server !== undefined && !isTopicBeyondStage(about, 'clients');
   const hasSnapshots = server !== undefined && !isTopicBeyondStage(about, 'snapshots');
+  const keepsPower = hasRestarts && hasFiles && unseenSyncs !== undefined;
   const applies: Record<ServerGapName, boolean> = {
     'data-races': about.hasThreads === true,
     'no-view': server === undefined,
     'no-rpcs': server !== undefined && !isReported(about, 'messages'),
-    'no-power-cuts': hasRestarts && hasFiles && unseenSyncs !== undefined,
+    'no-power-cuts': keepsPower && !cannotCutPower,
+    'cannot-cut-power': keepsPower && cannotCutPower,
+    'tidy-values': hasClients && server.anyValues !== true,
     'in-memory': hasRestarts && !hasFiles,
     'local-reads': hasClients && server.reads === 'local',
     'no-deletes': hasClients && !server.functions.includes('delete'),

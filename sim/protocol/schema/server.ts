@@ -1,7 +1,7 @@
 // What the kit of a whole server adds to the protocol. Whitewater derives the usual answers from it: see ../server/.
 
 import { type Static, Type } from '@sinclair/typebox';
-import { SERVER_FUNCTIONS, SERVER_READS } from '../../index.ts';
+import { FAILING_CALLS, SERVER_FUNCTIONS, SERVER_READS } from '../../index.ts';
 import { HelloAnswerSchema } from './hello.ts';
 import { MessageSchema, OutputSchema, TickAnswerSchema } from './output.ts';
 import { flag, natural, object, text } from './parts.ts';
@@ -31,6 +31,8 @@ function rpc(description: string, ...fields: readonly string[]) {
 
 export type RpcNames = { readonly name: string } & Readonly<Record<string, string | undefined>>;
 
+const failingCall = oneOf(FAILING_CALLS, 'A system call.');
+
 const VOTE_RPC_FIELDS = ['lastLogIndex', 'lastLogTerm', 'voteGranted'];
 
 export const ServerSchema = object(
@@ -42,6 +44,12 @@ export const ServerSchema = object(
     sessions: flag('The server applies a repeated request only once.'),
     inMemory: flag('The server stores nothing, so no node restarts.'),
     anyValues: flag('`put` passes on any text as a value, and values may repeat.'),
+    failingCalls: Type.Optional(
+      Type.Array(failingCall, {
+        description:
+          'What `failStorage` takes as `access`, besides `write`. When such a call fails, the answer has `raised` for a `write`, also if the server has ended.',
+      }),
+    ),
     firstIndex: Type.Optional(
       Type.Integer({
         minimum: 0,
@@ -167,6 +175,7 @@ export const KIT_ANSWERS = {
   hello: object({
     ...HelloAnswerSchema.properties,
     server: Type.Optional(ServerSchema),
+    cannotCutPower: flag('The kit sees no syncs on this operating system.'),
     threads: flag('The server may have threads, which the kit runs one at a time.'),
   }),
   other: object(output),

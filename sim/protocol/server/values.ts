@@ -5,8 +5,8 @@
 // All characters but letters and digits are escaped, because servers put values into URLs, and split commands
 // at spaces, colons and commas.
 //
-// If the adapter declares `anyValues`, a value with more than letters, digits and `-` names no request, and
-// ends with its own text: `x = "a b"` stores `_a-20-b_x_c-1r0_a b`, whoever writes it.
+// A value with more than letters, digits and `-` ends with its own text. A put of such a value names no
+// request: `x = "a b"` stores `_a-20-b_x_c-1r0_a b`, whoever writes it.
 
 import { NO_REQUEST } from '../../../core/index.ts';
 import {
@@ -50,7 +50,9 @@ export function keyValueOperationOf(data: string, anyValues = false): ClientOper
       ? escapeForServer(command.key)
       : `${KEYLESS_COMMAND_PREFIX}${Math.abs(5 * client + sequence) % KEYS_FOR_KEYLESS_COMMANDS}`;
   const value = escapeForServer(command.kind === 'write' ? command.value : text);
-  return { op: 'put', key, value: `_${value}_${key}_c${client}r${sequence}_`, client, sequence };
+  const own = command.kind === 'value' && isSentAsWritten(command.value, anyValues) ? text : '';
+  const stored = `_${value}_${key}_c${client}r${sequence}_${own}`;
+  return { op: 'put', key, value: stored, client, sequence };
 }
 
 /** Whether the value of a put tells which request it is from. */

@@ -31,6 +31,7 @@ const MEANINGS = {
   ENOTEMPTY: 'directory not empty',
   EINVAL: 'invalid argument',
   EBADF: 'bad file descriptor',
+  EIO: 'i/o error',
   ENOSPC: 'no space left on device',
 };
 
@@ -48,8 +49,8 @@ export class Disk {
   opened = new Map();
   /** Far above the real descriptors. */
   lastDescriptor = 1_000_000;
-  /** Set by the call `failStorage`. */
-  failsNextWrite = false;
+  /** The calls that a test has made fail once. @type {Set<string>} */
+  failing = new Set();
   /** What differs from the real disk. @type {Map<string, Item>} */
   #changed = new Map();
   /** @type {Map<string, Item>} */
@@ -182,6 +183,7 @@ export class Disk {
    * @param {File} [file] As for `save`.
    */
   sync({ path, item }, file) {
+    this.maybeFail(typeof item === 'string' ? 'folder sync' : 'file sync', 'fsync', path);
     const during = this.#cuts?.drawImage();
     if (typeof item === 'string') this.#cuts?.syncFolder(path);
     else Object.assign(item, { synced: item.content, shortest: undefined });
@@ -192,6 +194,18 @@ export class Disk {
         this.#settings.hasView ? this.#cuts.syncedImage() : this.#cuts.drawImage(),
         during,
       );
+  }
+
+  /**
+   * Throws the error that a test has injected into such a call, if any.
+   * @param {string} call
+   * @param {string} syscall
+   * @param {string} path
+   */
+  maybeFail(call, syscall, path) {
+    if (!this.failing.delete(call)) return;
+    (this.#host.out.raised ??= []).push({ access: 'write' });
+    throw fileError('EIO', syscall, path);
   }
 
   /** @param {string} path Of a real file that the node reads without `fs`, as with `require`. */

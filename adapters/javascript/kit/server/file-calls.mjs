@@ -67,10 +67,7 @@ export const CALLS = {
     if (!(open.flags & WRITES)) throw fileError('EBADF', 'write', open.path);
     const file = fileToChange(disk, open, 'write');
     if (file.isLog) return bytes.length;
-    if (disk.failsNextWrite) {
-      disk.failsNextWrite = false;
-      throw fileError('ENOSPC', 'write', open.path);
-    }
+    if (disk.failing.delete('write')) throw fileError('ENOSPC', 'write', open.path);
     const { content } = file;
     const start = open.flags & O_APPEND ? content.length : (position ?? open.position);
     disk.change(
@@ -132,6 +129,7 @@ export const CALLS = {
     if (disk.find(to) === 'folder' && item !== 'folder') throw fileError('EISDIR', 'rename', to);
     if (disk.find(to) === 'folder' && disk.list(to).length > 0)
       throw fileError('ENOTEMPTY', 'rename', to);
+    disk.maybeFail('rename', 'rename', from);
     const paths = treeAt(disk, from);
     for (const path of paths) disk.put(to + path.slice(from.length), disk.find(path), 'rename');
     disk.skipTemporary(from);

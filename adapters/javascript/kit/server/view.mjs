@@ -49,7 +49,7 @@ import { placeOf } from './running.mjs';
  * @property {Record<string, string | Record<string, string>>} [rpcs]
  * @property {boolean} [sessions]
  * @property {boolean} [inMemory]
- * @property {boolean} [anyValues] `put` passes on any text as a value.
+ * @property {boolean} [anyValues] False if `put` cannot pass on any text as a value.
  * @property {0 | 1} [firstIndex]
  * @property {(id: number) => unknown} [id] The server's name for a node, unless that is its number or address.
  */
@@ -60,6 +60,8 @@ import { placeOf } from './running.mjs';
 export const IDS = Array.from({ length: 32 }, (_, id) => id);
 const NUMBERS = ['term', 'commit', 'applied', 'snapshotIndex', 'snapshotTerm', 'logStart'];
 const FIELDS = ['role', 'vote', 'log', 'store', ...NUMBERS];
+/** Node retries a failed `accept` by itself. */
+const FAILING_CALLS = ['file sync', 'folder sync', 'rename'];
 const REQUIRED = ['role', 'term', 'vote', 'log', 'commit'];
 
 /**
@@ -73,7 +75,7 @@ export function withView(declared, address) {
     reads,
     sessions,
     inMemory,
-    anyValues,
+    anyValues = true,
     firstIndex,
     id: nameOf,
     rpcs = {},
@@ -92,7 +94,11 @@ export function withView(declared, address) {
     namesOf(id).flatMap((name) => (name === undefined ? [] : String(name))),
   );
   const server = { reads, sessions, inMemory, anyValues, firstIndex, functions: can, ids };
-  return { ...about, reports: [], server: { ...server, rpcs: Object.fromEntries(named) } };
+  return {
+    ...about,
+    reports: [],
+    server: { ...server, failingCalls: FAILING_CALLS, rpcs: Object.fromEntries(named) },
+  };
 }
 
 /**

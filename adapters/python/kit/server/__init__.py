@@ -71,7 +71,7 @@ def connect(
     heartbeat_seconds: float,
     address: Callable[[int], str] | None = None,
     delays: Mapping[float, float] | None = None,
-    power_cuts: bool = False,
+    power_cuts: bool = True,
     fresh_packages: Collection[str] = (),
 ) -> None:
     """Answers calls until the input ends. The kit's README explains the settings.
@@ -86,6 +86,8 @@ def connect(
     folder = os.path.dirname(os.path.abspath(adapter_files[0]))
     about = with_server(about, address)
     server = about.get("server", {})
+    if server.get("inMemory") or os.environ.get("WHITEWATER_POWER_CUTS") == "off":
+        power_cuts = False
     settings = Settings(folder, election_seconds, address, delays or {}, power_cuts, server)
     hello = hello_of(about, settings, heartbeat_seconds)
 

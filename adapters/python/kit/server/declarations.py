@@ -24,6 +24,8 @@ def with_server(about: Mapping[str, Any], address: Callable[[int], str] | None) 
         return rest
     if "reads" not in server:
         raise Misuse(f"`{next(iter(server))}` is for an adapter with a view: {NEEDS_READS}")
+    server.setdefault("anyValues", True)
+    server["failingCalls"] = ["accept", "file sync", "folder sync", "rename"]
     can = rest.get("can", [])
     server["functions"] = [name for name in can if name in FUNCTIONS]
     server["rpcs"] = {

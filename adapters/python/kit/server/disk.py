@@ -54,7 +54,6 @@ class Disk:
         # What has survived one power cut must survive the next.
         self.is_dirty = bool(unsynced) and not is_twin
         self.transactions = self.changes = 0
-        self.fails_next_write = False  # Set by the call `failStorage`.
         self.before_write: Callable[[Write], None] = ignore
         # Set for a node with a view. It gets a state, and the change that has led to it.
         self.on_kill_state: Callable[[str, str], None] | None = None
@@ -109,6 +108,7 @@ class Disk:
 
     def sync(self, file: Content, key: str) -> None:
         """`file` is a blank for a folder."""
+        self.host.maybe_fail("folder sync" if self.find(key) is FOLDER else "file sync", errno.EIO)
         journal = self.journal
         # Writes are costly, so a crash tears a temporary file only before its first rename.
         waits = journal and key in self.temporary and file not in journal.durable.values()
@@ -276,6 +276,7 @@ class Disk:
                 raise os_error(errno.EISDIR if new is FOLDER else errno.ENOTDIR, os.fspath(dst))
             if new is FOLDER and self.listdir(dst):
                 raise os_error(errno.ENOTEMPTY, os.fspath(dst))
+            self.host.maybe_fail("rename", errno.EIO)
             self.skip_temporary(key_of(src))
             self.move(key_of(src), key_of(dst))
             self.note_kill_state("renaming", key_of(src))
@@ -319,8 +320,8 @@ class OpenFile(io.RawIOBase):
         return len(data)
 
     def write(self, data: Any) -> int:
-        if self.disk.fails_next_write:
-            self.disk.fails_next_write = False
+        if "write" in self.disk.host.failing:
+            self.disk.host.failing.remove("write")
             raise os_error(errno.ENOSPC)
         text = bytes(data).decode("latin-1")
         start = len(self.content.data) if self.flags & os.O_APPEND else self.offset

@@ -10,6 +10,7 @@ from typing import Any
 from .. import host
 from ..errors import Misuse
 from ..messages import Entry, StartCall
+from .running import os_error
 
 
 class Host(host.Host):
@@ -28,6 +29,13 @@ class Host(host.Host):
     def random(self) -> Random:
         """For the kit's draws, which must not change the server's."""
         return Random(self.start["seed"] + (1 << 31))
+
+    def maybe_fail(self, call: str, code: int) -> None:
+        """Raises the error that a test has injected into such a system call, if any."""
+        if call in self.failing:
+            self.failing.remove(call)
+            self.out.setdefault("raised", []).append({"access": "write"})
+            raise os_error(code)
 
     def apply_up_to(
         self, last_applied: int, entry_at: Callable[[int], Any], command_of: Callable[[Any], Any]

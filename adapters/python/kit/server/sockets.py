@@ -54,6 +54,8 @@ class Socket:
 
     def accept(self) -> tuple[Socket, Address]:
         self.peek()
+        # As if another peer had given up a moment earlier.
+        self.network.host.maybe_fail("accept", errno.ECONNABORTED)
         connection, peer = self.inbox.take()
         other = type(self)(self.family)
         other.connection, other.inbox = connection, connection.inbox

@@ -89,7 +89,7 @@ class ViewedNode(ServerNode):
         return self.host.take()
 
     def fail_storage(self, call: Any) -> None:
-        self.program.disk.fails_next_write = True
+        self.host.failing.add(call["access"])
 
     def request(self, call: Any) -> None:
         self.run(self.answer(call))
@@ -144,6 +144,12 @@ class ViewedTurns(Turns):
     def __init__(self, node: ViewedNode) -> None:
         super().__init__(node.host, node)
         self.last: Json = {}
+
+    def last_words(self) -> Json:
+        """What Whitewater must know of a call in which the server has ended."""
+        parts = [*self.outbox.held, self.outbox.out]
+        raised = [one for part in parts for one in part.get("raised", [])]
+        return {"raised": raised} if raised else {}
 
     def output(self) -> Any:
         out: Any = super().output()

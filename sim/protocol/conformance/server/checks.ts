@@ -1,6 +1,7 @@
 // The checks of a server's adapter. Each relies on those before it, and all other checks rely on them.
 
 import { ENTRY_FIELDS_CHECK, REJECTIONS_CHECK, GET_AND_STORE_CHECK } from './clients.ts';
+import { ODD_VALUES_CHECK } from './odd-values.ts';
 import { RPC_NAMES_CHECK } from './rpcs.ts';
 import {
   NODE_IDS_CHECK,
@@ -15,6 +16,7 @@ export const VIEW_CHECKS = [
   INDEXES_CHECK,
   ENTRY_FIELDS_CHECK,
   GET_AND_STORE_CHECK,
+  ODD_VALUES_CHECK,
   REJECTIONS_CHECK,
   SNAPSHOT_FIELDS_CHECK,
   RPC_NAMES_CHECK,

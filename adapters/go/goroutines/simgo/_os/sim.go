@@ -4,6 +4,7 @@ package os
 
 import (
 	"runtime"
+	"syscall"
 	"time"
 )
 
@@ -15,8 +16,11 @@ var Sim interface {
 	UseAsStore(file *File)
 	// Change comes before a write, a truncation or a sync of an open file, and Changed after it.
 	Change(file *File, isSync bool)
-	WriteError(file *File) error
 	Changed(file *File, isSync bool)
+	// These return the error that a test has injected into the call, if any.
+	WriteError(file *File) error
+	SyncError(file *File) error
+	RenameError() error
 	// ModTime returns the time of a file by the node's clock.
 	ModTime(real FileInfo) time.Time
 	// Hostname returns "" for the real name.
@@ -41,6 +45,15 @@ func simChanged(name string) string {
 		return name
 	}
 	return Sim.Path(name)
+}
+
+func simRename(oldname, newname string) error {
+	if runtime.SimIsServer() {
+		if err := Sim.RenameError(); err != nil {
+			return err
+		}
+	}
+	return syscall.Rename(simChanged(oldname), simChanged(newname))
 }
 
 func simRefuse(what string) {

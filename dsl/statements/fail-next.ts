@@ -1,0 +1,34 @@
+import { FAILING_CALLS, faults, Unsupported } from '../../sim/index.ts';
+import { failedCallProbe } from '../probes/effects/on-storage.ts';
+import { eachNode } from '../scope/each-node.ts';
+import { flag, nodes, oneOf, statement } from './building-blocks.ts';
+
+export const failNext = statement({
+  family: 'disks and clocks',
+  syntax: [
+    'fail next',
+    { call: oneOf(...FAILING_CALLS) },
+    'on',
+    { nodes },
+    { isOptional: flag('if possible') },
+  ],
+  help: 'Returns an error from a server’s next such system call. The server may try again or exit.',
+  options: {
+    accept: 'fails when a connection arrives, with a temporary error',
+    'if possible': 'only misses the test’s aim if the call cannot be made to fail',
+  },
+  example: 'fail next folder sync on 1',
+  strikesOnce: () => true,
+  effect: ({ call, nodes }, run) =>
+    run.world.raft.about.server?.failingCalls?.includes(call) === true
+      ? [failedCallProbe(nodes, call, run)]
+      : [],
+  act: ({ call, nodes, isOptional }, run) => {
+    const { world } = run;
+    if (world.raft.about.server?.failingCalls?.includes(call) === true)
+      return eachNode(nodes, run, 'runs', (id) => faults.failCall(world, id, call));
+    const text = `there is no ${call} that a test can make fail`;
+    if (isOptional !== true) throw new Unsupported(text);
+    return world.noteGap({ kind: 'unchecked', code: `state/no-${call.replace(' ', '-')}`, text });
+  },
+});
