@@ -27,7 +27,7 @@ export interface ClientRequestFields {
  * Skips a test whose value would reach a server in a tidier form than its line says.
  * Errors: throws `Unsupported`.
  */
-function requireValueAsWritten(value: string, { world }: Run): void {
+export function requireValueAsWritten(value: string, { world }: Run): void {
   const { server } = world.raft.about;
   if (server === undefined) return;
   if (isUntidy(value) && server.anyValues !== true)

@@ -1,4 +1,5 @@
 import { commandAsk, submit } from '../../sim/index.ts';
+import { requireValueAsWritten } from '../actions/requests.ts';
 import type { Operand } from '../syntax/ast.ts';
 import { nearest } from '../syntax/diagnostics.ts';
 import { textOf } from '../scope/scope.ts';
@@ -26,7 +27,9 @@ export const client = statement({
   },
   act: ({ commands }, run) => {
     for (const command of commands) {
-      const ask = commandAsk({ kind: 'value', value: textOf(command, run) });
+      const value = textOf(command, run);
+      requireValueAsWritten(value, run);
+      const ask = commandAsk({ kind: 'value', value });
       submit(run.world, 0, { ask, to: null, redirects: true });
       run.outcome.noteRequest(0, run.place);
     }

@@ -12,9 +12,11 @@ export const failNext = statement({
     { nodes },
     { isOptional: flag('if possible') },
   ],
-  help: 'Returns an error from a server’s next such system call. The server may try again or exit.',
+  help: 'Returns an error from a server’s next `accept`, or another system call. The server may try again or exit.',
   options: {
-    accept: 'fails when a connection arrives, with a temporary error',
+    'file sync': 'fails the sync of a file',
+    'folder sync': 'fails the sync of a folder',
+    rename: 'fails a rename',
     'if possible': 'only misses the test’s aim if the call cannot be made to fail',
   },
   example: 'fail next folder sync on 1',

@@ -58,7 +58,7 @@ test.each(Object.entries(USES))('the command %s', async (name, [expected, ...wor
 });
 
 /** The built-in Raft skips these statements. Their own tests have an adapter in the same thread. */
-const NEEDS_ADAPTER = /^(call|setting|pause goroutines) /;
+const NEEDS_ADAPTER = /^(call|fail next|setting|pause goroutines) /;
 
 test.each(commands)('the example of the statement $name runs to a verdict', ({ example }) => {
   const isHeader = /^(test|seed|for|needs|source|use|define|edition|waive|fail on)\b/.test(example);

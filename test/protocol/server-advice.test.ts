@@ -55,6 +55,7 @@ test('a skip reason names the function that a server’s adapter lacks', () => {
 });
 
 const WHOLE: Partial<ServerHello> = {
+  anyValues: true,
   functions: ['delete', 'snapshot'],
   rpcs: { vote: { name: 'vote' }, append: { name: 'append' } },
 };
@@ -63,7 +64,12 @@ test.each([
   ['a library', implementationOf(LIBRARY), []],
   ['an adapter of 1.0', implementationOf(SERVER), ['no-view']],
   ['a whole view', viewed(WHOLE), []],
-  ['a bare view', viewed(), ['no-rpcs', 'no-deletes', 'no-snapshot-function']],
+  ['a bare view', viewed(), ['no-rpcs', 'tidy-values', 'no-deletes', 'no-snapshot-function']],
+  [
+    'a server on a system without power cuts',
+    { ...viewed(WHOLE), unseenSyncs: 'its files', cannotCutPower: true },
+    ['cannot-cut-power'],
+  ],
   ['a toy', viewed({ ...WHOLE, reads: 'local', inMemory: true }), ['in-memory', 'local-reads']],
 ])(
   'the server features reported as not checked match the declarations of %s',

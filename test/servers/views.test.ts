@@ -128,7 +128,7 @@ it('without sessions, a late copy of a write takes effect again', () => {
 
 it('any key and value comes back as the scenario has it', () => {
   const lines = 'client 1 writes "a_b-1-" = "é _ 😀"; client 1 reads "a_b-1-" expecting "é _ 😀"';
-  expect(outcomeOf(run({}, lines))).toBe('passed');
+  expect(outcomeOf(run({ declares: { anyValues: true } }, lines))).toBe('passed');
 });
 
 it('`needs messages` skips only a server whose RPCs have no names', () => {

@@ -240,7 +240,9 @@ test('a session that must reach every situation fails if one never occurs', () =
   expect(missingCoverageIn(settings, { ...totals, runs: 999 }).reason).toBe('below 1,000 runs');
   expect(missingCoverageIn(settings, totals)).toEqual({
     missing: SITUATIONS.map(({ id }) => id),
-    missingFaults: RANDOM_FAULTS.filter((fault) => fault !== 'own-operations'),
+    missingFaults: RANDOM_FAULTS.filter(
+      (fault) => !['own-operations', 'failing-calls', 'thin-links'].includes(fault),
+    ),
     reason: null,
   });
   expect(
