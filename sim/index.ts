@@ -335,7 +335,7 @@ export {
   withStageName,
 } from './common/declared/stage.ts';
 export { canAdapterFixSkip } from './common/declared/server-steps.ts';
-export { serverGaps } from './common/findings/server-gaps.ts';
+export { serverGaps, SHARED_CONNECTION_GAP } from './common/findings/server-gaps.ts';
 export { lastRefusalIn } from './host/last-refusal.ts';
 export { withDeclarationHint } from './common/declared/declarations.ts';
 export { topicOfRule } from './checks/stages.ts';

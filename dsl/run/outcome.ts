@@ -45,7 +45,11 @@ import { explanationOf } from '../results/explained.ts';
 import type { StatementContext } from '../syntax/statement-context.ts';
 import { RandomTally } from './random-tally.ts';
 import { firstDifference, goldenDifference, goldenUpdate } from '../results/golden.ts';
-import { missedAimsOfFaults, unnamedRpcLack } from '../warnings/missed-aims.ts';
+import {
+  missedAimsOfFaults,
+  sharedConnectionLack,
+  unnamedRpcLack,
+} from '../warnings/missed-aims.ts';
 import { RequestTracker } from './operations.ts';
 import type {
   Failure,
@@ -189,7 +193,9 @@ export class Outcome implements RunOutcome {
     const { finding } = classifyFailure(failing, test, world.knownBugs.tolerated);
     // A user-visible outcome must be right whichever messages the faults have met.
     const unnamed =
-      problem.evidence === 'outcome' ? undefined : unnamedRpcLack(test, world.raft.about);
+      problem.evidence === 'outcome'
+        ? undefined
+        : (unnamedRpcLack(test, world.raft.about) ?? sharedConnectionLack(test, world.notes.gaps));
     const lack = problem.lack ?? this.operations.lack ?? unnamed;
     const consequence = consequenceOfFailedLine(this.state, problem, finding, lack);
     if (consequence === 'skips' && lack) this.skip({ ...lack, line: at.line });

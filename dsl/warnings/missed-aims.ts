@@ -1,7 +1,12 @@
 // Finds the faults of a suite test that met no message on this implementation. The test then has
 // not reached the state that it is for, so it counts as passed with a missed aim.
 
-import type { Gap, Implementation, Lack } from '../../sim/index.ts';
+import {
+  type Gap,
+  type Implementation,
+  type Lack,
+  SHARED_CONNECTION_GAP,
+} from '../../sim/index.ts';
 import type { Action } from '../syntax/ast.ts';
 import type { MessageFilter } from '../syntax/filter.ts';
 import { reachableStatements } from '../syntax/each-statement.ts';
@@ -36,6 +41,18 @@ export function unnamedRpcLack(test: TestCase, { server }: Implementation): Lack
   );
   if (!isAffected) return undefined;
   return { code: 'server-snapshot-rpc', reason: 'its adapter’s `rpcs` has no `snapshot`' };
+}
+
+/** Set if a line acts on single messages, and the server's TCP connection has made that hit others too. */
+export function sharedConnectionLack(test: TestCase, gaps: readonly Gap[]): Lack | undefined {
+  if (gaps.every(({ code }) => code !== SHARED_CONNECTION_GAP.code)) return undefined;
+  const statements = reachableStatements(test.statements, test.define);
+  if (statements.every(({ action }) => filterOf(action) === undefined)) return undefined;
+  return {
+    code: 'server-shared-connection',
+    reason:
+      'a message that the test holds or drops keeps others on its TCP connection from the server',
+  };
 }
 
 /** The filter of a statement that acts on messages, such as `hold`. */

@@ -90,6 +90,8 @@ export type Notice =
   | { readonly kind: 'view-fault'; readonly fault: ViewFault }
   /** A server's view does not show its key-value store. */
   | { readonly kind: 'no-store' }
+  /** A server cannot read a message, because another one on its TCP connection is late or lost. */
+  | { readonly kind: 'unread' }
   /** A server's view or message is legal only under the named exemption. */
   | {
       readonly kind: 'exempt';

@@ -12,6 +12,7 @@ import { restoreCommands } from './own-snapshots.ts';
 import { handleLateRejection } from './request-handler.ts';
 import { crashNode, STOPPED_AT_REMOVAL } from './lifecycle.ts';
 import type { SimulatedHost } from '../node/simulated-host.ts';
+import { SHARED_CONNECTION_GAP } from '../common/findings/server-gaps.ts';
 import type { HostWorld } from './host-world.ts';
 
 const STORE_NOT_CHECKED = {
@@ -117,6 +118,13 @@ export function handleLibraryNotices(
         break;
       case 'no-store':
         world.noteGap(STORE_NOT_CHECKED);
+        break;
+      case 'unread':
+        world.remark(
+          'note',
+          `${host.name} cannot read that message, because another one on its connection is late or lost`,
+        );
+        world.noteGap(SHARED_CONNECTION_GAP);
         break;
       case 'exempt':
         world.checks.rules.exempt(notice.name);

@@ -110,6 +110,50 @@ check 3.config is {1 2 3}
   expect(await run(project({ 'adapter.py': edits }, scenario))).toMatchObject({ status: 0 });
 });
 
+const REPLIES = `"rpcs": {
+  "vote": {"name": "vote", "reply": "vote_reply"},
+  "append": {"name": "append", "reply": "append_reply", "matchIndex": "match"},
+}`;
+const decoding = (body: string) => ({
+  'connect(about,': `import ast, pickle\n$&`,
+  'address=address,': `$& decode=lambda s: ${body},`,
+});
+const FORMATS = {
+  'one-way': { '"rpcs": rpcs': REPLIES },
+  udp: { '"rpcs": rpcs': REPLIES },
+  pickle: decoding('pickle.loads(s.read(int.from_bytes(s.read(4), "big")))'),
+  eof: decoding('ast.literal_eval(s.read().decode())'),
+};
+
+function onTcp(format: string, adapter: Record<string, string>, server = {}): string {
+  const main = { '"server.py"': `"on_tcp.py", "${format}"` };
+  return project({ 'adapter.py': { ...main, ...adapter }, 'server.py': server });
+}
+
+test.each(Object.entries(FORMATS))('messages are read in the format %s', async (format, edits) => {
+  expect(await run(onTcp(format, edits))).toMatchObject({ status: 0 });
+  const [bug, rule] = BUGS['a vote that is not saved'];
+  await expectFailure(run(onTcp(format, edits, bug)), rule);
+});
+
+test.each([
+  ['one-way', { '"/vote"': '"vote"', '"/append"': '"append"' }, 'write `reply: "vote_reply"`'],
+  ['one-way', { '"/vote"': '"elect"' }, 'give `rpcs.vote` the name "vote"'],
+  ['pickle', {}, 'give the adapter the function `decode`'],
+])('`check-adapter` says what %s lacks: %j', async (format, edits, advice) => {
+  const folder = onTcp(format, edits);
+  const words = ['check-adapter', `python3 "${folder}/adapter.py"`, '--grep', 'rpcs'];
+  expect((await whitewater(folder, words)).out.replaceAll(/\s+/g, ' ')).toContain(advice);
+});
+
+test('bytes that `decode` cannot read are an error of the adapter', async () => {
+  const { out } = await run(onTcp('pickle', decoding('pickle.load(s)')));
+  expect(out).toMatch(
+    /`decode` cannot read message 1 that n0 writes on the connection from n0 to port 800\d of n\d: UnpicklingError.*the bytes are b'/,
+  );
+  expect(out).toContain('a fault of the adapter');
+});
+
 full.describe('with packages', () => {
   let python = '';
 

@@ -10,7 +10,11 @@ export const SERVERS = {
   polling: ['applies-by-timer', 'repeats-snapshots', 'forwards'],
   workers: ['applies-by-goroutine', 'saves-by-goroutine', 'read-index', 'batches'],
   chunked: ['sends-chunks', 'field-locks', 'read-index', 'batches', 'steps-back'],
+  tcp: ['applies-by-timer', 'repeats-snapshots', 'forwards', 'json-lines'],
 } as const;
+
+/** Further formats on plain TCP. They get no bugs. */
+const TRANSPORTS = { gob: ['gob'], jsonrpc: ['jsonrpc', 'forwards'] };
 
 export type Habit = (typeof SERVERS)[keyof typeof SERVERS][number];
 
@@ -19,6 +23,13 @@ export const HABITS_FOLDER = resolve('.whitewater/go-servers/habits');
 const ADAPTER: readonly Edit[] = [
   ['adapter.go', 'sockets.Run(', 'run('],
   ['adapter.go', 'Commit: r.commit,', '$& Applied: r.applied,'],
+  ['peer.go', 'rpc.HandleHTTP()', '$&; if usesJSONLines || usesGob || usesJSONRPC { serveTCP(r) }'],
+  [
+    'peer.go',
+    'client := p.connect()',
+    'if usesJSONLines || usesGob { return p.callOnce(method, request, reply) }; $&',
+  ],
+  ['peer.go', 'rpc.DialHTTP("tcp", p.address)', 'p.dialRPC()'],
 ];
 
 export function buildHabits(): void {
@@ -35,7 +46,7 @@ export function buildHabits(): void {
 export function checkHabits(isWhole: boolean, runs = '3'): void {
   buildHabits();
   const lines = [...(isWhole ? ['suite'] : []), `fuzz --seed 1 --runs ${runs}`];
-  for (const [name, habits] of Object.entries(SERVERS)) {
+  for (const [name, habits] of Object.entries({ ...SERVERS, ...TRANSPORTS })) {
     for (const line of lines) {
       const report = whitewater(HABITS_FOLDER, `${line} --jobs 1`, '', habits.join());
       console.log(`${name}: ${/^.* on server\.go.*/m.exec(report)?.[0] ?? ''}`);

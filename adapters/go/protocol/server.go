@@ -64,6 +64,8 @@ type RPC struct {
 	Fields   string `json:"fields"`
 	Response bool   `json:"response,omitempty"`
 	Failed   bool   `json:"failed,omitempty"`
+	// Position counts the messages of one side of a bare stream. ID is then the connection.
+	Position *int `json:"position,omitempty"`
 }
 
 // Raft is a view of a server. A node reports it whole, and the kit sends only what has changed.

@@ -51,7 +51,7 @@ func (c *choices) piece(unread []byte) []byte {
 // segments can arrive together: one read gets both, or their handlers overlap.
 func (n *network) deliver(s segment) {
 	c := n.choices
-	if (c.SplitsStreams || c.InterleavesIo) && len(s.data) > 0 && s.flags != isRPC && c.below(4) == 0 {
+	if (c.SplitsStreams || c.InterleavesIo) && len(s.data) > 0 && s.flags != isRPC && !s.isPrompt && c.below(4) == 0 {
 		s.data = slices.Clone(s.data)
 		n.kept = &s
 		return

@@ -4,12 +4,15 @@ package sockets
 
 import (
 	"bytes"
+	"fmt"
 	"io"
 	"net"
 	"os"
 	"slices"
 	"syscall"
 	"time"
+
+	"whitewater/protocol"
 )
 
 var (
@@ -46,12 +49,14 @@ type conn struct {
 	err                         error
 	readDeadline, writeDeadline time.Time
 	waiters
-	tap tap // nil unless the kit is the other end
+	tap    tap     // nil unless the kit is the other end
+	stream *Stream // what this end has written, if the adapter names RPCs
 
 	// The dialer's greeting, or what the acceptor has not read of it. The acceptor reads nothing
 	// else before its welcome, because net/rpc discards what the HTTP server has read ahead.
 	greeting    []byte
 	owesWelcome bool
+	isGreeted   bool
 
 	probeAt, heardAt int // in ticks
 	awaitsResponse   bool
@@ -105,7 +110,7 @@ func (c *conn) Write(data []byte) (int, error) {
 	case c.peers&endsReads != 0:
 		c.err = syscall.EPIPE // As with TCP, only the second write fails.
 	case !c.isAcceptor && c.sent == 0 && c.greeting == nil && len(data) > 0 && greetingLength(data) == len(data):
-		c.greeting, c.unread = slices.Clone(data), []byte(welcome)
+		c.greeting, c.unread, c.isGreeted = slices.Clone(data), []byte(welcome), true
 		c.wake()
 	case len(data) > unreadMax:
 		system{}.Refuse("a write of more than 8 MB, which would fill a real socket's buffer,")
@@ -201,15 +206,55 @@ func (c *conn) send(closes flags, data []byte) {
 	if len(data) > 0 || c.sent == 0 {
 		c.network.noteSent(c.end)
 	}
-	if c.network.extend(c.end, closes, data) {
+	server := c.network.rpcs.server
+	if len(server.RPCs) == 0 || c.peer() == c.network.id || c.port >= streamPorts || c.isGreeted {
+		c.post(closes, data)
 		return
 	}
+	if c.stream == nil {
+		c.stream = &Stream{Port: c.port, FromDialer: !c.isAcceptor}
+	}
+	pieces, err := c.stream.cut(data, closes != 0, c.network.ticks, server.Decode)
+	if err != nil {
+		current.blameAdapter(c.stream.unreadable(c.end, err))
+	}
+	for _, p := range pieces[:len(pieces)-1] {
+		c.postMessage(p)
+	}
+	c.post(closes, pieces[len(pieces)-1].data)
+}
+
+// postMessage sends the last bytes of a message, in a segment that has no other message.
+func (c *conn) postMessage(p piece) {
+	message := c.post(0, p.data)
+	if message.RPC != nil {
+		message = c.postSegment(0, nil)
+	}
+	message.Body[1] |= prompt
+	message.RPC = &protocol.RPC{
+		ID:     fmt.Sprintf("%d.%d.%d", c.dialer, c.dialerLife, c.number),
+		Fields: string(p.fields), Response: c.isAcceptor, Position: &p.position,
+	}
+}
+
+// post returns the message that has the bytes, or nil if this node has dialed itself.
+func (c *conn) post(closes flags, data []byte) *protocol.Message {
+	if message := c.network.extend(c.end, closes, data); message != nil {
+		return message
+	}
+	return c.postSegment(closes, data)
+}
+
+func (c *conn) postSegment(closes flags, data []byte) *protocol.Message {
 	if c.sent == 0 && !c.isAcceptor {
 		data = slices.Concat(c.greeting, data)
 	}
 	s := c.segment(closes, data)
 	c.sent++
-	c.network.send(s)
+	if c.network.send(s); c.peer() == c.network.id {
+		return nil
+	}
+	return &c.network.out.Messages[len(c.network.out.Messages)-1]
 }
 
 func (c *conn) segment(f flags, data []byte) segment {
@@ -251,6 +296,7 @@ func (c *conn) take(s segment) {
 	if c.isAcceptor && c.received == 0 {
 		length := greetingLength(s.data)
 		c.greeting, c.owesWelcome, s.data = slices.Clone(s.data[:length]), length > 0, s.data[length:]
+		c.isGreeted = length > 0
 		c.offer()
 	}
 	c.received++

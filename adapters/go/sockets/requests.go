@@ -31,7 +31,7 @@ type Change struct {
 type Given = protocol.GivenEntry
 
 // RPCs has the keys "vote", "append", "snapshot", "preVote" and "timeoutNow". Each has a "name", which is
-// the end of its method or path, and the server's name for each field that differs from the paper's.
+// the end of its method or path, or its type on plain TCP, and the server's name for each field that differs from the paper's.
 type RPCs = map[string]map[string]string
 
 // Nodes that join have numbers below this one.
@@ -43,6 +43,8 @@ func (s *Server) hasView() bool { return s.Reads != "" }
 
 func (s *Server) viewMistake() string {
 	switch {
+	case s.Decode != nil && len(s.RPCs) == 0:
+		return "has Decode, so it needs the names of the messages in RPCs"
 	case !s.hasView() && s.RPCs == nil && s.ID == nil && !s.Sessions && !s.InMemory && !s.ZeroBased && s.AnyValues != true:
 		return ""
 	case !slices.Contains([]string{"quorum", "lease", "log", "local"}, s.Reads):

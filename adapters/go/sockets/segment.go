@@ -14,8 +14,16 @@ type segment struct {
 	sent, received int
 	// The term in which the sender leads, or 0.
 	leads int
-	data  []byte
+	// It ends a message, and no other follows it closely. A test may deliver it by hand, so it is read at once.
+	isPrompt bool
+	data     []byte
 }
+
+// The bits of a body's second byte.
+const (
+	fromAcceptor byte = 1 << iota
+	prompt
+)
 
 type flags byte
 
@@ -59,7 +67,10 @@ func (s *segment) numbers() [9]*int {
 func (s segment) encode() []byte {
 	body := append(make([]byte, 0, 24+len(s.data)), byte(s.flags), 0)
 	if s.from.isAcceptor {
-		body[1] = 1
+		body[1] |= fromAcceptor
+	}
+	if s.isPrompt {
+		body[1] |= prompt
 	}
 	for _, number := range s.numbers() {
 		body = binary.AppendUvarint(body, uint64(*number))
@@ -68,7 +79,7 @@ func (s segment) encode() []byte {
 }
 
 func decode(body []byte) segment {
-	s := segment{flags: flags(body[0]), from: end{isAcceptor: body[1] == 1}, data: body[2:]}
+	s := segment{flags: flags(body[0]), from: end{isAcceptor: body[1]&fromAcceptor != 0}, isPrompt: body[1]&prompt != 0, data: body[2:]}
 	for _, number := range s.numbers() {
 		value, size := binary.Uvarint(s.data)
 		*number, s.data = int(value), s.data[size:]

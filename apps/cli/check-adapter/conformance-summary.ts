@@ -2,6 +2,7 @@
 
 import {
   type Implementation,
+  isReported,
   isServer,
   canAdapterFixSkip,
   withServerWording,
@@ -137,6 +138,16 @@ export function nextCommandAdvice(
     return `${calls}\n${step(defect, fuzz)}`;
   }
   if (!isComplete) return step('To make all checks:', check);
+  if (about.server !== undefined && !isReported(about, 'messages'))
+    return step(
+      [
+        'The adapter names no `rpcs`, so no message is read. About half of the suite is skipped: each test',
+        'that holds, drops or checks a single RPC, and so finds an old vote that counts, or a late snapshot.',
+        'Name them on any transport. JSON on plain TCP needs only the names, and any other format one small',
+        'function (docs/connecting.md). Guess the names, and this command corrects them. To go on without:',
+      ].join('\n'),
+      suite,
+    );
   const missing = addableReports(about).at(0);
   // Suggest `suite` if the adapter reports all that it can. At the stage `elections`, reporting
   // each node's `status` is enough for most tests.

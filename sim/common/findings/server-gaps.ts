@@ -11,7 +11,7 @@ const NOT_CHECKED_TEXTS = {
   'no-view':
     'the server’s own answers, its logs and its snapshots: Whitewater answers the clients itself until the adapter gives a view of the node',
   'no-rpcs':
-    'what messages say: name the RPCs in the adapter’s `rpcs`, if they use HTTP, gRPC or net/rpc',
+    'what messages say: name the RPCs in the adapter’s `rpcs`, which works for HTTP, gRPC, net/rpc and plain TCP',
   'no-power-cuts':
     'power cuts (waived): once the server calls fsync, stop turning them off; a kit of 1.2 or older has them off by default',
   'cannot-cut-power':
@@ -28,6 +28,12 @@ const NOT_CHECKED_TEXTS = {
   'no-snapshot':
     'snapshots, because no node took one: the topic `snapshots` of `suite` tests them, if the adapter has the function `snapshot` and its view has `snapshotIndex`',
 };
+
+export const SHARED_CONNECTION_GAP = {
+  kind: 'unchecked',
+  code: 'server/shared-connection',
+  text: 'messages that overtake or outlast others: on the server’s TCP connections, a late or lost message holds up the later ones',
+} as const;
 
 type ServerGapName = keyof typeof NOT_CHECKED_TEXTS;
 

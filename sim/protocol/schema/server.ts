@@ -20,10 +20,10 @@ const oneOf = <const Word extends string>(words: readonly Word[], description: s
  * it.
  */
 function rpc(description: string, ...fields: readonly string[]) {
-  const names = ['term', 'replyTerm', ...fields].map(
+  const names = ['reply', 'term', 'replyTerm', ...fields].map(
     (field) => [field, Type.Optional(Type.String())] as const,
   );
-  const name = text('The end of its path or method.');
+  const name = text('The end of its path or method, or its type on a bare stream.');
   return Type.Optional(
     Type.Unsafe<RpcNames>(object({ name, ...Object.fromEntries(names) }, description)),
   );
@@ -76,6 +76,7 @@ export const ServerSchema = object(
             'entries',
             'leaderCommit',
             'success',
+            'matchIndex',
           ),
           snapshot: rpc('InstallSnapshot.', 'lastIncludedIndex', 'lastIncludedTerm'),
           timeoutNow: rpc('TimeoutNow.'),
@@ -126,6 +127,11 @@ export const RpcSchema = object(
     fields: text('Its content, as JSON.'),
     response: flag('It is a response.'),
     failed: flag('Its status is an error, so it may lack the named fields.'),
+    position: Type.Optional(
+      index(
+        'On a bare stream: how many messages this side has written before, or -1 for a datagram. Then `id` is the connection, `name` is empty, and `response` says that the sender has accepted the connection.',
+      ),
+    ),
   },
   'What a message is, if it is a whole request or response.',
 );

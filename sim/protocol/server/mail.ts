@@ -6,8 +6,9 @@ import type { LogHistory } from './history.ts';
 import type { ServerMemoryTracker } from './memory.ts';
 import { type DerivedOutput, addNotice } from './output.ts';
 import { describeRequest, describeResponse, type RaftMessageFields } from './rpcs.ts';
+import { type StreamPlace, StreamRpcs } from './streams.ts';
 
-type KitMessage = NonNullable<KitOutput['messages']>[number];
+type KitMessage = NonNullable<KitOutput['messages']>[number] & { readonly place?: StreamPlace };
 
 /** Wraps a message's `body` with facts about the sender. The receiving server gets only the `body`. */
 export interface RpcEnvelope {
@@ -18,12 +19,14 @@ export interface RpcEnvelope {
   /** The term in which the sender claims to be leader, if it does. */
   readonly leads?: number | undefined;
   readonly request?: { readonly id: string; readonly description: RaftMessageFields } | undefined;
+  readonly place?: StreamPlace | undefined;
 }
 
 export class RpcTranslator {
   private readonly id: number;
   private readonly server: ServerHello;
   private readonly memory: ServerMemoryTracker;
+  private readonly streams: StreamRpcs;
   /** The Raft requests that this node has not answered yet, keyed by sender and RPC id. */
   private readonly unanswered = new Map<string, RaftMessageFields>();
 
@@ -31,15 +34,32 @@ export class RpcTranslator {
     this.id = id;
     this.server = server;
     this.memory = memory;
+    this.streams = new StreamRpcs(server);
   }
 
-  /** Records what an incoming message shows about its sender, and returns the body to deliver. */
-  receive({ body, from, term, history, leads, request }: RpcEnvelope): unknown {
+  /** Records what an incoming message shows about its sender, and returns the body to deliver, and whether its stream keeps it from the server. */
+  receive({ body, from, term, history, leads, request, place }: RpcEnvelope): {
+    body: unknown;
+    isUnread: boolean;
+  } {
+    const isUnread = place !== undefined && this.streams.receive(from, place);
     this.memory.heardTerm = Math.max(this.memory.heardTerm, term);
     if (history !== undefined) this.memory.noteHistory(history);
     if (request !== undefined) this.unanswered.set(`${from} ${request.id}`, request.description);
     if (leads !== undefined) this.memory.noteLeader(from, leads, request?.description);
+    return { body, isUnread };
+  }
+
+  /** Records the loss of one of this node's messages, and returns its body. */
+  lose({ body, place }: RpcEnvelope): unknown {
+    if (place !== undefined) this.streams.lose(place);
     return body;
+  }
+
+  /** Makes a request or a response of an outgoing message of a bare stream. Call it once, before the others. */
+  identify(message: KitMessage): KitMessage {
+    if (message.rpc?.position === undefined) return message;
+    return { ...message, ...this.streams.identify(message.rpc, message.to) };
   }
 
   /**
@@ -68,7 +88,7 @@ export class RpcTranslator {
 
   /** Wraps an outgoing message. `memory` must already be updated with the view that came with the message. */
   send(
-    { rpc, ...message }: KitMessage,
+    { rpc, place, ...message }: KitMessage,
     description: RaftMessageFields | undefined,
   ): AdapterMessage {
     const { status, log } = this.memory;
@@ -84,6 +104,7 @@ export class RpcTranslator {
       history: isLeaderRequest || description === undefined ? log.last : undefined,
       leads: isLeaderRequest ? (description ?? status)?.term : undefined,
       request: isNamedRequest ? { id: rpc.id, description } : undefined,
+      place,
     };
     return description === undefined
       ? { ...message, body }

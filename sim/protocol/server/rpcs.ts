@@ -1,16 +1,23 @@
 // Reads Raft's message fields from a server's RPCs, using the names that the adapter declares in `rpcs`.
 
 import { sanitizedLine } from '../../index.ts';
-import { type AdapterFailure, adapterFault } from '../connection.ts';
+import { AdapterFailure, adapterFault } from '../connection.ts';
 import type { AdapterMessage } from '../messages.ts';
 import type { KitRpc, RpcNames, ServerHello } from '../schema/server.ts';
+import { layersOf, parsedJson, valueAt } from './content.ts';
 import { logIndexOffsetOf } from './views.ts';
 
 export type RaftMessageFields = Omit<AdapterMessage, 'to' | 'body'>;
 type RpcKind = keyof NonNullable<ServerHello['rpcs']>;
 
 /** The order in which RPC names are matched, by suffix. `preVote` precedes `vote`, as "PreVote" ends in "Vote". */
-const RPC_MATCH_ORDER: readonly RpcKind[] = ['append', 'preVote', 'vote', 'snapshot', 'timeoutNow'];
+export const RPC_MATCH_ORDER: readonly RpcKind[] = [
+  'append',
+  'preVote',
+  'vote',
+  'snapshot',
+  'timeoutNow',
+];
 
 /**
  * The Raft fields of a request, or undefined if the adapter's `rpcs` do not name it.
@@ -70,7 +77,12 @@ export function describeResponse(
       return { kind: 'snapshot-response', term, refused: term > request.term, index };
     case 'append': {
       const refused = !fields.flag('success');
-      return { kind: 'append-response', term, refused, index: refused ? index : index + entries };
+      if (refused) return { kind: 'append-response', term, refused, index };
+      const matched =
+        server.rpcs?.append?.matchIndex === undefined
+          ? index + entries
+          : Math.max(0, fields.number('matchIndex') + logIndexOffsetOf(server));
+      return { kind: 'append-response', term, refused, index: matched };
     }
   }
 }
@@ -87,7 +99,13 @@ export function rpcFieldReaderOf(
   const name = rpc.name.toLowerCase();
   for (const kind of RPC_MATCH_ORDER) {
     const names = rpcs[kind];
-    if (names === undefined || !name.endsWith(names.name.toLowerCase())) continue;
+    if (names === undefined) continue;
+    // A message of a bare stream has been given the adapter's own name for it, if there is one.
+    const isNamed =
+      rpc.position === undefined
+        ? name.endsWith(names.name.toLowerCase())
+        : rpc.name === names.name;
+    if (!isNamed) continue;
     const fields = new RpcFieldReader(rpc, kind, names);
     const isShared = kind === 'preVote' && names.name === rpcs.vote?.name;
     if (!isShared || (isPreVote ?? fields.isSet('preVote'))) return fields;
@@ -101,22 +119,28 @@ export function rpcFieldReaderOf(
  */
 const FIELD_NAME_SYNTAX = /^(.*?)([+-]\d+)?(\?)?$/;
 
+/** The objects in which the path of a field may begin. Only on a bare stream does an RPC have an envelope. */
+export function rpcLayersOf({ fields, position }: KitRpc): readonly unknown[] {
+  return position === undefined ? [parsedJson(fields)] : layersOf(fields);
+}
+
 /** Reads the fields of an RPC's JSON by their names in the Raft paper. */
 export class RpcFieldReader {
   readonly kind: RpcKind;
   private readonly rpc: KitRpc;
   private readonly names: RpcNames;
-  private readonly content: unknown;
+  private readonly layers: readonly unknown[];
 
   constructor(rpc: KitRpc, kind: RpcKind, names: RpcNames) {
     this.rpc = rpc;
     this.kind = kind;
     this.names = names;
-    try {
-      this.content = JSON.parse(rpc.fields);
-    } catch {
-      this.content = undefined;
-    }
+    this.layers = rpcLayersOf(rpc);
+  }
+
+  /** Whether it has the field by which a response grants or rejects. */
+  get hasVerdict(): boolean {
+    return this.has(this.kind === 'append' ? 'success' : 'voteGranted');
   }
 
   has(field: string): boolean {
@@ -154,7 +178,7 @@ export class RpcFieldReader {
 
   private find(field: string): { value: unknown; offset: number; isOptional: boolean } {
     const [, path = '', offset = '0', mark] = FIELD_NAME_SYNTAX.exec(this.nameOf(field)) ?? [];
-    const value = path.split('.').reduce(propertyByLooseName, this.content);
+    const value = valueAt(this.layers, path);
     return { value, offset: Number(offset), isOptional: mark === '?' };
   }
 
@@ -172,12 +196,12 @@ export class RpcFieldReader {
   }
 }
 
-/** Looks up a property, ignoring case, `_` and `-`: `prevLogIndex` also finds `prev_log_index`. */
-function propertyByLooseName(owner: unknown, name: string): unknown {
-  if (typeof owner !== 'object' || owner === null) return undefined;
-  if (Object.hasOwn(owner, name)) return Reflect.get(owner, name);
-  const plain = (text: string): string => text.replaceAll(/[_-]/g, '').toLowerCase();
-  const wanted = plain(name);
-  const key = Object.keys(owner).find((one) => plain(one) === wanted);
-  return key === undefined ? undefined : Reflect.get(owner, key);
+/** Tries a reading of fields whose names may be wrong. */
+export function undefinedIfUnreadable<Result>(read: () => Result): Result | undefined {
+  try {
+    return read();
+  } catch (error) {
+    if (error instanceof AdapterFailure) return undefined;
+    throw error;
+  }
 }

@@ -91,6 +91,10 @@ const ELECTIONS: readonly CommonBug[] = [
     ],
   },
   {
+    name: 'deposed-leader-retries',
+    tests: ['elections/old-leader-hears-only-answers', 'elections/rejections-of-a-later-term'],
+  },
+  {
     name: 'old-leader-followed',
     tests: ['replication/append-of-an-old-leader', 'elections/old-heartbeats-are-ignored'],
     edits: [['inputs.ts', 'if (!isCurrent) return refuse(node, { ...message, serial: 0 });', '']],

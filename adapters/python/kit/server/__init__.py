@@ -36,9 +36,10 @@ from .declarations import with_server
 from .host import Host
 from .node import ServerNode
 from .program import Program, Settings
+from .streams import Decode, Stream
 from .viewed_node import ViewedNode, ViewedTurns
 
-__all__ = ["Host", "Refusal", "connect", "current_host", "instance_of", "run"]
+__all__ = ["Host", "Refusal", "Stream", "connect", "current_host", "instance_of", "run"]
 
 # With so many ticks in an election timeout, a message is fast enough for a server's fixed times.
 ELECTION_TICKS = 10
@@ -73,6 +74,7 @@ def connect(
     delays: Mapping[float, float] | None = None,
     power_cuts: bool = True,
     fresh_packages: Collection[str] = (),
+    decode: Decode | None = None,
 ) -> None:
     """Answers calls until the input ends. The kit's README explains the settings.
 
@@ -88,7 +90,9 @@ def connect(
     server = about.get("server", {})
     if server.get("inMemory") or os.environ.get("WHITEWATER_POWER_CUTS") == "off":
         power_cuts = False
-    settings = Settings(folder, election_seconds, address, delays or {}, power_cuts, server)
+    if decode and not server.get("rpcs"):
+        raise Misuse("`connect` has `decode`, so `about` needs the names of the messages in `rpcs`")
+    settings = Settings(folder, election_seconds, address, delays or {}, power_cuts, server, decode)
     hello = hello_of(about, settings, heartbeat_seconds)
 
     def start_node(call: StartCall) -> Turns:

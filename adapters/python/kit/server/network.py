@@ -15,6 +15,7 @@ from .addresses import NODES_MAX, Address, Addresses
 from .host import Host
 from .names import name_of
 from .running import os_error
+from .streams import BLANKS, Stream
 
 FIRST_FREE_PORT, FREE_PORTS = 32768, 32768
 # An idle connection is first probed after so many election timeouts. One that awaits a response is
@@ -121,6 +122,20 @@ class Network:
                 {"kind": "other", "to": to, "term": 0, "name": name, "body": None}, body
             )
 
+    def stream_to(self, peer: int, port: int, has_dialed: bool) -> Stream | None:
+        """Messages are read only if the adapter names RPCs."""
+        return None
+
+    def send_datagram(self, source: Address, to: Address, data: bytes) -> None:
+        peer = self.addresses.node_at(to)
+        stream = self.stream_to(peer, to[1], True)
+        fields = next(stream.cut(data, True, self.ticks))[1] if stream else None
+        self.send(peer, "datagram", {"source": source, "port": to[1], "data": str(data, "latin-1")})
+        if fields:
+            message: Any = self.host.out["messages"][-1]
+            ports = "-".join(map(str, sorted([source[1], to[1]])))
+            message["rpc"] = {"id": ports, "name": "", "fields": fields, "position": -1}
+
     def end_call(self) -> None:
         """Call it once nothing more is written to the messages of this answer."""
         for part in (*self.host.held, self.host.out):
@@ -138,6 +153,8 @@ class Network:
         """Takes a peer's message. A busy server finds two writes in one read, so some must wait."""
         self.silent_since.pop(body.get("from", -1), None)
         may_wait = not self.unread and body.get("at") and body["data"] and not body["end"]
+        # A test may deliver a whole message by hand, so that waits only if another follows closely.
+        may_wait = may_wait and "prompt" not in body
         self.receive_unread()
         splits = self.host.choices.get("splitsStreams")
         if may_wait and splits and self.host.random.random() < MERGE_CHANCE:
@@ -222,8 +239,11 @@ class Connection:
         self.sent = self.received = 0
         # Segments that have overtaken another.
         self.early: dict[int, Json] = {}
-        # The last segment, and the answer that it leaves with.
-        self.last: tuple[Json, object] = {}, None
+        # The message of the last segment, and the answer that it leaves with.
+        self.last: tuple[Any, object] = {}, None
+        # The port that was dialed, and what this end has written.
+        self.port = 0
+        self.stream: Stream | None = None
         self.error = 0
         self.has_ended = self.has_read_end = False
         # The counts when a probe last showed that a segment is missing.
@@ -236,26 +256,44 @@ class Connection:
         network.connections[key] = self
 
     def write(self, data: bytes, end: str = "") -> None:
-        """`end` is `writes` or `all`. What a node writes after one event is one message."""
+        """`end` is `writes` or `all`. What a node writes after one event is one segment."""
         network = self.network
         if self.key not in network.connections:
             self.error = self.error or errno.EPIPE  # As with TCP, only the second write fails.
             return
         if self.key[1] and not self.awaits_response:
             self.awaits_response, self.probe_at = True, network.ticks + network.timeout_ticks
-        segment, out = self.last
-        if out is network.host.out and self.peer != network.host.id:
-            segment["data"] += data.decode("latin-1")
-            segment["end"] = end
+        port = self.opening.get("port", self.port)
+        self.stream = stream = self.stream or network.stream_to(self.peer, port, self.key[1])
+        if not stream:
+            self.post(data, end)
             return
-        segment = {"at": self.sent, "data": data.decode("latin-1"), "end": end}
+        for piece, fields in stream.cut(data, bool(end), network.ticks):
+            self.post(piece, "" if fields else end, bool(fields))
+            if fields:
+                place = {"id": self.key[0], "position": stream.messages, "response": not self.key[1]}
+                self.last[0]["rpc"] = {"name": "", "fields": fields, **place}
+                self.last[0]["body"]["prompt"] = True
+
+    def post(self, data: bytes, end: str, ends_message: bool = False) -> None:
+        """After a whole message of the server, a segment takes only a line end or a close."""
+        host, (message, out) = self.network.host, self.last
+        is_full = "rpc" in message and (ends_message or data.strip(BLANKS))
+        if out is host.out and not is_full:
+            message["body"]["data"] += data.decode("latin-1")
+            message["body"]["end"] = end
+            return
+        if out is host.out:
+            del message["body"]["prompt"]
+        segment: Json = {"at": self.sent, "data": data.decode("latin-1"), "end": end}
         if self.sent == 0:
             segment.update(self.opening)
         self.sent += 1
-        self.last = segment, network.host.out
         self.send(
             "TCP close" if end else "TCP accept" if "accepts" in segment else "TCP open", segment
         )
+        if self.peer != host.id:
+            self.last = host.out["messages"][-1], host.out
 
     def send(self, name: str, segment: Json) -> None:
         segment["connection"], segment["dialer"] = self.key
@@ -292,6 +330,7 @@ class Connection:
         self.received += 1
         self.note_heard()
         if "port" in segment:
+            self.port = segment["port"]
             if segment["port"] not in self.network.listeners:
                 self.network.host.log(
                     f"network: n{self.peer} dials the closed port {segment['port']}"

@@ -20,6 +20,7 @@ from .loop import ServerLoop
 from .network import Network
 from .rpc_network import RpcNetwork
 from .runtime import SilentInput
+from .streams import Decode
 
 ADAPTER = sys.modules["__main__"]
 PATH = sys.path
@@ -34,6 +35,7 @@ class Settings(NamedTuple):
     power_cuts: bool
     # The field of `hello`. Empty unless the adapter has a view.
     server: Mapping[str, Any]
+    decode: Decode | None = None
 
 
 class Program:
@@ -46,7 +48,7 @@ class Program:
         addresses = Addresses(host.start, settings.address, "change" in server.get("functions", ()))
         names = [rpc["name"] for rpc in server.get("rpcs", {}).values()]
         self.network = (
-            RpcNetwork(host, addresses, timeout_ticks, names)
+            RpcNetwork(host, addresses, timeout_ticks, names, settings.decode)
             if names
             else Network(host, addresses, timeout_ticks)
         )

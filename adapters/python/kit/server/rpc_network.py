@@ -2,7 +2,8 @@
 
 It works on the bytes, so any client and any framework will do. The two ends of such an exchange are
 not connected: a `Caller` collects the request, and the peer hands it to its server through a
-`Callee`. So no message opens or closes a connection. All other bytes travel as in `Network`.
+`Callee`. So no message opens or closes a connection. All other bytes travel as in `Network`,
+where a `Stream` finds their messages.
 """
 
 from __future__ import annotations
@@ -17,13 +18,20 @@ from .addresses import Addresses
 from .host import Host
 from .http_messages import REQUEST_LINE, Parsed, fields_of, parse
 from .network import PROBES_MAX, Connection, Inbox, Network
+from .streams import Decode, Stream
 
 
 class RpcNetwork(Network):
     def __init__(
-        self, host: Host, addresses: Addresses, timeout_ticks: int, names: Iterable[str]
+        self,
+        host: Host,
+        addresses: Addresses,
+        timeout_ticks: int,
+        names: Iterable[str],
+        decode: Decode | None,
     ) -> None:
         super().__init__(host, addresses, timeout_ticks)
+        self.decode = decode
         self.names = tuple(name.lower() for name in names)
         # Those that were dialed in this call.
         self.new_callers: list[Caller] = []
@@ -40,6 +48,14 @@ class RpcNetwork(Network):
         self.new_callers.append(caller)
         return caller
 
+    def stream_to(self, peer: int, port: int, has_dialed: bool) -> Stream | None:
+        own = self.host.id
+        if peer == own:
+            return None
+        dialer, acceptor = (own, peer) if has_dialed else (peer, own)
+        route = f"that n{own} writes on the connection from n{dialer} to port {port} of n{acceptor}"
+        return Stream(self.decode, port, has_dialed, route)
+
     def end_call(self) -> None:
         while self.new_callers:
             caller = self.new_callers.pop(0)
@@ -51,7 +67,8 @@ class RpcNetwork(Network):
         """Shows Whitewater an unnamed request too, so that it can point out a wrong name."""
         super().label(message)
         body = message["body"]
-        line = REQUEST_LINE.match(body["data"]) if body.get("dialer") else None
+        is_unread = body.get("dialer") and "rpc" not in message
+        line = REQUEST_LINE.match(body["data"]) if is_unread else None
         if line and (request := parse(body["data"])) and (fields := fields_of(request, line[2])):
             name = f"{body['connection']}:{body['at']}"
             message["rpc"] = {"id": name, "name": line[1], "fields": fields}

@@ -93,8 +93,7 @@ class Socket:
         if len(data) > DATAGRAM_BYTES_MAX:
             raise os_error(errno.EMSGSIZE)
         to = self.route(address)
-        body = {"source": self.getsockname(), "port": to[1], "data": str(data, "latin-1")}
-        self.network.send(self.network.addresses.node_at(to), "datagram", body)
+        self.network.send_datagram(self.getsockname(), to, bytes(data))
         return len(data)
 
     def recv(self, size: int, flags: int = 0) -> bytes:

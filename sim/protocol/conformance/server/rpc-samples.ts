@@ -4,6 +4,7 @@
 
 import type { TickAnswer } from '../../messages.ts';
 import type { KitOutput, KitRpc, KitView } from '../../schema/server.ts';
+import { type StreamPlace, StreamRpcs } from '../../server/streams.ts';
 import { type ServerCluster, wholeView } from './cluster.ts';
 
 export type SampledKind = 'vote' | 'append' | 'snapshot';
@@ -11,6 +12,7 @@ export type SampledKind = 'vote' | 'append' | 'snapshot';
 interface SentRequest {
   readonly request: KitRpc;
   readonly sender: KitView;
+  readonly from: number;
 }
 
 /** A delivered RPC request, with its receiver's views `before` and `after` it. */
@@ -18,26 +20,34 @@ export interface RpcSample extends SentRequest {
   readonly before: KitView;
   after: KitView;
   response?: KitRpc;
+  /** The first message that the receiver then sent to the sender, whatever the adapter takes it for. */
+  next?: KitRpc;
 }
 
 /**
  * All RPC requests that were delivered. A request's effect is all that its receiver does until the next call
  * other than `written`.
  */
-export function samplesOf({ exchanges }: ServerCluster): RpcSample[] {
+export function samplesOf({ exchanges, server }: ServerCluster): RpcSample[] {
   const samples: RpcSample[] = [];
   const views = new Map<number, KitView>();
   const byBody = new Map<unknown, SentRequest>();
   const handling = new Map<number, RpcSample>();
+  const nodes = new Map<number, { id: number; streams: StreamRpcs }>();
+  const places = new Map<unknown, { from: number; place: StreamPlace }>();
   const take = (node: number, { raft, messages = [], messagesAfterWrite = [] }: KitOutput) => {
     const view = raft === undefined ? views.get(node) : wholeView(views.get(node), raft);
-    if (view === undefined) return;
+    const own = nodes.get(node);
+    if (view === undefined || own === undefined) return;
     views.set(node, view);
     const sample = handling.get(node);
     if (sample !== undefined) sample.after = view;
-    for (const { rpc, body } of [...messages, ...messagesAfterWrite]) {
-      if (rpc === undefined) continue;
-      if (rpc.response !== true) byBody.set(body, { request: rpc, sender: view });
+    for (const { rpc: given, to, body } of [...messages, ...messagesAfterWrite]) {
+      if (given === undefined) continue;
+      const { rpc, place } = own.streams.identify(given, to);
+      if (place !== undefined) places.set(body, { from: own.id, place });
+      if (sample?.from === to) sample.next ??= rpc;
+      if (rpc.response !== true) byBody.set(body, { request: rpc, sender: view, from: own.id });
       else if (sample?.request.id === rpc.id) sample.response = rpc;
     }
   };
@@ -49,6 +59,10 @@ export function samplesOf({ exchanges }: ServerCluster): RpcSample[] {
       continue;
     }
     if (call.call !== 'written') handling.delete(call.node);
+    if (call.call === 'start')
+      nodes.set(call.node, { id: call.id, streams: new StreamRpcs(server) });
+    const placed = call.call === 'step' ? places.get(call.body) : undefined;
+    if (placed !== undefined) nodes.get(call.node)?.streams.receive(placed.from, placed.place);
     const sent = call.call === 'step' ? byBody.get(call.body) : undefined;
     const before = views.get(call.node);
     if (sent !== undefined && before !== undefined) {

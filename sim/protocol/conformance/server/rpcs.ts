@@ -1,9 +1,14 @@
 // Checks that an adapter's `rpcs` names the right RPCs and fields, and otherwise suggests names that fit.
 
 import { sanitizedLine } from '../../../index.ts';
-import { AdapterFailure } from '../../connection.ts';
 import type { KitRpc, KitView, RpcNames, ServerHello } from '../../schema/server.ts';
-import { describeRequest, RpcFieldReader, rpcFieldReaderOf } from '../../server/rpcs.ts';
+import {
+  describeRequest,
+  RpcFieldReader,
+  rpcFieldReaderOf,
+  rpcLayersOf,
+  undefinedIfUnreadable,
+} from '../../server/rpcs.ts';
 import { withLookalikeBug } from '../declared/lookalikes.ts';
 import { ensure, Mismatch } from '../mismatch.ts';
 import { withFailureAsMismatch, type ServerCluster, viewCheck } from './cluster.ts';
@@ -14,7 +19,9 @@ const RPC_EFFECT_TEXTS: Readonly<Record<SampledKind, string>> = {
   append: 'appends entries',
   snapshot: 'installs a snapshot',
 };
-const RESPONSE_FIELDS = ['replyTerm', 'voteGranted', 'success'];
+const RESPONSE_FIELDS = ['replyTerm', 'voteGranted', 'success', 'matchIndex'];
+const DECODE_ADVICE =
+  'give the adapter the function `decode` (`Decode` in Go), or correct it, so that it reads exactly one request or reply from a connection’s bytes: see “Plain TCP” in docs/connecting.md';
 const NON_EMPTY_LIST = 'a list with entries';
 
 /**
@@ -36,6 +43,7 @@ export const RPC_NAMES_CHECK = viewCheck(
       return names === undefined ? [] : [{ kind, names, samples }];
     });
     for (const named of kinds) ensureName(cluster, named, all);
+    for (const named of kinds) ensureReply(named);
     for (const { request } of all) ensureNoPreVote(request, server);
     for (const named of kinds) ensureFields(cluster, named);
     for (const { request } of all) withFailureAsMismatch(() => describeRequest(request, server));
@@ -83,19 +91,25 @@ function produceVariedRpcs(cluster: ServerCluster): void {
 }
 
 function ensureName(
-  { server }: ServerCluster,
+  { server, host }: ServerCluster,
   { kind, names, samples }: NamedRpc,
   all: readonly RpcSample[],
 ): void {
   ensure(
     all.length > 0,
-    'the nodes elected a leader, but the kit recognised no RPC in their messages',
-    'leave out `rpcs`, which is only for HTTP, gRPC and Go’s net/rpc; the view and the answers are still checked',
+    `the nodes elected a leader, but the kit could read none of their ${host.sent.length} messages, which are not JSON, HTTP with JSON or a form, unary gRPC or Go’s net/rpc`,
+    DECODE_ADVICE,
   );
   const isNamed = ({ request }: RpcSample) => rpcFieldReaderOf(request, server)?.kind === kind;
   if (samples.length > 0 ? samples.some(isNamed) : kind === 'snapshot' || all.some(isNamed)) return;
   const seen = [...new Set(all.map(({ request }) => `"${sanitizedLine(request.name, 80)}"`))];
-  const right = samples.at(0)?.request.name;
+  const example = samples.at(0)?.request;
+  const right = example?.name;
+  if (example?.position !== undefined && (right === '' || seen.length === 1))
+    throw new Mismatch(
+      `\`rpcs.${kind}\` has the name "${names.name}", but a node ${RPC_EFFECT_TEXTS[kind]} when it gets this message, which has no type of its own: ${sanitizedLine(example.fields, 300)}`,
+      `name \`rpcs.${kind}\` by a field that tells it from other messages, as in "FIELD=VALUE", or "FIELD=*" for any value`,
+    );
   const problem = right
     ? `a node ${RPC_EFFECT_TEXTS[kind]} when it gets "${right}"`
     : 'no such RPC was sent';
@@ -104,6 +118,26 @@ function ensureName(
     seen.length === 1
       ? 'leave out `rpcs`, which needs a name of its own for each RPC; the view and the answers are still checked'
       : `give \`rpcs.${kind}\` ${right ? `the name "${right}"` : 'one of those names'}`,
+  );
+}
+
+/** On a bare stream, a reply that is not on its request's connection is known only by its name. */
+function ensureReply({ kind, names, samples }: NamedRpc): void {
+  const isBare = samples.at(0)?.request.position !== undefined;
+  if (!isBare || samples.some(({ response }) => response !== undefined)) return;
+  const next = samples.findLast((sample) => sample.next !== undefined)?.next;
+  // A server may answer a snapshot as it answers an append, or not at all.
+  if (kind === 'snapshot' && (names.reply === undefined || next === undefined)) return;
+  ensure(
+    next !== undefined,
+    `the kit could read no reply of a node that ${RPC_EFFECT_TEXTS[kind]}`,
+    DECODE_ADVICE,
+  );
+  const given = names.reply === undefined ? 'no `reply`' : `\`reply: "${names.reply}"\``;
+  const right = next.name === '' || next.name === names.name ? 'FIELD=VALUE' : next.name;
+  throw new Mismatch(
+    `\`rpcs.${kind}\` has ${given}, so Whitewater does not take this for the reply of a node that ${RPC_EFFECT_TEXTS[kind]}: ${sanitizedLine(next.fields, 300)}`,
+    `in \`rpcs.${kind}\`, beside \`name\`, write \`reply: "${sanitizedLine(right, 80)}"\``,
   );
 }
 
@@ -222,6 +256,7 @@ function expectedOf(
     // The leader may commit more before the request leaves, or send no more than the follower can use.
     leaderCommit: real(after.commit).flatMap((commit) => [sender.commit, commit]),
     success: [true],
+    matchIndex: names.matchIndex === undefined ? [] : real(lastIndex),
   };
 }
 
@@ -235,23 +270,12 @@ function fits(fields: RpcFieldReader, field: string, expected: ExpectedFieldValu
   return undefinedIfUnreadable(isRight) ?? false;
 }
 
-function undefinedIfUnreadable<Result>(read: () => Result): Result | undefined {
-  try {
-    return read();
-  } catch (error) {
-    if (error instanceof AdapterFailure || error instanceof SyntaxError) return undefined;
-    throw error;
-  }
-}
-
 /**
  * All names that an adapter could give for a field. Those most like the paper's name come first, because an
  * unrelated field, such as an id, can equal a term by chance.
  */
 function candidatesFor(field: string, rpcs: readonly KitRpc[]): string[] {
-  const contents = rpcs.map(({ fields }) =>
-    undefinedIfUnreadable((): unknown => JSON.parse(fields)),
-  );
+  const contents = rpcs.flatMap((rpc) => rpcLayersOf(rpc).toReversed());
   const words = field.split(/(?=[A-Z])/).map((word) => word.toLowerCase());
   const likeness = (path: string) =>
     words.filter((word) => path.toLowerCase().includes(word)).length;
