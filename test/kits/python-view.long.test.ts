@@ -137,7 +137,11 @@ test.each(Object.entries(FORMATS))('messages are read in the format %s', async (
 });
 
 test.each([
-  ['one-way', { '"/vote"': '"vote"', '"/append"': '"append"' }, 'write `reply: "vote_reply"`'],
+  [
+    'one-way',
+    { '"/vote"': '"vote"', '"/append"': '"append"', '"/snapshot"': '"snapshot"' },
+    'write `reply: "vote_reply"`',
+  ],
   ['one-way', { '"/vote"': '"elect"' }, 'give `rpcs.vote` the name "vote"'],
   ['pickle', {}, 'give the adapter the function `decode`'],
 ])('`check-adapter` says what %s lacks: %j', async (format, edits, advice) => {
