@@ -359,4 +359,5 @@ export { rejoinsOf } from './operators/operators.ts';
 export { failedCopyOf } from './liveness/failed-copy.ts';
 export type { CheckedWorld } from './checks/checked-world.ts';
 export { TrialsWithoutRetry } from './liveness/confirmed-write.ts';
+export { SilenceTrials } from './liveness/silence-trials.ts';
 export type { Condition } from './node/process-life.ts';

@@ -20,6 +20,7 @@ import {
   Unsupported,
   World,
   CarefulOperator,
+  SilenceTrials,
   TrialsWithoutRetry,
 } from '../../sim/index.ts';
 import { hostSettingsOf, librarySettingsOf } from '../migrations/scenarios.ts';
@@ -598,7 +599,10 @@ function initialRunState(test: TestCase, options: RunOptions, seed: string): Run
     ...(workload === undefined ? {} : { workload }),
     ...(raft === undefined ? {} : { raft: raft.begin() }),
   });
-  if (world.raft.library !== undefined) world.part(TrialsWithoutRetry);
+  if (world.raft.library !== undefined) {
+    world.part(TrialsWithoutRetry);
+    world.part(SilenceTrials);
+  }
   const frames = new FrameStack([frameOf(test.statements, test.file, test.variables)]);
   const isPlan = options.plan === true || test.plan;
   return { test, frames, options, isPlan, world, randomRuns: 0 };

@@ -30,6 +30,8 @@ import { SafetyChecker } from './facts/checker.ts';
 import { ClientHistory } from './facts/clients/client-history.ts';
 import { CommitStalls } from './facts/replication/commit-stalls.ts';
 import { ConfirmedWriteTracker } from './facts/clients/confirmations.ts';
+import { CalmTracker } from './facts/leadership/calm.ts';
+import { FirstTryTracker } from './facts/clients/first-tries.ts';
 import { Contacts } from './facts/leadership/contacts.ts';
 import { Evidence } from './facts/evidence.ts';
 import { CheckQuorumTracker } from './facts/leadership/leaderships.ts';
@@ -73,6 +75,8 @@ export class Checks implements EventHandlers {
   readonly reads: ReadConfirmationTracker;
   readonly offers: LastSentTracker;
   readonly confirmations: ConfirmedWriteTracker;
+  readonly calm: CalmTracker;
+  readonly firstTries: FirstTryTracker;
   /**
    * The order in which commands were applied, as a substitute for the log. Null if the adapter reports its
    * log.
@@ -102,6 +106,8 @@ export class Checks implements EventHandlers {
     this.offers = other?.offers.copy() ?? new LastSentTracker();
     this.confirmations =
       other?.confirmations.copy(world, rules) ?? new ConfirmedWriteTracker(world, rules);
+    this.calm = other?.calm.copy(world, rules) ?? new CalmTracker(world, rules);
+    this.firstTries = other?.firstTries.copy(world, rules) ?? new FirstTryTracker(world, rules);
     this.commands = isReported(world.raft.about, 'writes')
       ? null
       : (other?.commands?.copy(world, rules) ?? new AppliedCommands(world, rules));
@@ -190,6 +196,7 @@ export class Checks implements EventHandlers {
     if (kind === 'client-response') {
       this.requests.sent(packet);
       this.reads.sent(packet);
+      this.firstTries.responded(packet.from, packet.request, packet.answer);
       if (this.world.generation > 0) this.rules.served(packet);
     } else if (kind !== 'client-request') {
       this.evidence.sent(packet);
@@ -219,6 +226,7 @@ export class Checks implements EventHandlers {
 
   handedOver(order: TimeoutNow): void {
     this.staleReads.handedOver(order);
+    this.calm.disturb();
     this.rules.handedOver(order);
   }
 
@@ -276,6 +284,8 @@ export class Checks implements EventHandlers {
     this.checker.requested(host, node, request);
     this.requests.requested(host, node, request);
     this.staleReads.requested(host, node, request);
+    this.calm.requested(request);
+    this.firstTries.requested(host, node, request);
     this.rules.requested(host, node, request);
   }
 
@@ -364,6 +374,7 @@ export class Checks implements EventHandlers {
   applying(host: HostView, node: NodeView, entry: Entry): void {
     if (this.commands !== null) return this.commands.applying(host, entry, false);
     this.checker.applying(host, node, entry);
+    if (this.world.raft.about.server !== undefined) this.firstTries.applying(host, node, entry);
   }
 
   applied(host: HostView, entry: Entry, result: ApplyResult, hadEffect: boolean): void {
@@ -402,5 +413,7 @@ export class Checks implements EventHandlers {
     if (!world.halted) this.snapshots.tickEnded();
     if (!world.halted) this.requests.tickEnded();
     if (!world.halted) this.commitStalls.tickEnded();
+    if (!world.halted) this.calm.tickEnded();
+    if (!world.halted) this.firstTries.tickEnded();
   }
 }

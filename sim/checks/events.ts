@@ -23,7 +23,9 @@ import type {
 import type { ConfirmedWrite } from './facts/clients/confirmations.ts';
 import type { LagUnderLoad, OutageUnderLoad, UnservedClients, Stall } from './final-check-facts.ts';
 import type { Endpoint } from '../common/endpoint.ts';
-import type { ViewFault } from '../common/declared/whole-server.ts';
+import type { AppliedWrite, CalmAttempt, Rejection } from './facts/clients/first-tries.ts';
+import type { IdleDeposition } from './facts/leadership/calm.ts';
+import type { ConfirmedChange, ViewFault } from '../common/declared/whole-server.ts';
 import type { Fault } from '../common/fault.ts';
 import type { CoveredApplyNotice, LogWrite, StoredConfigurationNotice } from '../common/library.ts';
 import type { NodeView } from '../common/node-view.ts';
@@ -259,6 +261,12 @@ export interface RuleEvents {
    * meanwhile.
    */
   commitStalls(host: HostView, node: NodeView, stall: CommitStall): void;
+  /** The leader of a calm cluster has rejected a request, or has not answered it for very long. */
+  firstTryFailed(host: HostView, attempt: CalmAttempt, rejection: Rejection): void;
+  /** A server has rejected a write long after it applied that write, or has not answered it for very long. */
+  appliedWriteFailed(host: HostView, write: AppliedWrite, rejection: Rejection): void;
+  /** The leader of an idle cluster without faults no longer leads. */
+  deposedWhileIdle(host: HostView, deposition: IdleDeposition): void;
 
   // Events from the simulated host, and from the final check.
 
@@ -286,6 +294,8 @@ export interface RuleEvents {
   ): void;
   /** A client reports a membership change as done. */
   changeReported(ended: Ended, change: MemberChange): void;
+  /** A whole server has answered a membership change with success. */
+  changeConfirmed(host: HostView, change: ConfirmedChange): void;
   /** A node answers a client, in a run that has used `recover`. */
   served(response: ClientResponse): void;
   crashed(crash: Crash): void;
@@ -411,6 +421,9 @@ export const IS_IN_CORE_SEARCH: Readonly<Record<RuleEvent, boolean>> = {
   requestOwed: false,
   requestUnseen: false,
   commitStalls: false,
+  firstTryFailed: false,
+  appliedWriteFailed: false,
+  deposedWhileIdle: false,
   startsDamaged: false,
   libraryWrote: false,
   readDropped: false,
@@ -418,6 +431,7 @@ export const IS_IN_CORE_SEARCH: Readonly<Record<RuleEvent, boolean>> = {
   leaveAppended: false,
   fetched: false,
   changeReported: false,
+  changeConfirmed: false,
   served: false,
   crashed: false,
   overran: false,

@@ -3,7 +3,16 @@
 import type { Term, NodeId } from '../../core/index.ts';
 import type { Client } from '../../core/client/index.ts';
 import type { CheckedWorld } from './checked-world.ts';
-import type { RunningHostView } from '../state/view.ts';
+import type { HostView, RunningHostView } from '../state/view.ts';
+
+/** Every library must accept a command of up to this many characters. */
+export const ALWAYS_ACCEPTED_COMMAND_LENGTH = 64;
+
+/** Whether a leader without a no-op may still need a write before it can serve reads (paper section 8). */
+export function readsNeedWrite({ checks }: CheckedWorld, { core }: HostView): boolean {
+  if (core === null || core.options.noOp) return false;
+  return !checks.reportsLog || core.log.termAt(core.commitIndex) !== core.currentTerm;
+}
 
 /** A member or a read-only peer that has not caught up under load. */
 export interface LagUnderLoad {

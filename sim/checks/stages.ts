@@ -40,6 +40,8 @@ const TOPIC_BY_RULE: Partial<Record<RuleCode, StageTopic | null>> = {
   'acknowledged-entry-removed': 'clients',
   'acknowledges-other-entries': 'clients',
   'clients-wait': 'clients',
+  'first-try-fails': 'clients',
+  'applied-write-unconfirmed': 'clients',
   'no-write': 'clients',
   'shutdown-hangs': null,
   'operation-hangs': null,

@@ -38,6 +38,8 @@ const EXTRA_PROBES_MAX = 64;
 export const FIRST_EXTRA_PROBE = LAST_EXTRA_PROBE - EXTRA_PROBES_MAX + 1;
 /** The clients from `PROBES_FIRST + 1` up to this number send the final check's reads. */
 export const LAST_READ_PROBE = FIRST_EXTRA_PROBE + 5;
+/** The next clients, up to this number, send the reads of a calm cluster. Its writes come from those after it. */
+export const LAST_CALM_READ_PROBE = LAST_READ_PROBE + 4;
 
 /** Whether the checks, not the test, own this client. */
 export function isProbe(client: number): boolean {
@@ -48,7 +50,7 @@ export function isProbe(client: number): boolean {
 export function probeRequestOf(name: string): 'read' | 'write' | undefined {
   const client = clientNamed(name) ?? 0;
   if (!isProbe(client)) return undefined;
-  return client > FIRST_EXTRA_PROBE && client <= LAST_READ_PROBE ? 'read' : 'write';
+  return client > FIRST_EXTRA_PROBE && client <= LAST_CALM_READ_PROBE ? 'read' : 'write';
 }
 
 /** The maximum number of nodes in a cluster. */

@@ -17,7 +17,7 @@ import type {
 import type { OtherMessage } from './packet.ts';
 import type { StandIns } from './stand-ins.ts';
 import type { PausedGoroutine } from './declared/places.ts';
-import type { ServerAnswer, ViewFault } from './declared/whole-server.ts';
+import type { ConfirmedChange, ServerAnswer, ViewFault } from './declared/whole-server.ts';
 import type { Stack } from './findings/stack.ts';
 import type { Violation } from './findings/violation.ts';
 
@@ -88,6 +88,7 @@ export type Notice =
    */
   | { readonly kind: 'files'; readonly files: string }
   | { readonly kind: 'view-fault'; readonly fault: ViewFault }
+  | { readonly kind: 'change-confirmed'; readonly change: ConfirmedChange }
   /** A server's view does not show its key-value store. */
   | { readonly kind: 'no-store' }
   /** A server cannot read a message, because another one on its TCP connection is late or lost. */

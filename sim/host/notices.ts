@@ -116,6 +116,9 @@ export function handleLibraryNotices(
       case 'view-fault':
         world.checks.rules.viewFaulted(host, notice.fault);
         break;
+      case 'change-confirmed':
+        world.checks.rules.changeConfirmed(host, notice.change);
+        break;
       case 'no-store':
         world.noteGap(STORE_NOT_CHECKED);
         break;

@@ -89,6 +89,7 @@ function handleServerError(
       role.kind === 'leader' ? refusal : markErrorInferredByHost(redirect, why),
     );
   }
+  world.checks.firstTries.responded(id, packet.request, refusal);
   if (role.kind === 'leader') noteRefusal(world, id, packet.request, refusal);
   world.trace?.note(id, 'note', `does not confirm ${requestName(packet.request)}: ${why}`);
   if (outstanding && isSameRequest(outstanding.request, packet.request))

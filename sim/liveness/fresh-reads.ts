@@ -81,7 +81,7 @@ function retryUnservedReads(
 }
 
 /** Sends the reads in `copy`, and returns the first that is not served within `ticks`. */
-function tryReads(
+export function tryReads(
   copy: World,
   leader: RunningHost,
   ticks: number,

@@ -2,9 +2,11 @@
 // it needs, and returns when it is done. `Convergence` moves the world in between.
 
 import type { RuleCode } from '../checks/catalogue.ts';
+import { isReported } from '../common/declared/model.ts';
 import { excludesFault } from '../common/declared/stage.ts';
 import { mergeKnownBugs, mergeExemptionsAndWaivers } from '../world/non-fatal-violations.ts';
 import type { World } from '../world/world.ts';
+import { CalmTrial, isThorough } from './calm-trial.ts';
 import type { ConvergenceState } from './convergence.ts';
 import { Deadline } from './deadline.ts';
 import { findUnservedRead } from './fresh-reads.ts';
@@ -51,7 +53,7 @@ export function phasesOf({ raft }: World, isWhole: boolean): readonly RecoveryPh
   if (excludesFault(raft.about, 'clients'))
     return [followLeaderPhase, isWhole ? openRequestsPhase : overdueRequestsPhase];
   return isWhole
-    ? [electionPhase, catchUpPhase, leaveJointPhase, writePhase, readPhase, openRequestsPhase]
+    ? [electionPhase, catchUpPhase, leaveJointPhase, firstWritePhase, readPhase, openRequestsPhase]
     : [writePhase, readPhase, overdueRequestsPhase];
 }
 
@@ -134,6 +136,25 @@ function* leaveJointPhase(
   if (world.halted) yield 'stalled';
 }
 
+/** Whether a check tries a calm cluster. That takes a copy, which is free only if the reads need one too. */
+function triesCalmCluster({ world, scope, among }: RecoveryProgress): boolean {
+  if (!scope.isWhole || scope.within !== undefined || among !== null || world.halted) return false;
+  if (world.setup.impatient === true || !world.checker.checks('convergence')) return false;
+  const { about } = world.raft;
+  if (!isReported(about, 'status') || excludesFault(about, 'clients')) return false;
+  return about.can.has('reads') || isThorough(world.seed);
+}
+
+/** The first write. If that could cure a stalled read, a copy of the cluster first tries a read without it. */
+function* firstWritePhase(recovery: RecoveryProgress): RunningPhase {
+  const { world } = recovery;
+  const leader = world.currentLeader()?.core;
+  const isAfterWrite = leader?.log.entryAt(leader.commitIndex)?.kind === 'command';
+  if (!(world.checks.reportsLog && isAfterWrite) && triesCalmCluster(recovery))
+    recovery.calmTrial = new CalmTrial(world);
+  yield* writePhase(recovery);
+}
+
 function* writePhase(recovery: RecoveryProgress): RunningPhase {
   const { world } = recovery;
   for (;;) {
@@ -155,6 +176,8 @@ function* readPhase(
   { stallsWithSteadyLeader }: Experiments,
 ): RunningPhase {
   const { world, longestTimeout } = recovery;
+  const servedIn = recovery.calmTrial?.readsServedIn;
+  if (servedIn !== undefined && servedIn === world.leader()?.core.currentTerm) return;
   const makeCopy = (): World => (recovery.readCopy = copyWithoutProgressRules(world));
   for (;;) {
     const unread = findUnservedRead(world, requestTicks(world, longestTimeout), makeCopy);
@@ -176,7 +199,7 @@ function* readPhase(
 
 /**
  * Waits for everything that is still open: an adapter's operations, overdue requests, and the clients'
- * requests.
+ * requests. Last comes the verdict on the calm cluster.
  */
 function* openRequestsPhase(recovery: RecoveryProgress): RunningPhase {
   const { world } = recovery;
@@ -186,6 +209,9 @@ function* openRequestsPhase(recovery: RecoveryProgress): RunningPhase {
   yield* overdueRequestsPhase(recovery);
   const readCopy = world.now === recoveredAt ? recovery.readCopy : undefined;
   checkWaitingClients(world, readCopy, recovery.scope.within);
+  if (recovery.calmTrial === undefined && triesCalmCluster(recovery))
+    recovery.calmTrial = new CalmTrial(world, recovery.readCopy);
+  recovery.calmTrial?.report();
 }
 
 /**

@@ -8,6 +8,7 @@ import { excludesFault } from '../common/declared/stage.ts';
 import type { NodeView } from '../common/node-view.ts';
 import type { RunningHost, SimulatedHost } from '../node/simulated-host.ts';
 import type { World } from '../world/world.ts';
+import type { CalmTrial } from './calm-trial.ts';
 import type { LaggingMembers } from './catch-up.ts';
 import { Deadline, recoveringHosts } from './deadline.ts';
 import type { Trial } from './exemption-trials.ts';
@@ -55,6 +56,7 @@ export class RecoveryProgress {
    * replays all of its calls.
    */
   readCopy: World | undefined;
+  calmTrial: CalmTrial | undefined;
   failedTrial: FailedTrial | undefined;
 
   constructor(world: World, among: readonly NodeId[] | null, scope: CheckScope) {

@@ -82,6 +82,17 @@ export function silenceOthers(world: World, ids: readonly NodeId[]): void {
   silenceOperators(world);
 }
 
+/** Ends the requests of all clients and operators, in a copy of a world that is checked without them. */
+export function silenceClients(world: World): void {
+  silenceOperators(world);
+  for (const client of world.clients.values()) {
+    if (client.outstanding === null && client.queue.length === 0) continue;
+    dropInFlight(world, { from: [clientEndpoint(client.number)] });
+    client.queue = [];
+    client.outstanding = null;
+  }
+}
+
 /** Removes all operators and their messages, from a copy of a world that is checked without them. */
 export function silenceOperators(world: World): void {
   world.removePart(CarefulOperator);

@@ -25,7 +25,10 @@ import { slowDiskExemption } from './slow-disk.ts';
 import { whyUnrecoverable } from './unrecoverable.ts';
 import { CommittedCommands } from './committed-commands.ts';
 import { clientsWaitingFor } from './deadline.ts';
-import type { UnservedClients } from '../checks/final-check-facts.ts';
+import {
+  ALWAYS_ACCEPTED_COMMAND_LENGTH,
+  type UnservedClients,
+} from '../checks/final-check-facts.ts';
 
 /**
  * The most rounds of retries, plus one for each waiting client. A cluster that is still busy then is reported
@@ -38,9 +41,6 @@ const RETRY_ROUNDS_MAX = 40;
  * long.
  */
 const FRUITLESS_ROUNDS_MAX = 30;
-
-/** Every library must accept a command of up to this many characters. */
-const ALWAYS_ACCEPTED_COMMAND_LENGTH = 64;
 
 export function checkWaitingClients(
   world: World,

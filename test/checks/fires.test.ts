@@ -82,7 +82,7 @@ it.each(Object.entries(OF_THE_CORE))(
   (code, one) => {
     const sound = runCase({
       ...one,
-      ...(one.server && { server: {} }),
+      ...(one.server && { server: { declares: one.server.declares ?? {} } }),
       bug: {},
       hostBug: () => undefined,
       off: [],

@@ -34,7 +34,7 @@ const OF_BLACK_BOXES: Absent = {
 };
 
 const OF_ADAPTERS: Absent = {
-  'only a whole server has a view': ['viewFaulted'],
+  'only a whole server has a view': ['viewFaulted', 'appliedWriteFailed', 'changeConfirmed'],
   'only the rejections of a library are matched with its entries': [
     'rejectedLate',
     'libraryApplied',
@@ -86,6 +86,8 @@ const SHOWING: readonly RuleCode[] = [
   'two-votes',
   'sent-vote-erased',
   'answers-below-vote',
+  'first-try-fails',
+  'idle-leader-deposed',
 ];
 
 it('the fast and the general path raise all events, with the same details in the same order', () => {
@@ -131,6 +133,8 @@ it('behind an adapter, rules receive every applicable event, and the same rules 
     'uncommitted-write-confirmed',
     'conflict-kept-after-snapshot',
     'store-differs',
+    'applied-write-unconfirmed',
+    'uncommitted-change-confirmed',
   ] as const;
   const answering = (change: (answer: AdapterOutput) => object): Case => ({
     given: PLAIN,

@@ -19,6 +19,12 @@ export interface Design {
   readonly neverCompacts?: true;
   /** It drops a request that is longer than this, as web frameworks do. */
   readonly requestBytesMax?: number;
+  /** Its handlers sleep for so many ticks before they look whether a write is applied. */
+  readonly answersAfter?: number;
+  /** Its handlers give up on a write after so many ticks. */
+  readonly givesUpAfter?: number;
+  /** It rejects a value that is longer than this. */
+  readonly valueLengthMax?: number;
   readonly bug?: Bug;
 }
 
@@ -43,6 +49,10 @@ export type Bug =
   | 'stops at a missing key'
   | 'applies repeats'
   | 'confirms at once'
+  | 'misses its first write'
+  | 'rejects its first delete'
+  | 'read waits for a write'
+  | 'rests when idle'
   | 'no read without a log'
   | 'reads at once'
   | 'reads another key';
@@ -100,6 +110,8 @@ export class Raft {
   private servesFrom = 0;
   private isUnsaved = false;
   private isStuck = false;
+  private hasSlipped = false;
+  private wroteAt = 0;
   private peers: Record<number, { next: number; match: number; round: number; sentAt: number }> =
     {};
   private round = 0;
@@ -145,6 +157,7 @@ export class Raft {
     if (this.isUnsaved) this.save();
     if (this.role === 'leader') {
       if (this.now % 3 !== 0) return;
+      if (this.has('rests when idle') && this.now > this.wroteAt + 60) return;
       if (this.design.logsHeartbeats) this.write({}, () => undefined);
       else this.broadcast();
     } else if (this.now >= this.deadline) this.campaign();
@@ -166,9 +179,22 @@ export class Raft {
   write(command: Omit<Entry, 'term'>, done: Done): void {
     if (this.role !== 'leader') return done('not the leader');
     if (this.now < this.transferEnd) return done('a transfer is under way');
+    const { answersAfter = 0, givesUpAfter = Infinity, valueLengthMax = Infinity } = this.design;
+    const { key, value } = command;
+    if ((value?.length ?? 0) > valueLengthMax) return done('too long');
+    if (key !== undefined && value === undefined && this.slips('rejects its first delete'))
+      return done('busy');
     const index = this.snapshot.index + this.log.push({ ...command, term: this.term });
     this.save();
-    this.waiting.push({ isDue: () => this.commit >= index || this.has('confirms at once'), done });
+    const since = (this.wroteAt = this.now);
+    const isMissed = value !== undefined && this.slips('misses its first write');
+    const isDone = () =>
+      this.has('confirms at once') ||
+      (!isMissed && this.commit >= index && this.now >= since + answersAfter);
+    this.waiting.push({
+      isDue: () => isDone() || this.now >= since + givesUpAfter,
+      done: (error) => done(error ?? (isDone() ? undefined : 'timeout')),
+    });
     this.broadcast();
   }
 
@@ -184,8 +210,11 @@ export class Raft {
     const confirms = (peer: number) =>
       this.peer(peer).round >= round ||
       (reads === 'lease' && this.peer(peer).sentAt + this.leaseTicks > this.now);
+    const isApplied = () =>
+      !this.has('read waits for a write') || this.at(this.commit)?.key !== undefined;
     this.waiting.push({
-      isDue: () => this.at(this.commit)?.term === this.term && this.hasQuorum(confirms),
+      isDue: () =>
+        this.at(this.commit)?.term === this.term && this.hasQuorum(confirms) && isApplied(),
       done,
     });
     this.broadcast();
@@ -218,6 +247,12 @@ export class Raft {
 
   private has(bug: Bug): boolean {
     return this.design.bug === bug;
+  }
+
+  /** Whether a bug that strikes only once does so now. */
+  private slips(bug: Bug): boolean {
+    if (!this.has(bug) || this.hasSlipped) return false;
+    return (this.hasSlipped = true);
   }
 
   /** A lease that the next leader waits out may be longer than an election timeout. */

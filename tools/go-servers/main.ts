@@ -1,14 +1,15 @@
 // Tests the Go kit's RPCs on one correct Raft with each transport:
 //
-//   npm run go-servers -- [--whole] [--runs N] [VARIANT... | pauses | habits]
+//   npm run go-servers -- [--whole] [--runs N] [VARIANT... | pauses | habits | calm]
 //
 // Each variant must pass a few tests, or with --whole the suite, and some random runs. A new process must
 // give the same hashes, and three planted bugs must be red. The projects stay in .whitewater/go-servers.
-// `pauses` and `habits` are no variants: see pauses.ts and habits.ts.
+// `pauses`, `habits` and `calm` are no variants: see pauses.ts, habits.ts and calm-bugs.ts.
 
 import assert from 'node:assert/strict';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
+import { checkCalmBugs } from './calm-bugs.ts';
 import { checkHabits } from './habits.ts';
 import { checkPauses } from './pauses.ts';
 import { buildProject, FIXTURES, simgo, whitewater } from './project.ts';
@@ -21,9 +22,13 @@ const { values, positionals } = parseArgs({
 
 for (const name of positionals.length > 0
   ? positionals
-  : [...Object.keys(VARIANTS), 'pauses', 'habits']) {
+  : [...Object.keys(VARIANTS), 'pauses', 'habits', 'calm']) {
   if (name === 'pauses') {
     checkPauses(values.whole);
+    continue;
+  }
+  if (name === 'calm') {
+    checkCalmBugs();
     continue;
   }
   if (name === 'habits') {

@@ -1,7 +1,7 @@
 // Types for a whole server whose adapter gives a view, that is, exposes the node's Raft state. Such a server
 // answers its clients itself.
 
-import type { LogIndex, RequestId, Term } from '../../../core/index.ts';
+import type { LogIndex, NodeId, RequestId, Term } from '../../../core/index.ts';
 
 export const SERVER_READS = ['quorum', 'lease', 'log', 'local'] as const;
 
@@ -50,6 +50,14 @@ export interface ServerAnswer {
   /** The log position of a write. For other requests, that of the node's last committed entry. */
   readonly index: LogIndex;
   readonly term: Term;
+}
+
+/** A membership change that a server has reported as done. */
+export interface ConfirmedChange {
+  readonly node: NodeId;
+  readonly adds: boolean;
+  /** The server's commit index when it got the request. */
+  readonly after: LogIndex;
 }
 
 /** A violation found in a server's view that would not show in the status or the log derived from that view. */

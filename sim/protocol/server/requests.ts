@@ -5,7 +5,7 @@ import type { Call } from '../messages.ts';
 import type { KitOutput, ServerOperation } from '../schema/server.ts';
 import { parseRequestId } from '../translate.ts';
 import type { ServerMemoryTracker } from './memory.ts';
-import type { DerivedOutput } from './output.ts';
+import { addNotice, type DerivedOutput } from './output.ts';
 import {
   keyValueOperationOf,
   KEYLESS_COMMAND_PREFIX,
@@ -50,7 +50,7 @@ export function serverOperationFor(
   }
 }
 
-/** Adds the server's answer to a read or a proposal to `out`. Answers to other requests are ignored. */
+/** Adds the server's answer to a read, a proposal or a change to `out`. Answers to other requests are ignored. */
 export function addServerAnswer(
   { call, operation, commit: earlierCommit }: PendingServerRequest,
   answer: KitAnswer,
@@ -61,6 +61,10 @@ export function addServerAnswer(
   if (call.call === 'read') {
     if (error === undefined) (out.reads ??= []).push({ request: call.request, index: applied });
     else (out.failed ??= []).push({ call: 'read', request: call.request, why: error });
+  }
+  if (operation.op === 'change' && error === undefined) {
+    const change = { node: operation.id, adds: operation.adds, after: earlierCommit };
+    addNotice(out, { kind: 'change-confirmed', change });
   }
   if (call.call !== 'propose') return;
   const own = log.last.after(earlierCommit).find(({ entry }) => entry.data === call.data);

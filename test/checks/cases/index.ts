@@ -2,6 +2,7 @@ import type { RuleCode } from '../../../sim/index.ts';
 import type { Case } from '../case.ts';
 import { BLACK_BOXES } from './black-box.ts';
 import { BOUNDS } from './bounds.ts';
+import { CALM } from './calm.ts';
 import { CLIENTS } from './clients.ts';
 import { ELECTIONS } from './elections.ts';
 import { LOAD } from './load.ts';
@@ -21,4 +22,5 @@ export const CASES: Readonly<Record<RuleCode, Case>> = {
   ...BOUNDS,
   ...BLACK_BOXES,
   ...VIEWS,
+  ...CALM,
 };

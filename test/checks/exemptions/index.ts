@@ -1,5 +1,6 @@
 import type { ExemptionId } from '../../../sim/index.ts';
 import { BEYOND_LOG } from './beyond-log.ts';
+import { CALM } from './calm.ts';
 import { ELECTIONS } from './elections.ts';
 import { LOGS } from './logs.ts';
 import { MEMBERS } from './members.ts';
@@ -21,4 +22,5 @@ export const EXEMPTION_CASES: Readonly<Record<ExemptionId, ExemptionCases>> = {
   ...REJECTIONS,
   ...REPORTED_CHANGES,
   ...SERVERS,
+  ...CALM,
 };
