@@ -40,6 +40,12 @@ export const FIRST_EXTRA_PROBE = LAST_EXTRA_PROBE - EXTRA_PROBES_MAX + 1;
 export const LAST_READ_PROBE = FIRST_EXTRA_PROBE + 5;
 /** The next clients, up to this number, send the reads of a calm cluster. Its writes come from those after it. */
 export const LAST_CALM_READ_PROBE = LAST_READ_PROBE + 4;
+const LAST_CALM_PROBE = LAST_CALM_READ_PROBE + 4;
+
+/** Whether a client sends the final check's requests that may be retried, and that have rules of their own. */
+export function isRetryingProbe(client: number): boolean {
+  return isProbe(client) && (client <= LAST_READ_PROBE || client > LAST_CALM_PROBE);
+}
 
 /** Whether the checks, not the test, own this client. */
 export function isProbe(client: number): boolean {

@@ -10,6 +10,7 @@ import {
   type RequestId,
   type Term,
 } from '../../../../core/index.ts';
+import { isRetryingProbe } from '../../../common/endpoint.ts';
 import { isMember } from '../../../common/majority.ts';
 import type { NodeView } from '../../../common/node-view.ts';
 import { type ClientRequest, isSameRequest } from '../../../common/packet.ts';
@@ -83,7 +84,7 @@ export class FirstTryTracker extends FactTracker {
     this.sole = isAlone ? request : undefined;
     if (this.calm !== undefined && !this.calm.hasRival)
       this.calm = { ...this.calm, hasRival: true };
-    if (packet.kind !== 'client-request') return;
+    if (packet.kind !== 'client-request' || isRetryingProbe(request.client)) return;
     if (request.sequence <= (this.newest.get(request.client)?.sequence ?? 0)) return;
     this.newest.set(request.client, { sequence: request.sequence, at: now });
     const { ask } = packet;
