@@ -4,7 +4,7 @@ import type { TSchema } from '@sinclair/typebox';
 import { type TypeCheck, TypeCompiler } from '@sinclair/typebox/compiler';
 import { ValueErrorType } from '@sinclair/typebox/errors';
 import { AdapterFailure, adapterFault } from './connection.ts';
-import { type AnswerTo, type Call, PROTOCOL } from './messages.ts';
+import { type AnswerTo, type Call, PROTOCOL, type TickAnswer } from './messages.ts';
 import { withoutNulls } from './nulls.ts';
 import { KIT_ANSWERS, type KitOutput } from './schema/server.ts';
 
@@ -43,6 +43,26 @@ export function checkAnswer<C extends Call>({ call }: C, answer: unknown): Answe
   const meant = withoutNulls(check.Schema(), answer);
   if (!check.Check(meant)) throw new AdapterFailure('unclear', problemOf(call, check, meant));
   return meant as AnswerTo<C['call']>;
+}
+
+/**
+ * Checks that an answer to `tick` fits the call's `nodes` and `count`.
+ * Errors: throws an `AdapterFailure`.
+ */
+export function checkTicks(
+  { ticks, outputs }: TickAnswer,
+  nodes: readonly number[],
+  count: number,
+): void {
+  const unasked = outputs?.find(({ node }) => !nodes.includes(node));
+  if (unasked !== undefined) {
+    const message = `the adapter answered \`tick\` for node ${unasked.node}, which was not asked`;
+    throw new AdapterFailure('unclear', message);
+  }
+  if (ticks < 1 || ticks > count) {
+    const asked = count === 1 ? '1' : `1 to ${count}`;
+    throw new AdapterFailure('unclear', `the adapter made ${ticks} ticks instead of ${asked}`);
+  }
 }
 
 /** Visits the output of a checked answer, or for `tick` that of each node. */

@@ -18,6 +18,7 @@ import {
   EMPTY_CALL_HISTORY,
   WRITTEN_CALL,
 } from './call-history.ts';
+import { Transcript } from './server/transcript.ts';
 import type { WriteStatistics } from './write-statistics.ts';
 
 /** The most calls that one guess adds to a call history: the call itself, and the confirmations of its writes. */
@@ -40,6 +41,7 @@ interface NodeInAdapter {
   readonly number: number;
   past: CallHistory;
   owner: RemoteNode | null;
+  readonly transcript?: Transcript;
 }
 
 /**
@@ -248,7 +250,10 @@ export class RemoteNode {
     if (!adapter.nodes.has(node) || !isHistoryPrefix(past, expected)) {
       hasGoneWrong = owner === this && adapter.nodes.delete(node);
       if (hasGoneWrong) connection.repeat([{ call: 'stop', node }]);
-      this.instance = { number: adapter.addNode(), past: EMPTY_CALL_HISTORY, owner: this };
+      const number = adapter.addNode();
+      const transcript = new Transcript(this.instance.transcript);
+      connection.record?.(number, transcript);
+      this.instance = { number, past: EMPTY_CALL_HISTORY, owner: this, transcript };
     }
     const { instance } = this;
     if (instance.past !== expected) {

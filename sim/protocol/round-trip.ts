@@ -2,7 +2,8 @@
 
 import type { Adapter } from './adapter.ts';
 import type { CallTrigger } from './agenda.ts';
-import { AdapterFailure, type Connection } from './connection.ts';
+import { checkTicks } from './check-answer.ts';
+import type { Connection } from './connection.ts';
 import type { AdapterOutput, Call, TickAnswer } from './messages.ts';
 import {
   withNodeHandle,
@@ -184,18 +185,6 @@ export class RoundTrip {
         outputs?.find(({ node }) => node === nodes[at]) ?? EMPTY_OUTPUT,
       );
     }
-  }
-}
-
-function checkTicks({ ticks, outputs }: TickAnswer, nodes: readonly number[], count: number): void {
-  const unasked = outputs?.find(({ node }) => !nodes.includes(node));
-  if (unasked !== undefined) {
-    const message = `the adapter answered \`tick\` for node ${unasked.node}, which was not asked`;
-    throw new AdapterFailure('unclear', message);
-  }
-  if (ticks < 1 || ticks > count) {
-    const asked = count === 1 ? '1' : `1 to ${count}`;
-    throw new AdapterFailure('unclear', `the adapter made ${ticks} ticks instead of ${asked}`);
   }
 }
 

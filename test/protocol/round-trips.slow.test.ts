@@ -8,11 +8,18 @@ import type { EditionName } from '../../sim/index.ts';
 import { type Connection, connectionTo } from '../../sim/protocol/index.ts';
 import { countingAdapter } from '../../tools/bench/count-calls.ts';
 import { templateAfter } from '../kits/typescript-template.ts';
+import { type Shape, viewedServer } from '../servers/kit.ts';
 import { full } from '../setup/tier.ts';
 import { partialAnswerer } from './partial-adapter.ts';
 
-function fuzz(open: () => Connection, seeds: readonly string[], edition: EditionName) {
+function fuzz(
+  open: () => Connection,
+  seeds: readonly string[],
+  edition: EditionName,
+  allowsGuesses = true,
+) {
   const { adapter: raft, counts } = countingAdapter(open);
+  raft.budget.allowsGuesses = allowsGuesses;
   onTestFinished(() => void raft.end());
   const results = seeds.map((seed) => {
     const run = new RandomRun({ seed, profile: 'everything', overrides: {}, edition }, { raft });
@@ -47,6 +54,27 @@ full.test.each([1, 2, 3])(
   'the TypeScript template needs at most two round trips per tick after step %i of its README',
   (steps) => {
     expect(roundTripsPerTick(steps)).toBeLessThanOrEqual(2);
+  },
+);
+
+test('the JavaScript example server needs at most four round trips per tick', () => {
+  const command = [
+    process.execPath,
+    '--experimental-vm-modules',
+    'adapters/javascript/server/adapter.mjs',
+  ];
+  const { perTick } = fuzz(() => new AdapterProcess(command, 60_000), SEEDS.slice(0, 6), '1.2');
+  expect(perTick).toBeLessThanOrEqual(4);
+});
+
+test.each<Shape>([{}, { reads: 'log', inMemory: true }])(
+  'guesses change no run of the server %j',
+  (shape) => {
+    const [guessed, plain] = [true, false].map((allowsGuesses) =>
+      fuzz(() => connectionTo(viewedServer(shape)), SEEDS.slice(0, 3), '1.2', allowsGuesses),
+    );
+    expect(guessed.hashes).toEqual(plain.hashes);
+    expect(guessed.perTick).toBeLessThan(0.7 * plain.perTick);
   },
 );
 
