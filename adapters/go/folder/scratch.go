@@ -73,7 +73,9 @@ func hasEnded(pid int) bool {
 }
 
 func removeScratch(path string) {
-	_ = os.RemoveAll(path)
+	if syscall.Rmdir(path) != nil {
+		_ = os.RemoveAll(path)
+	}
 	scratch.recent = append(scratch.recent, path)
 	if scratch.removed++; scratch.removed%sweepEvery == 0 {
 		// Mappings wait for one more sweep, so that a finalizer of the library cannot unmap them twice.
