@@ -2,6 +2,7 @@ package protocol
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"os"
 	"reflect"
@@ -76,6 +77,19 @@ func TestTypesMatchTheSchema(t *testing.T) {
 		must(json.Unmarshal(sample.Value, &want))
 		if !matches(got, want) {
 			t.Errorf("read  %s\nwrote %s", sample.Value, written)
+		}
+	}
+}
+
+func TestStateIsReadAsEncodingJSONReadsIt(t *testing.T) {
+	for _, rest := range []string{
+		`"state":"[{\"path\":\"a\\b\"}]\n\u0000é"}`, `"state":"\/ \ud83d\ude00 \ud83d"}`,
+		`"state":"a","verbose":true}`, `"state":""}`, `"data":",\"state\":\"a\""}`,
+	} {
+		line := `{"call":"start","id":2,` + rest + "\n"
+		var got, want Call
+		if err := cmp.Or(json.Unmarshal([]byte(line), &want), got.read([]byte(line))); err != nil || !reflect.DeepEqual(got, want) {
+			t.Errorf("%s: got %+v and %v, want %+v", line, got, err, want)
 		}
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"bytes"
 	"encoding/base64"
 	"encoding/json"
+	"strconv"
 )
 
 // readLine returns a line that is valid until the next one is read.
@@ -31,9 +32,22 @@ func (c *Call) read(line []byte) error {
 		c.Call, c.Node = "request", c.Server.Node
 		return err
 	}
+	line, c.State = cutState(line)
 	decoder := json.NewDecoder(bytes.NewReader(line))
 	decoder.DisallowUnknownFields()
 	return decoder.Decode(c)
+}
+
+// cutState takes the field `state` off the end of a line, unless it has an escape that Go's strings
+// lack. It holds all files of a node, which encoding/json would read three times.
+func cutState(line []byte) (rest []byte, state string) {
+	before, value, _ := bytes.Cut(line, []byte(`,"state":`))
+	if quoted, ok := bytes.CutSuffix(value, []byte("}\n")); ok {
+		if state, err := strconv.Unquote(string(quoted)); err == nil {
+			return append(before, '}'), state
+		}
+	}
+	return line, ""
 }
 
 // readQuickly reads a call that has only numbers and plain text, as the frequent ones do, and reports

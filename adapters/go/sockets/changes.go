@@ -20,12 +20,13 @@ type changes struct {
 }
 
 func (system) Change(file *os.File, isSync bool) {
-	if n := current; n.watches(file) {
-		if isSync {
-			n.fileWaits.maybeWait(n.choices)
-		} else {
-			n.beforeChange(file, change{verbOfOpenFile(), pathOfDescriptor(int(file.Fd()))})
-		}
+	n := current
+	switch path, ok := n.watchedPath(file); {
+	case !ok:
+	case isSync:
+		n.fileWaits.maybeWait(n.choices)
+	default:
+		n.beforeChange(file, change{verbOfOpenFile(), path})
 	}
 }
 
@@ -48,7 +49,16 @@ func (n *node) watchesFiles() bool {
 }
 
 func (n *node) watches(file *os.File) bool {
-	return n.watchesFiles() && isBelow(pathOfDescriptor(int(file.Fd())), n.files.root)
+	_, ok := n.watchedPath(file)
+	return ok
+}
+
+func (n *node) watchedPath(file *os.File) (path string, ok bool) {
+	if !n.watchesFiles() {
+		return "", false
+	}
+	path = pathOfDescriptor(int(file.Fd()))
+	return path, isBelow(path, n.files.root)
 }
 
 // beforeChange takes nil for a change by name.

@@ -93,9 +93,12 @@ func (w *fileWaits) finish() {
 }
 
 // isCalledBy reports whether the calling goroutine is in a function whose name begins like this.
-func isCalledBy(prefix string) bool {
-	var counters [32]uintptr
-	frames := runtime.CallersFrames(counters[:runtime.Callers(2, counters[:])])
+func isCalledBy(prefix string) bool { return isCalledWithin(33, prefix) }
+
+// isCalledWithin looks only at the nearest callers, which is faster.
+func isCalledWithin(depth int, prefix string) bool {
+	counters := make([]uintptr, depth)
+	frames := runtime.CallersFrames(counters[:runtime.Callers(2, counters)])
 	for {
 		frame, hasMore := frames.Next()
 		if isFound := strings.HasPrefix(frame.Function, prefix); isFound || !hasMore {

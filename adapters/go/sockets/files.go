@@ -31,7 +31,10 @@ func (f *files) realPath(name string) string {
 		f.root, f.disk = f.open(), protocol.ActiveDisk()
 		f.isOpening = false
 	}
-	name = path.Join("/", name)
+	if !path.IsAbs(name) {
+		name = "/" + name
+	}
+	name = path.Clean(name)
 	switch {
 	case isBelow(name, f.root) || name == "/proc/self/maps" || path.Dir(name) == "/proc/self/fd":
 		return name // The package folder reads these during a sync.
@@ -71,4 +74,7 @@ func (c fileCopy) write() error {
 	return cmp.Or(os.MkdirAll(path.Dir(c.name), 0o700), os.WriteFile(c.name, c.content, 0o600))
 }
 
-func isBelow(name, folder string) bool { return strings.HasPrefix(name+"/", folder+"/") }
+func isBelow(name, folder string) bool {
+	rest, ok := strings.CutPrefix(name, folder)
+	return ok && (rest == "" || rest[0] == '/')
+}

@@ -98,8 +98,15 @@ func refuseCall(trap uintptr, arguments [6]uintptr) {
 }
 
 func pathOfDescriptor(descriptor int) string {
-	var name [syscall.PathMax]byte
-	length, err := syscall.Readlink(unguarded+"/proc/self/fd/"+strconv.Itoa(descriptor), name[:])
+	link := unguarded + "/proc/self/fd/" + strconv.Itoa(descriptor)
+	// Most paths are short, and a large buffer would make the stack of each goroutine grow.
+	var short [256]byte
+	name := short[:]
+	length, err := syscall.Readlink(link, name)
+	if length == len(name) {
+		name = make([]byte, len(name)+syscall.PathMax)
+		length, err = syscall.Readlink(link, name)
+	}
 	if err != nil {
 		return ""
 	}

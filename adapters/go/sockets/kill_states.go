@@ -27,7 +27,7 @@ const (
 
 // verbOfOpenFile tells a write from a truncation.
 func verbOfOpenFile() verb {
-	if isCalledBy("os.(*File).Truncate") {
+	if isCalledWithin(4, "os.(*File).Truncate") {
 		return truncating
 	}
 	return writing

@@ -47,6 +47,8 @@ type simState struct {
 // SimStart takes over the scheduler. A call may take so many nanoseconds, and allocate so many bytes.
 func SimStart(spentMax int64, memoryMax uint64) {
 	GOMAXPROCS(1)
+	// Most goroutines of a node are short-lived, and would spend much of their time on growing their stacks.
+	debug.adaptivestackstart, startingStackSize = 0, 16<<10
 	sim.spentMax, sim.memoryMax = spentMax, memoryMax
 	sim.isOn.Store(true)
 }
