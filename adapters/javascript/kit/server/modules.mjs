@@ -19,6 +19,7 @@ import {
   systemError,
 } from './running.mjs';
 import { failToCompile, fileOf, manifestIn, sourceIn } from './sources.mjs';
+import { readerOf } from './variables.mjs';
 
 /** Packages that are loaded once. They hold no state of a node, and are large or patch Node. */
 const SHARED = [
@@ -89,13 +90,11 @@ export class Modules {
   variablesOf(path) {
     const file = resolved(path, path);
     const scope = this.#scopes.get(file);
-    /** @type {Map<string, () => unknown>} */
-    const getters = new Map();
+    const read = scope && readerOf(file, scope);
     /** @type {(name: string) => unknown} */
     const get = (name) => {
       try {
-        if (scope !== undefined && !getters.has(name)) getters.set(name, scope(`() => ${name}`));
-        if (scope !== undefined) return getters.get(name)?.();
+        if (read !== undefined) return read(name);
       } catch (error) {
         // The module still waits at an earlier `await`.
         if (String(error).includes('before initialization')) return undefined;
