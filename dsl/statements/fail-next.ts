@@ -29,8 +29,8 @@ export const failNext = statement({
     const { world } = run;
     if (world.raft.about.server?.failingCalls?.includes(call) === true)
       return eachNode(nodes, run, 'runs', (id) => faults.failCall(world, id, call));
-    const text = `there is no ${call} that a test can make fail`;
-    if (isOptional !== true) throw new Unsupported(text);
-    return world.noteGap({ kind: 'unchecked', code: `state/no-${call.replace(' ', '-')}`, text });
+    if (isOptional !== true) throw new Unsupported(`it has no ${call} that a test can make fail`);
+    const text = 'there is no such system call that a test can make fail';
+    return world.noteGap({ kind: 'unchecked', code: 'state/no-such-call', text });
   },
 });

@@ -152,6 +152,8 @@ function capabilitiesOf(
   // Only a server with a view was promised tidy values. Any other adapter gets commands as they are.
   const server = serverDeclarationsOf(hello);
   if (server === undefined || server.anyValues === true) all.add('any-values');
+  // A library's transport, with its timeouts, is part of the adapter.
+  if (server !== undefined) all.add('own-deadlines');
   if (contract.firstLeader !== 'founder') all.add('first-election');
   if (contract.ids !== 'never-reused') all.add('reused-ids');
   if (contract.demotions !== 'impossible' && all.has('learners')) all.add('demotions');

@@ -20,6 +20,7 @@ const HELLO_FIELD_BY_CAPABILITY: Partial<Record<Capability, string | null>> = {
   'reused-ids': '`contract.ids`',
   demotions: '`contract.demotions`',
   'telling-removed': '`contract.removedNodes`',
+  'own-deadlines': null,
   'automatic-promotion': null,
   'damaged-memory': null,
   'late-pre-votes': null,

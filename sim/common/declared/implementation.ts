@@ -52,6 +52,7 @@ export const CAPABILITIES = {
   'first-election': 'begin without a leader',
   'given-logs': 'start from an empty log, or a log that the test provides',
   'any-values': 'store any text as a value, and the same value twice',
+  'own-deadlines': 'decide, without its adapter, how long a message may take',
   'reused-ids': 'reuse the id of a removed node',
   demotions: 'demote a voter to a learner',
   'telling-removed': 'tell a node that it was removed',
