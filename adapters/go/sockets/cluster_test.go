@@ -60,6 +60,7 @@ var editServer = func(*Server) {}
 
 func runAdapter(start program, perNode []any) {
 	server := Server{
+		PowerCuts:       false,
 		About:           protocol.About{Can: []string{"reads"}},
 		ElectionTimeout: time.Second,
 		Heartbeat:       100 * time.Millisecond,
