@@ -154,7 +154,18 @@ export class Client {
    * none has ended.
    */
   retry(now: number): number {
-    const last = this.ended.at(-1);
+    return this.queueAgain(this.ended.at(-1), now);
+  }
+
+  /**
+   * Like `retry`, but takes the operation in progress if there is one.
+   * @internal
+   */
+  retryNewest(now: number): number {
+    return this.queueAgain(this.outstanding ?? this.ended.at(-1), now);
+  }
+
+  private queueAgain(last: Ended | Outstanding | undefined, now: number): number {
     if (last === undefined) return 0;
     const { sequence } = last.request;
     const { ask, redirects, isPinned } = last.operation;

@@ -72,14 +72,20 @@ export function submit(world: HostWorld, number: number, operation: Operation): 
 }
 
 /**
- * Makes a client repeat its last request under the same sequence number. Returns that number; 0 when there is
- * none.
+ * Makes a client repeat its last request that has ended, under the same sequence number. Returns that number; 0
+ * when there is none.
+ *
+ * A server's client never goes back to an earlier request, so it repeats the one in progress once that has
+ * ended. Sessions as in the paper keep only a client's highest number, and confirm any lower one:
+ *   1. Request 61 is rejected, and request 62 takes effect.
+ *   2. A repetition of 61 is confirmed as a duplicate, although it never took effect.
  */
 export function retryLast(world: HostWorld, number: number): number {
   // Do not create a client that has nothing to repeat: the world must stay as it is.
   const client = world.clients.get(number);
   if (client === undefined) return 0;
-  const sequence = client.retry(world.now);
+  const sequence =
+    world.raft.about.server === undefined ? client.retry(world.now) : client.retryNewest(world.now);
   startNext(world, client);
   return sequence;
 }
