@@ -32,6 +32,8 @@ export class ConfirmedWriteTracker extends FactTracker {
    * applied it.
    */
   private ordinals = new Map<string, number>();
+  /** By client: its highest applied sequence number. Empty unless this is a server with sessions. */
+  private sequences = new Map<number, number>();
 
   requested(packet: ClientOrReadRequest): void {
     if (packet.kind !== 'client-request' || packet.ask.kind !== 'command') return;
@@ -42,6 +44,7 @@ export class ConfirmedWriteTracker extends FactTracker {
   confirmed({ id: by, identity }: HostView, write: ClientWrite): void {
     const isUnapplied = (this.ordinals.get(keyOf(write)) ?? ORDINAL_APPLIED) !== ORDINAL_APPLIED;
     if (!isUnapplied || identity.generation < this.world.generation || this.isOpen(write)) return;
+    if (this.isOvertaken(write)) return;
     this.open = [
       ...this.open,
       { write, by, tick: this.world.now, proposedCount: this.ordinals.size },
@@ -53,11 +56,24 @@ export class ConfirmedWriteTracker extends FactTracker {
     const ordinal = this.ordinals.get(key) ?? ORDINAL_APPLIED;
     if (ordinal === ORDINAL_APPLIED) return;
     this.ordinals.set(key, ORDINAL_APPLIED);
+    const { client, sequence } = entry.request;
+    if (this.world.raft.about.server?.sessions === true && !this.isOvertaken(entry))
+      this.sequences.set(client, sequence);
     this.close(entry);
     for (const lost of this.open.filter(({ proposedCount }) => proposedCount < ordinal)) {
       this.close(lost.write);
       this.rules.confirmationOvertaken(lost, entry);
     }
+  }
+
+  /**
+   * Whether a later write of the same client is applied. Sessions as in the paper's section 8 keep only a client's
+   * highest number, so they confirm a lower one as a duplicate. No client waits for that answer:
+   *   1. Request 1 is delayed, and its client gives up. Request 2 takes effect.
+   *   2. Request 1 arrives, and is confirmed without an entry.
+   */
+  private isOvertaken({ request: { client, sequence } }: ClientWrite): boolean {
+    return sequence < (this.sequences.get(client) ?? 0);
   }
 
   isOpen(write: ClientWrite): boolean {
@@ -72,6 +88,7 @@ export class ConfirmedWriteTracker extends FactTracker {
     const copy = new ConfirmedWriteTracker(world, rules);
     copy.open = this.open;
     copy.ordinals = new Map(this.ordinals);
+    copy.sequences = new Map(this.sequences);
     return copy;
   }
 }
