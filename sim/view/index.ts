@@ -17,7 +17,12 @@ export {
   reportTimelineOf,
 } from './text/failure.ts';
 export { withoutStack } from './text/stack.ts';
-export { logLinesPerStep, logText } from './text/library-lines.ts';
+export {
+  isDiskProperty,
+  logLinesPerStep,
+  logText,
+  withoutIdleSyncLines,
+} from './text/library-lines.ts';
 export { raftName, testedName } from './text/raft-name.ts';
 export { hardWrapped, printable } from './text/printable.ts';
 export { reportOpeningOf } from './text/opening.ts';

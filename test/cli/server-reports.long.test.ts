@@ -23,7 +23,7 @@ test('the failures of one bug get one report and one search', async () => {
   expect(out.match(/^ {2}reproduce /gm)).toHaveLength(1);
   expect(out).toContain('✗ 1 more test failed like commit/');
   expect(out).toMatch(/^ {2}report .* run .*figure-8\.raft/m);
-  expect(out).not.toContain('check the adapter first');
+  expect(out).not.toContain('also fails `check-adapter`');
 });
 
 test('a failing suite points at a wrong adapter, in the words of that adapter', async () => {
@@ -34,9 +34,21 @@ test('a failing suite points at a wrong adapter, in the words of that adapter', 
     SHORT,
     '--bail',
   );
-  expect(sentences).toContain('why check the adapter first');
+  expect(sentences).toContain('why the server or its adapter also fails `check-adapter`');
   expect(sentences).toContain('To correct it: declare `firstIndex: 1`');
   expect(sentences).not.toContain('`hello`');
+});
+
+test('a bug that also fails `check-adapter` is not blamed on the adapter', async () => {
+  const { sentences } = await edited(
+    'const isApplied = await append(command);',
+    'const isApplied = append(command);',
+    'suite',
+    SHORT,
+    '--bail',
+  );
+  expect(sentences).toContain('the server or its adapter also fails `check-adapter`');
+  expect(sentences).not.toMatch(/check the adapter|mistake of the adapter/);
 });
 
 test.each([

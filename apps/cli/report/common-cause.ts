@@ -171,10 +171,7 @@ export function remediesOf(cause: CommonCause): (readonly [advice: string, line:
     return [
       [`That check saw: ${printable(mismatch.seen)}.`, ''],
       ...(mismatch.advice ? offer(`To correct it: ${printable(mismatch.advice)}.`, '') : []),
-      ...offer(
-        'Until this passes, a report may blame the Raft for a mistake of the adapter:',
-        command,
-      ),
+      ...offer('The cause may be in the server or in its adapter. To repeat the check:', command),
     ];
   }
   if (cause.suggestedStage) return offer(stageSuggestionSentence(cause.suggestedStage), command);

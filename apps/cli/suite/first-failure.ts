@@ -4,6 +4,7 @@
 
 import type { TestResult } from '../../../dsl/index.ts';
 import { type Implementation, isServer, type RaftFactory } from '../../../sim/index.ts';
+import { isDiskProperty } from '../../../sim/view/index.ts';
 import { reporterNameOf, type RunOptions } from '../common/run-options.ts';
 import type { Engine } from '../../engine/load.ts';
 import type { CommandHost } from '../../system/common/host.ts';
@@ -22,7 +23,8 @@ export function explainsOnlyFirstFailure(
 
 /**
  * Given a failed test on a server, runs conformance checks on its adapter. If a check fails, the
- * returned result's explanation starts with advice to check the adapter first.
+ * returned result's explanation starts with that check. A bug of the server can fail it too, so
+ * the text blames neither.
  */
 export async function withConformanceFailureReason(
   result: TestResult,
@@ -37,15 +39,12 @@ export async function withConformanceFailureReason(
   // After a durability failure, skip the conformance check of the adapter's `fixed.noOp`
   // declaration. That check looks for a new leader's no-op entry on disk, so it would blame the
   // adapter for a server that persists too little.
-  const isOfDisk =
-    failure.finding?.property === 'durable-promises' ||
-    failure.finding?.property === 'commit-durability';
-  const checks = isOfDisk ? [] : ['fixed.noOp'];
+  const checks = isDiskProperty(failure.finding?.property) ? [] : ['fixed.noOp'];
   const mismatch =
     adapter && (await findServerViewMismatch(adapter, stage, host.interrupted, ...checks));
   if (mismatch === undefined) return result;
   const { name, seen, advice } = mismatch;
-  const text = `check the adapter first, because \`check-adapter\` fails at ${name}: ${seen}${advice ? `; ${advice}` : ''}`;
+  const text = `the server or its adapter also fails \`check-adapter\`, at ${name}: ${seen}${advice ? `; ${advice}` : ''}`;
   const reasons = failure.reasons && [
     [{ code: 'remark' as const, nodes: [], text }],
     ...failure.reasons,

@@ -18,6 +18,7 @@ import {
 import {
   inStandardRaftTerms,
   logLinesPerStep,
+  withoutIdleSyncLines,
   logText,
   reportOpeningOf,
   printable,
@@ -177,7 +178,7 @@ export function explain(
   const { outcome, shown } = rows;
   const hasProbe = concernsProbe(failure, outcome);
   const steps = wayTo(failure, rows, hasProbe);
-  const logs = logLinesPerStep(steps, events);
+  const logs = logLinesPerStep(steps, withoutIdleSyncLines(events, failure.finding?.property));
   const culprit = culpritOf(events, outcome);
   return {
     headline,

@@ -18,7 +18,14 @@ import {
 import { inStandardRaftTerms, withFinalCheckRequestsNamed } from './field-terms.ts';
 import { type LabelledFact, renderFacts } from './facts.ts';
 import { stackLines, stacksOf } from './frames.ts';
-import { allLogs, briefLogs, lastLogsAndViews, logLinesPerStep, logText } from './library-lines.ts';
+import {
+  allLogs,
+  briefLogs,
+  lastLogsAndViews,
+  logLinesPerStep,
+  logText,
+  withoutIdleSyncLines,
+} from './library-lines.ts';
 import { printable } from './printable.ts';
 import { quotedStack, withoutStack } from './stack.ts';
 import { renderState, renderStateDifferences } from './state-table.ts';
@@ -173,7 +180,8 @@ export function failureSections(
     return [[...place, ...title, ...indented(lines), ...advice]];
   }
   const way = reportTimelineOf(failure);
-  const logs = logLinesPerStep(way, detail === undefined ? failure.events : []);
+  const relevant = withoutIdleSyncLines(failure.events, failure.finding?.property);
+  const logs = logLinesPerStep(way, detail === undefined ? relevant : []);
   const steps = way.flatMap(({ tick, text }, at) =>
     [text, ...logs[at].map(logText)].map((line): LabelledFact => [`tick ${tick}`, line]),
   );
@@ -188,8 +196,8 @@ export function failureSections(
   const libraryFacts = (): readonly LabelledFact[] => {
     if (detail === 'all') return allLogs(failure.events);
     const until = request === undefined ? undefined : way.at(-1)?.tick;
-    if (detail === 'brief') return briefLogs(failure.events, until ?? Infinity);
-    return showsState ? lastLogsAndViews(failure.events, logs.flat()) : [];
+    if (detail === 'brief') return briefLogs(failure.events, relevant, until ?? Infinity);
+    return showsState ? lastLogsAndViews(relevant, logs.flat()) : [];
   };
   const [known, timeline, log] = [facts, steps, libraryFacts()].map((part) =>
     renderFacts(part, columns, style, width),

@@ -10,6 +10,33 @@ const VIEWS_MAX = 7;
 /** The most log lines in a brief report, which has none beside its steps. */
 const BRIEF_LINES_MAX = 5;
 
+/** How the kits for Go and Java begin a log line about files that a power cut would lose. */
+const UNSYNCED_PREFIX = 'not synced yet: ';
+const DISK_PROPERTIES: readonly string[] = ['durable-promises', 'commit-durability'];
+
+/** Whether a violation of this property is about what a node has stored. */
+export function isDiskProperty(property: string | undefined): boolean {
+  return DISK_PROPERTIES.includes(property ?? '');
+}
+
+/**
+ * A failure's events without the kits' lines on unsynced files that cannot have caused it. Unless the failure is
+ * about a disk, only a node's last such line before a crash can.
+ */
+export function withoutIdleSyncLines(
+  events: readonly TraceEvent[],
+  property: string | undefined,
+): readonly TraceEvent[] {
+  if (isDiskProperty(property)) return events;
+  const crashesLater = new Set<number>();
+  const kept = events.toReversed().filter((event) => {
+    if (isCrashOrStop(event)) crashesLater.add(event.node);
+    const isSyncLine = event.said === 'log' && event.text.startsWith(UNSYNCED_PREFIX);
+    return !isSyncLine || crashesLater.delete(event.node);
+  });
+  return kept.reverse();
+}
+
 /**
  * For each timeline step: the nearest log lines of the same node and tick. A second step of that node and tick
  * gets none.
@@ -90,11 +117,15 @@ function lastUncaughtExceptions(logs: readonly TraceEvent[]): readonly TraceEven
 }
 
 /**
- * A library's output for a brief report: the last log lines and uncaught exceptions up to the tick `until`, the
- * number of omitted lines, and the `own` values.
+ * A library's output for a brief report: the last `relevant` log lines and uncaught exceptions up to the tick
+ * `until`, the number of omitted lines, and the `own` values.
  */
-export function briefLogs(events: readonly TraceEvent[], until: number): readonly LabelledFact[] {
-  const logs = events.filter(({ said, tick }) => said === 'log' && tick <= until);
+export function briefLogs(
+  events: readonly TraceEvent[],
+  relevant: readonly TraceEvent[],
+  until: number,
+): readonly LabelledFact[] {
+  const logs = relevant.filter(({ said, tick }) => said === 'log' && tick <= until);
   const chosen = new Set([...lastUncaughtExceptions(logs), ...logs.slice(-BRIEF_LINES_MAX)]);
   const shown = logs.filter((line) => chosen.has(line));
   const own = ownValues(events);
