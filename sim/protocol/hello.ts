@@ -158,6 +158,7 @@ function capabilitiesOf(
   if (contract.ids !== 'never-reused') all.add('reused-ids');
   if (contract.demotions !== 'impossible' && all.has('learners')) all.add('demotions');
   if (contract.removedNodes === 'told') all.add('telling-removed');
+  if (contract.removedNodes !== 'stopped-by-host') all.add('running-removed');
   if (contract.snapshots !== 'library' && all.has('snapshots')) all.add('exact-snapshots');
   return all;
 }

@@ -9,6 +9,7 @@ import {
 } from '../../sim/protocol/index.ts';
 import { HelloAnswerSchema } from '../../sim/protocol/messages.ts';
 import { createDesign } from '../../tools/designs/designs.ts';
+import { runSuite, suiteTests } from '../../tools/designs/suite.ts';
 import { answering } from '../protocol/mistakes.ts';
 import { sampleOf } from '../setup/sweep.ts';
 import { slow } from '../setup/tier.ts';
@@ -88,6 +89,16 @@ slow.test.each([
     expect(declaring(design, name, value).advice).toContain(`declare \`${name}: ${truth}\``);
   },
 );
+
+test('a library may leave it to its host to stop a removed node, which skips the test of that', () => {
+  expect(declaring('paper', 'contract.removedNodes', 'stopped-by-host').outcome).toBe('passed');
+  const create = greeting('paper', (hello) => ({
+    ...hello,
+    contract: { ...hello.contract, removedNodes: 'stopped-by-host' },
+  }));
+  const results = runSuite(create, suiteTests(/removed-node-keeps-running/));
+  expect(results.map(({ verdict }) => verdict)).toEqual(['skipped', 'skipped']);
+});
 
 test.each(Object.entries(TRUTHS).filter(([name]) => name.startsWith('fixed.')))(
   'the conformance check suggests `%s` if an adapter lists that fixed setting as an option',

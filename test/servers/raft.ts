@@ -5,6 +5,10 @@ import type { WholeServer } from '../../sim/index.ts';
 export interface Design {
   readonly reads?: WholeServer['reads'];
   readonly sessions?: true;
+  /** With sessions, a leader confirms a number that is not above the client's highest, without an entry. */
+  readonly confirmsRepeatsAtOnce?: true;
+  /** It rejects a read that has waited for this many ticks. */
+  readonly readTimeout?: number;
   readonly inMemory?: true;
   /** It saves a higher term before it changes its role and its vote. */
   readonly savesMidUpdate?: true;
@@ -39,6 +43,9 @@ export type Bug =
   | 'stores another term'
   | 'votes twice'
   | 'keeps leading'
+  | 'heeds removed nodes'
+  | 'no no-op'
+  | 'late snapshot response counts'
   | 'overwrites in place'
   | 'snapshot saved before the log'
   | 'snapshot with the current term'
@@ -166,7 +173,8 @@ export class Raft {
   handle(name: string, request: Rpc): Rpc {
     const before = this.term;
     const hasLease = this.design.reads === 'lease' && this.now < this.heardAt + 10 && this.term > 0;
-    const isIgnored = name === 'vote' && hasLease && !this.design.waitsOutLease;
+    const isIgnored =
+      name === 'vote' && ((hasLease && !this.design.waitsOutLease) || this.isDisruptive(request));
     if (!isIgnored) this.see(request.term, name === 'vote' && this.design.rejectsBeforeSave);
     if (name !== 'vote' && this.isUnsaved) this.save();
     let ok = request.term === this.term && !isIgnored;
@@ -184,6 +192,9 @@ export class Raft {
     if ((value?.length ?? 0) > valueLengthMax) return done('too long');
     if (key !== undefined && value === undefined && this.slips('rejects its first delete'))
       return done('busy');
+    const { client = 0, sequence = 0 } = command;
+    const isRepeat = sequence > 0 && sequence <= this.machine.sequences[client];
+    if (isRepeat && this.design.confirmsRepeatsAtOnce) return done();
     const index = this.snapshot.index + this.log.push({ ...command, term: this.term });
     this.save();
     const since = (this.wroteAt = this.now);
@@ -212,10 +223,17 @@ export class Raft {
       (reads === 'lease' && this.peer(peer).sentAt + this.leaseTicks > this.now);
     const isApplied = () =>
       !this.has('read waits for a write') || this.at(this.commit)?.key !== undefined;
+    const { readTimeout } = this.design;
+    // With a timeout, a read keeps the quorum that it began with.
+    const voters = readTimeout === undefined ? undefined : this.votersAt(this.last);
+    const end = this.now + (readTimeout ?? Infinity);
     this.waiting.push({
       isDue: () =>
-        this.at(this.commit)?.term === this.term && this.hasQuorum(confirms) && isApplied(),
-      done,
+        this.now >= end ||
+        (this.at(this.commit)?.term === this.term &&
+          this.hasQuorum(confirms, voters) &&
+          isApplied()),
+      done: (error) => done(this.now >= end ? 'timed out' : error),
     });
     this.broadcast();
   }
@@ -275,9 +293,15 @@ export class Raft {
     return entries.findLast(({ voters }) => voters)?.voters ?? this.snapshot.voters;
   }
 
-  private hasQuorum(agrees: (peer: number) => boolean): boolean {
-    const voters = this.votersAt(this.last);
+  private hasQuorum(agrees: (peer: number) => boolean, voters = this.votersAt(this.last)): boolean {
     return 2 * voters.filter((peer) => peer === this.id || agrees(peer)).length > voters.length;
+  }
+
+  /** A vote request of a non-member, while a leader is alive that the sender's log cannot have outlived. */
+  private isDisruptive({ from, logTerm }: Rpc): boolean {
+    const hasLeader = this.role === 'leader' || this.now < this.heardAt + 10;
+    const isOutsider = !this.votersAt(this.last).includes(from) && logTerm <= this.term;
+    return hasLeader && isOutsider && !this.has('heeds removed nodes');
   }
 
   private peer(id: number) {
@@ -306,6 +330,8 @@ export class Raft {
     this.io.call(to, name, { term, from: this.id, index: 0, logTerm: 0, ...fields }, (reply) => {
       this.see(reply.term);
       if (this.term === term && this.role === role) take(reply);
+      else if (fields.snapshot && this.has('late snapshot response counts'))
+        Object.assign(this.peer(to), { match: fields.index, next: fields.snapshot.index + 1 });
     });
   }
 
@@ -321,7 +347,8 @@ export class Raft {
       [this.role, this.peers] = ['leader', {}];
       if (this.design.waitsOutLease && this.term > 1)
         this.servesFrom = this.now + this.leaseTicks + 1;
-      this.write({}, () => undefined);
+      if (this.has('no no-op')) this.broadcast();
+      else this.write({}, () => undefined);
     };
     for (const peer of this.votersAt(this.last))
       if (peer !== this.id)
@@ -362,6 +389,8 @@ export class Raft {
       if (reply.ok) peer.match = Math.max(peer.match, index + entries.length);
       const earlier = peer.next;
       peer.next = Math.min(this.last, reply.ok ? peer.match : reply.index) + 1;
+      if (this.has('late snapshot response counts'))
+        peer.next = Math.max(peer.next, peer.match + 1);
       if (!reply.ok && peer.next < earlier) this.replicate(to);
       this.advance();
     });

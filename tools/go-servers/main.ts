@@ -3,7 +3,7 @@
 //   npm run go-servers -- [--whole] [--runs N] [VARIANT... | pauses | habits | calm]
 //
 // Each variant must pass a few tests, or with --whole the suite, and some random runs. A new process must
-// give the same hashes, and three planted bugs must be red. The projects stay in .whitewater/go-servers.
+// give the same hashes, and its planted bugs must be red. The projects stay in .whitewater/go-servers.
 // `pauses`, `habits` and `calm` are no variants: see pauses.ts, habits.ts and calm-bugs.ts.
 
 import assert from 'node:assert/strict';
@@ -55,10 +55,11 @@ function check(name: string, variant: Variant): void {
   buildProject(folder, variant);
   const hashes = () => whitewater(folder, 'run scenarios').match(/\b[\da-f]{16}\b/g);
   assert.deepEqual(hashes() ?? assert.fail('the report has no hash'), hashes());
-  for (const { name: bug, test, finds } of BUGS) {
+  const bugs = [...BUGS, ...(variant.bugs ?? [])];
+  for (const { name: bug, test, finds } of bugs) {
     assert.match(whitewater(folder, `suite ${test} --no-cause --verbose`, bug), finds);
   }
-  const sample = BUGS.map(({ test }) => test).join(' ');
+  const sample = bugs.map(({ test }) => test).join(' ');
   const lines = [values.whole ? 'suite' : `suite ${sample}`];
   if (values.runs !== undefined) lines.push(`fuzz --seed 1 --runs ${values.runs}`);
   for (const line of lines) {

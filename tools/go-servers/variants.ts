@@ -8,6 +8,14 @@ export interface Variant {
   /** Files of fixtures/go-servers, by their path in the project. */
   readonly files: Readonly<Record<string, string>>;
   readonly edits: readonly Edit[];
+  /** The bugs that its own files have, besides `BUGS`. */
+  readonly bugs?: readonly PlantedBug[];
+}
+
+interface PlantedBug {
+  readonly name: string;
+  readonly test: string;
+  readonly finds: RegExp;
 }
 
 function grpc(version: string): Variant {
@@ -58,6 +66,13 @@ const MEMBERS: readonly Edit[] = [
   ['raft.go', 'LastIncludedTerm int', '$&; Voters []int'],
   ['raft.go', 'r.Log[0].Term,', '$& r.Log[0].Voters,'],
   ['raft.go', '{Term: request.LastIncludedTerm', '$&, Voters: request.Voters'],
+  ['raft.go', 'transferEnd time.Time', '$&; heardAt time.Time'],
+  ['raft.go', 'r.role = "follower"\n\tr.timer', 'r.heardAt = time.Now(); $&'],
+  [
+    'raft.go',
+    'r.seeTerm(request.Term)',
+    'if r.isDisruptive(request) { reply.Term = r.Term; return nil }; $&',
+  ],
   ['adapter.go', '"save",', '$& "change",'],
   [
     'adapter.go',
@@ -87,12 +102,22 @@ export const VARIANTS: Readonly<Record<string, Variant | undefined>> = {
   grpc: grpc('current'),
   'old-grpc': grpc('old'),
   'opaque-grpc': opaqueGrpc(),
-  members: { files: { 'server/members.go': 'members.go' }, edits: MEMBERS },
+  members: {
+    files: { 'server/members.go': 'members.go' },
+    edits: MEMBERS,
+    bugs: [
+      {
+        name: 'removed-node-deposes',
+        test: 'reconfiguration/removed-node-keeps-running.raft',
+        finds: /not-leader/,
+      },
+    ],
+  },
   'field-locks': FIELD_LOCKS,
 };
 
 /** One build has all bugs, and the variable BUG turns one on. */
-export const BUGS: readonly { name: string; test: string; finds: RegExp; edit: Edit }[] = [
+export const BUGS: readonly (PlantedBug & { edit: Edit })[] = [
   {
     name: 'unsaved-vote',
     test: 'persistence/restart-with-a-stored-commit.raft',

@@ -145,7 +145,7 @@ static const char *const contract_removed_leader_words[] = {
   "steps-down", "steps-down-later", "keeps-leading", NULL,
 };
 static const char *const contract_removed_nodes_words[] = {
-  "not-told", "told", NULL,
+  "not-told", "told", "stopped-by-host", NULL,
 };
 static const char *const contract_ids_words[] = {
   "reusable", "never-reused", NULL,

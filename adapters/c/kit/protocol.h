@@ -246,6 +246,7 @@ typedef enum ww_contract_removed_leader {
 typedef enum ww_contract_removed_nodes {
   WW_REMOVED_NODES_NOT_TOLD = 1,
   WW_REMOVED_NODES_TOLD = 2,
+  WW_REMOVED_NODES_STOPPED_BY_HOST = 3,
 } ww_contract_removed_nodes;
 
 typedef enum ww_contract_ids {
@@ -297,8 +298,9 @@ typedef struct ww_contract {
   // What a leader does once its removal is committed. If it keeps leading, Whitewater stops it.
   // Default `steps-down`.
   ww_contract_removed_leader removed_leader;
-  // Whether a leader replicates to a removed node until the node learns of its removal. Default
-  // `not-told`.
+  // Whether a leader replicates to a removed node until the node learns of its removal.
+  // `stopped-by-host`: it does not, and the library's manual tells the host to stop that node.
+  // Default `not-told`.
   ww_contract_removed_nodes removed_nodes;
   // Whether a removed node can be added again. Default `reusable`.
   ww_contract_ids ids;

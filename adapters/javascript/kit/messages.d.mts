@@ -536,10 +536,11 @@ export interface Contract {
    */
   removedLeader?: 'steps-down' | 'steps-down-later' | 'keeps-leading';
   /**
-   * Whether a leader replicates to a removed node until the node learns of its removal. Default
-   * `not-told`.
+   * Whether a leader replicates to a removed node until the node learns of its removal.
+   * `stopped-by-host`: it does not, and the library’s manual tells the host to stop that node.
+   * Default `not-told`.
    */
-  removedNodes?: 'not-told' | 'told';
+  removedNodes?: 'not-told' | 'told' | 'stopped-by-host';
   /** Whether a removed node can be added again. Default `reusable`. */
   ids?: 'reusable' | 'never-reused';
   /** Whether a voter can become a learner. Default `possible`. */

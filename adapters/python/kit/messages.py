@@ -523,9 +523,10 @@ class Contract(TypedDict, total=False):
     # What a leader does once its removal is committed. If it keeps leading, Whitewater stops it.
     # Default `steps-down`.
     removedLeader: Literal["steps-down", "steps-down-later", "keeps-leading"]
-    # Whether a leader replicates to a removed node until the node learns of its removal. Default
-    # `not-told`.
-    removedNodes: Literal["not-told", "told"]
+    # Whether a leader replicates to a removed node until the node learns of its removal.
+    # `stopped-by-host`: it does not, and the library’s manual tells the host to stop that node.
+    # Default `not-told`.
+    removedNodes: Literal["not-told", "told", "stopped-by-host"]
     # Whether a removed node can be added again. Default `reusable`.
     ids: Literal["reusable", "never-reused"]
     # Whether a voter can become a learner. Default `possible`.

@@ -21,6 +21,7 @@ const HELLO_FIELD_BY_CAPABILITY: Partial<Record<Capability, string | null>> = {
   demotions: '`contract.demotions`',
   'telling-removed': '`contract.removedNodes`',
   'own-deadlines': null,
+  'running-removed': '`contract.removedNodes`',
   'automatic-promotion': null,
   'damaged-memory': null,
   'late-pre-votes': null,

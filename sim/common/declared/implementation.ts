@@ -56,6 +56,7 @@ export const CAPABILITIES = {
   'reused-ids': 'reuse the id of a removed node',
   demotions: 'demote a voter to a learner',
   'telling-removed': 'tell a node that it was removed',
+  'running-removed': 'have a removed node that keeps running',
   'exact-snapshots': 'take snapshots and compact its log exactly as told',
   'single-changes': 'be limited to single-server changes',
   'explicit-joint': 'stay in a joint configuration until it is told to leave',

@@ -236,8 +236,8 @@ export const HelloAnswerSchema = object(
             `What a leader does once its removal is committed. If it keeps leading, Whitewater stops it. ${defaultValueText(HELLO_DEFAULTS.contract.removedLeader)}.`,
           ),
           removedNodes: choice(
-            ['not-told', 'told'],
-            `Whether a leader replicates to a removed node until the node learns of its removal. ${defaultValueText(HELLO_DEFAULTS.contract.removedNodes)}.`,
+            ['not-told', 'told', 'stopped-by-host'],
+            `Whether a leader replicates to a removed node until the node learns of its removal. \`stopped-by-host\`: it does not, and the library’s manual tells the host to stop that node. ${defaultValueText(HELLO_DEFAULTS.contract.removedNodes)}.`,
           ),
           ids: choice(
             ['reusable', 'never-reused'],

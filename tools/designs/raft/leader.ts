@@ -23,6 +23,9 @@ export function lead(node: Node, leader: Leader): void {
     appendMembers(node, { voters, learners });
     advanceCommit(node, leader);
   }
+  // Without a no-op at the start of its term, a read would wait for the next write.
+  if (leader.reads.size > 0 && node.log.last.index < leader.firstIndex)
+    node.appendNew({ kind: 'no-op' });
   confirmReads(node, leader);
   for (const peer of leader.peers.values()) feed(node, peer);
   maybeHandOver(node, leader);

@@ -624,6 +624,7 @@ public final class Protocol {
     public enum RemovedNodes {
       @SerializedName("not-told") NOT_TOLD,
       @SerializedName("told") TOLD,
+      @SerializedName("stopped-by-host") STOPPED_BY_HOST,
     }
 
     public enum Ids {
@@ -681,8 +682,9 @@ public final class Protocol {
     public RemovedLeader removedLeader;
 
     /**
-     * Whether a leader replicates to a removed node until the node learns of its removal. Default
-     * {@code not-told}.
+     * Whether a leader replicates to a removed node until the node learns of its removal. {@code
+     * stopped-by-host}: it does not, and the library's manual tells the host to stop that node.
+     * Default {@code not-told}.
      */
     public RemovedNodes removedNodes;
 

@@ -55,6 +55,7 @@ const LOOKALIKE_BUGS: {
   removedNodes: {
     told: 'a leader may never drop a removed peer, and so still count it for a quorum',
     'not-told': 'a leader may drop a peer before it has sent the removal',
+    'stopped-by-host': 'nodes may heed the vote requests of a removed node (paper section 6)',
   },
   ids: {
     reusable: 'the check that rejects a used id may be missing',

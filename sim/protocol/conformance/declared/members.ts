@@ -99,7 +99,10 @@ export const DECLARED_MEMBERS: readonly ConformanceCheck[] = [
         value: 'not-told',
         because: 'a node that was cut off during its removal never applied it',
         // A leader may give up after a while, so `told` is right if it holds for a short partition.
-        allows: () => learnsOfRemovalAfter(newCluster(), cluster.options.heartbeatTicks),
+        // No run can show what a manual says, so `stopped-by-host` is right as well.
+        allows: (declared) =>
+          declared === 'stopped-by-host' ||
+          learnsOfRemovalAfter(newCluster(), cluster.options.heartbeatTicks),
       };
     },
   }),

@@ -340,6 +340,7 @@ pub enum RemovedLeader {
 pub enum RemovedNodes {
     NotTold,
     Told,
+    StoppedByHost,
 }
 
 /// Whether a removed node can be added again.
