@@ -41,8 +41,8 @@ test('a failing suite points at a wrong adapter, in the words of that adapter', 
 
 test('a bug that also fails `check-adapter` is not blamed on the adapter', async () => {
   const { sentences } = await edited(
-    'const isApplied = await append(command);',
-    'const isApplied = append(command);',
+    'values.set(key, value);',
+    'values.set(key, `${value}!`);',
     'suite',
     SHORT,
     '--bail',

@@ -9,6 +9,7 @@ import {
 } from '../../sim/protocol/index.ts';
 import { HelloAnswerSchema } from '../../sim/protocol/messages.ts';
 import { createDesign } from '../../tools/designs/designs.ts';
+import type { Answerer } from '../../tools/designs/raft/index.ts';
 import { runSuite, suiteTests } from '../../tools/designs/suite.ts';
 import { answering } from '../protocol/mistakes.ts';
 import { sampleOf } from '../setup/sweep.ts';
@@ -96,7 +97,7 @@ test('a library may leave it to its host to stop a removed node, which skips the
     ...hello,
     contract: { ...hello.contract, removedNodes: 'stopped-by-host' },
   }));
-  const results = runSuite(create, suiteTests(/removed-node-keeps-running/));
+  const results = runSuite(create as () => Answerer, suiteTests(/removed-node-keeps-running/));
   expect(results.map(({ verdict }) => verdict)).toEqual(['skipped', 'skipped']);
 });
 

@@ -61,7 +61,7 @@ export interface ShownFailure extends Ending {
     readonly source: string;
   };
   readonly level?: Level;
-  readonly finding?: { readonly rule: string };
+  readonly finding?: { readonly property: string; readonly rule: string };
   readonly doubt?: string;
   readonly inFinalCheck?: true;
   readonly evidence?: string;
