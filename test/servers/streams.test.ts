@@ -95,6 +95,12 @@ test('replies on the connection answer its requests in turn, with or without a n
   ]);
 });
 
+test('a greeting takes no reply, unless it gets one of its own', () => {
+  const requests = [{ type: 'hello' }, append(0, 1), append(1, 1)];
+  expect(exchange(CALLS, requests, [OK, OK])).toEqual(['has 1', 'has 2']);
+  expect(exchange(CALLS, requests, [{ type: 'welcome' }, OK])).toEqual([undefined, 'has 1']);
+});
+
 test('an id ties a reply to its request', () => {
   const requests = [append(0, 1, { msg_id: 1 }), append(0, 5, { msg_id: 2 })];
   const replies = [

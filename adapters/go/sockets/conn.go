@@ -67,6 +67,7 @@ type conn struct {
 }
 
 func (c *conn) Read(buffer []byte) (int, error) {
+	c.network.hasJustAccepted = false
 	for {
 		source := &c.unread
 		if c.owesWelcome {

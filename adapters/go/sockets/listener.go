@@ -29,7 +29,7 @@ func (l *listener) Accept() (net.SimConn, error) {
 				return nil, os.NewSyscallError("accept4", err)
 			}
 			c := l.backlog[0]
-			l.backlog = l.backlog[1:]
+			l.backlog, l.network.hasJustAccepted = l.backlog[1:], true
 			return c, nil
 		}
 		l.wait(l.deadline)

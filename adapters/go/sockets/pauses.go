@@ -68,7 +68,14 @@ func beforeLock() {
 	runtime.SimCountLocks(1)
 }
 
+// The goroutine that serves a new connection pauses only at its own place. With it, anyStart would hold
+// up the request itself, and so never reach the goroutines that its handler starts.
 func beforeGo(body func(), counter uintptr) func() {
+	if !runtime.SimIsServer() {
+		return body
+	}
+	servesConnection := current.network.hasJustAccepted
+	current.network.hasJustAccepted = false
 	if !mayPause() {
 		return body
 	}
@@ -77,7 +84,7 @@ func beforeGo(body func(), counter uintptr) func() {
 		return body
 	}
 	for _, name := range []string{p.name, anyStart} {
-		if n.pauses.wanted[name] != "" {
+		if n.pauses.wanted[name] != "" && (name != anyStart || !servesConnection) {
 			function, _, _ := strings.Cut(p.name, "/")
 			return func() {
 				n.pause(name, "its start, "+p.where()+" in "+function)

@@ -217,6 +217,6 @@ func (s *Stream) unreadable(here end, cause error) string {
 		more = fmt.Sprintf(" and %d more bytes", len(s.data)-quotedBytesMax)
 	}
 	return fmt.Sprintf("the adapter's `Decode` cannot read message %d that n%d writes on the connection from n%d to port %d of n%d: "+
-		"%v; the bytes are %q%s; read one message as the server does, or return nil for one that is not Raft's",
+		"%v; the bytes are %q%s; read one message as the server does, or return nil without reading to ignore this stream",
 		s.messages+1, writer, here.dialer, here.port, here.acceptor, cause, s.data[:min(len(s.data), quotedBytesMax)], more)
 }

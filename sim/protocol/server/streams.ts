@@ -27,6 +27,7 @@ export interface StreamPlace {
 
 interface OpenRequest {
   readonly connection: string;
+  readonly position: number;
   readonly id: string;
   readonly name: string;
   readonly callIds: readonly string[];
@@ -97,6 +98,8 @@ export class StreamRpcs {
         : request.connection === connection &&
           (name === undefined || this.isEcho(message, name, request)),
     );
+    if (this.beginsWithGreeting(message, candidates))
+      open.splice(open.indexOf(candidates.splice(0, 1)[0]), 1);
     const answered = this.requestAnsweredBy(message, callIds, candidates);
     if (answered !== undefined) {
       open.splice(open.indexOf(answered), 1);
@@ -107,7 +110,7 @@ export class StreamRpcs {
     if (name === undefined && this.hasNamedReplies)
       return { rpc: { ...rpc, response: answers.length > 0 }, place: { connection, position } };
     const description = undefinedIfUnreadable(() => describeRequest(rpc, this.server));
-    const request = { connection, id, name: rpc.name, callIds, description };
+    const request = { connection, position, id, name: rpc.name, callIds, description };
     return { rpc, place: { connection, position, request } };
   }
 
@@ -116,6 +119,16 @@ export class StreamRpcs {
     const open = this.open.get(from) ?? [];
     this.open.set(from, open);
     if (open.push(request) > OPEN_REQUESTS_MAX) open.shift();
+  }
+
+  /** Whether a connection's first message has no name and gets no reply, because this one fits the second. */
+  private beginsWithGreeting(message: KitRpc, candidates: readonly OpenRequest[]): boolean {
+    if (candidates.length < 2) return false;
+    const [first, second] = candidates;
+    if (first.position !== 0 || first.description !== undefined) return false;
+    const ids = callIdsIn(layersOf(message.fields));
+    if (first.callIds.some((id) => ids.includes(id))) return false;
+    return second.description !== undefined && this.asResponse(message, second).failed !== true;
   }
 
   /** Whether a message with the name of a request is a reply that repeats that name. */

@@ -271,7 +271,11 @@ class Connection:
         for piece, fields in stream.cut(data, bool(end), network.ticks):
             self.post(piece, "" if fields else end, bool(fields))
             if fields:
-                place = {"id": self.key[0], "position": stream.messages, "response": not self.key[1]}
+                place = {
+                    "id": self.key[0],
+                    "position": stream.messages,
+                    "response": not self.key[1],
+                }
                 self.last[0]["rpc"] = {"name": "", "fields": fields, **place}
                 self.last[0]["body"]["prompt"] = True
 

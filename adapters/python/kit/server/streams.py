@@ -117,7 +117,8 @@ class Stream:
         running.fail(
             f"the adapter's `decode` cannot read message {self.messages + 1} {self.route}: "
             f"{reason}; the bytes are {self.data[:QUOTED_BYTES_MAX]!r}{more}; "
-            "read one message as the server does, or return None for one that is not Raft's"
+            "read one message as the server does, "
+            "or return None without reading to ignore this stream"
         )
 
 
