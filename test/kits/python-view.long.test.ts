@@ -150,6 +150,16 @@ test.each([
   expect((await whitewater(folder, words)).out.replaceAll(/\s+/g, ' ')).toContain(advice);
 });
 
+test('`decode` reads XML-RPC between threads', async () => {
+  const runWith = (edits: Record<string, string>) => {
+    const folder = project({ 'raft.py': edits });
+    return run(folder, `python3 "${folder}/threaded_adapter.py" xmlrpc`);
+  };
+  expect(await runWith({})).toMatchObject({ status: 0 });
+  const unsaved = { '"candidateId"]\n                self.save()': '"candidateId"]' };
+  await expectFailure(runWith(unsaved), /vote-not-durable/);
+});
+
 test('bytes that `decode` cannot read are an error of the adapter', async () => {
   const { out } = await run(onTcp('pickle', decoding('pickle.load(s)')));
   expect(out).toMatch(

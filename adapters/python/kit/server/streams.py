@@ -90,7 +90,11 @@ class Stream:
             depth += (token[0] in b"{[") - (token[0] in b"}]")
             if depth == 0:
                 self.at = token.end()
-                return self.data[: self.at].decode(errors="replace").strip()
+                try:
+                    return json_of(self.data[: self.at])
+                except ValueError:  # As from `str(message)`.
+                    self.is_ignored = True
+                    break
         return None
 
     def next_decoded(self, decode: Decode) -> str | None:
