@@ -16,7 +16,7 @@ const SHRINK_BUDGET_PERCENT = 72;
 /** Even a short session gets this much work for each of its first `BUGS_WITH_GUARANTEED_WORK` bugs, enough for a typical one. */
 const GUARANTEED_WORK_PER_BUG = 600_000;
 /** Work on a server takes dozens of times as long. */
-const GUARANTEED_WORK_PER_BUG_OF_SERVER = 100_000;
+const GUARANTEED_WORK_PER_BUG_OF_SERVER = 150_000;
 const BUGS_WITH_GUARANTEED_WORK = 4;
 /** The smallest useful budget. If the total cannot give every bug this much, the later bugs are not shrunk. */
 const WORK_PER_BUG_MIN = 100_000;
