@@ -13,10 +13,11 @@ import { drawBetween, saltOf } from '../common/determinism/random.ts';
 import { LAST_CALM_READ_PROBE, LAST_READ_PROBE } from '../common/endpoint.ts';
 import { notCheckedGap } from '../common/findings/gaps.ts';
 import { NEVER } from '../common/latency.ts';
+import { mergeNonFatalFindings } from '../world/non-fatal-violations.ts';
 import type { World } from '../world/world.ts';
 import { tryReads } from './fresh-reads.ts';
 import { longestTimeout, requestTicks, usualRecoveryTicks } from './recovery-time.ts';
-import { SilenceTrials } from './silence-trials.ts';
+import { isCalmVerdict, SilenceTrials } from './silence-trials.ts';
 import {
   adoptViolationsOfCopy,
   copyWithoutProgressRules,
@@ -68,13 +69,24 @@ export class CalmTrial {
     }
   }
 
+  /**
+   * Only the rules of a calm cluster fail the run. Lists of known bugs name the tests in which each bug shows,
+   * and the trial's extra requests would show a listed bug in many more.
+   */
   report(): void {
-    const { world, copy, crash } = this;
-    if (copy.halted || crash !== undefined) checkClientHistory(world);
-    if (world.halted) return;
-    if (crash !== undefined) throw crash;
-    adoptViolationsOfCopy(world, copy, 'when the final check tries a calm cluster');
-    if (this.isUndecided && !world.halted) world.noteGap(notCheckedGap('first-tries', 'not-calm'));
+    const { world, copy } = this;
+    const { violation } = copy;
+    if (isCalmVerdict(violation)) {
+      checkClientHistory(world);
+      if (!world.halted)
+        adoptViolationsOfCopy(world, copy, 'when the final check tries a calm cluster');
+      return;
+    }
+    mergeNonFatalFindings(world, copy);
+    const failure = (violation ?? this.crash)?.message;
+    if (failure !== undefined)
+      world.noteGap(notCheckedGap('first-tries', 'other-failure', failure));
+    else if (this.isUndecided) world.noteGap(notCheckedGap('first-tries', 'not-calm'));
   }
 
   private tryRequests(): void {

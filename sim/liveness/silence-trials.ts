@@ -2,7 +2,9 @@
 // next fault would soon hide that. So a copy of the cluster runs on without either, until the rules have a
 // verdict.
 
+import type { RuleCode } from '../checks/catalogue.ts';
 import { NEVER_ANSWERED_TIMEOUTS } from '../checks/facts/clients/first-tries.ts';
+import type { Violation } from '../common/findings/violation.ts';
 import { clearFaults } from '../faults/clear-faults.ts';
 import type { Part } from '../state/part.ts';
 import type { World } from '../world/world.ts';
@@ -10,7 +12,16 @@ import { noteFailedCopy } from './failed-copy.ts';
 import { longestTimeout } from './recovery-time.ts';
 import { copyWithoutProgressRules, runUntil, silenceClients, unlessCrashed } from './trials.ts';
 
-const VERDICTS: readonly (string | undefined)[] = ['first-try-fails', 'applied-write-unconfirmed'];
+const CALM_RULES: readonly RuleCode[] = [
+  'first-try-fails',
+  'applied-write-unconfirmed',
+  'idle-leader-deposed',
+];
+
+/** Whether a violation is one that the trials of a calm cluster look for. */
+export function isCalmVerdict(violation: Violation | undefined): boolean {
+  return CALM_RULES.some((rule) => rule === violation?.rule);
+}
 
 /** The interpreter adds this part to each world whose Raft is behind an adapter. */
 export class SilenceTrials implements Part<World> {
@@ -31,7 +42,7 @@ export class SilenceTrials implements Part<World> {
     unlessCrashed(undefined, () => awaitAnswers(copy));
     this.suspectAt = 2 * (this.suspectAt + copy.now - world.now);
     const { violation } = copy;
-    if (violation === undefined || !VERDICTS.includes(violation.rule)) return;
+    if (violation === undefined || !isCalmVerdict(violation)) return;
     const trial = `a copy of the cluster ran on from tick ${world.now}, without retries or faults`;
     world.setCause(-1);
     world.reportViolation({ ...violation, why: [...(violation.why ?? []), trial] });
