@@ -38,7 +38,11 @@ function replace(owners, name, simulated) {
   for (const owner of owners) {
     const real = Reflect.get(owner, name);
     /** @param {unknown[]} rest */
-    const either = (...rest) => (current ? simulated(current, ...rest) : real.apply(owner, rest));
+    const either = (...rest) => {
+      if (current === undefined) return real.apply(owner, rest);
+      current.activity += 1;
+      return simulated(current, ...rest);
+    };
     for (const key of Reflect.ownKeys(real)) Reflect.set(either, key, real[key]);
     Reflect.set(owner, name, either);
   }

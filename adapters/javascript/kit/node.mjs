@@ -66,6 +66,8 @@ export class Node {
    * @type {((value: void) => void)[]}
    */
   atRest = [];
+  /** It grows whenever the library's code runs, or reads the clock or a random number. */
+  activity = 0;
 
   /**
    * @param {About} about
@@ -157,6 +159,7 @@ export class Node {
 
   /** @param {Promise<unknown>} [work] It may go on in later calls. */
   async settle(work) {
+    this.activity += 1;
     work?.catch((error) => this.fail(error));
     await idle();
     await this.runTimers(this.clock.now);
@@ -166,6 +169,7 @@ export class Node {
   async runTimers(end) {
     for (let count = 0, fire; (fire = this.next(end)); count++) {
       if (count === TIMERS_MAX) throw new Error(BUSY);
+      this.activity += 1;
       try {
         fire();
       } catch (error) {

@@ -102,7 +102,6 @@ keepApart(console, ['log', 'info', 'debug', 'warn', 'error']);
 keepApart(globalThis, ['fetch']);
 redirect(os, { hostname: ({ node }) => `n${node.host.id}` });
 redirect(process, {
-  uptime: ({ node }) => node.clock.now / 1000,
   exit(program, status = 0) {
     const error = new Error(`the server calls process.exit(${status})`);
     program.crash(error);

@@ -121,6 +121,8 @@ export class Viewer {
   #viewed;
   /** What Whitewater has got last. @type {Reading} */
   #sent = { state: {}, log: [] };
+  /** The node's `activity` before the view at the end of the last call. */
+  #viewedAt = -1;
 
   /**
    * @param {Node} node
@@ -132,7 +134,7 @@ export class Viewer {
     for (const name of ['view', 'put', 'get']) this.#functionOf(name);
     node.host.beforeWrite = (out) => {
       try {
-        this.report(out);
+        this.#addView(out);
       } catch {
         // The server is in the middle of an update. The view at the end of the call must work.
       }
@@ -140,8 +142,18 @@ export class Viewer {
     node.onAnswer = (out) => this.#shorten(out);
   }
 
-  /** @param {Output} out */
+  /**
+   * In most ticks no timer fires. The view is then the same, unless it reads the clock.
+   * @param {Output} out
+   */
   report(out) {
+    if (this.#viewedAt === this.#node.activity) return;
+    this.#viewedAt = this.#node.activity;
+    this.#addView(out);
+  }
+
+  /** @param {Output} out */
+  #addView(out) {
     try {
       Object.assign(out, { raft: this.#read() });
     } catch (error) {
