@@ -13,6 +13,7 @@ const BENCHMARKS = new Map([
   ['start', [BUILD, 'tools/bench/start.ts']],
   ['jobs', [BUILD, 'tools/bench/jobs.ts']],
   ['adapter', [BUILD, 'tools/bench/adapter.ts']],
+  ['server', [BUILD, 'tools/bench/server.ts']],
   ['shrinking', [BUILD, 'tools/bench/shrinking.ts']],
   ['repeats', ['tools/bench/repeats.ts']],
   ['editor', [BUILD, 'tools/bench/editor.ts']],
