@@ -128,6 +128,8 @@ export function handleLibraryNotices(
           `${host.name} cannot read that message, because another one on its connection is late or lost`,
         );
         world.noteGap(SHARED_CONNECTION_GAP);
+        // A leader cannot commit on an acknowledgement that it has not read.
+        world.checks.commitStalls.restart(host.id);
         break;
       case 'exempt':
         world.checks.rules.exempt(notice.name);
