@@ -274,6 +274,8 @@ describe('during `explore`', () => {
           'requestUnseen',
           'commitStalls',
           'logsDue',
+          'firstTryFailed',
+          'deposedWhileIdle',
         ],
         'no line reads, damages a disk, leaves a joint configuration, or recovers': [
           'readAllowed',
