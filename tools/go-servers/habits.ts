@@ -16,6 +16,10 @@ export const SERVERS = {
 /** Further formats on plain TCP. They get no bugs. */
 const TRANSPORTS = { gob: ['gob'], jsonrpc: ['jsonrpc', 'forwards'] };
 
+/** One test delivers messages by hand, and in the other a loss breaks a connection that has further calls. */
+const STEERED =
+  'suite elections/late-votes-do-not-count.raft elections/repeated-requests-restart-the-timer.raft';
+
 export type Habit = (typeof SERVERS)[keyof typeof SERVERS][number];
 
 export const HABITS_FOLDER = resolve('.whitewater/go-servers/habits');
@@ -47,7 +51,7 @@ export function checkHabits(isWhole: boolean, runs = '3'): void {
   buildHabits();
   const lines = [...(isWhole ? ['suite'] : []), `fuzz --seed 1 --runs ${runs}`];
   for (const [name, habits] of Object.entries({ ...SERVERS, ...TRANSPORTS })) {
-    for (const line of lines) {
+    for (const line of name in TRANSPORTS && !isWhole ? [STEERED, ...lines] : lines) {
       const report = whitewater(HABITS_FOLDER, `${line} --jobs 1`, '', habits.join());
       console.log(`${name}: ${/^.* on server\.go.*/m.exec(report)?.[0] ?? ''}`);
     }
