@@ -150,6 +150,12 @@ test.each([
   expect((await whitewater(folder, words)).out.replaceAll(/\s+/g, ' ')).toContain(advice);
 });
 
+test('`check-adapter` expects no request behind a lost one on a lasting connection', async () => {
+  const folder = onTcp('one-way', FORMATS['one-way']);
+  const words = ['check-adapter', `python3 "${folder}/adapter.py"`, '--grep', 'rpcTimeout'];
+  expect(await whitewater(folder, words)).toMatchObject({ status: 0 });
+});
+
 test('`decode` reads XML-RPC between threads', async () => {
   const runWith = (edits: Record<string, string>) => {
     const folder = project({ 'raft.py': edits });

@@ -3,6 +3,7 @@
 
 import { contractOf } from '../../hello.ts';
 import { serverDeclarationsOf } from '../../server/hello.ts';
+import type { RpcEnvelope } from '../../server/mail.ts';
 import { type ConformanceCheck, propose, withCommit } from '../check.ts';
 import { isFromLeader, type ConformanceHost, type SentMessage } from '../host.ts';
 import { ensure } from '../mismatch.ts';
@@ -57,13 +58,21 @@ export const DECLARED_TIMES: readonly ConformanceCheck[] = [
       // One lost request, and then enough of them for a back-off to reach its limit.
       for (const timeouts of [0, 20 + 10 * contractOf(cluster.hello).rpcTimeout]) {
         const data = `5.${timeouts + 1} lost`;
+        const { length: sentBefore } = cluster.sent;
         cluster.isolate(peer);
         propose(cluster, leader, data, [peer]);
         const requests = requestsDuring(cluster, peer, timeouts * timeout);
         // Measure requests with entries separately, because heartbeats may use another connection.
         const withEntries = requests.filter(({ entries = 0 }) => entries > 0);
-        const gaps = [longestGap(cluster, requests), ...gapsOf(withEntries)];
-        const ticks = ticksToCatchUp(cluster, peer, data);
+        // A server whose dials get no answer cannot send its requests, but does not wait for a response.
+        const dials = cluster.sent
+          .slice(sentBefore)
+          .filter(({ to, name }) => to === peer && name === 'TCP SYN');
+        const tries = [...requests, ...dials].sort((a, b) => a.at - b.at);
+        const gaps = [longestGap(cluster, tries), ...gapsOf(withEntries)];
+        breakStreams(cluster, peer, cluster.sent.slice(sentBefore));
+        const redial = dials.length > 0 ? longestGap(cluster, dials) : 0;
+        const ticks = ticksToCatchUp(cluster, peer, data) - redial;
         // If followers pull, the follower is the one that waits, and it had waited half a timeout before its
         // clock stopped.
         const pulls = Math.max(ticks, ...gaps) > slack && cluster.followersPull();
@@ -112,6 +121,15 @@ function longestGap({ now }: ConformanceHost, messages: readonly SentMessage[]):
 
 function gapsOf(events: readonly { readonly at: number }[]): number[] {
   return events.slice(1).map(({ at }, offset) => at - events[offset].at);
+}
+
+/** A TCP connection cannot go on after a silent loss. So those that have lost a message to `peer` break now. */
+function breakStreams(cluster: ConformanceHost, peer: number, sent: readonly SentMessage[]): void {
+  if (serverDeclarationsOf(cluster.hello) === undefined) return;
+  for (const { from, to, body } of sent) {
+    const isOfStream = (body as RpcEnvelope).place !== undefined;
+    if (isOfStream && (from === peer || to === peer)) cluster.call(from, { call: 'lost', body });
+  }
 }
 
 function ticksToCatchUp(cluster: ConformanceHost, peer: number, data: string): number {
