@@ -128,8 +128,7 @@ export function handleLibraryNotices(
           `${host.name} cannot read that message, because another one on its connection is late or lost`,
         );
         world.noteGap(SHARED_CONNECTION_GAP);
-        // A leader cannot commit on an acknowledgement that it has not read.
-        world.checks.commitStalls.restart(host.id);
+        world.checks.commitStalls.couldNotRead(host.id);
         break;
       case 'exempt':
         world.checks.rules.exempt(notice.name);

@@ -4,6 +4,7 @@ import seedrandom from 'seedrandom';
 import type { Call } from '../../sim/protocol/index.ts';
 import type {
   KitOutput,
+  KitRpc,
   KitView,
   ServerOperation,
   ServerHello,
@@ -15,6 +16,8 @@ export interface Shape extends Design {
   readonly firstIndex?: 0;
   readonly hasSentinel?: true;
   readonly hidesStore?: true;
+  /** Each caller has one TCP connection to each peer, which keeps its order. */
+  readonly hasStreams?: true;
   readonly declares?: Partial<ServerHello>;
 }
 
@@ -23,6 +26,7 @@ interface Body {
   id: string;
   name?: string;
   content: Rpc;
+  stream?: { id: string; position: number };
 }
 
 const address = (id: number) => `localhost:${8000 + id}`;
@@ -86,6 +90,8 @@ class Node {
   private readonly callbacks = new Map<string, (reply: Rpc) => void>();
   private readonly served = new Set<string>();
   private count = 0;
+  /** By connection: how many messages this node has written and read, and those that are early. */
+  private readonly streams: Record<string, { written: number; read: number; early: Body[] }> = {};
   private failsNextWrite = false;
 
   constructor(start: Call<'start'>, shape: Shape) {
@@ -153,8 +159,23 @@ class Node {
       index: name === 'vote' ? Math.max(0, this.own(index)) : this.own(index),
       commit: this.own(commit),
     });
-    const rpc = { id: body.id, name, fields, response: body.name === undefined };
+    const response = body.name === undefined;
+    let rpc: KitRpc = { id: body.id, name, fields, response };
+    if (this.shape.hasStreams) {
+      const id = response ? `${to} ${this.start.id}` : `${this.start.id} ${to}`;
+      body.stream = { id, position: this.stream(id).written++ };
+      rpc = {
+        ...body.stream,
+        name: '',
+        response,
+        fields: response ? fields : `{"type":"${name}",${fields.slice(1)}`,
+      };
+    }
     (this.out.messages ??= []).push({ kind: 'other', to, term: 0, body, rpc });
+  }
+
+  private stream(id: string) {
+    return (this.streams[id] ??= { written: 0, read: 0, early: [] });
   }
 
   private run(call: Call | Request): void {
@@ -163,7 +184,14 @@ class Node {
     if (call.call === 'request') this.request(this.raft!, call);
     if (call.call === 'failStorage') this.failsNextWrite = true;
     if (call.call !== 'step') return;
-    const { id, name, content } = call.body as Body;
+    const body = call.body as Body;
+    if (body.stream === undefined) return this.read(body);
+    const stream = this.stream(body.stream.id);
+    stream.early[body.stream.position] = body;
+    while (stream.read in stream.early) this.read(stream.early[stream.read++]);
+  }
+
+  private read({ id, name, content }: Body): void {
     if (this.served.has(id)) return;
     this.served.add(id);
     const { requestBytesMax } = this.shape;

@@ -43,6 +43,7 @@ export type Bug =
   | 'stores another term'
   | 'votes twice'
   | 'keeps leading'
+  | 'waits for all'
   | 'heeds removed nodes'
   | 'no no-op'
   | 'late snapshot response counts'
@@ -293,6 +294,10 @@ export class Raft {
     return entries.findLast(({ voters }) => voters)?.voters ?? this.snapshot.voters;
   }
 
+  private isOnAll(index: number): boolean {
+    return this.votersAt(this.last).every((id) => id === this.id || this.peer(id).match >= index);
+  }
+
   private hasQuorum(agrees: (peer: number) => boolean, voters = this.votersAt(this.last)): boolean {
     return 2 * voters.filter((peer) => peer === this.id || agrees(peer)).length > voters.length;
   }
@@ -399,7 +404,12 @@ export class Raft {
   private advance(): void {
     if (this.now < this.servesFrom) return;
     for (let index = this.last; index > this.commit && this.at(index)!.term === this.term; index--)
-      if (this.hasQuorum((peer) => this.peer(peer).match >= index)) this.apply(index);
+      if (
+        this.has('waits for all')
+          ? this.isOnAll(index)
+          : this.hasQuorum((peer) => this.peer(peer).match >= index)
+      )
+        this.apply(index);
     for (const one of this.waiting.filter(({ isDue }) => isDue())) {
       this.waiting = this.waiting.filter((other) => other !== one);
       one.done();

@@ -45,6 +45,10 @@ export const quorumIsReady = rule({
       when: NOT_CHECKED_REASONS['unseen-wait'],
       still: 'it commits with any healthy quorum that gets all its messages',
     },
+    'unread-reply': {
+      when: 'a message reaches a server behind a late or lost one on its TCP connection',
+      still: 'the deadline begins again, and holds once the leader can read what arrives',
+    },
   },
   on: {
     commitStalls(check, host, _node, stall) {
@@ -147,7 +151,7 @@ function canWritePredicate(
     takesWrites(nodes[id]);
 }
 
-type StallCheck = Check<unknown, WaitExemption | 'unseen-wait'>;
+type StallCheck = Check<unknown, WaitExemption | 'unseen-wait' | 'unread-reply'>;
 
 function checkRespondingQuorum(
   check: StallCheck,
@@ -182,7 +186,7 @@ function checkRespondingQuorum(
   if (holdUp !== undefined && world.now - stall.since > bound) check.exempt(holdUp);
   stall.readySince = holdUp === undefined ? (stall.readySince ?? ownTicks) : null;
   if (stall.readySince !== null && ownTicks - stall.readySince > bound)
-    reportStall(check, host, stall, {
+    reportUnlessUnread(check, host, stall, {
       bound,
       counts: isReady,
       does: 'has it or is ready to store it',
@@ -214,7 +218,7 @@ function checkReachableQuorum(check: StallCheck, host: HostView, stall: CommitSt
     world.noteGap(notCheckedGap('slow-commits', 'unseen-wait'));
     check.exempt('unseen-wait');
   } else if (now - stall.clearSince > bound)
-    reportStall(check, host, stall, {
+    reportUnlessUnread(check, host, stall, {
       bound,
       counts: isReady,
       does: 'is idle and gets all its messages',
@@ -233,6 +237,17 @@ interface ReadyQuorum {
   readonly bound: number;
   readonly counts: (id: NodeId) => boolean;
   readonly does: string;
+}
+
+function reportUnlessUnread(
+  check: StallCheck,
+  host: HostView,
+  stall: CommitStall,
+  quorum: ReadyQuorum,
+): void {
+  if (!stall.hasUnreadMessage) return reportStall(check, host, stall, quorum);
+  check.world.checks.commitStalls.restart(host.id);
+  check.exempt('unread-reply');
 }
 
 function reportStall(check: Check, host: HostView, stall: CommitStall, quorum: ReadyQuorum): void {

@@ -9,6 +9,9 @@ const RIVALS =
 const STALE_CANDIDATE =
   'cluster of 3; elect 0; isolate 2; client a; tick 60; heal; isolate 0; clock 1 runs 1%; tick until 1.term > 1; tick 3';
 
+const lateReply = (ticks: number) =>
+  `fail on convention; cluster of 3; elect 0; tick 5; pause 2; delay next append-response from 1 by ${ticks}; client a; tick 150; resume 2`;
+
 export const SERVERS = {
   'leader-adopts-term/during-write': {
     legal: { lines, library: server(stepsDownAt('written')) },
@@ -21,6 +24,14 @@ export const SERVERS = {
       library: viewedServer({ repliesWithOldTerm: true, bug: 'votes twice' }),
       mistake: 'votes again in the term of the request',
       failsBy: 'vote-changed',
+    },
+  },
+  'quorum-is-ready/unread-reply': {
+    legal: { lines: lateReply(60), library: viewedServer({ hasStreams: true }) },
+    bug: {
+      lines: lateReply(15),
+      library: viewedServer({ hasStreams: true, bug: 'waits for all' }),
+      mistake: 'commits nothing after it has read the replies',
     },
   },
   'term-not-durable/server-rejects': {

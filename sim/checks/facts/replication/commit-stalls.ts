@@ -28,6 +28,8 @@ function newStall(
      * responses may be stale.
      */
     isPaused,
+    /** Whether a message has arrived that the leader cannot read, because of another on its connection. */
+    hasUnreadMessage: false,
     /** The end of the leader's log, and the world's clock, when the stall began. */
     lastIndex: leader.log.lastIndex,
     since: now,
@@ -105,6 +107,11 @@ export class CommitStalls extends FactTracker {
 
   optionsChanged({ id }: HostView): void {
     this.restart(id);
+  }
+
+  couldNotRead(id: NodeId): void {
+    const stall = this.stalls[id];
+    if (stall !== undefined) stall.hasUnreadMessage = true;
   }
 
   /** Restarts a leader's deadline for committing. */
