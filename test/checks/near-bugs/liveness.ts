@@ -2,7 +2,13 @@
 
 import { WRITE } from '../exemptions/logs/common.ts';
 import { TRY } from '../exemptions/members/parts.ts';
-import { appliesUnless, before, LED, paper } from '../exemptions/progress/edits.ts';
+import {
+  appliesUnless,
+  before,
+  LED,
+  paper,
+  READS_THROUGH_LOG,
+} from '../exemptions/progress/edits.ts';
 import { EACH_MESSAGE, type NearBugs } from './near-bug.ts';
 
 export const LIVENESS: NearBugs = {
@@ -22,6 +28,7 @@ export const LIVENESS: NearBugs = {
     legal: paper(
       `${LED}; isolate 2; ${WRITE}; tick 6; transfer leadership to 1; tick 12; heal`,
       appliesUnless("log.after(applied, upTo).every(({ kind }) => kind === 'no-op')"),
+      READS_THROUGH_LOG,
     ),
     at: ['apply.ts', '(outbox.open.committed ??= [])'],
     when: "log.after(applied, upTo).at(-1).kind === 'no-op'",

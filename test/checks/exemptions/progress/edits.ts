@@ -12,6 +12,9 @@ export const on =
 
 export const paper = on('paper');
 
+/** A Raft that applies no-ops only with the next command needs this, or a ReadIndex would wait for a write. */
+export const READS_THROUGH_LOG: Edit = ['switches.ts', "'reads', ", ''];
+
 /** Puts code in front of some text. */
 export const before = (file: string, text: string, code: string): Edit => [
   file,

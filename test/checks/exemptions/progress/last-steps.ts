@@ -4,7 +4,7 @@ import * as core from '../../../../core/index.ts';
 import type { Edit } from '../../../designs/planted.ts';
 import { instead, LED as CORE_LED, misreads } from '../../bugs.ts';
 import type { ExemptionCases, SomeCases } from '../trial.ts';
-import { appliesUnless, before, LED, onInput, on, paper } from './edits.ts';
+import { appliesUnless, before, LED, onInput, on, paper, READS_THROUGH_LOG } from './edits.ts';
 
 const withoutNoOp = on('no-no-op');
 
@@ -88,6 +88,7 @@ export const LAST_STEPS = {
     legal: paper(
       LED,
       appliesUnless('log.after(applied, upTo).every(({ kind }) => kind === "no-op")'),
+      READS_THROUGH_LOG,
     ),
     bug: {
       ...paper(`${LED}; client a; tick 9`, appliesUnless('id === 2 && upTo < 3')),
