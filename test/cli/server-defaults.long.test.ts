@@ -32,7 +32,8 @@ test('a test that fails only by the missing sync does not pass', async () => {
   expect(out).toMatch(/^0 passed/m);
   expect(out).not.toContain('--without-power-cuts');
   const waived = await onEditedExample(NEVER_SYNCS, 'suite', ...ELECTIONS, '--without-power-cuts');
-  expect(waived).toMatchObject({ status: 0, out: expect.stringContaining('power cuts (waived)') });
+  expect(waived.out).toContain('power cuts (waived)');
+  expect(waived.status).toBe(0);
 });
 
 const SENDS = 'JSON.stringify(fields), redirect';
