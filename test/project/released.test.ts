@@ -3,10 +3,11 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, expect, onTestFinished, test } from 'vitest';
+import { afterAll, expect, onTestFinished, test, vi } from 'vitest';
 import { observeAction } from '../../tools/released/action.ts';
 import { accept, outcomesOf } from '../../tools/released/corpus.ts';
 import { contentsOf } from '../../tools/released/junit.ts';
+import { helpPage, isInHelp, observeFlags } from '../../tools/released/manual-commands.ts';
 import { type Observed, Workspace } from '../../tools/released/workspace.ts';
 import { slow } from '../setup/tier.ts';
 
@@ -52,6 +53,22 @@ test('a sample excuses only the absence of what it has left out', () => {
     '#2 missing',
     '#3 failed',
   ]);
+});
+
+slow.test('a corpus records the flags and the examples that only `--help` shows', async () => {
+  const user = new Workspace(mkdtempSync(join(folder, 'corpus-')), process.cwd());
+  onTestFinished(() => rmSync(user.folder, { recursive: true }));
+  vi.spyOn(user, 'load').mockResolvedValue(await import('../../apps/cli/program.ts'));
+  await observeFlags(user);
+  const { names } = user.observed;
+  expect(names['flag of fuzz']).toEqual(expect.arrayContaining(['-n', '--runs', '--pace=steady']));
+  const page = await helpPage(user);
+  const unrecorded = names.command.flatMap((command) =>
+    names[`flag of ${command}`].filter((flag) => !isInHelp(page, command, flag)),
+  );
+  expect(unrecorded, 'only hidden flags').toEqual(['--config', '--clientProcessId']);
+  expect(page.match(/(?<=^## ).+/gm)?.sort()).toEqual(names.command);
+  expect(page).toContain('\n  whitewater run my-test.raft --seed random\n');
 });
 
 test('a JUnit report may gain attributes and reword messages, but not lose or change one', () => {

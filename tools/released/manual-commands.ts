@@ -1,4 +1,4 @@
-// The command lines, flags and npm scripts that the manual shows.
+// The command lines, flags and npm scripts that the manual and `--help` show.
 
 import { cpSync, existsSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
@@ -12,8 +12,6 @@ import { isFile, layOut, type Page, pagesOf, write } from './manual.ts';
 import { PROJECTS } from './projects.ts';
 import type { Workspace } from './workspace.ts';
 
-const REFERENCE = 'docs/reference/commands.md';
-
 /** From the command's name to the end of its words. */
 const COMMAND_LINE =
   /(?:^|\$ |[|(] ?|npx (?:--no-install )?|node bin\/)whitewater(?:\.js)? ([a-z].*?)(?:\)| +# .*)?$/;
@@ -23,24 +21,14 @@ const ENDING = /^(run|check|fmt|diagram|history|complete|replay|shrink|check-ada
 /** These take seconds or need a language's tools, so a sample leaves them out. */
 const COSTLY = /^(fuzz|explore|suite|shrink|check-adapter|init)\b/;
 
+/** Notes every command, flag and choice that is accepted, and the npm scripts of the manual. */
 export async function observeFlags(user: Workspace): Promise<void> {
-  const { commands } = (await parserOf(user))();
-  const reference = pagesOf(user).find(({ name }) => name === REFERENCE);
-  for (const section of reference?.text.split(/^## /m) ?? []) {
-    const [name] = section.split('\n');
-    const command = commands.find((one) => one.name() === name);
-    if (command === undefined) continue;
-    const taken = command.options.flatMap(({ short, long = '', argChoices = [] }) => [
-      short,
-      long,
-      ...argChoices.map((choice) => `${long}=${choice}`),
-    ]);
-    const shown = section.split('\n').flatMap(flagsIn);
-    user.has('command', [name]);
-    user.has(
-      `flag of ${name}`,
-      shown.filter((flag) => taken.includes(flag)),
+  for (const command of (await parserOf(user))().commands) {
+    const flags = command.options.flatMap(({ short = [], long = '', argChoices = [] }) =>
+      [short, long, argChoices.map((choice) => `${long}=${choice}`)].flat(),
     );
+    user.has('command', [command.name()]);
+    user.has(`flag of ${command.name()}`, flags);
   }
   const { scripts } = JSON.parse(user.read('node_modules/whitewater/package.json')) as {
     scripts: object;
@@ -52,11 +40,22 @@ export async function observeFlags(user: Workspace): Promise<void> {
   );
 }
 
-/** The flags in a row of the reference, and their choices as FLAG=CHOICE. */
-function flagsIn(row: string): string[] {
-  const flags = /^\| `((-\w, )?--[\w-]+)/.exec(row)?.[1].split(', ') ?? [];
-  const choices = /\(choices: ((?:"[^"]+",? ?)+)/.exec(row)?.[1].match(/[\w-]+/g) ?? [];
-  return [...flags, ...choices.map((choice) => `${flags.at(-1) ?? ''}=${choice}`)];
+/** The help of all commands as a page of the manual, so that its examples are checked like any others. */
+export async function helpPage(user: Workspace): Promise<string> {
+  let page = '';
+  for (const command of (await parserOf(user))().commands) {
+    page += `## ${command.name()}\n\n\`\`\`text\n`;
+    command.configureOutput({ writeOut: (text) => (page += text) }).outputHelp();
+    page += '```\n\n';
+  }
+  return page;
+}
+
+/** Whether a command's section of `helpPage` shows a flag, or a choice as FLAG=CHOICE. */
+export function isInHelp(page: string, command: string, flag: string): boolean {
+  const section = page.split(/^## /m).find((one) => one.startsWith(`${command}\n`)) ?? '';
+  const terms = section.match(/(?<=^ {2})(?:-\w, )?--[\w-]+/gm) ?? [];
+  return terms.some((term) => term.split(', ').includes(flag.split('=')[0]));
 }
 
 /** Every line must be accepted. Those that can run here must also keep their exit status. */

@@ -2,8 +2,9 @@
 // `--record` keeps only those that are shown.
 
 import ts from 'typescript';
+import { isInHelp } from './manual-commands.ts';
 import { compiled, programsOf } from './manual-programs.ts';
-import { namesIn, type Page, pagesOf } from './manual.ts';
+import { HELP_PAGE, namesIn, type Page, pagesOf } from './manual.ts';
 import { entriesOf, type Workspace } from './workspace.ts';
 
 /** How many steps a member may be away from a type that a page uses or names, as in `out.write.needed`. */
@@ -49,7 +50,10 @@ export function shownBy(user: Workspace): (group: string, name: string) => boole
   const exports = [...imported, ...shown.flatMap((one) => one.exports)];
   const members = new Set(shown.flatMap((one) => one.members).map(memberText));
   const fields = namesIn(pages.flatMap(passagesOnJson));
+  const help = user.read(HELP_PAGE);
   return (group, name) => {
+    const command = /^flag of (.*)/.exec(group)?.[1];
+    if (command !== undefined) return isInHelp(help, command, name);
     if (group === 'member') return members.has(name);
     // The first part of a path is the object's `type`.
     const [, ...path] = name.match(/\w+/g) ?? [];

@@ -7,6 +7,8 @@ import { type Block, blocksOf, codeIn, read } from '../docs/pages.ts';
 import type { Workspace } from './workspace.ts';
 
 export const MANUAL = 'manual';
+/** The page that stands for `--help`. */
+export const HELP_PAGE = `${MANUAL}/help.md`;
 
 /** "Upgrading" is left out, because it names what earlier releases had. */
 const FILES = ['README.md', 'docs/**/*.md', 'examples/**', '!docs/reference/upgrading.md'];
@@ -20,10 +22,11 @@ export interface Page {
   readonly passages: readonly string[];
 }
 
-export function packManual(user: Workspace): void {
+export function packManual(user: Workspace, help: string): void {
   rmSync(user.path(MANUAL), { recursive: true, force: true });
   for (const file of globSync(FILES, { cwd: user.project }))
     cpSync(join(user.project, file), user.path(`${MANUAL}/${file}`));
+  write(user, HELP_PAGE, help);
   writeFileSync(user.path(`${MANUAL}/package.json`), '{ "type": "module" }\n');
   user.pack(MANUAL);
 }

@@ -12,6 +12,7 @@ import { observeCommands, observeFlags } from './manual-commands.ts';
 import { observeNames } from './manual-names.ts';
 import { observeBlocks, observePrograms, observeTypes } from './manual-programs.ts';
 import { observeProjects } from './projects.ts';
+import { protocolFieldsIn } from './schema-fields.ts';
 import {
   observeKitUpdates,
   observeServerProjects,
@@ -56,6 +57,8 @@ export const MANUAL_PARTS: Record<string, Part> = {
     user.whitewater('fuzz one-write.raft -j 1 -n 1 --out json/variants');
     user.whitewater('run failing.raft --trace-out json/trace.jsonl');
     user.has('field of a trace', fieldsOf(user.read('json/trace.jsonl')));
+    const schema = user.read('node_modules/whitewater/docs/protocol.schema.json');
+    user.has('field of the protocol', protocolFieldsIn(schema));
   },
   junit(user) {
     for (const [name, words] of Object.entries({

@@ -9,6 +9,7 @@ import { RANDOM_FAULTS, RANDOM_PROFILES } from '../../dsl/index.ts';
 import { type Overrides, formatReplayId } from '../../fuzz/index.ts';
 import { EDITION_NAMES, isNewerVersion } from '../../sim/index.ts';
 import { CORPORA, expectedOf, observe, releases, writeExpected } from './corpus.ts';
+import { helpPage } from './manual-commands.ts';
 import { shownBy } from './manual-names.ts';
 import { MANUAL, packManual } from './manual.ts';
 import {
@@ -59,7 +60,7 @@ export async function record(project: string): Promise<string> {
   remove('changes.jsonl', 'scenarios', 'campaign', 'failures', 'server-data');
   remove('known.json', 'known', 'shards', 'course', 'lab', 'with-adapter', 'host-data');
   copyShipped(user);
-  packManual(user);
+  packManual(user, await helpPage(user));
   packProjects(user);
   packAdapters(user);
   await writeStored(user);
