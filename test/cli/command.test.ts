@@ -110,14 +110,18 @@ describe('help', () => {
   });
 });
 
-test('the help starts with the eight commands that most people need', async () => {
+test('the help lists each command once, under its job', async () => {
   const { out } = await whitewater(folderWith({}), ['--help']);
-  const [main, others] = out
-    .split(/^(?:Other c|C)ommands:$/m)
-    .slice(1)
-    .map((group) => group.match(/(?<=^ {2})[a-z-]+/gm));
-  expect(main).toEqual(['init', 'run', 'fuzz', 'replay', 'view', 'suite', 'check-adapter', 'lab']);
-  expect(others).toEqual(expect.arrayContaining(['shrink', 'worker', 'help']));
+  const groups = [...out.matchAll(/^(\S.*):\n((?: {2}[a-z].*\n)+)/gm)].map(
+    ([, heading, lines]) => `${heading}: ${lines.match(/(?<=^ {2})[a-z-]+/gm)?.join(' ')}`,
+  );
+  expect(groups).toEqual([
+    'Write and run tests: init run repl check fmt lsp',
+    'Search for bugs: fuzz explore merge worker',
+    'Replay and debug a run: replay shrink view play diagram',
+    'Test your own Raft: check-adapter suite lab history',
+    'Other commands: complete help',
+  ]);
 });
 
 test.each(['run', 'fuzz', 'replay'])('the help of %s has common flags first', async (name) => {
