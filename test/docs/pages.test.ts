@@ -4,10 +4,21 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import {
+  CALLS,
+  HelloAnswerSchema,
+  OutputSchema,
+  TickAnswerSchema,
+} from '../../sim/protocol/messages.ts';
 import * as glossary from '../../tools/docs/glossary.ts';
 import { blocksOf, codeIn, numberedGuides, PAGES, read } from '../../tools/docs/pages.ts';
 import { protocolSchema } from '../../tools/docs/protocol.ts';
 import { drawn, generated, GENERATED, PICTURES } from '../../tools/docs/tables.ts';
+import {
+  protocolFieldsIn,
+  type Schema,
+  schemaFieldsOf,
+} from '../../tools/released/schema-fields.ts';
 import { fast, slow } from '../setup/tier.ts';
 import { assertShown } from './transcripts.ts';
 
@@ -25,6 +36,27 @@ test.each(PICTURES)('$name is up to date; otherwise run `npm run docs`', async (
 
 slow.test('protocol.schema.json is up to date; otherwise run `npm run docs`', async () => {
   expect(readFileSync('docs/protocol.schema.json', 'utf8')).toBe(await protocolSchema());
+});
+
+test('protocol.schema.json has every field and choice that Whitewater sends or accepts', () => {
+  const lines = {
+    call: { anyOf: Object.values(CALLS) },
+    helloAnswer: HelloAnswerSchema,
+    tickAnswer: TickAnswerSchema,
+    answer: OutputSchema,
+  };
+  const fields = protocolFieldsIn(read('docs/protocol.schema.json'));
+  expect(fields).toEqual(
+    Object.entries(lines).flatMap(([name, line]) => schemaFieldsOf(line as Schema, name)),
+  );
+  expect(fields).toContain('call.start.entries[].members.voters');
+  expect(fields).toContain('tickAnswer.outputs[].status.role=leader');
+});
+
+test('protocol.md names only definitions that the schema has', () => {
+  const { $defs } = JSON.parse(read('docs/protocol.schema.json')) as { $defs: object };
+  const named = read('docs/reference/protocol.md').match(/(?<=\$defs\/)\w+/g)!;
+  expect(Object.keys($defs)).toEqual(expect.arrayContaining(named));
 });
 
 const GUIDES = numberedGuides();

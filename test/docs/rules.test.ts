@@ -1,5 +1,11 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
+import { EXEMPTION_REASONS, EXEMPTIONS } from '../../sim/index.ts';
+
+it('the table of exemptions explains each reason that the manual only names', () => {
+  const rows = [...EXEMPTIONS].map(([id, { when }]) => [id.split('/')[1], when]);
+  expect(rows).toEqual(expect.arrayContaining(Object.entries(EXEMPTION_REASONS)));
+});
 
 it('the map of rules names only codes that a check reports', () => {
   const [, rest] = readFileSync('sim/checks/README.md', 'utf8').split(

@@ -1,4 +1,4 @@
-// The generated parts of docs/reference/protocol.md, from the schemas that check the messages.
+// The generated parts of docs/reference/protocol.md, and docs/protocol.schema.json, from the schemas that check the messages.
 
 import type { TObject, TSchema } from '@sinclair/typebox';
 import { format, resolveConfig } from 'prettier';
@@ -21,42 +21,28 @@ import {
   StatusSchema,
   TickAnswerSchema,
 } from '../../sim/protocol/messages.ts';
-import { type Cells, code, codes, table } from './table.ts';
+import { code, codes, table } from './table.ts';
 import { reportRequiredFor } from '../../sim/index.ts';
 
-/** Objects with a table of their own, by their fields, because optional fields have copies. */
-const OBJECTS = new Map<unknown, string>(
-  Object.entries({
-    Status: StatusSchema,
-    Message: MessageSchema,
-    Entry: EntrySchema,
-    Snapshot: SnapshotSchema,
-    Members: MembersSchema,
-  }).map(([name, { properties }]) => [properties, name]),
-);
+/** What the schema defines once, by name. Every other use refers to the definition. */
+const DEFINITIONS: Readonly<Record<string, TObject>> = {
+  ...Object.fromEntries(Object.entries(CALLS).map(([name, call]) => [`${name}Call`, call])),
+  options: CALLS.start.properties.options,
+  helloAnswer: HelloAnswerSchema,
+  contract: HelloAnswerSchema.properties.contract,
+  tickAnswer: TickAnswerSchema,
+  answer: OutputSchema,
+  status: StatusSchema,
+  write: OutputSchema.properties.write,
+  message: MessageSchema,
+  entry: EntrySchema,
+  snapshot: SnapshotSchema,
+  members: MembersSchema,
+};
 
 export const PROTOCOL_TABLES: Readonly<Record<string, () => string>> = {
   'adapter conversation': conversation,
-  'adapter calls': () =>
-    table(
-      ['call', 'fields', 'meaning'],
-      Object.entries(CALLS).map(([name, { description = '', properties, required = [] }]) => [
-        code(name),
-        name === 'start'
-          ? '[below](#the-fields-of-start)'
-          : codes(
-              Object.keys(properties)
-                .filter((field) => field !== 'call' && field !== 'node')
-                .map((field) => nameOf(field, required)),
-            ),
-        description,
-      ]),
-    ),
-  'adapter start': () =>
-    fieldsOf(CALLS.start, ['call', 'options', 'members', 'snapshot', 'entries']),
-  'adapter options': () => fieldsOf(CALLS.start.properties.options),
-  'adapter hello': () => fieldsOf(HelloAnswerSchema, ['contract']),
-  'adapter contract': () => fieldsOf(HelloAnswerSchema.properties.contract),
+  'adapter calls': () => `${codes(Object.keys(CALLS))}.\n`,
   'adapter capabilities': () =>
     table(
       ['capability', 'enables', 'needs'],
@@ -66,49 +52,46 @@ export const PROTOCOL_TABLES: Readonly<Record<string, () => string>> = {
         reportRequiredFor(name) ?? '',
       ]),
     ),
-  'adapter output': () => fieldsOf(OutputSchema, ['write']),
-  'adapter write': () => fieldsOf(OutputSchema.properties.write),
-  'adapter status': () => fieldsOf(StatusSchema),
-  'adapter message': () => fieldsOf(MessageSchema),
-  'adapter entry': () => fieldsOf(EntrySchema),
-  'adapter snapshot': () => fieldsOf(SnapshotSchema),
-  'adapter members': () => fieldsOf(MembersSchema),
 };
 
-function nameOf(field: string, required: readonly string[]): string {
-  return required.includes(field) ? field : `${field}?`;
+/** A definition as people read it: its description first, its choices as an `enum`, and no copy of another. */
+function definitionOf(schema: TSchema): object {
+  const { description, type, anyOf, items, properties, ...rest } = schema;
+  const cases = anyOf as TSchema[] | undefined;
+  if (cases?.every((one) => 'const' in one))
+    return { description, enum: cases.map((one): unknown => one.const), ...rest };
+  return {
+    description,
+    type: type as unknown,
+    ...rest,
+    anyOf: cases?.map(useOf),
+    items: items === undefined ? undefined : useOf(items as TSchema),
+    properties: properties === undefined ? undefined : fieldsOf(schema as TObject),
+  };
 }
 
-/** A row for each field, except those that the page explains elsewhere. */
-function fieldsOf(schema: TObject, elsewhere: readonly string[] = []): string {
-  return table(['field', 'type', 'meaning'], rowsOf(schema, elsewhere));
+function fieldsOf({ properties }: TObject): object {
+  const answer: Record<string, TSchema> = OutputSchema.properties;
+  return Object.fromEntries(
+    Object.entries(properties).map(([field, schema]) => [
+      field,
+      // Each output of `tick` has all fields of an answer.
+      properties !== answer && answer[field] === schema
+        ? { $ref: `#/$defs/answer/properties/${field}` }
+        : useOf(schema),
+    ]),
+  );
 }
 
-function rowsOf({ properties, required = [] }: TObject, elsewhere: readonly string[]): Cells[] {
-  return Object.entries(properties)
-    .filter(([field]) => !elsewhere.includes(field))
-    .map(([field, schema]) => [
-      code(nameOf(field, required)),
-      typeOf(schema),
-      schema.description ?? '',
-    ]);
-}
-
-function typeOf(schema: TSchema): string {
-  const { type, const: constant, anyOf, items, properties, required = [] } = schema;
-  const name = OBJECTS.get(properties);
-  if (name !== undefined) return name;
-  if (anyOf !== undefined) return (anyOf as TSchema[]).map(typeOf).join(', ');
-  if (constant !== undefined) return code(String(constant));
-  if (type === 'array') {
-    if (items === HelloAnswerSchema.properties.can.items) return '[capabilities](#capabilities)';
-    return `list of ${typeOf(items as TSchema)}`;
-  }
-  if (type === 'object') {
-    const fields = Object.keys(properties as object);
-    return code(`{${fields.map((field) => nameOf(field, required as string[])).join(', ')}}`);
-  }
-  return type === 'integer' ? 'int' : ((type as string | undefined) ?? 'any');
+function useOf(schema: TSchema): object {
+  // An optional field has a copy of its schema, which shares the `properties`.
+  const found = Object.entries(DEFINITIONS).find(([, one]) => one.properties === schema.properties);
+  if (found === undefined) return definitionOf(schema);
+  const [name, { description }] = found;
+  return {
+    ...(schema.description !== description && { description: schema.description }),
+    $ref: `#/$defs/${name}`,
+  };
 }
 
 /** All calls and answers as a JSON Schema: docs/protocol.schema.json. */
@@ -121,10 +104,10 @@ export async function protocolSchema(): Promise<string> {
       $ref: `#/$defs/${name}`,
     })),
     $defs: {
-      call: { anyOf: Object.values(CALLS) },
-      helloAnswer: HelloAnswerSchema,
-      tickAnswer: TickAnswerSchema,
-      answer: OutputSchema,
+      call: { anyOf: Object.values(CALLS).map(useOf) },
+      ...Object.fromEntries(
+        Object.entries(DEFINITIONS).map(([name, one]) => [name, definitionOf(one)]),
+      ),
     },
   };
   return format(JSON.stringify(schema), { ...(await resolveConfig('docs')), parser: 'json' });

@@ -29,8 +29,13 @@ export const RULE_TABLES: Readonly<Record<string, () => string>> = {
       ]),
     ),
   exemptions: () => table(['exemption', 'rules', 'applies when', 'still checked'], exemptionRows()),
-  excuses: () => reasons('reason', Object.entries(EXEMPTION_REASONS)),
-  omissions: () => reasons('reason', Object.entries(NOT_CHECKED_REASONS)),
+  // The table of exemptions says when each applies.
+  excuses: () => `${codes(Object.keys(EXEMPTION_REASONS))}.\n`,
+  omissions: () =>
+    table(
+      ['reason', 'meaning'],
+      Object.entries(NOT_CHECKED_REASONS).map(([name, meaning]) => [code(name), meaning]),
+    ),
 };
 
 function ruleCells(rule: Rule, levelOfProperty: string): Cells {
@@ -71,11 +76,4 @@ function reportText(rule: Rule): readonly string[] {
   const reports = reportsNeededBy(rule);
   if (reports.length === ADAPTER_REPORTS.length) return ['all'];
   return reports.length > 1 ? reports.filter((report) => report !== 'status') : reports;
-}
-
-function reasons(head: string, of: readonly (readonly [string, string])[]): string {
-  return table(
-    [head, 'meaning'],
-    of.map(([name, meaning]) => [code(name), meaning]),
-  );
 }

@@ -26,7 +26,6 @@ import { CAPABILITIES as DECLARED } from '../../sim/protocol/messages.ts';
 import { EXIT_STATUS } from '../../apps/system/common/exit.ts';
 import { STORIES } from '../../apps/web/content/index.ts';
 import { BEHAVIOUR_TABLES } from './behaviours.ts';
-import { commandReference } from './commands.ts';
 import * as glossary from './glossary.ts';
 import { withLinks } from './links.ts';
 import { PAGES, read } from './pages.ts';
@@ -48,18 +47,17 @@ const TABLES: Readonly<Record<string, () => string>> = {
   'server adapter in JavaScript': () => listing('js', 'adapters/javascript/server/adapter.mjs'),
   'server adapter in Go': () => listing('go', 'adapters/go/server/adapter.go'),
   'server adapter in Python': () => listing('python', 'adapters/python/server/adapter.py'),
-  commands: commandReference,
-  statements: () =>
-    [
-      table(
-        ['group', 'options'],
-        Object.entries(SHARED_OPTIONS).map(([group, options]) => [
-          `_${group}_`,
-          optionLines(options).join('<br>'),
-        ]),
-      ),
-      ...[...new Set(commands.map(({ family }) => family))].map(statementsOf),
-    ].join('\n'),
+  'shared options': () =>
+    table(
+      ['group', 'options'],
+      Object.entries(SHARED_OPTIONS).map(([group, options]) => [
+        `_${group}_`,
+        optionLines(options).join('<br>'),
+      ]),
+    ),
+  ...Object.fromEntries(
+    commands.map(({ family }) => [`statements of ${family}`, () => statementsOf(family)]),
+  ),
   stories: () =>
     table(
       ['story', 'ID'],
