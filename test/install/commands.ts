@@ -188,8 +188,7 @@ export async function checkMainCommands(shell: Shell): Promise<readonly string[]
 export async function checkCommands(shell: Shell): Promise<readonly string[]> {
   for (const [name, text] of Object.entries(FILES)) shell.write(name, text);
   const help = await shell.run('npx whitewater --help');
-  const listed: string[] =
-    /^Commands:\n([^]*?)\n\n/m.exec(help)?.[1].match(/(?<=^ {2})[a-z-]+/gm) ?? [];
+  const listed: string[] = help.match(/(?<=^ {2})[a-z][a-z-]*/gm) ?? [];
   assert(listed.length > 0, help);
   const unused = listed.filter((name) => !Object.hasOwn(USES, name));
   assert.deepEqual(unused, [], 'add these commands to USES in test/install/commands.ts');
