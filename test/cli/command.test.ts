@@ -113,7 +113,7 @@ describe('help', () => {
 test('the help lists each command once, under its job', async () => {
   const { out } = await whitewater(folderWith({}), ['--help']);
   const groups = [...out.matchAll(/^(\S.*):\n((?: {2}[a-z].*\n)+)/gm)].map(
-    ([, heading, lines]) => `${heading}: ${lines.match(/(?<=^ {2})[a-z-]+/gm)?.join(' ')}`,
+    ([, heading, lines]) => `${heading}: ${lines.match(/(?<=^ {2})[a-z-]+/gm)!.join(' ')}`,
   );
   expect(groups).toEqual([
     'Write and run tests: init run repl check fmt lsp',
