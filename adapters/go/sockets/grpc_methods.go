@@ -37,12 +37,21 @@ func unarySignature(fullMethod string) *signature {
 					return signatures[fullMethod]
 				}
 			}
-		} else if method, ok := owner.MethodByName(name); ok && found == nil {
-			found = signatureOf(method.Type)
+		} else if found == nil {
+			found = signatureByName(owner, name)
 		}
 	}
 	signatures[fullMethod] = found
 	return found
+}
+
+func signatureByName(owner reflect.Type, name string) *signature {
+	// Package reflect panics on a method whose type the linker has dropped. No service has such a method.
+	defer func() { _ = recover() }()
+	if method, ok := owner.MethodByName(name); ok {
+		return signatureOf(method.Type)
+	}
+	return nil
 }
 
 // signatureOf accepts func(context.Context, *Request) (*Response, error), with or without a receiver.
