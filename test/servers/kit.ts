@@ -18,6 +18,7 @@ export interface Shape extends Design {
   readonly hidesStore?: true;
   /** Each caller has one TCP connection to each peer, which keeps its order. */
   readonly hasStreams?: true;
+  readonly contract?: { readonly configuration: 'apply' };
   readonly declares?: Partial<ServerHello>;
 }
 
@@ -62,7 +63,7 @@ export function viewedServer(shape: Shape = {}): () => Answerer {
   };
 }
 
-function helloOf({ reads = 'quorum', sessions, inMemory, firstIndex, declares }: Shape) {
+function helloOf({ reads = 'quorum', sessions, inMemory, firstIndex, declares, contract }: Shape) {
   const ids = Array.from({ length: 32 }, (_, id) => [address(id)]);
   const functions = ['delete', 'snapshot', ...(inMemory ? [] : ['save'])];
   return {
@@ -72,7 +73,7 @@ function helloOf({ reads = 'quorum', sessions, inMemory, firstIndex, declares }:
     can: [],
     options: [],
     fixed: { noOp: true },
-    contract: { heartbeatsPerTimeout: 3 },
+    contract: { heartbeatsPerTimeout: 3, ...contract },
     model: { electionTimeoutTicksMin: 10, excludes: ['mixed-options'] },
     server: { reads, sessions, inMemory, firstIndex, ids, functions, rpcs: RPCS, ...declares },
   };

@@ -50,9 +50,11 @@ export class ServerMemoryTracker {
     this.empty = LogHistory.beginning(members.voters, semantics);
     const base = LogHistory.beginning(members.voters, semantics, snapshot);
     let last = base;
-    for (const { index, term, data, members: changed } of entries) {
+    for (const { index, term, kind, data } of entries) {
+      // A stored change has `members` only if it takes effect when appended, but its `data` always lists them.
+      const voters = () => data?.split(' ').map(Number) ?? [];
       if (index > base.index)
-        last = last.extended({ term, data, voters: changed && (() => changed.voters) });
+        last = last.extended({ term, data, ...(kind === 'configuration' && { voters }) });
     }
     const compacted = (entries.at(0)?.index ?? base.index + 1) - 1;
     this.log = { last, snapshot: base, compacted };
