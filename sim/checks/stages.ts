@@ -42,6 +42,7 @@ const TOPIC_BY_RULE: Partial<Record<RuleCode, StageTopic | null>> = {
   'clients-wait': 'clients',
   'first-try-fails': 'clients',
   'applied-write-unconfirmed': 'clients',
+  'deposed-leader-keeps-request': 'clients',
   'no-write': 'clients',
   'shutdown-hangs': null,
   'operation-hangs': null,

@@ -24,6 +24,7 @@ const {
   'stalls-under-delays': dropsVotes,
   'rejection-restarts-timer': keepsWaiting,
   'blocked-majority': losesPromotion,
+  'deposed-leader-keeps-request': keepsRequest,
   ...OF_THE_CORE
 } = CASES;
 
@@ -49,8 +50,11 @@ it.each([
   ['rejection-restarts-timer', keepsWaiting],
   ['failing-disk', keepsLeading],
   ['stalls-under-delays', dropsVotes],
+  ['deposed-leader-keeps-request', keepsRequest],
 ])('a violation of the rule %s gives a warning, and the run passes', (code, one) => {
-  const results = [one, { ...one, bug: {} }].map((each) => runCase(each));
+  const results = [one, { ...one, ...('server' in one && { server: {} }), bug: {} }].map((each) =>
+    runCase(each),
+  );
   expect(results.map(outcomeOf)).toEqual(['passed', 'passed']);
   expect(results.map(({ warnings }) => warnings?.map(({ rule }) => rule))).toEqual([
     [code],

@@ -76,11 +76,14 @@ long.test('the suite fails a leader whose batches exceed its framework’s limit
   expect(failure?.message).toContain('still false');
 });
 
-// docs/reference/servers.md lists these limits. Once a bug is found, move it into the table above.
-it.fails.each<[Bug, string]>([
-  ['leaves clients waiting', 'isolate 0; client 1 writes x = 1; elect 1; heal; tick 99'],
-])('not found yet: a server that %s', (bug, lines) => {
-  expect(run({ bug }, lines).failure).toBeDefined();
+it('a stored membership change that takes effect when applied is no command after a restart', () => {
+  const shape = {
+    contract: { configuration: 'apply' },
+    declares: { functions: ['change'] },
+  } satisfies Shape;
+  expect(outcomeOf(run(shape, 'tick 9; add 3; tick 20; crash 1; restart 1; tick 20'))).toBe(
+    'passed',
+  );
 });
 
 it('a test is skipped, and sends no tidier value than its line says', () => {

@@ -40,6 +40,7 @@ export * from './session-shared.ts';
 export * from './rejected-write-applied.ts';
 export * from './uncommitted-write-confirmed.ts';
 export * from './uncommitted-change-confirmed.ts';
+export * from './deposed-leader-keeps-request.ts';
 export * from './one-change.ts';
 export * from './joint-steps.ts';
 export * from './only-voters-campaign.ts';

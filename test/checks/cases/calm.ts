@@ -32,6 +32,11 @@ export const CALM = {
     lines: 'client 1 sends a to 0; tick 30',
     server: { bug: 'misses its first write' },
   },
+  'deposed-leader-keeps-request': {
+    given: 'cluster of 3; elect 0',
+    lines: 'isolate 0; client 1 sends a to 0; tick 2; elect 1; heal; tick 150',
+    server: { bug: 'leaves clients waiting' },
+  },
   'uncommitted-change-confirmed': {
     given: 'cluster of 3; elect 0; tick 9',
     lines: 'remove 2; tick 9',
