@@ -50,7 +50,8 @@ export class KeyValueStoreChecker {
     const shown = (stored: string): string =>
       sanitizedLine(decodeStoredValue(key, stored), 100) || 'missing';
     const applied = shown(expected);
-    const stored = shown(value);
+    // Two requests can write the same text.
+    const stored = shown(value) === applied ? 'that of another write of it' : shown(value);
     const difference = key.startsWith(KEYLESS_COMMAND_PREFIX)
       ? `including ${applied === 'converged' ? 'the final check’s write' : `the command ${applied}`}, but in its store that value is ${stored}`
       : `after which ${unescapeFromServer(key)} is ${applied}, but in its store that is ${stored}`;
