@@ -276,6 +276,13 @@ export const BUGS: Record<string, Bug> = {
       javascript: [['server', "readFileSync(file, 'utf8')", "readFileSync(file, 'latin1')"]],
     },
   },
+  'the file has escapes that JSON lacks': {
+    tests: 'clients/untidy-values.raft',
+    finds: /"rule":"cannot-recover"/,
+    edits: {
+      javascript: [['server', 'snapshot, log })', "$&.replaceAll(/\\p{Cf}/gu, '\\\\U000e0067')"]],
+    },
+  },
   'a line end in a value breaks the file': {
     tests: 'clients/untidy-values.raft',
     finds: /"rule":"cannot-recover"/,
