@@ -122,6 +122,7 @@ const CAPABILITY_INFERRED_SINCE: Readonly<Partial<Record<Capability, string>>> =
   'first-election': '0.9.0',
   'any-values': '1.2.0',
   'own-deadlines': '2.0.0',
+  'running-removed': '2.0.0',
 };
 
 /**
