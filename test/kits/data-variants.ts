@@ -94,6 +94,26 @@ export const BUGS: Record<string, Bug> = {
       go: [['disk', 'check(os.Rename(file.Name(), name))', 'os.Rename(file.Name(), name)']],
     },
   },
+  'a failed write leads to a nil dereference': {
+    tests: 'storage/failed-write-is-not-acknowledged.raft',
+    finds: /"rule":"crash"/,
+    edits: {
+      javascript: [
+        [
+          'server',
+          'function save() {',
+          '$& let done; try { replaceFile(); done = {}; } catch {} done.at = 0; }\nfunction replaceFile() {',
+        ],
+      ],
+      go: [
+        [
+          'disk',
+          'check(errors.Join(json.NewEncoder(file).Encode(s), ',
+          'if json.NewEncoder(file).Encode(s) != nil { s = nil; s.Term++ }; check(errors.Join(',
+        ],
+      ],
+    },
+  },
   'it stops accepting after an error': {
     tests: 'replication/failed-accept.raft',
     finds: /"verdict":"(failed|stalled)"/,
