@@ -10,12 +10,8 @@ import {
   PLACEHOLDER_REASON_PREFIX,
 } from '../../apps/bugs/known/format.ts';
 import { scenarioPathOfCase } from '../../apps/bugs/known/scenarios.ts';
-import type { EditionName } from '../../sim/index.ts';
 import { type Impact, IMPACTS, type Label, labelOf } from './labels/index.ts';
 import type { Program } from './programs.ts';
-
-/** A released edition in which every list has rates. */
-export const LISTS_EDITION: EditionName = '0.8';
 
 /** An entry of a program's list. */
 export interface Listed extends KnownBugEntry, Label {
@@ -41,12 +37,6 @@ const RULES: Readonly<Record<Impact, readonly string[]>> = {
 
 export function listOf({ id }: Program): string {
   return `adapters/known/${id}.json`;
-}
-
-/** The edition of the list's newest rates, and so that of the figures in `measured/`. */
-export function editionOf(program: Program): EditionName {
-  const file = listOf(program);
-  return readKnownBugList(file, file).rates?.at(-1)?.edition ?? LISTS_EDITION;
 }
 
 /** Throws if an entry has no label. */

@@ -6,7 +6,7 @@ import { closeSync, existsSync, mkdirSync, openSync, readFileSync, rmSync } from
 import type { ResultCaveats } from '../../apps/cli/report/account.ts';
 import type { SuiteSummary } from '../../apps/cli/report/reporter.ts';
 import type { KnownBugSummary } from '../../apps/bugs/known/summary.ts';
-import { editionOf, listOf, optionsOf } from './known.ts';
+import { listOf, optionsOf } from './known.ts';
 import type { Program } from './programs.ts';
 
 type Counts = Readonly<Record<string, number | undefined>>;
@@ -58,8 +58,7 @@ export async function whitewater(program: Program, words: readonly string[]): Pr
   const out = `${OUTPUTS}/${program.id}-${words[0]}`;
   rmSync(out, { recursive: true, force: true });
   mkdirSync(OUTPUTS, { recursive: true });
-  const fuzzing =
-    words[0] === 'fuzz' ? ['--edition', editionOf(program), '--no-shrink', '--out', out] : [];
+  const fuzzing = words[0] === 'fuzz' ? ['--no-shrink', '--out', out] : [];
   const all = [...words, ...optionsOf(program), ...fuzzing, '--no-cause', '--json'];
   const output = openSync(`${out}.jsonl`, 'w');
   await once(

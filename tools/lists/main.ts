@@ -8,7 +8,6 @@ import { parseArgs } from 'node:util';
 import { globSync } from 'tinyglobby';
 import { loadEngine } from '../../apps/engine/load.ts';
 import { runToEnd } from '../../apps/system/runs/execute.ts';
-import { LISTS_EDITION } from '../implementations/known.ts';
 import type { Summary } from '../implementations/measure.ts';
 import { LibraryCopy } from '../detection/planting-go/copy.ts';
 import { LIBRARIES } from '../detection/planting-go/libraries.ts';
@@ -112,7 +111,7 @@ function pushJob(kind: Change['kind'], adapter: string): string {
 function fuzz(adapter: string, runs: string, ...more: string[]): Summary {
   const out = join(copy.folder, `out-${++sessions}`);
   const words = ['--seed', '1', '--runs', runs, '--jobs', values.jobs, '--no-shrink', '--out', out];
-  return whitewater(adapter, 'fuzz', '--edition', LISTS_EDITION, ...words, ...more);
+  return whitewater(adapter, 'fuzz', ...words, ...more);
 }
 
 function whitewater(adapter: string, ...words: string[]): Summary {
@@ -135,7 +134,7 @@ async function hashesOf(adapter: string): Promise<string[]> {
   const hashes = [];
   for (let index = 0; index < HASHED_RUNS; index += 1) {
     const spec = { seed: `1.${index}`, profile: 'everything', overrides: {} } as const;
-    const run = runner.startRandom({ ...spec, edition: LISTS_EDITION });
+    const run = runner.startRandom(spec);
     hashes.push((await runToEnd(run, new AbortController().signal, {})).hash);
   }
   raft?.end();
