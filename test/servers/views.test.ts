@@ -72,8 +72,9 @@ long.test('the suite fails a leader whose batches exceed its framework’s limit
   const shape = { neverCompacts: true, requestBytesMax: 102_400 } as const;
   const tests = suiteTests(/large-backlog/);
   expect(outcomeOf(runSuite(viewedServer(shape), tests)[0])).toBe('passed');
-  const [{ failure }] = runSuite(viewedServer({ ...shape, bug: 'unlimited batches' }), tests);
-  expect(failure?.message).toContain('still false');
+  // The follower hears nothing more, so it campaigns again and again.
+  const [result] = runSuite(viewedServer({ ...shape, bug: 'unlimited batches' }), tests);
+  expect(outcomeOf(result)).toBe('idle-leader-deposed');
 });
 
 it('a stored membership change that takes effect when applied is no command after a restart', () => {
