@@ -4,7 +4,7 @@ import { basename, posix } from 'node:path';
 import { grouped } from '../../sim/view/index.ts';
 import { FIXES, fixFiles, loadFix } from '../detection/known-bugs/fix.ts';
 import { type Finding, findingsOf, KINDS } from './findings.ts';
-import { editionOf, optionsOf } from './known.ts';
+import { optionsOf } from './known.ts';
 import { FINDERS } from './labels/index.ts';
 import { commands, distinct, table } from './markdown.ts';
 import { measuredOf } from './measure.ts';
@@ -83,29 +83,16 @@ function figures(programs: readonly Program[]): string[] {
       program.version,
       ...counts.map((count) => (count === undefined ? '–' : grouped(count))),
       fuzz?.seed ?? '–',
-      fuzz === undefined ? '–' : editionOf(program),
     ];
   });
   const { seed = '1' } = measuredOf(first).fuzz ?? {};
   return [
     '## What was tested',
     table(
-      [
-        'version',
-        'suite tests',
-        'known to fail',
-        'skipped',
-        'runs',
-        'known to fail',
-        'seed',
-        'edition',
-      ],
+      ['version', 'suite tests', 'known to fail', 'skipped', 'runs', 'known to fail', 'seed'],
       rows,
     ),
-    commands(
-      ['suite', ...optionsOf(first)],
-      ['fuzz', '--edition', editionOf(first), '--seed', seed, ...optionsOf(first)],
-    ),
+    commands(['suite', ...optionsOf(first)], ['fuzz', '--seed', seed, ...optionsOf(first)]),
     `No other test or run failed. A test is skipped if it needs a feature that the library or its adapter lacks.
 A run counts for a finding if it matches the finding's entry in the list. We did not trace every run, so some may have another cause.
 An entry accepts only the circumstances of its scenarios, so a longer fuzz session can report a listed defect as new.`,
