@@ -5,8 +5,9 @@ import { globSync } from 'tinyglobby';
 import { expect, test } from 'vitest';
 import { readKnownBugList } from '../../apps/bugs/known/format.ts';
 import { parseFile, TestRun } from '../../dsl/index.ts';
+import { drawsAlike } from '../../dsl/migrations/index.ts';
 import { createRandomPort } from '../../fuzz/index.ts';
-import { levelOf, NO_OPERATIONS, PROPERTIES } from '../../sim/index.ts';
+import { levelOf, NEWEST_EDITION, NO_OPERATIONS, PROPERTIES } from '../../sim/index.ts';
 import { findingsOf } from '../../tools/implementations/findings.ts';
 import { entriesOf, listOf, scenarioOf } from '../../tools/implementations/known.ts';
 import { LABELS } from '../../tools/implementations/labels/index.ts';
@@ -52,10 +53,10 @@ test('the lists of known bugs correspond one to one to the tested implementation
 });
 
 test.each(PROGRAMS.map(listOf))(
-  '%s records the failure rates of default fuzz sessions for each expected edition',
+  '%s has the rates of the default session, and no others',
   (list) => {
     const { rates = [] } = readKnownBugList(list, list);
-    expect(rates.map(({ edition }) => edition)).toEqual(['0.8', '0.9', '1.0', '1.1', '1.2']);
+    expect(rates.map(({ edition }) => drawsAlike(edition, NEWEST_EDITION))).toEqual([true]);
   },
 );
 
