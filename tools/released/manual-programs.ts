@@ -57,6 +57,8 @@ function writePrograms(user: Workspace): Program[] {
 export function observePrograms(user: Workspace): void {
   for (const { page, block, folder } of writePrograms(user)) {
     const place = `${page.name}:${block.line}`;
+    // A program that takes arguments is a server, which would never end. Its types are checked.
+    if (block.text.includes('process.argv')) continue;
     // A clone would first build the viewer, with libraries from the network.
     if (block.text.includes('writePage(') && user.leavesToWhole(place)) continue;
     const file = `${block.line}.mjs`;
