@@ -147,6 +147,6 @@ export function programsOf(packages: string): Promise<string> {
 /** A project that has only this package, which is anything that `npm install` takes. */
 export async function projectWith(source: string, shell: Shell): Promise<Shell> {
   shell.write('package.json', '{ "private": true, "type": "module" }\n');
-  await shell.run(`npm install --save-dev '${source}'`);
+  await shell.run(`npm install --save-dev --allow-git=all '${source}'`);
   return shell;
 }
