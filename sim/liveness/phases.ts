@@ -176,8 +176,7 @@ function* readPhase(
   { stallsWithSteadyLeader }: Experiments,
 ): RunningPhase {
   const { world, longestTimeout } = recovery;
-  const servedIn = recovery.calmTrial?.readsServedIn;
-  if (servedIn !== undefined && servedIn === world.leader()?.core.currentTerm) return;
+  if (hasCalmTrialServedReads(recovery)) return;
   const makeCopy = (): World => (recovery.readCopy = copyWithoutProgressRules(world));
   for (;;) {
     const unread = findUnservedRead(world, requestTicks(world, longestTimeout), makeCopy);
@@ -195,6 +194,16 @@ function* readPhase(
       yield* writePhase(recovery);
     }
   }
+}
+
+/**
+ * Whether the reads of the calm trial stand in for the final reads. That trial has silenced the clients, so it
+ * does not if one still has queued requests: they are sent only beside the final reads.
+ */
+function hasCalmTrialServedReads({ world, calmTrial }: RecoveryProgress): boolean {
+  const servedIn = calmTrial?.readsServedIn;
+  if (servedIn === undefined || servedIn !== world.leader()?.core.currentTerm) return false;
+  return [...world.clients.values()].every(({ queue }) => queue.length === 0);
 }
 
 /**
