@@ -133,7 +133,13 @@ test('it writes the project file, which names the adapter for all', async () => 
     }
     "
   `);
-  expect(textOf('new/WHITEWATER.md')).toContain('$ whitewater suite\n');
+  // The first adapter is a black box, on which `suite` would end with an error.
+  const guide = textOf('new/WHITEWATER.md');
+  expect(guide).toContain('$ whitewater run scenarios\n$ whitewater fuzz --minutes 5\n');
+  expect(guide).toContain(
+    'take step 1 of [README.md](README.md)\nbefore you run `whitewater suite`',
+  );
+  expect(guide).toContain('$ whitewater suite --adapter bin/lab\n');
   for (const file of [PUSH_WORKFLOW_PATH, NIGHTLY_WORKFLOW_PATH])
     expect(workflowIn(textOf(`new/${file}`)).action.with).not.toHaveProperty('adapter');
 

@@ -175,13 +175,20 @@ function renderProjectGuide(language: KitLanguage, layout: KitLayout): string {
     layout.below === '' ? ['', ''] : ['../', ' Type all commands in the folder above this one.'];
   const named = `[${PROJECT_FILE_NAME}](${up}${PROJECT_FILE_NAME}) names the first adapter below, so commands in its\nfolder need no \`--adapter\`. They first run its \`build\`, if it has one, and \`--watch\` follows its \`sources\`.\nTo use another adapter, put its commands there.\n\n`;
   const sections = programs.map((program, at) => {
-    const checks = adapterTestCommands(program, at === 0);
+    // A library's first adapter is a black box, on which `suite` ends with an error.
+    const isBlackBox = at === 0 && !usesServerExample(language);
+    const checks = adapterTestCommands(program, at === 0).filter(
+      (command) => !(isBlackBox && command === 'suite'),
+    );
+    const suiteNote = isBlackBox
+      ? `\nThis adapter is a black box, and the suite needs to know who leads. So take step 1 of [${readme}](${readme})\nbefore you run \`whitewater suite\`.\n`
+      : '';
     const commands = [
       buildStepsBeforeTests(language, at, at === 0, layout.below),
       checks.map((one) => `whitewater ${one}`),
     ];
     const lines = commands.flat().map((command) => `$ ${command}\n`);
-    return `## For ${program.for}\n\nThe adapter is \`${program.edit}\`.\n\n\`\`\`console\n${lines.join('')}\`\`\`\n`;
+    return `## For ${program.for}\n\nThe adapter is \`${program.edit}\`.\n\n\`\`\`console\n${lines.join('')}\`\`\`\n${suiteNote}`;
   });
   return `# Test your Raft with Whitewater
 
