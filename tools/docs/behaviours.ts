@@ -22,9 +22,15 @@ export const BEHAVIOUR_TABLES = {
   behaviours: () =>
     [
       ...Object.entries(SECTIONS).map(([heading, rows]) => section(heading, rows)),
-      ...ALL.map(({ title, own }) => section(`Only in ${title}`, own)),
+      ...ALL.map(exceptionsOf),
     ].join('\n'),
 };
+
+/** Of the rows that only this program has, those that its kit refuses or simulates differently. */
+function exceptionsOf(program: Program): string {
+  const rows = program.own.filter((row) => cell(program, row) !== 'yes');
+  return section(`Other exceptions in ${program.title}`, rows);
+}
 
 function section(heading: string, rows: readonly Row[]): string {
   const programs = ALL.filter((program) => rowsOf(program).some((row) => rows.includes(row)));

@@ -16,7 +16,11 @@ const THREADS = [
     'Counts the votes of two threads that release their lock between checking and voting.',
     ['1', '2'],
   ),
-  row('thread-no-lock', 'Does that with no lock, wait or write between the two.', ['1', '2']),
+  row(
+    'thread-no-lock',
+    'Counts the votes of two threads with no lock, wait or write between checking and voting.',
+    ['1', '2'],
+  ),
   row('thread-locks', 'Waits for a held `Lock` and `RLock`, and releases free ones.', [
     'False False RuntimeError RuntimeError',
   ]),
