@@ -21,7 +21,7 @@ const KIT_DOC_DESTINATIONS: Readonly<Record<string, Readonly<Record<string, stri
   },
   java: { 'java.md': 'README.md', 'java-threads.md': 'threads/README.md' },
   javascript: { 'javascript.md': 'README.md' },
-  python: { 'python.md': 'README.md', 'python-threads.md': 'kit/server/threads.md' },
+  python: { 'python.md': 'README.md', 'python-servers.md': 'kit/server/README.md' },
   rust: { 'rust.md': 'README.md' },
 };
 
