@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { EXEMPTION_REASONS, EXEMPTIONS } from '../../sim/index.ts';
 
-it('the table of exemptions explains each reason that the manual only names', () => {
+it('each reason in the manual has the words of the exemption that reports print', () => {
   const rows = [...EXEMPTIONS].map(([id, { when }]) => [id.split('/')[1], when]);
   expect(rows).toEqual(expect.arrayContaining(Object.entries(EXEMPTION_REASONS)));
 });

@@ -2,7 +2,6 @@
 
 import {
   EXEMPTION_REASONS,
-  EXEMPTIONS,
   levelOf,
   needsOf,
   NOT_CHECKED_REASONS,
@@ -28,15 +27,16 @@ export const RULE_TABLES: Readonly<Record<string, () => string>> = {
         ...RULES.filter(({ property }) => property === id).map((rule) => ruleCells(rule, level)),
       ]),
     ),
-  exemptions: () => table(['exemption', 'rules', 'applies when', 'still checked'], exemptionRows()),
-  // The table of exemptions says when each applies.
-  excuses: () => `${codes(Object.keys(EXEMPTION_REASONS))}.\n`,
-  omissions: () =>
-    table(
-      ['reason', 'meaning'],
-      Object.entries(NOT_CHECKED_REASONS).map(([name, meaning]) => [code(name), meaning]),
-    ),
+  excuses: () => reasons(EXEMPTION_REASONS),
+  omissions: () => reasons(NOT_CHECKED_REASONS),
 };
+
+function reasons(meanings: Readonly<Record<string, string>>): string {
+  return table(
+    ['reason', 'meaning'],
+    Object.entries(meanings).map(([name, meaning]) => [code(name), meaning]),
+  );
+}
 
 function ruleCells(rule: Rule, levelOfProperty: string): Cells {
   const level = levelOf(rule.property, rule.code);
@@ -48,22 +48,6 @@ function ruleCells(rule: Rule, levelOfProperty: string): Cells {
     [...reportText(rule), ...needsOf(rule)].join(', '),
     codes(Object.keys(rule.exemptions)),
   ];
-}
-
-/** Rules that declare the same exemption share a row. */
-function exemptionRows(): Cells[] {
-  const all = [...EXEMPTIONS].map(([id, { when, still }]) => {
-    const [rule, name] = id.split('/');
-    return { rule, name, when, still, key: [name, when, still].join() };
-  });
-  return [...new Map(all.map((one) => [one.key, one])).values()].map(
-    ({ name, when, still, key }) => [
-      code(name),
-      codes(all.filter((one) => one.key === key).map(({ rule }) => rule)),
-      when,
-      still,
-    ],
-  );
 }
 
 function evidenceText({ evidence, isActIf, guardsLeases }: Rule): string {
