@@ -24,7 +24,7 @@ export interface ClusterOptions<Machine = unknown> extends ServiceOptions<Machin
   readonly learners?: number;
   /** The seed of all random choices. Default '1'. */
   readonly seed?: string | number;
-  /** Pins the random choices and the meaning of statements. Default '0.5'. */
+  /** The edition that draws the faults and requests of `runRandom`. Default: the newest. */
   readonly edition?: EditionName;
   /** Runs the nodes on another Raft implementation. */
   readonly adapter?: AdapterOption;

@@ -14,7 +14,6 @@ import type {
 import type { RandomProfile } from '../../dsl/index.ts';
 import type { Limits } from '../../dsl/index.ts';
 import type { NodeEventKind, PacketKind, World } from '../../sim/index.ts';
-import type { EXIT_STATUS } from '../../apps/system/common/exit.ts';
 
 type Glossary<Word extends string> = Readonly<Record<Word, string>>;
 
@@ -177,16 +176,6 @@ export const LIMITS: Glossary<keyof Limits> = {
   combinations: 'tests made by the `for` lines of one test',
   tests: 'tests in a file',
   diagnostics: 'errors reported for a file',
-};
-
-export const EXITS: Glossary<keyof typeof EXIT_STATUS> = {
-  ok: 'Everything passed.',
-  failed:
-    'A test failed, a history is not linearizable, or `fmt --check` found an unformatted file.',
-  usage:
-    'A mistake in the command line or in a file, a file that cannot be read or written, a missing shard, a queue that does not work, or only skipped tests.',
-  internal: 'A bug in Whitewater, or a run that differs when it is repeated.',
-  interrupted: 'Stopped by Ctrl-C, or the output was closed, as in `… \\| head -1`.',
 };
 
 /** The reasons in a union of outcomes. */

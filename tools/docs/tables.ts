@@ -23,7 +23,6 @@ import {
 import { FAULT_KINDS } from '../../fuzz/index.ts';
 import { CAPABILITIES } from '../../sim/index.ts';
 import { CAPABILITIES as DECLARED } from '../../sim/protocol/messages.ts';
-import { EXIT_STATUS } from '../../apps/system/common/exit.ts';
 import { STORIES } from '../../apps/web/content/index.ts';
 import { BEHAVIOUR_TABLES } from './behaviours.ts';
 import * as glossary from './glossary.ts';
@@ -135,14 +134,6 @@ const TABLES: Readonly<Record<string, () => string>> = {
       ...documented('api/service.ts', /readonly (\w+)\?:/),
     }),
   'cluster methods': () => `${codes(Object.keys(documented('api/verbs.ts', /(\w+)\(/)))}.\n`,
-  'exit status': () =>
-    table(
-      ['status', 'meaning'],
-      Object.entries(glossary.EXITS).map(([name, meaning]) => [
-        `${EXIT_STATUS[name as keyof typeof EXIT_STATUS]}`,
-        meaning,
-      ]),
-    ),
   ...PROTOCOL_TABLES,
   ...RULE_TABLES,
   ...BEHAVIOUR_TABLES,
