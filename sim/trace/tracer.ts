@@ -11,6 +11,7 @@ import {
   requestName,
   WORLD,
 } from '../common/endpoint.ts';
+import { isProbe } from '../common/endpoint.ts';
 import { internalStateOf, type NodeView } from '../common/node-view.ts';
 import { type Packet, requestOf, requestsOf } from '../common/packet.ts';
 import { propertyOf } from '../common/findings/properties.ts';
@@ -222,9 +223,11 @@ export class Tracer extends TraceLog implements Listener {
     );
   }
 
-  applied({ id }: HostView, entry: Entry, result: ApplyResult, hadEffect: boolean): void {
-    const outcome = outcomeOf(entry, result, hadEffect);
+  applied({ id, machine }: HostView, entry: Entry, result: ApplyResult, hadEffect: boolean): void {
     const { index, term, request } = entry;
+    // The checks' own write never reaches a service, so its lack of an effect shows no duplicate.
+    const isWithheld = machine.replica !== null && isProbe(request.client);
+    const outcome = outcomeOf(entry, result, hadEffect || isWithheld);
     const text = `applies ${entryText(entry)}${outcomeText(request, outcome, result.value)}`;
     const change = {
       kind: 'apply',

@@ -179,3 +179,9 @@ test.each(['suite', 'check-adapter', 'fuzz --suite'])('`%s` is not for a service
   const { status, text } = await typed(project(), line);
   expect([status, text]).toEqual([2, expect.stringContaining('names a service')]);
 });
+
+test('the trace does not call the final check’s write a duplicate', async () => {
+  const { out } = await typed(project(), 'run scenarios --trace');
+  expect(out).toContain('converged');
+  expect(out).not.toContain('was done before');
+});
