@@ -27,16 +27,17 @@ export function hasCommandAtStage(
   const { world } = scope;
   const { core, disk } = host;
   const { commands } = world.checks;
+  const isWanted = commandMatcher(text);
   if (commands !== null) {
     // The implementation reports no log, so only the applied commands are known.
-    const offset = commands.all.findIndex(({ entry }) => commandText(entry.command) === text);
+    const offset = commands.all.findIndex(({ entry }) => isWanted(entry.command));
     if (offset < 0) return false;
     return core === null ? undefined : offset < (core?.lastApplied ?? 0);
   }
   const covered = core?.log.baseIndex ?? disk.snapshot?.index ?? 0;
-  const entry =
-    firstCommitted(world, host, text, covered) ??
-    entriesOf(host).find((entry) => isCommand(entry, text));
+  const isCommand = (entry: Entry | undefined): boolean =>
+    entry?.kind === 'command' && isWanted(entry.command);
+  const entry = firstCommitted(world, host, isCommand, covered) ?? entriesOf(host).find(isCommand);
   if (entry === undefined) return hasLostHistory(world, host, covered) ? undefined : false;
   if (stage === null) return true;
   if (stage === 'acknowledged') {
@@ -59,14 +60,14 @@ export function hasCommandAtStage(
 function firstCommitted(
   world: World,
   host: SimulatedHost,
-  text: string,
+  isCommand: (entry: Entry | undefined) => boolean,
   upTo: LogIndex,
 ): Entry | undefined {
   const { committed, seen, generation } = world.checker;
   if (host.identity.generation !== generation) return undefined;
   for (let index = 1; index <= Math.min(upTo, committed.length - 1); index += 1) {
     const entry = seen.at(index, committed.term[index])?.entry;
-    if (isCommand(entry, text)) return entry;
+    if (isCommand(entry)) return entry;
   }
   return undefined;
 }
@@ -86,6 +87,11 @@ function hasLostHistory({ checker }: World, host: SimulatedHost, covered: LogInd
   return terms.some((term, at) => seen.at(at + 1, term)?.entry === undefined);
 }
 
-function isCommand(entry: Entry | undefined, text: string): boolean {
-  return entry?.kind === 'command' && commandText(entry.command) === text;
+/**
+ * Tests whether an encoded command reads as `text`. A wait searches each log in each tick, so this decodes
+ * only the commands that contain the text's last word, which is always part of a key or a value.
+ */
+export function commandMatcher(text: string): (command: string) => boolean {
+  const lastWord = text.slice(text.lastIndexOf(' ') + 1);
+  return (command) => command.includes(lastWord) && commandText(command) === text;
 }

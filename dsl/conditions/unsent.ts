@@ -11,14 +11,22 @@ import { withVariablesResolved } from '../syntax/operands.ts';
 import { UNSET_VALUE_WORDS, REQUEST_ERRORS } from '../words/vocabulary.ts';
 import type { ConstantTruth } from './certain.ts';
 
-/**
- * The constant result of a predicate about unsent data, or undefined. `sent` returns all requests, one on each
- * line.
- */
+/** The words of all requests of a run. They are collected once, because a long test asks about them for each line. */
+export interface SentWords {
+  readonly words: ReadonlySet<string>;
+  readonly hasAppends: boolean;
+}
+
+/** `requests` has one request on each line. */
+export function sentWordsOf(requests: string): SentWords {
+  return { words: new Set(requests.split(/\s+/)), hasAppends: /\bappend\b|\+=/.test(requests) };
+}
+
+/** The constant result of a predicate about unsent data, or undefined. */
 export function constantIfNeverSent(
   predicate: Predicate,
   scope: Scope,
-  sent: () => string,
+  sent: () => SentWords,
 ): ConstantTruth | undefined {
   return (
     constantIfCommandUnsent(predicate, scope, sent) ??
@@ -31,7 +39,7 @@ export function constantIfNeverSent(
 function constantIfCommandUnsent(
   predicate: Predicate,
   scope: Scope,
-  sent: () => string,
+  sent: () => SentWords,
 ): ConstantTruth | undefined {
   const asked = 'which' in predicate ? predicate.which : predicate;
   if (asked === null || !('command' in asked)) return undefined;
@@ -49,13 +57,13 @@ function constantIfCommandUnsent(
 function constantIfKeyUnused(
   predicate: Predicate,
   scope: Scope,
-  sent: () => string,
+  sent: () => SentWords,
 ): ConstantTruth | undefined {
   if (predicate.kind !== 'compare' && predicate.kind !== 'among') return undefined;
   const key = /^stateMachine\.(?!data$)(.+)/i.exec(propertyText(predicate))?.[1];
   if (key === undefined || hasCustomMachine(scope)) return undefined;
   if (predicate.kind === 'compare' && predicate.right.kind === 'path') return undefined;
-  if (sent().split(/\s/).includes(key)) return undefined;
+  if (sent().words.has(key)) return undefined;
   return { value: holds(predicate, scope, 'always'), reason: `no client uses the key \`${key}\`` };
 }
 
@@ -121,18 +129,14 @@ function isInitialLogCommand(text: string): boolean {
 }
 
 /** Whether each word of a text is a whole word of the requests. */
-function hasWords(sent: string, text: string): boolean {
-  const words = new Set(sent.split(/\s+/));
+function hasWords({ words }: SentWords, text: string): boolean {
   return text.split(/\s+/).every((word) => words.has(word));
 }
 
 /** Whether a client has sent this value, or appends could have built it from parts. */
-function mayHaveBeenWritten(text: string, sent: string): boolean {
+function mayHaveBeenWritten(text: string, sent: SentWords): boolean {
   if (!/^[\w-]+$/.test(text) || hasWords(sent, text)) return true;
-  return (
-    /\bappend\b|\+=/.test(sent) &&
-    sent.split(/\s+/).some((word) => word !== '' && text.includes(word))
-  );
+  return sent.hasAppends && [...sent.words].some((word) => word !== '' && text.includes(word));
 }
 
 function hasCustomMachine({ world: { setup } }: Scope): boolean {

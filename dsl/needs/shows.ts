@@ -3,11 +3,18 @@
 import { reachableStatements } from '../syntax/each-statement.ts';
 import type { TestCase } from '../syntax/test-case.ts';
 
+/** A run whose events are streamed asks after every few ticks. */
+const showsTraceByTest = new WeakMap<TestCase, boolean>();
+
 /** Whether any statement that the test can reach is `show trace` or `show request`. */
-export function showsTrace({ statements, define }: TestCase): boolean {
-  return reachableStatements(statements, define).some(
-    ({ action }) => action.kind === 'show' && ['trace', 'request'].includes(action.shown.kind),
-  );
+export function showsTrace(test: TestCase): boolean {
+  const shows =
+    showsTraceByTest.get(test) ??
+    reachableStatements(test.statements, test.define).some(
+      ({ action }) => action.kind === 'show' && ['trace', 'request'].includes(action.shown.kind),
+    );
+  showsTraceByTest.set(test, shows);
+  return shows;
 }
 
 /** Whether any statement that the test can reach is `run random until covered`. */

@@ -22,12 +22,20 @@ export interface FilePort {
 export interface PrecedingSource {
   /** The earlier input, which ends at a line break. */
   readonly text: string;
+  /** The same text in the pieces in which it arrived, so that its end can be read without the rest. */
+  readonly lastPiece: PrecedingPiece | null;
   /** The number of lines in `text`. */
   readonly lines: number;
   /** The earlier statements that new lines can depend on, such as definitions and `cluster of`. */
   readonly statements: readonly Statement[];
   /** Each client's last request in the current test, oldest first. */
   readonly requests?: readonly Statement[];
+}
+
+/** Some whole lines of the earlier input, in a linked list. */
+export interface PrecedingPiece {
+  readonly text: string;
+  readonly earlier: PrecedingPiece | null;
 }
 
 /** One parsed file. */

@@ -16,7 +16,12 @@ import { type PossibleVariableValues, OperandChecker } from '../syntax/operand-c
 import { checkStatement } from '../kinds/check-statement.ts';
 import type { Ambiguity } from './line-reader.ts';
 import type { PrecedingSource } from './source.ts';
-import { addSentWords, addSentWordsFromText, warnOfUnsentCommands } from './warnings.ts';
+import {
+  addSentWords,
+  warnOfUnsentCommands,
+  withWordsOfPieces,
+  type WordLookup,
+} from './warnings.ts';
 import { eachStatement, reachableStatements } from '../syntax/each-statement.ts';
 import type { DefinitionTable } from './definitions.ts';
 import {
@@ -134,17 +139,16 @@ export class TestValidator {
   private warn(): void {
     const bodies = [{ body: this.template.statements, file: this.file }];
     for (const { definition } of this.reached.values()) bodies.push(definition);
-    let known: Set<string> | undefined;
-    const sentWords = (): Set<string> => {
+    let known: WordLookup | undefined;
+    const sentWords = (): WordLookup => {
       if (known !== undefined) return known;
       const words = new Set<string>();
       for (const { values } of this.template.loops)
         for (const value of values) words.add(operandText(value).toLowerCase());
       for (const { body } of bodies)
         eachStatement(body, ({ action }) => addSentWords(action, words));
-      addSentWordsFromText(this.above?.text ?? '', words);
-      known = words;
-      return words;
+      known = withWordsOfPieces(words, this.above?.lastPiece ?? null);
+      return known;
     };
     for (const { body, file } of bodies) {
       const warn = this.warningsIn(file);

@@ -5,6 +5,9 @@ import type { Action, Operand, Statement } from '../syntax/ast.ts';
 import { type ReportDiagnostic, nearest } from '../syntax/diagnostics.ts';
 import { operandText, quoted, valueText } from '../syntax/operands.ts';
 import { printStatements } from '../kinds/printer.ts';
+import type { PrecedingPiece } from './source.ts';
+
+export type WordLookup = Pick<ReadonlySet<string>, 'has'>;
 
 const STAGES = ['committed', 'applied'] as const;
 
@@ -29,7 +32,7 @@ const taggedKey = (key: string): string => `key ${key.toLowerCase()}`;
  */
 export function warnOfUnsentCommands(
   statement: Statement,
-  sentWords: () => ReadonlySet<string>,
+  sentWords: () => WordLookup,
   warn: ReportDiagnostic,
   line: Statement = statement,
 ): void {
@@ -44,15 +47,17 @@ export function warnOfUnsentCommands(
 function warnOfUnsentCommand(
   predicate: Predicate,
   line: Statement,
-  sentWords: () => ReadonlySet<string>,
+  sentWords: () => WordLookup,
   warn: ReportDiagnostic,
 ): void {
   const asked = 'which' in predicate ? predicate.which : predicate;
   if (asked === null || !('command' in asked)) return;
   const text = operandText(asked.command);
+  if (!['word', 'number', 'list'].includes(asked.command.kind)) return;
+  // This comes before the hint, whose search for a key reads all earlier input of a session.
+  if ([text, quoted(text)].some((one) => sentWords().has(one.toLowerCase()))) return;
   const meant = intendedMeaningHint(asked.command, sentWords);
-  if (meant === undefined || [text, quoted(text)].some((one) => sentWords().has(one.toLowerCase())))
-    return;
+  if (meant === undefined) return;
   const message = `this asks for a command called \`${text}\`, which no client of this test sends`;
   const advice =
     'selector' in predicate ? meant.replace('NODE', operandText(predicate.selector)) : meant;
@@ -72,7 +77,7 @@ function warnOfUnsentCommand(
 function intendedLine(
   { selector, not, stage, command }: Extract<Predicate, { kind: 'has' }>,
   line: Statement,
-  sentWords: () => ReadonlySet<string>,
+  sentWords: () => WordLookup,
 ): string | undefined {
   const [node, word] = [operandText(selector), operandText(command)];
   const index = stage === null ? 'lastIndex' : stage === 'applied' ? 'lastApplied' : 'commitIndex';
@@ -101,10 +106,7 @@ function withQuoted(command: string, line: Statement): string {
   return printStatements([line])[0].replaceAll(new RegExp(asked, 'g'), () => quoted(command));
 }
 
-function intendedMeaningHint(
-  command: Operand,
-  sentWords: () => ReadonlySet<string>,
-): string | undefined {
+function intendedMeaningHint(command: Operand, sentWords: () => WordLookup): string | undefined {
   if (command.kind === 'list') return 'for the terms of a log, compare `NODE.log`.';
   if (command.kind === 'number')
     return 'for an index, compare `lastIndex`, `commitIndex` or `lastApplied`.';
@@ -136,8 +138,23 @@ function possibleCommands(action: Action): readonly Operand[] {
   return 'arguments' in action ? action.arguments : [];
 }
 
+/**
+ * Adds the words that a session's earlier input may send. A lookup reads that input backwards, and only as far as
+ * it must, because a condition is usually about a recent command.
+ */
+export function withWordsOfPieces(sentWords: Set<string>, last: PrecedingPiece | null): WordLookup {
+  let unread = last;
+  return {
+    has(word) {
+      for (; unread !== null && !sentWords.has(word); unread = unread.earlier)
+        addSentWordsFromText(unread.text, sentWords);
+      return sentWords.has(word);
+    },
+  };
+}
+
 /** Like `addSentWords`, for earlier input of the REPL, which is only available as text. */
-export function addSentWordsFromText(text: string, sentWords: Set<string>): void {
+function addSentWordsFromText(text: string, sentWords: Set<string>): void {
   for (const line of text.toLowerCase().split('\n')) {
     const key = /\b(?:writes|reads|cas|deletes) (\S+)/.exec(line)?.[1];
     if (key !== undefined) sentWords.add(taggedKey(key));

@@ -68,6 +68,7 @@ export interface SessionParseOptions {
 
 export const NO_PRECEDING_INPUT: PrecedingInput = {
   text: '',
+  lastPiece: null,
   lines: 0,
   statements: [],
   defined: new DefinitionSet(),
@@ -147,6 +148,7 @@ export function inputThrough({
 }: Omit<ParsedChunk, 'test' | 'begins'>): PrecedingInput {
   return {
     text: `${above.text}${text}\n`,
+    lastPiece: { text, earlier: above.lastPiece },
     lines: above.lines + text.split('\n').length,
     statements: statements.reduce(withStatement, above.statements),
     requests: statements.reduce(withLatestRequest, above.requests ?? []),

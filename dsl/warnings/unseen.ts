@@ -6,6 +6,7 @@
 import { askText, type World, type HostView } from '../../sim/index.ts';
 import { predicatesOf, type Condition, type Predicate } from '../conditions/condition.ts';
 import { type EvaluatedCondition, holds } from '../conditions/evaluate.ts';
+import { commandMatcher } from '../conditions/has-command.ts';
 import { isClusterWidePath, nodeWithMostApplied, propertyText } from '../conditions/readings.ts';
 import type { StatementContext } from '../syntax/statement-context.ts';
 import { nodesLeftOutOf, nodesMatchingWord } from '../scope/roles.ts';
@@ -172,13 +173,16 @@ function readsMachine(predicate: Predicate): boolean {
 
 /** A rejected request does not count, and one that a client retries counts once. */
 function timesSent(command: string, { clients }: World): number {
+  const isWanted = commandMatcher(command);
   const requests = [...clients.values()].flatMap(({ number, ended, outstanding, queue }) =>
     [
       ...ended.filter(({ outcome }) => outcome.status !== 'error'),
       ...queue,
       ...(outstanding === null ? [] : [outstanding]),
     ]
-      .filter(({ operation }) => askText(operation.ask) === command)
+      .filter(({ operation: { ask } }) =>
+        ask.kind === 'command' ? isWanted(ask.command) : askText(ask) === command,
+      )
       .map((one) => `${number}.${'request' in one ? one.request.sequence : one.sequence}`),
   );
   return new Set(requests).size;

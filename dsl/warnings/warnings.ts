@@ -33,7 +33,7 @@ import { multiNodeVariableProbes } from './substitutes/of-variables.ts';
 import { StandInNotes } from './substitutes/stand-in-notes.ts';
 import { hasFaultAtNextWrite, affectedStateOf } from './targets.ts';
 import { UnseenNotes } from './unseen.ts';
-import { constantIfNeverSent } from '../conditions/unsent.ts';
+import { constantIfNeverSent, type SentWords, sentWordsOf } from '../conditions/unsent.ts';
 import { UntestedLines } from '../untested/untested-lines.ts';
 
 /**
@@ -82,7 +82,7 @@ export class Warnings implements RunWarnings {
   private hasWhenever = false;
   /** `momentOf` the world when the last statement ended. Empty until then. */
   private endedAt = '';
-  private sent: string | null = null;
+  private sent: SentWords | null = null;
   /**
    * A note on the last wait for a new leader that ended at once, because the leader had already changed
    * earlier.
@@ -402,7 +402,7 @@ export class Warnings implements RunWarnings {
       action.kind === 'always' || action.kind === 'never' ? momentOf(this.state.world) : null;
     return (warnings) => {
       const scope = { world: warnings.state.world, variables: place.variables };
-      const sent = (): string => (warnings.sent ??= allRequestsText(scope.world));
+      const sent = (): SentWords => (warnings.sent ??= sentWordsOf(allRequestsText(scope.world)));
       const reason = whyConstant(condition, action.kind !== 'never', scope, (predicate) =>
         constantIfNeverSent(predicate, scope, sent),
       );

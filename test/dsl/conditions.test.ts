@@ -1,7 +1,9 @@
-// Every node that a condition names is checked before the test runs.
+// What the parser checks in conditions, and how a condition finds a command.
 
 import { expect, test } from 'vitest';
-import { parseFile } from '../../dsl/index.ts';
+import { commandMatcher } from '../../dsl/conditions/has-command.ts';
+import { parseFile, Session } from '../../dsl/index.ts';
+import { commandText, encodeCommand, readCommand } from '../../sim/index.ts';
 
 test.each([
   'check 7.state is leader',
@@ -27,3 +29,37 @@ test.each(['0 has commited', 'quorum of all has commited'])(
     expect(diagnostics.map(({ code }) => code)).toEqual(['has-stage']);
   },
 );
+
+test('the search for a command finds exactly those with its text, of any kind', () => {
+  const parts = ['', 'x', 'x = 5', 'to x ', '5'];
+  const commands = parts.flatMap((key) => [
+    key,
+    readCommand(key),
+    encodeCommand({ kind: 'delete', key }),
+    ...parts.flatMap((value) => [
+      encodeCommand({ kind: 'write', key, value }),
+      encodeCommand({ kind: 'append', key, value }),
+      encodeCommand({ kind: 'cas', key, from: 'x', to: value }),
+    ]),
+  ]);
+  const texts = commands.map(commandText);
+  expect(texts.map((text) => commands.filter(commandMatcher(text)))).toEqual(
+    texts.map((text) => commands.filter((_, at) => texts[at] === text)),
+  );
+});
+
+test('a session knows the commands and keys of all earlier lines, but not of an undone one', () => {
+  const session = new Session({ name: 'repl', isInteractive: true });
+  const errorsOf = (line: string): string[] => {
+    const offer = session.offer(line);
+    while (!session.advance(100)) continue;
+    return offer.kind === 'wrong' ? offer.diagnostics.map(({ code }) => code) : [];
+  };
+  const lines =
+    'cluster of 1; client 1 sends won; client 2 writes x = 1; tick 1; client 3 sends lost';
+  expect(lines.split('; ').flatMap(errorsOf)).toEqual([]);
+  session.undo(1);
+  while (!session.advance(100)) continue;
+  const asked = ['won', 'x', 'lost'].map((word) => errorsOf(`check not 0 has ${word}`));
+  expect(asked).toEqual([[], ['has-stage'], ['has-stage']]);
+});
