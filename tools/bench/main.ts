@@ -10,7 +10,7 @@ const BENCHMARKS = new Map([
   ['replication', ['tools/bench/run.ts']],
   ['faults', ['tools/bench/faults.ts']],
   ['history', ['tools/bench/history.ts']],
-  ['start', [BUILD, 'tools/bench/start.ts']],
+  ['interfaces', [BUILD, 'tools/bench/interfaces/main.ts']],
   ['jobs', [BUILD, 'tools/bench/jobs.ts']],
   ['adapter', [BUILD, 'tools/bench/adapter.ts']],
   ['server', [BUILD, 'tools/bench/server.ts']],

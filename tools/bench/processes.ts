@@ -1,7 +1,7 @@
 // Compiles what a benchmark measures, and runs each measurement in its own process.
 
 import { execFileSync } from 'node:child_process';
-import { cpSync, mkdirSync, rmSync } from 'node:fs';
+import { cpSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { buildSync } from 'esbuild';
 
@@ -69,6 +69,15 @@ export function outputOf(program: string, words: readonly string[]): string {
   });
 }
 
+/** The sum of the CPU times that bash's `times` has written to a file. */
+export function secondsIn(file: string): number {
+  const times = [...readFileSync(file, 'utf8').matchAll(/(\d+)m(\d+)[.,](\d+)s/g)];
+  return times.reduce(
+    (sum, [, minutes, whole, part]) => sum + 60 * +minutes + Number(`${whole}.${part}`),
+    0,
+  );
+}
+
 /** Measures each contender once per round. Returns the results by contender and round. */
 export function inTurns<Contender, Result>(
   contenders: readonly Contender[],
@@ -93,11 +102,11 @@ export function progress(text: string): void {
 }
 
 /** Runs a benchmark. An error becomes one line and the exit status. */
-export function runBench(main: () => void): void {
-  try {
-    main();
-  } catch (error) {
-    progress(`bench: ${error instanceof Error ? error.message : String(error)}`);
-    process.exitCode = error instanceof UsageError ? 2 : 1;
-  }
+export function runBench(main: () => Promise<void> | void): void {
+  Promise.resolve()
+    .then(main)
+    .catch((error: unknown) => {
+      progress(`bench: ${error instanceof Error ? error.message : String(error)}`);
+      process.exitCode = error instanceof UsageError ? 2 : 1;
+    });
 }

@@ -5,7 +5,15 @@ import { mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { quote } from 'shell-quote';
-import { built, progress, root, runBench, UsageError, wholeNumber } from './processes.ts';
+import {
+  built,
+  progress,
+  root,
+  runBench,
+  secondsIn,
+  UsageError,
+  wholeNumber,
+} from './processes.ts';
 import { table } from './report.ts';
 
 const LANGUAGES = ['go', 'javascript', 'python'];
@@ -41,11 +49,6 @@ function sessionOf({ command, folder }: Project, words: readonly string[]): stri
   const timed = quote(['bash', '-c', `${adapter}; times >> adapter.times`]);
   const session = quote([process.execPath, command, ...words, '--adapter', timed]);
   return `(cd ${quote([folder])}; ${session} > report.json; times > own.times) &`;
-}
-
-function secondsIn(file: string): number {
-  const times = [...readFileSync(file, 'utf8').matchAll(/(\d+)m([\d.]+)s/g)];
-  return times.reduce((sum, [, minutes, seconds]) => sum + 60 * +minutes + +seconds, 0);
 }
 
 function resultOf({ folder }: Project) {
