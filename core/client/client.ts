@@ -103,6 +103,11 @@ export interface Patience {
    * @internal
    */
   readonly reportsRejections?: boolean;
+  /**
+   * Whether `change-in-progress` also ends a repeated request, if all earlier attempts were refused.
+   * @internal
+   */
+  readonly expectsOtherChange?: boolean;
 }
 
 export const TIMED_OUT: Outcome = { status: 'unknown', reason: 'timed-out', value: '' };
@@ -231,7 +236,12 @@ export class Client {
     const mayHaveActed =
       outstanding.accepted ||
       (patience.doubtsRefusals === true ? outstanding.attempts > 1 : this.unrefused.length > 0);
-    let outcome = outcomeOf(answer, outstanding, mayHaveActed);
+    // An earlier attempt may have started the change that is in progress.
+    const mayBeOurs =
+      patience.expectsOtherChange === true
+        ? mayHaveActed
+        : outstanding.accepted || outstanding.attempts > 1;
+    let outcome = outcomeOf(answer, outstanding, mayHaveActed, mayBeOurs);
     if (!answer.ok && mayHaveActed && patience.reportsRejections !== true)
       outcome = inDoubt(answer, outcome);
     if (outcome === null) {
@@ -380,17 +390,16 @@ function outcomeOf(
   answer: Answer,
   outstanding: Outstanding,
   mayHaveActed: boolean,
+  mayBeOurs: boolean,
 ): Outcome | null {
   if (answer.ok) return outcomeOfSuccess(answer);
-  const { operation, attempts, accepted } = outstanding;
+  const { operation } = outstanding;
   const { reason } = answer;
   if (reason === 'session-expired') return { status: 'unknown', reason, value: '' };
   if (answer.reason === 'refused' && answer.isFinal === true)
     return { status: 'error', reason, value: answer.why };
   if (answer.reason === 'no-change' && mayHaveActed)
     return outcomeOfRepeat(outstanding, answer.configuration);
-  // An earlier attempt may have started the change.
-  const mayBeOurs = accepted || attempts > 1;
   const isTemporary = TEMPORARY.has(reason) || (reason === 'change-in-progress' && mayBeOurs);
   if (isTemporary && operation.redirects) return null;
   return { status: 'error', reason, value: '' };

@@ -62,6 +62,7 @@ export function submitOperatorRequest(
   return world.part(CarefulOperator).take({
     ...(isFound ? target : NO_TARGET),
     overlaps,
+    expectsOtherChange: place.expected === OVERLAP_ERROR,
     ...(roles.length > 0 && { lookUp }),
   });
 }

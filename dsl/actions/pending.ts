@@ -135,5 +135,10 @@ export function rejectedRequestProblem(
     expected: `${askText(ask)} succeeds`,
     observed: `${error} at tick ${endedAt}`,
     refusal: error,
+    ...(error === 'no-commit-in-term' && {
+      why: [
+        `to wait for that commit, first write \`tick until all follow ${answeredBy}\`; a leader that appends no no-op also needs a write before that line`,
+      ],
+    }),
   };
 }

@@ -89,7 +89,7 @@ export function untilRejected(error: string, awaited: AwaitedResponse): Wait {
       message: `the request did not fail with ${error}`,
       expected: error,
       observed: requestOutcomeText(answered, world),
-      why: wasRedirected ? [REDIRECT_HINT] : [],
+      why: wasRedirected ? [REDIRECT_HINT] : retryHints(error, answered),
       ...(lack && { lack }),
       ...(refusal === undefined ? {} : { refusal }),
     };
@@ -150,6 +150,24 @@ function untilAnswered(
 
 const REDIRECT_HINT =
   'the client followed a redirect to the leader; to prevent that, write for example `client 1 sends foo to 2 without redirects`';
+
+/** Explains why a rejection with the expected error may not have ended the request. */
+function retryHints(error: string, { operation, refusal }: Ended): readonly string[] {
+  const { kind } = operation.ask;
+  if (!operation.redirects || refusal === null) return [];
+  if (error === 'change-in-progress' && kind === 'change') {
+    const what =
+      refusal.reason === error
+        ? `an attempt was rejected with ${error}, but the operator retried, because an earlier attempt may have started that change`
+        : `the operator retried after ${refusal.reason}, so the changes may have arrived in another order, or too far apart`;
+    return [`${what}; before the first change, write \`tick until all follow leader\``];
+  }
+  if (!RETRIED_ERRORS.includes(error)) return [];
+  const once = kind === 'change' || kind === 'transfer' ? 'through NODE' : 'without redirects';
+  return [`a client retries after ${error}; to send the request only once, add \`${once}\``];
+}
+
+const RETRIED_ERRORS = ['superseded', 'transfer-in-progress', 'no-commit-in-term'];
 
 /** Describes how a request ended, as in "c1.1 (foo) succeeded: n0, the leader, answered it". */
 function requestOutcomeText({ request, operation, outcome }: Ended, world: World): string {

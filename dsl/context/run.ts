@@ -57,7 +57,11 @@ export interface Run extends Scope {
    * Executes a nested statement, whose requests may end with the `allowed` errors. Returns a problem, or for
    * an operator's request the client that gets the response.
    */
-  perform(statement: Statement, allowed?: readonly string[]): number | Problem | undefined;
+  perform(
+    statement: Statement,
+    allowed?: readonly string[],
+    expected?: string,
+  ): number | Problem | undefined;
 }
 
 /**

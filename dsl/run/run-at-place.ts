@@ -51,7 +51,11 @@ export class StatementRun implements Run {
     this.outcome.fail(verdict, this.place, problem);
   }
 
-  perform(statement: Statement, allowed: readonly string[] = []): number | Problem | undefined {
-    return this.parts.perform(statement, { ...this.place, allowed });
+  perform(
+    statement: Statement,
+    allowed: readonly string[] = [],
+    expected?: string,
+  ): number | Problem | undefined {
+    return this.parts.perform(statement, { ...this.place, allowed, expected });
   }
 }

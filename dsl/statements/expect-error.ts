@@ -89,7 +89,7 @@ function expectAnswer(statement: Statement, error: string, run: Run): Problem | 
   const client = 'client' in action ? numberOf(action.client, run) : 0;
   const answer = locateNextResponse(client, run.world, action.kind === 'clientRetries');
   // Allow every error here, because the wait below fails on any but the expected one.
-  const asked = run.perform(statement, REQUEST_ERRORS);
+  const asked = run.perform(statement, REQUEST_ERRORS, error);
   if (typeof asked === 'object') return asked;
   const awaited =
     asked === undefined ? answer : { ...locateNextResponse(asked, run.world), position: 0 };

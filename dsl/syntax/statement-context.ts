@@ -16,4 +16,6 @@ export interface StatementContext {
   readonly isInside?: boolean;
   /** The errors that the statement's requests may end with, without failing the test. */
   readonly allowed?: readonly string[];
+  /** The error that the statement's request must end with. */
+  readonly expected?: string | undefined;
 }

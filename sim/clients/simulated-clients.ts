@@ -162,6 +162,8 @@ function receive(
   let patience = clientTimeoutsOf(world, client);
   if (!answer.ok && answer.reason === 'no-change' && !trustsRefusals(world))
     patience = { ...patience, doubtsRefusals: true };
+  if (!answer.ok && trustsRefusals(world) && world.clients.supervisor?.expectsOtherChange(client))
+    patience = { ...patience, expectsOtherChange: true };
   client.receive(from, request, answer, world.now, nodesToAsk(world, client), patience, out);
   emptyOutbox(world, client, out);
 }

@@ -31,6 +31,8 @@ export interface OperatorOrder extends Route {
    * final.
    */
   readonly overlaps: boolean;
+  /** Whether the test requires the rejection `change-in-progress`. */
+  readonly expectsOtherChange: boolean;
   /**
    * For an order that names a role: what it asks for now, or undefined if no node has the role.
    * It must not change the world.
@@ -265,6 +267,10 @@ export class CarefulOperator implements Part<World>, Supervisor {
       return answer;
     order.isPutOff = client.outstanding?.accepted === false;
     return isFinal ? 'retry' : answer;
+  }
+
+  expectsOtherChange(client: Client): boolean {
+    return this.orderOf(client)?.expectsOtherChange === true;
   }
 
   /** Whether a copy of a request, which the network has delayed or duplicated, must not reach the Raft. */

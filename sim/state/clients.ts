@@ -9,6 +9,8 @@ export interface Supervisor {
   beforeAttempt(client: Client): Answer | undefined;
   /** Returns the answer that the client should see, or `retry` to ask that node again. */
   interpret(client: Client, from: NodeId, answer: Answer): Answer | 'retry';
+  /** Whether the test requires the client's request to be rejected with `change-in-progress`. */
+  expectsOtherChange(client: Client): boolean;
   /** Runs once the client has that answer. */
   act(): void;
   /** Whether a client is set aside for a later request. */

@@ -40,6 +40,19 @@ describe('a membership change that may overlap an earlier one', () => {
     expect(run(textOf(lines)).failure?.observed).toBeUndefined();
   });
 
+  it.each([
+    'add 5; expect error change-in-progress: add 6; tick 20; check 6 voters',
+    'reconfigure to {0 1 5}; expect error change-in-progress: reconfigure to {0 2 6}',
+  ])('ends at the expected rejection, although a new leader has put it off: %s', (lines) => {
+    expect(run(textOf(lines)).failure?.observed).toBeUndefined();
+  });
+
+  it('does not take its own change for the other one, if an attempt is unanswered', () => {
+    const lost = 'drop next client-response; hold append-response for 15';
+    const { failure } = run(textOf(`tick 5; ${lost}; expect error change-in-progress: add 5`));
+    expect(failure?.observed).toContain('succeeded');
+  });
+
   it('is not retried after a rejection that `allow error` permits', () => {
     const lines =
       'tick 5; add 5; allow error change-in-progress: remove 1; tick 60; check 6 voters';
@@ -51,6 +64,23 @@ describe('a membership change that may overlap an earlier one', () => {
       run(`plan\n${textOf('tick 5; add 5; remove 1; tick 60; check 6 voters')}`).failure?.observed,
     ).toBeUndefined();
   });
+});
+
+it.each([
+  ['add 5 through 0', 'tick until all follow 0', 'tick until all follow 0; add 5 through 0'],
+  [
+    'expect error no-commit-in-term: add 5',
+    'through NODE',
+    'expect error no-commit-in-term: add 5 through 0',
+  ],
+  [
+    'after 1 ticks: add 5; expect error change-in-progress: add 6',
+    'tick until all follow leader',
+    'tick until all follow leader; add 5; expect error change-in-progress: add 6',
+  ],
+])('`%s` right after an election fails with the hint `%s`', (lines, hint, mended) => {
+  expect(run(textOf(lines)).failure?.why.join()).toContain(`\`${hint}\``);
+  expect(run(textOf(mended)).verdict).toBe('passed');
 });
 
 it.each([
