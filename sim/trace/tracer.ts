@@ -2,7 +2,13 @@
 
 import { errorNameIn } from '../common/text/describe-requests.ts';
 import type { Ended } from '../../core/client/index.ts';
-import type { CoreEvent, Entry, LogIndex, NodeId } from '../../core/index.ts';
+import {
+  type CoreEvent,
+  type Entry,
+  type LogIndex,
+  NOBODY,
+  type NodeId,
+} from '../../core/index.ts';
 import {
   clientEndpoint,
   type Endpoint,
@@ -195,7 +201,7 @@ export class Tracer extends TraceLog implements Listener {
       });
     const { lastIndex } = core.log;
     // A library may write its term and its vote separately, so mention the vote only if this write has it.
-    const vote = votedFor === core.votedFor ? ', its vote' : '';
+    const vote = votedFor !== NOBODY && votedFor === core.votedFor ? ', its vote' : '';
     const what = `term ${term}${vote} and the log up to ${lastIndex}`;
     const text = kind === 'write' ? `starts to write ${what}` : `makes ${what} durable`;
     const requests = fromIndex === 0 ? [] : requestsAfter(core, fromIndex - 1, lastIndex);

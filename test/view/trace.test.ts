@@ -230,3 +230,14 @@ describe('a trace’s JSON lines', () => {
     });
   });
 });
+
+test('a write names a vote only if the node has voted', () => {
+  const events = traceOf(
+    'cluster of 3\nisolate 2\nelect 0\nheal\ntick until all follow 0\nno convergence',
+  );
+  const writesOf = (node: number): string =>
+    events.flatMap((one) => (one.kind === 'sync' && one.node === node ? one.text : [])).join('\n');
+  expect(writesOf(1)).toContain('makes term 1, its vote and the log');
+  expect(writesOf(2)).toContain('makes term 1 and the log');
+  expect(writesOf(2)).not.toContain('its vote');
+});
