@@ -9,7 +9,7 @@ from collections.abc import Callable, Collection
 from typing import Any, Protocol
 
 from . import plain, surroundings
-from .errors import Refusal, StorageError, file_that_defines
+from .errors import Refusal, StorageError, call_adapter, file_that_defines
 from .messages import About, Message, Output, ProposeCall, StartCall, Write
 from .outbox import REPORTS, Outbox, Packet, copied
 from .turns import Turns
@@ -67,7 +67,7 @@ def starter(
 ) -> Callable[[StartCall], Turns]:
     def start_node(call: StartCall) -> Turns:
         host = Host(call, about.get("reports", REPORTS))
-        return Turns(host, Node(host, start(host, call)))
+        return Turns(host, Node(host, call_adapter(start, "start", host=host, call=call)))
 
     return start_node
 
@@ -83,7 +83,7 @@ class Node:
 
     def output(self) -> Output:
         if self.status:
-            self.host.out["status"] = self.status()
+            self.host.out["status"] = call_adapter(self.status, "status")
         return self.host.take()
 
     def release(self) -> None:
@@ -91,11 +91,11 @@ class Node:
             self.library.release()
 
     def tick(self, _: Any) -> None:
-        plain.method_of(self.library, "tick")()
+        plain.call_method(self.library, "tick")
 
     def step(self, call: Any) -> None:
         sender, body = call["body"]
-        plain.method_of(self.library, "receive")(body, sender)
+        plain.call_method(self.library, "receive", body=body, sender=sender)
 
     def written(self, _: Any) -> None:
         """No write is under way."""
@@ -112,7 +112,7 @@ class Node:
             self.forward(call)
 
     def forward(self, call: Any) -> None:
-        plain.method_of(self.library, call["call"])(call)
+        plain.call_method(self.library, call["call"], call=call)
 
     propose = read = change = transfer = campaign = step_down = forget_leader = forward
     configure = timeout = snapshot = compact = unreachable = apply = shutdown = forward

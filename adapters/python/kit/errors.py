@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import dis
+import inspect
 import os
 import sys
 import traceback
@@ -27,6 +28,36 @@ class StorageError(OSError):
 
 class Misuse(TypeError):
     """The adapter lacks something that the kit needs."""
+
+
+def call_adapter(function: Any, name: str, /, **arguments: Any) -> Any:
+    """Calls the adapter's function `name`. It gets the arguments by position."""
+    try:
+        return function(*arguments.values())
+    except TypeError:
+        check_signature(function, name, *arguments)
+        raise
+
+
+def check_signature(function: Any, name: str, *parameters: str) -> None:
+    """Raises `Misuse` if the adapter's function `name` cannot take these arguments.
+
+    Python raises that `TypeError` in the caller, so it would pass for an accident in the kit.
+    """
+    expected = f"the kit calls `{name}({', '.join(parameters)})`"
+    if not callable(function):
+        raise Misuse(f"{expected}, but `{name}` is no function: {function!r:.100}") from None
+    try:
+        signature = inspect.signature(function)
+    except ValueError:  # A built-in function may have none.
+        return
+    try:
+        signature.bind(*parameters)
+    except TypeError:
+        code = getattr(function, "__code__", None)
+        place = f" at {os.path.basename(code.co_filename)}:{code.co_firstlineno}" if code else ""
+        given = f"`{name}({', '.join(signature.parameters)})`{place}"
+        raise Misuse(f"{expected}, but the adapter has {given}") from None
 
 
 def answer_to(error: BaseException, adapter_files: Collection[str]) -> dict[str, Any]:

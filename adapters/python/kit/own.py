@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 from typing import Any
 
-from .errors import Misuse
+from .errors import Misuse, call_adapter
 
 
 class OwnValues:
@@ -15,7 +15,7 @@ class OwnValues:
 
     def add_to(self, answer: dict[str, Any]) -> dict[str, Any]:
         """Adds those that have changed. A name that the node leaves out has no value."""
-        values = self.ask()
+        values = call_adapter(self.ask, "own")
         if not isinstance(values, Mapping):
             raise Misuse('`own` must return a dict, such as `{"termStart": 1}`')
         texts = dict.fromkeys(self.reported, "")

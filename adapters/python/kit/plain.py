@@ -9,7 +9,7 @@ from collections.abc import Callable, Collection
 from typing import Any, NoReturn, Protocol
 
 from . import stacks, surroundings
-from .errors import Misuse, Refusal, StorageError, answer_to, file_that_defines
+from .errors import Misuse, Refusal, StorageError, answer_to, call_adapter, file_that_defines
 from .messages import About, Output, StartCall
 from .own import OwnValues
 from .printed import printer
@@ -20,7 +20,7 @@ __all__ = ["Adapter", "Json", "Node", "Refusal", "StorageError", "method_of", "s
 Json = dict[str, Any]
 
 NAMES = {"stepDown": "step_down", "forgetLeader": "forget_leader", "failStorage": "fail_storage"}
-REQUIRED = ("tick", "step", "written", "receive", "serve", "propose")
+REQUIRED = ("tick", "step", "written", "receive", "serve", "propose", "output")
 
 
 class Node(Protocol):
@@ -145,12 +145,12 @@ class Running:
         surroundings.current = self.surroundings
         try:
             if call["call"] == "start":
-                self.node = self.adapter.start(call)
+                self.node = call_adapter(self.adapter.start, "start", call=call)
                 if callable(own := getattr(self.node, "own", None)):
                     self.own = OwnValues(own)
             else:
-                method_of(self.node, call["call"])(call)
-            answer = self.news(self.node.output())
+                call_method(self.node, call["call"], call=call)
+            answer = self.news(call_method(self.node, "output"))
             if call["call"] == "operate" and not getattr(self.node, "reports_returns", False):
                 answer["returned"] = [{"request": call["request"]}]
             return self.own.add_to(answer) if self.own else answer
@@ -192,6 +192,10 @@ class Running:
             # A commit index counts only as far as the log goes, which the rest of the call changes.
             del reported["status"]
         return news
+
+
+def call_method(node: object, name: str, /, **arguments: Any) -> Any:
+    return call_adapter(method_of(node, name), NAMES.get(name, name), **arguments)
 
 
 def method_of(node: object, call: str) -> Any:

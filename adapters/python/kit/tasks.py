@@ -10,7 +10,7 @@ from collections.abc import Callable, Collection
 from typing import Any, Protocol
 
 from . import plain, surroundings
-from .errors import Misuse, Refusal, StorageError, file_that_defines
+from .errors import Misuse, Refusal, StorageError, call_adapter, file_that_defines
 from .host import Host, NoResponse
 from .loop import Loop
 from .messages import About, Output, StartCall
@@ -80,7 +80,7 @@ class Node:
             surroundings.current.clock = self.loop.time
 
         async def begin() -> None:
-            self.library = await result_of(start(self.host, call))
+            self.library = await result_of(call_adapter(start, "start", host=self.host, call=call))
 
         try:
             self.run(begin())
@@ -101,7 +101,7 @@ class Node:
     def output(self) -> Output:
         self.call = None
         if "status" in self.host.reports or hasattr(self.library, "report"):
-            plain.method_of(self.library, "report")(self.host.out)
+            plain.call_method(self.library, "report", out=self.host.out)
         while self.host.confirmed:
             request, index = self.host.confirmed.pop(0), self.host.storage.applied
             self.host.out.setdefault("reads", []).append({"request": request, "index": index})
@@ -157,17 +157,18 @@ class Node:
                 self.host.fail(call, str(refusal))
 
     async def invoke(self, call: Any) -> None:
-        await result_of(plain.method_of(self.library, call["call"])(call))
+        await result_of(plain.call_method(self.library, call["call"], call=call))
 
     async def receive(self, envelope: Any) -> None:
         body, sender, request = envelope["body"], envelope["from"], envelope.get("request")
         if "response" in envelope:
             self.host.respond(envelope["response"], body)
         elif request is None:
-            await result_of(plain.method_of(self.library, "receive")(body, sender))
+            await result_of(plain.call_method(self.library, "receive", body=body, sender=sender))
         elif request not in self.served:
             self.served.add(request)
-            response = await result_of(plain.method_of(self.library, "serve")(body, sender))
+            serving = plain.call_method(self.library, "serve", body=body, sender=sender)
+            response = await result_of(serving)
             if response is not None:
                 self.host.post(response, response=request)
 

@@ -12,7 +12,7 @@ from typing import Any
 from .errors import Refusal
 from .messages import Output
 from .outbox import Outbox
-from .plain import Node, method_of
+from .plain import Node, call_method
 
 
 class Turns:
@@ -63,7 +63,7 @@ class Turns:
     def run(self, call: Any, has_waited: bool) -> None:
         outbox = self.outbox
         try:
-            method_of(self.node, call["call"])(call)
+            call_method(self.node, call["call"], call=call)
         except Refusal as refusal:
             # `refused` says that the call changed nothing.
             if not (has_waited or outbox.held or outbox.out.keys() - {"log", "stacks"}):

@@ -5,9 +5,10 @@ import os
 import re
 import unittest
 from collections.abc import Callable
+from types import SimpleNamespace
 from typing import Any
 
-from kit import blocking, plain, surroundings
+from kit import blocking, plain, surroundings, tasks
 
 from . import library
 
@@ -71,6 +72,26 @@ class Errors(unittest.TestCase):
     def test_a_missing_method_is_named(self) -> None:
         self.assertRegex(self.answer(slip, "stepDown"), "^adapterError .* no method `step_down`")
         self.assertRegex(self.answer(slip, reports=["status"]), "^adapterError .* `status`")
+
+    def test_a_wrong_signature_is_named_with_the_right_one(self) -> None:
+        about: Any = {"protocol": 5, "reports": []}
+        self.addCleanup(setattr, surroundings, "current", None)
+        for kit, functions, expected, given in (
+            (blocking, {"propose": lambda: None}, "propose(call)", "propose()"),
+            (blocking, {"own": lambda self: {}}, "own()", "own(self)"),
+            (tasks, {"propose": lambda key, value: None}, "propose(call)", "propose(key, value)"),
+            (tasks, {"report": lambda: None}, "report(out)", "report()"),
+        ):
+            start: Any = lambda *_, functions=functions: SimpleNamespace(**functions)
+            adapter = plain.Adapter(about, kit.starter(about, start), adapter_files=[__file__])
+            answer = adapter.answer({"call": "start", "node": 1, "id": 0, "seed": 1})
+            answer = answer or adapter.answer({"call": "propose", "node": 1, "data": "x"})
+            adapter.answer({"call": "stop", "node": 1})
+            self.assertNotIn("inKit", answer)
+            self.assertIn(
+                f"the kit calls `{expected}`, but the adapter has `{given}` at test_errors.py:",
+                answer["adapterError"],
+            )
 
     def test_a_panic_has_the_frames_of_the_library(self) -> None:
         answer = self.answer(lambda: library.wrap(library.crash))

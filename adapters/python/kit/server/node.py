@@ -12,9 +12,9 @@ from types import SimpleNamespace
 from typing import Any
 
 from .. import surroundings, tasks
-from ..errors import Misuse, Refusal
+from ..errors import Misuse, Refusal, check_signature
 from ..messages import Output, StartCall
-from ..plain import method_of
+from ..plain import NAMES, method_of
 from ..printed import printer
 from . import garbage, running, threads
 from .declarations import NEEDS_READS
@@ -48,7 +48,7 @@ class ServerNode(tasks.Node):
             offset = skew + call.get("clock", 0) * host.tick_seconds
             assert surroundings.current
             surroundings.current.clock = lambda: loop.now + offset
-            library = await tasks.result_of(await loop.threads.call(start, host, call))
+            library = await self.call_in_thread(start, "start", host=host, call=call)
             loop.threads.is_starting = False
             if isinstance(library, tuple) and not hasattr(library, "propose"):
                 library = {function.__name__: function for function in library}
@@ -99,9 +99,17 @@ class ServerNode(tasks.Node):
             self.host.log(f"the outcome of `{call['call']}` is unknown: {error!r}")
 
     async def invoke(self, call: Any) -> None:
+        name = call["call"]
+        await self.call_in_thread(method_of(self.library, name), NAMES.get(name, name), call=call)
+
+    async def call_in_thread(self, function: Any, name: str, /, **arguments: Any) -> Any:
         """A plain function of the adapter gets a thread, like the handler of a request."""
-        function = method_of(self.library, call["call"])
-        await tasks.result_of(await self.program.loop.threads.call(function, call))
+        try:
+            result = await self.program.loop.threads.call(function, *arguments.values())
+        except TypeError:
+            check_signature(function, name, *arguments)
+            raise
+        return await tasks.result_of(result)
 
     def end_call(self) -> None:
         running.switch_to(self.program)
