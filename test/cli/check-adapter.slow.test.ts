@@ -104,6 +104,17 @@ test('an error that fails every check is shown once', async () => {
   expect(out).toMatch(/shown above\n {4}.*the first tick with output; /);
 });
 
+test('an error of the adapter is shown once, whatever it quotes, and suggests no stage', async () => {
+  const command = adapterWith(
+    '',
+    `if (call.call === 'propose') return { adapterError: 'bad call for ' + call.node }`,
+  );
+  const { out } = await whitewater('.', ['check-adapter', command]);
+  expect(out.match(/bad call for \d+\n/g)).toHaveLength(1);
+  expect(out).toMatch(/✗ \d+ more checks failed in the adapter’s own code/);
+  expect(out).not.toMatch(/--stage|may have a defect/);
+});
+
 test('a run that fails without the planted fault is reported', async () => {
   const command = adapterWith(`if (call.call === 'start' && call.term > 0) answer.status.term = 0`);
   const { status, out } = await whitewater('.', ['check-adapter', command, '-g', 'planted']);

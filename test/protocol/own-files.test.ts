@@ -101,7 +101,7 @@ test('an adapter with `unseenSyncs` is not advised to add `reports` that it cann
   const server = writer({ unseenSyncs: "the node's own files", reports: ['status'] });
   expect([addableReports(store.about), addableReports(server.about)]).toEqual([['messages'], []]);
   expect(run(server, 'check 0.log is []').skipped?.reason).toMatchInlineSnapshot(
-    `"its adapter gives no view of the node"`,
+    `"its adapter declares no \`reads\`, and so no view of the node"`,
   );
   expect(adapterNextStepLine({ report: 'messages', rules: 8, tests: 0 })).toMatch(/8 rules$/);
 });

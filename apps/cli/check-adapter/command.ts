@@ -86,11 +86,15 @@ export async function checkAdapterCommand(
   const results: ConformanceResult[] = [];
   let firstFailure: ConformanceResult | undefined;
   const repeated: string[] = [];
+  const furtherAdapterErrors: string[] = [];
   const abilities = new ObservedAbilities();
   for (const result of runAdapterChecks(open, grep, stage)) {
     abilities.see(result.exchanges);
     counts[result.outcome] += 1;
     const isRepeated = !trace && results.some((earlier) => haveSameFailedAnswer(earlier, result));
+    // One mistake in the adapter fails many checks, with a text that may quote each check's data.
+    const isFurtherAdapterError =
+      !trace && result.isOfAdapterCode === true && results.some((one) => one.isOfAdapterCode);
     results.push({ ...result, exchanges: [] });
     const isFirstFailure = result.outcome === 'failed' && firstFailure === undefined;
     if (isFirstFailure) firstFailure = result;
@@ -98,6 +102,8 @@ export async function checkAdapterCommand(
       writeJson(out, checkResultJson(result, hasView));
     } else if (isRepeated) {
       repeated.push(result.name);
+    } else if (isFurtherAdapterError) {
+      furtherAdapterErrors.push(result.name);
     } else if (result.outcome !== 'skipped') {
       // Show the protocol calls of the first failed check. For a server's adapter, show calls only
       // with `--trace`: the server kit answers them, so the adapter's author never sees them.
@@ -122,18 +128,23 @@ export async function checkAdapterCommand(
       'leave out --grep',
     );
   }
-  if (repeated.length > 0) {
-    const more = counted(repeated.length, 'more check');
-    out.write(`${style.bad(`✗ ${more} failed with an answer that is shown above`)}\n`);
-    out.write(`    ${truncateToWidth(repeated.join('; '), width - 4)}\n`);
+  for (const [names, how] of [
+    [repeated, 'with an answer that is shown above'],
+    [furtherAdapterErrors, 'in the adapter’s own code'],
+  ] as const) {
+    if (names.length === 0) continue;
+    out.write(`${style.bad(`✗ ${counted(names.length, 'more check')} failed ${how}`)}\n`);
+    out.write(`    ${truncateToWidth(names.join('; '), width - 4)}\n`);
   }
   const status =
     counts.passed === 0 || firstFailure !== undefined ? EXIT_STATUS.failed : EXIT_STATUS.ok;
   // Suggest a lower `--stage` only if all conformance checks ran, because only all checks together
-  // show which parts of Raft are not implemented.
+  // show which parts of Raft are not implemented. A check that the adapter's own code has ended
+  // shows nothing.
   const { failure } = results.at(-1) ?? {};
   const isWhole =
     grep === '' &&
+    results.every((one) => !one.isOfAdapterCode || isNotImplementedMessage(one.answered ?? '')) &&
     (!failure || isNotImplementedMessage(`${failure.message} ${failure.lastOutput}`));
   const suggested = isWhole
     ? firstFailure && abilities.suggestion(stage, adapter.hello)
@@ -193,11 +204,19 @@ function sleepSync(milliseconds: number): void {
 }
 
 function docsPageForCheck({ section }: ConformanceResult, hasView: boolean): string {
-  return hasView ? 'docs/connecting.md' : `docs/reference/protocol.md#${section}`;
+  return hasView ? 'docs/connecting.md#when-a-test-fails' : `docs/reference/protocol.md#${section}`;
 }
 
 function checkResultJson(result: AdapterCheckResult, hasView: boolean): object {
-  const { failure, exchanges, section: _, correction: __, run: ___, ...rest } = result;
+  const {
+    failure,
+    exchanges,
+    section: _,
+    correction: __,
+    run: ___,
+    isOfAdapterCode: ____,
+    ...rest
+  } = result;
   const line = { type: 'conversation', ...rest, page: docsPageForCheck(result, hasView) };
   if (result.outcome !== 'failed') return line;
   return { ...line, lastOutput: failure?.lastOutput ?? '', exchanges };

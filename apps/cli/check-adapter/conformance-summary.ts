@@ -119,6 +119,7 @@ export function nextCommandAdvice(
       `${why} To see all its calls:`,
       `${check} --grep ${shellQuoted(failed.name)} --trace`,
     );
+    if (failed.isOfAdapterCode) return calls;
     if (about.server !== undefined) {
       const defect = step(
         'If the adapter is right, the server has a bug. For a report with a timeline:',
@@ -144,7 +145,8 @@ export function nextCommandAdvice(
         'The adapter names no `rpcs`, so no message is read. About half of the suite is skipped: each test',
         'that holds, drops or checks a single RPC, and so finds an old vote that counts, or a late snapshot.',
         'Name them on any transport. JSON on plain TCP needs only the names, and any other format one small',
-        'function (docs/connecting.md). Guess the names, and this command corrects them. To go on without:',
+        'function (docs/connecting.md#plain-tcp). Guess the names, and this command corrects them.',
+        'To go on without:',
       ].join('\n'),
       suite,
     );

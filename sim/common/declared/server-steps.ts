@@ -23,7 +23,7 @@ const REASONS_WITH_VIEW = new Map([
   ['reads', 'its adapter’s `reads` is neither "quorum" nor "lease"'],
   ['messages', 'its adapter names no `rpcs`'],
 ]);
-const NO_VIEW_REASON = 'its adapter gives no view of the node';
+const NO_VIEW_REASON = 'its adapter declares no `reads`, and so no view of the node';
 const REASONS_WITHOUT_VIEW = new Map([
   ...REASONS_FOR_ANY_SERVER,
   ...['status', 'messages', 'writes', 'transfer'].map((need) => [need, NO_VIEW_REASON] as const),

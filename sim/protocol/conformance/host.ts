@@ -26,7 +26,14 @@ import { serverDeclarationsOf } from '../server/hello.ts';
 import { ownSettingsOf } from '../start.ts';
 import { optionsInSteps, stepsPerTickOf } from '../steps.ts';
 import { withLookalikeBug } from './declared/lookalikes.ts';
-import { ensure, Mismatch, isSameJson, sameMembers, toSortedJson } from './mismatch.ts';
+import {
+  AdapterCodeFailed,
+  ensure,
+  Mismatch,
+  isSameJson,
+  sameMembers,
+  toSortedJson,
+} from './mismatch.ts';
 import { diskAfter, EMPTY_DISK, ConformanceNode, type StoredState } from './node.ts';
 import { mismatchOfPanic } from './panic.ts';
 import { BeyondStage, ExcludedRestart, excludesCrashes, topicOfCall } from './stages.ts';
@@ -452,7 +459,7 @@ export class ConformanceHost {
   private take(node: ConformanceNode, output: AdapterOutput, call: Call['call']): void {
     const { panic, adapterError, write = {}, wantsSnapshot = false } = output;
     if (adapterError !== undefined) {
-      throw new Mismatch(
+      throw new AdapterCodeFailed(
         `the adapter’s own code failed in \`${call}\`: ${adapterError}`,
         'correct the adapter there; this says nothing about the library',
       );

@@ -17,7 +17,13 @@ import { LOG_CHECKS } from './entries.ts';
 import { HOST_FEATURE_CHECKS } from './host-faults.ts';
 import { ConformanceHost } from './host.ts';
 import { MEMBERSHIP_AND_LEADER_CHECKS } from './members.ts';
-import { type Correction, Mismatch, RuleBroken, StepNotReached } from './mismatch.ts';
+import {
+  AdapterCodeFailed,
+  type Correction,
+  Mismatch,
+  RuleBroken,
+  StepNotReached,
+} from './mismatch.ts';
 import { NODE_STARTS, SINGLE_NODE_CHECKS } from './nodes.ts';
 import { followersPull } from './pulling.ts';
 import { QUEUED_WRITES } from './queued-writes.ts';
@@ -46,6 +52,8 @@ export interface ConformanceResult
   /** What to change in the answer to `hello`, or what to look for. */
   readonly advice?: string;
   readonly correction?: Correction;
+  /** Whether an error in the adapter's own code has ended the check. */
+  readonly isOfAdapterCode?: true;
   /** Why the adapter cannot continue. No other conformance check follows. */
   readonly failure?: AdapterFailure;
   readonly exchanges: readonly Exchange[];
@@ -183,6 +191,7 @@ export function* checkConformance(
           ...(noteReason !== undefined && { noteReason }),
           ...(advice !== undefined && { advice }),
           ...(correction && { correction }),
+          ...(error instanceof AdapterCodeFailed && { isOfAdapterCode: true }),
         };
       }
       if (step !== undefined) failedSteps.add(step);

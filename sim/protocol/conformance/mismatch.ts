@@ -41,6 +41,9 @@ export class StepNotReached extends Mismatch {
   }
 }
 
+/** The adapter's own code has failed, so the check says nothing about the library. */
+export class AdapterCodeFailed extends Mismatch {}
+
 /** The library has broken a rule. That fails a check only if it would fail a run. */
 export class RuleBroken extends Mismatch {
   readonly rule: string;
