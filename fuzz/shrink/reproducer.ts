@@ -9,7 +9,7 @@ import {
   type TestCase,
 } from '../../dsl/index.ts';
 import type { RaftFactory, PanicSurvival, World } from '../../sim/index.ts';
-import { partsIn } from '../scenario/index.ts';
+import { actionOf, actionText, partsIn, spliceLines } from '../scenario/index.ts';
 import { type ShrinkDraft, draftText } from './draft.ts';
 import { BUDGET_RUNS, type Engine, type ShrinkOptions } from './options.ts';
 import { type DraftRunResult, type TargetFailure, targetFailureOf } from './target.ts';
@@ -100,6 +100,8 @@ export class Reproducer {
   private readonly options: ShrinkOptions;
   private readonly resultCache = new Map<string, Reproduction | null>();
   private target: TargetFailure | null = null;
+  /** Whether the original test fails in a `check` whose condition becomes true later. */
+  private isCheckEarly = false;
   /** The cost of the original test. `bounds` are the limits for a candidate. */
   private first = UNBOUNDED;
   private bounds = UNBOUNDED;
@@ -205,6 +207,7 @@ export class Reproducer {
     if (this.isFailedCheck)
       this.target = targetFailureOf((ending = this.run(draft, { trace: true })), this.options);
     if (this.target === null || ending.cost === null || !this.passesWhenClean(draft)) return null;
+    this.isCheckEarly = this.isFailedCheck && this.comesTrueLater(draft, ending.at);
     this.resultCache.set(this.keyOf(draft), this.hitIn(ending));
     this.first = ending.cost;
     this.boundBy(ending.cost);
@@ -258,6 +261,7 @@ export class Reproducer {
       if (this.isSpent) return null;
       hit = this.hitIn(this.run(draft, { trace: this.isFailedCheck, isPatient }));
       if (hit !== null && !this.passesWhenClean(draft)) hit = null;
+      if (hit !== null && this.isCheckEarly && !this.comesTrueLater(draft, hit.at)) hit = null;
       this.resultCache.set(hit === null ? ownKey : key, hit);
     }
     return hit;
@@ -392,6 +396,22 @@ export class Reproducer {
       price: ending.work,
       isFaithful: target.standsFor(ending),
     };
+  }
+
+  /**
+   * Whether line `at` is a `check` that would pass as a wait. If the original check only comes too early, so
+   * must that of a smaller test. Otherwise `reconfigure to {1}` could be followed by a check for `{0 1}`.
+   */
+  private comesTrueLater(draft: ShrinkDraft, at: number): boolean {
+    const line = draft.lines.at(at);
+    const check = line && actionOf(line, 'check');
+    if (!check) return false;
+    const wait = actionText({ kind: 'eventually', condition: check.condition, within: null });
+    const waiting = { ...spliceLines(draft, at, Infinity, wait), convergence: false };
+    const { cost, result } = this.finish(this.runner, waiting, this.bounds, {
+      lenient: this.options.lenient ?? false,
+    });
+    return cost !== null && result.verdict === 'passed';
   }
 
   private passesWhenClean(draft: ShrinkDraft): boolean {

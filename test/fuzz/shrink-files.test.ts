@@ -52,6 +52,13 @@ it('the shrinker does not run a test that its stage skips', () => {
   expect(new Shrinker(dsl, `stage elections\n${restarts}`).fails).toBe(false);
 });
 
+it('a check that only comes too early is not shrunk into one that can never hold', () => {
+  const lines = 'cluster of 2\nelect 0\nreconfigure to {0 2}\ncheck 2.settledConfig is {0 2}\n';
+  const { text } = shrunk(lines, { budgetWork: 30_000 });
+  expect(dsl.runTest(testIn(text)).verdict).toBe('failed');
+  expect(dsl.runTest(testIn(text.replace(/^check/m, 'eventually'))).verdict, text).toBe('passed');
+});
+
 describe('a shrunk file', () => {
   slow.it('parses in its own edition', () => {
     const { text } = shrunk(`edition 0.7
