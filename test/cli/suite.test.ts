@@ -199,3 +199,11 @@ test('it names the given files that it leaves out', async () => {
   const { out } = await whitewater(folderWith({}), ['suite', ...files, '--json', '--jobs', '1']);
   expect(objectsIn(out).at(-1)?.optionNotes).toEqual([expect.stringContaining(`: ${files[1]}`)]);
 });
+
+test('the help lists the topics, and a project with an adapter is not asked for one', async () => {
+  const folder = folderWith({ 'whitewater.config.json': '{ "adapter": "./adapter" }' });
+  expect((await whitewater(folder, ['suite', '--help'])).out).toContain('Topics: clients, commit');
+  const { err } = await whitewater(folder, ['suite', 'nosuch']);
+  expect(err).toContain('the topics are');
+  expect(err).not.toContain('--adapter');
+});

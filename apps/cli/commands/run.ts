@@ -28,6 +28,7 @@ import {
   reporterOption,
   OUTPUT_HELP,
 } from '../arguments/shared-options.ts';
+import { suiteTopics } from '../common/suite-topics.ts';
 
 const RULE_COVERAGE_HELP = 'list each rule as on, waived or off, and why';
 
@@ -84,7 +85,11 @@ export function addSuiteCommand({ program, host, onStatus }: CommandContext): vo
     `${RULE_COVERAGE_HELP}; also list the cases of the protocol that no node reached`,
   )
     .option('-j, --jobs <count>', 'threads (default: one for each core)', wholeNumberParser(1, 256))
-    .addHelpText('after', SUITE_HELP)
+    .addHelpText(
+      'after',
+      ({ command }) =>
+        `\n${command.createHelp().boxWrap(`Topics: ${suiteTopics().join(', ')}`, 80)}\n${SUITE_HELP}`,
+    )
     .action(async (topics, options, command) => {
       const { suiteCommand } = await import('../run/suite-command.ts');
       onStatus(await suiteCommand(topics, options, host, command));

@@ -1,15 +1,14 @@
 // `whitewater suite`: runs the bundled scenarios as `whitewater run` would, except for the tests
 // that apply only to the built-in Raft.
 
-import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 import { type ExitStatus, UsageError } from '../../system/common/exit.ts';
 import type { CommandHost } from '../../system/common/host.ts';
-import { packageRoot } from '../../system/common/version.ts';
 import { commandName } from '../../command-line/index.ts';
 import { runCommand } from './command.ts';
 import type { RunOptions } from '../common/run-options.ts';
+import { suiteFolder, suiteTopics } from '../common/suite-topics.ts';
 
 const SCENARIO_FILE_SUFFIX = /\/[\w-]+\.raft(:\d+)?$/;
 
@@ -23,18 +22,15 @@ export async function suiteCommand(
   host: CommandHost,
   command?: CommandUnknownOpts,
 ): Promise<ExitStatus> {
-  const folder = join(packageRoot(), 'scenarios');
-  const all = readdirSync(folder, { withFileTypes: true })
-    .flatMap((entry) => (entry.isDirectory() ? entry.name : []))
-    .sort();
+  const all = suiteTopics();
   const unknown = topics.find((topic) => !all.includes(topic.replace(SCENARIO_FILE_SUFFIX, '')));
   if (unknown !== undefined) {
     throw new UsageError(
       `the suite has no topic ${unknown}`,
       `the topics are: ${all.join(', ')}`,
-      `name an adapter with --adapter COMMAND, and run your own files with ${commandName()} run`,
+      `${options.adapter === undefined ? 'name an adapter with --adapter COMMAND, and ' : ''}run your own files with ${commandName()} run`,
     );
   }
-  const paths = (topics.length === 0 ? all : topics).map((topic) => join(folder, topic));
+  const paths = (topics.length === 0 ? all : topics).map((topic) => join(suiteFolder(), topic));
   return runCommand(paths, { ...options, isSuite: true, topics }, host, command);
 }
