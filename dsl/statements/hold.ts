@@ -9,7 +9,7 @@ import { silencedLinkProbes } from '../probes/effects/on-heartbeats.ts';
 export const hold = statement({
   family: 'network',
   syntax: ['hold all?', { filter }, { duration }],
-  help: 'Holds messages until `release` or `deliver`.',
+  help: 'Holds messages when they arrive, until `release` or `deliver`.',
   options: { ...MESSAGE_FILTER_HELP, ...DURATION_HELP },
   example: 'hold append-request from 0 to 1',
   also: {

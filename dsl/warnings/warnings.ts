@@ -439,11 +439,11 @@ export class Warnings implements RunWarnings {
     if (this.dependsOnSeed) return undefined;
     return {
       kind: 'already-true',
-      message: `was already true at tick ${world.now}`,
+      message: `was already true at tick ${world.now} with this seed`,
       hint:
         unfinishedRequests(world).length > 0
           ? 'to wait for the requested change, write `tick until the operator is done`'
-          : `wait for something else, or write \`${check}\``,
+          : `wait for something else, or write \`${check}\` if that must hold with every seed`,
     };
   }
 }
