@@ -14,7 +14,7 @@ import {
 } from './check.ts';
 import { withLookalikeBug } from './declared/lookalikes.ts';
 import type { ConformanceHost } from './host.ts';
-import { ensure, ensureRule, Mismatch, toSortedJson } from './mismatch.ts';
+import { AdapterCodeFailed, ensure, ensureRule, Mismatch, toSortedJson } from './mismatch.ts';
 import type { ConformanceNode, StoredState } from './node.ts';
 
 export const LOG_CHECKS: readonly ConformanceCheck[] = [
@@ -184,6 +184,7 @@ export const LOG_CHECKS: readonly ConformanceCheck[] = [
       try {
         ensureCommitsFromDisk(cluster, disk);
       } catch (error) {
+        if (error instanceof AdapterCodeFailed) throw error;
         const { fixed, options } = cluster.hello;
         const isUndeclared = fixed?.noOp === undefined && !options.includes('noOp');
         if (!(error instanceof Mismatch) || disk === undefined || !isUndeclared) throw error;
