@@ -52,9 +52,12 @@ it('the shrinker does not run a test that its stage skips', () => {
   expect(new Shrinker(dsl, `stage elections\n${restarts}`).fails).toBe(false);
 });
 
-it('a check that only comes too early is not shrunk into one that can never hold', () => {
-  const lines = 'cluster of 2\nelect 0\nreconfigure to {0 2}\ncheck 2.settledConfig is {0 2}\n';
-  const { text } = shrunk(lines, { budgetWork: 30_000 });
+slow.it('a check that only comes too early is not shrunk into one that can never hold', () => {
+  const lines =
+    'cluster of 1\nelect 0\nreconfigure to {0 1 2}\ncheck {1 2}.settledConfig is {0 1 2}\n';
+  const shrinker = new Shrinker(dsl, lines, { budgetRuns: 100 });
+  while (!shrinker.advance(100)) continue;
+  const { text } = shrinker.best;
   expect(dsl.runTest(testIn(text)).verdict).toBe('failed');
   expect(dsl.runTest(testIn(text.replace(/^check/m, 'eventually'))).verdict, text).toBe('passed');
 });
