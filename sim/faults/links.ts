@@ -31,9 +31,18 @@ export function setChance(
     for (const fault of EXCLUDABLE_FAULTS_BY_CHANCE[chance]) noteDeparture(world, fault);
   world.network.setChance(link && directionsOf(link), chance, percent);
   if (link !== null && involvesFutureNodes(link)) return;
-  const where = link === null ? '' : ` on ${endpointName(link.from)} -> ${endpointName(link.to)}`;
-  const text = `${chance} ${percent} %${where}`;
-  world.noteFault(WORLD, `${chance} ${percent}${where}`, `messages: ${text}`);
+  const code = `${chance} ${percent}${link === null ? '' : ` on ${linkCode(link)}`}`;
+  const text = `${chance} ${percent} %${link === null ? '' : ` on ${linkText(link)}`}`;
+  world.noteFault(WORLD, code, `messages: ${text}`);
+}
+
+function linkText({ from, to, bothWays }: Connection): string {
+  return `${endpointName(from)} ${bothWays ? '<->' : '->'} ${endpointName(to)}`;
+}
+
+/** A fault's code is a part of the run's hash, so it keeps one arrow for both kinds of link. */
+function linkCode(link: Connection): string {
+  return linkText({ ...link, bothWays: false });
 }
 
 /** Gives all links, or the links of one direction, another latency, until all faults end. */
@@ -41,9 +50,9 @@ export function delay(world: World, latency: Latency, link: Connection | null): 
   world.network.setDelay(link && directionsOf(link), latency);
   if (link !== null && involvesFutureNodes(link)) return;
   const { min, max, shape } = latency;
-  const ends = link === null ? '' : `${endpointName(link.from)} -> ${endpointName(link.to)}`;
+  const ends = link === null ? '' : linkCode(link);
   const how = shape === undefined ? '' : ` ${shape}`;
-  const text = `${min}..${max} ticks${how} on ${ends === '' ? 'all links' : ends}`;
+  const text = `${min}..${max} ticks${how} on ${link === null ? 'all links' : linkText(link)}`;
   world.noteFault(WORLD, `delay ${min}..${max}${how} ${ends}`, `messages take ${text}`);
 }
 
@@ -60,14 +69,17 @@ export function setLatency(world: World, latency: Range): void {
  * already stays so.
  */
 export function clog(world: World, link: Connection, ticks: number): void {
-  const { from, to, bothWays } = link;
   const until = world.now + ticks;
   for (const each of directionsOf(link)) {
     world.network.clogs.add(linkKey(each.from, each.to), until);
   }
   if (involvesFutureNodes(link)) return;
-  const text = `${endpointName(from)} ${bothWays ? '<->' : '->'} ${endpointName(to)}`;
-  world.noteFault(from, `clog ${text} ${ticks}`, `the link ${text} is clogged until tick ${until}`);
+  const text = linkText(link);
+  world.noteFault(
+    link.from,
+    `clog ${text} ${ticks}`,
+    `the link ${text} is clogged until tick ${until}`,
+  );
 }
 
 /**

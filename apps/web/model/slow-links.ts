@@ -57,7 +57,9 @@ export class SlowLinkHistory {
     const [min, max = NaN] = (words.at(0) ?? '').split('..').map(Number);
     if (verb === 'latency' && max >= 0) this.usual = max;
     else if (verb === 'delay' && max >= 0) {
-      for (const key of words.includes('->') ? keysOf(words.slice(-3)) : [ALL_LINKS]) {
+      // Only the text tells `<->` from `->`.
+      const link = event.text.split(' ').slice(-3);
+      for (const key of words.includes('->') ? keysOf(link) : [ALL_LINKS]) {
         const earlier = this.delays.get(key)?.slice(-DEPTH_MAX) ?? [];
         this.delays.set(key, [...earlier, { min, max, line, tick }]);
       }
@@ -100,7 +102,7 @@ function keysOf([one = '', arrow, other = '']: readonly string[]): number[] {
 
 /**
  * `6 ticks`, `1–20 ticks` or `clogged`; empty for a fast link. It names no direction, because a
- * trace has the same event for `delay 6 on 0 -> 1` and for `delay 6 on 0 <-> 1`.
+ * trace from before 2.0 has the same event for `delay 6 on 0 -> 1` and for `delay 6 on 0 <-> 1`.
  */
 export function slownessText({ links, others }: SlowLinks, one: number, other: number): string {
   const texts = [linkKey(one, other), linkKey(other, one)].flatMap((key) => {
