@@ -7,6 +7,8 @@ import { writeSessionOverview } from '../../apps/cli/fuzz/reports/overview.ts';
 import type { FuzzSessionSummary } from '../../apps/cli/fuzz/reports/report.ts';
 import type { SessionContext } from '../../apps/cli/fuzz/run-session.ts';
 import { EMPTY_TOTALS } from '../../apps/cli/session/totals.ts';
+import { bugCards } from '../../apps/cli/overview/bugs.ts';
+import { markup } from '../../apps/cli/overview/markup.ts';
 import { discoveryPlots } from '../../apps/cli/overview/growth.ts';
 import { OverviewReporter } from '../../apps/cli/overview/of-tests.ts';
 import type { RunOptions } from '../../apps/cli/common/run-options.ts';
@@ -57,6 +59,25 @@ test('a file with errors is not green, and a report for programs stays clean', a
   expect((await run(folder, { json: true })).out).toBe('');
   expect(titleIn(read(folder))).toEqual(['failed', '1 test passed, 1 file with errors']);
   expect(read(folder)).toContain('b.raft:2: ');
+});
+
+test('cards with one title have different headings', () => {
+  const card = { count: '1 run', tags: [], scenario: [], steps: [], facts: [], commands: [] };
+  const bugs = [
+    ['Stale read', 'of x'],
+    ['Stale read', 'of y'],
+    ['Stall', 'no leader'],
+    ['Stall', 'no leader'],
+    ['Two leaders', 'in term 1'],
+  ].map(([title, story], at) => ({ ...card, title, story: [story], caption: `${at}.raft` }));
+  const headings = markup`${bugCards(bugs)}`.html.match(/(?<=<h3>).*?(?=<\/h3>)/g);
+  expect(headings?.map((heading) => heading.replace(/<.*?>/g, ' ').trim())).toEqual([
+    'Stale read of x',
+    'Stale read of y',
+    'Stall 2.raft',
+    'Stall 3.raft',
+    'Two leaders',
+  ]);
 });
 
 test('an index.html of the user stays', async () => {

@@ -32,7 +32,8 @@ export function bugCardId(place: number): string {
 
 export function bugCards(bugs: readonly BugCard[]): MarkupPart {
   return bugs.map((bug, place) => {
-    const { title, subtitle, count, tags, story, steps, facts, commands, page } = bug;
+    const subtitle = subtitleOf(bug, bugs);
+    const { title, count, tags, story, steps, facts, commands, page } = bug;
     const viewer =
       page && markup`<a class="open" href="${relativeUrlOf(page)}">Open in the viewer</a>`;
     const isOpen = place === 0 || bugs.length <= EXPANDED_CARDS_MAX;
@@ -58,6 +59,16 @@ export function bugCards(bugs: readonly BugCard[]): MarkupPart {
         </div>
       </details>`;
   });
+}
+
+/** If other cards have the same heading, the first text that tells this card from them. */
+function subtitleOf(bug: BugCard, bugs: readonly BugCard[]): string | undefined {
+  const twins = bugs.filter(
+    (other) => other !== bug && other.title === bug.title && other.subtitle === bug.subtitle,
+  );
+  if (twins.length === 0) return bug.subtitle;
+  const isOwn = twins.every(({ story }) => story.at(0) !== bug.story.at(0));
+  return [bug.subtitle, (isOwn && bug.story.at(0)) || bug.caption].filter(Boolean).join(' · ');
 }
 
 /** The card for a common cause of many failures, with its remedies. */

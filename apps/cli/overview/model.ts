@@ -86,6 +86,8 @@ export interface TestRow {
   readonly status: TestStatus;
   /** Why the test failed, was skipped, or passed with warnings or known bugs. */
   readonly note?: string | undefined;
+  /** Whether the test passed, but with warnings or past a known bug. */
+  readonly isWarned?: boolean;
   /** The offset of the test's bug in `Overview.bugs`. */
   readonly bug?: number | undefined;
   readonly page?: string | undefined;

@@ -16,7 +16,7 @@ export function testRowOf(outcome: TestOutcome, topic: string): TestRow {
   return { topic, name: result.test, place, page: replay.page, ...statusAndNoteOf(outcome) };
 }
 
-function statusAndNoteOf(outcome: TestOutcome): Pick<TestRow, 'status' | 'note'> {
+function statusAndNoteOf(outcome: TestOutcome): Pick<TestRow, 'status' | 'note' | 'isWarned'> {
   const { result, known } = outcome;
   if (result.verdict === 'interrupted') return { status: 'interrupted' };
   if (isFailure(outcome)) return { status: 'failed', note: failureTitleOf(outcome) };
@@ -32,7 +32,8 @@ function statusAndNoteOf(outcome: TestOutcome): Pick<TestRow, 'status' | 'note'>
     ),
     ...(result.warnings ?? []).map(({ rule }) => `Warning: ${rule}`),
   ];
-  return { status: 'passed', note: notes.length === 0 ? undefined : notes.join(' · ') };
+  if (notes.length === 0) return { status: 'passed' };
+  return { status: 'passed', note: notes.join(' · '), isWarned: true };
 }
 
 function failureTitleOf({ result: { failure, verdict }, difference }: TestOutcome): string {

@@ -48,6 +48,10 @@ async function copy(button) {
   setTimeout(() => (button.textContent = 'Copy'), 1500);
 }
 
+// A viewer cannot know the name of its overview, which changes when another command uses the folder.
+const ownName = location.pathname.match(/index[^/]*\\.html$/)?.[0] ?? 'index.html';
+for (const link of all('main a[href$=".html"]')) link.search = 'overview=' + ownName;
+
 addEventListener('input', filter);
 addEventListener('click', ({ target }) => {
   if (target.matches('button')) copy(target);

@@ -19,7 +19,7 @@ export const OVERVIEW_CSS = `
 }
 .failed { --tone: var(--bad); --sign: '✗' }
 .passed { --tone: var(--good); --sign: '✓' }
-.known, .cause { --tone: var(--amber); --sign: '!' }
+.known, .cause, .warned { --tone: var(--amber); --sign: '!' }
 .inconclusive, .covered { --tone: var(--blue); --sign: '?' }
 .skipped, .interrupted { --tone: var(--soft); --sign: '–' }
 

@@ -102,12 +102,12 @@ function topicCard(name: string, tests: readonly TestRow[], isOpen: boolean): Ma
     </details>`;
 }
 
-function renderTestRow({ name, place, status, note, bug, page }: TestRow): Markup {
+function renderTestRow({ name, place, status, note, isWarned, bug, page }: TestRow): Markup {
   const text = renderWithInlineCode(note ?? '');
   const why = bug === undefined ? text : markup`<a href="#${bugCardId(bug)}">${text}</a>`;
   const viewer = page && markup` · <a href="${relativeUrlOf(page)}">viewer</a>`;
   return markup`
     <li class="${status}">
-      <span>${name}</span><small>${place}</small>${note && markup`<p>${why}${viewer}</p>`}
+      <span>${name}</span><small>${place}</small>${note && markup`<p${isWarned && markup` class="warned"`}>${why}${viewer}</p>`}
     </li>`;
 }
