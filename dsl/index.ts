@@ -28,6 +28,7 @@ export type { MessageFilter } from './syntax/filter.ts';
 export type { Link, Amount } from './syntax/values.ts';
 export { withFormerReadings } from './migrations/ambiguous-lines.ts';
 export { repairOldFailureFile } from './migrations/failure-files.ts';
+export { mayStandAboveCluster } from './parser/between-tests.ts';
 export { isAmbiguity } from './parser/ambiguity.ts';
 export type { Family } from './statements/statement-kind.ts';
 export { type CommandHelp, commands } from './kinds/kinds.ts';

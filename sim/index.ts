@@ -116,6 +116,7 @@ export { sentenceOf, grammaticalSubjectOf } from './trace/sentence.ts';
 export { Disk } from './node/disk.ts';
 export {
   clientEndpoint,
+  FIRST_OPERATOR_CLIENT,
   clientName,
   clientNumber,
   type Endpoint,

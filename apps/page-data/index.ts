@@ -19,5 +19,6 @@ export {
   type Link,
   otherRunSentence,
   shareText,
+  withMoment,
 } from './link.ts';
 export { fits } from './trace-lines.ts';

@@ -17,6 +17,9 @@ const SEPARATOR = '\0';
 /** How many digits of its run's hash a link carries. */
 const HASH_DIGITS = 6;
 
+/** The parameters that make sense without a packed scenario. */
+const WITHOUT_RUN = ['scenario', 'story', 'bug', 'embed', 'at'];
+
 const AGAIN = 'Copy the whole link again.';
 
 /** What a link opens. */
@@ -142,7 +145,7 @@ export async function decodeLink(address: string, version: string): Promise<Deco
         `This link is cut off or damaged, so lines may be missing or wrong. ${AGAIN}`,
       );
     }
-  } else if (fragment !== '' && !['scenario', 'story', 'bug', 'embed'].some((n) => query.has(n))) {
+  } else if (fragment !== '' && !WITHOUT_RUN.some((name) => query.has(name))) {
     return flawed('foreign', `This link does not contain a scenario. ${AGAIN}`);
   }
   const isChecked = query.has('check') || (isVersion && hasLinkChecksum(made));
@@ -171,7 +174,17 @@ export async function decodeLink(address: string, version: string): Promise<Deco
   );
 }
 
-/** What "copy link" copies: an address, or a command while `homepage` is empty. `fragment` is from `encodeLink`. */
+/** A fragment with another moment. Everything else stays as it is, even if it is damaged. */
+export function withMoment(fragment: string, { at, tick }: Link): string {
+  const parts = fragment.split('&').filter((part) => part !== '' && !/^(at|tick)=/.test(part));
+  const moment = Object.entries({ at, tick }).flatMap(([name, value]) =>
+    value === undefined ? [] : `${name}=${value}`,
+  );
+  const packed = parts.findIndex((part) => part.startsWith('run='));
+  return parts.toSpliced(packed < 0 ? parts.length : packed, 0, ...moment).join('&');
+}
+
+/** An address, or the command that opens a fragment if `homepage` is empty. `fragment` is from `encodeLink`. */
 export function shareText(homepage: string, fragment: string): string {
   return homepage === '' ? `whitewater play "#${fragment}"` : addressOf(homepage, fragment);
 }

@@ -27,6 +27,8 @@ export interface ParsedFile {
   readonly statements: readonly Statement[];
   /** The text of this file and of each imported file, by path. */
   readonly sources: ReadonlyMap<string, string>;
+  /** @internal The definitions that each `use` line imports, by the path as written. */
+  readonly imports: ReadonlyMap<string, readonly Definition[]>;
 }
 
 /**
@@ -76,6 +78,7 @@ export function parseFile(
     tests: failed ? [] : withUnusedLines(tests, grouper, called),
     statements: source.statements,
     sources: loader.texts,
+    imports: source.imports,
   };
 }
 

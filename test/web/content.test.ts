@@ -5,6 +5,7 @@ import { dirname } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { loadBug, plantBug } from '../../tools/detection/planting/index.ts';
 import { GALLERY, STORIES } from '../../apps/web/content/index.ts';
+import { downloadOf } from '../../apps/web/fork/download.ts';
 import { narrate } from '../../apps/web/content/narration.ts';
 import { withNewEnding } from '../../apps/web/content/new-ending.ts';
 import { fork, offersAt } from '../../apps/web/fork/index.ts';
@@ -100,14 +101,18 @@ describe.each(STORIES)('$title', ({ id, path }) => {
 
 slow.it.each(sampleOf(GALLERY, 1))(
   '$title has captions, and fails with its bug',
-  async ({ path, issue }) => {
+  async ({ bug, path, issue, breaksAssertion }) => {
     const text = readFileSync(path, 'utf8');
     expect(issue).toMatch(/^[\w-]+\/\w+#\d+$/);
     expect(narrate(scenarioOf(text)).captions.length).toBeGreaterThanOrEqual(3);
     const engine = await plantBug(loadBug(dirname(path)));
-    expect(runText(engine, text, { ignoreExpectedViolation: true }).verdict).toMatch(
-      /violated|stalled/,
-    );
+    const { verdict, hash } = runText(engine, text, { ignoreExpectedViolation: true });
+    expect(verdict).toMatch(/violated|stalled/);
+    const download = downloadOf({ file: path, text, used: [], test: 0, seed: '1' }, bug);
+    expect(runText(engine, download.text)).toMatchObject({
+      verdict: breaksAssertion === true ? 'passed' : verdict,
+      hash,
+    });
   },
 );
 

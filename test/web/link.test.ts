@@ -11,6 +11,7 @@ import {
   type Scenario,
   scenarioOf,
   shareText,
+  withMoment,
 } from '../../apps/page-data/index.ts';
 import { sampleOf } from '../setup/sweep.ts';
 import { slow } from '../setup/tier.ts';
@@ -49,6 +50,16 @@ test('a test that uses files has the same hash from its link, which is safe in a
   const { file, used, test: index } = link.scenario!;
   const again = parseFile(file, text, { read: (path) => new Map(used).get(path) }).tests[index];
   expect(runTest(again, { seed }).hash).toBe(runTest(original, { seed }).hash);
+});
+
+test('a link takes another moment, and still ends with its scenario', async () => {
+  const link = { scenario: shipped(), hash: '0123ab' };
+  const fragment = withMoment(await encodeLink({ ...link, at: 3, tick: 9 }, VERSION), { at: 5 });
+  expect(fragment).toMatch(/&run=[^&]+$/);
+  expect(await decodeLink(fragment, VERSION)).toEqual({
+    link: { ...link, at: 5, embed: false },
+    problem: null,
+  });
 });
 
 slow.test('a link that is cut off says so, and keeps whole lines', async () => {

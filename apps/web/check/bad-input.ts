@@ -4,19 +4,7 @@ import assert from 'node:assert/strict';
 import { deflateSync } from 'node:zlib';
 import type { Page } from 'playwright-core';
 import { scratchFile, viewerOf } from './browser.ts';
-import {
-  button,
-  check,
-  choose,
-  fullCheck,
-  HOME,
-  linkTo,
-  PASSING,
-  press,
-  read,
-  sees,
-  visit,
-} from './harness.ts';
+import { button, check, fullCheck, HOME, linkTo, PASSING, read, sees, visit } from './harness.ts';
 
 const ENDLESS = 'cluster of 9\nrepeat 100000 times\n  tick 100000\nend\n';
 const HOSTILE = '</script><img src=x onerror=alert(1)><!--';
@@ -72,22 +60,6 @@ check('a trace from elsewhere is refused', async (page) => {
   await sees(page, '.notices', 'not a trace of Whitewater');
   await assertUsable(page);
 });
-
-for (const [problem, script] of Object.entries({
-  full: 'Storage.prototype.setItem = () => { throw new DOMException("", "QuotaExceededError") }',
-  forbidden:
-    'Object.defineProperty(window, "localStorage", { get() { throw new DOMException("", "SecurityError") } })',
-})) {
-  check(`a change survives a reload although storage is ${problem}`, async (page) => {
-    await page.addInitScript(script);
-    await visit(page, await linkTo(PASSING));
-    await press(page, 'n', 'Enter');
-    await choose(page, 'crash 0');
-    await sees(page, '.notices', 'full or forbidden');
-    await page.reload();
-    await sees(page, '.cm-line', 'crash 0');
-  });
-}
 
 check('hostile names and values stay text', async (page) => {
   const text = `# ${HOSTILE}\ntest "${HOSTILE}"\n${PASSING}client 1 writes x = "${HOSTILE}"\ntick 9\ncheck stateMachine.x is "${'w'.repeat(900)}"\n`;

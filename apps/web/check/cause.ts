@@ -12,6 +12,7 @@ import {
   PHONE,
   press,
   sees,
+  showsTicks,
   visit,
 } from './harness.ts';
 
@@ -30,17 +31,6 @@ client 2 writes long_key = long_value to 0
 tick 4
 check 0.commitIndex is 3
 `;
-
-/** Waits until the timeline shows these ticks. Each is a number or a pattern. */
-function showsTicks(page: Page, first: string, last: string): Promise<unknown> {
-  return page.waitForFunction(
-    (pattern) =>
-      new RegExp(pattern).test(
-        document.querySelector('canvas')?.getAttribute('aria-description') ?? '',
-      ),
-    `^Ticks (${first}) to (${last}) `,
-  );
-}
 
 /** Checks that `expected` stands above `observed`, and both are on the first screen. */
 async function assertContrast(page: Page): Promise<void> {

@@ -152,7 +152,7 @@ check('a link and an embedded page carry scenario, test, seed and moment', async
   const local = page.url().split('#')[0];
 
   await page.goto('about:blank');
-  await visit(page, /#[^"]*/.exec(copied)?.[0] ?? '');
+  await visit(page, new URL(copied).href);
   await sees(page, '.clock', 'tick 3 of');
   await assertHash(page, text, { index: 1, seed: '7' });
   await assertLinkHasHash(page, copied);
@@ -173,7 +173,7 @@ check('the link in the address bar follows an edit with its hash', async (page) 
   await page.locator('.cm-content').click();
   await press(page, 'Control+End');
   await page.keyboard.insertText('crash 0\ntick 5\n');
-  await page.waitForURL((url) => url.href !== before);
+  await page.waitForURL((url) => url.href !== before && url.hash.includes('&hash='));
   await settled(page);
   const address = page.url();
   await page.goto('about:blank');

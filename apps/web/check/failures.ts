@@ -71,6 +71,9 @@ for (const [name, device] of sampleOf(Object.entries({ desktop: DESKTOP, phone: 
       await sees(page, '.caption', /Stale read.*n0 answers in tick/);
       await sees(page, '.voters', 'Partition: n0 | n1 n2');
       await sees(page, '.faults', 'n0 is cut off');
+      assert.deepEqual(await page.locator('.current').allTextContents(), [
+        'client 2 reads x from 0',
+      ]);
       assert.equal(await page.locator('.node', { hasText: 'leader' }).count(), 2);
       assert.deepEqual(await page.locator('.client text').allTextContents(), [
         'client 1',
@@ -96,6 +99,13 @@ for (const [name, device] of sampleOf(Object.entries({ desktop: DESKTOP, phone: 
     device,
   );
 }
+
+check('a stale read fails in the line that was running', async (page) => {
+  const text = `${read('fixtures/page/stale-read.raft')}tick 9\nheal\n`;
+  await visit(page, viewerOf(scratchFile('stale.raft', text), '--bug', LOCAL_READS));
+  await sees(page, '.verdict', 'failed at line 11');
+  assert.deepEqual(await page.locator('.current').allTextContents(), ['tick 9']);
+});
 
 check('the traces of earlier releases open at their failure', async (page) => {
   for (const release of ['0.5.0', '0.6.0']) {

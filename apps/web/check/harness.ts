@@ -47,17 +47,21 @@ export function check(
   device: BrowserContextOptions = {},
 ): void {
   void test(name, async () => {
-    const page = await browser.newPage({
+    const context = await browser.newContext({
       ...DESKTOP,
       reducedMotion: 'reduce',
       permissions: ['clipboard-read', 'clipboard-write'],
       ...device,
     });
+    const page = await context.newPage();
     const problems: string[] = [];
-    page.setDefaultTimeout(PATIENCE_MS);
+    context.setDefaultTimeout(PATIENCE_MS);
     page.on('pageerror', ({ message }) => problems.push(message));
     page.on('console', (message) => message.type() === 'error' && problems.push(message.text()));
-    page.on('dialog', (dialog) => problems.push(dialog.message()) && void dialog.dismiss());
+    page.on('dialog', (dialog) => {
+      if (dialog.type() !== 'beforeunload') problems.push(dialog.message());
+      void dialog.accept();
+    });
     page.on(
       'request',
       (request) =>
@@ -70,7 +74,7 @@ export function check(
     } finally {
       if (SCREENSHOTS !== undefined)
         await page.screenshot({ path: join(SCREENSHOTS, `${name.replace(/\W+/g, '-')}.png`) });
-      await page.close();
+      await context.close();
       assert.deepEqual(problems, []);
     }
   });
@@ -113,6 +117,24 @@ export async function press(page: Page, ...keys: string[]): Promise<void> {
 /** Waits until an element with a text is visible. */
 export function sees(page: Page, selector: string, hasText: string | RegExp): Promise<void> {
   return page.locator(selector, { hasText }).first().waitFor();
+}
+
+/** Waits until the timeline shows these ticks. Each is a number or a pattern. */
+export function showsTicks(page: Page, first: string, last: string): Promise<unknown> {
+  return page.waitForFunction(
+    (pattern) =>
+      new RegExp(pattern).test(
+        document.querySelector('canvas')?.getAttribute('aria-description') ?? '',
+      ),
+    `^Ticks (${first}) to (${last}) `,
+  );
+}
+
+/** Adds text at the end of the editor. */
+export async function type(page: Page, text: string): Promise<void> {
+  await page.locator('.cm-content').focus();
+  await press(page, 'ControlOrMeta+End');
+  await page.keyboard.insertText(text);
 }
 
 /** Chooses a statement in the open menu. */

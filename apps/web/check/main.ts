@@ -2,6 +2,9 @@
 
 import './access.ts';
 import './changes.ts';
+import './edits.ts';
+import './sharing.ts';
+import './screens.ts';
 import './failures.ts';
 import './cause.ts';
 import './viewer.ts';

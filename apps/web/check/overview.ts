@@ -48,6 +48,8 @@ check('the overview filters tests, and leads from a test to its viewer', async (
     .click();
   await settled(page);
   await sees(page, '.cm-content', 'crash 0 1');
+  await page.getByRole('link', { name: 'Back to the overview' }).click();
+  await page.waitForURL(OF_TESTS);
 });
 
 check('a point of the plot opens its bug, whose command can be copied', async (page) => {

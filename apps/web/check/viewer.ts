@@ -95,6 +95,8 @@ check('a trace file shows the same logs as its scenario', async (page) => {
   await page.locator('[type=file]').setInputFiles(trace);
   await sees(page, '.facts', 'recorded');
   assert.equal(await logs(), computed);
+  await page.reload();
+  await sees(page, '.notices', 'To see trace.jsonl, open it again');
 });
 
 fullCheck(

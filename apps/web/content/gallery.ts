@@ -8,6 +8,11 @@ export interface GalleryBug {
   readonly title: string;
   /** Its scenario. With `ignoreExpectedViolation`, only the bug makes it fail. */
   readonly path: string;
+  /**
+   * Whether an assertion of the built-in Raft fails before the violation. A run goes on past it only
+   * if its test has the line `expect violation`.
+   */
+  readonly breaksAssertion?: boolean;
   readonly project: string;
   /** The upstream report, as `owner/repository#number`. */
   readonly issue: string;
@@ -38,6 +43,7 @@ const BUGS = [
   },
   {
     bug: 'self-vote-not-recorded',
+    breaksAssertion: true,
     title: 'A candidate votes twice',
     project: 'NebulaGraph',
     url: 'https://github.com/vesoft-inc/nebula/pull/3415',
@@ -63,6 +69,7 @@ const BUGS = [
   },
   {
     bug: 'commit-index-regress',
+    breaksAssertion: true,
     title: 'The commit index goes back',
     project: 'PySyncObj',
     url: 'https://github.com/bakwc/PySyncObj/issues/166',
@@ -113,6 +120,7 @@ const BUGS = [
   },
   {
     bug: 'snapshot-retains-conflicting-suffix',
+    breaksAssertion: true,
     title: 'Old entries survive a snapshot',
     project: 'hashicorp/raft',
     url: 'https://github.com/hashicorp/raft/issues/697',

@@ -16,7 +16,7 @@ export interface Run extends Pick<
   /** Null unless it failed. */
   readonly explanation: Explanation | null;
   readonly narration: Narration;
-  /** The command that repeats it. */
+  /** The command that repeats it. Unless the run is recorded, that needs the downloaded file. */
   readonly reproduce: string;
   /** Whether a `seed` line sets its seed. */
   readonly hasOwnSeed: boolean;

@@ -14,7 +14,6 @@ import {
 import type { Exploration } from '../../../sim/explore/index.ts';
 import type { SimulatedHost, TraceEvent } from '../../../sim/index.ts';
 import { printable, testTitle } from '../../../sim/view/index.ts';
-import { traceCommandLine, replayOf } from '../../command-line/index.ts';
 import { GALLERY } from '../content/index.ts';
 import { narrate } from '../content/narration.ts';
 import { withNewEnding } from '../content/new-ending.ts';
@@ -26,6 +25,7 @@ import {
   offersAt,
   type Scenario as Source,
 } from '../fork/index.ts';
+import { downloadOf } from '../fork/download.ts';
 import { testOf, RUNNER } from '../fork/scenario.ts';
 import { isProbeEndpoint } from '../model/decisive-event.ts';
 import { explain } from '../model/explanation.ts';
@@ -56,11 +56,10 @@ export const service: Service = {
     lastRun = { test, result, events: recorder.events };
     const isNarrated =
       result.verdict !== 'interrupted' && recorder.events.length <= NARRATED_EVENTS_MAX;
-    const tested = { bug: bug && `fixtures/bugs/${bug}` };
     const run: Run = {
       ...shown,
       narration: isNarrated ? narrate({ ...source, test: test.index }) : NO_NARRATION,
-      reproduce: traceCommandLine(replayOf(result, test, tests, tested)),
+      reproduce: downloadOf(scenario, bug).command,
       hasOwnSeed: test.seed !== null,
       tests: tests.map(({ name }) => printable(name)),
     };
@@ -149,7 +148,11 @@ function firstMembersOf(scenario: Scenario, nodes: number): Configuration | null
 }
 
 function runnerFor({ file }: TestCase): Runner {
-  return RUNNER.with({ ignoreExpectedViolation: GALLERY.some(({ path }) => path === file) });
+  const exhibit = GALLERY.find(({ path }) => path === file);
+  if (exhibit === undefined) return RUNNER;
+  // This must be the run that `downloadOf` gives.
+  const assertions = exhibit.breaksAssertion === true ? {} : { lenient: false };
+  return RUNNER.with({ ignoreExpectedViolation: true, ...assertions });
 }
 
 async function record(

@@ -180,6 +180,9 @@ export function explain(
   const steps = wayTo(failure, rows, hasProbe);
   const logs = logLinesPerStep(steps, withoutIdleSyncLines(events, failure.finding?.property));
   const culprit = culpritOf(events, outcome);
+  // A wrong answer is noticed only after the last line, but it was given while some line ran.
+  const answering = property?.name === 'linearizability' ? (events[outcome]?.line ?? 0) : 0;
+  const failing = file === path && !/^cluster of/i.test(failure.statement) ? span.line : 0;
   return {
     headline,
     story: clause(sentence).text,
@@ -200,9 +203,9 @@ export function explain(
     stacks: stacksOf(failure),
     property,
     difference: difference.map(printable),
-    line: file === path && !/^cluster of/i.test(failure.statement) ? span.line : 0,
+    line: answering || failing,
     blamed: cause?.lines.filter((each) => each.file === path).map(({ line }) => line) ?? [],
-    inFinalCheck: failure.inFinalCheck === true,
+    inFinalCheck: failure.inFinalCheck === true && answering === 0,
     row: shown,
     outcomeRow: outcome,
     outlook:

@@ -148,17 +148,32 @@ export function lastLineOf({ lines }: Timeline, explanation: Explanation | null)
   return last || Infinity;
 }
 
-/** By row: 1 for an event, the events that led to it, and those that it led to. */
-export function relativesOf({ events: { cause, kind } }: Timeline, row: number): Uint8Array {
+/**
+ * By row: 1 for an event, the events that led to it, and those that it led to. The start of a
+ * client's request stands for all its attempts and answers.
+ */
+export function relativesOf({ events, requests }: Timeline, row: number): Uint8Array {
+  const { cause, kind } = events;
   const related = new Uint8Array(cause.length);
   // A change of a node is a part of its reaction to a message or timer, and shares the effects of that.
   const isChange = !['send', 'deliver', 'lose', 'hold', 'duplicate'].includes(kind[row]);
   const root = isChange && cause[row] >= 0 ? cause[row] : row;
-  related[root] = 1;
-  for (let at = root + 1; at < cause.length; at++)
-    related[at] = cause[at] < 0 ? 0 : related[cause[at]];
-  for (let at = root; at >= 0; at = cause[at]) related[at] = 1;
+  const request = requests.find((each) => each.row === row);
+  const roots = request?.rows ?? [root];
+  // The end of a request causes the client's next one, which is not a part of it.
+  const end = Math.min(cause.length, request?.endRow ?? Infinity);
+  for (const at of roots) related[at] = 1;
+  for (let at = root + 1; at < end; at++) if (cause[at] >= 0) related[at] ||= related[cause[at]];
+  for (const start of roots)
+    for (let at = cause[start]; at >= 0 && related[at] === 0; at = cause[at]) related[at] = 1;
   return related;
+}
+
+/** Returns the test whether a text has a word of the filter. A number in it matches only whole. */
+export function matcherOf(word: string): (text: string) => boolean {
+  const escaped = word.replace(/[^\w\s]/g, '\\$&');
+  const pattern = new RegExp(escaped.replace(/^\d/, '(?<!\\d)$&').replace(/\d$/, '$&(?!\\d)'), 'i');
+  return (text) => pattern.test(text);
 }
 
 /** An event with its node: `n0 crashes`. */

@@ -19,9 +19,11 @@ const shown = (text: string): string => printable(text.slice(0, TEXT_MAX));
 export function requestsOf(events: readonly TraceEvent[]): ClientRequest[] {
   const requests = new Map<string, ClientRequest>();
   for (const [row, { node, kind, request, message, change }] of events.entries()) {
-    if (request === null || !isClient(node)) continue;
+    if (request === null) continue;
     const name = requestName(request);
     const known = requests.get(name);
+    known?.rows.push(row);
+    if (!isClient(node)) continue;
     if (known === undefined) {
       if (kind !== 'send' || message === null || !('ask' in message)) continue;
       const text = shown(askText(message.ask));
@@ -30,6 +32,7 @@ export function requestsOf(events: readonly TraceEvent[]): ClientRequest[] {
         client: node,
         row,
         endRow: Infinity,
+        rows: [row],
         text,
         status: 'unknown',
         result: '',

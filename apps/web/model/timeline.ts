@@ -115,6 +115,8 @@ export interface ClientRequest {
   readonly client: number;
   readonly row: number;
   endRow: number;
+  /** The rows of all its attempts and answers. */
+  readonly rows: number[];
   readonly text: string;
   /** `unknown` also if it never ends. */
   status: 'ok' | 'error' | 'unknown';

@@ -15,12 +15,16 @@ export const accusedRequests = computed(
   (): readonly string[] => run.value?.explanation?.accused.requests ?? [],
 );
 
+/** The final check's requests are drawn only if they are a part of the failure. */
+export const shownRequests = computed(() => {
+  const hasProbe = run.value?.explanation?.concernsProbe === true;
+  return timeline.value.requests.filter(({ client }) => hasProbe || !isProbeEndpoint(client));
+});
+
 /** The clients of a failure come first, so that they are never left out. The rest go by number. */
 export const clients = computed((): readonly ShownClient[] => {
-  const hasProbe = run.value?.explanation?.concernsProbe === true;
   const byClient = new Map<number, ClientRequest[]>();
-  for (const request of timeline.value.requests) {
-    if (!hasProbe && isProbeEndpoint(request.client)) continue;
+  for (const request of shownRequests.value) {
     if (!byClient.has(request.client)) byClient.set(request.client, []);
     byClient.get(request.client)?.push(request);
   }

@@ -2,7 +2,7 @@
 
 import { computed, signal } from '@preact/signals';
 import { endpointName } from '../../../sim/index.ts';
-import { lastWhere } from '../model/queries.ts';
+import { lastWhere, matcherOf } from '../model/queries.ts';
 import { type Direction, row, select } from './time.ts';
 import { timeline } from './versions.ts';
 
@@ -27,12 +27,13 @@ export const filtered = computed(() => {
     .filter(Boolean);
   const names = terms.filter((term) => /^[nc]\d+$/.test(term));
   const words = terms.filter((term) => !names.includes(term));
+  const matchers = words.map(matcherOf);
   const folds = !showsRepeats.value && !words.includes('heartbeat');
   const rows: number[] = [];
   let repeats = 0;
   for (let at = 0; at < kind.length; at++) {
     if (names.length > 0 && !names.includes(endpointName(node[at]))) continue;
-    if (!words.every((word) => kind[at] === word || text[at].toLowerCase().includes(word)))
+    if (!matchers.every((matches, place) => kind[at] === words[place] || matches(text[at])))
       continue;
     // The state panel has the views and own values, which may change with most messages.
     if ((kind[at] === 'view' || kind[at] === 'own') && words.length === 0) continue;

@@ -9,6 +9,8 @@ import type { Offer, Target } from '../fork/index.ts';
 import { toggleLine } from '../fork/switches.ts';
 import { VERSION } from '../common/host.ts';
 import { endOfTick, momentAt, momentOf, translated } from '../model/queries.ts';
+import type { Edit } from '../model/edit-store.ts';
+import { edits } from './edits.ts';
 import { notify, notifyError, notifyOnce } from './notices.ts';
 import { hidesPanels, showPanel, tab } from './preferences.ts';
 import { travelTo } from './story.ts';
@@ -42,6 +44,8 @@ export const activity = signal<'running' | 'explaining' | 'idle'>('running');
 export const origin = signal<
   (Omit<CarriedRun, 'recorded'> & { readonly isRecorded: boolean }) | null
 >(null);
+/** Whether an HTML file has opened an edit or a link, instead of its own run. */
+export const isInPlaceOfCarried = signal(false);
 /** The scenario as it was opened. */
 export const opened = signal(draft.value.scenario);
 
@@ -49,18 +53,43 @@ export const isRecorded = computed(() => origin.value?.isRecorded === true);
 /** Whether the picture is that of another text than the editor's. */
 export const isStale = computed(() => !isSame(draft.value, shown.value));
 
+/** The last change of the draft since it was opened. */
+export const lastEdit = signal<Edit | undefined>(undefined);
+
 let engine = new Engine(undefined);
 /** Counts requests for runs. Only the answer to the last one is shown. */
 let latest = 0;
 let typing: ReturnType<typeof setTimeout> | undefined;
 
-function isSame({ scenario, bug }: Subject, version: Subject | undefined): boolean {
+export function isSame({ scenario, bug }: Subject, version: Subject | undefined): boolean {
   const fields = ['file', 'text', 'seed', 'test'] as const;
   return (
     version !== undefined &&
     bug === version.bug &&
-    fields.every((field) => scenario[field] === version.scenario[field])
+    fields.every((field) => scenario[field] === version.scenario[field]) &&
+    String(scenario.used) === String(version.scenario.used)
   );
+}
+
+/** Every change of the draft goes through here, so that it is saved before it runs. */
+function setDraft(subject: Subject, isTyped = false): void {
+  batch(() => {
+    if (!isSame(subject, draft.value)) {
+      const isChanged = subject.scenario.text !== opened.value.text;
+      lastEdit.value = edits.save(subject, { isTyped, isChanged });
+    }
+    draft.value = subject;
+  });
+}
+
+/** Puts another scenario into the editor. What was typed into the previous one stays saved. */
+function startOver(subject: Subject): void {
+  edits.begin();
+  batch(() => {
+    draft.value = subject;
+    opened.value = subject.scenario;
+    lastEdit.value = undefined;
+  });
 }
 
 function engineFor(bug: string | undefined, seconds = RUN_SECONDS): Engine {
@@ -95,7 +124,7 @@ function compute(
   seconds = RUN_SECONDS,
 ): Promise<boolean> {
   return work(async (isWanted) => {
-    draft.value = subject;
+    setDraft(subject);
     const simulator = engineFor(subject.bug, seconds);
     if (!(await simulator.hasWorker()))
       notifyOnce(
@@ -143,13 +172,20 @@ export function open(
     arrive?.();
   };
   return batch(() => {
-    opened.value = subject.scenario;
+    startOver(subject);
     return compute(subject, show, seconds);
   });
 }
 
-/** Opens the packed run of an HTML file, or a trace file. */
-export function openCarried(source: string | Blob): Promise<boolean> {
+/**
+ * Opens the packed run of an HTML file, or a trace file. If `wanted` is another subject than the
+ * file's, that is opened instead. `arrive` is as for `open`.
+ */
+export function openCarried(
+  source: string | Blob,
+  arrive: () => void,
+  wanted?: Subject,
+): Promise<boolean> {
   return work(async (isWanted) => {
     // The user's own files get more time than a stranger's link.
     const seconds = 6 * RUN_SECONDS;
@@ -160,12 +196,19 @@ export function openCarried(source: string | Blob): Promise<boolean> {
     );
     if (!isWanted()) return;
     const subject = { scenario: carried.scenario, bug: undefined };
+    isInPlaceOfCarried.value = wanted !== undefined && !isSame(wanted, subject);
+    if (wanted !== undefined && isInPlaceOfCarried.value) {
+      origin.value = null;
+      return void (await open(wanted, arrive, seconds));
+    }
     origin.value = { ...carried, isRecorded: recorded !== null && carried.isPreview !== true };
     carried.notices.forEach(notify);
-    if (recorded === null) return void (await open(subject, undefined, seconds));
+    if (recorded === null) return void (await open(subject, arrive, seconds));
     batch(() => {
-      [draft.value, opened.value, diagnostics.value] = [subject, subject.scenario, []];
+      startOver(subject);
+      diagnostics.value = [];
       showOnly({ ...subject, run: recorded, label: '' });
+      arrive();
     });
     if (carried.isPreview !== true) return;
     // The preview is drawn first. Its events are the same, so the moment stays.
@@ -198,7 +241,7 @@ function withScenario(fields: Partial<Scenario>): Subject {
 export function edit(text: string): void {
   latest += 1;
   activity.value = 'running';
-  draft.value = withScenario({ text });
+  setDraft(withScenario({ text }), true);
   clearTimeout(typing);
   typing = setTimeout(() => void change(draft.value, EDITED, goToOutcome), TYPING_PAUSE_MS);
 }
@@ -227,20 +270,23 @@ export function setTest(test: number): void {
   void compute(subject, (made) => showOnly({ ...subject, run: made, label: '' }));
 }
 
-export function setBug(bug: string | undefined): Promise<boolean> {
+/** `arrive` is as for `open`. */
+export function setBug(bug: string | undefined, arrive?: () => void): Promise<boolean> {
   return change(
     { ...draft.value, bug },
     `${bug === undefined ? 'without' : 'with'} the bug`,
     () => {
       goToOutcome();
       tab.value = 'why';
+      arrive?.();
     },
   );
 }
 
 /** Runs an interrupted test again, for up to a minute. */
 export function runLonger(): void {
-  void open(draft.value, undefined, 60);
+  const subject = draft.value;
+  void compute(subject, (made) => showOnly({ ...subject, run: made, label: '' }), 60);
 }
 
 /** Ends the run, and shows what it has done so far. A worker that does not react is ended. */
@@ -306,8 +352,9 @@ export function exploreWith(line: string): void {
     );
     if (!isWanted()) return;
     notify(summary);
-    if (text !== null)
-      await change(withScenario({ text, test: 0 }), 'as `explore` found it', goToOutcome);
+    if (text === null) return;
+    edits.keepTyped();
+    await change(withScenario({ text, test: 0 }), 'as `explore` found it', goToOutcome);
   });
 }
 
@@ -319,7 +366,9 @@ export function showVersion(which: 'previous' | 'latest'): void {
     batch(() => {
       showsPrevious.value = which === 'previous';
       const { scenario, bug } = shown.value ?? draft.value;
-      [draft.value, diagnostics.value] = [{ scenario, bug }, []];
+      if (scenario.text !== draft.value.scenario.text) edits.keepTyped();
+      setDraft({ scenario, bug });
+      diagnostics.value = [];
       goTo(momentAt(timeline.value, translated(moment.value.x, before, timeline.value)));
     }),
   );
@@ -335,17 +384,9 @@ export function undo(): void {
   });
 }
 
-/** The name under which the scenario is downloaded. */
-export const fileName = computed(
-  () =>
-    `${draft.value.scenario.file.replace(/^.*[\\/]|\.raft$/g, '').replace(/[^\w.-]|^-/g, '_')}.raft`,
-);
-
-/** The command that repeats the shown run. After an edit, it refers to the downloaded file. */
-export const reproduce = computed(() => {
-  const [command = '', carried] = [run.value?.reproduce, origin.value];
-  if (carried !== null && isSame({ scenario: carried.scenario, bug: undefined }, shown.value))
-    return carried.reproduce;
-  const { file, text } = shown.value?.scenario ?? opened.value;
-  return text === opened.value.text ? command : command.replace(file, fileName.value);
+/** The command of a file from `view`, while its run is shown. Any other run needs its download. */
+export const carriedCommand = computed(() => {
+  const carried = origin.value;
+  const isShown = carried && isSame({ scenario: carried.scenario, bug: undefined }, shown.value);
+  return isShown ? carried.reproduce : undefined;
 });

@@ -69,9 +69,9 @@ export const endOfText = computed(
 export const currentLine = computed(() => {
   if (pinned.value.line !== undefined) return pinned.value.line;
   if (selected.value >= 0) return timeline.value.events.line[selected.value];
-  if (hasFailedYet.value && row.value === failureMoment.value?.row)
-    return run.value?.explanation?.line ?? 0;
-  return lineAt(timeline.value, moment.value);
+  const isAtFailure = hasFailedYet.value && row.value === failureMoment.value?.row;
+  const failed = isAtFailure ? (run.value?.explanation?.line ?? 0) : 0;
+  return failed || lineAt(timeline.value, moment.value);
 });
 
 let frame = 0;

@@ -7,8 +7,8 @@ import type { Moment, Span } from '../model/timeline.ts';
 import { type Direction, framing, moment } from './time.ts';
 import { run } from './versions.ts';
 
-/** Pixels for one beat: without a failure or a zoom, and at least. */
-const BEAT = { usual: 11, min: 2 };
+/** Pixels for one beat: without a failure or a zoom, and at least when a failure is fitted. */
+const BEAT = { usual: 11, fitted: 2 };
 /** The fewest beats in sight. */
 const BEATS_MIN = 3;
 /** The part of the width that stays free at each side of a failure's events. */
@@ -23,7 +23,7 @@ export const focus = computed(() =>
 const drawn = {
   x0: 0,
   x1: 0,
-  widest: BEATS_MIN,
+  extent: BEATS_MIN,
   framing: undefined as object | undefined,
   focus: undefined as Span | undefined,
   moment: undefined as Moment | undefined,
@@ -33,7 +33,7 @@ const drawn = {
 export function visibleSpan(pixels: number, extent: number, isDragged: boolean): Span {
   const { zoomed } = framing.value;
   const wanted = zoomed ?? (focus.value && padded(focus.value));
-  const widest = Math.min(extent, pixels / BEAT.min);
+  const widest = zoomed ? extent : Math.min(extent, pixels / BEAT.fitted);
   const width = clamp(BEATS_MIN, wanted ? wanted.x1 - wanted.x0 : pixels / BEAT.usual, widest);
   const isReframed = drawn.framing !== framing.value || (!zoomed && drawn.focus !== focus.value);
   // If the span is too wide, its end is kept, because the failure is there.
@@ -50,7 +50,7 @@ export function visibleSpan(pixels: number, extent: number, isDragged: boolean):
   const x0 = clamp(0, from, extent - width);
   const span = { x0, x1: x0 + width };
   Object.assign(drawn, span, {
-    widest,
+    extent,
     framing: framing.value,
     focus: focus.value,
     moment: moment.value,
@@ -67,7 +67,7 @@ function padded({ x0, x1 }: Span): Span {
 export function zoomBy(factor: number, anchor: number): void {
   const before = drawn.x1 - drawn.x0;
   if (before <= 0) return;
-  const width = clamp(BEATS_MIN, before / factor, drawn.widest);
+  const width = clamp(BEATS_MIN, before / factor, drawn.extent);
   const x0 = anchor - ((anchor - drawn.x0) * width) / before;
   const zoomed = { x0, x1: x0 + width };
   // A wheel can turn again before the next picture is drawn.

@@ -4,12 +4,10 @@ import { useSignalEffect } from '@preact/signals';
 import { useRef } from 'preact/hooks';
 import { grouped } from '../../../sim/index.ts';
 import { printable } from '../../../sim/view/index.ts';
-import { LANES_MAX } from '../model/timeline.ts';
-import { openFile } from '../state/address.ts';
-import { clients } from '../state/clients.ts';
+import { openFile, visit } from '../state/address.ts';
 import { dismiss, notices } from '../state/notices.ts';
 import { hidesPanels, type Tab, tab } from '../state/preferences.ts';
-import { activity, isRecorded, isStale, runLonger } from '../state/session.ts';
+import { activity, isInPlaceOfCarried, isRecorded, isStale, runLonger } from '../state/session.ts';
 import { run, timeline } from '../state/versions.ts';
 import { IconButton, Prose, useSize } from './common.tsx';
 import { classes } from '../common/classes.ts';
@@ -100,6 +98,14 @@ function Notices() {
           <IconButton icon="close" label="Dismiss" onClick={() => dismiss(sentence)} />
         </p>
       ))}
+      {isInPlaceOfCarried.value && (
+        <p>
+          <span>This run differs from the one that the page was written with.</span>
+          <button class="outlined" onClick={() => visit('')}>
+            Open the original
+          </button>
+        </p>
+      )}
       {run.value?.verdict === 'interrupted' && !isRecorded.value && (
         <p>
           <span>
@@ -125,14 +131,6 @@ function Notices() {
           <span>
             The pictures show the first {lanes.length} of {grouped(nodes)} nodes. The list of events
             covers all of them.
-          </span>
-        </p>
-      )}
-      {clients.value.length > LANES_MAX && (
-        <p>
-          <span>
-            The timeline shows {LANES_MAX} of {grouped(clients.value.length)} clients. The list of
-            events covers all of them.
           </span>
         </p>
       )}

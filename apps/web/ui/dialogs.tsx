@@ -1,27 +1,31 @@
-// The dialogs for help and for sharing.
+// The dialogs of the header, and the text of the help.
 
 import type { ComponentChildren } from 'preact';
-import { useEffect, useState } from 'preact/hooks';
-import { embedCode, shareText } from '../../page-data/index.ts';
-import { HOMEPAGE, licences } from '../common/host.ts';
-import { fragmentOfMoment, isViewer } from '../state/address.ts';
+import { licences } from '../common/host.ts';
 import { dialog } from '../state/preferences.ts';
-import { draft, fileName } from '../state/session.ts';
-import { CopyButton, IconButton, Modal } from './common.tsx';
+import { IconButton, Modal } from './common.tsx';
+import { Edits } from './edits.tsx';
 import { SHORTCUTS } from './keys.ts';
 import { wave } from './ring/link.tsx';
+import { Share } from './share.tsx';
 import { Badge, Cell, Parcel, PendingDot } from './symbols.tsx';
+
+const DIALOGS = {
+  help: { title: 'Help', Content: Help },
+  share: { title: 'Share this moment', Content: Share },
+  edits: { title: 'Your edits', Content: Edits },
+};
 
 export function Dialogs() {
   if (dialog.value === null) return null;
-  const title = dialog.value === 'help' ? 'Help' : 'Share this moment';
+  const { title, Content } = DIALOGS[dialog.value];
   const close = (): void => void (dialog.value = null);
   return (
     <Modal label={title} onClose={close}>
       <div class="sheet">
         <IconButton icon="close" label="Close" onClick={close} />
         <h2>{title}</h2>
-        {dialog.value === 'help' ? <Help /> : <Share />}
+        <Content />
       </div>
     </Modal>
   );
@@ -158,81 +162,4 @@ function Help() {
       </details>
     </>
   );
-}
-
-function Share() {
-  const [fragments, setFragments] = useState<readonly string[] | Error>([]);
-  useEffect(
-    () =>
-      void Promise.all([fragmentOfMoment(), fragmentOfMoment({ embed: true })]).then(
-        setFragments,
-        setFragments,
-      ),
-    [],
-  );
-  const address = HOMEPAGE || (isViewer.value ? '' : location.href);
-  return (
-    <>
-      {fragments instanceof Error ? (
-        <p>{fragments.message}</p>
-      ) : (
-        fragments.length > 0 && (
-          <>
-            <Copyable label="Link" text={shareText(HOMEPAGE, fragments[0])}>
-              It contains the scenario, the seed and the moment.{' '}
-              {HOMEPAGE === '' && 'This build has no public address, so the link is a command.'}
-            </Copyable>
-            {address === '' ? (
-              <p>To embed this run, open the link first.</p>
-            ) : (
-              <Copyable label="Embed" text={embedCode(address, fragments[1])}>
-                Paste it into any page{HOMEPAGE === '' && ' whose readers can reach this address'}.
-              </Copyable>
-            )}
-          </>
-        )
-      )}
-      <h3>File</h3>
-      <p>
-        It gives the same run in the terminal.{' '}
-        <button class="outlined" onClick={download}>
-          Download {fileName.value}
-        </button>
-      </p>
-    </>
-  );
-}
-
-function Copyable({
-  label,
-  text,
-  children,
-}: {
-  label: string;
-  text: string;
-  children: ComponentChildren;
-}) {
-  return (
-    <>
-      <h3>{label}</h3>
-      <p>{children}</p>
-      <div class="copyable">
-        <textarea
-          aria-label={label}
-          readOnly
-          rows={3}
-          value={text}
-          onFocus={({ currentTarget }) => currentTarget.select()}
-        />
-        <CopyButton text={() => text}>Copy {label.toLowerCase()}</CopyButton>
-      </div>
-    </>
-  );
-}
-
-/** Saves the scenario as a file. */
-export function download(): void {
-  const href = URL.createObjectURL(new Blob([draft.value.scenario.text]));
-  Object.assign(document.createElement('a'), { href, download: fileName.value }).click();
-  setTimeout(() => URL.revokeObjectURL(href), 60_000);
 }

@@ -3,19 +3,17 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { counted, printable } from '../../../sim/view/index.ts';
 import { GALLERY, STORIES } from '../content/index.ts';
-import { shareText } from '../../page-data/index.ts';
-import { HOMEPAGE, SHIPPED, VERSION } from '../common/host.ts';
-import { fragmentOfMoment, isViewer, openFile, visit, visitBlank } from '../state/address.ts';
-import { dialog, recall, showPanel, toggleTheme } from '../state/preferences.ts';
+import { SHIPPED, VERSION } from '../common/host.ts';
+import { isViewer, linkToMoment, openFile, visit, visitBlank } from '../state/address.ts';
+import { dialog, showPanel, toggleTheme } from '../state/preferences.ts';
 import {
   activity,
+  carriedCommand,
   diagnostics,
   draft,
   isRecorded,
   isStale,
-  opened,
   origin,
-  reproduce,
   setBug,
   setSeed,
   setTest,
@@ -23,16 +21,19 @@ import {
 } from '../state/session.ts';
 import { goToOutcome } from '../state/time.ts';
 import { run, shown } from '../state/versions.ts';
-import { CopyButton, IconButton, verdictSign, verdictText } from './common.tsx';
+import { CopyButton, Icon, IconButton, verdictSign, verdictText } from './common.tsx';
 import { classes } from '../common/classes.ts';
-import { download } from './dialogs.tsx';
+import { download } from './share.tsx';
 
 export function Header() {
   const [isExpanded, setExpanded] = useState(false);
   const share = (): void => void (dialog.value = 'share');
   return (
-    <header class={classes({ expanded: isExpanded, viewer: origin.value !== null })}>
+    <header
+      class={classes({ expanded: isExpanded, viewer: isViewer.value || origin.value !== null })}
+    >
       <h1>Whitewater</h1>
+      <OverviewLink />
       {isViewer.value ? <b class="title">{run.value?.test}</b> : <Library />}
       <Settings />
       <Verdict />
@@ -40,10 +41,7 @@ export function Header() {
         {!isRecorded.value && (
           <>
             <span class="roomy">
-              <CopyButton
-                text={async () => shareText(HOMEPAGE, await fragmentOfMoment())}
-                onRefusal={share}
-              >
+              <CopyButton text={() => linkToMoment()} onRefusal={share}>
                 Copy link
               </CopyButton>
             </span>
@@ -65,6 +63,18 @@ export function Header() {
       </div>
       <Facts />
     </header>
+  );
+}
+
+/** The way back to the overview of `--html`, which names itself in its links. */
+function OverviewLink() {
+  const name = new URLSearchParams(location.search).get('overview') ?? '';
+  if (!isViewer.value || !/^index(-\w+)?\.html$/.test(name)) return null;
+  return (
+    <a class="overview" href={name} aria-label="Back to the overview">
+      <Icon name="back" />
+      <span class="roomy">Overview</span>
+    </a>
   );
 }
 
@@ -108,9 +118,10 @@ function Library() {
   const choose = (select: HTMLSelectElement): void => {
     const choice = select.value;
     select.value = current;
-    if (choice === 'new') void visitBlank();
+    if (choice === 'new') visitBlank();
     else if (choice === 'file') picker.current?.click();
-    else visit(choice === 'draft' ? (recall('draft') ?? '') : choice);
+    else if (choice === 'edits') dialog.value = 'edits';
+    else visit(choice);
   };
   return (
     <>
@@ -124,9 +135,7 @@ function Library() {
           {current === '' && <option value="">{run.value?.test ?? printable(file)}</option>}
           <option value="new">New scenario</option>
           <option value="file">Open a scenario or trace file…</option>
-          {activity.value === 'idle' && recall('draft') !== null && (
-            <option value="draft">Your last edit</option>
-          )}
+          <option value="edits">Your edits…</option>
         </optgroup>
         {/* Laying out hundreds of options would delay the first picture. */}
         {isStocked ? OPTIONS : OPTIONS.slice(0, -1)}
@@ -163,7 +172,9 @@ function Settings() {
           onChange={({ currentTarget }) => setSeed(currentTarget.value.trim() || '1')}
         />
       </label>
-      {!isViewer.value && (
+      {isViewer.value ? (
+        <button onClick={() => (dialog.value = 'edits')}>Your edits</button>
+      ) : (
         <label>
           Raft{' '}
           <select
@@ -236,8 +247,9 @@ function Facts() {
   const {
     scenario,
     bug,
-    run: { seed, hash },
+    run: { seed, hash, reproduce },
   } = shown.value;
+  const command = carriedCommand.value ?? reproduce;
   const implementation =
     origin.value?.implementation ??
     (bug === undefined ? 'built-in Raft' : 'built-in Raft with a bug');
@@ -256,9 +268,11 @@ function Facts() {
         </span>
       )}
       <span class="command">
-        {scenario.text !== opened.value.text && <button onClick={download}>Download, then</button>}
-        <code title={reproduce.value}>{printable(reproduce.value)}</code>
-        <CopyButton text={() => reproduce.value}>Copy</CopyButton>
+        {carriedCommand.value === undefined && (
+          <button onClick={() => download(draft.value)}>Download, then</button>
+        )}
+        <code title={command}>{printable(command)}</code>
+        <CopyButton text={() => command}>Copy</CopyButton>
       </span>
     </div>
   );

@@ -8,11 +8,11 @@ import { sentenceOf } from '../model/queries.ts';
 import { notifyError } from '../state/notices.ts';
 import {
   exploreWith,
+  carriedCommand,
   forkWith,
   isRecorded,
   isStale,
   offersFor,
-  reproduce,
 } from '../state/session.ts';
 import { nodes, pause, select, tick } from '../state/time.ts';
 import { run, timeline } from '../state/versions.ts';
@@ -76,7 +76,7 @@ export function cutLinks(links: Link[], anchor: DOMRect): void {
 /** Why the run cannot be changed; null if it can. */
 function obstacle(): string | null {
   if (isRecorded.value)
-    return `This run is a recording, so the viewer cannot change it. Edit the scenario, and type \`${reproduce.value}\``;
+    return `This run is a recording, so the viewer cannot change it. Edit the scenario, and type \`${carriedCommand.value ?? ''}\``;
   if (isStale.value)
     return 'This run is from an earlier version of the scenario. Fix the scenario first.';
   return run.value?.verdict === 'interrupted'

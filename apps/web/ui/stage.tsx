@@ -1,15 +1,16 @@
 // The middle of the page: the story, the ring, and how to change the run.
 
 import { computed } from '@preact/signals';
+import { counted, printable } from '../../../sim/view/index.ts';
 import { STORIES } from '../content/index.ts';
 import { cutsAt, lastWhere, momentOf, sentenceOf } from '../model/queries.ts';
 import { isViewer, visit } from '../state/address.ts';
 import { hidesPanels, showPanel } from '../state/preferences.ts';
 import { activity, isRecorded } from '../state/session.ts';
 import { currentStep, outdatedFrom, steps, travelTo, turnStep } from '../state/story.ts';
-import { hasFailedYet, isPlaying, row, selected } from '../state/time.ts';
+import { goToLine, hasFailedYet, isPlaying, row, selected } from '../state/time.ts';
 import { run, shown, timeline, versions } from '../state/versions.ts';
-import { Icon, IconButton, Prose } from './common.tsx';
+import { Icon, IconButton, pressable, Prose } from './common.tsx';
 import { changesMembers, Configurations } from './configurations.tsx';
 import { Versions } from './controls.tsx';
 import { openClusterMenu, openNextMenu } from './menu.tsx';
@@ -19,12 +20,15 @@ import { Ring } from './ring/ring.tsx';
 import { Cell, PendingDot } from './symbols.tsx';
 import { Contrast } from './why.tsx';
 
+const CAUSES_MAX = 3;
+
 export function Stage() {
   return (
     <section class="stage" aria-label="Cluster">
       {steps.value.length > 0 ? <Story /> : <LatestEvent />}
       <Goal />
       {isViewer.value && <Contrast facts={run.value?.explanation?.contrast ?? []} />}
+      <Causes />
       <Ring />
 
       <Configurations />
@@ -66,6 +70,28 @@ export function Stage() {
         )}
       </div>
     </section>
+  );
+}
+
+/** The lines that cause the failure, for a screen on which the scenario is out of sight. */
+function Causes() {
+  const blamed = run.value?.explanation?.blamed ?? [];
+  if (blamed.length === 0) return null;
+  const lines = shown.value?.scenario.text.split(/\r\n|\n|\r/) ?? [];
+  return (
+    <ul class="causes">
+      {blamed.slice(0, CAUSES_MAX).map((line) => (
+        <li>
+          <a {...pressable(() => goToLine(line))}>
+            <small>line {line}</small> <code>{printable(lines[line - 1]?.trim() ?? '')}</code>{' '}
+            <b>← cause</b>
+          </a>
+        </li>
+      ))}
+      {blamed.length > CAUSES_MAX && (
+        <li>and {counted(blamed.length - CAUSES_MAX, 'more line')}</li>
+      )}
+    </ul>
   );
 }
 

@@ -6,7 +6,7 @@ import { counted } from '../../../sim/view/index.ts';
 import { GALLERY } from '../content/index.ts';
 import type { Clause, Explanation, Fact } from '../model/explanation.ts';
 import { happensIn, sentenceOf } from '../model/queries.ts';
-import { visit } from '../state/address.ts';
+import { isViewer, visit } from '../state/address.ts';
 import { showsLogs } from '../state/filter.ts';
 import { activity, isRecorded, setBug, showVersion, switchLine } from '../state/session.ts';
 import { goToOutcome, select, selected } from '../state/time.ts';
@@ -247,7 +247,7 @@ function Comparison() {
 }
 
 function GalleryBug() {
-  if (galleryBug.value === undefined) return null;
+  if (galleryBug.value === undefined || isViewer.value) return null;
   const { bug, title, path, project, issue, url, mistake, cost } = galleryBug.value;
   return (
     <div class="exhibit">

@@ -1,17 +1,20 @@
 // A lane for each client, with a bar from the call of each operation to its return (Porcupine).
 
+import type { ClientLane } from '../../model/client-lanes.ts';
 import { lastWhere, momentOf } from '../../model/queries.ts';
 import { operationText } from '../../model/requests.ts';
 import type { ClientRequest } from '../../model/timeline.ts';
-import { accusedRequests, clients } from '../../state/clients.ts';
+import { accusedRequests } from '../../state/clients.ts';
 import { row, select } from '../../state/time.ts';
 import { timeline } from '../../state/versions.ts';
 import { classes } from '../../common/classes.ts';
 import { fitted, textWidth } from '../text-width.ts';
-import { sizeOf, slotsOf } from './bar-labels.ts';
+import { type Bar, sizeOf, slotsOf } from './bar-labels.ts';
 import { CLIENT_LANE, laneY, pixelOf, placeOf, type Viewport } from './viewport.ts';
 
 const BAR = CLIENT_LANE - 3;
+/** The least width of a bar. */
+const BAR_MIN = 3;
 
 interface Room {
   readonly view: Viewport;
@@ -20,11 +23,11 @@ interface Room {
 }
 
 /** The list of events has the same content, so assistive technology skips the lanes. */
-export function ClientLanes({ view, width }: Room) {
+export function ClientLanes({ lanes, view, width }: Room & { lanes: readonly ClientLane[] }) {
   return (
     <svg class="operations" aria-hidden="true" viewBox={`0 0 ${view.width} ${view.height}`}>
-      {clients.value.slice(0, view.clients.length).map(({ client, requests }) => (
-        <g key={client} transform={`translate(0 ${laneY(view, client)})`}>
+      {lanes.map(({ name, requests }) => (
+        <g key={name} transform={`translate(0 ${laneY(view, requests[0].client)})`}>
           <Operations requests={requests} view={view} width={width} />
         </g>
       ))}
@@ -35,17 +38,26 @@ export function ClientLanes({ view, width }: Room) {
 function Operations({ requests, view, width }: Room & { requests: readonly ClientRequest[] }) {
   const xOf = (at: number): number => (at === Infinity ? Infinity : momentOf(timeline.value, at).x);
   const [from, to] = [placeOf(view, 0), placeOf(view, view.width)];
-  const first = lastWhere(requests, ({ endRow }) => xOf(endRow) <= from) + 1;
   const last = lastWhere(requests, (request) => xOf(request.row) < to);
-  const bars = requests.slice(first, last + 1).map((request) => {
+  const bars: (Bar & { request: ClientRequest; text: string })[] = [];
+  for (const request of requests.slice(0, last + 1)) {
+    const end = xOf(request.endRow);
+    if (end <= from) continue;
     const isAccused = accusedRequests.value.includes(request.name);
     const left = Math.max(0, pixelOf(view, xOf(request.row)));
-    const right = Math.min(view.width, pixelOf(view, xOf(request.endRow)) - 1);
+    const right = Math.max(left + BAR_MIN, Math.min(view.width, pixelOf(view, end) - 1));
+    const before = bars.at(-1);
+    // Zoomed far out, many bars would fall on the same pixels.
+    if (!isAccused && before && left < before.left + BAR_MIN && right < before.right + BAR_MIN)
+      continue;
     const text = `${isAccused ? '✕ ' : ''}${operationText(request)}`;
-    const wanted = textWidth(text) + 1;
-    return { request, text, left, right: Math.max(left + 3, right), wanted, isFirst: isAccused };
-  });
-  const slots = slotsOf(bars, width);
+    bars.push({ request, text, left, right, wanted: textWidth(text) + 1, isFirst: isAccused });
+  }
+  // Where bars overlap, a label ends before the next bar begins.
+  const slots = slotsOf(
+    bars.map((bar, at) => ({ ...bar, right: Math.min(bar.right, bars.at(at + 1)?.left ?? width) })),
+    width,
+  );
   return (
     <>
       {bars.map(({ request, text, left, right, isFirst }, at) => (

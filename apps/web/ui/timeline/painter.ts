@@ -4,15 +4,17 @@ import { grouped } from '../../../../sim/index.ts';
 import type { Focus } from '../../model/focus.ts';
 import { beatAt, flightsBetween, lastWhere } from '../../model/queries.ts';
 import { isRunning } from '../../model/status.ts';
-import type { Flight, Span, Stretch, Timeline } from '../../model/timeline.ts';
+import type { Flight, Fold, Span, Stretch, Timeline } from '../../model/timeline.ts';
 import { hueOf, shadeOf } from '../symbols.tsx';
 import { laneY, MARGIN, pixelOf, type Viewport } from './viewport.ts';
 
-/** The most messages in one picture. */
+/** The most messages in one picture. With more, only the highlighted ones are drawn. */
 const FLIGHTS_MAX = 1500;
 
 /** With fewer pixels for a beat, heartbeats are left out. */
 const HEARTBEAT_ROOM = 5;
+/** With fewer pixels for a beat, only roles, partitions and small marks of faults are drawn in the lanes. */
+const DETAIL_ROOM = 1.5;
 
 /** What to draw. Places are on the axis of `timeline`. */
 export interface Scene {
@@ -30,6 +32,14 @@ export interface Scene {
   readonly line: number;
 }
 
+function isFarOut({ from, to, width }: Viewport): boolean {
+  return width / (to - from) < DETAIL_ROOM;
+}
+
+function visibleFolds({ folds }: Timeline, view: Viewport): Fold[] {
+  return isFarOut(view) ? [] : folds.filter(({ x0, x1 }) => x1 > view.from && x0 < view.to);
+}
+
 /** The ends of a message's line. That of a lost message stops short of its receiver's lane. */
 function segmentOf(
   view: Viewport,
@@ -40,11 +50,19 @@ function segmentOf(
   return [px, py, px + (pixelOf(view, x1) - px) * part, py + (laneY(view, to) - py) * part];
 }
 
-function visibleFlights(timeline: Timeline, { from, to, width }: Viewport): Flight[] {
+function visibleFlights(
+  timeline: Timeline,
+  { from, to, width }: Viewport,
+  isHighlighted: (flight: Flight) => boolean = () => false,
+): Flight[] {
   const hasHeartbeats = width / (to - from) >= HEARTBEAT_ROOM;
   const isDrawn = ({ x0, x1, row }: Flight): boolean =>
     x1 - x0 > 0.5 && (hasHeartbeats || timeline.events.isHeartbeat[row] === 0);
-  return flightsBetween(timeline, from, to, FLIGHTS_MAX, isDrawn);
+  const flights = flightsBetween(timeline, from, to, FLIGHTS_MAX, isDrawn);
+  // Only the last of them would suggest that no earlier ones were sent.
+  return flights.length < FLIGHTS_MAX
+    ? flights
+    : flightsBetween(timeline, from, to, FLIGHTS_MAX, isHighlighted);
 }
 
 /** Of spans that follow each other, those in sight with their edges in pixels. */
@@ -100,7 +118,8 @@ export class Painter {
     this.axis(scene, view);
     this.ticks(scene, view);
     this.partitions(scene, view);
-    for (const client of view.clients) this.box('hair', 0, laneY(view, client), view.width, 1);
+    for (const y of new Set([...view.clients.keys()].map((client) => laneY(view, client))))
+      this.box('hair', 0, y, view.width, 1);
     this.messages(scene, view);
     for (const [id, { stretches, writing }] of timeline.lanes.entries()) {
       this.lane(view, stretches, timeline.end.x, laneY(view, id), 1);
@@ -164,7 +183,7 @@ export class Painter {
       if (lines[at].line === line)
         this.box('lit', left - 1, view.top, Math.max(3, right - left), 17);
     }
-    const folds = timeline.folds.filter(({ x0, x1 }) => x1 > view.from && x0 < view.to);
+    const folds = visibleFolds(timeline, view);
     let taken = 0;
     for (const { x0, x1, ticks } of folds) {
       const [left, right] = [pixelOf(view, x0), pixelOf(view, x1)];
@@ -180,9 +199,10 @@ export class Painter {
 
   /** The numbers on the axis. That of the failure stands beside its flag, and others make room. */
   private ticks({ timeline, failure }: Scene, view: Viewport): void {
-    const taken = timeline.folds
-      .filter(({ x0, x1 }) => x1 > view.from && x0 < view.to)
-      .map(({ x0, x1 }) => [pixelOf(view, x0) - 12, pixelOf(view, x1) + 12]);
+    const taken = visibleFolds(timeline, view).map(({ x0, x1 }) => [
+      pixelOf(view, x0) - 12,
+      pixelOf(view, x1) + 12,
+    ]);
     const textAt = (x: number): string => grouped(beatAt(timeline, x).tick);
     const isFree = (left: number, right: number): boolean =>
       left >= 0 && right <= view.width && taken.every(([from, to]) => to < left || from > right);
@@ -193,7 +213,8 @@ export class Painter {
       taken.push([left - 8, flag + 12]);
     }
     const last = Math.min(view.to, timeline.end.x);
-    for (let x = Math.ceil(view.from), free = 0, labelled = ''; x <= last; x++) {
+    const step = Math.ceil((view.to - view.from) / view.width);
+    for (let x = Math.ceil(view.from), free = 0, labelled = ''; x <= last; x += step) {
       const [text, pixel] = [textAt(x), pixelOf(view, x)];
       const half = 3.5 * text.length;
       if (pixel < free || text === labelled || !isFree(pixel - half, pixel + half)) continue;
@@ -229,16 +250,18 @@ export class Painter {
 
   private messages({ timeline, related, focus }: Scene, view: Viewport): void {
     const { pen } = this;
-    const flights = visibleFlights(timeline, view);
+    // Until the user selects an event, the messages of the explanation stand out.
+    const isHighlighted = ({ row, endRow }: Flight): boolean =>
+      related === null
+        ? focus !== undefined && (focus.rows.has(row) || focus.rows.has(endRow))
+        : related[row] === 1;
+    const flights = visibleFlights(timeline, view, isHighlighted);
     // In a crowd, thick lines only blur, and they take longer to draw.
     const isCrowded = flights.length > Math.min(view.width / 8, 16 * (view.to - view.from));
     for (const flight of flights) {
       const [ax, ay, bx, by] = segmentOf(view, flight);
       const usual = timeline.events.isHeartbeat[flight.row] === 1 || isCrowded ? 0.22 : 0.8;
-      // Until the user selects an event, the messages of the explanation stand out.
-      const isTold =
-        focus !== undefined && [flight.row, flight.endRow].some((row) => focus.rows.has(row));
-      const isRelated = related === null ? isTold : related[flight.row] === 1;
+      const isRelated = isHighlighted(flight);
       pen.globalAlpha = isRelated ? 1 : related === null ? usual : 0.1;
       pen.strokeStyle = this.colour(hueOf(flight.term));
       pen.lineWidth = isRelated ? 2.25 : flight.carries !== undefined && !isCrowded ? 1.75 : 1;
@@ -304,7 +327,7 @@ export class Painter {
           this.box(hue, left + dash, y - 1.25 * weight, Math.min(8, length - dash), 2.5 * weight);
       } else this.box(hue, left, y - 1.25 * weight, length, 2.5 * weight);
       const isNewTerm = left === 0 || stretches[at - 1]?.term !== term;
-      if (weight < 1 || !isNewTerm || term === 0) continue;
+      if (weight < 1 || !isNewTerm || term === 0 || isFarOut(view)) continue;
       const room = 7 * String(term).length;
       this.box('paper', left + 2, y - half - 11, room, 10);
       this.label(String(term), left + 2 + room / 2, y - half - 2, hue);
@@ -318,7 +341,12 @@ export class Painter {
       at++
     ) {
       const { kind, x, row } = marks[at];
-      const start = `M${pixelOf(view, x)} ${laneY(view, events.node[row])}`;
+      const [pixel, y] = [pixelOf(view, x), laneY(view, events.node[row])];
+      if (isFarOut(view)) {
+        if (kind === 'fault') this.box('ink', pixel, y - 7, 1, 4);
+        continue;
+      }
+      const start = `M${pixel} ${y}`;
       if (kind === 'fault') {
         const cross = `${start}m-4 -4l8 8m0 -8l-8 8`;
         this.draw(cross, 'paper', 5);

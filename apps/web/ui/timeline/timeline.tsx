@@ -1,12 +1,11 @@
 // The timeline is slider, overview and sequence diagram in one. Each row is a node: its badge, its lane and its log.
 
 import { computed } from '@preact/signals';
-import { useLayoutEffect, useRef } from 'preact/hooks';
-import { endpointName } from '../../../../sim/index.ts';
-import { isProbeEndpoint } from '../../model/decisive-event.ts';
+import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { type ClientLane, clientLanesOf } from '../../model/client-lanes.ts';
 import { beatAt, clamp, momentAt, momentOf, sentenceOf, translated } from '../../model/queries.ts';
 import { LANES_MAX } from '../../model/timeline.ts';
-import { clients } from '../../state/clients.ts';
+import { accusedRequests, shownRequests } from '../../state/clients.ts';
 import { isEmbedded, theme } from '../../state/preferences.ts';
 import {
   currentLine,
@@ -31,6 +30,10 @@ import { Painter, rowAtPoint } from './painter.ts';
 import { AXIS, CLIENT_LANE, laneY, MARGIN, OVERVIEW, placeOf, type Viewport } from './viewport.ts';
 
 const NAMES_WIDTH = 58;
+const NODE_LANE = { min: 19, max: 36 };
+/** Clients get lanes of their own until the timeline has this share of the window's height. */
+const HEIGHT_SHARE = 0.35;
+const CLIENT_LANES_MIN = 3;
 /** How far a wheel must turn to double the scale, in pixels, and the pixels of one of its lines. */
 const WHEEL = { doubling: 250, line: 30 };
 
@@ -45,8 +48,14 @@ const ghost = computed(() => {
   return { lanes, end: moved(from.end.x) };
 });
 
-function nameOf(client: number): string {
-  return isProbeEndpoint(client) ? 'final check' : endpointName(client);
+function useWindowHeight(): number {
+  const [height, setHeight] = useState(innerHeight);
+  useLayoutEffect(() => {
+    const follow = (): void => setHeight(innerHeight);
+    addEventListener('resize', follow);
+    return () => removeEventListener('resize', follow);
+  }, []);
+  return height;
 }
 
 export function TimelineView() {
@@ -55,19 +64,26 @@ export function TimelineView() {
   const zoom = Math.min(size.zoom, Math.max(1, size.width / 390));
   const { lanes, end, longestLog } = timeline.value;
   const whole = size.width / zoom;
-  const shown = clients.value.slice(0, LANES_MAX).map(({ client }) => client);
+  const screen = useWindowHeight() / zoom;
+  const spare = screen * HEIGHT_SHARE - OVERVIEW - AXIS - NODE_LANE.min * lanes.length;
+  const count = clamp(CLIENT_LANES_MIN, Math.floor(spare / CLIENT_LANE), LANES_MAX);
+  const [shown, clients] = useMemo(() => {
+    const all = clientLanesOf(shownRequests.value, accusedRequests.value, count);
+    const places = all.flatMap(({ requests }, at) =>
+      requests.map(({ client }) => [client, at] as const),
+    );
+    return [all, new Map(places)];
+  }, [shownRequests.value, accusedRequests.value, count]);
   const below = shown.length * CLIENT_LANE;
-  const room = (innerHeight / zoom) * (whole < 600 ? 0.13 : 0.19) - below / 2;
-  const lane = Math.floor(clamp(19, room / lanes.length, 36));
+  const room = screen * (whole < 600 ? 0.13 : 0.19) - below / 2;
+  const lane = Math.floor(clamp(NODE_LANE.min, room / lanes.length, NODE_LANE.max));
   const cells = clamp(2, longestLog, whole < 600 ? 5 : 12);
-  const names = Math.ceil(
-    Math.max(NAMES_WIDTH, ...shown.map((each) => textWidth(nameOf(each)) + 8)),
-  );
+  const names = Math.ceil(Math.max(NAMES_WIDTH, ...shown.map(({ name }) => textWidth(name) + 8)));
   const width = Math.floor(whole - names - logTableWidth(cells, lane));
   // A failure at the end needs room after it, for the messages that are still under way.
   const extent = Math.max(4, clamp(end.x + 0.5, ghost.value?.end ?? 0, end.x + 20));
   const height = OVERVIEW + AXIS + lane * lanes.length + below + 4;
-  const rows = { top: OVERVIEW, lane, height, nodes: lanes.length, clients: shown };
+  const rows = { top: OVERVIEW, lane, height, nodes: lanes.length, clients };
   return (
     <div class="timeline" ref={frame}>
       {width > 2 * MARGIN && lanes.length > 0 && (
@@ -81,9 +97,9 @@ export function TimelineView() {
             <text class="head" x="22" y={rows.top + 12}>
               tick
             </text>
-            {shown.map((client) => (
-              <text class="head caller" x={names - 4} y={laneY(rows, client) + 4}>
-                {nameOf(client)}
+            {shown.map(({ name, requests }) => (
+              <text class="head caller" x={names - 4} y={laneY(rows, requests[0].client) + 4}>
+                {name}
               </text>
             ))}
             {nodes.value.map(({ state, term }, id) => (
@@ -96,6 +112,7 @@ export function TimelineView() {
             ))}
           </svg>
           <Lanes
+            clientLanes={shown}
             labelWidth={whole - names}
             key={theme.value}
             {...rows}
@@ -113,8 +130,13 @@ export function TimelineView() {
 function Lanes({
   zoom,
   labelWidth,
+  clientLanes,
   ...size
-}: Omit<Viewport, 'from' | 'to'> & { zoom: number; labelWidth: number }) {
+}: Omit<Viewport, 'from' | 'to'> & {
+  zoom: number;
+  labelWidth: number;
+  clientLanes: readonly ClientLane[];
+}) {
   const canvas = useRef<HTMLCanvasElement>(null);
   const painter = useRef<Painter | null>(null);
   const dragged = useRef<'overview' | 'lanes' | null>(null);
@@ -188,7 +210,7 @@ function Lanes({
         onPointerMove={move}
         onLostPointerCapture={() => (dragged.current = null)}
       />
-      <ClientLanes view={view} width={labelWidth} />
+      <ClientLanes lanes={clientLanes} view={view} width={labelWidth} />
     </div>
   );
 }

@@ -14,8 +14,8 @@ export interface Rows {
   readonly top: number;
   readonly lane: number;
   readonly nodes: number;
-  /** The endpoints of the clients that have a lane. */
-  readonly clients: readonly number[];
+  /** By the endpoint of a client: the position of its lane among those of the clients. */
+  readonly clients: ReadonlyMap<number, number>;
 }
 
 /** The part of the time axis that is visible, and its size. */
@@ -38,6 +38,6 @@ export function placeOf({ width, from, to }: Viewport, pixel: number): number {
 /** The middle of an endpoint's lane. The network, and whatever has no lane, is at the top edge. */
 export function laneY({ top, lane, nodes, clients }: Rows, endpoint: number): number {
   if (endpoint >= 0 && endpoint < nodes) return top + AXIS + lane * (endpoint + 0.5);
-  const at = clients.indexOf(endpoint);
+  const at = clients.get(endpoint) ?? -1;
   return at < 0 ? top + AXIS - 4 : top + AXIS + lane * nodes + 2 + CLIENT_LANE * (at + 0.5);
 }
