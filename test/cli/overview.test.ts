@@ -10,6 +10,9 @@ import { EMPTY_TOTALS } from '../../apps/cli/session/totals.ts';
 import { bugCards } from '../../apps/cli/overview/bugs.ts';
 import { markup } from '../../apps/cli/overview/markup.ts';
 import { discoveryPlots } from '../../apps/cli/overview/growth.ts';
+import { testRowOf } from '../../apps/cli/overview/outcome.ts';
+import { renderTestList } from '../../apps/cli/overview/tests.ts';
+import type { TestOutcome } from '../../apps/cli/report/reporter.ts';
 import { OverviewReporter } from '../../apps/cli/overview/of-tests.ts';
 import type { RunOptions } from '../../apps/cli/common/run-options.ts';
 import { runFiles } from '../../apps/cli/run/run.ts';
@@ -59,6 +62,13 @@ test('a file with errors is not green, and a report for programs stays clean', a
   expect((await run(folder, { json: true })).out).toBe('');
   expect(titleIn(read(folder))).toEqual(['failed', '1 test passed, 1 file with errors']);
   expect(read(folder)).toContain('b.raft:2: ');
+});
+
+test('the warning of a passed test does not have the colour of a pass', () => {
+  const result = { file: 'a.raft', line: 1, test: 'a', verdict: 'passed' };
+  const outcome = { result: { ...result, warnings: [{ rule: 'some-rule' }] }, replay: {} };
+  const { html } = renderTestList([testRowOf(outcome as unknown as TestOutcome, 'topic')]);
+  expect(html).toMatch(/<li class="passed">.*<p class="warned">Warning: some-rule/);
 });
 
 test('cards with one title have different headings', () => {

@@ -46,7 +46,7 @@ export type LabelAndText = readonly [label: string, text: string];
 /** A distinct failure, which several runs or tests may share. */
 export interface BugCard {
   readonly title: string;
-  /** The name of the failed test. */
+  /** The name of the failed test, or the facts that tell a fuzz session's bug from others of its rule. */
   readonly subtitle?: string;
   /** How often the bug occurred, such as `3 runs`. */
   readonly count: string;

@@ -104,10 +104,17 @@ function lastTimelineLines(failure: Failure, room: number, look: ReportLayout): 
  * rule.
  */
 export function headlineWithFacts(run: FailedRun): string {
-  const { rule, facts = [], site } = run.finding ?? {};
+  const facts = distinguishingFacts(run);
+  return `${failedRunHeadline(run)}${facts === '' ? '' : ` (${facts})`}`;
+}
+
+/** The facts of `headlineWithFacts`. Empty if there are none. */
+export function distinguishingFacts({ finding }: FailedRun): string {
+  const { rule, facts = [], site } = finding ?? {};
   // A panic's only fact is its message, which the headline already has.
-  const more = rule !== 'crash' ? facts : site === undefined ? [] : [`in ${site}`];
-  return `${failedRunHeadline(run)}${more.length === 0 ? '' : printable(` (${more.join(', ')})`)}`;
+  return printable(
+    (rule !== 'crash' ? facts : site === undefined ? [] : [`in ${site}`]).join(', '),
+  );
 }
 
 function failedRunHeadline({ headline, finding, property, verdict }: FailedRun): string {

@@ -8,6 +8,7 @@ import { EXIT_STATUS } from '../../../system/common/exit.ts';
 import { tooFrequentCountText } from '../../report/known-lines.ts';
 import type { PreviouslySavedScenarios } from '../saved/earlier-files.ts';
 import { capitalized, REPORT_PHRASES } from '../../report/phrases.ts';
+import { distinguishingFacts } from './bug-text.ts';
 import type { BugReport, FuzzSessionSummary } from './report.ts';
 import type { SessionContext } from '../run-session.ts';
 import { failingTestsIn, type SavedTestOutcome } from '../saved/saved.ts';
@@ -175,6 +176,7 @@ function cardForFoundBug(
   const whole = reproduceCommandLine({ ...replay, ...recorded });
   return {
     ...bug,
+    subtitle: distinguishingFacts(smallest),
     count: counted(runs, 'run'),
     caption: `${state}: ${file ?? ''}`,
     commands: [...bug.commands, ['Replay the whole run', whole]],
