@@ -65,7 +65,7 @@ export function downloadOf(scenario: Scenario, bug?: string): Download {
   const name = downloadName(scenario);
   const tested = { bug: bug && `fixtures/bugs/${bug}` };
   const notes = [
-    ...(bug === undefined
+    ...(tested.bug === undefined
       ? []
       : [`This run needs \`--bug ${tested.bug}\`, in a clone of Whitewater.`]),
     ...(staysExpected ? [EXPECTED_NOTE] : []),

@@ -15,7 +15,14 @@ export interface Edit extends Subject {
   readonly version: string;
 }
 
-type Store = Pick<Storage, 'getItem' | 'setItem' | 'removeItem' | 'key' | 'length'>;
+/** The part of `localStorage` that is used. */
+interface Store {
+  readonly length: number;
+  key(at: number): string | null;
+  getItem(key: string): string | null;
+  setItem(key: string, value: string): void;
+  removeItem(key: string): void;
+}
 
 export class EditStore {
   /** The edits that the storage has refused. They last as long as the page. */

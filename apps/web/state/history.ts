@@ -24,6 +24,10 @@ export function followHistory(open: (fragment: string, state: EntryState) => voi
     open(location.hash.slice(1), state);
   };
   addEventListener('popstate', () => openWith(history.state));
+  // A page that returns from the browser's cache finds the copy of a later page.
+  addEventListener('pageshow', ({ persisted }) => {
+    if (persisted) keepCopy((history.state ?? {}) as EntryState);
+  });
   const [load] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
   openWith((load?.type === 'reload' ? readCopy() : null) ?? history.state);
 }
