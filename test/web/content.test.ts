@@ -5,7 +5,7 @@ import { dirname } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { loadBug, plantBug } from '../../tools/detection/planting/index.ts';
 import { GALLERY, STORIES } from '../../apps/web/content/index.ts';
-import { downloadOf } from '../../apps/web/fork/download.ts';
+import { downloadOf } from '../../apps/web/engine/download.ts';
 import { narrate } from '../../apps/web/content/narration.ts';
 import { withNewEnding } from '../../apps/web/content/new-ending.ts';
 import { fork, offersAt } from '../../apps/web/fork/index.ts';

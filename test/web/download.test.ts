@@ -1,7 +1,7 @@
 // A downloaded file gives the viewer's run without a seed, an edition or another file.
 
 import { expect, it } from 'vitest';
-import { downloadOf } from '../../apps/web/fork/download.ts';
+import { downloadOf } from '../../apps/web/engine/download.ts';
 import type { Scenario } from '../../apps/page-data/index.ts';
 import { parseFile, runTest } from '../../dsl/index.ts';
 import { NEWEST_EDITION } from '../../sim/index.ts';

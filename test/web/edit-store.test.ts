@@ -1,7 +1,7 @@
 // No edit overwrites another.
 
 import { expect, it } from 'vitest';
-import { EditStore } from '../../apps/web/model/edit-store.ts';
+import { EditStore } from '../../apps/web/engine/edit-store.ts';
 
 /** A storage with room for some entries, and a function that opens a tab on it. */
 function browser(room = Infinity) {

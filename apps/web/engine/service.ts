@@ -25,7 +25,7 @@ import {
   offersAt,
   type Scenario as Source,
 } from '../fork/index.ts';
-import { downloadOf } from '../fork/download.ts';
+import { downloadOf } from './download.ts';
 import { testOf, RUNNER } from '../fork/scenario.ts';
 import { isProbeEndpoint } from '../model/decisive-event.ts';
 import { explain } from '../model/explanation.ts';

@@ -15,7 +15,7 @@ import {
 } from '../../page-data/index.ts';
 import { carriedText, HOMEPAGE, loadScenario, VERSION } from '../common/host.ts';
 import type { Subject } from '../engine/protocol.ts';
-import type { Edit } from '../model/edit-store.ts';
+import type { Edit } from '../engine/edit-store.ts';
 import { momentOf } from '../model/queries.ts';
 import type { Moment } from '../model/timeline.ts';
 import { edits, guardUnsavedText } from './edits.ts';

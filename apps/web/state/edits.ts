@@ -1,7 +1,7 @@
 // The page's store of edits.
 
 import { VERSION } from '../common/host.ts';
-import { EditStore } from '../model/edit-store.ts';
+import { EditStore } from '../engine/edit-store.ts';
 import { notifyOnce } from './notices.ts';
 import { isEmbedded } from './preferences.ts';
 

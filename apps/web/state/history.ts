@@ -1,7 +1,7 @@
 // The tab's history. Beside its link, which is compressed and therefore lags behind the editor, an
 // entry has a state, which does not.
 
-import type { Edit } from '../model/edit-store.ts';
+import type { Edit } from '../engine/edit-store.ts';
 import { isEmbedded } from './preferences.ts';
 
 /** Chromium drops an entry's state if the address changes as a reload begins, so the tab keeps a copy. */

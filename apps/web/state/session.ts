@@ -9,7 +9,7 @@ import type { Offer, Target } from '../fork/index.ts';
 import { toggleLine } from '../fork/switches.ts';
 import { VERSION } from '../common/host.ts';
 import { endOfTick, momentAt, momentOf, translated } from '../model/queries.ts';
-import type { Edit } from '../model/edit-store.ts';
+import type { Edit } from '../engine/edit-store.ts';
 import { edits } from './edits.ts';
 import { notify, notifyError, notifyOnce } from './notices.ts';
 import { hidesPanels, showPanel, tab } from './preferences.ts';

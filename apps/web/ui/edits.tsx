@@ -2,8 +2,8 @@
 
 import { useState } from 'preact/hooks';
 import { counted, printable } from '../../../sim/view/index.ts';
-import { downloadName } from '../fork/download.ts';
-import type { Edit } from '../model/edit-store.ts';
+import { downloadName } from '../engine/download.ts';
+import type { Edit } from '../engine/edit-store.ts';
 import { isViewer, visit, visitEdit } from '../state/address.ts';
 import { edits } from '../state/edits.ts';
 import { dialog } from '../state/preferences.ts';

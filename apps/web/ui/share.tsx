@@ -6,7 +6,7 @@ import { printable } from '../../../sim/view/index.ts';
 import { embedCode, shareText } from '../../page-data/index.ts';
 import { HOMEPAGE } from '../common/host.ts';
 import type { Subject } from '../engine/protocol.ts';
-import { downloadOf } from '../fork/download.ts';
+import { downloadOf } from '../engine/download.ts';
 import { fragmentOfMoment, isViewer, pageAddress } from '../state/address.ts';
 import { draft } from '../state/session.ts';
 import { CopyButton, Prose } from './common.tsx';

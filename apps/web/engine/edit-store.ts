@@ -1,7 +1,7 @@
 // The user's edits, in the browser's storage. Each has a key of its own, and only the page that
 // began an edit ever writes to it. So no other scenario, tab or visit can overwrite it.
 
-import type { Subject } from '../engine/protocol.ts';
+import type { Subject } from './protocol.ts';
 
 const KEY_PREFIX = 'whitewater-edit-';
 /** Before 2.0, this key held the only edit, as the fragment of a link. */
