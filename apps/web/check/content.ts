@@ -23,7 +23,7 @@ import {
 } from './harness.ts';
 
 /** An alarm for accidents, such as a library that is bundled twice. If the viewer outgrows it, raise it by a quarter. */
-const KILOBYTES_MAX = 750;
+const KILOBYTES_MAX = 940;
 
 void test(`the first load is below ${KILOBYTES_MAX} kB compressed`, () => {
   const kilobytes = gzipSync(read('dist/page/index.html')).length / 1000;
