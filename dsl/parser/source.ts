@@ -9,6 +9,7 @@ import { LineReader, type Ambiguity } from './line-reader.ts';
 import type { Limits } from '../syntax/limits.ts';
 import type { ParsedLine } from './standard/parser.ts';
 import { linesOf, NOWHERE } from '../syntax/tokens.ts';
+import type { PrecedingPiece } from './warnings.ts';
 
 /**
  * Reads the files that `use` imports, or returns undefined if a file does not exist. Paths are normalised,
@@ -30,12 +31,6 @@ export interface PrecedingSource {
   readonly statements: readonly Statement[];
   /** Each client's last request in the current test, oldest first. */
   readonly requests?: readonly Statement[];
-}
-
-/** Some whole lines of the earlier input, in a linked list. */
-export interface PrecedingPiece {
-  readonly text: string;
-  readonly earlier: PrecedingPiece | null;
 }
 
 /** One parsed file. */

@@ -5,7 +5,12 @@ import type { Action, Operand, Statement } from '../syntax/ast.ts';
 import { type ReportDiagnostic, nearest } from '../syntax/diagnostics.ts';
 import { operandText, quoted, valueText } from '../syntax/operands.ts';
 import { printStatements } from '../kinds/printer.ts';
-import type { PrecedingPiece } from './source.ts';
+
+/** Some whole lines of a session's earlier input, in a linked list. */
+export interface PrecedingPiece {
+  readonly text: string;
+  readonly earlier: PrecedingPiece | null;
+}
 
 export type WordLookup = Pick<ReadonlySet<string>, 'has'>;
 
