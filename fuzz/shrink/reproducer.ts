@@ -9,10 +9,13 @@ import {
   type TestCase,
 } from '../../dsl/index.ts';
 import type { RaftFactory, PanicSurvival, World } from '../../sim/index.ts';
-import { actionOf, actionText, partsIn, spliceLines } from '../scenario/index.ts';
+import { actionOf, actionText, numberOperand, partsIn, spliceLines } from '../scenario/index.ts';
 import { type ShrinkDraft, draftText } from './draft.ts';
 import { BUDGET_RUNS, type Engine, type ShrinkOptions } from './options.ts';
 import { type DraftRunResult, type TargetFailure, targetFailureOf } from './target.ts';
+
+/** A check counts as too early if it holds this much later. Each candidate pays for that wait. */
+const EARLY_BY_MAX = { ...numberOperand(10), unit: 'timeouts' } as const;
 
 /** A run that reproduced the bug: where it failed, and what it cost. */
 export interface Reproduction extends RunCost, Pick<DraftRunResult, 'at'> {
@@ -406,7 +409,11 @@ export class Reproducer {
     const line = draft.lines.at(at);
     const check = line && actionOf(line, 'check');
     if (!check) return false;
-    const wait = actionText({ kind: 'eventually', condition: check.condition, within: null });
+    const wait = actionText({
+      kind: 'eventually',
+      condition: check.condition,
+      within: EARLY_BY_MAX,
+    });
     const waiting = { ...spliceLines(draft, at, Infinity, wait), convergence: false };
     const { cost, result } = this.finish(this.runner, waiting, this.bounds, {
       lenient: this.options.lenient ?? false,

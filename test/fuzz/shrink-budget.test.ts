@@ -64,15 +64,15 @@ describe('the shrinking budget of one bug', () => {
 
   slow.it('stops the shrinker at the same point, whatever the step size of `advance`', () => {
     const [one, other] = [1, 50].map((runs) => {
-      const shrinker = new Shrinker(dsl, text, { budgetWork: 20_000 });
+      const shrinker = new Shrinker(dsl, text, { budgetWork: 40_000 });
       while (!shrinker.advance(runs)) continue;
       return [shrinker.isCut, shrinker.progress, shrinker.best.text] as const;
     });
     expect(one).toEqual(other);
     const [isCut, { work }, best] = one;
     expect(isCut).toBe(true);
-    expect(work).toBeGreaterThanOrEqual(20_000);
-    expect(work).toBeLessThan(30_000);
+    expect(work).toBeGreaterThanOrEqual(40_000);
+    expect(work).toBeLessThan(50_000);
     expect(best.length).toBeLessThan(text.length);
   });
 
