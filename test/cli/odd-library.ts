@@ -15,7 +15,10 @@ export function oddLibrary(oddity: Oddity, declared: Partial<HelloAnswer> = {}):
       return (call) => {
         if (call.call === 'hello') {
           const hello = answer(call) as HelloAnswer;
-          return { ...hello, options: hello.options.filter((one) => one !== 'noOp'), ...declared };
+          const options = hello.options.filter((one) => one !== 'noOp');
+          // Without the entry, a ReadIndex would wait for the first write.
+          const can = hello.can.filter((one) => oddity !== 'no-entry' || !one.includes('reads'));
+          return { ...hello, options, can, ...declared };
         }
         if (oddity === 'hides-vote')
           return JSON.parse(JSON.stringify(answer(call), withoutVote)) as unknown;
