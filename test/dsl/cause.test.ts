@@ -134,7 +134,7 @@ slow.describe('with a planted bug', () => {
     const divergence = (await plantedCause('up-to-date-uses-wrong-term'))?.reference?.divergence;
     expect(divergence?.failing).toMatchInlineSnapshot(`"n0 votes for n2 in term 2"`);
     expect(divergence?.passing).toMatchInlineSnapshot(
-      `"n0 sends n2 its vote-response (term 2, refused), then refuses n2 its vote for term 2: its log is newer, 1@1 over 0@0"`,
+      `"n0 makes term 2 and the log up to 1 durable, then refuses n2 its vote for term 2: its log is newer, 1@1 over 0@0"`,
     );
   });
 
