@@ -1,7 +1,7 @@
 // Declares single tests of a higher tier than their file's, as in `slow.test(title, body)`.
 // The tags and `skipIf` of vitest would report each of them as skipped in the lower tiers.
 
-import { beforeEach, describe, expect, it, test } from 'vitest';
+import { beforeEach, describe, it, test, type TestContext } from 'vitest';
 import { reaches, type Tier } from './sweep.ts';
 
 interface TestFunctions {
@@ -20,7 +20,7 @@ const undeclared: unknown = new Proxy(
 );
 
 /** Otherwise vitest would call the snapshots of an undeclared test obsolete, and `-u` would delete them. */
-function keepUnusedSnapshots(): void {
+function keepUnusedSnapshots({ expect }: TestContext): void {
   expect.getState().snapshotState.markSnapshotsAsCheckedForTest('');
 }
 
