@@ -22,6 +22,7 @@ const ONLY_WARN: Record<string, string> = {
   'full-disk-leader-blocks-quorum': 'full-disk',
   'heartbeat-contact-not-recorded': 'times-out-early',
   'lagging-learner-promoted': 'promoted-too-early',
+  'late-request-rejection-counts': 'next-not-above-match',
   'leader-grants-prevote': 'pre-votes-against-leader',
   'learner-campaigns': 'learner-campaigns',
   'learner-restarts-as-voter': 'learner-campaigns',

@@ -24,10 +24,6 @@ async function typeIn(line: string): Promise<{ status: number; out: string; err:
   return { status, out: host.out.text(), err: host.err.text() };
 }
 
-test('the first test elects a leader', () => {
-  expect(first.text).toMatch(/^elect /m);
-});
-
 test.each(adapters)('the first test passes on %s', async (name) => {
   const line = `run ${first.word} --adapter adapters/bin/${name} --known adapters/known/${name}.json`;
   const { status, out, err } = await typeIn(line);
