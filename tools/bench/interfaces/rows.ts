@@ -226,7 +226,8 @@ process.exitCode = runFile('a.raft').passed ? 0 : 1;\n`;
     sizes: [1, 50],
     prepare: inService(onFile(largeServiceTest, 'run')),
   },
-  { name: 'service', ...SESSION, input: '`fuzz`, N runs', prepare: inService(fuzz) },
+  // A shorter session can fail, because it misses a `sometimes`.
+  { name: 'service', input: '`fuzz`, N runs', sizes: [5, 10], prepare: inService(fuzz) },
   {
     name: 'service',
     ...LONG_RUN,

@@ -4,8 +4,8 @@ import type { Timing } from './project.ts';
 
 /** The large input is so many times the small one. */
 export const FACTOR = 10;
-/** A smaller difference of two CPU times, in seconds, is mostly noise. */
-const NOISE = 0.1;
+/** A difference of less than this share of the start-up is mostly noise. */
+const NOISE = 0.25;
 
 export interface Result {
   readonly name: string;
@@ -28,7 +28,9 @@ export function tableRow({ name, input, small, grown }: Result): string {
   const sizes = [size, FACTOR * size].map((one) => one.toLocaleString('en')).join(', ');
   const start = least?.cpu ?? small.cpu;
   const net =
-    small.cpu - start < NOISE ? '-' : ((large.cpu - start) / (small.cpu - start)).toFixed(1);
+    small.cpu - start < NOISE * start
+      ? '-'
+      : ((large.cpu - start) / (small.cpu - start)).toFixed(1);
   const growth = (large.cpu / small.cpu).toFixed(1);
   return line([label, input, sizes, ...seconds(small), ...seconds(large), growth, net]);
 }
