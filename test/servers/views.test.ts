@@ -8,7 +8,6 @@ import { outcomeOf } from '../checks/case.ts';
 import { sampleOf } from '../setup/sweep.ts';
 import { long, slow } from '../setup/tier.ts';
 import { RPCS, type Shape, viewedServer } from './kit.ts';
-import type { Bug } from './raft.ts';
 import { SHAPES } from './shapes.ts';
 
 function run(shape: Shape, lines: string) {
