@@ -1,4 +1,4 @@
-// `npm run bench -- page`: how long the page takes to open a run, to step and to scroll. See docs/internals/benchmarks.md.
+// `npm run bench -- page`: how long the page takes to open a run, to step and to scroll.
 
 import type { Page } from 'playwright-core';
 import { parseFile } from '../../../dsl/index.ts';
