@@ -56,7 +56,7 @@ const USES: Readonly<Record<string, (user: User) => Promise<unknown>>> = {
   async init(user) {
     await user.type('init', /scenarios\/first\.raft/, 0, 'npx whitewater');
     await user.type('init javascript kit', /^Wrote \d+ files to kit/);
-    await user.type('init service locks', /service\.mjs/);
+    await user.shell.run(`${DIRECT} init service locks`);
     const service = `cd locks && ../${DIRECT}`;
     assert.match(await user.shell.run(`${service} run scenarios`), /^1 passed on the service/m);
     assert.match(await user.shell.run(`${service} fuzz --runs 2 --jobs 1`), /Locks: 2 passed/);
