@@ -24,7 +24,7 @@ has_header() {
 
 # has_go ADAPTERS. From 1.21 on, Go itself gets the version that a module asks for.
 has_go() {
-  local from='https://go.dev/dl, 1.26 or newer' old='go(1\.(1?[0-9]|20))[^0-9]'
+  local from='https://go.dev/dl, 1.27 or newer' old='go(1\.(1?[0-9]|20))[^0-9]'
   has go "$from" "$1" || return 1
   [[ $(go version) =~ $old ]] || return 0
   echo "left out: $1, because Go ${BASH_REMATCH[1]} is too old ($from)" >&2
@@ -44,7 +44,7 @@ build_go() {
 }
 
 build_rust() {
-  has cargo 'https://rustup.rs, 1.95 or newer' 'raft-rs and openraft' || return 0
+  has cargo 'https://rustup.rs, 1.100 or newer' 'raft-rs and openraft' || return 0
   # RUSTFLAGS would replace the flag in .cargo/config.toml.
   env -u RUSTFLAGS cargo build --quiet --release --locked --target-dir target
   cp target/release/raft-rs-adapter bin/raft-rs-0.7.0
@@ -53,8 +53,8 @@ build_rust() {
 }
 
 build_java() {
-  has javac 'https://adoptium.net, JDK 17 or newer' 'the Java libraries' || return 0
-  has mvn 'https://maven.apache.org, 3.8 or newer' 'the Java libraries' || return 0
+  has javac 'https://adoptium.net, JDK 25 or newer' 'the Java libraries' || return 0
+  has mvn 'https://maven.apache.org, 3.10 or newer' 'the Java libraries' || return 0
   threaded='jraft-1.4.1 ratis-3.2.2'
   if ! java25=$(./jdk25.sh); then
     echo 'left out: SOFAJRaft and Ratis, because no JDK 25 was found (https://adoptium.net; name its folder in JAVA25_HOME)' >&2
@@ -75,13 +75,13 @@ build_java() {
 }
 
 build_javascript() {
-  has node 'https://nodejs.org, 20.19 or newer' coaty || return 0
+  has node 'https://nodejs.org, 26 or newer' coaty || return 0
   npm ci --prefix coaty --ignore-scripts --omit=peer --no-audit --no-fund --loglevel=error
   ln -sf ../coaty/main.mjs bin/coaty-1.0.0
 }
 
 build_python() {
-  has python3 'https://www.python.org, 3.9 or newer' PySyncObj || return 0
+  has python3 'https://www.python.org, 3.15 or newer' PySyncObj || return 0
   has pip3 'https://pip.pypa.io' PySyncObj || return 0
   if [[ ! pysyncobj/target -nt pysyncobj/requirements.txt ]]; then
     rm -rf pysyncobj/target

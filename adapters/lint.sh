@@ -36,8 +36,9 @@ lint_go() {
 # Staticcheck ignores the overlay of simgo, so it gets a GOROOT of simgo's edits and of links to all other files.
 # All modules use it, so that the standard library is analysed once.
 staticcheck_all() {
-  local tools module version
-  tools=$(from_conda_forge staticcheck 2026.1)
+  local release=v0.8.2 module version
+  local tools=$PWD/../.whitewater/staticcheck-$release
+  [[ -x $tools/bin/staticcheck ]] || GOBIN=$tools/bin go install -trimpath "honnef.co/go/tools/cmd/staticcheck@$release"
   rm -rf "$tools/root"
   go run -C go -trimpath ./goroutines/simgo edits "$tools/root"
   cp -RLsn "$(go env GOROOT)"/{src,pkg,lib,VERSION,go.env} "$tools/root"

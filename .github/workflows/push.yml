@@ -9,9 +9,9 @@ jobs:
     steps:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
-        with: { node-version: 20 }
+        with: { node-version: 26 }
       - uses: actions/setup-go@v6
-        with: { go-version: '1.26', cache-dependency-path: adapters/etcd/go.sum }
+        with: { go-version: '1.27', cache-dependency-path: adapters/etcd/go.sum }
       - run: bash .ci/run quick
   test:
     strategy:
@@ -22,6 +22,6 @@ jobs:
     steps:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
-        with: { node-version: 24 }
+        with: { node-version: 26 }
       - run: npm ci
       - run: npm run test:slow

@@ -135,7 +135,7 @@ export const KIT_LANGUAGES: Readonly<Record<string, KitLanguage>> = {
     kitFile: 'protocol/run.go',
     kitFolders: ['protocol', 'blocking', 'folder', 'goroutines', 'sockets'],
     ignored: ['bin/'],
-    setUp: "uses: actions/setup-go@v6\n  with: { go-version: '1.26', cache: false }",
+    setUp: "uses: actions/setup-go@v6\n  with: { go-version: '1.27', cache: false }",
     ownSetUp: setupGoStepFor,
     server: {
       edit: 'server/adapter.go',
@@ -153,7 +153,7 @@ export const KIT_LANGUAGES: Readonly<Record<string, KitLanguage>> = {
   rust: {
     folder: 'rust',
     tools: [
-      { name: 'Rust', command: ['cargo', '--version'], needed: '1.95', from: 'https://rustup.rs' },
+      { name: 'Rust', command: ['cargo', '--version'], needed: '1.100', from: 'https://rustup.rs' },
     ],
     programs: [
       {
@@ -171,13 +171,13 @@ export const KIT_LANGUAGES: Readonly<Record<string, KitLanguage>> = {
     kitFile: 'kit/src/serve.rs',
     kitFolders: ['kit'],
     ignored: ['target/'],
-    setUp: 'run: rustup default 1.95',
+    setUp: 'run: rustup default 1.100',
   },
   java: {
     folder: 'java',
     tools: [
-      { name: 'a JDK', command: ['javac', '-version'], needed: '17', from: 'https://adoptium.net' },
-      { name: 'Maven', command: ['mvn', '-v'], needed: '3.8', from: 'https://maven.apache.org' },
+      { name: 'a JDK', command: ['javac', '-version'], needed: '25', from: 'https://adoptium.net' },
+      { name: 'Maven', command: ['mvn', '-v'], needed: '3.10', from: 'https://maven.apache.org' },
     ],
     programs: [
       {
@@ -196,7 +196,7 @@ export const KIT_LANGUAGES: Readonly<Record<string, KitLanguage>> = {
     kitFolders: ['kit', 'threads'],
     clashes: ['build.gradle', 'build.gradle.kts', 'build.sbt'],
     ignored: ['target/'],
-    setUp: 'uses: actions/setup-java@v5\n  with: { distribution: temurin, java-version: 17 }',
+    setUp: 'uses: actions/setup-java@v5\n  with: { distribution: temurin, java-version: 25 }',
   },
   python: {
     folder: 'python',
@@ -204,7 +204,7 @@ export const KIT_LANGUAGES: Readonly<Record<string, KitLanguage>> = {
       {
         name: 'Python',
         command: ['python3', '--version'],
-        needed: '3.9',
+        needed: '3.15',
         from: 'https://www.python.org',
       },
     ],
@@ -232,7 +232,7 @@ export const KIT_LANGUAGES: Readonly<Record<string, KitLanguage>> = {
     shims: ['server/kit.py'],
     clashes: ['pyproject.toml', 'setup.py', 'raft', 'adapter'],
     ignored: ['__pycache__/'],
-    setUp: "uses: actions/setup-python@v6\n  with: { python-version: '3.11' }",
+    setUp: "uses: actions/setup-python@v6\n  with: { python-version: '3.15' }",
     server: {
       edit: 'server/adapter.py',
       kitPart: 'kit/server',
@@ -242,7 +242,7 @@ export const KIT_LANGUAGES: Readonly<Record<string, KitLanguage>> = {
   typescript: {
     folder: 'javascript',
     tools: [
-      { name: 'npm', command: ['npm', '--version'], needed: '10', from: 'https://nodejs.org' },
+      { name: 'npm', command: ['npm', '--version'], needed: '11', from: 'https://nodejs.org' },
     ],
     programs: [
       {
@@ -278,8 +278,8 @@ export const KIT_LANGUAGES: Readonly<Record<string, KitLanguage>> = {
     lacks: (platform) =>
       platform === 'linux' ? undefined : 'Linux, because it replaces functions of glibc',
     tools: [
-      { name: 'GCC', command: ['gcc', '-dumpversion'], needed: '10', from: 'the package gcc' },
-      { name: 'CMake', command: ['cmake', '--version'], needed: '3.16', from: 'https://cmake.org' },
+      { name: 'GCC', command: ['gcc', '-dumpversion'], needed: '16', from: 'https://gcc.gnu.org' },
+      { name: 'CMake', command: ['cmake', '--version'], needed: '4.4', from: 'https://cmake.org' },
     ],
     programs: [
       {
