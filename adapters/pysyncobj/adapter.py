@@ -1,7 +1,5 @@
 """Connects PySyncObj to Whitewater. The library is unchanged: it gets files and a transport."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Any
 

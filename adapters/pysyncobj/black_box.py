@@ -23,7 +23,7 @@ def pack(value: object) -> str:
 
 
 class Commands(SyncObjConsumer):
-    def __init__(self, server: "Server") -> None:
+    def __init__(self, server: Server) -> None:
         super().__init__()
         self.server, self.applied = server, list[str]()
 

@@ -1,7 +1,5 @@
 """The file of a dump, in memory. The library's serializer gets it in the place of a file name."""
 
-from __future__ import annotations
-
 import io
 
 from kit.blocking import Host

@@ -4,8 +4,6 @@ Its log begins with an empty entry of term 0 at index 1, which is the paper's in
 its indexes is one higher than Whitewater's.
 """
 
-from __future__ import annotations
-
 import pickle
 from collections.abc import Iterable
 

@@ -1,7 +1,5 @@
 """A transport that behaves like the library's own for TCP, and says what each message is."""
 
-from __future__ import annotations
-
 import base64
 import pickle
 from typing import Any

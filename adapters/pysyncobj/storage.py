@@ -4,8 +4,6 @@ A write is reported wherever the library changes what a restart would find: when
 the journal, and when it renames the file of the term and vote or that of a dump.
 """
 
-from __future__ import annotations
-
 import base64
 from typing import Any
 

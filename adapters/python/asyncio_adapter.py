@@ -1,8 +1,6 @@
 #!/usr/bin/env python3
 """Connects the Raft in asyncio_raft.py to Whitewater. To connect your library, change this file."""
 
-from __future__ import annotations
-
 from typing import Any, cast
 
 # The kit comes first, because it replaces `random` and `time`.

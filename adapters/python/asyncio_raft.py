@@ -3,8 +3,6 @@
 Numbers such as (5.2) are sections of the Raft paper (https://raft.github.io/raft.pdf).
 """
 
-from __future__ import annotations
-
 import asyncio
 import random
 from collections.abc import Awaitable, Callable

@@ -85,14 +85,12 @@ export function pythonTypes(): string {
     object(name, _, fields) {
       const required = fields.filter(({ isRequired }) => isRequired);
       const optional = fields.filter(({ isRequired }) => !isRequired);
-      if (optional.length === 0) return classOf(`${name}(TypedDict)`, required);
       if (required.length === 0) return classOf(`${name}(TypedDict, total=False)`, optional);
-      // Python 3.9 has no `NotRequired`.
-      const base = classOf(`_${name}(TypedDict)`, required);
-      return `${base}\n\n\n${classOf(`${name}(_${name}, total=False)`, optional)}`;
+      const marked = optional.map((one) => ({ ...one, type: `NotRequired[${one.type}]` }));
+      return classOf(`${name}(TypedDict)`, [...required, ...marked]);
     },
   });
-  const head = `"""${HEADER}"""\n\nfrom typing import Any, Literal, TypedDict`;
+  const head = `"""${HEADER}"""\n\nfrom typing import Any, Literal, NotRequired, TypedDict`;
   return `${[head, ...parts].join('\n\n\n')}\n`;
 }
 

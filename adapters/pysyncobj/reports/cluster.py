@@ -1,7 +1,5 @@
 """Runs PySyncObj for the tests of the reports."""
 
-from __future__ import annotations
-
 import contextlib
 import random
 import resource

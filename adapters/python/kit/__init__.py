@@ -4,3 +4,10 @@
 asynchronously, `kit.tasks` for one that uses asyncio, and `kit.server` for a whole server with its
 own sockets and files. `kit.messages` has the types of the protocol.
 """
+
+import sys
+
+if sys.version_info < (3, 15):  # noqa: UP036
+    sys.exit(
+        f"The kit needs Python 3.15 or newer, but {sys.executable} is {sys.version.split()[0]}."
+    )

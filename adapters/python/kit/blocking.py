@@ -3,8 +3,6 @@
 The adapter calls `store`, `send` and `apply` when the library does, from synchronous code.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection
 from typing import Any, Protocol
 

@@ -1,7 +1,5 @@
 """What an exception means: a refusal, a storage error, a panic, or a bug in the adapter or the kit."""
 
-from __future__ import annotations
-
 import dis
 import inspect
 import os

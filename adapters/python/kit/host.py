@@ -1,7 +1,5 @@
 """The disk and the network of a node whose library uses asyncio."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Callable, Collection, Iterable, Mapping
 from typing import Any
@@ -93,7 +91,7 @@ class Host(Outbox):
         self.waiting[name] = asyncio.get_running_loop().create_future()
         try:
             return await asyncio.wait_for(self.waiting[name], timeout)
-        except asyncio.TimeoutError:
+        except TimeoutError:
             raise NoResponse("the request timed out") from None
         finally:
             del self.waiting[name]

@@ -1,7 +1,5 @@
 """An event loop for one node, in which time passes only when Whitewater says so."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 from typing import Any

@@ -1,6 +1,6 @@
 """The protocol's calls and answers. Generated from its schema: do not edit."""
 
-from typing import Any, Literal, TypedDict
+from typing import Any, Literal, NotRequired, TypedDict
 
 
 class HelloCall(TypedDict):
@@ -9,7 +9,7 @@ class HelloCall(TypedDict):
     protocol: int
 
 
-class _Options(TypedDict):
+class Options(TypedDict):
     # The minimum election timeout.
     electionTimeoutTicksMin: int
     # The maximum election timeout.
@@ -24,38 +24,32 @@ class _Options(TypedDict):
     batchSizeMax: int
     # The most unacknowledged appends per peer.
     inflightMax: int
-
-
-class Options(_Options, total=False):
     # A new leader appends a no-op.
-    noOp: bool
+    noOp: NotRequired[bool]
     # Use joint consensus instead of single-server changes.
-    jointConsensus: bool
+    jointConsensus: NotRequired[bool]
     # The most entries in one message.
-    batchEntriesMax: int
+    batchEntriesMax: NotRequired[int]
     # The most bytes of a snapshot in one message.
-    snapshotChunkSize: int
+    snapshotChunkSize: NotRequired[int]
     # Serve reads under a leader lease.
-    leaseReads: bool
+    leaseReads: NotRequired[bool]
     # How much slower a leader’s clock may run than a follower’s.
-    leaseDriftPercent: int
+    leaseDriftPercent: NotRequired[int]
 
 
-class _Members(TypedDict):
+class Members(TypedDict):
     # The voters; C-new in a joint configuration.
     voters: list[int]
-
-
-class Members(_Members, total=False):
     # C-old in a joint configuration.
-    outgoing: list[int]
+    outgoing: NotRequired[list[int]]
     # The learners, including voters that a joint configuration is demoting.
-    learners: list[int]
+    learners: NotRequired[list[int]]
     # The configuration stays joint until a `change` has `joint: "leave"`.
-    staysJoint: bool
+    staysJoint: NotRequired[bool]
 
 
-class _Snapshot(TypedDict):
+class Snapshot(TypedDict):
     # The last entry that it covers.
     index: int
     # The term of that entry.
@@ -64,27 +58,21 @@ class _Snapshot(TypedDict):
     members: Members
     # The state machine, exactly as Whitewater gave it.
     data: str
-
-
-class Snapshot(_Snapshot, total=False):
     # Anything else that the library stores with it.
-    extra: str
+    extra: NotRequired[str]
 
 
-class _Entry(TypedDict):
+class Entry(TypedDict):
     # Its position in the log, from 1.
     index: int
     # The term in which it was created.
     term: int
-
-
-class Entry(_Entry, total=False):
     # Omitted for a command.
-    kind: Literal["no-op", "configuration"]
+    kind: NotRequired[Literal["no-op", "configuration"]]
     # A command exactly as proposed, or else anything that the library needs back.
-    data: str
+    data: NotRequired[str]
     # A configuration.
-    members: Members
+    members: NotRequired[Members]
 
 
 class Applied(TypedDict):
@@ -115,18 +103,15 @@ class Choices(TypedDict):
     splitsStreams: bool
 
 
-class _Failing(TypedDict):
+class Failing(TypedDict):
     access: Literal["write", "read", "save", "load"]
-
-
-class Failing(_Failing, total=False):
     # Delays the error of a `write`: report a write, and give the library the error at its
     # `written`. With `late`, report an empty write, so nothing is stored. With `stored`, report the
     # library’s write, so it is stored despite the error.
-    when: Literal["late", "stored"]
+    when: NotRequired[Literal["late", "stored"]]
 
 
-class _StartCall(TypedDict):
+class StartCall(TypedDict):
     call: Literal["start"]
     # The handle by which later calls name this node. Always new.
     node: int
@@ -145,32 +130,29 @@ class _StartCall(TypedDict):
     # The commit index stored with the last write.
     commit: int
     entries: list[Entry]
-
-
-class StartCall(_StartCall, total=False):
     # A snapshot, which replaces the start of the log.
-    snapshot: Snapshot
+    snapshot: NotRequired[Snapshot]
     # The last durable `write.state`.
-    state: str
+    state: NotRequired[str]
     # The position of a durable state machine that is ahead of the snapshot. Report only later
     # entries as committed.
-    applied: Applied
+    applied: NotRequired[Applied]
     # A value for each setting in `hello`.
-    settings: list[SettingValue]
+    settings: NotRequired[list[SettingValue]]
     # The calls `pause` that are in effect.
-    pauses: list[Pauses]
+    pauses: NotRequired[list[Pauses]]
     # What its clock shows, in ticks, with downtime. Needs `choices`, or `wantsClock`.
-    clock: int
+    clock: NotRequired[int]
     # How the node’s runtime behaves. Needs `wantsChoices`.
-    choices: Choices
+    choices: NotRequired[Choices]
     # The node is not an initial member, so it must not bootstrap.
-    joins: bool
+    joins: NotRequired[bool]
     # `log` and `view` will be shown. It must change nothing else.
-    verbose: bool
+    verbose: NotRequired[bool]
     # `stacks` will be shown. It must change nothing else.
-    stacks: bool
+    stacks: NotRequired[bool]
     # The calls `failStorage` that are in effect before the library first uses its storage.
-    failing: list[Failing]
+    failing: NotRequired[list[Failing]]
 
 
 class StopCall(TypedDict):
@@ -208,33 +190,27 @@ class ProposeCall(TypedDict):
     data: str
 
 
-class _ReadCall(TypedDict):
+class ReadCall(TypedDict):
     call: Literal["read"]
     # The handle of the node, from `start`.
     node: int
     # The id of the read, for `reads`.
     request: str
-
-
-class ReadCall(_ReadCall, total=False):
     # A leader with a lease may confirm it at once.
-    lease: bool
+    lease: NotRequired[bool]
 
 
-class _ChangeCall(TypedDict):
+class ChangeCall(TypedDict):
     call: Literal["change"]
     # The handle of the node, from `start`.
     node: int
     # A configuration.
     members: Members
-
-
-class ChangeCall(_ChangeCall, total=False):
     # The id of the change, for `failed`.
-    request: str
+    request: NotRequired[str]
     # `stay`: enter a joint configuration, even for one member, and stay in it. `leave`: end it, and
     # ignore `members`.
-    joint: Literal["stay", "leave"]
+    joint: NotRequired[Literal["stay", "leave"]]
 
 
 class TransferCall(TypedDict):
@@ -245,15 +221,12 @@ class TransferCall(TypedDict):
     to: int
 
 
-class _CampaignCall(TypedDict):
+class CampaignCall(TypedDict):
     call: Literal["campaign"]
     # The handle of the node, from `start`.
     node: int
-
-
-class CampaignCall(_CampaignCall, total=False):
     # Skip pre-vote and leader stickiness, as after a TimeoutNow.
-    force: bool
+    force: NotRequired[bool]
 
 
 class StepDownCall(TypedDict):
@@ -310,18 +283,15 @@ class DeliveredCall(TypedDict):
     arrived: bool
 
 
-class _LostCall(TypedDict):
+class LostCall(TypedDict):
     call: Literal["lost"]
     # The handle of the node, from `start`.
     node: int
     # The `body` of a message from this node.
     body: Any
-
-
-class LostCall(_LostCall, total=False):
     # The receiver is down, and its machine refused the connection. Needs `choices` in `start`, but
     # not `lost-messages`.
-    refused: bool
+    refused: NotRequired[bool]
 
 
 class UnreachableCall(TypedDict):
@@ -340,18 +310,15 @@ class ApplyCall(TypedDict):
     limit: int
 
 
-class _FailStorageCall(TypedDict):
+class FailStorageCall(TypedDict):
     call: Literal["failStorage"]
     # The handle of the node, from `start`.
     node: int
     access: Literal["write", "read", "save", "load"]
-
-
-class FailStorageCall(_FailStorageCall, total=False):
     # Delays the error of a `write`: report a write, and give the library the error at its
     # `written`. With `late`, report an empty write, so nothing is stored. With `stored`, report the
     # library’s write, so it is stored despite the error.
-    when: Literal["late", "stored"]
+    when: NotRequired[Literal["late", "stored"]]
 
 
 class PauseCall(TypedDict):
@@ -485,7 +452,7 @@ Setting = Literal[
 ]
 
 
-class _SettingRange(TypedDict):
+class SettingRange(TypedDict):
     # Letters and digits, such as `asyncWrites`.
     name: str
     # The lowest value. A switch goes from 0 to 1.
@@ -494,13 +461,10 @@ class _SettingRange(TypedDict):
     max: int
     # The default value.
     usual: int
-
-
-class SettingRange(_SettingRange, total=False):
     # All nodes must have the same value, for the life of the cluster.
-    shared: bool
+    shared: NotRequired[bool]
     # Only scenarios change it. Random runs keep the default.
-    scripted: bool
+    scripted: NotRequired[bool]
 
 
 class Fixed(TypedDict, total=False):
@@ -554,18 +518,15 @@ class Contract(TypedDict, total=False):
     heartbeatsPerTimeout: int
 
 
-class _Operation(TypedDict):
+class Operation(TypedDict):
     # Letters and digits, such as `reloadConfig`.
     name: str
-
-
-class Operation(_Operation, total=False):
     # The lowest value of its number. Default 0.
-    min: int
+    min: NotRequired[int]
     # The highest value. Without it, the operation takes no number.
-    max: int
+    max: NotRequired[int]
     # Only scenarios call it, and random runs do not.
-    scripted: bool
+    scripted: NotRequired[bool]
 
 
 class Addition(TypedDict):
@@ -576,7 +537,7 @@ class Addition(TypedDict):
     edition: str
 
 
-class _About(TypedDict):
+class About(TypedDict):
     # The version of the protocol, which is 5. Older adapters name a lower one.
     protocol: Literal[1, 2, 3, 4, 5]
     # The name of the library, such as `etcd raft`.
@@ -587,42 +548,39 @@ class _About(TypedDict):
     can: list[Capability]
     # The options that it supports, besides `electionTimeoutTicksMin` and `heartbeatTicks`.
     options: list[Setting]
-
-
-class About(_About, total=False):
     # What the adapter reports beyond a black box. Default: all three.
-    reports: list[Report]
+    reports: NotRequired[list[Report]]
     # The weakest evidence that fails a test, unless `--fail-on` is given. Default `act`.
-    failOn: Literal["outcome", "act", "convention"]
+    failOn: NotRequired[Literal["outcome", "act", "convention"]]
     # Rules that the library breaks safely, each with the reason.
-    waivers: list[Waiver]
+    waivers: NotRequired[list[Waiver]]
     # Timing rules for which the library needs longer. They fail after that.
-    bounds: list[Bound]
+    bounds: NotRequired[list[Bound]]
     # Where `pause` can pause goroutines. The kits for `lab` and for Go servers list them.
-    places: list[Places]
+    places: NotRequired[list[Places]]
     # The library reads the time of day, so `start` should have `clock`.
-    wantsClock: bool
+    wantsClock: NotRequired[bool]
     # The adapter simulates a server’s sockets and files, so `start` should have `choices`.
-    wantsChoices: bool
+    wantsChoices: NotRequired[bool]
     # The library’s fault model. It limits the faults of random runs, and never the rules.
-    model: Model
+    model: NotRequired[Model]
     # The library’s own settings. Tests choose them, and random runs vary them.
-    settings: list[SettingRange]
+    settings: NotRequired[list[SettingRange]]
     # The order in which a host may store the parts of one write. Default `atomic`.
-    writeOrder: Literal["atomic", "entries-first", "state-first", "any"]
+    writeOrder: NotRequired[Literal["atomic", "entries-first", "state-first", "any"]]
     # The values of options that cannot be changed.
-    fixed: Fixed
+    fixed: NotRequired[Fixed]
     # Design choices that Raft leaves open, which the checks follow.
-    contract: Contract
+    contract: NotRequired[Contract]
     # What makes syncs that the adapter cannot see, such as `RocksDB`. Durability is then not
     # checked.
-    unseenSyncs: str
+    unseenSyncs: NotRequired[str]
     # The library’s own calls, which tests make with `operate`.
-    operations: list[Operation]
+    operations: NotRequired[list[Operation]]
     # What random runs of earlier editions leave out.
-    added: list[Addition]
+    added: NotRequired[list[Addition]]
     # The library requires that all nodes’ snapshots at one index have the same `data`.
-    identicalSnapshots: bool
+    identicalSnapshots: NotRequired[bool]
 
 
 Role = Literal[
@@ -687,7 +645,7 @@ MessageKind = Literal[
 ]
 
 
-class _Message(TypedDict):
+class Message(TypedDict):
     # A heartbeat is an append-request, and a message that Raft does not have is `other`.
     kind: MessageKind
     # The receiver.
@@ -696,27 +654,24 @@ class _Message(TypedDict):
     term: int
     # The message itself, such as JSON or base64. The receiver gets it unchanged.
     body: Any
-
-
-class Message(_Message, total=False):
     # vote-request: lastLogIndex. append-request: prevLogIndex. append-response: the last matching
     # index, or the rejected index. snapshot-request: lastIncludedIndex.
-    index: int
+    index: NotRequired[int]
     # The term of the entry at `index`.
-    logTerm: int
+    logTerm: NotRequired[int]
     # append-request: the number of entries.
-    entries: int
+    entries: NotRequired[int]
     # append-request: leaderCommit.
-    commit: int
+    commit: NotRequired[int]
     # Whether a response is a rejection.
-    refused: bool
+    refused: NotRequired[bool]
     # vote-request: whether a leadership transfer caused it.
-    forced: bool
+    forced: NotRequired[bool]
     # append-response: `index` and `logTerm` only name the last entry, which is an acknowledgement
     # if the leader has that entry.
-    logEnd: bool
+    logEnd: NotRequired[bool]
     # other: the library’s name for it.
-    name: str
+    name: NotRequired[str]
 
 
 class Read(TypedDict):
@@ -767,16 +722,13 @@ class Paused(TypedDict):
     waits: bool
 
 
-class _Diagnosis(TypedDict):
+class Diagnosis(TypedDict):
     # Such as `deadlock`.
     kind: str
     # What is wrong, without the kind.
     message: str
-
-
-class Diagnosis(_Diagnosis, total=False):
     # Such as `raft.go:12`.
-    place: str
+    place: NotRequired[str]
 
 
 class MemoryChange(TypedDict, total=False):
@@ -815,26 +767,20 @@ class OwnValue(TypedDict):
     value: str
 
 
-class _Returned(TypedDict):
+class Returned(TypedDict):
     # The `request` of the call `operate`.
     request: str
-
-
-class Returned(_Returned, total=False):
     # The library’s error, if the operation has failed.
-    error: str
+    error: NotRequired[str]
 
 
-class _Violation(TypedDict):
+class Violation(TypedDict):
     # Up to 60 small letters, digits and hyphens, such as `applies-in-order`.
     rule: str
     # What is wrong.
     message: str
-
-
-class Violation(_Violation, total=False):
     # Where it was noticed, innermost first, with the adapter’s frames.
-    frames: list[Frame]
+    frames: NotRequired[list[Frame]]
 
 
 class Output(TypedDict, total=False):
@@ -907,86 +853,80 @@ class Output(TypedDict, total=False):
     violations: list[Violation]
 
 
-class _NodeOutput(TypedDict):
+class NodeOutput(TypedDict):
     # Which node.
     node: int
-
-
-class NodeOutput(_NodeOutput, total=False):
     # A node’s Raft state. Report it in the answer to `start`, and after each change.
-    status: Status
+    status: NotRequired[Status]
     # Replaces `status` if its commit index and `committed` hold only once all pending writes are
     # durable.
-    statusAfterWrite: Status
+    statusAfterWrite: NotRequired[Status]
     # A disk write, which Whitewater confirms with `written`. A new commit index needs no write: it
     # is stored with the next one.
-    write: Write
+    write: NotRequired[Write]
     # Messages to send now.
-    messages: list[Message]
+    messages: NotRequired[list[Message]]
     # Messages to send once all pending writes are durable, including any in this answer.
-    messagesAfterWrite: list[Message]
+    messagesAfterWrite: NotRequired[list[Message]]
     # Entries to apply now, in order, each once.
-    committed: list[Entry]
+    committed: NotRequired[list[Entry]]
     # If `reports` lacks `writes`: the commands that the library applies now, in order.
-    applied: list[str]
+    applied: NotRequired[list[str]]
     # If `reports` lacks `writes`: all commands in a snapshot that the library has loaded. `applied`
     # follows them.
-    restored: list[str]
+    restored: NotRequired[list[str]]
     # The `data` of each `propose` that the library now reports to its client as committed.
-    confirmed: list[str]
+    confirmed: NotRequired[list[str]]
     # Confirmed reads, each with its ReadIndex.
-    reads: list[Read]
+    reads: NotRequired[list[Read]]
     # Earlier calls that the library now rejects, and that never take effect. Omit those whose
     # outcome is unknown.
-    failed: list[Failed]
+    failed: NotRequired[list[Failed]]
     # A leader’s matchIndex and nextIndex for each peer. Report all whenever one changes.
-    progress: list[Progress]
+    progress: NotRequired[list[Progress]]
     # The library asks for a snapshot. The call `snapshot` follows.
-    wantsSnapshot: bool
+    wantsSnapshot: NotRequired[bool]
     # The leader has aborted a transfer, and still leads.
-    transferAborted: bool
+    transferAborted: NotRequired[bool]
     # Why the library shuts the node down: after an error from `failStorage`, or after its removal.
-    stopped: str
+    stopped: NotRequired[str]
     # Lines that the node has logged or printed. Whitewater reads them even if the answer has
     # `panic`.
-    log: list[str]
+    log: NotRequired[list[str]]
     # The library’s own description of its state, if it has changed.
-    view: str
+    view: NotRequired[str]
     # Why the library rejected the call, without changing anything. If it rejects `start`, the test
     # is skipped, or fails if a member cannot restart.
-    refused: str
+    refused: NotRequired[str]
     # The message of the library’s panic or exception. Whitewater stops the node.
-    panic: str
+    panic: NotRequired[str]
     # The message, file and line of a failure in the adapter’s own code.
-    adapterError: str
+    adapterError: NotRequired[str]
     # The library’s stack at a `panic`, and others if `start` had `stacks`.
-    stacks: list[Stack]
+    stacks: NotRequired[list[Stack]]
     # Goroutines that begin to wait at a place, or go on.
-    paused: list[Paused]
+    paused: NotRequired[list[Paused]]
     # The parts of a `panic` that the adapter itself has detected.
-    diagnosis: Diagnosis
+    diagnosis: NotRequired[Diagnosis]
     # Changes that leave the disk as it is, in order, and before `write`.
-    memory: list[MemoryChange]
+    memory: NotRequired[list[MemoryChange]]
     # A committed configuration that the node uses before it applies its entry again.
-    storedMembers: StoredMembers
+    storedMembers: NotRequired[StoredMembers]
     # The library’s shutdown has returned. Report it again whenever `open` changes.
-    shutDown: ShutDown
+    shutDown: NotRequired[ShutDown]
     # The errors from `failStorage` that have reached the library. Whitewater reads them even if the
     # answer has `stopped`.
-    raised: list[Raised]
+    raised: NotRequired[list[Raised]]
     # Values that conditions read as `NODE.own.NAME`. Each holds until its name is reported again.
-    own: list[OwnValue]
+    own: NotRequired[list[OwnValue]]
     # Operations that have ended. One that is `refused` has ended too.
-    returned: list[Returned]
+    returned: NotRequired[list[Returned]]
     # The adapter’s own rules that the node has broken. Reports put `adapter-` before each name.
-    violations: list[Violation]
+    violations: NotRequired[list[Violation]]
 
 
-class _TickAnswer(TypedDict):
+class TickAnswer(TypedDict):
     # How many ticks passed.
     ticks: int
-
-
-class TickAnswer(_TickAnswer, total=False):
     # The output of each node that has any, after the last tick.
-    outputs: list[NodeOutput]
+    outputs: NotRequired[list[NodeOutput]]

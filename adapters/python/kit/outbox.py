@@ -1,7 +1,5 @@
 """Collects what a library does, in its order, and in the form that the adapter reports."""
 
-from __future__ import annotations
-
 import sys
 import traceback
 from collections.abc import Collection, Iterable, Iterator

@@ -1,7 +1,5 @@
 """The values that a node reports with its method `own`. Conditions read them as `0.own.NAME`."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from typing import Any
 

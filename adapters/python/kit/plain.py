@@ -1,7 +1,5 @@
 """The kit for a library that leaves time, messages and storage to its host."""
 
-from __future__ import annotations
-
 import json
 import os
 import sys
@@ -68,7 +66,7 @@ def serve(
 
 def restart_with_fixed_hashes() -> NoReturn:
     """Gives a set of strings the same order as under Whitewater, which sets the variable itself."""
-    words = [sys.executable, *getattr(sys, "orig_argv", [sys.executable, *sys.argv])[1:]]
+    words = [sys.executable, *sys.orig_argv[1:]]
     variables = {**os.environ, "PYTHONHASHSEED": "0"}
     if sys.platform == "win32":
         # There, `execve` splits words at their spaces, and does not wait for the new process.

@@ -4,8 +4,6 @@ All of it goes to standard error at once, where it outlasts a crash. In a traced
 into the node's `log`.
 """
 
-from __future__ import annotations
-
 import io
 import os
 import sys

@@ -1,7 +1,5 @@
 """Where the library is in its own code."""
 
-from __future__ import annotations
-
 import os
 import sys
 import traceback
@@ -39,7 +37,7 @@ def frames_in(places: Iterable[tuple[FrameType, int]], left_out: Collection[str]
     for frame, line in places:
         file, code = frame.f_globals.get("__file__"), frame.f_code
         if file is not None and is_foreign(file) and file not in left_out:
-            # Only newer versions of Python know the class of a method.
+            # Without the class of a method, because lists of known bugs have these names.
             name = f"{frame.f_globals.get('__name__')}.{code.co_name}"
             frames.append({"function": name, "file": code.co_filename, "line": line or 0})
     return frames[:FRAMES_MAX]

@@ -4,8 +4,6 @@ It stores exactly what it is asked to, and in that order, so whatever the Raft f
 after a crash.
 """
 
-from __future__ import annotations
-
 import json
 import math
 from collections.abc import Iterable, Mapping

@@ -3,8 +3,6 @@
 The functions are replaced on import, because libraries keep those that they find.
 """
 
-from __future__ import annotations
-
 import os
 import random
 import time

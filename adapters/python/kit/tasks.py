@@ -3,8 +3,6 @@
 Each node has its own event loop, and a call is answered once all its tasks wait.
 """
 
-from __future__ import annotations
-
 import inspect
 from collections.abc import Callable, Collection
 from typing import Any, Protocol

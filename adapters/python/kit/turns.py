@@ -4,8 +4,6 @@ The library runs each call to its end at once. What it did then leaves in parts,
 time, and other calls wait until the last part has left.
 """
 
-from __future__ import annotations
-
 from collections import deque
 from typing import Any
 

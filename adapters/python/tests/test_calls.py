@@ -1,7 +1,5 @@
 """What carries gRPC's calls, and what the kit says about a slow server or about itself."""
 
-from __future__ import annotations
-
 from .test_server import ADAPTER, in_main
 from .test_threads import ThreadCase
 

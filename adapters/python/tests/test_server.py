@@ -1,8 +1,5 @@
 """`kit.server`, with small programs. It changes Python for good, so it runs in a process."""
 
-from __future__ import annotations
-
-import asyncio
 import contextlib
 import json
 import os
@@ -183,11 +180,11 @@ class Server(Case):
         self.assertEqual(self.printed, ["b'aa' ('127.0.0.1', 8001)"])
 
     def test_every_way_to_make_a_loop_gives_that_of_the_node(self) -> None:
-        ways = ["asyncio.SelectorEventLoop().run_until_complete(main())"]
-        if hasattr(asyncio, "Runner"):
-            ways.append(
-                "with asyncio.Runner(loop_factory=asyncio.SelectorEventLoop) as r: r.run(main())"
-            )
+        ways = [
+            "asyncio.SelectorEventLoop().run_until_complete(main())",
+            "asyncio.EventLoop().run_until_complete(main())",
+            "with asyncio.Runner(loop_factory=asyncio.SelectorEventLoop) as r: r.run(main())",
+        ]
         for way in ways:
             self.start_both(in_main(STREAM).replace("asyncio.run(main())", way))
             self.tick()
@@ -206,6 +203,11 @@ class Server(Case):
         """)
         self.assertEqual((self.printed, self.states), (["n0 ['0']", "n1 ['1']"], []))
 
+    def test_nodes_share_no_module_that_they_import_lazily(self) -> None:
+        (self.folder / "later.py").write_text("seen = []")
+        self.start_both("lazy from later import seen\nseen.append(me); print(seen)")
+        self.assertEqual(self.printed, ["[0]", "[1]"])
+
     def test_the_same_seed_gives_the_same_run(self) -> None:
         body = """
             import datetime, random, secrets, uuid
@@ -215,7 +217,7 @@ class Server(Case):
             done, _ = await asyncio.wait([asyncio.create_task(asyncio.sleep(0, n)) for n in range(20)])
             order = [await one for one in asyncio.as_completed([asyncio.sleep(0, n) for n in range(20)])]
             print(datetime.datetime.now(), [one.result() for one in done], order, uuid.uuid4(),
-                  random.random(), random.Random().random(), secrets.token_hex())
+                  uuid.uuid7(), random.random(), random.Random().random(), secrets.token_hex())
         """
         self.start(in_main(body))
         self.start(in_main(body))
@@ -267,11 +269,22 @@ class Server(Case):
         """)
         self.assertEqual(self.files, ['{"t": 0}\n', '{"t": 1}\nx', '{"a": 1}\nx', '{"a": 1}\ny'])
 
+    def test_a_temporary_file_can_be_read_and_removes_itself(self) -> None:
+        self.start("""
+            import tempfile
+            with tempfile.NamedTemporaryFile(dir=".", buffering=0, delete_on_close=False) as file:
+                file.write(b"abc"), file.seek(0)
+                print(os.readinto(file.fileno(), buffer := bytearray(4)), buffer[:3].decode())
+            print(os.path.exists(file.name))
+        """)
+        self.assertEqual(self.printed, ["3 abc", "False"])
+
     def test_a_limit_is_an_adapter_error_even_if_it_is_caught(self) -> None:
         for what, line in {
             "a Unix, raw or inherited socket": "socket.socket(type=socket.SOCK_RAW)",
             "`subprocess.Popen`": "import subprocess; subprocess.run([sys.executable, '-V'])",
             "a write that bypasses `open`": "import io; io.FileIO('raw', 'w')",
+            "a subinterpreter": "from concurrent import interpreters; interpreters.create()",
         }.items():
             answer = self.start(f"try: {line}\nexcept Exception: pass")
             self.assertRegex(answer["adapterError"], rf"^{what} is not simulated, at p\d+.py:2: ")
@@ -492,3 +505,11 @@ class PowerCuts(Case):
             state='{"a": 0}\n',
         )
         self.assertEqual(self.files[-1], '{"a": 1}\n1')
+
+
+class LazyAdapter(Case):
+    adapter = "lazy import shared" + ADAPTER
+
+    def test_a_lazy_import_of_the_server_is_refused(self) -> None:
+        (self.folder / "shared.py").touch()
+        self.assertIn("would share the variables of `shared`", self.start("")["adapterError"])

@@ -1,7 +1,5 @@
 """Threads and blocking sockets in `kit.server`. The table of behaviours compares them with real ones."""
 
-from __future__ import annotations
-
 import textwrap
 from typing import Any
 

@@ -1,7 +1,5 @@
 """What `kit.server` reports for an adapter with a view."""
 
-from __future__ import annotations
-
 import json
 import textwrap
 from typing import Any

@@ -1,7 +1,5 @@
 """Fails while a leader that cannot store a newer term keeps leading in that term."""
 
-from __future__ import annotations
-
 import os
 import unittest
 

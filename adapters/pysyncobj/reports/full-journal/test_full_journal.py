@@ -1,7 +1,5 @@
 """Fails while a follower acknowledges an entry that its journal could not take."""
 
-from __future__ import annotations
-
 import os
 import unittest
 

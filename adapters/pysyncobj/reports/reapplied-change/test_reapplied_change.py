@@ -1,7 +1,5 @@
 """Fails while applying the addition of a node undoes its later removal."""
 
-from __future__ import annotations
-
 import unittest
 from collections.abc import Callable
 

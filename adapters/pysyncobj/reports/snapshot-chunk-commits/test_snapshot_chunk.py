@@ -1,7 +1,5 @@
 """Fails while a chunk of a snapshot advances a follower's commit index."""
 
-from __future__ import annotations
-
 import unittest
 
 from cluster import ClusterTest

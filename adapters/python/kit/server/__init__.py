@@ -4,8 +4,6 @@ Each node gets a fresh copy of the server's modules, files of its own, and TCP a
 Whitewater's network. It is no sandbox: native code can still reach the real machine.
 """
 
-from __future__ import annotations
-
 import contextlib
 import functools
 import gc

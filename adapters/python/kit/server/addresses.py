@@ -1,7 +1,5 @@
 """Which node a host and a port lead to."""
 
-from __future__ import annotations
-
 import contextlib
 import errno
 import re

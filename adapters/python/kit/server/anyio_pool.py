@@ -3,8 +3,6 @@
 Nodes share installed packages, so one node would hand its requests to another's threads.
 """
 
-from __future__ import annotations
-
 import functools
 import importlib
 from typing import Any

@@ -1,7 +1,5 @@
 """Lets the kit's sockets block, for `socketserver`, `http.client` and all that builds on them."""
 
-from __future__ import annotations
-
 import errno
 import socket
 from typing import Any
@@ -46,7 +44,7 @@ class BlockingSocket(Socket):
                 raise
         at = self.timeout and deadline_after(self.timeout)
         if not wait_for_sockets((), [self.inbox.number], lambda: not self.is_dialing(), at):
-            raise socket.timeout("timed out")
+            raise TimeoutError("timed out")
         if self.connection and self.connection.error:
             raise os_error(self.connection.error)
 
@@ -158,7 +156,7 @@ class BlockingSocket(Socket):
             return
         at = self.timeout and deadline_after(self.timeout)
         if not wait_for_sockets([self.inbox.number], (), lambda: items or self.is_shut, at):
-            raise socket.timeout("timed out")
+            raise TimeoutError("timed out")
 
 
 def socketpair(family: object = None, type: int = socket.SOCK_STREAM, proto: int = 0) -> Any:

@@ -3,8 +3,6 @@
 There are no connections, and so no handshakes and no backoff. The folder `grpcio` has the API.
 """
 
-from __future__ import annotations
-
 import itertools
 from collections.abc import Callable
 from typing import Any

@@ -1,7 +1,5 @@
 """The real threads, which lend their stacks to the threads of nodes. They are reused."""
 
-from __future__ import annotations
-
 import contextlib
 import os
 import sys

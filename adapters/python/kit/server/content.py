@@ -1,14 +1,12 @@
 """The bytes of one file, whatever its names, and the text in which Whitewater keeps all files."""
 
-from __future__ import annotations
-
 import json
-from typing import Any, Optional
+from typing import Any
 
 from ..surroundings import START
 
 # An offset with the Latin-1 text that is written there, or a new size with None.
-Change = tuple[int, Optional[str]]
+Change = tuple[int, str | None]
 
 MORE = "\n\0"
 

@@ -1,7 +1,5 @@
 """SQLite opens its files in native code. It may use memory, but no real file."""
 
-from __future__ import annotations
-
 import contextlib
 import functools
 import os

@@ -1,7 +1,5 @@
 """The part of `hello` that an adapter with a view declares in `about`."""
 
-from __future__ import annotations
-
 import contextlib
 from collections.abc import Callable, Mapping
 from typing import Any

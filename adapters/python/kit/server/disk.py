@@ -1,7 +1,5 @@
 """A node's files, in memory. They cover the real files, which the node can only read."""
 
-from __future__ import annotations
-
 import contextlib
 import errno
 import functools

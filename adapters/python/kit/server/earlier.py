@@ -1,7 +1,5 @@
 """Tells the data of an earlier run from a configuration: the server both reads and changes it."""
 
-from __future__ import annotations
-
 import os
 
 from ..host import Host

@@ -1,12 +1,9 @@
 """Leads `open` and the functions of `os` to the node's disk. pathlib and shutil build on them."""
 
-from __future__ import annotations
-
 import builtins
 import errno
 import genericpath
 import glob
-import inspect
 import io
 import os
 import pathlib
@@ -206,6 +203,7 @@ BY_PATH: dict[str, Callable[..., Any]] = {
 }
 BY_DESCRIPTOR: dict[str, Callable[..., Any]] = {
     "read": OpenFile.read,
+    "readinto": OpenFile.readinto,
     "write": OpenFile.write,
     "writev": write_all,
     "pread": at_offset(OpenFile.read),
@@ -243,18 +241,14 @@ def install() -> None:
     replace(builtins, "open", open_file)
     replace(io, "open", open_file)
     replace(shutil, "rmtree", rmtree)
-    # From Python 3.14 on, `Path.copy` would give the descriptors to the system.
+    # `Path.copy` would give the descriptors to the system.
     replace(pathlib, "copyfileobj", shutil.copyfileobj)
     for table, wrap in ((BY_PATH, by_path), (BY_DESCRIPTOR, by_descriptor)):
         for names, function in table.items():
             for name in names.split():
                 replace(os, name, wrap(function))
-    # Some versions of pathlib and glob have kept the real functions.
-    kept = getattr(pathlib, "_NormalAccessor", None) or getattr(glob, "_StringGlobber", object)
-    for name in list(vars(kept)):
-        for simulated in (getattr(os, name, None), io.open):
-            if callable(simulated) and inspect.unwrap(simulated) is getattr(kept, name):
-                setattr(kept, name, simulated)
+    # A `NamedTemporaryFile` has kept the real function, as the default of a parameter.
+    vars(tempfile)["_TemporaryFileCloser"].cleanup.__defaults__ = (os.name == "nt", os.unlink)
     install_for_system()
 
 
@@ -263,9 +257,12 @@ def install_for_system() -> None:
     if sys.platform == "win32":
         import msvcrt
 
-        for name in ("exists", "isfile", "isdir"):
+        for name in ("exists", "lexists", "isfile", "isdir"):
             replace(os.path, name, getattr(genericpath, name))
-        replace(os.path, "lexists", genericpath.exists)
+        vars(glob)["_StringGlobber"].lexists = staticmethod(os.path.lexists)
+        if plain_copy := vars(pathlib.Path).get("_copy_from_file_fallback"):
+            kind: Any = pathlib.Path
+            kind._copy_from_file = plain_copy
         replace(msvcrt, "locking", by_descriptor(ignore))
     else:
         import fcntl

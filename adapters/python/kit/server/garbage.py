@@ -3,8 +3,6 @@
 So garbage piles up between collections. Each start sets it aside, or `newest` would go through it.
 """
 
-from __future__ import annotations
-
 import gc
 from typing import Any
 

@@ -1,7 +1,5 @@
 """What a server has applied, and what it has promised its clients."""
 
-from __future__ import annotations
-
 import functools
 from collections.abc import Callable, Collection, Iterable, Mapping
 from random import Random

@@ -3,8 +3,6 @@
 All text is Latin-1. The server's own libraries get the bytes unchanged.
 """
 
-from __future__ import annotations
-
 import contextlib
 import json
 import re

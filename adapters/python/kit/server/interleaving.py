@@ -4,8 +4,6 @@ The simulated disk answers at once, so the thread waits for a tick at one of its
 What follows in the same instant does not wait again, so a save of many steps takes one tick.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Callable
 from typing import Any

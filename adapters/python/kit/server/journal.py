@@ -5,17 +5,15 @@ changes of each file have survived, and how many changes of names. So after "wri
 to `state`" without a sync, `state` may be old, empty, torn or new.
 """
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Mapping
 from random import Random
-from typing import Any, Union
+from typing import Any
 
 from .content import Change, Content, changed
 
 # True is a folder, and False a real file that the node has removed.
-Paths = dict[str, Union[Content, bool]]
+Paths = dict[str, Content | bool]
 
 # Older changes are written back unasked, or the state of a server that never syncs would grow.
 UNSYNCED_MAX = 16

@@ -4,8 +4,6 @@ With power cuts, no write has them, so Whitewater gets them as `killStates`, and
 node from each.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from typing import Literal
 

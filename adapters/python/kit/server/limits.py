@@ -1,7 +1,6 @@
 """Stops a node from reaching the real machine in a way that the kit does not simulate."""
 
-from __future__ import annotations
-
+import _interpreters
 import os
 import select
 import signal
@@ -54,6 +53,7 @@ def read(number: int, size: int) -> Any:
 def install() -> None:
     # multiprocessing starts its processes without an audit event.
     forbid(sys.modules.get("_posixsubprocess"), "fork_exec", "a child process", THREADS)
+    forbid(_interpreters, "create", "a subinterpreter", "a node is one interpreter, so use threads")
     for name in ("epoll", "kqueue", "devpoll"):
         forbid(
             select, name, f"`select.{name}`", "use `selectors`, `select.select` or `select.poll`"
@@ -62,6 +62,7 @@ def install() -> None:
         forbid(signal, name, f"`signal.{name}`", "a node gets no signals")
     forbid(getattr(sys.modules.get("ssl"), "SSLContext", None), "wrap_socket", "TLS", SOCKETS)
     replace(os, "read", read)
+    forbid(os, "statx", "`os.statx`", "use `os.stat`")
     forbid(os, "mkfifo", "a pipe", FILES)
     forbid(os, "mknod", "a device", FILES)
     hidden: dict[str, Any] = dict.fromkeys(HIDDEN)

@@ -1,7 +1,5 @@
 """asyncio's own loop for sockets, on the simulated sockets and clock of one node."""
 
-from __future__ import annotations
-
 import asyncio
 import itertools
 import math

@@ -1,7 +1,5 @@
 """Runs a server's main file, which blocks in a call such as `asyncio.run` or `serve_forever`."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Callable
 from typing import Any

@@ -1,7 +1,5 @@
 """Loads the server's modules afresh for each node. Installed packages are loaded once."""
 
-from __future__ import annotations
-
 import builtins
 import functools
 import importlib.util
@@ -9,7 +7,7 @@ import os
 import sys
 from collections.abc import Callable, Collection
 from importlib.machinery import ModuleSpec, PathFinder, SourceFileLoader
-from types import CodeType, ModuleType
+from types import CodeType, LazyImportType, ModuleType
 from typing import Any
 
 from .. import surroundings
@@ -118,7 +116,9 @@ def main_of(file: str, arguments: list[str]) -> tuple[ModuleType, Callable[[], N
 
 @functools.cache
 def refuse_shared(adapter: str) -> None:
-    for value in vars(sys.modules[adapter]).values():
+    for value in list(vars(sys.modules[adapter]).values()):
+        if isinstance(value, LazyImportType):
+            value = value.resolve()  # Otherwise the first node to use it would load it for all.
         name = value.__name__ if isinstance(value, ModuleType) else getattr(value, "__module__", "")
         file = getattr(sys.modules.get(name), "__file__", None)
         if name != adapter and file and is_fresh(name, file):

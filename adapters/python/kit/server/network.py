@@ -3,8 +3,6 @@
 Nothing is sent again, so a lost message breaks its connection. Bytes travel as Latin-1 text.
 """
 
-from __future__ import annotations
-
 import errno
 import itertools
 from collections import deque

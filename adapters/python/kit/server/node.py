@@ -1,7 +1,5 @@
 """Carries the calls of Whitewater to one server."""
 
-from __future__ import annotations
-
 import asyncio
 import io
 import os

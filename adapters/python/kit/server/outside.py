@@ -4,8 +4,6 @@ A node only reads through them. While no node runs, as when a shared package loa
 adapter's own lines may change real files. What others write goes to the scratch folder.
 """
 
-from __future__ import annotations
-
 import functools
 import io
 import os

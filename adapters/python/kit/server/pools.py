@@ -1,7 +1,5 @@
 """Python's pools of threads run as they are, but for what depends on the machine or the process."""
 
-from __future__ import annotations
-
 import concurrent.futures.thread
 import multiprocessing.pool
 import os
@@ -32,6 +30,7 @@ def install() -> None:
     executor._counter = staticmethod(vars(threading)["_counter"])
     # Python would join the workers as it exits.
     vars(concurrent.futures.thread)["_threads_queues"] = Forgetful()
+    multiprocessing.get_all_start_methods()  # Its first call writes a file.
     pool = multiprocessing.pool.ThreadPool
     replace(pool, "_setup_queues", avoid_pipe)
     replace(pool, "_get_sentinels", lambda self: [])

@@ -1,12 +1,11 @@
 """What a real server would have to itself as a process."""
 
-from __future__ import annotations
-
 import logging
 import os
 import sys
 import tempfile
 import threading
+import uuid
 from collections.abc import Callable, Mapping
 from types import ModuleType
 from typing import Any, NamedTuple
@@ -68,6 +67,8 @@ class Program:
             [os, "environ", {}],
             [threading, "excepthook", EXCEPTHOOK],
             [tempfile, "_name_sequence", None],
+            [uuid, "_last_timestamp_v7", None],
+            [uuid, "_last_counter_v7", 0],
             [logging.root, "handlers", []],
             [logging.root, "level", logging.WARNING],
             [logging.root, "_cache", {}],

@@ -1,7 +1,5 @@
 """Shows Whitewater the fields of a gRPC request or response."""
 
-from __future__ import annotations
-
 import contextlib
 import json
 from collections.abc import Sized

@@ -6,8 +6,6 @@ not connected: a `Caller` collects the request, and the peer hands it to its ser
 where a `Stream` finds their messages.
 """
 
-from __future__ import annotations
-
 import errno
 from collections.abc import Iterable
 from typing import Any

@@ -1,7 +1,5 @@
 """Which node is running, and how the kit replaces a function of Python for that node."""
 
-from __future__ import annotations
-
 import functools
 import os
 import sys

@@ -1,7 +1,5 @@
 """Gives a server its node's event loop, calendar, entropy, standard input and log."""
 
-from __future__ import annotations
-
 import asyncio
 import atexit
 import datetime
@@ -58,7 +56,7 @@ class Datetime(RealDatetime, metaclass=AnyDatetime):
 
     @classmethod
     def utcnow(cls) -> Any:
-        return cls.now(datetime.timezone.utc).replace(tzinfo=None)
+        return cls.now(datetime.UTC).replace(tzinfo=None)
 
 
 def in_order(awaitables: Iterable[Any]) -> list[Any]:
@@ -85,9 +83,7 @@ def install() -> None:
 
 
 def install_loop() -> None:
-    wait, as_completed = asyncio.wait, asyncio.as_completed
-    if sys.version_info < (3, 11):  # Later versions take no coroutines.
-        replace(asyncio, "wait", lambda fs, **named: wait(in_order(fs), **named))
+    as_completed = asyncio.as_completed
     replace(asyncio, "as_completed", lambda fs, **named: as_completed(in_order(fs), **named))
     replace(asyncio.StreamWriter, "__hash__", stable_hash)
     for module in (asyncio, asyncio.events):
@@ -116,12 +112,11 @@ def install_calendar() -> None:
     replace(time, "strftime", lambda form, at=None: strftime(form, at or time.gmtime()))
     replace(time, "ctime", lambda at=None: time.asctime(time.gmtime(at)))
     vars(datetime)["datetime"] = Datetime
-    if sys.version_info >= (3, 15):
-        replace_today()
+    replace_today()
 
 
 def replace_today() -> None:
-    """It no longer asks `time.time`. A subclass in the place of `date` would break pickling."""
+    """It does not ask `time.time`. A subclass in the place of `date` would break pickling."""
     (attributes,) = gc.get_referents(vars(datetime.date))
     attributes["today"] = classmethod(lambda kind: kind.fromtimestamp(time.time()))
-    vars(sys)["_clear_internal_caches"]()
+    sys._clear_internal_caches()

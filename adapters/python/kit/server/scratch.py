@@ -3,8 +3,6 @@
 `os.getcwd()` still names the project, and the kit resolves all paths that it sees from there.
 """
 
-from __future__ import annotations
-
 import atexit
 import os
 import shutil
@@ -28,7 +26,7 @@ def mode_of(path: str) -> int:
     """0 if there is no such file. All paths here are absolute."""
     try:
         return int(real.stat(path).st_mode)
-    except (OSError, ValueError):
+    except OSError, ValueError:
         return 0
 
 

@@ -1,7 +1,5 @@
 """`select` and `selectors`, on simulated sockets."""
 
-from __future__ import annotations
-
 import select
 import selectors
 import socketserver

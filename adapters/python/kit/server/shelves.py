@@ -1,15 +1,11 @@
 """`shelve` and `dbm` fall back to `dbm.dumb`, because their native stores would write real files.
 
-That store loses updates in a crash, which SQLite and GDBM keep. So where the server would really
-have one of those, each update is one durable write.
+That store loses updates in a crash, which Python's default, SQLite, keeps. So each update is one
+durable write.
 """
 
-from __future__ import annotations
-
 import dbm.dumb
-import sys
 from collections.abc import Callable
-from importlib.machinery import PathFinder
 from typing import Any
 
 from .running import program, replace
@@ -25,7 +21,6 @@ def atomic(method: Callable[..., None], commit: Callable[[Any], None]) -> Callab
 
 
 def install() -> None:
-    if sys.version_info >= (3, 13) or any(map(PathFinder.find_spec, ("_gdbm", "_dbm"))):
-        store = vars(dbm.dumb)["_Database"]
-        for name in ("__init__", "__setitem__", "__delitem__", "sync", "close", "__del__"):
-            replace(store, name, atomic(getattr(store, name), store._commit))
+    store = vars(dbm.dumb)["_Database"]
+    for name in ("__init__", "__setitem__", "__delitem__", "sync", "close", "__del__"):
+        replace(store, name, atomic(getattr(store, name), store._commit))

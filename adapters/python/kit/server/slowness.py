@@ -3,8 +3,6 @@
 A short timer that polls makes each tick costly. A long sleep in each write makes runs long.
 """
 
-from __future__ import annotations
-
 from collections import Counter, deque
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """Takes the place of `socket.socket` and of the resolver."""
 
-from __future__ import annotations
-
 import errno
 import socket
 import sys

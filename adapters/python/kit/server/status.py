@@ -4,8 +4,6 @@ Many servers do not track the leader. If a status leaves it out, a leader's mess
 and a follower's leader is the node from which it has such a message of its own term.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from enum import Enum
 from typing import Any

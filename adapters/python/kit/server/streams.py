@@ -4,8 +4,6 @@ So each can travel in a segment of its own, with its fields. The bytes and their
 are. Whitewater does the naming.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Callable, Iterator, Mapping

@@ -1,7 +1,5 @@
 """Decides which event loop a thread gets: the main thread the node's, and any other its own."""
 
-from __future__ import annotations
-
 import asyncio
 import selectors
 from asyncio.selector_events import BaseSelectorEventLoop
@@ -89,7 +87,7 @@ def close_runner(runner: Any) -> Any:
 
 
 def install() -> None:
-    replace(getattr(asyncio, "Runner", None), "close", close_runner)
+    replace(asyncio.Runner, "close", close_runner)
     replace(asyncio, "run", run)
     for module in (asyncio, asyncio.events):
         for function in (new_event_loop, get_event_loop, set_event_loop):

@@ -1,7 +1,5 @@
 """Leads `threading` and `time.sleep` to the node's scheduler."""
 
-from __future__ import annotations
-
 import _thread
 import concurrent.futures
 import contextvars
@@ -85,7 +83,7 @@ def adopt(thread: Any, strand: scheduler.Strand) -> None:
 def run(thread: Any) -> None:
     """As in a real process, an exception ends only its thread, and is printed."""
     try:
-        context = vars(thread).get("_context")  # From Python 3.14 on.
+        context = thread._context
         context.run(thread.run) if isinstance(context, contextvars.Context) else thread.run()
     except SystemExit:
         pass

@@ -1,7 +1,5 @@
 """Reads the adapter's view of a node, and puts it into the protocol's form. Whitewater judges it."""
 
-from __future__ import annotations
-
 import contextlib
 import json
 from collections.abc import Mapping

@@ -1,7 +1,5 @@
 """A server whose adapter gives a view of the node, and calls the server's own handlers for clients."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import hashlib

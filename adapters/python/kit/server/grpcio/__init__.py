@@ -4,8 +4,6 @@ The rest of the package is the real one: status codes, errors, futures, intercep
 is changed as it loads, so the kit needs grpcio only if the server does.
 """
 
-from __future__ import annotations
-
 import functools
 import sys
 from importlib.machinery import ModuleSpec, PathFinder, SourceFileLoader

@@ -1,7 +1,5 @@
 """The native channel and call beneath `grpc.aio`."""
 
-from __future__ import annotations
-
 import asyncio
 import time
 from collections.abc import Callable

@@ -1,7 +1,5 @@
 """The channel of the blocking API."""
 
-from __future__ import annotations
-
 import functools
 import threading
 import time

@@ -3,8 +3,6 @@
 While a callback runs or waits, no other future of its channel ends.
 """
 
-from __future__ import annotations
-
 import sys
 import threading
 from collections import deque

@@ -1,7 +1,5 @@
 """One call, from the server's side: what its handler gets as `context`."""
 
-from __future__ import annotations
-
 import sys
 from collections.abc import Callable
 from typing import TYPE_CHECKING, Any, NoReturn

@@ -1,7 +1,5 @@
 """What a blocking channel and one of asyncio have in common."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Any
 

@@ -1,7 +1,5 @@
 """The server of the blocking API, and the native server beneath `grpc.aio`."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import contextvars
@@ -170,7 +168,7 @@ class AioServer(Listener):
         await self.stopped.wait()
 
     async def wait_for_termination(self, timeout: float | None) -> bool:
-        with contextlib.suppress(asyncio.TimeoutError):
+        with contextlib.suppress(TimeoutError):
             await asyncio.wait_for(self.stopped.wait(), timeout)
         return not self.stopped.is_set()
 

@@ -1,7 +1,5 @@
 """Addresses, metadata and payloads, as both sides of a call need them."""
 
-from __future__ import annotations
-
 import re
 from typing import Any, NamedTuple
 
