@@ -156,7 +156,7 @@ export class ValueGrammar extends EmbeddedActionsParser {
 
   /** `is not`, or a sign such as `>=`. */
   readonly comparison = this.RULE('comparison', (): Comparison =>
-    this.OR<Comparison>([
+    this.OR([
       {
         ALT: () => {
           this.CONSUME(keyword.is);

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, describe, expect, it } from 'vitest';
 import {
   type Cluster,
@@ -269,7 +269,7 @@ describe('a cluster', () => {
     expect(cluster.hasStopped).toBe(false);
   });
 
-  slow.it('can be written as a scenario with the same hash', () => {
+  slow.it('can be written as a scenario with the same hash', async () => {
     const verbs: readonly ((cluster: Cluster) => unknown)[] = [
       (cluster) => cluster.tick(7),
       (cluster) => cluster.tick(),
@@ -292,7 +292,7 @@ describe('a cluster', () => {
       (cluster) => cluster.do('disk 0 slow 1..3\ncrash 1\ntick 3\ncrash 1'),
     ];
     const calls = fc.array(fc.integer({ min: 0, max: verbs.length - 1 }), { maxLength: 25 });
-    fc.assert(
+    await fc.assert(
       fc.property(calls, fc.string({ minLength: 1, maxLength: 5 }), (chosen, seed) => {
         const cluster = createCluster({ seed: JSON.stringify(seed), collect: true });
         for (const place of chosen) verbs[place]?.(cluster);

@@ -1,6 +1,6 @@
 // Values, names and the output of adapters stay text: no line of any command is a command to a CI system.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { defuseCiCommands } from '../../apps/system/common/inert.ts';
 import { start } from './built-command.ts';
@@ -35,20 +35,20 @@ describe('the filter', () => {
   const pieces = fc.constantFrom(...COMMANDS, '\n', '\r', ' ', ':', '#', '[', '\\', '"', 'a');
   const texts = fc.string({ unit: pieces });
 
-  test('leaves no command, and keeps the lines', () => {
+  test('leaves no command, and keeps the lines', async () => {
     const property = fc.property(texts, (text) => {
       expect(obeyed(defuseCiCommands(text))).toEqual([]);
       expect(defuseCiCommands(text).split('\n').length).toBe(text.split('\n').length);
     });
-    fc.assert(property, { seed: 1, numRuns: sweep(500, 100) });
+    await fc.assert(property, { seed: 1, numRuns: sweep(500, 100) });
   });
 
-  test('keeps the meaning of JSON', () => {
+  test('keeps the meaning of JSON', async () => {
     const property = fc.property(texts, (text) => {
       const line = defuseCiCommands(`${JSON.stringify({ text })}\n`);
       expect([obeyed(line), JSON.parse(line)]).toEqual([[], { text }]);
     });
-    fc.assert(property, { seed: 1, numRuns: sweep(500, 100) });
+    await fc.assert(property, { seed: 1, numRuns: sweep(500, 100) });
   });
 
   test('leaves ordinary text alone', () => {

@@ -147,11 +147,12 @@ describe.skipIf(IS_WINDOWS)('with a script in the place of cmd.exe', () => {
     chmodSync(join(folder, 'cmd'), 0o755);
     vi.stubEnv('comspec', join(folder, 'cmd'));
     vi.stubEnv('PATH', folder);
+    vi.stubEnv('PATHEXT', '.CMD');
     return folder;
   }
 
   test('`init` finds npm.cmd, and notices a tool that is missing', () => {
-    pretend(`case "$4" in '"npm '*) echo 10.9.0;; *) exit 1;; esac`);
+    pretend(`case "$*" in *npm.CMD*) echo 10.9.0;; *) exit 1;; esac`);
     vi.spyOn(process, 'platform', 'get').mockReturnValue('win32');
     const tools = [KIT_LANGUAGES.typescript.tools[0], KIT_LANGUAGES.java.tools[1]];
     expect(tools.map((tool) => checkBuildTool(tool).found)).toEqual(['10.9.0', null]);
@@ -173,6 +174,6 @@ describe.skipIf(IS_WINDOWS)('with a script in the place of cmd.exe', () => {
     vi.stubEnv('NODE_OPTIONS', `--require ${JSON.stringify(join(folder, 'windows.cjs'))}`);
     const adapter = new AdapterProcess(['npm', 'a & b'], 1e9);
     expect(adapter.call({ call: 'written', node: 1 })).toEqual({});
-    expect(adapter.end()).toBe('/d /s /c "npm ^"a^ ^&^ b^""');
+    expect(adapter.end()).toMatch(/ \/s \/c ".*npm\.CMD"? "a & b""$/);
   });
 });

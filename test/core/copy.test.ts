@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { copyNode, type Node, ROLE_KINDS } from '../../core/index.ts';
 import { runWithChanges } from '../sim/random-members.ts';
@@ -13,13 +13,13 @@ function randomNodes(seed: number, ticks: number): Node[] {
 }
 
 describe('a copy of a node', () => {
-  slow.it('is equal in every field, whatever the role', () => {
+  slow.it('is equal in every field, whatever the role', async () => {
     const roles = new Set<string>();
     const anyRun = [
       fc.integer({ min: 0, max: 100_000 }),
       fc.integer({ min: 0, max: 400 }),
     ] as const;
-    fc.assert(
+    await fc.assert(
       fc.property(...anyRun, (seed, ticks) => {
         for (const node of randomNodes(seed, ticks)) {
           roles.add(node.role.kind);

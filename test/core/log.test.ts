@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { AssertionFailure, type Entry, Log, makeEntry, NO_REQUEST } from '../../core/index.ts';
 
@@ -73,7 +73,7 @@ describe('the log', () => {
     },
   );
 
-  it('checksums distinguish any two logs, and detect damage', () => {
+  it('checksums distinguish any two logs, and detect damage', async () => {
     const content = fc.array(
       fc.tuple(fc.integer({ min: 0, max: 2 }), fc.string({ maxLength: 3 })),
       {
@@ -86,7 +86,7 @@ describe('the log', () => {
       for (const [rise, command] of parts) log.append(entryAfter(log, (term += rise), command));
       return log;
     };
-    fc.assert(
+    await fc.assert(
       fc.property(content, content, (one, other) => {
         const same = JSON.stringify(one) === JSON.stringify(other);
         expect(build(one).lastChecksum === build(other).lastChecksum).toBe(same);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   type Ballot,
@@ -93,9 +93,9 @@ describe('quorums', () => {
     expect(isQuorum(nobody, [true])).toBe(false);
   });
 
-  it('the quorum index equals that of the slow version', () => {
+  it('the quorum index equals that of the slow version', async () => {
     const reached = fc.array(fc.integer({ min: 0, max: 20 }), { minLength: 12, maxLength: 12 });
-    fc.assert(
+    await fc.assert(
       fc.property(anyConfiguration, reached, (configuration, indexes) => {
         expect(quorumIndex(configuration, indexes)).toBe(slowQuorumIndex(configuration, indexes));
       }),
@@ -103,10 +103,10 @@ describe('quorums', () => {
     );
   });
 
-  it('the tally equals that of the slow version', () => {
+  it('the tally equals that of the slow version', async () => {
     const ballot = fc.constantFrom<Ballot | undefined>('granted', 'refused', undefined);
     const ballots = fc.array(ballot, { minLength: 12, maxLength: 12 });
-    fc.assert(
+    await fc.assert(
       fc.property(anyConfiguration, ballots, (configuration, answers) => {
         expect(tallyBallots(configuration, answers)).toBe(slowTally(configuration, answers));
       }),

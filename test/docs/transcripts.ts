@@ -30,7 +30,7 @@ export function assertShown(shown: string, actual: string): void {
       continue;
     }
     const fits = patternOf(line);
-    const skipped = maySkip ? lines.slice(at).findIndex((each) => fits.test(each)) : 0;
+    const skipped: number = maySkip ? lines.slice(at).findIndex((each) => fits.test(each)) : 0;
     const found = at + Math.max(0, skipped);
     assert(fits.test(lines[found] ?? ''), `the page has\n${line}\nbut the output is\n${actual}`);
     at = found + 1;

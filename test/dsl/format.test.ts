@@ -1,6 +1,6 @@
 // Formatting keeps the meaning of a text, and formatting it again changes nothing.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { formatSource, runTest } from '../../dsl/index.ts';
 import { parse } from './helpers.ts';
@@ -37,8 +37,8 @@ function comments(text: string): string[] {
 }
 
 describe('formatting', () => {
-  it('is idempotent', () => {
-    fc.assert(
+  it('is idempotent', async () => {
+    await fc.assert(
       fc.property(program, (text) => {
         const once = formatted(text);
         expect(formatted(once)).toBe(once);
@@ -47,8 +47,8 @@ describe('formatting', () => {
     );
   });
 
-  it('keeps the meaning', () => {
-    fc.assert(
+  it('keeps the meaning', async () => {
+    await fc.assert(
       fc.property(program, (text) => {
         expect(meaning(formatted(text))).toEqual(meaning(text));
       }),
@@ -56,8 +56,8 @@ describe('formatting', () => {
     );
   });
 
-  it('keeps comments', () => {
-    fc.assert(
+  it('keeps comments', async () => {
+    await fc.assert(
       fc.property(program, (text) => {
         expect(comments(formatted(text))).toEqual(comments(text));
       }),
@@ -65,8 +65,8 @@ describe('formatting', () => {
     );
   });
 
-  it('keeps the hash of a run', () => {
-    fc.assert(
+  it('keeps the hash of a run', async () => {
+    await fc.assert(
       fc.property(program, (text) => {
         const limits = { ticks: 400, statements: 200 };
         const hashes = (source: string): string[] =>

@@ -1,6 +1,6 @@
 // Printed programs parse to the same program.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { printStatements } from '../../dsl/index.ts';
 import { tree } from './helpers.ts';
@@ -52,8 +52,8 @@ describe('the printer', () => {
     expect(shape(printed(line))).toEqual(shape(line));
   });
 
-  slow.it('writes programs with the same meaning', () => {
-    fc.assert(
+  slow.it('writes programs with the same meaning', async () => {
+    await fc.assert(
       fc.property(program, (text) => {
         expect(shape(printed(text))).toEqual(shape(text));
       }),

@@ -1,6 +1,6 @@
 // Generates valid programs for property tests of the formatter and the interpreter.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { RUNNING_LINES } from './helpers.ts';
 
 const line = fc.constantFrom(

@@ -1,7 +1,7 @@
 // A recorded run can always be read back, and so can those that earlier releases saved.
 
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { decodeFileText } from '../../apps/system/files/read.ts';
 import { checksumMismatchWarning, withStatementChecksum } from '../../apps/system/files/seal.ts';
@@ -38,7 +38,7 @@ const value = fc.oneof(
 );
 
 describe('a recorded run', () => {
-  slow.test('parses, and repeats the run, whatever its message, names and values', () => {
+  slow.test('parses, and repeats the run, whatever its message, names and values', async () => {
     const edition = fc.constantFrom(...EDITION_NAMES);
     const seed = text.filter((one) => one !== '');
     const parts = fc.record({ edition, message, name: text, seed, key: value, value });
@@ -71,7 +71,7 @@ describe('a recorded run', () => {
       expect(saved).toMatch(/\nedition \S+ {2}# saved by .*\nplan\n/);
       expect(checksumMismatchWarning('saved.raft', saved)).toBeUndefined();
     });
-    fc.assert(property, { seed: 1, numRuns: sweep(1_000, 60) });
+    await fc.assert(property, { seed: 1, numRuns: sweep(1_000, 60) });
   });
 
   test('only warns of an ambiguous line in canonical syntax, but rejects an ambiguous alternative wording', () => {

@@ -1,6 +1,6 @@
 // A session runs statements as they are typed, and can undo and save them.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   parseFile,
@@ -336,48 +336,51 @@ test('the final convergence check runs on a copy, and leaves the session unchang
   expect(session.status).toEqual(status);
 });
 
-slow.test('whatever is typed, fails or is undone, the saved scenario has the same hash', () => {
-  const lines = [
-    'tick 7',
-    'client 1 writes x = 5',
-    'client 2 reads x expecting 6',
-    'crash 1 2',
-    'restart 1',
-    'run random 9 ticks',
-    'check 1.state is leader',
-    'never 0.state is leader',
-    'tick until no leader within 12',
-    'expect error not-leader: client 3 sends a',
-    'repeat 2 times\n  tick 3\nend',
-    '# a thought',
-    'show state',
-    'add 3',
-    'undo',
-    'cluster of 3 with prevote off',
-  ];
-  const typed = fc.array(fc.integer({ min: 0, max: lines.length - 1 }), { maxLength: 20 });
-  fc.assert(
-    fc.property(typed, (places) => {
-      const session = sessionWith(ELECT);
-      for (const place of places) {
-        const line = lines[place] ?? '';
-        if (line === 'undo') undo(session);
-        else if (session.offer(line).kind === 'taken') finished(session);
-      }
-      const { hasEnded, tick } = session.status;
-      // A file goes on after its last line until the operator has sent every request.
-      if (tick !== null && !hasEnded)
-        do feed(session, 'tick 5');
-        while (
-          !session.status.hasEnded &&
-          session.currentRun.scope.world.findPart(CarefulOperator)?.hasBacklog
-        );
-      if (tick !== null) expectSaved(session);
-    }),
-    // The example has two rejected changes. The first makes the session save a recorded run.
-    { numRuns: sweep(40, 6), seed: 1, examples: [[[13, 13, 0, 13]]] },
-  );
-});
+slow.test(
+  'whatever is typed, fails or is undone, the saved scenario has the same hash',
+  async () => {
+    const lines = [
+      'tick 7',
+      'client 1 writes x = 5',
+      'client 2 reads x expecting 6',
+      'crash 1 2',
+      'restart 1',
+      'run random 9 ticks',
+      'check 1.state is leader',
+      'never 0.state is leader',
+      'tick until no leader within 12',
+      'expect error not-leader: client 3 sends a',
+      'repeat 2 times\n  tick 3\nend',
+      '# a thought',
+      'show state',
+      'add 3',
+      'undo',
+      'cluster of 3 with prevote off',
+    ];
+    const typed = fc.array(fc.integer({ min: 0, max: lines.length - 1 }), { maxLength: 20 });
+    await fc.assert(
+      fc.property(typed, (places) => {
+        const session = sessionWith(ELECT);
+        for (const place of places) {
+          const line = lines[place] ?? '';
+          if (line === 'undo') undo(session);
+          else if (session.offer(line).kind === 'taken') finished(session);
+        }
+        const { hasEnded, tick } = session.status;
+        // A file goes on after its last line until the operator has sent every request.
+        if (tick !== null && !hasEnded)
+          do feed(session, 'tick 5');
+          while (
+            !session.status.hasEnded &&
+            session.currentRun.scope.world.findPart(CarefulOperator)?.hasBacklog
+          );
+        if (tick !== null) expectSaved(session);
+      }),
+      // The example has two rejected changes. The first makes the session save a recorded run.
+      { numRuns: sweep(40, 6), seed: 1, examples: [[[13, 13, 0, 13]]] },
+    );
+  },
+);
 
 test('a new line is parsed without the session’s earlier tests, but sees their latest definitions', () => {
   const session = sessionWith('define wait\ntick 2\nend\ncluster of 3');

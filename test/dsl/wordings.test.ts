@@ -1,7 +1,7 @@
 // An unambiguous wording runs, and is formatted to canonical syntax. An unclear one is rejected
 // with valid fixes.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { formatSource, parseFile, printStatements } from '../../dsl/index.ts';
 import { leavesOfPattern } from '../../dsl/parser/wordings/pattern.ts';
@@ -181,8 +181,8 @@ slow.describe('a line spliced at random from known lines', () => {
     return [printStatements(statements), diagnostics.map(({ code }) => code)];
   };
 
-  it('is formatted idempotently with the same meaning, or gets only fixes that parse', () => {
-    fc.assert(
+  it('is formatted idempotently with the same meaning, or gets only fixes that parse', async () => {
+    await fc.assert(
       fc.property(line, (one) => {
         const text = `${ABOVE}${one}\n`;
         const result = formatSource('test.raft', text);

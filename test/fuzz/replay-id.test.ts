@@ -1,6 +1,6 @@
 // A replay id decodes to the run that it was made from, and a damaged one is rejected.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { RANDOM_PROFILES } from '../../dsl/index.ts';
 import { isReplayIdSeed, readReplayId, type RunSpec, formatReplayId } from '../../fuzz/index.ts';
@@ -71,8 +71,8 @@ describe('a replay id', () => {
     expect(read.ok && read.spec).toEqual(spec);
   });
 
-  it('decodes to the run and version that it was made from', () => {
-    fc.assert(
+  it('decodes to the run and version that it was made from', async () => {
+    await fc.assert(
       fc.property(specs, (spec) => {
         const read = readReplayId(formatReplayId('0.1.0', spec));
         expect(read.ok && plain(read.spec)).toEqual(plain({ edition: NEWEST_EDITION, ...spec }));
@@ -81,8 +81,8 @@ describe('a replay id', () => {
     );
   });
 
-  it('is rejected when truncated, and never decodes to the same run when mistyped', () => {
-    fc.assert(
+  it('is rejected when truncated, and never decodes to the same run when mistyped', async () => {
+    await fc.assert(
       fc.property(specs, fc.nat(), (spec, number) => {
         const ticket = formatReplayId('0.1.0', spec);
         const at = number % ticket.length;

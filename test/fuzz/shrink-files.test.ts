@@ -1,6 +1,6 @@
 // What the shrinker writes is a regression test: it parses, shows the same bug, and needs no lucky seed unless it says so.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import * as dsl from '../../dsl/index.ts';
 import {
@@ -77,7 +77,7 @@ check 0.config is not {2}
 
   slow.it(
     'stays valid and fails alike with any characters in the panic message, library name, value and seed',
-    () => {
+    async () => {
       const pieces = ['\n', '\r', '\r\n', '\u2028', '\0', '\x1b[0m', '#', '"', '\\', ' ', '\ud800'];
       const words = ['# Failed on x', 'seed 2', 'crash 0', '$a', '//', '> a', '\ufffd'.repeat(200)];
       const foreign = fc
@@ -102,7 +102,7 @@ check 0.config is not {2}
         expect(test.name).toMatch(/^(Panic|Crash)/);
         expect(libraryNamedInHeader(text)).toMatch(/^a/);
       });
-      fc.assert(property, { numRuns: sweep(500, 40), seed: 50 });
+      await fc.assert(property, { numRuns: sweep(500, 40), seed: 50 });
     },
   );
 

@@ -1,7 +1,7 @@
 // Reads texts that are not histories.
 
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { readHistory } from '../../sim/linearizability/index.ts';
 
@@ -42,8 +42,8 @@ export function testGarbage(runs: number): void {
       .array(fc.constantFrom(...pieces, ...words), { maxLength: 60 })
       .map((all) => all.join(''));
 
-    test('made of random pieces', () => {
-      fc.assert(
+    test('made of random pieces', async () => {
+      await fc.assert(
         fc.property(fc.oneof(soup, fc.string({ unit: 'binary' })), fc.boolean(), (text, keyed) => {
           const found = readHistory(text, { keyed });
           if (!found.ok) expect(found.line).toBeGreaterThan(0);
@@ -52,10 +52,10 @@ export function testGarbage(runs: number): void {
       );
     });
 
-    test('made of a valid file with one piece replaced', () => {
+    test('made of a valid file with one piece replaced', async () => {
       const names = ['stale-read.jsonl', 'register.edn', 'keyed.edn', 'flip-back.log'];
       const texts = names.map((name) => readFileSync(`fixtures/histories/${name}`, 'utf8'));
-      fc.assert(
+      await fc.assert(
         fc.property(
           fc.constantFrom(...texts),
           fc.nat(900),

@@ -1,6 +1,6 @@
 // Compares the checker with a slow one that tries every order, on small random histories.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   checkHistory,
@@ -64,8 +64,8 @@ function until(
 /** Adds the tests, with `runs` histories each. */
 export function testSmallHistories(runs: number): void {
   describe('on random small histories', () => {
-    test('the checker agrees with a brute-force search over all orders', () => {
-      fc.assert(
+    test('the checker agrees with a brute-force search over all orders', async () => {
+      await fc.assert(
         fc.property(history(6), (all) => {
           expect(checkHistory(all).verdict).toBe(hasOrder(all) ? 'linearizable' : 'violated');
         }),
@@ -73,8 +73,8 @@ export function testSmallHistories(runs: number): void {
       );
     });
 
-    test('the reported operations are not linearizable, but the history is until the blamed operation returns', () => {
-      fc.assert(
+    test('the reported operations are not linearizable, but the history is until the blamed operation returns', async () => {
+      await fc.assert(
         fc.property(history(7), (all) => {
           const { window } = checkHistory(all);
           if (window === undefined) return;
@@ -124,8 +124,8 @@ export function testSmallHistories(runs: number): void {
       expect(violated).toBeLessThan(3 * runs);
     });
 
-    test('a history of two keys is linearizable exactly if each key’s history is', () => {
-      fc.assert(
+    test('a history of two keys is linearizable exactly if each key’s history is', async () => {
+      await fc.assert(
         fc.property(history(5), history(5), (a, b) => {
           const named = [
             ...a.map((each) => ({ ...each, key: 'a' })),

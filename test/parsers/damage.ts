@@ -1,6 +1,6 @@
 // Ways to damage valid input, for the properties of all parsers.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { sweep } from '../setup/sweep.ts';
 
 export const SEEDED = { seed: 1, numRuns: sweep(200, 30) };

@@ -1,6 +1,6 @@
 // Every form of a history gives the operations that were written, and no damage crashes the reader or the check.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { ParsedValue } from '../../sim/linearizability/form.ts';
 import {
@@ -32,7 +32,7 @@ function dataOf(form: ParsedValue): unknown {
   );
 }
 
-test.each(['JSON', 'EDN'])('any value round-trips through the %s reader', (name) => {
+test.each(['JSON', 'EDN'])('any value round-trips through the %s reader', async (name) => {
   const isJson = name === 'JSON';
   const property = fc.property(
     fc.jsonValue({ maxDepth: 4, stringUnit: sweep('binary', 'binary-ascii') }),
@@ -42,7 +42,7 @@ test.each(['JSON', 'EDN'])('any value round-trips through the %s reader', (name)
       expect(JSON.stringify(dataOf(form!))).toBe(JSON.stringify(value));
     },
   );
-  fc.assert(property, SEEDED);
+  await fc.assert(property, SEEDED);
 });
 
 const operation = fc.record({
@@ -119,7 +119,7 @@ const histories = fc.array(operation, { minLength: 1, maxLength: 8 });
 
 test.each(Object.entries(FORMS))(
   'reading a history as %s keeps the operations and their real-time order',
-  (_, write) => {
+  async (_, write) => {
     const property = fc.property(histories, fc.constantFrom('\n', '\r\n', '\r'), (all, ending) => {
       const read = readHistory(write(all).replaceAll('\n', ending));
       if (!read.ok) throw new Error(read.message);
@@ -146,14 +146,14 @@ test.each(Object.entries(FORMS))(
         ]),
       );
     });
-    fc.assert(property, { ...SEEDED, numRuns: sweep(50, 10) });
+    await fc.assert(property, { ...SEEDED, numRuns: sweep(50, 10) });
   },
 );
 
 test.each(Object.entries(FORMS))(
   'a damaged history in the format %s gets an error with a line, or is checked without a crash',
-  (name, write) => {
-    const [sample] = fc.sample(fc.array(operation, { minLength: 5, maxLength: 5 }), SEEDED);
+  async (name, write) => {
+    const [sample] = await fc.sample(fc.array(operation, { minLength: 5, maxLength: 5 }), SEEDED);
     const damaged = /lines|Porcupine|etcd/.test(name) ? damagedLines : damagedText;
     const property = fc.property(
       damaged(write(sample)),
@@ -169,6 +169,6 @@ test.each(Object.entries(FORMS))(
           );
       },
     );
-    fc.assert(property, SEEDED);
+    await fc.assert(property, SEEDED);
   },
 );

@@ -1,6 +1,6 @@
 // A mistake in JSON that people edit gets its line and column.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parseJson } from '../../apps/system/files/json.ts';
 import { folderWith, whitewater } from '../cli/surroundings.ts';
@@ -23,9 +23,9 @@ test.each([
   expect(read.ok || `${read.line}:${read.column} ${read.problem}`).toBe(expected);
 });
 
-test('whatever is changed in JSON, it parses or gets a place', () => {
+test('whatever is changed in JSON, it parses or gets a place', async () => {
   const noise = fc.string({ unit: 'binary', maxLength: 2 });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.json(), fc.nat(), noise, (json, at, other) => {
       const cut = at % json.length;
       const read = parseJson(json.slice(0, cut) + other + json.slice(cut + 1));

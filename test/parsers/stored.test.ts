@@ -2,7 +2,7 @@
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
   jsonChecksumOf,
@@ -29,11 +29,11 @@ import { slow } from '../setup/tier.ts';
 const texts = fc.string({ unit: 'grapheme' });
 
 /** Asserts that `read` throws no error but `meant`, and that it rejects at least one input. */
-function neverCrashes(
+async function neverCrashes(
   inputs: fc.Arbitrary<string>,
   read: (text: string) => unknown,
   meant: typeof UsageError | typeof AdapterFailure,
-): void {
+): Promise<void> {
   let refused = 0;
   const property = fc.property(inputs, (text) => {
     try {
@@ -43,11 +43,11 @@ function neverCrashes(
       refused += 1;
     }
   });
-  fc.assert(property, SEEDED);
+  await fc.assert(property, SEEDED);
   expect(refused).toBeGreaterThan(0);
 }
 
-test('a damaged replay id is decoded or rejected without a crash, even with a valid checksum', () => {
+test('a damaged replay id is decoded or rejected without a crash, even with a valid checksum', async () => {
   const whole = formatReplayId(VERSION, { seed: '1.7', profile: 'disk', overrides: { nodes: 3 } });
   const made = fc
     .tuple(damagedText(VERSION), damagedText('7:nodes=3:ticks=9'))
@@ -56,12 +56,12 @@ test('a damaged replay id is decoded or rejected without a crash, even with a va
     const read = readReplayId(text);
     expect(read.ok ? read.spec.profile : read.problem).toMatch(/^disk$|replay id/);
   });
-  fc.assert(property, SEEDED);
+  await fc.assert(property, SEEDED);
 });
 
 slow.test(
   'a recorded run replays with the same hash, and a damaged one gets diagnostics with line numbers',
-  () => {
+  async () => {
     let plan = '';
     const property = fc.property(
       fc.nat(),
@@ -76,11 +76,11 @@ slow.test(
         );
       },
     );
-    fc.assert(property, { ...SEEDED, numRuns: sweep(5, 1) });
+    await fc.assert(property, { ...SEEDED, numRuns: sweep(5, 1) });
     const damaged = fc.property(damagedText(plan), (text) =>
       parseFile('p.raft', text, NO_FILES).diagnostics.every(({ span }) => span.line >= 1),
     );
-    fc.assert(damaged, { ...SEEDED, numRuns: sweep(50, 10) });
+    await fc.assert(damaged, { ...SEEDED, numRuns: sweep(50, 10) });
   },
 );
 
@@ -89,7 +89,7 @@ test('a trace file keeps any test name and seed, and a damaged one is read or ge
   const words = fc
     .string({ unit: fc.constantFrom(..."aä🌊 '{:#"), minLength: 1 })
     .map((text) => `a${text}z`);
-  const kept = fc.asyncProperty(words, fc.nat(), async (name, seed) => {
+  const kept = fc.property(words, fc.nat(), async (name, seed) => {
     writeFileSync(join(folder, 'a.raft'), `test "${name}"\ncluster of 1\n`);
     await whitewater(folder, ['run', '--seed', String(seed), '--trace-out', 't.jsonl']);
     const { recorded, notices } = await traceOf(readFileSync(join(folder, 't.jsonl'), 'utf8'));
@@ -98,7 +98,7 @@ test('a trace file keeps any test name and seed, and a damaged one is read or ge
   await fc.assert(kept, { ...SEEDED, numRuns: sweep(5, 1) });
   const lines = released('failing.trace.jsonl').trim().split('\n');
   const short = [...lines.slice(0, 12), lines.at(-1)].join('\n');
-  const damaged = fc.asyncProperty(damagedLines(short), async (text) => {
+  const damaged = fc.property(damagedLines(short), async (text) => {
     const said = await traceOf(text).then(({ notices }) => notices.join(), String);
     expect(said).toMatch(/^$|--trace-out|Upgrade|Open it with/);
   });
@@ -113,7 +113,7 @@ test('a viewer link round-trips its scenario, and a damaged link never silently 
     test: fc.nat(),
     seed: texts,
   });
-  const property = fc.asyncProperty(scenarios, fc.gen(), async (scenario, draw) => {
+  const property = fc.property(scenarios, fc.gen(), async (scenario, draw) => {
     const fragment = await encodeLink({ scenario }, VERSION);
     expect(await decodeLink(fragment, VERSION)).toMatchObject({
       link: { scenario },
@@ -125,7 +125,7 @@ test('a viewer link round-trips its scenario, and a damaged link never silently 
   await fc.assert(property, { ...SEEDED, numRuns: sweep(50, 10) });
 });
 
-test('a list of known bugs round-trips any text, and damage causes at most a usage error', () => {
+test('a list of known bugs round-trips any text, and damage causes at most a usage error', async () => {
   const path = join(folderWith({}), 'known.json');
   const read = (text: string) => {
     writeFileSync(path, text);
@@ -141,8 +141,8 @@ test('a list of known bugs round-trips any text, and damage causes at most a usa
   const kept = fc.property(texts, (text) => {
     expect(read(JSON.stringify(fileWith(`a${text}`), null, 2))).toEqual(fileWith(`a${text}`));
   });
-  fc.assert(kept, { ...SEEDED, numRuns: 20 });
-  neverCrashes(damagedLines(JSON.stringify(fileWith('a'))), read, UsageError);
+  await fc.assert(kept, { ...SEEDED, numRuns: 20 });
+  await neverCrashes(damagedLines(JSON.stringify(fileWith('a'))), read, UsageError);
 });
 
 test('a fuzz progress file round-trips, and a damaged one is never read as different progress', async () => {
@@ -152,8 +152,8 @@ test('a fuzz progress file round-trips, and a damaged one is never read as diffe
     const progress = { ...whole, elapsedMs, earlier };
     expect(parseProgressFile(serializeProgress(progress)).progress).toEqual(progress);
   });
-  fc.assert(kept, { ...SEEDED, numRuns: 20 });
-  fc.assert(
+  await fc.assert(kept, { ...SEEDED, numRuns: 20 });
+  await fc.assert(
     fc.property(
       damagedLines(text),
       (each) => void expect(parseProgressFile(each).progress ?? whole).toEqual(whole),
@@ -162,7 +162,7 @@ test('a fuzz progress file round-trips, and a damaged one is never read as diffe
   );
   // The first format has no checksum.
   const old = damagedLines(released(`campaign/${OLD_PROGRESS}`));
-  fc.assert(
+  await fc.assert(
     fc.property(old, (each) => (parseProgressFile(each).progress?.totals.runs ?? 0) >= 0),
     SEEDED,
   );
@@ -181,7 +181,7 @@ slow.test(
     const kept = fc.property(fc.nat(), (elapsedMs) => {
       expect(read(shardFileText({ ...whole, elapsedMs }))).toEqual({ ...whole, elapsedMs });
     });
-    fc.assert(kept, { ...SEEDED, numRuns: 20 });
+    await fc.assert(kept, { ...SEEDED, numRuns: 20 });
     const resealed = damagedData(whole).map((data) => {
       const rest = { ...(data as object) };
       return JSON.stringify({
@@ -191,11 +191,11 @@ slow.test(
         ...rest,
       });
     });
-    neverCrashes(fc.oneof(damagedText(text), resealed), read, UsageError);
+    await neverCrashes(fc.oneof(damagedText(text), resealed), read, UsageError);
   },
 );
 
-test('a call to an adapter is encoded as one line of JSON that round-trips', () => {
+test('a call to an adapter is encoded as one line of JSON that round-trips', async () => {
   const node = fc.nat(99);
   const calls = fc.oneof(
     fc.record({
@@ -210,7 +210,7 @@ test('a call to an adapter is encoded as one line of JSON that round-trips', () 
     const [line, ...rest] = serializeCall(call).split('\n');
     expect([JSON.parse(line), rest]).toEqual([JSON.parse(JSON.stringify(call)), ['']]);
   });
-  fc.assert(property, SEEDED);
+  await fc.assert(property, SEEDED);
 });
 
 const OUTPUT = {
@@ -231,9 +231,13 @@ test.each<[Call, object]>([
   [{ call: 'stop', node: 0 }, OUTPUT],
 ])(
   'a damaged answer to %j is parsed or reported as an adapter failure, without a crash',
-  (call, answer) => {
+  async (call, answer) => {
     const line = JSON.stringify(answer);
     expect(parseAnswerWithCache(line, call)).toEqual(answer);
-    neverCrashes(damagedLines(line), (text) => parseAnswerWithCache(text, call), AdapterFailure);
+    await neverCrashes(
+      damagedLines(line),
+      (text) => parseAnswerWithCache(text, call),
+      AdapterFailure,
+    );
   },
 );

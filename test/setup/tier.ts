@@ -21,7 +21,9 @@ const undeclared: unknown = new Proxy(
 
 /** Otherwise vitest would call the snapshots of an undeclared test obsolete, and `-u` would delete them. */
 function keepUnusedSnapshots({ expect }: TestContext): void {
-  expect.getState().snapshotState.markSnapshotsAsCheckedForTest('');
+  const { snapshotState } = expect.getState();
+  for (const key of snapshotState.getUncheckedKeys())
+    snapshotState.markSnapshotsAsCheckedForTest(key.replace(/ \d+$/, ''));
 }
 
 /** Decides at each use, because `npm run check` gives each file its own tier. */

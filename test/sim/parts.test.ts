@@ -1,6 +1,6 @@
 // The parts of a world own their state, and copy it themselves.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parseFile, TestRun } from '../../dsl/index.ts';
 import { faults, type Packet, type Part, World } from '../../sim/index.ts';
@@ -19,7 +19,7 @@ function finish(run: TestRun) {
   return { verdict, hash, notes };
 }
 
-test.each(SCENARIOS)('a copy at a random tick reaches the same hash: %#', (text) => {
+test.each(SCENARIOS)('a copy at a random tick reaches the same hash: %#', async (text) => {
   const { tests, diagnostics } = parseFile('a.raft', text);
   expect(diagnostics).toEqual([]);
   const whole = new TestRun(tests[0]);
@@ -31,7 +31,7 @@ test.each(SCENARIOS)('a copy at a random tick reaches the same hash: %#', (text)
     // The copy goes first, so that any state that it shares would spoil the original.
     expect([original.copy(), original].map(finish)).toEqual([expected, expected]);
   });
-  fc.assert(property, { numRuns: 6, seed: 1 });
+  await fc.assert(property, { numRuns: 6, seed: 1 });
 });
 
 /** A fault that `World` does not know: it drops the first three packets that a node gets after each start. */

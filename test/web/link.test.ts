@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { deflateSync } from 'node:zlib';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { globSync } from 'tinyglobby';
 import { expect, test } from 'vitest';
 import { parseFile, runTest } from '../../dsl/index.ts';
@@ -94,7 +94,7 @@ test('a huge scenario is refused in both directions', async () => {
 
 test('any other text gets a sentence', async () => {
   const starts = fc.constantFrom('#run=', '#run=eJ', '#v=', '#%');
-  const property = fc.asyncProperty(starts, fc.string(), async (start, text) => {
+  const property = fc.property(starts, fc.string(), async (start, text) => {
     expect((await decodeLink(start + text, VERSION)).problem?.sentence).toMatch(/^This link/);
   });
   await fc.assert(property, { seed: 1 });

@@ -51,5 +51,5 @@ export function checkBuildTool({
 function platformSpawnSync(): typeof spawnSync {
   if (process.platform !== 'win32') return spawnSync;
   const require = createRequire(import.meta.url);
-  return (require('cross-spawn') as { readonly sync: typeof spawnSync }).sync;
+  return (require('cross-spawn') as { readonly spawnSync: typeof spawnSync }).spawnSync;
 }

@@ -36,7 +36,7 @@ const NODE_OUTPUT_BYTES_MAX = 2 ** 26;
 
 const isWindows = process.platform === 'win32';
 // On Windows, Node's own `spawn` starts only .exe files, and no scripts such as npx.cmd.
-const { spawn } = isWindows ? (await import('cross-spawn')).default : processes;
+const { spawn } = isWindows ? await import('cross-spawn') : processes;
 
 // `guardEnvironment` in pipes.ts sets this variable for `--debugger`.
 const isDebugged = process.env.WHITEWATER_DEBUGGER === '1';

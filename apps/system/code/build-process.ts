@@ -160,7 +160,8 @@ function signalProcessGroup({ pid }: ChildProcess, signal: NodeJS.Signals): void
 
 /** On Windows, Node finds and starts only .exe files, but npm and Maven are npm.cmd and mvn.cmd. */
 function spawnForPlatform(): typeof spawn {
-  return isWindows ? (createRequire(import.meta.url)('cross-spawn') as typeof spawn) : spawn;
+  if (!isWindows) return spawn;
+  return (createRequire(import.meta.url)('cross-spawn') as { readonly spawn: typeof spawn }).spawn;
 }
 
 /** Holds back a build's output until `release`, and from then on forwards whole lines. */

@@ -1,13 +1,7 @@
 // The Chevrotain parser, with one rule for each kind of statement. Each line is parsed separately, so that
 // one syntax error does not hide the others in a file.
 
-import {
-  type ILookaheadStrategy,
-  type IOrAlt,
-  type IParserErrorMessageProvider,
-  LLkLookaheadStrategy,
-  type ParserMethod,
-} from 'chevrotain';
+import { type IOrAlt, type IParserErrorMessageProvider, type ParserMethod } from 'chevrotain';
 import { statementKinds } from '../../kinds/kinds.ts';
 import { ValueGrammar } from '../../syntax/grammar-values.ts';
 import { expectedTokenRecorder } from './parse-errors.ts';
@@ -28,7 +22,7 @@ export class Grammar extends ValueGrammar {
     option: (at, read) => this.option(at, read),
     many: (at, read) => this.many(at, read),
     ruleOf: <T>(part: SyntaxPart<T>) => this.sharedRule(part),
-    or: <T>(at: number, alternatives: IOrAlt<T>[]) => this.or<T>(at, alternatives),
+    or: <T>(at: number, alternatives: IOrAlt<T>[]) => this.or(at, alternatives),
     next: (skipped = 0) => this.LA(1 + skipped),
     spanFrom: (first) => t.spanBetween(first, this.LA(0)),
   };
@@ -38,7 +32,6 @@ export class Grammar extends ValueGrammar {
     super(t.vocabulary(), {
       errorMessageProvider: messages,
       maxLookahead: 1,
-      lookaheadStrategy: lazyLookahead(),
       skipValidations: isTrusted,
     });
     for (const [name, { syntax }] of wanted) {
@@ -65,25 +58,6 @@ export class Grammar extends ValueGrammar {
     const read = this.compile(part);
     return rule;
   }
-}
-
-/** Builds each lookahead function on first use. That speeds up the start, because most files need only a few. */
-function lazyLookahead(): ILookaheadStrategy {
-  const eager = new LLkLookaheadStrategy({ maxLookahead: 1 });
-  const lazy = <This, Given extends unknown[], Choice>(
-    build: () => (this: This, ...given: Given) => Choice,
-  ) => {
-    let choose: ReturnType<typeof build> | undefined;
-    return function (this: This, ...given: Given): Choice {
-      return (choose ??= build()).apply(this, given);
-    };
-  };
-  return {
-    validate: (options) => eager.validate(options),
-    buildLookaheadForAlternation: (options) =>
-      lazy(() => eager.buildLookaheadForAlternation(options)),
-    buildLookaheadForOptional: (options) => lazy(() => eager.buildLookaheadForOptional(options)),
-  };
 }
 
 let cachedGrammar: Grammar | undefined;

@@ -90,7 +90,7 @@ describe('an engine', () => {
     const engine = await clean();
     expect(engine.seedrandomIsAFunction).toBe(true);
     expect(engine.draw('hello')).toBe(engine.draw('hello'));
-    expect(engine.chevrotainVersion).toBe('11.2.0');
+    expect(engine.chevrotainVersion).toBe('13.6.0');
   });
 
   test('has the bug', async () => {
