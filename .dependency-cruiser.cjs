@@ -299,8 +299,7 @@ module.exports = {
       severity: 'error',
       comment: 'An import that leads nowhere.',
       from: {},
-      // Node 20 lacks that module, which the table of behaviours uses where it exists.
-      to: { couldNotResolve: true, pathNot: '^node:sqlite$' },
+      to: { couldNotResolve: true },
     },
   ],
   options: {

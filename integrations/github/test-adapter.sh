@@ -27,8 +27,8 @@ scratch=$(mktemp -d)
 trap 'rm -rf "$scratch" whitewater-out/.build' EXIT
 
 # To install a Node here would change that of the job's later steps.
-if ! node -e 'const [a, b] = process.versions.node.split("."); process.exit(a * 1000 + +b < 20019 ? 1 : 0)'; then
-  echo 'whitewater: needs Node 20.19 or newer; add actions/setup-node before this step' >&2
+if ! node -e 'process.exit(parseInt(process.versions.node) < 26 ? 1 : 0)'; then
+  echo 'whitewater: needs Node 26 or newer; add actions/setup-node before this step' >&2
   exit 2
 fi
 test -f "$home/dist/command/main.js" || (cd "$home" && npm ci --include=dev --no-audit --no-fund) || exit

@@ -73,7 +73,7 @@ export async function checkAction(shell: Shell): Promise<void> {
   ];
 
   // The first day.
-  const first = await newJob({ node: '22' }).run([...push.install, ...using({})]);
+  const first = await newJob({ node: '26' }).run([...push.install, ...using({})]);
   assert.equal(first.status, 0, first.log);
   assert.match(first.log, /✓ a planted fault/);
   assert.match(first.summary, /^### The suite: ✓ \d\d+ tests passed.* on raft\.mjs/m);
@@ -92,7 +92,7 @@ export async function checkAction(shell: Shell): Promise<void> {
   project.write('scenarios/first.raft', 'cluster of 1\n');
   const raft = readFileSync(project.path('raft.mjs'), 'utf8');
   project.write('raft.mjs', raft.replace('isFree && isUpToDate', 'isFree'));
-  const later = await new Job(shell, shell.in('job-later'), { node: '24' }).run(
+  const later = await new Job(shell, shell.in('job-later'), { node: '27' }).run(
     using({ 'working-directory': 'project', adapter: ADAPTER, 'one-more-fault': '' }, nightly).map(
       (step) => ({
         ...step,
@@ -118,8 +118,8 @@ export async function checkAction(shell: Shell): Promise<void> {
     ...caches.map(({ key }) => key),
   ];
   assert.equal(namesIn(later).length, 3);
-  for (const name of namesIn(later)) assert.match(name, /^whitewater-[a-z-]*raft-node-24-[\d-]+$/);
-  for (const name of namesIn(first)) assert.match(name, /raft-node-22-/);
+  for (const name of namesIn(later)) assert.match(name, /^whitewater-[a-z-]*raft-node-27-[\d-]+$/);
+  for (const name of namesIn(first)) assert.match(name, /raft-node-26-/);
   assert(!later.used.some(({ uses }) => uses.includes('setup-node')));
 
   for (const [inputs, expected] of [

@@ -180,14 +180,6 @@ export function withBug(raft: string): string {
   return raft.replace(majority, 'this.votes.size < 1');
 }
 
-/** Tests, pages, threads and an adapter. Returns the first hashes of `checkCommands`. */
-export async function checkMainCommands(shell: Shell): Promise<readonly string[]> {
-  for (const [name, text] of Object.entries(FILES)) shell.write(name, text);
-  const user = new User(shell);
-  for (const name of ['init', 'run', 'suite', 'fuzz']) await USES[name](user);
-  return user.hashes;
-}
-
 /** Returns the hashes of some runs. */
 export async function checkCommands(shell: Shell): Promise<readonly string[]> {
   for (const [name, text] of Object.entries(FILES)) shell.write(name, text);

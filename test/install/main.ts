@@ -6,14 +6,14 @@ import assert from 'node:assert/strict';
 import { KIT_LANGUAGES } from '../../apps/cli/init/languages.ts';
 import { sweep } from '../setup/sweep.ts';
 import { checkAction, checkRecipe, lintWorkflows } from './ci.ts';
-import { checkCommands, checkMainCommands } from './commands.ts';
+import { checkCommands } from './commands.ts';
 import { checkGuide } from './guide.ts';
 import { checkKit, checkSteps } from './kits.ts';
 import { checkLab } from './lab.ts';
 import { checkClone, checkLinks, checkSize, gitUrl, pack } from './package.ts';
 import { checkReadme } from './readme.ts';
 import { checkTap } from './reports.ts';
-import { HOME, programsOf, projectWith, Shell } from './shell.ts';
+import { HOME, projectWith, Shell } from './shell.ts';
 import { partsForSystems } from './systems/parts.ts';
 import { checkTutorial, checkWritingARaft, checkWritingInPython } from './tutorial.ts';
 import { checkVitest } from './vitest.ts';
@@ -27,20 +27,13 @@ async function withCommand(folder: string): Promise<Shell> {
   return home.in(folder).withPath(project.path('node_modules/.bin'));
 }
 
-async function onNode(major: number, folder: string): Promise<Shell> {
-  const isRunning = process.versions.node.startsWith(`${major}.`);
-  const shell = isRunning ? home : home.withPath(await programsOf(`nodejs=${major}`));
-  assert.match(await shell.run('node --version'), new RegExp(`^v${major}\\.`));
-  return shell.in(folder);
-}
-
-/** The hashes of the first install. All others must give the same, as far as they go. */
+/** The hashes of the first install. All others must give the same. */
 let expected: readonly string[] | undefined;
-async function checkInstall(source: string, shell: Shell, check = checkCommands): Promise<Shell> {
+async function checkInstall(source: string, shell: Shell): Promise<Shell> {
   const project = await projectWith(source, shell);
-  const hashes = await check(project);
+  const hashes = await checkCommands(project);
   expected ??= hashes;
-  assert.deepEqual(hashes.slice(0, expected.length), expected.slice(0, hashes.length));
+  assert.deepEqual(hashes, expected);
   return project;
 }
 
@@ -51,17 +44,16 @@ const PACKAGE: Parts = {
   links: () => checkLinks(packed),
   clone: () => checkClone(home),
   readme: () => checkReadme(home.in('readme')),
-  node24: async () => checkInstall(packed.file, await onNode(24, 'node24')),
-  node22: async () => checkInstall(packed.file, await onNode(22, 'node22'), checkMainCommands),
+  tarball: () => checkInstall(packed.file, home.in('tarball')),
   async git() {
-    const project = await checkInstall(await gitUrl(home), await onNode(20, 'git'));
+    const project = await checkInstall(await gitUrl(home), home.in('git'));
     const found = await project
       .in('node_modules/whitewater')
       .run("find . -type f ! -name '*.cache' ! -path './node_modules/*'");
     assert.deepEqual(found.replaceAll(/^\.\//gm, '').trim().split('\n').sort(), packed.paths);
   },
-  vitest4: async () => checkVitest(packed.file, '4.1.12', await onNode(20, 'vitest4')),
-  vitest5: async () => checkVitest(packed.file, '5.1.2', await onNode(24, 'vitest5')),
+  vitest4: () => checkVitest(packed.file, '4.1.12', home.in('vitest4')),
+  vitest5: () => checkVitest(packed.file, '5.1.2', home.in('vitest5')),
   tutorial: () => checkTutorial(home.in('tutorial'), packed.file),
   tap: async () => checkTap(await withCommand('tap')),
   actionlint: async () => lintWorkflows(await withCommand('actionlint')),
@@ -103,10 +95,10 @@ const GROUPS: Partial<Record<string, Parts>> = {
 
 /** Below the tier `full`, a group leaves these parts out. */
 const DEAREST = [
-  // `node24` types the same commands.
-  ...['git', 'node22'],
-  // `vitest4` has the same tests.
-  'vitest5',
+  // `tarball` types the same commands.
+  'git',
+  // `vitest5` has the same tests.
+  'vitest4',
   // These take minutes together. `npm test` and the step `released` also check the action.
   ...['action', 'recipe', 'guide'],
   // `npm test` checks the same reports, without Perl's reader.

@@ -44,7 +44,7 @@ export function hashesOf(module: TestModule): (string | undefined)[] {
 export async function checkVitest(packed: string, version: string, shell: Shell): Promise<void> {
   const project = shell.with({ CI: '1' });
   cpSync('fixtures/vitest-project', project.folder, { recursive: true });
-  await project.run(`npm install --save-dev '${packed}' vitest@${version} @types/node@22`);
+  await project.run(`npm install --save-dev '${packed}' vitest@${version} @types/node@26`);
   await checkTypes(project);
   await checkReports(project);
   await checkLineFilters(project);

@@ -47,7 +47,7 @@ async function* outputsOf(files: string[], folder: string): AsyncIterable<Output
     const entryPoints = files.slice(at, at + FILES_PER_BUILD);
     const { outputFiles } = await build({
       ...{ entryPoints, outbase: ROOT, outdir: folder, write: false },
-      ...{ format: 'esm', target: 'node20', sourcemap: 'linked', sourcesContent: false },
+      ...{ format: 'esm', target: 'node26', sourcemap: 'linked', sourcesContent: false },
       // A line for `placeOf`.
       banner: { js: ';' },
     });

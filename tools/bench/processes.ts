@@ -34,7 +34,7 @@ export function compile(name: string, revision?: string): string {
     bundle: true,
     platform: 'node',
     format: 'cjs',
-    target: 'node20',
+    target: 'node26',
   });
   return outfile;
 }

@@ -9,7 +9,7 @@ export const COMMON = {
   absWorkingDir: resolve(import.meta.dirname, '../..'),
   bundle: true,
   platform: 'node',
-  target: 'node20',
+  target: 'node26',
   // These packages have many files, of which we need few. With a path, every bundle takes those in.
   alias: {
     chevrotain: './node_modules/chevrotain/lib/chevrotain.min.mjs',

@@ -28,7 +28,7 @@ const { metafile } = buildSync({
   alias: COMMON.alias,
   minifyWhitespace: true,
   platform: 'node',
-  target: 'node20',
+  target: 'node22',
   // VS Code brings the first, and only other commands need the rest.
   external: ['vscode', '@bomb.sh/tab', '@sinclair/typebox', 'bullmq', 'ioredis', 'piscina'],
   define: { 'import.meta.url': 'bundleUrl' },

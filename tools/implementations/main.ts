@@ -100,7 +100,7 @@ async function check(): Promise<void> {
 
 /** All libraries share this process, so that V8 compiles the simulator once. */
 async function checkSamples(): Promise<void> {
-  for (const flag of V8_FLAGS_BY_WORKLOAD.varied) setFlagsFromString(flag);
+  for (const flag of V8_FLAGS_BY_WORKLOAD.brief) setFlagsFromString(flag);
   for (const program of PROGRAMS) {
     const found = await sampleProblems(program);
     problems.push(...found);

@@ -127,16 +127,13 @@ Object.defineProperty(formats, 'format', {
 formats.formatToParts = function (date = Date.now()) {
   return formatToParts.value?.call(this, date) ?? [];
 };
-const Temporal = Reflect.get(globalThis, 'Temporal');
-if (Temporal !== undefined) {
-  const { Now, Instant } = Temporal;
-  replace([Now], 'instant', () => Instant.fromEpochMilliseconds(Date.now()));
-  replace([Now], 'zonedDateTimeISO', (_, zone) =>
-    Now.instant().toZonedDateTimeISO(zone ?? Now.timeZoneId?.() ?? Now.timeZone()),
-  );
-  for (const kind of ['DateTime', 'Date', 'Time'])
-    replace([Now], `plain${kind}ISO`, (_, zone) => Now.zonedDateTimeISO(zone)[`toPlain${kind}`]());
-}
+const { Now, Instant } = Reflect.get(globalThis, 'Temporal');
+replace([Now], 'instant', () => Instant.fromEpochMilliseconds(Date.now()));
+replace([Now], 'zonedDateTimeISO', (_, zone) =>
+  Now.instant().toZonedDateTimeISO(zone ?? Now.timeZoneId()),
+);
+for (const kind of ['DateTime', 'Date', 'Time'])
+  replace([Now], `plain${kind}ISO`, (_, zone) => Now.zonedDateTimeISO(zone)[`toPlain${kind}`]());
 replace([process], 'uptime', ({ clock }) => clock.now / 1000);
 replace([performance], 'now', ({ clock }) => clock.now);
 replace([process.hrtime], 'bigint', ({ clock }) => BigInt(Math.round(clock.now * 1e6)));

@@ -74,7 +74,7 @@ function workflowStepsYaml(
   return [
     'uses: actions/checkout@v6\n  with: { persist-credentials: false }',
     // setup-node enables its cache if package.json names npm, and then fails without a lock file.
-    'uses: actions/setup-node@v6\n  with: { node-version: 24, package-manager-cache: false }',
+    'uses: actions/setup-node@v6\n  with: { node-version: 26, package-manager-cache: false }',
     setUp ?? [],
     `name: Install Whitewater
   env:

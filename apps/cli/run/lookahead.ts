@@ -135,7 +135,7 @@ export class TestRunsInThreads {
     const { host, known } = this.tools;
     // Each request to run a test carries its own known bugs.
     const tested = engineOptionsForThreads(this.options, host.folder);
-    const workload = this.options.seeds === undefined ? 'varied' : 'long';
+    const workload = this.options.seeds === undefined ? 'brief' : 'long';
     const workers = THREADED_SETUP.openWorkers(this.jobs, tested, host.interrupted, workload);
     this.workers = workers;
     this.pool = new RunPool(() => this.nextRun(), {

@@ -22,19 +22,9 @@ export const SHORT_LIVED_THREAD_V8_FLAGS = [
   '--no-flush-bytecode',
 ];
 
-/**
- * V8 flags for threads that run hundreds of different tests once. Most optimized code would soon
- * meet a new case and be thrown away, so the flag delays optimization. Node after version 20 lacks
- * this flag.
- */
-const VARIED_TESTS_V8_FLAGS = process.version.startsWith('v20.')
-  ? ['--interrupt-budget=400000']
-  : [];
-
 export const V8_FLAGS_BY_WORKLOAD = {
   long: BASE_V8_FLAGS,
   brief: [...BASE_V8_FLAGS, ...SHORT_LIVED_THREAD_V8_FLAGS],
-  varied: [...BASE_V8_FLAGS, ...SHORT_LIVED_THREAD_V8_FLAGS, ...VARIED_TESTS_V8_FLAGS],
 };
 
 export type ThreadWorkload = keyof typeof V8_FLAGS_BY_WORKLOAD;

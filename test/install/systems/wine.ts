@@ -77,7 +77,7 @@ export async function startWine(file: string, home: Shell): Promise<Wine> {
   npm.write('whitewater.cmd', '@node "%~dp0\\node_modules\\whitewater\\bin\\whitewater.js" %*\r\n');
   const user = drive.withPath(npm.path('node_modules/.bin'));
   const wine = new Wine(user.with({ NODE_EXTRA_CA_CERTS: undefined }), drive);
-  await wine.install('tools', 'nodejs=22 python=3.12 libexpat libzlib libffi openssl');
+  await wine.install('tools', 'nodejs=26 python=3.15 libexpat libzlib libffi openssl');
   return wine;
 }
 

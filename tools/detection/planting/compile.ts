@@ -40,7 +40,7 @@ async function commonJsOf(file: string, text: string): Promise<string> {
   const options = {
     loader: 'ts',
     format: 'cjs',
-    target: 'node20',
+    target: 'node26',
     sourcefile: file,
     tsconfigRaw,
   } as const;

@@ -36,7 +36,7 @@ process.dlopen = (module, file, ...flags) => {
 };
 
 /**
- * Loads a module of Node without its warning. It is empty if this Node lacks it.
+ * Loads a module of Node without its warning.
  * @param {string} name
  */
 function experimental(name) {
@@ -44,8 +44,6 @@ function experimental(name) {
   process.emitWarning = () => {};
   try {
     return createRequire(import.meta.url)(name);
-  } catch {
-    return {};
   } finally {
     process.emitWarning = emitWarning;
   }
