@@ -41,7 +41,7 @@ function buildGo(folder: string): string {
   const program = join(folder, 'adapter');
   writeFileSync(
     join(folder, 'go.mod'),
-    `module variant\n\ngo 1.22\n\nrequire whitewater v0.0.0\n\nreplace whitewater => ${kit}\n`,
+    `module variant\n\ngo 1.27\n\nrequire whitewater v0.0.0\n\nreplace whitewater => ${kit}\n`,
   );
   execFileSync('go', ['run', 'whitewater/goroutines/simgo', 'build', '-o', program, './server'], {
     cwd: folder,

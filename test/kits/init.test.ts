@@ -30,7 +30,7 @@ function install(programs: Readonly<Record<string, string>>): void {
   vi.stubEnv('PATH', folder);
 }
 
-const GO = { go: 'echo go version go1.26.1 linux/amd64' };
+const GO = { go: 'echo go version go1.27.5 linux/amd64' };
 
 const SUPPORTED = Object.entries(KIT_LANGUAGES).filter(
   ([, { lacks }]) => !lacks?.(process.platform),
@@ -198,7 +198,7 @@ test.each([
   [{ 'go.mod': 'module x\n\ngo 1.27.5\n' }, 'go-version-file: go.mod'],
   [{ 'go.mod': 'module x\ngo 1.22\ntoolchain go1.27.5\n' }, 'go-version-file: go.mod'],
   [{ 'go.mod': 'module x\ngo 1.25\n', 'go.work': 'go 1.27\n' }, 'go-version-file: go.work'],
-  [{ 'go.mod': 'module x\ngo 1.21\n' }, "go-version: '1.26'"],
+  [{ 'go.mod': 'module x\ngo 1.26\n' }, "go-version: '1.27'"],
 ])('the workflows of %j have %s', async (files, version) => {
   install(GO);
   const folder = folderWith(files);

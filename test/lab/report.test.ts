@@ -4,7 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { BuiltLabAdapter } from '../../apps/cli/lab/build.ts';
 import { EXTRA_LAB_SCENARIOS } from '../../apps/cli/lab/drills.ts';
-import { SUPPORTED_GO_VERSIONS } from '../../apps/cli/lab/options.ts';
+import { SUPPORTED_GO_MINOR } from '../../apps/cli/lab/options.ts';
 import { LabResultsFolder } from '../../apps/cli/lab/results.ts';
 import { COURSE_RULES_BY_TOPIC } from '../../apps/cli/lab/topics.ts';
 import { StudentWording } from '../../apps/cli/lab/wording.ts';
@@ -60,10 +60,10 @@ test('the built-in Raft passes each drill', () => {
     expect(runTest(parseFile('a.raft', text).tests[0]).verdict, text).toBe('passed');
 });
 
-test('the versions of Go are those of the kit', () => {
-  const [line = ''] =
-    /^var versions = .*/m.exec(readFileSync('adapters/go/goroutines/simgo/edits.go', 'utf8')) ?? [];
-  expect(line.match(/(?<=\{)\d+/g)?.map((minor) => `1.${minor}`)).toEqual(SUPPORTED_GO_VERSIONS);
+test('the version of Go is that of the kit', () => {
+  expect(readFileSync('adapters/go/goroutines/simgo/edits.go', 'utf8')).toContain(
+    `\nvar supported = ${SUPPORTED_GO_MINOR}\n`,
+  );
 });
 
 test('results are beside src, from wherever the command is typed', () => {

@@ -11,7 +11,7 @@ import { IS_WINDOWS } from '../platform.ts';
 
 afterEach(() => vi.unstubAllEnvs());
 
-const DOWNLOADED = '{"program":"other-go","root":"/kept","note":"building with go1.26.8"}';
+const DOWNLOADED = '{"program":"other-go","root":"/kept","note":"building with go1.27.5"}';
 
 /** Installs a Go that simgo cannot use. Returns a function that lists the calls so far. */
 function install(version: string, afterDownload = DOWNLOADED): () => string {
@@ -21,7 +21,7 @@ echo "$GOTOOLCHAIN $GO111MODULE $*" >>"$PATH/calls"
 case "$*" in
   version) echo go version ${version} linux/amd64 ;;
   *-download) echo '${afterDownload}' ;;
-  *) echo '{"problem":"too old","offer":"go1.26.8"}' ;;
+  *) echo '{"problem":"too old","offer":"go1.27.5"}' ;;
 esac`,
     'other-go': '#!/bin/sh\necho "built in $GOROOT" >&2; exit 1',
   });
@@ -49,7 +49,7 @@ describe.skipIf(IS_WINDOWS)('with a Unix shell script as Go', () => {
   test('after the flag or a yes, the downloaded Go builds', async () => {
     install('go1.24.4');
     for (const { err } of [await lab(['--download-go'], false), await lab([], true)])
-      expect(err).toMatch(/note: building with go1\.26\.8\n.*built in \/kept/);
+      expect(err).toMatch(/note: building with go1\.27\.5\n.*built in \/kept/);
   });
 
   test('a failed download names its cause, and another way', async () => {
@@ -58,11 +58,18 @@ describe.skipIf(IS_WINDOWS)('with a Unix shell script as Go', () => {
     expect([status, err]).toEqual([2, expect.stringMatching(/no route\n.*go\.dev/)]);
   });
 
-  test('Go 1.21 runs simgo without the go.mod of the kit', async () => {
-    const calls = install('go1.21.13');
-    await lab([]);
-    expect(calls()).toContain('local off run');
-  });
+  test.each([
+    ['go1.21.13', 'off'],
+    ['go1.26.8', 'off'],
+    ['go1.27.0', 'on'],
+  ])(
+    '%s runs simgo with modules %s, because of the go.mod of the kit',
+    async (version, modules) => {
+      const calls = install(version);
+      await lab([]);
+      expect(calls()).toContain(`local ${modules} run`);
+    },
+  );
 
   test('an older Go gets no offer', async () => {
     const calls = install('go1.20.14');
@@ -71,13 +78,13 @@ describe.skipIf(IS_WINDOWS)('with a Unix shell script as Go', () => {
     expect(calls()).toBe('local on version\n');
   });
 
-  test('init offers Go 1.21 the same release as simgo', () => {
+  test('init offers Go 1.21 to 1.26 the same release as simgo', () => {
     const source = readFileSync('adapters/go/goroutines/simgo/choose.go', 'utf8');
     const line = `toolchain ${/offered = "(.*)"/.exec(source)![1]}`;
-    const offers = ['go1.20.14', 'go1.21.0', 'go1.22.0'].map((version) => {
+    const offers = ['go1.20.14', 'go1.21.0', 'go1.26.8', 'go1.27.0'].map((version) => {
       install(version);
       return checkBuildTool(KIT_LANGUAGES.go.tools[0]).problem?.includes(line);
     });
-    expect(offers).toEqual([false, true, undefined]);
+    expect(offers).toEqual([false, true, true, undefined]);
   });
 });

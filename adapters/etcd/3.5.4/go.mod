@@ -1,5 +1,5 @@
 module go.etcd.io/raft/v3
 
-go 1.26
+go 1.27
 
 require go.etcd.io/etcd/raft/v3 v3.5.4

@@ -100,12 +100,12 @@ const ASYNC_WRITE_LIBRARY_TEXT = 'a library with asynchronous writes, like etcdâ
 const GO_BUILD_TOOL: BuildTool = {
   name: 'Go',
   command: ['go', 'version'],
-  needed: '1.22',
+  needed: '1.27',
   from: 'https://go.dev/dl',
   download: {
     since: '1.21',
     advice:
-      'or let Go download it: add the line `toolchain go1.27.5` to go.mod, and to go.work if you have one. If you build without that line, Go may download 1.22 by itself',
+      'or let Go download it: add the line `toolchain go1.27.5` to go.mod, and to go.work if you have one. If you build without that line, Go may download 1.27 by itself',
   },
 };
 

@@ -7,7 +7,7 @@ import { readTextIfPossible } from './write.ts';
  * The oldest Go 1.x whose runtime the kit's tool `simgo` can patch to be deterministic. A project
  * that names an older Go is built with the CI workflow's default version.
  */
-const GO_MINOR_VERSION_MIN = 25;
+const GO_MINOR_VERSION_MIN = 27;
 
 /**
  * Returns the workflow's actions/setup-go step, or undefined if the project names no supported Go

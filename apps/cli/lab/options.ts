@@ -5,10 +5,9 @@ import type { ReportOptions } from '../common/run-options.ts';
 export const COURSE_PARTS = ['A', 'B', 'C', 'D'] as const;
 export type CoursePart = (typeof COURSE_PARTS)[number];
 
-/** The supported Go versions. Keep them in step with adapters/go/goroutines/simgo/edits.go. */
-export const SUPPORTED_GO_VERSIONS = ['1.25', '1.26', '1.27'];
-export const SUPPORTED_GO_RANGE_TEXT = `${SUPPORTED_GO_VERSIONS[0]} to ${SUPPORTED_GO_VERSIONS[SUPPORTED_GO_VERSIONS.length - 1]}`;
-/** Go 1.21 is the first that can download another Go. */
+/** The Go that builds a student's Raft. Keep it in step with adapters/go/goroutines/simgo/edits.go. */
+export const SUPPORTED_GO_MINOR = 27;
+/** A course may prescribe an old Go, and 1.21 is the first that can download another. */
 export const MIN_INSTALLED_GO_MINOR = 21;
 
 /** The default number of random runs. */

@@ -6,14 +6,14 @@ import { UsageError } from '../../system/common/exit.ts';
 import type { CommandHost } from '../../system/common/host.ts';
 import { errorForBuildFailure } from './build.ts';
 import { type GoCommand, GO_NOT_FOUND_MESSAGE, runGo } from './go.ts';
-import { MIN_INSTALLED_GO_MINOR, SUPPORTED_GO_RANGE_TEXT } from './options.ts';
+import { MIN_INSTALLED_GO_MINOR, SUPPORTED_GO_MINOR } from './options.ts';
 
 /** The output of `simgo toolchain -json`; see adapters/go/goroutines/simgo/offer.go. */
 type SimgoToolchainAnswer =
   | { readonly program: string; readonly root: string; readonly note: string }
   | { readonly problem: string; readonly offer?: string };
 
-const INSTALL_GO_HINT = `get Go ${SUPPORTED_GO_RANGE_TEXT} from https://go.dev/dl, and put its bin folder first on your PATH; your go.mod can stay as it is`;
+const INSTALL_GO_HINT = `get Go 1.${SUPPORTED_GO_MINOR} from https://go.dev/dl, and put its bin folder first on your PATH; your go.mod can stay as it is`;
 
 /**
  * Finds a supported Go. Calls `onOffer` before it asks or downloads, and throws a `UsageError` if
@@ -52,9 +52,9 @@ async function findInstalledGo(signal: AbortSignal): Promise<GoCommand> {
   const { stdout, problem } = await runGo({ program: 'go' }, ['version'], signal);
   const version = /\bgo1\.(\d+)\S*/.exec(stdout);
   const minor = Number(version?.[1]);
-  if (minor > MIN_INSTALLED_GO_MINOR) return { program: 'go' };
-  // Go 1.21 rejects the kit's go.mod, so turn modules off; simgo needs none.
-  if (minor === MIN_INSTALLED_GO_MINOR) return { program: 'go', settings: { GO111MODULE: 'off' } };
+  if (minor >= SUPPORTED_GO_MINOR) return { program: 'go' };
+  // An older Go rejects the kit's go.mod, so turn modules off; simgo needs none.
+  if (minor >= MIN_INSTALLED_GO_MINOR) return { program: 'go', settings: { GO111MODULE: 'off' } };
   const but =
     problem === GO_NOT_FOUND_MESSAGE
       ? problem

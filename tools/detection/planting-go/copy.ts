@@ -132,7 +132,7 @@ export function go(folder: string, words: readonly string[]): string {
     encoding: 'utf8',
   });
   if (error !== undefined) {
-    const hint = 'install Go 1.26 from https://go.dev/dl';
+    const hint = 'install Go 1.27 from https://go.dev/dl';
     throw new UsageError(`cannot run go: ${error.message}`, hint);
   }
   if (status !== 0) throw new GoError(words, stderr || stdout);

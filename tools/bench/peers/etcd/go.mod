@@ -1,11 +1,11 @@
 module whitewater/bench
 
-go 1.23
+go 1.27
 
 require go.etcd.io/raft/v3 v3.6.0
 
 require (
 	github.com/gogo/protobuf v1.3.2 // indirect
 	github.com/golang/protobuf v1.5.4 // indirect
-	google.golang.org/protobuf v1.33.0 // indirect
+	google.golang.org/protobuf v1.36.12 // indirect
 )
