@@ -57,9 +57,8 @@ func TestAGuessedWriteChangesNothing(t *testing.T) {
 	}
 }
 
-// A select starts a timer only in modules of Go 1.23 or later, and this one is older.
 func TestAddressesDoNotOrderTimers(t *testing.T) {
-	if output, err := outputOf("differing orders", "GODEBUG=asynctimerchan=0"); err != nil || output != "1" {
+	if output, err := outputOf("differing orders"); err != nil || output != "1" {
 		t.Errorf("one seed gives %s orders (%v)", output, err)
 	}
 }

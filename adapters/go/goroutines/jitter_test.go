@@ -1,5 +1,8 @@
 //go:build simgo
 
+// As in a module that names a Go before 1.24, where rand.Seed has an effect.
+//go:debug randseednop=0
+
 package goroutines
 
 import (

@@ -1,4 +1,4 @@
-//go:build simgo && go1.25 && linux && (amd64 || arm64)
+//go:build simgo && linux && (amd64 || arm64)
 
 package sockets
 

@@ -4,12 +4,9 @@ package main
 
 // Which Go builds: the installed one if it works, and otherwise a supported one from the user's cache.
 
-import (
-	"fmt"
-	"slices"
-)
+import "fmt"
 
-// offered is the release that simgo offers to download. As the newest one, it builds most modules.
+// offered is the release that simgo offers to download.
 var offered = "go1.27.5"
 
 // A choice is a toolchain that works, with its edited files by path.
@@ -52,8 +49,8 @@ func choose(installed toolchain, mayDownload func(problem error) bool) (choice, 
 // prepare edits a toolchain's files, or says why that toolchain does not work.
 func prepare(t toolchain) (choice, error) {
 	name := t.GOVERSION
-	if t.minor() < versions[0].minor {
-		return choice{}, fmt.Errorf("the deterministic runtime is made for %s, and yours is %s", supported(), name)
+	if t.minor() < supported {
+		return choice{}, fmt.Errorf("the deterministic runtime is made for Go 1.%d, and yours is %s", supported, name)
 	}
 	if t.isInModuleCache() {
 		var err error
@@ -61,22 +58,17 @@ func prepare(t toolchain) (choice, error) {
 			return choice{}, fmt.Errorf("cannot copy %s out of the module cache: %w", name, err)
 		}
 	}
-	index := slices.IndexFunc(versions, func(v version) bool { return v.minor == t.minor() })
-	isNewer := index < 0
-	if isNewer {
-		index = len(versions) - 1
-	}
-	files, err := t.editedFiles(versions[index])
+	files, err := t.editedFiles()
 	if err != nil {
 		return choice{}, fmt.Errorf("the runtime patches do not apply to %s: %w", name, err)
 	}
 	chosen := choice{toolchain: t, files: files}
-	if !isNewer {
+	if t.minor() == supported {
 		return chosen, nil
 	}
 	if err := selfTestOnce(chosen); err != nil {
 		return choice{}, fmt.Errorf("%s failed the determinism self-test: %w", name, err)
 	}
-	chosen.note = fmt.Sprintf("Whitewater was tested with %s. Your %s is newer, and passed a determinism self-test", supported(), name)
+	chosen.note = fmt.Sprintf("Whitewater was tested with Go 1.%d. Your %s is newer, and passed a determinism self-test", supported, name)
 	return chosen, nil
 }

@@ -3,7 +3,6 @@ package main
 import (
 	"os"
 	"path/filepath"
-	"slices"
 	"strings"
 	"testing"
 )
@@ -14,7 +13,7 @@ func no(error) bool  { return false }
 // oldGo is the real go command under the name of an old one.
 func oldGo() toolchain {
 	old := must(installedGo())
-	old.GOVERSION = "go1.24.4"
+	old.GOVERSION = "go1.26.8"
 	return old
 }
 
@@ -26,8 +25,7 @@ func wantError(t *testing.T, err error, text string) {
 }
 
 func TestTheOfferedGoIsSupported(t *testing.T) {
-	minor := toolchain{GOVERSION: offered}.minor()
-	if !slices.ContainsFunc(versions, func(v version) bool { return v.minor == minor }) {
+	if (toolchain{GOVERSION: offered}).minor() != supported {
 		t.Error(offered)
 	}
 }
@@ -101,7 +99,7 @@ func TestAChangedRuntimeGetsTheOffer(t *testing.T) {
 	emptyCache(t)
 	changed := mockNewerGo(t)
 	check(os.WriteFile(filepath.Join(changed.GOROOT, "src", edits[0].file), []byte("package runtime"), 0o600))
-	for _, changed.GOVERSION = range []string{"go1.26.1", "go1.100rc1", "devel go1.100-0a1b2c"} {
+	for _, changed.GOVERSION = range []string{"go1.27.1", "go1.100rc1", "devel go1.100-0a1b2c"} {
 		_, err := chooseAloud(changed, no)
 		wantError(t, err, "0 times instead of once\nTo let Go download")
 	}

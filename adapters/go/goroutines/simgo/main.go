@@ -8,7 +8,8 @@
 // For a tool that ignores overlays, `simgo edits FOLDER` writes those copies at their paths below GOROOT.
 // `simgo toolchain` prints that GOROOT, and with -download gets a supported Go if it needs one.
 //
-// Go 1.21 must be able to compile this command. Each file says so, and `go vet` checks it.
+// Go 1.21 must be able to compile this command, so that `whitewater lab` can offer the download to a student
+// whose course prescribes an old Go. Each file says so, and `go vet` checks it.
 package main
 
 import (

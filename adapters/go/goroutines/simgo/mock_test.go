@@ -56,11 +56,11 @@ func failIf(behaviour string) {
 
 var goProgram = "bin/go" + map[string]string{"windows": ".exe"}[runtime.GOOS]
 
-// mockFiles are a toolchain to which the edits of a version apply.
-func mockFiles(release string, v version) map[string]string {
+// mockFiles are a toolchain to which the edits apply.
+func mockFiles(release string) map[string]string {
 	files := map[string]string{"VERSION": release, "bin/gofmt": "", "pkg/tool/none": "", "lib/none": ""}
 	files[goProgram] = string(must(os.ReadFile(must(os.Executable()))))
-	for _, e := range v.allEdits() {
+	for _, e := range allEdits() {
 		files["src/"+e.file] += e.old + "\n"
 	}
 	return files
@@ -68,7 +68,7 @@ func mockFiles(release string, v version) map[string]string {
 
 func mockNewerGo(t *testing.T) toolchain {
 	newer := toolchain{GOVERSION: "go1.100rc1", GOROOT: filepath.Join(t.TempDir(), "new go")}
-	check(writeTree(newer.GOROOT, "", mockFiles(newer.GOVERSION, versions[len(versions)-1])))
+	check(writeTree(newer.GOROOT, "", mockFiles(newer.GOVERSION)))
 	check(os.Chmod(filepath.Join(newer.GOROOT, goProgram), 0o700))
 	return newer
 }
@@ -83,9 +83,9 @@ type proxy struct {
 // mockDownload gives the test empty caches, and leaves Go no other host to ask.
 func mockDownload(t *testing.T) *proxy {
 	emptyCache(t)
-	set(t, &offered, fmt.Sprintf("go1.%d.999", versions[0].minor))
+	set(t, &offered, fmt.Sprintf("go1.%d.999", supported))
 	version := fmt.Sprintf("v0.0.1-%s.%s-%s", offered, runtime.GOOS, runtime.GOARCH)
-	archive, sum := moduleZip("golang.org/toolchain@"+version, mockFiles(offered, versions[0]))
+	archive, sum := moduleZip("golang.org/toolchain@"+version, mockFiles(offered))
 	key, files := checksumDatabase("golang.org/toolchain", version, sum)
 	p := &proxy{files: files, zipPath: "/golang.org/toolchain/@v/" + version + ".zip"}
 	files[p.zipPath] = archive

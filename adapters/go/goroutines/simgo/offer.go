@@ -18,7 +18,7 @@ import (
 // chooseAloud prints the note of a choice, and adds advice to an error.
 func chooseAloud(installed toolchain, mayDownload func(problem error) bool) (choice, error) {
 	chosen, err := choose(installed, mayDownload)
-	install := fmt.Sprintf("install %s from https://go.dev/dl, and put it first on your PATH", supported())
+	install := fmt.Sprintf("install Go 1.%d from https://go.dev/dl, and put it first on your PATH", supported)
 	if errors.As(err, &needsDownload{}) {
 		// A build in the project file may run in another folder than the user's.
 		folder, _ := os.Getwd()

@@ -2,7 +2,7 @@
 
 package main
 
-// Builds and runs the program in selftest/ with a Go that is newer than all known ones.
+// Builds and runs the program in selftest/ with a Go that is newer than the supported one.
 
 import (
 	"context"

@@ -7,13 +7,11 @@ import (
 	"testing"
 )
 
-// asNewer makes the real Go newer than all that simgo knows.
+// asNewer makes the real Go newer than the supported one.
 func asNewer(t *testing.T) toolchain {
 	emptyCache(t)
 	installed := must(installedGo())
-	if index := slices.IndexFunc(versions, func(v version) bool { return v.minor == installed.minor() }); index >= 0 {
-		set(t, &versions, []version{{installed.minor() - 1, versions[index].edits}})
-	}
+	set(t, &supported, installed.minor()-1)
 	return installed
 }
 

@@ -5,7 +5,6 @@ package main
 import (
 	"encoding/json"
 	"errors"
-	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -73,8 +72,4 @@ func (t toolchain) command(arguments ...string) *exec.Cmd {
 	command := exec.Command(t.program(), arguments...)
 	command.Env = append(os.Environ(), "GOROOT="+t.GOROOT, "GOTOOLCHAIN=local")
 	return command
-}
-
-func supported() string {
-	return fmt.Sprintf("Go 1.%d to 1.%d", versions[0].minor, versions[len(versions)-1].minor)
 }

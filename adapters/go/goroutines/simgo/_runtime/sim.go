@@ -263,14 +263,8 @@ func simWoken(gp *g) {
 		unlock(&root.lock)
 	}
 	for s := gp.waiting; s != nil; s = s.waitlink {
-		simClear(&s.elem) // it points into the stack
+		s.elem = maybeTraceablePtr{} // it points into the stack
 	}
 	gp.waiting, gp.activeStackChans = nil, false
 	goexit1()
-}
-
-// simClear needs no name for the type, which differs between versions of Go.
-func simClear[T any](value *T) {
-	var zero T
-	*value = zero
 }

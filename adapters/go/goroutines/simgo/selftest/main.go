@@ -1,4 +1,4 @@
-//go:build simgo && go1.25
+//go:build simgo && go1.27
 
 // Command selftest checks that only the seed decides what a node does in the edited runtime.
 // It exits with status 2 if not. Its output must be the same in every process.
