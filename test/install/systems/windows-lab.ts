@@ -7,12 +7,25 @@ import { layOut } from '../../lab/course.ts';
 import { printedCommand } from './windows-commands.ts';
 import type { Wine } from './wine.ts';
 
+/** Compiles the installed Go for Windows, because conda-forge's build is too old for the kit. */
+async function installGo(home: Wine): Promise<void> {
+  await home.linux.with({ TARGET: join(home.packageFolder, '../../../go') }).run(
+    `mkdir -p "$TARGET"/{bin,pkg/tool/windows_amd64}
+     root=$(go env GOROOT)
+     cp -RL --no-preserve=mode "$root"/{src,lib,VERSION,go.env} "$TARGET"
+     cp -RL --no-preserve=mode "$root/pkg/include" "$TARGET/pkg"
+     export GOOS=windows GOARCH=amd64
+     go build -trimpath -o "$TARGET/bin" cmd/go
+     go build -trimpath -pgo=off -o "$TARGET/pkg/tool/windows_amd64" cmd/{asm,compile,link}`,
+  );
+}
+
 export async function checkLab(home: Wine): Promise<void> {
-  await home.install('go', 'go=1.26');
+  await installGo(home);
   const ofLinux = ['GOPATH', 'GOCACHE', 'GOMODCACHE', 'GOTMPDIR', 'GOENV', 'GOFLAGS'];
   const wine = home.with({
     ...Object.fromEntries(ofLinux.map((name) => [name, undefined])),
-    GOROOT: 'C:\\Program Files\\go\\go',
+    GOROOT: 'C:\\Program Files\\go',
   });
   // Under Wine, Go cannot delete its work folder. `lab` would clear the variable.
   await wine.run('go env -w GOFLAGS=-work');
