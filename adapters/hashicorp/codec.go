@@ -17,8 +17,8 @@ func decode(data []byte, pointer any) { (*decoder)(&data).value(reflect.ValueOf(
 func appendValue(data []byte, v reflect.Value) []byte {
 	switch v.Kind() {
 	case reflect.Struct:
-		for i := range v.NumField() {
-			if field := v.Field(i); field.CanSet() {
+		for _, field := range v.Fields() {
+			if field.CanSet() {
 				data = appendValue(data, field)
 			}
 		}
@@ -48,8 +48,8 @@ type decoder []byte
 
 func (d *decoder) value(v reflect.Value) {
 	if v.Kind() == reflect.Struct {
-		for i := range v.NumField() {
-			if field := v.Field(i); field.CanSet() {
+		for _, field := range v.Fields() {
+			if field.CanSet() {
 				d.value(field)
 			}
 		}

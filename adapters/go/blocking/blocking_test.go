@@ -27,7 +27,7 @@ func (p *puppet) Do(call *protocol.Call) error {
 	if call.Call == "tick" {
 		p.host.Out.Log = append(p.host.Out.Log, "tick")
 	}
-	for _, word := range strings.Fields(call.Data) {
+	for word := range strings.FieldsSeq(call.Data) {
 		switch word {
 		case "term":
 			p.status.Term++

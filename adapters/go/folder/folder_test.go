@@ -30,7 +30,7 @@ func open(t *testing.T, image string) *Folder {
 
 // run returns the last image.
 func run(f *Folder, steps string) (image string, err error) {
-	for _, step := range strings.Split(steps, "; ") {
+	for step := range strings.SplitSeq(steps, "; ") {
 		words := append(strings.Fields(step), "")
 		path, other := filepath.Join(f.Path, words[1]), filepath.Join(f.Path, words[2])
 		switch words[0] {
@@ -84,7 +84,7 @@ func TestACrashLeavesWhatWasSynced(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, line := range strings.Split(string(cases), "\n") {
+	for line := range strings.SplitSeq(string(cases), "\n") {
 		if steps, want, isCase := strings.Cut(line, " => "); isCase {
 			image, err := run(open(t, ""), steps)
 			if got := restored(t, image); got != want || err != nil {

@@ -22,7 +22,7 @@ type About struct {
 
 	// Reports has "status", "messages" and "writes", or some of them. An empty list is a black box,
 	// and nil stands for all three.
-	Reports []string `json:"reports"`
+	Reports []string `json:"reports,omitzero"`
 	// FailOn is the weakest evidence that fails a test: "outcome", "act" (the default) or "convention".
 	FailOn  string   `json:"failOn,omitempty"`
 	Waivers []Waiver `json:"waivers,omitempty"`
@@ -67,16 +67,10 @@ func (a *About) Has(report string) bool {
 	return a.Reports == nil || slices.Contains(a.Reports, report)
 }
 
-// MarshalJSON leaves out Reports only if it is nil, which no tag can say in Go 1.22.
+// MarshalJSON writes Can and Options as lists, even if they are nil.
 func (a About) MarshalJSON() ([]byte, error) {
 	type fields About
-	about := struct {
-		fields
-		Reports *[]string `json:"reports,omitempty"`
-	}{fields: fields(a)}
-	if a.Reports != nil {
-		about.Reports = &a.Reports
-	}
+	about := fields(a)
 	about.Can, about.Options = append([]string{}, a.Can...), append([]string{}, a.Options...)
 	return json.Marshal(about)
 }

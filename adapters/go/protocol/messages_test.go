@@ -38,7 +38,7 @@ func TestTypesMatchTheSchema(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, text := range bytes.Split(bytes.TrimSpace(samples), []byte{'\n'}) {
+	for text := range bytes.SplitSeq(bytes.TrimSpace(samples), []byte{'\n'}) {
 		var sample struct {
 			Type  string
 			Value json.RawMessage

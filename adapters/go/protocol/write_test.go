@@ -11,9 +11,9 @@ import (
 func fillSome(v reflect.Value, random *rand.Rand) {
 	switch v.Kind() {
 	case reflect.Struct:
-		for i := range v.NumField() {
-			if v.Field(i).CanSet() && random.IntN(2) == 0 {
-				fillSome(v.Field(i), random)
+		for _, field := range v.Fields() {
+			if field.CanSet() && random.IntN(2) == 0 {
+				fillSome(field, random)
 			}
 		}
 	case reflect.Pointer:

@@ -69,7 +69,7 @@ func TestStreamIsCutAfterEachMessage(t *testing.T) {
 		{func(*Stream) (any, error) { return nil, nil }, "{}|{}", "{}=|{}="},
 	} {
 		conn := &cutter{decode: c.decode}
-		for _, data := range strings.Split(c.writes, "|") {
+		for data := range strings.SplitSeq(c.writes, "|") {
 			conn.write([]byte(data), false)
 		}
 		conn.write(nil, true)
@@ -112,7 +112,7 @@ func TestUnreadableBytesNameTheirConnection(t *testing.T) {
 		"\xff" + strings.Repeat("|a", 30): "it still waits for more bytes",
 	} {
 		conn := &cutter{decode: decodeSized}
-		for _, data := range strings.Split(writes, "|") {
+		for data := range strings.SplitSeq(writes, "|") {
 			conn.write([]byte(data), false)
 		}
 		if got := conn.unreadable(end{acceptor: 1, port: 9000}, conn.err); !strings.Contains(got, want) {

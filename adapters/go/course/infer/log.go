@@ -66,8 +66,8 @@ func (in *inference) listsOfSamples() (paths []string) {
 func (in *inference) place(path string) (all []placed) {
 	for _, s := range in.samples {
 		list := listAt(s.Copy, path)
-		for at := len(list.Rows) - 1; at >= 0; at-- {
-			if known, _ := in.commandIn(list.Rows[at]); known != nil && known.isApplied {
+		for at, row := range slices.Backward(list.Rows) {
+			if known, _ := in.commandIn(row); known != nil && known.isApplied {
 				all = append(all, placed{s, list, known.index - int64(at)})
 				break
 			}

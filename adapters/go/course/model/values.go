@@ -188,8 +188,8 @@ func isEntry(t reflect.Type, depth int) bool {
 	if t.Kind() != reflect.Struct || !isOwn(t) {
 		return false
 	}
-	for i := range t.NumField() {
-		if field := t.Field(i).Type; field.Kind() == reflect.Interface && field.NumMethod() == 0 || depth > 0 && isEntry(field, depth-1) {
+	for field := range t.Fields() {
+		if field.Type.Kind() == reflect.Interface && field.Type.NumMethod() == 0 || depth > 0 && isEntry(field.Type, depth-1) {
 			return true
 		}
 	}

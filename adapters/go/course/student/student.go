@@ -135,12 +135,12 @@ func shape(function reflect.Type) (letters string) {
 		}
 		return "?"
 	}
-	for i := range function.NumIn() {
-		letters += letter(function.In(i))
+	for in := range function.Ins() {
+		letters += letter(in)
 	}
 	letters += ":"
-	for i := range function.NumOut() {
-		letters += letter(function.Out(i))
+	for out := range function.Outs() {
+		letters += letter(out)
 	}
 	return letters
 }
@@ -212,8 +212,8 @@ func (r *Raft) Handler(name string, args []byte) (Handler, bool) {
 
 // TakesBytes reports whether the arguments of any RPC can hold a snapshot.
 func (r *Raft) TakesBytes() bool {
-	for i := range r.Value.NumMethod() {
-		if t := r.Value.Method(i).Type(); t.NumIn() == 2 && t.In(1).Kind() == reflect.Pointer && holdsBytes(t.In(0), 3) {
+	for _, method := range r.Value.Methods() {
+		if t := method.Type(); t.NumIn() == 2 && t.In(1).Kind() == reflect.Pointer && holdsBytes(t.In(0), 3) {
 			return true
 		}
 	}
