@@ -25,9 +25,11 @@ export function setupGoStepFor(folder: string): string | undefined {
 
 /**
  * The minor Go version in a go.mod or go.work, such as 27 for `go 1.27.5`, or 0 without a file.
- * Like actions/setup-go, it prefers a `toolchain` line.
+ * Like actions/setup-go, it prefers a `toolchain` line. The kit's own go.mod also gives 0, so that
+ * a second `init` writes the same workflows as the first.
  */
 function goMinorVersionIn(path: string): number {
   const text = readTextIfPossible(path) ?? '';
+  if (/^module whitewater\s*$/m.test(text)) return 0;
   return Number((/^toolchain go1\.(\d+)/m.exec(text) ?? /^go 1\.(\d+)/m.exec(text))?.[1] ?? 0);
 }
