@@ -111,21 +111,25 @@ lint_c() {
   local sources others file standard
   mapfile -t sources < <(find c libraft/{src,reports} -name '*.c' -not -path '*/build/*')
   mapfile -t others < <(find c libraft/{src,reports} \( -name '*.h' -o -name '*.cpp' \) -not -path '*/build/*')
-  if ! clang-format --dry-run --Werror "${sources[@]}" "${others[@]}"; then
-    echo 'not formatted; in adapters/, type: clang-format -i FILE' >&2
+  if ! clang-format-22 --dry-run --Werror "${sources[@]}" "${others[@]}"; then
+    echo 'not formatted; in adapters/, type: clang-format-22 -i FILE' >&2
     return 1
   fi
+  # Not every GCC has backtrace.h, so the system's comes last.
+  local folder headers=()
+  for folder in "$(gcc -print-file-name=include)" /usr/lib/gcc/*/*/include; do headers+=(-idirafter "$folder"); done
   # Callbacks ignore parameters, and a field that is left out is 0 on purpose.
-  local flags=(-D_GNU_SOURCE -Ic/kit -idirafter "$(gcc -print-file-name=include)" -Werror -Wall -Wextra
+  local flags=(-D_GNU_SOURCE -Ic/kit "${headers[@]}" -Werror -Wall -Wextra
     -Wshadow -Wconversion -Wno-unused-parameter -Wno-missing-field-initializers
     '-DLIBRARY_VERSION="0"' '-DADAPTER_FOLDER="src"')
-  gcc -std=gnu11 -fsyntax-only "${flags[@]}" "${sources[@]}"
-  g++ -std=gnu++17 -fsyntax-only "${flags[@]}" -x c++ c/{kit,src}/*.c c/tests/*.cpp
+  gcc -std=gnu23 -fsyntax-only "${flags[@]}" "${sources[@]}"
+  g++ -std=gnu++23 -fsyntax-only "${flags[@]}" -x c++ c/{kit,src}/*.c c/tests/*.cpp
   # One file at a time, because the check of va_list raises false alarms in all but the first.
+  # That check does not know the builtin behind C23's va_start, so it gets the older one.
   for file in "${sources[@]}" c/tests/*.cpp; do
-    [[ $file == *.c ]] && standard=gnu11 || standard=gnu++20
-    clang-tidy --quiet "$file" -- "-std=$standard" "${flags[@]}" -fno-caret-diagnostics \
-      -Xclang -analyzer-config -Xclang mode=shallow
+    [[ $file == *.c ]] && standard=gnu23 || standard=gnu++23
+    clang-tidy-22 --quiet "$file" -- "-std=$standard" "${flags[@]}" -fno-caret-diagnostics \
+      -D__builtin_c23_va_start=__builtin_va_start -Xclang -analyzer-config -Xclang mode=shallow
   done
 }
 

@@ -1,6 +1,8 @@
-cmake_minimum_required(VERSION 3.16)
+cmake_minimum_required(VERSION 4.4)
 # For C++, add CXX.
 project(adapter LANGUAGES C)
+set(CMAKE_C_STANDARD 23)
+set(CMAKE_CXX_STANDARD 23)
 
 option(WHITEWATER_SANITIZE "Build with AddressSanitizer" OFF)
 

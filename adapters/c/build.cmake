@@ -1,4 +1,5 @@
 # Configures and builds in one command, for "build" in whitewater.config.json: cmake -P build.cmake
+cmake_minimum_required(VERSION 4.4)
 
 function(run_cmake)
   execute_process(COMMAND "${CMAKE_COMMAND}" ${ARGN} WORKING_DIRECTORY "${CMAKE_CURRENT_LIST_DIR}"

@@ -1,5 +1,6 @@
-cmake_minimum_required(VERSION 3.16)
+cmake_minimum_required(VERSION 4.4)
 project(libraft-adapter LANGUAGES C)
+set(CMAKE_C_STANDARD 23)
 
 option(WHITEWATER_SANITIZE "Build with AddressSanitizer" OFF)
 

@@ -10,10 +10,12 @@ if(NOT JANSSON_FOLDER OR NOT JANSSON)
   message(FATAL_ERROR "Jansson is missing: type `apt install libjansson-dev` or `brew install jansson`.")
 endif()
 
-# Clang can use GCC's copy.
+# Clang can use GCC's copy. A GCC without one, such as conda-forge's, can use that of the system's GCC.
 execute_process(COMMAND gcc -print-file-name= OUTPUT_VARIABLE gcc_folder OUTPUT_STRIP_TRAILING_WHITESPACE)
-find_file(BACKTRACE_HEADER backtrace.h HINTS "${gcc_folder}/include")
-find_library(BACKTRACE backtrace HINTS "${gcc_folder}")
+file(GLOB system_gcc_folders "/usr/lib/gcc/${CMAKE_SYSTEM_PROCESSOR}-linux-gnu/*")
+list(SORT system_gcc_folders COMPARE NATURAL ORDER DESCENDING)
+find_file(BACKTRACE_HEADER backtrace.h HINTS "${gcc_folder}" PATHS ${system_gcc_folders} PATH_SUFFIXES include)
+find_library(BACKTRACE backtrace HINTS "${gcc_folder}" PATHS ${system_gcc_folders})
 if(NOT BACKTRACE_HEADER OR NOT BACKTRACE)
   message(FATAL_ERROR "libbacktrace is missing: install it from https://github.com/ianlancetaylor/libbacktrace, or type `apt install gcc`.")
 endif()
@@ -28,6 +30,8 @@ add_library(whitewater OBJECT
 target_include_directories(whitewater
   PUBLIC . "${JANSSON_FOLDER}"
   PRIVATE "${CMAKE_CURRENT_BINARY_DIR}/include")
+# Only for the kit itself. A library in an older dialect can include its headers.
+target_compile_features(whitewater PRIVATE c_std_23)
 target_compile_definitions(whitewater PRIVATE _GNU_SOURCE)
 # Stacks tell the kit, the adapter and the library apart by their files.
 target_compile_options(whitewater PUBLIC -g)

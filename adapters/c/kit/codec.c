@@ -60,14 +60,14 @@ static json_t *encode_list(const ww_field *field, const char *items, size_t coun
 static json_t *encode_field(const ww_field *field, const char *owner) {
   const char *place = owner + field->offset;
   if (field->form == WW_FLAGGED) {
-    return *(const bool *)(owner + field->companion) ? encode_item(field, place) : NULL;
+    return *(const bool *)(owner + field->companion) ? encode_item(field, place) : nullptr;
   }
   if (field->form == WW_VALUE) {
     bool is_present = field->is_required || !is_zero(place, size_of_item(field));
-    return is_present ? encode_item(field, place) : NULL;
+    return is_present ? encode_item(field, place) : nullptr;
   }
   const char *target = *(const char *const *)place;
-  if (!target) return field->is_required ? json_array() : NULL;
+  if (!target) return field->is_required ? json_array() : nullptr;
   if (field->form == WW_POINTER) return encode_item(field, target);
   return encode_list(field, target, *(const size_t *)(owner + field->companion));
 }

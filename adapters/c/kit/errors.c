@@ -24,6 +24,7 @@ bool ww_storage_fails(ww_access access) {
 ww_call_when ww_write_fails_late(void) {
   ww_node *node = ww_current();
   ww_call_when when = node->write_fails_when;
+  // NOLINTNEXTLINE(clang-analyzer-optin.core.EnumCastOutOfRange): 0 is none.
   node->write_fails_when = (ww_call_when)0;
   return when;
 }

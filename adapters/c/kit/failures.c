@@ -53,24 +53,23 @@ WW_C_NAME const char *__asan_default_options(void) {
 }
 
 // The function of the C library that one in this file has replaced.
-__attribute__((noreturn)) static void really_exit(const char *function, int status) {
+[[noreturn]] static void really_exit(const char *function, int status) {
   ((void (*)(int))dlsym(RTLD_NEXT, function))(status);
   __builtin_unreachable();
 }
 
-__attribute__((noreturn)) static void leave(cause why) {
+[[noreturn]] static void leave(cause why) {
   if (!ww_running) {
     fprintf(stderr, "Error: %s\n", failure.message);
     really_exit("_exit", EXIT_FAILURE);
   }
-  ww_running = NULL;
+  ww_running = nullptr;
   failure.why = why;
   ww_take_trace(&failure.trace);
   siglongjmp(way_out, 1);
 }
 
-__attribute__((noreturn, format(printf, 2, 3))) static void fail(cause why, const char *format,
-                                                                 ...) {
+[[noreturn, gnu::format(printf, 2, 3)]] static void fail(cause why, const char *format, ...) {
   va_list arguments;
   va_start(arguments, format);
   vsnprintf(failure.message, sizeof failure.message, format, arguments);
@@ -102,7 +101,7 @@ WW_REPLACE(void, __assert_fail,
   fail(GAVE_UP, "assertion failed: %s", condition);
 }
 
-__attribute__((noreturn)) static void on_exit_call(const char *function, int status) {
+[[noreturn]] static void on_exit_call(const char *function, int status) {
   if (!ww_running) really_exit(function, status);
   fail(GAVE_UP, "%s(%d) was called", function, status);
 }
@@ -149,13 +148,13 @@ void ww_catch_failures(void) {
   stack_t stack = {};
   stack.ss_sp = handler_stack;
   stack.ss_size = sizeof handler_stack;
-  sigaltstack(&stack, NULL);
+  sigaltstack(&stack, nullptr);
   struct sigaction action = {};
   action.sa_handler = on_signal;
   // The handler never returns, so it must not block its signal.
   action.sa_flags = SA_ONSTACK | SA_NODEFER;
   for (size_t i = 0; i < sizeof SIGNALS / sizeof *SIGNALS; i++) {
-    sigaction(SIGNALS[i].number, &action, NULL);
+    sigaction(SIGNALS[i].number, &action, nullptr);
   }
   if (__sanitizer_set_death_callback) __sanitizer_set_death_callback(on_sanitizer_report);
 }
@@ -178,7 +177,7 @@ static json_t *answer_to_failure(const ww_node *node) {
     frames.library[0] = failure.assertion;
   }
   const char *message = with_place(failure.message, place);
-  failure.assertion.function = NULL;
+  failure.assertion.function = nullptr;
   bool is_only_adapter = frames.innermost && frames.library_count == 0;
   bool is_deliberate = failure.why == GAVE_UP || failure.why == PANICKED;
   ww_stack stack = {WW_STACK_AT_PANIC, frames.library, frames.library_count};
@@ -189,7 +188,7 @@ static json_t *answer_to_failure(const ww_node *node) {
     output.adapter_error = message;
   } else {
     output.panic = is_only_adapter ? failure.message : message;
-    output.stacks = stack.frames_count > 0 ? &stack : NULL;
+    output.stacks = stack.frames_count > 0 ? &stack : nullptr;
     output.stacks_count = 1;
   }
   return ww_encode(&ww_output_type, &output);
@@ -199,6 +198,6 @@ json_t *ww_guard(ww_node *node, ww_callback *work, void *context) {
   if (sigsetjmp(way_out, 0) != 0) return answer_to_failure(node);
   ww_running = node;
   work(context);
-  ww_running = NULL;
-  return NULL;
+  ww_running = nullptr;
+  return nullptr;
 }

@@ -101,8 +101,8 @@ extern ww_node *ww_running;
 // memory.c
 void *ww_allocate(size_t size);
 void ww_free_scratch(void);
-const char *ww_format(const char *format, va_list arguments) __attribute__((format(printf, 1, 0)));
-const char *ww_text(const char *format, ...) __attribute__((format(printf, 1, 2)));
+[[gnu::format(printf, 1, 0)]] const char *ww_format(const char *format, va_list arguments);
+[[gnu::format(printf, 1, 2)]] const char *ww_text(const char *format, ...);
 
 // turns.c
 ww_node *ww_new_node(const ww_call *start);

@@ -35,7 +35,7 @@ void ww_free_scratch(void) {
 const char *ww_format(const char *format, va_list arguments) {
   va_list copy;
   va_copy(copy, arguments);
-  int length = vsnprintf(NULL, 0, format, copy);
+  int length = vsnprintf(nullptr, 0, format, copy);
   va_end(copy);
   if (length < 0) return format;
   char *text = (char *)ww_scratch((size_t)length + 1, 1);

@@ -33,7 +33,7 @@ static void post(const ww_message *message, const char *role, int64_t request) {
 }
 
 void ww_send(const ww_message *message) {
-  post(message, NULL, 0);
+  post(message, nullptr, 0);
 }
 
 void ww_respond(int64_t request, const ww_message *message) {
@@ -50,7 +50,7 @@ static void finish(ww_open_request *request, const ww_bytes *response) {
 }
 
 static void time_out(void *request) {
-  finish((ww_open_request *)request, NULL);
+  finish((ww_open_request *)request, nullptr);
 }
 
 void ww_request(const ww_message *message, int64_t timeout_nanoseconds, ww_response_callback *done,
@@ -101,7 +101,7 @@ void ww_deliver(ww_node *node, const json_t *envelope) {
 
 bool ww_lose_request(ww_node *node, const json_t *envelope) {
   int64_t request = number_in(envelope, "request");
-  finish_open(node, request, NULL);
+  finish_open(node, request, nullptr);
   return request != 0 || number_in(envelope, "response") != 0;
 }
 

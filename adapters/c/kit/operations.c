@@ -10,7 +10,7 @@ static void add_returned(const char *request, const char *error) {
 void ww_end_operation(ww_node *node) {
   if (!node->is_deferred) add_returned(node->call->request, node->refusal);
   node->is_deferred = false;
-  node->refusal = NULL;
+  node->refusal = nullptr;
 }
 
 int64_t ww_defer(void) {

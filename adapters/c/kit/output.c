@@ -13,8 +13,8 @@ void ww_merge(json_t **output, json_t *later) {
     return;
   }
   if (json_object_get(later, "restored")) json_object_del(*output, "applied");
-  const char *name = NULL;
-  json_t *value = NULL;
+  const char *name = nullptr;
+  json_t *value = nullptr;
   json_object_foreach(later, name, value) {
     json_t *earlier = json_object_get(*output, name);
     bool is_whole = strcmp(name, "restored") == 0 || strcmp(name, "progress") == 0;
@@ -65,7 +65,7 @@ void ww_violate(const char *rule, const char *format, ...) {
 
 static void hold_output(ww_node *node) {
   if (node->output) json_array_append_new(node->held, node->output);
-  node->output = NULL;
+  node->output = nullptr;
 }
 
 static ww_pending_write *hold_write(const ww_write *write) {
@@ -110,7 +110,7 @@ void ww_apply(const ww_entry *entry) {
 }
 
 void ww_restore(const char *const *commands, size_t count) {
-  static const char *const none[] = {NULL};
+  static const char *const none[] = {nullptr};
   ww_output output = {.restored = count > 0 ? commands : none, .restored_count = count};
   add(&output);
 }

@@ -35,8 +35,8 @@ static void add_lines(char *text, size_t size) {
   for (size_t i = 0; i < size; i++) {
     if (text[i] == '\0') text[i] = ' ';
   }
-  char *rest = NULL;
-  for (char *line = strtok_r(text, "\n", &rest); line; line = strtok_r(NULL, "\n", &rest)) {
+  char *rest = nullptr;
+  for (char *line = strtok_r(text, "\n", &rest); line; line = strtok_r(nullptr, "\n", &rest)) {
     add_line(line);
   }
 }
@@ -89,6 +89,6 @@ void ww_own(const char *name, const char *format, ...) {
 json_t *ww_with_remarks(json_t *answer) {
   if (is_diverted) collect();
   if (remarks) ww_merge(&answer, remarks);
-  remarks = NULL;
+  remarks = nullptr;
   return answer;
 }

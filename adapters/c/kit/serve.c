@@ -20,14 +20,15 @@ static ssize_t read_calls(void *cookie, char *buffer, size_t size) {
 }
 
 // What the library prints goes to standard error, also from its static constructors.
-__attribute__((constructor(101))) static void take_standard_streams(void) {
+[[gnu::constructor(101)]] static void take_standard_streams(void) {
   cookie_io_functions_t functions = {read_calls};
   calls_descriptor = fcntl(STDIN_FILENO, F_DUPFD_CLOEXEC, 3);
-  calls = fopencookie(NULL, "r", functions);
+  calls = fopencookie(nullptr, "r", functions);
   answers = fdopen(fcntl(STDOUT_FILENO, F_DUPFD_CLOEXEC, 3), "w");
   dup2(STDERR_FILENO, STDOUT_FILENO);
-  dup2(open("/dev/null", O_RDONLY | O_CLOEXEC), STDIN_FILENO);
-  setvbuf(stdout, NULL, _IOLBF, 0);
+  int nothing = open("/dev/null", O_RDONLY | O_CLOEXEC);
+  if (nothing >= 0) dup2(nothing, STDIN_FILENO);
+  setvbuf(stdout, nullptr, _IOLBF, 0);
 }
 
 static ww_node *node_named(int64_t handle) {
@@ -90,7 +91,7 @@ static json_t *answer_to(json_t *json) {
     ww_node *node = node_named(call.node);
     LIST_REMOVE(node, link);
     ww_free_node(node);
-    return NULL;
+    return nullptr;
   }
   case WW_CALL_WRITTEN:
     return ww_with_remarks(ww_take_written(node_named(call.node)));
@@ -100,7 +101,7 @@ static json_t *answer_to(json_t *json) {
 }
 
 static void write_answer(const json_t *answer) {
-  char *text = answer ? json_dumps(answer, JSON_COMPACT) : NULL;
+  char *text = answer ? json_dumps(answer, JSON_COMPACT) : nullptr;
   fputs(text ? text : "{}", answers);
   fputc('\n', answers);
   free(text);
@@ -111,7 +112,7 @@ int ww_serve_from(const ww_adapter *adapter, const char *adapter_path) {
   ww_adapter_path = adapter_path;
   ww_prepare_stacks();
   ww_catch_failures();
-  char *line = NULL;
+  char *line = nullptr;
   size_t capacity = 0;
   while (getline(&line, &capacity, calls) > 0) {
     json_error_t error;

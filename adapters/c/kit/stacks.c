@@ -13,11 +13,11 @@ WW_C_NAME char *__cxa_demangle(const char *name, char *buffer, size_t *size, int
 
 // Parts of the paths of the system's code, and the starts of the names of its functions.
 static const char *const SYSTEM_PATHS[] = {
-    "/libc.so",  "/libm.so",       "/libstdc++",    "/libc++",        "/libgcc_s",     "/libasan",
-    "/libubsan", "/libjansson.so", "/include/c++/", "/libsanitizer/", "/compiler-rt/", "/bits/",
-    NULL};
+    "/libc.so",      "/libm.so",  "/libstdc++",     "/libc++",       "/libgcc_s",
+    "/libasan",      "/libubsan", "/libjansson.so", "/include/c++/", "/libsanitizer/",
+    "/compiler-rt/", "/bits/",    nullptr};
 static const char *const SYSTEM_NAMES[] = {"__asan",  "__sanitizer", "__interceptor",
-                                           "__ubsan", "std::",       NULL};
+                                           "__ubsan", "std::",       nullptr};
 
 static struct backtrace_state *state;
 
@@ -34,7 +34,7 @@ typedef struct search {
 static void ignore_error(void *context, const char *message, int number) {}
 
 void ww_prepare_stacks(void) {
-  state = backtrace_create_state(NULL, 0, ignore_error, NULL);
+  state = backtrace_create_state(nullptr, 0, ignore_error, nullptr);
 }
 
 static int add_address(void *context, uintptr_t address) {
@@ -53,7 +53,7 @@ void ww_take_trace(ww_trace *trace) {
 static const char *plain_name(const char *symbol) {
   char *name = (char *)ww_text("%.*s", (int)strcspn(symbol, "."), symbol);
   bool is_mangled = __cxa_demangle && strncmp(name, "_Z", 2) == 0;
-  char *demangled = is_mangled ? __cxa_demangle(name, NULL, NULL, NULL) : NULL;
+  char *demangled = is_mangled ? __cxa_demangle(name, nullptr, nullptr, nullptr) : nullptr;
   if (!demangled) return name;
   static const char ANONYMOUS[] = "(anonymous namespace)::";
   char *plain = (char *)ww_scratch(strlen(demangled) + 1, 1);
@@ -96,7 +96,7 @@ static bool is_system_name(const char *function) {
 
 static bool is_of_kit(const char *file) {
   return strstr(file, ww_text("%.*s", (int)(sizeof __FILE__ - sizeof "stacks.c"), __FILE__)) !=
-         NULL;
+         nullptr;
 }
 
 static void add_frame(search *found, const char *symbol, const char *file, int line) {
@@ -105,7 +105,8 @@ static void add_frame(search *found, const char *symbol, const char *file, int l
   if (strcmp(frame.function, "ww_guard") == 0) found->has_ended = true;
   if (found->has_ended || frames->library_count == WW_FRAMES_MAX) return;
   if (is_of_kit(file) || is_system_path(file) || is_system_name(frame.function)) return;
-  bool is_of_adapter = !found->keeps_adapter && line > 0 && strstr(file, ww_adapter_path) != NULL;
+  bool is_of_adapter =
+      !found->keeps_adapter && line > 0 && strstr(file, ww_adapter_path) != nullptr;
   ww_frame *kept = is_of_adapter ? (ww_frame *)ww_scratch(1, sizeof frame)
                                  : &frames->library[frames->library_count++];
   *kept = frame;

@@ -71,7 +71,7 @@ WW_REPLACE(int, gettimeofday, (struct timeval * result, void *zone)) {
   return 0;
 }
 
-WW_REPLACE(time_t, time, (time_t * result)) {
+WW_REPLACE(time_t, time, (time_t *result)) {
   time_t seconds = time_of_day() / SECOND;
   if (result) *result = seconds;
   return seconds;

@@ -23,8 +23,8 @@ int64_t ww_after(int64_t nanoseconds, ww_callback *callback, void *context) {
   if (nanoseconds > 0 && __builtin_add_overflow(node->now, nanoseconds, &timer->due)) {
     timer->due = INT64_MAX;
   }
-  ww_timer *previous = NULL;
-  ww_timer *other = NULL;
+  ww_timer *previous = nullptr;
+  ww_timer *other = nullptr;
   LIST_FOREACH(other, &node->timers, link) {
     if (other->due <= timer->due) previous = other;
   }

@@ -50,7 +50,7 @@ void ww_free_node(ww_node *node) {
   // A real crash runs no code of the library, so a failure in here is none of the library's.
   ww_listen(false);
   if (!node->is_dead) json_decref(ww_guard(node, ww_the_adapter->stop, node->library));
-  json_decref(ww_with_remarks(NULL));
+  json_decref(ww_with_remarks(nullptr));
   while (!STAILQ_EMPTY(&node->waiting)) {
     json_decref(next_turn(node).call);
   }
@@ -77,7 +77,7 @@ static void run_call(ww_node *node, const json_t *json) {
   switch (call->call) {
   case WW_CALL_START:
     node->library = ww_the_adapter->start(call);
-    node->is_dead = node->refusal != NULL;
+    node->is_dead = node->refusal != nullptr;
     break;
   case WW_CALL_STEP:
     ww_deliver(node, envelope);
@@ -125,8 +125,8 @@ static void run_turn(void *context) {
 static json_t *play(ww_node *node, const ww_turn *turn, bool has_waited) {
   // The clock has kept running while the turn waited.
   if (has_waited) node->now = node->time;
-  node->call = NULL;
-  node->refusal = NULL;
+  node->call = nullptr;
+  node->refusal = nullptr;
   node->has_failed_access = false;
   started_turn started = {turn, has_waited};
   ww_listen(node->is_verbose);
@@ -146,9 +146,9 @@ static json_t *play(ww_node *node, const ww_turn *turn, bool has_waited) {
 // Everything up to and including the next write. After an asynchronous write, the output that
 // follows it too.
 static json_t *answer_of(ww_node *node) {
-  json_t *answer = NULL;
+  json_t *answer = nullptr;
   while (!node->is_blocked) {
-    bool has_write = json_object_get(answer, "write") != NULL;
+    bool has_write = json_object_get(answer, "write") != nullptr;
     json_t *part = json_array_get(node->held, 0);
     if (part) {
       if (json_object_get(part, "write")) {
@@ -175,7 +175,7 @@ static json_t *answer_of(ww_node *node) {
 }
 
 static json_t *take(ww_node *node, ww_turn turn) {
-  if (node->is_dead) return NULL;
+  if (node->is_dead) return nullptr;
   turn.time = node->time;
   if (node->is_blocked || json_array_size(node->held) > 0 || !STAILQ_EMPTY(&node->waiting)) {
     ww_turn *waiting = (ww_turn *)ww_allocate(sizeof *waiting);
@@ -202,7 +202,7 @@ json_t *ww_take_tick(ww_node *node) {
 
 json_t *ww_take_written(ww_node *node) {
   ww_pending_write *write = STAILQ_FIRST(&node->sent_writes);
-  if (!write || node->is_dead) return NULL;
+  if (!write || node->is_dead) return nullptr;
   STAILQ_REMOVE_HEAD(&node->sent_writes, link);
   if (write->is_blocking) node->is_blocked = false;
   ww_turn turn = {.durable = write->durable, .context = write->context};

@@ -11,7 +11,7 @@ void raft_add_entry(raft_entries *entries, int64_t index, int64_t term, const ch
   size_t size = (size_t)(entries->count + 1) * sizeof(raft_entry);
   raft_entry *items = (raft_entry *)realloc(entries->items, size);
   if (!items) abort();
-  raft_entry entry = {index, term, command ? strdup(command) : NULL};
+  raft_entry entry = {index, term, command ? strdup(command) : nullptr};
   items[entries->count++] = entry;
   entries->items = items;
 }
@@ -75,7 +75,7 @@ static bool holds(const raft_server *server, int64_t index, int64_t term) {
 
 static raft_entries entries_after(const raft_server *server, int64_t index) {
   const raft_entries *log = &server->state.log;
-  raft_entries rest = {index < log->count ? log->items + index : NULL, log->count - index};
+  raft_entries rest = {index < log->count ? log->items + index : nullptr, log->count - index};
   return rest;
 }
 
@@ -176,7 +176,7 @@ static void count_vote(raft_server *server, int64_t voter) {
     server->members[i].match_index = 0;
   }
   // The no-op commits entries of older terms without waiting for a client (8).
-  append(server, NULL);
+  append(server, nullptr);
 }
 
 static void campaign(raft_server *server) {

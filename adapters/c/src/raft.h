@@ -5,7 +5,6 @@
 #ifndef RAFT_H
 #define RAFT_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

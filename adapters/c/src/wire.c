@@ -17,7 +17,7 @@ static int64_t number_at(const json_t *list, size_t offset) {
 }
 
 static raft_entries decode_entries(const json_t *list) {
-  raft_entries entries = {NULL, 0};
+  raft_entries entries = {nullptr, 0};
   for (size_t i = 0; i < json_array_size(list); i++) {
     const json_t *entry = json_array_get(list, i);
     const char *command = json_string_value(json_array_get(entry, 2));
@@ -39,7 +39,7 @@ char *raft_encode_packet(const raft_packet *packet) {
 }
 
 raft_packet raft_decode_packet(const void *data, size_t size) {
-  json_t *json = json_loadb((const char *)data, size, 0, NULL);
+  json_t *json = json_loadb((const char *)data, size, 0, nullptr);
   raft_packet packet = {
       .rpc = (raft_rpc)number_at(json, 0),
       .from = number_at(json, 1),
@@ -60,7 +60,7 @@ char *raft_encode_state(const raft_state *state) {
 }
 
 raft_state raft_decode_state(const char *text) {
-  json_t *json = json_loads(text ? text : "[0,-1,[]]", 0, NULL);
+  json_t *json = json_loads(text ? text : "[0,-1,[]]", 0, nullptr);
   raft_state state = {number_at(json, 0), number_at(json, 1),
                       decode_entries(json_array_get(json, 2))};
   json_decref(json);

@@ -1,6 +1,8 @@
 # The programs of test/kits/c.long.test.ts, all with AddressSanitizer.
-cmake_minimum_required(VERSION 3.16)
+cmake_minimum_required(VERSION 4.4)
 project(tests LANGUAGES C CXX)
+set(CMAKE_C_STANDARD 23)
+set(CMAKE_CXX_STANDARD 23)
 
 add_compile_options(-g -fsanitize=address)
 add_link_options(-fsanitize=address)

@@ -47,8 +47,7 @@ static void run_word(toy *node, const char *word) {
     node->term = number;
     ww_store(&write);
   } else if (strcmp(name, "async") == 0) {
-    ww_store_async(
-        &write, [](void *) { say("durable"); }, nullptr);
+    ww_store_async(&write, [](void *) { say("durable"); }, nullptr);
   } else if (strcmp(name, "access") == 0) {
     say(ww_storage_fails(WW_ACCESS_WRITE) ? "fails" : "works");
   } else if (strcmp(name, "load") == 0) {
@@ -56,14 +55,13 @@ static void run_word(toy *node, const char *word) {
   } else if (strcmp(name, "late") == 0) {
     ww_call_when when = ww_write_fails_late();
     ww_store(&write);
-    if (when) ww_raise();
+    if (when != 0) ww_raise();
   } else if (strcmp(name, "send") == 0) {
     ww_send(&message);
   } else if (strcmp(name, "request") == 0) {
     ww_request(&message, number * MILLISECOND, on_response, nullptr);
   } else if (strcmp(name, "after") == 0) {
-    node->last_timer = ww_after(
-        number * MILLISECOND, [](void *) { say("timer"); }, nullptr);
+    node->last_timer = ww_after(number * MILLISECOND, [](void *) { say("timer"); }, nullptr);
   } else if (strcmp(name, "cancel") == 0) {
     say(ww_cancel(node->last_timer) ? "cancelled" : "too late");
   } else if (strcmp(name, "spin") == 0) {

@@ -1,5 +1,6 @@
 // Runs libraft for the tests of the reports, on the library's own in-memory fixture.
-#pragma once
+#ifndef CLUSTER_H
+#define CLUSTER_H
 
 #include <raft.h>
 #include <raft/fixture.h>
@@ -67,3 +68,5 @@ static inline int compare(unsigned i, unsigned j) {
          applied[i], j, applied[j]);
   return 1;
 }
+
+#endif

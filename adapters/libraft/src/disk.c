@@ -90,7 +90,7 @@ static int on_load(struct raft_io *io, raft_term *term, raft_id *vote,
   if (disk->entries_count > 0) first = disk->entries[0].index;
   *term = (raft_term)disk->term;
   *vote = library_id(disk->vote);
-  *snapshot = disk->snapshot ? library_snapshot(disk->snapshot) : NULL;
+  *snapshot = disk->snapshot ? library_snapshot(disk->snapshot) : nullptr;
   *first_index = (raft_index)first;
   *entries = library_entries(disk->entries, disk->entries_count);
   *count = disk->entries_count;
@@ -178,7 +178,8 @@ static int on_truncate(struct raft_io *io, raft_index index) {
   // cowsql's versions call this before every append, and their libuv backend ignores that.
   if ((int64_t)index >= node->next_index) return 0;
   node->next_index = (int64_t)index;
-  ww_store_async(&(ww_write){.truncate = (int64_t)index, .disk_only = node->is_parted}, NULL, NULL);
+  ww_store_async(&(ww_write){.truncate = (int64_t)index, .disk_only = node->is_parted}, nullptr,
+                 nullptr);
   return 0;
 }
 
@@ -200,7 +201,7 @@ static void on_snapshot_stored(void *context) {
   if (put.stored) keep_snapshot(put.node, put.stored);
   int64_t unneeded = (int64_t)put.snapshot->index - put.trailing;
   if (!put.fault.fails && put.trailing > 0 && unneeded > 0) {
-    ww_store_async(&(ww_write){.compact = unneeded}, NULL, NULL);
+    ww_store_async(&(ww_write){.compact = unneeded}, nullptr, nullptr);
   }
   put.request->cb(put.request, result_of(put.node, put.fault));
   after_write(put.node);
@@ -245,7 +246,7 @@ static int on_snapshot_put(struct raft_io *io, unsigned trailing,
 void cancel_unfilled_snapshot(raft_node *node) {
   snapshot_put *put = node->unfilled;
   if (!put) return;
-  node->unfilled = NULL;
+  node->unfilled = nullptr;
   put->request->cb(put->request, RAFT_CANCELED);
   raft_free(put);
 }
@@ -263,7 +264,7 @@ void take_offer(raft_node *node, const ww_snapshot *offer) {
     cancel_unfilled_snapshot(node);
     return;
   }
-  node->unfilled = NULL;
+  node->unfilled = nullptr;
   taken.data = offer->data;
   store_snapshot(put, &taken);
 }
@@ -277,7 +278,7 @@ static void on_snapshot_read(void *context) {
   snapshot_get get = *(snapshot_get *)context;
   raft_free(context);
   int error = injected_error(get.node, WW_ACCESS_READ);
-  get.request->cb(get.request, error ? NULL : library_snapshot(get.node->snapshot), error);
+  get.request->cb(get.request, error ? nullptr : library_snapshot(get.node->snapshot), error);
   after_library(get.node);
 }
 

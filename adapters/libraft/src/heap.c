@@ -25,16 +25,16 @@ static heap_block *block_of(void *memory) {
 }
 
 static void *on_calloc(void *context, size_t count, size_t size) {
-  if (size > 0 && count > SIZE_LIMIT / size) return NULL;
+  if (size > 0 && count > SIZE_LIMIT / size) return nullptr;
   heap_block *block = calloc(1, sizeof *block + count * size);
-  if (!block) return NULL;
+  if (!block) return nullptr;
   block->size = count * size;
   LIST_INSERT_HEAD(&owner->heap, block, link);
   return block->data;
 }
 
 void *allocate(size_t count, size_t size) {
-  void *memory = on_calloc(NULL, count, size);
+  void *memory = on_calloc(nullptr, count, size);
   if (!memory) ww_adapter_error("out of memory");
   return memory;
 }
@@ -45,7 +45,7 @@ void *copy_bytes(const void *bytes, size_t size) {
 }
 
 char *copy_text(const char *text) {
-  return text ? copy_bytes(text, strlen(text) + 1) : NULL;
+  return text ? copy_bytes(text, strlen(text) + 1) : nullptr;
 }
 
 static void *on_malloc(void *context, size_t size) {

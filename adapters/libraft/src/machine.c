@@ -40,10 +40,10 @@ static int on_apply(struct raft_fsm *fsm, const struct raft_buffer *command, voi
   report_own_entries(node);
   node->reported_index = (int64_t)raft_last_applied(&node->raft) + 1;
   raft_term term = (raft_term)entry_at(node, node->reported_index)->term;
-  struct raft_entry entry = {term, RAFT_COMMAND, *command, NULL};
+  struct raft_entry entry = {term, RAFT_COMMAND, *command, nullptr};
   ww_entry applied = reported_entry(&entry, node->reported_index);
   ww_apply(&applied);
-  *result = NULL;
+  *result = nullptr;
   return 0;
 }
 

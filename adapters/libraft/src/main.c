@@ -239,7 +239,7 @@ static ww_role role_of(struct raft *raft) {
 static ww_status status_of(void *node) {
   struct raft *raft = &((raft_node *)node)->raft;
   raft_id leader = 0;
-  const char *address = NULL;
+  const char *address = nullptr;
   raft_leader(raft, &leader, &address);
   // During a transfer, `raft_leader` names nobody.
   if (raft_state(raft) == RAFT_LEADER) leader = raft->id;

@@ -86,7 +86,7 @@ static ww_bytes bytes_of(const ww_entry *entry) {
 
 // All data is in one batch, as the library expects of loaded and received entries.
 struct raft_entry *library_entries(const ww_entry *entries, size_t count) {
-  if (count == 0) return NULL;
+  if (count == 0) return nullptr;
   size_t size = 0;
   for (size_t i = 0; i < count; i++) {
     size += bytes_of(&entries[i]).size;
@@ -126,7 +126,7 @@ ww_snapshot reported_snapshot(const struct raft_snapshot *snapshot) {
 
 struct raft_snapshot *library_snapshot(const ww_snapshot *snapshot) {
   struct raft_snapshot *result = allocate(1, sizeof *result);
-  char *rest = NULL;
+  char *rest = nullptr;
   result->index = (raft_index)snapshot->index;
   result->term = (raft_term)snapshot->term;
   result->configuration_index = strtoull(snapshot->extra, &rest, 10);

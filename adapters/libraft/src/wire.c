@@ -13,8 +13,7 @@ typedef struct field {
 
 enum { FIELDS_MAX = 8 };
 
-#define FIELD(name)                                                                                \
-  { offsetof(struct raft_message, name), sizeof((struct raft_message *)0)->name }
+#define FIELD(name) {offsetof(struct raft_message, name), sizeof((struct raft_message *)0)->name}
 
 #if IS_COWSQL
 #define NEWER(name) FIELD(name)
@@ -28,8 +27,7 @@ enum {
   raft_tribool_true = true,
 };
 #else
-#define NEWER(name)                                                                                \
-  { 0, 0 }
+#define NEWER(name) {0, 0}
 #endif
 
 // The numbers of each type of message. Its padding and pointers would differ between processes.
@@ -114,7 +112,7 @@ static char *encode(const struct raft_message *message) {
 }
 
 static struct raft_message decode(ww_bytes body) {
-  json_t *json = json_loadb(body.data, body.size, 0, NULL);
+  json_t *json = json_loadb(body.data, body.size, 0, nullptr);
   struct raft_message message;
   memset(&message, 0, sizeof message);
   message.type = (unsigned short)json_integer_value(json_array_get(json, 0));
@@ -181,7 +179,7 @@ static int on_send(struct raft_io *io, struct raft_io_send *request,
                    const struct raft_message *message, raft_io_send_cb done) {
   ww_message reported = describe(message);
   // The libuv backend reads the address too, so a bad pointer crashes here as it does there.
-  reported.to = reported_id(strtoull(message->server_address, NULL, 10));
+  reported.to = reported_id(strtoull(message->server_address, nullptr, 10));
   char *body = encode(message);
   reported.body = (ww_bytes){body, strlen(body)};
   ww_send(&reported);
