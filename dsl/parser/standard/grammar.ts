@@ -1,7 +1,7 @@
 // The Chevrotain parser, with one rule for each kind of statement. Each line is parsed separately, so that
 // one syntax error does not hide the others in a file.
 
-import { type IOrAlt, type IParserErrorMessageProvider, type ParserMethod } from 'chevrotain';
+import type { IOrAlt, IParserErrorMessageProvider, ParserMethod } from 'chevrotain';
 import { statementKinds } from '../../kinds/kinds.ts';
 import { ValueGrammar } from '../../syntax/grammar-values.ts';
 import { expectedTokenRecorder } from './parse-errors.ts';
