@@ -6,7 +6,6 @@ import type { Definition, Statement } from '../syntax/ast.ts';
 import { type Diagnostic, DiagnosticSink } from '../syntax/diagnostics.ts';
 import { DEFAULT_LIMITS, type Limits } from '../syntax/limits.ts';
 import { repairOldFailureFile } from '../migrations/failure-files.ts';
-import { prebuildParserForText } from './standard/read-statement.ts';
 import { parseLine } from './standard/parser.ts';
 import { type FilePort, SourceLoader, type PrecedingSource } from './source.ts';
 import { expandTests, TestGrouper } from './test-grouper.ts';
@@ -49,7 +48,6 @@ export function parseFile(
   const sink = new DiagnosticSink(all.diagnostics);
   const accept = sink.errorsIn(path);
   const loader = new SourceLoader(path, files, all, sink, above);
-  prebuildParserForText(text);
   const source = loader.load(path, text);
   const grouper = new TestGrouper(source, accept, edition);
   grouper.run();

@@ -10,6 +10,7 @@ import type { Limits } from '../syntax/limits.ts';
 import type { ParsedLine } from './standard/parser.ts';
 import { linesOf, NOWHERE } from '../syntax/tokens.ts';
 import type { PrecedingPiece } from './warnings.ts';
+import { prebuildParserForText } from './standard/read-statement.ts';
 
 /**
  * Reads the files that `use` imports, or returns undefined if a file does not exist. Paths are normalised,
@@ -110,6 +111,7 @@ export class SourceLoader {
     const imports: Imports = new Map();
     const accept = this.sink.errorsIn(path);
     if (!isTextWithinLimits(text, this.limits, accept)) return { lines: [], imports };
+    prebuildParserForText(text);
     // Parse `use` and `define` lines first, so that a call is recognised anywhere in the file.
     const names = new Set<string>();
     const learn = ({ action, span }: Statement): void => {

@@ -239,6 +239,8 @@ export class TestGrouper implements TestsInProgress {
 
 function linesInParagraphs(source: ParsedSource): readonly LineInParagraph[] {
   const { statements, linesAbove = 0 } = source;
+  // The text of a refused file may be of any size.
+  if (statements.length === 0) return [];
   const lines = sourceLinesOf(source);
   let hasOpened = false;
   return statements.map(({ action: { kind }, span: { line } }) => {
