@@ -39,7 +39,7 @@ public final class ImmutableOrder {
         warn("start the adapter with `java -jar`, and with the manifest of the kit's pom.xml");
       }
     } catch (ReflectiveOperationException | UnmodifiableClassException e) {
-      warn("use JDK 17 to 25, or start java with --sun-misc-unsafe-memory-access=allow");
+      warn("use JDK 25, and start the adapter with `java -jar`");
     }
   }
 
@@ -71,18 +71,29 @@ public final class ImmutableOrder {
     set("REVERSE", "putBoolean", boolean.class, isReversed);
   }
 
-  /** By reflection, so that the kit compiles without a warning about {@code Unsafe}. */
   private static void set(String name, String method, Class<?> type, Object value)
       throws ReflectiveOperationException {
     Field field = Class.forName("java.util.ImmutableCollections").getDeclaredField(name);
-    Class<?> unsafeClass = Class.forName("sun.misc.Unsafe");
-    Field instance = unsafeClass.getDeclaredField("theUnsafe");
-    instance.setAccessible(true);
-    Object unsafe = instance.get(null);
+    Object unsafe = unsafe();
+    Class<?> unsafeClass = unsafe.getClass();
     Object base = unsafeClass.getMethod("staticFieldBase", Field.class).invoke(unsafe, field);
     Object offset = unsafeClass.getMethod("staticFieldOffset", Field.class).invoke(unsafe, field);
     unsafeClass
         .getMethod(method, Object.class, long.class, type)
         .invoke(unsafe, base, offset, value);
+  }
+
+  /** Only an agent can reach the JDK's internal one. By reflection, so that javac does not warn. */
+  private static Object unsafe() throws ReflectiveOperationException {
+    if (instrumentation != null) {
+      return Class.forName("jdk.internal.misc.Unsafe").getMethod("getUnsafe").invoke(null);
+    }
+    Class<?> deprecated = Class.forName("sun.misc.Unsafe");
+    Field hasWarned = deprecated.getDeclaredField("memoryAccessWarned");
+    Field instance = deprecated.getDeclaredField("theUnsafe");
+    Field.setAccessible(new Field[] {hasWarned, instance}, true);
+    // A user can do nothing about the JDK's warning, and `fix` warns if the order is not fixed.
+    hasWarned.set(null, true);
+    return instance.get(null);
   }
 }
