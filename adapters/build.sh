@@ -55,18 +55,9 @@ build_rust() {
 build_java() {
   has javac 'https://adoptium.net, JDK 25 or newer' 'the Java libraries' || return 0
   has mvn 'https://maven.apache.org, 3.10 or newer' 'the Java libraries' || return 0
-  threaded='jraft-1.4.1 ratis-3.2.2'
-  if ! java25=$(./jdk25.sh); then
-    echo 'left out: SOFAJRaft and Ratis, because no JDK 25 was found (https://adoptium.net; name its folder in JAVA25_HOME)' >&2
-    [[ $all != --all ]] || exit 1
-    threaded=
-  fi
-  for name in microraft-0.9 kraft-4.4.0 $threaded; do
+  for name in microraft-0.9 kraft-4.4.0 jraft-1.4.1 ratis-3.2.2; do
     MAVEN_OPTS="-XX:TieredStopAtLevel=1 ${MAVEN_OPTS:-}" mvn -q -B -f "${name%-*}" -Dmaven.test.skip package
-    {
-      [[ $threaded != *$name* ]] || printf '#!/bin/sh\njava=%q\n' "$java25"
-      cat "${name%-*}/launcher.sh" "${name%-*}/target/adapter.jar"
-    } >"bin/$name"
+    cat "${name%-*}/launcher.sh" "${name%-*}/target/adapter.jar" >"bin/$name"
     chmod +x "bin/$name"
   done
   # The archive remembers the path of the jar, so it must not be relative.

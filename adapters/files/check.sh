@@ -45,9 +45,8 @@ if [[ $* == *go* ]]; then
   check_without_hooks "$scratch/go blocking"
 fi
 if [[ $* == *java* ]]; then
-  java=$(adapters/jdk25.sh)
   cp adapters/java/target/adapter.jar "$scratch"
   jar --update --file "$scratch/adapter.jar" --main-class raft.WithFiles -C adapters/java/target/test-classes raft
-  check "$java -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -jar $scratch/adapter.jar"
+  check "java -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -jar $scratch/adapter.jar"
   check_without_hooks "java -cp $scratch/adapter.jar raft.WithFiles"
 fi

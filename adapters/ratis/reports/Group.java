@@ -183,23 +183,17 @@ final class Group implements AutoCloseable {
 
   /** Makes n0 the leader, lets it commit the value "a", and then lets only n0 get votes. */
   void leadWithN0() throws IOException, InterruptedException {
-    await(
-        () -> {
-          for (int id = 1; id < servers.size(); id++) {
-            if (info(id).isLeaderReady()) {
-              var request =
-                  new TransferLeadershipRequest(
-                      ClientId.randomId(),
-                      peers.get(id).getId(),
-                      ID,
-                      0,
-                      peers.get(0).getId(),
-                      3000);
-              answer(servers.get(id).transferLeadershipAsync(request), 5);
-            }
-          }
-          return write(0, "a");
-        });
+    await(() -> {
+      for (int id = 1; id < servers.size(); id++) {
+        if (info(id).isLeaderReady()) {
+          var request =
+              new TransferLeadershipRequest(
+                  ClientId.randomId(), peers.get(id).getId(), ID, 0, peers.get(0).getId(), 3000);
+          answer(servers.get(id).transferLeadershipAsync(request), 5);
+        }
+      }
+      return write(0, "a");
+    });
     votes = (from, to, term) -> from == 0;
     settle(0);
   }
@@ -207,11 +201,10 @@ final class Group implements AutoCloseable {
   /** Waits until a leader has committed the metadata entry after its last write. */
   long settle(int leader) throws IOException, InterruptedException {
     RaftLog log = servers.get(leader).getDivision(ID).getRaftLog();
-    await(
-        () -> {
-          long commit = log.getLastCommittedIndex();
-          return commit == log.getNextIndex() - 1 && log.get(commit).hasMetadataEntry();
-        });
+    await(() -> {
+      long commit = log.getLastCommittedIndex();
+      return commit == log.getNextIndex() - 1 && log.get(commit).hasMetadataEntry();
+    });
     return log.getLastCommittedIndex();
   }
 

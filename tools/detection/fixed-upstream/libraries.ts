@@ -3,7 +3,6 @@
 import { copyFileSync, cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { globSync } from 'tinyglobby';
-import { shellQuoted } from '../../../apps/command-line/index.ts';
 
 /** A copy of `adapters/`, in which one version is built. */
 export interface Workshop {
@@ -90,14 +89,13 @@ export const LIBRARIES = {
 
 export type LibraryName = keyof typeof LIBRARIES;
 
-/** A Java library whose threads the kit takes over, which needs JDK 25. */
+/** A Java library whose threads the kit takes over. */
 function withThreads(name: string, title: string, newest: string): Library {
   return {
     sources: ['java/{kit,threads}/**', `${name}/{pom.xml,launcher.sh,src/main/**}`],
     newest,
     build(workshop) {
-      const java = workshop.run('.', join(workshop.shared, '../../adapters/jdk25.sh')).trim();
-      buildJar(workshop, name, title, `#!/bin/sh\njava=${shellQuoted(java)}\n`);
+      buildJar(workshop, name, title);
     },
   };
 }
@@ -122,7 +120,7 @@ function addEditedSources(
   }
 }
 
-function buildJar(workshop: Workshop, name: string, title: string, head = ''): void {
+function buildJar(workshop: Workshop, name: string, title: string): void {
   const { folder, version, program, run } = workshop;
   const main = join(folder, name, 'src/main/java/adapter/Main.java');
   rewrite(main, new RegExp(`(?<=${title}", ")[^"]+`), version);
@@ -130,7 +128,7 @@ function buildJar(workshop: Workshop, name: string, title: string, head = ''): v
   const parts = ['launcher.sh', 'target/adapter.jar'].map((file) =>
     readFileSync(join(folder, name, file)),
   );
-  writeFileSync(program, Buffer.concat([Buffer.from(head), ...parts]), { mode: 0o755 });
+  writeFileSync(program, Buffer.concat(parts), { mode: 0o755 });
 }
 
 function rewrite(path: string, pattern: RegExp, text: string): void {

@@ -120,11 +120,10 @@ final class FileTree implements Closeable {
 
   private static void addPaths(Inode folder, String at, boolean areLive, Map<String, Inode> all) {
     (areLive ? folder.live : folder.durable)
-        .forEach(
-            (name, file) -> {
-              all.put(at + name, file);
-              addPaths(file, at + name + "/", areLive, all);
-            });
+        .forEach((name, file) -> {
+          all.put(at + name, file);
+          addPaths(file, at + name + "/", areLive, all);
+        });
   }
 
   /** Null if the file is not in this tree. */

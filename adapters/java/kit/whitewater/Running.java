@@ -188,9 +188,8 @@ final class Running {
   }
 
   private void watch(Call call, CompletionStage<?> outcome) {
-    outcome.whenComplete(
-        (result, failure) ->
-            settle(call, failure instanceof CompletionException ? failure.getCause() : failure));
+    outcome.whenComplete((result, failure) ->
+        settle(call, failure instanceof CompletionException ? failure.getCause() : failure));
   }
 
   private void settle(Call call, Throwable failure) {

@@ -23,7 +23,7 @@ final class Sockets {
       isUnused = type.getMethod("shouldBeInitialized", Class.class);
       net = Class.forName("sun.nio.ch.Net", false, null);
     } catch (ReflectiveOperationException e) {
-      System.err.println("On this JDK, the kit cannot notice sockets: use JDK 17 to 25");
+      System.err.println("On this JDK, the kit cannot notice sockets: use JDK 25");
     }
   }
 

@@ -54,12 +54,11 @@ final class TaskExecutor extends AbstractExecutorService implements ScheduledExe
     if (busy < size && !queue.isEmpty()) {
       Runnable task = queue.poll();
       busy++;
-      scheduler.post(
-          () -> {
-            task.run();
-            busy--;
-            dispatch();
-          });
+      scheduler.post(() -> {
+        task.run();
+        busy--;
+        dispatch();
+      });
     } else if (isShutdown && busy == 0) {
       termination.complete(null);
     }

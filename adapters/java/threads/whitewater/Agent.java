@@ -14,7 +14,7 @@ import org.objectweb.asm.Opcodes;
 
 /** Puts the threads of a library under the kit's control, before the adapter starts. */
 public final class Agent {
-  private static final int JDK = 25;
+  private static final String JDK = "25";
   private static final String[] BOOT_CLASSES = {
     "Kit",
     "Internals",
@@ -44,10 +44,11 @@ public final class Agent {
   /** Called by {@code java -jar}, because the manifest names this class. */
   public static void agentmain(String arguments, Instrumentation jvm)
       throws ReflectiveOperationException, UnmodifiableClassException {
-    if (Runtime.version().feature() != JDK) {
+    String version = System.getProperty("java.specification.version");
+    if (!version.equals(JDK)) {
       System.err.printf(
-          "This adapter needs JDK %d, but %s is JDK %d: start it with the `java` of a JDK %1$d.%n",
-          JDK, System.getProperty("java.home"), Runtime.version().feature());
+          "This adapter needs JDK %s, but %s is JDK %s: start it with the `java` of a JDK %1$s.%n",
+          JDK, System.getProperty("java.home"), version);
       System.exit(2);
     }
     System.setOut(System.err);

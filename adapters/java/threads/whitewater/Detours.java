@@ -163,12 +163,10 @@ final class Detours {
     Map.of(
             "Boolean", "Z", "Byte", "B", "Char", "C", "Short", "S", "Int", "I", "Long", "J",
             "Float", "F", "Double", "D")
-        .forEach(
-            (name, type) -> {
-              all.put("java/lang/reflect/Field.get" + name + "(Ljava/lang/Object;)", check);
-              all.put(
-                  "java/lang/reflect/Field.set" + name + "(Ljava/lang/Object;" + type + ")", check);
-            });
+        .forEach((name, type) -> {
+          all.put("java/lang/reflect/Field.get" + name + "(Ljava/lang/Object;)", check);
+          all.put("java/lang/reflect/Field.set" + name + "(Ljava/lang/Object;" + type + ")", check);
+        });
     return all;
   }
 

@@ -56,7 +56,7 @@ class StaleReadTest {
             });
     if (isConfirmed.join()) {
       List<String> applied = group.applied(0);
-      assertEquals("new", applied.get(applied.size() - 1), "a confirmed read is stale");
+      assertEquals("new", applied.getLast(), "a confirmed read is stale");
     }
   }
 }

@@ -20,10 +20,9 @@ class AppendAfterVoteTest {
     try (Group group = new Group(folder, 3, 0, timeouts)) {
       group.leadWithN0();
       long last = group.settle(0);
-      Group.await(
-          () ->
-              group.info(1).getLastAppliedIndex() >= last
-                  && group.info(2).getLastAppliedIndex() >= last);
+      Group.await(() ->
+          group.info(1).getLastAppliedIndex() >= last
+              && group.info(2).getLastAppliedIndex() >= last);
       long firstTerm = group.info(0).getCurrentTerm();
       var appendArrives = new CountDownLatch(1);
       var preVoteEnds = new CountDownLatch(1);

@@ -45,8 +45,7 @@ class ForgottenChangeTest {
             if (entries.isEmpty() || entries.get(0).getIndex() > conflict) {
               return true; // These change no log, but lead n2 to the conflict.
             }
-            return entries.get(entries.size() - 1).getIndex() >= last
-                && !isRepaired.getAndSet(true);
+            return entries.getLast().getIndex() >= last && !isRepaired.getAndSet(true);
           };
       Group.await(isRepaired::get);
       group.votes = (from, to, term) -> from != 1 && (from < 2) == (to < 2);

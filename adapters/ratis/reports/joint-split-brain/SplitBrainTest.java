@@ -65,11 +65,10 @@ class SplitBrainTest {
     await(() -> write(0));
 
     // n0 begins to replace n2 by n3. Only n3 gets the joint configuration.
-    await(
-        () -> {
-          requestChange();
-          return appendsAreCut;
-        });
+    await(() -> {
+      requestChange();
+      return appendsAreCut;
+    });
 
     // n0 steps down, and wins the next election with both majorities. Then the partition is full.
     long term = info(0).getCurrentTerm();

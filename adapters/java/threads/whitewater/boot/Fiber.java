@@ -53,12 +53,11 @@ final class Fiber implements Kit.Step {
     this.number = number;
     probe = number * 0x9e3779b9;
     continuation =
-        Internals.newContinuation(
-            () -> {
-              body.run();
-              isDone = true;
-              joiners.forEach(Fiber::wake);
-            });
+        Internals.newContinuation(() -> {
+          body.run();
+          isDone = true;
+          joiners.forEach(Fiber::wake);
+        });
   }
 
   @Override

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.concurrent.ForkJoinTask;
 import java.util.concurrent.locks.AbstractOwnableSynchronizer;
 
-/** All that the kit uses of the internals of JDK 25. By reflection, so that JDK 17 compiles it. */
+/** All that the kit uses of the internals of JDK 25. By reflection, as javac hides them. */
 final class Internals {
   private static final Object SCOPE;
   private static final MethodHandle CREATE;

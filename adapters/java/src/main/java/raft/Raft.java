@@ -277,6 +277,6 @@ final class Raft {
   }
 
   private LogEntry last() {
-    return log.get(log.size() - 1);
+    return log.getLast();
   }
 }

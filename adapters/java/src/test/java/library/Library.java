@@ -1,14 +1,14 @@
 package library;
 
-import java.util.List;
+import java.util.Collections;
 
 /** Code that is neither the kit's nor an adapter's. */
 public final class Library {
   private Library() {}
 
-  /** Fails inside the JDK. */
+  /** Fails at a {@code throw} in the JDK. The JVM may give its own exceptions no stack. */
   public static void slip() {
-    List.of().get(1);
+    Collections.emptyList().get(1);
   }
 
   /** As a library calls its storage. */

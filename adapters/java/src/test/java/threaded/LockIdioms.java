@@ -66,13 +66,12 @@ public final class LockIdioms {
     List<String> lock = new ArrayList<>();
     Runnable wake = lock::notifyAll;
     synchronized (lock) {
-      inThread(
-          () -> {
-            synchronized (lock) {
-              wake.run();
-              return lock.add("woken");
-            }
-          });
+      inThread(() -> {
+        synchronized (lock) {
+          wake.run();
+          return lock.add("woken");
+        }
+      });
       while (lock.isEmpty()) {
         lock.wait();
       }

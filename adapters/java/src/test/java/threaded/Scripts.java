@@ -173,14 +173,13 @@ public final class Scripts implements Node {
     ExecutorService pool = Executors.newCachedThreadPool();
     for (int i = 0; i < 6; i++) {
       int number = i;
-      pool.execute(
-          () -> {
-            try {
-              new CountDownLatch(1).await();
-            } catch (InterruptedException e) {
-              say(number);
-            }
-          });
+      pool.execute(() -> {
+        try {
+          new CountDownLatch(1).await();
+        } catch (InterruptedException e) {
+          say(number);
+        }
+      });
     }
     Thread.yield();
     pool.shutdownNow();
@@ -363,8 +362,8 @@ public final class Scripts implements Node {
     new Socket().setTcpNoDelay(true);
   }
 
-  void startsVirtual() throws ReflectiveOperationException {
-    Thread.class.getMethod("startVirtualThread", Runnable.class).invoke(null, new Thread());
+  void startsVirtual() {
+    Thread.startVirtualThread(() -> {});
   }
 
   void sharesPool() {

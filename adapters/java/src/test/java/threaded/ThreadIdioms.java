@@ -20,6 +20,7 @@ import java.util.stream.IntStream;
 import org.slf4j.LoggerFactory;
 
 /** Correct uses of threads, pools and loops. */
+@SuppressWarnings("deprecation") // Libraries still call Thread.getId.
 public final class ThreadIdioms {
   private ThreadIdioms() {}
 
@@ -99,11 +100,10 @@ public final class ThreadIdioms {
   static Object handlerThatLogsAndActs() {
     CompletableFuture<String> message = new CompletableFuture<>();
     Thread thread = new Thread(ThreadIdioms::fail);
-    thread.setUncaughtExceptionHandler(
-        (failed, failure) -> {
-          LoggerFactory.getLogger("library").error("restarting");
-          inThread(() -> message.complete(failure.getMessage()));
-        });
+    thread.setUncaughtExceptionHandler((failed, failure) -> {
+      LoggerFactory.getLogger("library").error("restarting");
+      inThread(() -> message.complete(failure.getMessage()));
+    });
     thread.start();
     return message.join();
   }
@@ -155,11 +155,10 @@ public final class ThreadIdioms {
   static Object forkJoinPoolIsInterrupted() throws InterruptedException {
     ForkJoinPool pool = new ForkJoinPool();
     CountDownLatch begun = new CountDownLatch(1);
-    pool.execute(
-        () -> {
-          begun.countDown();
-          new Worker().run();
-        });
+    pool.execute(() -> {
+      begun.countDown();
+      new Worker().run();
+    });
     begun.await();
     pool.shutdownNow();
     return pool.awaitTermination(1, TimeUnit.MINUTES);

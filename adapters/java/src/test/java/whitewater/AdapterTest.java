@@ -15,6 +15,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -210,12 +211,11 @@ class AdapterTest {
     Consumer<Host> writing =
         host -> {
           ScheduledExecutorService executor = host.newExecutor(1);
-          executor.execute(
-              () -> {
-                host.write().term(3);
-                host.flush();
-                host.log("durable");
-              });
+          executor.execute(() -> {
+            host.write().term(3);
+            host.flush();
+            host.log("durable");
+          });
           executor.execute(() -> host.log("next"));
           host.newExecutor(1).execute(() -> host.log("beside"));
         };
@@ -298,7 +298,7 @@ class AdapterTest {
 
   @Test
   void onlyExceptionsOfTheAdapterAreItsErrors() {
-    Runnable slip = () -> List.of().get(1);
+    Runnable slip = () -> Collections.emptyList().get(1);
     Runnable complaint =
         () -> {
           throw new IllegalStateException("compacted");

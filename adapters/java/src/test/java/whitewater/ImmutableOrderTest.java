@@ -50,11 +50,25 @@ class ImmutableOrderTest {
     for (int count = 0; count < 4; count++) {
       Process process =
           new ProcessBuilder(java, "-Xbatch", "-XX:TieredStopAtLevel=1", "-jar", jar.toString())
+              .redirectErrorStream(true)
               .start();
       orders.add(new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
     }
     assertEquals(1, orders.size(), orders.toString());
     assertEquals("[[1, 2], [", orders.iterator().next().substring(0, 10));
+  }
+
+  @Test
+  void withoutTheAgentTheJdkDoesNotWarn() throws IOException {
+    String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    String classes = System.getProperty("java.class.path");
+    Process process =
+        new ProcessBuilder(java, "-Xint", "-cp", classes, Printer.class.getName())
+            .redirectErrorStream(true)
+            .start();
+    List<String> said = process.inputReader().lines().toList();
+    assertEquals(1, said.size(), said.toString());
+    assertEquals("[[1, 2], [", said.getFirst().substring(0, 10));
   }
 
   private static String folderOf(Class<?> type) {

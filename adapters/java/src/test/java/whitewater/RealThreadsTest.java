@@ -3,13 +3,13 @@ package whitewater;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.Writer;
+import java.lang.instrument.Instrumentation;
 import java.lang.reflect.Method;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -27,7 +27,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.function.ThrowingConsumer;
 import org.junit.jupiter.api.io.TempDir;
 import threaded.ClassIdioms;
@@ -39,10 +39,11 @@ import threaded.ThreadIdioms;
 import whitewater.Protocol.Output;
 import whitewater.Protocol.TickAnswer;
 
-/** Run with {@code mvn -P threads test -Djava25=PATH}. Each script gets a node in one process. */
-@EnabledIfSystemProperty(named = "java25", matches = ".+")
+/** Run with {@code mvn -P threads test}. Each script gets a node in one process. */
+@EnabledIf("hasProfile")
 class RealThreadsTest {
-  private static Path jar;
+  private static final String JAVA =
+      Path.of(System.getProperty("java.home"), "bin", "java").toString();
   private static Process process;
   private static BufferedReader answers;
   private static int node;
@@ -50,11 +51,14 @@ class RealThreadsTest {
   /** Of the node during which the JDK initializes its own generators. */
   private static List<String> firstDraws;
 
+  static boolean hasProfile() {
+    return RealThreadsTest.class.getResource("Agent.class") != null;
+  }
+
   @BeforeAll
   static void startAdapter(@TempDir Path folder) throws IOException {
-    jar = jarWith("whitewater.Agent", folder);
     process =
-        command(System.getProperty("java25"))
+        command(jarWith("whitewater.Agent", folder))
             .redirectError(new File("target/real-threads.log"))
             .start();
     answers = process.inputReader();
@@ -84,9 +88,9 @@ class RealThreadsTest {
     assertEquals(0, process.waitFor());
   }
 
-  private static ProcessBuilder command(String java) {
+  private static ProcessBuilder command(Path jar) {
     // The JVM would trust its own classes, although they are rewritten.
-    return new ProcessBuilder(java, "-Xverify:all", "-XX:TieredStopAtLevel=1", "-jar", "" + jar);
+    return new ProcessBuilder(JAVA, "-Xverify:all", "-XX:TieredStopAtLevel=1", "-jar", "" + jar);
   }
 
   private static <T> T ask(String call, Class<T> type) throws IOException {
@@ -334,9 +338,8 @@ class RealThreadsTest {
 
   @Test
   void theKitWithoutThisPartAlsoNoticesASocket(@TempDir Path folder) throws IOException {
-    String java = Path.of(System.getProperty("java.home"), "bin/java").toString();
     Path plain = jarWith("whitewater.ImmutableOrder", folder);
-    Process other = new ProcessBuilder(java, "-jar", "" + plain).start();
+    Process other = new ProcessBuilder(JAVA, "-jar", "" + plain).start();
     try (Writer calls = other.outputWriter()) {
       calls.write("{call:start,node:1,id:0,seed:1,options:{electionTimeoutTicksMin:10}}\n");
       calls.write("{call:propose,node:1,data:clocks}\n{call:propose,node:1,data:listens}\n");
@@ -346,13 +349,24 @@ class RealThreadsTest {
     assertTrue(said.get(2).contains("\"adapterError\":\"the library has opened a socket"));
   }
 
+  /** Starts the kit's agent as if on a later JDK. */
+  public static final class LaterJdk {
+    private LaterJdk() {}
+
+    public static void agentmain(String arguments, Instrumentation jvm)
+        throws ReflectiveOperationException {
+      System.setProperty("java.specification.version", "26");
+      Class.forName("whitewater.Agent")
+          .getMethod("agentmain", String.class, Instrumentation.class)
+          .invoke(null, arguments, jvm);
+    }
+  }
+
   @Test
-  void anotherJdkGetsOneSentence() throws IOException, InterruptedException {
-    assumeTrue(Runtime.version().feature() != 25);
-    Process other =
-        command(Path.of(System.getProperty("java.home"), "bin/java").toString()).start();
-    List<String> said =
-        other.errorReader().lines().filter(line -> !line.contains("VM warning")).toList();
+  void anotherJdkGetsOneSentence(@TempDir Path folder) throws IOException, InterruptedException {
+    Process other = command(jarWith(LaterJdk.class.getName(), folder)).start();
+    other.getOutputStream().close();
+    List<String> said = other.errorReader().lines().toList();
     assertEquals(2, other.waitFor());
     assertEquals(1, said.size(), said.toString());
     assertTrue(said.get(0).startsWith("This adapter needs JDK 25, but "), said.get(0));

@@ -79,7 +79,7 @@ final class DiskLog implements LogStorage {
     // RocksDB overwrites entries and keeps the later ones, which a write would remove.
     List<Entry> written = new ArrayList<>(entries);
     if (!entries.isEmpty()) {
-      written.addAll(log.tailMap(entries.get(entries.size() - 1).index, false).values());
+      written.addAll(log.tailMap(entries.getLast().index, false).values());
     }
     if (!store(new Write().entries(written))) {
       return 0;

@@ -126,11 +126,10 @@ public final class Network implements RpcClient {
   public void invokeAsync(
       Endpoint to, Object request, InvokeContext context, InvokeCallback done, long millis) {
     host.call(Wire.requestOf(Entries.idAt(to.getPort()), request), Duration.ofMillis(millis))
-        .whenComplete(
-            (body, failure) -> {
-              Object response = failure == null ? Wire.parse(body) : null;
-              done.executor().execute(() -> done.complete(response, errorOf(failure)));
-            });
+        .whenComplete((body, failure) -> {
+          Object response = failure == null ? Wire.parse(body) : null;
+          done.executor().execute(() -> done.complete(response, errorOf(failure)));
+        });
   }
 
   private static Throwable errorOf(Throwable failure) {

@@ -136,14 +136,13 @@ final class Server implements Node {
   private CompletionStage<?> call(Consumer<Closure> request) {
     started.join();
     CompletableFuture<?> outcome = new CompletableFuture<>();
-    request.accept(
-        result -> {
-          if (result.isOk() || mayTakeEffect(result)) {
-            outcome.complete(null);
-          } else {
-            outcome.completeExceptionally(new Refusal(result.getErrorMsg()));
-          }
-        });
+    request.accept(result -> {
+      if (result.isOk() || mayTakeEffect(result)) {
+        outcome.complete(null);
+      } else {
+        outcome.completeExceptionally(new Refusal(result.getErrorMsg()));
+      }
+    });
     return outcome;
   }
 

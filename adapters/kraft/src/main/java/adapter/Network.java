@@ -98,10 +98,9 @@ final class Network implements NetworkChannel {
 
   /** A future would swallow it. */
   private Void rethrow(Throwable failure) {
-    platform.timers.execute(
-        () -> {
-          throw new IllegalStateException("a request got no response: " + failure, failure);
-        });
+    platform.timers.execute(() -> {
+      throw new IllegalStateException("a request got no response: " + failure, failure);
+    });
     return null;
   }
 

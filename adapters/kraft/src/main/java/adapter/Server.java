@@ -88,13 +88,12 @@ final class Server implements Node {
             Cluster.VERSIONS,
             host.random(),
             configOf(start.options));
-    driver.thread.execute(
-        () -> {
-          client.register(new Machine(host));
-          client.initialize(Map.of(), disk, new Metrics(platform), isIgnored -> {});
-          quorum = Internals.quorumOf(client);
-          driver.run(client);
-        });
+    driver.thread.execute(() -> {
+      client.register(new Machine(host));
+      client.initialize(Map.of(), disk, new Metrics(platform), isIgnored -> {});
+      quorum = Internals.quorumOf(client);
+      driver.run(client);
+    });
   }
 
   private int millisOf(int ticks) {
@@ -211,14 +210,13 @@ final class Server implements Node {
 
   @Override
   public void snapshot(Snapshot snapshot) {
-    driver.thread.execute(
-        () -> {
-          if (snapshot.index > snapshotIndex()) {
-            client
-                .createSnapshot(MirroredLog.idOf(snapshot), 0)
-                .ifPresent(writer -> write(writer, snapshot.data));
-          }
-        });
+    driver.thread.execute(() -> {
+      if (snapshot.index > snapshotIndex()) {
+        client
+            .createSnapshot(MirroredLog.idOf(snapshot), 0)
+            .ifPresent(writer -> write(writer, snapshot.data));
+      }
+    });
   }
 
   /** Closing a writer before {@code freeze} aborts its snapshot. */
@@ -235,10 +233,9 @@ final class Server implements Node {
   /** Kafka's log can only begin where a snapshot ends, and not above its high watermark. */
   @Override
   public void compact(long index) {
-    driver.thread.execute(
-        () ->
-            log.latestSnapshotId()
-                .filter(id -> id.offset() <= Math.min(index, log.highWatermark().offset()))
-                .ifPresent(log::deleteBeforeSnapshot));
+    driver.thread.execute(() ->
+        log.latestSnapshotId()
+            .filter(id -> id.offset() <= Math.min(index, log.highWatermark().offset()))
+            .ifPresent(log::deleteBeforeSnapshot));
   }
 }

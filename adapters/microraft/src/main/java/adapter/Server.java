@@ -117,9 +117,8 @@ final class Server implements Node, RaftNodeExecutor, Transport {
     state
         .leaderState()
         .getFollowerStates()
-        .forEach(
-            (peer, its) ->
-                all.add(new Progress(numberOf(peer), its.matchIndex(), its.nextIndex())));
+        .forEach((peer, its) ->
+            all.add(new Progress(numberOf(peer), its.matchIndex(), its.nextIndex())));
     all.sort(Comparator.comparingInt(Progress::id));
     return all;
   }
@@ -164,12 +163,11 @@ final class Server implements Node, RaftNodeExecutor, Transport {
   @Override
   public CompletionStage<?> transfer(int to) {
     CompletionStage<?> transfer = raft.transferLeadership(new Model.Endpoint(to));
-    transfer.whenComplete(
-        (result, failure) -> {
-          if (failure instanceof TimeoutException) {
-            host.out().transferAborted = true;
-          }
-        });
+    transfer.whenComplete((result, failure) -> {
+      if (failure instanceof TimeoutException) {
+        host.out().transferAborted = true;
+      }
+    });
     return outcomeOf(transfer);
   }
 
@@ -181,11 +179,10 @@ final class Server implements Node, RaftNodeExecutor, Transport {
     List<RaftEndpoint> changed =
         Stream.concat(have.getMembers().stream(), want.getMembers().stream())
             .distinct()
-            .filter(
-                one ->
-                    have.getMembers().contains(one) != want.getMembers().contains(one)
-                        || have.getVotingMembers().contains(one)
-                            != want.getVotingMembers().contains(one))
+            .filter(one ->
+                have.getMembers().contains(one) != want.getMembers().contains(one)
+                    || have.getVotingMembers().contains(one)
+                        != want.getVotingMembers().contains(one))
             .toList();
     if (changed.size() != 1) {
       throw new Refusal("the library adds, promotes or removes only one node at a time");
@@ -213,12 +210,10 @@ final class Server implements Node, RaftNodeExecutor, Transport {
 
   /** After an internal failure, which is a plain RaftException, the outcome is unknown as well. */
   private static <T> CompletionStage<T> outcomeOf(CompletionStage<T> future) {
-    return future.exceptionally(
-        failure ->
-            failure instanceof IndeterminateStateException
-                    || failure.getClass() == RaftException.class
-                ? null
-                : refuse(failure));
+    return future.exceptionally(failure ->
+        failure instanceof IndeterminateStateException || failure.getClass() == RaftException.class
+            ? null
+            : refuse(failure));
   }
 
   private static <T> T refuse(Throwable failure) {

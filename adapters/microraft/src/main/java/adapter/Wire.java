@@ -60,33 +60,35 @@ final class Wire {
   }
 
   private void fill(RaftMessage sent) {
-    if (sent instanceof AppendEntriesRequest m) {
-      set(MessageKind.APPEND_REQUEST, m.getPreviousLogIndex(), m.getPreviousLogTerm(), true);
-      number(m.getQuerySequenceNumber(), m.getFlowControlSequenceNumber());
-      commit = m.getCommitIndex();
-      entries = m.getLogEntries().stream().map(Model::entryOf).toList();
-    } else if (sent instanceof AppendEntriesSuccessResponse m) {
-      set(MessageKind.APPEND_RESPONSE, m.getLastLogIndex(), 0, true);
-      number(m.getQuerySequenceNumber(), m.getFlowControlSequenceNumber());
-    } else if (sent instanceof AppendEntriesFailureResponse m) {
-      set(MessageKind.APPEND_RESPONSE, m.getExpectedNextIndex(), 0, false);
-      number(m.getQuerySequenceNumber(), m.getFlowControlSequenceNumber());
-    } else if (sent instanceof PreVoteRequest m) {
-      set(MessageKind.PRE_VOTE_REQUEST, m.getLastLogIndex(), m.getLastLogTerm(), true);
-    } else if (sent instanceof PreVoteResponse m) {
-      set(MessageKind.PRE_VOTE_RESPONSE, 0, 0, m.isGranted());
-    } else if (sent instanceof VoteRequest m) {
-      set(MessageKind.VOTE_REQUEST, m.getLastLogIndex(), m.getLastLogTerm(), m.isSticky());
-    } else if (sent instanceof VoteResponse m) {
-      set(MessageKind.VOTE_RESPONSE, 0, 0, m.isGranted());
-    } else if (sent instanceof TriggerLeaderElectionRequest m) {
-      set(MessageKind.TIMEOUT_NOW, m.getLastLogIndex(), m.getLastLogTerm(), true);
-    } else if (sent instanceof InstallSnapshotResponse m) {
-      set(MessageKind.SNAPSHOT_RESPONSE, m.getSnapshotIndex(), 0, true);
-      number(m.getQuerySequenceNumber(), m.getFlowControlSequenceNumber());
-      chunk = m.getRequestedSnapshotChunkIndex();
-    } else {
-      fillSnapshot((InstallSnapshotRequest) sent);
+    switch (sent) {
+      case AppendEntriesRequest m -> {
+        set(MessageKind.APPEND_REQUEST, m.getPreviousLogIndex(), m.getPreviousLogTerm(), true);
+        number(m.getQuerySequenceNumber(), m.getFlowControlSequenceNumber());
+        commit = m.getCommitIndex();
+        entries = m.getLogEntries().stream().map(Model::entryOf).toList();
+      }
+      case AppendEntriesSuccessResponse m -> {
+        set(MessageKind.APPEND_RESPONSE, m.getLastLogIndex(), 0, true);
+        number(m.getQuerySequenceNumber(), m.getFlowControlSequenceNumber());
+      }
+      case AppendEntriesFailureResponse m -> {
+        set(MessageKind.APPEND_RESPONSE, m.getExpectedNextIndex(), 0, false);
+        number(m.getQuerySequenceNumber(), m.getFlowControlSequenceNumber());
+      }
+      case PreVoteRequest m ->
+          set(MessageKind.PRE_VOTE_REQUEST, m.getLastLogIndex(), m.getLastLogTerm(), true);
+      case PreVoteResponse m -> set(MessageKind.PRE_VOTE_RESPONSE, 0, 0, m.isGranted());
+      case VoteRequest m ->
+          set(MessageKind.VOTE_REQUEST, m.getLastLogIndex(), m.getLastLogTerm(), m.isSticky());
+      case VoteResponse m -> set(MessageKind.VOTE_RESPONSE, 0, 0, m.isGranted());
+      case TriggerLeaderElectionRequest m ->
+          set(MessageKind.TIMEOUT_NOW, m.getLastLogIndex(), m.getLastLogTerm(), true);
+      case InstallSnapshotResponse m -> {
+        set(MessageKind.SNAPSHOT_RESPONSE, m.getSnapshotIndex(), 0, true);
+        number(m.getQuerySequenceNumber(), m.getFlowControlSequenceNumber());
+        chunk = m.getRequestedSnapshotChunkIndex();
+      }
+      default -> fillSnapshot((InstallSnapshotRequest) sent);
     }
   }
 

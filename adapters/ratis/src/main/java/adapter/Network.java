@@ -111,15 +111,14 @@ public final class Network implements RaftServerRpc, RaftServerAsynchronousProto
 
   private <T> CompletableFuture<T> send(Object request, Class<T> replyType) {
     return host.call(Wire.requestOf(request), timeout)
-        .handle(
-            (body, failure) -> {
-              Object reply = failure == null ? Wire.parse(body) : null;
-              if (reply == null) {
-                String why = failure == null ? "the peer has failed" : failure.getMessage();
-                throw new CompletionException(new IOException(why));
-              }
-              return replyType.cast(reply);
-            });
+        .handle((body, failure) -> {
+          Object reply = failure == null ? Wire.parse(body) : null;
+          if (reply == null) {
+            String why = failure == null ? "the peer has failed" : failure.getMessage();
+            throw new CompletionException(new IOException(why));
+          }
+          return replyType.cast(reply);
+        });
   }
 
   private <T> T call(Object request, Class<T> replyType) throws IOException {

@@ -211,14 +211,13 @@ final class Server implements Node {
     } catch (IOException e) {
       answer = CompletableFuture.failedFuture(e);
     }
-    return answer.handle(
-        (reply, thrown) -> {
-          Throwable failure =
-              thrown == null ? reply.getException() : JavaUtils.unwrapCompletionException(thrown);
-          if (isOpen.test(failure) || failure == null) {
-            return reply;
-          }
-          throw new Refusal(failure.getClass().getSimpleName());
-        });
+    return answer.handle((reply, thrown) -> {
+      Throwable failure =
+          thrown == null ? reply.getException() : JavaUtils.unwrapCompletionException(thrown);
+      if (isOpen.test(failure) || failure == null) {
+        return reply;
+      }
+      throw new Refusal(failure.getClass().getSimpleName());
+    });
   }
 }
