@@ -65,7 +65,7 @@ test.each(SUPPORTED)('the project for %s is whole', async (name, language) => {
     expect(permissions).toEqual({ contents: 'read' });
     expect(install.slice(0, 2)).toMatchObject([
       { with: { 'persist-credentials': false } },
-      { with: { 'node-version': 24 } },
+      { with: { 'node-version': 26 } },
     ]);
   }
   expect(push.events).toEqual(['push', 'pull_request']);

@@ -268,7 +268,7 @@ function buildEtcd(user: Workspace): void {
   const options = { cwd: user.path('adapters/etcd'), encoding: 'utf8' } as const;
   const { error, status, stderr } = spawnSync('go', words, options);
   if (error !== undefined)
-    throw new Error("etcd's adapter needs Go: install 1.26 or newer from https://go.dev/dl");
+    throw new Error("etcd's adapter needs Go: install 1.27 or newer from https://go.dev/dl");
   if (status !== 0) throw new Error(`Go cannot build the etcd adapter of this release: ${stderr}`);
 }
 

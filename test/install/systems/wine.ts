@@ -58,9 +58,9 @@ export class Wine {
   }
 
   /** Installs packages of conda-forge. Wine has the C libraries on which they depend. */
-  async install(folder: 'tools' | 'go', packages: string): Promise<void> {
+  async install(packages: string): Promise<void> {
     const programs = await programsOf(`--platform win-64 --no-deps ${packages}`);
-    renameSync(dirname(programs), this.drive.path(`${PROGRAMS}/${folder}`));
+    renameSync(dirname(programs), this.drive.path(`${PROGRAMS}/tools`));
   }
 }
 
@@ -77,7 +77,7 @@ export async function startWine(file: string, home: Shell): Promise<Wine> {
   npm.write('whitewater.cmd', '@node "%~dp0\\node_modules\\whitewater\\bin\\whitewater.js" %*\r\n');
   const user = drive.withPath(npm.path('node_modules/.bin'));
   const wine = new Wine(user.with({ NODE_EXTRA_CA_CERTS: undefined }), drive);
-  await wine.install('tools', 'nodejs=26 python=3.15 libexpat libzlib libffi openssl');
+  await wine.install('nodejs=26 python=3.15 libexpat libzlib libffi openssl');
   return wine;
 }
 
