@@ -7,7 +7,8 @@ own sockets and files. `kit.messages` has the types of the protocol.
 
 import sys
 
-if sys.version_info < (3, 15):  # noqa: UP036
+# 3.14 is let through for a library or a system that has no build for 3.15 yet.
+if sys.version_info < (3, 14):  # noqa: UP036
     sys.exit(
         f"The kit needs Python 3.15 or newer, but {sys.executable} is {sys.version.split()[0]}."
     )

@@ -21,6 +21,7 @@ async def start(host, call):
 connect({"name": "test", "reports": []}, start, address=lambda id: f"localhost:{8000 + id}",
         election_seconds=1, heartbeat_seconds=0.1, delays={77: 0}, power_cuts="cuts" in sys.argv)
 """
+needs_lazy_imports = unittest.skipIf(sys.version_info < (3, 15), "3.14 has no lazy imports")
 CHOICES = {"interleavesIo": False, "splitsStreams": False}
 HEAD = "import asyncio, os, socket, sys; me = int(sys.argv[1])\n"
 STREAM = """
@@ -203,6 +204,7 @@ class Server(Case):
         """)
         self.assertEqual((self.printed, self.states), (["n0 ['0']", "n1 ['1']"], []))
 
+    @needs_lazy_imports
     def test_nodes_share_no_module_that_they_import_lazily(self) -> None:
         (self.folder / "later.py").write_text("seen = []")
         self.start_both("lazy from later import seen\nseen.append(me); print(seen)")
@@ -507,6 +509,7 @@ class PowerCuts(Case):
         self.assertEqual(self.files[-1], '{"a": 1}\n1')
 
 
+@needs_lazy_imports
 class LazyAdapter(Case):
     adapter = "lazy import shared" + ADAPTER
 

@@ -5,9 +5,10 @@ import functools
 import importlib.util
 import os
 import sys
+import types
 from collections.abc import Callable, Collection
 from importlib.machinery import ModuleSpec, PathFinder, SourceFileLoader
-from types import CodeType, LazyImportType, ModuleType
+from types import CodeType, ModuleType
 from typing import Any
 
 from .. import surroundings
@@ -117,7 +118,7 @@ def main_of(file: str, arguments: list[str]) -> tuple[ModuleType, Callable[[], N
 @functools.cache
 def refuse_shared(adapter: str) -> None:
     for value in list(vars(sys.modules[adapter]).values()):
-        if isinstance(value, LazyImportType):
+        if type(value) is getattr(types, "LazyImportType", None):
             value = value.resolve()  # Otherwise the first node to use it would load it for all.
         name = value.__name__ if isinstance(value, ModuleType) else getattr(value, "__module__", "")
         file = getattr(sys.modules.get(name), "__file__", None)
