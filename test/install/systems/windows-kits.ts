@@ -58,7 +58,11 @@ export async function checkGo(wine: Wine): Promise<void> {
 }
 
 async function init(home: Wine, words: string): Promise<Wine> {
-  assert.doesNotMatch(await home.run(`whitewater init ${words} "${words}"`), /&&|whitewater\.js/);
+  // `init` writes the project, and then asks for a newer Python than that of this Windows.
+  const status = words.startsWith('python') ? 1 : 0;
+  const said = await home.run(`whitewater init ${words} "${words}"`, status);
+  assert.doesNotMatch(said, /&&|whitewater\.js/);
+  if (status === 1) assert.match(said, /needs Python 3\.15 or newer, but .* says 3\.14/);
   return home.in(words);
 }
 
