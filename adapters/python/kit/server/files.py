@@ -80,7 +80,9 @@ def open_file(
 def status_of(found: Content | bool) -> os.stat_result:
     kind, size = (stat.S_IFDIR, 0) if isinstance(found, bool) else (stat.S_IFREG, len(found.data))
     at = START * 10**9 if isinstance(found, bool) else found.modified_ns
-    more: dict[str, float] = {"st_blksize": 4096, "st_blocks": -(-size // 512)}
+    more: dict[str, float] = {}
+    if sys.platform != "win32":
+        more.update(st_blksize=4096, st_blocks=-(-size // 512))
     for one in "amc":
         more.update({f"st_{one}time_ns": at, f"st_{one}time": at / 10**9})
     return os.stat_result((kind | 0o755, id(found), 0, 1, 0, 0, size, *[at // 10**9] * 3), more)
