@@ -17,6 +17,7 @@ export async function checkArm64(project: Shell): Promise<void> {
   await needPackages(project, {
     'qemu-user': '/usr/bin/qemu-aarch64',
     'libstdc++6-arm64-cross': `${LIBRARIES}/lib/libstdc++.so.6`,
+    'libatomic1-arm64-cross': `${LIBRARIES}/lib/libatomic.so.1`,
   });
   await project.run(`tar -xf "$(npm pack --silent ${NODE})" package/bin/node`);
   // qemu's default processor signs pointers, which is slow to emulate.

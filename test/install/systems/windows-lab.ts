@@ -16,7 +16,7 @@ async function installGo(home: Wine): Promise<void> {
      cp -RL --no-preserve=mode "$root/pkg/include" "$TARGET/pkg"
      export GOOS=windows GOARCH=amd64
      go build -trimpath -o "$TARGET/bin" cmd/go
-     go build -trimpath -pgo=off -o "$TARGET/pkg/tool/windows_amd64" cmd/{asm,compile,link}`,
+     go build -trimpath -pgo=off -o "$TARGET/pkg/tool/windows_amd64" cmd/{asm,compile,link,vet}`,
   );
 }
 
