@@ -97,6 +97,8 @@ export const EXAMPLE_SERVER_FOLDER = 'server/';
 
 const TICK_DRIVEN_LIBRARY_TEXT = 'a library that is driven by ticks and messages';
 const ASYNC_WRITE_LIBRARY_TEXT = 'a library with asynchronous writes, like etcd’s raft';
+/** Without the flag, a repeated exception loses its stack, which shows whose mistake it is. */
+const JAVA = 'java -XX:-OmitStackTraceInFastThrow';
 const GO_BUILD_TOOL: BuildTool = {
   name: 'Go',
   command: ['go', 'version'],
@@ -184,12 +186,12 @@ export const KIT_LANGUAGES: Readonly<Record<string, KitLanguage>> = {
         for: 'a library that accepts an executor and a clock',
         edit: 'src/main/java/raft/Main.java',
         build: 'mvn -q package',
-        adapter: 'java -jar target/adapter.jar',
+        adapter: `${JAVA} -jar target/adapter.jar`,
       },
     ],
     commands: (below) => ({
       build: `mvn -q ${below && `-f ${below} `}package`,
-      adapter: `java -jar ${posix.join(below, 'target/adapter.jar')}`,
+      adapter: `${JAVA} -jar ${posix.join(below, 'target/adapter.jar')}`,
     }),
     sources: ['**/*.java', '**/pom.xml', '!**/target'],
     kitFile: 'kit/whitewater/Protocol.java',
