@@ -6,6 +6,7 @@ import { cpSync, existsSync, mkdirSync, symlinkSync, writeFileSync } from 'node:
 import { delimiter, dirname, join, resolve } from 'node:path';
 import { KIT_LANGUAGES } from '../../apps/cli/init/languages.ts';
 import { packPageFiles } from '../../apps/system/page/archive.ts';
+import { areModificationTimesUnchanged } from '../../apps/system/page/stamp.ts';
 import { buildCommand } from '../../tools/build/index.ts';
 import { playgroundHtml, viewerHtml } from '../../apps/web/build/shell.ts';
 import { TEST_V8_FLAGS } from '../../tools/build/v8-flags.ts';
@@ -38,7 +39,14 @@ function environment(): NodeJS.ProcessEnv {
 }
 
 function build(folder: string): void {
-  buildCommand(join(folder, 'dist/command'));
+  const command = join(folder, 'dist/command');
+  // In a fresh clone, `npm test` has just built it.
+  if (areModificationTimesUnchanged('.', 'dist/build.stamp'))
+    cpSync('dist/command', command, {
+      recursive: true,
+      filter: (file) => !file.endsWith('.cache'),
+    });
+  else buildCommand(command);
   cpSync('package.json', join(folder, 'package.json'));
   // The page without its application, which needs libraries and a browser of its own.
   const empty = { script: '', style: '', licences: '' };
