@@ -78,7 +78,10 @@ async function checkUpdates(language: string, shell: Shell): Promise<void> {
     const commands = files[PROJECT_GUIDE_FILE].match(/(?<=^\$ ).*/gm) ?? [];
     const end = commands.findIndex((command) => command.startsWith('whitewater run'));
     const firstTest = commands.slice(0, end + 1).join(' && ');
-    await project.run(firstTest);
+    // Go's kit before 0.8.0 rejects the fields that it does not know.
+    if (language === 'go' && release < '0.8.0')
+      assert.match(await project.run(firstTest, 2), /run `whitewater init --update`/);
+    else await project.run(firstTest);
     await project.run('whitewater init --update');
     assert.match(await project.run(firstTest), /^1 passed on /m);
   }
