@@ -14,6 +14,7 @@ const WORDS: Readonly<Record<string, string>> = {
   'first-test': '',
   tutorial: 'tutorial .',
   skeleton: 'skeleton .',
+  service: 'service .',
   typescript: 'typescript . --config',
   python: 'python . --config',
   'beside-code': 'python . --config',
@@ -52,7 +53,7 @@ export function observeProjects(user: Workspace): void {
         user.gives(`${folder}: ${test}`, verdict);
     }
     if (!files.includes('whitewater.config.json')) continue;
-    user.whitewaterIn(folder, 'check-adapter');
+    if (name !== 'service') user.whitewaterIn(folder, 'check-adapter');
     user.whitewaterIn(folder, 'fuzz -j 1 -n 3 --ticks 150 --no-shrink --no-cause');
   }
 }
