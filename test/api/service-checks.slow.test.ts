@@ -231,9 +231,7 @@ it('does not shrink a command into one that ends in another way', () => {
     for (const command of ['lock', 'put 5', 'count', 'take 5'])
       cluster.client(1).send(command).wait();
   });
-  expect(message.replace(/\s+/g, ' ')).toContain(
-    "strictly equal: + actual - expected + 'done' - 'mismatch'",
-  );
+  expect(message.replace(/\s+/g, ' ')).toContain("strictly equal: 'done' !== 'mismatch'");
   const text = cluster.shrink();
   const passes = (isFaulty: boolean): boolean =>
     runScenario(text, { service: serviceWith(isFaulty), invariants }).passed;

@@ -111,7 +111,7 @@ function writeProject(files: Record<string, string>): string {
 
 /** The reported mistakes as `file rule`. The reporter for programs always ends with status 0. */
 function violationsIn(folder: string): string[] {
-  const program = join(root, 'node_modules/dependency-cruiser/bin/dependency-cruise.mjs');
+  const program = join(root, 'node_modules/dependency-cruiser/bin/dependency-cruiser.mjs');
   const args = [program, '--config', '.dependency-cruiser.cjs', '--output-type', 'json', '.'];
   const output = execFileSync(process.execPath, args, { cwd: folder, maxBuffer: 1 << 26 });
   const report = JSON.parse(output.toString()) as { summary: { violations: Violation[] } };

@@ -92,7 +92,7 @@ async function installNode(shell: Shell): Promise<void> {
        LC_ALL=C sed s/VirtualAlloc2/VirtualAlloc_/ >node.exe`,
   );
   // npm is JavaScript, so that of Linux will do.
-  shell.write('npm.cmd', `@node "Z:${process.env.npm_execpath}" %*\r\n`);
+  shell.write('npm.cmd', `@node "Z:${process.env.npm_execpath!}" %*\r\n`);
 }
 
 /** Returns a shell in the drive C. */
