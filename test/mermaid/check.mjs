@@ -1,9 +1,10 @@
-// Draws tests as Mermaid, has Mermaid's own parser read them, and looks whether what it read is what was drawn:
+// Draws tests as Mermaid, has Mermaid render them, and looks whether the picture has what was drawn:
 // every arrow and note, letter by letter. `npm ci` here and in the root first, then `bash .ci/run diagrams`.
 
 import { execFileSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { Window } from 'happy-dom';
+import mermaid from 'mermaid';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 
@@ -27,12 +28,6 @@ const NASTY = [
   'style.y:;#; wrap: nowrap: title: end',
 ];
 
-// Mermaid cleans texts with a library that needs a page.
-const window = new Window();
-globalThis.window = window;
-globalThis.document = window.document;
-const { default: mermaid } = await import('mermaid');
-
 let failures = 0;
 const fail = (name, why) => {
   failures += 1;
@@ -47,21 +42,19 @@ process.exitCode = failures === 0 ? 0 : 1;
 async function check(words) {
   const name = words.join(' ');
   const text = draw(words);
-  let db;
+  let svg;
   try {
-    await mermaid.parse(text);
-    ({ db } = await mermaid.mermaidAPI.getDiagramFromText(text));
+    ({ svg } = await mermaid.render('diagram', text));
   } catch (error) {
     fail(name, error.message);
     return;
   }
-  const read = db.getMessages().map(({ message }) => decoded(String(message ?? '')));
   const drawn = text.split('\n').flatMap((line) => {
     const label = /^ {2}(?:Note over [^:]*|[a-z0-9]+-[->x)]+[a-z0-9]+): (.*)$/.exec(line);
-    return label === null ? [] : [decoded(encoded(label[1]))];
+    return label === null ? [] : [decoded(label[1])];
   });
   if (drawn.length < 5) fail(name, `only ${drawn.length} lines were drawn`);
-  const heard = read.filter((each) => each !== '');
+  const heard = labelsIn(svg);
   if (heard.join('\n') !== drawn.join('\n')) fail(name, 'what is read is not what was drawn');
   if (!name.includes('nasty')) return;
   for (const value of NASTY) {
@@ -83,11 +76,16 @@ function draw(words) {
   return execFileSync(process.execPath, all, { cwd: ROOT, encoding: 'utf8' });
 }
 
-/** Mermaid's own marks for its codes. */
-function encoded(text) {
-  return text.replace(/#(\d+);/g, 'ﬂ°°$1¶ß');
+/** The texts of arrows and notes, from the top down. */
+function labelsIn(svg) {
+  const { body } = new Window().document;
+  body.innerHTML = svg;
+  return [...body.querySelectorAll('.messageText, .noteText')]
+    .map((text) => (text.children.length > 0 ? [...text.children] : [text]))
+    .sort(([one], [other]) => one.getAttribute('y') - other.getAttribute('y'))
+    .map((lines) => lines.map(({ textContent }) => textContent).join('<br/>'));
 }
 
 function decoded(text) {
-  return text.replace(/ﬂ°°(\d+)¶ß/g, (_, code) => String.fromCodePoint(Number(code)));
+  return text.replace(/#(\d+);/g, (_, code) => String.fromCodePoint(Number(code)));
 }
