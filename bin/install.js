@@ -5,6 +5,7 @@
 
 const { spawnSync } = require('node:child_process');
 const { existsSync, readFileSync } = require('node:fs');
+const { checkNodeVersion } = require('./node-version.js');
 
 /** The script `prepare` would build the whole package, and no dependency needs its own script. */
 const INSTALL = 'npm ci --include=dev --ignore-scripts --no-audit --no-fund';
@@ -33,14 +34,7 @@ function packagesIn(lock) {
 /** @returns {number} the exit status */
 function install() {
   const stdio = ['ignore', 2, 2];
-  const needed = require('../package.json').engines.node.replace('>=', '');
-  if (process.versions.node.localeCompare(needed, 'en', { numeric: true }) < 0) {
-    process.stderr.write(
-      `whitewater: needs Node ${needed} or newer, but this is ${process.versions.node}\n` +
-        'hint: get it from https://nodejs.org\n',
-    );
-    return 2;
-  }
+  if (!checkNodeVersion()) return 2;
   if (!isInstalled()) {
     process.stderr.write(`installing Whitewater’s dependencies, once: ${INSTALL}\n`);
     // On Windows, npm is a script.

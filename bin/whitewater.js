@@ -9,6 +9,7 @@ const { join } = require('node:path');
 const { pathToFileURL } = require('node:url');
 const { Script } = require('node:vm');
 const { crc32 } = require('node:zlib');
+const { checkNodeVersion } = require('./node-version.js');
 
 const CHECKSUM_BYTES = 8;
 const filename = join(__dirname, '../dist/command/main.js');
@@ -56,7 +57,8 @@ function attempt(action) {
   }
 }
 
-if (existsSync(filename)) start();
+if (!checkNodeVersion()) process.exitCode = 2;
+else if (existsSync(filename)) start();
 else {
   const hint = __dirname.includes('node_modules')
     ? 'install it again, and let npm run its scripts'

@@ -19,12 +19,26 @@ const LONG = 'test "long"\ncluster of 3\ntick 9000000\n';
 
 test('a package that is not built reports it', () => {
   const bare = folderWith({});
-  cpSync('bin', join(bare, 'bin'), { recursive: true });
+  for (const name of ['bin', 'package.json']) cpSync(name, join(bare, name), { recursive: true });
   const ended = spawnSync(process.execPath, [join(bare, 'bin/whitewater.js')], {
     encoding: 'utf8',
   });
   expect(ended.stderr).toContain('npm run build');
   expect(ended.status).toBe(2);
+});
+
+test.each(['whitewater', 'install'])('bin/%s.js names the Node that it needs', (name) => {
+  const folder = folderWith({
+    'package.json': '{ "engines": { "node": ">=100" } }',
+    'tools/build/prepare.ts': '',
+  });
+  cpSync('bin', join(folder, 'bin'), { recursive: true });
+  const { status, stderr } = spawnSync(process.execPath, [`bin/${name}.js`], {
+    cwd: folder,
+    encoding: 'utf8',
+  });
+  expect(stderr).toContain(`needs Node 100 or newer, but this is ${process.versions.node}`);
+  expect(status).toBe(2);
 });
 
 describe('exit statuses', () => {
