@@ -2,13 +2,13 @@
 
 import { statSync } from 'node:fs';
 import { relative } from 'node:path';
-import { BroadcastChannel, threadId } from 'node:worker_threads';
 import { afterAll, beforeEach, expect } from 'vitest';
 import { ADAPTER_LAUNCHER } from '../../apps/engine/load.ts';
 import { RECHECK_BUDGETS } from '../../apps/bugs/failures/budget.ts';
 import type { RaftFactory } from '../../sim/index.ts';
 import { setCommandShell } from '../../apps/command-line/index.ts';
-import { CHANNEL, type Running } from './watchdog.ts';
+import { handOverFolders } from './remove-later.ts';
+import { joinWatch } from './watchdog.ts';
 
 // If the last file that Node examined was a named pipe, it follows no links in imports, and so loads a
 // CommonJS package under two paths, one of them without exports.
@@ -33,10 +33,7 @@ const file = relative('.', expect.getState().testPath ?? '').replaceAll('\\', '/
 const slowFiles = process.env.WHITEWATER_SLOW_FILES?.split(' ');
 if (slowFiles) process.env.WHITEWATER_TIER = slowFiles.includes(file) ? 'slow' : 'fast';
 
-const channel = new BroadcastChannel(CHANNEL).unref();
-const begin = (name: string | null): void =>
-  channel.postMessage({ thread: threadId, name } satisfies Running);
-
+const begin = joinWatch();
 begin(file);
 beforeEach(({ task }) => begin(task.fullName));
 afterAll(() => {
@@ -44,6 +41,6 @@ afterAll(() => {
   Object.assign(ADAPTER_LAUNCHER, real);
   // On Windows, the plugin for vitest changes the shell.
   setCommandShell('sh');
+  handOverFolders();
   begin(null);
-  channel.close();
 });

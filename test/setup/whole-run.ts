@@ -13,7 +13,7 @@ const GRACE_MS = 10_000;
 /** A thread keeps all test files, so each full collection takes a second. These flags make them rare. */
 const HEAP_FLAGS = ['--heap-growing-percent=100', '--no-memory-reducer'];
 
-export default function setup({ config }: TestProject): () => Promise<void> {
+export default function setup({ config }: TestProject): () => void {
   // The first worker pool would set the product's flags for the whole process anyway.
   for (const flag of [
     ...BASE_V8_FLAGS,
@@ -28,7 +28,7 @@ export default function setup({ config }: TestProject): () => Promise<void> {
   const endWatch = config.testTimeout === 0 ? undefined : failOnHang(config.testTimeout);
   return () => {
     endWatch?.();
-    return endRemovals();
+    endRemovals();
   };
 }
 
