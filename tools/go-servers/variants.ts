@@ -96,7 +96,7 @@ const MEMBERS: readonly Edit[] = [
 
 export const VARIANTS: Readonly<Record<string, Variant | undefined>> = {
   example: { files: {}, edits: [] },
-  kill: { files: {}, edits: [['adapter.go', 'runtime.GOOS == "linux"', 'runtime.GOOS == ""']] },
+  kill: { files: {}, edits: [['adapter.go', 'PerNode:', 'PowerCuts: false, $&']] },
   dial: { files: { 'server/peer.go': 'dial.go' }, edits: [] },
   http: { files: { 'server/peer.go': 'http.go' }, edits: [] },
   grpc: grpc('current'),
