@@ -16,7 +16,7 @@ import {
   type RequestId,
 } from '../index.ts';
 import type { Applier } from './applier.ts';
-import type { Contacts } from './contacts.ts';
+import { type Contacts, patienceOf } from './contacts.ts';
 import { proposeNote } from './notes.ts';
 import { CHANGE } from './session-rows.ts';
 import type { CompleteSettings, Position } from './settings.ts';
@@ -127,7 +127,7 @@ export class Changes {
     if (isUpgraded && releases.includes('older'))
       return `n${added[releases.indexOf('older')]} runs a release before 2.0, and this cluster has been upgraded: upgrade that node first`;
     // The leader may not have heard from a healthy node yet, because one of the two is new.
-    const timeout = options.electionTimeoutTicksMin;
+    const timeout = patienceOf(options);
     if (releases.includes(undefined) && waited < timeout) return UNDECIDED;
     return danger !== undefined && leader.ticks < timeout ? UNDECIDED : danger;
   }

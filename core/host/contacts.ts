@@ -1,10 +1,18 @@
 // When a node last heard from each peer, and what a leader concludes from that.
 
-import { majorityOf, type Node, type NodeId } from '../index.ts';
+import { majorityOf, type Node, type NodeId, type Options } from '../index.ts';
 import { Probes } from './probes.ts';
 
 /** A peer that copies a large state can be silent for this many of the longest timeouts. */
 const PAUSE_MAX = 5;
+
+/**
+ * For how many ticks a leader lets a request wait for news of a peer. With `maxLeaderTicks`, each
+ * leader could otherwise hand over before it decides, for as long as that peer is down.
+ */
+export function patienceOf({ electionTimeoutTicksMin, maxLeaderTicks }: Options): number {
+  return Math.min(electionTimeoutTicksMin, maxLeaderTicks > 0 ? maxLeaderTicks >> 1 : Infinity);
+}
 
 export class Contacts {
   readonly probes: Probes;

@@ -15,7 +15,7 @@ import {
 } from '../index.ts';
 import { type Applier, digestOf, type Result } from './applier.ts';
 import { changed, Changes, type ChangeWait, UNDECIDED } from './changes.ts';
-import type { Contacts } from './contacts.ts';
+import { type Contacts, patienceOf } from './contacts.ts';
 import { proposeNote } from './notes.ts';
 import { Reads } from './reads.ts';
 import { SPAN } from './sessions.ts';
@@ -198,7 +198,7 @@ export class Requests {
     const { node, upgrade } = this;
     const { sessions } = this.applier;
     const isSoon = upgrade.advance(leader, out) === 'soon';
-    if (isSoon && waited < node.options.electionTimeoutTicksMin) return UNDECIDED;
+    if (isSoon && waited < patienceOf(node.options)) return UNDECIDED;
     // If this leader is out of date, the next command ends as unknown, which is safe.
     if (previous !== undefined && sessions.isGood(previous))
       return this.answerOf({ outcome: 'done', value: `${previous}` });
@@ -216,7 +216,9 @@ export class Requests {
     const backlog = log.entriesFrom(
       Math.max(log.baseIndex, Math.min(commitIndex, stableIndex)) + 1,
     );
-    return backlog.reduce((size, entry) => size + entry.command.length, 0) > backlogSizeMax;
+    // The host's own notes do not count. A new leader may have appended one for this very request.
+    const commands = backlog.filter(({ kind }) => kind === 'command');
+    return commands.reduce((size, entry) => size + entry.command.length, 0) > backlogSizeMax;
   }
 
   /** The result of a command that must stay out of the log. */

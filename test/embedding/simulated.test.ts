@@ -81,6 +81,22 @@ it('the retry of an oversized command is refused again, also if no session was e
   expect(outcomesOf(lines)).toEqual(['refused', 'refused']);
 });
 
+it('a leader’s own entries do not fill its backlog', () => {
+  const settings = 'setting backlogSizeMax 5, setting chosenSessionsMax 6, setting plainClients 1';
+  const lines = `cluster of 1 with ${settings}; elect 0; tick 60; client 1 sends "acquire a ann"; tick 9`;
+  expect(outcomesOf(lines)).toEqual(['token 1']);
+});
+
+it('leaders that soon hand over decide a request that waits for a node which is down', () => {
+  const cluster =
+    'cluster of 3 with maxLeaderTicks 30, electionTimeout 34..44; set client.timeout to 200; elect 0';
+  const session = `${cluster}; crash 2; client 1 sends "acquire a ann"; tick 200`;
+  expect(outcomesOf(session)).toEqual(['token 1']);
+  const change = `${cluster}; client 1 sends "acquire a ann"; tick 9; add 3 as learner; crash 3; tick 200`;
+  const { nodes } = runOf(`edition 2.0; plan; ${change}; no convergence`).scope.world;
+  expect(nodes[0].core?.configuration.learners).toEqual([3]);
+});
+
 it('a deposed leader answers the commands beyond a snapshot of a later term', () => {
   const sends = [1, 2, 3, 4].map(
     (client) => `client ${client} sends "acquire a ann" to 0 without redirects`,
