@@ -97,13 +97,21 @@ export function largestCommand(ofCluster: SettingValues | undefined): number {
   return most === DEFAULT ? Infinity : most;
 }
 
+/** The longest command that a node accepts; infinite if the test has not lowered `commandSizeMax`. */
+export function largestAccepted(
+  chosen: SettingValues,
+  ofCluster: SettingValues | undefined,
+): number {
+  return Math.min(largestCommand(chosen), largestCommand(ofCluster));
+}
+
 /** The settings of `Host` that a test has chosen for a node. */
 export function chosenLimits(
   chosen: SettingValues,
   { sessionsMax: sessions, ownSettings }: WorldSetup,
 ): Partial<HostSettings> {
   const limits = LIMITS.map((limit) => [limit.name, valueOfSetting(limit, chosen)] as const);
-  const size = Math.min(largestCommand(chosen), largestCommand(ownSettings));
+  const size = largestAccepted(chosen, ownSettings);
   return {
     ...(sessions !== undefined && { sessionsMax: sessions, chosenSessionsMax: sessions }),
     ...Object.fromEntries(limits.filter(([, value]) => value !== DEFAULT)),

@@ -1,11 +1,13 @@
 // What a leader owes when nothing is in its way. A retry or a new election hides these failures from clients.
 
+import type { NodeId } from '../../../core/index.ts';
 import { commandText, decodeCommand } from '../../common/command.ts';
 import { isSentAsWritten } from '../../common/declared/whole-server.ts';
 import { endpointName, endpointNames, isProbe, requestName } from '../../common/endpoint.ts';
 import { isMember } from '../../common/majority.ts';
 import type { ClientRequest } from '../../common/packet.ts';
 import type { ReadOnly } from '../../common/read-only.ts';
+import { largestAccepted } from '../../state/host-settings.ts';
 import type { HostView } from '../../state/view.ts';
 import type { Rejection } from '../facts/clients/first-tries.ts';
 import { ALWAYS_ACCEPTED_COMMAND_LENGTH, readsNeedWrite } from '../final-check-facts.ts';
@@ -57,8 +59,20 @@ export const firstTryFails = rule({
       when: 'the leader rejects a command of more than 64 characters, or a server a value with special characters',
       still: 'it answers that write, and accepts all others',
     },
+    'above-size-limit': {
+      when: 'a leader on `Host` refuses a command that is longer than its `commandSizeMax`',
+      still: 'it answers that command, and accepts one of exactly that length',
+    },
   },
+  state: () => ({
+    /** By node on `Host`: the `commandSizeMax` with which it has started. */
+    sizeLimits: new Map<NodeId, number>(),
+  }),
   on: {
+    started({ state, world }, { id, life }) {
+      if (world.raft.about.isHost === true)
+        state.sizeLimits.set(id, largestAccepted(life.ownSettings, world.setup.ownSettings));
+    },
     firstTryFailed(check, host, { packet, arrivedAt, reign, waited }, rejection) {
       const { id, name } = host;
       const isRead = packet.ask.kind === 'read';
@@ -67,6 +81,9 @@ export const firstTryFails = rule({
       if (isRead && readsNeedWrite(check.world, host)) return check.exempt('no-entry-in-term');
       if (rejection !== undefined && isUnusualWrite(check, packet))
         return check.exempt('unusual-write');
+      const size = packet.ask.kind === 'command' ? packet.ask.command.length : 0;
+      if (rejection !== undefined && size > (check.state.sizeLimits.get(id) ?? Infinity))
+        return check.exempt('above-size-limit');
       check.fail(id, {
         about: { term: reign.term, requests: [packet.request] },
         facts: [kindOf(packet), rejection === undefined ? 'no-answer' : 'rejected'],

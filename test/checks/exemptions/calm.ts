@@ -11,6 +11,8 @@ const RESTED = `cluster of 3; elect 0; ${REST}`;
 /** n2 is never told of its removal, and its clock has stood still since. */
 const REMOVED = `cluster of 3 with preVote off, checkQuorum off; ${ELECT}; clock 2 runs 10%; isolate 2; remove 2; tick 30; heal; ${REST}`;
 
+const LIMITED = `cluster of 1 with setting commandSizeMax 9, setting plainClients 1; elect 0; ${REST}`;
+
 export const CALM = {
   'first-try-fails/no-entry-in-term': {
     legal: { given: WITHOUT_NO_OP, lines: READ },
@@ -27,6 +29,22 @@ export const CALM = {
       lines: `${RESTED}; client 1 writes x = ${'a'.repeat(50)} to 0; tick 9`,
       library: viewedServer({ valueLengthMax: 50 }),
       mistake: 'rejects a shorter write',
+    },
+  },
+  'first-try-fails/above-size-limit': {
+    legal: {
+      given: LIMITED,
+      lines: `allow error refused: client 1 sends ${'a'.repeat(10)}; tick 9`,
+      isOnHost: true,
+    },
+    bug: {
+      given: LIMITED,
+      lines: `allow error refused: client 1 sends ${'a'.repeat(9)}; tick 9`,
+      isOnHost: true,
+      hostBug({ nodes: [{ shipped }] }) {
+        Object.assign(shipped!.recorded['host']['settings'], { commandSizeMax: 8 });
+      },
+      mistake: 'refuses a command of exactly the largest size',
     },
   },
   'idle-leader-deposed/non-member': {
