@@ -179,13 +179,16 @@ export function updateCommandWait(
     open.wait = waitEndedOnArrival(host, 'it leads, and did not append the command');
 }
 
-/** Lets a retry wait for an uncommitted entry of its request, if the leader has appended one. */
+/**
+ * Lets a retry wait for the newest uncommitted entry of its request, if the leader has appended one. There can
+ * be several: a `Host` that has given up on one attempt appends the next, and later retries wait for that.
+ */
 export function awaitsEarlierAttempt(node: NodeView, open: UnansweredRequest): boolean {
   const { log, commitIndex, currentTerm: term } = node;
   const { request } = ('sent' in open.packet && open.packet.sent) || open.packet;
   const entry = log
     .entriesFrom(Math.max(commitIndex, log.baseIndex) + 1)
-    .find((one) => one.term === term && isSameRequest(one.request, request));
+    .findLast((one) => one.term === term && isSameRequest(one.request, request));
   if (entry !== undefined) open.wait = { for: 'commit', index: entry.index, term };
   return entry !== undefined;
 }

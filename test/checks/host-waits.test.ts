@@ -1,0 +1,30 @@
+// What a `Host` may wait for before it answers. Each legal run comes with the nearest bug, which must fail.
+
+import { afterEach, describe, expect, it, vi } from 'vitest';
+import { Waiting } from '../../core/host/waiting.ts';
+import { outcomeOf, runCase } from './case.ts';
+
+function outcomeOnHost(given: string): string {
+  return outcomeOf(runCase({ given, lines: 'no convergence', isOnHost: true }));
+}
+
+afterEach(() => vi.restoreAllMocks());
+
+describe('a retry of a command that the log has twice', () => {
+  // n0 appends the command, gives up on it after 80 ticks, and appends a retry, for which later retries wait.
+  // Only the first entry reaches n1, and is committed 24 ticks before the second can be.
+  const lines = [
+    'cluster of 2 with checkQuorum off, setting requestTicks 80, setting plainClients 1; elect 0; settle',
+    'hold append-response; client 1 sends a to 0; tick 4; drop all append-request; tick 125',
+    'release; tick 24; calm; tick 30',
+  ].join('; ');
+
+  it('may wait for the later entry', () => {
+    expect(outcomeOnHost(lines)).toBe('passed');
+  });
+
+  it('needs an answer once that is committed', () => {
+    vi.spyOn(Waiting.prototype, 'join').mockReturnValue();
+    expect(outcomeOnHost(lines)).toBe('unanswered-command');
+  });
+});
