@@ -1,6 +1,7 @@
 // What a `Host` may wait for before it answers. Each legal run comes with the nearest bug, which must fail.
 
 import { afterEach, describe, expect, it, vi } from 'vitest';
+import { Reads } from '../../core/host/reads.ts';
 import { Waiting } from '../../core/host/waiting.ts';
 import { outcomeOf, runCase } from './case.ts';
 
@@ -26,5 +27,26 @@ describe('a retry of a command that the log has twice', () => {
   it('needs an answer once that is committed', () => {
     vi.spyOn(Waiting.prototype, 'join').mockReturnValue();
     expect(outcomeOnHost(lines)).toBe('unanswered-command');
+  });
+});
+
+describe('a read on a follower that is writing a snapshot', () => {
+  const linesWith = (options: string): string =>
+    `cluster of 3 with ${options}setting snapshotLogSizeMin 4; client 1 reads x from 1; campaign 0; disk 2 full for 40; client a; tick 36`;
+  const durable = linesWith('durable state machine, ');
+
+  it('may wait for the write, before which a durable state machine cannot be restored', () => {
+    expect(outcomeOnHost(`${durable}; tick 30`)).toBe('passed');
+  });
+
+  it('needs an answer after the write', () => {
+    vi.spyOn(Reads.prototype, 'answerDue').mockReturnValue();
+    expect(outcomeOnHost(`${durable}; tick 30`)).toBe('unanswered-read');
+  });
+
+  it('needs an answer during the write, if the state machine is restored already', () => {
+    expect(outcomeOnHost(linesWith(''))).toBe('passed');
+    vi.spyOn(Reads.prototype, 'answerDue').mockReturnValue();
+    expect(outcomeOnHost(linesWith(''))).toBe('unanswered-read');
   });
 });

@@ -267,7 +267,9 @@ export class UnansweredRequestTracker extends FactTracker {
     }
     // Any library may delay an apply until its write ends, so any write counts while committed entries are
     // unapplied. This is sampled now, because `Observed.holdUps` does not record whether entries waited.
-    const write = core.lastApplied < core.commitIndex ? 'write' : 'blocking-write';
+    // On a `Host`, the core counts a snapshot as applied while a durable state machine still waits for its write.
+    const { lastApplied } = host.shipped === null ? core : host.machine;
+    const write = lastApplied < core.commitIndex ? 'write' : 'blocking-write';
     const by = currentHoldUpExemption(this.world, host, ['pause', write, 'withheld-entries']);
     const isBrief = by === 'slow-apply' && hasNegligibleApplyLag(this.world, host);
     const owed = by === undefined || isBrief ? wait : { ...wait, held: { by, until: ownTicks } };
