@@ -9,7 +9,6 @@ import type {
   LogIndex,
   NodeId,
   Options,
-  RequestId,
   Snapshot,
   Term,
   TimeoutNow,
@@ -19,7 +18,7 @@ import type { Endpoint } from '../common/endpoint.ts';
 import type { Fault } from '../common/fault.ts';
 import { isReported } from '../common/declared/model.ts';
 import type { NodeView } from '../common/node-view.ts';
-import type { Packet } from '../common/packet.ts';
+import type { Packet, ReadResponsePacket } from '../common/packet.ts';
 import type { PeerResponse, ClientOrReadRequest, EventHandlers } from '../state/listener.ts';
 import type { Before } from '../node/before.ts';
 import type { PendingWrite } from '../node/disk.ts';
@@ -289,8 +288,8 @@ export class Checks implements EventHandlers {
     this.rules.requested(host, node, request);
   }
 
-  readReturned(host: HostView, by: NodeId, request: RequestId): void {
-    this.requests.readReturned(host, by, request);
+  readReturned(host: HostView, response: ReadResponsePacket): void {
+    this.requests.readReturned(host, response);
   }
 
   leaseUsed(host: HostView): void {

@@ -45,6 +45,14 @@ export interface OtherMessage {
   readonly isOpaque?: boolean;
 }
 
+/**
+ * On the network, a read that a `Host` forwards has the name of its client's request. `sent` is the host's own id,
+ * which is new for each attempt.
+ */
+export type Carried<Sent extends Message = Message> = Sent & { readonly sent?: RequestId };
+
+export type ReadResponsePacket = Carried<Extract<Message, { kind: 'read-response' }>>;
+
 /** Anything on the network. */
 export type Packet = Message | ClientRequest | ClientResponse | OtherMessage;
 export type PacketKind = Packet['kind'];

@@ -9,14 +9,13 @@ import type {
   Node,
   NodeId,
   Options,
-  RequestId,
   Snapshot,
   Term,
   TimeoutNow,
   VoteRequest,
 } from '../../core/index.ts';
 import type { Endpoint } from '../common/endpoint.ts';
-import type { Packet } from '../common/packet.ts';
+import type { Packet, ReadResponsePacket } from '../common/packet.ts';
 import type { Violation } from '../common/findings/violation.ts';
 import type { LossReason, Sending } from '../network/network.ts';
 import type { Before } from '../node/before.ts';
@@ -108,7 +107,7 @@ export interface Events {
   /** A node is about to take a client's request, or a read that another node forwards. */
   requested(host: HostView, core: ReadOnly<Node>, request: Readonly<ClientOrReadRequest>): void;
   /** A node is about to take the response to a read that it forwarded. */
-  readReturned(host: HostView, by: NodeId, request: RequestId): void;
+  readReturned(host: HostView, response: ReadResponsePacket): void;
   /** A client asks a node for a lease read. */
   leaseUsed(host: HostView): void;
   /**

@@ -166,7 +166,7 @@ function stepWithPacket(
       else world.raft.step(core, packet, out);
       break;
     case 'read-response':
-      for (const listener of on.readReturned) listener.readReturned(host, from, packet.request);
+      for (const listener of on.readReturned) listener.readReturned(host, packet);
       world.raft.step(core, packet, out);
       break;
     case 'fetch-response': {

@@ -1,6 +1,7 @@
 // What a `Host` may wait for before it answers. Each legal run comes with the nearest bug, which must fail.
 
 import { afterEach, describe, expect, it, vi } from 'vitest';
+import { Host } from '../../core/host/index.ts';
 import { Reads } from '../../core/host/reads.ts';
 import { Waiting } from '../../core/host/waiting.ts';
 import { outcomeOf, runCase } from './case.ts';
@@ -48,5 +49,27 @@ describe('a read on a follower that is writing a snapshot', () => {
     expect(outcomeOnHost(linesWith(''))).toBe('passed');
     vi.spyOn(Reads.prototype, 'answerDue').mockReturnValue();
     expect(outcomeOnHost(linesWith(''))).toBe('unanswered-read');
+  });
+});
+
+describe('a read that a follower forwards again', () => {
+  // n1 rejects the first attempt when it loses n0, and forwards the retry. The response to the first attempt
+  // arrives 24 ticks before that to the second.
+  const lines = [
+    'cluster of 2 with checkQuorum off; elect 0; settle; set client.retry to 30; drop all client-request to 0',
+    'hold read-response; client 1 reads x from 1; tick 6; drop all append-request for 25; tick 54',
+    'deliver next read-response; tick 24; release; tick 24',
+  ].join('; ');
+
+  it('may wait for the response to its own attempt', () => {
+    expect(outcomeOnHost(lines)).toBe('passed');
+  });
+
+  it('needs an answer after that response', () => {
+    const { receive } = Object.getOwnPropertyDescriptors(Host.prototype);
+    vi.spyOn(Host.prototype, 'receive').mockImplementation(function (this: Host, message, respond) {
+      if (message.kind !== 'read-response') receive.value?.call(this, message, respond);
+    });
+    expect(outcomeOnHost(lines)).toBe('unanswered-read');
   });
 });

@@ -8,7 +8,12 @@ import { commandText, isReadCommand, readCommand } from '../../common/command.ts
 import { foldNumber } from '../../common/determinism/hash.ts';
 import { draw, drawBetween, type Salt, saltOf } from '../../common/determinism/random.ts';
 import { isProbe } from '../../common/endpoint.ts';
-import { type ClientRequest, type ClientResponse, isSameRequest } from '../../common/packet.ts';
+import {
+  type Carried,
+  type ClientRequest,
+  type ClientResponse,
+  isSameRequest,
+} from '../../common/packet.ts';
 import { CORE } from '../../common/raft.ts';
 import { noteResponse } from '../../common/transfer-heartbeats.ts';
 import { send } from '../send.ts';
@@ -26,9 +31,6 @@ import {
 import { largestCommand } from '../../state/host-settings.ts';
 import type { ShippedHost } from '../../node/shipped/shipped-host.ts';
 import type { HostWorld } from '../host-world.ts';
-
-/** On the network, a forwarded read has the name of its client's request, and `sent` is the host's id of it. */
-type Carried = Message & { readonly sent?: RequestId };
 
 const DONE: ApplyResult = { outcome: 'done', value: '' };
 const WITHOUT_EFFECT: ApplyResult = { outcome: 'expired', value: '' };

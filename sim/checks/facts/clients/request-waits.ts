@@ -2,7 +2,7 @@
 // requests unseen, so its waits are inferred from its log and from the network.
 
 import type { MemberChange } from '../../../../core/client/index.ts';
-import type { Configuration, LogIndex, Term } from '../../../../core/index.ts';
+import type { Configuration, LogIndex, RequestId, Term } from '../../../../core/index.ts';
 import { hasMajority } from '../../../common/majority.ts';
 import type { NodeView } from '../../../common/node-view.ts';
 import { isSameRequest } from '../../../common/packet.ts';
@@ -42,8 +42,8 @@ export type RequestWait =
   | { readonly for: 'unknown' }
   /** The answer is overdue, a rule has reported that, and the run has continued. */
   | { readonly for: 'overdue'; readonly ended: EndedWait }
-  /** Waits for the leader's response to a forwarded read. */
-  | { readonly for: 'leader' }
+  /** Waits for the leader's response to a forwarded read. On a `Host`, only one with the id `sent` counts. */
+  | { readonly for: 'leader'; readonly sent: RequestId | undefined }
   /** Waits until the requested configuration is committed, at `index` or later. */
   | { readonly for: 'members'; readonly index: LogIndex; readonly change: MemberChange }
   | EndedWait;

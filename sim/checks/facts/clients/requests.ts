@@ -7,7 +7,12 @@ import type { NodeView } from '../../../common/node-view.ts';
 import { clientEndpoint, type Endpoint, endpointName } from '../../../common/endpoint.ts';
 import { NEVER } from '../../../common/latency.ts';
 import { hasMajority } from '../../../common/majority.ts';
-import { isSameRequest, type Packet } from '../../../common/packet.ts';
+import {
+  type Carried,
+  isSameRequest,
+  type Packet,
+  type ReadResponsePacket,
+} from '../../../common/packet.ts';
 import { UNPLACED } from '../../../common/raft.ts';
 import type { PeerResponse, ClientOrReadRequest } from '../../../state/listener.ts';
 import type { PendingRead } from '../../../node/pending-requests.ts';
@@ -36,7 +41,6 @@ import type { ReadOnly } from '../../../common/read-only.ts';
 
 type Response = Extract<Packet, { kind: 'client-response' | 'read-response' }>;
 
-const WAIT_FOR_LEADER: RequestWait = { for: 'leader' };
 const ENDLESS_WAIT: RequestWait = { for: 'commit', index: NEVER, term: NEVER };
 
 /**
@@ -116,14 +120,23 @@ export class UnansweredRequestTracker extends FactTracker {
     if (id > (answered[by] ?? 0)) answered[by] = id;
   }
 
+  /**
+   * A `Host` takes a response only for the attempt that it has forwarded, because an earlier attempt's index
+   * may be stale:
+   *
+   * 1. n1 forwards a read to n0, which is paused. n1 times out, and rejects the read.
+   * 2. n0 resumes. The client retries, and n1 forwards the read again.
+   * 3. n0's response to the first attempt arrives. n1 ignores it, and waits for the second.
+   */
   readReturned(
     { id, clock: { ownTicks: since } }: HostView,
-    by: Endpoint,
-    request: RequestId,
+    { from, request, sent }: ReadResponsePacket,
   ): void {
-    const because = `${endpointName(by)} has responded to the forwarded read`;
+    const because = `${endpointName(from)} has responded to the forwarded read`;
     for (const open of this.readsOf(id, request)) {
-      if (open.wait === WAIT_FOR_LEADER)
+      const { wait } = open;
+      if (wait.for !== 'leader') continue;
+      if (sent === undefined || wait.sent === undefined || isSameRequest(wait.sent, sent))
         open.wait = { for: 'nothing', since, after: 'leader', because };
     }
   }
@@ -137,8 +150,10 @@ export class UnansweredRequestTracker extends FactTracker {
         if (isFresh && requestKindOf(open.packet) === 'read') open.wait = UNKNOWN_WAIT;
       }
     } else if (kind === 'read-request') {
+      const { sent }: Carried = packet;
       for (const open of this.readsOf(packet.from, packet.request)) {
-        if (open.wait.for !== 'commit') open.wait = WAIT_FOR_LEADER;
+        if (open.wait.for !== 'commit' && open.wait.for !== 'leader')
+          open.wait = { for: 'leader', sent };
       }
     }
   }
