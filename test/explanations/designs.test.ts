@@ -80,6 +80,8 @@ describe('the table of nodes in a failure report', () => {
 
 test.each([
   ['n1 allows the read operator1986.1 early', 'n1 allows the final check’s read early'],
+  ['n1 rejects the command probe.1', 'n1 rejects the final check’s write'],
+  ['request probe.1 takes effect twice', 'the final check’s write takes effect twice'],
   ['n1 answers probe.1: done', 'n1 answers the final check’s write: done'],
   ['n1 answers operator2048.1: done', 'n1 answers the final check’s write: done'],
   ['n1 answers operator2.1: done', 'n1 answers operator2.1: done'],

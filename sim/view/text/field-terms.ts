@@ -27,7 +27,7 @@ export function inStandardRaftTerms(text: string): string {
 /** Replaces request names such as `probe.1` or `operator1986.1` by "the final check’s write" or "… read". */
 export function withFinalCheckRequestsNamed(text: string): string {
   const named = text.replace(
-    /\b(?:the read )?(probe|operator\d+)\.\d+\b/g,
+    /(?:\bthe (?:read|command) |(?<![\w-])request )?\b(probe|operator\d+)\.\d+\b/g,
     (request, name: string) => {
       const kind = probeRequestOf(name);
       return kind === undefined ? request : `the final check’s ${kind}`;
