@@ -85,7 +85,7 @@ export interface HostSettings {
   readonly requestsMax?: number;
   /** The most characters in commands that are not yet committed and written. Default 64,000,000. */
   readonly backlogSizeMax?: number;
-  /** The most messages that wait for one write, besides vote requests. Older ones are lost. Default 1,000. */
+  /** The most messages that wait for one write, besides vote requests and a vote. Older ones are lost. Default 1,000. */
   readonly heldMessagesMax?: number;
   /** Ticks until the host gives up on a request. Default: ten of the longest election timeouts. */
   readonly requestTicks?: number;

@@ -12,6 +12,8 @@ export interface Batch {
   fromIndex: LogIndex;
   needsCheckpoint: boolean;
   held: Outgoing[];
+  /** The newest of `held` that grants a vote. It is never dropped, and does not count. */
+  vote: Outgoing | null;
   /** They are held too, but never dropped. By receiver. */
   readonly voteRequests: Map<NodeId, Outgoing>;
 }
@@ -59,11 +61,13 @@ export class Writer {
       fromIndex: Infinity,
       needsCheckpoint: false,
       held: [],
+      vote: null,
       voteRequests: new Map<NodeId, Outgoing>(),
     });
     // The votes and entries that messages of an earlier term promise may now never reach the disk.
     if (position.term > batch.position.term) {
       batch.held = [];
+      batch.vote = null;
       batch.voteRequests.clear();
     }
     batch.position = position;
@@ -75,10 +79,17 @@ export class Writer {
   hold(message: Message, outgoing: Outgoing): boolean {
     const batch = this.next ?? this.current;
     if (batch === null) return false;
-    // A stalled disk must not fill the memory, and Raft tolerates lost messages. But a candidate that
-    // lost its requests in every term would never be elected.
-    if (message.kind === 'vote-request') batch.voteRequests.set(message.to, outgoing);
-    else if (batch.held.push(outgoing) > this.settings.heldMessagesMax) batch.held.shift();
+    // A stalled disk must not fill the memory, and Raft tolerates lost messages. But a candidate asks
+    // only once per term, so it would never be elected if its requests or their votes were always lost.
+    if (message.kind === 'vote-request') {
+      batch.voteRequests.set(message.to, outgoing);
+      return true;
+    }
+    const { held } = batch;
+    held.push(outgoing);
+    if (message.kind === 'vote-response' && message.granted) batch.vote = outgoing;
+    if (held.length > this.settings.heldMessagesMax + (batch.vote === null ? 0 : 1))
+      held.splice(held[0] === batch.vote ? 1 : 0, 1);
     return true;
   }
 

@@ -111,6 +111,15 @@ it('a candidate asks all of its peers, however few messages it may hold', () => 
   expect(runOf(lines).result().verdict).toBe('passed');
 });
 
+it('a vote reaches its candidate, although the old leader’s heartbeats are rejected during its write', () => {
+  const lines = [
+    'cluster of 5 with heartbeatTicks 1, electionTimeout 20..30, setting heldMessagesMax 1; elect 0',
+    'set network.latency to 1; set disk.latency to 2; tick 9; transfer leadership to 1; tick 12',
+    'assert 1 is leader',
+  ];
+  expect(runOf(lines.join('; ')).result().failure?.message).toBeUndefined();
+});
+
 it('a leader need not answer a forwarded read that it has given up', () => {
   const lines = [
     'cluster of 3 with checkQuorum off, electionTimeout 200..300, setting requestTicks 80; elect 0; tick 9',
