@@ -102,7 +102,7 @@ export class Contacts extends FactTracker {
   ): void {
     const { hearing, world } = this;
     const { from } = request;
-    // A forced campaign has taken the node out of the leader's term, and it may grant a pre-vote in the same tick.
+    // A forced campaign ends the contact even before `advanced` lets the rules judge the node's new term.
     if (node.currentTerm > this.term && this.isForced(request))
       this.contacts[host.id].since = NEVER;
     if (hearing === undefined || host.core === null) return;
@@ -305,6 +305,12 @@ export class Contacts extends FactTracker {
       this.rules.termRaised(host, node, { by: 'no-campaign', since: this.world.now }, this);
       if (this.maySkipPreVote(id)) this.unfinishedTerm = currentTerm;
     }
+    // The rules have judged how the node left the leader's term. Now it may grant a pre-vote within this tick:
+    //
+    // 1. A follower without check-quorum adopts term 2 from a removed node.
+    // 2. Its next response deposes the leader n1, which the quorum in contact had included.
+    // 3. Both grant a pre-vote to a third node, which wins it.
+    if (currentTerm > this.term) this.contacts[id].since = NEVER;
   }
 
   private maySkipPreVote(id: NodeId): boolean {
