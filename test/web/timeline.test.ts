@@ -140,6 +140,11 @@ describe('nodes, logs and links', () => {
       'cluster of 3 with 1 learner\nelect 0\ntick 9\ndisk 3 full\npromote 3\ntick 9\ncrash 3\nisolate 3\nrestart 3\ntick 3',
     ));
 
+  it('are right when a crash loses a snapshot, and so brings back the log that it replaced', () =>
+    void compared(
+      'cluster of 3\nelect 0\ndemote 2\ntick 9\nisolate 2\nclient a b\ntick 9\ncompact 0\ndisk 2 full\nheal\ntick until event snapshot-installed on 2\ncrash 2\nisolate 2\nrestart 2\ntick 3',
+    ));
+
   it('are right when only some links heal', () =>
     void compared(
       'cluster of 4\ncut 0 -> 1\nisolate 2 for 20\ncut 3 <-> 1\ntick 30\nheal 3\ntick 20',

@@ -50,7 +50,7 @@ export class ClusterHistory {
   private row = -1;
   private readonly writes: PendingWrites[] = [];
   /** By node: each configuration that it has used, also during the events that a recording leaves out. */
-  private readonly adopted: Pick<NodeState, 'members' | 'membersIndex'>[][] = [];
+  private readonly adopted: NodeState[][] = [];
 
   constructor(nodes: number, members: Configuration | null) {
     this.grow(nodes, { ...ABSENT, state: 'follower', members });
@@ -183,9 +183,14 @@ export class ClusterHistory {
         term: termAt(index) ?? (index === end.index ? end.term : 0),
       });
     }
-    // The entry with its newest members may be among the lost ones.
-    const { members = null, membersIndex = 0 } =
-      this.adopted[id].findLast((each) => each.membersIndex <= Math.max(kept, base)) ?? {};
+    // The entry with its newest members may be among the lost ones. Or only the disk has it, because the
+    // snapshot that had replaced the log is lost.
+    const isOnDisk = ({ membersIndex: index, head: last }: NodeState): boolean => {
+      if (index <= Math.max(kept, base)) return true;
+      const at = this.upTo(last, index);
+      return at >= 0 && this.entries[at].index === index && this.entries[at].term === termAt(index);
+    };
+    const { members = null, membersIndex = 0 } = this.adopted[id].findLast(isOnDisk) ?? {};
     const commit = commitIndex;
     return { state: role, term, vote: votedFor, commit, base, head, members, membersIndex };
   }
