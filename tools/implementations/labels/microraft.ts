@@ -27,6 +27,7 @@ export const MICRORAFT: Labels = {
   "Granting a vote does not delay the voter's own election": {
     found: 'suite or fuzz',
     status: 'unreported',
+    shownBy: ['voters-depose-a-new-leader.raft', 'stall'],
   },
   'A second snapshot can stop replication to a follower': {
     found: 'suite or fuzz',

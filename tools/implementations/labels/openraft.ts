@@ -13,6 +13,7 @@ export const OPENRAFT: Labels = {
   'A follower campaigns during a slow snapshot transfer': {
     found: 'not recorded',
     status: 'fixed',
+    shownBy: ['slow-snapshot-under-one-leader.raft', 'stall'],
   },
   'A leader that removes itself can block elections in a joint configuration': {
     found: 'not recorded',
