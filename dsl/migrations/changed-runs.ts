@@ -51,6 +51,15 @@ const CORRECTIONS: readonly Correction[] = [
   {
     release: '2.0.0',
     edition: '2.0',
+    // No generator writes this statement, so a replay id cannot have it.
+    because: ({ text = '' }) =>
+      /\bat event\b/.test(text) && /\b(settle|run random)\b/.test(text)
+        ? '`at event` now sees the events that a later `settle` adds to its tick'
+        : undefined,
+  },
+  {
+    release: '2.0.0',
+    edition: '2.0',
     because: (run, isBuiltIn) =>
       isBuiltIn && mayHave(run, /\b(?:next|deliver|message)\b.*\bsnapshot-re/)
         ? 'a fault for one message of a snapshot no longer strikes a heartbeat'

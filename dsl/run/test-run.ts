@@ -501,6 +501,7 @@ export class TestRun {
   /** Lets one tick pass. Returns false if no other may follow. */
   private tick(): boolean {
     if (!this.hasTicksLeft()) return false;
+    this.watcher.leaveTick();
     this.state.world.tick();
     this.checkAnswers();
     this.watcher.endOfTick();

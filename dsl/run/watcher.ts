@@ -168,6 +168,7 @@ export class Watcher implements RunWatcher {
 
   /** Stops watching after the last statement. */
   end(): void {
+    this.leaveTick();
     const missed = this.eventTriggers;
     for (const { place, condition, marks } of this.watches.filter((one) => one.isUndecided)) {
       const scope = { world: this.state.world, variables: place.variables };
@@ -226,27 +227,34 @@ export class Watcher implements RunWatcher {
     }
   }
 
-  /**
-   * Runs the scheduled statements after a tick, and notes an `at event` whose tick has passed without its
-   * event.
-   */
+  /** Runs the scheduled statements after a tick. */
   endOfTick(): void {
     if (!this.state.world.halted) this.outcome.warnings.blindWatches.afterTick();
     if (!this.schedule.isEmpty) this.runSchedule();
+  }
+
+  /**
+   * Notes each `at event` whose tick is over without its event. Until the clock moves on, a statement such as
+   * `settle` can still add events to a tick.
+   */
+  leaveTick(): void {
     if (this.eventTriggers.length === 0) return;
     const {
       now,
       counts: { eventOrdinal },
     } = this.state.world;
-    const missed = this.eventTriggers.find(({ tick }) => tick <= now);
-    if (missed === undefined) return;
-    this.eventTriggers = this.eventTriggers.filter((trigger) => trigger !== missed);
+    const missed = this.eventTriggers.filter(({ tick }) => tick <= now);
+    if (missed.length === 0) return;
+    this.eventTriggers = this.eventTriggers.filter(({ tick }) => tick > now);
     this.attach();
-    const wasNow = missed.tick === now;
-    this.noteMissedTrigger(
-      missed,
-      wasNow ? `tick ${now} ended after event ${eventOrdinal}` : 'that tick had passed',
-    );
+    for (const trigger of missed) {
+      this.noteMissedTrigger(
+        trigger,
+        trigger.tick === now
+          ? `tick ${now} ended after event ${eventOrdinal}`
+          : 'that tick had passed',
+      );
+    }
   }
 
   private runSchedule(): void {

@@ -169,6 +169,12 @@ describe('an action triggered by `when` or `at event`', () => {
     expect(failure?.events.some(({ kind, tick }) => kind === 'lose' && tick === 2)).toBe(true);
   });
 
+  it('sees the events that a later `settle` adds to its tick', () => {
+    const text =
+      'cluster of 3\nat event 5 of tick 1: crash 2\ntick\ncampaign 0\nsettle\ncheck 2.state is down\n';
+    expect(run(text).failure?.message).toBeUndefined();
+  });
+
   it('fails the test if its event never happens', () => {
     const { failure } = run('cluster of 1\nat event 500 of tick 3: crash 0\ntick 5\n');
     expect(failure?.message).toMatchInlineSnapshot(
