@@ -82,7 +82,11 @@ export const BUGS: readonly DesignBug[] = [
   {
     design: 'no-no-op',
     mistake: 'reads before a commit in its term',
-    edit: ['leader.ts', 'node.commit < firstIndex', 'false'],
+    edit: [
+      'leader.ts',
+      "node.appendNew({ kind: 'no-op' });",
+      'confirmReads(node, { ...leader, firstIndex: 0 });',
+    ],
     rule: 'read-before-commit-in-term',
     shownBy: [
       'cluster of 3 with preVote off, checkQuorum off',

@@ -42,6 +42,8 @@ const recovers: Meaning = {
 const crashAt50 = passes('tick 9; _; tick to 49; check 3 nodes; tick; check 0.state is down');
 const bothWays = causes('check 0 <-> 1 is cut');
 const oneWay = causes('check 0 -> 1 is cut and 1 -> 0 is not cut');
+/** The last fault sequence of a random run may go on beyond its length. */
+const lastsAtLeast500 = passes('at tick 500: cut c9 -> 0; _; check c9 -> 0 was cut');
 const writes5 = causes('eventually stateMachine.x is 5 and client 1 got ok');
 const losesEntries = causes('client a; tick 9; check 1 node has a and leader hears a quorum');
 const holdsHeartbeats = causes('client a; tick 5; check 1 has a and 1 has not committed a');
@@ -78,6 +80,11 @@ const ROWS: readonly (readonly [wrong: string | readonly string[], ...meanings: 
     holds(LOGS, 'tick'),
   ],
   ['check 2.log has [1 2]', holds(TERM_2, 'client [1 2]; tick 9')],
+  [
+    'check 2 has [1 2]',
+    holds(TERM_2, 'client "[1 2]"; tick 9'),
+    holds('client "[1 2]"; tick 9', `${TERM_2}; isolate 2; client "[1 2]"; tick 9`),
+  ],
   [
     ['check term is 2', 'check leadr.term is 2'],
     holds(TERM_2, 'tick'),
@@ -282,7 +289,7 @@ const ROWS: readonly (readonly [wrong: string | readonly string[], ...meanings: 
     causes('check all.checkQuorum is off'),
   ],
   ['explore 2 comands', holds('never 0.lastIndex > 3', 'never 0.lastIndex > 2')],
-  ['run random 500 ticks with crashs, everything', waits(500), waits(500)],
+  ['run random 500 ticks with crashs, everything', lastsAtLeast500, lastsAtLeast500],
   ['test “an isolated leader”', { scenario: `_; ${NEW}`, result: /an isolated leader/ }],
   ['seed ""', causes(`${NEW}; show links; > no link has been cut`)],
   ['// a comment', passes('_ hides the rest of its line')],

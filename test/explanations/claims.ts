@@ -116,6 +116,11 @@ const FAULTS: readonly Claim[] = [
     'n# has been down since tick # \\(.*\\)(?:, and restarts in tick #)?',
     (w, [id, tick, next]) => {
       const order = w.faults(/^restart/, id).at(-1);
+      const retry = w
+        .faults(/./, id)
+        .findLast(({ text }) => text.endsWith('again in the next tick'));
+      if (retry !== undefined && retry.i > (order?.i ?? -1) && retry.i > w.node(id).startedAt)
+        return stopped(w, id, tick) && retry.tick + 1 === next;
       return (
         stopped(w, id, tick) &&
         (Number.isNaN(next) ||
@@ -463,7 +468,14 @@ const ENTRIES: readonly Claim[] = [
     (w, [id, index, applied]) =>
       w.node(id).commit === index && [-1, applied].includes(w.node(id).applied),
   ],
-  ['n# has dropped its log up to entry #, so n# needs a snapshot'],
+  [
+    'n# has dropped its log up to entry #, so n# needs a snapshot',
+    (w, [leader, index]) =>
+      w.changes('install', leader).some((each) => each.index === index) ||
+      w
+        .changes('core', leader)
+        .some(({ event }) => event.kind === 'log-compacted' && event.index === index),
+  ],
   [
     'n# last sent n# (a snapshot|entries) in tick #',
     (w, [leader, id, , tick], words) => offers(w, leader, id, words[2]).at(-1)?.tick === tick,

@@ -135,5 +135,6 @@ test('the page has a row for each bug, names its command, and is formatted', asy
   expect(linesWith(page, '`matches-never`: ')).toMatchInlineSnapshot(
     `"- \`matches-never\`: planted bug matches-never: find matches never in core/quorum.ts, it must match exactly once: "this text is not there""`,
   );
-  expect(await check(page, { parser: 'markdown' })).toBe(true);
+  const withoutMark = page.replace(/<!-- Whitewater may replace .*\n$/, '');
+  expect(await check(withoutMark, { parser: 'markdown' })).toBe(true);
 });
