@@ -2,7 +2,7 @@
 // readable first, so a fork never changes the past.
 
 import { parseFile } from '../../../dsl/index.ts';
-import { endpointNamed, isClient, type TraceEvent } from '../../../sim/index.ts';
+import { endpointNamed, isClient, NEWEST_EDITION, type TraceEvent } from '../../../sim/index.ts';
 import { Draft } from './draft.ts';
 import { type Edit, insertBefore, unfold, writeInto, writeRecovery } from './edits.ts';
 import type { Offer } from './offers.ts';
@@ -151,7 +151,10 @@ function withAddedNodes({ scenario, old }: Job, edit: Edit): Edit {
       .at(line - 1)
       ?.slice(column - 1, endColumn - 1) ?? '';
   if (!((endpointNamed(name) ?? Number(name)) < old.nodes)) return edit;
-  return { draft: edit.draft.replace(old.test.clusterSpan.line, 0, ['plan']), line: edit.line + 1 };
+  // Without an edition, a plan would count as a recorded run of 0.5, whose generator draws other faults.
+  const { writtenIn, clusterSpan } = old.test;
+  const added = [...(writtenIn === undefined ? [`edition ${NEWEST_EDITION}`] : []), 'plan'];
+  return { draft: edit.draft.replace(clusterSpan.line, 0, added), line: edit.line + added.length };
 }
 
 /** Runs an edit, and accepts it if its statement acts in the gap, and on the right message. */
