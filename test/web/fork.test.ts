@@ -51,10 +51,20 @@ describe('a fork', () => {
     });
   });
 
-  it('writes out only the round that it needs', () => {
+  it('leaves a loop as it is if `at event` can name the moment', () => {
     const moment = eventsOf(BLOCKS).findIndex(({ request }) => request?.sequence === 3);
     expect(forked(BLOCKS, moment, CRASH)).toContain(
-      'repeat 2 times\n  put 5\nend\nat event 4 of tick 10: crash 2\nput 5\nput 5\n',
+      'at event 4 of tick 10: crash 2\nrepeat 4 times\n',
+    );
+  });
+
+  it('writes out only the round that it needs', () => {
+    const text = `${START}repeat 5 times\n  cut 0 -> 1\n  heal\n  tick 2\nend\ntick 20`;
+    const cuts = eventsOf(text).filter(({ text: words }) => words.endsWith('is cut'));
+    const [, , third] = cuts.filter(({ kind }) => kind === 'fault');
+    const rounds = 'repeat 2 times\n  cut 0 -> 1\n  heal\n  tick 2\nend\n';
+    expect(forked(text, third.i, CRASH)).toContain(
+      `${rounds}cut 0 -> 1\ncrash 2\nheal\ntick 2\n${rounds}`,
     );
   });
 

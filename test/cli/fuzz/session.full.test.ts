@@ -11,8 +11,9 @@ test('the default campaign has every situation, and each fault and operation in 
   expect(done.status).toBe(0);
   const coverage = objectsIn(done).find(({ type }) => type === 'coverage');
   const kinds = Object.entries(coverage?.faults as Record<string, number>);
-  // The built-in Raft has no operations of its own.
-  const drawn = RANDOM_FAULTS.filter((kind) => kind !== 'own-operations');
+  // The built-in Raft has no operations of its own, and is no server.
+  const impossible = ['own-operations', 'failing-calls', 'thin-links'];
+  const drawn = RANDOM_FAULTS.filter((kind) => !impossible.includes(kind));
   expect(kinds.map(([kind]) => kind)).toEqual(drawn);
   expect(kinds.filter(([, runs]) => runs < 3)).toEqual([]);
   expect(coverage).toMatchObject({ runs: 1000, isRequired: true, missing: [] });
