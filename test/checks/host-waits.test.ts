@@ -3,6 +3,7 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { Host } from '../../core/host/index.ts';
 import { Reads } from '../../core/host/reads.ts';
+import { Requests } from '../../core/host/requests.ts';
 import { Waiting } from '../../core/host/waiting.ts';
 import { outcomeOf, runCase } from './case.ts';
 
@@ -27,6 +28,24 @@ describe('a retry of a command that the log has twice', () => {
 
   it('needs an answer once that is committed', () => {
     vi.spyOn(Waiting.prototype, 'join').mockReturnValue();
+    expect(outcomeOnHost(lines)).toBe('unanswered-command');
+  });
+});
+
+describe('a command before which a leader has put a note of its own', () => {
+  // The first command makes n0 ask n1 for its release, so the second gets the note of the upgrade before it.
+  // Only the note reaches n1, and is committed 24 ticks before the command can be.
+  const lines = [
+    'cluster of 2 with checkQuorum off, batchEntriesMax 1, inflightMax 1, setting chosenSessionsMax 1, setting plainClients 1',
+    'elect 0; settle; client 2 sends b to 0; tick 5; client 1 sends a to 0; tick 2; drop all append-request for 24; tick 60',
+  ].join('; ');
+
+  it('may wait for its own entry', () => {
+    expect(outcomeOnHost(lines)).toBe('passed');
+  });
+
+  it('needs an answer once that is committed', () => {
+    vi.spyOn(Requests.prototype, 'applied').mockReturnValue();
     expect(outcomeOnHost(lines)).toBe('unanswered-command');
   });
 });

@@ -299,7 +299,15 @@ export class UnansweredRequestTracker extends FactTracker {
     const committedTerm = core.log.termAt(commitIndex) ?? 0;
     switch (wait.for) {
       case 'commit':
-        if (commitIndex >= wait.index) return `it has committed index ${wait.index}`;
+        if (commitIndex >= wait.index) {
+          // A `Host` may have put a note of its own before the command.
+          const mayBeNote =
+            host.shipped !== null &&
+            requestKindOf(open.packet) === 'command' &&
+            core.log.entryAt(wait.index)?.kind !== 'command';
+          if (mayBeNote && awaitsEarlierAttempt(core, open)) return undefined;
+          return `it has committed index ${wait.index}`;
+        }
         if (committedTerm > wait.term) return 'it has committed an entry of a later term';
         if (!leadsTerm(core, wait.term) || core.log.lastIndex >= wait.index) return undefined;
         return awaitsEarlierAttempt(core, open) ? undefined : 'it did not append the command';
