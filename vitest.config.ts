@@ -40,8 +40,8 @@ export default defineConfig(({ mode }) => {
       // Loading the modules anew for each file would take a third of the time.
       isolate: false,
       // V8 compiles the simulator for each worker anew, which only sweeps repay. The other cores are for
-      // that compiler, and for the processes that tests start.
-      maxWorkers: hasSweeps || mode === 'queue' ? cores : Math.max(1, cores >> 1),
+      // that compiler, and for the processes that tests start. One more worker runs while another waits.
+      maxWorkers: hasSweeps || mode === 'queue' ? cores : (cores >> 1) + 1,
       allowOnly: false,
       testTimeout: timeout,
       hookTimeout: timeout,
