@@ -27,7 +27,6 @@ export function removeFolders(): () => void {
   channel.onmessage = (event) => {
     for (const folder of (event as { data: string[] }).data) {
       try {
-        // The asynchronous `rm` walks the tree in JavaScript, at several times the cost.
         rmSync(folder, { recursive: true, force: true, maxRetries: 3 });
       } catch (error) {
         errors.push(error);
