@@ -8,6 +8,7 @@ import { observeAction } from '../../tools/released/action.ts';
 import { accept, outcomesOf } from '../../tools/released/corpus.ts';
 import { contentsOf } from '../../tools/released/junit.ts';
 import { helpPage, isInHelp, observeFlags } from '../../tools/released/manual-commands.ts';
+import { mistakesIn } from '../../tools/released/manual-programs.ts';
 import { type Observed, Workspace } from '../../tools/released/workspace.ts';
 import { slow } from '../setup/tier.ts';
 
@@ -24,6 +25,17 @@ test('an expected value changes only with a reason', () => {
   expect(breaks()).toEqual([flag]);
   accept(folder, flag, ' ');
   expect(breaks).toThrow('changes.jsonl:2');
+});
+
+test('a program of the manual that fails is a mistake, and not a result to record', () => {
+  const results = {
+    'program a.md:1': 'runs',
+    'output of a.md:1': 'as shown',
+    'program a.md:9': 'Error: Cannot find module',
+    'types of a.md/1.mts': 'correct',
+    'check of programs': 'completes',
+  };
+  expect(mistakesIn(results)).toEqual(['program a.md:9: Error: Cannot find module']);
 });
 
 test('a sample excuses only the absence of what it has left out', () => {

@@ -1,13 +1,14 @@
 // The programs and the scenarios that the manual shows.
 
-import { existsSync } from 'node:fs';
+import { cpSync, existsSync } from 'node:fs';
 import { relative } from 'node:path';
 import { transformSync } from 'esbuild';
 import { globSync } from 'tinyglobby';
 import ts from 'typescript';
 import type { Block } from '../docs/pages.ts';
 import { isFile, layOut, MANUAL, type Page, pagesOf, write } from './manual.ts';
-import { entriesOf, errorIn, type Workspace } from './workspace.ts';
+import { PROJECTS } from './projects.ts';
+import { entriesOf, errorIn, type Observed, type Workspace } from './workspace.ts';
 
 /** Strict, except that the manual leaves out annotations that a reader does not need. */
 const OPTIONS: ts.CompilerOptions = {
@@ -49,6 +50,9 @@ function writePrograms(user: Workspace): Program[] {
   const programs = pagesOf(user).flatMap(programsOf);
   for (const { page, block, folder, file } of programs) {
     if (!existsSync(user.path(folder))) layOut(user, page, folder);
+    // Such a block runs in the project that `init service` wrote.
+    if (block.word === 'service')
+      cpSync(user.path(`${PROJECTS}/service`), user.path(folder), { recursive: true });
     write(user, `${folder}/${file}`, block.text);
   }
   return programs;
@@ -72,6 +76,14 @@ export function observePrograms(user: Workspace): void {
   if (user.leavesToWhole(EXAMPLE)) return;
   const { status, stderr } = user.node(`${MANUAL}/${EXAMPLE}`);
   user.gives(`program ${EXAMPLE}`, status === 0 ? 'runs' : errorIn(stderr));
+}
+
+/** The results of the parts `programs` and `types` that show a mistake in the manual. */
+export function mistakesIn(results: Observed['results']): string[] {
+  return Object.entries(results)
+    .filter(([what]) => /^(program|output of|types of) /.test(what))
+    .filter(([, result]) => !['runs', 'as shown', 'correct'].includes(result))
+    .map(([what, result]) => `${what}: ${result}`);
 }
 
 /** A line `…` stands for lines that are left out. */

@@ -11,6 +11,7 @@ import { EDITION_NAMES, isNewerVersion } from '../../sim/index.ts';
 import { CORPORA, expectedOf, observe, releases, writeExpected } from './corpus.ts';
 import { helpPage } from './manual-commands.ts';
 import { shownBy } from './manual-names.ts';
+import { mistakesIn } from './manual-programs.ts';
 import { MANUAL, packManual } from './manual.ts';
 import {
   FUZZ_SESSION,
@@ -82,6 +83,9 @@ export async function record(project: string): Promise<string> {
     const { names, results } = await observe(later, name, part);
     const ending = results[`check of ${name}`];
     if (ending !== 'completes') throw new Error(`the part ${name} fails: ${ending}`);
+    // A recorded result counts as right from then on.
+    const mistakes = mistakesIn(results);
+    if (mistakes.length > 0) throw new Error(`mend the manual first:\n${mistakes.join('\n')}`);
     expected[name] = { names: narrowed(names, isShown), results };
   }
   writeExpected(user.folder, expected);
