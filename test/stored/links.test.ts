@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import { decodeLink, encodeLink, otherRunSentence } from '../../apps/page-data/index.ts';
 import { parseFile, runTest } from '../../dsl/index.ts';
-import { released, releasesWith, VERSION } from './samples.ts';
+import { isCorrected, released, releasesWith, VERSION } from './samples.ts';
 
 const TEXT = 'cluster of 3\ntick 30\n';
 const HASH = '3f9a1c0123456789';
@@ -51,7 +51,7 @@ describe('an older link', () => {
     expect(runTest(tests[index], { seed }).ticks).toBeGreaterThan(0);
     const edition = tests[index].edition ?? '';
     expect(problem?.sentence).toEqual(
-      Number(edition) >= 1.2
+      isCorrected(release) || Number(edition) >= 1.2
         ? undefined
         : expect.stringMatching(
             `from Whitewater ${release}.* may differ .* since edition ${edition}`,

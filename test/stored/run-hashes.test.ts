@@ -10,7 +10,7 @@ import { objectsOf, useOddLibrary } from '../cli/odd-library.ts';
 import { folderWith, whitewater } from '../cli/surroundings.ts';
 import { slow } from '../setup/tier.ts';
 import { runIn } from '../web/carried.ts';
-import { released, releasesWith, VERSION, warningsOf } from './samples.ts';
+import { isCorrected, released, releasesWith, VERSION, warningsOf } from './samples.ts';
 
 const SPEC: RunSpec = { seed: '1.0', profile: 'clients', overrides: { nodes: 3, ticks: 5 } };
 const SHAPE = '-p clients --nodes 3 --ticks 5';
@@ -91,7 +91,8 @@ describe('an older replay id', () => {
         const raft = id.includes(':on=') ? '' : 'the built-in Raft, ';
         const warning = `this run may differ from the one that ${release} made, because ${raft}the simulated host and some statements have been corrected since edition ${edition}, so a pass shows no fix`;
         const later: unknown[] = raft === '' ? [] : [expect.stringContaining('snapshot-sent')];
-        expect(await warningsOf(id), id).toEqual(Number(edition) >= 1.2 ? later : [warning]);
+        const before = Number(edition) >= 1.2 ? later : [warning];
+        expect(await warningsOf(id), id).toEqual(isCorrected(release) ? [] : before);
       }
     },
   );

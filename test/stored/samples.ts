@@ -10,6 +10,7 @@ import { type Engine, loadEngine } from '../../apps/engine/load.ts';
 import { packageVersion } from '../../apps/system/common/version.ts';
 import { readTrace } from '../../apps/page-data/index.ts';
 import { shellQuoted } from '../../apps/command-line/index.ts';
+import { isNewerVersion } from '../../sim/index.ts';
 import { CORPORA, releases } from '../../tools/released/corpus.ts';
 import { fuzzSession, type Done, localSetup } from '../cli/fuzz/local-workers.ts';
 import { folderWith, hostIn } from '../cli/surroundings.ts';
@@ -24,6 +25,9 @@ export const released = (name: string, release = '0.5.0'): string =>
 /** The releases whose corpus has a file or folder, oldest first. */
 export const releasesWith = (name: string): string[] =>
   releases().filter((release) => existsSync(join(CORPORA, release, name)));
+
+/** Whether a release made its runs with the corrections of 2.0, in whatever edition. */
+export const isCorrected = (release: string): boolean => !isNewerVersion('2.0.0', release);
 
 /** A folder with copies of files and folders that a release wrote. */
 export function folderOf(release: string, ...names: string[]): string {

@@ -13,7 +13,15 @@ import { folderWith, whitewater } from '../cli/surroundings.ts';
 import { sampleOf } from '../setup/sweep.ts';
 import { slow } from '../setup/tier.ts';
 import { runIn } from '../web/carried.ts';
-import { adapterOptions, folderOf, released, releasesWith, textsIn, VERSION } from './samples.ts';
+import {
+  adapterOptions,
+  folderOf,
+  isCorrected,
+  released,
+  releasesWith,
+  textsIn,
+  VERSION,
+} from './samples.ts';
 
 withFewFaults();
 
@@ -59,7 +67,7 @@ describe('the note', () => {
     'is on the recorded run of %s, which runs whole',
     async (release) => {
       const text = released('random.plan.raft', release);
-      const isKept = Number(/^edition (\S+)/m.exec(text)?.[1]) >= 1.2;
+      const isKept = isCorrected(release) || Number(/^edition (\S+)/m.exec(text)?.[1]) >= 1.2;
       const folder = folderWith({ 'a.raft': text });
       const { status, out, err } = await whitewater(folder, ['run', 'a.raft', '--json']);
       expect(status, out + err).toBe(0);
