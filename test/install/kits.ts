@@ -4,14 +4,14 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { KIT_LANGUAGES, type ExampleAdapter } from '../../apps/cli/init/languages.ts';
-import { adapterTestCommands, PROJECT_GUIDE_FILE } from '../../apps/cli/init/project.ts';
+import { adapterTestCommands } from '../../apps/cli/init/project.ts';
 import { shellQuoted } from '../../apps/command-line/index.ts';
 import { ADAPTER_REPORTS } from '../../sim/index.ts';
-import { oldProjects } from '../kits/old-projects.ts';
 import { checkExpress } from './server.ts';
 import type { Shell } from './shell.ts';
 import { afterStep } from '../../tools/kits/steps.ts';
 import { checkThrow, plantThrow } from './thrown.ts';
+import { checkUpdates } from './updates.ts';
 
 const PASSED = /✓ a planted fault/;
 
@@ -65,26 +65,6 @@ export async function checkSteps(language: string, shell: Shell): Promise<void> 
   }
   if (language === 'typescript') await checkExpress(shell);
   await checkUpdates(language, shell);
-}
-
-/** The adapters and build files of the first and the last release without a stamp must work with today's kit. */
-async function checkUpdates(language: string, shell: Shell): Promise<void> {
-  const all = oldProjects().filter((old) => old.language === language && old.release !== '0.5.0');
-  const last = all.filter(({ release, kind }) => release === '1.0.0' && !kind.includes(' '));
-  for (const { release, kind, files } of [all[0], ...last]) {
-    const project = shell.in(`${release}-${kind}`);
-    for (const [file, text] of Object.entries(files)) project.write(file, text);
-    // The commands of the project's own guide, up to its first test.
-    const commands = files[PROJECT_GUIDE_FILE].match(/(?<=^\$ ).*/gm) ?? [];
-    const end = commands.findIndex((command) => command.startsWith('whitewater run'));
-    const firstTest = commands.slice(0, end + 1).join(' && ');
-    // Go's kit before 0.8.0 rejects the fields that it does not know.
-    if (language === 'go' && release < '0.8.0')
-      assert.match(await project.run(firstTest, 2), /run `whitewater init --update`/);
-    else await project.run(firstTest);
-    await project.run('whitewater init --update');
-    assert.match(await project.run(firstTest), /^1 passed on /m);
-  }
 }
 
 interface Written {
