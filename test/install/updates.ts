@@ -19,6 +19,10 @@ const FOLDER_SYNCS: Partial<Record<string, { file: string; rename: RegExp; line:
   },
 };
 
+/** The old kits for C look for libbacktrace only in the default GCC, which may lack it. Debian's has it. */
+const FIND_BACKTRACE =
+  'gcc=$(/usr/bin/gcc -print-file-name=) && export CMAKE_LIBRARY_PATH=$gcc CMAKE_INCLUDE_PATH=$gcc/include';
+
 /** The adapters and build files of the first and the last release without a stamp must work with today's kit. */
 export async function checkUpdates(language: string, shell: Shell): Promise<void> {
   const all = oldProjects().filter((old) => old.language === language && old.release !== '0.5.0');
@@ -33,9 +37,8 @@ export async function checkUpdates(language: string, shell: Shell): Promise<void
     // Go's kit before 0.8.0 rejects the fields that it does not know.
     if (language === 'go' && release < '0.8.0')
       assert.match(await project.run(firstTest, 2), /run `whitewater init --update`/);
-    // The old kits for C look for libbacktrace only in their own GCC, and Debian's has it.
     else if (language === 'c')
-      await project.with({ CC: '/usr/bin/gcc' }).run(`${firstTest} && rm -r build`);
+      await project.run(`${FIND_BACKTRACE} && ${firstTest} && rm -r build`);
     else await project.run(firstTest);
     await project.run('whitewater init --update');
     const sync = kind === 'server' ? FOLDER_SYNCS[language] : undefined;
