@@ -255,10 +255,13 @@ slow.it.each(
     cluster.disks[id] = [checkpoint];
     cluster.start(id, { machine: new Machine() });
   }
-  const client = Number(/"client":(\d+)/.exec(JSON.stringify(records))![1]);
+  const client = Number(/"client":(-?\d+)/.exec(JSON.stringify(records))![1]);
   const repeated = cluster.tick(50).ask(command('["list","again"]'), { client, sequence: 1 });
   expect(repeated).toMatchObject({ reason: 'session-expired' });
   expect(cluster.ask({ kind: 'read', query: 'list', manner: 'index' })).toMatchObject({
     value: expect.stringMatching(/^é0 é1 .* é2\d$/) as string,
   });
+  // An issued session that the cluster has lost would refuse this request too.
+  const next = cluster.ask(command('["list","next"]'), { client, sequence: 100 });
+  expect(next).toMatchObject({ kind: 'applied', result: { outcome: 'done' } });
 });
