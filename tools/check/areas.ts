@@ -71,7 +71,7 @@ export const AREAS: readonly Area[] = [
   {
     name: 'the generator',
     paths: ['fuzz/generate/'],
-    longer: [ci('replay-ids false-alarms long implementations')],
+    longer: ['npm run released -- tickets', ci('false-alarms long implementations')],
   },
   {
     name: 'the suite',
