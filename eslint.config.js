@@ -48,6 +48,7 @@ const bannedGlobals = [
     (name) => ({ name, message: HOST }),
   ),
   { name: 'Intl', message: LOCALE },
+  { name: 'DisposableStack', message: 'Safari lacks it: give each resource its own `using`.' },
 ];
 
 const roundedFunctions = ['log', 'log2', 'log10', 'log1p', 'exp', 'expm1', 'pow', 'cbrt', 'hypot']

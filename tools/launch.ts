@@ -28,6 +28,7 @@ try {
     outdir,
     bundle: true,
     platform: 'node',
+    target: 'node26',
     format: 'esm',
     packages: 'external',
     logLevel: 'warning',

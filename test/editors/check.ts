@@ -140,7 +140,9 @@ void test('the packed extension has its files, and a server that needs nothing e
   for (const file of named) assert.ok(existsSync(join(folder, file)), file);
 
   const words = ['lsp', '--stdio', `--clientProcessId=${process.pid}`];
-  const server = spawn(process.execPath, [join(folder, 'dist/server.cjs'), ...words]);
+  // VS Code's Node lacks `Map.getOrInsert`, which this flag removes.
+  const flag = '--no-js-upsert';
+  const server = spawn(process.execPath, [flag, join(folder, 'dist/server.cjs'), ...words]);
   const client = new Client(server, home);
   try {
     await client.initialize();

@@ -28,7 +28,8 @@ const { metafile } = buildSync({
   alias: COMMON.alias,
   minifyWhitespace: true,
   platform: 'node',
-  target: 'node22',
+  target: 'node24',
+  inject: ['./tools/build/missing-built-ins.ts'],
   // VS Code brings the first, and only other commands need the rest.
   external: ['vscode', '@bomb.sh/tab', '@sinclair/typebox', 'bullmq', 'ioredis', 'piscina'],
   define: { 'import.meta.url': 'bundleUrl' },

@@ -51,7 +51,7 @@ const MEMORY_GROWTH_BYTES_MAX = 400 * 2 ** 20;
 const WATCHDOG_POLL_MS = 100;
 
 /** A pool of threads that run tasks. Tasks (`Order`) and results (`Answer`) are plain data. */
-export class WorkerPool<Order, Answer> {
+export class WorkerPool<Order, Answer> implements AsyncDisposable {
   private readonly threads: Piscina<ThreadTaskMessage<Order | 'leave'>, Answer>;
   private readonly patienceMs: number;
   private readonly growthMax: number;
@@ -138,6 +138,10 @@ export class WorkerPool<Order, Answer> {
       await waitUntilSettledOrTimeout(graceMs, leaving);
     }
     await threads.destroy();
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close();
   }
 }
 

@@ -18,7 +18,7 @@ export type PoolProcessMessage<Order> = { readonly order: Order } | 'stop';
  * A pool of child processes that run one task each at a time. It starts another process whenever
  * all are busy, so the caller's concurrency sets their number.
  */
-export class ProcessPool<Order, Answer> {
+export class ProcessPool<Order, Answer> implements AsyncDisposable {
   private readonly words: readonly string[];
   private readonly graceMs: number;
   private readonly all = new Set<ChildProcess>();
@@ -57,6 +57,10 @@ export class ProcessPool<Order, Answer> {
     for (const child of this.all) if (child.connected) child.disconnect();
     await waitUntilSettledOrTimeout(2 * this.graceMs, exits);
     for (const child of this.all) child.kill('SIGKILL');
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close();
   }
 
   private attempt(order: Order): Promise<TaskOutcome<Answer>> {

@@ -67,7 +67,8 @@ async function bundle(options: BuildOptions): Promise<Bundle> {
     bundle: true,
     minify: true,
     format: 'iife',
-    target: 'es2022',
+    target: 'es2025',
+    inject: ['./tools/build/missing-built-ins.ts'],
     loader: { '.raft': 'text' },
     // Without workers, `self` is a message port. lodash would then look for the global object with
     // `Function`, which the page's content security policy forbids.
