@@ -1,7 +1,7 @@
 // The entry point of the `whitewater` command: runs the command line in this process.
 
 import { defuseCiCommands } from '../system/common/inert.ts';
-import { printErrorForUser } from './common/mistakes.ts';
+import { printErrorForUser } from './shared/common/mistakes.ts';
 import { createProcessHost } from './process-host.ts';
 import { runCommandLine } from './program.ts';
 

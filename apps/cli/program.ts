@@ -11,8 +11,8 @@ import {
   setCommandNameAsInvoked,
   createCommanderProgram,
   runCommandCatchingErrors,
-} from './arguments/commander.ts';
-import { validateStageOption, validateWaiveOption } from './arguments/shared-options.ts';
+} from './shared/arguments/commander.ts';
+import { validateStageOption, validateWaiveOption } from './shared/arguments/shared-options.ts';
 import { addCheckAdapterCommand, addInitCommand } from './commands/adapter.ts';
 import { addFuzzCommand, addMergeCommand, addWorkerCommand } from './commands/fuzz.ts';
 import { addHistoryCommand } from './commands/history.ts';
@@ -22,7 +22,7 @@ import { addRunCommand, addSuiteCommand } from './commands/run.ts';
 import { addExploreCommand, addReplayCommand, addShrinkCommand } from './commands/search.ts';
 import { addDiagramCommand, addPlayCommand, addViewCommand } from './commands/show.ts';
 import { addCheckCommand, addFmtCommand, addReplCommand } from './commands/write.ts';
-import { exitStatusHelp } from './arguments/exit-help.ts';
+import { exitStatusHelp } from './shared/arguments/exit-help.ts';
 
 /** The functions that add each command to the program, in the order of the help. */
 const COMMAND_REGISTRARS = [
@@ -58,7 +58,7 @@ export async function runCommandLine(
   });
   return runCommandCatchingErrors(program, words, host, async () => {
     if (words[0] === 'complete' && words.length > 1 && !isHelpFlag(words[1])) {
-      const { shellCompletionCommand } = await import('./arguments/completion.ts');
+      const { shellCompletionCommand } = await import('./complete/action.ts');
       return shellCompletionCommand(words.slice(1), program, host);
     }
     if (words[0] === 'help') await rejectUnknownHelpTopic(program, words[1], host);
@@ -111,17 +111,18 @@ export function createProgram(host: CommandHost, onStatus: (status: ExitStatus) 
     .hook('preAction', (_, command) => validateStageOption(command.getOptionValue('stage')))
     .hook('preAction', async (_, command) => {
       if (!command.options.some(({ long }) => long === '--adapter')) return;
-      const { applyProjectFile, scenarioPathsOf } = await import('./arguments/project-options.ts');
+      const { applyProjectFile, scenarioPathsOf } =
+        await import('./shared/arguments/project-options.ts');
       applyProjectFile(command, host.folder, await scenarioPathsOf(command, host.folder));
     })
     .hook('preAction', async (_, command) =>
-      (await import('./arguments/output-options.ts')).checkFileOptions(command, host.folder),
+      (await import('./shared/arguments/output-options.ts')).checkFileOptions(command, host.folder),
     )
     .hook('preAction', async (_, command) => {
       if ((command.getOptionValue('adapter') ?? command.getOptionValue('project')) === undefined)
         return;
       built = await (
-        await import('./arguments/build-first.ts')
+        await import('./shared/arguments/build-first.ts')
       ).buildAdapterBeforeCommand(command, host);
     })
     .hook('postAction', () => built?.warnIfChanged())

@@ -3,10 +3,10 @@
 import { resolve } from 'node:path';
 import { expect, it } from 'vitest';
 import { CORE, EXEMPTIONS, type RuleCoverage, RULES, rulesOff, WAIVERS } from '../../sim/index.ts';
-import { reachableCoverageOf, ruleCoverageIn } from '../../apps/cli/fuzz/coverage.ts';
-import { EMPTY_TOTALS, sumTotals } from '../../apps/cli/session/totals.ts';
-import type { TestOutcome } from '../../apps/cli/report/reporter.ts';
-import { ResultTotals } from '../../apps/cli/run/tally.ts';
+import { reachableCoverageOf, ruleCoverageIn } from '../../apps/cli/shared/fuzzing/coverage.ts';
+import { EMPTY_TOTALS, sumTotals } from '../../apps/cli/shared/session/totals.ts';
+import type { TestOutcome } from '../../apps/cli/shared/report/reporter.ts';
+import { ResultTotals } from '../../apps/cli/shared/testing/tally.ts';
 import type { TestResult } from '../../dsl/index.ts';
 import { fuzzSession } from '../cli/fuzz/local-workers.ts';
 import { merge, shards } from '../cli/shards/sharded.ts';

@@ -1,7 +1,7 @@
 // Every reporter names the level of a finding, and says what was not tested.
 
 import { expect, test } from 'vitest';
-import { REPORTER_NAMES } from '../../apps/cli/common/run-options.ts';
+import { REPORTER_NAMES } from '../../apps/cli/shared/common/run-options.ts';
 import { loadEngine } from '../../apps/engine/load.ts';
 import { slow } from '../setup/tier.ts';
 import { fuzzSession, localSetup } from './fuzz/local-workers.ts';

@@ -1,7 +1,7 @@
 // A stall that may come from what the adapter declares or reports says so, in every command.
 
 import { expect, test } from 'vitest';
-import { renderBugReport } from '../../apps/cli/fuzz/reports/bug-text.ts';
+import { renderBugReport } from '../../apps/cli/shared/fuzzing/reports/bug-text.ts';
 import { parseFile, runTest } from '../../dsl/index.ts';
 import { reportOpeningOf, PLAIN } from '../../sim/view/index.ts';
 import { withoutThreads } from './fuzz/local-workers.ts';

@@ -2,7 +2,7 @@
 
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { openHistory } from '../../apps/cli/repl/history-file.ts';
+import { openHistory } from '../../apps/cli/shared/repl/history-file.ts';
 import { checksumMismatchWarning, withStatementChecksum } from '../../apps/system/files/seal.ts';
 import { parseFile, runTest } from '../../dsl/index.ts';
 import { editSources } from '../../tools/detection/planting/edits.ts';

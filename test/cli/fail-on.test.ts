@@ -3,7 +3,7 @@
 import { resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { createCluster, runScenario } from '../../api/index.ts';
-import { mergeWarningsByRule } from '../../apps/cli/report/warnings.ts';
+import { mergeWarningsByRule } from '../../apps/cli/shared/report/warnings.ts';
 import { loadEngine } from '../../apps/engine/load.ts';
 import { withStatementChecksum } from '../../apps/system/files/seal.ts';
 import { prepareRunForPage } from '../../apps/system/page/carry.ts';

@@ -1,10 +1,10 @@
 // `run` and `check` in narrow terminals, and in a pipe, where no line is cut.
 
 import { describe, expect, test } from 'vitest';
-import { checkFilesCommand } from '../../apps/cli/actions/check.ts';
-import { openReporter } from '../../apps/cli/report/create.ts';
-import type { RunOptions } from '../../apps/cli/common/run-options.ts';
-import { runFiles } from '../../apps/cli/run/run.ts';
+import { checkFilesCommand } from '../../apps/cli/check/action.ts';
+import { openReporter } from '../../apps/cli/shared/report/create.ts';
+import type { RunOptions } from '../../apps/cli/shared/common/run-options.ts';
+import { runFiles } from '../../apps/cli/shared/testing/run.ts';
 import { loadEngine } from '../../apps/engine/load.ts';
 import { collectFiles } from '../../apps/system/files/collect.ts';
 import type { CommandOutput } from '../../apps/system/common/host.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { RunPool, sourceOf } from '../../apps/cli/session/pool.ts';
+import { RunPool, sourceOf } from '../../apps/cli/shared/session/pool.ts';
 
 const turn = () => new Promise((resolve) => setImmediate(resolve));
 

@@ -8,9 +8,9 @@ import {
   markdownInlineCode,
   escapeMarkdown,
   markdownCodeBlock,
-} from '../../apps/cli/report/markdown-text.ts';
-import { renderStepSummary } from '../../apps/cli/report/summary-page.ts';
-import { TapReporter } from '../../apps/cli/report/tap.ts';
+} from '../../apps/cli/shared/report/markdown-text.ts';
+import { renderStepSummary } from '../../apps/cli/shared/report/summary-page.ts';
+import { TapReporter } from '../../apps/cli/shared/report/tap.ts';
 import { defuseCiCommands } from '../../apps/system/common/inert.ts';
 import { slow } from '../setup/tier.ts';
 import { folderWith, hostIn, whitewater } from './surroundings.ts';

@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { openReporter } from '../../apps/cli/report/create.ts';
-import type { RunOptions } from '../../apps/cli/common/run-options.ts';
-import { runFiles } from '../../apps/cli/run/run.ts';
-import type { RunTestInIsolation } from '../../apps/cli/session/second-run.ts';
+import { openReporter } from '../../apps/cli/shared/report/create.ts';
+import type { RunOptions } from '../../apps/cli/shared/common/run-options.ts';
+import { runFiles } from '../../apps/cli/shared/testing/run.ts';
+import type { RunTestInIsolation } from '../../apps/cli/shared/session/second-run.ts';
 import { parseFile, runTest } from '../../dsl/index.ts';
 import type { ExitStatus } from '../../apps/system/common/exit.ts';
 import { collectFiles } from '../../apps/system/files/collect.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { TestOutcome } from '../../apps/cli/report/reporter.ts';
+import type { TestOutcome } from '../../apps/cli/shared/report/reporter.ts';
 import { folderWith, whitewater } from './surroundings.ts';
 import { long, slow } from '../setup/tier.ts';
 import { linesWith } from '../excerpts.ts';

@@ -3,7 +3,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { type TaskArgumentsOf, THREADED_SETUP } from '../../apps/cli/session/workers.ts';
+import { type TaskArgumentsOf, THREADED_SETUP } from '../../apps/cli/shared/session/workers.ts';
 import { runCommandLine } from '../../apps/cli/program.ts';
 import { slow } from '../setup/tier.ts';
 import { type Before, localSetup } from './fuzz/local-workers.ts';

@@ -4,7 +4,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { buildSync } from 'esbuild';
 import { expect, test } from 'vitest';
-import { suiteSummaryLines } from '../../apps/cli/report/suite.ts';
+import { suiteSummaryLines } from '../../apps/cli/shared/report/suite.ts';
 import { PLAIN } from '../../sim/view/index.ts';
 import { runProcess } from './built-command.ts';
 import { folderWith, whitewater } from './surroundings.ts';

@@ -2,8 +2,8 @@
 
 import { describe, expect, test } from 'vitest';
 import { createCluster, RaftFailure } from '../../api/index.ts';
-import type { TestOutcome } from '../../apps/cli/report/reporter.ts';
-import { runSeedRange } from '../../apps/cli/run/sweep.ts';
+import type { TestOutcome } from '../../apps/cli/shared/report/reporter.ts';
+import { runSeedRange } from '../../apps/cli/shared/testing/sweep.ts';
 import { AssertionFailure } from '../../core/index.ts';
 import { parseFile, type RunOptions, runTest, Session, type TestResult } from '../../dsl/index.ts';
 import * as language from '../../dsl/index.ts';

@@ -1,7 +1,7 @@
 // The suite's setup asks for nothing that a slow but correct Raft cannot do.
 
 import { expect, test } from 'vitest';
-import { unreachedStateNotes } from '../../apps/cli/suite/score.ts';
+import { unreachedStateNotes } from '../../apps/cli/shared/suite/score.ts';
 import { parseFile } from '../../dsl/index.ts';
 import { createDesign } from '../../tools/designs/designs.ts';
 import { failureLine, inSuite, runSuite, suiteTests } from '../../tools/designs/suite.ts';

@@ -46,7 +46,7 @@ test('the pages that messages, help and comments name exist', () => {
       ([, path, anchor]) => ({ file, path, anchor }),
     ),
   );
-  expect(named.map(({ file }) => file)).toContain('apps/cli/init/command.ts');
+  expect(named.map(({ file }) => file)).toContain('apps/cli/init/action.ts');
   expect(named.filter(({ path, anchor }) => !exists(path, anchor))).toEqual([]);
 });
 

@@ -8,9 +8,9 @@ import {
   jsonChecksumOf,
   serializeProgress,
   sortedKeysReplacer,
-} from '../../apps/cli/fuzz/progress/progress-file.ts';
-import { parseProgressFile } from '../../apps/cli/fuzz/progress/read-progress.ts';
-import { parseShardFile, shardFileText } from '../../apps/cli/shards/format.ts';
+} from '../../apps/cli/shared/fuzzing/progress/progress-file.ts';
+import { parseProgressFile } from '../../apps/cli/shared/fuzzing/progress/read-progress.ts';
+import { parseShardFile, shardFileText } from '../../apps/cli/shared/fuzzing/shard-file.ts';
 import { parseFile, RANDOM_PROFILES, runTest } from '../../dsl/index.ts';
 import { RandomRun, readReplayId, formatReplayId } from '../../fuzz/index.ts';
 import { AdapterFailure, type Call } from '../../sim/protocol/index.ts';

@@ -2,9 +2,9 @@
 
 import { expect, test } from 'vitest';
 import { conformanceSummaryOf } from '../../apps/cli/check-adapter/conformance-summary.ts';
-import { adapterNextStepLine } from '../../apps/cli/report/account.ts';
-import type { TestOutcome } from '../../apps/cli/report/reporter.ts';
-import { suiteTopicAndFileOf, SuiteScore } from '../../apps/cli/suite/score.ts';
+import { adapterNextStepLine } from '../../apps/cli/shared/report/account.ts';
+import type { TestOutcome } from '../../apps/cli/shared/report/reporter.ts';
+import { suiteTopicAndFileOf, SuiteScore } from '../../apps/cli/shared/suite/score.ts';
 import { parseFile, runTest } from '../../dsl/index.ts';
 import { addableReports, OutsideModel } from '../../sim/common/declared/model.ts';
 import { Adapter, type AdapterOutput, type Call, connectionTo } from '../../sim/protocol/index.ts';

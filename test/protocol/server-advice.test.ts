@@ -1,7 +1,7 @@
 // What reports say about the adapter of a whole server, and about its code.
 
 import { expect, test } from 'vitest';
-import { notCheckedForSummary } from '../../apps/cli/report/account.ts';
+import { notCheckedForSummary } from '../../apps/cli/shared/report/account.ts';
 import { CAPABILITIES, type Capability } from '../../sim/common/declared/implementation.ts';
 import {
   firstUnmetRequirement,

@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import { resultOf } from '../cli/shards/sharded.ts';
 import { folderWith, until } from '../cli/surroundings.ts';
 import { alone, clientOf, started, startedRedis, worker } from './fleet.ts';
-import type { SessionProgress } from '../../apps/cli/session/schemas.ts';
+import type { SessionProgress } from '../../apps/cli/shared/session/schemas.ts';
 
 /** The runs that a session has saved as done. */
 function runsIn(folder: string): number {

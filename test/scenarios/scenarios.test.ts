@@ -2,7 +2,7 @@
 // with a hundred seeds.
 
 import { describe, expect, it } from 'vitest';
-import { isInSuite } from '../../apps/cli/suite/score.ts';
+import { isInSuite } from '../../apps/cli/shared/suite/score.ts';
 import { failureOf, scenarios } from './scenarios.ts';
 import { sampleOf, sweep } from '../setup/sweep.ts';
 

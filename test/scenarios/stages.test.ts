@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { checkPlantedFault } from '../../apps/cli/check-adapter/planted-fault.ts';
-import { isInSuite } from '../../apps/cli/suite/score.ts';
+import { isInSuite } from '../../apps/cli/shared/suite/score.ts';
 import { parseFile, type TestCase, type TestResult, TestRun } from '../../dsl/index.ts';
 import { isInFaultModel } from '../../fuzz/generate/fault-kinds.ts';
 import { createRandomPort, RandomRun } from '../../fuzz/index.ts';

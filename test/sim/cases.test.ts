@@ -1,7 +1,7 @@
 // The tables of protocol cases, and what the suite says about them.
 
 import { expect, test } from 'vitest';
-import { estimatedTicksOf } from '../../apps/cli/suite/cheap-first.ts';
+import { estimatedTicksOf } from '../../apps/cli/shared/suite/cheap-first.ts';
 import { parseFile, runTest } from '../../dsl/index.ts';
 import { allCases, reachableCasesOn, CORE, matchesCase } from '../../sim/index.ts';
 import { reachOf } from '../../tools/designs/reach.ts';

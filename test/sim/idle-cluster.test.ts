@@ -5,7 +5,7 @@ import {
   warningCountsOfRun,
   warningWithCommand,
   warningLines,
-} from '../../apps/cli/report/warnings.ts';
+} from '../../apps/cli/shared/report/warnings.ts';
 import type { TestResult } from '../../dsl/index.ts';
 import { CORE } from '../../sim/index.ts';
 import { PLAIN } from '../../sim/view/index.ts';

@@ -14,10 +14,10 @@ import {
   JOB_RUNS_MAX,
   queueNameOf,
   JOB_FORMAT_VERSION,
-} from '../../apps/cli/fleet/jobs.ts';
-import type { RunRangeSummary } from '../../apps/cli/session/schemas.ts';
-import { raftIdentityOf } from '../../apps/cli/fuzz/subject.ts';
-import { runBatchTask } from '../../apps/cli/session/batch.ts';
+} from '../../apps/cli/shared/fuzzing/queue/jobs.ts';
+import type { RunRangeSummary } from '../../apps/cli/shared/session/schemas.ts';
+import { raftIdentityOf } from '../../apps/cli/shared/fuzzing/subject.ts';
+import { runBatchTask } from '../../apps/cli/shared/session/batch.ts';
 import { loadEngine } from '../../apps/engine/load.ts';
 import { RedisAddress } from '../../apps/system/queue/address.ts';
 import { consumeQueueJobs, type QueueJobResult } from '../../apps/system/queue/consumer.ts';

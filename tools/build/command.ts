@@ -17,7 +17,7 @@ export function buildCommand(outdir: string): void {
   writeFileSync(join(outdir, 'LICENSES.txt'), licencesOf(COMMON.absWorkingDir, inputs));
   const thread = [
     "import { createRequire } from 'node:module';",
-    `const start = ${functionOf('apps/cli/session/session-worker.ts').source};`,
+    `const start = ${functionOf('apps/cli/shared/session/session-worker.ts').source};`,
     'export default start(createRequire(import.meta.url), import.meta.url, (name) => import(name)).default;',
   ];
   writeFileSync(join(outdir, 'session-worker.js'), thread.join('\n'));

@@ -94,7 +94,7 @@ export const AREAS: readonly Area[] = [
         'sim/trace/',
         'apps/cli/shards/',
         'apps/cli/fuzz/progress/',
-        'apps/cli/session/schemas.ts',
+        'apps/cli/shared/session/schemas.ts',
       ],
       ...['apps/bugs/known/format.ts', 'apps/page-data/'],
     ],

@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { globSync } from 'tinyglobby';
-import { isInSuite } from '../../apps/cli/suite/score.ts';
+import { isInSuite } from '../../apps/cli/shared/suite/score.ts';
 import { parseFile, type TestCase, type TestResult, TestRun } from '../../dsl/index.ts';
 import { createRandomPort } from '../../fuzz/index.ts';
 import { Adapter, connectionTo } from '../../sim/protocol/index.ts';

@@ -3,8 +3,8 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { closeSync, existsSync, mkdirSync, openSync, readFileSync, rmSync } from 'node:fs';
-import type { ResultCaveats } from '../../apps/cli/report/account.ts';
-import type { SuiteSummary } from '../../apps/cli/report/reporter.ts';
+import type { ResultCaveats } from '../../apps/cli/shared/report/account.ts';
+import type { SuiteSummary } from '../../apps/cli/shared/report/reporter.ts';
 import type { KnownBugSummary } from '../../apps/bugs/known/summary.ts';
 import { listOf, optionsOf } from './known.ts';
 import type { Program } from './programs.ts';

@@ -5,8 +5,8 @@ import {
   adapterTimeoutOption,
   parseNonEmpty,
   type CommandContext,
-} from '../arguments/commander.ts';
-import { stageOption, stderrOutOption } from '../arguments/shared-options.ts';
+} from '../shared/arguments/commander.ts';
+import { stageOption, stderrOutOption } from '../shared/arguments/shared-options.ts';
 
 const INIT_HELP = `
 The project includes a small example Raft, so it runs without changes. In a folder
@@ -63,7 +63,7 @@ export function addInitCommand({ program, host, onStatus }: CommandContext): voi
         onStatus(initServiceCommand(args.at(1) ?? '.', typed, host));
         return;
       }
-      const { initFirstTestCommand, initCommand } = await import('../init/command.ts');
+      const { initFirstTestCommand, initCommand } = await import('../init/action.ts');
       const { initGuideCommand, isGuideName } = await import('../init/guides.ts');
       if (language === undefined) onStatus(initFirstTestCommand(typed, host));
       else if (isGuideName(language)) onStatus(initGuideCommand(language, folder, typed, host));
@@ -100,8 +100,8 @@ export function addCheckAdapterCommand({ program, host, onStatus }: CommandConte
     .option('--json', 'print one JSON object per line')
     .addHelpText('after', CHECK_ADAPTER_HELP)
     .action(async (command, typed) => {
-      const { checkAdapterCommand } = await import('../check-adapter/command.ts');
-      const { readProjectAdapter } = await import('../arguments/project-options.ts');
+      const { checkAdapterCommand } = await import('../check-adapter/action.ts');
+      const { readProjectAdapter } = await import('../shared/arguments/project-options.ts');
       const tested = command === undefined ? readProjectAdapter(host.folder) : { adapter: command };
       const project = 'project' in tested ? tested.project : undefined;
       const stage = typed.stage ?? project?.stage?.value;

@@ -10,7 +10,7 @@ import {
   parseNonEmpty,
   type CommandContext,
   wholeNumberParser,
-} from '../arguments/commander.ts';
+} from '../shared/arguments/commander.ts';
 import {
   noCauseOption,
   failOnOption,
@@ -28,7 +28,7 @@ import {
   addRandomRunOptions,
   outputOption,
   reporterOption,
-} from '../arguments/shared-options.ts';
+} from '../shared/arguments/shared-options.ts';
 
 const FUZZ_HELP = `
 Run number N has the seed SEED.N, which \`replay\` repeats. Each bug is saved as a
@@ -115,7 +115,7 @@ export function addFuzzCommand({ program, host, onStatus }: CommandContext): voi
     .addOption(stderrOutOption())
     .addHelpText('after', FUZZ_HELP)
     .action(async (files, typed) => {
-      const { fuzzCommand } = await import('../actions/fuzz.ts');
+      const { fuzzCommand } = await import('../fuzz/action.ts');
       onStatus(await fuzzCommand({ ...typed, files }, host));
     });
 }
@@ -152,7 +152,7 @@ export function addMergeCommand({ program, host, onStatus }: CommandContext): vo
     .addOption(updateKnownBugsOption())
     .addHelpText('after', MERGE_HELP)
     .action(async (folders, typed) => {
-      const { mergeCommand } = await import('../shards/merge.ts');
+      const { mergeCommand } = await import('../merge/action.ts');
       onStatus(await mergeCommand(folders, typed, host));
     });
 }
@@ -185,7 +185,7 @@ export function addWorkerCommand({ program, host, onStatus }: CommandContext): v
     .addOption(stderrOutOption())
     .addHelpText('after', WORKER_HELP)
     .action(async (typed) => {
-      const { workerCommand } = await import('../fleet/worker.ts');
+      const { workerCommand } = await import('../worker/action.ts');
       onStatus(await workerCommand(typed, host));
     });
 }

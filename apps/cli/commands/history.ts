@@ -1,6 +1,6 @@
 // Declares `history`, the command that checks client histories from other systems.
 
-import { type CommandContext, wholeNumberParser } from '../arguments/commander.ts';
+import { type CommandContext, wholeNumberParser } from '../shared/arguments/commander.ts';
 
 const HISTORY_HELP = `
 PATH is a file, a glob in quotes, - for standard input, or a folder to search
@@ -37,7 +37,7 @@ export function addHistoryCommand({ program, host, onStatus }: CommandContext): 
     .option('--json', 'print one JSON object per line')
     .addHelpText('after', HISTORY_HELP)
     .action(async (paths, options) => {
-      const { historyCommand } = await import('../history/command.ts');
+      const { historyCommand } = await import('../history/action.ts');
       onStatus(await historyCommand(paths, options, host));
     });
 }

@@ -1,14 +1,22 @@
 // Declares `lab`, the command that tests a Raft written for the MIT course.
 
 import { InvalidArgumentError } from '@commander-js/extra-typings';
-import { parseNonEmpty, type CommandContext, wholeNumberParser } from '../arguments/commander.ts';
+import {
+  parseNonEmpty,
+  type CommandContext,
+  wholeNumberParser,
+} from '../shared/arguments/commander.ts';
 import {
   MIN_INSTALLED_GO_MINOR,
   type CoursePart,
   COURSE_PARTS,
   DEFAULT_LAB_RUNS,
 } from '../lab/options.ts';
-import { MAX_RUNS_FLAG_VALUE, outputOption, reporterOption } from '../arguments/shared-options.ts';
+import {
+  MAX_RUNS_FLAG_VALUE,
+  outputOption,
+  reporterOption,
+} from '../shared/arguments/shared-options.ts';
 
 const LAB_HELP = `
 It needs Go 1.${MIN_INSTALLED_GO_MINOR} or newer (https://go.dev/dl), whatever your go.mod says.
@@ -58,7 +66,7 @@ export function addLabCommand({ program, host, onStatus }: CommandContext): void
     .addOption(outputOption())
     .addHelpText('after', LAB_HELP)
     .action(async (folder, typed) => {
-      const { labCommand } = await import('../lab/command.ts');
+      const { labCommand } = await import('../lab/action.ts');
       onStatus(await labCommand(folder, typed, host));
     });
 }

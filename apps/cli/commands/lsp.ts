@@ -1,7 +1,7 @@
 // Declares `lsp`, the command that starts the language server.
 
 import { Option } from '@commander-js/extra-typings';
-import type { CommandContext } from '../arguments/commander.ts';
+import type { CommandContext } from '../shared/arguments/commander.ts';
 
 const LSP_HELP = `
 Your editor starts this command and exchanges JSON with it. It runs tests on the
@@ -22,7 +22,7 @@ export function addLspCommand({ program, host, onStatus }: CommandContext): void
     .addOption(new Option('--clientProcessId <id>').hideHelp())
     .addHelpText('after', LSP_HELP)
     .action(async (typed) => {
-      const { lspCommand } = await import('../lsp/command.ts');
+      const { lspCommand } = await import('../lsp/action.ts');
       onStatus(await lspCommand(typed, host));
     });
 }

@@ -10,8 +10,8 @@ import {
   parseNonEmpty,
   type CommandContext,
   wholeNumberParser,
-} from '../arguments/commander.ts';
-import { type SeedRange, TRACE_FORMS } from '../common/run-options.ts';
+} from '../shared/arguments/commander.ts';
+import { type SeedRange, TRACE_FORMS } from '../shared/common/run-options.ts';
 import {
   callsOutOption,
   noCauseOption,
@@ -27,8 +27,8 @@ import {
   withoutPowerCutsOption,
   reporterOption,
   OUTPUT_HELP,
-} from '../arguments/shared-options.ts';
-import { suiteTopics } from '../common/suite-topics.ts';
+} from '../shared/arguments/shared-options.ts';
+import { suiteTopics } from '../shared/common/suite-topics.ts';
 
 const RULE_COVERAGE_HELP = 'list each rule as on, waived or off, and why';
 
@@ -57,7 +57,7 @@ export function addRunCommand({ program, host, onStatus }: CommandContext): void
     .option('-j, --jobs <count>', 'threads (default: 1)', wholeNumberParser(1, 256))
     .addHelpText('after', RUN_HELP)
     .action(async (paths, options, command) => {
-      const { runCommand } = await import('../run/command.ts');
+      const { runCommand } = await import('../shared/testing/run-tests.ts');
       onStatus(await runCommand(paths, options, host, command));
     });
 }
@@ -91,7 +91,7 @@ export function addSuiteCommand({ program, host, onStatus }: CommandContext): vo
         `\n${command.createHelp().boxWrap(`Topics: ${suiteTopics().join(', ')}`, 80)}\n${SUITE_HELP}`,
     )
     .action(async (topics, options, command) => {
-      const { suiteCommand } = await import('../run/suite-command.ts');
+      const { suiteCommand } = await import('../suite/action.ts');
       onStatus(await suiteCommand(topics, options, host, command));
     });
 }

@@ -11,8 +11,8 @@ import {
   parseNonEmpty,
   type CommandContext,
   wholeNumberParser,
-} from '../arguments/commander.ts';
-import { TRACE_FORMS } from '../common/run-options.ts';
+} from '../shared/arguments/commander.ts';
+import { TRACE_FORMS } from '../shared/common/run-options.ts';
 import {
   callsOutOption,
   noCauseOption,
@@ -29,7 +29,7 @@ import {
   addRandomRunOptions,
   outputOption,
   reporterOption,
-} from '../arguments/shared-options.ts';
+} from '../shared/arguments/shared-options.ts';
 
 const REPLAY_HELP = `
 A seed needs the options of its fuzz session, so \`fuzz\` prints the full command.
@@ -87,7 +87,7 @@ export function addReplayCommand({ program, host, onStatus }: CommandContext): v
     .addOption(callsOutOption())
     .addHelpText('after', REPLAY_HELP)
     .action(async (seed, typed) => {
-      const { replayCommand } = await import('../replay/command.ts');
+      const { replayCommand } = await import('../replay/action.ts');
       onStatus(await replayCommand(seed, typed, host));
     });
 }
@@ -126,7 +126,7 @@ export function addShrinkCommand({ program, host, onStatus }: CommandContext): v
     .addOption(knownBugsOption())
     .addHelpText('after', SHRINK_HELP)
     .action(async (file, typed) => {
-      const { shrinkCommand } = await import('../actions/shrink.ts');
+      const { shrinkCommand } = await import('../shrink/action.ts');
       onStatus(await shrinkCommand(file, typed, host));
     });
 }
@@ -179,7 +179,7 @@ export function addExploreCommand({ program, host, onStatus }: CommandContext): 
     .addOption(stageOption())
     .addHelpText('after', EXPLORE_HELP)
     .action(async (file, typed) => {
-      const { exploreCommand } = await import('../actions/explore.ts');
+      const { exploreCommand } = await import('../explore/action.ts');
       onStatus(await exploreCommand(file, typed, host));
     });
 }

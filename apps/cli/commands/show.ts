@@ -10,7 +10,7 @@ import {
   parseNonEmpty,
   type CommandContext,
   wholeNumberParser,
-} from '../arguments/commander.ts';
+} from '../shared/arguments/commander.ts';
 import { DIAGRAM_FORMATS } from '../diagram/options.ts';
 import {
   noCauseOption,
@@ -21,7 +21,7 @@ import {
   waiveOption,
   withoutPowerCutsOption,
   addRandomRunOptions,
-} from '../arguments/shared-options.ts';
+} from '../shared/arguments/shared-options.ts';
 
 const parseTickCount = wholeNumberParser(0, 999_999_999);
 
@@ -66,7 +66,7 @@ export function addViewCommand({ program, host, onStatus }: CommandContext): voi
     .option('--anyway', 'replay a library’s run on the built-in Raft, for comparison')
     .addHelpText('after', VIEW_HELP)
     .action(async (file, options) => {
-      const { viewCommand } = await import('../page/view.ts');
+      const { viewCommand } = await import('../view/action.ts');
       onStatus(await viewCommand(file, options, host));
     });
 }
@@ -95,7 +95,7 @@ export function addPlayCommand({ program, host, onStatus }: CommandContext): voi
     .option('--json', 'print one JSON object per line')
     .addHelpText('after', PLAY_HELP)
     .action(async (file, options) => {
-      const { playCommand } = await import('../page/play.ts');
+      const { playCommand } = await import('../play/action.ts');
       onStatus(await playCommand(file, options, host));
     });
 }
@@ -162,7 +162,7 @@ export function addDiagramCommand({ program, host, onStatus }: CommandContext): 
     .addOption(knownBugsOption())
     .addHelpText('after', DIAGRAM_HELP)
     .action(async (file, options) => {
-      const { diagramCommand } = await import('../diagram/diagram.ts');
+      const { diagramCommand } = await import('../diagram/action.ts');
       onStatus(await diagramCommand(file, options, host));
     });
 }

@@ -7,14 +7,14 @@ import {
   builtInOption,
   editionOption,
   type CommandContext,
-} from '../arguments/commander.ts';
+} from '../shared/arguments/commander.ts';
 import {
   failOnOption,
   knownBugsOption,
   stageOption,
   waiveOption,
   withoutPowerCutsOption,
-} from '../arguments/shared-options.ts';
+} from '../shared/arguments/shared-options.ts';
 
 const REPL_HELP = `
 With FILE, it first runs the last test of the file; with FILE:LINE, the test at
@@ -46,7 +46,7 @@ export function addReplCommand({ program, host, onStatus }: CommandContext): voi
     .addOption(knownBugsOption())
     .addHelpText('after', REPL_HELP)
     .action(async (file, options) => {
-      const { replCommand } = await import('../repl/repl.ts');
+      const { replCommand } = await import('../shared/repl/repl.ts');
       onStatus(await replCommand(file, options, host));
     });
 }
@@ -58,7 +58,7 @@ export function addCheckCommand({ program, host, onStatus }: CommandContext): vo
     .argument('[path...]', 'files, folders, globs, or -', ['.'])
     .option('--json', 'print one JSON object per line')
     .action(async (paths, options) => {
-      const { checkFilesCommand } = await import('../actions/check.ts');
+      const { checkFilesCommand } = await import('../check/action.ts');
       onStatus(await checkFilesCommand(paths, options.json ?? false, host));
     });
 }
@@ -70,7 +70,7 @@ export function addFmtCommand({ program, host, onStatus }: CommandContext): void
     .argument('<path...>', 'files, folders, globs, or - for standard input')
     .option('--check', 'list files that are not formatted, without changing them')
     .action(async (paths, options) => {
-      const { formatCommand } = await import('../actions/format.ts');
+      const { formatCommand } = await import('../fmt/action.ts');
       onStatus(await formatCommand(paths, options.check ?? false, host));
     });
 }

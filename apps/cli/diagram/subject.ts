@@ -7,9 +7,9 @@ import { type Engine, loadEngine } from '../../engine/load.ts';
 import { executeTest, runToVerdict } from '../../system/runs/execute.ts';
 import { UsageError } from '../../system/common/exit.ts';
 import type { CommandHost } from '../../system/common/host.ts';
-import { loadSelectedTests, testListLines } from '../session/load.ts';
-import { looksLikeReplayId } from '../common/replay-id.ts';
-import { resolveReplayId } from '../common/resolve-replay-id.ts';
+import { loadSelectedTests, testListLines } from '../shared/session/load.ts';
+import { looksLikeReplayId } from '../shared/common/replay-id.ts';
+import { resolveReplayId } from '../shared/common/resolve-replay-id.ts';
 import type { DiagramOptions } from './options.ts';
 
 /** The test that a diagram draws. Every call of `run` produces the same events. */

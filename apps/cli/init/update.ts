@@ -8,7 +8,7 @@ import { displayPathOf } from '../../system/files/port.ts';
 import { type CommandHost, writeJson } from '../../system/common/host.ts';
 import { PROJECT_FILE_NAME } from '../../system/files/users-work.ts';
 import { packageVersion } from '../../system/common/version.ts';
-import { type InitOptions, resolveLanguageName } from './command.ts';
+import { type InitOptions, resolveLanguageName } from './action.ts';
 import {
   type InstalledKit,
   isCompiledCopyOfKit,

@@ -1,6 +1,6 @@
 // The options of `whitewater lab`. `--help` loads this file, so it must import only types.
 
-import type { ReportOptions } from '../common/run-options.ts';
+import type { ReportOptions } from '../shared/common/run-options.ts';
 
 export const COURSE_PARTS = ['A', 'B', 'C', 'D'] as const;
 export type CoursePart = (typeof COURSE_PARTS)[number];

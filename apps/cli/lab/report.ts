@@ -11,7 +11,7 @@ import {
   wrapped,
 } from '../../../sim/view/index.ts';
 import { shellQuoted } from '../../command-line/index.ts';
-import { textStylesFor } from '../common/paint.ts';
+import { textStylesFor } from '../shared/common/paint.ts';
 import type { BuiltLabAdapter } from './build.ts';
 import { type UncheckedRaftData, notCheckedSummarySentence } from './not-checked.ts';
 import { type LabOptions, type CoursePart, COURSE_PARTS } from './options.ts';

@@ -2,8 +2,8 @@
 
 import { EXIT_STATUS } from '../../system/common/exit.ts';
 import { writeJson } from '../../system/common/host.ts';
-import { broadcastTo, plainOutput, type ReportOutputs } from '../report/outputs.ts';
-import type { CaseReporter } from '../report/reporter.ts';
+import { broadcastTo, plainOutput, type ReportOutputs } from '../shared/report/outputs.ts';
+import type { CaseReporter } from '../shared/report/reporter.ts';
 import type { LabOptions } from './options.ts';
 import { LabReport } from './report.ts';
 

@@ -14,10 +14,10 @@ import { type Implementation, isOutsideFaultModel, NEWEST_EDITION } from '../../
 import type { Engine } from '../../engine/load.ts';
 import { collectFiles } from '../../system/files/collect.ts';
 import { packageRoot } from '../../system/common/version.ts';
-import { loadFile } from '../session/load.ts';
-import type { MadeRun, OnceOrder } from '../session/once.ts';
-import { fromCloneableTest, toCloneableTest } from '../session/run-order.ts';
-import { isInSuite } from '../suite/score.ts';
+import { loadFile } from '../shared/session/load.ts';
+import type { MadeRun, OnceOrder } from '../shared/session/once.ts';
+import { fromCloneableTest, toCloneableTest } from '../shared/session/run-order.ts';
+import { isInSuite } from '../shared/suite/score.ts';
 import { EXTRA_LAB_SCENARIOS } from './drills.ts';
 
 export interface PlannedRun extends OnceOrder {

@@ -29,11 +29,11 @@ import {
 import { countStatements } from '../../bugs/failures/statements.ts';
 import type { CommandHost } from '../../system/common/host.ts';
 import type { ProgressDisplay } from '../../system/common/progress.ts';
-import { type MadeRun, madeRunOf, onceOn } from '../session/once.ts';
-import { RunPool, sourceOf } from '../session/pool.ts';
-import { startRun } from '../session/run-order.ts';
-import type { Workers } from '../session/workers.ts';
-import { suiteTopicAndFileOf } from '../suite/score.ts';
+import { type MadeRun, madeRunOf, onceOn } from '../shared/session/once.ts';
+import { RunPool, sourceOf } from '../shared/session/pool.ts';
+import { startRun } from '../shared/session/run-order.ts';
+import type { Workers } from '../shared/session/workers.ts';
+import { suiteTopicAndFileOf } from '../shared/suite/score.ts';
 import {
   type LabBug,
   type ExampleRun,

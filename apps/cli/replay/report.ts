@@ -9,11 +9,11 @@ import {
 } from '../../command-line/index.ts';
 import type { Engine } from '../../engine/load.ts';
 import { type CommandHost, writeJson } from '../../system/common/host.ts';
-import { createTextReporter, type TextReportOptions } from '../report/create.ts';
-import { createJsonReporter } from '../report/json.ts';
-import { broadcastTo, openReportOutputs, type ReportOutputs } from '../report/outputs.ts';
-import type { Reporter, RunHeader, RunSummary, TestOutcome } from '../report/reporter.ts';
-import { printsText, reporterNameOf, type ReportOptions } from '../common/run-options.ts';
+import { createTextReporter, type TextReportOptions } from '../shared/report/create.ts';
+import { createJsonReporter } from '../shared/report/json.ts';
+import { broadcastTo, openReportOutputs, type ReportOutputs } from '../shared/report/outputs.ts';
+import type { Reporter, RunHeader, RunSummary, TestOutcome } from '../shared/report/reporter.ts';
+import { printsText, reporterNameOf, type ReportOptions } from '../shared/common/run-options.ts';
 
 type ReplayReportOptions = ReportOptions & TestTargetOptions & TextReportOptions;
 

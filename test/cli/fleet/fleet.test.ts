@@ -1,17 +1,17 @@
 // What a fleet decides without Redis. `bash .ci/run queue` has the rest.
 
 import { expect, test } from 'vitest';
-import { RedisQueueRunner } from '../../../apps/cli/fleet/fleet-runner.ts';
+import { RedisQueueRunner } from '../../../apps/cli/fuzz/queue-executor.ts';
 import {
   type Job,
   type SharedJobFields,
   whyJobIsRefused,
   whyJobResultIsInvalid,
-} from '../../../apps/cli/fleet/jobs.ts';
-import { makeRuns } from '../../../apps/cli/fuzz/runs.ts';
-import type { RunRange, RunRangeSummary } from '../../../apps/cli/session/schemas.ts';
-import { joinedSummaries } from '../../../apps/cli/fuzz/summary.ts';
-import { EMPTY_TOTALS } from '../../../apps/cli/session/totals.ts';
+} from '../../../apps/cli/shared/fuzzing/queue/jobs.ts';
+import { makeRuns } from '../../../apps/cli/shared/fuzzing/runs.ts';
+import type { RunRange, RunRangeSummary } from '../../../apps/cli/shared/session/schemas.ts';
+import { joinedSummaries } from '../../../apps/cli/shared/fuzzing/summary.ts';
+import { EMPTY_TOTALS } from '../../../apps/cli/shared/session/totals.ts';
 import { RedisAddress } from '../../../apps/system/queue/address.ts';
 import type { JobOutcome } from '../../../apps/system/queue/dispatcher.ts';
 import { folderWith, whitewater } from '../surroundings.ts';

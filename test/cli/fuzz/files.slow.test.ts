@@ -3,7 +3,10 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { beforeEach, expect, test } from 'vitest';
-import { type SharedJobFields, whyJobIsRefused } from '../../../apps/cli/fleet/jobs.ts';
+import {
+  type SharedJobFields,
+  whyJobIsRefused,
+} from '../../../apps/cli/shared/fuzzing/queue/jobs.ts';
 import { objectsOf, useOddLibrary } from '../odd-library.ts';
 import { merge, shards } from '../shards/sharded.ts';
 import { folderWith, hostIn, whitewater } from '../surroundings.ts';

@@ -2,7 +2,7 @@
 // a bug is compiled only once. Everything else is as in a real session.
 
 import { onTestFinished, vi } from 'vitest';
-import { fuzzCommand } from '../../../apps/cli/actions/fuzz.ts';
+import { fuzzCommand } from '../../../apps/cli/fuzz/action.ts';
 import {
   type TaskResultOf,
   type TaskRequest,
@@ -12,7 +12,7 @@ import {
   type TaskName,
   THREADED_SETUP,
   type Workers,
-} from '../../../apps/cli/session/workers.ts';
+} from '../../../apps/cli/shared/session/workers.ts';
 import { loadEngine, type Engine } from '../../../apps/engine/load.ts';
 import { type TaskOutcome, ThreadHeartbeat } from '../../../apps/system/workers/index.ts';
 import type { TestTargetOptions } from '../../../apps/command-line/index.ts';

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { renderBugReport } from '../../../apps/cli/fuzz/reports/bug-text.ts';
+import { renderBugReport } from '../../../apps/cli/shared/fuzzing/reports/bug-text.ts';
 import { statementLines } from '../../../apps/bugs/failures/statements.ts';
 import { runCommandLine } from '../../../apps/cli/program.ts';
 import { loadEngine } from '../../../apps/engine/load.ts';

@@ -3,8 +3,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
-import { retryShrinkWithShorterRun } from '../../../apps/cli/session/shrink.ts';
-import { shrunkCaption } from '../../../apps/cli/overview/outcome.ts';
+import { retryShrinkWithShorterRun } from '../../../apps/cli/shared/session/shrink.ts';
+import { shrunkCaption } from '../../../apps/cli/shared/overview/outcome.ts';
 import { loadEngine } from '../../../apps/engine/load.ts';
 import { countStatements } from '../../../apps/bugs/failures/statements.ts';
 import { BUDGET_RUNS, secondTryBudget, formatReplayId } from '../../../fuzz/index.ts';

@@ -1,8 +1,8 @@
 // The first format of a progress file has no checksum, so only its schema notices damage.
 
 import { expect, test } from 'vitest';
-import { parseProgressFile } from '../../../apps/cli/fuzz/progress/read-progress.ts';
-import { EMPTY_TOTALS } from '../../../apps/cli/session/totals.ts';
+import { parseProgressFile } from '../../../apps/cli/shared/fuzzing/progress/read-progress.ts';
+import { EMPTY_TOTALS } from '../../../apps/cli/shared/session/totals.ts';
 
 const RUN = {
   ...{ index: 1, ticket: '0.5.0:everything:1.1:5b2e', verdict: 'broken', property: 'broken' },

@@ -3,8 +3,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, test, vi } from 'vitest';
-import { serializeProgress } from '../../../apps/cli/fuzz/progress/progress-file.ts';
-import { parseProgressFile } from '../../../apps/cli/fuzz/progress/read-progress.ts';
+import { serializeProgress } from '../../../apps/cli/shared/fuzzing/progress/progress-file.ts';
+import { parseProgressFile } from '../../../apps/cli/shared/fuzzing/progress/read-progress.ts';
 import { runCommandLine } from '../../../apps/cli/program.ts';
 import { ADAPTER_LAUNCHER } from '../../../apps/engine/load.ts';
 import { PROJECT_FILE_NAME } from '../../../apps/system/files/users-work.ts';

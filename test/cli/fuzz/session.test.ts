@@ -3,8 +3,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { missingCoverageIn } from '../../../apps/cli/fuzz/coverage.ts';
-import { EMPTY_TOTALS } from '../../../apps/cli/session/totals.ts';
+import { missingCoverageIn } from '../../../apps/cli/shared/fuzzing/coverage.ts';
+import { EMPTY_TOTALS } from '../../../apps/cli/shared/session/totals.ts';
 import { RANDOM_FAULTS } from '../../../dsl/index.ts';
 import { Coverage, signatureOf, SITUATIONS } from '../../../sim/index.ts';
 import { folderWith, hostIn } from '../surroundings.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { isBriefSession, usefulJobs } from '../../../apps/cli/session/useful-jobs.ts';
+import { isBriefSession, usefulJobs } from '../../../apps/cli/shared/session/useful-jobs.ts';
 
 const work = (runs: number, jobs: number, more = {}) => ({
   ...{ jobs, range: { from: 0, to: runs }, timeMs: Infinity, overrides: {} },

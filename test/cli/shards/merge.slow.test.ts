@@ -3,7 +3,7 @@
 import { cpSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
-import { runRangeOfShard } from '../../../apps/cli/fuzz/shard.ts';
+import { runRangeOfShard } from '../../../apps/cli/shared/fuzzing/shard.ts';
 import { loadEngine } from '../../../apps/engine/load.ts';
 import { fuzzSession, localSetup, objectsIn } from '../fuzz/local-workers.ts';
 import { folderWith, hostIn } from '../surroundings.ts';

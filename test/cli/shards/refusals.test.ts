@@ -3,7 +3,7 @@
 import { cpSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
-import { type ShardFile, shardFileText } from '../../../apps/cli/shards/format.ts';
+import { type ShardFile, shardFileText } from '../../../apps/cli/shared/fuzzing/shard-file.ts';
 import { fuzzSession } from '../fuzz/local-workers.ts';
 import { folderWith, hostIn, whitewater } from '../surroundings.ts';
 import { slow } from '../../setup/tier.ts';

@@ -2,8 +2,8 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { printErrorForUser } from '../../../apps/cli/common/mistakes.ts';
-import { mergeCommand, type MergeCommandOptions } from '../../../apps/cli/shards/merge.ts';
+import { printErrorForUser } from '../../../apps/cli/shared/common/mistakes.ts';
+import { mergeCommand, type MergeCommandOptions } from '../../../apps/cli/merge/action.ts';
 import { fuzzSession, type Done, localSetup, objectsIn } from '../fuzz/local-workers.ts';
 import { hostIn } from '../surroundings.ts';
 

@@ -1,7 +1,7 @@
 // `npm run common-bugs`: the suite must find each common bug in each Raft that can have it.
 
 import { Option } from '@commander-js/extra-typings';
-import { createCommanderProgram } from '../../../apps/cli/arguments/commander.ts';
+import { createCommanderProgram } from '../../../apps/cli/shared/arguments/commander.ts';
 import { EXIT_STATUS } from '../../../apps/system/common/exit.ts';
 import { yieldToEventLoop } from '../../../apps/system/common/host.ts';
 import { buildHabits } from '../../go-servers/habits.ts';

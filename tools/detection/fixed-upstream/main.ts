@@ -6,8 +6,8 @@ import {
   createCommanderProgram,
   parseNonEmpty,
   wholeNumberParser,
-} from '../../../apps/cli/arguments/commander.ts';
-import { printErrorForUser } from '../../../apps/cli/common/mistakes.ts';
+} from '../../../apps/cli/shared/arguments/commander.ts';
+import { printErrorForUser } from '../../../apps/cli/shared/common/mistakes.ts';
 import { EXIT_STATUS, type ExitStatus, UsageError } from '../../../apps/system/common/exit.ts';
 import type { CommandHost } from '../../../apps/system/common/host.ts';
 import { packageRoot } from '../../../apps/system/common/version.ts';

@@ -6,8 +6,8 @@ import {
   createCommanderProgram,
   parseNonEmpty,
   wholeNumberParser,
-} from '../../../apps/cli/arguments/commander.ts';
-import { readFuzzOptions } from '../../../apps/cli/fuzz/options.ts';
+} from '../../../apps/cli/shared/arguments/commander.ts';
+import { readFuzzOptions } from '../../../apps/cli/shared/fuzzing/options.ts';
 import { EXIT_STATUS, type ExitStatus, UsageError } from '../../../apps/system/common/exit.ts';
 import type { CommandHost } from '../../../apps/system/common/host.ts';
 import { packageRoot } from '../../../apps/system/common/version.ts';

@@ -2,15 +2,15 @@
 
 import { availableParallelism } from 'node:os';
 import { join, resolve } from 'node:path';
-import { commandLineWithOptions } from '../../../apps/cli/common/command-line.ts';
+import { commandLineWithOptions } from '../../../apps/cli/shared/common/command-line.ts';
 import {
   parsePositiveDecimal,
   createCommanderProgram,
   parseNonEmpty,
   runCommandCatchingErrors,
   wholeNumberParser,
-} from '../../../apps/cli/arguments/commander.ts';
-import { resolveSeedOption } from '../../../apps/cli/common/seed.ts';
+} from '../../../apps/cli/shared/arguments/commander.ts';
+import { resolveSeedOption } from '../../../apps/cli/shared/common/seed.ts';
 import { isReplayIdSeed } from '../../../fuzz/index.ts';
 import { EXIT_STATUS, type ExitStatus, UsageError } from '../../../apps/system/common/exit.ts';
 import { saveOutput } from '../../../apps/system/files/save-output.ts';

@@ -1,6 +1,6 @@
 // What the benchmark prints: a table that grows, or one JSON object per line.
 
-import { textStylesFor } from '../../../apps/cli/common/paint.ts';
+import { textStylesFor } from '../../../apps/cli/shared/common/paint.ts';
 import {
   type CommandHost,
   maxLineWidth,

@@ -6,8 +6,8 @@ import {
   createCommanderProgram,
   parseNonEmpty,
   wholeNumberParser,
-} from '../../../apps/cli/arguments/commander.ts';
-import { readFuzzOptions } from '../../../apps/cli/fuzz/options.ts';
+} from '../../../apps/cli/shared/arguments/commander.ts';
+import { readFuzzOptions } from '../../../apps/cli/shared/fuzzing/options.ts';
 import {
   EXIT_STATUS,
   type ExitStatus,

@@ -2,7 +2,7 @@
 
 import { setFlagsFromString } from 'node:v8';
 import type { Command, OptionValues } from '@commander-js/extra-typings';
-import { runCommandCatchingErrors } from '../../../apps/cli/arguments/commander.ts';
+import { runCommandCatchingErrors } from '../../../apps/cli/shared/arguments/commander.ts';
 import { createProcessHost } from '../../../apps/cli/process-host.ts';
 import { EXIT_STATUS, type ExitStatus, UsageError } from '../../../apps/system/common/exit.ts';
 import type { CommandHost } from '../../../apps/system/common/host.ts';

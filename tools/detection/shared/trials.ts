@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { globSync } from 'tinyglobby';
-import { isInSuite } from '../../../apps/cli/suite/score.ts';
+import { isInSuite } from '../../../apps/cli/shared/suite/score.ts';
 import type { Engine } from '../../../apps/engine/load.ts';
 import type { RunningTest } from '../../../apps/system/runs/engine.ts';
 import { runToEnd, readSignals } from '../../../apps/system/runs/execute.ts';
