@@ -63,7 +63,7 @@ const ORDER = {
   sim: `common service network node state trace checks same-bug coverage explain host clients world faults
     operators liveness`,
   dsl: `words syntax results scope conditions context actions probes statements kinds migrations parser needs
-    untested warnings run cause runner session editing`,
+    untested notes run cause runner session editing`,
   'dsl/parser': 'standard wordings hints review',
   fuzz: 'scenario generate shrink variants run neighbours',
   apps: 'command-line page-data system bugs engine web cli',

@@ -4,7 +4,7 @@ import type { Ended } from '../../core/client/index.ts';
 import type { Packet, Sending, World, HostView } from '../../sim/index.ts';
 import type { StatementContext } from '../syntax/statement-context.ts';
 import type { Scope } from '../scope/scope.ts';
-import { noEffect } from '../results/warning.ts';
+import { noEffect } from '../results/note.ts';
 import type { Remark } from '../results/result.ts';
 
 /**

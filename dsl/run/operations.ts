@@ -11,7 +11,7 @@ import {
   unfinishedRequests,
   CarefulOperator,
 } from '../../sim/index.ts';
-import type { Warnings } from '../warnings/warnings.ts';
+import type { Warnings } from '../notes/notes.ts';
 import type { Statement } from '../syntax/ast.ts';
 import type { Predicate } from '../conditions/condition.ts';
 import { textAt } from '../syntax/diagnostics.ts';

@@ -36,8 +36,8 @@ import {
   CarefulOperator,
 } from '../../sim/index.ts';
 import { changedRunNotes } from '../migrations/changed-runs.ts';
-import { warningAsNote } from '../results/warning.ts';
-import { Warnings } from '../warnings/warnings.ts';
+import { warningAsNote } from '../results/note.ts';
+import { Warnings } from '../notes/notes.ts';
 import type { GoldenLine } from '../syntax/ast.ts';
 import { type Span, textAt } from '../syntax/diagnostics.ts';
 import { classifyFailure, verdictOf } from '../results/classify.ts';
@@ -49,7 +49,7 @@ import {
   missedAimsOfFaults,
   sharedConnectionLack,
   unnamedRpcLack,
-} from '../warnings/missed-aims.ts';
+} from '../notes/missed-aims.ts';
 import { RequestTracker } from './operations.ts';
 import type {
   Failure,

@@ -4,7 +4,7 @@
 import type { TestResult, UntestedLine } from '../results/result.ts';
 import { type PausableTask, slicesOf } from '../run/slices.ts';
 import type { TestCase } from '../syntax/test-case.ts';
-import { warningAsFailure, warningAsNote } from '../results/warning.ts';
+import { warningAsFailure, warningAsNote } from '../results/note.ts';
 
 /** Starts a test with the options of the run that is being judged. */
 type StartTest = (test: TestCase) => {

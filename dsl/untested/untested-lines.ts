@@ -8,7 +8,7 @@ import { explores } from '../needs/shows.ts';
 import { statementKinds } from '../kinds/kinds.ts';
 import type { Statement } from '../syntax/ast.ts';
 import { textAt } from '../syntax/diagnostics.ts';
-import { hasKeepComment, warningAt, type StatementRemark } from '../results/warning.ts';
+import { hasKeepComment, warningAt, type StatementRemark } from '../results/note.ts';
 import type { Remark, UntestedLine } from '../results/result.ts';
 import {
   assertionsUpTo,

@@ -3,7 +3,7 @@
 import { endpointNames, FUTURE_NODES, type World, type HostView } from '../../../sim/index.ts';
 import { nodesOf, faultTargetsOfEach, type Scope } from '../../scope/scope.ts';
 import type { Operand } from '../../syntax/ast.ts';
-import { substitutionRemark } from '../../results/warning.ts';
+import { substitutionRemark } from '../../results/note.ts';
 import type { Remark } from '../../results/result.ts';
 import { neverTookEffect, type Probe } from '../probe.ts';
 

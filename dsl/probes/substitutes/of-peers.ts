@@ -6,7 +6,7 @@ import type { Scope } from '../../scope/scope.ts';
 import type { Operand } from '../../syntax/ast.ts';
 import { operandText } from '../../syntax/operands.ts';
 import type { Probe } from '../probe.ts';
-import { substitutionRemark } from '../../results/warning.ts';
+import { substitutionRemark } from '../../results/note.ts';
 import type { Remark } from '../../results/result.ts';
 
 /** Warns if a read-only peer switches to another source before the named one has responded. */

@@ -5,7 +5,7 @@ import { endpointName, isSameRequest, type World, type HostView } from '../../..
 import type { ClientRequestFields } from '../../actions/requests.ts';
 import { nodesOf, numberOf, textOf, type Scope } from '../../scope/scope.ts';
 import type { Probe, ProbeEvents } from '../probe.ts';
-import { substitutionRemark } from '../../results/warning.ts';
+import { substitutionRemark } from '../../results/note.ts';
 import type { Remark } from '../../results/result.ts';
 import { requiredPredicates } from '../../conditions/required-predicates.ts';
 import type { Run } from '../../context/run.ts';

@@ -10,7 +10,7 @@ import { nodesOf, type Scope, ticksOf } from '../../scope/scope.ts';
 import type { Operand } from '../../syntax/ast.ts';
 import type { TestCase } from '../../syntax/test-case.ts';
 import type { Probe } from '../probe.ts';
-import { substitutionRemark } from '../../results/warning.ts';
+import { substitutionRemark } from '../../results/note.ts';
 import type { Remark } from '../../results/result.ts';
 
 /** Warns if the host blocks the start of a selected node, which is due now or after `delay`. */

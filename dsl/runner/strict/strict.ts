@@ -21,7 +21,7 @@ import {
   noEffect,
   warningAsFailure,
   warningAsNote,
-} from '../../results/warning.ts';
+} from '../../results/note.ts';
 import { ReachedValues } from './reach.ts';
 
 /**

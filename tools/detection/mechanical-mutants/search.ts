@@ -7,7 +7,7 @@ import type { TestCase } from '../../../dsl/index.ts';
 import { failureLine } from '../../designs/suite.ts';
 import { Journal } from './journal.ts';
 import type { Mutant, Subject } from './mutant.ts';
-import { Runner } from './runner.ts';
+import { Runner } from './tester.ts';
 
 /** What the correct Raft does in a test. */
 interface Baseline {

@@ -10,7 +10,7 @@ import type { RunState } from '../../context/run.ts';
 import type { Scope } from '../../scope/scope.ts';
 import type { Action, Operand, Statement } from '../../syntax/ast.ts';
 import { traitsOf } from '../../kinds/traits.ts';
-import { hasKeepComment, type StatementRemark } from '../../results/warning.ts';
+import { hasKeepComment, type StatementRemark } from '../../results/note.ts';
 import { type NodeValueRead, readsOf } from './line-reads.ts';
 import {
   ignoredOperationRemark,

@@ -4,7 +4,7 @@
 import type { Listener, World } from '../../sim/index.ts';
 import type { StatementContext } from '../syntax/statement-context.ts';
 import type { Statement } from '../syntax/ast.ts';
-import type { StatementRemark } from '../results/warning.ts';
+import type { StatementRemark } from '../results/note.ts';
 import type { Probe, ProbeEvents } from '../probes/probe.ts';
 
 interface OpenProbe {

@@ -13,7 +13,7 @@ import { nodesLeftOutOf, nodesMatchingWord } from '../scope/roles.ts';
 import type { RunState } from '../context/run.ts';
 import { textOf } from '../scope/scope.ts';
 import type { Statement } from '../syntax/ast.ts';
-import { substitutionRemark, type StatementRemark } from '../results/warning.ts';
+import { substitutionRemark, type StatementRemark } from '../results/note.ts';
 import type { Remark } from '../results/result.ts';
 import { subjectsOf } from './watch-subjects.ts';
 

@@ -13,7 +13,7 @@ import type { Action, Statement } from '../syntax/ast.ts';
 import type { Condition } from '../conditions/condition.ts';
 import { letsNodesAct } from '../untested/assertions.ts';
 import { selectorText, whyConstant } from '../conditions/certain.ts';
-import { cannotFail, type StatementRemark } from '../results/warning.ts';
+import { cannotFail, type StatementRemark } from '../results/note.ts';
 import type { Remark } from '../results/result.ts';
 import { subjectsOf, type WatchSubjects } from './watch-subjects.ts';
 

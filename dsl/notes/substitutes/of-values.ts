@@ -4,7 +4,7 @@
 import type { Options } from '../../../core/index.ts';
 import { designOf, type SimulatedHost, type StandIns, type World } from '../../../sim/index.ts';
 import { OPTION_NAMES } from '../../words/properties.ts';
-import { substitutionRemark } from '../../results/warning.ts';
+import { substitutionRemark } from '../../results/note.ts';
 import type { Remark } from '../../results/result.ts';
 
 /** Returns a note if Whitewater has supplied a node's value, and undefined if the value is the library's own. */

@@ -7,7 +7,7 @@ import { namedNodes } from '../../scope/members.ts';
 import type { StatementContext } from '../../syntax/statement-context.ts';
 import type { Scope } from '../../scope/scope.ts';
 import type { Action } from '../../syntax/ast.ts';
-import { substitutionRemark } from '../../results/warning.ts';
+import { substitutionRemark } from '../../results/note.ts';
 import type { Remark } from '../../results/result.ts';
 
 /** Errors that only pass on the library's status or its own rejection, and so need no note. */

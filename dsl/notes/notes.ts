@@ -28,7 +28,7 @@ import {
   hasKeepComment,
   noEffect,
   type StatementRemark,
-} from '../results/warning.ts';
+} from '../results/note.ts';
 import { multiNodeVariableProbes } from './substitutes/of-variables.ts';
 import { StandInNotes } from './substitutes/stand-in-notes.ts';
 import { hasFaultAtNextWrite, affectedStateOf } from './targets.ts';

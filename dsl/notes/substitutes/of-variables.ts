@@ -9,7 +9,7 @@ import type { Operand, Action } from '../../syntax/ast.ts';
 import { checkOneNode } from '../../syntax/values.ts';
 import { operandText, withVariablesResolved } from '../../syntax/operands.ts';
 import type { Probe } from '../../probes/probe.ts';
-import { substitutionRemark } from '../../results/warning.ts';
+import { substitutionRemark } from '../../results/note.ts';
 
 export function multiNodeVariableProbes(action: Action, scope: Scope): readonly Probe[] {
   if (scope.variables.size === 0) return [];
