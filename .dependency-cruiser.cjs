@@ -70,8 +70,8 @@ const ORDER = {
   'apps/system': 'common files project workers runs adapter code page queue shards',
   'apps/bugs': 'failures known',
   'apps/web': 'common fork content model engine state editor ui build check',
-  'apps/cli': `common report causes overview session suite init arguments fuzz shards fleet page repl run replay
-    lab history diagram lsp check-adapter actions commands`,
+  'apps/cli/shared':
+    'common report causes overview session suite kits arguments fuzzing viewer repl testing',
 };
 
 /** Packages of the pure folders. What is not named here has no business in them. */
@@ -197,6 +197,13 @@ module.exports = {
   forbidden: [
     ...arrowRules,
     ...orderRules,
+    {
+      name: 'commands-apart',
+      severity: 'error',
+      comment: 'A command imports no other command. What several need belongs in apps/cli/shared/.',
+      from: { path: '^apps/cli/([^/]+)/' },
+      to: { path: '^apps/cli/', pathNot: '^apps/cli/($1|shared)/' },
+    },
     ...packageRules,
     ...topRules,
     ...doorRules,

@@ -2,7 +2,7 @@
 //
 // - `FuzzRunner` starts all runs. `RandomRun` is one random run, and `createRandomPort` generates the statements of `run random`.
 // - `Hunt` searches for a planted bug, and `Shrinker` minimizes a failing test.
-// - `FaultSurveyRun` finds the moments at which a fault can hit a written test, and `Variants` adds one at each.
+// - `FaultSurveyRun` finds the injection points at which a fault can hit a written test, and `Variants` adds one at each.
 // - `editedScenarios` and `relatedRuns` derive similar tests from a scenario.
 
 export { type Find, Hunt, isViolationOf, type RunFailure } from './run/hunt.ts';

@@ -1,5 +1,5 @@
-// The command-line program. Each command's options and help are in commands/, and its
-// implementation is loaded only when it is used.
+// The command-line program. Each command has a folder of its name: `command.ts` has its options and
+// help, and `action.ts` is loaded only when the command is used. What several use is in shared/.
 
 import type { Command } from '@commander-js/extra-typings';
 import { EXIT_STATUS, type ExitStatus, UsageError } from '../system/common/exit.ts';
@@ -13,15 +13,26 @@ import {
   runCommandCatchingErrors,
 } from './shared/arguments/commander.ts';
 import { validateStageOption, validateWaiveOption } from './shared/arguments/shared-options.ts';
-import { addCheckAdapterCommand, addInitCommand } from './commands/adapter.ts';
-import { addFuzzCommand, addMergeCommand, addWorkerCommand } from './commands/fuzz.ts';
-import { addHistoryCommand } from './commands/history.ts';
-import { addLabCommand } from './commands/lab.ts';
-import { addLspCommand } from './commands/lsp.ts';
-import { addRunCommand, addSuiteCommand } from './commands/run.ts';
-import { addExploreCommand, addReplayCommand, addShrinkCommand } from './commands/search.ts';
-import { addDiagramCommand, addPlayCommand, addViewCommand } from './commands/show.ts';
-import { addCheckCommand, addFmtCommand, addReplCommand } from './commands/write.ts';
+import { addCheckCommand } from './check/command.ts';
+import { addCheckAdapterCommand } from './check-adapter/command.ts';
+import { addCompleteCommand } from './complete/command.ts';
+import { addDiagramCommand } from './diagram/command.ts';
+import { addExploreCommand } from './explore/command.ts';
+import { addFmtCommand } from './fmt/command.ts';
+import { addFuzzCommand } from './fuzz/command.ts';
+import { addHistoryCommand } from './history/command.ts';
+import { addInitCommand } from './init/command.ts';
+import { addLabCommand } from './lab/command.ts';
+import { addLspCommand } from './lsp/command.ts';
+import { addMergeCommand } from './merge/command.ts';
+import { addPlayCommand } from './play/command.ts';
+import { addReplCommand } from './repl/command.ts';
+import { addReplayCommand } from './replay/command.ts';
+import { addRunCommand } from './run/command.ts';
+import { addShrinkCommand } from './shrink/command.ts';
+import { addSuiteCommand } from './suite/command.ts';
+import { addViewCommand } from './view/command.ts';
+import { addWorkerCommand } from './worker/command.ts';
 import { exitStatusHelp } from './shared/arguments/exit-help.ts';
 
 /** The functions that add each command to the program, in the order of the help. */
@@ -45,6 +56,7 @@ const COMMAND_REGISTRARS = [
   addHistoryCommand,
   addMergeCommand,
   addWorkerCommand,
+  addCompleteCommand,
 ];
 
 /** Runs one command line: the words after `whitewater`. Never throws. Returns the exit status. */
@@ -88,13 +100,6 @@ async function rejectUnknownHelpTopic(
   );
 }
 
-const COMPLETE_HELP = `
-Add the line for your shell to its start-up file:
-  bash        source <(whitewater complete bash)
-  zsh         source <(whitewater complete zsh)
-  fish        whitewater complete fish | source
-  powershell  whitewater complete powershell | Out-String | Invoke-Expression`;
-
 /** `onStatus` is called with the exit status of the command that ran. */
 export function createProgram(host: CommandHost, onStatus: (status: ExitStatus) => void): Command {
   let built: CodeChangeDetector | undefined;
@@ -130,10 +135,5 @@ export function createProgram(host: CommandHost, onStatus: (status: ExitStatus) 
     .addHelpText('afterAll', ({ command }) => exitStatusHelp(command.name()));
   const following: CommandHost = { ...host, codeChanged: () => built?.codeChanged() };
   for (const add of COMMAND_REGISTRARS) add({ program, host: following, onStatus });
-  program
-    .command('complete')
-    .description('print the completion script for a shell')
-    .argument('<shell>', 'bash, zsh, fish or powershell')
-    .addHelpText('after', COMPLETE_HELP);
   return program;
 }

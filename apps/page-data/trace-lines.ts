@@ -95,7 +95,10 @@ export function eventOf(line: Line): TraceEvent | undefined {
 /** The `failure` of a last line. Undefined if it is none. */
 export function failureOf(value: unknown): Failure | undefined {
   if (!fits(value, FAILURE) || !fits(value.cause ?? CAUSE, CAUSE)) return undefined;
-  const failure = { ...(value as unknown as Failure), events: [] };
+  const { doubt: noteKind, ...written } = value as unknown as Failure & {
+    readonly doubt?: Failure['noteKind'];
+  };
+  const failure = { ...written, ...(noteKind && { noteKind }), events: [] };
   return hasSoundData(failure) ? completeFailure(failure) : undefined;
 }
 

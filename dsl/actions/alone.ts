@@ -41,7 +41,7 @@ export function checkRecoveryAlone(nodes: Operand, run: Run): Problem | undefine
   // If the copy's final check has run, it has already counted the exemption, and turned `convergence` off.
   if (exemption !== undefined && copy.checker.checks('convergence'))
     recordStallExemption(world, exemption);
-  if (state === 'impossible' && !outcome.warnings.addSkipped(place, reason)) {
+  if (state === 'impossible' && !outcome.notes.addSkipped(place, reason)) {
     const note = `cannot check whether ${names} ${isOne ? 'recovers' : 'recover'} alone: ${reason}`;
     world.notes.addOnce(note);
   }

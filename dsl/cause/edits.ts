@@ -91,7 +91,7 @@ export class TestEditor {
     if (edited === undefined || !('statements' in edited)) return false;
     const result = yield* this.run(edited);
     const failed = fileLineOf(result?.failure);
-    if (failed === undefined) return result?.verdict === 'passed' && !isInDoubt(place, result);
+    if (failed === undefined) return result?.verdict === 'passed' && !hasNote(place, result);
     return result?.verdict === 'failed' && failed.file === place.file && failed.line > place.line;
   }
 
@@ -143,7 +143,7 @@ export class TestEditor {
 }
 
 /** Whether a run that has passed says that an assertion held for another reason than the one that it names. */
-export function isInDoubt({ file, line }: FileLine, result: TestResult): boolean {
+export function hasNote({ file, line }: FileLine, result: TestResult): boolean {
   const place = file === result.file ? `line ${line}` : `${file}:${line}`;
   const hasHeld =
     /^: `.*` (?:held at tick|was already true|cannot fail|comes too early|tests nothing)/;

@@ -11,7 +11,7 @@ import type { TestRun } from '../run/test-run.ts';
 import type { Statement } from '../syntax/ast.ts';
 import { printStatements } from '../kinds/printer.ts';
 import type { TestCase } from '../syntax/test-case.ts';
-import { TestEditor, type ConfirmedRemoval, isInDoubt } from './edits.ts';
+import { TestEditor, type ConfirmedRemoval, hasNote } from './edits.ts';
 import { builtInComparisonOf } from './reference.ts';
 import { type CauseData, describeCause } from './sentence.ts';
 import { toBlamedLine, type SuspectRole, BLAME_ORDER, type Suspect } from './suspects.ts';
@@ -64,7 +64,7 @@ export function* findCause(
   const canHaveCause =
     (verdict === 'failed' && !isAtExpectViolation) || first?.property !== undefined;
   if (first === undefined || !canHaveCause) return result;
-  if (first.difference !== undefined || first.doubt !== undefined) return result;
+  if (first.difference !== undefined || first.noteKind !== undefined) return result;
   if (first.secondRun !== undefined) return result;
   // The report has the command that a service fails on. Any edit only changes whether a run gets there.
   if (first.isOfService) return result;
@@ -346,7 +346,7 @@ class CauseSearch {
     ]);
     const waited = yield* this.budget.finish(run);
     if (waited?.verdict !== 'passed' || waited.ticks === failed.ticks) return null;
-    if (isInDoubt(failedStatement, waited)) return null;
+    if (hasNote(failedStatement, waited)) return null;
     const ticks = waited.ticks - failed.ticks;
     // In another wording, the text of a condition may reach into its `within`.
     const claim = this.failure.expected.replace(/\s+within\b[^"]*$/i, '');

@@ -70,12 +70,12 @@ export interface Run extends Scope {
  */
 export type Wait = (
   world: World,
-  notes?: Pick<RunWarnings, 'evaluated'>,
+  notes?: Pick<RunNotes, 'evaluated'>,
 ) => 'over' | 'waiting' | Problem;
 
 /** What a statement may add to the result of its test. */
 export interface RunOutcome {
-  readonly warnings: RunWarnings;
+  readonly notes: RunNotes;
   /** Call `begin` when a `run random` begins. */
   readonly randomTally: { begin(world: World): void };
   /** The source text of a span. */
@@ -98,12 +98,12 @@ export interface RunOutcome {
 }
 
 /** What an assertion tells the search for lines that test less than they appear to. */
-export interface RunWarnings {
+export interface RunNotes {
   /** Call `passed` when a check has passed. */
   readonly untested: { passed(place: StatementContext): void };
   /** Call this each time that a statement has evaluated its condition. */
   evaluated(place: StatementContext, evaluated: EvaluatedCondition): void;
-  /** Notes that a check could not be made. Returns false if its statement is exempt from warnings. */
+  /** Notes that a check could not be made. Returns false if its statement is exempt from notes. */
   addSkipped(place: StatementContext, reason: string): boolean;
 }
 

@@ -11,13 +11,13 @@ import type { Action } from '../syntax/ast.ts';
 import type { MessageFilter } from '../syntax/filter.ts';
 import { reachableStatements } from '../syntax/each-statement.ts';
 import type { TestCase } from '../syntax/test-case.ts';
-import type { Warning } from '../results/result.ts';
+import type { Note } from '../results/result.ts';
 
-/** The aims that a passed test has missed. `noted` are the warnings about its lines. */
+/** The aims that a passed test has missed. `noted` are the notes about its lines. */
 export function missedAimsOfFaults(
   test: TestCase,
   about: Implementation,
-  noted: readonly Warning[],
+  noted: readonly Note[],
 ): Gap[] {
   const unnamed = unnamedRpcLack(test, about);
   if (unnamed) return [{ kind: 'unchecked', code: 'state/unnamed-rpc', text: unnamed.reason }];

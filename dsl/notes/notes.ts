@@ -1,4 +1,4 @@
-// Collects the warnings that need no rerun. A statement that runs several times is reported as having no
+// Collects the notes that need no rerun. A statement that runs several times is reported as having no
 // effect only if that was so every time.
 
 import {
@@ -11,8 +11,8 @@ import {
 import { predicatesOf, type Condition } from '../conditions/condition.ts';
 import { type EvaluatedCondition, holds, snapshotEventCounts } from '../conditions/evaluate.ts';
 import type { StatementContext } from '../syntax/statement-context.ts';
-import type { Verdict, Warning, Remark } from '../results/result.ts';
-import type { Run, RunState, RunWarnings } from '../context/run.ts';
+import type { Verdict, Note, Remark } from '../results/result.ts';
+import type { Run, RunState, RunNotes } from '../context/run.ts';
 import { ticksOf } from '../scope/scope.ts';
 import type { Action, Operand, Statement } from '../syntax/ast.ts';
 import { printStatements } from '../kinds/printer.ts';
@@ -24,7 +24,7 @@ import { FaultWatch } from './fault-watch.ts';
 import type { Effect } from '../probes/probe.ts';
 import {
   cannotFail,
-  warningAt,
+  noteAt,
   hasKeepComment,
   noEffect,
   type StatementRemark,
@@ -37,27 +37,27 @@ import { constantIfNeverSent, type SentWords, sentWordsOf } from '../conditions/
 import { UntestedLines } from '../untested/untested-lines.ts';
 
 /**
- * One execution of a statement, in a linked list. `remark` is evaluated only when warnings are listed, because
+ * One execution of a statement, in a linked list. `remark` is evaluated only when notes are listed, because
  * later events decide it. It takes the collector as a parameter, since copies of a run share the list.
  */
 interface Execution {
   readonly place: StatementContext;
-  readonly remark: (warnings: Warnings) => Remark | undefined;
+  readonly remark: (notes: Notes) => Remark | undefined;
   readonly before: Execution | null;
 }
 
-/** The most executions of one statement that are tracked. A statement that runs more often gets no warning. */
+/** The most executions of one statement that are tracked. A statement that runs more often gets no note. */
 const EXECUTIONS_MAX = 1_000;
-/** The most warnings that one run reports. */
-const WARNINGS_MAX = 100;
-/** The most warnings that a failure's report keeps. */
+/** The most notes that one run reports. */
+const NOTES_MAX = 100;
+/** The most notes that a failure's report keeps. */
 const EXPLAINING_NOTES_MAX = 3;
 
 /**
- * Collects the warnings of one run. Recorded runs and generated statements get none. Collecting must not
+ * Collects the notes of one run. Recorded runs and generated statements get none. Collecting must not
  * change the run, so that its hash is the same when it is replayed from a recording.
  */
-export class Warnings implements RunWarnings {
+export class Notes implements RunNotes {
   standIns: StandInNotes;
   blindWatches: BlindWatches;
   unseen: UnseenNotes;
@@ -68,7 +68,7 @@ export class Warnings implements RunWarnings {
   private last: Execution | null = null;
   /** How often statements in blocks and after colons have run. */
   private counts = new Map<Statement, number>();
-  /** Warnings for which one execution is enough. */
+  /** Notes for which one execution is enough. */
   private certain = new Map<Statement, StatementRemark>();
   /**
    * The `drop` and `hold` rules that statements have added. The key is the filter, which survives copying a
@@ -101,8 +101,8 @@ export class Warnings implements RunWarnings {
     this.untested = new UntestedLines(state);
   }
 
-  copyFor(state: RunState): Warnings {
-    const copy = new Warnings(state);
+  copyFor(state: RunState): Notes {
+    const copy = new Notes(state);
     copy.standIns = this.standIns.copyFor(state);
     copy.blindWatches = new BlindWatches(state, this.blindWatches);
     copy.unseen = new UnseenNotes(state, this.unseen);
@@ -190,7 +190,7 @@ export class Warnings implements RunWarnings {
 
   /** Notes that an operation is not known to have worked. */
   addUnknown(place: StatementContext, message: string, hint: () => string): void {
-    if (this.certain.has(place.statement) || this.certain.size >= WARNINGS_MAX) return;
+    if (this.certain.has(place.statement) || this.certain.size >= NOTES_MAX) return;
     this.certain.set(place.statement, {
       place,
       remark: { kind: 'unknown-outcome', message, hint: hint() },
@@ -227,21 +227,21 @@ export class Warnings implements RunWarnings {
   }
 
   /**
-   * The remarks that are not among the `listed` warnings. These remarks never fail a strict run,
+   * The remarks that are not among the `listed` notes. These remarks never fail a strict run,
    * but some may explain why a later line has failed.
    */
-  listNotes(verdict: Verdict, listed: readonly Warning[]): readonly Warning[] {
+  listCaveats(verdict: Verdict, listed: readonly Note[]): readonly Note[] {
     const { misread, faults } = this;
     const { test } = this.state;
-    const notes = verdict === 'failed' ? this.explainingFailure() : [];
-    if (misread !== null && verdict === 'failed') notes.push(misread);
+    const remarks = verdict === 'failed' ? this.explainingFailure() : [];
+    if (misread !== null && verdict === 'failed') remarks.push(misread);
     if (faults !== null && verdict !== 'skipped')
-      notes.push(...faults.caveats().filter(({ place }) => !hasKeepComment(place, test)));
-    if (verdict === 'passed') notes.push(...this.substituted());
-    if (verdict !== 'skipped') notes.push(...this.standIns.list());
-    const caveats = notes
-      .slice(0, WARNINGS_MAX)
-      .map(({ place, remark }) => warningAt(place, remark, test))
+      remarks.push(...faults.caveats().filter(({ place }) => !hasKeepComment(place, test)));
+    if (verdict === 'passed') remarks.push(...this.substituted());
+    if (verdict !== 'skipped') remarks.push(...this.standIns.list());
+    const caveats = remarks
+      .slice(0, NOTES_MAX)
+      .map(({ place, remark }) => noteAt(place, remark, test))
       .filter(
         ({ span, message }) => !listed.some((one) => one.span === span && one.message === message),
       );
@@ -253,23 +253,23 @@ export class Warnings implements RunWarnings {
         .filter((one) => !later.some(({ place }) => place.statement === one.place.statement)),
     );
     const known = new Set([...listed, ...caveats].map(({ span }) => span));
-    return [...caveats, ...this.warningsOf(later).filter(({ span }) => !known.has(span))];
+    return [...caveats, ...this.notesOf(later).filter(({ span }) => !known.has(span))];
   }
 
-  /** The warnings so far. */
-  list(): readonly Warning[] {
+  /** The notes so far. */
+  list(): readonly Note[] {
     const found = this.remarksByStatement();
     for (const noted of [...(this.faults?.idle() ?? []), ...this.blind])
       if (!found.has(noted.place.statement)) found.set(noted.place.statement, noted);
-    const warnings = this.warningsOf([...found.values(), ...this.substituted()]).concat(
-      uncalledDefinitionWarnings(this.state),
+    const notes = this.notesOf([...found.values(), ...this.substituted()]).concat(
+      uncalledDefinitionNotes(this.state),
     );
     // With `for` lines, another value may test the line.
     const untested = this.state.test.variables.size > 0 ? [] : this.untested.list();
     const further = untested
-      .filter(({ span }) => !warnings.some((one) => one.span === span))
-      .map(({ request: _request, ...warning }) => warning);
-    return [...warnings, ...further].sort((one, other) => one.span.line - other.span.line);
+      .filter(({ span }) => !notes.some((one) => one.span === span))
+      .map(({ request: _request, ...note }) => note);
+    return [...notes, ...further].sort((one, other) => one.span.line - other.span.line);
   }
 
   /**
@@ -312,18 +312,18 @@ export class Warnings implements RunWarnings {
     );
   }
 
-  /** Converts remarks to warnings, sorted by line, without those that `# keep:` suppresses. */
-  private warningsOf(noted: readonly StatementRemark[]): readonly Warning[] {
+  /** Converts remarks to notes, sorted by line, without those that `# keep:` suppresses. */
+  private notesOf(noted: readonly StatementRemark[]): readonly Note[] {
     const { test } = this.state;
     return noted
       .toSorted((one, other) => one.place.statement.span.line - other.place.statement.span.line)
-      .slice(0, WARNINGS_MAX)
+      .slice(0, NOTES_MAX)
       .flatMap(({ place, remark }) => {
-        const warning = warningAt(place, remark, test);
+        const note = noteAt(place, remark, test);
         // A `for` line often includes a value that is meant to have no effect, such as a loss of 0%.
-        const isVaried = test.variables.size > 0 && warning.statement.includes('$');
+        const isVaried = test.variables.size > 0 && note.statement.includes('$');
         const isCertain = remark.kind === 'substitute' || this.certain.has(place.statement);
-        return hasKeepComment(place, test) || (isVaried && !isCertain) ? [] : warning;
+        return hasKeepComment(place, test) || (isVaried && !isCertain) ? [] : note;
       });
   }
 
@@ -400,14 +400,14 @@ export class Warnings implements RunWarnings {
       remark = this.alreadyTrue(place, condition);
     const since =
       action.kind === 'always' || action.kind === 'never' ? momentOf(this.state.world) : null;
-    return (warnings) => {
-      const scope = { world: warnings.state.world, variables: place.variables };
-      const sent = (): SentWords => (warnings.sent ??= sentWordsOf(allRequestsText(scope.world)));
+    return (notes) => {
+      const scope = { world: notes.state.world, variables: place.variables };
+      const sent = (): SentWords => (notes.sent ??= sentWordsOf(allRequestsText(scope.world)));
       const reason = whyConstant(condition, action.kind !== 'never', scope, (predicate) =>
         constantIfNeverSent(predicate, scope, sent),
       );
       if (reason !== undefined) return cannotFail(reason);
-      return since === warnings.endedAt
+      return since === notes.endedAt
         ? cannotFail('nothing happens after it', 'move it above the lines that it should watch')
         : remark;
     };
@@ -448,8 +448,8 @@ export class Warnings implements RunWarnings {
   }
 }
 
-/** These are only warnings, because another file may `use` this one. */
-function uncalledDefinitionWarnings({ test, isPlan }: RunState): readonly Warning[] {
+/** These are only notes, because another file may `use` this one. */
+function uncalledDefinitionNotes({ test, isPlan }: RunState): readonly Note[] {
   const { unusedLines = [], file, variables } = test;
   return unusedLines.flatMap((statement) => {
     const { action } = statement;
@@ -460,7 +460,7 @@ function uncalledDefinitionWarnings({ test, isPlan }: RunState): readonly Warnin
       message: 'has assertions, but no test of this file calls it',
       hint: `call \`${action.name.text}\` in a test, or add \`# keep: REASON\` if another file does`,
     } as const;
-    return warningAt(place, remark, test);
+    return noteAt(place, remark, test);
   });
 }
 

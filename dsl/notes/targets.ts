@@ -14,7 +14,7 @@ import { isCompacted } from '../actions/compaction.ts';
 import type { Action } from '../syntax/ast.ts';
 
 /**
- * A function that reads the affected state as plain data, and the warning's reason if that state is unchanged.
+ * A function that reads the affected state as plain data, and the note's reason if that state is unchanged.
  */
 type AffectedState = readonly [read: (world: World) => unknown, reason: string];
 

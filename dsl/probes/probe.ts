@@ -54,7 +54,7 @@ export type PacketFate = Sending | 'clogged' | 'paused';
 export interface Probe {
   /**
    * Event handlers. False keeps the probe open, true closes it as a success, and a remark closes it with a
-   * warning. A probe that must remember the event returns its successor.
+   * note. A probe that must remember the event returns its successor.
    */
   readonly on: {
     readonly [K in keyof ProbeEvents]?: (
@@ -66,7 +66,7 @@ export interface Probe {
   readonly lasts?: (world: World) => boolean;
   /** Whether the probe can do without message events for now, which keeps the simulator on its fast path. */
   readonly sleeps?: (world: World) => boolean;
-  /** The warning if no handler closes the probe. It is dropped if any execution of the statement took effect. */
+  /** The note if no handler closes the probe. It is dropped if any execution of the statement took effect. */
   readonly otherwise?: (world: World) => Remark;
   /** A note on what the probe has seen, once the fault or the test has ended. */
   readonly summary?: (world: World) => Remark | undefined;

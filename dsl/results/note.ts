@@ -1,25 +1,25 @@
-// Warnings about lines that test less than they appear to, such as a fault with no effect or a check that
+// Notes about lines that test less than they appear to, such as a fault with no effect or a check that
 // cannot fail.
 
 import type { StatementContext } from '../syntax/statement-context.ts';
-import type { Failure, Remark, Warning } from './result.ts';
+import type { Failure, Remark, Note } from './result.ts';
 import { type Diagnostic, textAt } from '../syntax/diagnostics.ts';
 import type { TestCase } from '../syntax/test-case.ts';
 
 /** A remark, with the place and text of its statement. */
-export function warningAt(
+export function noteAt(
   { file, statement: { span } }: StatementContext,
   remark: Remark,
   test: TestCase,
-): Warning {
+): Note {
   return { ...remark, file, span, statement: textAt(test.sources.get(file) ?? '', span) };
 }
 
-/** The strict run's warning about an ambiguous line. `# keep:` does not suppress it. */
-export function ambiguityWarning(
+/** The strict run's note about an ambiguous line. `# keep:` does not suppress it. */
+export function ambiguityNote(
   { file, span, message, hint = '' }: Diagnostic,
   test: TestCase,
-): Warning {
+): Note {
   const line = textAt(test.sources.get(file) ?? '', { ...span, column: 1, endColumn: Infinity });
   const statement = line.replace(/\s+#[^"]*$/, '').trim();
   return {
@@ -32,20 +32,17 @@ export function ambiguityWarning(
   };
 }
 
-/** A warning as a note in the report of a test. */
-export function warningAsNote(
-  { file, span, statement, message, hint }: Warning,
-  test: TestCase,
-): string {
+/** A note as text, for the report of a test. */
+export function noteText({ file, span, statement, message, hint }: Note, test: TestCase): string {
   const place = file === test.file ? `line ${span.line}` : `${file}:${span.line}`;
   return `${place}: \`${statement}\` ${message}; ${hint}`;
 }
 
-/** A warning as the failure of a test. */
-export function warningAsFailure({ kind, file, span, statement, message, hint }: Warning): Failure {
+/** A note as the failure of a test. */
+export function noteAsFailure({ kind, file, span, statement, message, hint }: Note): Failure {
   return {
     level: 'expectation',
-    doubt: kind,
+    noteKind: kind,
     file,
     span,
     statement,
@@ -68,7 +65,7 @@ export function noEffect(reason: string): Remark {
 }
 
 /**
- * A warning that a statement got another node, method or value than it names. `change` says how to prevent
+ * A note that a statement got another node, method or value than it names. `change` says how to prevent
  * that.
  */
 export function substitutionRemark(message: string, change: string): Remark {
@@ -80,7 +77,7 @@ export function cannotFail(reason: string, hint = 'correct or delete it'): Remar
   return { kind: 'cannot-fail', message: `cannot fail: ${reason}`, hint };
 }
 
-/** Whether the line ends in a `# keep:` comment, which suppresses warnings about it. */
+/** Whether the line ends in a `# keep:` comment, which suppresses notes about it. */
 export function hasKeepComment(
   { file, statement: { span } }: StatementContext,
   test: TestCase,

@@ -132,8 +132,8 @@ export interface Failure {
   readonly refusal?: string;
   /** Present if the Raft looks unfinished: the earlier stage at which to test it. */
   readonly suggestedStage?: StageSuggestion;
-  /** The kind of warning that failed a strict run, or a test that cannot have tested its claim; absent for other failures. */
-  readonly doubt?: Warning['kind'];
+  /** The kind of note that failed a strict run, or a test that cannot have tested its claim; absent for other failures. */
+  readonly noteKind?: Note['kind'];
   /** The state of all nodes when the test failed. */
   readonly state: readonly StateRow[];
   /** All events up to the failure; empty if the run kept no trace. */
@@ -309,10 +309,10 @@ export interface TestResult {
   /** Lines of `show`s with golden lines that a failing test did not reach, so they cannot be updated. */
   readonly unshown: readonly number[];
   /**
-   * Warnings about lines that tested less than they appear to. `notes` has them as text. Absent if there are
+   * The notes on lines that tested less than they appear to. `notes` has them as text. Absent if there are
    * none, or if the test failed for another reason.
    */
-  readonly doubts?: readonly Warning[];
+  readonly lineNotes?: readonly Note[];
   /** @internal The lines that certainly tested nothing in this run. Absent if there are none. */
   readonly untested?: readonly UntestedLine[];
   /** Notes for every report, such as properties that cannot be checked because of a fault. */
@@ -327,7 +327,7 @@ export interface GoldenUpdate {
   readonly lines: readonly string[];
 }
 
-/** The content of a warning, without its location. */
+/** The content of a note, without its location. */
 export interface Remark {
   readonly kind:
     'unknown-outcome' | 'no-effect' | 'already-true' | 'cannot-fail' | 'ambiguous' | 'substitute';
@@ -337,8 +337,8 @@ export interface Remark {
   readonly hint: string;
 }
 
-/** A line that tested less than it appears to. Reports print it as a note, and a strict run fails on it. */
-export interface Warning extends Remark {
+/** A line that tested less than it appears to. Reports print it, and a strict run fails on it. */
+export interface Note extends Remark {
   readonly file: string;
   readonly span: Span;
   /** The text of the statement. */
@@ -346,6 +346,6 @@ export interface Warning extends Remark {
 }
 
 /** A line that certainly tested nothing. `request` is set if the line's request was lost. */
-export interface UntestedLine extends Warning {
+export interface UntestedLine extends Note {
   readonly request?: RequestId;
 }

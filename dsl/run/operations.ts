@@ -11,7 +11,7 @@ import {
   unfinishedRequests,
   CarefulOperator,
 } from '../../sim/index.ts';
-import type { Warnings } from '../notes/notes.ts';
+import type { Notes } from '../notes/notes.ts';
 import type { Statement } from '../syntax/ast.ts';
 import type { Predicate } from '../conditions/condition.ts';
 import { textAt } from '../syntax/diagnostics.ts';
@@ -46,7 +46,7 @@ export class RequestTracker {
   /** The last statement that did more than wait, check or show. */
   lastAction: Statement | null = null;
   private readonly state: RunState;
-  private readonly warnings: Warnings;
+  private readonly notes: Notes;
   private pending = new PendingRequests();
   /** Transfers that have begun, and whose target has not led since. */
   private transfers: readonly Transfer[] = [];
@@ -59,13 +59,13 @@ export class RequestTracker {
   /** How many entries of `incidents` have been checked. */
   private incidentsSeen = 0;
 
-  constructor(state: RunState, warnings: Warnings) {
+  constructor(state: RunState, notes: Notes) {
     this.state = state;
-    this.warnings = warnings;
+    this.notes = notes;
   }
 
-  copyFor(state: RunState, warnings: Warnings): RequestTracker {
-    const copy = new RequestTracker(state, warnings);
+  copyFor(state: RunState, notes: Notes): RequestTracker {
+    const copy = new RequestTracker(state, notes);
     copy.lastAction = this.lastAction;
     copy.pending = this.pending.copy();
     copy.orders = this.orders;
@@ -97,7 +97,7 @@ export class RequestTracker {
     const { world, isPlan } = this.state;
     if (isPlan || place.isGenerated === true) return;
     this.pending.add(world, client, sequence, place);
-    this.warnings.earlyChecks.requested(place, { client, sequence }, world);
+    this.notes.earlyChecks.requested(place, { client, sequence }, world);
     if (client >= CLIENTS_MAX) this.orders = [...this.orders, { client, sequence, place }];
   }
 
@@ -145,7 +145,7 @@ export class RequestTracker {
         this.noteRefusal(client, place, ask, { by: ended.answeredBy, answer: ended.refusal });
       if (error === undefined && ask.kind === 'transfer')
         this.transfers = [...this.transfers, { ...made, target: ask.target }];
-      if (error !== undefined) this.warnings.standIns.rejected(place, error, ended);
+      if (error !== undefined) this.notes.standIns.rejected(place, error, ended);
       if (error !== undefined && ended.outcome.status === 'unknown')
         this.noteLost(made, error, unknownOutcomeText(ended, error));
       if (error === undefined || this.allows(place, client, error)) return;
@@ -192,13 +192,13 @@ export class RequestTracker {
       if (unfinished.includes(transfer.ask) || world.nodes[transfer.target].state === 'leader')
         return transfer;
       this.noteLost(transfer, 'timed-out', abandonedText(transfer));
-      return this.warnings.untested.isDenied(transfer) ? [] : { ...transfer, isAbandoned: true };
+      return this.notes.untested.isDenied(transfer) ? [] : { ...transfer, isAbandoned: true };
     });
   }
 
   private noteLost(lost: LostRequest, error: string, reason: string): void {
     if (lost.place.allowed?.includes(error) === true) return;
-    this.warnings.untested.addLost(lost, reason, this.hint('allow', error, lost.place));
+    this.notes.untested.addLost(lost, reason, this.hint('allow', error, lost.place));
   }
 
   /** Notes the operations that are still in progress at the end of the test. */
@@ -219,7 +219,7 @@ export class RequestTracker {
       const message = isAbandoned
         ? `did not succeed: ${abandonedText(transfer)}`
         : `has an unknown outcome: the transfer began, but ${endpointName(target)} had not taken over when the test ended`;
-      this.warnings.addUnknown(place, message, () => this.hint('allow', 'timed-out', place));
+      this.notes.addUnknown(place, message, () => this.hint('allow', 'timed-out', place));
     }
   }
 
@@ -247,7 +247,7 @@ export class RequestTracker {
 
   private warn(place: StatementContext, error: string, reason: string): void {
     const message = `has an unknown outcome: ${reason}`;
-    this.warnings.addUnknown(place, message, () => this.hint('allow', error, place));
+    this.notes.addUnknown(place, message, () => this.hint('allow', error, place));
   }
 
   /** Whether the statement allows an error, or the test requires it: `check client 1 got not-leader`. */

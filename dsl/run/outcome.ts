@@ -36,8 +36,8 @@ import {
   CarefulOperator,
 } from '../../sim/index.ts';
 import { changedRunNotes } from '../migrations/changed-runs.ts';
-import { warningAsNote } from '../results/note.ts';
-import { Warnings } from '../notes/notes.ts';
+import { noteText } from '../results/note.ts';
+import { Notes } from '../notes/notes.ts';
 import type { GoldenLine } from '../syntax/ast.ts';
 import { type Span, textAt } from '../syntax/diagnostics.ts';
 import { classifyFailure, verdictOf } from '../results/classify.ts';
@@ -45,11 +45,7 @@ import { explanationOf } from '../results/explained.ts';
 import type { StatementContext } from '../syntax/statement-context.ts';
 import { RandomTally } from './random-tally.ts';
 import { firstDifference, goldenDifference, goldenUpdate } from '../results/golden.ts';
-import {
-  missedAimsOfFaults,
-  sharedConnectionLack,
-  unnamedRpcLack,
-} from '../notes/missed-aims.ts';
+import { missedAimsOfFaults, sharedConnectionLack, unnamedRpcLack } from '../notes/missed-aims.ts';
 import { RequestTracker } from './operations.ts';
 import type {
   Failure,
@@ -116,7 +112,7 @@ export class Outcome implements RunOutcome {
   isRecovering = false;
   verdict: Verdict = 'passed';
   failure: Failure | null = null;
-  warnings: Warnings;
+  notes: Notes;
   operations: RequestTracker;
   randomTally = new RandomTally();
   unreached: Unreached | undefined;
@@ -129,8 +125,8 @@ export class Outcome implements RunOutcome {
 
   constructor(state: RunState) {
     this.state = state;
-    this.warnings = new Warnings(state);
-    this.operations = new RequestTracker(state, this.warnings);
+    this.notes = new Notes(state);
+    this.operations = new RequestTracker(state, this.notes);
   }
 
   copyFor(state: RunState): Outcome {
@@ -142,8 +138,8 @@ export class Outcome implements RunOutcome {
     copy.output = [...this.output];
     copy.golden = [...this.golden];
     copy.lastRequest = this.lastRequest;
-    copy.warnings = this.warnings.copyFor(state);
-    copy.operations = this.operations.copyFor(state, copy.warnings);
+    copy.notes = this.notes.copyFor(state);
+    copy.operations = this.operations.copyFor(state, copy.notes);
     copy.randomTally = this.randomTally.copy();
     copy.skipped = this.skipped;
     copy.unreached = this.unreached;
@@ -494,8 +490,8 @@ export class Outcome implements RunOutcome {
     const { waived } = world.checks.rules;
     const { unreached } = this;
     const verdict = unreached && this.verdict === 'passed' ? 'skipped' : this.verdict;
-    const warnings = verdict === 'passed' ? this.warnings.list() : [];
-    const noted = [...warnings, ...this.warnings.listNotes(verdict, warnings)];
+    const lineNotes = verdict === 'passed' ? this.notes.list() : [];
+    const noted = [...lineNotes, ...this.notes.listCaveats(verdict, lineNotes)];
     const missed =
       test.suite !== undefined && verdict === 'passed'
         ? missedAimsOfFaults(test, about, noted)
@@ -505,7 +501,7 @@ export class Outcome implements RunOutcome {
     const isOwn = test.suite === undefined || world.raft.library === undefined;
     // The violation that a test expects ends it in the middle of a step, and is its claim.
     const isJudged = verdict === 'passed' && isOwn && test.expectedViolation === null;
-    const untested = isJudged ? this.warnings.untested.list() : [];
+    const untested = isJudged ? this.notes.untested.list() : [];
     const random = this.randomTally.activity(world);
     const service = serviceTallyOf(world);
     return {
@@ -532,7 +528,7 @@ export class Outcome implements RunOutcome {
       output: this.output,
       golden: this.golden,
       unshown: this.unshown(),
-      ...(warnings.length === 0 ? {} : { doubts: warnings }),
+      ...(lineNotes.length === 0 ? {} : { lineNotes }),
       ...(untested.length === 0 ? {} : { untested }),
       notes: [
         ...changedRunNotes(test, world.raft.library === undefined),
@@ -541,7 +537,7 @@ export class Outcome implements RunOutcome {
         ...(service && random && verdict === 'passed' ? neverDoneNotes(service) : []),
         ...(verdict === 'failed' ? this.operations.unsentNotes() : []),
         ...(this.failure?.finding?.rule === 'operation-hangs' ? [] : openOperationNotes(world)),
-        ...noted.map((warning) => warningAsNote(warning, test)),
+        ...noted.map((note) => noteText(note, test)),
       ],
     };
   }

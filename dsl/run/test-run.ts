@@ -410,7 +410,7 @@ export class TestRun {
       this.recorded.push(isWritten ? markedForRecording(plain) : plain);
     }
     if (place.isGenerated !== true) options.onStatement?.(place);
-    const examine = this.outcome.warnings.begin(place, this.watcher.schedule);
+    const examine = this.outcome.notes.begin(place, this.watcher.schedule);
     const answer = this.perform(statement, place);
     if (typeof answer === 'object') this.outcome.failOrSkip(place, answer);
     else examine?.();
@@ -427,7 +427,7 @@ export class TestRun {
       state.eventsBeforeAction = eventTallies(state.world);
     const isOnCluster = !PASSIVE_FAMILIES.has(kind?.family) && kind?.family !== 'files and tests';
     if (!isRandom && (isOnCluster || action.kind === 'settle') && place.isInside !== true)
-      outcome.warnings.blindWatches.acted(place, action);
+      outcome.notes.blindWatches.acted(place, action);
     const mayBeSkipped = isRandom || state.options.open;
     const { stage, usesHost: isOnHost } = state.world.setup;
     const mayLackFeatures = (state.options.raft ?? stage ?? isOnHost) !== undefined;
@@ -452,14 +452,14 @@ export class TestRun {
         state.world.raft.about,
       );
       if (excludedFault !== undefined) faults.noteDeparture(state.world, excludedFault);
-      const watch = outcome.warnings.beginFault(kind?.effect, action, run);
-      const watchSubstitutes = outcome.warnings.beginSubstitutes(kind, action, run);
+      const watch = outcome.notes.beginFault(kind?.effect, action, run);
+      const watchSubstitutes = outcome.notes.beginSubstitutes(kind, action, run);
       const answer = kind?.ask?.(action, run) ?? kind?.act?.(action, run) ?? undefined;
       if (typeof answer === 'number') outcome.noteOrder(answer, place);
       else if (answer === undefined) watch?.();
       if (answer === undefined) outcome.randomTally.performed(action, place);
       if (typeof answer !== 'object') watchSubstitutes?.();
-      if (typeof answer !== 'number') outcome.warnings.standIns.acted(place, action, answer);
+      if (typeof answer !== 'number') outcome.notes.standIns.acted(place, action, answer);
       return answer;
     } catch (error) {
       if (!(error instanceof Unsupported) || error instanceof CannotContinue) throw error;
@@ -472,8 +472,8 @@ export class TestRun {
     const { world } = this.state;
     while (this.waiting !== null && !world.halted && !this.hasEnded) {
       const { wait, place } = this.waiting;
-      const answer = wait(world, this.outcome.warnings);
-      this.outcome.warnings.standIns.waited(place, answer);
+      const answer = wait(world, this.outcome.notes);
+      this.outcome.notes.standIns.waited(place, answer);
       if (answer !== 'waiting') {
         this.waiting = null;
         if (answer === 'over') return this.waited(place);
@@ -487,7 +487,7 @@ export class TestRun {
   private waited(place: StatementContext): void {
     const { kind } = place.statement.action;
     if (kind === 'eventually' || kind === 'tickUntil' || kind === 'clientReads')
-      this.outcome.warnings.untested.passed(place);
+      this.outcome.notes.untested.passed(place);
   }
 
   /** Whether another tick is allowed. If not, the limit ends the test. */
@@ -520,7 +520,7 @@ export class TestRun {
     options.onLastStatement?.();
     this.watcher.end();
     this.outcome.operations.endStatements();
-    this.outcome.warnings.end();
+    this.outcome.notes.end();
     if (this.hasEnded) return;
     if (!test.convergence) world.noteGap(notCheckedGap('convergence', 'turned-off'));
     if (this.hasFailed || !test.convergence) return this.outcome.checkHistory();

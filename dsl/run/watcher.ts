@@ -110,7 +110,7 @@ export class Watcher implements RunWatcher {
     const pinned = this.state.frames.pin(this.state.test.file, place);
     this.watches = [...this.watches, this.createWatch(kind, condition, pinned, marks)];
     if (kind === 'always' || kind === 'never') {
-      const { blindWatches, unseen } = this.outcome.warnings;
+      const { blindWatches, unseen } = this.outcome.notes;
       blindWatches.add({ kind, condition, place: pinned, marks });
       unseen.watch({ asker: kind, condition, place: pinned, marks });
     }
@@ -126,23 +126,23 @@ export class Watcher implements RunWatcher {
     const scope = { world: this.state.world, variables: place.variables };
     const asker: AssertionKind = kind === 'always' || kind === 'never' ? kind : 'eventually';
     const isTrue = compileCondition(condition, scope, asker, marks);
-    const { warnings } = this.outcome;
+    const { notes } = this.outcome;
     const noting = (): boolean => {
       const value = isTrue();
-      warnings.evaluated(place, { condition, asker, marks, value });
+      notes.evaluated(place, { condition, asker, marks, value });
       return value;
     };
     const isKnown = (): boolean => isDecidedByKnownNodes(condition, scope, asker, marks);
     const isUndecided = asker !== 'eventually';
-    const holds = warnings.unseen.isActive ? noting : isTrue;
+    const holds = notes.unseen.isActive ? noting : isTrue;
     return { kind, condition, place, marks, holds, isKnown, isUndecided };
   }
 
   /** Stops watching what a statement asked for. */
   drop(statement: Statement | undefined): void {
     this.watches = this.watches.filter(({ place }) => place.statement !== statement);
-    this.outcome.warnings.blindWatches.drop(statement);
-    if (statement !== undefined) this.outcome.warnings.untested.drop(statement);
+    this.outcome.notes.blindWatches.drop(statement);
+    if (statement !== undefined) this.outcome.notes.untested.drop(statement);
     this.attach();
   }
 
@@ -172,7 +172,7 @@ export class Watcher implements RunWatcher {
     const missed = this.eventTriggers;
     for (const { place, condition, marks } of this.watches.filter((one) => one.isUndecided)) {
       const scope = { world: this.state.world, variables: place.variables };
-      this.outcome.warnings.addNeverKnown(
+      this.outcome.notes.addNeverKnown(
         place,
         describeObservedValues(condition, scope, marks).join('; '),
       );
@@ -184,11 +184,7 @@ export class Watcher implements RunWatcher {
     for (const trigger of missed) this.noteMissedTrigger(trigger, `the test ended at tick ${now}`);
     for (const { place, tick } of this.schedule.waiting) {
       const reason = `the test ended at tick ${now}, before tick ${tick}`;
-      this.outcome.warnings.untested.addMissed(
-        place,
-        reason,
-        `end the test with \`tick to ${tick}\``,
-      );
+      this.outcome.notes.untested.addMissed(place, reason, `end the test with \`tick to ${tick}\``);
     }
   }
 
@@ -209,12 +205,12 @@ export class Watcher implements RunWatcher {
     for (const watch of this.watches) {
       if (this.outcome.failure !== null) return;
       if (watch.kind === 'always' || watch.kind === 'never')
-        this.outcome.warnings.standIns.watched(watch.place);
+        this.outcome.notes.standIns.watched(watch.place);
       if (watch.isUndecided) watch.isUndecided = !watch.isKnown();
       if (watch.isSpent === true) watch.isSpent = watch.holds();
       else if (watch.holds() !== (watch.kind === 'always')) this.react(watch);
     }
-    this.outcome.warnings.blindWatches.afterEvent();
+    this.outcome.notes.blindWatches.afterEvent();
     while (this.aimed?.hasNews === true) this.aim(this.aimed.answerNext(this.state));
   }
 
@@ -229,7 +225,7 @@ export class Watcher implements RunWatcher {
 
   /** Runs the scheduled statements after a tick. */
   endOfTick(): void {
-    if (!this.state.world.halted) this.outcome.warnings.blindWatches.afterTick();
+    if (!this.state.world.halted) this.outcome.notes.blindWatches.afterTick();
     if (!this.schedule.isEmpty) this.runSchedule();
   }
 
@@ -277,7 +273,7 @@ export class Watcher implements RunWatcher {
       tick > this.state.world.now
         ? `end the test with \`tick to ${tick}\``
         : 'name an event that `--trace` shows';
-    this.outcome.warnings.untested.addMissed(place, reason, change);
+    this.outcome.notes.untested.addMissed(place, reason, change);
   }
 
   /** Gives the world only the hooks it needs, because hooks cost time. */
@@ -300,7 +296,7 @@ export class Watcher implements RunWatcher {
   private react(watch: WatchedCondition): void {
     const { kind, condition, place, marks } = watch;
     const { action } = place.statement;
-    this.outcome.warnings.standIns.watched(place);
+    this.outcome.notes.standIns.watched(place);
     if (action.kind === 'when') {
       this.watches = this.watches.filter((each) => each !== watch);
       this.attach();

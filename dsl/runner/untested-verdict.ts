@@ -4,7 +4,7 @@
 import type { TestResult, UntestedLine } from '../results/result.ts';
 import { type PausableTask, slicesOf } from '../run/slices.ts';
 import type { TestCase } from '../syntax/test-case.ts';
-import { warningAsFailure, warningAsNote } from '../results/note.ts';
+import { noteAsFailure, noteText } from '../results/note.ts';
 
 /** Starts a test with the options of the run that is being judged. */
 type StartTest = (test: TestCase) => {
@@ -65,17 +65,17 @@ export function failedOn(
 ): TestResult {
   const [first, ...others] = lines;
   if (first === undefined) return result;
-  const replaced = (result.doubts ?? [])
-    .filter((doubt) => lines.some((line) => isSameLine(line, doubt)))
-    .map((doubt) => warningAsNote(doubt, test));
+  const replaced = (result.lineNotes ?? [])
+    .filter((note) => lines.some((line) => isSameLine(line, note)))
+    .map((note) => noteText(note, test));
   return {
     ...result,
     verdict: 'failed',
     notes: [
-      ...others.map((line) => warningAsNote(line, test)),
+      ...others.map((line) => noteText(line, test)),
       ...result.notes.filter((note) => !replaced.includes(note)),
     ],
-    failure: { ...warningAsFailure(first), headline: 'The test cannot have tested its claim' },
+    failure: { ...noteAsFailure(first), headline: 'The test cannot have tested its claim' },
   };
 }
 

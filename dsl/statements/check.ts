@@ -29,8 +29,8 @@ export const check = statement({
     const { can, isHost = false } = run.world.raft.about;
     if (isForCore && (isHost || !can.has('core'))) return run.world.noteGap(NOT_CHECKED);
     const value = holds(condition, run);
-    run.outcome.warnings.evaluated(run.place, { condition, asker: 'check', value });
-    if (value) return run.outcome.warnings.untested.passed(run.place);
+    run.outcome.notes.evaluated(run.place, { condition, asker: 'check', value });
+    if (value) return run.outcome.notes.untested.passed(run.place);
     const expected = run.outcome.textOf(condition.span, run.place);
     run.fail({
       evidence: evidenceOfAssertion(condition, { kind: 'check', scope: run }),

@@ -93,7 +93,7 @@ export const crash = statement({
             nodes,
             run,
             ({ disk }) => disk.lastIndex - disk.syncedIndex,
-            NOTHING_TORN_WARNING,
+            NOTHING_TORN_REMARK,
           ),
           lasts: () => false,
         },
@@ -150,7 +150,7 @@ const CRASH_BY_MODE = {
   'with torn tail': faults.crashTorn,
 };
 
-const NOTHING_TORN_WARNING = {
+const NOTHING_TORN_REMARK = {
   kind: 'no-effect',
   message: 'tore no entry, and was a plain crash: no append was the oldest pending write',
   hint: 'hold one back with `disk NODE full` first, or add `# keep: REASON`',

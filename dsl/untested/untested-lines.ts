@@ -8,7 +8,7 @@ import { explores } from '../needs/shows.ts';
 import { statementKinds } from '../kinds/kinds.ts';
 import type { Statement } from '../syntax/ast.ts';
 import { textAt } from '../syntax/diagnostics.ts';
-import { hasKeepComment, warningAt, type StatementRemark } from '../results/note.ts';
+import { hasKeepComment, noteAt, type StatementRemark } from '../results/note.ts';
 import type { Remark, UntestedLine } from '../results/result.ts';
 import {
   assertionsUpTo,
@@ -134,7 +134,7 @@ export class UntestedLines {
     this.found = [...firsts.values()]
       .filter(({ place }) => !hasKeepComment(place, test))
       .map(({ place, remark, request }) => ({
-        ...warningAt(place, remark, test),
+        ...noteAt(place, remark, test),
         ...(request && { request }),
       }))
       .sort((one, other) => one.span.line - other.span.line);

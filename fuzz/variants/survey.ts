@@ -1,4 +1,4 @@
-// One run of a test without its assertions, which shows the moments at which a fault can be added.
+// One run of a test without its assertions, which shows the injection points at which a fault can be added.
 
 import {
   missingFeaturesFor,
@@ -21,22 +21,22 @@ import { distinctSteps } from './steps.ts';
 import { Timeline } from './timeline.ts';
 
 /** One step of one node, and the faults that can hit it. */
-export interface FaultOpportunity {
-  /** A summary of the step, by which similar moments are grouped. */
+export interface InjectionPoint {
+  /** A summary of the step, by which similar injection points are grouped. */
   readonly kind: string;
   readonly faults: readonly AddedFault[];
 }
 
 /**
- * The moments at which faults can be added to a test, as plain data. `failed` means that, even with no added
+ * The injection points at which faults can be added to a test, as plain data. `failed` means that, even with no added
  * fault, the test violates a rule or its adapter hangs.
  */
 export type FaultSurvey =
   | {
       readonly outcome: 'passed' | 'failed';
       readonly script: RecordedScript;
-      /** In a test that failed, the moments up to its failure. */
-      readonly moments: readonly FaultOpportunity[];
+      /** In a test that failed, the injection points up to its failure. */
+      readonly points: readonly InjectionPoint[];
     }
   | { readonly outcome: 'skipped'; readonly reason: string };
 
@@ -100,11 +100,11 @@ export class FaultSurveyRun {
       return { outcome: 'skipped', reason: `its run cannot be written down: ${error.message}` };
     const dice = streamsOf(seed, 'variants')('times');
     const finder = new FaultFinder(stretches, this.run.scope.world, dice);
-    const moments = distinctSteps(stretches)
+    const points = distinctSteps(stretches)
       .map((step) => ({ kind: step.kind, faults: finder.faultsAt(step) }))
-      .filter((moment) => moment.faults.length > 0);
-    if (verdict !== 'passed') return { outcome: 'failed', script, moments };
-    if (moments.length > 0) return { outcome: 'passed', script, moments };
+      .filter((point) => point.faults.length > 0);
+    if (verdict !== 'passed') return { outcome: 'failed', script, points };
+    if (points.length > 0) return { outcome: 'passed', script, points };
     return { outcome: 'skipped', reason: 'no node does anything before its last statement ends' };
   }
 

@@ -9,7 +9,7 @@ import {
   type RecordedScript,
 } from '../scenario/index.ts';
 import type { AddedFault } from './faults.ts';
-import type { FaultOpportunity, FaultSurvey } from './survey.ts';
+import type { InjectionPoint, FaultSurvey } from './survey.ts';
 
 /** One test with one more fault. Plain data. */
 export interface Variant {
@@ -34,9 +34,9 @@ interface VariantGroup {
   readonly faults: readonly (AddedFault | null)[];
 }
 
-interface RankedMoment extends FaultOpportunity {
+interface RankedInjectionPoint extends InjectionPoint {
   readonly script: RecordedScript;
-  /** This moment's rank among those of the same kind in its test, in the random order of `lot`. */
+  /** This injection point's rank among those of the same kind in its test, in the random order of `lot`. */
   readonly repeats: number;
   readonly lot: number;
 }
@@ -47,18 +47,18 @@ interface RankedMoment extends FaultOpportunity {
  */
 export class Variants {
   readonly length: number;
-  /** The distinct moments of all tests. */
-  readonly moments: number;
+  /** The distinct injection points of all tests. */
+  readonly points: number;
   private readonly entries: readonly VariantGroup[];
   /** The cumulative number of variants, up to and including each entry. */
   private readonly ends: number[] = [];
 
-  /** `seed` decides between moments that are equally rare. */
+  /** `seed` decides between injection points that are equally rare. */
   constructor(surveys: readonly FaultSurvey[], seed: string) {
     const failing = surveys.flatMap((one) => (one.outcome === 'failed' ? one.script : []));
-    const moments = rarestFirst(surveys, seed);
-    this.entries = [...failing.map((script) => ({ script, faults: [null] })), ...moments];
-    this.moments = moments.length;
+    const points = rarestFirst(surveys, seed);
+    this.entries = [...failing.map((script) => ({ script, faults: [null] })), ...points];
+    this.points = points.length;
     this.length = 0;
     for (const { faults } of this.entries) this.ends.push((this.length += faults.length));
   }
@@ -98,30 +98,30 @@ export class Variants {
   }
 }
 
-/** One moment of each kind, the rarest first, then another one of each, and so on. Tests take turns within a kind. */
-function rarestFirst(surveys: readonly FaultSurvey[], seed: string): RankedMoment[] {
+/** One injection point of each kind, the rarest first, then another one of each, and so on. Tests take turns within a kind. */
+function rarestFirst(surveys: readonly FaultSurvey[], seed: string): RankedInjectionPoint[] {
   const salt = saltOf(seed, 'variants');
   const candidates = surveys.flatMap((survey, test) => {
     if (survey.outcome !== 'passed') return [];
-    const { script, moments } = survey;
-    const drawn = moments.map((one, at) => ({ ...one, lot: foldText(salt, `${test} ${at}`) }));
+    const { script, points } = survey;
+    const drawn = points.map((one, at) => ({ ...one, lot: foldText(salt, `${test} ${at}`) }));
     return byKind(drawn.sort((a, b) => a.lot - b.lot)).flatMap((alike) =>
       alike.map((one, repeats) => ({ ...one, script, repeats })),
     );
   });
   candidates.sort((a, b) => a.repeats - b.repeats || a.lot - b.lot);
   return byKind(candidates)
-    .flatMap((alike) => alike.map((moment, round) => ({ moment, round, count: alike.length })))
+    .flatMap((alike) => alike.map((point, round) => ({ point, round, count: alike.length })))
     .sort((a, b) => a.round - b.round || a.count - b.count)
-    .map(({ moment }) => moment);
+    .map(({ point }) => point);
 }
 
-function byKind<T extends FaultOpportunity>(moments: readonly T[]): T[][] {
+function byKind<T extends InjectionPoint>(points: readonly T[]): T[][] {
   const groups = new Map<string, T[]>();
-  for (const moment of moments) {
-    const group = groups.get(moment.kind) ?? [];
-    groups.set(moment.kind, group);
-    group.push(moment);
+  for (const point of points) {
+    const group = groups.get(point.kind) ?? [];
+    groups.set(point.kind, group);
+    group.push(point);
   }
   return [...groups.values()];
 }

@@ -1,7 +1,7 @@
 // Inconclusive tests in the reports of the suite. Files of this test stand in for those that ship.
 
 import { describe, expect, test } from 'vitest';
-import { runCommand } from '../../apps/cli/shared/testing/run-tests.ts';
+import { runCommand } from '../../apps/cli/run/action.ts';
 import type { RunOptions } from '../../apps/cli/shared/common/run-options.ts';
 import { folderWith, hostIn } from './surroundings.ts';
 import { readXml } from './xml.ts';

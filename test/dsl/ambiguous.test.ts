@@ -122,14 +122,14 @@ describe('an unambiguous line gets the verdict of its natural meaning', () => {
 });
 
 it('a check of a key that no client uses gets a "cannot fail" warning', () => {
-  const doubtsOf = (key: string): unknown =>
+  const lineNotesOf = (key: string): unknown =>
     run(
       lines(
         `cluster of 3; client 1 writes x = 1; tick; check all.stateMachine.${key} is not 1; tick 60`,
       ),
-    ).doubts;
-  expect(doubtsOf('X')).toMatchObject([{ message: 'cannot fail: no client uses the key `X`' }]);
-  expect(doubtsOf('x')).toBeUndefined();
+    ).lineNotes;
+  expect(lineNotesOf('X')).toMatchObject([{ message: 'cannot fail: no client uses the key `X`' }]);
+  expect(lineNotesOf('x')).toBeUndefined();
 });
 
 it('the hint for `do not crash 0` does not suggest a statement that starts with `no`', () => {

@@ -57,7 +57,7 @@ slow.test.each([
   '`%s` gets the note "never took effect" if followed by `%s`, but not if followed by `%s`',
   (fault, idle, effective) => {
     const result = run(`${fault}; ${idle}`);
-    expect(result.doubts?.filter(({ statement }) => statement === fault)).toMatchObject([
+    expect(result.lineNotes?.filter(({ statement }) => statement === fault)).toMatchObject([
       { message: expect.stringContaining('never took effect') as string },
     ]);
     const other = run(`${fault}; ${effective}`);
@@ -142,7 +142,7 @@ describe('a storage error injected into a node’s startup', () => {
 
   test('skips the test or gets a warning if the adapter lacks `start-errors`', () => {
     expect(run(STOPPED, behind([])).verdict).toBe('skipped');
-    expect(run(`${BEFORE}; restart 1`, behind([])).doubts).toMatchObject([
+    expect(run(`${BEFORE}; restart 1`, behind([])).lineNotes).toMatchObject([
       { kind: 'unknown-outcome', statement: FAULT },
     ]);
   });
@@ -173,8 +173,8 @@ test.each([
       faults.compact(world, 0, upTo);
       host.compaction.noteToldToDrop(0);
     }
-    const { notes, doubts } = running.result();
-    expect([notes, doubts?.length]).toEqual([[expect.stringContaining(note)], 1]);
+    const { notes, lineNotes } = running.result();
+    expect([notes, lineNotes?.length]).toEqual([[expect.stringContaining(note)], 1]);
   },
 );
 
@@ -188,7 +188,7 @@ describe('a filter for messages with entries', () => {
     ['drop all with entries to 2', 'elect 1; tick 60', 'n2 timed out'],
   ])('`%s` gets a note if no heartbeat passes in `%s`', (line, rest, sign) => {
     const result = run(`${line}; ${rest}`);
-    expect(result.doubts?.map(({ statement }) => statement) ?? []).not.toContain(line);
+    expect(result.lineNotes?.map(({ statement }) => statement) ?? []).not.toContain(line);
     expect(notesOn(line, result).join()).toMatch(
       new RegExp(`caught every append-request from n1 .* while ${sign}`),
     );

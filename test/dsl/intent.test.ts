@@ -136,7 +136,7 @@ describe('the statement `aim for`', () => {
 
   test('reports nothing if its condition is reached', () => {
     const result = passes(`${LED}; ${aim}`);
-    expect([codesOf(result), result.doubts ?? []]).toEqual([[], []]);
+    expect([codesOf(result), result.lineNotes ?? []]).toEqual([[], []]);
   });
 
   test('lets the test pass if its condition is never reached, and reports that as not checked', () => {

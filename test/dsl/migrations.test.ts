@@ -85,7 +85,7 @@ describe('an ambiguous line', () => {
     const text = 'edition 0.6\ncluster of 5\nelect 0\ncrash 2\ncheck 2 are down # keep: no';
     expect(runScenario(text).report).toContain('this line is read as `check 2.state is down`');
     const [{ failure }] = runScenario(text, { strict: true }).tests;
-    expect(failure).toMatchObject({ doubt: 'ambiguous', statement: 'check 2 are down' });
+    expect(failure).toMatchObject({ noteKind: 'ambiguous', statement: 'check 2 are down' });
   });
 
   it('in a definition follows the edition of the calling test', () => {

@@ -117,13 +117,13 @@ describe('a warning about a line that tests nothing', () => {
   )('of kind %s is a note, and fails a strict run: %s', (kind, text) => {
     const [statement, lines] = marked(text);
     const result = run(lines);
-    expect(result).toMatchObject({ verdict: 'passed', doubts: [{ kind, statement }] });
+    expect(result).toMatchObject({ verdict: 'passed', lineNotes: [{ kind, statement }] });
     expect(result.notes.join()).toContain(
-      `line ${result.doubts?.[0]?.span.line ?? 0}: \`${statement}\``,
+      `line ${result.lineNotes?.[0]?.span.line ?? 0}: \`${statement}\``,
     );
     expect(run(`seed 1; ${LED}; ${lines}`, { strict: true }).verdict).toBe('failed');
-    expect(run(lines, { plan: true, strict: true }).doubts).toBeUndefined();
-    const better = lineIn(result.doubts?.[0]?.hint) || `${statement} # keep: on purpose`;
+    expect(run(lines, { plan: true, strict: true }).lineNotes).toBeUndefined();
+    const better = lineIn(result.lineNotes?.[0]?.hint) || `${statement} # keep: on purpose`;
     expect(run(text.replace(/«.*»/, better))).toMatchObject({ verdict: 'passed', notes: [] });
   });
 
@@ -138,10 +138,10 @@ describe('a warning about a line that tests nothing', () => {
     ),
   )('of kind %s is found only by the reruns of a strict run: %s', (kind, text) => {
     const [statement, lines] = marked(text);
-    expect(run(lines).doubts).toBeUndefined();
+    expect(run(lines).lineNotes).toBeUndefined();
     expect(run(lines, { strict: true })).toMatchObject({
       failure: { statement },
-      doubts: [{ kind }],
+      lineNotes: [{ kind }],
     });
   });
 
@@ -164,8 +164,8 @@ describe('a warning about a line that tests nothing', () => {
       3,
     ),
   )('is not raised about a good test: %s', (lines) => {
-    const { verdict, doubts } = run(lines, { strict: true });
-    expect([verdict, doubts]).toEqual(['passed', undefined]);
+    const { verdict, lineNotes } = run(lines, { strict: true });
+    expect([verdict, lineNotes]).toEqual(['passed', undefined]);
   });
 });
 

@@ -47,7 +47,9 @@ it.each([
   ].at(-1)!;
   const [mended] = runScenario(lines.with(Number(line) - 1, text).join('\n')).tests;
   // A request that times out may need its own `allow error`.
-  expect(mended.failure?.doubt === undefined ? mended.failure?.message : undefined).toBeUndefined();
+  expect(
+    mended.failure?.noteKind === undefined ? mended.failure?.message : undefined,
+  ).toBeUndefined();
 });
 
 it('a hint names all lines that must change together', () => {

@@ -153,8 +153,8 @@ test('a failing check also gets the note that Whitewater corrected the libraryâ€
 
 test('the note that the host answered for a library is no warning, and is absent with `keep:` or the built-in Raft', () => {
   const line = 'expect error no-change: add 1 as learner';
-  const { doubts, notes } = run(line, answerer);
-  expect(doubts).toBeUndefined();
+  const { lineNotes, notes } = run(line, answerer);
+  expect(lineNotes).toBeUndefined();
   expect(notes).toMatchInlineSnapshot(`
     [
       "line 5: \`expect error no-change: add 1 as learner\` got \`no-change\` from the simulated host, not from the library: the configuration would stay the same, so the library was not asked; test that rejection in the libraryâ€™s own tests, or add \`# keep: REASON\`",

@@ -20,9 +20,9 @@ function run(lines: string, options: ScenarioOptions = {}) {
 }
 
 function substitutesIn(lines: string, options?: ScenarioOptions): readonly string[] {
-  const { verdict, doubts = [], failure } = run(lines, options);
+  const { verdict, lineNotes = [], failure } = run(lines, options);
   expect(verdict, failure?.message).toBe('passed');
-  return doubts
+  return lineNotes
     .filter(({ kind }) => kind === 'substitute')
     .map(({ statement, message, hint }) => `${statement} ${message}; ${hint}`);
 }
@@ -143,7 +143,7 @@ test('`by index` gets a note if the library uses its lease for every read', () =
 
 test('a lease read that uses no lease gets one note, and fails a strict run', () => {
   expect(run(LEASE).notes).toHaveLength(1);
-  expect(run(LEASE, { strict: true }).failure?.doubt).toBe('substitute');
+  expect(run(LEASE, { strict: true }).failure?.noteKind).toBe('substitute');
   expect(run(LEASE, { plan: true }).notes).toEqual([]);
 });
 

@@ -113,7 +113,7 @@ describe('a line that certainly tested nothing', () => {
     ['«never client 2 got not-leader»; client 1 sends a; tick 9', 'never client 1 got not-leader'],
   ])('names the line to write: %s', (lines, line) => {
     expect(runAll(textOf(lines))[0].failure?.why[0]).toContain(`write \`${line}\``);
-    expect(runAll(textOf(lines, line))[0].failure?.doubt).toBeUndefined();
+    expect(runAll(textOf(lines, line))[0].failure?.noteKind).toBeUndefined();
   });
 
   it('is accepted in a recorded run and in a saved failure', () => {
@@ -203,7 +203,9 @@ it.each([
 describe('a definition that no test calls', () => {
   const FAILOVER = 'define failover; crash leader; eventually one leader; end';
   const linesOf = (lines: string) =>
-    runAll(textOf(lines)).flatMap(({ doubts = [] }) => doubts.map(({ statement }) => statement));
+    runAll(textOf(lines)).flatMap(({ lineNotes = [] }) =>
+      lineNotes.map(({ statement }) => statement),
+    );
 
   it('gets one note, which fails a strict run, if it has an assertion', () => {
     expect(linesOf(`${FAILOVER}; ${LED}; ${LED}`)).toEqual(['define failover']);

@@ -112,7 +112,7 @@ slow.test.each([
 
 test('idle ticks add no points at which variants inject a fault', () => {
   const [short, long] = [30, 300].map(
-    (ticks) => new Variants([surveyed(`${SHORT}tick ${ticks}\n`).survey], '1').moments,
+    (ticks) => new Variants([surveyed(`${SHORT}tick ${ticks}\n`).survey], '1').points,
   );
   expect(long).toBe(short);
 });

@@ -142,10 +142,6 @@ test('it writes the project file, which names the adapter for all', async () => 
   expect(guide).toContain('$ whitewater suite --adapter bin/lab\n');
   for (const file of [PUSH_WORKFLOW_PATH, NIGHTLY_WORKFLOW_PATH])
     expect(workflowIn(textOf(`new/${file}`)).action.with).not.toHaveProperty('adapter');
-
-  // The manual of 1.2.0 has this flag.
-  expect((await whitewater(folder, ['init', 'go', 'old', '--config'])).status).toBe(0);
-  expect(textOf('old/whitewater.config.json')).toBe(textOf('new/whitewater.config.json'));
 });
 
 test('other files stay, and a second init changes nothing', async () => {

@@ -30,7 +30,7 @@ const sound: Record<string, string> = {
   'apps/system/read.ts': "import 'node:fs';",
   'apps/bugs/failures/group.ts': "import '../../system/read.ts';",
   'apps/bugs/known/list.ts': "import '../failures/group.ts';",
-  'apps/cli/common/list.ts': "import '../../system/read.ts';",
+  'apps/cli/shared/common/list.ts': "import '../../../system/read.ts';",
   'apps/web/app.ts': "import 'library';",
   'apps/web/node_modules/library/index.js': '',
   'test/core.test.ts': "import { step } from '../core/inputs.ts';\nimport 'vitest';\nstep;",
@@ -63,7 +63,11 @@ const faults: [file: string, code: string, rule: string][] = [
   ['apps/web/files.ts', "import 'node:fs';", 'page-without-node'],
   ['test/web/drawn.ts', "import '../../apps/web/app.ts';", 'without-the-libraries-of-the-page'],
   ['integrations/from-the-top.ts', "import '../apps/cli/main.ts';", 'top-is-imported-by-nobody'],
-  ['integrations/files.ts', "import '../apps/cli/common/list.ts';", 'top-is-imported-by-nobody'],
+  [
+    'integrations/files.ts',
+    "import '../apps/cli/shared/common/list.ts';",
+    'top-is-imported-by-nobody',
+  ],
   ['apps/system/up.ts', "import '../cli/main.ts';", 'top-is-imported-by-nobody'],
   ['apps/bugs/failures/up.ts', "import type {} from '../known/list.ts';", 'folders-in-order'],
   ['apps/system/code/aside.ts', "import '../unlisted/low.ts';", 'folders-in-order'],
@@ -83,8 +87,9 @@ const faults: [file: string, code: string, rule: string][] = [
   ['core/files.ts', "import 'node:fs';", 'builtins-in-pure-folders'],
   ['sim/path.ts', "import 'path';", 'builtins-in-pure-folders'],
   ['core/circle-a.ts', "import './circle-b.ts';", 'no-circles'],
-  ['apps/cli/fuzz/up.ts', "import type {} from '../shards/low.ts';", 'folders-in-order'],
-  ['apps/cli/causes/up.ts', "import type {} from '../fuzz/up.ts';", 'folders-in-order'],
+  ['apps/cli/fuzz/up.ts', "import type {} from '../merge/low.ts';", 'commands-apart'],
+  ['apps/cli/shared/causes/up.ts', "import type {} from '../../merge/low.ts';", 'commands-apart'],
+  ['apps/cli/shared/report/up.ts', "import type {} from '../causes/up.ts';", 'folders-in-order'],
   ['core/alone.ts', 'export const alone = 1;', 'no-orphans'],
   ['core/nowhere.ts', "import './missing.ts';", 'resolvable'],
 ];
@@ -127,7 +132,7 @@ beforeAll(() => {
   const planted = Object.fromEntries(faults.map(([file, code]) => [file, code]));
   // The other half of the cycle, because a cycle is reported once.
   planted['core/circle-b.ts'] = "import './circle-a.ts';";
-  planted['apps/cli/shards/low.ts'] = 'export {};';
+  planted['apps/cli/merge/low.ts'] = 'export {};';
   planted['apps/system/unlisted/low.ts'] = 'export {};';
   violations = violationsIn(writeProject({ ...sound, ...planted }));
 });

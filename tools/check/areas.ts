@@ -92,8 +92,9 @@ export const AREAS: readonly Area[] = [
     paths: [
       ...[
         'sim/trace/',
-        'apps/cli/shards/',
-        'apps/cli/fuzz/progress/',
+        'apps/cli/merge/',
+        'apps/cli/shared/fuzzing/shard-file.ts',
+        'apps/cli/shared/fuzzing/progress/',
         'apps/cli/shared/session/schemas.ts',
       ],
       ...['apps/bugs/known/format.ts', 'apps/page-data/'],
@@ -122,12 +123,18 @@ export const AREAS: readonly Area[] = [
   },
   {
     name: 'the queue',
-    paths: ['apps/cli/fleet/', 'apps/system/queue/', 'test/queue/'],
+    paths: [
+      'apps/cli/worker/',
+      'apps/cli/shared/fuzzing/queue/',
+      'apps/cli/fuzz/queue-executor.ts',
+      'apps/system/queue/',
+      'test/queue/',
+    ],
     longer: [ci('queue')],
   },
   {
     name: 'threads and processes',
-    paths: ['apps/system/workers/', 'apps/cli/session/', 'apps/cli/main.ts'],
+    paths: ['apps/system/workers/', 'apps/cli/shared/session/', 'apps/cli/main.ts'],
     guards: ['cli/workers/pool.slow', 'cli/fuzz/command.slow'],
     longer: ['npm run test:slow -- test/cli'],
   },

@@ -7,21 +7,20 @@ import type { Workspace } from './workspace.ts';
 export const PROJECTS = 'projects';
 
 /**
- * By folder, the words after `init`. Without `--config`, a language's project has the same code, and
- * `beside-code` stands for a folder that is not empty.
+ * By folder, the words after `init`. `beside-code` stands for a folder that is not empty.
  */
 const WORDS: Readonly<Record<string, string>> = {
   'first-test': '',
   tutorial: 'tutorial .',
   skeleton: 'skeleton .',
   service: 'service .',
-  typescript: 'typescript . --config',
-  python: 'python . --config',
-  'beside-code': 'python . --config',
-  go: 'go . --config',
-  rust: 'rust . --config',
-  java: 'java . --config',
-  c: 'c . --config',
+  typescript: 'typescript .',
+  python: 'python .',
+  'beside-code': 'python .',
+  go: 'go .',
+  rust: 'rust .',
+  java: 'java .',
+  c: 'c .',
 };
 
 /** These need only Node. */

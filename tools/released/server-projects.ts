@@ -10,7 +10,7 @@ const FAILURES = ['failed', 'violated', 'stalled', 'broken'];
 export function writeServerProjects(user: Workspace): void {
   rmSync(user.path(FOLDER), { recursive: true, force: true });
   for (const language of LANGUAGES) {
-    const words = ['init', language, `${FOLDER}/${language}`, '--server', '--config'];
+    const words = ['init', language, `${FOLDER}/${language}`, '--server'];
     const { status, stderr } = user.node(user.command, ...words);
     if (status !== 0) throw new Error(`\`whitewater ${words.join(' ')}\` fails: ${stderr}`);
   }

@@ -106,14 +106,14 @@ export async function recheckWithAddedFaults<Scenario>(
 function faultedRunsWithinBudget(variants: Variants): number[] {
   const { runs } = RECHECK_BUDGETS.faults;
   const ranked: { readonly at: number; readonly rank: number }[] = [];
-  for (let [moment, first] = [0, 0]; first < variants.length && moment < runs; moment += 1) {
+  for (let [point, first] = [0, 0]; first < variants.length && point < runs; point += 1) {
     let count = 1;
     while (!variants.at(first + count - 1).endsMoment) count += 1;
     // Rotate the faults, so that each point in the test gets a different kind of fault first.
     for (let turn = 0; turn < count; turn += 1)
       ranked.push({
-        at: first + ((moment + turn) % count),
-        rank: (moment + FULLY_TRIED_FAULT_POINTS) * (turn + 1),
+        at: first + ((point + turn) % count),
+        rank: (point + FULLY_TRIED_FAULT_POINTS) * (turn + 1),
       });
     first += count;
   }
@@ -144,10 +144,10 @@ async function surveyTestAndRecovery<Scenario>(
 
 function faultPointsFromTick(survey: FaultSurvey, tick: number): CompletedFaultSurvey[] {
   if (survey.outcome === 'skipped') return [];
-  const moments = survey.moments.filter(({ faults }) => faults[0][0].point.tick >= tick);
+  const points = survey.points.filter(({ faults }) => faults[0][0].point.tick >= tick);
   // Mark the test as passed even if another bug fails it, since faults are still worth adding to
   // it.
-  return [{ ...survey, outcome: 'passed', moments }];
+  return [{ ...survey, outcome: 'passed', points }];
 }
 
 export async function surveyFaultPoints(

@@ -31,7 +31,7 @@ import {
   loadFuzzTarget,
   type FuzzTarget,
 } from '../shared/fuzzing/subject.ts';
-import { ThreadRunner } from '../shared/fuzzing/thread-executor.ts';
+import { ThreadExecutor } from '../shared/fuzzing/thread-executor.ts';
 import { isBriefSession } from '../shared/session/useful-jobs.ts';
 import { readTestsToFuzz, planFaultInjectionRuns } from './tests.ts';
 import { withKnownBugVerification } from './verifying.ts';
@@ -214,10 +214,11 @@ async function runFuzzSession(
       signal,
       variants,
     };
-    const runner = fleet?.runner ?? new ThreadRunner(runnerSettingsOf(session, options), threads);
+    const executor =
+      fleet?.executor ?? new ThreadExecutor(runnerSettingsOf(session, options), threads);
     reporter.begin({ session, ...options, resumed: before.totals.runs, warnings, skippedTests });
     fleet?.greet();
-    return await runSession({ ...tools, runner, progressStore: folder, saveShard }, before);
+    return await runSession({ ...tools, executor, progressStore: folder, saveShard }, before);
   } finally {
     engine.raft?.end();
     await fleet?.close();

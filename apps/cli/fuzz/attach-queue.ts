@@ -14,7 +14,7 @@ import {
   portableSession,
   type FuzzTarget,
 } from '../shared/fuzzing/subject.ts';
-import { RedisQueueRunner } from './queue-executor.ts';
+import { QueueExecutor } from './queue-executor.ts';
 import {
   knownBugPatternsForWorkers,
   queueNameOf,
@@ -24,14 +24,14 @@ import { sharedCodeChecksumOf } from '../shared/fuzzing/queue/same-code.ts';
 import { queueTimeoutMsOf } from '../shared/fuzzing/queue-options.ts';
 
 export interface QueueAttachment {
-  readonly runner: RedisQueueRunner;
+  readonly executor: QueueExecutor;
   /** Prints which workers serve the queue or, if there are none, how to start a worker. */
   greet(): void;
   close(): Promise<void>;
 }
 
 /**
- * Connects a fuzz session to its Redis queue, and returns the runner that sends jobs there. Errors:
+ * Connects a fuzz session to its Redis queue, and returns the executor that sends jobs there. Errors:
  * a `UsageError` if the queue cannot be used.
  */
 export async function attachToQueue(
@@ -80,10 +80,10 @@ export async function attachToQueue(
     ...runnerSettingsOf(portableSession(session), options),
     patterns,
   } as const;
-  const runner = new RedisQueueRunner(dispatcher, head, instance, variants);
-  host.interrupted.addEventListener('abort', () => runner.stop(), { once: true });
+  const executor = new QueueExecutor(dispatcher, head, instance, variants);
+  host.interrupted.addEventListener('abort', () => executor.stop(), { once: true });
   return {
-    runner,
+    executor,
     greet() {
       void dispatcher.readWorkers().then(
         () => dispatcher.workers.size === 0 && note(`waiting for a worker; ${start}`),

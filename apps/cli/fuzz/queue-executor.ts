@@ -6,7 +6,7 @@ import type { QueueDispatcher } from '../../system/queue/dispatcher.ts';
 import type { TaskOutcome } from '../../system/workers/index.ts';
 import { counted } from '../../../sim/view/index.ts';
 import { jsonChecksumOf } from '../shared/fuzzing/progress/progress-file.ts';
-import type { RangeRunner } from '../shared/fuzzing/runs.ts';
+import type { RangeExecutor } from '../shared/fuzzing/runs.ts';
 import type { RunRange, ShrinkTaskRequest, RunRangeSummary } from '../shared/session/schemas.ts';
 import {
   shrinkResultFromWorker,
@@ -32,7 +32,7 @@ const JOB_TICKS_MAX = 64_000;
 
 type JobDispatcher = Pick<QueueDispatcher, 'ask' | 'withdraw' | 'workers'>;
 
-export class RedisQueueRunner implements RangeRunner {
+export class QueueExecutor implements RangeExecutor {
   private readonly dispatcher: JobDispatcher;
   private readonly head: SharedJobFields;
   private readonly instance: string;

@@ -17,7 +17,13 @@ import type { Shard } from '../shared/fuzzing/shard.ts';
 export async function prepareShardSaver(
   { index, count }: Shard,
   subject: FuzzTarget,
-  { session, options, folder, bugChecker, host }: Omit<SessionContext, 'progressStore' | 'runner'>,
+  {
+    session,
+    options,
+    folder,
+    bugChecker,
+    host,
+  }: Omit<SessionContext, 'progressStore' | 'executor'>,
 ): Promise<(ending: SessionResults) => string> {
   const { bail = false, runs, shrink, shrinkRuns = BUDGET_RUNS } = options;
   const whole = {

@@ -132,7 +132,7 @@ export async function planFaultInjectionRuns(
       : jsonChecksumOf({ ...one, script: { ...one.script, place: '' } }),
   );
   const counts = { repeated: given.length - skipped.length, skipped: skipped.length };
-  const sizes = { moments: variants.moments, runs: variants.length };
+  const sizes = { moments: variants.points, runs: variants.length };
   const typed = { files: [...files], suite, ...(edition && { edition }) };
   const tests = { ...typed, ...counts, ...sizes, checksum: jsonChecksumOf(sums) };
   return { tests, variants, skipped };

@@ -5,7 +5,7 @@
 import { isClient, type Packet, type TraceEvent } from '../../../sim/index.ts';
 import { beginningOfAdapterCall } from './pauses.ts';
 
-export interface ScenarioRunner {
+export interface ScenarioTrials {
   /** Runs a scenario, and returns its trace events. */
   traceOf(text: string): readonly TraceEvent[];
   shows(text: string): boolean;
@@ -33,13 +33,13 @@ interface DelayedMessage {
  * Replaces each goroutine pause in a scenario with a message delay, if the bug still shows then.
  * Returns the same text if no pause can be replaced.
  */
-export function replacePausesWithMessageDelays(text: string, runner: ScenarioRunner): string {
+export function replacePausesWithMessageDelays(text: string, trials: ScenarioTrials): string {
   let lines = text.split('\n');
   // A replacement keeps the array's length, so the offsets of later lines stay valid.
   for (const [at, line] of [...lines.entries()]) {
     if (line.startsWith('#') || !GOROUTINE_PAUSE_PATTERN.test(line)) continue;
     lines =
-      scenariosReplacingPause(lines, at, runner).find((one) => runner.shows(one.join('\n'))) ??
+      scenariosReplacingPause(lines, at, trials).find((one) => trials.shows(one.join('\n'))) ??
       lines;
   }
   return lines.join('\n');
@@ -52,11 +52,11 @@ export function replacePausesWithMessageDelays(text: string, runner: ScenarioRun
 function scenariosReplacingPause(
   lines: readonly string[],
   at: number,
-  runner: ScenarioRunner,
+  trials: ScenarioTrials,
 ): string[][] {
   const [pause, place, duration = ''] = GOROUTINE_PAUSE_PATTERN.exec(lines[at]) ?? [''];
   const without = lines.with(at, '');
-  const events = runner.traceOf(lines.join('\n'));
+  const events = trials.traceOf(lines.join('\n'));
   const own = events.filter(({ change }) => change?.kind === 'goroutine' && change.place === place);
   const first = own.at(0);
   if (first === undefined) return [without];
@@ -70,7 +70,7 @@ function scenariosReplacingPause(
     all.with(cluster, `${all[cluster]}\nat tick ${Math.max(0, tick)}: ${line}`);
   const lates = [
     ...messageHandledAtPause(first, events),
-    ...messagesHeldByPause(first, events, runner.traceOf(without.join('\n'))),
+    ...messagesHeldByPause(first, events, trials.traceOf(without.join('\n'))),
   ];
   return lates.flatMap(({ message, tick }) => {
     const filter = messageFilterOf(message);

@@ -166,9 +166,9 @@ export class FileDiagnostics {
    * this file.
    */
   private marksOf(test: TestCase, result: TestResult, line: number): DiagnosticWithFixes[] {
-    const { failure, doubts = [] } = result;
+    const { failure, lineNotes = [] } = result;
     if (failure === undefined) {
-      return doubts
+      return lineNotes
         .filter(({ file }) => file === this.path)
         .map(({ span, kind, statement, message, hint }) =>
           this.mark(

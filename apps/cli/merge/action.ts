@@ -29,7 +29,7 @@ import {
   type RawFuzzOptions,
 } from '../shared/fuzzing/options.ts';
 import { createFuzzReporter } from '../shared/fuzzing/reports/reporters.ts';
-import type { RangeRunner } from '../shared/fuzzing/runs.ts';
+import type { RangeExecutor } from '../shared/fuzzing/runs.ts';
 import {
   raftIdentityOf,
   formatRaftIdentity,
@@ -125,7 +125,7 @@ export async function mergeCommand(
         ...context,
         commandForAll,
         isMerged: true,
-        runner: runnerFromShardResults(gathered),
+        executor: runnerFromShardResults(gathered),
         progressStore: NO_PROGRESS_STORE,
       },
       before,
@@ -201,11 +201,11 @@ function shrunkRunOf(shards: readonly ShardFile[], run: number): ShrunkRun | und
 }
 
 /**
- * A `RangeRunner` that runs nothing, and returns each shard's stored results as one range of runs.
+ * A `RangeExecutor` that runs nothing, and returns each shard's stored results as one range of runs.
  * A bug's shortest run overall is also the shortest in its own shard, so that shard has already
  * shrunk the run.
  */
-function runnerFromShardResults({ whole, shards }: GatheredShards): RangeRunner {
+function runnerFromShardResults({ whole, shards }: GatheredShards): RangeExecutor {
   const ranges = shards.map(({ index }) =>
     runRangeOfShard({ index, count: whole.shards }, whole.runs),
   );

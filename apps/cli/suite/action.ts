@@ -6,7 +6,7 @@ import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 import { type ExitStatus, UsageError } from '../../system/common/exit.ts';
 import type { CommandHost } from '../../system/common/host.ts';
 import { commandName } from '../../command-line/index.ts';
-import { runCommand } from '../shared/testing/run-tests.ts';
+import { runTests } from '../shared/testing/run-tests.ts';
 import type { RunOptions } from '../shared/common/run-options.ts';
 import { suiteFolder, suiteTopics } from '../shared/common/suite-topics.ts';
 
@@ -32,5 +32,5 @@ export async function suiteCommand(
     );
   }
   const paths = (topics.length === 0 ? all : topics).map((topic) => join(suiteFolder(), topic));
-  return runCommand(paths, { ...options, isSuite: true, topics }, host, command);
+  return runTests(paths, { ...options, isSuite: true, topics }, host, command);
 }

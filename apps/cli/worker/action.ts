@@ -13,7 +13,7 @@ import { ProcessPool } from '../../system/workers/index.ts';
 import { counted, printable } from '../../../sim/view/index.ts';
 import { raftIdentityOf, formatRaftIdentity, loadFuzzTarget } from '../shared/fuzzing/subject.ts';
 import type { FaultedTestSource } from '../shared/fuzzing/summary.ts';
-import { ThreadRunner } from '../shared/fuzzing/thread-executor.ts';
+import { ThreadExecutor } from '../shared/fuzzing/thread-executor.ts';
 import {
   type TaskRequest,
   threadPoolOptionsFor,
@@ -63,18 +63,18 @@ export async function workerCommand(
       workersFromPool(pool, { ...subject.tested, patterns }),
     );
     const auditors = session.audit ? second : null;
-    const runner = new ThreadRunner(
+    const executor = new ThreadExecutor(
       { campaign: session, bail, plots },
       { workers, auditors, jobs, signal, variants: faultedTestsOfJob(job) },
     );
     if ('shrink' in job) {
-      const answer = await runner.shrink(job.shrink);
+      const answer = await executor.shrink(job.shrink);
       // Return the job to the queue, so that another worker can finish it.
       if (signal.aborted) return null;
       if (answer.text !== null) done.shrunk += 1;
       return { version: JOB_FORMAT_VERSION, ...answer };
     }
-    const summary = await runner.make(job.range);
+    const summary = await executor.make(job.range);
     done.runs += summary?.totals.runs ?? 0;
     return summary && { version: JOB_FORMAT_VERSION, summary };
   };

@@ -83,7 +83,7 @@ export async function prepareRunForPage(
   const isComputable =
     implementation === null &&
     (replay.tested?.edition ?? replay.tested?.projectEdition) === undefined &&
-    failure?.doubt === undefined &&
+    failure?.noteKind === undefined &&
     !(hasOwnLimits || isLost || isLong);
   const scenario = scenarioOf(test, seed);
   // Recorded events refer to line numbers, so the scenario's text must not change if events are

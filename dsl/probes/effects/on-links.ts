@@ -172,7 +172,7 @@ export function messageDelayProbes(filter: MessageFilter, scope: Scope): readonl
 }
 
 /**
- * Probes for a fault that takes effect as soon as a matching message is sent. `reason` is the warning if none
+ * Probes for a fault that takes effect as soon as a matching message is sent. `reason` is the note if none
  * is.
  */
 export function filteredFaultProbes(packets: PacketFilter, reason: string): readonly Probe[] {

@@ -20,7 +20,7 @@ interface NodeFaultSymptoms {
   readonly shownBy: Partial<
     Record<'state' | 'tick' | 'writing' | 'advanced' | 'crashing' | 'held', NodePredicate>
   >;
-  /** The explanation for the warning, if the fault has no effect. */
+  /** The explanation for the note, if the fault has no effect. */
   readonly reason: string;
 }
 
@@ -64,7 +64,7 @@ export function nodeFaultProbes(
 }
 
 /**
- * A probe that succeeds when `count` increases on a selected node, and gives the warning `otherwise` if it
+ * A probe that succeeds when `count` increases on a selected node, and gives the note `otherwise` if it
  * never does.
  */
 export function counterIncreaseProbe(

@@ -95,7 +95,7 @@ function errorRaisedProbe(
 }
 
 /**
- * Counts injected save and write errors. A snapshot that hits one gets no warning, because the test asked for
+ * Counts injected save and write errors. A snapshot that hits one gets no note, because the test asked for
  * it.
  */
 const raisedWriteErrors = ({ disk: { errors } }: HostView): number =>

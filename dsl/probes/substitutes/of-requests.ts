@@ -27,7 +27,7 @@ export function otherResponderProbes(fields: ClientRequestFields, scope: Run): r
       textOf(one.asked.answer, scope).toLowerCase() === 'ok',
   );
   if (asksForAnswer) return [{ on: { ended } }];
-  // Otherwise, a write that the named node accepted needs no warning, even if the next leader completes it.
+  // Otherwise, a write that the named node accepted needs no note, even if the next leader completes it.
   const isAccepted = (world: World): boolean => {
     const { proposals, unplaced } = world.node(named).requests;
     return [proposals, unplaced].some((waiting) =>

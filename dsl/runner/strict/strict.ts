@@ -1,8 +1,8 @@
-// A strict run: a test that has passed runs again without each of its lines, and every warning is a failure.
+// A strict run: a test that has passed runs again without each of its lines, and every note is a failure.
 
 import { predicatesOf } from '../../conditions/condition.ts';
 import type { StatementContext } from '../../syntax/statement-context.ts';
-import type { TestResult, Warning } from '../../results/result.ts';
+import type { TestResult, Note } from '../../results/result.ts';
 import type { RunStarter } from '../../run/run-starter.ts';
 import type { Scope } from '../../scope/scope.ts';
 import { explores } from '../../needs/shows.ts';
@@ -14,13 +14,13 @@ import { pathText } from '../../syntax/values.ts';
 import { BehaviourDigest, CHECKPOINT_TICKS } from './behaviour.ts';
 import { whyConstant } from '../../conditions/certain.ts';
 import {
-  ambiguityWarning,
+  ambiguityNote,
   cannotFail,
-  warningAt,
+  noteAt,
   hasKeepComment,
   noEffect,
-  warningAsFailure,
-  warningAsNote,
+  noteAsFailure,
+  noteText,
 } from '../../results/note.ts';
 import { ReachedValues } from './reach.ts';
 
@@ -42,28 +42,26 @@ export function* strictResult(
   runner: RunStarter,
 ): PausableTask<TestResult> {
   if (result.verdict !== 'passed' || test.plan || runner.setup.plan === true) return result;
-  const known = result.doubts ?? [];
+  const known = result.lineNotes ?? [];
   const siblings = all.filter((other) => other !== test && other.line === test.line);
   // Do not rerun a test with `explore`: each removed line would cost a whole exploration.
-  const found = explores(test)
-    ? []
-    : yield* new StrictReruns(test, siblings, runner).warnings(known);
-  const ambiguous = (test.ambiguities ?? []).map((one) => ambiguityWarning(one, test));
-  const warnings = [...ambiguous, ...known, ...found].sort(
+  const found = explores(test) ? [] : yield* new StrictReruns(test, siblings, runner).notes(known);
+  const ambiguous = (test.ambiguities ?? []).map((one) => ambiguityNote(one, test));
+  const notes = [...ambiguous, ...known, ...found].sort(
     (one, other) => one.span.line - other.span.line,
   );
-  const [first, ...others] = warnings;
+  const [first, ...others] = notes;
   if (first === undefined) return result;
-  const noted = known.map((warning) => warningAsNote(warning, test));
+  const noted = known.map((note) => noteText(note, test));
   return {
     ...result,
     verdict: 'failed',
-    doubts: warnings,
+    lineNotes: notes,
     notes: [
       ...result.notes.filter((note) => !noted.includes(note)),
-      ...others.map((warning) => warningAsNote(warning, test)),
+      ...others.map((note) => noteText(note, test)),
     ],
-    failure: warningAsFailure(first),
+    failure: noteAsFailure(first),
   };
 }
 
@@ -105,17 +103,16 @@ class StrictReruns {
     ];
   }
 
-  /** The warnings that only reruns show. */
-  *warnings(known: readonly Warning[]): PausableTask<readonly Warning[]> {
+  /** The notes that only reruns show. */
+  *notes(known: readonly Note[]): PausableTask<readonly Note[]> {
     this.own.whole = yield* this.run(this.own);
     const idle = new Set<Statement>();
     for (const [statement, { place }] of this.executed) {
-      const warning = known.find(
+      const note = known.find(
         ({ file, span }) => file === place.file && span.line === statement.span.line,
       );
-      if (warning !== undefined || hasKeepComment(place, this.test))
-        this.executed.delete(statement);
-      if (warning?.kind === 'no-effect') idle.add(statement);
+      if (note !== undefined || hasKeepComment(place, this.test)) this.executed.delete(statement);
+      if (note?.kind === 'no-effect') idle.add(statement);
     }
     // Other tests may need every line of a definition, so only calls are left out.
     const places = [...this.executed.values()].map(({ place }) => place);
@@ -128,18 +125,18 @@ class StrictReruns {
           shouldAffectRun(action),
         ),
     );
-    const warnings: Warning[] = [];
+    const notes: Note[] = [];
     for (const place of lines.reverse()) {
       // Of two lines that do the same, only the later one is named.
       if (!(yield* this.isSameWithout(new Set([...idle, place.statement])))) continue;
       idle.add(place.statement);
-      warnings.push(warningAt(place, noEffect('the run is the same without it'), this.test));
+      notes.push(noteAt(place, noEffect('the run is the same without it'), this.test));
     }
     for (const { statement } of lines) {
       if (this.certainChecks().length === 0) break;
       yield* this.run(this.own, new Set([statement]));
     }
-    return [...warnings, ...this.certainChecks()];
+    return [...notes, ...this.certainChecks()];
   }
 
   private *isSameWithout(without: ReadonlySet<Statement>): PausableTask<boolean> {
@@ -187,7 +184,7 @@ class StrictReruns {
   }
 
   /** The checks that cannot fail within the reach of all runs so far. */
-  private certainChecks(): readonly Warning[] {
+  private certainChecks(): readonly Note[] {
     return [...this.executed.values()].flatMap(({ place, scopes }) => {
       const { action } = place.statement;
       if (!('condition' in action) || 'statement' in action) return [];
@@ -201,7 +198,7 @@ class StrictReruns {
       const [reason] = reasons;
       return reason === undefined || reasons.includes(undefined)
         ? []
-        : warningAt(place, cannotFail(reason), this.test);
+        : noteAt(place, cannotFail(reason), this.test);
     });
   }
 }

@@ -62,7 +62,7 @@ export interface ShownFailure extends Ending {
   };
   readonly level?: Level;
   readonly finding?: { readonly property: string; readonly rule: string };
-  readonly doubt?: string;
+  readonly noteKind?: string;
   readonly inFinalCheck?: true;
   readonly evidence?: string;
   readonly isOfService?: true;

@@ -63,12 +63,12 @@ export function titleOf(
 }
 
 function headlineOf(failure: ShownFailure): string {
-  const { headline, property, finding, refusal, difference, doubt, statement, level, symptom } =
+  const { headline, property, finding, refusal, difference, noteKind, statement, level, symptom } =
     failure;
   if (headline !== undefined) return headline;
   const what = symptomSentenceOf(failure);
   if (property !== undefined) return findRule(finding?.rule)?.headline ?? what;
-  if (doubt !== undefined) return 'Warning, which fails with --strict';
+  if (noteKind !== undefined) return 'Warning, which fails with --strict';
   if (refusal !== undefined) return `Request rejected: ${refusal}`;
   if (difference !== undefined || level !== 'expectation') return what;
   if (symptom === undefined && failure.evidence === undefined)

@@ -1,7 +1,7 @@
 // What a fleet decides without Redis. `bash .ci/run queue` has the rest.
 
 import { expect, test } from 'vitest';
-import { RedisQueueRunner } from '../../../apps/cli/fuzz/queue-executor.ts';
+import { QueueExecutor } from '../../../apps/cli/fuzz/queue-executor.ts';
 import {
   type Job,
   type SharedJobFields,
@@ -48,14 +48,14 @@ async function sessionWith(runs: number, poisoned: readonly number[]) {
     new Promise((resolve) => {
       if (taken.push({ range: (job as typeof JOB).range, resolve }) === 1) setImmediate(work);
     });
-  const runner = new RedisQueueRunner(
+  const executor = new QueueExecutor(
     { ask, withdraw: () => undefined, workers: new Map() },
     HEAD,
     'a',
   );
   let sum: RunRangeSummary = { totals: EMPTY_TOTALS, different: [] };
   const { signal } = new AbortController();
-  const order = { runner, signal, bail: false, totals: () => sum.totals, isOver: () => false };
+  const order = { executor, signal, bail: false, totals: () => sum.totals, isOver: () => false };
   await makeRuns(
     { ...order, range: { from: 0, to: runs } },
     (made) => (sum = joinedSummaries(sum, made)),

@@ -26,7 +26,7 @@ function summaryIn(done: { readonly out: string }) {
 
 beforeEach(withoutThreads);
 
-test('it says how many moments it has tried, and its command tries all', async () => {
+test('it says how many injection points it has tried, and its command tries all', async () => {
   const folder = folderWith(FILES);
   const some = await whitewater(folder, ['fuzz', 'tests', '--runs', '20']);
   expect(some.status).toBe(0);
@@ -34,7 +34,7 @@ test('it says how many moments it has tried, and its command tries all', async (
     "- tests/b.raft:1 is skipped: it expects a violation
 
     ✓ 20 runs on the built-in Raft: 20 passed
-    Tried 3 of 17 moments in 1 test, the rarest first; skipped 1 test.
+    Tried 3 of 17 injection points in 1 test, the rarest first; skipped 1 test.
     To try all: fuzz tests --runs 105
     "
   `);

@@ -83,7 +83,7 @@ it.each([
   ['crash 0; tick 100; never event elected; settle', 'no node changed during `settle`'],
   ['always no learner has foo; client foo; tick 9', '`learners` never matched a node'],
 ])('`%s` gets a note, which fails a strict run', (lines, reason) => {
-  expect(runIn(lines).doubts?.map(({ message }) => message)).toEqual([
+  expect(runIn(lines).lineNotes?.map(({ message }) => message)).toEqual([
     expect.stringContaining(reason),
   ]);
   const kept = lines.replace(/(?:always|never) [^;]*/, '$& # keep: on purpose');
@@ -96,7 +96,7 @@ it.each([
   'client 1 writes x = 1; check stateMachine.x is nothing',
   'remove 2; check 3 voters',
 ])('`%s` gets a note on its check, which fails a strict run', (lines) => {
-  expect(runIn(`${lines}; tick 50`).doubts).toMatchObject([
+  expect(runIn(`${lines}; tick 50`).lineNotes).toMatchObject([
     {
       statement: lines.split('; ').at(-1),
       message: expect.stringContaining('too early') as string,
@@ -130,8 +130,8 @@ it.each([
     'missed a value that n2 applied',
   ],
 ])('`%s` passes with a note, which does not fail a strict run', (lines, reason) => {
-  const { verdict, notes, doubts } = runIn(lines);
-  expect([verdict, notes, doubts]).toEqual([
+  const { verdict, notes, lineNotes } = runIn(lines);
+  expect([verdict, notes, lineNotes]).toEqual([
     'passed',
     [expect.stringContaining(reason)],
     undefined,
@@ -147,8 +147,10 @@ it.each([
 });
 
 it('a watch of the state that its role implies cannot fail', () => {
-  const { doubts } = runIn('always leader.state is leader; crash 0; tick 100');
-  expect(doubts?.map(({ message }) => message)).toEqual([expect.stringContaining('selects only')]);
+  const { lineNotes } = runIn('always leader.state is leader; crash 0; tick 100');
+  expect(lineNotes?.map(({ message }) => message)).toEqual([
+    expect.stringContaining('selects only'),
+  ]);
 });
 
 it('a queued change may name a role that no node has yet', () => {

@@ -112,7 +112,7 @@ it('a line that tests nothing fails a drawn test, wherever it stands', () => {
       const at = dice.below(lines.length);
       const { verdict, failure } = runTest(testOf(lines.toSpliced(at, 0, line)).tests[0], { seed });
       // Only the disk's fault can strike, and only the key can be unknown.
-      if (/^disk|stateMachine/.test(line) && failure?.doubt === undefined) continue;
+      if (/^disk|stateMachine/.test(line) && failure?.noteKind === undefined) continue;
       expect([verdict, failure?.span.line], `seed ${seed}: ${line}`).toEqual([
         'failed',
         lineAt(at),
@@ -136,8 +136,8 @@ it('a watch of a node gets a note if the node never ran, and no such note otherw
         hasRun ||= line >= lineAt(at) && world.node(node).core !== null;
         isKeptOut = !['down', 'absent'].includes(world.node(node).state);
       });
-      const { doubts = [] } = finish(start(lines, { seed }));
-      const messages = doubts
+      const { lineNotes = [] } = finish(start(lines, { seed }));
+      const messages = lineNotes
         .filter(({ span }) => span.line === lineAt(at))
         .map((one) => one.message);
       if (hasRun) expect(messages.join(), lines.join('; ')).not.toContain('all the time');
@@ -155,10 +155,10 @@ it('a check that a request has not worked gets a note, unless time has passed si
     const at = dice.below(drawn.length);
     for (const between of [[], ['tick']]) {
       const lines = [...drawn.slice(0, at), request, ...between, check];
-      const { verdict, doubts = [] } = finish(start(lines, { seed }));
+      const { verdict, lineNotes = [] } = finish(start(lines, { seed }));
       if (verdict !== 'passed') continue;
       expect(
-        doubts.some(({ statement }) => statement === check),
+        lineNotes.some(({ statement }) => statement === check),
         lines.join('; '),
       ).toBe(between.length === 0);
     }

@@ -154,7 +154,7 @@ describe.each(IMPLEMENTATIONS)('on %s', (name, connect) => {
         const { verb, text, mustFailAt, mayFailAt, blindAt, predicate } = watched;
         const run = start(withLine(`${verb} ${text}`), options);
         run.scope.world.makeRoom(NODES.length - 1);
-        const { verdict, ticks, doubts = [] } = finish(run);
+        const { verdict, ticks, lineNotes = [] } = finish(run);
         const complain = (what: string) =>
           problems.push(`seed ${seed}: \`${verb} ${text}\` ${what}`);
         seen[verdict === 'passed' ? 'passed' : 'failed'] += 1;
@@ -175,7 +175,7 @@ describe.each(IMPLEMENTATIONS)('on %s', (name, connect) => {
         for (const [reason, applies] of Object.entries(reasons)) {
           if (!applies) continue;
           seen[reason as keyof typeof reasons] += 1;
-          if (!doubts.some(({ span }) => span.line === lineAt(at)))
+          if (!lineNotes.some(({ span }) => span.line === lineAt(at)))
             complain(`has no note for: ${reason}`);
         }
       }

@@ -49,11 +49,11 @@ it.each([
 ])('`%s` has %s', (lines, verdict) => expect(runIn(lines).verdict).toBe(verdict));
 
 it('`always` and `never` get a "cannot fail" warning only if their value was unknown throughout', () => {
-  const doubtsOf = (watch: string) => runIn(`crash 2; ${watch}; tick 3`).doubts ?? [];
-  expect(doubtsOf('never 2.commitIndex > 5')).toMatchObject([{ kind: 'cannot-fail' }]);
-  expect(doubtsOf('always learners.term is 1')).toMatchObject([{ kind: 'cannot-fail' }]);
-  expect(doubtsOf('never all.commitIndex > 5')).toEqual([]);
-  expect(doubtsOf('never 2.commitIndex > 5; restart 2')).toEqual([]);
+  const lineNotesOf = (watch: string) => runIn(`crash 2; ${watch}; tick 3`).lineNotes ?? [];
+  expect(lineNotesOf('never 2.commitIndex > 5')).toMatchObject([{ kind: 'cannot-fail' }]);
+  expect(lineNotesOf('always learners.term is 1')).toMatchObject([{ kind: 'cannot-fail' }]);
+  expect(lineNotesOf('never all.commitIndex > 5')).toEqual([]);
+  expect(lineNotesOf('never 2.commitIndex > 5; restart 2')).toEqual([]);
 });
 
 describe('a failure report', () => {

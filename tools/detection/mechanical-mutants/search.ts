@@ -7,7 +7,7 @@ import type { TestCase } from '../../../dsl/index.ts';
 import { failureLine } from '../../designs/suite.ts';
 import { Journal } from './journal.ts';
 import type { Mutant, Subject } from './mutant.ts';
-import { Runner } from './tester.ts';
+import { MutantTester } from './tester.ts';
 
 /** What the correct Raft does in a test. */
 interface Baseline {
@@ -45,12 +45,12 @@ export class Search {
   readonly fates: readonly Fate[];
   /** Tests that the correct Raft fails. They judge no mutant. */
   readonly falseAlarms: string[] = [];
-  private readonly runner: Runner;
+  private readonly tester: MutantTester;
   private readonly outcomes: Journal<Outcome>;
 
   /** Makes the first pass. `prefix` starts the paths of the journals. */
   constructor(subject: Subject, tests: readonly TestCase[], prefix: string, resumes: boolean) {
-    this.runner = new Runner(subject);
+    this.tester = new MutantTester(subject);
     this.outcomes = new Journal(`${prefix}-outcomes.jsonl`, resumes);
     this.fates = subject.mutants.map((mutant) => ({
       mutant,
@@ -85,7 +85,7 @@ export class Search {
     const { mutant, left, passed } = fate;
     while (fate.end === undefined && left.size > 0 && passed.length < depth) {
       const trial = bestOf(fate);
-      const { result, isRunaway } = this.runner.run(
+      const { result, isRunaway } = this.tester.run(
         trial.design,
         trial.test,
         mutant,
@@ -102,11 +102,11 @@ export class Search {
   }
 
   end(): void {
-    this.runner.end();
+    this.tester.end();
   }
 
   private baselineOf(subject: Subject, design: string, test: TestCase): Baseline {
-    const { result, messages } = this.runner.run(design, test);
+    const { result, messages } = this.tester.run(design, test);
     const differing = result.verdict === 'passed' ? subject.differing() : [];
     return {
       failure: failureLine(result),

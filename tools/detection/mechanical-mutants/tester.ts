@@ -17,7 +17,7 @@ interface Run {
   readonly isRunaway: boolean;
 }
 
-export class Runner {
+export class MutantTester {
   private readonly subject: Subject;
   private readonly adapters = new Map<string, Adapter>();
   private messages = 0;

@@ -82,7 +82,8 @@ export function failureGroupKeyOf(outcome: TestOutcome, isLibrary: boolean): str
   if (failedOnlyByKnownBug(outcome)) return undefined;
   if (failure === undefined)
     return unreached && signatureOf('inconclusive', failureMessageOf(unreached));
-  if ((outcome.difference ?? failure.difference ?? failure.doubt) !== undefined) return undefined;
+  if ((outcome.difference ?? failure.difference ?? failure.noteKind) !== undefined)
+    return undefined;
   const { property, finding } = failure;
   if (property !== undefined)
     return waivableRuleOf(finding) ?? bugKeyOfSymptom(symptomOf(outcome.result));

@@ -65,7 +65,7 @@ export class SessionBugs {
   private readonly budgets = new Map<number, number>();
 
   constructor(context: SessionContext, bar: ProgressDisplay, earlier: PreviouslySavedScenarios) {
-    const { session, options, folder, host, runner } = context;
+    const { session, options, folder, host, executor } = context;
     this.context = context;
     this.bar = bar;
     this.earlier = earlier;
@@ -74,7 +74,7 @@ export class SessionBugs {
       const { shrinkRuns: runs } = options;
       const budget =
         runs === undefined ? { runs: BUDGET_RUNS, work: this.budgets.get(index) } : { runs };
-      return runner.shrink({ text, ...budget }, index);
+      return executor.shrink({ text, ...budget }, index);
     };
     this.triage = new FailureSaver({
       folder,
@@ -101,7 +101,7 @@ export class SessionBugs {
    * of bugs, not counting adapter timeouts.
    */
   async show(totals: FuzzTotals, before: SessionProgress): Promise<number> {
-    const { host, options, reporter, runner } = this.context;
+    const { host, options, reporter, executor } = this.context;
     this.record(totals, before);
     let cause = host.interrupted.aborted
       ? undefined
@@ -113,9 +113,9 @@ export class SessionBugs {
     ];
     const ready = new Map<Bug, BugReport>();
     const pool = new RunPool(sourceOf(order), {
-      width: Math.max(options.jobs, runner.width),
+      width: Math.max(options.jobs, executor.width),
       make: (bug) => this.reportOf(bug, totals),
-      stop: () => runner.stop(),
+      stop: () => executor.stop(),
     });
     const verb = options.shrink === false ? 'explaining' : 'shrinking';
     const state = () => ({

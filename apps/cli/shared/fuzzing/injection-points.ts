@@ -1,5 +1,5 @@
-// Counts how many fault injection points `fuzz FILE` has tried. Reports call such a point in a test
-// a "moment".
+// Counts how many fault injection points `fuzz FILE` has tried. JSON and stored sessions have these
+// counts in fields named `moments`.
 
 import { counted, grouped, printable } from '../../../../sim/view/index.ts';
 import type { FuzzedTestsInfo, FuzzTotals } from '../session/schemas.ts';
@@ -29,17 +29,17 @@ export function formatSkippedTest({ file, line, reason }: SkippedTest): string {
 
 export function countInjectionPoints(
   tests: FuzzedTestsInfo,
-  { moments = 0 }: FuzzTotals,
+  { moments: tried = 0 }: FuzzTotals,
   command?: string,
 ): InjectionPointCounts {
-  const counts = { tried: moments, all: tests.moments };
-  const rest = moments < tests.moments && { command };
+  const counts = { tried, all: tests.moments };
+  const rest = tried < tests.moments && { command };
   return { ...counts, tests: tests.repeated, skippedTests: tests.skipped, ...rest };
 }
 
 /**
- * Says how many fault injection points ("moments") `fuzz FILE` tried, such as `tried 170 of 9,412
- * moments in 312 tests, the rarest first`.
+ * Says how many fault injection points `fuzz FILE` tried, such as `tried 170 of 9,412
+ * injection points in 312 tests, the rarest first`.
  */
 export function formatInjectionPointCounts({
   tried,
@@ -47,7 +47,7 @@ export function formatInjectionPointCounts({
   tests,
   skippedTests,
 }: InjectionPointCounts): string {
-  const place = `${counted(all, 'moment')} in ${counted(tests, 'test')}`;
+  const place = `${counted(all, 'injection point')} in ${counted(tests, 'test')}`;
   const some = tried < all ? `${grouped(tried)} of ${place}, the rarest first` : `all ${place}`;
   const text = all === 0 ? 'added no fault, because no test passes without one' : `tried ${some}`;
   return skippedTests === 0 ? text : `${text}; skipped ${counted(skippedTests, 'test')}`;

@@ -37,7 +37,7 @@ import type { FuzzReporter, FuzzSessionSummary } from './reports/report.ts';
 import { missedSometimes } from './reports/service-lines.ts';
 import { withSampledRuns } from './progress/resume.ts';
 import { findRateIncreases, missingRatesAdvice } from './known/rises.ts';
-import { makeRuns, type RangeRunner } from './runs.ts';
+import { makeRuns, type RangeExecutor } from './runs.ts';
 import { endsSession, joinedSummaries, type FaultedTestSource } from './summary.ts';
 import { groupKeyOfBug } from '../session/totals.ts';
 import { countInjectionPoints } from './injection-points.ts';
@@ -52,7 +52,7 @@ export interface SessionContext {
   readonly reporter: FuzzReporter;
   /** Whether the runs were made by shards, which `merge` combines. */
   readonly isMerged?: true;
-  readonly runner: RangeRunner;
+  readonly executor: RangeExecutor;
   readonly bugChecker: SavedAndKnownBugChecker;
   /** Saves the fuzz session's progress for resuming, and deletes it at the end. */
   readonly progressStore: Pick<FuzzSessionFolder, 'saveProgress' | 'forgetProgress'>;
@@ -76,7 +76,8 @@ export async function runSession(
   context: SessionContext,
   before: SessionProgress,
 ): Promise<ExitStatus> {
-  const { session, command, bugChecker, host, progressStore, options, reporter, runner } = context;
+  const { session, command, bugChecker, host, progressStore, options, reporter, executor } =
+    context;
   const bar = await createProgressDisplay(host);
   const begun = host.now();
   const earlier = new PreviouslySavedScenarios(context, bar);
@@ -130,11 +131,11 @@ export async function runSession(
     bugs,
     lastNewBugRun: findings.lastDiscovery(),
     savedFailing,
-    milliseconds: Math.round((runner.milliseconds ?? 0) + host.now() - begun),
-    searchMilliseconds: Math.round(runner.milliseconds ?? searched - started),
+    milliseconds: Math.round((executor.milliseconds ?? 0) + host.now() - begun),
+    searchMilliseconds: Math.round(executor.milliseconds ?? searched - started),
     different: different.length,
     runsHere: totals.runs - before.totals.runs,
-    moments:
+    injectionPoints:
       session.tests &&
       countInjectionPoints(session.tests, totals, isShard ? undefined : context.commandForAll),
     gaps: totals.gaps,
@@ -191,7 +192,7 @@ async function makeRemainingRuns(
   bar: ProgressDisplay,
   findings: SessionBugs,
 ): Promise<Omit<SessionResults, 'smalls'>> {
-  const { session, options, host, progressStore, reporter, runner } = context;
+  const { session, options, host, progressStore, reporter, executor } = context;
   const { bail = false, range, timeMs } = options;
   const wanted = range.to - range.from;
   const started = host.now();
@@ -200,7 +201,7 @@ async function makeRemainingRuns(
   let { samples = [] } = before;
   const from = range.from + before.totals.runs;
   const order = {
-    runner,
+    executor,
     bail,
     range: { from, to: endsSession(summary, bail) ? from : range.to },
     totals: () => summary.totals,
@@ -237,7 +238,7 @@ async function makeRemainingRuns(
           : `${grouped(totals.runs)} of ${counted(wanted, 'run')}`,
         ...timeLeft(),
         speedText(totals.runs - before.totals.runs, host.now() - started),
-        ...(runner.state === undefined ? [] : [runner.state]),
+        ...(executor.state === undefined ? [] : [executor.state]),
         ...(totals.failed === 0 ? [] : [`${grouped(totals.failed)} failed`]),
       ].join(', '),
     );

@@ -11,14 +11,14 @@ import type {
 } from '../session/schemas.ts';
 import { endsSession } from './summary.ts';
 
-/** Milliseconds between two checks of the time limit, for a runner that may be slow to answer. */
+/** Milliseconds between two checks of the time limit, for an executor that may be slow to answer. */
 const TIME_LIMIT_POLL_MS = 100;
 
 /**
  * Makes ranges of a fuzz session's runs: on threads, from shards, or on a queue's workers. The answer is
  * null if the range was interrupted or withdrawn.
  */
-export interface RangeRunner extends Executor<RunRange, RunRangeSummary | null> {
+export interface RangeExecutor extends Executor<RunRange, RunRangeSummary | null> {
   /** How many of the remaining runs to put into the next range, at least 1. */
   sizeOf(left: RunRange, counted: FuzzTotals): number;
   /** Shrinks the recorded run in `order`. `index` is that run's number in the session. */
@@ -32,7 +32,7 @@ export interface RangeRunner extends Executor<RunRange, RunRangeSummary | null> 
 }
 
 export interface MakeRunsOptions {
-  readonly runner: RangeRunner;
+  readonly executor: RangeExecutor;
   /** The runs that are left. */
   readonly range: RunRange;
   readonly bail: boolean;
@@ -45,17 +45,17 @@ export interface MakeRunsOptions {
 
 /**
  * Makes the runs, and calls `count` with the summary of each range, in the order of the runs. If
- * `count` or the runner throws, the error is rethrown after all started work has ended.
+ * `count` or the executor throws, the error is rethrown after all started work has ended.
  */
 export async function makeRuns(
-  { runner, range, bail, totals, isOver, signal }: MakeRunsOptions,
+  { executor, range, bail, totals, isOver, signal }: MakeRunsOptions,
   count: (summary: RunRangeSummary) => void,
 ): Promise<void> {
   let [given, limit] = [range.from, range.to];
   const source: RunSource<RunRange> = () => {
     if (given >= limit || signal.aborted || isOver()) return undefined;
     const from = given;
-    given = Math.min(limit, from + runner.sizeOf({ from, to: limit }, totals()));
+    given = Math.min(limit, from + executor.sizeOf({ from, to: limit }, totals()));
     return { from, to: given };
   };
   const take = (made: RunRangeSummary | null, { from }: RunRange): void => {
@@ -64,9 +64,9 @@ export async function makeRuns(
     // No run after a missing range can count.
     if (made === null || endsSession(made, bail)) limit = next;
     if (made !== null) count(made);
-    if (next >= limit) runner.withdraw?.();
+    if (next >= limit) executor.withdraw?.();
   };
   const timer =
-    runner.withdraw && setInterval(() => isOver() && runner.withdraw?.(), TIME_LIMIT_POLL_MS);
-  await new RunPool(source, runner).inOrder(take).finally(() => clearInterval(timer));
+    executor.withdraw && setInterval(() => isOver() && executor.withdraw?.(), TIME_LIMIT_POLL_MS);
+  await new RunPool(source, executor).inOrder(take).finally(() => clearInterval(timer));
 }

@@ -14,7 +14,7 @@ import type {
   FuzzTotals,
 } from '../session/schemas.ts';
 import { runSpecAt } from '../session/run-ids.ts';
-import type { RangeRunner } from './runs.ts';
+import type { RangeExecutor } from './runs.ts';
 import {
   crashOrHangText,
   shrinkResultFromWorker,
@@ -43,7 +43,7 @@ export interface ThreadRunnerOptions {
   readonly variants?: FaultedTestSource | undefined;
 }
 
-export class ThreadRunner implements RangeRunner {
+export class ThreadExecutor implements RangeExecutor {
   private readonly search: RunnerSettings;
   private readonly threads: ThreadRunnerOptions;
   private isStopped = false;

@@ -84,13 +84,13 @@ export class OverviewReporter implements Reporter {
   }
 
   tested(outcome: TestOutcome): void {
-    const { file, doubts = [], verdict } = outcome.result;
+    const { file, lineNotes = [], verdict } = outcome.result;
     const row = testRowOf(outcome, outcome.suite?.topic ?? dirname(file));
     const isFailed = isFailure(outcome) && verdict !== 'interrupted';
     this.rows.push({ row, file, ...(isFailed && { failed: outcome }) });
     // Skip warnings about the suite's lines, because the user cannot change them.
     if (outcome.suite !== undefined) return;
-    for (const { file: its, span, statement, message, hint } of doubts)
+    for (const { file: its, span, statement, message, hint } of lineNotes)
       this.warnings.add(`${its}:${span.line}: \`${statement}\` ${message}; ${hint}`);
   }
 

@@ -1,18 +1,16 @@
-// `whitewater repl` and `run --repl-on-failure`: connects a `Session` and a `ReplInterpreter` to a
+// For `repl` and `--repl-on-failure`: connects a `Session` and a `ReplInterpreter` to a
 // terminal or a pipe.
 
 import { resolve } from 'node:path';
 import { nameOf } from '../../../../sim/index.ts';
 import { loadEngine } from '../../../engine/load.ts';
-import { EXIT_STATUS, type ExitStatus, UsageError } from '../../../system/common/exit.ts';
-import { type InputFile, findExactlyOneFile } from '../../../system/files/collect.ts';
+import { EXIT_STATUS, type ExitStatus } from '../../../system/common/exit.ts';
+import type { InputFile } from '../../../system/files/collect.ts';
 import { createConfinedFileReader } from '../../../system/files/port.ts';
-import { refuseToOverwriteUserFile } from '../../../system/files/target.ts';
 import type { CommandHost } from '../../../system/common/host.ts';
 import { defaultEditionForFile } from '../../../system/project/project-search.ts';
 import type { TestTargetOptions } from '../../../command-line/index.ts';
 import { textStylesFor } from '../common/paint.ts';
-import { loadFile, pickTests } from '../session/load.ts';
 import { resolveSeedOption } from '../common/seed.ts';
 import { type HistoryFile, defaultHistoryPath, openHistory } from './history-file.ts';
 import { ReplInterpreter } from './prompt.ts';
@@ -32,23 +30,6 @@ export interface ReplStartupTest {
   readonly test: number | null;
   /** Whether the user has just seen the test's failure, so that it is not reported again. */
   readonly isKnown?: boolean;
-}
-
-/** Starts the REPL. At a terminal, the exit status is 0; with piped input, it is as for `run`. */
-export async function replCommand(
-  typedFile: string | undefined,
-  typed: ReplFlags,
-  host: CommandHost,
-  streams: ReplStreams = standardStreams(),
-): Promise<ExitStatus> {
-  if (typeof typed.history === 'string')
-    refuseToOverwriteUserFile(typed.history, {
-      option: '--history',
-      folder: host.folder,
-      writes: 'history',
-    });
-  const opening = typedFile === undefined ? null : await loadStartupTest(typedFile, host);
-  return runRepl(opening, typed, host, streams);
 }
 
 /** Runs the REPL until its input ends, starting with the `opening` test if there is one. */
@@ -86,18 +67,6 @@ export async function runRepl(
   if (!host.interrupted.aborted) await feedLinesToRepl(prompt, streams, history, host);
   if (host.interrupted.aborted) return EXIT_STATUS.interrupted;
   return streams.isTerminal ? EXIT_STATUS.ok : prompt.status;
-}
-
-/** The test that `FILE` or `FILE:LINE` names. */
-async function loadStartupTest(typedFile: string, host: CommandHost): Promise<ReplStartupTest> {
-  const file = await findExactlyOneFile(typedFile, host.folder);
-  const read = loadFile(await loadEngine(), file, host.folder);
-  if (!read.ok) throw new UsageError(read.problem);
-  const { text, tests } = read.loaded.parsed;
-  // A file without tests is passed on, so that `Prompt.open` reports what is wrong with it.
-  if (file.lines === undefined || tests.length === 0) return { file, text, test: null };
-  const [picked] = pickTests(read.loaded);
-  return { file, text, test: picked?.index ?? null };
 }
 
 function openHistoryIfEnabled(

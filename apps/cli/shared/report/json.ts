@@ -118,8 +118,8 @@ function testOutcomeToJson(outcome: TestOutcome): object {
     ...(result.output.length === 0 ? {} : { output: result.output }),
     ...(result.unshown.length === 0 ? {} : { unshown: result.unshown }),
     ...(result.golden.length === 0 ? {} : { golden: result.golden }),
-    ...(result.doubts && {
-      doubts: result.doubts.map(({ span, ...doubt }) => ({ ...doubt, ...span })),
+    ...(result.lineNotes && {
+      doubts: result.lineNotes.map(({ span, ...note }) => ({ ...note, ...span })),
     }),
     ...(result.notes.length === 0 ? {} : { notes: result.notes }),
   };
@@ -141,10 +141,10 @@ function requestPathToJson(path: RequestPath): object {
 
 /** A failure as JSON. Its events are reduced to those in the report's timeline. */
 function failureToJson(failure: Failure): object {
-  const { span, events, state, cause: _cause, ...facts } = failure;
+  const { span, events, state, cause: _cause, noteKind, ...facts } = failure;
   const steps = new Set(reportTimelineOf(failure).map(({ event }) => event));
   const led = events.filter(({ i }) => steps.has(i)).map(eventObject);
-  return { ...facts, ...span, state: state.map(stateRowToJson), events: led };
+  return { ...facts, doubt: noteKind, ...span, state: state.map(stateRowToJson), events: led };
 }
 
 /**

@@ -22,7 +22,7 @@ export function seedRangeFailureLines(
   if (seeds === undefined || result.failure === undefined) return [];
   if (
     result.untested !== undefined &&
-    result.failure.doubt !== undefined &&
+    result.failure.noteKind !== undefined &&
     seeds.passed === 0 &&
     seeds.last > seeds.first
   )

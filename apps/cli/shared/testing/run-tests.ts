@@ -1,4 +1,4 @@
-// `whitewater run`: finds the files, opens the outputs, and runs the tests, either once or whenever
+// For `run` and `suite`: finds the files, opens the outputs, and runs the tests, either once or whenever
 // a file changes.
 
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
@@ -33,10 +33,10 @@ import { parseRequestOption } from './tracing.ts';
 import type { WatchedCommand } from './watch.ts';
 
 /**
- * Runs `whitewater run`. `command` is the parsed command line, which `--watch` needs to apply the
+ * Runs the tests in `paths`. `command` is the parsed command line, which `--watch` needs to apply the
  * project file again.
  */
-export async function runCommand(
+export async function runTests(
   paths: readonly string[],
   typed: RunOptions,
   host: CommandHost,
@@ -47,15 +47,7 @@ export async function runCommand(
     ...resolveSeedOption(typed.seed),
     ...(typed.debugger && { jobs: 1 }),
   };
-  const { update, watch, replOnFailure } = options;
-  const fileOption =
-    (update && '--update') ??
-    (options.updateKnown ? '--update-known' : undefined) ??
-    (watch && '--watch') ??
-    (replOnFailure && '--repl-on-failure');
-  if (paths.includes('-') && fileOption !== undefined) {
-    throw new UsageError(`${fileOption} needs a file, not standard input`, 'save the test first');
-  }
+  const { watch, replOnFailure } = options;
   if (options.debugger && options.adapter === undefined)
     throw new UsageError('--debugger is for an adapter', 'name it with --adapter');
   parseRequestOption(options);

@@ -50,7 +50,7 @@ import {
 } from '../session/load.ts';
 import type { RunOptions } from '../common/run-options.ts';
 import { ResultTotals } from './tally.ts';
-import { TestRunner } from './test-judge.ts';
+import { TestJudge } from './test-judge.ts';
 import type { RunDependencies } from './tools.ts';
 import { rewriteGolden, withNotRewrittenNote } from './update.ts';
 import { atStage, CORE, nameOf } from '../../../../sim/index.ts';
@@ -98,15 +98,15 @@ export async function runFiles(
   options: RunOptions,
   tools: RunDependencies,
 ): Promise<RunFilesResult> {
-  return new TestFilesRunner(files, options, tools).go();
+  return new TestSession(files, options, tools).go();
 }
 
-class TestFilesRunner {
+class TestSession {
   private readonly files: readonly InputFile[];
   private readonly options: RunOptions;
   private readonly tools: RunDependencies;
   private readonly tally: ResultTotals;
-  private readonly runner: TestRunner;
+  private readonly runner: TestJudge;
   private readonly lookahead: TestRunsInThreads;
   private readonly behind: BugsBehind;
   /**
@@ -143,10 +143,10 @@ class TestFilesRunner {
     this.causes = new FailuresByCause(tools.engine);
     this.score = new SuiteScore(this.aboutAt(options.stage));
     this.lookahead = new TestRunsInThreads(options, tools, () => this.allTests());
-    this.runner = new TestRunner(options, tools, this.tally, this.lookahead, files.length);
+    this.runner = new TestJudge(options, tools, this.tally, this.lookahead, files.length);
     this.behind = new BugsBehind(options, tools, (others, theirs) => {
       const alone = new TestRunsInThreads(others, theirs, () => this.allTests());
-      const runner = new TestRunner(others, theirs, this.tally, alone, files.length);
+      const runner = new TestJudge(others, theirs, this.tally, alone, files.length);
       runner.hasFailed = true;
       return (test, loaded) => runner.run(test, loaded);
     });

@@ -40,7 +40,7 @@ import { TraceDispatcher } from './tracing.ts';
 
 const PROGRESS_INTERVAL_MS = 1_000;
 
-export class TestRunner {
+export class TestJudge {
   /** The settings for runs. With `--seeds`, the seed changes from run to run. */
   settings: RunSettings;
   /**
@@ -112,7 +112,7 @@ export class TestRunner {
       if (test.seed !== null) this.swept.pinned += 1;
       // The reruns of `--strict` try other seeds themselves. So they are needed only for the first
       // seed, or for a run with a note about a line that tests less than it seems to.
-      const isExamined = seed === seeds.first || outcome.result.doubts !== undefined;
+      const isExamined = seed === seeds.first || outcome.result.lineNotes !== undefined;
       return isExamined ? this.withStrictCheck(outcome, test, tests) : outcome;
     };
     const outcome = await (test.seed === null
@@ -128,7 +128,11 @@ export class TestRunner {
     }
     if (test.seed !== null) return outcome;
     const { failure, seed } = outcome.result;
-    if (failure === undefined || failure.doubt !== undefined || this.tools.host.interrupted.aborted)
+    if (
+      failure === undefined ||
+      failure.noteKind !== undefined ||
+      this.tools.host.interrupted.aborted
+    )
       return outcome;
     if (failedOnlyByKnownBug(outcome) || isAdapterTimeout(outcome.result)) return outcome;
     // Do not shrink a run that relied on the suite's leniency. The saved scenario would run outside

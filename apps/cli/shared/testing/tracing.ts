@@ -90,7 +90,12 @@ export class TraceDispatcher {
       scenario: sources.get(file),
       line,
       index,
-      failure: failure && { ...failure, events: undefined },
+      failure: failure && {
+        ...failure,
+        events: undefined,
+        noteKind: undefined,
+        doubt: failure.noteKind,
+      },
     });
   }
 

@@ -23,7 +23,7 @@ import type {
 import type { FuzzSessionFolder } from '../session.ts';
 import { runSpecAt } from '../../session/run-ids.ts';
 import type { FaultedTestSource } from '../summary.ts';
-import { ThreadRunner } from '../thread-executor.ts';
+import { ThreadExecutor } from '../thread-executor.ts';
 import { digestOfRun, EMPTY_TOTALS, sumTotals } from '../../session/totals.ts';
 import type { Workers } from '../../session/workers.ts';
 
@@ -133,10 +133,10 @@ async function repeatSampleRuns(
 ): Promise<HashedRunRange['digest']> {
   const [bar, signal] = [await createProgressDisplay(host), host.interrupted];
   const threads = { workers, auditors: null, jobs: options.jobs, signal, variants };
-  const runner = new ThreadRunner({ campaign: session, bail: false }, threads);
+  const executor = new ThreadExecutor({ campaign: session, bail: false }, threads);
   const wanted = sampledRunCount([range]);
   let totals = EMPTY_TOTALS;
-  const order = { runner, range, bail: false, totals: () => totals, isOver: () => false, signal };
+  const order = { executor, range, bail: false, totals: () => totals, isOver: () => false, signal };
   await makeRuns(order, (made) => {
     totals = sumTotals(totals, made.totals);
     const facts = `repeating finished runs, to compare: ${totals.runs} of ${wanted} done`;

@@ -65,7 +65,9 @@ function buildSessionOverview(
       tested ?? 'the built-in Raft',
       ...(session.stage ? [`stage ${session.stage}`] : []),
       ...(options.shard ? [`shard ${shardText(options.shard)}`] : []),
-      summary.moments ? formatInjectionPointCounts(summary.moments) : `profile ${session.profile}`,
+      summary.injectionPoints
+        ? formatInjectionPointCounts(summary.injectionPoints)
+        : `profile ${session.profile}`,
       `seed ${session.seed}`,
       `edition ${session.edition}`,
       ...(session.failOn ? [`--fail-on ${session.failOn}`] : []),

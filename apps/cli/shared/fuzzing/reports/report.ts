@@ -61,7 +61,7 @@ export interface FuzzSessionSummary extends ResultCaveats {
   readonly command: string;
   readonly totals: FuzzTotals;
   /** For `fuzz FILE`: how many of the tests' fault injection points were tried, out of how many. */
-  readonly moments?: InjectionPointCounts | undefined;
+  readonly injectionPoints?: InjectionPointCounts | undefined;
   readonly bugs: number;
   /** The index of the run that found the last new bug. Absent without a bug. */
   readonly lastNewBugRun?: number | undefined;
@@ -171,7 +171,7 @@ export function jsonReporter(
       const isRequired = reason === null;
       line({ type: 'coverage', ...coverage, faults, missing, missingFaults, isRequired });
     },
-    end: ({ session, totals, ...rest }) => {
+    end: ({ session, totals, injectionPoints, ...rest }) => {
       const { runs, ticks, failed, skipped, accepted, continued } = totals;
       line({
         type: 'summary',
@@ -185,6 +185,7 @@ export function jsonReporter(
         activity: totals.activity,
         hash: sessionHashText(totals),
         ...rest,
+        moments: injectionPoints,
         raft: testedRaftName(session),
       });
     },

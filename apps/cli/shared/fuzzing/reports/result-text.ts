@@ -10,10 +10,10 @@ import { testedRaftName } from './subject-name.ts';
 
 /** `isClean` says that no run and no saved scenario has failed. */
 export function sessionResultText(summary: FuzzSessionSummary, isClean: boolean): string {
-  const { totals, interrupted, moments } = summary;
+  const { totals, interrupted, injectionPoints } = summary;
   const { skipped, accepted, continued } = totals;
   const count = totals.runs - (isClean ? skipped + accepted + continued : 0);
-  const made = `${counted(count, moments ? 'run' : 'random run')} on ${testedRaftName(summary.session)}`;
+  const made = `${counted(count, injectionPoints ? 'run' : 'random run')} on ${testedRaftName(summary.session)}`;
   const runs = `${made}${interrupted ? ', interrupted' : ''}`;
   const timedOut = timedOutRunCount(totals);
   return [
@@ -23,6 +23,6 @@ export function sessionResultText(summary: FuzzSessionSummary, isClean: boolean)
     ...(accepted > 0 ? [`${grouped(accepted)} ${REPORT_PHRASES.endedByKnownBugs}`] : []),
     ...(continued > 0 ? [`${grouped(continued)} ${REPORT_PHRASES.pastKnownBugs}`] : []),
     ...(skipped > 0 ? [`${grouped(skipped)} skipped`] : []),
-    ...(moments ? [formatInjectionPointCounts(moments)] : []),
+    ...(injectionPoints ? [formatInjectionPointCounts(injectionPoints)] : []),
   ].join(', ');
 }

@@ -88,9 +88,9 @@ export function fuzzSummaryLines(summary: FuzzSessionSummary, context: SummaryCo
     ...nextStepAdviceLines(summary, context),
   ];
   const counts = [runCountsLine(summary, context), ...activityLines(summary)];
-  if (summary.moments !== undefined) {
-    const moments = injectionProgressLines(summary.moments, summary.interrupted, style);
-    return [...(printed > 0 ? [''] : []), ...before, ...counts, ...moments, ...notes];
+  if (summary.injectionPoints !== undefined) {
+    const tried = injectionProgressLines(summary.injectionPoints, summary.interrupted, style);
+    return [...(printed > 0 ? [''] : []), ...before, ...counts, ...tried, ...notes];
   }
   const isBrief = printed < PASSING_REPORT_LINES_MAX - counts.length && before.length === 0;
   if (!isBrief) return [...(printed > 0 ? [''] : []), ...before, ...counts, ...notes];
@@ -150,13 +150,13 @@ function activityLines({ totals, session, lastNewBugRun }: FuzzSessionSummary): 
 }
 
 function injectionProgressLines(
-  moments: InjectionPointCounts,
+  injectionPoints: InjectionPointCounts,
   interrupted: boolean,
   style: Style,
 ): string[] {
-  const { command } = moments;
+  const { command } = injectionPoints;
   const rest = command === undefined || interrupted ? [] : [`To try all: ${style.strong(command)}`];
-  return [formatAsSentence(formatInjectionPointCounts(moments)), ...rest];
+  return [formatAsSentence(formatInjectionPointCounts(injectionPoints)), ...rest];
 }
 
 function sessionDetailLabels(summary: FuzzSessionSummary, head: FuzzSessionStartInfo): string[] {

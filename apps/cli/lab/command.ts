@@ -1,4 +1,4 @@
-// Declares `lab`, the command that tests a Raft written for the MIT course.
+// The options and help of `lab`.
 
 import { InvalidArgumentError } from '@commander-js/extra-typings';
 import {
@@ -11,7 +11,7 @@ import {
   type CoursePart,
   COURSE_PARTS,
   DEFAULT_LAB_RUNS,
-} from '../lab/options.ts';
+} from './options.ts';
 import {
   MAX_RUNS_FLAG_VALUE,
   outputOption,
@@ -66,7 +66,7 @@ export function addLabCommand({ program, host, onStatus }: CommandContext): void
     .addOption(outputOption())
     .addHelpText('after', LAB_HELP)
     .action(async (folder, typed) => {
-      const { labCommand } = await import('../lab/action.ts');
+      const { labCommand } = await import('./action.ts');
       onStatus(await labCommand(folder, typed, host));
     });
 }

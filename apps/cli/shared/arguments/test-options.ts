@@ -1,17 +1,15 @@
-// Declares `run` and `suite`, the commands that run tests.
+// The options that `run` and `suite` share.
 
 import { type Command, InvalidArgumentError, Option } from '@commander-js/extra-typings';
-import { plantedBugOption } from '../../system/common/clone.ts';
+import { plantedBugOption } from '../../../system/common/clone.ts';
 import {
   adapterOption,
   adapterTimeoutOption,
   builtInOption,
   editionOption,
   parseNonEmpty,
-  type CommandContext,
-  wholeNumberParser,
-} from '../shared/arguments/commander.ts';
-import { type SeedRange, TRACE_FORMS } from '../shared/common/run-options.ts';
+} from './commander.ts';
+import { type SeedRange, TRACE_FORMS } from '../common/run-options.ts';
 import {
   callsOutOption,
   noCauseOption,
@@ -27,77 +25,11 @@ import {
   withoutPowerCutsOption,
   reporterOption,
   OUTPUT_HELP,
-} from '../shared/arguments/shared-options.ts';
-import { suiteTopics } from '../shared/common/suite-topics.ts';
+} from './shared-options.ts';
 
-const RULE_COVERAGE_HELP = 'list each rule as on, waived or off, and why';
+export const RULE_COVERAGE_HELP = 'list each rule as on, waived or off, and why';
 
-const RUN_HELP = `
-A seed gives the same run every time. When it searches a folder, \`run\` skips the
-paths in that folder's .whitewaterignore.
-
-Examples:
-  whitewater run scenarios
-  whitewater run my-test.raft --seed random
-  whitewater run my-test.raft --seeds 1..10000
-  whitewater run my-test.raft:4 --trace
-  whitewater run 'scenarios/**/*.raft' --grep "split vote" --trace`;
-
-export function addRunCommand({ program, host, onStatus }: CommandContext): void {
-  const run = program
-    .command('run')
-    .description(
-      'Runs the tests in .raft files and explains each failure. PATH is a file, a folder to search, ' +
-        'a glob in quotes, or - for standard input. The default is the current folder. To run one ' +
-        'test, add any of its line numbers: my-test.raft:12',
-    )
-    .summary('run the tests in .raft files')
-    .argument('[path...]', '', ['.']);
-  addRunAndSuiteOptions(run, RULE_COVERAGE_HELP)
-    .option('-j, --jobs <count>', 'threads (default: 1)', wholeNumberParser(1, 256))
-    .addHelpText('after', RUN_HELP)
-    .action(async (paths, options, command) => {
-      const { runCommand } = await import('../shared/testing/run-tests.ts');
-      onStatus(await runCommand(paths, options, host, command));
-    });
-}
-
-const SUITE_HELP = `
-Without --adapter or whitewater.config.json, it tests the built-in Raft.
-With --bail and --watch, the last failures run first, and then the cheap tests.
-
-Examples:
-  whitewater suite --adapter ./my-adapter
-  whitewater suite elections commit --adapter ./my-adapter --seeds 1..20
-  whitewater suite --adapter ./my-adapter --grep "Figure 8" --trace
-  whitewater suite --adapter ./my-adapter --known known.json --update-known`;
-
-export function addSuiteCommand({ program, host, onStatus }: CommandContext): void {
-  const suite = program
-    .command('suite')
-    .description(
-      'Runs the bundled scenarios that every Raft must pass, and summarizes the results by topic. A test is inconclusive if the library cannot complete its setup.',
-    )
-    .summary('run the bundled test suite on a library')
-    .argument('[topic...]', 'such as elections, or one file: commit/figure-8.raft (default: all)');
-  addRunAndSuiteOptions(
-    suite,
-    `${RULE_COVERAGE_HELP}; also list the cases of the protocol that no node reached`,
-  )
-    .option('-j, --jobs <count>', 'threads (default: one for each core)', wholeNumberParser(1, 256))
-    .addHelpText(
-      'after',
-      ({ command }) =>
-        `\n${command.createHelp().boxWrap(`Topics: ${suiteTopics().join(', ')}`, 80)}\n${SUITE_HELP}`,
-    )
-    .action(async (topics, options, command) => {
-      const { suiteCommand } = await import('../suite/action.ts');
-      onStatus(await suiteCommand(topics, options, host, command));
-    });
-}
-
-/** Adds the options that `run` and `suite` share. */
-function addRunAndSuiteOptions(command: Command<[string[]]>, coverageHelp: string) {
+export function addRunAndSuiteOptions(command: Command<[string[]]>, coverageHelp: string) {
   return command
     .addOption(adapterOption())
     .addOption(builtInOption())

@@ -1,4 +1,4 @@
-// Declares `repl`, `check` and `fmt`, the commands that help to write tests.
+// The options and help of `repl`.
 
 import { plantedBugOption } from '../../system/common/clone.ts';
 import {
@@ -46,31 +46,7 @@ export function addReplCommand({ program, host, onStatus }: CommandContext): voi
     .addOption(knownBugsOption())
     .addHelpText('after', REPL_HELP)
     .action(async (file, options) => {
-      const { replCommand } = await import('../shared/repl/repl.ts');
+      const { replCommand } = await import('./action.ts');
       onStatus(await replCommand(file, options, host));
-    });
-}
-
-export function addCheckCommand({ program, host, onStatus }: CommandContext): void {
-  program
-    .command('check')
-    .description('check .raft files for errors without running them')
-    .argument('[path...]', 'files, folders, globs, or -', ['.'])
-    .option('--json', 'print one JSON object per line')
-    .action(async (paths, options) => {
-      const { checkFilesCommand } = await import('../check/action.ts');
-      onStatus(await checkFilesCommand(paths, options.json ?? false, host));
-    });
-}
-
-export function addFmtCommand({ program, host, onStatus }: CommandContext): void {
-  program
-    .command('fmt')
-    .description('format .raft files in place')
-    .argument('<path...>', 'files, folders, globs, or - for standard input')
-    .option('--check', 'list files that are not formatted, without changing them')
-    .action(async (paths, options) => {
-      const { formatCommand } = await import('../fmt/action.ts');
-      onStatus(await formatCommand(paths, options.check ?? false, host));
     });
 }

@@ -1,4 +1,4 @@
-// Declares `fuzz`, `merge` and `worker`, the commands of a fuzz session.
+// The options and help of `fuzz`.
 
 import { Option } from '@commander-js/extra-typings';
 import { plantedBugOption } from '../../system/common/clone.ts';
@@ -36,8 +36,8 @@ shrunk scenario and as a recorded run, and the next fuzz session tries the saved
 scenarios first. After Ctrl-C, the same command continues the fuzz session.
 
 With files or --suite, each run is one of those tests with one more fault, such
-as a crash or a lost message. The rarest moments come first. The tests' own
-assertions are off, and all rules are on.
+as a crash or a lost message. The rarest injection points come first. The tests'
+own assertions are off, and all rules are on.
 
 Profiles: clients, network, crash, disk, reconfiguration, clock, everything.
 
@@ -115,77 +115,7 @@ export function addFuzzCommand({ program, host, onStatus }: CommandContext): voi
     .addOption(stderrOutOption())
     .addHelpText('after', FUZZ_HELP)
     .action(async (files, typed) => {
-      const { fuzzCommand } = await import('../fuzz/action.ts');
+      const { fuzzCommand } = await import('./action.ts');
       onStatus(await fuzzCommand({ ...typed, files }, host));
-    });
-}
-
-const MERGE_HELP = `
-The totals, hash, bugs and exit status are those of the same fuzz session on one
-machine. To see what happened in each bug, pass the flags that told the shards
-what to test, such as --adapter and --known. whitewater.config.json counts as
-those flags; to merge where its adapter is not built, add --built-in.
-
-Examples:
-  whitewater merge shard-1 shard-2 --out merged
-  whitewater merge downloads --adapter ./my-adapter --reporter markdown`;
-
-export function addMergeCommand({ program, host, onStatus }: CommandContext): void {
-  program
-    .command('merge')
-    .description('combine the shards of a fuzz session')
-    .argument('<folder...>', 'the --out folders of `fuzz --shard`, or a folder above them')
-    .addOption(adapterOption())
-    .addOption(builtInOption())
-    .option('--out <folder>', 'where to save bugs', parseNonEmpty, 'whitewater-out')
-    .addOption(htmlOption())
-    .addOption(verboseOption())
-    .addOption(adapterTimeoutOption())
-    .addOption(plantedBugOption())
-    .option('--json', 'print one JSON object per line')
-    .addOption(reporterOption())
-    .addOption(outputOption())
-    .addOption(noCauseOption())
-    .addOption(failOnOption('what the shards used'))
-    .addOption(waiveOption())
-    .addOption(knownBugsOption())
-    .addOption(updateKnownBugsOption())
-    .addHelpText('after', MERGE_HELP)
-    .action(async (folders, typed) => {
-      const { mergeCommand } = await import('../merge/action.ts');
-      onStatus(await mergeCommand(folders, typed, host));
-    });
-}
-
-const WORKER_HELP = `
-A worker serves every \`fuzz --queue\` that has its version of Whitewater and
-tests the same code. For that, an adapter must be in whitewater.config.json,
-with its "sources". Start and stop a worker at any time. It needs the packages
-bullmq and ioredis.
-
-Examples:
-  whitewater worker --queue redis://queue.example`;
-
-export function addWorkerCommand({ program, host, onStatus }: CommandContext): void {
-  program
-    .command('worker')
-    .description('take fuzz runs from a Redis queue and execute them')
-    .addOption(queueOption('the Redis server'))
-    .addOption(queueTimeoutOption('as for `fuzz`; a job’s lock lasts a sixth of this time'))
-    .option(
-      '-j, --jobs <count>',
-      'processes (default: one for each core)',
-      wholeNumberParser(1, 256),
-    )
-    .addOption(adapterOption())
-    .addOption(builtInOption())
-    .addOption(adapterTimeoutOption())
-    .addOption(plantedBugOption())
-    .option('--json', 'print one JSON object per line')
-    .addOption(stderrOutOption())
-    .addHelpText('after', WORKER_HELP)
-    .action(async (typed) => {
-      const { workerCommand } = await import('../worker/action.ts');
-      onStatus(await workerCommand(typed, host));
     });
 }

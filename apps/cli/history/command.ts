@@ -1,4 +1,4 @@
-// Declares `history`, the command that checks client histories from other systems.
+// The options and help of `history`.
 
 import { type CommandContext, wholeNumberParser } from '../shared/arguments/commander.ts';
 
@@ -37,7 +37,7 @@ export function addHistoryCommand({ program, host, onStatus }: CommandContext): 
     .option('--json', 'print one JSON object per line')
     .addHelpText('after', HISTORY_HELP)
     .action(async (paths, options) => {
-      const { historyCommand } = await import('../history/action.ts');
+      const { historyCommand } = await import('./action.ts');
       onStatus(await historyCommand(paths, options, host));
     });
 }

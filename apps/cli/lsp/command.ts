@@ -1,4 +1,4 @@
-// Declares `lsp`, the command that starts the language server.
+// The options and help of `lsp`.
 
 import { Option } from '@commander-js/extra-typings';
 import type { CommandContext } from '../shared/arguments/commander.ts';
@@ -22,7 +22,7 @@ export function addLspCommand({ program, host, onStatus }: CommandContext): void
     .addOption(new Option('--clientProcessId <id>').hideHelp())
     .addHelpText('after', LSP_HELP)
     .action(async (typed) => {
-      const { lspCommand } = await import('../lsp/action.ts');
+      const { lspCommand } = await import('./action.ts');
       onStatus(await lspCommand(typed, host));
     });
 }
