@@ -20,8 +20,11 @@ import { describeTestForMatching } from '../bugs/known/own-tests.ts';
 import { defaultEditionForFile, findEnclosingProject } from '../system/project/project-search.ts';
 import type { EngineOptions, BareEngine } from '../system/runs/engine.ts';
 
-/** The engine of a command. Its list of known bugs reruns scenarios on the bare engine. */
-export interface Engine extends BareEngine {
+/**
+ * The engine of a command. Its list of known bugs reruns scenarios on the bare engine. Disposing of it ends
+ * its adapter's process.
+ */
+export interface Engine extends BareEngine, Disposable {
   /** With `--known`, on the main thread. */
   readonly known?: KnownBugList;
 }
@@ -54,8 +57,10 @@ export async function loadEngine(
 ): Promise<Engine> {
   const { failOn, waive, stage } = options;
   // The scenarios of known bugs run on `plain`, which has no waivers, because a waiver fixes no bug.
-  const plain = await loadPlainEngine(options, folder, isStopped);
+  using untilLoaded = new DisposableStack();
+  const plain = untilLoaded.use(await loadPlainEngine(options, folder, isStopped));
   const list = await loadKnownBugs(plain, options, folder, signal);
+  untilLoaded.move();
   const { patterns } = list;
   const knownFor = patterns && ((test?: TestCase) => knownBugsApplyingTo(patterns, folder, test));
   const parseFile: Engine['parseFile'] = (path, text, files, limits, above) => {
@@ -85,18 +90,13 @@ async function loadKnownBugs(
   const { known: file, updateKnown = false, verifiesLater = false, patterns } = options;
   if (patterns !== undefined) return { patterns };
   if (file === undefined && !updateKnown) return {};
-  try {
-    if (file === undefined)
-      throw new UsageError('--update-known needs the file to write', 'add --known known.json');
-    const { KnownBugList } = await import('../bugs/known/list.ts');
-    const known = new KnownBugList(file, options, engine, folder);
-    if (updateKnown) await known.beginUpdate(signal);
-    else if (!verifiesLater) await known.verify(signal);
-    return { patterns: known.patterns, known };
-  } catch (error) {
-    engine.raft?.end();
-    throw error;
-  }
+  if (file === undefined)
+    throw new UsageError('--update-known needs the file to write', 'add --known known.json');
+  const { KnownBugList } = await import('../bugs/known/list.ts');
+  const known = new KnownBugList(file, options, engine, folder);
+  if (updateKnown) await known.beginUpdate(signal);
+  else if (!verifiesLater) await known.verify(signal);
+  return { patterns: known.patterns, known };
 }
 
 /** The known bugs that apply to a run. `test` is absent for a random run. */
@@ -136,6 +136,7 @@ async function loadPlainEngine(
     ...(service && { service: service.name }),
     ...(bug !== undefined && { plantedBug: basename(resolve(folder, bug)) }),
     searchesCause: tested.cause !== false,
+    [Symbol.dispose]: () => raft?.end(),
   };
 }
 

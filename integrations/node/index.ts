@@ -7,7 +7,7 @@ import {
   type ScenarioOptions,
   type ScenarioResult,
 } from '../../api/index.ts';
-import { openAdapter } from '../../apps/system/adapter/command.ts';
+import { type DisposableAdapter, openAdapter } from '../../apps/system/adapter/command.ts';
 import { createConfinedFileReader, displayPathOf } from '../../apps/system/files/port.ts';
 import { readText } from '../../apps/system/files/read.ts';
 import { hasStatementChecksum } from '../../apps/system/files/seal.ts';
@@ -34,10 +34,13 @@ export interface FileOptions<Machine = unknown> extends Omit<
 }
 
 /**
- * Starts a program that runs another Raft implementation, for the `adapter` of clusters and scenarios. `end` ends it.
+ * Starts a program that runs another Raft implementation, for the `adapter` of clusters and scenarios. `end` ends it, and so does `using`.
  * `timeout` is in seconds, 30 by default. Errors: throws an `Error` if the program does not say what it is.
  */
-export function startAdapter(command: Command, { timeout }: { readonly timeout?: number } = {}) {
+export function startAdapter(
+  command: Command,
+  { timeout }: { readonly timeout?: number } = {},
+): DisposableAdapter {
   return openAdapter({ adapter: command, adapterTimeout: timeout });
 }
 
@@ -67,24 +70,19 @@ export function runFile<Machine>(path: string, options: FileOptions<Machine> = {
   // A saved failure keeps the stage at which it was found.
   const stage = rest.stage ?? (hasStatementChecksum(read.text) ? undefined : project?.stage?.value);
   const command = isCommand(adapter) ? adapter : project?.adapter;
-  const started =
+  using started =
     command === undefined
       ? undefined
       : withHintsInErrors(() => openAdapter({ adapter: command, project }));
-  let result: ScenarioResult;
-  try {
-    const raft = isCommand(adapter) ? started : (started ?? adapter);
-    result = runScenario(read.text, {
-      ...rest,
-      name,
-      files,
-      ...(edition && { edition }),
-      ...(stage && { stage }),
-      ...(raft !== undefined && { adapter: raft }),
-    });
-  } finally {
-    started?.end();
-  }
+  const raft = isCommand(adapter) ? started : (started ?? adapter);
+  const result = runScenario(read.text, {
+    ...rest,
+    name,
+    files,
+    ...(edition && { edition }),
+    ...(stage && { stage }),
+    ...(raft !== undefined && { adapter: raft }),
+  });
   if (files.refusals.length === 0) return result;
   return { ...result, report: [...files.refusals, result.report].join('\n') };
 }

@@ -126,7 +126,14 @@ export function engineWith(story: Story, advance?: () => boolean): Engine {
   const start = (test: TestCase, settings: RunSettings) =>
     new StoryRun(test, settings, story, advance);
   const runner = Object.assign(new FuzzRunner(), { start });
-  return { parseFile, renderDiagnostic, formatSource, runner, searchesCause: false };
+  return {
+    parseFile,
+    renderDiagnostic,
+    formatSource,
+    runner,
+    searchesCause: false,
+    [Symbol.dispose]: () => undefined,
+  };
 }
 
 /** Ticks of a made-up run. */

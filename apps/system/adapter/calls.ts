@@ -52,11 +52,10 @@ export function createAdapterCallSaver(
         problem ??= error as UsageError;
       }
     };
-    const raft = openAdapter({ adapter, adapterTimeout, withoutPowerCuts, onCalls });
-    const { test, seed } = await runToEnd(start(raft), host.interrupted, {}).finally(() => {
-      raft.end();
-      opened.close();
-    });
+    using raft = openAdapter({ adapter, adapterTimeout, withoutPowerCuts, onCalls });
+    const { test, seed } = await runToEnd(start(raft), host.interrupted, {}).finally(() =>
+      opened.close(),
+    );
     if (problem !== undefined) throw problem;
     if (host.interrupted.aborted) return;
     host.err.write(

@@ -31,15 +31,22 @@ export interface AdapterOptions {
   readonly project?: Project | undefined;
 }
 
+/** An adapter whose process `using` ends. `Adapter` also runs in browsers that lack `Symbol.dispose`. */
+export class DisposableAdapter extends Adapter implements Disposable {
+  [Symbol.dispose](): void {
+    this.end();
+  }
+}
+
 /**
- * Starts an adapter, which runs until its `end` is called or this process exits. `isStopped` is
+ * Starts an adapter, which runs until it is ended or disposed of, or this process exits. `isStopped` is
  * polled while an answer is late. Errors: a `UsageError` if the adapter cannot be started or does
  * not answer `hello` properly.
  */
 export function openAdapter(
   options: AdapterOptions & AdapterProcessOptions,
   isStopped?: () => boolean,
-): Adapter {
+): DisposableAdapter {
   try {
     return startAdapter(options, isStopped);
   } catch (error) {
@@ -57,7 +64,7 @@ function startAdapter(
     ...processOptions
   }: AdapterOptions & AdapterProcessOptions,
   isStopped?: () => boolean,
-): Adapter {
+): DisposableAdapter {
   const words = typeof adapter === 'string' ? splitCommandIntoWords(adapter) : adapter;
   const { isDebugged = false } = processOptions;
   const command = isDebugged ? withDebuggerFlag(words) : words;
@@ -65,7 +72,7 @@ function startAdapter(
   const cwd = project?.folder;
   dropStaleBytecodeForCommand(words, cwd);
   try {
-    const opened = new Adapter(
+    const opened = new DisposableAdapter(
       () =>
         new AdapterProcess(command, silenceMs, isStopped, {
           onWarning: warnOnce,

@@ -4,7 +4,14 @@
 // Everywhere else, a relay thread (relay.js) reads ordinary pipes for us.
 
 import { spawn, spawnSync } from 'node:child_process';
-import { closeSync, constants, mkdtempSync, openSync, readSync, rmSync, writeSync } from 'node:fs';
+import {
+  closeSync,
+  constants,
+  mkdtempDisposableSync,
+  openSync,
+  readSync,
+  writeSync,
+} from 'node:fs';
 import type { Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -44,30 +51,26 @@ export function startAdapterGuardOnNamedPipes(
   isDebugged: boolean,
 ): AdapterPipes | null {
   if (process.platform !== 'linux') return null;
-  const folder = mkdtempSync(join(tmpdir(), 'whitewater-'));
-  try {
-    const [input, output] = [join(folder, 'in'), join(folder, 'out')];
-    if (spawnSync('mkfifo', [input, output], { stdio: 'ignore' }).status !== 0) return null;
-    const [stdin, to] = openNamedPipe(input, constants.O_NONBLOCK);
-    const [from, stdout] = openNamedPipe(output);
-    const guard = spawn(process.execPath, guardWords, {
-      stdio: ['pipe', stdout, isDebugged ? 'inherit' : 'ignore', stdin],
-      env: guardEnvironment(isDebugged),
-    });
-    guard.unref();
-    (guard.stdin as Socket).unref();
-    closeSync(stdin);
-    closeSync(stdout);
-    return {
-      write: (bytes, at, length) => writeSync(to, bytes, at, length),
-      read: (into, at, length) => readSync(from, into, at, length, null),
-      endInput: () => closeSync(to),
-      kill: () => guard.kill('SIGUSR2'),
-      close: () => closeSync(from),
-    };
-  } finally {
-    rmSync(folder, { recursive: true });
-  }
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'whitewater-'));
+  const [input, output] = [join(folder.path, 'in'), join(folder.path, 'out')];
+  if (spawnSync('mkfifo', [input, output], { stdio: 'ignore' }).status !== 0) return null;
+  const [stdin, to] = openNamedPipe(input, constants.O_NONBLOCK);
+  const [from, stdout] = openNamedPipe(output);
+  const guard = spawn(process.execPath, guardWords, {
+    stdio: ['pipe', stdout, isDebugged ? 'inherit' : 'ignore', stdin],
+    env: guardEnvironment(isDebugged),
+  });
+  guard.unref();
+  (guard.stdin as Socket).unref();
+  closeSync(stdin);
+  closeSync(stdout);
+  return {
+    write: (bytes, at, length) => writeSync(to, bytes, at, length),
+    read: (into, at, length) => readSync(from, into, at, length, null),
+    endInput: () => closeSync(to),
+    kill: () => guard.kill('SIGUSR2'),
+    close: () => closeSync(from),
+  };
 }
 
 /**
