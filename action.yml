@@ -73,14 +73,12 @@ runs:
         {
           echo "name=${words%-}-$(sum "$job $BUILD $ADAPTER")"
           echo "folder=$(cd "$FOLDER" && pwd)"
-          if [[ $FOLDER -ef . ]]; then echo top=true; fi
           echo "any_adapter=$any_adapter"
           echo "any_build=$any_build"
           echo "this_build=$any_build$(sum "$BUILD")-"
         } >>"$GITHUB_OUTPUT"
     # Scenarios that failed before are run first. The job's newest cache outlasts an edit of `build` or `adapter`.
-    - id: newest
-      if: ${{ inputs.cache == 'true' }}
+    - if: ${{ inputs.cache == 'true' }}
       uses: actions/cache/restore@v5
       with:
         path: ${{ steps.job.outputs.folder }}/whitewater-out
@@ -89,8 +87,7 @@ runs:
           ${{ steps.job.outputs.any_build }}
           ${{ steps.job.outputs.any_adapter }}
     # Calls of a reusable workflow may differ only in `build`, and then the newest is another's. The last key is that of 0.6.0.
-    - id: own
-      if: ${{ inputs.cache == 'true' }}
+    - if: ${{ inputs.cache == 'true' }}
       uses: actions/cache/restore@v5
       with:
         path: ${{ steps.job.outputs.folder }}/whitewater-out
@@ -98,13 +95,6 @@ runs:
         restore-keys: |
           ${{ steps.job.outputs.this_build }}
           whitewater-${{ steps.job.outputs.name }}-
-    # The cache of 0.5.0. A cache is found only by the path that saved it, letter for letter, so this key matches no later one.
-    - uses: actions/cache/restore@v5
-      if: ${{ inputs.cache == 'true' && steps.job.outputs.top == 'true' && !steps.newest.outputs.cache-matched-key && !steps.own.outputs.cache-matched-key }}
-      with:
-        path: whitewater-out
-        key: whitewater-${{ github.run_id }}-${{ github.run_attempt }}
-        restore-keys: whitewater-
     - run: bash "$GITHUB_ACTION_PATH/integrations/github/test-adapter.sh" "$ADAPTER" "$MINUTES" "$BUILD" "$KNOWN"
       shell: bash
       working-directory: ${{ steps.job.outputs.folder }}

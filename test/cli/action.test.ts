@@ -43,12 +43,10 @@ describe.skipIf(process.platform === 'win32')('the action', () => {
     expect(used.flatMap((step) => step.with.name ?? [])).toEqual(Object.values(outputs));
   });
 
-  slow.test('restores a cache of 0.6.0, or else one of 0.5.0', async () => {
+  slow.test('restores a cache of 0.6.0', async () => {
     const shell = repository();
-    const of5 = { key: 'whitewater-3-1', path: 'whitewater-out' };
     const of6 = { key: `whitewater-${NAME}-4-1`, path: shell.path('whitewater-out') };
-    expect((await ran(shell, {}, [of5])).restored).toEqual([of5.key]);
-    expect((await ran(shell, {}, [of5, of6])).restored).toEqual([of6.key]);
+    expect((await ran(shell, {}, [of6])).restored).toEqual([of6.key]);
   });
 
   slow.test('keeps its cache after an edit, and shares none within a matrix', async () => {
@@ -66,10 +64,7 @@ describe.skipIf(process.platform === 'win32')('the action', () => {
     'with `cache: false`, restores and saves no cache, but uploads its artifacts',
     async () => {
       const shell = repository();
-      const caches = [
-        ...(await ran(shell)).caches,
-        { key: 'whitewater-3-1', path: 'whitewater-out' },
-      ];
+      const { caches } = await ran(shell);
       const { used, status } = await ran(shell, { cache: 'false' }, caches);
       expect(status).toBe(0);
       expect(used.map(({ uses }) => uses.split('@')[0])).toEqual([
