@@ -12,7 +12,7 @@ function adapterWith(after: string, before = ''): string {
   const folder = folderWith({
     'adapter.mjs': `
       import { createAdapter } from '${ADAPTER}adapter.mjs';
-      import { serve } from '${ADAPTER}protocol.mjs';
+      import { serve } from '${ADAPTER}kit/plain.mjs';
       const adapter = createAdapter();
       serve((call) => { ${before}; const answer = adapter(call); ${after}; return answer; });`,
   });

@@ -11,7 +11,6 @@ import { checkExpress } from './server.ts';
 import type { Shell } from './shell.ts';
 import { afterStep } from '../../tools/kits/steps.ts';
 import { checkThrow, plantThrow } from './thrown.ts';
-import { checkUpdates } from './updates.ts';
 
 const PASSED = /✓ a planted fault/;
 
@@ -64,7 +63,6 @@ export async function checkSteps(language: string, shell: Shell): Promise<void> 
     await project.run(`whitewater fuzz ${options} --runs 50 --seed 1`);
   }
   if (language === 'typescript') await checkExpress(shell);
-  await checkUpdates(language, shell);
 }
 
 interface Written {

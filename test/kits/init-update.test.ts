@@ -1,4 +1,4 @@
-// `whitewater init --update`, and the warning that leads to it. test/install/ builds updated projects.
+// `whitewater init --update`, and the warning about a server kit. tools/released/ runs updated projects.
 
 import { execFileSync } from 'node:child_process';
 import {
@@ -16,9 +16,15 @@ import { join } from 'node:path';
 import { globSync } from 'tinyglobby';
 import { describe, expect, test } from 'vitest';
 import { checkInstalledKits } from '../../apps/cli/init/check-kits.ts';
-import { shortTextChecksum, isKitPath, type KitManifest } from '../../apps/cli/init/kit.ts';
+import {
+  checksumsOfTexts,
+  isKitPath,
+  type KitManifest,
+  kitManifestPath,
+  shortTextChecksum,
+} from '../../apps/cli/init/kit.ts';
 import { withServerExample, KIT_LANGUAGES } from '../../apps/cli/init/languages.ts';
-import { newProjectFiles } from '../../apps/cli/init/project.ts';
+import { newProjectFiles, TOP_LEVEL_LAYOUT } from '../../apps/cli/init/project.ts';
 import { PROJECT_FILE_NAME } from '../../apps/system/files/users-work.ts';
 import { packageRoot, packageVersion } from '../../apps/system/common/version.ts';
 import { start } from '../cli/built-command.ts';
@@ -26,16 +32,11 @@ import { folderWith, hostIn, whitewater } from '../cli/surroundings.ts';
 import { CAN_LINK, IS_WINDOWS } from '../platform.ts';
 import { slow } from '../setup/tier.ts';
 import { needsUnix } from '../setup/unix.ts';
-import { oldProjects } from './old-projects.ts';
 
 type Files = Readonly<Record<string, string>>;
 
-const OLD = oldProjects();
 const STAMP = 'kit/whitewater-kit.json';
 
-const old = (language: string, release: string, kind = 'library'): Files =>
-  OLD.find((one) => one.language === language && one.release === release && one.kind === kind)!
-    .files;
 const today = (name: string): Files => Object.fromEntries(newProjectFiles(KIT_LANGUAGES[name]));
 const update = (folder: string, ...words: string[]) =>
   whitewater(folder, ['init', '--update', ...words]);
@@ -43,8 +44,37 @@ const changed = (files: Files, change: (text: string) => string): Files =>
   Object.fromEntries(Object.entries(files).map(([file, text]) => [file, change(text)]));
 const only = (files: Files, isKept: (file: string) => boolean): Files =>
   Object.fromEntries(Object.entries(files).filter(([file]) => isKept(file)));
-const withoutFailOnWarning = (err: string): string =>
-  err.replace(/^warning: if your adapter .*\n/, '');
+const inFolder = (below: string, files: Files): Files =>
+  Object.fromEntries(Object.entries(files).map(([file, text]) => [`${below}/${file}`, text]));
+
+/** A project whose kit differs from today's in every file, and has none of the paths in `lacking`. */
+function older(name: string, lacking = /^$/, files = today(name), below = ''): Files {
+  const language = KIT_LANGUAGES[name];
+  const stampFile = kitManifestPath(language);
+  const prefix = below && `${below}/`;
+  const isKit = (file: string): boolean => isKitPath(language, file.slice(prefix.length));
+  const kit = Object.entries(only(files, isKit))
+    .map(([file, text]) => [file.slice(prefix.length), `${text}\n`] as const)
+    .filter(([file]) => file !== stampFile && !lacking.test(file));
+  const stamp: KitManifest = {
+    kit: language.folder,
+    release: '1.1.0',
+    files: checksumsOfTexts(kit),
+  };
+  const all = [...kit, [stampFile, JSON.stringify(stamp)]];
+  return {
+    ...only(files, (file) => !isKit(file)),
+    ...Object.fromEntries(all.map(([file, text]) => [prefix + file, text])),
+  };
+}
+
+/** The project that `init --server` wrote in a release. */
+function serverProjectOf(release: string, name: string): Files {
+  const folder = folderWith({});
+  const archive = `fixtures/released/${release}/server-projects.tar.gz`;
+  execFileSync('tar', ['xzf', archive, '-C', folder, `server-projects/${name}`]);
+  return filesIn(join(folder, 'server-projects', name));
+}
 
 function filesIn(cwd: string): Files {
   const files = globSync('**', { cwd, dot: true });
@@ -66,32 +96,34 @@ async function refusal(files: Files, ...words: string[]): Promise<string> {
   return err;
 }
 
-slow.test.each(
-  OLD.filter(({ release, language }) => release !== '0.5.0' || /go|typescript/.test(language)),
-)(
-  '$language of $release gets today’s kit, also with CRLF: $kind',
-  async ({ language: name, kind, files }) => {
-    const before = changed(files, (text) => text.replaceAll('\n', '\r\n'));
-    const folder = folderWith(before);
-    const { status, err } = await update(folder);
-    expect([status, withoutFailOnWarning(err)]).toEqual([0, '']);
+const LAYOUTS = [
+  TOP_LEVEL_LAYOUT,
+  { below: '', readme: 'ADAPTER.md' },
+  { below: 'whitewater-adapter', readme: 'README.md' },
+];
 
-    const language = kind.startsWith('server')
-      ? withServerExample(KIT_LANGUAGES[name])!
-      : KIT_LANGUAGES[name];
-    const below = kind.endsWith('subfolder') ? 'whitewater-adapter' : '';
-    const readme = kind.endsWith('README') ? 'ADAPTER.md' : 'README.md';
-    const fresh = Object.fromEntries(newProjectFiles(language, 'linux', { below, readme }));
+slow.test.each(
+  Object.entries(KIT_LANGUAGES).flatMap(([name, library]) =>
+    [library, withServerExample(library) ?? []]
+      .flat()
+      .flatMap((language) =>
+        LAYOUTS.map((layout) => ({ name, language, layout, edit: language.programs[0].edit })),
+      ),
+  ),
+)(
+  'a project with $edit gets today’s kit for $name, also with CRLF: $layout',
+  async ({ name, language, layout }) => {
+    const fresh = Object.fromEntries(newProjectFiles(language, 'linux', layout));
+    const before = changed(older(name, /^$/, fresh, layout.below), (text) =>
+      text.replaceAll('\n', '\r\n'),
+    );
+    const folder = folderWith(before);
+    expect(await update(folder)).toMatchObject({ status: 0, err: '' });
+
     const isKit = (file: string) => isKitPath(language, file.replace('whitewater-adapter/', ''));
     const after = filesIn(folder);
     expect(only(after, (file) => !isKit(file))).toEqual(only(before, (file) => !isKit(file)));
-    expect(changed(only(after, isKit), (text) => text.replaceAll('\r\n', '\n'))).toEqual({
-      ...only(fresh, isKit),
-      ...('protocol.mjs' in files && {
-        'protocol.mjs': expect.stringContaining("export * from './kit/plain.mjs'") as string,
-        [STAMP]: expect.stringContaining('"protocol.mjs"') as string,
-      }),
-    });
+    expect(only(after, isKit)).toEqual(only(fresh, isKit));
     expect(warningsIn(folder)).toBe('');
   },
 );
@@ -106,22 +138,23 @@ slow.describe('a built project', () => {
     expect(existsSync(join(cwd, outDir, below, 'kit/plain.mjs'))).toBe(true);
     return folder;
   };
-  const projects = [
-    ...OLD.filter(({ language, files }) => language === 'typescript' && PROJECT_FILE_NAME in files),
-    { release: 'today', kind: 'library', files: today('typescript') },
-  ].filter(({ kind }) => !kind.startsWith('server') && !kind.endsWith('README'));
 
-  slow.test.each(projects)('of $release keeps tsc’s copy of the kit: $kind', async (project) => {
-    const below = project.kind.endsWith('subfolder') ? 'whitewater-adapter' : '';
-    const folder = built({ 'package.json': '{}', ...project.files }, below);
-    const output = filesIn(join(folder, below, 'dist'));
-    const { status, out, err } = await update(folder, '--json');
-    expect([status, withoutFailOnWarning(err)]).toEqual([0, '']);
-    expect(JSON.parse(out)).toMatchObject({ kits: [{ folder: join(folder, below) }] });
-    expect(filesIn(join(folder, below, 'dist'))).toEqual(output);
-    const { adapter } = JSON.parse(project.files[PROJECT_FILE_NAME]) as { adapter: string };
-    expect(warningsIn(folder, adapter)).toBe('');
-  });
+  slow.test.each(['', 'whitewater-adapter'])(
+    'keeps tsc’s copy of the kit in "%s"',
+    async (below) => {
+      const layout = { ...TOP_LEVEL_LAYOUT, below };
+      const fresh = Object.fromEntries(newProjectFiles(KIT_LANGUAGES.typescript, 'linux', layout));
+      const files = older('typescript', /^$/, fresh, below);
+      const folder = built({ 'package.json': '{}', ...files }, below);
+      const output = filesIn(join(folder, below, 'dist'));
+      const { status, out, err } = await update(folder, '--json');
+      expect([status, err]).toEqual([0, '']);
+      expect(JSON.parse(out)).toMatchObject({ kits: [{ folder: join(folder, below) }] });
+      expect(filesIn(join(folder, below, 'dist'))).toEqual(output);
+      const { adapter } = JSON.parse(files[PROJECT_FILE_NAME]) as { adapter: string };
+      expect(warningsIn(folder, adapter)).toBe('');
+    },
+  );
 
   slow.test('may have any output folder, and is still refused if its kit was edited', async () => {
     const config = JSON.stringify({ adapter: 'node lib/src/adapter.js' });
@@ -133,7 +166,7 @@ slow.describe('a built project', () => {
 });
 
 test.skipIf(IS_WINDOWS)('a file of the kit keeps its mode', async () => {
-  const folder = folderWith(old('python', '0.6.0'));
+  const folder = folderWith(older('python'));
   chmodSync(join(folder, 'kit/plain.py'), 0o750);
   expect((await update(folder, '--json')).out).toContain('"kit/plain.py"');
   expect(statSync(join(folder, 'kit/plain.py')).mode & 0o777).toBe(0o750);
@@ -153,24 +186,6 @@ test.each(Object.keys(KIT_LANGUAGES))(
   },
 );
 
-test.each([
-  ['go', '0.5.0', 'FailOn: "convention"'],
-  ['go', '1.0.0', 'FailOn: "convention"'],
-  ['rust', '0.6.0', 'fail_on: Some(Evidence::Convention)'],
-  ['typescript', '1.0.0', "failOn: 'convention'"],
-])(
-  'replacing the kit for %s of %s, which named an older protocol, says once to declare `%s`',
-  async (name, release, declaration) => {
-    const folder = folderWith(old(name, release));
-    expect((await update(folder, '--json')).err).toContain(`add \`${declaration}\``);
-    expect((await update(folder)).err).toBe('');
-  },
-);
-
-test('replacing a kit that named no protocol itself gives no warning', async () => {
-  expect(await update(folderWith(old('python', '0.6.0')))).toMatchObject({ status: 0, err: '' });
-});
-
 test('every package that the Go kit imports is part of the kit', () => {
   const code = only(
     today('go'),
@@ -182,12 +197,12 @@ test('every package that the Go kit imports is part of the kit', () => {
   expect(KIT_LANGUAGES.go.kitFolders).toEqual(expect.arrayContaining(imported));
 });
 
-test('a stamp vouches for files that no table knows, and the user’s files in the kit stay', async () => {
+test('the files in a stamp are replaced or removed, and the user’s files in the kit stay', async () => {
   const files = { ...today('python'), 'kit/mine.py': 'mine', 'server/kit.py': 'mine' } as Files;
   const theirs = { 'kit/plain.py': 'older', 'kit/gone.py': 'gone' };
   const stamp: KitManifest = {
     kit: 'python',
-    release: '1.0.1',
+    release: '1.1.0',
     files: changed({ ...theirs, 'raft.py': files['raft.py'] }, shortTextChecksum),
   };
   const folder = folderWith({ ...files, ...theirs, [STAMP]: JSON.stringify(stamp) });
@@ -197,12 +212,9 @@ test('a stamp vouches for files that no table knows, and the user’s files in t
 
 describe('it stops, and changes nothing', () => {
   test.each([
-    ['go', '0.7.0', 'protocol/run.go'],
-    ['java', '0.9.0', 'threads/README.md'],
-    ['typescript', '0.5.0', 'protocol.mjs'],
-    ['c', 'today', 'kit/serve.c'],
-  ])('at an edit in %s of %s', async (name, release, file) => {
-    const files = release === 'today' ? today(name) : old(name, release);
+    ['an older kit', older('go'), 'protocol/run.go'],
+    ['today’s kit', today('c'), 'kit/serve.c'],
+  ])('at an edit in %s', async (_, files, file) => {
     expect(await refusal({ ...files, [file]: `${files[file]}// mine\n` })).toMatchSnapshot();
   });
 
@@ -214,7 +226,7 @@ describe('it stops, and changes nothing', () => {
       'a stamp that names a file outside the kit',
       {
         'protocol/whitewater-kit.json':
-          '{"kit":"go","release":"1.0.1","files":{"protocol/../main.go":""}}',
+          '{"kit":"go","release":"1.1.0","files":{"protocol/../main.go":""}}',
       },
     ],
     [
@@ -222,32 +234,38 @@ describe('it stops, and changes nothing', () => {
       { 'protocol/whitewater-kit.json': '{"kit":"go","release":"10.0.0","files":{}}' },
     ],
   ])('at %s', async (_, more) => {
-    const said = await refusal({ ...old('go', '0.6.0'), ...more });
+    const said = await refusal({ ...older('go', /^sockets\/|^protocol\/own\.go/), ...more });
     expect(said.replace(packageVersion(), 'TODAY')).toMatchSnapshot();
   });
 
   test('if a file is where a folder belongs', async () => {
-    expect(await refusal({ ...old('python', '0.6.0'), 'kit/server': 'mine' })).toContain(
+    expect(await refusal({ ...older('python', /^kit\/server\//), 'kit/server': 'mine' })).toContain(
       'your own code has: kit/server\n',
     );
   });
 
   test('while another update runs', async () => {
-    const files = { ...old('python', '0.6.0'), '.whitewater-update/pid': String(process.ppid) };
+    const files = { ...older('python'), '.whitewater-update/pid': String(process.ppid) };
     expect(await refusal(files)).toContain(`process ${process.ppid}`);
   });
 
   test.each(['', 'go', 'missing', 'cobol .', '--server'])('without a kit: "%s"', async (words) => {
-    const own = { 'protocol/run.go': 'mine', 'kit/__init__.py': '', 'protocol.mjs': 'mine' };
+    const own = { 'protocol/mine.go': 'mine', kit: 'mine' };
     expect(await refusal(own, ...words.split(' ').filter(Boolean))).toMatchSnapshot();
   });
 
-  test('at the Rust skeleton of 0.5.0', async () => {
-    expect(await refusal(old('rust', '0.5.0'))).toMatchSnapshot();
+  test.each(Object.keys(KIT_LANGUAGES))('at a kit for %s without a stamp', async (name) => {
+    const files = only(older(name), (file) => !file.endsWith('whitewater-kit.json'));
+    expect(await refusal(files)).toContain(`whitewater init ${name} whitewater-adapter\n`);
+  });
+
+  test('at a server project of 1.0.0', async () => {
+    const files = inFolder('whitewater-adapter', serverProjectOf('1.0.0', 'python'));
+    expect(await refusal(files)).toMatchSnapshot();
   });
 
   test.runIf(CAN_LINK)('at a link', async () => {
-    const folder = folderWith(old('python', '0.6.0'));
+    const folder = folderWith(older('python'));
     renameSync(join(folder, 'kit'), join(folder, 'shared'));
     symlinkSync('shared', join(folder, 'kit'));
     const before = filesIn(folder);
@@ -257,40 +275,43 @@ describe('it stops, and changes nothing', () => {
 });
 
 test('a kit that a formatter has changed is replaced once the named files are gone', async () => {
-  const folder = folderWith(changed(old('python', '0.9.0'), (text) => `${text}\n`));
-  for (const file of (await update(folder)).err.match(/kit\/[\w.]+/g)!) rmSync(join(folder, file));
+  const folder = folderWith(changed(older('python'), (text) => `${text}\n\n`));
+  for (const file of (await update(folder)).err.match(/kit\/[\w./]+/g)!) rmSync(join(folder, file));
   expect((await update(folder, 'py', '.')).status).toBe(0);
   expect(filesIn(folder)).toMatchObject(only(today('python'), (file) => file.startsWith('kit/')));
 });
 
 describe('the warning about a server kit', () => {
   slow.test.each(['go', 'python', 'typescript'])('is for %s of 1.0.0, even if edited', (name) => {
-    const files = old(name, '1.0.0', 'server');
+    const files = serverProjectOf('1.0.0', name);
     for (const some of [files, changed(files, (text) => `${text}\n`)])
-      expect(warningsIn(folderWith(some))).toMatch(/^warning: .*1\.0\.0.* init --update\n$/);
-    for (const some of [old(name, '0.9.0'), today(name)])
+      expect(warningsIn(folderWith(some))).toMatch(/^warning: .* your real files .* --server\n$/);
+    const library = only(files, (file) => !/server|sockets/.test(file));
+    const copied = only(today(name), (file) => !file.endsWith('whitewater-kit.json'));
+    for (const some of [library, serverProjectOf('1.1.0', name), today(name), copied])
       expect(warningsIn(folderWith(some))).toBe('');
     expect(warningsIn(join(packageRoot(), 'adapters', KIT_LANGUAGES[name].folder))).toBe('');
   });
 
   test.each(['whitewater-adapter', 'go', 'test/raft'])(
-    'has a command that updates %s',
+    'names %s, and a command that writes a kit without that fault',
     async (below) => {
-      const files = Object.entries(old('python', '1.0.0', 'server'));
-      const folder = folderWith(
-        Object.fromEntries(files.map(([file, text]) => [`${below}/${file}`, text])),
-      );
-      const adapter = `./${below}/bin/not-built`;
-      const { err } = await whitewater(folder, ['check-adapter', adapter]);
-      const words = /^warning: .*: whitewater (.*)/.exec(err)![1].split(' ');
-      expect((await whitewater(folder, words)).status).toBe(0);
-      expect(warningsIn(folder, adapter)).toBe('');
+      const files = inFolder(below, serverProjectOf('1.0.0', 'python'));
+      const folder = folderWith(files);
+      const { err } = await whitewater(folder, ['check-adapter', `./${below}/bin/not-built`]);
+      const [, named, command] = /^warning: the kit in (\S+) .*: whitewater (.*)/.exec(err)!;
+      expect(named).toBe(below);
+      const { out } = await whitewater(folder, [...command.split(' '), '--json']);
+      const written = (JSON.parse(out) as { folder: string }).folder;
+      expect(existsSync(join(written, 'server/adapter.py'))).toBe(true);
+      expect(warningsIn(written)).toBe('');
+      expect(filesIn(folder)).toMatchObject(files);
     },
   );
 });
 
 slow.describe('an interrupted update leaves the old kit whole', () => {
-  const files: Files = { ...old('go', '0.6.0'), 'protocol/mine.go': 'mine' };
+  const files: Files = { ...older('go', /^sockets\//), 'protocol/mine.go': 'mine' };
 
   /** Does something before a call of `node:fs`, in a real process. */
   async function interrupted(call: string, count: number, action: string) {

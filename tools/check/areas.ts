@@ -235,7 +235,6 @@ export const AREAS: readonly Area[] = [
   fixtures('go-servers', [], ci('go-servers')),
   fixtures('guesses', ['dsl/guesses.slow']),
   fixtures('histories', ['history/', 'cli/history']),
-  fixtures('kits', ['kits/']),
   fixtures('legal', [], ci('findings')),
   fixtures('masked', ['bugs/masked+slow']),
   fixtures('mutants', ['detection/planted-libraries/'], ci('mutants')),

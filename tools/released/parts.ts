@@ -1,7 +1,7 @@
 // The parts of the check. Each uses one kind of thing that users wrote or stored.
 
 import { spawnSync } from 'node:child_process';
-import { existsSync, renameSync, writeFileSync } from 'node:fs';
+import { existsSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { globSync } from 'tinyglobby';
 import type * as Fuzz from '../../fuzz/index.ts';
 import type * as Data from '../../apps/page-data/index.ts';
@@ -259,10 +259,12 @@ function withoutRepeats(user: Workspace, run: () => void): void {
 }
 
 function buildEtcd(user: Workspace): void {
-  // The Go kits before 0.8.0 exit at the field `stacks`, so their users are told to do this.
+  // The Go kits before 0.8.0 exit at the field `stacks`, so their users take the kit of a new `init`.
   if (!existsSync(user.path('adapters/go/protocol/stacks.go'))) {
-    const { status, stderr } = user.node(user.command, 'init', '--update', 'go', 'adapters/go');
-    if (status !== 0) throw new Error(`\`init --update\` fails: ${stderr}`);
+    const { status, stderr } = user.node(user.command, 'init', 'go', 'new-project');
+    if (status !== 0) throw new Error(`\`init\` fails: ${stderr}`);
+    rmSync(user.path('adapters/go/protocol'), { recursive: true });
+    renameSync(user.path('new-project/protocol'), user.path('adapters/go/protocol'));
   }
   const words = ['build', '-trimpath', '-buildvcs=false', '-o', user.path('etcd')];
   const options = { cwd: user.path('adapters/etcd'), encoding: 'utf8' } as const;

@@ -5,7 +5,6 @@ import { join, posix, resolve } from 'node:path';
 import { EXIT_STATUS, type ExitStatus, UsageError } from '../../system/common/exit.ts';
 import { type CommandHost, writeJson } from '../../system/common/host.ts';
 import { PROJECT_FILE_NAME } from '../../system/files/users-work.ts';
-import { DEFAULT_ADAPTER_FOLDER } from '../../system/project/project-search.ts';
 import { invocationCommandFor } from '../../system/common/started.ts';
 import { packageRoot } from '../../system/common/version.ts';
 import { printable } from '../../../sim/view/index.ts';
@@ -16,6 +15,7 @@ import {
   linesToAddToExistingFiles,
   linesToImportUserLibrary,
 } from './additions.ts';
+import { newProjectCommand } from './installed.ts';
 import {
   LANGUAGE_ALIASES,
   type KitLanguage,
@@ -91,7 +91,7 @@ export function initCommand(
   const kept = [...new Set([...all.keys(), '.gitignore'])].filter(isKept);
   const files = new Map([...all].filter(([file]) => !kept.includes(file)));
   const additions = linesToAddToExistingFiles(path, all, language, layout);
-  const hint = `name a new folder: ${commandName()} init ${name} ${freeAdapterFolderName(host.folder)}${server ? ' --server' : ''}`;
+  const hint = `name a new folder: ${newProjectCommand(name, server === true, host.folder)}`;
   writeProject({ path, shown: path === host.folder ? 'this folder' : folder }, files, hint);
 
   const tools = language.tools.map(checkBuildTool);
@@ -204,11 +204,4 @@ function serverUnsupportedError(message: string): UsageError {
     `type ${commandName()} init LANGUAGE --server, with one of: ${names.join(', ')}`,
     `in other languages, leave out --server, and give the Raft a transport: see ${SERVER_GUIDE_PATH}`,
   );
-}
-
-function freeAdapterFolderName(parent: string): string {
-  for (let count = 1; ; count++) {
-    const name = count === 1 ? DEFAULT_ADAPTER_FOLDER : `${DEFAULT_ADAPTER_FOLDER}-${count}`;
-    if (!existsSync(join(parent, name))) return name;
-  }
 }

@@ -4,23 +4,17 @@ import { existsSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { printable } from '../../../sim/view/index.ts';
 import { commandName, shellQuoted } from '../../command-line/index.ts';
-import { withForwardSlashes } from '../../system/files/port.ts';
+import { displayPathOf, withForwardSlashes } from '../../system/files/port.ts';
 import type { CommandHost } from '../../system/common/host.ts';
 import {
-  type InstalledKit,
-  isCompiledCopyOfKit,
-  findInstalledKit,
   candidateKitRoots,
+  isServerProject,
+  type KitPlace,
+  kitPlacesIn,
+  newProjectCommand,
 } from './installed.ts';
 import { kitManifestPath } from './kit.ts';
-import { type KitLanguage, KIT_LANGUAGES } from './languages.ts';
 import { rollBackKilledKitUpdate } from './swap.ts';
-
-/**
- * The only release whose server kits do not block access to real files, so that a server under test
- * can change the user's files and databases.
- */
-const RELEASE_WITHOUT_FILE_GUARD = '1.0.0';
 
 /**
  * Undoes an `init --update` that was killed, and warns of a server kit that lets the server change
@@ -28,29 +22,32 @@ const RELEASE_WITHOUT_FILE_GUARD = '1.0.0';
  */
 export function checkInstalledKits(adapter: string, host: CommandHost): void {
   const roots = candidateKitRoots(host.folder, adapter);
-  for (const root of roots) {
-    const warn = (problem: string): void => {
-      const folder = root === host.folder ? '' : ` ${shellQuoted(kitFolderArgument(root, host))}`;
-      host.err.write(
-        `warning: ${problem}; to replace it: ${commandName()} init --update${printable(folder)}\n`,
-      );
-    };
-    if (rollBackKilledKitUpdate(root)) warn('an update was cut off, so the old kit was put back');
-    const kits = Object.values(KIT_LANGUAGES).flatMap(
-      (language) => findKitWithoutFileGuard(root, language) ?? [],
+  const warn = (text: string): void => void host.err.write(`warning: ${printable(text)}\n`);
+  for (const root of roots.filter(rollBackKilledKitUpdate)) {
+    const folder = root === host.folder ? '' : ` ${shellQuoted(kitFolderArgument(root, host))}`;
+    warn(
+      `an update was cut off, so the old kit was put back; to replace it: ${commandName()} init --update${folder}`,
     );
-    if (kits.some((kit) => !isCompiledCopyOfKit(kit, roots, host.folder)))
-      warn(
-        `the server kit of ${RELEASE_WITHOUT_FILE_GUARD} lets a server under test change your real files and databases`,
-      );
+  }
+  for (const kit of kitPlacesIn(roots).filter(lacksFileGuard)) {
+    const where = kit.root === host.folder ? 'this folder' : displayPathOf(kit.root, host.folder);
+    const command = newProjectCommand(kit.name, isServerProject(kit), host.folder);
+    warn(
+      `the kit in ${where} lets a server under test change your real files and databases, and is too old to update; move your adapter into a new project: ${command}`,
+    );
   }
 }
 
-function findKitWithoutFileGuard(root: string, language: KitLanguage): InstalledKit | undefined {
+/** Whether a kit runs servers, but does not keep them from real files. Each kit with a manifest does. */
+function lacksFileGuard({ root, language }: KitPlace): boolean {
   const has = (file: string): boolean => existsSync(join(root, file));
-  if (language.server === undefined || !has(language.server.kitPart)) return undefined;
-  const kit = has(kitManifestPath(language)) ? undefined : findInstalledKit(root, language);
-  return kit?.release === RELEASE_WITHOUT_FILE_GUARD ? kit : undefined;
+  const { server } = language;
+  return (
+    server !== undefined &&
+    has(server.kitPart) &&
+    !has(server.fileGuard) &&
+    !has(kitManifestPath(language))
+  );
 }
 
 /**

@@ -102,11 +102,8 @@ function guideProjectFiles(name: GuideName): Map<string, string> {
     sources: GUIDE_LANGUAGE.sources,
     stage,
   };
-  const kit = [...readPackagedKit(GUIDE_LANGUAGE)].filter(
-    ([file]) => !GUIDE_LANGUAGE.shims?.includes(file),
-  );
   return new Map([
-    ...withKitManifest(GUIDE_LANGUAGE, kit),
+    ...withKitManifest(GUIDE_LANGUAGE, [...readPackagedKit(GUIDE_LANGUAGE)]),
     ['package.json', readPackagedFile('package.json')],
     ['tsconfig.json', readPackagedFile('tsconfig.json')],
     ['src/raft.ts', rewriteImportsForSrcFolder(readPackagedFile(raft))],

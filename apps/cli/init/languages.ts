@@ -87,8 +87,10 @@ export interface KitLanguage {
   readonly server?: Pick<ExampleAdapter, 'edit'> &
     Pick<KitLanguage, 'commands'> &
     Partial<Pick<KitLanguage, 'lacks'>> & {
-      /** A path that exists only in kits that can run servers. */
+      /** A file that exists only in kits that can run servers. */
       readonly kitPart: string;
+      /** A file of the kit's code that keeps a server from changing real files. */
+      readonly fileGuard: string;
     };
 }
 
@@ -141,7 +143,8 @@ export const KIT_LANGUAGES: Readonly<Record<string, KitLanguage>> = {
     ownSetUp: setupGoStepFor,
     server: {
       edit: 'server/adapter.go',
-      kitPart: 'sockets',
+      kitPart: 'sockets/process_unix.go',
+      fileGuard: 'sockets/guard.go',
       lacks: (platform) =>
         platform === 'win32'
           ? 'Linux or macOS, because it replaces the system calls of Unix'
@@ -237,7 +240,8 @@ export const KIT_LANGUAGES: Readonly<Record<string, KitLanguage>> = {
     setUp: "uses: actions/setup-python@v6\n  with: { python-version: '3.15' }",
     server: {
       edit: 'server/adapter.py',
-      kitPart: 'kit/server',
+      kitPart: 'kit/server/running.py',
+      fileGuard: 'kit/server/outside.py',
       commands: (below) => ({ adapter: `python3 ${posix.join(below, 'server/adapter.py')}` }),
     },
   },
@@ -265,11 +269,11 @@ export const KIT_LANGUAGES: Readonly<Record<string, KitLanguage>> = {
     sources: ['**/*.{ts,mts,cts,js,mjs,cjs}', '**/{package,tsconfig}*.json', '!**/dist'],
     kitFile: 'kit/plain.mjs',
     kitFolders: ['kit'],
-    shims: ['protocol.mjs'],
     ignored: ['node_modules/', 'dist/'],
     server: {
       edit: 'server/adapter.mjs',
-      kitPart: 'kit/server',
+      kitPart: 'kit/server/running.mjs',
+      fileGuard: 'kit/server/outside.mjs',
       commands: (below) => ({
         adapter: `node --experimental-vm-modules ${posix.join(below, 'server/adapter.mjs')}`,
       }),

@@ -9,11 +9,10 @@ import { readKitDocPages } from './pages.ts';
 
 /**
  * Matches the names that are not copied into a project: build outputs, the kits' tests and linter
- * settings, the code for `lab` and for the guides, and `protocol.mjs`, which only projects of
- * release 0.5.0 import.
+ * settings, and the code for `lab` and for the guides.
  */
 const NAMES_NOT_COPIED =
-  /^(\.(?!cargo$).*|target|bin|build|dist|node_modules|__pycache__|tests?|course|guides|.*_test\.go|ruff\.toml|lint-requirements\.txt|protocol\.mjs)$/;
+  /^(\.(?!cargo$).*|target|bin|build|dist|node_modules|__pycache__|tests?|course|guides|.*_test\.go|ruff\.toml|lint-requirements\.txt)$/;
 
 /** The kit's files and documentation pages, by path, without the examples. */
 export function readPackagedKit(language: KitLanguage): Map<string, string> {

@@ -64,8 +64,7 @@ export function newProjectFiles(
   const [onLinux] = withKitInSubfolder(below, language).programs;
   const config = { adapter, build, sources: language.sources };
   return new Map([
-    // If the kit is already installed, keep its files. Add only the example server, and the script
-    // that the project file's `build` command runs, which an older kit may lack.
+    // If the kit is already installed, keep its files. Add only the example server.
     ...applyKitLayout(
       usesServerExample(language)
         ? kitAndServerExampleFiles(language)
@@ -74,9 +73,7 @@ export function newProjectFiles(
       layout,
     ).filter(
       ([file]) =>
-        layout.isEdited !== true ||
-        file.startsWith(posix.join(below, EXAMPLE_SERVER_FOLDER)) ||
-        build?.endsWith(` ${file}`),
+        layout.isEdited !== true || file.startsWith(posix.join(below, EXAMPLE_SERVER_FOLDER)),
     ),
     ...(below === ''
       ? [['.gitignore', `${language.ignored.join('\n')}\n${GITIGNORE_OUTPUT_LINES}`] as const]

@@ -1,5 +1,6 @@
 // `whitewater init --update`: replaces a project's kit with this release's.
 
+import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { printable } from '../../../sim/view/index.ts';
 import { commandName } from '../../command-line/index.ts';
@@ -10,20 +11,17 @@ import { PROJECT_FILE_NAME } from '../../system/files/users-work.ts';
 import { packageVersion } from '../../system/common/version.ts';
 import { type InitOptions, resolveLanguageName } from './action.ts';
 import {
-  type InstalledKit,
-  isCompiledCopyOfKit,
-  isPathInFolder,
-  findInstalledKit,
   candidateKitRoots,
+  isPathInFolder,
+  isServerProject,
+  type KitPlace,
+  kitPlacesIn,
+  newProjectCommand,
 } from './installed.ts';
-import { readJsonObject } from './kit.ts';
+import { kitManifestPath, readJsonObject, readKitManifest } from './kit.ts';
 import { LANGUAGE_ALIASES, KIT_LANGUAGES } from './languages.ts';
 import { type KitFileChanges, replaceKitFilesAtomically, rollBackKilledKitUpdate } from './swap.ts';
-import { weakerFailOnWarning } from './update-fail-on.ts';
-import { planKitUpdate } from './update-plan.ts';
-import { readTextIfPossible } from './write.ts';
-
-type KitWithLanguageName = InstalledKit & { readonly name: string };
+import { type InstalledKit, planKitUpdate } from './update-plan.ts';
 
 /** Runs `init --update`. `words` are a language and a folder, and either can be left out. */
 export async function updateKitCommand(
@@ -47,7 +45,6 @@ export async function updateKitCommand(
   );
   const plans = kits.map((kit) => ({ kit, changes: planKitUpdate(kit, host.folder) }));
   for (const { kit, changes } of plans) {
-    const warning = weakerFailOnWarning(kit);
     if (!(await replaceKitFilesAtomically(kit.root, changes, host.interrupted))) {
       host.err.write(
         `whitewater: interrupted; the kit in ${folderNameForMessage(kit.root, host)} is unchanged\n`,
@@ -55,7 +52,6 @@ export async function updateKitCommand(
       return EXIT_STATUS.interrupted;
     }
     if (!json) host.out.write(formatKitUpdateSummary(kit, changes, host));
-    if (warning !== undefined) host.err.write(`warning: ${warning}\n`);
   }
   const updated = plans.map(({ kit, changes }) => ({
     language: kit.name,
@@ -77,38 +73,49 @@ function findKitsToUpdate(
   folder: string,
   named: string | undefined,
   host: CommandHost,
-): KitWithLanguageName[] {
+): InstalledKit[] {
   const { adapter } = readJsonObject(join(folder, PROJECT_FILE_NAME));
   const roots = candidateKitRoots(folder, typeof adapter === 'string' ? adapter : undefined).filter(
     (root) => isPathInFolder(root, folder),
   );
   for (const root of roots) rollBackKilledKitUpdate(root);
-  const kits = roots.flatMap((root) =>
-    (named === undefined ? Object.keys(KIT_LANGUAGES) : [named]).flatMap((name) => {
-      const kit = findInstalledKit(root, KIT_LANGUAGES[name], named !== undefined);
-      return kit === undefined || isCompiledCopyOfKit(kit, roots, folder) ? [] : { ...kit, name };
-    }),
-  );
+  const places = kitPlacesIn(roots).filter(({ name }) => named === undefined || name === named);
+  const kits = places.flatMap((place) => installedKitAt(place, host) ?? []);
   if (kits.length > 0) return kits;
-  if (
-    /pub trait Node\b[^]*pub struct Hello\b/.test(
-      readTextIfPossible(join(folder, 'src/lib.rs')) ?? '',
-    )
-  ) {
-    throw new UsageError(
-      'nothing was updated, because src/lib.rs looks like the Rust skeleton of 0.5.0, whose trait `Node` differs from the kit’s',
-      `your adapter still works as it is; to use the kit, type ${commandName()} init rust, and move your code there`,
-    );
-  }
+  // Only now, because a compiler's copy of a kit, as in `dist/kit`, has no manifest either.
+  const old = places.find(({ root, language }) => existsSync(join(root, language.kitFile)));
+  if (old !== undefined) throw tooOldKitError(old, host);
   throw new UsageError(
     `found no kit${named === undefined ? '' : ` for ${named}`} in ${folderNameForMessage(folder, host)}`,
     `name the folder that init wrote: ${commandName()} init --update LANGUAGE FOLDER`,
-    `to start a project: ${commandName()} init LANGUAGE`,
+    `to start a project, or to replace one of 1.0.0 or before: ${commandName()} init LANGUAGE`,
+  );
+}
+
+/** The kit that a manifest describes. Throws a `UsageError` if the manifest is damaged. */
+function installedKitAt(place: KitPlace, host: CommandHost): InstalledKit | undefined {
+  const path = join(place.root, kitManifestPath(place.language));
+  if (!existsSync(path)) return undefined;
+  const stamp = readKitManifest(path);
+  if (stamp !== undefined)
+    return stamp.kit === place.language.folder ? { ...place, stamp } : undefined;
+  throw new UsageError(
+    `nothing was updated, because the kit’s stamp is damaged: ${displayPathOf(path, host.folder)}`,
+    'restore it from version control',
+  );
+}
+
+function tooOldKitError(kit: KitPlace, host: CommandHost): UsageError {
+  const stamp = displayPathOf(join(kit.root, kitManifestPath(kit.language)), host.folder);
+  return new UsageError(
+    `nothing was updated, because the kit has no ${stamp}: a kit of 1.0.0 or before is too old to update`,
+    `move your adapter into a new project: ${newProjectCommand(kit.name, isServerProject(kit), host.folder)}`,
+    'if that file was only deleted, restore it from version control',
   );
 }
 
 function formatKitUpdateSummary(
-  { name, root }: KitWithLanguageName,
+  { name, root }: KitPlace,
   { written, removed }: KitFileChanges,
   host: CommandHost,
 ): string {
