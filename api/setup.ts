@@ -1,6 +1,6 @@
 // How a cluster begins: typed options, and the `cluster of` line with the same meaning.
 
-import type { AlwaysOn, Options } from '../core/index.ts';
+import type { Options } from '../core/index.ts';
 import { OPTION_NAMES, strictnessProblems } from '../dsl/index.ts';
 import {
   normalizeEditionName,
@@ -14,7 +14,7 @@ import { described, mustBeObject, withDefaults } from './arguments.ts';
 import { ownCodeOptions, type ServiceOptions } from './service.ts';
 
 /** Options of the Raft implementation. `DEFAULT_OPTIONS` of `whitewater/core` has the defaults. */
-export type RaftOptions = Partial<Omit<Options, 'memberAfterIndex' | 'memberAfterTerm' | AlwaysOn>>;
+export type RaftOptions = Partial<Omit<Options, 'memberAfterIndex' | 'memberAfterTerm'>>;
 
 /** How a cluster begins. */
 export interface ClusterOptions<Machine = unknown> extends ServiceOptions<Machine> {

@@ -116,14 +116,7 @@ export {
   type RoleKind,
   UNDRAWN,
 } from './node.ts';
-export {
-  ALWAYS_ON,
-  type AlwaysOn,
-  completeOptions,
-  DEFAULT_OPTIONS,
-  optionProblems,
-  type Options,
-} from './options.ts';
+export { completeOptions, DEFAULT_OPTIONS, optionProblems, type Options } from './options.ts';
 export {
   Bag,
   CORE_EVENT_KINDS,

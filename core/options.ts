@@ -1,15 +1,7 @@
 // The settings of a node. There is one for each choice that the literature leaves open.
 
-/** Behaviours that a program may ask for, but that every node has. */
-export const ALWAYS_ON = {
-  nonVoterBarrier: true,
-  leaveStaleSources: true,
-  steadyTransfers: true,
-} as const;
-export type AlwaysOn = keyof typeof ALWAYS_ON;
-
 /** A node's settings. Times are in ticks of the node's own clock. */
-export interface Options extends Partial<typeof ALWAYS_ON> {
+export interface Options {
   /**
    * The shortest time without a leader before an election. For this long, a node also trusts its
    * leader. At least 1. Source: 5.2.
@@ -110,9 +102,6 @@ export function completeOptions(given: Partial<Options>): Options {
     leaseDriftPercent: given.leaseDriftPercent ?? rest.leaseDriftPercent,
     maxLeaderTicks: given.maxLeaderTicks ?? rest.maxLeaderTicks,
     memberAfterIndex: given.memberAfterIndex ?? rest.memberAfterIndex,
-    nonVoterBarrier: given.nonVoterBarrier ?? true,
-    leaveStaleSources: given.leaveStaleSources ?? true,
-    steadyTransfers: given.steadyTransfers ?? true,
     ...(given.memberAfterTerm !== undefined && { memberAfterTerm: given.memberAfterTerm }),
   };
 }
@@ -140,8 +129,6 @@ export function optionProblems(options: Options): readonly string[] {
   whole('maxLeaderTicks', 0);
   whole('memberAfterIndex', 0);
   if (options.memberAfterTerm !== undefined) whole('memberAfterTerm', 0);
-  for (const name of Object.keys(ALWAYS_ON) as AlwaysOn[])
-    if ((options[name] as unknown) === false) problems.push(`${name} cannot be turned off`);
   if (options.leaseDriftPercent > 99) {
     problems.push(`leaseDriftPercent must be at most 99 (got ${options.leaseDriftPercent})`);
   }

@@ -2,7 +2,6 @@
 
 import type { Position, StateMachine } from '../client/index.ts';
 import {
-  ALWAYS_ON,
   completeOptions,
   type CoreEvent,
   DEFAULT_OPTIONS,
@@ -153,8 +152,8 @@ export function completeSettings(given: HostSettings): CompleteSettings {
   };
   const problems = [
     ...unknownNames('setting', given, settings),
-    ...unknownNames('option', given.options ?? {}, { ...options, ...ALWAYS_ON }),
-    ...optionProblems({ ...given.options, ...options }),
+    ...unknownNames('option', given.options ?? {}, options),
+    ...optionProblems(options),
     ...valueProblems(settings),
     ...missingFunctions('', settings, ['random', 'onEvent', 'onError']),
     ...missingFunctions('', settings, settings.clock === undefined ? [] : ['clock']),

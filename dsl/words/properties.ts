@@ -2,7 +2,6 @@
 // `cluster of … with` also accepts, under their names in the TypeScript API.
 
 import {
-  type AlwaysOn,
   type Configuration,
   type Entry,
   isJoint,
@@ -275,7 +274,7 @@ function committedConfigurationOf({ core }: SimulatedHost): Configuration | unde
 /** The aliases, value type and help text of each Raft option. */
 const OPTIONS: Readonly<
   Record<
-    Exclude<keyof Options, 'memberAfterIndex' | 'memberAfterTerm' | AlwaysOn>,
+    Exclude<keyof Options, 'memberAfterIndex' | 'memberAfterTerm'>,
     readonly [aliases: readonly string[], sets: SettableValueKind, help: string]
   >
 > = {

@@ -41,7 +41,7 @@ const LEFT_OUT = {
     'applied-below-snapshot',
     'applied-over-stale-log',
   ],
-  'the option `steadyTransfers`': ['compaction-during-transfer', 'heartbeat-repeats-chunk'],
+  'a snapshot that is sent in chunks': ['compaction-during-transfer', 'heartbeat-repeats-chunk'],
   'a client': ['repeated-change-reported-done'],
 };
 

@@ -6,7 +6,6 @@ import { describe, expect, test } from 'vitest';
 import { withStatementChecksum } from '../../apps/system/files/seal.ts';
 import { formatSource, parseFile, Session, TestRun } from '../../dsl/index.ts';
 import { readReplayId, type RunSpec, formatReplayId } from '../../fuzz/index.ts';
-import { configurationOf, createNode, DEFAULT_OPTIONS, optionProblems } from '../../core/index.ts';
 import { createCluster } from '../../index.ts';
 import { EDITION_NAMES, NEWEST_EDITION } from '../../sim/index.ts';
 import { decodeLink } from '../../apps/page-data/index.ts';
@@ -61,20 +60,6 @@ describe('an edition', () => {
     expect(formatSource('a', text)).toEqual({ ok: true, text });
   });
 });
-
-test.each(['nonVoterBarrier', 'steadyTransfers', 'leaveStaleSources'] as const)(
-  'a program may still turn on %s, but not off',
-  (name) => {
-    const nodeWith = (more: object) =>
-      createNode(0, { ...DEFAULT_OPTIONS, ...more }, configurationOf([0]));
-    const { options: _options, ...plain } = nodeWith({});
-    expect(nodeWith({ [name]: true })).toMatchObject(plain);
-    expect(optionProblems({ ...DEFAULT_OPTIONS, [name]: true })).toEqual([]);
-    expect(optionProblems({ ...DEFAULT_OPTIONS, [name]: false })).toEqual([
-      `${name} cannot be turned off`,
-    ]);
-  },
-);
 
 describe('a replay id', () => {
   test.each(EDITION_NAMES)('keeps edition %s, also in its plan', async (edition) => {
