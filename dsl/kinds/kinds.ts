@@ -89,30 +89,3 @@ export const firstWords: readonly string[] = [...byFirstWord.keys()];
 export function commandsStartingWith(word: string): readonly CommandHelp[] {
   return byFirstWord.get(word) ?? [];
 }
-
-/** Statement keywords added after 0.5.0. Older files may use them as names of definitions, which then win. */
-const REDEFINABLE_KEYWORDS = [
-  'apply',
-  'leave',
-  'report',
-  'setting',
-  'aim',
-  'call',
-  'edition',
-  'elect',
-  'fail',
-  'keep',
-  'let',
-  'mark',
-  'nominate',
-  'shut',
-  'source',
-  'stage',
-  'time',
-  'waive',
-];
-
-/** Whether a word, in lower case, cannot be the name of a definition. */
-export function isReserved(word: string): boolean {
-  return byFirstWord.has(word) && !REDEFINABLE_KEYWORDS.includes(word);
-}

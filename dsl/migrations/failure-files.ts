@@ -1,9 +1,9 @@
-// Repairs failure files saved by Whitewater 0.6.0 and 0.7.0, which commented out only the first line of a
-// multi-line failure message. The file's checksum covers the other lines, so a matching checksum proves that
-// no user has added a statement among them.
+// Failure files that releases before 0.8.0 saved.
 
-import { foldText } from '../../sim/index.ts';
+import { type Finding, findRule, foldText, LAB_TOPIC_CODES, RULES } from '../../sim/index.ts';
 import { commentOf } from '../syntax/comments.ts';
+
+type RuleId = Pick<Finding, 'property' | 'rule'>;
 
 const CHECKSUM_LINE = /^(edition [\d.]+\s+# saved by Whitewater 0\.[67]\.0, checksum )(\w+)/m;
 /** Matches the failure message at the top of the file, up to the comments with the replay id and the profile. */
@@ -11,9 +11,10 @@ const FAILURE_MESSAGE_HEADER =
   /^# [\w-]+: [^]*(?=^# (?:replay id|ticket) \S+\r?\n# (?:stepwise|steady): )/m;
 
 /**
- * Comments out the whole failure message in a file saved by 0.6.0 or 0.7.0, and updates the checksum. Line
- * numbers do not change. Returns any other text as it is, including a saved file that was edited or
- * truncated.
+ * Comments out the whole failure message in a file saved by 0.6.0 or 0.7.0, which commented out only its first
+ * line, and updates the checksum. That covers the other lines, so a matching checksum proves that no user has
+ * added a statement among them. Line numbers do not change. Returns any other text as it is, including a saved
+ * file that was edited or truncated.
  */
 export function repairOldFailureFile(text: string): string {
   const seal = text.startsWith('# ') ? CHECKSUM_LINE.exec(text) : null;
@@ -32,4 +33,30 @@ export function repairOldFailureFile(text: string): string {
 function checksumOf(text: string): string {
   const statements = text.replace(/#.*|\s/g, '').toLowerCase();
   return (foldText(0, statements) >>> 0).toString(16).padStart(8, '0');
+}
+
+/** The rule to recheck for a failure of `fuzz` that has no key. Its file's name begins with the property. */
+export function ruleOfFileName(name: string, isOff: (id: RuleId) => boolean): RuleId {
+  return ruleToRecheck(
+    RULES.filter(({ property }) => name.startsWith(`${property}-`)),
+    isOff,
+  );
+}
+
+/** The rule to recheck for a failure of `lab` that has no key. Its file names only the course's rule. */
+export function ruleOfLabTopic(topic: string, isOff: (id: RuleId) => boolean): RuleId {
+  const codes = topic in LAB_TOPIC_CODES ? LAB_TOPIC_CODES[topic] : [topic];
+  return ruleToRecheck(
+    codes.flatMap((code) => findRule(code) ?? []),
+    isOff,
+  );
+}
+
+/** The bug counts as fixed only if all rules that it may have broken are checked, so one that is off wins. */
+function ruleToRecheck(
+  rules: readonly { readonly property: Finding['property']; readonly code: string }[],
+  isOff: (id: RuleId) => boolean,
+): RuleId {
+  const ids = rules.map(({ property, code }) => ({ property, rule: code }));
+  return ids.find(isOff) ?? { property: ids.at(0)?.property ?? 'convergence', rule: '' };
 }

@@ -2,11 +2,70 @@
 // accepted. Only runs can show those, so such a list is converted by `--update-known`, and not when it is read.
 
 import {
+  type AdapterReport,
   type Finding,
   type FindingPattern,
+  findRule,
   isNewerVersion,
   matchesFinding,
+  reportsNeededBy,
 } from '../../sim/index.ts';
+
+/** The parts of a list that depend on its format. */
+interface StoredList {
+  readonly version: number;
+  readonly findings: readonly { readonly cases: readonly { readonly rule?: string }[] }[];
+}
+
+/** The version of the format that introduced each newer field. */
+export const FIELD_SINCE_VERSION = { details: 2, alsoIn: 2, site: 3, reports: 3, rates: 3 };
+
+/** Names a field of a list that its format does not have. Undefined if there is none. */
+export function describeTooNewField(list: StoredList): string | undefined {
+  const objects = [list, ...list.findings.flatMap(({ cases }) => cases)];
+  const newer = Object.entries(FIELD_SINCE_VERSION).find(
+    ([name, since]) => since > list.version && objects.some((one) => name in one),
+  );
+  return (
+    newer &&
+    `${newer[0]} is a field of version ${newer[1]}, but the list has version ${list.version}`
+  );
+}
+
+/**
+ * Whether a list certainly depends on any of `reports`, the optional data that an adapter gives about its
+ * nodes. A list before format 3 does not record that data, so the rules of its bugs decide.
+ */
+export function listNeedsAdapterReports(
+  list: StoredList,
+  reports: readonly AdapterReport[],
+): boolean {
+  if (list.version >= FIELD_SINCE_VERSION.reports) return reports.length > 0;
+  return list.findings
+    .flatMap(({ cases }) => cases.flatMap(({ rule }) => findRule(rule) ?? []))
+    .some((rule) => reportsNeededBy(rule).some((report) => reports.includes(report)));
+}
+
+/**
+ * The failures that a known bug matches if it names a failed statement of a bundled scenario: the statement as
+ * listed, and its later rewordings, since a list does not say which release wrote it. `reworded` has pairs of
+ * old and new text. Earlier violations are ignored, because a newer release may report a rule later.
+ */
+export function patternsOfRewordedStatement(
+  listed: FindingPattern,
+  reworded: readonly (readonly [string, string])[] = [],
+): FindingPattern[] {
+  const isOccurrence = (fact: string): boolean => fact.startsWith('occurrence-');
+  const number = listed.facts.find(isOccurrence)?.replace('occurrence-', ' #') ?? '';
+  const others = listed.facts.filter((fact) => !isOccurrence(fact));
+  const successors = reworded
+    .filter(([former]) => former === `${listed.rule}${number}`)
+    .map(([, line]) => {
+      const [rule, ...occurrence] = line.split(' #');
+      return { ...listed, rule, facts: [...occurrence.map((n) => `occurrence-${n}`), ...others] };
+    });
+  return [listed, ...successors].map((form) => ({ ...form, after: [] }));
+}
 
 /** Whether the rates of one edition hold for another. Edition 2.0 draws from the distributions of 1.2. */
 export function drawsAlike(one: string, other: string): boolean {

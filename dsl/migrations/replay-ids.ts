@@ -24,3 +24,15 @@ export function namesPlantedBug(version: string): boolean {
 export function carriesRunHash(version: string): boolean {
   return !isNewerVersion('2.0.0', version);
 }
+
+/** How to repeat the random runs of a release that is not replayable. */
+export function hintToRunRelease(version: string): string {
+  return version === '0.1.0'
+    ? 'commit 0be6c9f runs it: in a clone, type git checkout 0be6c9f, then npm ci'
+    : `run it with version ${version}`;
+}
+
+/** The replay id that a recorded run names. Before 0.7.0, its comment called it a ticket. */
+export function replayIdInComments(text: string): string | undefined {
+  return /^# (?:replay id|ticket) (\d+\.\d+\.\d+\S*:\S+)/m.exec(text)?.[1];
+}

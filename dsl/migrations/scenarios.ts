@@ -4,6 +4,7 @@
 import { type EditionName, isNewerVersion, type WorldSetup } from '../../sim/index.ts';
 import type { Operand, Statement } from '../syntax/ast.ts';
 import { checkStatement } from '../kinds/check-statement.ts';
+import { commandsStartingWith } from '../kinds/kinds.ts';
 import { IGNORE_DIAGNOSTICS, type AmbiguityFamily } from '../syntax/diagnostics.ts';
 import { DEFAULT_LIMITS } from '../syntax/limits.ts';
 import { OperandChecker } from '../syntax/operand-checker.ts';
@@ -35,6 +36,28 @@ const REJECTED_SINCE = {
   trigger: '2.0',
 } as const;
 
+/** Statement keywords added after 0.5.0. Older files may use them as names of definitions, which then win. */
+const REDEFINABLE_KEYWORDS = [
+  'apply',
+  'leave',
+  'report',
+  'setting',
+  'aim',
+  'call',
+  'edition',
+  'elect',
+  'fail',
+  'keep',
+  'let',
+  'mark',
+  'nominate',
+  'shut',
+  'source',
+  'stage',
+  'time',
+  'waive',
+];
+
 /** Today's text for a statement below the line `edition`, or undefined if the statement means the same. */
 export function migratedLine(
   statement: Statement,
@@ -58,6 +81,11 @@ export function ranWithWarning(
   edition: EditionName | undefined,
 ): boolean {
   return isBefore(REJECTED_SINCE[family ?? 'other'], edition);
+}
+
+/** Whether a word, in lower case, cannot be the name of a definition. */
+export function isReserved(word: string): boolean {
+  return commandsStartingWith(word).length > 0 && !REDEFINABLE_KEYWORDS.includes(word);
 }
 
 /** The settings that a stored run on a library needs to fail as it did. */

@@ -5,7 +5,8 @@
 import type { IToken } from 'chevrotain';
 import type { Action } from '../syntax/ast.ts';
 import { nestBlocks } from './blocks.ts';
-import { isReserved, statementKinds } from '../kinds/kinds.ts';
+import { statementKinds } from '../kinds/kinds.ts';
+import { isReserved } from '../migrations/scenarios.ts';
 import { type Diagnostic, DiagnosticSink } from '../syntax/diagnostics.ts';
 import { KEEP_SPELLING } from '../syntax/grammar-values.ts';
 import { DEFAULT_LIMITS } from '../syntax/limits.ts';

@@ -10,7 +10,8 @@ import {
 import { predicatesOf, type Predicate } from '../conditions/condition.ts';
 import { isMarkedPath } from '../conditions/readings.ts';
 import type { Action, Definition, Operand, Statement } from '../syntax/ast.ts';
-import { isReserved, statementKinds } from '../kinds/kinds.ts';
+import { statementKinds } from '../kinds/kinds.ts';
+import { isReserved } from '../migrations/scenarios.ts';
 import { nodeIndex } from '../words/vocabulary.ts';
 import { type PossibleVariableValues, OperandChecker } from '../syntax/operand-checker.ts';
 import { checkStatement } from '../kinds/check-statement.ts';

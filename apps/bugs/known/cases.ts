@@ -2,6 +2,7 @@
 // An entry of the list is one bug, and each of its cases is one way in which the bug shows, with a
 // scenario that shows it.
 
+import { patternsOfRewordedStatement } from '../../../dsl/migrations/index.ts';
 import {
   type Finding,
   findingName,
@@ -9,7 +10,7 @@ import {
   isRecognizableInAnyTest,
 } from '../../../sim/index.ts';
 import type { KnownBugCase, KnownBugEntry, KnownBugListFile } from './format.ts';
-import { patternsOfRewordedStatement } from './former-lines.ts';
+import { loadRewordedStatements } from './former-lines.ts';
 import { type KnownCaseTestReference, bundledScenarioOfCase } from './scenarios.ts';
 
 /** One case of a known bug, with the index of that bug's entry in the list of known bugs. */
@@ -44,7 +45,8 @@ export function currentPatternsOfCase(
 ): FindingPattern[] {
   const [pattern, scenario] = [failurePatternOfCase(one), bundledScenarioOfCase(one)];
   if (!isFailedStatement(pattern)) return [pattern];
-  if (scenario !== undefined) return patternsOfRewordedStatement(scenario, pattern);
+  if (scenario !== undefined)
+    return patternsOfRewordedStatement(pattern, loadRewordedStatements()[scenario]);
   return [version === 1 ? pattern : { ...pattern, after: [] }];
 }
 

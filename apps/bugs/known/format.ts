@@ -3,6 +3,7 @@
 
 import { type Static, Type } from '@sinclair/typebox';
 import { Errors, type ValueError, ValueErrorType } from '@sinclair/typebox/errors';
+import { describeTooNewField } from '../../../dsl/migrations/index.ts';
 import {
   EDITION_NAMES,
   normalizeEditionName,
@@ -191,20 +192,6 @@ function newestInJson(data: unknown, name: string, form: RegExp, least: string):
     if (field !== name || typeof value !== 'string') return newestInJson(value, name, form, newest);
     return form.test(value) && isNewerVersion(value, newest) ? value : newest;
   }, least);
-}
-
-/** The version of the format that introduced each newer field. */
-export const FIELD_SINCE_VERSION = { details: 2, alsoIn: 2, site: 3, reports: 3, rates: 3 };
-
-function describeTooNewField(file: KnownBugListFile): string | undefined {
-  const objects = [file, ...file.findings.flatMap((entry) => entry.cases)];
-  const newer = Object.entries(FIELD_SINCE_VERSION).find(
-    ([name, since]) => since > file.version && objects.some((one) => name in one),
-  );
-  return (
-    newer &&
-    `${newer[0]} is a field of version ${newer[1]}, but the list has version ${file.version}`
-  );
 }
 
 function describeImpossibleRate({ rates = [] }: KnownBugListFile): string | undefined {

@@ -3,7 +3,7 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { TestCase, TestResult } from '../../../dsl/index.ts';
-import { EDITION_OF_UNDATED_RUNS } from '../../../dsl/migrations/index.ts';
+import { EDITION_OF_UNDATED_RUNS, listNeedsAdapterReports } from '../../../dsl/migrations/index.ts';
 import {
   findingNameWithDetails,
   type Finding,
@@ -54,7 +54,7 @@ import {
   type RateRecordingResult,
   recordSignatureRates,
 } from './record-rates.ts';
-import { missingAdapterReports, listNeedsAdapterReports, adapterReportsField } from './reports.ts';
+import { missingAdapterReports, adapterReportsField } from './reports.ts';
 import { saveKnownBugList } from './save.ts';
 import { type KnownScenarioRunSpec, KnownBugScenarios } from './scenarios.ts';
 import { type KnownBugVerdicts, knownBugVerdictsOf } from './standing.ts';

@@ -3,15 +3,12 @@
 // provided.
 
 import {
-  findRule,
   type Implementation,
   isReported,
   type AdapterReport,
   ADAPTER_REPORTS,
   omitsSomeReport,
-  reportsNeededBy,
 } from '../../../sim/index.ts';
-import { allKnownCasesOf } from './cases.ts';
 import type { KnownBugListFile } from './format.ts';
 
 /**
@@ -36,20 +33,4 @@ export function missingAdapterReports(
   return about
     ? (file.reports ?? ADAPTER_REPORTS).filter((report) => !isReported(about, report))
     : [];
-}
-
-/**
- * Whether a list of known bugs certainly depends on any of `reports`, the optional data that an
- * adapter gives about its nodes. A list before format 3 does not record that data, so the rules of
- * its bugs decide.
- */
-export function listNeedsAdapterReports(
-  file: KnownBugListFile,
-  reports: readonly AdapterReport[],
-): boolean {
-  if (file.version >= 3) return reports.length > 0;
-  return allKnownCasesOf(file).some(({ one }) => {
-    const rule = findRule(one.rule);
-    return rule !== undefined && reportsNeededBy(rule).some((report) => reports.includes(report));
-  });
 }

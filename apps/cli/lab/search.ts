@@ -2,14 +2,12 @@
 // shortest scenarios that show each bug.
 
 import { parseFile, type TestCase, type TestResult } from '../../../dsl/index.ts';
-import { storedRunOf, whyRunMayDiffer } from '../../../dsl/migrations/index.ts';
+import { ruleOfLabTopic, storedRunOf, whyRunMayDiffer } from '../../../dsl/migrations/index.ts';
 import {
-  findRule,
   type Implementation,
   NEWEST_EDITION,
   type RaftFactory,
   ADAPTER_REPORTS,
-  LAB_TOPIC_CODES,
 } from '../../../sim/index.ts';
 import type { Engine } from '../../engine/load.ts';
 import { runToEnd, readSignals } from '../../system/runs/execute.ts';
@@ -115,7 +113,10 @@ export class LabSearch {
     const { key, rate } = parseScenarioFooter(text);
     const sameIn = (result: TestResult) => problemsInRun(result).find((one) => one.topic === topic);
     const answer = await recheckBug({
-      rule: key === undefined ? ruleToRecheckForTopic(topic, raft.about) : ruleOfBugKey(key),
+      rule:
+        key === undefined
+          ? ruleOfLabTopic(topic, (id) => isUnreported(id, raft.about))
+          : ruleOfBugKey(key),
       // `lab` also reports rules that only warn, so all rules count here.
       checks: { implementation: raft.about, failOn: 'convention', waive: saved.waive },
       scenarios: [saved],
@@ -282,19 +283,10 @@ export function isShrunkEnough(text: string): boolean {
     : unfinished === undefined;
 }
 
-/**
- * Chooses the simulator's rule to recheck for a failure saved before 0.8.0, whose file names only
- * the course's rule (`topic`). If the adapter reports too little to check one of the matching
- * rules, that rule is returned, so that a passing run is not mistaken for a fix.
- */
-function ruleToRecheckForTopic(topic: string, implementation: Implementation): RuleId {
-  const codes = topic in LAB_TOPIC_CODES ? LAB_TOPIC_CODES[topic] : [topic];
-  const rules = codes
-    .flatMap((code) => findRule(code) ?? [])
-    .map(({ property, code }) => ({ property, rule: code }));
-  const isBlind = ADAPTER_REPORTS.some((report) => implementation.reports?.has(report) === false);
-  const off = isBlind
-    ? rules.find((rule) => whyRuleCannotFail(rule, { implementation, failOn: 'convention' }))
-    : undefined;
-  return off ?? { property: rules.at(0)?.property ?? 'convergence', rule: '' };
+/** Whether the adapter reports too little to check a rule. */
+function isUnreported(id: RuleId, implementation: Implementation): boolean {
+  return (
+    ADAPTER_REPORTS.some((report) => implementation.reports?.has(report) === false) &&
+    whyRuleCannotFail(id, { implementation, failOn: 'convention' }) !== undefined
+  );
 }

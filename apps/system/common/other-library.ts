@@ -2,14 +2,12 @@
 // library, that says nothing about the bug, so the report gets a note.
 
 import type { TestCase, TestResult } from '../../../dsl/index.ts';
+import { replayIdInComments } from '../../../dsl/migrations/index.ts';
 import { libraryNamedInHeader, wordOf } from '../../../fuzz/index.ts';
 import type { Implementation } from '../../../sim/index.ts';
 import { raftName } from '../../../sim/view/index.ts';
 
 const BUILT_IN_RAFT_NAME = raftName({}, undefined);
-
-/** Matches the comment with a recorded run's replay id, which was called a ticket before 0.7.0. */
-const REPLAY_ID_COMMENT_PATTERN = /^# (?:replay id|ticket) (\d+\.\d+\.\d+\S*:\S+)/m;
 
 /**
  * The note for a test that was saved as a failure of another library. A different version of the
@@ -31,11 +29,6 @@ export function withOtherLibraryNote(
 ): TestResult {
   const note = otherLibraryNote(test, about);
   return note === undefined ? result : { ...result, notes: [note, ...result.notes] };
-}
-
-/** The replay id that a recorded run names. */
-export function replayIdInComments(text: string): string | undefined {
-  return REPLAY_ID_COMMENT_PATTERN.exec(text)?.[1];
 }
 
 function libraryOfSavedFailure(text: string): string | undefined {

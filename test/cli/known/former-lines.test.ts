@@ -11,13 +11,13 @@ import {
   type KnownBugCase,
   type KnownBugListFile,
 } from '../../../apps/bugs/known/format.ts';
-import {
-  loadRewordedStatements,
-  patternsOfRewordedStatement,
-} from '../../../apps/bugs/known/former-lines.ts';
+import { loadRewordedStatements } from '../../../apps/bugs/known/former-lines.ts';
 import { KnownBugList } from '../../../apps/bugs/known/list.ts';
 import { TestRun } from '../../../dsl/index.ts';
-import { findReplacementViolation } from '../../../dsl/migrations/index.ts';
+import {
+  findReplacementViolation,
+  patternsOfRewordedStatement,
+} from '../../../dsl/migrations/index.ts';
 import { long, slow } from '../../setup/tier.ts';
 import { breakTimers } from '../../sim/broken-timers.ts';
 import { folderWith } from '../surroundings.ts';
@@ -93,7 +93,8 @@ test('a wrong acknowledgement can become a truncation, and nothing else', () => 
 test('the second of two equal lines can become the first, and a refusal stays', () => {
   const line = { property: 'statement', rule: 'check 2.votedFor is 0', after: [] };
   const listed = { ...line, facts: ['occurrence-2', 'refused'] };
-  expect(patternsOfRewordedStatement('elections/one-vote-per-term.raft', listed)).toEqual([
+  const reworded = loadRewordedStatements()['elections/one-vote-per-term.raft'];
+  expect(patternsOfRewordedStatement(listed, reworded)).toEqual([
     listed,
     { ...line, facts: ['refused'] },
   ]);

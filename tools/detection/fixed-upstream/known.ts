@@ -2,7 +2,7 @@
 
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import { FIELD_SINCE_VERSION } from '../../../apps/bugs/known/format.ts';
+import { FIELD_SINCE_VERSION } from '../../../dsl/migrations/index.ts';
 import type { Finding } from '../../../sim/index.ts';
 import { LIBRARIES } from './libraries.ts';
 import type { Bug } from './list.ts';

@@ -1,6 +1,6 @@
 // Decides whether this release can repeat a replay id or fuzz session from another release.
 
-import { isReplayable } from '../../../../dsl/migrations/index.ts';
+import { hintToRunRelease, isReplayable } from '../../../../dsl/migrations/index.ts';
 import { isNewerVersion } from '../../../../sim/index.ts';
 import { UsageError } from '../../../system/common/exit.ts';
 import { packageVersion } from '../../../system/common/version.ts';
@@ -22,9 +22,7 @@ export function rejectUnreplayableVersion(what: string, version: string, ...hint
   if (isReplayable(version)) return;
   throw new UsageError(
     `${what} is from version ${version}, whose random runs ${ours} cannot repeat`,
-    version === '0.1.0'
-      ? 'commit 0be6c9f runs it: in a clone, type git checkout 0be6c9f, then npm ci'
-      : `run it with version ${version}`,
+    hintToRunRelease(version),
     `its recorded run still works: ${commandName()} run FILE.plan.raft`,
     ...hints,
   );

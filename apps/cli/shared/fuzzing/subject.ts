@@ -2,13 +2,8 @@
 // adapter, together with its list of known bugs.
 
 import { basename } from 'node:path';
-import {
-  type Capability,
-  type Implementation,
-  isNewerVersion,
-  nameOf,
-  ADAPTER_REPORTS,
-} from '../../../../sim/index.ts';
+import { declarationsForChecksum } from '../../../../dsl/migrations/index.ts';
+import { nameOf } from '../../../../sim/index.ts';
 import { resetStderrFile } from '../../../system/adapter/stderr-file.ts';
 import { loadBugPlantingTool } from '../../../system/common/clone.ts';
 import { checksumOfLibraries, testedCodeIdentityOf } from '../../../system/code/code.ts';
@@ -112,43 +107,6 @@ export async function raftIdentityOf(
     (_key, value) => (value instanceof Set ? [...(value as Set<string>)].sort() : value),
   );
   return { version, name, checksum };
-}
-
-/**
- * Capabilities that Whitewater infers without the adapter declaring them, each with the first
- * version that inferred it.
- */
-const CAPABILITY_INFERRED_SINCE: Readonly<Partial<Record<Capability, string>>> = {
-  'first-election': '0.9.0',
-  'any-values': '1.2.0',
-  'own-deadlines': '2.0.0',
-  'running-removed': '2.0.0',
-};
-
-/**
- * The adapter's declarations that go into the checksum of a `RaftIdentity`. Newer fields that add
- * no information are left out, so that the checksum still matches shards from earlier releases.
- */
-function declarationsForChecksum(
-  { reports, failOn, waivers, model, ...older }: Implementation,
-  version: string,
-): object {
-  return {
-    ...older,
-    can: new Set(
-      [...older.can].filter(
-        (one) => !isNewerVersion(CAPABILITY_INFERRED_SINCE[one] ?? version, version),
-      ),
-    ),
-    // Leave these fields out, because they follow from other declarations.
-    ...(older.server && {
-      server: { ...older.server, takesOnlyWriteErrors: undefined, hasUnnamedSnapshots: undefined },
-    }),
-    ...(reports !== undefined && reports.size < ADAPTER_REPORTS.length && { reports }),
-    ...(failOn !== 'convention' && { failOn }),
-    ...(waivers !== undefined && waivers.length > 0 && { waivers }),
-    ...(Object.keys(model ?? {}).length > 0 && { model }),
-  };
 }
 
 /** Formats a Raft's identity, such as `etcd raft 3.7.0 (5b2e01aa) with Whitewater 0.6.0`. */

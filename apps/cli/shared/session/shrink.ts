@@ -10,7 +10,7 @@ import {
 import { withScenarioFooter } from '../../../bugs/failures/remarks.ts';
 import { countStatements } from '../../../bugs/failures/statements.ts';
 import type { ShrinkReply } from '../../../bugs/failures/triage.ts';
-import { replayIdInComments } from '../../../system/common/other-library.ts';
+import { replayIdInComments } from '../../../../dsl/migrations/index.ts';
 import type { ThreadHeartbeat } from '../../../system/workers/index.ts';
 import type { ShrinkTaskRequest } from './schemas.ts';
 

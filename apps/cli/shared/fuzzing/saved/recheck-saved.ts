@@ -3,7 +3,11 @@
 
 import { basename } from 'node:path';
 import { mergeStrictness, type TestResult } from '../../../../../dsl/index.ts';
-import { storedRunOf, whyRunMayDiffer } from '../../../../../dsl/migrations/index.ts';
+import {
+  ruleOfFileName,
+  storedRunOf,
+  whyRunMayDiffer,
+} from '../../../../../dsl/migrations/index.ts';
 import {
   type BugReproduction,
   reproductionOfSavedFailure,
@@ -11,7 +15,6 @@ import {
   findingsOf,
   isEarlierStage,
   bugKeyOfSymptom,
-  RULES,
 } from '../../../../../sim/index.ts';
 import { printable } from '../../../../../sim/view/index.ts';
 import { reproduceCommandLine, pickTargetOptions } from '../../../../command-line/index.ts';
@@ -22,11 +25,7 @@ import {
   bugFileStemOf,
 } from '../../../../bugs/failures/folder.ts';
 import { recheckWithAddedFaults } from '../../../../bugs/failures/more-faults.ts';
-import {
-  type RuleSettings,
-  type RuleId,
-  whyRuleCannotFail,
-} from '../../../../bugs/failures/recheck-run.ts';
+import { type RuleId, whyRuleCannotFail } from '../../../../bugs/failures/recheck-run.ts';
 import {
   type RecheckVerdict,
   recheckBug,
@@ -120,7 +119,8 @@ async function recheckVerdictFor(
     ...mergeStrictness(options, outcome.test),
     implementation: bugChecker.raft?.about,
   };
-  const rule = key === undefined ? ruleOfOldFile(file, checks) : ruleOfBugKey(key);
+  const isOff = (id: RuleId): boolean => whyRuleCannotFail(id, checks) !== undefined;
+  const rule = key === undefined ? ruleOfFileName(basename(file), isOff) : ruleOfBugKey(key);
   const isBug = (found: string): boolean =>
     key === undefined ? ruleOfBugKey(found).property === rule.property : printable(found) === key;
   const { plan } = bugFileNamesFor(bugFileStemOf(file));
@@ -157,17 +157,4 @@ async function recheckVerdictFor(
   const own = { scenario: file, test: outcome.test, options: { seed: outcome.result.seed, known } };
   const search = { engine, scenarios: [own], reproductionOf, signal: host.interrupted };
   return recheckWithAddedFaults(search, found.checked);
-}
-
-/**
- * Guesses which rule a file from before 0.8.0 violated, since its name gives only the property. The
- * bug counts as fixed only if all rules of that property are checked, so this returns a rule that
- * is off, if there is one.
- */
-function ruleOfOldFile(file: string, checks: RuleSettings): RuleId {
-  const rules = RULES.filter(({ property }) => basename(file).startsWith(`${property}-`)).map(
-    ({ property, code }) => ({ property, rule: code }),
-  );
-  const any = { property: rules.at(0)?.property ?? 'convergence', rule: '' };
-  return rules.find((rule) => whyRuleCannotFail(rule, checks) !== undefined) ?? any;
 }
