@@ -18,8 +18,7 @@ export class WriteStatisticsByPacket {
   /** The write statistics for a packet that a node is about to get. */
   of(node: Node, packet: AheadPacket): WriteStatistics {
     const kind = packet.kind === 'client-request' ? packet.ask.kind : packet.kind;
-    let habits = this.byKind.get(kind);
-    if (habits === undefined) this.byKind.set(kind, (habits = []));
+    const habits = this.byKind.getOrInsert(kind, []);
     return (habits[packetClassOf(node, packet)] ??= { seen: 0, most: 0 });
   }
 }

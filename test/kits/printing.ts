@@ -37,26 +37,22 @@ export function templateWith(language: string, files: Record<string, Record<stri
  * must panic at `boom`, and end its process at `exit`. Returns the result of the panic.
  */
 export async function expectPrinting(adapter: string): Promise<TestResult> {
-  const engine = await loadEngine({ adapter });
+  using engine = await loadEngine({ adapter });
   const [fine, boom, exit] = engine.parseFile('test.raft', TESTS).tests;
   const { signal } = new AbortController();
   const run = (test = fine, trace = false) =>
     executeTest(engine, test, { seed: '1', trace }, signal);
-  try {
-    const [traced, plain] = [await run(fine, true), await run()];
-    expect(traced).toMatchObject({ verdict: 'passed', hash: plain.hash });
-    const panicked = await run(boom);
-    for (const events of [traced.trace, panicked.failure?.events]) {
-      const lines = events?.filter(({ said, tick }) => said === 'log' && tick <= 35);
-      expect(lines?.map(({ node, tick, text }) => `n${node} ${tick} ${text}`)).toEqual([
-        'n0 31 out',
-        'n0 31 err',
-        'n0 31 partial',
-      ]);
-    }
-    expect((await run(exit)).failure?.observed).toMatch(/^out\nerr/m);
-    return panicked;
-  } finally {
-    engine.raft?.end();
+  const [traced, plain] = [await run(fine, true), await run()];
+  expect(traced).toMatchObject({ verdict: 'passed', hash: plain.hash });
+  const panicked = await run(boom);
+  for (const events of [traced.trace, panicked.failure?.events]) {
+    const lines = events?.filter(({ said, tick }) => said === 'log' && tick <= 35);
+    expect(lines?.map(({ node, tick, text }) => `n${node} ${tick} ${text}`)).toEqual([
+      'n0 31 out',
+      'n0 31 err',
+      'n0 31 partial',
+    ]);
   }
+  expect((await run(exit)).failure?.observed).toMatch(/^out\nerr/m);
+  return panicked;
 }

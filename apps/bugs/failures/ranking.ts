@@ -41,7 +41,7 @@ export function groupBugsWorstFirst<Bug>(
   nameOf: (bug: Bug) => string,
 ): Bug[][] {
   const worstFirst = bugs.toSorted((one, other) => bySeverity(symptomOf(one), symptomOf(other)));
-  return groupedByName(worstFirst, nameOf);
+  return [...Map.groupBy(worstFirst, nameOf).values()];
 }
 
 /** A comparator that sorts the most severe failure first. */
@@ -105,21 +105,7 @@ export function groupBugsIntoReportBlocks<Bug>(
     );
     return JSON.stringify([own, shared?.settings]);
   };
-  return groupedByName(bugs, nameOf).sort(([one], [other]) =>
+  return [...Map.groupBy(bugs, nameOf).values()].sort(([one], [other]) =>
     bySeverity(symptomOf(one), symptomOf(other)),
   );
-}
-
-/** Groups items by name, in the order in which the names first occur. */
-export function groupedByName<Item>(
-  items: readonly Item[],
-  nameOf: (item: Item) => string,
-): Item[][] {
-  const parts = new Map<string, Item[]>();
-  for (const item of items) {
-    const part = parts.get(nameOf(item)) ?? [];
-    parts.set(nameOf(item), part);
-    part.push(item);
-  }
-  return [...parts.values()];
 }

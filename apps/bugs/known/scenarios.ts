@@ -212,8 +212,7 @@ export class KnownBugScenarios {
 
   /** The test that reproduces a case of a known bug, or the reason why that test cannot be run. */
   testOf(one: KnownBugCase): TestCase | string {
-    const tests = this.files.get(one.scenario) ?? this.read(one);
-    this.files.set(one.scenario, tests);
+    const tests = this.files.getOrInsertComputed(one.scenario, () => this.read(one));
     if (typeof tests === 'string') return tests;
     // An unnamed test is named after its line number, which changes when a comment is added.
     if (tests.length === 1 && /^test at line \d+$/.test(one.test ?? '')) return tests[0];

@@ -242,7 +242,7 @@ export class KnownBugListUpdater {
     const unnamed = name === undefined ? undefined : this.caseOf(ofEntry(at, true));
     if (name !== undefined && unnamed !== undefined) {
       unnamed.alsoIn = [...(unnamed.alsoIn ?? []), name].sort();
-      this.named.set(entry, (this.named.get(entry) ?? new Set<string>()).add(name));
+      this.named.getOrInsert(entry, new Set()).add(name);
     } else {
       const fields = caseFieldsOfFinding({ ...findings[at], after });
       const one = {

@@ -336,7 +336,7 @@ export class ConformanceHost {
   private lose(message: SentMessage): void {
     const node = this.node(message.from);
     if (!this.retries.has(message)) this.tellLoss(node, message.body);
-    else this.losses.set(node, [...(this.losses.get(node) ?? []), message.body]);
+    else this.losses.getOrInsert(node, []).push(message.body);
   }
 
   private tellLoss({ id }: ConformanceNode, body: unknown): void {

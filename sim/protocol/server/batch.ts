@@ -83,8 +83,7 @@ function batchFor(
   const shares = new Map<number, Share>();
   const shareOf = (handle: number): Share | undefined => {
     const node = nodes.get(handle);
-    if (node !== undefined && !shares.has(handle)) shares.set(handle, new Share(node));
-    return shares.get(handle);
+    return node && shares.getOrInsertComputed(handle, () => new Share(node));
   };
   const batch: BatchedCall[] = [];
   for (const call of calls) {

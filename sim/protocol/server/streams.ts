@@ -64,8 +64,7 @@ export class StreamRpcs {
       return false;
     }
     if (this.broken.has(place.connection)) return true;
-    const inbox = this.inboxes.get(place.connection) ?? { next: 0, early: [] };
-    this.inboxes.set(place.connection, inbox);
+    const inbox = this.inboxes.getOrInsert(place.connection, { next: 0, early: [] });
     if (place.position < inbox.next) return false;
     inbox.early.push(place);
     for (let next; (next = inbox.early.find(({ position }) => position === inbox.next));) {
@@ -116,8 +115,7 @@ export class StreamRpcs {
 
   private noteRead(from: number, { request }: StreamPlace): void {
     if (request === undefined) return;
-    const open = this.open.get(from) ?? [];
-    this.open.set(from, open);
+    const open = this.open.getOrInsert(from, []);
     if (open.push(request) > OPEN_REQUESTS_MAX) open.shift();
   }
 

@@ -18,7 +18,6 @@ import {
   groupBugsIntoReportBlocks,
   groupBugsWorstFirst,
   needsInvalidRequest,
-  groupedByName,
   type NeededClusterOptions,
 } from '../../../bugs/failures/ranking.ts';
 import {
@@ -299,10 +298,8 @@ export class SessionBugs {
     const sizeOf = ({ smallest }: BugReport): number => sizes.get(smallest) ?? 0;
     const nameOf = (report: BugReport): string =>
       bugIdOfSymptom({ ...report.smallest, signature: report.signature });
-    const kept = groupedByName(
-      all.toSorted((one, other) => sizeOf(one) - sizeOf(other)),
-      nameOf,
-    ).map(mergeBugReports);
+    const smallestFirst = all.toSorted((one, other) => sizeOf(one) - sizeOf(other));
+    const kept = [...Map.groupBy(smallestFirst, nameOf).values()].map(mergeBugReports);
     const needed = new Set(kept.filter(({ known }) => known === null).flatMap(savedFilesOf));
     for (const files of all.map(savedFilesOf)) {
       if (files.some((file) => earlier.includes(basename(file)))) continue;
