@@ -7,8 +7,8 @@ const { existsSync } = require('node:fs');
 const BUILDER = 'tools/build/prepare.ts';
 
 if (existsSync(BUILDER)) {
-  if (existsSync('node_modules/tsx')) {
-    const words = ['--import', 'tsx', BUILDER, ...process.argv.slice(2)];
+  if (existsSync('node_modules/esbuild')) {
+    const words = [BUILDER, ...process.argv.slice(2)];
     process.exitCode = spawnSync(process.execPath, words, { stdio: 'inherit' }).status ?? 1;
   } else {
     process.stderr.write(

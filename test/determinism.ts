@@ -1,6 +1,6 @@
 // Makes every run of the tests' campaigns twice, on other threads, in reverse order and traced,
 // with the same seeds and at least as many runs. Run `npm run build` first, then
-// `npx tsx test/determinism.ts`. CI makes a share of the runs.
+// `node test/determinism.ts`. CI makes a share of the runs.
 
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';

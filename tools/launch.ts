@@ -1,4 +1,4 @@
-// Bundles `tools/FOLDER/main.ts` and runs it: `node --import tsx tools/launch.ts FOLDER [ARGUMENT…]`.
+// Bundles `tools/FOLDER/main.ts` and runs it: `node tools/launch.ts FOLDER [ARGUMENT…]`.
 // The simulator is faster as one bundle, and the tool's adapters and threads need no loader.
 
 import { spawn } from 'node:child_process';

@@ -21,4 +21,4 @@ fi
 npm run -s vscode
 node node_modules/typescript/bin/tsc -p integrations/editors/vscode
 npm run -s build:command
-node_modules/.bin/tsx --test-reporter=spec test/editors/check.ts
+node --test-reporter=spec test/editors/check.ts

@@ -157,7 +157,7 @@ test('a process that loads a service again gets today’s code of each file', ()
       console.log((await loader.loadService(project, project.service, folder)).name);
       writeFileSync(folder + '/lib/name.cjs', 'module.exports = ' + JSON.stringify(next));
     }`;
-  const words = ['--import', 'tsx', '--input-type=module', '--eval', program];
+  const words = ['--input-type=module', '--eval', program];
   const names = execFileSync(process.execPath, words, { encoding: 'utf8' });
   expect(names.trim().split(/\s+/)).toEqual(['First', 'Second', 'Third', 'First']);
 });

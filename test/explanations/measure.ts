@@ -1,4 +1,4 @@
-// Tests explanations against the trace: `tsx test/explanations/measure.ts RUNS [ADAPTER] [FIRST_RUN]`.
+// Tests explanations against the trace: `node test/explanations/measure.ts RUNS [ADAPTER] [FIRST_RUN]`.
 
 import { openAdapter } from '../../apps/system/adapter/command.ts';
 import { failed, failingText, judge } from './failing-runs.ts';

@@ -1,4 +1,4 @@
-// `npx tsx test/install/step.ts FOLDER FILE N`: takes the first N steps of FOLDER/README.md in
+// `node test/install/step.ts FOLDER FILE N`: takes the first N steps of FOLDER/README.md in
 // FOLDER/FILE. Use it on a project of `init` while you change a kit.
 
 import { readFileSync, writeFileSync } from 'node:fs';

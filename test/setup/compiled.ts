@@ -1,5 +1,5 @@
 // Compiles the sources once for a test run, so that Node loads them itself. Through vitest, every use of an
-// import is a call of a getter, and every new thread would need tsx. Only the test files go through vitest.
+// import is a call of a getter, and every new thread would strip their types again. Only the test files go through vitest.
 
 import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';

@@ -34,7 +34,7 @@ if (programs.length === 0) {
 }
 try {
   for (const program of programs) {
-    const words = ['--import', 'tsx', program, ...(program === programs.at(-1) ? options : [])];
+    const words = [program, ...(program === programs.at(-1) ? options : [])];
     execFileSync(process.execPath, words, { cwd: root, stdio: 'inherit' });
   }
 } catch (error) {

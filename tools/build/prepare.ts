@@ -36,12 +36,7 @@ function keepCurrent(product: string, stampFile: string, build: () => void): voi
 function buildCommand(): void {
   process.stderr.write('building the command …\n');
   // `npm start` runs the command next, which fills the code cache too.
-  node(
-    '--import',
-    'tsx',
-    'tools/build/main.ts',
-    ...(flags.includes('--command') ? ['--cold'] : []),
-  );
+  node('tools/build/main.ts', ...(flags.includes('--command') ? ['--cold'] : []));
 }
 
 function buildDeclarations(): void {

@@ -35,7 +35,7 @@ export function typeParts({ files }: Changes): Part[] {
   return projects.map((project) => ({
     name: project === '.' ? 'types' : `types of ${project}`,
     run() {
-      const install = ['--import', 'tsx', 'apps/web/build/main.ts', 'libraries'];
+      const install = ['apps/web/build/main.ts', 'libraries'];
       if (project === 'apps/web' && !runNode(install)) return ['npm run page libraries'];
       return runNode([...TSC, project]) ? [] : [`npm run tsc -- ${project}`];
     },

@@ -1,4 +1,4 @@
-// `npx tsx tools/implementations/unchecked.ts`: prints a line `ID FILE` for each file in an adapter's `findings/`
+// `node tools/implementations/unchecked.ts`: prints a line `ID FILE` for each file in an adapter's `findings/`
 // that its list does not name. `npm run implementations -- --check ID` runs the others.
 
 import { globSync } from 'tinyglobby';

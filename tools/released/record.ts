@@ -189,7 +189,7 @@ function writeKnown(user: Workspace): void {
 function writeLab(user: Workspace): void {
   const layOut = (...bugs: string[]): void => {
     const words = ['test/lab/lay-out.ts', user.path('course'), '2025', ...bugs];
-    execFileSync(process.execPath, ['--import', 'tsx', ...words], { cwd: user.project });
+    execFileSync(process.execPath, words, { cwd: user.project });
   };
   for (const bugs of [['panic'], ['vote-not-saved', 'panic']]) {
     layOut(...bugs);

@@ -36,7 +36,7 @@ export async function loadOrBuildPage(form: PageKind, root = packageRoot()): Pro
 
 async function buildPageFiles(form: PageKind, root: string): Promise<void> {
   process.stderr.write('building the viewer …\n');
-  const builder = spawn(process.execPath, ['--import', 'tsx', PAGE_BUILD_SCRIPT, form], {
+  const builder = spawn(process.execPath, [PAGE_BUILD_SCRIPT, form], {
     cwd: root,
     stdio: ['ignore', 2, 2],
   });

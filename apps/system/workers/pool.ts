@@ -2,7 +2,6 @@
 // each task ("order").
 
 import { createRequire } from 'node:module';
-import { pathToFileURL } from 'node:url';
 import { setFlagsFromString } from 'node:v8';
 import type { Piscina } from 'piscina';
 import { type ThreadTaskMessage, ThreadHeartbeat } from './heartbeat.ts';
@@ -76,7 +75,6 @@ export class WorkerPool<Order, Answer> implements AsyncDisposable {
       minThreads: 1,
       maxThreads: jobs,
       idleTimeout: Infinity,
-      ...threadLoaderOptions(worker.href),
     });
   }
 
@@ -187,22 +185,4 @@ function startWatchdog(
  */
 export function threadEntryUrl(name: string, from: string): URL {
   return new URL(`./${name}.${from.endsWith('.ts') ? 'ts' : 'js'}`, from);
-}
-
-/** The Node.js flags that a thread needs to run `file`: a `.ts` file needs a TypeScript loader. */
-export function threadLoaderOptions(file: string): { execArgv?: string[] } {
-  return file.endsWith('.ts') ? { execArgv: ['--import', tsxLoaderUrl()] } : {};
-}
-
-/**
- * The URL of a module that registers tsx, so that a thread can run .ts files. tsx is a tool of the
- * repository, not of the installed package. It must be registered inside each thread, because
- * merely importing it there waits for the main thread.
- */
-function tsxLoaderUrl(): string {
-  const { resolve } = createRequire(import.meta.url);
-  // `resolve` finds tsx's CommonJS entry. The ES module lies beside it.
-  const tool = new URL('index.mjs', pathToFileURL(resolve('tsx/esm/api')));
-  const code = `import { register } from ${JSON.stringify(tool.href)}; register();`;
-  return `data:text/javascript,${encodeURIComponent(code)}`;
 }

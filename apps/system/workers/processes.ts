@@ -7,7 +7,6 @@ import {
   type TaskOutcome,
   type PoolOptions,
   waitUntilSettledOrTimeout,
-  threadLoaderOptions,
   threadEntryUrl,
 } from './pool.ts';
 
@@ -86,7 +85,7 @@ export class ProcessPool<Order, Answer> implements AsyncDisposable {
   private start(): ChildProcess {
     const file = threadEntryUrl('pool-process', import.meta.url);
     const child = fork(file, this.words, {
-      execArgv: threadLoaderOptions(file.href).execArgv ?? [],
+      execArgv: [],
       serialization: 'advanced',
       stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
     });

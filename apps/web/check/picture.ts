@@ -1,4 +1,4 @@
-// After `npm run page`, `npx tsx apps/web/check/picture.ts` takes the picture for the README. It looks best with the fonts Inter and JetBrains Mono.
+// After `npm run page`, `node apps/web/check/picture.ts` takes the picture for the README. It looks best with the fonts Inter and JetBrains Mono.
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,5 +1,5 @@
 // Tries the claims of many reports, and counts them by kind:
-// `tsx test/explanations/literal/measure.ts run|fuzz|planted COUNT [OPTION…]`.
+// `node test/explanations/literal/measure.ts run|fuzz|planted COUNT [OPTION…]`.
 // `run`: COUNT failing scenarios. `fuzz`: the bugs of COUNT runs. `planted`: the scenarios of COUNT planted bugs.
 
 import { mkdtempSync, rmSync } from 'node:fs';
