@@ -1,8 +1,8 @@
 // What `npm start`, `npm test` and `npm run adapters` do in a clone, with scripts in the place of the tools.
 
 import { spawnSync } from 'node:child_process';
-import { chmodSync, readFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { chmodSync, readdirSync, readFileSync } from 'node:fs';
+import { basename, join, resolve } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { folderWith } from '../cli/surroundings.ts';
 import { IS_WINDOWS } from '../platform.ts';
@@ -68,6 +68,72 @@ describe.skipIf(IS_WINDOWS)('`npm run adapters` (needs bash)', () => {
       go: `case $1 in version) echo go version go${version} linux/amd64;; *) echo GO >&2; exit 1;; esac`,
     });
     expect([status, stderr.match(/too old|GO|NPM/g)]).toEqual([ending, said]);
+  });
+
+  /** Each tool only says how it was called. */
+  function build(...words: string[]) {
+    const logged = ['mkdir', 'cp', 'ln', 'chmod', 'cargo', 'npm', 'mvn', 'pip3', 'cmake'];
+    return run(['bin/adapters.js', ...words], files, {
+      ...Object.fromEntries(logged.map((tool) => [tool, `echo ${tool} "$@" >&2`])),
+      bash: 'exec /bin/bash "$@"',
+      cat: 'exec /bin/cat "$@"',
+      env: 'shift 2; exec "$@"',
+      dirname: 'echo adapters',
+      node: '',
+      go: 'case $1 in version) echo go version go1.27.0 linux/amd64;; *) echo go "$@" >&2;; esac',
+    });
+  }
+
+  test.each([[['--help']], [['-h']], [['etcd', 'nonsense', '--help']]])(
+    '%j lists the adapters, and builds nothing',
+    (words) => {
+      const { status, stdout, stderr } = build(...words);
+      const lists = readdirSync('adapters/known').filter((name) => !name.includes('-async'));
+      expect(stderr).toBe('');
+      expect(status).toBe(0);
+      expect(stdout).toContain('Usage: npm run adapters');
+      expect(stdout.split('Adapters:')[1].trim().split(/\s+/).sort()).toEqual(
+        lists.map((name) => basename(name, '.json')).sort(),
+      );
+    },
+  );
+
+  test.each([
+    ['option', '--al'],
+    ['adapter', 'raft'],
+    ['adapter', 'etcd-3'],
+    ['adapter', '*'],
+    ['adapter', ''],
+  ])('the unknown %s %j is an error, and nothing is built', (kind, word) => {
+    const { status, stderr } = build('etcd', word);
+    expect(stderr.split('\n')).toEqual([
+      expect.stringContaining(`no ${kind} \`${word}\``),
+      expect.stringContaining('npm run adapters -- --help'),
+      '',
+    ]);
+    expect(status).toBe(2);
+  });
+
+  test.each([
+    [['etcd'], ['etcd-3.7.0', 'etcd-3.5.4', 'etcd-3.6.0']],
+    [['etcd-3.6.0'], ['etcd-3.6.0']],
+    [
+      ['coaty', 'hashicorp'],
+      ['hashicorp-1.8.0', 'coaty-1.0.0'],
+    ],
+    [['raft-rs'], ['raft-rs-0.7.0']],
+    [['--all', 'openraft-0.10.0-alpha.37'], ['openraft-0.10.0-alpha.37']],
+  ])('%j builds only %j', (words, built) => {
+    const { status, stderr } = build(...words);
+    expect(stderr.match(/(?<=bin\/)\S+/g)).toEqual(built);
+    expect(stderr).not.toMatch(/mvn|pip3|cmake|left out/);
+    expect(status).toBe(0);
+  });
+
+  test('a named adapter whose tool is missing is an error', () => {
+    const { status, stderr } = build('kraft');
+    expect(stderr).toContain('`javac` is missing');
+    expect(status).toBe(1);
   });
 
   test('says that it needs bash', () => {
