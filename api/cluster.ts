@@ -2,7 +2,6 @@
 // methods. A failure is thrown by the call that caused it.
 
 import {
-  failedOn,
   describesTest,
   type Diagnostic,
   type Failure,
@@ -337,12 +336,14 @@ export class Cluster<Machine = unknown> extends Verbs<Machine> {
       while (copy?.advance(STRIDE) === false) continue;
     });
     if (copy === null) return;
-    const result = copy.result();
+    const result = this.session.verdictOf(copy, {
+      untested: (lines) =>
+        lines.filter(
+          ({ request }) => request === undefined || !this.seenAsLost.has(requestName(request)),
+        ),
+    });
     this.warnedInCopies.push(...(result.warnings ?? []));
-    const untested = (result.untested ?? []).filter(
-      ({ request }) => request === undefined || !this.seenAsLost.has(requestName(request)),
-    );
-    this.fail(failedOn(untested, copy.test, result), { isFinal: false });
+    this.fail(result, { isFinal: false });
   }
 
   /** An independent copy of the cluster in its current state, with the same invariants. */

@@ -7,6 +7,7 @@ export { Cluster, createCluster } from './cluster.ts';
 export { RaftFailure, ScenarioError } from './failure.ts';
 export {
   expectScenario,
+  judgeScenario,
   runScenario,
   type ScenarioOptions,
   type ScenarioResult,

@@ -9,10 +9,10 @@ import {
   parseFile,
   renderDiagnostic,
   strictnessProblems,
-  finished,
   type TestCase,
   type TestResult,
   ended,
+  finished,
 } from '../dsl/index.ts';
 import {
   type EditionName,
@@ -74,7 +74,7 @@ const DEFAULTS = {
 
 /** The result of a scenario. */
 export interface ScenarioResult {
-  /** Whether a test has passed, and there are no mistakes and no failures. */
+  /** Whether a test has passed, and there is no mistake, no failure and no unexplained skip. */
   readonly passed: boolean;
   /** One result for each test and each value of its `for` lines; empty if the text has mistakes. */
   readonly tests: readonly TestResult[];
@@ -93,6 +93,18 @@ export interface ScenarioResult {
 export function runScenario<Machine>(
   text: string,
   given: ScenarioOptions<Machine> = {},
+): ScenarioResult {
+  return judgeScenario(text, given, 'skipped');
+}
+
+/**
+ * A test whose skip no stage or `needs` line explains keeps the scenario from passing. `unexplainedSkip` is
+ * the verdict that it has in `tests`.
+ */
+export function judgeScenario<Machine>(
+  text: string,
+  given: ScenarioOptions<Machine>,
+  unexplainedSkip: 'skipped' | 'broken' = 'broken',
 ): ScenarioResult {
   mustBeText(text, 'a scenario', "'cluster of 3'");
   const options = withDefaults(
@@ -125,12 +137,16 @@ export function runScenario<Machine>(
     waive: options.waive,
     stage: options.stage,
   });
-  const results = parsed.tests.map((test) => {
-    const plain = finished(runner.cause(test, runner.run(test)));
-    const result = options.strict ? finished(runner.strict(test, parsed.tests, plain)) : plain;
-    RECORDS.set(result, () => record(test, result, runner));
-    return result;
+  const strict = options.strict ? parsed.tests : undefined;
+  const judged = parsed.tests.map((test) => {
+    const ran = runner.confirmed(test);
+    const { result } = finished(runner.verdict(test, ran, { strict, cause: {} }));
+    const listed = unexplainedSkip === 'skipped' && ran.skipped ? ran : result;
+    RECORDS.set(listed, () => record(test, listed, runner));
+    return { result, listed };
   });
+  const results = judged.map(({ result }) => result);
+  const tests = judged.map(({ listed }) => listed);
   const { diagnostics } = parsed;
   const isWrong = diagnostics.some(({ severity }) => severity === 'error');
   const passed = !isWrong && results.some(hasPassed) && results.every(holds);
@@ -143,7 +159,7 @@ export function runScenario<Machine>(
   ];
   const tested = raftName({ stage: options.stage }, raft?.about);
   if (results.length > 0) lines.push(`on ${printable(tested)}`);
-  return { passed, tests: results, diagnostics, raft: tested, report: lines.join('\n') };
+  return { passed, tests, diagnostics, raft: tested, report: lines.join('\n') };
 }
 
 /** Runs the text of a scenario or of a plan. Errors: throws an `Error` with the report unless everything passed. */
@@ -151,7 +167,7 @@ export function expectScenario<Machine>(
   text: string,
   options: ScenarioOptions<Machine> = {},
 ): ScenarioResult {
-  const result = runScenario(text, options);
+  const result = judgeScenario(text, options);
   if (!result.passed) throw new Error(result.report);
   return result;
 }

@@ -104,11 +104,13 @@ export {
   isAdapterTimeout,
   isSameRun,
   TRACED_TICKS_MAX,
-  whyRunsDiffer,
+  notRepeated,
 } from './run/attempt.ts';
+export { whyRunsDiffer } from './context/nondeterminism.ts';
 export { type Advancing, ended, finished, slicesOf } from './run/slices.ts';
-export { failedOn, linesInBoth } from './runner/untested-verdict.ts';
+export type { Judgement, VerdictSteps, VerdictTask } from './runner/verdict.ts';
+export { linesInBoth } from './runner/untested-verdict.ts';
 export { holds } from './conditions/evaluate.ts';
 export { bound } from './context/frames.ts';
 export * from './editing/index.ts';
-export { failedIfSkipUnexplained } from './needs/unexplained-skip.ts';
+export { SEAL_COMMENT_PATTERN } from './syntax/comments.ts';

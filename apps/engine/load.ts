@@ -14,7 +14,6 @@ import {
 import type { openAdapter } from '../system/adapter/command.ts';
 import { loadBugPlantingTool } from '../system/common/clone.ts';
 import { UsageError } from '../system/common/exit.ts';
-import { hasStatementChecksum } from '../system/files/seal.ts';
 import type { KnownBugList } from '../bugs/known/list.ts';
 import { describeTestForMatching } from '../bugs/known/own-tests.ts';
 import { defaultEditionForFile, findEnclosingProject } from '../system/project/project-search.ts';
@@ -26,7 +25,7 @@ import type { EngineOptions, BareEngine } from '../system/runs/engine.ts';
  */
 export interface Engine extends BareEngine, Disposable {
   /** With `--known`, on the main thread. */
-  readonly known?: KnownBugList;
+  readonly known?: KnownBugList | undefined;
 }
 
 /** Starts the program of `--adapter`. Tests replace `open` with an in-process adapter. */
@@ -55,7 +54,7 @@ export async function loadEngine(
   isStopped?: () => boolean,
   signal?: AbortSignal,
 ): Promise<Engine> {
-  const { failOn, waive, stage } = options;
+  const { waive } = options;
   // The scenarios of known bugs run on `plain`, which has no waivers, because a waiver fixes no bug.
   using untilLoaded = new DisposableStack();
   const plain = untilLoaded.use(await loadPlainEngine(options, folder, isStopped));
@@ -65,17 +64,7 @@ export async function loadEngine(
   const knownFor = patterns && ((test?: TestCase) => knownBugsApplyingTo(patterns, folder, test));
   const parseFile: Engine['parseFile'] = (path, text, files, limits, above) => {
     const edition = defaultEditionForFile(options, resolve(folder, path), text);
-    const file = plain.parseFile(path, text, files, limits, above, edition);
-    // A saved failure without a `fail on` line was found with `--fail-on convention`, so rerun it
-    // with that setting.
-    const usual = failOn ?? plain.implementation?.failOn ?? 'convention';
-    const saved =
-      usual !== 'convention' &&
-      hasStatementChecksum(file.text) &&
-      ({ failOn: 'convention' } as const);
-    const isSaved =
-      stage !== undefined && hasStatementChecksum(file.text) && ({ isSaved: true } as const);
-    return { ...file, tests: file.tests.map((test) => ({ ...saved, ...test, ...isSaved })) };
+    return plain.parseFile(path, text, files, limits, above, edition);
   };
   return { ...plain, ...list, parseFile, runner: plain.runner.with({ waive, knownFor }) };
 }

@@ -22,6 +22,7 @@ import {
   RemovalTrials,
   type ProgressTask,
 } from './trials.ts';
+import { dependsOnSuiteLeniency } from '../run/suite-lines.ts';
 import { isSavedFile } from '../migrations/changed-runs.ts';
 import type { StatementContext } from '../syntax/statement-context.ts';
 import { nodesMatchingWord } from '../scope/roles.ts';
@@ -54,11 +55,14 @@ export interface CauseBudget {
  * occur, and failures that do not repeat get no cause.
  */
 export function* findCause(
-  test: TestCase,
+  given: TestCase,
   result: TestResult,
   runner: RunStarter,
   limits: CauseBudget,
 ): ProgressTask<TestResult> {
+  // In the suite, some failed lines do not end a test. The search must see which lines fail in its edited
+  // copies, so those end there, unless the failure comes after such a line.
+  const test = dependsOnSuiteLeniency(result) ? given : { ...given, suite: undefined };
   const { failure: first, verdict } = result;
   const isAtExpectViolation = first?.span.line === test.expectedViolation?.span.line;
   const canHaveCause =

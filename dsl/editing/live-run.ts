@@ -2,15 +2,13 @@
 // cluster after each line.
 
 import type { World } from '../../sim/index.ts';
-import type { TestResult } from '../results/result.ts';
 import type { Runner } from '../runner/runner.ts';
 import { showsTrace } from '../needs/shows.ts';
-import type { Advancing } from '../run/slices.ts';
 import type { TestRun } from '../run/test-run.ts';
 import type { Statement } from '../syntax/ast.ts';
 import { eachStatement } from '../syntax/each-statement.ts';
 import type { TestCase } from '../syntax/test-case.ts';
-import { failedOn, untestedWithEveryValue } from '../runner/untested-verdict.ts';
+import type { Judgement, VerdictTask } from '../runner/verdict.ts';
 
 /** The cluster after a line. Without a leader, the term and commit index are the highest of any node. */
 export interface ClusterStateAfterLine {
@@ -20,13 +18,12 @@ export interface ClusterStateAfterLine {
   readonly commitIndex: number;
 }
 
-export interface LiveRun {
+/** It has no `result` if the budget ran out, or if the test is incomplete. */
+export interface LiveRun extends Partial<Judgement> {
   /** The state after each line, by line number. In a `repeat`, the last round counts; for a call, its end. */
   readonly states: ReadonlyMap<number, ClusterStateAfterLine>;
   /** The line of the test that ran last. */
   readonly line: number;
-  /** Absent if the budget ran out, or if the test is incomplete. */
-  readonly result?: TestResult;
   readonly isOverBudget: boolean;
   readonly spent: number;
 }
@@ -50,7 +47,7 @@ export function* runLive(
   runner: Runner,
   test: TestCase,
   { budget, isIncomplete = false }: LiveOptions,
-): Generator<undefined, LiveRun, void> {
+): VerdictTask<LiveRun> {
   const own = new Set<Statement>();
   eachStatement(test.statements, (statement) => own.add(statement));
   const states = new Map<number, ClusterStateAfterLine>();
@@ -85,18 +82,17 @@ export function* runLive(
   else if (!isPastLastLine) states.delete(line);
   const live = { states, line, isOverBudget: !hasEnded, spent };
   if (!hasEnded || isIncomplete) return live;
-  // A run with other `for` values that is over the budget may have tested the line.
-  const start = (other: TestCase): Advancing & Pick<TestRun, 'result'> => {
-    const again = runner.start(other);
-    const advance = (ticks: number): boolean => {
-      if (again.ticks * weight + again.statements > budget) again.interrupt();
-      return again.advance(ticks);
-    };
-    return { advance, result: () => again.result() };
+  // A run with other `for` values ends at the budget too, and may then have tested any line.
+  const { ticks, statements } = test.limits;
+  const limits = {
+    ...test.limits,
+    ticks: Math.min(ticks, Math.ceil(budget / weight)),
+    statements: Math.min(statements, budget),
   };
-  const result = run.result();
-  const untested = yield* untestedWithEveryValue(test, result, start);
-  return { ...live, result: failedOn(untested, test, result) };
+  return {
+    ...live,
+    ...(yield* runner.verdict({ ...test, limits }, run.result(), { cause: 'later' })),
+  };
 }
 
 function stateOf(world: World): ClusterStateAfterLine {

@@ -3,6 +3,7 @@
 import type { EditionName } from '../../sim/index.ts';
 import { AmbiguityReporter } from './ambiguity.ts';
 import type { Definition, Statement } from '../syntax/ast.ts';
+import { SEAL_COMMENT_PATTERN } from '../syntax/comments.ts';
 import { type Diagnostic, DiagnosticSink } from '../syntax/diagnostics.ts';
 import { DEFAULT_LIMITS, type Limits } from '../syntax/limits.ts';
 import { repairOldFailureFile } from '../migrations/failure-files.ts';
@@ -65,9 +66,14 @@ export function parseFile(
     for (const { body } of found.called) called.add(body);
   }
   ambiguous.reportRest();
+  // A failure that was saved without a `fail on` line was found with `convention`.
+  const saved =
+    SEAL_COMMENT_PATTERN.test(text) && ({ failOn: 'convention', isSaved: true } as const);
   const tests = sink.failed
     ? []
-    : expandTests(source, grouper, loader.texts, all, accept).map((test) => ambiguous.addTo(test));
+    : expandTests(source, grouper, loader.texts, all, accept).map((test) =>
+        ambiguous.addTo(saved ? { ...saved, ...test } : test),
+      );
   const failed = sink.failed;
   return {
     path,

@@ -1,8 +1,9 @@
 // A test's first run and, if that fails, the second run that must confirm the failure. One of the two keeps a
 // trace, so that the report can show what led to the failure.
 
-import { grouped, nameOf } from '../../sim/index.ts';
+import { grouped } from '../../sim/index.ts';
 import type { Failure, TestResult } from '../results/result.ts';
+import { NOT_REPEATED_HEADLINE, whyRunsDiffer } from '../context/nondeterminism.ts';
 import type { RunOptions } from '../context/run-options.ts';
 
 /** The longest run that is repeated with a trace. A longer trace would fill the memory. */
@@ -63,7 +64,11 @@ export function isSameRun(
  * The result of a test whose second run differed from its failed first. It keeps the verdict, but has no finding,
  * so that no list of known bugs accepts it.
  */
-function notRepeated(first: TestResult, second: TestResult, options: RunOptions): TestResult {
+export function notRepeated(
+  first: TestResult,
+  second: TestResult,
+  options: RunOptions,
+): TestResult {
   const { failure } = first;
   // A state machine that is not deterministic fails in another place each time, and says so itself.
   if (failure === undefined || (options.service !== undefined && first.verdict === 'broken'))
@@ -79,7 +84,7 @@ function notRepeated(first: TestResult, second: TestResult, options: RunOptions)
       ...(evidence && { evidence }),
       ...(property && { property }),
       secondRun: { verdict: second.verdict, ticks: second.ticks, hash: second.hash },
-      headline: 'A failure did not repeat',
+      headline: NOT_REPEATED_HEADLINE,
       message: `two runs of the same test differ: ${problem}`,
       expected: 'the same result in both runs',
       observed: bothEndingsText(first, second),
@@ -101,36 +106,4 @@ export function bothEndingsText(first: Ending, second: Ending): string {
 export function endingText({ verdict, ticks, hash, failure }: Ending): string {
   const message = failure === undefined ? '' : ` (${failure.message.split('\n', 1)[0]})`;
   return `ended as ${verdict} at tick ${grouped(ticks)} with hash ${hash}${message}`;
-}
-
-/** Who is to blame for runs of one test that differ, and the likely reason. */
-export function whyRunsDiffer(
-  { raft, service, stateMachine, invariants = [] }: RunOptions,
-  hasTimedOut: boolean,
-): { readonly problem: string; readonly reason: string } {
-  if (raft !== undefined && hasTimedOut) {
-    return {
-      problem: `${nameOf(raft.about)}, or its adapter, does not always answer in time`,
-      reason:
-        'it probably hangs by chance, or this machine is too busy; to rule that out, raise --adapter-timeout',
-    };
-  }
-  const leak =
-    'probably keeps state from one run to the next, such as a global or static variable, or uses real time, threads or unseeded randomness';
-  if (raft !== undefined) {
-    return {
-      problem: `${nameOf(raft.about)}, or its adapter, is not deterministic`,
-      reason: `it ${leak}; --check-determinism shows where two runs first differ`,
-    };
-  }
-  const own = [
-    ...((service ?? stateMachine) ? ['the state machine'] : []),
-    ...(invariants.length > 0 ? ['an invariant'] : []),
-  ].join(' or ');
-  if (own !== '')
-    return { problem: `${own}, or the simulator, is not deterministic`, reason: `${own} ${leak}` };
-  return {
-    problem: 'the simulator is not deterministic',
-    reason: 'this is a bug in Whitewater; please report it with this test',
-  };
 }

@@ -355,6 +355,7 @@ export class TestRun {
     const trial = {
       world,
       hasFailed: false,
+      failureMessage: () => (copy.outcome.failure ?? world.violation)?.message,
       run: (line: string): void => {
         try {
           copy.execute(asGeneratedBy(parseStatement(line), place));

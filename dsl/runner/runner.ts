@@ -4,13 +4,12 @@
 import { type CauseBudget, findCause } from '../cause/search.ts';
 import type { ProgressTask } from '../cause/trials.ts';
 import type { TestCase } from '../syntax/test-case.ts';
-import { failedOn, untestedWithEveryValue } from './untested-verdict.ts';
-import { strictResult } from './strict/strict.ts';
+import { verdictOf, type VerdictSteps, type VerdictTask } from './verdict.ts';
 import { Attempt } from '../run/attempt.ts';
 import { Meter } from '../run/meter.ts';
-import type { TestResult, UntestedLine } from '../results/result.ts';
+import type { TestResult } from '../results/result.ts';
 import type { RunOptions } from '../context/run-options.ts';
-import { ended, finished, type PausableTask } from '../run/slices.ts';
+import { ended, finished } from '../run/slices.ts';
 import { TestRun } from '../run/test-run.ts';
 import type { RunnerSetup, RunStarter } from '../run/run-starter.ts';
 
@@ -39,28 +38,22 @@ export class Runner implements RunStarter {
     return Meter.of(run.scope.world, most);
   }
 
-  /** Runs a test to its verdict, without a pause. */
-  run(test: TestCase): TestResult {
+  /** Runs a test without a pause, and a second time if it fails. */
+  confirmed(test: TestCase): TestResult {
     const attempt = this.attempt(test);
     const first = ended(attempt.run).result();
     const again = attempt.repeat(first);
-    return finished(this.judged(test, attempt.resultOf(first, again && ended(again).result())));
+    return attempt.resultOf(first, again && ended(again).result());
   }
 
-  /** Fails a test that has passed, if it cannot have tested its claim. */
-  *judged(test: TestCase, result: TestResult): PausableTask<TestResult> {
-    return failedOn(yield* this.untestedLines(test, result), test, result);
+  /** Runs a test to its verdict, without a pause. A skipped test stays so. */
+  run(test: TestCase): TestResult {
+    return finished(this.verdict(test, this.confirmed(test), { keepsSkip: true })).result;
   }
 
-  /** The lines that tested nothing in a run that has passed, nor with any other `for` value. */
-  untestedLines(test: TestCase, result: TestResult): PausableTask<readonly UntestedLine[]> {
-    const reruns = this.rerunsOf(test, result);
-    return untestedWithEveryValue(test, result, (other) => reruns.start(other));
-  }
-
-  /** Applies the checks of `--strict` to a test that has passed. `all` are the tests of its file. */
-  strict(test: TestCase, all: readonly TestCase[], result: TestResult): PausableTask<TestResult> {
-    return strictResult(test, all, result, this.rerunsOf(test, result));
+  /** Takes a finished run to its verdict. */
+  verdict(test: TestCase, ran: TestResult, steps: VerdictSteps = {}): VerdictTask {
+    return verdictOf(test, ran, this.rerunsOf(test, ran), steps);
   }
 
   /** Searches for the cause of a failure, and adds it to the result. */

@@ -2,15 +2,10 @@
 // only if it tested nothing with any of them.
 
 import type { TestResult, UntestedLine } from '../results/result.ts';
+import type { RunStarter } from '../run/run-starter.ts';
 import { type PausableTask, slicesOf } from '../run/slices.ts';
 import type { TestCase } from '../syntax/test-case.ts';
 import { noteAsFailure, noteText } from '../results/note.ts';
-
-/** Starts a test with the options of the run that is being judged. */
-type StartTest = (test: TestCase) => {
-  advance(ticks: number): boolean;
-  result(): TestResult;
-};
 
 /**
  * The results with each value of a test's `for` lines. Each of its tests needs all of them, so they
@@ -24,7 +19,7 @@ type RunSummary = Pick<TestResult, 'hash' | 'verdict' | 'untested'>;
 export function* untestedWithEveryValue(
   test: TestCase,
   result: TestResult,
-  start: StartTest,
+  reruns: RunStarter,
 ): PausableTask<readonly UntestedLine[]> {
   // A known bug may be the reason.
   if (result.verdict !== 'passed' || result.tolerated !== undefined) return [];
@@ -38,7 +33,7 @@ export function* untestedWithEveryValue(
   for (const others of combinations) {
     let other = results.get(others);
     if (other === undefined) {
-      const run = start({ ...test, variables: others });
+      const run = reruns.start({ ...test, variables: others });
       yield* slicesOf(run);
       other = summaryOf(run.result());
       if (other.verdict !== 'interrupted') results.set(others, other);

@@ -7,6 +7,8 @@ import type { Diagnostic } from '../syntax/diagnostics.ts';
 import type { Limits } from '../syntax/limits.ts';
 import type { ParsedFile } from '../parser/parse-file.ts';
 import type { FilePort } from '../parser/source.ts';
+import { finished } from '../run/slices.ts';
+import type { VerdictSteps } from '../runner/verdict.ts';
 import type { TestCase } from '../syntax/test-case.ts';
 import { randomActivityLine } from '../results/activity-line.ts';
 import { seedText } from '../run/recording.ts';
@@ -376,6 +378,13 @@ export class Session {
     const copy = this.run?.copy() ?? null;
     copy?.close();
     return copy;
+  }
+
+  /** The verdict on a run of `toTheEnd` that has ended. The session says itself what its Raft cannot run. */
+  verdictOf(run: TestRun, steps?: VerdictSteps): TestResult {
+    // A session has only the first value of each `for` line.
+    const { combinations: _all, ...test } = run.test;
+    return finished(new Runner().verdict(test, run.result(), { keepsSkip: true, ...steps })).result;
   }
 
   /** An independent session in the same state, with the same future. Call it only when the queue is empty. */

@@ -8,8 +8,10 @@ import {
 } from '../../sim/explore/index.ts';
 import { type Capability, notCheckedGap, ADAPTER_REPORTS } from '../../sim/index.ts';
 import { randomFrame } from '../context/frames.ts';
+import { NOT_REPEATED_HEADLINE, whyRunsDiffer } from '../context/nondeterminism.ts';
 import type { RandomStream } from '../context/random-port.ts';
 import type { Run } from '../context/run.ts';
+import type { Problem } from '../results/result.ts';
 import { numberOf } from '../scope/scope.ts';
 import type { Name } from '../syntax/ast.ts';
 import { count, list, operandPart, optional, sequence, statement } from './building-blocks.ts';
@@ -130,7 +132,7 @@ function explorationStream(search: Exploration, run: Run, note: number, taken = 
       const hasEnded = search.advance();
       // Reset the adapter, which would otherwise keep the nodes of every explored state in memory.
       run.state.options.raft?.begin();
-      const { summary, finding, status } = search;
+      const { summary, finding, status, unrepeated } = search;
       const rest =
         status === 'found'
           ? `It is \`${finding.join('`, `')}\`. \`whitewater explore FILE\` saves it as a scenario.`
@@ -149,8 +151,21 @@ function explorationStream(search: Exploration, run: Run, note: number, taken = 
           why: [`add \`${search.depth} lines\` to it`],
         });
       if (!hasEnded) return 'busy';
-      return taken < finding.length ? run.parse(finding[taken++]) : null;
+      if (taken < finding.length) return run.parse(finding[taken++]);
+      if (unrepeated !== undefined) run.fail(unrepeatedProblem(unrepeated, run));
+      return null;
     },
     copy: () => explorationStream(search, run, note, taken),
+  };
+}
+
+function unrepeatedProblem(failure: string, { state }: Run): Problem {
+  const { problem, reason } = whyRunsDiffer(state.options, false);
+  return {
+    headline: NOT_REPEATED_HEADLINE,
+    message: `two runs of the same lines differ: ${problem}`,
+    expected: 'the same result in both runs',
+    observed: `the first run failed (${failure}); the second passed`,
+    why: [reason],
   };
 }

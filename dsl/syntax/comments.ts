@@ -1,5 +1,9 @@
 // Turns arbitrary text into scenario comments, such as a panic message at the top of a saved failure.
 
+/** Matches the comment on the `edition` line of a saved failure. Its groups are the statement and the checksum. */
+export const SEAL_COMMENT_PATTERN =
+  /^(edition [\d.]+\s+)# saved by Whitewater \S+, checksum (\w+)/m;
+
 /** Longer texts are truncated. Nothing is lost, because running the scenario prints the whole text again. */
 const LINES_MAX = 50;
 const COLUMNS_MAX = 2_000;

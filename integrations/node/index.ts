@@ -3,7 +3,7 @@
 import { resolve } from 'node:path';
 import {
   type AdapterOption,
-  runScenario,
+  judgeScenario,
   type ScenarioOptions,
   type ScenarioResult,
 } from '../../api/index.ts';
@@ -75,7 +75,7 @@ export function runFile<Machine>(path: string, options: FileOptions<Machine> = {
       ? undefined
       : withHintsInErrors(() => openAdapter({ adapter: command, project }));
   const raft = isCommand(adapter) ? started : (started ?? adapter);
-  const result = runScenario(read.text, {
+  const result = judgeScenario(read.text, {
     ...rest,
     name,
     files,

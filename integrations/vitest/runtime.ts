@@ -2,20 +2,12 @@
 
 import { resolve } from 'node:path';
 import type { TaskMeta } from 'vitest';
-import {
-  failedIfSkipUnexplained,
-  finished,
-  type Limits,
-  parseFile,
-  type TestCase,
-  type Verdict,
-} from '../../dsl/index.ts';
+import { type Limits, parseFile, type TestCase, type Verdict } from '../../dsl/index.ts';
 import type { Gap, Level, RuleWarning } from '../../sim/index.ts';
 import { buildProject } from '../../apps/system/code/build.ts';
 import { loadEngine, type Engine } from '../../apps/engine/load.ts';
-import { executeTest } from '../../apps/system/runs/execute.ts';
+import { judgeTest } from '../../apps/engine/verdict.ts';
 import { UsageError } from '../../apps/system/common/exit.ts';
-import { hasStatementChecksum } from '../../apps/system/files/seal.ts';
 import type { FinishedTest } from '../../apps/system/page/carry.ts';
 import { createFailurePageWriter } from '../../apps/system/page/keep.ts';
 import { defaultEditionForFile } from '../../apps/system/project/project-search.ts';
@@ -180,10 +172,7 @@ function testsOf(setup: FileSetup): readonly TestCase[] {
   const text = texts.get(path) ?? '';
   const edition = defaultEditionForFile(setup, resolve(folder, path), text);
   const files = { read: (used: string) => texts.get(used) };
-  const { tests } = parseFile(path, text, files, limits, undefined, edition);
-  // A failure that was saved without `fail on` was found with `convention`.
-  const saved = hasStatementChecksum(text) && ({ failOn: 'convention' } as const);
-  return tests.map((test) => ({ ...saved, ...test }));
+  return parseFile(path, text, files, limits, undefined, edition).tests;
 }
 
 interface Play {
@@ -196,20 +185,14 @@ interface Play {
 
 async function play(tests: readonly TestCase[], index: number, from: Play): Promise<void> {
   const { setup, engine, task, signal, skip } = from;
-  const { runner, raft, known } = engine;
+  const { raft } = engine;
   const test = tests[index];
   if (test === undefined) throw new Error(`${setup.path} has no test ${index}`);
   const { stage } = setup;
   const stop = signal ?? new AbortController().signal;
-  const runOnce = () => executeTest(engine, test, { seed: setup.seed, trace: false }, stop);
-  await known?.verifyTest(test, stop);
-  const ran = await (known?.settled(runOnce, stop) ?? runOnce());
-  const ended = (await known?.noted(test, ran, stop)) ?? ran;
-  const { isAccepted = false, reasons = [] } = known?.match(ended, test) ?? {};
-  const isExempt = known?.isScenario(test) === true;
-  const whole = isExempt ? ended : finished(runner.judged(test, ended));
-  const examined = isAccepted ? ended : finished(runner.cause(test, whole));
-  const result = failedIfSkipUnexplained(test, examined);
+  const settings = { seed: setup.seed, trace: false };
+  const { result, known } = await judgeTest(engine, test, settings, { signal: stop, cause: true });
+  const { isAccepted = false, reasons = [] } = known ?? {};
   const { seed, verdict, ticks, hash, output, notes, gaps, warnings } = result;
   const level = result.failure?.level;
   task.meta.whitewater = {

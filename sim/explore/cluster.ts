@@ -9,6 +9,7 @@ import { type Move, moveStateOf } from './moves.ts';
 export interface ExplorableTest {
   readonly world: World;
   readonly hasFailed: boolean;
+  failureMessage(): string | undefined;
   /**
    * Runs a statement in which no time passes. As in a recorded run, a rejected operation does not fail the
    * test.
@@ -20,6 +21,8 @@ export interface ExplorableTest {
 /** A cluster state to which the search applies moves. */
 export interface SearchCluster extends FingerprintedState {
   readonly hasFailed: boolean;
+  /** Undefined without a failure, or if the fast mode has only seen a node throw. */
+  readonly failureMessage: string | undefined;
   /** Applies a move, without delivering any messages. */
   act(move: Move): void;
   /** Delivers the packets that are in flight, but not those that follow from them. */
@@ -47,6 +50,10 @@ export class WorldCluster implements SearchCluster {
 
   get hasFailed(): boolean {
     return this.trial.hasFailed;
+  }
+
+  get failureMessage(): string | undefined {
+    return this.trial.failureMessage();
   }
 
   /**

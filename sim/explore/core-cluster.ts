@@ -241,6 +241,10 @@ export class CoreCluster implements SearchCluster {
     this.queue.push(sent);
   }
 
+  get failureMessage(): string | undefined {
+    return this.shared.world.violation?.message;
+  }
+
   /** Loads this state into the shared world, so that the checks see it. */
   private loadIntoChecker(): void {
     const { checker, checks, nodes } = this.shared.world;

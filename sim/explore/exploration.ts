@@ -69,16 +69,13 @@ export class Exploration {
    * `depth`.
    */
   finding: readonly string[] = [];
-  /**
-   * The number of sequences that were dropped because their messages never stopped, or their failure did not
-   * replay.
-   */
+  /** Set if `finding` failed in the search, but passed when it was tried again: what had failed. */
+  unrepeated: string | undefined;
+  /** The number of sequences that were dropped because their messages never stopped. */
   abandoned = 0;
   readonly scope: string;
   readonly megabytes: number;
   readonly over: 'the core' | 'whole worlds';
-  /** How many of the abandoned sequences had a failure that did not replay. */
-  private unrepeated = 0;
   private readonly start: WorldCluster;
   private readonly moves: readonly Move[];
   /** By move: the index of the limit that it counts towards; -1 if it is unlimited. */
@@ -161,6 +158,8 @@ export class Exploration {
     const states = countWithNoun(this.states, 'state');
     const lines = countWithNoun(this.depth, 'line');
     const isWhole = this.abandoned === 0;
+    if (this.unrepeated !== undefined)
+      return `A sequence of ${lines} failed, but passed when tried again, among ${states}.`;
     if (this.status === 'found') {
       return isWhole
         ? `The shortest failure takes ${lines}, found among ${states}.`
@@ -191,31 +190,17 @@ export class Exploration {
     const idle = `No ${unused.join(' or ')} could happen. Most need a leader (\`1 campaign\`), and interruptions need \`partitions\`.`;
     const passed = [...this.waivedOrWarningRules].sort().join(', ');
     return [
-      ...this.abandonments,
+      ...(this.abandoned > 0
+        ? [
+            `The search abandoned ${countWithNoun(this.abandoned, 'sequence')} of lines after which the nodes never stopped sending messages.`,
+          ]
+        : []),
       ...(passed === ''
         ? []
         : [`The search went on past rules that only warn or are waived: ${passed}.`]),
       ...(this.isComplete && unused.length > 0 ? [idle] : []),
       ...(this.status !== 'found' && this.isOpaque
         ? ['States that the adapter reports alike count as one.']
-        : []),
-    ];
-  }
-
-  private get abandonments(): readonly string[] {
-    const { abandoned, unrepeated } = this;
-    const unsettled = abandoned - unrepeated;
-    const sequences = (count: number): string => `${countWithNoun(count, 'sequence')} of lines`;
-    return [
-      ...(unsettled > 0
-        ? [
-            `The search abandoned ${sequences(unsettled)} after which the nodes never stopped sending messages.`,
-          ]
-        : []),
-      ...(unrepeated > 0
-        ? [
-            `The search abandoned ${sequences(unrepeated)} that failed, but passed when tried again.`,
-          ]
         : []),
     ];
   }
@@ -295,7 +280,7 @@ export class Exploration {
       next.settle();
       if (next instanceof WorldCluster)
         for (const rule of next.waivedOrWarningRules) this.waivedOrWarningRules.add(rule);
-      if (next.hasFailed) this.confirm((move << 10) | ALL_ROUNDS);
+      if (next.hasFailed) this.confirm((move << 10) | ALL_ROUNDS, next);
       else if (next.queue.length > 0) this.abandoned += 1;
       else this.add(next, after, (move << 10) | ALL_ROUNDS);
     }
@@ -325,8 +310,9 @@ export class Exploration {
 
   /**
    * Replays a failure from the start in the full simulator, with every check. `last` is the choice that failed.
+   * A failure that does not repeat there is still a failure.
    */
-  private confirm(last: number): void {
+  private confirm(last: number, failed: SearchCluster): void {
     const choices = [last];
     for (let state = this.expanded; state > 0; state = this.visited.parentOf(state)) {
       choices.unshift(this.visited.choiceOf(state));
@@ -336,14 +322,10 @@ export class Exploration {
       this.play(replay, choice);
       return replay.hasFailed;
     });
-    if (failsAt < 0) {
-      this.abandoned += 1;
-      this.unrepeated += 1;
-    } else {
-      this.status = 'found';
-      this.depth = failsAt + 1;
-      this.finding = [...this.start.lines, ...replay.lines];
-    }
+    if (failsAt < 0) this.unrepeated = failed.failureMessage ?? 'a node threw an error';
+    this.status = 'found';
+    this.depth = failsAt < 0 ? choices.length : failsAt + 1;
+    this.finding = [...this.start.lines, ...replay.lines];
   }
 }
 

@@ -1,7 +1,7 @@
 // A test of the user's may be skipped only if a stage or a `needs` line explains that.
 
 import { expect, test } from 'vitest';
-import { failedIfSkipUnexplained, parseFile, type RunOptions, runTest } from '../../dsl/index.ts';
+import { finished, parseFile, Runner, type RunOptions, runTest } from '../../dsl/index.ts';
 import { Adapter, connectionTo } from '../../sim/protocol/index.ts';
 import { folderWith, whitewater } from '../cli/surroundings.ts';
 import { libraryWith } from '../designs/habits.ts';
@@ -12,7 +12,8 @@ function run(lines: string, options: RunOptions = {}) {
   const settings = [{ name: 'cache', min: 0, max: 3, usual: 0 }];
   const library = () => libraryWith([], [], { settings, options: [], can: ['campaign'] });
   const raft = new Adapter(() => connectionTo(library));
-  return failedIfSkipUnexplained(tests[0], runTest(tests[0], { raft, ...options }));
+  const ran = runTest(tests[0], { raft, ...options });
+  return finished(new Runner({ raft, ...options }).verdict(tests[0], ran)).result;
 }
 
 test.each([

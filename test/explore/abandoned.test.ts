@@ -1,8 +1,10 @@
 // A search that abandons a step because it never settles must not claim to have covered its scope.
 
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { ADAPTER_LAUNCHER } from '../../apps/engine/load.ts';
 import * as core from '../../core/index.ts';
 import { Adapter, type Call, connectionTo } from '../../sim/protocol/index.ts';
+import { folderWith, whitewater } from '../cli/surroundings.ts';
 import { answerer } from '../protocol/core-adapter.ts';
 import { explored } from './helpers.ts';
 
@@ -34,3 +36,11 @@ it.each(['start', 'campaign'] as const)(
     expect(result.notes.join()).toMatchSnapshot();
   },
 );
+
+it('the command exits with 2 after such a search', async () => {
+  const open = vi.spyOn(ADAPTER_LAUNCHER, 'open').mockResolvedValue(polling('campaign'));
+  onTestFinished(() => open.mockRestore());
+  const words = ['explore', '--adapter', 'polls', '--nodes', '2', '--scope', '1 campaign'];
+  const { status, err } = await whitewater(folderWith({}), words);
+  expect([status, err]).toEqual([2, expect.stringContaining('the search is incomplete')]);
+});

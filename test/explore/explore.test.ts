@@ -192,6 +192,15 @@ describe('`whitewater explore`', () => {
     expect(status).toBe(2);
   });
 
+  it('exits with 2 if its time is up', async () => {
+    let now = 0;
+    const host = { ...hostIn(folderWith({})), now: () => (now += 60_000) };
+    const words = ['explore', '--scope', '3 terms, 2 commands, partitions', '--minutes', '1'];
+    expect(await runCommandLine(words, host)).toBe(2);
+    expect(host.out.text()).toContain('longer scenarios are not');
+    expect(host.err.text()).toContain('raise --minutes');
+  });
+
   slow.it('says what it has covered when it is interrupted', async () => {
     const host = hostIn(folderWith({}));
     const ending = runCommandLine(['explore', '--scope', '3 terms, 2 commands, partitions'], host);

@@ -7,6 +7,7 @@ import {
   type TestRun,
   recordingText,
   explores,
+  notRepeated,
   withoutLacks,
   ended,
 } from '../../../dsl/index.ts';
@@ -93,7 +94,7 @@ const EXPLORE_LIMITATIONS_NOTE =
 
 /**
  * Runs `whitewater explore`: searches exhaustively from each test of a file, or from a new cluster,
- * and stops at the first failure.
+ * and stops at the first failure. Throws a `UsageError` if nothing fails, but a search is incomplete.
  */
 export async function exploreCommand(
   path: string | undefined,
@@ -121,11 +122,14 @@ export async function exploreCommand(
       throw new UsageError(`--out ${typed.out} is the file to start from`, 'give another file');
   }
   const job = { engine, typed, host, progress: await createProgressDisplay(host) };
+  const incomplete: Exploration[] = [];
   for (const test of tests) {
     if (tests.length > 1) printUnlessJson(job, '', `${test.file}:${test.line}  ${test.name}`);
-    const status = await exploreFromTest(withExploreScope(test, job), job);
-    if (status !== EXIT_STATUS.ok) return status;
+    const end = await exploreFromTest(withExploreScope(test, job), job);
+    if (typeof end === 'number') return end;
+    incomplete.push(...end);
   }
+  if (incomplete.length > 0) throw incompleteSearchError(incomplete[0], typed);
   printUnlessJson(
     job,
     ...(tests.length > 1 ? [''] : []),
@@ -178,13 +182,19 @@ function withExploreScope(test: TestCase, { engine, typed }: ExploreContext): Te
   return { ...plain, statements };
 }
 
-async function exploreFromTest(test: TestCase, job: ExploreContext): Promise<ExitStatus> {
+/** Returns the status with which the command ends at once, or else the searches that are incomplete. */
+async function exploreFromTest(
+  test: TestCase,
+  job: ExploreContext,
+): Promise<ExitStatus | Exploration[]> {
   const { engine, typed, host, progress } = job;
+  const searches: Exploration[] = [];
   const now: { search?: Exploration; refusal?: ScopeRejection; since: number } = {
     since: host.now(),
   };
   const onStart = (search: Exploration): void => {
     if (now.search !== undefined) reportExploration(now.search, now.since, job);
+    searches.push(search);
     [now.search, now.since] = [search, host.now()];
     printUnlessJson(
       job,
@@ -219,6 +229,7 @@ async function exploreFromTest(test: TestCase, job: ExploreContext): Promise<Exi
     return saveAndReportFailure(
       test,
       run,
+      search,
       (more) => reportExploration(search, since, job, more),
       job,
     );
@@ -228,14 +239,28 @@ async function exploreFromTest(test: TestCase, job: ExploreContext): Promise<Exi
     const typedHint = refusal.hint.replace(/write `explore (.*?)`/, 'type --scope "$1"');
     throw new UsageError(refusal.message, typed.scope === undefined ? refusal.hint : typedHint);
   }
-  if (search?.status === 'full') {
-    throw new UsageError(
+  // A search at its memory limit fails its own line.
+  if (search?.status !== 'full') throwIfSetupFailed(run.result(), typed);
+  return searches.filter(({ isComplete }) => !isComplete);
+}
+
+function incompleteSearchError({ status, depth }: Exploration, typed: ExploreFlags): UsageError {
+  if (status === 'full') {
+    return new UsageError(
       'the scope is too large',
-      `add \`${search.depth} lines\` to it, or raise --memory if you can`,
+      `add \`${depth} lines\` to it, or raise --memory if you can`,
     );
   }
-  throwIfSetupFailed(run.result(), typed);
-  return EXIT_STATUS.ok;
+  if (status === 'running') {
+    return new UsageError(
+      'the search is incomplete, because its time is up',
+      `raise --minutes, or add \`${Math.max(depth, 1)} lines\` to the scope`,
+    );
+  }
+  return new UsageError(
+    'the search is incomplete, because the nodes never stopped sending messages after some lines',
+    `look for that livelock with ${commandName()} fuzz${targetFlagsText({ ...typed, edition: undefined })}`,
+  );
 }
 
 /** Throws a `UsageError` if the test was skipped, or if a statement other than `explore` failed. */
@@ -300,6 +325,7 @@ function reportExploration(
 async function saveAndReportFailure(
   test: TestCase,
   run: TestRun,
+  { unrepeated }: Exploration,
   reportSearch: (more: object) => void,
   job: ExploreContext,
 ): Promise<ExitStatus> {
@@ -316,12 +342,11 @@ async function saveAndReportFailure(
       'scenario',
     );
   const [saved] = engine.parseFile(file, text, { read: () => undefined }).tests;
-  const replayed = await executeTest(
-    engine,
-    saved,
-    { seed: run.seed, trace: true },
-    host.interrupted,
-  );
+  const again = await executeTest(engine, saved, { seed: run.seed, trace: true }, host.interrupted);
+  const isRepeated = again.failure !== undefined || again.verdict === 'interrupted';
+  const first = run.result();
+  const lost = unrepeated === undefined ? notRepeated(first, again, engine.runner.setup) : first;
+  const replayed = isRepeated ? again : lost;
   const { verdict, failure, seed, hash } = replayed;
   reportSearch({
     verdict,
@@ -343,9 +368,11 @@ async function saveAndReportFailure(
   }
   saveOutput(file, 'scenario', text, host.folder);
   if (typed.json === true) return EXIT_STATUS.failed;
-  const result = await withFailureCause(engine, saved, replayed, host.interrupted, progress);
+  const result = isRepeated
+    ? await withFailureCause(engine, saved, again, host.interrupted, progress)
+    : lost;
   progress.hide();
-  const outcome = { result, replay: replayOf(result, saved, [saved], typed) };
+  const outcome = { result, replay: replayOf(again, saved, [saved], typed) };
   const look = { ...reportLayoutFor(host.out, textStylesFor(host.out)), detail: 'brief' } as const;
   const causes = result.failure ? causeLines(result.failure, outcome.replay, look) : [];
   host.out.write(`${[...renderFailure(outcome, look), ...causes].join('\n')}\n`);

@@ -36,9 +36,9 @@ const MAX_CAUSE_SEARCHES_PER_FILE = 5;
 
 /**
  * What `analyseDocument` yields: the parsed document, `show` if the diagnostics should be sent to
- * the editor now, or undefined. The analysis can be cancelled at each yield.
+ * the editor now, or a pause of a run. The analysis can be cancelled at each yield.
  */
-type AnalysisStep = ParsedDocument | 'show' | undefined;
+type AnalysisStep = ParsedDocument | 'show' | number | undefined;
 
 /**
  * Parses a document, runs its tests, and adds the results to `diagnostics`. Tests run only on the
@@ -79,18 +79,14 @@ export function* analyseDocument(
     const run = yield* runLive(runner, test, { isIncomplete, budget: MAX_STEPS_PER_TEST });
     left -= run.spent;
     diagnostics.addRun(test, run);
-    if (run.result?.failure !== undefined && !failed.has(test.line))
-      failed.set(test.line, { test, run });
+    if (run.awaitsCause === true && !failed.has(test.line)) failed.set(test.line, { test, run });
   }
   diagnostics.close();
 
   for (const { test, run } of [...failed.values()].slice(0, MAX_CAUSE_SEARCHES_PER_FILE)) {
     if (run.result === undefined) continue;
     yield 'show';
-    const search = runner.cause(test, run.result);
-    let step = search.next();
-    for (; step.done !== true; step = search.next()) yield;
-    diagnostics.addCause(test, step.value);
+    diagnostics.addCause(test, yield* runner.cause(test, run.result));
   }
 }
 

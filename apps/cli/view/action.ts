@@ -3,65 +3,29 @@
 import { createReadStream, existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { Readable } from 'node:stream';
-import { pathToFileURL } from 'node:url';
-import type { TestResult } from '../../../dsl/index.ts';
-import { type Engine, loadEngine } from '../../engine/load.ts';
-import { executeTest, withFailureCause, runToVerdict } from '../../system/runs/execute.ts';
-import {
-  EXIT_STATUS,
-  type ExitStatus,
-  describeSystemError,
-  UsageError,
-} from '../../system/common/exit.ts';
+import { runToVerdict } from '../../system/runs/execute.ts';
+import { type ExitStatus, describeSystemError, UsageError } from '../../system/common/exit.ts';
 import { readText } from '../../system/files/read.ts';
 import { refuseToOverwriteUserFile } from '../../system/files/target.ts';
-import { type CommandHost, writeJson } from '../../system/common/host.ts';
-import { openBrowser } from '../../system/page/browser.ts';
-import {
-  noticeOf,
-  rerunAsScenario,
-  prepareRunForPage,
-  type FinishedTest,
-} from '../../system/page/carry.ts';
-import { freePagePath, DEFAULT_PAGES_FOLDER, writeViewerPage } from '../../system/page/write.ts';
-import { createProgressDisplay } from '../../system/common/progress.ts';
+import type { CommandHost } from '../../system/common/host.ts';
+import { rerunAsScenario } from '../../system/page/carry.ts';
 import { packageVersion } from '../../system/common/version.ts';
-import { counted, printable, testTitle } from '../../../sim/view/index.ts';
-import {
-  commandName,
-  shellQuoted,
-  replayOf,
-  type TestTargetOptions,
-  targetFlagsText,
-} from '../../command-line/index.ts';
-import { type CarriedRun, readTrace } from '../../page-data/index.ts';
-import { loadSelectedTests } from '../shared/session/load.ts';
-import { resolveSeedOption } from '../shared/common/seed.ts';
-import { runStrictReruns } from '../shared/common/strict-reruns.ts';
-import {
-  resolveSeedOrReplayId,
-  type RunToReplay,
-  type RunToReplayOptions,
-} from '../shared/fuzzing/named-run.ts';
+import { commandName, shellQuoted, targetFlagsText } from '../../command-line/index.ts';
+import { readTrace } from '../../page-data/index.ts';
+import { resolveSeedOrReplayId, type RunToReplayOptions } from '../shared/fuzzing/named-run.ts';
 import { DEFAULT_PROFILE, parseRandomRunOptions } from '../shared/fuzzing/options.ts';
 import { isRunSeed } from '../shared/fuzzing/run-seed.ts';
 import { looksLikeReplayId } from '../shared/common/replay-id.ts';
 import { isRecordedTraceFile } from '../shared/common/trace-file.ts';
+import {
+  runFileForViewer,
+  showInViewer,
+  type ViewedRun,
+  viewedRunOf,
+  type ViewerOptions,
+} from '../shared/viewer/show.ts';
 
-export interface ViewOptions extends RunToReplayOptions {
-  readonly seed: string;
-  readonly grep?: string | undefined;
-  readonly strict?: true | undefined;
-  readonly out?: string | undefined;
-  readonly open: boolean;
-  readonly json?: true | undefined;
-}
-
-interface ViewedRun {
-  readonly run: CarriedRun;
-  readonly result: TestResult;
-  readonly warnings?: readonly string[] | undefined;
-}
+export type ViewOptions = ViewerOptions & RunToReplayOptions;
 
 /**
  * Writes and opens the viewer. Exits with 0 even if the test fails; bad input throws a
@@ -82,36 +46,10 @@ export async function viewCommand(
   rejectPage(typed, host);
   const view = isRecordedTraceFile(resolve(host.folder, typed))
     ? loadTraceForViewer
-    : runTestForViewer;
-  const { run, result, warnings = [] } = await view(typed, options, host);
-  if (host.interrupted.aborted) return EXIT_STATUS.interrupted;
-  const page = options.out ?? freePagePath(run, DEFAULT_PAGES_FOLDER, host.folder);
-  await writeViewerPage(run, page, host.folder);
-  // The warnings have been printed already.
-  const notices = run.notices.filter((notice) => !warnings.map(noticeOf).includes(notice));
-  for (const notice of notices) host.err.write(`note: ${notice}\n`);
-  const { file, test, seed, verdict, ticks, hash } = result;
-  const raft = run.implementation ?? 'the built-in Raft';
-  if (options.json)
-    writeJson(host.out, {
-      type: 'page',
-      codeChanged: host.codeChanged?.(),
-      page,
-      file,
-      test,
-      seed,
-      verdict,
-      ticks,
-      hash,
-      warnings: [...warnings, ...notices],
-      raft,
-    });
-  else
-    host.out.write(
-      `${printable(`wrote ${page}: ${testTitle(result)} (${verdict} on ${raft}, seed ${seed})`)}\n`,
-    );
-  if (options.open) openBrowser(pathToFileURL(resolve(host.folder, page)).href);
-  return EXIT_STATUS.ok;
+    : isSeedOrReplayId(typed, host)
+      ? runSeedForViewer
+      : runFileForViewer;
+  return showInViewer(await view(typed, options, host), options, host);
 }
 
 /**
@@ -172,89 +110,23 @@ async function loadTraceForViewer(
   }
 }
 
-async function runTestForViewer(
+function runSeedForViewer(
   typed: string,
   options: ViewOptions,
   host: CommandHost,
 ): Promise<ViewedRun> {
-  const engine = await loadEngine(options, host.folder);
-  try {
-    const opened = isSeedOrReplayId(typed, host)
-      ? resolveSeedOrReplayId(typed, options, engine, host)
-      : undefined;
-    const finished = opened
-      ? await runReplayId(opened, options, engine, host)
-      : await runTestsUntilFirstFailure(typed, options, engine, host);
-    const { result } = finished;
-    if (result.skipped !== undefined) {
-      const { line, reason } = result.skipped;
-      throw new UsageError(
-        `${result.file}:${line}: the test is skipped: ${reason}`,
-        'to view it on the built-in Raft, use --built-in instead of an adapter',
-      );
-    }
-    return {
-      run: await prepareRunForPage(
-        { ...finished, warnings: opened?.warnings },
-        engine,
-        host.interrupted,
-      ),
-      result,
-      warnings: opened?.warnings,
+  return viewedRunOf(options, host, async (engine) => {
+    const { spec, finish, warnings } = resolveSeedOrReplayId(typed, options, engine, host);
+    const run = engine.runner.startRandom(spec);
+    const replayId = finish(await runToVerdict(engine, run, host.interrupted));
+    const replay = {
+      file: run.test.file,
+      seed: null,
+      line: null,
+      name: null,
+      replayId,
+      tested: options,
     };
-  } finally {
-    engine.raft?.end();
-  }
-}
-
-async function runReplayId(
-  { spec, finish }: RunToReplay,
-  tested: TestTargetOptions,
-  engine: Engine,
-  host: CommandHost,
-): Promise<FinishedTest> {
-  const run = engine.runner.startRandom(spec);
-  const { test } = run;
-  const replayId = finish(await runToVerdict(engine, run, host.interrupted));
-  const replay = { file: test.file, seed: null, line: null, name: null, replayId, tested };
-  return rerunAsScenario(run, replay, engine, host.interrupted);
-}
-
-/** Runs the chosen tests of a file. Returns the first that fails, or else the first that passes. */
-async function runTestsUntilFirstFailure(
-  typed: string,
-  options: ViewOptions,
-  engine: Engine,
-  host: CommandHost,
-): Promise<FinishedTest> {
-  const { tests, all } = await loadSelectedTests(typed, options.grep, engine, host);
-  const settings = { seed: resolveSeedOption(options.seed).seed, trace: false };
-  const signal = host.interrupted;
-  const bar = await createProgressDisplay(host);
-  const others: FinishedTest[] = [];
-  for (const test of tests) {
-    const progress = (ticks: number): void =>
-      bar.update(
-        others.length / tests.length,
-        () => `${printable(test.name)}, ${counted(ticks, 'tick')}`,
-      );
-    let result = await executeTest(engine, test, settings, signal, { progress });
-    result = await withFailureCause(engine, test, result, signal, bar);
-    const judging = engine.runner.judged(test, result);
-    result = (await runStrictReruns(judging, signal, () => undefined)) ?? result;
-    const isStrict = options.strict === true && result.verdict === 'passed';
-    if (isStrict) {
-      const reruns = engine.runner.strict(test, all, result);
-      result = (await runStrictReruns(reruns, signal, () => undefined)) ?? result;
-    }
-    bar.hide();
-    const finished = {
-      test,
-      result,
-      replay: { ...replayOf(result, test, all, options), isStrict },
-    };
-    if (result.failure !== undefined || signal.aborted) return finished;
-    others.push(finished);
-  }
-  return others.find(({ result }) => result.verdict === 'passed') ?? others[0];
+    return { ...(await rerunAsScenario(run, replay, engine, host.interrupted)), warnings };
+  });
 }

@@ -1,7 +1,7 @@
 // Long work in slices of a few milliseconds, so that signals and keys are handled in between.
 
 /** About how many milliseconds work may run before signals and key presses are handled. */
-const TIME_SLICE_MS = 12;
+export const TIME_SLICE_MS = 12;
 
 /**
  * Returns a function that runs one time slice of `work`. `work` runs for about the given number of

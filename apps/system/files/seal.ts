@@ -2,11 +2,9 @@
 // `edition` line gets a seal: a comment with a checksum of the statements. The checksum ignores
 // comments and whatever `fmt` changes.
 
-import type { Diagnostic } from '../../../dsl/index.ts';
+import { type Diagnostic, SEAL_COMMENT_PATTERN } from '../../../dsl/index.ts';
 import { foldText, isNewerVersion } from '../../../sim/index.ts';
 import { packageVersion } from '../common/version.ts';
-
-const SEAL_COMMENT_PATTERN = /^(edition [\d.]+\s+)# saved by Whitewater \S+, checksum (\w+)/m;
 
 /** Adds a comment with a checksum of the statements to a scenario's `edition` line. */
 export function withStatementChecksum(text: string): string {

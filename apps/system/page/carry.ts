@@ -79,10 +79,12 @@ export async function prepareRunForPage(
   );
   // The viewer simulates for a limited time, so it might not reach the end of a long run.
   const isLong = window.count > EVENTS_MAX;
-  // The viewer can rerun a test only if, among other things, no option or project set its edition.
+  // The viewer can rerun a test only if, among other things, no option or project set its edition
+  // or its known bugs.
   const isComputable =
     implementation === null &&
     (replay.tested?.edition ?? replay.tested?.projectEdition) === undefined &&
+    replay.tested?.known === undefined &&
     failure?.noteKind === undefined &&
     !(hasOwnLimits || isLost || isLong);
   const scenario = scenarioOf(test, seed);

@@ -1,14 +1,14 @@
 // Runs one test on this thread in short slices, between which signals are handled and progress is
 // shown.
 
-import type { TestCase, TestResult, Attempt } from '../../../dsl/index.ts';
+import type { TestCase, TestResult, Attempt, VerdictTask } from '../../../dsl/index.ts';
 import type { TraceEvent } from '../../../sim/index.ts';
 import { printable } from '../../../sim/view/index.ts';
 import type { RunningTest, RunSettings, BareEngine } from './engine.ts';
 import { yieldToEventLoop } from '../common/host.ts';
 import { withOtherLibraryNote } from '../common/other-library.ts';
 import type { ProgressDisplay } from '../common/progress.ts';
-import { timeSliced } from '../common/time-slices.ts';
+import { TIME_SLICE_MS, timeSliced } from '../common/time-slices.ts';
 
 /** Callbacks that are called between the slices of a run. */
 export interface RunListener {
@@ -113,13 +113,30 @@ export async function withFailureCause(
 ): Promise<TestResult> {
   if (result.failure === undefined || !engine.searchesCause) return result;
   const search = engine.runner.cause(test, result, { budgetWork: engine.causeWork });
-  while (!signal.aborted) {
-    const { done, value } = search.next();
-    if (done === true) return value;
-    progress.update(value / 100, () => `searching for the cause: ${printable(test.name)}`);
+  const show = (share = 0): void => progress.update(share, () => searchingText(test));
+  return signal.aborted ? result : ((await completed(search, signal, show)) ?? result);
+}
+
+export function searchingText({ name }: TestCase): string {
+  return `searching for the cause: ${printable(name)}`;
+}
+
+/** Runs a task in time slices, and returns its result. Undefined if `signal` aborts after a slice. */
+export async function completed<Result>(
+  task: VerdictTask<Result>,
+  signal: AbortSignal,
+  progress?: (share: number | undefined) => void,
+): Promise<Result | undefined> {
+  let step = task.next();
+  while (step.done !== true) {
+    progress?.(step.value === undefined ? undefined : step.value / 100);
     await yieldToEventLoop();
+    if (signal.aborted) return undefined;
+    const pauseAt = performance.now() + TIME_SLICE_MS;
+    do step = task.next();
+    while (step.done !== true && performance.now() < pauseAt);
   }
-  return result;
+  return step.value;
 }
 
 /**

@@ -5,6 +5,7 @@ import { type Configuration, configurationOf } from '../../../core/index.ts';
 import {
   clusterSetup,
   finished,
+  type Judgement,
   parseFile,
   recordingText,
   type TestCase,
@@ -51,9 +52,9 @@ export const service: Service = {
     const { diagnostics, tests } = parseFile(source.path, source.text, source.files);
     const test = tests.at(scenario.test) ?? tests.at(-1);
     if (test === undefined) return { diagnostics, run: null };
-    const { result, recorder } = await record(test, scenario.seed, seconds);
+    const { result, awaitsCause, recorder } = await record(test, scenario.seed, seconds);
     const shown = shownRun(result, recorder, test.file);
-    lastRun = { test, result, events: recorder.events };
+    lastRun = awaitsCause ? { test, result, events: recorder.events } : null;
     const isNarrated =
       result.verdict !== 'interrupted' && recorder.events.length <= NARRATED_EVENTS_MAX;
     const run: Run = {
@@ -159,7 +160,7 @@ async function record(
   test: TestCase,
   seed: string,
   seconds: number,
-): Promise<{ result: TestResult; recorder: Recorder }> {
+): Promise<Judgement & { recorder: Recorder }> {
   const onStatement = (): void =>
     recorder.startLine(world.trace?.line ?? 0, world.now, world.trace?.count ?? 0);
   const runner = runnerFor(test);
@@ -180,7 +181,7 @@ async function record(
   }, seconds);
   run.interrupt();
   recorder.add(run.takeEvents());
-  return { result: finished(runner.judged(test, run.result())), recorder };
+  return { ...finished(runner.verdict(test, run.result(), { cause: 'later' })), recorder };
 }
 
 function timerPercentage({ core }: SimulatedHost): number {

@@ -86,7 +86,7 @@ export const NOT_CHECKED_REASONS = {
   'not-promised': 'the implementation does not promise it',
   'unknown-leader':
     'a leader without a no-op may need a new write, and the adapter does not report which node leads',
-  abandoned: '`explore` abandoned scenarios that never settled, or whose failure did not repeat',
+  abandoned: '`explore` abandoned scenarios that never settled',
   'left-to-host': 'the library leaves that to its host',
 } as const;
 

@@ -34,7 +34,7 @@ export function exitStatusHelp(command: string): string {
   const parts = [
     '0 success,',
     ...failure,
-    '2 an invalid command or file,',
+    `2 an invalid command or file${command === 'explore' ? ', or an incomplete search' : ''},`,
     '3 an error in Whitewater or a nondeterministic run,',
     '130 interrupted or the output was closed.',
   ];

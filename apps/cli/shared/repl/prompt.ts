@@ -3,7 +3,6 @@
 
 import { resolve } from 'node:path';
 import {
-  failedOn,
   chunksOf,
   complete,
   type Completion,
@@ -353,8 +352,7 @@ export class ReplInterpreter {
     if (run === null) throw new UsageError('there is no test yet', 'cluster of 3');
     if (!(await this.runInterruptibly((ticks) => run.advance(ticks))))
       return this.print(['interrupted']);
-    const ran = run.result();
-    const result = failedOn(ran.untested ?? [], run.test, ran);
+    const result = this.session.verdictOf(run);
     if (result.failure !== undefined) this.raiseStatus(EXIT_STATUS.failed);
     this.print(verdictLines(result, this.tools, this.columns));
   }

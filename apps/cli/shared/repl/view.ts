@@ -8,7 +8,7 @@ import { freeFileName } from '../../../system/files/free-name.ts';
 import { createConfinedFileReader } from '../../../system/files/port.ts';
 import { replaceFile } from '../../../system/files/replace.ts';
 import { DEFAULT_PAGES_FOLDER } from '../../../system/page/write.ts';
-import { viewCommand } from '../../view/action.ts';
+import { runFileForViewer, showInViewer } from '../viewer/show.ts';
 import type { ReplContext } from './prompt.ts';
 
 /**
@@ -27,5 +27,6 @@ export async function viewScenario(
   replaceFile(path, withFingerprintComment(text), shown);
   const last = parseFile(shown, text, createConfinedFileReader({ path }, host.folder)).tests.at(-1);
   const test = last === undefined ? shown : `${shown}:${last.line}`;
-  await viewCommand(test, { ...tested, seed: '1', open: opensBrowser }, host);
+  const options = { ...tested, seed: '1', open: opensBrowser };
+  await showInViewer(await runFileForViewer(test, options, host), options, host);
 }

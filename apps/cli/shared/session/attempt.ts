@@ -1,12 +1,7 @@
 // The task that takes a written test to its verdict and its cause: a test of `run` or `suite`, a saved
 // failure, or the second run of `--check-determinism`.
 
-import {
-  dependsOnSuiteLeniency,
-  type RunOptions,
-  type TestCase,
-  type TestResult,
-} from '../../../../dsl/index.ts';
+import type { RunOptions, TestCase, TestResult } from '../../../../dsl/index.ts';
 import {
   acceptingPatternsOf,
   type FindingPattern,
@@ -14,10 +9,10 @@ import {
   patternsApplyingIn,
 } from '../../../../sim/index.ts';
 import type { Engine } from '../../../engine/load.ts';
+import { judgeRun } from '../../../engine/verdict.ts';
 import type { RunSettings } from '../../../system/runs/engine.ts';
-import { executeTest, withFailureCause } from '../../../system/runs/execute.ts';
+import { executeTest } from '../../../system/runs/execute.ts';
 import type { TaskOutcome, ThreadHeartbeat } from '../../../system/workers/index.ts';
-import { runStrictReruns } from '../common/strict-reruns.ts';
 import { type CloneableTest, fromCloneableTest, toCloneableTest } from './run-order.ts';
 import type { Workers } from './workers.ts';
 
@@ -60,16 +55,23 @@ export async function attemptTask(
   if (ended.verdict === 'interrupted') return null;
   // The run that confirms a failure has a trace, which is slow to send to another thread.
   const result = settings.trace && trace !== undefined ? { ...ended, trace } : ended;
-  if (explains && isNewFailure(result, setup.known ?? patternsApplyingIn(engine.patterns ?? []))) {
-    const searched = testForCauseSearch(test, result);
-    return {
-      result,
-      examined: await withFailureCause(engine, searched, result, signal, { update: progress }),
-    };
-  }
-  if (!isStrict || result.verdict !== 'passed') return { result };
-  const reruns = engine.runner.strict(test, testsInSameFile(engine, test), result);
-  return { result, examined: await runStrictReruns(reruns, signal, progress) };
+  if (explains !== true && isStrict !== true) return { result };
+  const isAccepted = isKnownFailure(
+    result,
+    setup.known ?? patternsApplyingIn(engine.patterns ?? []),
+  );
+  // Only the main thread knows the other seeds and the list's scenarios, so it takes the steps that need those.
+  const { result: examined } = await judgeRun(engine, test, result, {
+    signal,
+    progress,
+    known: { isAccepted, isScenario: false },
+    untested: 'off',
+    keepsSkip: true,
+    strict: isStrict ? testsInSameFile(engine, test) : undefined,
+    cause: explains,
+  });
+  const isExamined = result.failure ? explains && !isAccepted : isStrict;
+  return { result, examined: isExamined ? examined : undefined };
 }
 
 function signalAndProgressFromHeartbeat(heartbeat: ThreadHeartbeat): {
@@ -85,18 +87,9 @@ function signalAndProgressFromHeartbeat(heartbeat: ThreadHeartbeat): {
   return { signal: stopping.signal, progress };
 }
 
-/**
- * Returns the test to use in the search for a failure's cause. In the suite, some failed statements
- * do not end a test. The returned test ends at them, unless `result` depends on continuing, because
- * the search needs to see which statements fail in modified copies of the test.
- */
-export function testForCauseSearch(test: TestCase, result: TestResult): TestCase {
-  return dependsOnSuiteLeniency(result) ? test : { ...test, suite: undefined };
-}
-
-function isNewFailure(result: TestResult, known: readonly FindingPattern[]): boolean {
-  if (result.failure?.finding === undefined) return result.failure !== undefined;
-  return acceptingPatternsOf(known, findingsOf(result)).at(-1)?.length === 0;
+function isKnownFailure(result: TestResult, known: readonly FindingPattern[]): boolean {
+  if (result.failure?.finding === undefined) return false;
+  return acceptingPatternsOf(known, findingsOf(result)).at(-1)?.length !== 0;
 }
 
 function testsInSameFile(engine: Engine, { file, sources }: TestCase): readonly TestCase[] {

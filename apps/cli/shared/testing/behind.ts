@@ -19,16 +19,16 @@ type RunTest = (test: TestCase, loaded: LoadedFile) => Promise<TestOutcome>;
 export class BugsBehind {
   private readonly options: RunOptions;
   private readonly tools: RunDependencies;
-  private readonly runnerFor: (options: RunOptions, tools: RunDependencies) => RunTest;
+  private readonly judgeFor: (options: RunOptions, tools: RunDependencies) => RunTest;
   private readonly counts = new Map<string, number>();
   private tests = 0;
   /** What runs tests without the cause. A further cause may hide behind the first. */
   private aside: { cause: string; engine: Engine; run: RunTest; behind: BugsBehind } | undefined;
 
-  constructor(options: RunOptions, tools: RunDependencies, runnerFor: BugsBehind['runnerFor']) {
+  constructor(options: RunOptions, tools: RunDependencies, judgeFor: BugsBehind['judgeFor']) {
     this.options = options;
     this.tools = tools;
-    this.runnerFor = runnerFor;
+    this.judgeFor = judgeFor;
   }
 
   /** Returns the test's failure behind the common cause, if it has one, and otherwise `outcome`. */
@@ -80,7 +80,7 @@ export class BugsBehind {
     const loading = { ...options, verifiesLater: true };
     const engine = await loadEngine(loading, host.folder, undefined, host.interrupted);
     const tools = { ...this.tools, engine, raft: engine.raft, known: engine.known };
-    const behind = new BugsBehind(options, tools, this.runnerFor);
-    return { cause, engine, run: this.runnerFor(options, tools), behind };
+    const behind = new BugsBehind(options, tools, this.judgeFor);
+    return { cause, engine, run: this.judgeFor(options, tools), behind };
   }
 }

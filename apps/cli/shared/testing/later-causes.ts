@@ -6,7 +6,6 @@ import { grouped } from '../../../../sim/view/index.ts';
 import { withFailureCause } from '../../../system/runs/execute.ts';
 import { printFailureHeadline } from '../report/announce.ts';
 import type { TestOutcome } from '../report/reporter.ts';
-import { testForCauseSearch } from '../session/attempt.ts';
 import type { RunOptions } from '../common/run-options.ts';
 import type { RunDependencies } from './tools.ts';
 
@@ -81,10 +80,9 @@ export class DeferredCauseSearches {
       host.err.write(`${count}searching for ${causes} (the next edit cancels this)\n`);
     }
     for (const [outcome, test] of this.held) {
-      const searched = testForCauseSearch(test, outcome.result);
       const result = await withFailureCause(
         engine,
-        searched,
+        test,
         outcome.result,
         host.interrupted,
         progress,

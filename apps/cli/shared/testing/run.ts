@@ -1,12 +1,7 @@
 // `whitewater run`: runs every test of every file, one after the other, and reports it.
 
 import { resolve } from 'node:path';
-import {
-  failedIfSkipUnexplained,
-  type TestCase,
-  type TestResult,
-  isAdapterTimeout,
-} from '../../../../dsl/index.ts';
+import { type TestCase, type TestResult, isAdapterTimeout } from '../../../../dsl/index.ts';
 import {
   REPEATED_TIMEOUTS_MESSAGE,
   CONSECUTIVE_TIMEOUTS_MAX,
@@ -106,7 +101,7 @@ class TestSession {
   private readonly options: RunOptions;
   private readonly tools: RunDependencies;
   private readonly tally: ResultTotals;
-  private readonly runner: TestJudge;
+  private readonly judge: TestJudge;
   private readonly lookahead: TestRunsInThreads;
   private readonly behind: BugsBehind;
   /**
@@ -143,12 +138,12 @@ class TestSession {
     this.causes = new FailuresByCause(tools.engine);
     this.score = new SuiteScore(this.aboutAt(options.stage));
     this.lookahead = new TestRunsInThreads(options, tools, () => this.allTests());
-    this.runner = new TestJudge(options, tools, this.tally, this.lookahead, files.length);
+    this.judge = new TestJudge(options, tools, this.tally, this.lookahead, files.length);
     this.behind = new BugsBehind(options, tools, (others, theirs) => {
       const alone = new TestRunsInThreads(others, theirs, () => this.allTests());
-      const runner = new TestJudge(others, theirs, this.tally, alone, files.length);
-      runner.hasFailed = true;
-      return (test, loaded) => runner.run(test, loaded);
+      const judge = new TestJudge(others, theirs, this.tally, alone, files.length);
+      judge.hasFailed = true;
+      return (test, loaded) => judge.run(test, loaded);
     });
   }
 
@@ -217,7 +212,7 @@ class TestSession {
         nextStep: this.tally.nextStepOn(staged),
         commonCause,
         knownFindings: known?.summary(this.tally.seen),
-        ...(seeds && { seeds: { ...seeds, ...this.runner.swept } }),
+        ...(seeds && { seeds: { ...seeds, ...this.judge.swept } }),
         ...(suite && {
           suite: { ...suite, ...(this.options.coverage && { cases: this.tally.casesOn(staged) }) },
           inconclusive: this.tally.inconclusive,
@@ -237,7 +232,7 @@ class TestSession {
         this.tally.filesNotReached += 1;
       } else {
         await this.runFile(file);
-        this.runner.filesDone += 1;
+        this.judge.filesDone += 1;
       }
     }
   }
@@ -271,13 +266,13 @@ class TestSession {
 
   private take(outcome: TestOutcome, test: TestCase): void {
     this.tools.lastFailures?.note(test, outcome);
-    if (this.runner.later?.hold(outcome, test) === true) this.count(outcome);
+    if (this.judge.later?.hold(outcome, test) === true) this.count(outcome);
     else this.report(this.causes.add(outcome, test));
   }
 
   private async reportLaterCauses(): Promise<void> {
     const ran = this.tally.tests - this.tally.verdicts.skipped;
-    for await (const [outcome, test] of this.runner.later?.explained(ran) ?? [])
+    for await (const [outcome, test] of this.judge.later?.explained(ran) ?? [])
       this.tools.reporter.tested(this.causes.add(outcome, test));
   }
 
@@ -310,7 +305,7 @@ class TestSession {
     if (commandWith === undefined || isOver) return undefined;
     const total = this.tally.tests - this.tally.verdicts.skipped;
     const [tested, signal] = [pickTargetOptions(this.options), host.interrupted];
-    return this.causes.commonCause(this.runner.settings, {
+    return this.causes.commonCause(this.judge.settings, {
       searches: this.tools.engine.searchesCause,
       total,
       unit: 'test',
@@ -341,7 +336,7 @@ class TestSession {
     const { engine, host } = this.tools;
     const isDue = (test: TestCase): boolean =>
       !this.early.has(test) && (!this.options.isSuite || isInSuite(test));
-    for (const file of this.files.slice(this.runner.filesDone)) {
+    for (const file of this.files.slice(this.judge.filesDone)) {
       if (this.interrupted) break;
       const begun = this.begun.get(file);
       const read = begun
@@ -411,10 +406,9 @@ class TestSession {
       if (this.stopped) this.tally.notRun += 1;
       else {
         const test = await this.prepared(picked);
-        const ran = await this.behind.deepest(await this.runner.run(test, loaded), test, loaded);
-        const outcome = { ...ran, result: failedIfSkipUnexplained(test, ran.result) };
+        const outcome = await this.behind.deepest(await this.judge.run(test, loaded), test, loaded);
         const { file, parsed } = loaded;
-        const { seed, skipped } = ran.result;
+        const { seed, skipped } = outcome.result;
         if (skipped === undefined) {
           this.unansweredInARow = isAdapterTimeout(outcome.result) ? this.unansweredInARow + 1 : 0;
           if (this.failed === undefined) this.notable = { test, seed };
@@ -424,7 +418,7 @@ class TestSession {
             file,
             text: parsed.text,
             test: test.index,
-            seed: this.runner.settings.seed,
+            seed: this.judge.settings.seed,
           };
         let { replay } = outcome;
         try {

@@ -1,17 +1,18 @@
-// Takes one test of `run` or `suite` from its first run to its outcome. That covers its seeds,
-// known bugs, reruns and cause search.
+// Runs one test of `run` or `suite` with each of its seeds, has each run judged, and shows the progress.
 
 import {
   dependsOnSuiteLeniency,
-  failedOn,
+  finished,
   linesInBoth,
   type TestCase,
   type TestResult,
   type UntestedLine,
   isAdapterTimeout,
+  type VerdictSteps,
 } from '../../../../dsl/index.ts';
 import { counted, grouped, printable } from '../../../../sim/view/index.ts';
 import { replayOf } from '../../../command-line/index.ts';
+import { type JudgedTest, judgeRun } from '../../../engine/verdict.ts';
 import { engineOptionsForThreads, type RunSettings } from '../../../system/runs/engine.ts';
 import {
   executeTest,
@@ -27,12 +28,10 @@ import { failedOnlyByKnownBug, type TestOutcome } from '../report/reporter.ts';
 import { explainsOnlyFirstFailure, withConformanceFailureReason } from '../suite/first-failure.ts';
 import type { TestRunsInThreads } from './lookahead.ts';
 import { suiteTopicAndFileOf } from '../suite/score.ts';
-import { testForCauseSearch } from '../session/attempt.ts';
 import { checkDeterminism } from '../session/determinism.ts';
 import { defersCauseSearches, DeferredCauseSearches } from './later-causes.ts';
 import type { LoadedFile } from '../session/load.ts';
-import { printsText, type RunOptions } from '../common/run-options.ts';
-import { runStrictReruns } from '../common/strict-reruns.ts';
+import { printsText, type RunOptions, type SeedRange } from '../common/run-options.ts';
 import { runSeedRange } from './sweep.ts';
 import type { ResultTotals } from './tally.ts';
 import type { RunDependencies } from './tools.ts';
@@ -87,52 +86,61 @@ export class TestJudge {
   }
 
   /** Runs a test with every seed that was asked for. */
-  async run(test: TestCase, loaded: LoadedFile): Promise<TestOutcome> {
-    const { seeds } = this.options;
-    const { progress, shrink } = this.tools;
-    const { tests } = loaded.parsed;
-    if (seeds === undefined)
-      return this.withStrictCheck(
-        await this.judged(await this.runTest(test, loaded), test),
-        test,
-        tests,
-      );
+  run(test: TestCase, loaded: LoadedFile): Promise<TestOutcome> {
+    const { seeds, strict } = this.options;
+    if (seeds !== undefined) return this.runSeeds(test, loaded, seeds);
+    return this.runTest(test, loaded, () => ({ strict: strict ? loaded.parsed.tests : undefined }));
+  }
+
+  /** A line or a skip fails the test only after the last seed, because another seed may test it. */
+  private async runSeeds(
+    test: TestCase,
+    loaded: LoadedFile,
+    seeds: SeedRange,
+  ): Promise<TestOutcome> {
+    const { engine, host, progress, shrink } = this.tools;
     /** The lines that have tested nothing with any seed so far. */
     let untested: readonly UntestedLine[] | undefined;
+    const narrow = (lines: readonly UntestedLine[]): [] => {
+      untested = linesInBoth(lines, untested ?? lines);
+      return [];
+    };
     const runWith = async (seed: number): Promise<TestOutcome> => {
       this.settings = { ...this.settings, seed: String(seed) };
-      const outcome = await this.runTest(test, loaded);
+      const outcome = await this.runTest(test, loaded, ({ skipped, lineNotes }) => ({
+        keepsSkip: true,
+        untested: skipped !== undefined || untested?.length === 0 ? 'off' : narrow,
+        // The reruns of `--strict` try other seeds themselves. So they are needed only for the first
+        // seed, or for a run with a note about a line that tests less than it seems to.
+        strict:
+          this.options.strict && (seed === seeds.first || lineNotes)
+            ? loaded.parsed.tests
+            : undefined,
+      }));
       this.tally.countRun(outcome);
       if (outcome.result.skipped !== undefined) return outcome;
-      if (untested?.length !== 0) {
-        const lines = await this.untestedLines(test, outcome.result);
-        untested = linesInBoth(lines, untested ?? lines);
-      }
+      if (outcome.result.failure !== undefined) untested = [];
       this.swept.runs += 1;
       if (test.seed !== null) this.swept.pinned += 1;
-      // The reruns of `--strict` try other seeds themselves. So they are needed only for the first
-      // seed, or for a run with a note about a line that tests less than it seems to.
-      const isExamined = seed === seeds.first || outcome.result.lineNotes !== undefined;
-      return isExamined ? this.withStrictCheck(outcome, test, tests) : outcome;
+      return outcome;
     };
     const outcome = await (test.seed === null
       ? runSeedRange(seeds, runWith)
       : runWith(seeds.first));
-    if (outcome.result.verdict === 'passed' && untested !== undefined && untested.length > 0) {
-      const notes = outcome.seeds === undefined ? outcome.result.notes : [];
-      return {
-        ...outcome,
-        result: failedOn(untested, test, { ...outcome.result, notes }),
-        ...(outcome.seeds && { seeds: { ...outcome.seeds, passed: 0 } }),
+    const { failure, seed, verdict } = outcome.result;
+    if (failure === undefined) {
+      const lines = verdict === 'passed' ? (untested ?? []) : [];
+      // Those lines replace the notes of the seeds.
+      const ran = {
+        ...outcome.result,
+        untested: [],
+        ...(outcome.seeds && lines.length > 0 && { notes: [] }),
       };
+      const { result } = finished(engine.runner.verdict(test, ran, { untested: () => lines }));
+      const swept = outcome.seeds && lines.length > 0 && { seeds: { ...outcome.seeds, passed: 0 } };
+      return { ...outcome, result, ...swept };
     }
-    if (test.seed !== null) return outcome;
-    const { failure, seed } = outcome.result;
-    if (
-      failure === undefined ||
-      failure.noteKind !== undefined ||
-      this.tools.host.interrupted.aborted
-    )
+    if (test.seed !== null || failure.noteKind !== undefined || host.interrupted.aborted)
       return outcome;
     if (failedOnlyByKnownBug(outcome) || isAdapterTimeout(outcome.result)) return outcome;
     // Do not shrink a run that relied on the suite's leniency. The saved scenario would run outside
@@ -142,35 +150,24 @@ export class TestJudge {
     return { ...outcome, shrunk: await shrink?.({ ...test, suite: undefined }, seed) };
   }
 
-  /** Fails a test that has passed, if it cannot have tested its claim. */
-  private async judged(outcome: TestOutcome, test: TestCase): Promise<TestOutcome> {
-    const { result } = outcome;
-    return { ...outcome, result: failedOn(await this.untestedLines(test, result), test, result) };
-  }
-
-  private async untestedLines(
+  private async runTest(
     test: TestCase,
-    result: TestResult,
-  ): Promise<readonly UntestedLine[]> {
-    const { engine, host, known } = this.tools;
-    if (result.untested === undefined || known?.isScenario(test) === true) return [];
-    const reruns = engine.runner.with(this.settings).untestedLines(test, result);
-    return (await runStrictReruns(reruns, host.interrupted, () => undefined)) ?? [];
-  }
-
-  private async runTest(test: TestCase, { parsed }: LoadedFile): Promise<TestOutcome> {
-    const { engine, host, secondRun, known } = this.tools;
+    { parsed }: LoadedFile,
+    stepsFor: (ran: TestResult) => Omit<VerdictSteps, 'cause'>,
+  ): Promise<TestOutcome> {
+    const { engine, host, secondRun, known, reporter, traceFile, progress } = this.tools;
+    const { settings } = this;
     const signal = host.interrupted;
-    const { reporter, traceFile } = this.tools;
     const tracing = new TraceDispatcher(test, this.options, reporter, traceFile);
-    let result: TestResult;
+    let judged: JudgedTest;
     let difference: TestOutcome['difference'];
     let turn: TestOutcome['turn'];
-    const outcomeOf = (ended: TestResult): TestOutcome => ({
-      result: ended,
+    const outcomeOf = ({ result, isStrict, known: match }: JudgedTest): TestOutcome => ({
+      result,
       replay: {
-        ...replayOf(ended, test, parsed.tests, this.options),
-        ...(dependsOnSuiteLeniency(ended) && {
+        ...replayOf(result, test, parsed.tests, this.options),
+        ...(isStrict && { isStrict }),
+        ...(dependsOnSuiteLeniency(result) && {
           suite: suiteTopicAndFileOf(test, host.folder).scenario,
         }),
       },
@@ -178,38 +175,46 @@ export class TestJudge {
       path: tracing.path,
       difference,
       turn,
-      known: known?.match(ended, test),
+      known: match,
     });
     try {
-      result = await this.execute(test, this.listenerOf(test, tracing));
-      if (this.options.checkDeterminism && result.verdict !== 'interrupted') {
-        const check = { engine, secondRun, settings: this.settings, signal };
-        difference = await checkDeterminism(test, result, check);
-      }
-      result = (await known?.noted(test, result, signal)) ?? result;
-      if (known?.match(result, test).isAccepted !== true) {
-        turn = this.turnOf(result);
+      const ran = await this.execute(test, this.listenerOf(test, tracing));
+      if (this.options.checkDeterminism && ran.verdict !== 'interrupted')
+        difference = await checkDeterminism(test, ran, { engine, secondRun, settings, signal });
+      const rerunning = (): string => `${printable(test.name)}, leaving out lines`;
+      judged = await judgeRun({ ...engine, known }, test, ran, {
+        ...stepsFor(ran),
+        signal,
+        strictAhead: (result) => this.lookahead.examinedOf(result),
+        cause: 'later',
+        progress:
+          this.options.strict && (() => progress.update(this.filesDone / this.files, rerunning)),
+      });
+      if (judged.awaitsCause) {
+        let { result } = judged;
+        turn = this.nextTurn();
         if (turn === 'first')
           result = await withConformanceFailureReason(result, this.options, this.tools);
         if (turn !== 'later') {
-          this.reportFailure(outcomeOf(result), test);
-          result = await this.withCause(test, result, turn === 'first');
+          this.reportFailure(outcomeOf({ ...judged, result }), test);
+          judged = { ...judged, result: await this.withCause(test, result, turn === 'first') };
         }
       }
     } catch (error) {
       // A usage error, such as a report that cannot be written, is not an internal error.
       if (error instanceof UsageError) throw error;
-      result = internalErrorResult(test, this.settings.seed, error, host);
+      const result = internalErrorResult(test, settings.seed, error, host);
+      judged = { result, known: known?.match(result, test) };
     }
-    const outcome = outcomeOf(result);
-    tracing.end(result, outcome.replay, engine);
+    const outcome = outcomeOf(judged);
+    tracing.end(outcome.result, outcome.replay, engine);
     return outcome;
   }
 
   /** Reports a failure before the search for its cause, unless an option makes the report wait. */
   private reportFailure(outcome: TestOutcome, test: TestCase): void {
     const { engine, host, progress, reporter } = this.tools;
-    if (outcome.result.failure === undefined || !reportsBeforeCauseSearch(this.options)) return;
+    if (!reportsBeforeCauseSearch(this.options)) return;
     progress.hide();
     reporter.failing?.({
       ...outcome,
@@ -218,12 +223,8 @@ export class TestJudge {
     });
   }
 
-  private turnOf({ failure }: TestResult): TestOutcome['turn'] {
-    if (
-      failure === undefined ||
-      !explainsOnlyFirstFailure(this.options, this.tools.engine.implementation)
-    )
-      return undefined;
+  private nextTurn(): TestOutcome['turn'] {
+    if (!explainsOnlyFirstFailure(this.options, this.tools.engine.implementation)) return undefined;
     const turn = this.hasFailed ? 'later' : 'first';
     this.hasFailed = true;
     return turn;
@@ -280,46 +281,18 @@ export class TestJudge {
     result: TestResult,
     isFirst: boolean,
   ): Promise<TestResult> {
-    if (result.failure === undefined) return result;
     if (this.later !== undefined && !isFirst) return this.later.defer(test, result);
     const { engine, host, progress } = this.tools;
     const { isSuite } = this.options;
-    const searched = testForCauseSearch(test, result);
     const isAnnounced = !isSuite || (isFirst && this.later === undefined);
     if (isAnnounced && printsText(this.options)) {
       const isReported = reportsBeforeCauseSearch(this.options);
-      return findCauseWithAnnouncement(engine, searched, result, { host, progress, isReported });
+      return findCauseWithAnnouncement(engine, test, result, { host, progress, isReported });
     }
     return (
       this.lookahead.examinedOf(result) ??
-      withFailureCause(engine, searched, result, host.interrupted, progress)
+      withFailureCause(engine, test, result, host.interrupted, progress)
     );
-  }
-
-  /**
-   * With `--strict`, reruns a passed test with lines left out, to find lines that have no effect.
-   */
-  private async withStrictCheck(
-    outcome: TestOutcome,
-    test: TestCase,
-    all: readonly TestCase[],
-  ): Promise<TestOutcome> {
-    const { result, replay } = outcome;
-    if (!this.options.strict || result.verdict !== 'passed') return outcome;
-    const { engine, host, progress } = this.tools;
-    const show = (): void =>
-      progress.update(
-        this.filesDone / this.files,
-        () => `${printable(test.name)}, leaving out lines`,
-      );
-    const strict =
-      this.lookahead.examinedOf(result) ??
-      (await runStrictReruns(engine.runner.strict(test, all, result), host.interrupted, show));
-    return {
-      ...outcome,
-      result: strict ?? { ...result, verdict: 'interrupted' },
-      replay: { ...replay, isStrict: true },
-    };
   }
 
   /**
