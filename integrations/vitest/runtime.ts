@@ -100,12 +100,8 @@ export function raftFile(setup: FileSetup, startedMs?: () => number | undefined)
   return {
     async run(index, task, signal, skip) {
       await (built ??= build(setup, startedMs, signal));
-      const engine = await engineFor(setup);
-      try {
-        await play(tests(), index, { setup, engine, task, signal, skip });
-      } finally {
-        engine.raft?.end();
-      }
+      using engine = await engineFor(setup);
+      await play(tests(), index, { setup, engine, task, signal, skip });
     },
     mistake: (found) => mistake(found, setup.folder),
     warn({ file, span, message, hint }) {

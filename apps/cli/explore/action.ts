@@ -107,7 +107,7 @@ export async function exploreCommand(
       'change its `cluster of` line',
     );
   }
-  const engine = await loadEngine(typed, host.folder);
+  using engine = await loadEngine(typed, host.folder);
   const tests =
     path === undefined
       ? [defaultTestToExplore(engine, typed.nodes)]

@@ -8,7 +8,6 @@ import type { CommandHost } from '../../system/common/host.ts';
 import { packageVersion } from '../../system/common/version.ts';
 import { counted, grouped, printable } from '../../../sim/view/index.ts';
 import type { TestTargetOptions } from '../../command-line/index.ts';
-import type { QueueAttachment } from './attach-queue.ts';
 import type { FuzzSession, SessionProgress } from '../shared/session/schemas.ts';
 import { FuzzSessionFolder } from '../shared/fuzzing/session.ts';
 import { runSession } from '../shared/fuzzing/run-session.ts';
@@ -55,7 +54,7 @@ export async function fuzzCommand(
   // Start the worker threads early, so that their adapter processes start in parallel with the main
   // thread's adapter. With a list of known bugs, the workers must wait until the list is loaded.
   const isEarly = given.adapter !== undefined && given.known === undefined && !options.queue;
-  const early = isEarly
+  await using early = isEarly
     ? setup.openWorkers(
         options.jobs,
         given,
@@ -63,16 +62,12 @@ export async function fuzzCommand(
         isBriefSession(options) ? 'brief' : 'long',
       )
     : undefined;
-  try {
-    // Each known bug's scenario is rerun to see whether the bug still occurs. With `--queue` or
-    // `--shard`, do these reruns up front: other machines cannot run the scenarios, and all shards
-    // must agree on which bugs still occur.
-    const verifiesLater = !options.queue && options.shard === undefined;
-    const subject = await loadFuzzTarget({ ...options, verifiesLater }, host, setup, given);
-    return await runFuzzSession(subject, { typed, options, edition, host, setup, early });
-  } finally {
-    await early?.close();
-  }
+  // Each known bug's scenario is rerun to see whether the bug still occurs. With `--queue` or
+  // `--shard`, do these reruns up front: other machines cannot run the scenarios, and all shards
+  // must agree on which bugs still occur.
+  const verifiesLater = !options.queue && options.shard === undefined;
+  const subject = await loadFuzzTarget({ ...options, verifiesLater }, host, setup, given);
+  return await runFuzzSession(subject, { typed, options, edition, host, setup, early });
 }
 
 interface FuzzCommandContext {
@@ -92,7 +87,8 @@ async function runFuzzSession(
   let options = given;
   const { seed, profile, overrides, coverage = false, jobs, shard, queue } = options;
   const audit = options.checkDeterminism ?? false;
-  const { engine, tested } = subject;
+  const { tested } = subject;
+  using engine = subject.engine;
   const { stage, failOn = defaultFailOn(engine.raft?.about, stage), waive } = options;
   const strictness = mergeStrictness({
     failOn: failOn === 'convention' ? undefined : failOn,
@@ -127,105 +123,95 @@ async function runFuzzSession(
     ...(profile === DEFAULT_PROFILE && { profile: undefined }),
     ...(options.out === 'whitewater-out' && { out: undefined }),
   };
-  const outputs = openReportOutputs(options, host);
+  using outputs = openReportOutputs(options, host);
   const reporter = createFuzzReporter(outputs, engine, host);
+  const workload = isBriefSession(options) ? 'brief' : 'long';
   const opened =
     queue && tests === undefined
       ? createLazyWorker(setup, tested, signal)
-      : (early ??
-        setup.openWorkers(jobs, tested, signal, isBriefSession(options) ? 'brief' : 'long'));
+      : (early ?? setup.openWorkers(jobs, tested, signal, workload));
+  await using _late = opened === early ? undefined : opened;
   const workers = engine.known ? withKnownBugVerification(opened, engine.known, signal) : opened;
-  const auditors = audit && !queue ? setup.openWorkers(jobs, tested, signal) : null;
-  let fleet: QueueAttachment | undefined;
-  try {
-    const surveying = { options: { ...options, edition }, edition: stored.edition, workers, host };
-    const repeated = tests && (await planFaultInjectionRuns(tests, surveying));
-    if (repeated === null) {
-      host.err.write(`interrupted before the first run. To try again: ${command}\n`);
-      return EXIT_STATUS.interrupted;
-    }
-    const { variants, skipped: skippedTests } = repeated ?? {};
-    if (variants !== undefined) options = withRunLimit(options, variants.length);
-    const sessionOf = (progress: SessionProgress): FuzzSession => ({
-      version: packageVersion(),
-      edition: progress.edition,
-      ...settings,
-      ...(repeated && { tests: repeated.tests }),
-    });
-    // Resuming repeats a sample of the stored runs, to detect changed code. Without a stored
-    // sample, all runs may have to be repeated, so reject too low a `--runs` before that slow step.
-    if (stored.samples === undefined) throwIfRunLimitExceeded(stored, options);
-    const resumption = { progress: stored, session: sessionOf(stored), code, options };
-    const { upgradedFrom } = folder;
-    const stale = await whyProgressIsStale({
-      ...resumption,
-      workers,
-      host,
-      variants,
-      upgradedFrom,
-    });
-    if (signal.aborted && stored.totals.runs > 0) {
-      host.err.write(
-        `interrupted before the fuzz session could continue. To continue: ${command}\n`,
-      );
-      return EXIT_STATUS.interrupted;
-    }
-    if (stale !== undefined && stored.totals.runs > 0)
-      warnings.push(sessionRestartMessage(stale, stored, folder));
-    const loaded =
-      stale === undefined ? stored : await folder.load({ ...options, edition, fresh: true });
-    const { instance = randomUUID() } = loaded;
-    const before = { ...loaded, code, tests: repeated?.tests.checksum, ...(queue && { instance }) };
-    const session = sessionOf(before);
-    for (const warning of warnings) host.err.write(`warning: ${printable(warning)}\n`);
-    throwIfRunLimitExceeded(before, options);
-    if (isRunSeed(seed) && tests === undefined) {
-      const replay = replayCommandForSeed(session, options);
-      host.err.write(
-        `hint: --seed ${seed} makes new runs, from ${seed}.0 on. To repeat run ${seed}: ${replay}\n`,
-      );
-    }
-    const bugChecker = await createLocalBugChecker(subject, { session, options, workers, host });
-    const tools = {
-      session,
-      options,
-      host,
-      folder,
-      reporter,
-      bugChecker,
-      command,
-      commandWith: ({ waive, stage }: TestTargetOptions) =>
-        commandWith({ ...usual, waive, stage, updateKnown: undefined }),
-      variants,
-      commandForAll:
-        variants &&
-        commandWith({ ...usual, runs: variants.length, minutes: undefined, seconds: undefined }),
-    };
-    // These modules are imported lazily, so that a plain fuzz session starts without them.
-    fleet =
-      queue &&
-      (await (await import('./attach-queue.ts')).attachToQueue(queue, instance, subject, tools));
-    const saveShard =
-      shard && (await (await import('./save-shard.ts')).prepareShardSaver(shard, subject, tools));
-    const threads = {
-      workers,
-      auditors,
-      jobs: setup.usefulJobs?.(options) ?? jobs,
-      signal,
-      variants,
-    };
-    const executor =
-      fleet?.executor ?? new ThreadExecutor(runnerSettingsOf(session, options), threads);
-    reporter.begin({ session, ...options, resumed: before.totals.runs, warnings, skippedTests });
-    fleet?.greet();
-    return await runSession({ ...tools, executor, progressStore: folder, saveShard }, before);
-  } finally {
-    engine.raft?.end();
-    await fleet?.close();
-    if (workers !== early) await workers.close();
-    await auditors?.close();
-    outputs.close();
+  await using auditors = audit && !queue ? setup.openWorkers(jobs, tested, signal) : null;
+  const surveying = { options: { ...options, edition }, edition: stored.edition, workers, host };
+  const repeated = tests && (await planFaultInjectionRuns(tests, surveying));
+  if (repeated === null) {
+    host.err.write(`interrupted before the first run. To try again: ${command}\n`);
+    return EXIT_STATUS.interrupted;
   }
+  const { variants, skipped: skippedTests } = repeated ?? {};
+  if (variants !== undefined) options = withRunLimit(options, variants.length);
+  const sessionOf = (progress: SessionProgress): FuzzSession => ({
+    version: packageVersion(),
+    edition: progress.edition,
+    ...settings,
+    ...(repeated && { tests: repeated.tests }),
+  });
+  // Resuming repeats a sample of the stored runs, to detect changed code. Without a stored
+  // sample, all runs may have to be repeated, so reject too low a `--runs` before that slow step.
+  if (stored.samples === undefined) throwIfRunLimitExceeded(stored, options);
+  const resumption = { progress: stored, session: sessionOf(stored), code, options };
+  const { upgradedFrom } = folder;
+  const stale = await whyProgressIsStale({
+    ...resumption,
+    workers,
+    host,
+    variants,
+    upgradedFrom,
+  });
+  if (signal.aborted && stored.totals.runs > 0) {
+    host.err.write(`interrupted before the fuzz session could continue. To continue: ${command}\n`);
+    return EXIT_STATUS.interrupted;
+  }
+  if (stale !== undefined && stored.totals.runs > 0)
+    warnings.push(sessionRestartMessage(stale, stored, folder));
+  const loaded =
+    stale === undefined ? stored : await folder.load({ ...options, edition, fresh: true });
+  const { instance = randomUUID() } = loaded;
+  const before = { ...loaded, code, tests: repeated?.tests.checksum, ...(queue && { instance }) };
+  const session = sessionOf(before);
+  for (const warning of warnings) host.err.write(`warning: ${printable(warning)}\n`);
+  throwIfRunLimitExceeded(before, options);
+  if (isRunSeed(seed) && tests === undefined) {
+    const replay = replayCommandForSeed(session, options);
+    host.err.write(
+      `hint: --seed ${seed} makes new runs, from ${seed}.0 on. To repeat run ${seed}: ${replay}\n`,
+    );
+  }
+  const bugChecker = await createLocalBugChecker(subject, { session, options, workers, host });
+  const tools = {
+    session,
+    options,
+    host,
+    folder,
+    reporter,
+    bugChecker,
+    command,
+    commandWith: ({ waive, stage }: TestTargetOptions) =>
+      commandWith({ ...usual, waive, stage, updateKnown: undefined }),
+    variants,
+    commandForAll:
+      variants &&
+      commandWith({ ...usual, runs: variants.length, minutes: undefined, seconds: undefined }),
+  };
+  // These modules are imported lazily, so that a plain fuzz session starts without them.
+  await using fleet =
+    queue &&
+    (await (await import('./attach-queue.ts')).attachToQueue(queue, instance, subject, tools));
+  const saveShard =
+    shard && (await (await import('./save-shard.ts')).prepareShardSaver(shard, subject, tools));
+  const threads = {
+    workers,
+    auditors,
+    jobs: setup.usefulJobs?.(options) ?? jobs,
+    signal,
+    variants,
+  };
+  const executor =
+    fleet?.executor ?? new ThreadExecutor(runnerSettingsOf(session, options), threads);
+  reporter.begin({ session, ...options, resumed: before.totals.runs, warnings, skippedTests });
+  fleet?.greet();
+  return await runSession({ ...tools, executor, progressStore: folder, saveShard }, before);
 }
 
 /** Throws a `UsageError` if the resumed fuzz session has already made more runs than `--runs`. */

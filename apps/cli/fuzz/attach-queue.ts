@@ -23,11 +23,10 @@ import {
 import { sharedCodeChecksumOf } from '../shared/fuzzing/queue/same-code.ts';
 import { queueTimeoutMsOf } from '../shared/fuzzing/queue-options.ts';
 
-export interface QueueAttachment {
+export interface QueueAttachment extends AsyncDisposable {
   readonly executor: QueueExecutor;
   /** Prints which workers serve the queue or, if there are none, how to start a worker. */
   greet(): void;
-  close(): Promise<void>;
 }
 
 /**
@@ -91,6 +90,6 @@ export async function attachToQueue(
         () => undefined,
       );
     },
-    close: () => dispatcher.close(),
+    [Symbol.asyncDispose]: () => dispatcher.close(),
   };
 }

@@ -22,6 +22,7 @@ export function withKnownBugVerification(
   signal: AbortSignal,
 ): Workers {
   return {
+    ...workers,
     async ask(task, order) {
       for (;;) {
         const { revision } = known;
@@ -35,8 +36,6 @@ export function withKnownBugVerification(
           return answered;
       }
     },
-    stop: () => workers.stop(),
-    close: () => workers.close(),
   };
 }
 

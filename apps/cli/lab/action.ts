@@ -55,7 +55,7 @@ export async function labCommand(
   const built = await buildStudentRaft(resolve(host.folder, folder), results, options, host);
   if (typeof built === 'number') return built;
   const [engine, progress] = [await loadEngine(), await createProgressDisplay(host)];
-  const outputs = openReportOutputs(options, host);
+  using outputs = openReportOutputs(options, host);
   const report = createLabReporter(outputs, options);
   const shown = results.shown(results.path);
   report.add({
@@ -64,7 +64,7 @@ export async function labCommand(
     raftFolder: results.shown(built.raftFolder),
     results: shown,
   });
-  const raft = openAdapter({ adapter: [built.adapter] });
+  using raft = openAdapter({ adapter: [built.adapter] });
   try {
     const totals = await testStudentRaft({
       engine,
@@ -83,8 +83,6 @@ export async function labCommand(
     return totals.status;
   } finally {
     progress.hide();
-    raft.end();
-    outputs.close();
   }
 }
 
@@ -176,8 +174,8 @@ async function searchOnThreads(search: LabSearch, lab: LabContext): Promise<void
   const jobs = availableParallelism();
   const adapter = adapterCommandForPath(built.adapter.replaceAll(sep, '/'));
   const tested = { adapter, failOn: LAB_FAIL_ON } as const;
-  const workers = THREADED_SETUP.openWorkers(jobs, tested, host.interrupted, 'brief');
-  await search.run(options.seed, options.runs, workers, jobs).finally(() => workers.close());
+  await using workers = THREADED_SETUP.openWorkers(jobs, tested, host.interrupted, 'brief');
+  await search.run(options.seed, options.runs, workers, jobs);
 }
 
 /** No thread starts after the search, so this one may now share a core with its adapter, which is faster. */
@@ -187,12 +185,8 @@ async function* shrunkFindings(
   lab: LabContext,
 ): AsyncGenerator<LabFinding> {
   if (found.length === 0) return;
-  const raft = openAdapter({ adapter: [lab.built.adapter], sharesCore: true });
-  try {
-    for (const one of found) yield await shrinkAndTraceFinding(one, { ...lab, raft, budget });
-  } finally {
-    raft.end();
-  }
+  using raft = openAdapter({ adapter: [lab.built.adapter], sharesCore: true });
+  for (const one of found) yield await shrinkAndTraceFinding(one, { ...lab, raft, budget });
 }
 
 /**

@@ -88,53 +88,48 @@ export async function mergeCommand(
       return [plan, shrunk];
     });
   const before = { ...start, earlier: start.earlier.filter((name) => !own.includes(name)) };
-  const outputs = openReportOutputs(options, host);
-  const reporter = createFuzzReporter(outputs, subject.engine, host);
-  const workers = createLazyWorker(setup, subject.tested, host.interrupted);
-  try {
-    const mergeLine = (given: MergeCommandOptions): string =>
-      commandLineWithOptions(`${commandName()} merge ${paths.map(shellQuoted).join(' ')}`, {
-        ...given,
-        cause: typed.cause === false ? false : undefined,
-      });
-    const command = mergeLine(typed);
-    // The suggested `merge` command omits `--built-in`, because that flag may be why the project's
-    // adapter was not loaded.
-    const withoutChoice = mergeLine({ ...typed, builtIn: undefined });
-    const bugChecker =
-      lacking === null
-        ? await createLocalBugChecker(subject, { session, options, workers, host })
-        : bugCheckerFromShardResults(
-            shards,
-            { lacking, fullMerge: `${withoutChoice} ${lacking}` },
-            host,
-          );
-    const commandWith = (tested: TestTargetOptions): string =>
-      fuzzCommandLine({ ...fuzzOptionsOfShards(whole), ...tested, edition });
-    const commandForAll =
-      session.tests &&
-      fuzzCommandLine({
-        ...fuzzOptionsOfShards(whole),
-        ...pickTargetOptions(options),
-        runs: session.tests.runs,
-      });
-    const context = { session, options, host, folder, reporter, bugChecker, command, commandWith };
-    reporter.begin({ session, ...options, resumed: 0, warnings, merged: whole.shards });
-    return await runSession(
-      {
-        ...context,
-        commandForAll,
-        isMerged: true,
-        executor: runnerFromShardResults(gathered),
-        progressStore: NO_PROGRESS_STORE,
-      },
-      before,
-    );
-  } finally {
-    subject.engine.raft?.end();
-    await workers.close();
-    outputs.close();
-  }
+  using outputs = openReportOutputs(options, host);
+  using engine = subject.engine;
+  const reporter = createFuzzReporter(outputs, engine, host);
+  await using workers = createLazyWorker(setup, subject.tested, host.interrupted);
+  const mergeLine = (given: MergeCommandOptions): string =>
+    commandLineWithOptions(`${commandName()} merge ${paths.map(shellQuoted).join(' ')}`, {
+      ...given,
+      cause: typed.cause === false ? false : undefined,
+    });
+  const command = mergeLine(typed);
+  // The suggested `merge` command omits `--built-in`, because that flag may be why the project's
+  // adapter was not loaded.
+  const withoutChoice = mergeLine({ ...typed, builtIn: undefined });
+  const bugChecker =
+    lacking === null
+      ? await createLocalBugChecker(subject, { session, options, workers, host })
+      : bugCheckerFromShardResults(
+          shards,
+          { lacking, fullMerge: `${withoutChoice} ${lacking}` },
+          host,
+        );
+  const commandWith = (tested: TestTargetOptions): string =>
+    fuzzCommandLine({ ...fuzzOptionsOfShards(whole), ...tested, edition });
+  const commandForAll =
+    session.tests &&
+    fuzzCommandLine({
+      ...fuzzOptionsOfShards(whole),
+      ...pickTargetOptions(options),
+      runs: session.tests.runs,
+    });
+  const context = { session, options, host, folder, reporter, bugChecker, command, commandWith };
+  reporter.begin({ session, ...options, resumed: 0, warnings, merged: whole.shards });
+  return await runSession(
+    {
+      ...context,
+      commandForAll,
+      isMerged: true,
+      executor: executorOfShardResults(gathered),
+      progressStore: NO_PROGRESS_STORE,
+    },
+    before,
+  );
 }
 
 /**
@@ -205,7 +200,7 @@ function shrunkRunOf(shards: readonly ShardFile[], run: number): ShrunkRun | und
  * A bug's shortest run overall is also the shortest in its own shard, so that shard has already
  * shrunk the run.
  */
-function runnerFromShardResults({ whole, shards }: GatheredShards): RangeExecutor {
+function executorOfShardResults({ whole, shards }: GatheredShards): RangeExecutor {
   const ranges = shards.map(({ index }) =>
     runRangeOfShard({ index, count: whole.shards }, whole.runs),
   );

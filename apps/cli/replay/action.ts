@@ -61,7 +61,7 @@ export async function replayCommand(
         });
   const saveCalls = createAdapterCallSaver(typed, host);
   resetStderrFile(typed, host.folder);
-  const engine = await loadEngine({ ...typed, verifiesLater: true }, host.folder);
+  using engine = await loadEngine({ ...typed, verifiesLater: true }, host.folder);
   const { spec, warnings, finish, currentIdOf } = resolveSeedOrReplayId(given, typed, engine, host);
   // A printed trace cannot be taken back. So first make the run without a trace, and check whether
   // the known bugs that the run matches are fixed, because that would change where the run ends.

@@ -78,6 +78,6 @@ export class ReplayReport {
 
   end(summary: RunSummary): void {
     this.outputs.cases.end(summary);
-    this.outputs.close();
+    this.outputs[Symbol.dispose]();
   }
 }

@@ -53,7 +53,7 @@ export async function shrinkCommand(
   const started = host.now();
   const budgetRuns = typed.runs ?? BUDGET_RUNS;
   const { seed } = resolveSeedOption(typed.seed);
-  const engine = await loadEngine({ ...typed, sharesCore: true }, host.folder);
+  using engine = await loadEngine({ ...typed, sharesCore: true }, host.folder);
   const raft = raftName({ ...typed, service: engine.service }, engine.raft?.about);
   const file = await findExactlyOneFile(path, host.folder);
   const usual = `${file.shown.replace(/(\.plan)?\.raft$/i, '')}.shrunk.raft`;

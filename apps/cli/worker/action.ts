@@ -48,9 +48,9 @@ export async function workerCommand(
   const note = (text: string): void => host.err.write(`${printable(text)}\n`);
   const say = (text: string, object: object): void =>
     json ? writeJson(host.out, object) : host.out.write(`${printable(text)}\n`);
-  const pools = [0, 1].map(
-    () => new ProcessPool<TaskRequest, never>(threadPoolOptionsFor(subject.tested)),
-  );
+  await using makers = new ProcessPool<TaskRequest, never>(threadPoolOptionsFor(subject.tested));
+  await using checkers = new ProcessPool<TaskRequest, never>(threadPoolOptionsFor(subject.tested));
+  const pools = [makers, checkers];
   const stop = (): void => pools.forEach((pool) => pool.stop());
   signal.addEventListener('abort', stop, { once: true });
   const done = { runs: 0, shrunk: 0 };
@@ -106,11 +106,8 @@ export async function workerCommand(
     });
 
   const queue = { address, name: queueNameOf(identity), patienceMs: queueTimeoutMsOf(typed), note };
-  try {
-    await consumeQueueJobs({ ...queue, card, signal, onReady }, work);
-  } finally {
-    for (const pool of pools) await pool.close();
-  }
+  await consumeQueueJobs({ ...queue, card, signal, onReady }, work);
+
   const made = `made ${counted(done.runs, 'run')} and shrank ${counted(done.shrunk, 'failure')}`;
   say(made, { type: 'summary', ...done, codeChanged: host.codeChanged?.() });
   return EXIT_STATUS.interrupted;

@@ -56,7 +56,9 @@ export function withoutThreads(): void {
       const engine = loadEngine(tested);
       const workers = new LocalWorkers(engine, () => undefined);
       signal.addEventListener('abort', () => workers.stop());
-      return Object.assign(workers, { close: async () => void (await engine).raft?.end() });
+      return Object.assign(workers, {
+        [Symbol.asyncDispose]: async () => void (await engine).raft?.end(),
+      });
     });
   onTestFinished(() => spy.mockRestore());
 }
@@ -93,7 +95,7 @@ class LocalWorkers implements Workers {
     this.pulse.stop();
   }
 
-  close(): Promise<void> {
+  [Symbol.asyncDispose](): Promise<void> {
     return Promise.resolve();
   }
 }

@@ -40,7 +40,7 @@ export async function runRepl(
   streams: ReplStreams = standardStreams(),
 ): Promise<ExitStatus> {
   const { seed } = resolveSeedOption(typed.seed);
-  const engine = await loadEngine(typed, host.folder);
+  using engine = await loadEngine(typed, host.folder);
   const file = opening?.file ?? { path: resolve(host.folder, 'prompt'), shown: 'prompt' };
   const session = engine.runner.startSession({
     name: file.shown,

@@ -26,7 +26,7 @@ export function openReporter(
   host: CommandHost,
   ...others: readonly Reporter[]
 ): ClosableReporter {
-  const { text, json, cases, close } = openReportOutputs(options, host);
+  const { text, json, cases, [Symbol.dispose]: close } = openReportOutputs(options, host);
   const asText = (out: CommandOutput): Reporter => {
     const byCause = new FailureGroupingReporter(createTextReporter(out, engine, options));
     return host.isNpmStart === true ? new StartScreenReporter(out, byCause) : byCause;

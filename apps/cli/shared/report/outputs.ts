@@ -25,14 +25,13 @@ const CASE_REPORTERS: Partial<
   markdown: createMarkdownReporter,
 };
 
-export interface ReportOutputs {
+/** Disposing of it closes the file of `--output`. */
+export interface ReportOutputs extends Disposable {
   /** The outputs that get the command's text, and those that get its JSON lines. */
   readonly text: readonly CommandOutput[];
   readonly json: readonly CommandOutput[];
   /** Writes the report for a CI server, if one was asked for, and GitHub's annotations. */
   readonly cases: CaseReporter;
-  /** Closes the file of `--output`. */
-  readonly close: () => void;
 }
 
 /**
@@ -52,7 +51,7 @@ export function openReportOutputs(options: ReportOptions, host: CommandHost): Re
       ...(document ? [document] : []),
       createAnnotationReporter(host),
     ]),
-    close: () => file?.close(),
+    [Symbol.dispose]: () => file?.close(),
   };
 }
 

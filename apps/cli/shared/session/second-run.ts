@@ -26,14 +26,10 @@ export const runInFreshThread: RunTestInIsolation = async (
 ) => {
   const { THREADED_SETUP } = await import('./workers.ts');
   if (signal.aborted) return undefined;
-  const workers = THREADED_SETUP.openWorkers(1, tested, signal);
-  try {
-    const answered = await attemptOn(workers, test, {
-      settings: { seed, trace, staysInModel, runsOnce },
-    });
-    if (answered.kind === 'answer') return answered.answer?.result;
-    throw answered.kind === 'lost' ? answered.error : new Error('the second run hangs');
-  } finally {
-    await workers.close();
-  }
+  await using workers = THREADED_SETUP.openWorkers(1, tested, signal);
+  const answered = await attemptOn(workers, test, {
+    settings: { seed, trace, staysInModel, runsOnce },
+  });
+  if (answered.kind === 'answer') return answered.answer?.result;
+  throw answered.kind === 'lost' ? answered.error : new Error('the second run hangs');
 };

@@ -52,7 +52,7 @@ export interface TaskRequest {
 export type WarmUpRequest = Pick<TaskRequest, 'tested'>;
 
 /** A pool of threads, or a test's stand-in for one. */
-export interface Workers {
+export interface Workers extends AsyncDisposable {
   /** Runs a task on the next free worker. Never rejects. */
   ask<Name extends TaskName>(
     task: Name,
@@ -60,7 +60,6 @@ export interface Workers {
   ): Promise<TaskOutcome<TaskResultOf<Name>>>;
   /** Stops the running tasks, which then answer with null. */
   stop(): void;
-  close(): Promise<void>;
 }
 
 /** The functions with which a session loads the simulator and starts its workers. */
@@ -119,7 +118,7 @@ export function workersFromPool(
   return {
     ask: (task, order) => pool.run({ task, order, tested }),
     stop: () => pool.stop(),
-    close: () => pool.close(),
+    [Symbol.asyncDispose]: () => pool.close(),
   };
 }
 
@@ -136,7 +135,7 @@ export function createLazyWorker(
   return {
     ask: (task, order) => (workers ??= setup.openWorkers(1, tested, signal)).ask(task, order),
     stop: () => workers?.stop(),
-    close: async () => workers?.close(),
+    [Symbol.asyncDispose]: async () => workers?.[Symbol.asyncDispose](),
   };
 }
 

@@ -108,7 +108,7 @@ export class TestRunsInThreads {
   async close(): Promise<void> {
     this.pool?.close();
     this.workers?.stop();
-    await this.workers?.close();
+    await this.workers?.[Symbol.asyncDispose]();
   }
 
   /**

@@ -93,7 +93,7 @@ async function runTestFilesOnce(
   const found = paths.includes('-')
     ? await collectFilesOrStdin(paths, host)
     : await collectFiles(paths, host.folder, { picksTests: true });
-  const engine = await loadEngine(
+  using engine = await loadEngine(
     { ...options, verifiesLater: true },
     host.folder,
     undefined,
@@ -151,7 +151,6 @@ async function runTestFilesOnce(
     }
     return end;
   } finally {
-    engine.raft?.end();
     traced?.close();
     close();
   }

@@ -74,21 +74,17 @@ export async function viewedRunOf(
   host: CommandHost,
   make: (engine: Engine) => Promise<FinishedTest>,
 ): Promise<ViewedRun> {
-  const engine = await loadEngine(options, host.folder);
-  try {
-    const finished = await make(engine);
-    const { result, warnings } = finished;
-    if (result.skipped !== undefined) {
-      const { line, reason } = result.skipped;
-      throw new UsageError(
-        `${result.file}:${line}: the test is skipped: ${reason}`,
-        'to view it on the built-in Raft, use --built-in instead of an adapter',
-      );
-    }
-    return { run: await prepareRunForPage(finished, engine, host.interrupted), result, warnings };
-  } finally {
-    engine.raft?.end();
+  using engine = await loadEngine(options, host.folder);
+  const finished = await make(engine);
+  const { result, warnings } = finished;
+  if (result.skipped !== undefined) {
+    const { line, reason } = result.skipped;
+    throw new UsageError(
+      `${result.file}:${line}: the test is skipped: ${reason}`,
+      'to view it on the built-in Raft, use --built-in instead of an adapter',
+    );
   }
+  return { run: await prepareRunForPage(finished, engine, host.interrupted), result, warnings };
 }
 
 /** Runs the chosen tests of a file. The page shows the first that fails, or else the first that passes. */
