@@ -5,7 +5,7 @@ import type { Command } from '@commander-js/extra-typings';
 import { EXIT_STATUS, type ExitStatus, UsageError } from '../system/common/exit.ts';
 import type { CommandHost } from '../system/common/host.ts';
 import { packageVersion } from '../system/common/version.ts';
-import type { CodeChangeDetector } from './init/build-and-track.ts';
+import type { CodeChangeDetector } from './shared/kits/build-and-track.ts';
 import {
   validateEditionOption,
   setCommandNameAsInvoked,

@@ -4,7 +4,7 @@
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { delimiter, dirname, join, resolve } from 'node:path';
-import { KIT_LANGUAGES } from '../../apps/cli/init/languages.ts';
+import { KIT_LANGUAGES } from '../../apps/cli/shared/kits/languages.ts';
 import { packPageFiles } from '../../apps/system/page/archive.ts';
 import { areModificationTimesUnchanged } from '../../apps/system/page/stamp.ts';
 import { buildCommand } from '../../tools/build/index.ts';

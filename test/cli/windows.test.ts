@@ -4,7 +4,7 @@ import { chmodSync, readdirSync, realpathSync } from 'node:fs';
 import { join, win32 } from 'node:path';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { commandLineWithOptions } from '../../apps/cli/shared/common/command-line.ts';
-import { withCommandsForPlatform, KIT_LANGUAGES } from '../../apps/cli/init/languages.ts';
+import { withCommandsForPlatform, KIT_LANGUAGES } from '../../apps/cli/shared/kits/languages.ts';
 import { newProjectFiles } from '../../apps/cli/init/project.ts';
 import { checkBuildTool } from '../../apps/cli/init/toolchain.ts';
 import {

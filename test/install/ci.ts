@@ -5,7 +5,7 @@ import { copyFileSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { globSync } from 'tinyglobby';
 import { parse, stringify } from 'yaml';
-import { KIT_LANGUAGES } from '../../apps/cli/init/languages.ts';
+import { KIT_LANGUAGES } from '../../apps/cli/shared/kits/languages.ts';
 import { NIGHTLY_WORKFLOW_PATH, PUSH_WORKFLOW_PATH } from '../../apps/cli/init/workflows.ts';
 import { projectFileText } from '../../apps/system/project/project-file.ts';
 import { PROJECT_FILE_NAME } from '../../apps/system/files/users-work.ts';

@@ -3,7 +3,7 @@
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { KIT_LANGUAGES, type ExampleAdapter } from '../../apps/cli/init/languages.ts';
+import { KIT_LANGUAGES, type ExampleAdapter } from '../../apps/cli/shared/kits/languages.ts';
 import { adapterTestCommands } from '../../apps/cli/init/project.ts';
 import { shellQuoted } from '../../apps/command-line/index.ts';
 import { ADAPTER_REPORTS } from '../../sim/index.ts';

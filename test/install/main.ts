@@ -3,7 +3,7 @@
 // micromamba, prove, redis-server, and the tools of each kit.
 
 import assert from 'node:assert/strict';
-import { KIT_LANGUAGES } from '../../apps/cli/init/languages.ts';
+import { KIT_LANGUAGES } from '../../apps/cli/shared/kits/languages.ts';
 import { sweep } from '../setup/sweep.ts';
 import { checkAction, checkRecipe, lintWorkflows } from './ci.ts';
 import { checkCommands } from './commands.ts';

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
-import type { ExampleAdapter } from '../../apps/cli/init/languages.ts';
+import type { ExampleAdapter } from '../../apps/cli/shared/kits/languages.ts';
 import { shellQuoted } from '../../apps/command-line/index.ts';
 import type { Shell } from './shell.ts';
 

@@ -12,7 +12,7 @@ import {
 import { dirname, join, resolve } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { LinesToAdd } from '../../apps/cli/init/additions.ts';
-import { KIT_LANGUAGES } from '../../apps/cli/init/languages.ts';
+import { KIT_LANGUAGES } from '../../apps/cli/shared/kits/languages.ts';
 import { splitCommandIntoWords } from '../../apps/system/adapter/command.ts';
 import { checkSourcePatterns, sourceFiles } from '../../apps/system/code/sources.ts';
 import { readProjectFile } from '../../apps/system/project/project-file.ts';

@@ -1,6 +1,6 @@
 import { posix } from 'node:path';
 import { expect, test } from 'vitest';
-import { withServerExample, KIT_LANGUAGES } from '../../apps/cli/init/languages.ts';
+import { withServerExample, KIT_LANGUAGES } from '../../apps/cli/shared/kits/languages.ts';
 import { newProjectFiles } from '../../apps/cli/init/project.ts';
 
 test.each(['go', 'python', 'typescript'])('a server’s project in %s has one example', (name) => {

@@ -15,15 +15,15 @@ import {
 import { join } from 'node:path';
 import { globSync } from 'tinyglobby';
 import { describe, expect, test } from 'vitest';
-import { checkInstalledKits } from '../../apps/cli/init/check-kits.ts';
+import { checkInstalledKits } from '../../apps/cli/shared/kits/check-kits.ts';
 import {
   checksumsOfTexts,
   isKitPath,
   type KitManifest,
   kitManifestPath,
   shortTextChecksum,
-} from '../../apps/cli/init/kit.ts';
-import { withServerExample, KIT_LANGUAGES } from '../../apps/cli/init/languages.ts';
+} from '../../apps/cli/shared/kits/kit.ts';
+import { withServerExample, KIT_LANGUAGES } from '../../apps/cli/shared/kits/languages.ts';
 import { newProjectFiles, TOP_LEVEL_LAYOUT } from '../../apps/cli/init/project.ts';
 import { PROJECT_FILE_NAME } from '../../apps/system/files/users-work.ts';
 import { packageRoot, packageVersion } from '../../apps/system/common/version.ts';

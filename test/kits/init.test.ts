@@ -3,7 +3,7 @@
 import { chmodSync, existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { afterEach, expect, test, vi } from 'vitest';
-import { KIT_LANGUAGES } from '../../apps/cli/init/languages.ts';
+import { KIT_LANGUAGES } from '../../apps/cli/shared/kits/languages.ts';
 import {
   FIRST_TEST_PATH,
   PROJECT_GUIDE_FILE,

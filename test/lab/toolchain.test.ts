@@ -3,7 +3,7 @@
 import { chmodSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, test, vi } from 'vitest';
-import { KIT_LANGUAGES } from '../../apps/cli/init/languages.ts';
+import { KIT_LANGUAGES } from '../../apps/cli/shared/kits/languages.ts';
 import { checkBuildTool } from '../../apps/cli/init/toolchain.ts';
 import { runCommandLine } from '../../apps/cli/program.ts';
 import { folderWith, hostIn } from '../cli/surroundings.ts';

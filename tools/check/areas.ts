@@ -157,7 +157,11 @@ export const AREAS: readonly Area[] = [
     guards: ['cli/brief-report.slow', 'docs/start-screen'],
     longer: [installed('readme')],
   },
-  { name: '`init`', paths: ['apps/cli/init/', 'docs/kits/'], longer: [ci('init')] },
+  {
+    name: '`init`',
+    paths: ['apps/cli/init/', 'apps/cli/shared/kits/', 'docs/kits/'],
+    longer: [ci('init')],
+  },
   {
     name: '`lab`',
     paths: ['apps/cli/lab/', 'adapters/go/course/', 'fixtures/lab/'],

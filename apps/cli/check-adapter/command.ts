@@ -41,7 +41,7 @@ export function addCheckAdapterCommand({ program, host, onStatus }: CommandConte
       const tested = command === undefined ? readProjectAdapter(host.folder) : { adapter: command };
       const project = 'project' in tested ? tested.project : undefined;
       const stage = typed.stage ?? project?.stage?.value;
-      const { buildAndTrackCode } = await import('../init/build-and-track.ts');
+      const { buildAndTrackCode } = await import('../shared/kits/build-and-track.ts');
       const { codeChanged, warnIfChanged } = await buildAndTrackCode(tested, host);
       onStatus(await checkAdapterCommand({ ...tested, stage }, typed, { ...host, codeChanged }));
       warnIfChanged();

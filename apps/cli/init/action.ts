@@ -15,7 +15,7 @@ import {
   linesToAddToExistingFiles,
   linesToImportUserLibrary,
 } from './additions.ts';
-import { newProjectCommand } from './installed.ts';
+import { newProjectCommand } from '../shared/kits/installed.ts';
 import {
   LANGUAGE_ALIASES,
   type KitLanguage,
@@ -23,7 +23,7 @@ import {
   withServerExample,
   withCommandsForPlatform,
   KIT_LANGUAGES,
-} from './languages.ts';
+} from '../shared/kits/languages.ts';
 import { chooseKitLayout } from './layout.ts';
 import {
   adapterTestCommands,
@@ -35,7 +35,7 @@ import {
   buildStepsBeforeTests,
 } from './project.ts';
 import { checkBuildTool } from './toolchain.ts';
-import { fileHasExactText, writeProject } from './write.ts';
+import { fileHasExactText, writeProject } from '../shared/kits/write.ts';
 
 export interface InitOptions {
   readonly server?: true | undefined;

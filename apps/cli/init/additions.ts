@@ -4,9 +4,9 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { shellQuoted } from '../../command-line/index.ts';
 import { PROJECT_FILE_NAME } from '../../system/files/users-work.ts';
-import type { KitLanguage } from './languages.ts';
+import type { KitLanguage } from '../shared/kits/languages.ts';
 import { GITIGNORE_OUTPUT_LINES, type KitLayout } from './project.ts';
-import { readTextIfPossible } from './write.ts';
+import { readTextIfPossible } from '../shared/kits/write.ts';
 
 export interface LinesToAdd {
   readonly file: string;

@@ -12,12 +12,12 @@ import { printable } from '../../../sim/view/index.ts';
 import { commandName, shellQuoted } from '../../command-line/index.ts';
 import { textStylesFor } from '../shared/common/paint.ts';
 import type { InitOptions } from './action.ts';
-import { withKitManifest } from './kit.ts';
-import { KIT_LANGUAGES } from './languages.ts';
+import { withKitManifest } from '../shared/kits/kit.ts';
+import { KIT_LANGUAGES } from '../shared/kits/languages.ts';
 import { readPackagedKit } from './packaged.ts';
 import { firstTestFiles, GITIGNORE_OUTPUT_LINES } from './project.ts';
 import { checkBuildTool } from './toolchain.ts';
-import { writeProject } from './write.ts';
+import { writeProject } from '../shared/kits/write.ts';
 
 interface GuideProject {
   readonly page: string;

@@ -5,7 +5,11 @@ import { existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { globSync } from 'tinyglobby';
 import { DEFAULT_ADAPTER_FOLDER } from '../../system/project/project-search.ts';
-import { usesServerExample, type KitLanguage, EXAMPLE_SERVER_FOLDER } from './languages.ts';
+import {
+  usesServerExample,
+  type KitLanguage,
+  EXAMPLE_SERVER_FOLDER,
+} from '../shared/kits/languages.ts';
 import {
   TOP_LEVEL_LAYOUT,
   FIRST_TEST_PATH,
@@ -13,7 +17,7 @@ import {
   kitAndExampleFiles,
   type KitLayout,
 } from './project.ts';
-import { fileHasExactText, isPathTaken, readTextIfPossible } from './write.ts';
+import { fileHasExactText, isPathTaken, readTextIfPossible } from '../shared/kits/write.ts';
 
 /** The file name for the kit's README if the project already has a README.md. */
 export const FALLBACK_README_NAME = 'ADAPTER.md';

@@ -3,8 +3,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { packageRoot } from '../../system/common/version.ts';
-import { isKitPath } from './kit.ts';
-import type { KitLanguage } from './languages.ts';
+import { isKitPath } from '../shared/kits/kit.ts';
+import type { KitLanguage } from '../shared/kits/languages.ts';
 import { readKitDocPages } from './pages.ts';
 
 /**

@@ -6,7 +6,7 @@ import { projectFileText } from '../../system/project/project-file.ts';
 import { PROJECT_FILE_NAME } from '../../system/files/users-work.ts';
 import { packageRoot } from '../../system/common/version.ts';
 import { shellQuoted } from '../../command-line/index.ts';
-import { withKitManifest } from './kit.ts';
+import { withKitManifest } from '../shared/kits/kit.ts';
 import {
   usesServerExample,
   type KitLanguage,
@@ -15,7 +15,7 @@ import {
   splitChainedCommands,
   type ExampleAdapter,
   EXAMPLE_SERVER_FOLDER,
-} from './languages.ts';
+} from '../shared/kits/languages.ts';
 import { readKitWithExamples } from './packaged.ts';
 import {
   NIGHTLY_WORKFLOW_PATH,

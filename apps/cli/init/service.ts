@@ -14,7 +14,7 @@ import { textStylesFor } from '../shared/common/paint.ts';
 import type { InitOptions } from './action.ts';
 import { GITIGNORE_OUTPUT_LINES } from './project.ts';
 import { githubWorkflowFiles, PUSH_WORKFLOW_PATH } from './workflows.ts';
-import { isPathTaken, writeProject } from './write.ts';
+import { isPathTaken, writeProject } from '../shared/kits/write.ts';
 
 const MODULE = 'service.mjs';
 /** The files that are copied from examples/service, and what each is for. */

@@ -3,7 +3,7 @@
 import { spawnSync } from 'node:child_process';
 import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
-import type { BuildTool } from './languages.ts';
+import type { BuildTool } from '../shared/kits/languages.ts';
 
 export interface BuildToolStatus {
   readonly tool: string;

@@ -6,7 +6,7 @@ import { tryStat } from '../../system/code/checksums.ts';
 import { UsageError } from '../../system/common/exit.ts';
 import { displayPathOf } from '../../system/files/port.ts';
 import { packageVersion } from '../../system/common/version.ts';
-import { isServerProject, type KitPlace, listFolderOrEmpty } from './installed.ts';
+import { isServerProject, type KitPlace, listFolderOrEmpty } from '../shared/kits/installed.ts';
 import {
   isKitPath,
   type KitManifest,
@@ -14,13 +14,13 @@ import {
   readFileChecksum,
   shortTextChecksum,
   withKitManifest,
-} from './kit.ts';
-import { withServerExample } from './languages.ts';
+} from '../shared/kits/kit.ts';
+import { withServerExample } from '../shared/kits/languages.ts';
 import { FALLBACK_README_NAME } from './layout.ts';
 import { readPackagedKit } from './packaged.ts';
 import { TOP_LEVEL_LAYOUT, newProjectFiles } from './project.ts';
-import { type KitFileChanges, findSymlinkOnPath } from './swap.ts';
-import { isPathTaken } from './write.ts';
+import { type KitFileChanges, findSymlinkOnPath } from '../shared/kits/swap.ts';
+import { isPathTaken } from '../shared/kits/write.ts';
 
 export interface InstalledKit extends KitPlace {
   readonly stamp: KitManifest;

@@ -17,10 +17,14 @@ import {
   type KitPlace,
   kitPlacesIn,
   newProjectCommand,
-} from './installed.ts';
-import { kitManifestPath, readJsonObject, readKitManifest } from './kit.ts';
-import { LANGUAGE_ALIASES, KIT_LANGUAGES } from './languages.ts';
-import { type KitFileChanges, replaceKitFilesAtomically, rollBackKilledKitUpdate } from './swap.ts';
+} from '../shared/kits/installed.ts';
+import { kitManifestPath, readJsonObject, readKitManifest } from '../shared/kits/kit.ts';
+import { LANGUAGE_ALIASES, KIT_LANGUAGES } from '../shared/kits/languages.ts';
+import {
+  type KitFileChanges,
+  replaceKitFilesAtomically,
+  rollBackKilledKitUpdate,
+} from '../shared/kits/swap.ts';
 import { type InstalledKit, planKitUpdate } from './update-plan.ts';
 
 /** Runs `init --update`. `words` are a language and a folder, and either can be left out. */

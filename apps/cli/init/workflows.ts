@@ -1,7 +1,7 @@
 // The GitHub workflows of a new project: a repeatable check for pushes, and a nightly search.
 
 import { packageVersion } from '../../system/common/version.ts';
-import type { KitLanguage } from './languages.ts';
+import type { KitLanguage } from '../shared/kits/languages.ts';
 
 export const PUSH_WORKFLOW_PATH = '.github/workflows/whitewater.yml';
 export const NIGHTLY_WORKFLOW_PATH = '.github/workflows/whitewater-nightly.yml';

@@ -4,7 +4,7 @@ import { resolve } from 'node:path';
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 import type { TestTargetOptions } from '../../../command-line/index.ts';
 import type { CommandHost } from '../../../system/common/host.ts';
-import { type CodeChangeDetector, buildAndTrackCode } from '../../init/build-and-track.ts';
+import { type CodeChangeDetector, buildAndTrackCode } from '../kits/build-and-track.ts';
 
 /**
  * Builds the project's adapter before a command runs, and returns a way to detect later changes to

@@ -8,7 +8,7 @@ import { untrackedLibraryNote } from '../../../system/code/code.ts';
 import { EXIT_STATUS, type ExitStatus, UsageError } from '../../../system/common/exit.ts';
 import type { CommandHost, CommandOutput } from '../../../system/common/host.ts';
 import { PROJECT_FILE_NAME } from '../../../system/files/users-work.ts';
-import { buildAndTrackCode } from '../../init/build-and-track.ts';
+import { buildAndTrackCode } from '../kits/build-and-track.ts';
 import { printErrorForUser } from '../common/mistakes.ts';
 import { CodeWatcher } from './code-watcher.ts';
 import type { RunOptions } from '../common/run-options.ts';

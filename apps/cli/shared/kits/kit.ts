@@ -3,7 +3,7 @@
 // the kit's files.
 
 import { createHash } from 'node:crypto';
-import { packageVersion } from '../../system/common/version.ts';
+import { packageVersion } from '../../../system/common/version.ts';
 import type { KitLanguage } from './languages.ts';
 import { readTextIfPossible } from './write.ts';
 

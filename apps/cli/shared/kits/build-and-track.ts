@@ -1,16 +1,16 @@
 // Builds the project's adapter before a command runs, and reports afterwards whether the code under
 // test changed in the meantime.
 
-import { printable } from '../../../sim/view/index.ts';
-import type { TestTargetOptions } from '../../command-line/index.ts';
+import { printable } from '../../../../sim/view/index.ts';
+import type { TestTargetOptions } from '../../../command-line/index.ts';
 import {
   fileChangesBetween,
   formatFileChanges,
   contentChecksumsOf,
   metadataStampsOf,
-} from '../../system/code/checksums.ts';
-import { existingFilesAmong, programPathsInCommand } from '../../system/code/named-files.ts';
-import type { CommandHost, SourceFileChange } from '../../system/common/host.ts';
+} from '../../../system/code/checksums.ts';
+import { existingFilesAmong, programPathsInCommand } from '../../../system/code/named-files.ts';
+import type { CommandHost, SourceFileChange } from '../../../system/common/host.ts';
 
 /** Detects changes to the code under test since the command began. */
 export interface CodeChangeDetector {
@@ -50,7 +50,7 @@ async function buildAndTrackSources(
   host: CommandHost,
 ): Promise<() => SourceFileChange[]> {
   if (project === undefined) return () => [];
-  const { buildProject, sourceChecksumsOf } = await import('../../system/code/build.ts');
+  const { buildProject, sourceChecksumsOf } = await import('../../../system/code/build.ts');
   const built = await buildProject(project, host);
   return () => fileChangesBetween(built, sourceChecksumsOf(project, host.folder));
 }

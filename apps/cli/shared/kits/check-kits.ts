@@ -2,10 +2,10 @@
 
 import { existsSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import { printable } from '../../../sim/view/index.ts';
-import { commandName, shellQuoted } from '../../command-line/index.ts';
-import { displayPathOf, withForwardSlashes } from '../../system/files/port.ts';
-import type { CommandHost } from '../../system/common/host.ts';
+import { printable } from '../../../../sim/view/index.ts';
+import { commandName, shellQuoted } from '../../../command-line/index.ts';
+import { displayPathOf, withForwardSlashes } from '../../../system/files/port.ts';
+import type { CommandHost } from '../../../system/common/host.ts';
 import {
   candidateKitRoots,
   isServerProject,

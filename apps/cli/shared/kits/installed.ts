@@ -2,10 +2,10 @@
 
 import { existsSync, readdirSync } from 'node:fs';
 import { basename, dirname, join, resolve, sep } from 'node:path';
-import { commandName } from '../../command-line/index.ts';
-import { programPathsInCommand } from '../../system/code/named-files.ts';
-import { DEFAULT_ADAPTER_FOLDER } from '../../system/project/project-search.ts';
-import { UsageError } from '../../system/common/exit.ts';
+import { commandName } from '../../../command-line/index.ts';
+import { programPathsInCommand } from '../../../system/code/named-files.ts';
+import { DEFAULT_ADAPTER_FOLDER } from '../../../system/project/project-search.ts';
+import { UsageError } from '../../../system/common/exit.ts';
 import { EXAMPLE_SERVER_FOLDER, KIT_LANGUAGES, type KitLanguage } from './languages.ts';
 
 /** A folder that has, or may have, the kit of a language. */

@@ -2,10 +2,10 @@
 
 import { lstatSync, readFileSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { describeSystemError, UsageError } from '../../system/common/exit.ts';
-import { makeFolder } from '../../system/files/make-folder.ts';
-import { readText } from '../../system/files/read.ts';
-import { writeText } from '../../system/files/write.ts';
+import { describeSystemError, UsageError } from '../../../system/common/exit.ts';
+import { makeFolder } from '../../../system/files/make-folder.ts';
+import { readText } from '../../../system/files/read.ts';
+import { writeText } from '../../../system/files/write.ts';
 
 /**
  * Writes all files or none. A file that already exists with the same text is left alone. Throws a

@@ -6,10 +6,10 @@
 import { existsSync, lstatSync, mkdirSync, renameSync, rmSync } from 'node:fs';
 import { dirname, join, posix } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
-import { tryStat } from '../../system/code/checksums.ts';
-import { describeSystemError, UsageError } from '../../system/common/exit.ts';
-import { makeFolder } from '../../system/files/make-folder.ts';
-import { writeText } from '../../system/files/write.ts';
+import { tryStat } from '../../../system/code/checksums.ts';
+import { describeSystemError, UsageError } from '../../../system/common/exit.ts';
+import { makeFolder } from '../../../system/files/make-folder.ts';
+import { writeText } from '../../../system/files/write.ts';
 import {
   isChecksumMap,
   readFileChecksum,
