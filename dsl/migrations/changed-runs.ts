@@ -90,7 +90,7 @@ const SHRUNK_FAILURE_HEADER = /^(?:#.*\r?\n)*# Failed on /;
 const OLDER_SHRUNK_FAILURE_HEADER = /^# ([^\n:]+) breaks: /;
 
 /** The parts of a test that tell where it comes from. */
-interface DatedTest {
+export interface DatedTest {
   readonly file: string;
   readonly sources: ReadonlyMap<string, string>;
   readonly writtenIn?: EditionName | undefined;

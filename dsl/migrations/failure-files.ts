@@ -1,7 +1,9 @@
-// Failure files that releases before 0.8.0 saved.
+// Failure files that earlier releases saved.
 
 import { type Finding, findRule, foldText, LAB_TOPIC_CODES, RULES } from '../../sim/index.ts';
 import { commentOf } from '../syntax/comments.ts';
+import { type DatedTest, isSavedFile } from './changed-runs.ts';
+import { replayIdInComments } from './replay-ids.ts';
 
 type RuleId = Pick<Finding, 'property' | 'rule'>;
 
@@ -35,7 +37,20 @@ function checksumOf(text: string): string {
   return (foldText(0, statements) >>> 0).toString(16).padStart(8, '0');
 }
 
-/** The rule to recheck for a failure of `fuzz` that has no key. Its file's name begins with the property. */
+/**
+ * Whether Whitewater has saved a test's file from a run on a library, with or without a checksum. Unless it has
+ * a `fail on` line, that run had `convention`, which was once the default of adapters of protocols 1 and 2.
+ */
+export function isSavedFromLibrary(test: DatedTest): boolean {
+  if (!isSavedFile(test)) return false;
+  const text = test.sources.get(test.file) ?? '';
+  return (
+    replayIdInComments(text)?.includes(':on=') ??
+    !/^# Failed on the (built-in Raft|core)\b/m.test(text)
+  );
+}
+
+/** The rule to recheck for a failure of `fuzz` before 0.8.0, which has no key. Its file's name begins with the property. */
 export function ruleOfFileName(name: string, isOff: (id: RuleId) => boolean): RuleId {
   return ruleToRecheck(
     RULES.filter(({ property }) => name.startsWith(`${property}-`)),
@@ -43,7 +58,7 @@ export function ruleOfFileName(name: string, isOff: (id: RuleId) => boolean): Ru
   );
 }
 
-/** The rule to recheck for a failure of `lab` that has no key. Its file names only the course's rule. */
+/** The rule to recheck for a failure of `lab` before 0.8.0, which has no key. Its file names only the course's rule. */
 export function ruleOfLabTopic(topic: string, isOff: (id: RuleId) => boolean): RuleId {
   const codes = topic in LAB_TOPIC_CODES ? LAB_TOPIC_CODES[topic] : [topic];
   return ruleToRecheck(

@@ -36,5 +36,5 @@ export {
   progressOfFirstFormat,
   releaseOfOpenJournal,
 } from './sessions.ts';
-export { declarationsForChecksum } from './shards.ts';
+export { declarationsForChecksum, possibleDeclarations } from './shards.ts';
 export { completeEvent, completeFailure, completeName } from './traces.ts';

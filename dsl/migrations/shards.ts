@@ -40,3 +40,12 @@ export function declarationsForChecksum(
     ...(Object.keys(model ?? {}).length > 0 && { model }),
   };
 }
+
+/**
+ * What an adapter may have declared to `release`. Up to 2.0.0, one that named protocol 1 or 2 got `convention`
+ * by default. A shard records its own `failOn`, so its runs do not depend on that.
+ */
+export function possibleDeclarations(about: Implementation, release: string): Implementation[] {
+  const hadOtherDefault = about.failOn === 'act' && !isNewerVersion(release, '2.0.0');
+  return hadOtherDefault ? [about, { ...about, failOn: 'convention' }] : [about];
+}

@@ -6,7 +6,7 @@ import type { Definition, Statement } from '../syntax/ast.ts';
 import { SEAL_COMMENT_PATTERN } from '../syntax/comments.ts';
 import { type Diagnostic, DiagnosticSink } from '../syntax/diagnostics.ts';
 import { DEFAULT_LIMITS, type Limits } from '../syntax/limits.ts';
-import { repairOldFailureFile } from '../migrations/failure-files.ts';
+import { isSavedFromLibrary, repairOldFailureFile } from '../migrations/failure-files.ts';
 import { parseLine } from './standard/parser.ts';
 import { type FilePort, SourceLoader, type PrecedingSource } from './source.ts';
 import { expandTests, TestGrouper } from './test-grouper.ts';
@@ -66,14 +66,12 @@ export function parseFile(
     for (const { body } of found.called) called.add(body);
   }
   ambiguous.reportRest();
+  const expanded = sink.failed ? [] : expandTests(source, grouper, loader.texts, all, accept);
   // A failure that was saved without a `fail on` line was found with `convention`.
-  const saved =
-    SEAL_COMMENT_PATTERN.test(text) && ({ failOn: 'convention', isSaved: true } as const);
-  const tests = sink.failed
-    ? []
-    : expandTests(source, grouper, loader.texts, all, accept).map((test) =>
-        ambiguous.addTo(saved ? { ...saved, ...test } : test),
-      );
+  const saved = SEAL_COMMENT_PATTERN.test(text)
+    ? ({ failOn: 'convention', isSaved: true } as const)
+    : expanded.length > 0 && isSavedFromLibrary(expanded[0]) && ({ failOn: 'convention' } as const);
+  const tests = expanded.map((test) => ambiguous.addTo(saved ? { ...saved, ...test } : test));
   const failed = sink.failed;
   return {
     path,

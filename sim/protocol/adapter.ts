@@ -183,7 +183,7 @@ export class Adapter implements RaftFactory {
 
   private firstGreeting(): Hello {
     try {
-      return this.attempt((connection) => greet(connection, () => (this.lastNumber += 1)));
+      return this.attempt(greet);
     } catch (error) {
       if (!this.mayRetryAfterKill(error)) throw error;
       this.connection = withServerTranslation(this.open());

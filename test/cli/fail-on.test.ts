@@ -101,6 +101,41 @@ test('an option overrides a line, and that the adapter; a failure saved without 
   expect(statuses).toEqual([1, 0, 0, 1, 2]);
 });
 
+test.each([
+  ['a shrunk failure of 0.5.0', '# Durable promises breaks: n0 clears its vote.', 1],
+  ['a recorded run of 0.5.0', '# ticket 0.5.0:crash:1.2:on=odd-1:a81e', 1],
+  ['what `replay` saved', '# replay id 2.0.0:crash:1.2:on=odd-1:a81e\nedition 2.0', 1],
+  ['what `shrink` saved', '# Failed on odd 1\nedition 2.0', 1],
+  ['a recorded run of the built-in Raft', '# replay id 2.0.0:crash:1.2:a81e\nedition 2.0', 0],
+  ['a failure of the built-in Raft', '# Failed on the built-in Raft\nedition 2.0', 0],
+  ['a written test', '# n0 keeps its vote.', 0],
+])(
+  'only a library’s failure means convention without a checksum: %s',
+  async (_, header, status) => {
+    useOddLibrary('hides-vote', NEW);
+    const { ww } = commandsIn({ 'a.raft': `${header}\n${ELECTION}` });
+    const ran = await ww('run a.raft --adapter odd --no-cause --json');
+    expect(ran.status).toBe(status);
+    expect(ran.out).toContain('"rule":"vote-cleared"');
+  },
+);
+
+slow.test('a list and a shard stay valid once the adapter’s default is `act`', async () => {
+  useOddLibrary('hides-vote');
+  withoutThreads();
+  const { ww } = commandsIn();
+  await ww('run a.raft --adapter odd --known k.json --update-known');
+  await ww(`${FUZZ} --runs 2 --shard 1/1 --no-shrink --out shard`);
+  useOddLibrary('hides-vote', NEW);
+  const listed = objectsOf(await ww('run a.raft --adapter odd --known k.json --json')).at(-1);
+  expect(listed).toMatchObject({ status: 0, knownFindings: { stale: [], seen: [{ entry: 0 }] } });
+  const merged = await ww('merge shard --adapter odd --no-cause --out merged --json');
+  expect(merged.status).toBe(1);
+  expect(objectsOf(merged).find(({ type }) => type === 'bug')).toMatchObject({
+    smallest: { finding: { rule: 'vote-cleared' } },
+  });
+});
+
 test('a replay id records both, and means convention without them', () => {
   const spec = { seed: '1', profile: 'clients', overrides: { ticks: 5, nodes: 1 } } as const;
   expect(formatReplayId('0.5.0', { ...spec, failOn: 'convention', waive: [] })).toBe(

@@ -207,6 +207,7 @@ export const PARTS: Record<string, Part> = {
     const name = 'continued session';
     if (user.leavesToNewest(name, ADAPTER_SESSION, 'shards/failing')) return;
     merge('shards/failing', '--adapter', FORGETFUL);
+    declareFailOn(user, 'adapter/adapter.mjs', "failOn: 'convention',");
     const continued = user.whitewater(ADAPTER_SESSION, ADAPTER);
     user.gives(`${name}: runs that are not repeated`, continued.of('campaign')[0]?.resumed);
     totals(user, name, continued);
@@ -258,14 +259,24 @@ function withoutRepeats(user: Workspace, run: () => void): void {
   for (const path of hidden) renameSync(`${path}.hidden`, path);
 }
 
+/** Takes the step that "Upgrading" gives for an adapter of protocol 1 or 2, whose default was `convention`. */
+function declareFailOn(user: Workspace, file: string, field: string): void {
+  const text = user.read(file);
+  const declared = text.replace(/^\s*protocol: [12],$/im, `$& ${field}`);
+  if (declared !== text) writeFileSync(user.path(file), declared);
+}
+
 function buildEtcd(user: Workspace): void {
   // The Go kits before 0.8.0 exit at the field `stacks`, so their users take the kit of a new `init`.
   if (!existsSync(user.path('adapters/go/protocol/stacks.go'))) {
     const { status, stderr } = user.node(user.command, 'init', 'go', 'new-project');
     if (status !== 0) throw new Error(`\`init\` fails: ${stderr}`);
-    rmSync(user.path('adapters/go/protocol'), { recursive: true });
-    renameSync(user.path('new-project/protocol'), user.path('adapters/go/protocol'));
+    for (const name of ['protocol', 'folder']) {
+      rmSync(user.path(`adapters/go/${name}`), { recursive: true, force: true });
+      renameSync(user.path(`new-project/${name}`), user.path(`adapters/go/${name}`));
+    }
   }
+  declareFailOn(user, 'adapters/etcd/main.go', 'FailOn: "convention",');
   const words = ['build', '-trimpath', '-buildvcs=false', '-o', user.path('etcd')];
   const options = { cwd: user.path('adapters/etcd'), encoding: 'utf8' } as const;
   const { error, status, stderr } = spawnSync('go', words, options);

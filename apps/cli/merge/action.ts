@@ -31,6 +31,7 @@ import {
 import { createFuzzReporter } from '../shared/fuzzing/reports/reporters.ts';
 import type { RangeExecutor } from '../shared/fuzzing/runs.ts';
 import {
+  isSameRaft,
   raftIdentityOf,
   formatRaftIdentity,
   loadFuzzTarget,
@@ -145,8 +146,7 @@ async function missingOptionsFor(
   const [ours, theirs] = [own, whole.identity].map(formatRaftIdentity);
   // Ignore a difference in the Whitewater version: shards record their edition, so their scenarios
   // run the same in this version.
-  const isSame =
-    formatRaftIdentity(await raftIdentityOf(subject, whole.identity.version)) === theirs;
+  const isSame = await isSameRaft(subject, whole.identity);
   if (isSame && subject.names.known === whole.campaign.known) return null;
   const { service } = whole.campaign;
   if (service !== undefined && !isSame) return `a project file that names the service ${service}`;

@@ -2,7 +2,7 @@
 // adapter, together with its list of known bugs.
 
 import { basename } from 'node:path';
-import { declarationsForChecksum } from '../../../../dsl/migrations/index.ts';
+import { declarationsForChecksum, possibleDeclarations } from '../../../../dsl/migrations/index.ts';
 import { nameOf } from '../../../../sim/index.ts';
 import { resetStderrFile } from '../../../system/adapter/stderr-file.ts';
 import { loadBugPlantingTool } from '../../../system/common/clone.ts';
@@ -96,9 +96,9 @@ export async function loadFuzzTarget(
 export async function raftIdentityOf(
   { engine, names }: FuzzTarget,
   version = packageVersion(),
+  about = engine.raft?.about,
 ): Promise<RaftIdentity> {
   const { bug, implementation, service } = names;
-  const about = engine.raft?.about;
   const edits = bug === null ? null : (await loadBugPlantingTool()).loadBug(bug).edits;
   const own = service === undefined ? implementation : `the service ${service}`;
   const name = bug === null ? (own ?? 'the core') : `the bug ${basename(bug)}`;
@@ -107,6 +107,17 @@ export async function raftIdentityOf(
     (_key, value) => (value instanceof Set ? [...(value as Set<string>)].sort() : value),
   );
   return { version, name, checksum };
+}
+
+/** Whether a shard, which any release may have made, has tested this Raft. */
+export async function isSameRaft(subject: FuzzTarget, theirs: RaftIdentity): Promise<boolean> {
+  const { version } = theirs;
+  const about = subject.engine.raft?.about;
+  for (const declared of about ? possibleDeclarations(about, version) : [undefined]) {
+    const ours = await raftIdentityOf(subject, version, declared);
+    if (formatRaftIdentity(ours) === formatRaftIdentity(theirs)) return true;
+  }
+  return false;
 }
 
 /** Formats a Raft's identity, such as `etcd raft 3.7.0 (5b2e01aa) with Whitewater 0.6.0`. */
