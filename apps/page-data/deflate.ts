@@ -13,11 +13,7 @@ export interface Inflated {
 export async function deflate(parts: string[]): Promise<string> {
   const stream = new Blob(parts).stream().pipeThrough(new CompressionStream('deflate'));
   const bytes = new Uint8Array(await new Response(stream).arrayBuffer());
-  let binary = '';
-  for (let at = 0; at < bytes.length; at += SLICE_BYTES) {
-    binary += String.fromCharCode(...bytes.subarray(at, at + SLICE_BYTES));
-  }
-  return btoa(binary).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
+  return bytes.toBase64({ alphabet: 'base64url', omitPadding: true });
 }
 
 /** Reverses `deflate` as far as possible, and stops after `bytesMax` bytes. Never throws. */
@@ -55,8 +51,5 @@ export async function inflate(packed: string, bytesMax = Infinity): Promise<Infl
 function bytesOf(packed: string): Uint8Array<ArrayBuffer> {
   const length = packed.search(/[^\w-]|$/);
   const digits = packed.slice(0, length % 4 === 1 ? length - 1 : length);
-  const binary = atob(digits.replaceAll('-', '+').replaceAll('_', '/'));
-  const bytes = new Uint8Array(binary.length);
-  for (let at = 0; at < bytes.length; at += 1) bytes[at] = binary.charCodeAt(at);
-  return bytes;
+  return Uint8Array.fromBase64(digits, { alphabet: 'base64url' });
 }

@@ -173,9 +173,9 @@ function ofSnapshot({ predicate, wanted, scope }: Claim): Meaning | undefined {
   const node = operandText(predicate.selector);
   const [id] = nodesOf(predicate.selector, scope);
   const base = world.nodes.at(id)?.core?.log.baseIndex ?? 0;
-  const isSent = [...world.clients.values()].some(({ ended }) =>
-    ended.some(({ operation }) => askText(operation.ask) === command),
-  );
+  const isSent = world.clients
+    .values()
+    .some(({ ended }) => ended.some(({ operation }) => askText(operation.ask) === command));
   if (base === 0 || !isSent) return undefined;
   if (isUnknown(predicate, scope, new Map())) {
     const because =

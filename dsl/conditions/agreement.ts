@@ -40,7 +40,7 @@ export function describeDisagreement(
   for (const { host } of [...readPath(left, scope), ...readPath(right, scope)]) {
     if (!host?.core) continue;
     const rest = restOf(configurationOf(host));
-    namesByRest.set(rest, (namesByRest.get(rest) ?? new Set<string>()).add(host.name));
+    namesByRest.getOrInsert(rest, new Set()).add(host.name);
   }
   if (namesByRest.size < 2) return [];
   return [...namesByRest].map(

@@ -138,12 +138,9 @@ export function describePath(path: Path, scope: Scope): string {
     const whose = only.host === null ? '' : `${endpointName(only.host.id)}.`;
     return `${whose}${name} is ${textOf(only)}`;
   }
-  const groups = new Map<string, number[]>();
-  for (const reading of readings) {
-    const words = textOf(reading);
-    groups.set(words, [...(groups.get(words) ?? []), reading.host?.id ?? 0]);
-  }
-  const parts = [...groups].map(([words, ids]) => `${words} at ${namesOf(ids)}`);
+  const parts = [...Map.groupBy(readings, textOf)].map(
+    ([words, group]) => `${words} at ${namesOf(group.map(({ host }) => host?.id ?? 0))}`,
+  );
   return `${name} is ${parts.join(', ')}`;
 }
 

@@ -76,11 +76,7 @@ export const commands: readonly CommandHelp[] = STATEMENT_FAMILIES.flatMap((fami
   [...declaredStatementHelp, END_HELP].filter((each) => each.family === family),
 );
 
-const byFirstWord = new Map<string, CommandHelp[]>();
-for (const command of commands) {
-  const [first = ''] = command.forms[0]?.split(' ') ?? [];
-  byFirstWord.set(first, [...(byFirstWord.get(first) ?? []), command]);
-}
+const byFirstWord = Map.groupBy(commands, ({ forms }) => forms[0]?.split(' ')[0] ?? '');
 
 /** The words that statements begin with. */
 export const firstWords: readonly string[] = [...byFirstWord.keys()];

@@ -260,7 +260,7 @@ export class Notes implements RunNotes {
   list(): readonly Note[] {
     const found = this.remarksByStatement();
     for (const noted of [...(this.faults?.idle() ?? []), ...this.blind])
-      if (!found.has(noted.place.statement)) found.set(noted.place.statement, noted);
+      found.getOrInsert(noted.place.statement, noted);
     const notes = this.notesOf([...found.values(), ...this.substituted()]).concat(
       uncalledDefinitionNotes(this.state),
     );

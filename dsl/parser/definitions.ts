@@ -18,9 +18,7 @@ export class DefinitionTable {
   /** Makes a definition visible from test number `from` on. Calls must come in the order of the tests. */
   add(definition: Definition, from: number): void {
     const name = definition.name.text.toLowerCase();
-    const list = this.placed.get(name);
-    if (list === undefined) this.placed.set(name, [{ from, definition }]);
-    else list.push({ from, definition });
+    this.placed.getOrInsert(name, []).push({ from, definition });
   }
 
   /** The definition of `name` that is visible in test number `test`. */

@@ -373,7 +373,7 @@ function* combinationsOf(loops: readonly Loop[]): Generator<Variables> {
     const variables = new Map<string, Operand>();
     let rest = number;
     // The last `for` line changes fastest, as nested loops would.
-    for (const loop of [...loops].reverse()) {
+    for (const loop of loops.toReversed()) {
       const value = loop.values[rest % loop.values.length];
       rest = Math.floor(rest / loop.values.length);
       if (value !== undefined) variables.set(loop.variable, value);

@@ -106,8 +106,7 @@ function intendedLine(
 
 /** A line in standard form, with the `command` of its `has` conditions in quotes. */
 function withQuoted(command: string, line: Statement): string {
-  const escaped = command.replaceAll(/\W/g, '\\$&');
-  const asked = `(?<= ha(?:s|ve) (?:not )?(?:committed |applied |acknowledged )?)${escaped}(?![^ ):])`;
+  const asked = `(?<= ha(?:s|ve) (?:not )?(?:committed |applied |acknowledged )?)${RegExp.escape(command)}(?![^ ):])`;
   return printStatements([line])[0].replaceAll(new RegExp(asked, 'g'), () => quoted(command));
 }
 

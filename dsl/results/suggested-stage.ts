@@ -73,7 +73,7 @@ function seemsToLackReplication(world: CheckedWorld, failure: Failure): boolean 
     network.rules.length === 0 &&
     calmTicks > leader.options.electionTimeoutTicksMax &&
     nodes.every(({ isLive, core }) => isLive && core?.leaderId === leader.id) &&
-    [...clients.values()].some(({ outstanding }) => outstanding !== null)
+    clients.values().some(({ outstanding }) => outstanding !== null)
   );
 }
 

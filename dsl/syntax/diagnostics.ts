@@ -99,7 +99,7 @@ export class DiagnosticSink {
   /** All diagnostics, grouped by file in order of first appearance, and sorted by position within each file. */
   list(): readonly Diagnostic[] {
     const files = [...new Set(this.found.map((diagnostic) => diagnostic.file))];
-    const sorted = [...this.found].sort(
+    const sorted = this.found.toSorted(
       (a, b) =>
         files.indexOf(a.file) - files.indexOf(b.file) ||
         a.span.line - b.span.line ||

@@ -174,11 +174,7 @@ function compileSequenceChoice(
   by: RuleBuilder,
   rows: readonly FieldSequence[],
 ): (fields: Fields) => void {
-  const groups = new Map<SyntaxPart<unknown> | undefined, FieldSequence[]>();
-  for (const row of rows) {
-    const begin = row[0]?.[1];
-    groups.set(begin, [...(groups.get(begin) ?? []), row]);
-  }
+  const groups = Map.groupBy(rows, (row) => row.at(0)?.[1]);
   const reads = [...groups].map(([part, group]) => {
     if (part === undefined) return () => undefined;
     const [field = ''] = group[0]?.[0] ?? [];

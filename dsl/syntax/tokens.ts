@@ -62,8 +62,7 @@ export const Stray = createToken({ name: 'Stray', pattern: /[^\r\n]/, line_break
 const punctuationTypes = new Map<string, TokenType>();
 
 function punctuationToken(name: string, image: string): TokenType {
-  const pattern = new RegExp(image.replace(/[.|()[\]{}]/g, '\\$&'));
-  const type = createToken({ name, pattern, label: `\`${image}\`` });
+  const type = createToken({ name, pattern: image, label: `\`${image}\`` });
   punctuationTypes.set(image, type);
   return type;
 }

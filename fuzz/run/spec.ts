@@ -152,7 +152,7 @@ function runRandomLines(
     `run random ${isUpTo ? 'up to ' : ''}${length} ticks with ${profile}`;
   const lines: string[] = [];
   let from = 0;
-  for (const { tick, seed } of [...branches].sort((a, b) => a.tick - b.tick)) {
+  for (const { tick, seed } of branches.toSorted((a, b) => a.tick - b.tick)) {
     if (tick >= ticks) break;
     if (tick > from) lines.push(lineOf(tick - from));
     lines.push(`reseed ${seedText(seed)}`);

@@ -42,8 +42,7 @@ export function cachingLineParser(parse: typeof parseFile, edition: EditionName)
   };
   return (text) => {
     if (known.size > LINE_CACHE_MAX) known.clear();
-    if (!known.has(text)) known.set(text, read(text));
-    return known.get(text) ?? null;
+    return known.getOrInsertComputed(text, read);
   };
 }
 

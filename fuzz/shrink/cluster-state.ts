@@ -41,7 +41,7 @@ export function clusterStateOf(world: World): ClusterState | undefined {
     learners,
     lastIndex: leader.core.log.lastIndex,
     compacted: members.filter(({ core }) => (core?.log.baseIndex ?? 0) > 1).map(({ id }) => id),
-    hasRequests: [...world.clients.values()].some(({ outstanding }) => outstanding !== null),
+    hasRequests: world.clients.values().some(({ outstanding }) => outstanding !== null),
     faults: [
       ...(delay === null ? [] : [`delay ${delay.min}..${delay.max}`]),
       ...members.flatMap(faultsOf),

@@ -121,7 +121,7 @@ function divergences(one: FinishedDraftRun, other: FinishedDraftRun): readonly n
   const places = views.map((view) => {
     const after = ({ starts }: FinishedDraftRun, at: number): string | undefined =>
       starts[at + 1]?.states.map(view).join();
-    return [...one.starts.keys()].find((at) => after(one, at) !== after(other, at));
+    return one.starts.keys().find((at) => after(one, at) !== after(other, at));
   });
   return [...new Set(places)].flatMap((at) => at ?? []);
 }

@@ -117,13 +117,7 @@ function rarestFirst(surveys: readonly FaultSurvey[], seed: string): RankedInjec
 }
 
 function byKind<T extends InjectionPoint>(points: readonly T[]): T[][] {
-  const groups = new Map<string, T[]>();
-  for (const point of points) {
-    const group = groups.get(point.kind) ?? [];
-    groups.set(point.kind, group);
-    group.push(point);
-  }
-  return [...groups.values()];
+  return [...Map.groupBy(points, ({ kind }) => kind).values()];
 }
 
 function faultText(fault: AddedFault): string {

@@ -53,7 +53,7 @@ export type ReadOnly<Value> = Value extends string | number | boolean | null | u
             ? ReadonlySet<ReadOnly<Item>>
             : Value extends Iterator<infer Item>
               ? Value extends Iterable<unknown>
-                ? IterableIterator<ReadOnly<Item>>
+                ? IteratorObject<ReadOnly<Item>, undefined>
                 : Iterator<ReadOnly<Item>>
               : Value extends object
                 ? ReadOnlyFields<Value>

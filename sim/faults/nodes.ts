@@ -119,13 +119,7 @@ function shuffledBacklog(
   backlog: readonly Travelling[],
 ): readonly Travelling[] {
   const salt = saltOf(seed, `connections/${id}`);
-  const connections = new Map<Endpoint, Travelling[]>();
-  for (const waiting of backlog) {
-    const { from } = waiting.packet;
-    const connection = connections.get(from);
-    if (connection === undefined) connections.set(from, [waiting]);
-    else connection.push(waiting);
-  }
+  const connections = Map.groupBy(backlog, ({ packet }) => packet.from);
   const unread = [...connections.values()].map((connection) => connection.values());
   const order: Travelling[] = [];
   for (let draws = 0; unread.length > 0; draws += 1) {

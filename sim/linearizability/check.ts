@@ -201,12 +201,7 @@ function nextReturns(all: readonly HistoryOperation[], position: number): Histor
  * steps before them.
  */
 function groupOperationsByKey(operations: readonly HistoryOperation[]): HistoryOperation[][] {
-  const groups = new Map<string | null, HistoryOperation[]>();
-  for (const operation of operations) {
-    if (operation.request !== undefined) continue;
-    const group = groups.get(operation.key);
-    if (group === undefined) groups.set(operation.key, [operation]);
-    else group.push(operation);
-  }
+  const plain = operations.filter(({ request }) => request === undefined);
+  const groups = Map.groupBy(plain, ({ key }) => key);
   return [...groups.values()].sort((a, b) => a.length - b.length);
 }

@@ -19,10 +19,7 @@ class ValueCodes {
   private readonly codes = new Map<HistoryValue, number>([[null, 0]]);
 
   of(value: HistoryValue): number {
-    const known = this.codes.get(value);
-    if (known !== undefined) return known;
-    this.codes.set(value, this.codes.size);
-    return this.codes.size - 1;
+    return this.codes.getOrInsert(value, this.codes.size);
   }
 
   get count(): number {

@@ -76,9 +76,7 @@ export class StoreModel implements PreparedModel {
       this.add(operation);
       this.roles[position] = roleOf(operation);
       if (operation.outcome !== 'unknown') return;
-      const effect = this.effectOf(position);
-      if (!effects.has(effect)) effects.set(effect, position);
-      this.effects[position] = effects.get(effect) ?? position;
+      this.effects[position] = effects.getOrInsert(this.effectOf(position), position);
     });
     this.initial = this.numberOf({
       value: NIL_VALUE_ID,

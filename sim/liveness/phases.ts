@@ -203,7 +203,7 @@ function* readPhase(
 function hasCalmTrialServedReads({ world, calmTrial }: RecoveryProgress): boolean {
   const servedIn = calmTrial?.readsServedIn;
   if (servedIn === undefined || servedIn !== world.leader()?.core.currentTerm) return false;
-  return [...world.clients.values()].every(({ queue }) => queue.length === 0);
+  return world.clients.values().every(({ queue }) => queue.length === 0);
 }
 
 /**

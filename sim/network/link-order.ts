@@ -38,8 +38,12 @@ export class LinkOrder {
   /** Gives a packet the next sequence number on its link. */
   enter(packet: Packet, link: number): void {
     if (isClient(packet.from) || isClient(packet.to)) return;
-    const stream = this.streams.get(link) ?? { sent: 0, received: 0, overtakableUpTo: 0, due: 0 };
-    this.streams.set(link, stream);
+    const stream = this.streams.getOrInsert(link, {
+      sent: 0,
+      received: 0,
+      overtakableUpTo: 0,
+      due: 0,
+    });
     this.sequences.set(packet, { link, sequence: ++stream.sent });
   }
 

@@ -275,15 +275,9 @@ export class Wheel {
     if (this.far[0].due - now >= HORIZON_TICKS) return;
     const near = this.far.splice(0, this.countFarUpTo(now + HORIZON_TICKS - 1));
     // Packets from `far` were sent before those already in their slot, so they go in front.
-    const byTick = new Map<number, Travelling[]>();
-    for (const { due, travelling } of near) {
-      const list = byTick.get(due) ?? [];
-      list.push(travelling);
-      byTick.set(due, list);
-    }
-    for (const [due, list] of byTick) {
+    for (const [due, list] of Map.groupBy(near, (one) => one.due)) {
       const slot = this.slotFor(due);
-      slot.fill([...list, ...slot.list()]);
+      slot.fill([...list.map(({ travelling }) => travelling), ...slot.list()]);
     }
   }
 }

@@ -37,15 +37,15 @@ export class Clients {
     return this.byNumber.get(number);
   }
 
-  keys(): IterableIterator<number> {
+  keys(): MapIterator<number> {
     return this.byNumber.keys();
   }
 
-  [Symbol.iterator](): IterableIterator<[number, Client]> {
+  [Symbol.iterator](): MapIterator<[number, Client]> {
     return this.byNumber.entries();
   }
 
-  values(): IterableIterator<Client> {
+  values(): MapIterator<Client> {
     return this.byNumber.values();
   }
 

@@ -58,7 +58,7 @@ function clientSetting(name: keyof typeof CLIENT_SETTINGS): OwnSetting {
   return { name, min: 0, usual: 0, shared: true, ...CLIENT_SETTINGS[name] };
 }
 
-const LACKS: readonly Capability[] = ['read-only-peers', 'recovery', 'reused-ids', 'slow-apply'];
+const LACKS = new Set<Capability>(['read-only-peers', 'recovery', 'reused-ids', 'slow-apply']);
 
 /** `Host`, as far as it differs from the built-in Raft in the simulated host. */
 export const HOST: Implementation = {
@@ -66,7 +66,7 @@ export const HOST: Implementation = {
   name: 'Host',
   version: 'of whitewater/core',
   isHost: true,
-  can: new Set([...CORE.about.can].filter((one) => !LACKS.includes(one))),
+  can: CORE.about.can.difference(LACKS),
   fixed: { noOp: true },
   options: new Set(Object.keys(DEFAULT_OPTIONS).filter((name) => name !== 'noOp')),
   writeOrder: 'atomic',

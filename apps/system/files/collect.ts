@@ -194,7 +194,7 @@ async function filesIgnoredBy(ignoreFile: string): Promise<readonly string[]> {
 async function filesOfGlob(typed: string, folder: string): Promise<string[]> {
   const { isDynamicPattern } = await import('tinyglobby');
   // Leading folders that exist are taken literally, whatever characters their names have.
-  const parts = typed.split(sep).join('/').split('/');
+  const parts = typed.replaceAll(sep, '/').split('/');
   const startOf = (length: number): string =>
     resolve(folder, [...parts.slice(0, length), ''].join('/'));
   const named = parts.findLastIndex((_, length) => existsSync(startOf(length)));

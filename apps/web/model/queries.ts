@@ -171,8 +171,9 @@ export function relativesOf({ events, requests }: Timeline, row: number): Uint8A
 
 /** Returns the test whether a text has a word of the filter. A number in it matches only whole. */
 export function matcherOf(word: string): (text: string) => boolean {
-  const escaped = word.replace(/[^\w\s]/g, '\\$&');
-  const pattern = new RegExp(escaped.replace(/^\d/, '(?<!\\d)$&').replace(/\d$/, '$&(?!\\d)'), 'i');
+  const before = /^\d/.test(word) ? '(?<!\\d)' : '';
+  const after = /\d$/.test(word) ? '(?!\\d)' : '';
+  const pattern = new RegExp(before + RegExp.escape(word) + after, 'i');
   return (text) => pattern.test(text);
 }
 

@@ -28,10 +28,7 @@ export function timesOf(events: readonly TraceEvent[], isHeartbeat: Uint8Array):
     if (isHeartbeat[row] === 1 || (kind === 'send' && lost.has(row))) continue;
     if (kind === 'fault') firstRows.clear();
     else if (PROGRESS.has(kind)) firstRows.delete(node);
-    const own = firstRows.get(node) ?? new Map<string, number>();
-    const first = own.get(text) ?? row;
-    firstRows.set(node, own.set(text, first));
-    times[first] += 1;
+    times[firstRows.getOrInsertComputed(node, () => new Map()).getOrInsert(text, row)] += 1;
   }
   return times;
 }

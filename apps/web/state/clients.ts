@@ -23,11 +23,7 @@ export const shownRequests = computed(() => {
 
 /** The clients of a failure come first, so that they are never left out. The rest go by number. */
 export const clients = computed((): readonly ShownClient[] => {
-  const byClient = new Map<number, ClientRequest[]>();
-  for (const request of shownRequests.value) {
-    if (!byClient.has(request.client)) byClient.set(request.client, []);
-    byClient.get(request.client)?.push(request);
-  }
+  const byClient = Map.groupBy(shownRequests.value, ({ client }) => client);
   const accused = new Set(
     timeline.value.requests.flatMap(({ name, client }) =>
       accusedRequests.value.includes(name) ? client : [],

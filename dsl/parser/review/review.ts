@@ -220,7 +220,7 @@ function phraseInContext(
 
 /** Replaces `words` by `text` in a line. Prefers whole words, so that `all` is not found in `eventually`. */
 function withWordsReplaced(line: string, words: string, text: string): string {
-  const whole = new RegExp(`(?<![\\w-])${words.replaceAll(/\W/g, '\\$&')}(?![\\w-])`);
+  const whole = new RegExp(`(?<![\\w-])${RegExp.escape(words)}(?![\\w-])`);
   return line.replace(whole.test(line) ? whole : words, () => text);
 }
 

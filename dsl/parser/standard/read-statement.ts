@@ -39,10 +39,9 @@ for (const [name, { syntax, family }] of statementKinds) {
   const { form, tokens: opening = [] } = syntax;
   const words = formsForHelp(form)[0]?.match(/\b[a-z]+\b/g) ?? [];
   const first = words[0] ?? '';
-  byFirstWord.set(first, [
-    ...(byFirstWord.get(first) ?? []),
-    { name, form, family, opening, words: words.map(t.typeOf) },
-  ]);
+  byFirstWord
+    .getOrInsert(first, [])
+    .push({ name, form, family, opening, words: words.map(t.typeOf) });
 }
 
 /** The kinds of statements that start with a lower-case word. The empty word gives the call of a definition. */

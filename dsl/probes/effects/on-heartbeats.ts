@@ -86,15 +86,11 @@ function afterRequest(
 }
 
 function isReadWaiting({ clients }: World): boolean {
-  return [...clients.values()].some(
-    ({ outstanding }) => outstanding?.operation.ask.kind === 'read',
-  );
+  return clients.values().some(({ outstanding }) => outstanding?.operation.ask.kind === 'read');
 }
 
 function silenceRemark(links: Links): Remark | undefined {
-  const silent = [...links.values()].find(
-    (one) => one?.sign !== undefined && one.rounds >= ROUNDS_MIN,
-  );
+  const silent = links.values().find((one) => one?.sign !== undefined && one.rounds >= ROUNDS_MIN);
   if (silent?.sign === undefined) return undefined;
   const { first, since, until, sign } = silent;
   const link = `from ${endpointName(first.from)} to ${endpointName(first.to)}`;

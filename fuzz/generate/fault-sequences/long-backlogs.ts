@@ -23,7 +23,7 @@ export function longBacklogs(context: GeneratorContext): GeneratorStep {
     [[`crash ${absent}`, `restart ${absent}`], 1],
   ]);
   const isIdle = ({ world: later }: GeneratorContext): boolean =>
-    [...later.clients.values()].every(({ outstanding }) => outstanding === null);
+    later.clients.values().every(({ outstanding }) => outstanding === null);
   const round = [writeBurst(COMMANDS_PER_BURST, 'sends'), 'settle', waitUntil(isIdle, 3)];
   return [
     'calm',

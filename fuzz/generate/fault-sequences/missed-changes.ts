@@ -90,7 +90,7 @@ function knownAndUnknownVoters({ world }: GeneratorContext, { absent, known }: A
 
 function waitForPendingRequests(context: GeneratorContext): GeneratorStep {
   const isDone = ({ world }: GeneratorContext): boolean =>
-    [...world.clients.values()].every(({ outstanding }) => outstanding === null);
+    world.clients.values().every(({ outstanding }) => outstanding === null);
   return ['settle', waitUntil(isDone, minElectionTimeoutOf(context)), 'tick 2'];
 }
 

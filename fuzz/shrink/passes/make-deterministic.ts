@@ -74,9 +74,8 @@ function delaysIn(trace: readonly TraceEvent[]): readonly Insertion[] {
     const sending = kind === 'deliver' ? sent.get(cause) : undefined;
     if (sending === undefined || message === null || tick <= sending.tick + 1) continue;
     const link = `on ${nameOf(message.from)} -> ${nameOf(message.to)}`;
-    const links = latencies.get(sending.tick) ?? new Map<string, number>();
+    const links = latencies.getOrInsert(sending.tick, new Map());
     links.set(link, Math.max(links.get(link) ?? 0, tick - sending.tick));
-    latencies.set(sending.tick, links);
   }
   const insertions: Insertion[] = [];
   for (const tick of [...latencies.keys()].sort((a, b) => a - b)) {

@@ -144,7 +144,7 @@ export class Connections {
   }
 
   get isAnyOpen(): boolean {
-    return [...this.open.values()].some(({ isOpen }) => isOpen);
+    return this.open.values().some(({ isOpen }) => isOpen);
   }
 
   to(id: NodeId): Connection {

@@ -47,14 +47,12 @@ export async function startNode(settings: NodeSettings): Promise<RunningNode> {
   const bus = new TcpBus({ id, folder, addresses, key, listen, log });
   const store = await openFileStore({ id, folder, isNew: isNew ?? false });
   let clock: NodeJS.Timeout | undefined;
-  let end: (failure?: { error: unknown }) => void;
-  const stopped = new Promise<{ error: unknown } | undefined>((resolve) => (end = resolve)).then(
-    async (failure) => {
-      clearInterval(clock);
-      await Promise.all([bus.close(), store.close()]);
-      if (failure !== undefined) throw failure.error;
-    },
-  );
+  const { promise: ended, resolve: end } = Promise.withResolvers<{ error: unknown } | undefined>();
+  const stopped = ended.then(async (failure) => {
+    clearInterval(clock);
+    await Promise.all([bus.close(), store.close()]);
+    if (failure !== undefined) throw failure.error;
+  });
   let host: Host;
   /** The error with which the host stops goes to `stopped`, and not to a socket's or a file's callback. */
   const guarded =
@@ -67,7 +65,7 @@ export async function startNode(settings: NodeSettings): Promise<RunningNode> {
       }
     };
   const stop = (): Promise<void> => {
-    end();
+    end(undefined);
     host.stop();
     return stopped;
   };

@@ -60,8 +60,8 @@ function closable(store: FileStore, release: () => void): OpenFileStore {
     },
     write(record, done) {
       if (closed !== undefined) return done(closedError());
-      let settle: () => void;
-      written = new Promise((resolve) => (settle = resolve));
+      const { promise, resolve: settle } = Promise.withResolvers<void>();
+      written = promise;
       const write = (): void =>
         store.write(record, (error) => {
           settle();

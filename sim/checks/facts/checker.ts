@@ -193,8 +193,7 @@ export class SafetyChecker extends Ledger implements Listener {
     const { index, request } = entry;
     this.noteDigest(host, index);
     if (!hadEffect || request.sequence === 0) return;
-    let places = this.effects.get(request.client);
-    if (places === undefined) this.effects.set(request.client, (places = []));
+    const places = this.effects.getOrInsert(request.client, []);
     this.rules.tookEffect(host, entry, (places[request.sequence] ??= index));
   }
 

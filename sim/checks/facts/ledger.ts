@@ -263,9 +263,9 @@ export class Ledger {
 
   /** Whether a node was elected in a term in (after, upTo]. */
   hasLed(id: NodeId, after: Term, upTo: Term): boolean {
-    return [...this.leaders.keys()].some(
-      (term) => term > after && term <= upTo && this.wasElected(id, term),
-    );
+    return this.leaders
+      .keys()
+      .some((term) => term > after && term <= upTo && this.wasElected(id, term));
   }
 
   /** The highest index that any leader committed. */

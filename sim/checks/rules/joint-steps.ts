@@ -123,9 +123,7 @@ function isBootstrap(
   const term = log.termAt(index) ?? Infinity;
   const strangers = without(configuration.voters, configurations[0].configuration.voters);
   return (
-    role.kind !== 'leader' &&
-    strangers.length === 0 &&
-    [...leaders.keys()].every((led) => led > term)
+    role.kind !== 'leader' && strangers.length === 0 && leaders.keys().every((led) => led > term)
   );
 }
 

@@ -106,7 +106,7 @@ function mayHaveWonUnseen(
     );
   const mayHaveWonIn = (term: Term): boolean =>
     term >= firstTerm && term <= currentTerm && campaign?.term !== term && hadQuorumIn(term);
-  return votes.some((byTerm) => [...byTerm.keys()].some(mayHaveWonIn));
+  return votes.some((byTerm) => byTerm.keys().some(mayHaveWonIn));
 }
 
 /** Whether the leader that a node names is only a hint for clients: the candidate that got its latest vote. */

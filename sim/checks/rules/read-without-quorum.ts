@@ -100,10 +100,12 @@ function hasNonVoterAnswered(
   leader: NodeView,
   start: ReadStart,
 ): boolean {
-  return [...nodes.keys()].some(
-    (peer) =>
-      peer !== leader.id &&
-      !mayVote(leader.configuration, peer) &&
-      evidence.hasAnswered(leader, peer, start.answers),
-  );
+  return nodes
+    .keys()
+    .some(
+      (peer) =>
+        peer !== leader.id &&
+        !mayVote(leader.configuration, peer) &&
+        evidence.hasAnswered(leader, peer, start.answers),
+    );
 }

@@ -40,8 +40,7 @@ export const rejectionRestartsTimer = rule({
       if (packet.kind !== 'vote-response' || packet.granted) return void stretches.delete(id);
       const { core, name, options, clock } = check.world.nodes[id];
       if (core?.role.kind !== 'follower' || !mayVote(core.configuration, id)) return;
-      const stretch = stretches.get(id) ?? { since: clock.ownTicks, firstTerm: packet.term };
-      stretches.set(id, stretch);
+      const stretch = stretches.getOrInsert(id, { since: clock.ownTicks, firstTerm: packet.term });
       const ticks = clock.ownTicks - stretch.since;
       const terms = packet.term - stretch.firstTerm;
       if (terms < TIMEOUTS_MAX || ticks <= TIMEOUTS_MAX * options.electionTimeoutTicksMax) return;

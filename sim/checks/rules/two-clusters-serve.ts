@@ -48,9 +48,9 @@ export const twoClustersServe = rule({
       const text = `${name}${members} answered ${what} in tick ${world.now}`;
       const service = { node, generation: identity.generation, newest: world.generation, text };
       services.set(identity.generation, service);
-      const rival = [...services.values()].find((other) =>
-        isFromRivalCluster(world, other, identity.generation),
-      );
+      const rival = services
+        .values()
+        .find((other) => isFromRivalCluster(world, other, identity.generation));
       if (rival !== undefined && !world.halted)
         check.fail(node, splitBrainBreach(world, rival, service));
     },

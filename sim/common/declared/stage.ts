@@ -136,8 +136,7 @@ const STAGED_IMPLEMENTATIONS = new WeakMap<
  */
 export function atStage(about: Implementation, stage: Stage | undefined): Implementation {
   if (stage === undefined) return about;
-  const forms = STAGED_IMPLEMENTATIONS.get(about) ?? {};
-  STAGED_IMPLEMENTATIONS.set(about, forms);
+  const forms = STAGED_IMPLEMENTATIONS.getOrInsert(about, {});
   return (forms[stage] ??= {
     ...about,
     stage,

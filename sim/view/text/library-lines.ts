@@ -95,8 +95,7 @@ function ownValues(events: readonly TraceEvent[]): readonly LabelledFact[] {
     const { node, said, text } = event;
     if (isCrashOrStop(event)) nodes.delete(node);
     if (said !== 'own') continue;
-    const values = nodes.get(node) ?? new Map<string, string>();
-    nodes.set(node, values.set(text.split(' ', 1)[0], text));
+    nodes.getOrInsert(node, new Map()).set(text.split(' ', 1)[0], text);
   }
   return [...nodes]
     .sort(([one], [other]) => one - other)

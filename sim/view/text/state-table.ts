@@ -124,11 +124,9 @@ export function renderStateDifferences(
 }
 
 function withEqualRowsMerged(rows: readonly StateRow[], columns: typeof COLUMNS): StateRow[] {
-  const groups = new Map<string, StateRow[]>();
-  for (const row of rows) {
-    const key = JSON.stringify(columns.slice(1).map(({ cell }) => cell(row)));
-    groups.set(key, [...(groups.get(key) ?? []), row]);
-  }
+  const groups = Map.groupBy(rows, (row) =>
+    JSON.stringify(columns.slice(1).map(({ cell }) => cell(row))),
+  );
   return [...groups.values()].map((group) => {
     const names = group.slice(0, NAMES_MAX).map(({ node }) => node);
     const more = group.length > NAMES_MAX ? ` and ${group.length - NAMES_MAX} more` : '';

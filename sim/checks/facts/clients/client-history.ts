@@ -312,12 +312,13 @@ function inLogOrder(
       { length: committedIndex },
       (_, at) => seen.withChain(at + 1, committed.chain[at + 1])?.entry,
     );
-  const left = new Map<string, HistoryOperation[]>();
-  for (const { request, operation } of asked.filter((one) => one.operation.outcome !== 'fail')) {
-    const name = requestName(request);
-    left.set(name, [...(left.get(name) ?? []), operation]);
-  }
-  return entries.flatMap((entry) => (entry && left.get(requestName(entry.request))?.shift()) ?? []);
+  const left = Map.groupBy(
+    asked.filter(({ operation }) => operation.outcome !== 'fail'),
+    ({ request }) => requestName(request),
+  );
+  return entries.flatMap(
+    (entry) => (entry && left.get(requestName(entry.request))?.shift()?.operation) ?? [],
+  );
 }
 
 /**

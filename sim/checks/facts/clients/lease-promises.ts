@@ -44,7 +44,7 @@ export class LeasePromises {
 
   private release(id: NodeId, term: Term, release: PromiseReleaseReason): void {
     const byTerm = (this.releases[id] ??= new Map<Term, PromiseReleaseReason>());
-    if (!byTerm.has(term)) byTerm.set(term, release);
+    byTerm.getOrInsert(term, release);
   }
 
   /**

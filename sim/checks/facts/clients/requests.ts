@@ -91,9 +91,7 @@ export class UnansweredRequestTracker extends FactTracker {
     const { ownTicks } = host.clock;
     const expiresAt = shipped === null ? NEVER : ownTicks + shipped.recorded.requestTicks;
     const open = { packet, arrivedAt: now, expiresAt, ledTerm, lastIndex: log.lastIndex, wait };
-    const requests = bySender.get(packet.from);
-    if (requests === undefined) bySender.set(packet.from, [open]);
-    else requests.push(open);
+    bySender.getOrInsert(packet.from, []).push(open);
   }
 
   /**

@@ -78,8 +78,7 @@ function answersOf({ history, clients }: CheckedWorld) {
   for (const { number, outstanding } of clients.values()) {
     const sending = history.sendings.get(number);
     if (outstanding === null || sending === undefined) continue;
-    const name = requestName(outstanding.request);
-    if (!invocations.has(name)) invocations.set(name, sending);
+    invocations.getOrInsert(requestName(outstanding.request), sending);
   }
   return { answers, invocations };
 }
@@ -97,7 +96,7 @@ class ServiceModel implements LogModel<Answer> {
   readonly results = new Map<Answer, string>();
   private readonly replica: Replica;
   private readonly log: readonly Entry[];
-  private readonly byName = new Map<string, Answer[]>();
+  private readonly byName: ReadonlyMap<string, readonly Answer[]>;
   private readonly invocations: ReadonlyMap<string, { readonly order: number }>;
 
   constructor(
@@ -109,8 +108,7 @@ class ServiceModel implements LogModel<Answer> {
     this.replica = replica;
     this.log = log;
     this.invocations = invocations;
-    for (const answer of answers)
-      this.byName.set(answer.name, [...(this.byName.get(answer.name) ?? []), answer]);
+    this.byName = Map.groupBy(answers, ({ name }) => name);
   }
 
   nextInvokedAt(): number | undefined {

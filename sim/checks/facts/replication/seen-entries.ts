@@ -85,9 +85,7 @@ export class SeenEntries {
   withChain(index: LogIndex, chain: number): FirstSeenEntry | undefined {
     const first = this.at(index, this.entry[index]?.term ?? -1);
     if (first?.chain === chain) return first;
-    return [...this.others.values()].find(
-      (one) => one.entry.index === index && one.chain === chain,
-    );
+    return this.others.values().find((one) => one.entry.index === index && one.chain === chain);
   }
 
   /** Whether any log has had an entry at `index` whose term satisfies `fits`. Slow. */
