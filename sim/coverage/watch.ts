@@ -64,7 +64,7 @@ const COVERAGE_POINT_BY_FAULT = new Map<string, SituationId>([
 type WithoutReadonly<T> = { -readonly [Key in keyof T]: T[Key] };
 
 /** Collects the coverage of one run. A copied world gets a copy, which keeps the points reached so far. */
-export class CoverageWatch implements Listener, DetectorContext {
+export class CoverageWatch implements Listener<CheckedWorld>, DetectorContext {
   readonly world: CheckedWorld;
   readonly coverage: Coverage;
   readonly memory: DetectorMemory;

@@ -3,14 +3,14 @@
 
 import type { Entry, LogIndex } from '../../core/index.ts';
 import type { Listener } from '../state/listener.ts';
-import type { World } from '../world/world.ts';
+import type { CheckedWorld } from '../checks/checked-world.ts';
 import type { HostView } from '../state/view.ts';
 
-export class CommittedCommands implements Listener {
-  private readonly world: World;
+export class CommittedCommands implements Listener<CheckedWorld> {
+  private readonly world: CheckedWorld;
   private lastIndex: LogIndex;
 
-  constructor(world: World) {
+  constructor(world: CheckedWorld) {
     this.world = world;
     this.lastIndex = world.checker.committedIndex;
   }

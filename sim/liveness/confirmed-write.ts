@@ -23,8 +23,12 @@ export class TrialsWithoutRetry implements Part<World> {
     this.world = world;
   }
 
-  beforeRetry(request: ClientRequest): void {
-    tryWithoutRetry(this.world, request);
+  /** If the trial fails the run, the retry must not reach the node, or the report would show the write. */
+  stopsRequest(request: ClientRequest): boolean {
+    const { world } = this;
+    if (world.checks.confirmations.open.length === 0) return false;
+    tryWithoutRetry(world, request);
+    return world.halted;
   }
 
   copy(world: World): TrialsWithoutRetry {

@@ -1,7 +1,7 @@
 // What a cluster can carry under a steady load, and how long its steps may then take.
 
-import type { RunningHost, SimulatedHost } from '../node/simulated-host.ts';
-import type { World } from '../world/world.ts';
+import type { CheckedWorld } from '../checks/checked-world.ts';
+import type { HostView, RunningHostView } from '../state/view.ts';
 import { longestTimeout, requestTicks } from './recovery-time.ts';
 import { diskBandwidthOf } from '../state/strain.ts';
 
@@ -23,7 +23,7 @@ const SNAPSHOT_COPIES = 6;
  * Whether the load has taken at most half of what a link, a disk and the window of replication can
  * carry. A member then gains at least one tick on the leader in each tick.
  */
-export function isLoadLight(world: World, leader: RunningHost, load: Load): boolean {
+export function isLoadLight(world: CheckedWorld, leader: RunningHostView, load: Load): boolean {
   const ticks = world.now - load.since;
   const fits = (amount: number, rate: number): boolean => rate === 0 || 2 * amount <= rate * ticks;
   return (
@@ -34,15 +34,15 @@ export function isLoadLight(world: World, leader: RunningHost, load: Load): bool
 }
 
 /** The longest round after which a member counts as caught up. */
-export function shortRoundTicks(world: World, leader: RunningHost): number {
+export function shortRoundTicks(world: CheckedWorld, leader: RunningHostView): number {
   return leader.options.electionTimeoutTicksMin + 2 * roundTicks(world, leader);
 }
 
 /** The ticks in which a node must catch up, if half of each link and disk is free for that. */
 export function catchUpTicksUnderLoad(
-  world: World,
-  leader: RunningHost,
-  { core }: RunningHost,
+  world: CheckedWorld,
+  leader: RunningHostView,
+  { core }: RunningHostView,
   load: Load,
 ): number {
   const round = roundTicks(world, leader);
@@ -57,7 +57,7 @@ export function catchUpTicksUnderLoad(
 }
 
 /** The longest time without an answer to any client. A request may wait for two checkpoints. */
-export function answerTicks(world: World, hosts: readonly SimulatedHost[]): number {
+export function answerTicks(world: CheckedWorld, hosts: readonly HostView[]): number {
   const { clientTimeout, clientRetry } = world.settings;
   // Clients that give up sooner than this may never see an answer.
   const usual = requestTicks(world, longestTimeout(hosts)) + 4 * linkTicks(world);
@@ -70,7 +70,7 @@ export function answerTicks(world: World, hosts: readonly SimulatedHost[]): numb
  * Whether a heartbeat, its response and two writes fit into every election timeout, even behind the
  * largest message so far (paper 5.6).
  */
-export function hasTimeForHeartbeats(world: World): boolean {
+export function hasTimeForHeartbeats(world: CheckedWorld): boolean {
   const { network, nodes, raft } = world;
   const { rate = Infinity, largestBatch = 0, largestChunk = 0 } = network.bandwidth ?? {};
   // A library can send its heartbeats past a snapshot, unless its links keep their order.
@@ -82,12 +82,12 @@ export function hasTimeForHeartbeats(world: World): boolean {
 }
 
 /** Ticks for a request, its write and its response, and for the heartbeat that may start them. */
-function roundTicks(world: World, { options }: SimulatedHost): number {
+function roundTicks(world: CheckedWorld, { options }: HostView): number {
   return options.heartbeatTicks + 2 * linkTicks(world) + writeTicks(world);
 }
 
 /** One batch. A larger window does not help a read-only peer, or if batches are reordered. */
-function entriesPerRound({ nodes }: World, load: Load): number {
+function entriesPerRound({ nodes }: CheckedWorld, load: Load): number {
   const batches = nodes.map(({ options: { batchEntriesMax, batchSizeMax } }) =>
     Math.min(batchEntriesMax, Math.trunc(batchSizeMax / meanEntrySize(load))),
   );
@@ -99,23 +99,23 @@ function meanEntrySize({ size, entries }: Load): number {
 }
 
 /** The latency of a message that waits for no other. */
-function linkTicks({ network }: World): number {
+function linkTicks({ network }: CheckedWorld): number {
   return Math.max(1, network.latencyMax - (network.bandwidth?.longestWait ?? 0));
 }
 
-function writeTicks(world: World): number {
+function writeTicks(world: CheckedWorld): number {
   const { settings } = world;
   const diskBandwidth = diskBandwidthOf(world);
   return Math.max(settings.diskLatency.max, diskBandwidth > 0 ? 1 : 0);
 }
 
 /** The ticks that the bandwidths add to sending and storing so many characters. */
-function transferTicks(world: World, size: number): number {
+function transferTicks(world: CheckedWorld, size: number): number {
   const ticksAt = (rate: number): number => (rate === 0 ? 0 : Math.ceil(size / rate));
   return ticksAt(world.network.bandwidth?.rate ?? 0) + ticksAt(diskBandwidthOf(world));
 }
 
-function largestSnapshot({ nodes }: World): number {
+function largestSnapshot({ nodes }: CheckedWorld): number {
   const sizes = nodes.flatMap(({ core, disk }) => [core, ...disk.pending]);
   return Math.max(...sizes.map((one) => one?.snapshot?.data.length ?? 0));
 }

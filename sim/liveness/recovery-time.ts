@@ -5,8 +5,8 @@ import { entrySize, majorityOf } from '../../core/index.ts';
 import { internalStateOf, type NodeView } from '../common/node-view.ts';
 import { rpcTimeoutTicks } from '../checks/design.ts';
 import { drawBetween } from '../common/determinism/random.ts';
-import type { SimulatedHost } from '../node/simulated-host.ts';
-import type { World } from '../world/world.ts';
+import type { CheckedWorld } from '../checks/checked-world.ts';
+import type { HostView } from '../state/view.ts';
 import type { AppliedCommands } from '../checks/facts/replication/applied-commands.ts';
 import { isBlockedByWrite } from '../checks/hold-ups.ts';
 import { writeBacklogTicks } from '../checks/facts/leadership/transfers.ts';
@@ -55,12 +55,12 @@ const SNAPSHOTS_PER_CATCH_UP = 3;
 const COMMAND_OVERHEAD = 30;
 
 /** Ticks that a message, and the write that follows it, take at most by the settings. */
-export function messageAndWriteTicks({ network, settings }: World): number {
+export function messageAndWriteTicks({ network, settings }: CheckedWorld): number {
   return network.latency.max + settings.diskLatency.max;
 }
 
 /** The usual deadline for a phase of the recovery, in ticks, before any extension. */
-export function usualRecoveryTicks(world: World, hosts: readonly SimulatedHost[]): number {
+export function usualRecoveryTicks(world: CheckedWorld, hosts: readonly HostView[]): number {
   if (world.setup.impatient === true)
     return Math.max(
       IMPATIENT_TIMEOUTS * longestTimeout(hosts),
@@ -81,12 +81,12 @@ export function usualRecoveryTicks(world: World, hosts: readonly SimulatedHost[]
  * A generous time limit for a write followed by a read at a lagging follower. `longest` is the longest
  * election timeout.
  */
-export function requestTicks(world: World, longest: number): number {
+export function requestTicks(world: CheckedWorld, longest: number): number {
   return 2 * longest + RECOVERY_TRIPS_MAX * messageAndWriteTicks(world);
 }
 
 /** The longest election timeout that a node may draw. */
-export function longestTimeout(hosts: readonly SimulatedHost[]): number {
+export function longestTimeout(hosts: readonly HostView[]): number {
   return Math.max(...hosts.map(({ options }) => options.electionTimeoutTicksMax));
 }
 
@@ -97,8 +97,8 @@ export function longestTimeout(hosts: readonly SimulatedHost[]): number {
  * the entries that they lack.
  */
 export function remainingTicks(
-  world: World,
-  hosts: readonly SimulatedHost[],
+  world: CheckedWorld,
+  hosts: readonly HostView[],
   elapsed: number,
 ): number {
   const pending = leftoverDelayTicks(world, hosts);
@@ -112,7 +112,7 @@ export function remainingTicks(
  * Extra ticks for a node that is blocked by a write now: one write for each entry that it lacks, because a
  * library that blocks may store a batch entry by entry.
  */
-function blockedWriteTicks(world: World, hosts: readonly SimulatedHost[]): number {
+function blockedWriteTicks(world: CheckedWorld, hosts: readonly HostView[]): number {
   const end = Math.max(...hosts.map(({ core }) => core?.log.lastIndex ?? 0));
   const lacking = hosts
     .filter((host) => isBlockedByWrite(world, host))
@@ -134,7 +134,7 @@ function electionsNeeded(decided: number): number {
  * Estimates the percentage of elections without a split vote, by sampling the nodes' timeouts. An election
  * has a winner if enough voters have not campaigned yet when the first RequestVote arrives.
  */
-export function decidedElectionsPercent(world: World, hosts: readonly SimulatedHost[]): number {
+export function decidedElectionsPercent(world: CheckedWorld, hosts: readonly HostView[]): number {
   const { voters } = world.checker.committedConfiguration.configuration;
   const candidates = hosts.filter(({ id, isLive }) => isLive && voters.includes(id));
   const tiedMax = candidates.length + 1 - majorityOf(voters);
@@ -152,11 +152,11 @@ export function decidedElectionsPercent(world: World, hosts: readonly SimulatedH
 }
 
 /** Ticks until all slow writes and long timeouts from earlier settings have ended. */
-export function leftoverDelayTicks(world: World, hosts: readonly SimulatedHost[]): number {
+export function leftoverDelayTicks(world: CheckedWorld, hosts: readonly HostView[]): number {
   return Math.max(...hosts.map((host) => leftoverDelayTicksOf(world, host)));
 }
 
-function leftoverDelayTicksOf(world: World, host: SimulatedHost): number {
+function leftoverDelayTicksOf(world: CheckedWorld, host: HostView): number {
   const { core, options } = host;
   const { timeoutGiven } = host.clock;
   const isLong = core !== null && timeoutGiven > options.electionTimeoutTicksMax;
@@ -178,7 +178,7 @@ function timeoutLeft(node: NodeView, given: number): number {
  * Estimates the ticks that all members need to catch up: a round trip for each window of entries, snapshot
  * chunk and conflicting term.
  */
-export function catchUpTicks(world: World, hosts: readonly SimulatedHost[]): number {
+export function catchUpTicks(world: CheckedWorld, hosts: readonly HostView[]): number {
   const cores = hosts.flatMap(({ core }) => core ?? []);
   const { commands } = world.checks;
   if (commands !== null) return opaqueCatchUpTicks(world, cores, commands);
@@ -220,7 +220,7 @@ export function catchUpTicks(world: World, hosts: readonly SimulatedHost[]): num
 }
 
 /** Ticks for a request, its write and its response. */
-export function replicationRoundTicks({ network, settings }: World): number {
+export function replicationRoundTicks({ network, settings }: CheckedWorld): number {
   return 2 * Math.max(1, network.latency.max) + settings.diskLatency.max;
 }
 
@@ -229,7 +229,7 @@ export function replicationRoundTicks({ network, settings }: World): number {
  * that it has not applied.
  */
 function opaqueCatchUpTicks(
-  world: World,
+  world: CheckedWorld,
   cores: readonly NodeView[],
   commands: AppliedCommands,
 ): number {

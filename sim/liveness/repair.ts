@@ -14,7 +14,8 @@ import type { Endpoint } from '../common/endpoint.ts';
 import type { NodeView } from '../common/node-view.ts';
 import type { Packet } from '../common/packet.ts';
 import type { Listener } from '../state/listener.ts';
-import type { World } from '../world/world.ts';
+import type { CheckedWorld } from '../checks/checked-world.ts';
+import type {} from '../state/view.ts';
 import { longestTimeout, replicationRoundTicks } from './recovery-time.ts';
 
 /**
@@ -23,7 +24,7 @@ import { longestTimeout, replicationRoundTicks } from './recovery-time.ts';
  */
 const REPAIRING_LEADERS_MAX = 3;
 
-export class LogRepairTracker implements Listener {
+export class LogRepairTracker implements Listener<CheckedWorld> {
   /** The ticks in which the repair made progress. */
   private readonly steps: number[] = [];
   /**
@@ -31,7 +32,7 @@ export class LogRepairTracker implements Listener {
    * timeout.
    */
   private readonly pace: number;
-  private readonly world: World;
+  private readonly world: CheckedWorld;
   /** The end of the longest log when tracking began. Later entries do not count. */
   private readonly end: LogIndex;
   /** No step counts after this tick. */
@@ -42,7 +43,7 @@ export class LogRepairTracker implements Listener {
   private term: Term | undefined;
   private leaders = 0;
 
-  constructor(world: World) {
+  constructor(world: CheckedWorld) {
     const { nodes, checks, now } = world;
     this.world = world;
     this.end = Math.max(

@@ -12,9 +12,10 @@ import { WORLD } from '../common/endpoint.ts';
 import { hasMajority, isJoint, isMember, mayVote } from '../common/majority.ts';
 import { sizeOfEntry } from '../common/throughput.ts';
 import type { Listener } from '../state/listener.ts';
-import type { HostView } from '../state/view.ts';
-import { isRunning, type RunningHost, type SimulatedHost } from '../node/simulated-host.ts';
+import { isRunning } from '../node/simulated-host.ts';
 import type { World } from '../world/world.ts';
+import type { CheckedWorld } from '../checks/checked-world.ts';
+import type { HostView, RunningHostView } from '../state/view.ts';
 import {
   type Load,
   answerTicks,
@@ -65,12 +66,12 @@ interface Progress {
 }
 
 /** Listens to no event of the fast path, and only from the first load on. */
-class SteadyLoadWatch implements Listener {
-  private readonly world: World;
+class SteadyLoadWatch implements Listener<CheckedWorld> {
+  private readonly world: CheckedWorld;
   private period: Period | null = null;
   private progress: (Progress | undefined)[] = [];
 
-  constructor(world: World) {
+  constructor(world: CheckedWorld) {
     this.world = world;
   }
 
@@ -153,9 +154,9 @@ class SteadyLoadWatch implements Listener {
 
   private watchProgress(
     period: Period,
-    leader: RunningHost,
-    host: RunningHost,
-    hosts: readonly SimulatedHost[],
+    leader: RunningHostView,
+    host: RunningHostView,
+    hosts: readonly HostView[],
   ): void {
     const { world, progress } = this;
     const { now } = world;
@@ -181,16 +182,16 @@ class SteadyLoadWatch implements Listener {
     world.checks.rules.lagsUnderLoad(host, { leader, ticks, installs, isLoadLight: isLight });
   }
 
-  private watchLeader(period: Period, leader: RunningHost, hosts: RunningHost[]): void {
+  private watchLeader(period: Period, leader: RunningHostView, hosts: RunningHostView[]): void {
     const { world } = this;
     const { now, network } = world;
     const { configuration } = leader.core;
     const hasEntries = (id: NodeId): boolean =>
       (world.nodes.at(id)?.core?.log.lastIndex ?? -1) >= leader.core.commitIndex;
-    const isFollowing = ({ state, core }: RunningHost): boolean =>
+    const isFollowing = ({ state, core }: RunningHostView): boolean =>
       core.currentTerm <= period.term && state !== 'candidate' && state !== 'pre-candidate';
     // A removed node hears no heartbeats, and may disrupt the cluster (thesis 4.2.3).
-    const isOutsider = ({ id, state }: SimulatedHost): boolean =>
+    const isOutsider = ({ id, state }: HostView): boolean =>
       state !== 'read-only' && !isMember(configuration, id);
     if (!keepsLeader(leader.core) || hosts.some(isOutsider)) return this.unsettle();
     if (period.isSettled) {
@@ -223,7 +224,7 @@ class SteadyLoadWatch implements Listener {
     });
   }
 
-  copy(world: World): SteadyLoadWatch {
+  copy(world: CheckedWorld): SteadyLoadWatch {
     const copy = new SteadyLoadWatch(world);
     copy.period = this.period && { ...this.period };
     copy.progress = this.progress.slice();
@@ -232,7 +233,7 @@ class SteadyLoadWatch implements Listener {
 }
 
 /** The settings that decide what a cluster can carry. A change of most of them is no fault. */
-function settingsOf(world: World): string {
+function settingsOf(world: CheckedWorld): string {
   const { settings, network } = world;
   const busyClients = busyClientsOf(world);
   const { diskLatency, snapshotPadding = 0, clientTimeout } = settings;
@@ -240,14 +241,14 @@ function settingsOf(world: World): string {
 }
 
 /** Whether a node gets its entries from the leader, or as a read-only peer from a member. */
-function isFed({ id: leader, core: { configuration } }: RunningHost, host: RunningHost) {
+function isFed({ id: leader, core: { configuration } }: RunningHostView, host: RunningHostView) {
   const { role } = host.core;
   if (role.kind === 'read-only') return isMember(configuration, role.source);
   return host.id !== leader && isMember(configuration, host.id);
 }
 
 /** Whether a node's configuration is committed, and gives it no reason to stop leading. */
-function keepsLeader(core: RunningHost['core']): boolean {
+function keepsLeader(core: RunningHostView['core']): boolean {
   const { id, configuration, configurationIndex, commitIndex, options } = core;
   return (
     mayVote(configuration, id) &&
@@ -257,7 +258,7 @@ function keepsLeader(core: RunningHost['core']): boolean {
   );
 }
 
-function isTransferAsked({ clients }: World): boolean {
+function isTransferAsked({ clients }: CheckedWorld): boolean {
   for (const { outstanding } of clients.values())
     if (outstanding?.operation.ask.kind === 'transfer') return true;
   return false;

@@ -8,7 +8,7 @@ import { askText } from '../common/text/describe-requests.ts';
 import { endpointName, isProbe, requestName } from '../common/endpoint.ts';
 import type { Listener } from '../state/listener.ts';
 import type { ApplyResult } from '../node/state-machine.ts';
-import type { World } from '../world/world.ts';
+import type { CheckedWorld } from '../checks/checked-world.ts';
 import type { HostView } from '../state/view.ts';
 
 /** The log index of each write in one generation of the cluster, by the name of its request. */
@@ -18,15 +18,15 @@ type WriteIndexByRequest = Map<string, LogIndex>;
  * Tracks the acknowledged writes that a disaster recovery loses. It must be added just before the first
  * recovery.
  */
-export class LostWrites implements Listener {
-  private readonly world: World;
+export class LostWrites implements Listener<CheckedWorld> {
+  private readonly world: CheckedWorld;
   /** The writes of each generation. Their indexes tell which of them a snapshot covers. */
   private readonly writes: WriteIndexByRequest[];
   /** The description of each lost write, by the name of its request. */
   private readonly missing: Map<string, string>;
   private note: string;
 
-  constructor(world: World, original?: LostWrites) {
+  constructor(world: CheckedWorld, original?: LostWrites) {
     this.world = world;
     this.writes = original?.writes.map((writes) => new Map(writes)) ?? [appliedWrites(world)];
     this.missing = new Map(original?.missing);
@@ -72,23 +72,22 @@ export class LostWrites implements Listener {
   }
 
   private updateNote(): void {
-    const { notes } = this.world;
+    const { note: old } = this;
     const { size } = this.missing;
-    notes.remove(this.note);
     const count = size === 1 ? '1 write was' : `${size} writes were`;
     this.note =
       size === 0
         ? 'the recovered cluster has every acknowledged write'
         : `${count} acknowledged and lost: ${[...this.missing.values()].join(', ')}`;
-    notes.add(this.note);
+    this.world.replaceNote(old, this.note);
   }
 
-  copy(world: World): LostWrites {
+  copy(world: CheckedWorld): LostWrites {
     return new LostWrites(world, this);
   }
 }
 
-function appliedWrites({ checker }: World): WriteIndexByRequest {
+function appliedWrites({ checker }: CheckedWorld): WriteIndexByRequest {
   const writes: WriteIndexByRequest = new Map();
   for (const [client, indexes] of checker.effects) {
     indexes.forEach((index, sequence) => {

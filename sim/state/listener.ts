@@ -177,11 +177,14 @@ export type EventHandlers = {
 
 /**
  * Gets the events for which it has a method. A listener may report violations, but must not otherwise affect
- * the run.
+ * the run. `View` is what it sees of a world.
  */
-export interface Listener extends EventHandlers {
-  /** Returns a listener with the same state for a copy of the world, or null if the copy needs none. */
-  copy(world: WorldView): Listener | null;
+export interface Listener<View = WorldView> extends EventHandlers {
+  /**
+   * Returns a listener with the same state for a copy of the world, or null if the copy needs none. It is a
+   * property, because the compiler would let a method ask for the whole world.
+   */
+  readonly copy: (world: View) => Listener<View> | null;
 }
 
 /**

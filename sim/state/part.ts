@@ -24,8 +24,8 @@ export interface Part<World = unknown> extends EventHandlers {
   readonly turn?: (typeof TURNS)[number];
   /** Is asked for each packet that arrives. If it returns true, the packet is lost. */
   drops?(packet: Packet): boolean;
-  /** Runs before a node gets a client's request, while a write that a server has confirmed is not applied. */
-  beforeRetry?(request: ClientRequest): void;
+  /** Is asked just before a node gets a client's request. If it returns true, the node does not get it. */
+  stopsRequest?(request: ClientRequest): boolean;
   /**
    * Ends the part's faults, for `calm` and before the final check. `among`: the nodes to repair, or null for
    * all.
@@ -59,6 +59,11 @@ export class Parts<World> {
     for (let at = 0; at < classes.length; at++)
       if (classes[at] === kind) return this.all[at] as Instance;
     return undefined;
+  }
+
+  stopsRequest(request: ClientRequest): boolean {
+    for (const part of this.all) if (part.stopsRequest?.(request) === true) return true;
+    return false;
   }
 
   copy(world: World): Parts<World> {

@@ -2,8 +2,7 @@
 
 import type { LogIndex, Node, NodeId, Output, Configuration } from '../../core/index.ts';
 import type { Implementation } from '../common/declared/implementation.ts';
-import type { Gap, GapReason } from '../common/findings/gaps.ts';
-import type { PropertyId } from '../common/findings/properties.ts';
+import type { Gap } from '../common/findings/gaps.ts';
 import type { EvidenceKind } from '../common/findings/strictness.ts';
 import type { ReportViolation } from '../common/findings/violation.ts';
 import type { ReadOnly } from '../common/read-only.ts';
@@ -76,10 +75,10 @@ export interface WorldView extends MayBeStrained {
   currentLeader(): RunningHostView | undefined;
 
   readonly reportViolation: ReportViolation;
-  /** Stops checking a property, and says why in the report. */
-  suspend(property: PropertyId, why: string, reason?: GapReason): void;
   /** Records something that the run does not check, for the report. */
   noteGap(gap: Gap): void;
   /** Adds the note `what: why` to the report, unless there is already a note with the same `what`. */
   note(what: string, why: string): void;
+  /** @internal Adds a note to the report, and removes the note `old` if there is one. */
+  replaceNote(old: string, note: string): void;
 }

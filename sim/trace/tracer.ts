@@ -47,7 +47,7 @@ import { type NewTraceEvent, TraceLog, type TraceKind, type TracedWorld } from '
 import { isReported, missingReports } from '../common/declared/model.ts';
 import type { ReadOnly } from '../common/read-only.ts';
 
-export class Tracer extends TraceLog implements Listener {
+export class Tracer extends TraceLog implements Listener<TracedWorld> {
   /** The event of the disk write that began last. */
   lastWrite = -1;
   stacks = new CallStacks();

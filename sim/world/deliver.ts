@@ -109,10 +109,7 @@ export function giveToReceiver(world: World, packet: Packet, cause: number): voi
     }
     if (!isClient(from) && dropIfWrongIdentity(world, host, packet)) return;
     if (world.network.order !== null && dropIfOutOfOrder(world, packet)) return;
-    if (kind === 'client-request' && world.checks.confirmations.open.length > 0) {
-      for (const part of world.parts.all) part.beforeRetry?.(packet);
-      if (world.halted) return;
-    }
+    if (kind === 'client-request' && world.parts.stopsRequest(packet)) return;
     noteDelivery(world, packet);
     if (kind === 'other') stepWithOtherMessage(world, host, core, packet);
     else if (kind !== 'client-response') stepWithPacket(world, host, core, packet);

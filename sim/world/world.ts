@@ -15,6 +15,7 @@ import {
 import { checkOutputLength, eventsAllowed } from '../host/bounds.ts';
 import { callNode } from '../host/call.ts';
 import { appliedCommandsListener } from '../checks/facts/clients/service-history.ts';
+import type { CheckedWorld } from '../checks/checked-world.ts';
 import { Checks } from '../checks/checks.ts';
 import type { ClientHistory } from '../checks/facts/clients/client-history.ts';
 import { uncheckedRules } from '../checks/unreported.ts';
@@ -150,7 +151,7 @@ export class World implements HostWorld {
   readonly trace: Tracer | null;
   /** @internal */
   readonly checks: Checks;
-  private addedListeners: readonly Listener[];
+  private addedListeners: readonly Listener<CheckedWorld>[];
   /** All listeners, by event: coverage, the trace, the checks, those added with `listen`, and the parts. */
   readonly on: ListenersByEvent;
   /** Whether the most frequent events take the fast path. It changes nothing about the run. */
@@ -438,12 +439,12 @@ export class World implements HostWorld {
   }
 
   /** Adds a listener. Copies of the world take over what its `copy` returns. */
-  listen(listener: Listener): void {
+  listen(listener: Listener<CheckedWorld>): void {
     this.setAddedListeners([...this.addedListeners, listener]);
   }
 
   /** @internal */
-  stopListening(listener: Listener): void {
+  stopListening(listener: Listener<CheckedWorld>): void {
     this.setAddedListeners(this.addedListeners.filter((added) => added !== listener));
   }
 
@@ -459,7 +460,7 @@ export class World implements HostWorld {
     ]);
   }
 
-  private setAddedListeners(addedListeners: readonly Listener[]): void {
+  private setAddedListeners(addedListeners: readonly Listener<CheckedWorld>[]): void {
     this.addedListeners = addedListeners;
     this.regroupListeners();
   }
@@ -533,6 +534,12 @@ export class World implements HostWorld {
   note(what: string, why: string): void {
     if (this.notes.lines.some((note) => note.startsWith(`${what}: `))) return;
     this.notes.add(`${what}: ${why}`);
+  }
+
+  /** @internal Adds a note to the report, and removes the note `old` if there is one. */
+  replaceNote(old: string, note: string): void {
+    this.notes.remove(old);
+    this.notes.add(note);
   }
 
   /**

@@ -1,6 +1,6 @@
 // A listener observes a world without changing it.
 
-import { expect, test } from 'vitest';
+import { expect, expectTypeOf, test } from 'vitest';
 import type { Listener } from '../../sim/index.ts';
 import { commandAsk, faults, submit, World } from '../../sim/index.ts';
 
@@ -75,4 +75,12 @@ test('by default, a world takes the fast path, and its optional events have no l
   expect(isFast).toBe(true);
   const heard = [on.diverted, on.called, on.writing, on.held];
   expect(heard.flat()).toEqual([]);
+});
+
+test('the compiler refuses a listener that asks for the whole world in `copy`', () => {
+  interface Steering {
+    copy(world: World): null;
+  }
+  expectTypeOf<Steering>().not.toExtend<Parameters<World['listen']>[0]>();
+  expectTypeOf<Counter>().toExtend<Parameters<World['listen']>[0]>();
 });

@@ -51,7 +51,7 @@ import type { ReadOnly } from '../../common/read-only.ts';
  * only nodes of the newest generation, because a cluster that `recover` has replaced may reuse terms and
  * indexes.
  */
-export class SafetyChecker extends Ledger implements Listener {
+export class SafetyChecker extends Ledger implements Listener<CheckedWorld> {
   /** @internal */
   readonly rules: RuleBook;
   private readonly isOfLibrary: boolean;

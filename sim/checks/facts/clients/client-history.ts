@@ -61,7 +61,7 @@ interface HistoryRecord {
  * real-time order is exact even within one tick. A client has at most one open request, so `sendings` needs
  * only one entry for each client.
  */
-export class ClientHistory implements Listener {
+export class ClientHistory implements Listener<CheckedWorld> {
   /** The requests that have ended. */
   records: HistoryRecord[] = [];
   /** By client: when the request under way was first sent. */

@@ -26,7 +26,7 @@ interface Answer {
 }
 
 /** Keeps the longest sequence of commands that any node has applied. Only a service needs it. */
-export function appliedCommandsListener({ history }: CheckedWorld): Listener {
+export function appliedCommandsListener({ history }: CheckedWorld): Listener<CheckedWorld> {
   return {
     applied({ machine: { replica } }) {
       if (replica !== null && replica.step.count > (history.lastStep?.count ?? 0))
