@@ -313,6 +313,7 @@ export {
   normalizeEditionName,
   editionProblems,
   isEdition,
+  isNewerEdition,
   isNewerVersion,
   NEWEST_EDITION,
 } from './common/edition.ts';

@@ -14,7 +14,7 @@ import {
   type Implementation,
   firstUnmetRequirement,
   isTopicBeyondStage,
-  isNewerVersion,
+  isNewerEdition,
   isReported,
   excludesFault,
   stageSkipReason,
@@ -157,7 +157,7 @@ const FAULT_GENERATORS: Readonly<Record<RandomFault, FaultGenerator>> = {
 /** Whether the runs of an edition draw a kind. */
 export function isDrawnInEdition(edition: World['edition'], fault: RandomFault): boolean {
   const { since } = FAULT_RECORDS[fault];
-  return since === undefined || !isNewerVersion(since, edition);
+  return since === undefined || !isNewerEdition(since, edition);
 }
 
 /**

@@ -1,7 +1,7 @@
 // Capabilities and settings that an adapter gained after a release. Random runs of earlier editions do not use
 // them, so that old replay ids keep their hashes. Written scenarios of every edition can use them.
 
-import { type EditionName, isNewerVersion } from '../edition.ts';
+import { type EditionName, isNewerEdition, isNewerVersion } from '../edition.ts';
 import type { Capability, Implementation } from './implementation.ts';
 
 /**
@@ -19,7 +19,7 @@ export const ADDABLE_CAPABILITIES: readonly Capability[] = [
 
 /** The implementation without the capabilities and settings that its adapter added after `edition`. */
 export function asOfEdition(given: Implementation, edition: EditionName): Implementation {
-  const about = isNewerVersion('1.2', edition) ? withoutLoneWriteErrors(given) : given;
+  const about = isNewerEdition('1.2', edition) ? withoutLoneWriteErrors(given) : given;
   const later = about.added?.filter((one) => isNewerVersion(one.edition, edition)) ?? [];
   if (later.length === 0) return about;
   const isKnown = (name: string): boolean => later.every((one) => one.name !== name);
