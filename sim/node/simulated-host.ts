@@ -46,27 +46,46 @@ class WritableSimulatedHost {
   /** @internal The shipped `Host` around `core`, if the world runs those. The world copies it. */
   shipped: ShippedHost | null = null;
 
-  readonly life: ProcessLife = new ProcessLife();
+  readonly life: ProcessLife;
   readonly identity: Identity;
-  readonly clock: Clock = new Clock();
-  readonly transport: Transport = new Transport();
-  disk: Disk = new Disk();
-  machine: StateMachine = new StateMachine();
-  applier: Applier = new Applier();
-  readonly compaction: Compaction = new Compaction();
-  readonly requests: PendingRequests = new PendingRequests();
-  goroutines: Goroutines = new Goroutines();
-  readonly events: EventCounts = new EventCounts();
-  readonly diagnostics: Diagnostics = new Diagnostics();
+  readonly clock: Clock;
+  readonly transport: Transport;
+  disk: Disk;
+  machine: StateMachine;
+  applier: Applier;
+  readonly compaction: Compaction;
+  readonly requests: PendingRequests;
+  goroutines: Goroutines;
+  readonly events: EventCounts;
+  readonly diagnostics: Diagnostics;
 
   /** @internal The checks' own records of the node. */
-  readonly observed: Observed = new Observed();
+  readonly observed: Observed;
 
-  constructor(id: NodeId, options: Options, initial: Configuration, hasOpaqueDisk: boolean) {
+  /** Only `copy` passes `original`. */
+  constructor(
+    id: NodeId,
+    options: Options,
+    initial: Configuration,
+    hasOpaqueDisk: boolean,
+    original?: WritableSimulatedHost,
+  ) {
     this.id = id;
     this.options = options;
     this.hasOpaqueDisk = hasOpaqueDisk;
-    this.identity = new Identity(initial);
+    this.life = original?.life.copy() ?? new ProcessLife();
+    this.identity = original?.identity.copy() ?? new Identity(initial);
+    this.clock = original?.clock.copy() ?? new Clock();
+    this.transport = original?.transport.copy() ?? new Transport();
+    this.disk = original?.disk.copy() ?? new Disk();
+    this.machine = original?.machine.copy() ?? new StateMachine();
+    this.applier = original?.applier.copy() ?? new Applier();
+    this.compaction = original?.compaction.copy() ?? new Compaction();
+    this.requests = original?.requests.copy() ?? new PendingRequests();
+    this.goroutines = original?.goroutines.copy() ?? new Goroutines();
+    this.events = original?.events.copy() ?? new EventCounts();
+    this.diagnostics = original?.diagnostics.copy() ?? new Diagnostics();
+    this.observed = original?.observed.copy() ?? new Observed();
   }
 
   /** Seeds the node's election timeouts and disk latencies. */
@@ -177,27 +196,14 @@ class WritableSimulatedHost {
     const { id, options, identity, hasOpaqueDisk } = this;
     const copy = new WritableSimulatedHost(
       id,
-      options,
+      completeOptions(options),
       identity.initialConfiguration,
       hasOpaqueDisk,
+      this,
     );
-    return Object.assign(copy, this, {
-      options: completeOptions(options),
-      core: this.core === null ? null : raft.copyNode(this.core),
-      life: this.life.copy(),
-      identity: this.identity.copy(),
-      clock: this.clock.copy(),
-      transport: this.transport.copy(),
-      disk: this.disk.copy(),
-      machine: this.machine.copy(),
-      applier: this.applier.copy(),
-      compaction: this.compaction.copy(),
-      requests: this.requests.copy(),
-      goroutines: this.goroutines.copy(),
-      events: this.events.copy(),
-      diagnostics: this.diagnostics.copy(),
-      observed: this.observed.copy(),
-    });
+    copy.core = this.core === null ? null : raft.copyNode(this.core);
+    copy.shipped = this.shipped;
+    return copy;
   }
 }
 
