@@ -1,7 +1,6 @@
 // Faults of whole nodes: they crash, restart, lose their disk, pause and resume.
 
 import type { NodeId } from '../../core/index.ts';
-import type { Endpoint } from '../common/endpoint.ts';
 import type { Travelling } from '../common/packet.ts';
 import { drawBetween, saltOf } from '../common/determinism/random.ts';
 import { keepWritesFailing } from '../host/failing-disk.ts';
