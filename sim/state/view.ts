@@ -1,4 +1,4 @@
-// What the rules, the trace, coverage and reports can see of a world. The types let them change nothing in it.
+// What the rules, the trace, coverage and reports can see of a world. They can report, but not move it.
 
 import type { LogIndex, Node, NodeId, Output, Configuration } from '../../core/index.ts';
 import type { Implementation } from '../common/declared/implementation.ts';

@@ -90,8 +90,8 @@ function own(world: World): { -readonly [Field in keyof World]: World[Field] } {
 }
 
 /**
- * One simulated cluster with its network, clients and checks. It holds only what every run has. All other
- * state is in a `Part`; see `part`.
+ * One simulated cluster with its network, clients and checks. It holds only what every run has. A feature
+ * that only some runs have is a `Part`; see `part`.
  *
  * - `nodes[id].id` is `id`, and no host is ever removed, so a node's id is always a valid index.
  * - `out` and `before` serve one call at a time. The output of a call must be carried out and cleared before
