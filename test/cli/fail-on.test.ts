@@ -1,9 +1,11 @@
 // `--fail-on` and `--waive`: what fails, what warns, and what records the choice.
 
+import { globSync, readFileSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { createCluster, runScenario } from '../../api/index.ts';
 import { mergeWarningsByRule } from '../../apps/cli/shared/report/warnings.ts';
+import { parseShardFile, shardFileText } from '../../apps/cli/shared/fuzzing/shard-file.ts';
 import { loadEngine } from '../../apps/engine/load.ts';
 import { withStatementChecksum } from '../../apps/system/files/seal.ts';
 import { prepareRunForPage } from '../../apps/system/page/carry.ts';
@@ -22,7 +24,7 @@ const FUZZ = 'fuzz --adapter odd --ticks 5 --nodes 1 --profile clients --no-caus
 function commandsIn(files: Record<string, string> = { 'a.raft': ELECTION }) {
   const folder = folderWith(files);
   const ww = (line: string) => whitewater(folder, line.replace(/^whitewater /, '').split(' '));
-  return { ww };
+  return { ww, folder };
 }
 
 test.each([
@@ -120,21 +122,30 @@ test.each([
   },
 );
 
-slow.test('a list and a shard stay valid once the adapter’s default is `act`', async () => {
-  useOddLibrary('hides-vote');
-  withoutThreads();
-  const { ww } = commandsIn();
-  await ww('run a.raft --adapter odd --known k.json --update-known');
-  await ww(`${FUZZ} --runs 2 --shard 1/1 --no-shrink --out shard`);
-  useOddLibrary('hides-vote', NEW);
-  const listed = objectsOf(await ww('run a.raft --adapter odd --known k.json --json')).at(-1);
-  expect(listed).toMatchObject({ status: 0, knownFindings: { stale: [], seen: [{ entry: 0 }] } });
-  const merged = await ww('merge shard --adapter odd --no-cause --out merged --json');
-  expect(merged.status).toBe(1);
-  expect(objectsOf(merged).find(({ type }) => type === 'bug')).toMatchObject({
-    smallest: { finding: { rule: 'vote-cleared' } },
-  });
-});
+slow.test(
+  'a list and a shard of 2.0.0 stay valid once the adapter’s default is `act`',
+  async () => {
+    useOddLibrary('hides-vote');
+    withoutThreads();
+    const { ww, folder } = commandsIn();
+    await ww('run a.raft --adapter odd --known k.json --update-known');
+    await ww(`${FUZZ} --runs 2 --shard 1/1 --no-shrink --out shard`);
+    const [path] = globSync('shard/*.shard.json', { cwd: folder }).map((one) =>
+      resolve(folder, one),
+    );
+    const shard = parseShardFile(readFileSync(path, 'utf8'), path);
+    const whole = { ...shard.whole, identity: { ...shard.whole.identity, version: '2.0.0' } };
+    writeFileSync(path, shardFileText({ ...shard, whole }));
+    useOddLibrary('hides-vote', NEW);
+    const listed = objectsOf(await ww('run a.raft --adapter odd --known k.json --json')).at(-1);
+    expect(listed).toMatchObject({ status: 0, knownFindings: { stale: [], seen: [{ entry: 0 }] } });
+    const merged = await ww('merge shard --adapter odd --no-cause --out merged --json');
+    expect(merged.status).toBe(1);
+    expect(objectsOf(merged).find(({ type }) => type === 'bug')).toMatchObject({
+      smallest: { finding: { rule: 'vote-cleared' } },
+    });
+  },
+);
 
 test('a replay id records both, and means convention without them', () => {
   const spec = { seed: '1', profile: 'clients', overrides: { ticks: 5, nodes: 1 } } as const;
