@@ -78,7 +78,7 @@ slow.test('a corpus records the flags and the examples that only `--help` shows'
   const unrecorded = names.command.flatMap((command) =>
     names[`flag of ${command}`].filter((flag) => !isInHelp(page, command, flag)),
   );
-  expect(unrecorded, 'only hidden flags').toEqual(['--config', '--clientProcessId']);
+  expect(unrecorded, 'only hidden flags').toEqual(['--clientProcessId']);
   expect(page.match(/(?<=^## ).+/gm)?.sort()).toEqual(names.command);
   expect(page).toContain('\n  whitewater run my-test.raft --seed random\n');
 });

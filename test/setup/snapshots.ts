@@ -5,15 +5,18 @@ import { tmpdir } from 'node:os';
 import { resolve } from 'node:path';
 import type { SnapshotSerializer } from 'vitest';
 import manifest from '../../package.json' with { type: 'json' };
+import { NEWEST_EDITION } from '../../sim/common/edition.ts';
 
-const quoted = (text: string): string => text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
-const VERSION = quoted(manifest.version);
-const NEWEST = quoted(manifest.version.split('.', 2).join('.'));
-const TEMP = [realpathSync(tmpdir()), tmpdir()].map(quoted).join('|');
+const VERSION = RegExp.escape(manifest.version);
+const NEWEST = RegExp.escape(NEWEST_EDITION);
+const TEMP = [realpathSync(tmpdir()), tmpdir()].map((folder) => RegExp.escape(folder)).join('|');
 
 const CHANGING: readonly (readonly [RegExp, string])[] = [
-  [new RegExp(quoted(process.execPath), 'g'), '<node>'],
-  [new RegExp(quoted(resolve(import.meta.dirname, '../..')) + '(?=[\\\\/])', 'g'), '<repository>'],
+  [new RegExp(RegExp.escape(process.execPath), 'g'), '<node>'],
+  [
+    new RegExp(RegExp.escape(resolve(import.meta.dirname, '../..')) + '(?=[\\\\/])', 'g'),
+    '<repository>',
+  ],
   [new RegExp(`(?:${TEMP})[\\\\/][\\w-]+`, 'g'), '<folder>'],
   // The checksum of a replay id covers its version, and ends the names of saved files.
   [new RegExp(`(${VERSION}:\\S+:)[0-9a-f]{4}\\b`, 'g'), '$1<sum>'],
