@@ -253,7 +253,7 @@ test('an unexplained skip is `skipped` only in `runScenario`, and never passes',
     passed: false,
     tests: tests('broken'),
   });
-  expect(() => expectScenario(text, options)).toThrow('needs learners');
+  expect(() => expectScenario(text, options)).toThrow('needs changes');
 });
 
 describe('a failure that `explore` sees only once', () => {
