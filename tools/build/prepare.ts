@@ -45,7 +45,7 @@ function buildDeclarations(): void {
   for (const path of include)
     rmSync(`dist/${path.split('/')[0]}`, { recursive: true, force: true });
   // `npm run typecheck` checks the types.
-  node('node_modules/typescript/bin/tsc', '-p', CONFIG, '--noCheck');
+  node('node_modules/typescript-7/bin/tsc', '-p', CONFIG, '--noCheck', '--checkers', '1');
 }
 
 function node(...words: string[]): void {
