@@ -14,7 +14,7 @@ const program = new Command('npm run released --')
   .addOption(new Option('--release <version>', 'default: all').choices(releases()))
   .option(
     '--sample',
-    'few replay ids, only the quick command lines, only projects that need just Node, and of older releases few lists, few fuzz sessions, no `lab` and no repeated scenario',
+    'few replay ids, only the quick command lines, only projects that need just Node, and of older releases a little of each format',
   )
   .option(
     '--accept <text>',

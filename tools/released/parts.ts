@@ -37,8 +37,8 @@ const ETCD_LIST = 'adapters/known/etcd-3.7.0.json';
 /** So many replay ids go through `replay`. The others save the start of a process. */
 const IDS_THROUGH_REPLAY = 7;
 
-/** Where a sample ends the session of an older release. No stored session has got this far. */
-const SAMPLED_CAMPAIGN_RUNS = 40;
+/** How much of an older release a sample takes. The releases take turns. */
+const OLDER_SAMPLE = { scenarios: 10, replayIds: 4 };
 
 /** What follows the manual. Only the last release's corpus has these parts. */
 export const MANUAL_PARTS: Record<string, Part> = {
@@ -78,11 +78,8 @@ export const MANUAL_PARTS: Record<string, Part> = {
 export const PARTS: Record<string, Part> = {
   ...MANUAL_PARTS,
   scenarios(user) {
-    const line = 'run scenarios random.plan.raft random-faults.raft';
-    withoutRepeats(user, () => verdicts(user, 'scenario', line));
-    // The status depends on which scenarios a sample has.
-    const status = `exit status of ${line}`;
-    if (user.leavesToNewest(status)) Reflect.deleteProperty(user.observed.results, status);
+    runScenarios(user, 'scenario', 'run scenarios random.plan.raft random-faults.raft');
+    if (user.leavesToNewest('failing.raft', 'mistaken.raft', 'explore')) return;
     verdicts(user, 'scenario', 'run failing.raft --trace-out new.jsonl');
     user.whitewater('check mistaken.raft');
     user.whitewater('shrink failing.raft --runs 20');
@@ -91,13 +88,19 @@ export const PARTS: Record<string, Part> = {
   lines(user) {
     // For the stored data of 0.1.0, which the other parts do not fit.
     for (const name of user.list('.', 'commands.txt')) {
-      for (const line of user.read(name).split('\n')) verdicts(user, line.split(' ')[0], line);
+      for (const line of user.read(name).split('\n')) {
+        const run = line.startsWith('run scenarios') ? runScenarios : verdicts;
+        run(user, line.split(' ')[0], line);
+      }
     }
   },
   adapter(user) {
-    user.whitewater('check-adapter', ADAPTER);
-    verdicts(user, 'adapter', 'run one-write.raft --adapter', ADAPTER);
-    user.whitewater('run passing.raft --adapter', ADAPTER); // Is skipped, because it reads.
+    // The parts `replay` and `known` also run on the release's adapter.
+    if (!user.leavesToNewest('check-adapter', 'one-write.raft', 'passing.raft')) {
+      user.whitewater('check-adapter', ADAPTER);
+      verdicts(user, 'adapter', 'run one-write.raft --adapter', ADAPTER);
+      user.whitewater('run passing.raft --adapter', ADAPTER); // Is skipped, because it reads.
+    }
     verdicts(user, 'saved failure', 'run failures --adapter', FORGETFUL);
     if (!user.leavesToNewest(FAILURES)) user.whitewater(FAILURES, FORGETFUL);
   },
@@ -105,7 +108,7 @@ export const PARTS: Record<string, Part> = {
     const { RandomRun, readReplayId } = await user.load<typeof Fuzz>('fuzz/index.ts');
     const replayIds = user.read('tickets.txt').split('\n').slice(IDS_THROUGH_REPLAY);
     // This step shares no factor with the numbers of profiles, editions and overrides.
-    const taken = user.some(replayIds, 11);
+    const taken = user.few(user.some(replayIds, 11), OLDER_SAMPLE.replayIds);
     for (const replayId of replayIds) {
       const read = readReplayId(replayId);
       if (!read.ok) throw new Error(`${replayId}: ${read.problem}`);
@@ -119,9 +122,8 @@ export const PARTS: Record<string, Part> = {
   replay(user) {
     const replayIds = user.read('tickets.txt').split('\n');
     const ofAdapter = replayIds.filter((replayId) => replayId.includes(':on='));
-    const step = user.leavesToNewest() ? Infinity : 1;
     const kinds = [replayIds.slice(0, IDS_THROUGH_REPLAY), ofAdapter];
-    for (const replayId of kinds.flatMap((kind) => user.some(kind, step))) {
+    for (const replayId of kinds.flatMap((kind) => user.few(kind))) {
       const adapter = ofAdapter.includes(replayId) ? ['--adapter', ADAPTER] : [];
       user.gives(
         `ticket ${replayId}`,
@@ -132,7 +134,7 @@ export const PARTS: Record<string, Part> = {
   campaign(user) {
     const resumed = 'campaign: runs that are not repeated';
     if (user.leavesToNewest(FUZZ_SESSION, 'campaign: hash')) {
-      const words = [...FUZZ_SESSION.split(' '), '-n', `${SAMPLED_CAMPAIGN_RUNS}`, '--json'];
+      const words = [...FUZZ_SESSION.split(' '), '-n', `${storedRuns(user) + 1}`, '--json'];
       const { status, stdout, stderr } = user.node(user.command, ...words);
       if (status !== 0) throw new Error(`the session fails: ${firstLine(stderr)}`);
       user.gives(resumed, (JSON.parse(firstLine(stdout)) as Line).resumed);
@@ -145,7 +147,7 @@ export const PARTS: Record<string, Part> = {
     user.gives('campaign: hash', isNew ? 'starts again' : of('summary')[0]?.hash);
   },
   traces(user) {
-    for (const name of user.list('.', '.trace.jsonl')) {
+    for (const name of user.few(user.list('.', '.trace.jsonl'))) {
       const { of, stderr } = user.whitewater(`view ${name} --no-open --out page.html`);
       const damage = /damaged|cut off/.test(stderr) ? ', damaged' : '';
       user.gives(`trace ${name}`, runText(of('page')[0]) + damage);
@@ -176,15 +178,12 @@ export const PARTS: Record<string, Part> = {
   },
   known(user) {
     runs(user, 'known', 'run known failing.raft one-write.raft --no-cause', ...LISTED);
-    // The part `etcd` has a fuzz session with a list in every release.
     if (user.leavesToNewest('known: ', '--out known-out')) return;
     session(user, 'known', `${FORGETFUL_RUNS} --out known-out`, ...LISTED);
   },
   lists(user) {
-    // Their libraries are not here, so this shows only that each list is read. The part `etcd` uses one.
-    const names = user.list('adapters/known');
-    for (const name of names) {
-      if (name !== names[0] && user.leavesToNewest(name)) continue;
+    // Their libraries are not here, so this shows only that each list is read. The part `known` uses one.
+    for (const name of user.few(user.list('adapters/known'))) {
       const list = JSON.parse(user.read(`adapters/known/${name}`)) as object;
       const implementation = { name: 'whitewater' };
       writeFileSync(user.path(name), JSON.stringify({ ...list, implementation }));
@@ -213,18 +212,17 @@ export const PARTS: Record<string, Part> = {
     totals(user, name, continued);
   },
   etcd(user) {
+    // It has no format of its own.
+    if (user.leavesToNewest('etcd')) return;
     buildEtcd(user);
     const adapter = ['--adapter', './etcd'];
     runs(user, 'etcd', 'run old-heartbeat.raft one-write.raft', ...adapter);
     const line = 'fuzz -j 1 -n 16 --ticks 300 --no-shrink --no-cause';
-    if (!user.leavesToNewest('etcd with crashes', '--out etcd-crash'))
-      session(user, 'etcd with crashes', `${line} -p crash --out etcd-crash`, ...adapter);
+    session(user, 'etcd with crashes', `${line} -p crash --out etcd-crash`, ...adapter);
     // Lists began with 0.6.0.
     if (existsSync(user.path(ETCD_LIST))) {
       adapter.push('--known', ETCD_LIST);
-      // The session below also runs the scenarios of the list, and counts the stale ones.
-      if (!user.leavesToNewest('adapters/etcd/findings'))
-        runs(user, 'etcd', 'run adapters/etcd/findings --no-cause', ...adapter);
+      runs(user, 'etcd', 'run adapters/etcd/findings --no-cause', ...adapter);
     }
     session(user, 'etcd with all faults', `${line} --out etcd-all`, ...adapter);
   },
@@ -246,17 +244,28 @@ export const PARTS: Record<string, Part> = {
 /** The scenarios of the releases that were checked so far, without their comments. */
 const scenarioTexts = new Set<string>();
 
-/** In a sample, hides from `run` each scenario that a newer release has too. */
-function withoutRepeats(user: Workspace, run: () => void): void {
-  const hidden: string[] = [];
-  for (const file of globSync('scenarios/**/*.raft', { cwd: user.folder }).sort()) {
-    const text = user.read(file).replace(/^(#.*)?\n/gm, '');
-    if (scenarioTexts.has(text) && user.leavesToNewest(file)) hidden.push(user.path(file));
-    scenarioTexts.add(text);
-  }
+/** Runs the folder `scenarios`. The sample of an older release has a few files that no newer release has. */
+function runScenarios(user: Workspace, group: string, line: string): void {
+  const files = globSync('scenarios/**/*.raft', { cwd: user.folder }).sort();
+  const textOf = (file: string): string => user.read(file).replace(/^(#.*)?\n/gm, '');
+  const own = files.filter((file) => !scenarioTexts.has(textOf(file)));
+  for (const file of own) scenarioTexts.add(textOf(file));
+  const taken = user.few(own.length > 0 ? own : files, OLDER_SAMPLE.scenarios);
+  const hidden = files
+    .filter((file) => !taken.includes(file) && user.leavesToNewest(file))
+    .map((file) => user.path(file));
   for (const path of hidden) renameSync(path, `${path}.hidden`);
-  run();
+  verdicts(user, group, line);
   for (const path of hidden) renameSync(`${path}.hidden`, path);
+  // The status depends on which scenarios a sample has.
+  const status = `exit status of ${line}`;
+  if (user.leavesToNewest(status)) Reflect.deleteProperty(user.observed.results, status);
+}
+
+/** The number of runs in the release's unfinished session. */
+function storedRuns(user: Workspace): number {
+  const progress = user.read(`campaign/${user.list('campaign', '.json')[0]}`);
+  return (JSON.parse(progress) as { totals: { runs: number } }).totals.runs;
 }
 
 /** Takes the step that "Upgrading" gives for an adapter of protocol 1 or 2, whose default was `convention`. */

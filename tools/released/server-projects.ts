@@ -23,9 +23,11 @@ export function observeServerProjects(user: Workspace): void {
     const folder = `${FOLDER}/${language}`;
     // A sample must not need Python, or wait for Go's compiler.
     if (language !== 'typescript' && user.leavesToWhole(folder)) continue;
-    user.whitewaterIn(folder, 'check-adapter');
     for (const { test, verdict } of user.whitewaterIn(folder, 'run scenarios').of('test'))
       user.gives(`${folder}: ${test}`, verdict);
+    if (user.leavesToNewest('check-adapter', 'status of fuzz', ': edition', ': random runs'))
+      continue;
+    user.whitewaterIn(folder, 'check-adapter');
     const { of, stderr } = user.whitewaterIn(folder, 'fuzz -j 1 -n 3 --ticks 150');
     const summary = of('summary').at(0);
     if (summary === undefined) throw new Error(`${folder}: ${stderr}`);

@@ -98,9 +98,19 @@ export class Workspace {
     return taken;
   }
 
+  /** All of some stored things, or in the sample of an older release at most `count`. */
+  few(things: readonly string[], count = 1): readonly string[] {
+    return this.isOlderSample ? this.some(things, Math.ceil(things.length / count)) : things;
+  }
+
+  /** Whether this is the sample of a release before the newest, which only opens a little of each format. */
+  get isOlderSample(): boolean {
+    return this.sample !== undefined && this.sample.age > 0;
+  }
+
   /** Whether a sample leaves some work to the newest release. `names` occur in the names of its outcomes. */
   leavesToNewest(...names: string[]): boolean {
-    return this.sample?.age !== 0 && this.leavesToWhole(...names);
+    return this.isOlderSample && this.leavesToWhole(...names);
   }
 
   /** Like `leavesToNewest`, for work that a sample does in no release. */
@@ -151,7 +161,9 @@ export class Workspace {
   /** Runs a command with `--json`, and notes its status and fields. `more` may contain spaces. */
   whitewater(line: string, ...more: string[]): Printed {
     const words = line.split(' ');
-    const { stdout, stderr, status } = this.node(this.command, ...words, ...more, '--json');
+    // The search for a cause takes seconds, and changes no verdict.
+    const flags = this.isOlderSample && words[0] === 'run' ? ['--json', '--no-cause'] : ['--json'];
+    const { stdout, stderr, status } = this.node(this.command, ...words, ...more, ...flags);
     this.has(`JSON field of ${words[0]}`, fieldsOf(stdout));
     this.gives(`exit status of ${[line, ...more].join(' ')}`, status);
     return printedOf(stdout, stderr);
