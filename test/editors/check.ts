@@ -77,10 +77,14 @@ void test('Neovim, with the lines of the manual', async (context) => {
   context.after(() => child.kill());
 
   await context.test('shows what the manual shows', async () => {
-    const pattern = blockOf('text')
-      .trim()
-      .replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
-    await shows(new RegExp(pattern.replace(/ +/g, ' +').replaceAll('\n', '.*\n.*')));
+    const lines = blockOf('text').trim().split('\n');
+    const patterns = lines.map((line) =>
+      line
+        .split(/ +/)
+        .map((word) => RegExp.escape(word))
+        .join(' +'),
+    );
+    await shows(new RegExp(patterns.join('.*\n.*')));
     await shows(/^W +isolate 2 .*causes the failure/m);
     await shows(
       /^8$/,

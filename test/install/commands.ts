@@ -124,19 +124,15 @@ const USES: Readonly<Record<string, (user: User) => Promise<unknown>>> = {
     user.keep(await user.type('merge shards --out merged', /: 2 passed/));
   },
   async worker(user) {
-    const redis = await RedisServer.reserve();
-    try {
-      await redis.start();
-      const queue = `--queue ${redis.url}`;
-      const said = await user.type(`worker ${queue}`, /npm install/, 2);
-      await user.shell.run(/npm install .*/.exec(said)?.[0] ?? 'false');
-      const worker = user.shell.start(`exec ${DIRECT} worker ${queue} --jobs 1`);
-      const ran = await user.shell.run(`${DIRECT} fuzz ${queue} --runs 2 --out queued`);
-      assert.match(ran, /: 2 passed/);
-      await worker.interrupt();
-    } finally {
-      await redis.remove();
-    }
+    await using redis = await RedisServer.reserve();
+    await redis.start();
+    const queue = `--queue ${redis.url}`;
+    const said = await user.type(`worker ${queue}`, /npm install/, 2);
+    await user.shell.run(/npm install .*/.exec(said)?.[0] ?? 'false');
+    const worker = user.shell.start(`exec ${DIRECT} worker ${queue} --jobs 1`);
+    const ran = await user.shell.run(`${DIRECT} fuzz ${queue} --runs 2 --out queued`);
+    assert.match(ran, /: 2 passed/);
+    await worker.interrupt();
   },
   shrink: (user) => user.type('shrink fails.raft', /fails\.shrunk\.raft/),
   async explore(user) {

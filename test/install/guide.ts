@@ -35,6 +35,6 @@ export async function checkGuide(empty: Shell): Promise<void> {
 
 /** `…` stands for any text. */
 function assertShown(shown: string, actual: string): void {
-  const parts = shown.split(/\n?…\n?/).map((part) => part.replace(/[.*+?^${}()|[\]\\]/g, '\\$&'));
+  const parts = shown.split(/\n?…\n?/).map((part) => RegExp.escape(part));
   assert.match(actual, new RegExp(`^${parts.join('[^]*?')}\\s*$`));
 }

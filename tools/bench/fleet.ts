@@ -3,7 +3,7 @@
 
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempDisposableSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
@@ -38,9 +38,10 @@ const { values, positionals } = parseArgs({
     ranges: { type: 'string', default: '10000' },
   },
 });
-const folder = mkdtempSync(join(tmpdir(), 'whitewater-bench-'));
+using scratch = mkdtempDisposableSync(join(tmpdir(), 'whitewater-bench-'));
+const folder = scratch.path;
 const children = new Set<ChildProcess>();
-const server = await RedisServer.reserve();
+await using server = await RedisServer.reserve();
 
 /** Makes the command say what its process has used. */
 const METER = join(folder, 'meter.cjs');
@@ -187,6 +188,4 @@ try {
   process.exitCode = 1;
 } finally {
   for (const child of children) child.kill('SIGKILL');
-  await server.remove();
-  rmSync(folder, { recursive: true, force: true });
 }

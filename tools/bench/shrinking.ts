@@ -106,18 +106,14 @@ async function scenariosIn(out: string, adapter: string): Promise<Scenario[]> {
   const texts = names
     .filter((name) => !name.endsWith('.plan.raft') || !names.includes(name.replace('.plan', '')))
     .map((name) => readFileSync(join(out, name), 'utf8'));
-  const engine = await loadEngine({ adapter }, root);
-  try {
-    return texts.map((text) => {
-      const bug = bugOf(engine, text, '1');
-      const seedless = text.replace(/^seed .*\n/m, '');
-      const hits = UNSEEN_SEEDS.filter((seed) => bugOf(engine, seedless, seed) === bug);
-      const isReliable = bug !== undefined && hits.length >= HITS_MIN;
-      return { statements: countStatements(text), isReliable, hasSeed: seedless !== text };
-    });
-  } finally {
-    engine.raft?.end();
-  }
+  using engine = await loadEngine({ adapter }, root);
+  return texts.map((text) => {
+    const bug = bugOf(engine, text, '1');
+    const seedless = text.replace(/^seed .*\n/m, '');
+    const hits = UNSEEN_SEEDS.filter((seed) => bugOf(engine, seedless, seed) === bug);
+    const isReliable = bug !== undefined && hits.length >= HITS_MIN;
+    return { statements: countStatements(text), isReliable, hasSeed: seedless !== text };
+  });
 }
 
 function bugOf(engine: Engine, text: string, seed: string): string | undefined {

@@ -17,7 +17,7 @@ export function licencesOf(root: string, inputs: readonly string[]): string {
     const { name, version } = JSON.parse(manifest) as { name: string; version: string };
     const text = licenceIn(resolve(root, folder)).replaceAll('\r\n', '\n').trim();
     if (text === '') throw new Error(`${name} is bundled, but ${folder} contains no licence`);
-    namesByText.set(text, [...(namesByText.get(text) ?? []), `${name} ${version}`]);
+    namesByText.getOrInsert(text, []).push(`${name} ${version}`);
   }
   return [...namesByText].map(([text, names]) => `== ${names.join(', ')}\n\n${text}\n`).join('\n');
 }

@@ -56,7 +56,7 @@ function candidatesOf(recordings: readonly Recording[]): Candidates {
   const candidates = new Map(recordings.map((each) => [each.guard, [each]]));
   for (const each of recordings.filter(({ guard }) => !isSlowGuard(guard))) {
     const folder = `${posix.dirname(each.guard)}/`;
-    candidates.set(folder, [...(candidates.get(folder) ?? []), each]);
+    candidates.getOrInsert(folder, []).push(each);
     // With its slow tests, a file still runs its fast ones.
     candidates.get(each.guard + WITH_SLOW)?.push({ ...each, seconds: 0 });
   }

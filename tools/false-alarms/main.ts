@@ -23,14 +23,13 @@ const { runs, first, jobs, out } = new Command('npm run false-alarms --')
   .opts();
 
 const worker = threadEntryUrl('sweep-worker', import.meta.url);
-const pool = new WorkerPool<readonly number[], OddRun[]>({ worker, jobs });
+await using pool = new WorkerPool<readonly number[], OddRun[]>({ worker, jobs });
 const uncheckedRuns = new Map<string, number>();
 let next = first;
 let finished = 0;
 let alarms = 0;
 
 await Promise.all(Array.from({ length: jobs }, work));
-await pool.close();
 const { user, system } = process.cpuUsage();
 console.log(`${totals()}, CPU time: ${Math.round((user + system) / 1e6)} s`);
 for (const [check, count] of [...uncheckedRuns].sort(([a], [b]) => (a < b ? -1 : 1))) {

@@ -29,16 +29,12 @@ const SEEDS = ['1', '2', '3', '4', '5'];
 
 /** The examples that neither pass on a library nor meet a bug of its list, with several seeds. */
 export async function guideProblems(program: Program): Promise<string[]> {
-  const engine = await loadEngine({
+  using engine = await loadEngine({
     adapter: program.adapter,
     known: listOf(program),
     verifiesLater: true,
   });
-  try {
-    return await exampleProblems(program, engine, SEEDS);
-  } finally {
-    engine.raft?.end();
-  }
+  return await exampleProblems(program, engine, SEEDS);
 }
 
 /** The same for a library that is running already. */

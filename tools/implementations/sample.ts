@@ -27,28 +27,24 @@ function sampledCases({ cases }: KnownBugEntry): KnownBugCase[] {
 export async function sampleProblems(program: Program): Promise<string[]> {
   const list = listOf(program);
   const { adapter } = program;
-  const engine = await loadEngine({ adapter, known: list, verifiesLater: true });
+  using engine = await loadEngine({ adapter, known: list, verifiesLater: true });
   const { known } = engine;
   if (known === undefined) throw new Error(`${list} was not loaded`);
   const { signal } = new AbortController();
   const unexplained: string[] = [];
   const ofGuide: string[] = [];
-  try {
-    for (const one of entriesOf(program).flatMap(sampledCases)) {
-      const file = scenarioPathOfCase(resolve(list), one);
-      await known.verifyTest({ file, name: one.test ?? '' }, signal);
-    }
-    for (const test of suiteTests(SUITE_SAMPLE)) {
-      await known.verifyTest(test, signal);
-      const run = engine.runner.start(known.inSuite(test), { seed: '1', trace: false });
-      const result = await runToEnd(run, signal, {});
-      if (!['passed', 'skipped'].includes(result.verdict) && !known.match(result).isAccepted)
-        unexplained.push(failureLine(result) ?? `why ${test.file} is ${result.verdict}`);
-    }
-    ofGuide.push(...(await exampleProblems(program, engine, ['1'])));
-  } finally {
-    engine.raft?.end();
+  for (const one of entriesOf(program).flatMap(sampledCases)) {
+    const file = scenarioPathOfCase(resolve(list), one);
+    await known.verifyTest({ file, name: one.test ?? '' }, signal);
   }
+  for (const test of suiteTests(SUITE_SAMPLE)) {
+    await known.verifyTest(test, signal);
+    const run = engine.runner.start(known.inSuite(test), { seed: '1', trace: false });
+    const result = await runToEnd(run, signal, {});
+    if (!['passed', 'skipped'].includes(result.verdict) && !known.match(result).isAccepted)
+      unexplained.push(failureLine(result) ?? `why ${test.file} is ${result.verdict}`);
+  }
+  ofGuide.push(...(await exampleProblems(program, engine, ['1'])));
   unexplained.push(...known.failing().map(({ path }) => `how ${path} ends`));
   return [
     ...unexplained.map((what) => `${list} does not explain ${what}`),

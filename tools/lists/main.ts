@@ -40,7 +40,7 @@ if (library === undefined || ids.some((id) => all.every((change) => change.id !=
   process.exit(2);
 }
 
-const copy = new LibraryCopy(library, process.cwd());
+using copy = new LibraryCopy(library, process.cwd());
 const folder = resolve(values.keep ?? copy.folder);
 const list = join(folder, library.known);
 const switches = new Switches(
@@ -48,27 +48,23 @@ const switches = new Switches(
   all.map(({ id }) => id),
 );
 let sessions = 0;
-try {
-  const errors = copy.plant(all);
-  if (errors.length > 0) throw new Error(errors.map(({ message }) => message).join('\n'));
-  const adapter = switches.commandFor(copy.buildAdapter('planted'));
-  if (!existsSync(list)) prepareList(adapter);
-  // If the job is red anyway, a red look-alike proves nothing.
-  const unchanged = pushJob('harmless', adapter);
-  if (unchanged !== 'green') throw new Error(`without a change, the job is ${unchanged}`);
-  const chosen = ids.length === 0 ? all : ids.flatMap((id) => all.filter((one) => one.id === id));
-  const hashes = chosen.some(({ kind }) => kind === 'harmless') ? await hashesOf(adapter) : [];
-  for (const change of chosen) {
-    switches.set(change.id);
-    const changed = change.kind === 'harmless' ? await hashesOf(adapter) : undefined;
-    const differing = changed?.filter((hash, at) => hash !== hashes[at]).length ?? 0;
-    const hashed = changed ? `, ${differing} of ${HASHED_RUNS} hashes differ` : '';
-    const outcome = pushJob(change.kind, adapter);
-    const idle = switches.struck().includes(change.id) ? '' : ', it changed no run';
-    console.log(`${change.kind} ${change.id}: ${outcome}${idle}${hashed}`);
-  }
-} finally {
-  copy.remove();
+const errors = copy.plant(all);
+if (errors.length > 0) throw new Error(errors.map(({ message }) => message).join('\n'));
+const adapter = switches.commandFor(copy.buildAdapter('planted'));
+if (!existsSync(list)) prepareList(adapter);
+// If the job is red anyway, a red look-alike proves nothing.
+const unchanged = pushJob('harmless', adapter);
+if (unchanged !== 'green') throw new Error(`without a change, the job is ${unchanged}`);
+const chosen = ids.length === 0 ? all : ids.flatMap((id) => all.filter((one) => one.id === id));
+const hashes = chosen.some(({ kind }) => kind === 'harmless') ? await hashesOf(adapter) : [];
+for (const change of chosen) {
+  switches.set(change.id);
+  const changed = change.kind === 'harmless' ? await hashesOf(adapter) : undefined;
+  const differing = changed?.filter((hash, at) => hash !== hashes[at]).length ?? 0;
+  const hashed = changed ? `, ${differing} of ${HASHED_RUNS} hashes differ` : '';
+  const outcome = pushJob(change.kind, adapter);
+  const idle = switches.struck().includes(change.id) ? '' : ', it changed no run';
+  console.log(`${change.kind} ${change.id}: ${outcome}${idle}${hashed}`);
 }
 
 /** Copies the list, and updates it on the unchanged library until it has rates. */
@@ -130,13 +126,12 @@ function whitewater(adapter: string, ...words: string[]): Summary {
 }
 
 async function hashesOf(adapter: string): Promise<string[]> {
-  const { runner, raft } = await loadEngine({ adapter });
+  using engine = await loadEngine({ adapter });
   const hashes = [];
   for (let index = 0; index < HASHED_RUNS; index += 1) {
     const spec = { seed: `1.${index}`, profile: 'everything', overrides: {} } as const;
-    const run = runner.startRandom(spec);
+    const run = engine.runner.startRandom(spec);
     hashes.push((await runToEnd(run, new AbortController().signal, {})).hash);
   }
-  raft?.end();
   return hashes;
 }

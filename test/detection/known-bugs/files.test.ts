@@ -73,7 +73,13 @@ test('an own test is broken only if it passes without the fixes', async () => {
     const isFailed = fails[trial]((id) => ![bugs].flat().includes(id));
     return Promise.resolve({ struck: ['a', 'b'], failure: isFailed ? failure : undefined });
   };
-  const judge = { trials: Object.keys(fails), width: 2, repeats: 2, attempt, close: () => {} };
+  const judge = {
+    trials: Object.keys(fails),
+    width: 2,
+    repeats: 2,
+    attempt,
+    [Symbol.dispose]() {},
+  };
   expect(await brokenTests(judge, PLANTED)).toEqual([
     { test: 'byOne', by: ['b'] },
     { test: 'byBoth', by: [] },

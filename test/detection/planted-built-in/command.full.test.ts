@@ -75,7 +75,7 @@ function openWorkers(): Workers {
       };
     },
     stop: () => undefined,
-    close: () => Promise.resolve(),
+    [Symbol.asyncDispose]: () => Promise.resolve(),
   };
 }
 

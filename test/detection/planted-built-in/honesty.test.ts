@@ -25,7 +25,7 @@ function workersOf(story: Story): Workers {
       return { kind: 'answer', answer: answer };
     },
     stop: () => undefined,
-    close: async () => undefined,
+    [Symbol.asyncDispose]: async () => undefined,
   };
 }
 

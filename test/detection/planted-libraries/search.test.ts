@@ -30,7 +30,7 @@ async function searched(scripts: Record<string, Script>) {
       const struck = strikes ? ['bug'] : [];
       return Promise.resolve({ struck, failure: letter === '.' ? undefined : failure });
     },
-    close: () => undefined,
+    [Symbol.dispose]: () => undefined,
   };
   const verdict = await search(judge, await surveyOf(judge), 'bug');
   return { ...verdict, repeated: new Set(made.filter((one) => one.endsWith(' on'))) };

@@ -43,20 +43,16 @@ export class Search {
   /** `proven` are tests that have found the bug in other subjects. They lead the rest of the suite. */
   async cellOf(bug: CommonBug, proven: readonly TestCase[]): Promise<Cell> {
     if (!this.subject.canHave(bug)) return { kind: 'cannot have it' };
-    const faulty = await this.subject.open(bug);
-    try {
-      const meant = await this.firstCatch(faulty, testsFor(bug));
-      if (meant) return { kind: 'found', ...meant, isMeant: true };
-      if (this.subject.mayNeedPause(bug) && (await this.firstCatch(faulty, pausesFor(bug)))) {
-        return { kind: 'needs a pause' };
-      }
-      if (await this.warns(faulty, bug)) return { kind: 'only a warning' };
-      const rest = this.triesAll ? [...new Set([...proven, ...otherTestsFor(bug)])] : [];
-      const other = await this.firstCatch(faulty, rest);
-      return other ? { kind: 'found', ...other, isMeant: false } : { kind: 'MISSED' };
-    } finally {
-      faulty.end();
+    using faulty = await this.subject.open(bug);
+    const meant = await this.firstCatch(faulty, testsFor(bug));
+    if (meant) return { kind: 'found', ...meant, isMeant: true };
+    if (this.subject.mayNeedPause(bug) && (await this.firstCatch(faulty, pausesFor(bug)))) {
+      return { kind: 'needs a pause' };
     }
+    if (await this.warns(faulty, bug)) return { kind: 'only a warning' };
+    const rest = this.triesAll ? [...new Set([...proven, ...otherTestsFor(bug)])] : [];
+    const other = await this.firstCatch(faulty, rest);
+    return other ? { kind: 'found', ...other, isMeant: false } : { kind: 'MISSED' };
   }
 
   end(): void {

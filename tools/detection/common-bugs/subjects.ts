@@ -1,8 +1,8 @@
 // The correct Rafts in which the bugs are planted: Go servers, and small designs.
 
 import { join } from 'node:path';
-import { openAdapter } from '../../../apps/system/adapter/command.ts';
-import { Adapter, connectionTo } from '../../../sim/protocol/index.ts';
+import { DisposableAdapter, openAdapter } from '../../../apps/system/adapter/command.ts';
+import { connectionTo } from '../../../sim/protocol/index.ts';
 import { createDesign, SMALL_RAFTS } from '../../designs/designs.ts';
 import { edited } from '../../designs/edited.ts';
 import { type Habit, HABITS_FOLDER, SERVERS } from '../../go-servers/habits.ts';
@@ -15,8 +15,8 @@ export interface Subject {
   canHave(bug: CommonBug): boolean;
   /** Whether the bug is known to show only if a goroutine is late. */
   mayNeedPause(bug: CommonBug): boolean;
-  /** Starts it, with or without a bug. The caller ends it. */
-  open(bug?: CommonBug): Promise<Adapter>;
+  /** Starts it, with or without a bug. The caller disposes of it. */
+  open(bug?: CommonBug): Promise<DisposableAdapter>;
 }
 
 export const SUBJECTS: readonly Subject[] = [
@@ -48,7 +48,7 @@ function design(name: string): Subject {
     mayNeedPause: () => false,
     async open(bug) {
       const create = bug?.edits ? await edited(name, bug.edits) : () => createDesign(name);
-      return new Adapter(() => connectionTo(create));
+      return new DisposableAdapter(() => connectionTo(create));
     },
   };
 }

@@ -8,8 +8,7 @@ const RESULT_WIDTH = 84;
 /** `row` has the bug's cells, by the name of the Raft. */
 export function linesOf(bug: string, row: ReadonlyMap<string, Cell>): string[] {
   const rafts = new Map<string, string[]>();
-  for (const [raft, cell] of row)
-    rafts.set(textOf(cell), [...(rafts.get(textOf(cell)) ?? []), raft]);
+  for (const [raft, cell] of row) rafts.getOrInsert(textOf(cell), []).push(raft);
   const lines = [...rafts].map(
     ([text, names]) => `  ${text.padEnd(RESULT_WIDTH)} ${names.join(' ')}`,
   );

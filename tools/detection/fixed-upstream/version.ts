@@ -59,44 +59,36 @@ export class Version {
   /** An adapter that does not fit its library fails everything, which must not pass for a catch. Errors: a `UsageError`. */
   async checkSanity(version: string): Promise<void> {
     const { root, signal } = this.surroundings;
-    const engine = await this.open({ hasList: false });
-    try {
-      const reported = engine.raft?.about.version;
-      if (reported?.replace(/\+local$/, '') !== version)
-        throw new UsageError(`the adapter for ${this.name} reports version ${String(reported)}`);
-      const [test] = readScenario(SANITY, engine, root).tests;
-      const { verdict, failure } = await runTrial(testTrial(test, root), engine, signal);
-      if (verdict === 'passed') return;
-      throw new UsageError(
-        `${this.name} fails without any fault: ${failure?.message ?? 'the test did not run'}`,
-        `whitewater run ${SANITY} --adapter ${this.adapter}`,
-      );
-    } finally {
-      engine.raft?.end();
-    }
+    using engine = await this.open({ hasList: false });
+    const reported = engine.raft?.about.version;
+    if (reported?.replace(/\+local$/, '') !== version)
+      throw new UsageError(`the adapter for ${this.name} reports version ${String(reported)}`);
+    const [test] = readScenario(SANITY, engine, root).tests;
+    const { verdict, failure } = await runTrial(testTrial(test, root), engine, signal);
+    if (verdict === 'passed') return;
+    throw new UsageError(
+      `${this.name} fails without any fault: ${failure?.message ?? 'the test did not run'}`,
+      `whitewater run ${SANITY} --adapter ${this.adapter}`,
+    );
   }
 
   async run(file: string): Promise<{ failures: Failure[]; passed: number; tests: number }> {
     const { root, signal } = this.surroundings;
-    const engine = await this.open();
-    try {
-      const { tests } = readScenario(file, engine, root);
-      const failures: Failure[] = [];
-      let passed = 0;
-      for (const test of tests) {
-        const { verdict, failure, isAccepted } = await runTrial(
-          testTrial(test, root),
-          engine,
-          signal,
-        );
-        if (verdict === 'passed') passed += 1;
-        else if (failure !== undefined && !isAccepted)
-          failures.push({ ...failure, trial: { scenario: file, test: test.name } });
-      }
-      return { failures, passed, tests: tests.length };
-    } finally {
-      engine.raft?.end();
+    using engine = await this.open();
+    const { tests } = readScenario(file, engine, root);
+    const failures: Failure[] = [];
+    let passed = 0;
+    for (const test of tests) {
+      const { verdict, failure, isAccepted } = await runTrial(
+        testTrial(test, root),
+        engine,
+        signal,
+      );
+      if (verdict === 'passed') passed += 1;
+      else if (failure !== undefined && !isAccepted)
+        failures.push({ ...failure, trial: { scenario: file, test: test.name } });
     }
+    return { failures, passed, tests: tests.length };
   }
 
   /** What to type for the same run. */
@@ -111,39 +103,29 @@ export class Version {
   }
 
   async *failures(search: Search): AsyncGenerator<Failure> {
-    const engine = await this.open();
+    using engine = await this.open();
     const reported = new Set<string>();
-    try {
-      for (const attempt of this.attempts(search, engine)) {
-        const { trial } = attempt;
-        const result = await runTrial(attempt, engine, this.surroundings.signal);
-        if (!FAILED.includes(result.verdict) || result.isAccepted) continue;
-        const { finding, message = '' } = result.failure ?? {};
-        if ('run' in trial && finding !== undefined) {
-          const key = `${Math.trunc(trial.run / SESSION_RUNS)} ${bugIdOf(finding)}`;
-          if (reported.has(key)) continue;
-          reported.add(key);
-        }
-        yield { trial, finding, message };
+    for (const attempt of this.attempts(search, engine)) {
+      const { trial } = attempt;
+      const result = await runTrial(attempt, engine, this.surroundings.signal);
+      if (!FAILED.includes(result.verdict) || result.isAccepted) continue;
+      const { finding, message = '' } = result.failure ?? {};
+      if ('run' in trial && finding !== undefined) {
+        const key = `${Math.trunc(trial.run / SESSION_RUNS)} ${bugIdOf(finding)}`;
+        if (reported.has(key)) continue;
+        reported.add(key);
       }
-    } finally {
-      engine.raft?.end();
+      yield { trial, finding, message };
     }
   }
 
   /** A trial that ends at a known bug has not passed, because it may have ended before the bug. */
   async passes(trial: Trial, search: Search): Promise<boolean> {
-    const engine = await this.open();
-    try {
-      const wanted = JSON.stringify(trial);
-      const same = this.attempts(search, engine).find(
-        (one) => JSON.stringify(one.trial) === wanted,
-      );
-      const result = same && (await runTrial(same, engine, this.surroundings.signal));
-      return result?.verdict === 'passed';
-    } finally {
-      engine.raft?.end();
-    }
+    using engine = await this.open();
+    const wanted = JSON.stringify(trial);
+    const same = this.attempts(search, engine).find((one) => JSON.stringify(one.trial) === wanted);
+    const result = same && (await runTrial(same, engine, this.surroundings.signal));
+    return result?.verdict === 'passed';
   }
 
   private attempts({ hasSuite, ...session }: Search, engine: Engine): Attempt[] {

@@ -69,30 +69,26 @@ async function fixAndJudge(options: Options, host: CommandHost): Promise<ExitSta
     const fixes = chosen.filter((fix) => fix.library === library.name);
     if (fixes.length === 0) continue;
     const say = (line: string): void => void host.out.write(`${printable(line)}\n`);
-    const copy = new LibraryCopy<Fix>(library, root);
-    try {
-      const errors = copy.plant(all.filter((fix) => fix.library === library.name));
-      if (errors.length > 0)
-        throw new UsageError(
-          `not every fix of ${library.name} can be made`,
-          ...errors.flatMap(({ message }) => message.split('\n')),
-        );
-      if (options.keep !== undefined) {
-        keepAdapters(copy, resolve(host.folder, options.keep));
-        say(`${library.name} with all fixes: --adapter ${options.keep}/${library.name}-all`);
-      }
-      const table = new CatchTable();
-      const isWhole = options.only === undefined;
-      const job = { copy, fixes, table, session, isWhole, root, say, signal: host.interrupted };
-      for (const judge of judges) isGood = (await JUDGES[judge](job)) && isGood;
-      if (!judges.some((judge) => judge === 'suite' || judge === 'runs')) continue;
-      for (const line of ['', ...table.lines(), '']) say(line);
-      const lost = fixes.filter((fix) => !fix.isHalf && !fix.byDesign && !table.isFound(fix.id));
-      if (lost.length > 0) say(`${library.name}: not found: ${lost.map(({ id }) => id).join(' ')}`);
-      isGood &&= lost.length === 0;
-    } finally {
-      copy.remove();
+    using copy = new LibraryCopy<Fix>(library, root);
+    const errors = copy.plant(all.filter((fix) => fix.library === library.name));
+    if (errors.length > 0)
+      throw new UsageError(
+        `not every fix of ${library.name} can be made`,
+        ...errors.flatMap(({ message }) => message.split('\n')),
+      );
+    if (options.keep !== undefined) {
+      keepAdapters(copy, resolve(host.folder, options.keep));
+      say(`${library.name} with all fixes: --adapter ${options.keep}/${library.name}-all`);
     }
+    const table = new CatchTable();
+    const isWhole = options.only === undefined;
+    const job = { copy, fixes, table, session, isWhole, root, say, signal: host.interrupted };
+    for (const judge of judges) isGood = (await JUDGES[judge](job)) && isGood;
+    if (!judges.some((judge) => judge === 'suite' || judge === 'runs')) continue;
+    for (const line of ['', ...table.lines(), '']) say(line);
+    const lost = fixes.filter((fix) => !fix.isHalf && !fix.byDesign && !table.isFound(fix.id));
+    if (lost.length > 0) say(`${library.name}: not found: ${lost.map(({ id }) => id).join(' ')}`);
+    isGood &&= lost.length === 0;
   }
   return isGood ? EXIT_STATUS.ok : EXIT_STATUS.failed;
 }

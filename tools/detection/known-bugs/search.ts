@@ -44,42 +44,38 @@ export async function search(
   listener: SearchListener,
 ): Promise<SearchTotals> {
   const { planted } = copy;
-  const library = await openSwitchedSearch({ copy, session, root, signal });
+  using library = await openSwitchedSearch({ copy, session, root, signal });
   const missed = new Map(wanted.map((fix) => [fix, 0]));
   let made = 0;
-  try {
-    for (const trial of library.trials) {
-      if (missed.size === 0 && !isWhole) break;
-      const run = (bugs: readonly string[]) => library.run(trial, bugs);
-      const result = await run(without(planted));
-      const { struck } = result;
-      made += 1;
-      if (
-        made <= COMPARED &&
-        (await run(only(planted))).hash !== (await library.publishedHash(trial))
-      ) {
-        throw new UsageError(
-          `with all fixes off, ${copy.library.name} differs from the published library in ${trial}`,
-          'the text that an edit adds must change nothing unless FIX is true',
-        );
-      }
-      if (result.verdict === 'skipped') {
-        if ((await run(only(planted))).verdict !== 'skipped')
-          listener.red(trial, `is skipped: ${result.skipped?.reason ?? ''}`);
-      } else if (result.verdict !== 'passed') {
-        listener.red(trial, `fails by ${failureName(result)}: ${result.failure?.message ?? ''}`);
-        continue;
-      }
-      for (const [fix, strikes] of [...missed].filter(([{ id }]) => struck.includes(id))) {
-        const withBug = await run(without(planted, fix.id));
-        missed.set(fix, strikes + 1);
-        if (!CATCHES.includes(withBug.verdict)) continue;
-        missed.delete(fix);
-        listener.found(fix, trial, failureName(withBug));
-      }
+  for (const trial of library.trials) {
+    if (missed.size === 0 && !isWhole) break;
+    const run = (bugs: readonly string[]) => library.run(trial, bugs);
+    const result = await run(without(planted));
+    const { struck } = result;
+    made += 1;
+    if (
+      made <= COMPARED &&
+      (await run(only(planted))).hash !== (await library.publishedHash(trial))
+    ) {
+      throw new UsageError(
+        `with all fixes off, ${copy.library.name} differs from the published library in ${trial}`,
+        'the text that an edit adds must change nothing unless FIX is true',
+      );
     }
-  } finally {
-    library.close();
+    if (result.verdict === 'skipped') {
+      if ((await run(only(planted))).verdict !== 'skipped')
+        listener.red(trial, `is skipped: ${result.skipped?.reason ?? ''}`);
+    } else if (result.verdict !== 'passed') {
+      listener.red(trial, `fails by ${failureName(result)}: ${result.failure?.message ?? ''}`);
+      continue;
+    }
+    for (const [fix, strikes] of [...missed].filter(([{ id }]) => struck.includes(id))) {
+      const withBug = await run(without(planted, fix.id));
+      missed.set(fix, strikes + 1);
+      if (!CATCHES.includes(withBug.verdict)) continue;
+      missed.delete(fix);
+      listener.found(fix, trial, failureName(withBug));
+    }
   }
   return { trials: made, missed };
 }

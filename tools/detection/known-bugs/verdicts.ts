@@ -32,7 +32,7 @@ export async function judgeVerdicts(job: VerdictJob): Promise<boolean> {
   const { copy, fixes, root, say } = job;
   const { planted, library } = copy;
   const { adapter, switches } = copy.buildSwitchedAdapter();
-  const engine = await loadEngine({ adapter }, root);
+  using engine = await loadEngine({ adapter }, root);
   const ask = async (fix: Fix, kind: string, bugs: readonly string[]) => {
     switches.set(bugs);
     const { answer, why } = await verdictOn(fix, engine, job);
@@ -42,17 +42,13 @@ export async function judgeVerdicts(job: VerdictJob): Promise<boolean> {
   const on: Verdict['answer'][] = [];
   const off: Verdict['answer'][] = [];
   const half: Verdict['answer'][] = [];
-  try {
-    for (const fix of fixes) {
-      if (fix.isHalf) {
-        half.push(await ask(fix, 'half', only(planted, fix.id)));
-      } else {
-        on.push(await ask(fix, 'only', only(planted, fix.id)));
-        off.push(await ask(fix, 'without', without(planted, fix.id)));
-      }
+  for (const fix of fixes) {
+    if (fix.isHalf) {
+      half.push(await ask(fix, 'half', only(planted, fix.id)));
+    } else {
+      on.push(await ask(fix, 'only', only(planted, fix.id)));
+      off.push(await ask(fix, 'without', without(planted, fix.id)));
     }
-  } finally {
-    engine.raft?.end();
   }
   const count = (answers: readonly string[], wanted: Verdict['answer']): number =>
     answers.filter((answer) => answer === wanted).length;

@@ -58,11 +58,7 @@ export function woven(
   mutants: readonly Mutant[],
   around: (site: Site, here: readonly Mutant[]) => readonly [string, string],
 ): string {
-  const bySite = new Map<string, Mutant[]>();
-  for (const mutant of mutants) {
-    const key = `${mutant.site.start} ${mutant.site.end}`;
-    bySite.set(key, [...(bySite.get(key) ?? []), mutant]);
-  }
+  const bySite = Map.groupBy(mutants, ({ site }) => `${site.start} ${site.end}`);
   const size = ([{ site }]: readonly Mutant[]) => site.end - site.start;
   const pieces = source.split('');
   for (const here of [...bySite.values()].sort((one, other) => size(one) - size(other))) {

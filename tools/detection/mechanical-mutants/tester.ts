@@ -31,9 +31,10 @@ export class MutantTester {
     this.messages = 0;
     this.messagesMax = messagesMax;
     this.subject.choose(mutant);
-    const raft =
-      this.adapters.get(design) ?? new Adapter(() => this.limited(this.subject.open(design)));
-    this.adapters.set(design, raft);
+    const raft = this.adapters.getOrInsertComputed(
+      design,
+      () => new Adapter(() => this.limited(this.subject.open(design))),
+    );
     const run = new TestRun(
       { ...test, suite: { knownLines: [] } },
       { raft, staysInModel: true, seed: '1', failOn: 'act', random: createRandomPort() },

@@ -40,7 +40,7 @@ export async function checkPipeline(
         patienceMs,
       ),
     stop: () => workers.stop(),
-    close: () => workers.close(),
+    [Symbol.asyncDispose]: () => workers[Symbol.asyncDispose](),
   };
   const options = { budget: SECONDS_MAX, shrinks, patienceMs };
   const cleanSearch = { bug: null, seed, first: 0, seconds: SECONDS_MAX, runsMax: CLEAN_RUNS };

@@ -146,10 +146,10 @@ async function runBenchmark(
   for (const row of known) reporter.row(row);
 
   const { interrupted } = host;
-  const workers = threads.openWorkers(jobs);
+  await using workers = threads.openWorkers(jobs);
   const stop = (): void => {
     workers.stop();
-    setTimeout(() => void workers.close(), GRACE_MS).unref();
+    setTimeout(() => void workers[Symbol.asyncDispose](), GRACE_MS).unref();
   };
   interrupted.addEventListener('abort', stop, { once: true });
   const bar = await createProgressDisplay(host);
@@ -207,7 +207,6 @@ async function runBenchmark(
   } finally {
     bar.hide();
     interrupted.removeEventListener('abort', stop);
-    await workers.close();
   }
 }
 

@@ -60,12 +60,11 @@ export interface Refused {
 
 export type Answer = SearchResult | Shrunken | Refused;
 
-export interface Workers {
+export interface Workers extends AsyncDisposable {
   /** Never rejects. */
   run(order: Order, patienceMs?: number): Promise<TaskOutcome<Answer>>;
   /** Asks all workers to answer soon with what they have. */
   stop(): void;
-  close(): Promise<void>;
 }
 
 export function openWorkers(jobs: number): Workers {

@@ -102,33 +102,29 @@ async function plantAndSearch(options: Options, host: CommandHost): Promise<Exit
   for (const library of LIBRARIES) {
     const own = all.filter((mutant) => mutant.library === library.name);
     if (!own.some(isChosen)) continue;
-    const copy = new LibraryCopy<Mutant>(library, root);
-    try {
-      // Those that are not chosen are planted too, so that one survey serves every choice.
-      copy.plant(own).forEach(refuse);
-      const chosen = copy.planted.filter(isChosen);
-      if (options.keep !== undefined) {
-        const adapterWith = keepAdapter(copy, resolve(host.folder, options.keep));
-        for (const { id } of chosen) host.err.write(`${id}: ${adapterWith(id)}\n`);
-      }
-      if (options.replay) {
-        if (!(await replay(copy, chosen, root, host))) statuses.push(EXIT_STATUS.failed);
-        continue;
-      }
-      for (const judge of judges) {
-        const skipsFound = options.any === true && judge === 'runs';
-        const searched = chosen.filter((mutant) => !skipsFound || !report.isFound(mutant));
-        await measure(judge, searched, { copy, session, root, host }, (mutant, verdict) =>
-          report.verdict(mutant, judge, verdict),
-        );
-      }
-      report.library(library.name, chosen);
-      const isSimulated = judges.some((judge) => judge !== 'tests');
-      if (isSimulated && !chosen.every((one) => report.isFound(one)))
-        statuses.push(EXIT_STATUS.failed);
-    } finally {
-      copy.remove();
+    using copy = new LibraryCopy<Mutant>(library, root);
+    // Those that are not chosen are planted too, so that one survey serves every choice.
+    copy.plant(own).forEach(refuse);
+    const chosen = copy.planted.filter(isChosen);
+    if (options.keep !== undefined) {
+      const adapterWith = keepAdapter(copy, resolve(host.folder, options.keep));
+      for (const { id } of chosen) host.err.write(`${id}: ${adapterWith(id)}\n`);
     }
+    if (options.replay) {
+      if (!(await replay(copy, chosen, root, host))) statuses.push(EXIT_STATUS.failed);
+      continue;
+    }
+    for (const judge of judges) {
+      const skipsFound = options.any === true && judge === 'runs';
+      const searched = chosen.filter((mutant) => !skipsFound || !report.isFound(mutant));
+      await measure(judge, searched, { copy, session, root, host }, (mutant, verdict) =>
+        report.verdict(mutant, judge, verdict),
+      );
+    }
+    report.library(library.name, chosen);
+    const isSimulated = judges.some((judge) => judge !== 'tests');
+    if (isSimulated && !chosen.every((one) => report.isFound(one)))
+      statuses.push(EXIT_STATUS.failed);
   }
   return Math.max(...statuses) as ExitStatus;
 }

@@ -54,29 +54,25 @@ export async function measure(
 
   const subject = `${library.name} ${version}, ${TITLES[name]}`;
   host.err.write(`${subject}: first without a bug …\n`);
-  const judge = await (name === 'tests'
+  using judge = await (name === 'tests'
     ? ownTestsJudge(copy, host.interrupted)
     : simulatedJudge(copy, runs, root, host.interrupted));
-  try {
-    const bugs = planted.map(({ id, edits }) => [id, edits]);
-    let baseline: Baseline = [];
-    // In parts, so that an interruption loses little, and more runs need only the rest.
-    while (baseline.length < judge.trials.length) {
-      const part = judge.trials.slice(baseline.length, baseline.length + TRIALS_PER_PART);
-      const surveyed = await cache.result([inputs, bugs, part], () => surveyOf(judge, part));
-      baseline = [...baseline, ...surveyed];
-    }
-    host.err.write(ownFailuresText(baseline));
-    host.err.write(`${subject}: ${counted(open.length, 'bug')} …\n`);
-    await inLanes(open, judge.width, async (mutant) => {
-      onVerdict(
-        mutant,
-        await cache.result(inputsOf(mutant), () => search(judge, baseline, mutant.id)),
-      );
-    });
-  } finally {
-    judge.close();
+  const bugs = planted.map(({ id, edits }) => [id, edits]);
+  let baseline: Baseline = [];
+  // In parts, so that an interruption loses little, and more runs need only the rest.
+  while (baseline.length < judge.trials.length) {
+    const part = judge.trials.slice(baseline.length, baseline.length + TRIALS_PER_PART);
+    const surveyed = await cache.result([inputs, bugs, part], () => surveyOf(judge, part));
+    baseline = [...baseline, ...surveyed];
   }
+  host.err.write(ownFailuresText(baseline));
+  host.err.write(`${subject}: ${counted(open.length, 'bug')} …\n`);
+  await inLanes(open, judge.width, async (mutant) => {
+    onVerdict(
+      mutant,
+      await cache.result(inputsOf(mutant), () => search(judge, baseline, mutant.id)),
+    );
+  });
 }
 
 /** One line for each kind of failure that is not a known bug. */

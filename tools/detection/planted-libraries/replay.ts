@@ -26,7 +26,7 @@ export async function replay(
   const { adapter, switches } = copy.buildSwitchedAdapter();
   const { known } = copy.library;
   // Whether the listed bugs still exist is for `npm run implementations` to check.
-  const engine = await loadEngine({ adapter, known, verifiesLater: true }, root);
+  using engine = await loadEngine({ adapter, known, verifiesLater: true }, root);
   const run = (test: TestCase, bug?: string): Promise<Outcome> => {
     switches.set(bug);
     return runTrial(testTrial(test, root), engine, host.interrupted);
@@ -56,15 +56,11 @@ export async function replay(
 
   const due = mutants.filter(({ neverCaught }) => neverCaught === undefined);
   let lost = 0;
-  try {
-    for (const mutant of due) {
-      const lines = await complaintsAbout(mutant);
-      if (lines.length === 0) continue;
-      lost += 1;
-      host.out.write(`lost ${mutant.id}: ${lines.map((line) => printable(line)).join('\n  ')}\n`);
-    }
-  } finally {
-    engine.raft?.end();
+  for (const mutant of due) {
+    const lines = await complaintsAbout(mutant);
+    if (lines.length === 0) continue;
+    lost += 1;
+    host.out.write(`lost ${mutant.id}: ${lines.map((line) => printable(line)).join('\n  ')}\n`);
   }
   const counts = `${due.length - lost} caught, ${lost} lost, ${mutants.length - due.length} never caught`;
   host.out.write(`${copy.library.name}: ${counts}\n`);

@@ -39,7 +39,7 @@ export async function simulatedJudge(
       }
       return { struck: result.struck, failure: failureOf(result) };
     },
-    close: () => search.close(),
+    [Symbol.dispose]: () => search[Symbol.dispose](),
   };
 }
 

@@ -63,7 +63,7 @@ export class LibraryCopy<Bug extends Plantable = Plantable> {
     return { adapter: switches.commandFor(this.buildAdapter('planted')), switches };
   }
 
-  remove(): void {
+  [Symbol.dispose](): void {
     rmSync(this.folder, { recursive: true, force: true });
   }
 

@@ -21,7 +21,7 @@ export interface Attempt {
 }
 
 /** The suite, the random runs, or a library's own tests. */
-export interface Judge {
+export interface Judge extends Disposable {
   /** The names of its scenarios, runs or tests. */
   readonly trials: readonly string[];
   /** How many attempts can be under way. */
@@ -29,5 +29,4 @@ export interface Judge {
   /** How often a failure must come again, each time after a pass without the bug. */
   readonly repeats: number;
   attempt(trial: string, bugs?: BugsOn): Promise<Attempt>;
-  close(): void;
 }

@@ -61,7 +61,7 @@ export async function ownTestsJudge(copy: LibraryCopy, signal: AbortSignal): Pro
       const failure = { signature: trial, property: '', message: 'the test fails', isKnown: false };
       return { struck, cost: performance.now() - start, failure: hasFailed ? failure : undefined };
     },
-    close: () => undefined,
+    [Symbol.dispose]: () => undefined,
   };
 }
 

@@ -23,13 +23,12 @@ export interface SwitchedSearchOptions {
   readonly signal: AbortSignal;
 }
 
-export interface SwitchedSearch {
+export interface SwitchedSearch extends Disposable {
   readonly trials: readonly string[];
   /** `struck` has the switches that made a difference in the trial, or would have. */
   run(trial: string, bugs: BugsOn): Promise<TrialResult & { readonly struck: readonly string[] }>;
   /** The trial's hash on the published library. An edit that is switched off must not change it. */
   publishedHash(trial: string): Promise<string>;
-  close(): void;
 }
 
 /** Errors: a `UsageError` if an adapter cannot be built. */
@@ -58,7 +57,7 @@ export async function openSwitchedSearch(options: SwitchedSearchOptions): Promis
       return { ...result, struck: switches.struck() };
     },
     publishedHash: async (trial) => (await runTrial(named(trial), published, signal)).hash,
-    close() {
+    [Symbol.dispose]() {
       planted.raft?.end();
       published.raft?.end();
     },

@@ -44,9 +44,7 @@ export class CatchTable {
   }
 
   private setCell(bug: string, search: string, text: string): void {
-    const cells = this.columns.get(search) ?? new Map<string, string>();
-    cells.set(bug, text);
-    this.columns.set(search, cells);
+    this.columns.getOrInsert(search, new Map()).set(bug, text);
     this.bugs.add(bug);
   }
 }
