@@ -35,7 +35,7 @@ export function writeVariant(folder: string, language: Language, edits: readonly
     : `node --experimental-vm-modules "${server}/adapter.mjs"`;
 }
 
-/** The kit stays where it is, so that Go's cache has its packages. */
+/** The kit stays where it is, and the flags are those of our other builds, so that Go's cache has its packages. */
 function buildGo(folder: string): string {
   const kit = sourceOf('go', '');
   const program = join(folder, 'adapter');
@@ -43,8 +43,7 @@ function buildGo(folder: string): string {
     join(folder, 'go.mod'),
     `module variant\n\ngo 1.27\n\nrequire whitewater v0.0.0\n\nreplace whitewater => ${kit}\n`,
   );
-  execFileSync('go', ['run', 'whitewater/goroutines/simgo', 'build', '-o', program, './server'], {
-    cwd: folder,
-  });
+  const simgo = ['run', '-trimpath', 'whitewater/goroutines/simgo'];
+  execFileSync('go', [...simgo, 'build', '-trimpath', '-o', program, './server'], { cwd: folder });
   return `"${program}"`;
 }

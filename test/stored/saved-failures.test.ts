@@ -129,9 +129,10 @@ describe('`fuzz`', () => {
   });
 });
 
+/** `npm run released` also runs the failures of each. */
 const RELEASES = releasesWith('failures');
 
-slow.describe.each([RELEASES[0], ...sampleOf(RELEASES.slice(1), 2, 'long')])(
+slow.describe.each([RELEASES[0], ...sampleOf(RELEASES.slice(1, -1), 1), ...RELEASES.slice(-1)])(
   'the failures of %s',
   (release) => {
     const isKept = Number(released('edition.txt', release)) >= 1.2;
