@@ -36,8 +36,8 @@ const USER: NodeJS.ProcessEnv = {
   npm_config_fund: 'false',
   // If npx does not find the command, it must not fetch another.
   npm_config_yes: 'false',
-  // With the same flag as our other builds, Go reuses their standard library.
-  GOFLAGS: '-trimpath',
+  // With the same flags as our other builds, Go reuses their standard library, and links faster.
+  GOFLAGS: '-trimpath -ldflags=-w',
 };
 
 export interface Ended {
