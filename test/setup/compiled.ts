@@ -76,7 +76,7 @@ async function compile(files: string[], folder: string): Promise<void> {
 
 /** Code that lets a module find the files beside its source. Only its threads start from compiled files. */
 function placeOf(source: string, text: string): string {
-  if (!text.includes('import.meta') || text.includes('workerFile(')) return '';
+  if (!text.includes('import.meta') || text.includes('threadEntryUrl(')) return '';
   const place = { url: pathToFileURL(source).href, dirname: dirname(source) };
   return `Object.assign(import.meta, ${JSON.stringify(place)})`;
 }
