@@ -8,7 +8,7 @@ import { arePorcupineRecords, clientOf, readPorcupineRecords } from './read-call
 import { type ParsedEvent, ORDER_FIELDS, readEvent } from './read-event.ts';
 import { readForm } from './read-form.ts';
 import { saysWhetherKeyExists } from './read-output.ts';
-import { type Occurrences, ReadDiagnostics, fieldPhrase } from './remarks.ts';
+import { type Occurrences, ReadDiagnostics } from './remarks.ts';
 import { type HistoryFile, HistorySource } from './source.ts';
 
 /** A feature of a history file that the check does not cover. */
@@ -22,6 +22,8 @@ export interface Unchecked {
   readonly file?: string;
   /** Set if ignoring the feature cannot change the verdict. */
   readonly harmless?: true;
+  /** @internal Set for a field such as `time` that goes back: its name, for `orderedBy`. */
+  readonly orderField?: string | undefined;
 }
 
 /** A history, or what is wrong with its text. Lines and columns count from 1. */
@@ -59,6 +61,8 @@ export interface HistoryReadOptions {
   readonly anyInitial?: boolean | undefined;
   /** Whether a read of nil says nothing about its key, as in the models of Knossos. It counts as stale then. */
   readonly ignoreNilReads?: boolean | undefined;
+  /** @internal A field such as `time` whose order counts, instead of the order in the file. */
+  readonly orderedBy?: string | undefined;
 }
 
 /**
@@ -78,13 +82,16 @@ export function readHistory(
  */
 export function readHistoryFiles(
   files: readonly HistoryFile[],
-  { keyed, initial, anyInitial = false, ignoreNilReads = false }: HistoryReadOptions,
+  { keyed, initial, anyInitial = false, ignoreNilReads = false, orderedBy }: HistoryReadOptions,
 ): HistoryRead {
   const source = new HistorySource(files);
   const { forms, problem } = source.read();
   if (problem !== undefined) return failedRead(source, problem);
   const remarks = new ReadDiagnostics();
-  const { events, unit } = eventsOf(forms, source, remarks);
+  const ordered = orderedBy === undefined ? forms : inOrderOf(orderedBy, forms);
+  if (ordered === undefined)
+    return failedRead(source, { at: 0, message: `an event has no \`${orderedBy}\`` });
+  const { events, unit } = eventsOf(ordered, source, remarks);
   const start = initial === undefined ? undefined : initialForm(initial);
   const assembled = assembleOperations(events, { keyed, initial: start, anyInitial }, remarks);
   if (remarks.problem !== undefined) return failedRead(source, remarks.problem);
@@ -96,6 +103,7 @@ export function readHistoryFiles(
         count,
         ...source.placeOf(at),
         ...(remarks.harmless.has(what) && { harmless: true }),
+        ...(remarks.orderFields.has(what) && { orderField: remarks.orderFields.get(what) }),
       }));
   const all = isEmptyTextNil(forms, assembled) ? assembled.map(withEmptyTextAsNil) : assembled;
   const operations = ignoreNilReads ? all.map(staleIfNil) : all;
@@ -171,14 +179,28 @@ function noteDecreasingField(
   for (const event of forms) {
     const form = fieldOf(event, name);
     if (form === undefined || !('text' in form)) continue;
-    const step = Number(form.text) - Number(last);
-    if (last !== undefined && (Number.isNaN(step) ? form.text < last : step < 0))
-      remarks.ignore(
-        form.at,
-        `${fieldPhrase(name)}, which goes back; the order in the file counts`,
-      );
+    if (last !== undefined && compareTimes(form.text, last) < 0) remarks.ignoreOrder(form.at, name);
     last = form.text;
   }
+}
+
+/** The events, sorted by a field. Undefined if one of a client lacks it. Equal times keep their order. */
+function inOrderOf(name: string, forms: readonly ParsedValue[]): ParsedValue[] | undefined {
+  const timed: (readonly [string, ParsedValue])[] = [];
+  for (const event of forms) {
+    const form = fieldOf(event, name);
+    if (form !== undefined && 'text' in form) timed.push([form.text, event]);
+    else if (readEvent(event, { time: 0, line: 0 }, new ReadDiagnostics()) !== undefined)
+      return undefined;
+  }
+  return timed.sort(([one], [other]) => compareTimes(one, other)).map(([, event]) => event);
+}
+
+/** Nanoseconds since 1970 are too large for a `number`. */
+function compareTimes(one: string, other: string): number {
+  if ([one, other].every((text) => /^\d+$/.test(text))) return Number(BigInt(one) - BigInt(other));
+  const step = Number(one) - Number(other);
+  return Number.isNaN(step) ? Number(one > other) - Number(one < other) : step;
 }
 
 /**

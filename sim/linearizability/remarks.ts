@@ -18,6 +18,8 @@ export class ReadDiagnostics {
   readonly ignored: Occurrences = new Map();
   /** Those of `ignored` that cannot change the verdict. */
   readonly harmless = new Set<string>();
+  /** For those of `ignored` that are about a field which goes back: its name. */
+  readonly orderFields = new Map<string, string>();
   /** The number of successful scans, such as range reads, which do not become operations. */
   scans = 0;
 
@@ -32,6 +34,12 @@ export class ReadDiagnostics {
 
   ignore(at: number, what: string): void {
     add(this.ignored, at, what);
+  }
+
+  ignoreOrder(at: number, field: string): void {
+    const what = `${fieldPhrase(field)}, which goes back; the order in the file counts`;
+    this.ignore(at, what);
+    this.orderFields.set(what, field);
   }
 
   ignoreHarmless(at: number, what: string): void {

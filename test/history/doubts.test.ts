@@ -94,3 +94,30 @@ test.each([
     hint: expect.stringContaining(hint) as string,
   });
 });
+
+test.each([
+  ['two invocations', 'invoke 0 100; invoke 1 99; ok 0 200; ok 1 210 4', 'linearizable'],
+  ['two responses', 'invoke 0 100; invoke 1 101; ok 0 200; ok 1 199 4', 'linearizable'],
+  [
+    'events whose order explains the read either way',
+    'invoke 0 1; invoke 1 5; ok 0 4; ok 1 6 4',
+    'linearizable',
+  ],
+  ['events of a violation in both orders', 'invoke 0 1; invoke 1 5; ok 0 4; ok 1 6 7', 'violated'],
+  ['events that hide a stale read', 'invoke 0 1; invoke 1 5; ok 0 4; ok 1 6 nil', 'unknown'],
+  ['events that may excuse a stale read', 'invoke 0 1; ok 0 5; invoke 1 4; ok 1 6 nil', 'unknown'],
+  ['a call and its own response', 'invoke 0 2; ok 0 1; invoke 1 5; ok 1 6 4', 'unknown'],
+  [
+    'nanoseconds that hide a stale read',
+    'invoke 0 1800000000000000001; invoke 1 1800000000000000005; ok 0 1800000000000000004; ok 1 1800000000000000006 nil',
+    'unknown',
+  ],
+])('a time that goes back between %s', async (_name, events, verdict) => {
+  // Process 0 writes 4, and process 1 reads.
+  const lines = events.split('; ').map((event) => {
+    const [type, process, time, found = 'nil'] = event.split(' ');
+    const call = process === '0' ? ':f :write, :value 4' : `:f :read, :value ${found}`;
+    return `{:type :${type}, ${call}, :process ${process}, :time ${time}}\n`;
+  });
+  expect(await check(lines.join(''))).toMatchObject({ verdict });
+});

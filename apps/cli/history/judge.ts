@@ -115,12 +115,23 @@ function checkHistoryFiles(
     return { kind: 'unreadable', message, place: { file, line, column } };
   }
   const { operations, unit, unchecked, readsLeftOut = 0 } = read;
-  const ignored = [...(read.ignored ?? []), ...undecodedValues(files, operations)];
   const recorded = operations.filter(
     ({ process, implied }) => process !== INITIAL_VALUE_PROCESS && !implied,
   );
   const unknownResults = recorded.filter(({ outcome }) => outcome === 'unknown').length;
   const check = { ...checkFrom(options, operations, budget), operations: recorded.length };
+  const isSameInOrderOf = (orderedBy: string): boolean => {
+    const other = readHistoryFiles(files, { ...options, orderedBy });
+    return other.ok && checkFrom(options, other.operations, budget).verdict === check.verdict;
+  };
+  const ignored = [...(read.ignored ?? []), ...undecodedValues(files, operations)].map(
+    ({ orderField, ...one }): Unchecked =>
+      orderField !== undefined &&
+      !options.ignore.includes(orderField) &&
+      isSameInOrderOf(orderField)
+        ? { ...one, harmless: true }
+        : one,
+  );
   const doubts = ignored.filter((one) => !one.harmless && !options.ignore.includes(nameIn(one)));
   const isInDoubt = doubts.length > 0;
   const isPartial = check.verdict === 'linearizable' && unchecked.length > 0;
