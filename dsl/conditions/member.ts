@@ -111,7 +111,10 @@ export const member = predicate({
       group.kind !== 'path' &&
       MEMBERS.test(operandText(withVariablesResolved(group, scope.variables)))
     )
-      return { facts: explainMembership(scope.world), cause: 'replication' };
+      return {
+        facts: explainMembership(scope.world, nodesOf(selector, scope)),
+        cause: 'replication',
+      };
     const ids = nodesOf(selector, scope).slice(0, EXPLAINED_NODES_MAX);
     const design =
       group.kind === 'path'

@@ -1,7 +1,7 @@
 // Why clients have no answer yet, and how far the operators' membership changes have come.
 
-import type { Client, Ended, Outstanding } from '../../core/client/index.ts';
-import type { NodeId } from '../../core/index.ts';
+import { type Client, type Ended, isDone, type Outstanding } from '../../core/client/index.ts';
+import type { NodeId, RequestId } from '../../core/index.ts';
 import { clientEndpoint, FIRST_OPERATOR_CLIENT } from '../common/endpoint.ts';
 import { internalStateOf, type NodeView } from '../common/node-view.ts';
 import { isSameRequest } from '../common/packet.ts';
@@ -51,21 +51,48 @@ function requestObstacle(
   if (index !== undefined)
     return clause('proposed', [node], { index }, { kind: 'append', node, index });
   if (refused === null) return undefined;
-  return clause('request-refused', [refused.by], refused, {
+  const telling =
+    refused.answer.reason === 'not-leader'
+      ? (rejectionByLeader(world, request) ?? refused)
+      : refused;
+  return clause('request-refused', [telling.by], telling, {
     kind: 'deliver',
-    link: [refused.by, client],
+    link: [telling.by, client],
   });
 }
 
-/** Explains the membership: the leader's configuration, the learners' progress, and the operators' requests. */
-export function explainMembership(world: CheckedWorld): readonly Reason[] {
+/** What the leader has said to a request. A redirect says less, because followers send those routinely. */
+function rejectionByLeader(world: CheckedWorld, request: RequestId): Outstanding['refused'] {
+  const leader = world.leader();
+  const last = leader?.diagnostics.rejections.get(request.client);
+  return leader && last?.sequence === request.sequence
+    ? { by: leader.id, answer: last.answer }
+    : null;
+}
+
+/**
+ * Explains the membership: the leader's configuration, the learners' progress, and the operators' requests. A
+ * short report shows only the last of those, so the requests that name one of `nodes` come last.
+ */
+export function explainMembership(
+  world: CheckedWorld,
+  nodes: readonly NodeId[] = [],
+): readonly Reason[] {
   const leader = world.leader();
   const operators = [...world.clients.values()].filter(
     ({ number }) => number >= FIRST_OPERATOR_CLIENT,
   );
+  const { configuration } = world.checker.committedConfiguration;
+  const relevanceOf = ({ operation: { ask }, outcome }: Ended): number => {
+    if (ask.kind !== 'change') return 0;
+    const { change } = ask;
+    const named = ['node' in change ? change.node : [], 'by' in change ? change.by : []].flat();
+    if (named.some((id) => nodes.includes(id))) return 2;
+    return outcome.status === 'ok' || isDone(configuration, change) ? 0 : 1;
+  };
   const ended = operators
     .flatMap((client) => client.ended)
-    .sort((one, other) => one.endedAt - other.endedAt);
+    .sort((one, other) => relevanceOf(one) - relevanceOf(other) || one.endedAt - other.endedAt);
   return [
     ...(leader === undefined ? [] : leaderConfigurationReasons(world, leader.core)),
     ...ended

@@ -1,4 +1,4 @@
-// Keeps the last error that each whole server gave a client, so that the report of a timeout can quote it.
+// Keeps the last error that each node gave a client, so that the report of a timeout can quote it.
 
 import type { Refusal } from '../../core/client/index.ts';
 import type { NodeId, RequestId } from '../../core/index.ts';
@@ -14,6 +14,7 @@ export function noteRefusal(
   refusal: Refusal,
 ): void {
   const host = world.nodes.at(by);
+  if (refusal.reason !== 'not-leader') host?.diagnostics.noteRejection(request, refusal);
   if (host === undefined || !isServer(world.raft.about)) return;
   const origin = originOfRefusal(refusal) ?? { words: 'why' in refusal ? refusal.why : '' };
   if (!('words' in origin) || origin.words === '') return;

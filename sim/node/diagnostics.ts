@@ -1,6 +1,7 @@
 // Keeps each node's latest rejections, campaigns and step-downs, so that a report can explain a lack of
 // progress.
 
+import type { Refusal } from '../../core/client/index.ts';
 import type {
   AppendRefusal,
   CoreEvent,
@@ -15,6 +16,8 @@ import type {
 import { appendBounded } from '../common/latest.ts';
 import { internalStateOf } from '../common/node-view.ts';
 import type { Sealed } from './sealed.ts';
+
+const NO_REJECTIONS = new Map<number, never>();
 
 /** A node's latest rejection of a vote request. */
 export interface VoteRefused {
@@ -94,6 +97,8 @@ class WritableDiagnostics {
   /** The first hint that the adapter reports wrong data. The report of any later failure quotes it. */
   adapterSign: string | undefined = undefined;
   lastRefusal: ServerError | undefined = undefined;
+  /** By client: the last rejection that was no redirect. Replaced, never changed. */
+  rejections: ReadonlyMap<number, Readonly<{ sequence: number; answer: Refusal }>> = NO_REJECTIONS;
 
   /** Remembers an event, at the end of the call that it happened in. `core` is null if that call crashed it. */
   noteEvent(core: Node | null, event: CoreEvent, now: number): void {
@@ -134,6 +139,10 @@ class WritableDiagnostics {
 
   noteAdapterSign(sign: string): void {
     this.adapterSign ??= sign;
+  }
+
+  noteRejection({ client, sequence }: RequestId, answer: Refusal): void {
+    this.rejections = new Map(this.rejections).set(client, { sequence, answer });
   }
 
   noteRefusal(error: ServerError): void {
