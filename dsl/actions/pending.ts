@@ -10,9 +10,11 @@ import {
   type World,
   rejoinsOf,
   CarefulOperator,
+  STOPPED_AT_REMOVAL,
 } from '../../sim/index.ts';
 import { quoted } from '../syntax/operands.ts';
 import type { StatementContext } from '../syntax/statement-context.ts';
+import { namesError } from '../words/vocabulary.ts';
 import type { Problem } from '../results/result.ts';
 
 /** A request that a statement has made. */
@@ -113,6 +115,20 @@ export function errorOf(
   // change. The simulator can see whether the configuration really changed.
   const isUnchanged = world.checker.committedConfiguration.index === configuration;
   return refusal?.reason === 'no-change' && isUnchanged ? 'no-change' : undefined;
+}
+
+/** Whether a word after `expect error` or `allow error` names the `error` with which a request has ended. */
+export function isErrorNamed(
+  word: string,
+  error: string | undefined,
+  { operation }: Ended,
+  world: World,
+): boolean {
+  if (namesError(word, error)) return true;
+  // Some libraries shut a node down when it is removed. A timeout on such a node counts as `not-leader`.
+  const asked = world.nodes.at(operation.to ?? world.nodes.length);
+  const hasLeft = asked?.life.condition === 'down' && asked.life.reason === STOPPED_AT_REMOVAL;
+  return word === 'not-leader' && error === 'timed-out' && hasLeft;
 }
 
 export function rejectedRequestProblem(

@@ -9,7 +9,7 @@ import {
   grouped,
   whyValue,
   requestName,
-  STOPPED_AT_REMOVAL,
+  unfinishedRequests,
   type World,
   Awaited,
 } from '../../sim/index.ts';
@@ -21,13 +21,13 @@ import type { Operand } from '../syntax/ast.ts';
 import type { Condition } from '../conditions/condition.ts';
 import { ANSWER_WAIT_TICKS, DEFAULT_WAIT_TICKS } from '../syntax/limits.ts';
 import { forwardingOf } from '../results/legal-refusals.ts';
-import { errorOf } from './pending.ts';
+import { errorOf, isErrorNamed } from './pending.ts';
 import type { AwaitedResponse } from './requests.ts';
 import { earlyEventHints } from '../conditions/early-events.ts';
 import type { Problem } from '../results/result.ts';
 import type { Run, Wait } from '../context/run.ts';
 import { waitLimitOf } from '../scope/scope.ts';
-import { namesError, UNSET_VALUE_WORDS } from '../words/vocabulary.ts';
+import { UNSET_VALUE_WORDS } from '../words/vocabulary.ts';
 
 export function untilTick(tick: number): Wait {
   return (world) => (world.now >= tick ? 'over' : 'waiting');
@@ -78,11 +78,13 @@ export function untilRejected(error: string, awaited: AwaitedResponse): Wait {
   return untilAnswered(awaited, error, (answered, world) => {
     const { outcome } = answered;
     const refusal = errorOf(answered, awaited, world);
-    if (namesError(error, refusal)) return 'over';
-    // Some libraries shut a node down when it is removed. A timeout on such a node counts as `not-leader`.
-    const asked = world.nodes.at(answered.operation.to ?? world.nodes.length);
-    const hasLeft = asked?.life.condition === 'down' && asked.life.reason === STOPPED_AT_REMOVAL;
-    if (error === 'not-leader' && refusal === 'timed-out' && hasLeft) return 'over';
+    if (isErrorNamed(error, refusal, answered, world)) return 'over';
+    const { ask } = answered.operation;
+    // The answer to a transfer only says that it began. One that is then abandoned has timed out.
+    if (ask.kind === 'transfer' && refusal === undefined && error === 'timed-out') {
+      if (world.nodes[ask.target]?.state !== 'leader')
+        return unfinishedRequests(world).includes(ask) ? 'waiting' : 'over';
+    }
     const wasRedirected = error === 'not-leader' && outcome.status === 'ok';
     const lack = wasRedirected ? forwardingOf(answered, world) : undefined;
     return {
@@ -127,14 +129,14 @@ export function untilRead(value: string, awaited: AwaitedResponse): Wait {
 function untilAnswered(
   { client, ended, position, since }: AwaitedResponse,
   expected: string,
-  check: (answered: Ended, world: World) => 'over' | Problem,
+  check: (answered: Ended, world: World) => 'over' | 'waiting' | Problem,
 ): Wait {
   const evidence = 'outcome';
   return (world) => {
     const answered = clientOf(world, client).ended[ended + position];
     if (answered !== undefined) {
       const answer = check(answered, world);
-      return answer === 'over' ? answer : { ...answer, evidence };
+      return typeof answer === 'string' ? answer : { ...answer, evidence };
     }
     if (world.now - since < ANSWER_WAIT_TICKS) return 'waiting';
     const message = `the request got no answer within ${grouped(ANSWER_WAIT_TICKS)} ticks`;
@@ -175,5 +177,10 @@ function requestOutcomeText({ request, operation, outcome }: Ended, world: World
   if (outcome.status !== 'ok') return `${what} ended with ${errorNameIn(world, outcome.reason)}`;
   const { likelyLeader } = clientOf(world, request.client);
   const role = world.leader()?.id === likelyLeader ? ', the leader,' : '';
+  const { ask } = operation;
+  if (ask.kind === 'transfer') {
+    const hasLed = world.nodes[ask.target]?.state === 'leader';
+    return `${what} ${hasLed ? `succeeded: ${endpointName(ask.target)} leads` : 'has begun'}`;
+  }
   return `${what} succeeded: ${endpointName(likelyLeader)}${role} answered it`;
 }

@@ -24,7 +24,12 @@ import {
   rejectionStillApplies,
 } from '../results/legal-refusals.ts';
 import { unsentProblem } from './unsent-orders.ts';
-import { errorOf, PendingRequests, rejectedRequestProblem } from '../actions/pending.ts';
+import {
+  errorOf,
+  isErrorNamed,
+  PendingRequests,
+  rejectedRequestProblem,
+} from '../actions/pending.ts';
 import { requiredPredicates } from '../conditions/required-predicates.ts';
 import type { Problem } from '../results/result.ts';
 import type { RunState } from '../context/run.ts';
@@ -146,6 +151,7 @@ export class RequestTracker {
       if (error === undefined && ask.kind === 'transfer')
         this.transfers = [...this.transfers, { ...made, target: ask.target }];
       if (error !== undefined) this.notes.standIns.rejected(place, error, ended);
+      if (place.allowed?.some((word) => isErrorNamed(word, error, ended, world)) === true) return;
       if (error !== undefined && ended.outcome.status === 'unknown')
         this.noteLost(made, error, unknownOutcomeText(ended, error));
       if (error === undefined || this.allows(place, client, error)) return;
@@ -252,7 +258,7 @@ export class RequestTracker {
 
   /** Whether the statement allows an error, or the test requires it: `check client 1 got not-leader`. */
   private allows(place: StatementContext, client: number, error: string): boolean {
-    if (place.allowed?.some((word) => namesError(word, error)) === true) return true;
+    if (place.allowed?.includes(error) === true) return true;
     return requiredPredicates(this.state.test).some((predicate) => {
       if (
         predicate.kind !== 'client' ||
