@@ -24,9 +24,12 @@ export interface Operation {
 /** Why a request certainly had no effect. `cas-mismatch`: its condition did not hold. */
 export type ErrorReason = Exclude<Refusal['reason'], 'session-expired'> | 'cas-mismatch';
 
+type TemporaryReason = (typeof TEMPORARY_REASONS)[number];
+
 /**
  * How a request ended. `unknown`: it may have taken effect, or may still do so. `timed-out`: no
  * response arrived in time. `session-expired`: the nodes no longer know whether it took effect.
+ * Any other reason: a node rejected a command without redirects for now, but another copy may be accepted.
  */
 export type Outcome =
   | {
@@ -38,7 +41,7 @@ export type Outcome =
   | { readonly status: 'error'; readonly reason: ErrorReason; readonly value: string }
   | {
       readonly status: 'unknown';
-      readonly reason: 'timed-out' | 'session-expired';
+      readonly reason: 'timed-out' | 'session-expired' | TemporaryReason;
       readonly value: string;
     };
 
@@ -108,6 +111,11 @@ export interface Patience {
    * @internal
    */
   readonly expectsOtherChange?: boolean;
+  /**
+   * Whether the network certainly has not duplicated the request, which only a simulator can know.
+   * @internal
+   */
+  readonly isUncopied?: boolean;
 }
 
 export const TIMED_OUT: Outcome = { status: 'unknown', reason: 'timed-out', value: '' };
@@ -242,6 +250,8 @@ export class Client {
         ? mayHaveActed
         : outstanding.accepted || outstanding.attempts > 1;
     let outcome = outcomeOf(answer, outstanding, mayHaveActed, mayBeOurs);
+    if (!answer.ok && outcome !== null && (mayHaveActed || patience.isUncopied !== true))
+      outcome = withOtherCopy(answer, outstanding.operation) ?? outcome;
     if (!answer.ok && mayHaveActed && patience.reportsRejections !== true)
       outcome = inDoubt(answer, outcome);
     if (outcome === null) {
@@ -400,9 +410,28 @@ function outcomeOf(
     return { status: 'error', reason, value: answer.why };
   if (answer.reason === 'no-change' && mayHaveActed)
     return outcomeOfRepeat(outstanding, answer.configuration);
-  const isTemporary = TEMPORARY.has(reason) || (reason === 'change-in-progress' && mayBeOurs);
+  const isTemporary = isTemporaryReason(reason) || (reason === 'change-in-progress' && mayBeOurs);
   if (isTemporary && operation.redirects) return null;
   return { status: 'error', reason, value: '' };
+}
+
+/** A temporary rejection of one copy of a command says nothing about another copy. */
+function withOtherCopy(refusal: Refusal, { ask }: Operation): Outcome | undefined {
+  const { reason } = refusal;
+  const isFinal = refusal.reason === 'refused' && refusal.isFinal === true;
+  if (ask.kind !== 'command' || isFinal || !isTemporaryReason(reason)) return undefined;
+  return { status: 'unknown', reason, value: '' };
+}
+
+/**
+ * Whether a node's rejection has ended a request, although another copy of it may still take effect.
+ * @internal
+ */
+export function isRejected(outcome: Outcome): boolean {
+  return (
+    outcome.status === 'error' ||
+    (outcome.status === 'unknown' && isTemporaryReason(outcome.reason))
+  );
 }
 
 /**
@@ -437,13 +466,17 @@ function outcomeOfRepeat(
 }
 
 /** Refusals after which another node, or the same one a little later, may accept the request. */
-const TEMPORARY: ReadonlySet<Refusal['reason']> = new Set([
+const TEMPORARY_REASONS = [
   'not-leader',
   'superseded',
   'transfer-in-progress',
   'no-commit-in-term',
   'refused',
-]);
+] as const;
+
+function isTemporaryReason(reason: string): reason is TemporaryReason {
+  return TEMPORARY_REASONS.includes(reason as TemporaryReason);
+}
 
 function outcomeOfSuccess(answer: Extract<Answer, { readonly ok: true }>): Outcome {
   switch (answer.kind) {

@@ -7,6 +7,7 @@ export {
   Client,
   type Ended,
   type ErrorReason,
+  isRejected,
   type Operation,
   type Outbox,
   type Outcome,

@@ -3,6 +3,7 @@
 import type { Ended } from '../../core/client/index.ts';
 import {
   askText,
+  CarefulOperator,
   clientOf,
   endpointName,
   errorNameIn,
@@ -81,7 +82,8 @@ export function untilRejected(error: string, awaited: AwaitedResponse): Wait {
     if (isErrorNamed(error, refusal, answered, world)) return 'over';
     const { ask } = answered.operation;
     // The answer to a transfer only says that it began. One that is then abandoned has timed out.
-    if (ask.kind === 'transfer' && refusal === undefined && error === 'timed-out') {
+    const isFollowed = world.findPart(CarefulOperator) !== undefined;
+    if (ask.kind === 'transfer' && refusal === undefined && error === 'timed-out' && isFollowed) {
       if (world.nodes[ask.target]?.state !== 'leader')
         return unfinishedRequests(world).includes(ask) ? 'waiting' : 'over';
     }

@@ -1,6 +1,6 @@
 // Checks how the requests of a test end. A rejection fails the test, and so does a timeout that nothing expects.
 
-import type { Ask, Ended, Refusal } from '../../core/client/index.ts';
+import { type Ask, type Ended, isRejected, type Refusal } from '../../core/client/index.ts';
 import type { NodeId, RequestId } from '../../core/index.ts';
 import {
   askText,
@@ -145,18 +145,18 @@ export class RequestTracker {
       const { request, endedAt } = ended;
       const { client } = request;
       const made = { place, request, ask, since: asked.since, endedAt };
+      const isLost = ended.outcome.status === 'unknown' && !isRejected(ended.outcome);
       if (error === undefined) this.refusals.delete(client);
-      else if (ended.outcome.status === 'error' && ended.refusal !== null)
+      else if (isRejected(ended.outcome) && ended.refusal !== null)
         this.noteRefusal(client, place, ask, { by: ended.answeredBy, answer: ended.refusal });
       if (error === undefined && ask.kind === 'transfer')
         this.transfers = [...this.transfers, { ...made, target: ask.target }];
       if (error !== undefined) this.notes.standIns.rejected(place, error, ended);
       if (place.allowed?.some((word) => isErrorNamed(word, error, ended, world)) === true) return;
-      if (error !== undefined && ended.outcome.status === 'unknown')
+      if (error !== undefined && isLost)
         this.noteLost(made, error, unknownOutcomeText(ended, error));
       if (error === undefined || this.allows(place, client, error)) return;
-      if (ended.outcome.status === 'unknown')
-        this.warn(place, error, unknownOutcomeText(ended, error));
+      if (isLost) this.warn(place, error, unknownOutcomeText(ended, error));
       else {
         const { action } = place.statement;
         const isClaim = action.kind === 'clientReads' && action.expecting !== null;

@@ -3,6 +3,7 @@
 import {
   type Answer,
   Client,
+  isRejected,
   type Operation,
   type Outbox,
   type Patience,
@@ -160,6 +161,7 @@ function receive(
 ): void {
   const out: Outbox = { requests: [], ended: [] };
   let patience = clientTimeoutsOf(world, client);
+  if (!answer.ok && !world.clients.wasCopied(client)) patience = { ...patience, isUncopied: true };
   if (!answer.ok && answer.reason === 'no-change' && !trustsRefusals(world))
     patience = { ...patience, doubtsRefusals: true };
   if (!answer.ok && trustsRefusals(world) && world.clients.supervisor?.expectsOtherChange(client))
@@ -180,7 +182,8 @@ function trustsRefusals({ raft }: HostWorld): boolean {
 function emptyOutbox(world: HostWorld, client: Client, out: Outbox): void {
   for (const ended of out.ended) {
     world.hash.add(ended.request.sequence);
-    world.hash.addText(ended.outcome.status);
+    // The hash has what happened, and not what the client concludes from a rejection.
+    world.hash.addText(isRejected(ended.outcome) ? 'error' : ended.outcome.status);
     for (const listener of world.on.requestEnded) listener.requestEnded(ended);
   }
   for (const attempt of out.requests) {

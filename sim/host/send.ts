@@ -40,5 +40,6 @@ function reportLossOrDuplicate(
   sending: Exclude<Sending, 'once'>,
 ): void {
   if (sending !== 'twice' && sending !== 'replayed') reportLoss(world, packet);
+  else if (packet.kind === 'client-request') world.clients.noteCopied(packet.request);
   for (const listener of world.on.diverted) listener.diverted(packet, sending);
 }

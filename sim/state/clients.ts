@@ -24,6 +24,8 @@ export class Clients {
   supervisor: Supervisor | null = null;
   /** In the order of their creation, in which they also act. */
   private readonly byNumber = new Map<number, Client>();
+  /** By client: the last request that the network has duplicated. Replaced, never changed. */
+  private copied: ReadonlyMap<number, number> | undefined;
 
   get size(): number {
     return this.byNumber.size;
@@ -57,12 +59,22 @@ export class Clients {
     this.byNumber.delete(client.number);
   }
 
+  noteCopied({ client, sequence }: RequestId): void {
+    this.copied = new Map(this.copied).set(client, sequence);
+  }
+
+  /** Whether the network has duplicated a client's request in progress. */
+  wasCopied({ number, outstanding }: Client): boolean {
+    return outstanding !== null && this.copied?.get(number) === outstanding.request.sequence;
+  }
+
   setSupervisor(supervisor: Supervisor | null): void {
     this.supervisor = supervisor;
   }
 
   copy(): Clients {
     const copy = new Clients();
+    copy.copied = this.copied;
     for (const client of this.byNumber.values()) copy.add(client.copy());
     return copy;
   }

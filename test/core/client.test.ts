@@ -82,7 +82,7 @@ test('a client tries every node, in whatever order they are listed', () => {
 test('a retry that waited behind another request is still in doubt', () => {
   const client = new Client(1);
   const out: Outbox = { requests: [], ended: [] };
-  const rest = [[0], { timeout: 10, retry: 5, pause: 2 }, out] as const;
+  const rest = [[0], { timeout: 10, retry: 5, pause: 2, isUncopied: true }, out] as const;
   for (const now of [0, 10]) {
     client.submit({ ask: { kind: 'command', command: 'a' }, to: 0, redirects: false }, now);
     client.advance(now, ...rest);
@@ -124,4 +124,22 @@ test('a client and its copy keep only the latest outcomes', () => {
   }
   expect(out.ended).toHaveLength(1200);
   expect(client.ended).toEqual(out.ended.slice(200));
+});
+
+test.each([
+  [{ kind: 'command', command: 'a' }, { reason: 'not-leader', leader: -1 }, 'unknown'],
+  [
+    { kind: 'command', command: 'a' },
+    { reason: 'refused', why: 'too long', isFinal: true },
+    'error',
+  ],
+  [{ kind: 'read', query: 'a', manner: 'index' }, { reason: 'not-leader', leader: -1 }, 'error'],
+] as const)('%j without redirects, rejected with %j, ends as %s', (ask, refusal, status) => {
+  const client = new Client(1);
+  const out: Outbox = { requests: [], ended: [] };
+  const rest = [[0], { timeout: 10, retry: 5, pause: 2 }, out] as const;
+  client.submit({ ask, to: 0, redirects: false }, 0);
+  client.advance(0, ...rest);
+  client.receive(0, { client: 1, sequence: 1 }, { ok: false, ...refusal }, 1, ...rest);
+  expect(out.ended).toMatchObject([{ outcome: { status, reason: refusal.reason } }]);
 });
