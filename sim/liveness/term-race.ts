@@ -14,6 +14,7 @@ import { couldLead, liveHosts } from './electable.ts';
 import { longestTimeout, messageAndWriteTicks } from './recovery-time.ts';
 import { copyWithoutProgressRules, runUntil, unlessCrashed } from './trials.ts';
 import type { AppliedExemption } from '../common/findings/gaps.ts';
+import type { NodeView } from '../common/node-view.ts';
 import { mayVote } from '../common/majority.ts';
 import { timeoutRangeText } from './timing-requirement.ts';
 
@@ -60,9 +61,19 @@ function isUnknownToRival(
   if (one === null || rival === null || options.preVote) return false;
   return (
     mayVote(one.configuration, rival.id) &&
-    mayVote(rival.configuration, rival.id) &&
+    hasReasonToCampaign(rival) &&
     !mayVote(rival.configuration, one.id)
   );
+}
+
+/** A removed node campaigns until it learns that its removal is committed (thesis section 4.2.2). */
+function hasReasonToCampaign({
+  id,
+  configuration,
+  configurationIndex,
+  commitIndex,
+}: NodeView): boolean {
+  return mayVote(configuration, id) || configurationIndex > commitIndex;
 }
 
 /**

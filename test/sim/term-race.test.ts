@@ -68,6 +68,25 @@ describe('a rival with a shorter timeout than the only possible winner', () => {
   });
 });
 
+describe('a rival with a shorter timeout that has missed both the commit of its removal and its return', () => {
+  const REMOVED: Case = {
+    given: [
+      'cluster of 2 with preVote off; set 0.electionTimeout to 4; tick 4; settle',
+      'reconfigure to {1}; settle; disk 0 fails next sync; tick 20',
+      'reconfigure to {0 1 2}; settle',
+    ].join('; '),
+    lines: 'check {0 2} recover alone',
+  };
+
+  it('is not reported as a stall', () => {
+    expect(outcomeOf(runCase(REMOVED))).toBe('passed');
+  });
+
+  it('causes a reported stall if it would not vote for that node in a later term either', () => {
+    expect(outcomeOf(runCase({ ...REMOVED, bug: REJECTS_STRANGERS }))).toBe('no-leader');
+  });
+});
+
 describe('a leader that is elected just before the deadline of `recover alone`', () => {
   const LATE: Case = {
     given: [
