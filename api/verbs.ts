@@ -185,9 +185,10 @@ export abstract class Verbs<Machine> extends ClusterView<Machine> {
     this.statement(`cut ${linkWords(link)}`);
   }
 
-  /** Restores all links, or those of some nodes. */
-  heal(...nodes: readonly NodeSelector[]): void {
-    this.statement(`heal ${nodeWords(nodes)}`);
+  /** Restores all links, those of some nodes, or one link in one direction or both. */
+  heal(...what: readonly NodeSelector[] | readonly [LinkChoice]): void {
+    const words = what.map((one) => (typeof one === 'object' ? linkWords(one) : one));
+    this.statement(`heal ${nodeWords(words)}`);
   }
 
   /** Loses each message with this probability, in percent. 0 ends it. */
@@ -310,12 +311,12 @@ export abstract class Verbs<Machine> extends ClusterView<Machine> {
 
   // ——— conditions of the language; for functions, see `invariant` ———
 
-  /** From now on, a condition must hold after every event. */
+  /** From now on, a condition must hold after every event. It may end with `for N` or `until CONDITION`. */
   always(condition: string): void {
     this.statement(`always ${condition}`);
   }
 
-  /** From now on, a condition must not hold after any event. */
+  /** From now on, a condition must not hold after any event. It may end with `for N` or `until CONDITION`. */
   never(condition: string): void {
     this.statement(`never ${condition}`);
   }

@@ -221,6 +221,7 @@ export { Service, type StateMachineFactory } from './service/service.ts';
 export { drawRequest, type Workload } from './service/workload.ts';
 export { LOAD_KEY } from './clients/load.ts';
 export { type Packet, PACKET_KINDS, type PacketKind, isSameRequest } from './common/packet.ts';
+export { withPossibleReasons } from './common/possible-reasons.ts';
 export {
   answersTo,
   findProperty,

@@ -52,7 +52,9 @@ export function otherMeaningsOfAssertion(
 }
 
 function conditionText(condition: Condition): string {
-  const [line] = printStatements([{ span: condition.span, action: { kind: 'always', condition } }]);
+  const [line] = printStatements([
+    { span: condition.span, action: { kind: 'always', condition, end: null } },
+  ]);
   return line.slice('always '.length);
 }
 
@@ -227,6 +229,7 @@ function ofEarlierAnswer({ predicate, text, wanted, scope }: Claim): Meaning | u
 function ofDeposedLeader({ predicate, text, wanted }: Claim): Meaning | undefined {
   if (predicate.kind !== 'event' || wanted || predicate.name.text !== 'stepped-down')
     return undefined;
+  if (predicate.because !== null) return undefined;
   const because = 'a leader that a higher term deposes has stepped down too; to leave that out,';
   return { because, text: `${text} and not ${text.replace('stepped-down', 'term-raised')}` };
 }

@@ -63,6 +63,7 @@ const ROUTINE_STATEMENTS: readonly Action['kind'][] = [
   'restart',
   'resume',
   'heal',
+  'healLink',
   'release',
   'deliver',
   'calm',

@@ -2,10 +2,9 @@
 
 import type { World } from '../../sim/index.ts';
 import { holds } from './evaluate.ts';
-import { eventCounts, type EventTallies } from './event.ts';
+import { baselineOf, type EventTallies } from './event-counts.ts';
 import type { EventCountBaseline } from './predicate-kind.ts';
-import type { Condition } from './condition.ts';
-import { EVENTS } from '../words/vocabulary.ts';
+import { type Condition, predicatesOf } from './condition.ts';
 import type { Scope } from '../scope/scope.ts';
 
 /** Records how often each event has happened so far. */
@@ -27,10 +26,11 @@ export function earlyEventHints(
   marks: EventCountBaseline,
   beforeAction: EventTallies = { nodes: [] },
 ): readonly string[] {
+  if (marks.size === 0) return [];
   const earlier = new Map(
-    [...marks.keys()]
-      .filter((key) => EVENTS.includes(key))
-      .map((name) => [name, eventCounts(name, beforeAction)] as const),
+    predicatesOf(condition).flatMap((one) =>
+      one.kind === 'event' ? baselineOf(one, beforeAction) : [],
+    ),
   );
   if (earlier.size === 0 || !holds(condition, scope, 'eventually', earlier)) return [];
   const hasOlder = [...earlier.values()].flat().some((count) => count > 0);

@@ -9,7 +9,7 @@ import type { Variables } from '../syntax/test-case.ts';
 import { nodeIndex } from '../words/vocabulary.ts';
 import { answerCounts, ANSWERS } from './client.ts';
 import { predicateKind, predicatesOf, type Condition, type Predicate } from './condition.ts';
-import { eventCounts } from './event.ts';
+import { baselineOf } from './event-counts.ts';
 import { nodeProperty } from '../words/properties.ts';
 import { comparisonHolds, propertyGetterOf, literalValues } from './readings.ts';
 import type { EventCountBaseline, EvaluationContext } from './predicate-kind.ts';
@@ -46,11 +46,16 @@ export function holds(
 }
 
 /** Whether a condition is neither true nor false, for example because it reads a node that is down. */
-export function isUnknown(condition: Condition, scope: Scope, marks: EventCountBaseline): boolean {
-  const asked = evaluationContextOf(scope, 'check', marks);
+export function isUnknown(
+  condition: Condition,
+  scope: Scope,
+  marks: EventCountBaseline,
+  asker: AssertionKind = 'check',
+): boolean {
+  const asked = evaluationContextOf(scope, asker, marks);
   return (
-    evaluateCondition(condition, asked, 'check', true) !==
-    evaluateCondition(condition, asked, 'check', false)
+    evaluateCondition(condition, asked, asker, true) !==
+    evaluateCondition(condition, asked, asker, false)
   );
 }
 
@@ -162,8 +167,7 @@ export function snapshotEventCounts(condition: Condition, world: World): EventCo
   for (const predicate of predicatesOf(condition)) {
     if (predicate.kind === 'client') marks.set(ANSWERS, answerCounts(world));
     if (predicate.kind !== 'event') continue;
-    const name = predicate.name.text.toLowerCase();
-    marks.set(name, eventCounts(name, world));
+    for (const [key, counts] of baselineOf(predicate, world)) marks.set(key, counts);
   }
   return marks;
 }

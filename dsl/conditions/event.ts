@@ -1,15 +1,7 @@
 // The predicate on whether an event has happened: `event stepped-down on 2`, `event elected happened twice`.
 
-import {
-  clause,
-  endpointName,
-  endpointNames,
-  type NodeEventKind,
-  type SimulatedHost,
-  whyNoSnapshot,
-} from '../../sim/index.ts';
+import { clause, endpointName, endpointNames, whyNoSnapshot } from '../../sim/index.ts';
 import { nodesOf, numberOf, type Scope } from '../scope/scope.ts';
-import type { Name, Operand } from '../syntax/ast.ts';
 import { operandText, withVariablesResolved } from '../syntax/operands.ts';
 import { after, optional } from '../syntax/parts.ts';
 import { name, selector } from '../syntax/values.ts';
@@ -23,15 +15,13 @@ import { type EventCountBaseline, predicate } from './predicate-kind.ts';
 import { either, phrase, sequence, type SyntaxPart } from '../syntax/parts.ts';
 import { count } from '../syntax/values.ts';
 import { bound, isWithin } from './bounds.ts';
+import { countsOf, type EventCount, type NamedEvent, occurrencesOf } from './event-counts.ts';
+import { checkEventDetails, peerClause, reasonClause } from './event-details.ts';
 import { EVENT_VERB_HINTS } from './event-verbs.ts';
-import { combineTruths } from './truth.ts';
+import { combineTruths, unanimousResult } from './truth.ts';
 
-type EventTally = Pick<SimulatedHost, 'events'>;
-
-/** The events that each node has had, as a world or a record of one gives them. */
-export interface EventTallies {
-  readonly nodes: readonly EventTally[];
-}
+/** The most combinations of node, peer and reason that a report lists. */
+const OCCURRENCES_MAX = 6;
 
 const TIMES = { once: 1, twice: 2 };
 
@@ -125,6 +115,8 @@ export const event = predicate({
     'event',
     { name: name('EVENT', 'event', EVENTS) },
     { on: optional(after('on', selector)) },
+    { to: peerClause },
+    { because: reasonClause },
     { times: optional(times) },
   ],
   also: {
@@ -134,8 +126,21 @@ export const event = predicate({
     ...EVENT_VERB_HINTS,
     'SUBJECT [has] install~/installed/receive~/received [a] snapshot':
       'event snapshot-installed on SUBJECT',
+    // Only an event is valid with these clauses, so they match no other `TERM`.
+    'TERM to SUBJECT': 'TERM to SUBJECT',
+    'TERM from SUBJECT': rejectWithChoices('an event’s peer follows `to`', {
+      'TERM to SUBJECT': '',
+    }),
+    'TERM because WORD': 'TERM because WORD',
+    'TERM (because of | [with] reason | due to) WORD': rejectWithChoices(
+      'an event’s reason follows `because`',
+      { 'TERM because WORD': '' },
+    ),
   },
-  check: ({ on }, by) => (on === null ? undefined : by.nodesIn(on)),
+  check(predicate, by) {
+    if (predicate.on !== null) by.nodesIn(predicate.on);
+    checkEventDetails(predicate, by);
+  },
   holds(predicate, { scope, marks, every }) {
     const counts = countsOf(predicate, scope, marks);
     const fits = (count: number): boolean => {
@@ -147,40 +152,26 @@ export const event = predicate({
       const isFromItsLine = marks.has(predicate.name.text.toLowerCase());
       return isFromItsLine && wanted > 0 ? count >= wanted : count === wanted;
     };
-    if (predicate.on === null) return fits(counts.reduce((sum, { count }) => sum + count, 0));
-    const results = counts.map(({ count }) => fits(count));
+    const results = (predicate.on === null ? totalsByPeer(counts) : counts).map(
+      ({ count, untold }) =>
+        unanimousResult(Array.from({ length: untold + 1 }, (_, more) => fits(count + more))),
+    );
     return results.length > 0 && combineTruths(results, { every });
   },
   observe(predicate, scope, marks) {
-    const name = predicate.name.text.toLowerCase();
-    const counts = countsOf(predicate, scope, marks).filter(({ count }) => count > 0);
-    if (predicate.times !== null && counts.length > 0) {
-      const each = counts.map(({ id, count }) => `${timesText(count)} at ${endpointName(id)}`);
-      return [`${name} happened ${each.join(', ')}`];
-    }
-    const at = nodesWithEvent(predicate, scope, marks);
-    if (at.length > 0) {
-      const rest =
-        predicate.on === null ? [] : nodesOf(predicate.on, scope).filter((id) => !at.includes(id));
-      const but = rest.length === 0 ? '' : `, but not at ${endpointNames(rest)}`;
-      return [`${name} happened at ${endpointNames(at)}${but}`];
-    }
-    const where =
-      predicate.on === null
-        ? 'anywhere'
-        : `at ${operandText(withVariablesResolved(predicate.on, scope.variables))}`;
-    const earlier = nodesWithEvent(predicate, scope, SINCE_TEST_START);
-    if (earlier.length > 0)
-      return [`${name} happened at ${endpointNames(earlier)} before this line, but not since`];
-    const elsewhere = nodesWithEvent({ ...predicate, on: null }, scope, marks);
-    const only = elsewhere.length === 0 ? '' : `, only at ${endpointNames(elsewhere)}`;
-    return [`no ${name} ${where}${only}`];
+    const sentence = observeEvent(predicate, scope, marks);
+    const hasDetails = predicate.to !== null || predicate.because !== null;
+    const all = hasDetails ? occurrencesOf(predicate, scope, marks) : [];
+    if (all.length === 0) return [sentence];
+    const shown = all.length > OCCURRENCES_MAX ? [...all.slice(0, OCCURRENCES_MAX), '…'] : all;
+    return [sentence, `${predicate.name.text.toLowerCase()} happened ${shown.join(', ')}`];
   },
   explain({ name, on }, scope, value) {
+    const here: NamedEvent = { name, on, to: null, because: null };
     const kind = name.text.toLowerCase();
     if (!value && on !== null && Object.hasOwn(EVENT_RECORDED_ON, kind)) {
-      const at = nodesWithEvent({ name, on: null }, scope, SINCE_TEST_START);
-      if (at.length > 0 && nodesWithEvent({ name, on }, scope, SINCE_TEST_START).length === 0) {
+      const at = nodesWithEvent({ ...here, on: null }, scope, SINCE_TEST_START);
+      if (at.length > 0 && nodesWithEvent(here, scope, SINCE_TEST_START).length === 0) {
         const counted = clause('counted-elsewhere', [], {
           event: kind,
           role: EVENT_RECORDED_ON[kind],
@@ -195,7 +186,7 @@ export const event = predicate({
       if (facts.length > 0) return { facts, cause: null };
     }
     if (value || kind !== 'snapshot-installed') return { facts: [], cause: 'elections' };
-    if (nodesWithEvent({ name, on }, scope, SINCE_TEST_START).length > 0)
+    if (nodesWithEvent(here, scope, SINCE_TEST_START).length > 0)
       return { facts: [], cause: 'replication' };
     const followers = scope.world.nodes.filter(({ state }) => state !== 'leader');
     const ids = on === null ? followers.map(({ id }) => id) : nodesOf(on, scope);
@@ -205,39 +196,59 @@ export const event = predicate({
   },
 });
 
-interface NamedEvent {
-  readonly name: Name;
-  readonly on: Operand | null;
+function nodesWithEvent(event: NamedEvent, scope: Scope, marks: EventCountBaseline): number[] {
+  const ids = countsOf(event, scope, marks).flatMap(({ id, count }) => (count > 0 ? id : []));
+  return [...new Set(ids)];
 }
 
-/** How often the event has happened on each of its nodes since `marks` was recorded. Empty marks mean since the start. */
-function countsOf(
-  { name, on }: NamedEvent,
-  scope: Scope,
-  marks: EventCountBaseline,
-): readonly { readonly id: number; readonly count: number }[] {
-  const kind = name.text.toLowerCase();
-  const ids = on === null ? scope.world.nodes.map(({ id }) => id) : nodesOf(on, scope);
-  const before = marks.get(kind);
-  return ids.map((id) => ({
-    id,
-    count: countAt(scope.world.node(id), kind) - (before?.[id] ?? 0),
+/** The counts of all nodes together, for each peer. */
+function totalsByPeer(counts: readonly EventCount[]): readonly Omit<EventCount, 'id'>[] {
+  return [...Map.groupBy(counts, ({ peer }) => peer)].map(([peer, some]) => ({
+    peer,
+    count: some.reduce((sum, { count }) => sum + count, 0),
+    untold: some.reduce((sum, { untold }) => sum + untold, 0),
   }));
 }
 
-function nodesWithEvent(event: NamedEvent, scope: Scope, marks: EventCountBaseline): number[] {
-  return countsOf(event, scope, marks).flatMap(({ id, count }) => (count > 0 ? id : []));
+/** Where and how often the event has happened. */
+function observeEvent(
+  predicate: NamedEvent & { readonly times: object | null },
+  scope: Scope,
+  marks: EventCountBaseline,
+): string {
+  const name = labelOf(predicate, scope);
+  const counts = countsOf(predicate, scope, marks).filter(({ count }) => count > 0);
+  if (predicate.times !== null && counts.length > 0) {
+    const each = counts.map(({ id, count }) => `${timesText(count)} at ${endpointName(id)}`);
+    return `${name} happened ${each.join(', ')}`;
+  }
+  const at = nodesWithEvent(predicate, scope, marks);
+  if (at.length > 0) {
+    const rest =
+      predicate.on === null ? [] : nodesOf(predicate.on, scope).filter((id) => !at.includes(id));
+    const but = rest.length === 0 ? '' : `, but not at ${endpointNames(rest)}`;
+    return `${name} happened at ${endpointNames(at)}${but}`;
+  }
+  const where =
+    predicate.on === null
+      ? 'anywhere'
+      : `at ${operandText(withVariablesResolved(predicate.on, scope.variables))}`;
+  const earlier = nodesWithEvent(predicate, scope, SINCE_TEST_START);
+  if (earlier.length > 0)
+    return `${name} happened at ${endpointNames(earlier)} before this line, but not since`;
+  const elsewhere = nodesWithEvent({ ...predicate, on: null }, scope, marks);
+  const only = elsewhere.length === 0 ? '' : `, only at ${endpointNames(elsewhere)}`;
+  return `no ${name} ${where}${only}`;
+}
+
+/** An event's name, with the peer and the reason that the condition names. */
+function labelOf({ name, to, because }: NamedEvent, { variables }: Scope): string {
+  const peer = to === null ? '' : ` to ${operandText(withVariablesResolved(to, variables))}`;
+  const reason = because === null ? '' : ` because ${because.text.toLowerCase()}`;
+  const label = `${name.text.toLowerCase()}${peer}${reason}`;
+  return to === null && because === null ? label : `\`${label}\``;
 }
 
 function timesText(count: number): string {
   return ['once', 'twice'][count - 1] ?? `${count} times`;
-}
-
-/** How often an event has happened at each node. */
-export function eventCounts(name: string, { nodes }: EventTallies): number[] {
-  return nodes.map((node) => countAt(node, name));
-}
-
-function countAt({ events }: EventTally, name: string): number {
-  return (events.counts.get(name as NodeEventKind) ?? 0) + (events.derivedCounts[name] ?? 0);
 }

@@ -26,5 +26,7 @@ export function isOfWholeGroup(predicate: Predicate, scope: Scope): boolean {
 export function absentRoleIn(predicate: Predicate, scope: Scope): string | undefined {
   const subject =
     predicate.kind === 'event' ? predicate.on : 'selector' in predicate && predicate.selector;
-  return subject ? absentRoleOf(subject, scope) : undefined;
+  const peer = predicate.kind === 'event' ? predicate.to : null;
+  const absent = subject ? absentRoleOf(subject, scope) : undefined;
+  return absent ?? (peer === null ? undefined : absentRoleOf(peer, scope));
 }

@@ -28,6 +28,8 @@ export const CONDITION_HELP: Readonly<Record<string, string>> = {
   'message vote-request to 1 is on its way': 'such a message is in flight or held',
   'event stepped-down on 2':
     'an event has happened on that node, on each node of a group, or without `on`, on any node',
+  'event vote-refused on 1 to 2 because log-behind':
+    'it has happened with that peer, and for that reason; each is optional',
   'event elected happened at least twice':
     'it has happened that often; also `once`, `3 times`, `at most`, `more than`, `fewer than`, `exactly`',
 };

@@ -64,7 +64,7 @@ function changeInProgressHint(predicate: Predicate, scope: Scope): string | unde
   return `a change is in progress at ${namesOf(changing)}, so \`settledConfig\` satisfies no comparison there but \`is {}\``;
 }
 
-/** The hints for a failed `always`, whose condition is written as `text`. */
+/** The hints for a failed `always`. `text` is the rest of its line: the condition, and any end. */
 export function alwaysHints(condition: Condition, text: string, scope: Scope): readonly string[] {
   if (holds(condition, scope) && 'term' in condition)
     return ['in a watch, one node of a group is enough; to allow some, count them with `at most`'];

@@ -1,6 +1,7 @@
 // Collects what a test explicitly expects, so that an expected outcome gets no warning.
 
 import type { Condition, Predicate } from './condition.ts';
+import { endConditionOf } from './watch-end.ts';
 import { reachableStatements } from '../syntax/each-statement.ts';
 import type { TestCase } from '../syntax/test-case.ts';
 
@@ -15,9 +16,11 @@ export function requiredPredicates(test: TestCase): readonly Predicate[] {
   };
   const predicates =
     requiredPredicatesCache.get(test) ??
-    reachableStatements(test.statements, test.define).flatMap(({ action }) =>
-      action.kind === 'check' || 'within' in action ? affirmed(action.condition) : [],
-    );
+    reachableStatements(test.statements, test.define).flatMap(({ action }) => {
+      const required =
+        action.kind === 'check' || 'within' in action ? action.condition : endConditionOf(action);
+      return required === undefined ? [] : affirmed(required);
+    });
   requiredPredicatesCache.set(test, predicates);
   return predicates;
 }

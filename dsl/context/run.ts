@@ -1,17 +1,18 @@
 // A running test, as its parts and its statements see it. The interpreter in `run/` implements these interfaces.
 
 import type { ExplorableTest } from '../../sim/explore/index.ts';
-import type { World, PropertyId } from '../../sim/index.ts';
+import type { Lack, World, PropertyId } from '../../sim/index.ts';
 import type { Statement, GoldenLine, Operand } from '../syntax/ast.ts';
 import type { TestCase, Variables } from '../syntax/test-case.ts';
 import type { FrameStack } from './frames.ts';
 import type { StatementContext } from '../syntax/statement-context.ts';
-import type { EventTallies } from '../conditions/event.ts';
+import type { EventTallies } from '../conditions/event-counts.ts';
 import type { Problem, Verdict } from '../results/result.ts';
 import type { RunOptions } from './run-options.ts';
 import type { Scope } from '../scope/scope.ts';
 import type { Span } from '../syntax/diagnostics.ts';
 import type { Condition } from '../conditions/condition.ts';
+import type { WatchEnd } from '../conditions/watch-end.ts';
 import type { EvaluatedCondition } from '../conditions/evaluate.ts';
 import type { UndoRecord } from './undo-record.ts';
 
@@ -80,6 +81,8 @@ export interface RunOutcome {
   readonly randomTally: { begin(world: World): void };
   /** The source text of a span. */
   textOf(span: Span, place: StatementContext): string;
+  /** Skips the test, because the implementation cannot do what a statement needs. */
+  lack(place: StatementContext, lack: Lack): void;
   /** Keeps what a `show` prints, and compares it with the golden lines. */
   show(
     lines: readonly string[],
@@ -116,8 +119,15 @@ export interface RunWatcher {
   readonly hasConditions: boolean;
   /** Whether an event may start a statement. */
   readonly hasRules: boolean;
-  /** Checks a condition after every event from now on. */
-  watch(kind: WatchKind, condition: Condition, place: StatementContext): void;
+  /** Whether a watch waits for the condition after its `until`. */
+  readonly hasAwaitedEnds: boolean;
+  /** Checks a condition after every event from now on, until its `end`. */
+  watch(
+    kind: WatchKind,
+    condition: Condition,
+    place: StatementContext,
+    end?: WatchEnd | null,
+  ): void;
   appoint(trigger: AtEventTrigger): void;
   /** Executes a triggered statement now. */
   executeInside(place: StatementContext): void;

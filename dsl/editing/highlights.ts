@@ -2,6 +2,7 @@
 
 import { firstWords } from '../kinds/kinds.ts';
 import { vocabulary } from '../syntax/tokens.ts';
+import { EVENT_REASONS } from '../words/event-details.ts';
 import {
   EVENTS,
   MESSAGE_KIND_WORDS,
@@ -40,6 +41,7 @@ export function highlights(): readonly Highlight[] {
     STATES,
     MESSAGE_KIND_WORDS,
     EVENTS,
+    ...EVENT_REASONS.values(),
     REQUEST_ERRORS,
     'on',
     'off',

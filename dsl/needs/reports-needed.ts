@@ -96,6 +96,8 @@ function reportsForPredicate(predicate: Predicate): readonly AdapterReport[] {
     }
     case 'event': {
       const event = predicate.name.text.toLowerCase();
+      // A library's reason follows from its term, its vote and its log.
+      if (predicate.because !== null) return ['messages', 'status', 'writes'];
       return HOST_EVENTS.includes(event) ? [] : [REPORT_BY_EVENT[event] ?? 'writes'];
     }
     case 'client': {

@@ -24,7 +24,9 @@ import {
 import { nodeProperty } from '../words/properties.ts';
 import { statementKinds, leavesOf } from '../kinds/kinds.ts';
 import type { Action, Statement } from '../syntax/ast.ts';
-import type { Predicate } from '../conditions/condition.ts';
+import { type Predicate, predicatesOf } from '../conditions/condition.ts';
+import { conditionsOf } from '../conditions/watch-end.ts';
+import { whyReasonUnprovable } from '../conditions/untold-reasons.ts';
 import type { Span } from '../syntax/diagnostics.ts';
 import { reachableStatements } from '../syntax/each-statement.ts';
 import { operandText } from '../syntax/operands.ts';
@@ -93,6 +95,7 @@ export function* missingFeaturesFor(
       whyActionExceedsStage(action, about, mayBeDown),
       ...missing(needs).map((lack) => withWorkaround(lack, action)),
       withLearnerWaitHint(whyConditionUnsupported(action, about), statements, offset),
+      whyReasonUnsupported(action, about),
       whyCustomOperationUnsupported(action, about),
       whyUnsupportedOnServer(action, about) ??
         whyReadUnsupported(action, about) ??
@@ -270,6 +273,7 @@ export function whyUserLineUnsupported(
   const needs = needsOf(action, about);
   return (
     whyActionExceedsStage(action, about, mayBeDown) ??
+    whyReasonUnsupported(action, about) ??
     whyCustomOperationUnsupported(action, about) ??
     whyUnsupportedOnServer(action, about) ??
     firstUnmetRequirement(
@@ -277,6 +281,13 @@ export function whyUserLineUnsupported(
       about,
     )
   );
+}
+
+function whyReasonUnsupported(action: Action, about: Implementation): Lack | undefined {
+  return conditionsOf(action)
+    .flatMap(predicatesOf)
+    .map((predicate) => whyReasonUnprovable(predicate, about))
+    .find(Boolean);
 }
 
 function whyCustomOperationUnsupported(

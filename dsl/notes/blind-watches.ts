@@ -43,6 +43,8 @@ export class BlindWatches {
   /** The last line that requested a change or a transfer. */
   private lastOrder: { readonly mayTimeOut: boolean; readonly tick: number } | null;
   private hadLeader: boolean;
+  /** The lines whose watch has reached its `for` or `until`. Null if it could see in any execution. */
+  private readonly over: Map<Statement, StatementRemark | null>;
 
   constructor(state: RunState, copied?: BlindWatches) {
     this.state = state;
@@ -50,6 +52,7 @@ export class BlindWatches {
     this.lastAction = copied?.lastAction ?? null;
     this.lastOrder = copied?.lastOrder ?? null;
     this.hadLeader = copied?.hadLeader ?? false;
+    this.over = new Map(copied?.over);
   }
 
   add(watch: Pick<Sight, 'kind' | 'place' | 'condition' | 'marks'>): void {
@@ -117,20 +120,35 @@ export class BlindWatches {
     }
   }
 
+  /** Call this when a watch has reached its `for` or `until`. `marks` tells its executions apart. */
+  ended(marks: EventCountBaseline): void {
+    const sight = this.sights.find((one) => one.marks === marks);
+    if (sight === undefined) return;
+    this.sights = this.sights.filter((one) => one !== sight);
+    const { place } = sight;
+    if (this.over.get(place.statement) === null) return;
+    const remark = this.ofSight(sight);
+    this.over.set(place.statement, remark === undefined ? null : { place, remark });
+  }
+
   /** Call this after the last statement. */
   end(): readonly StatementRemark[] {
-    const remarks = this.sights.flatMap((sight) => {
-      const remark =
-        this.ofSubjects(sight) ??
-        this.ofRoleItself(sight) ??
-        this.ofTicks(sight) ??
-        this.ofStoppedNode(sight) ??
-        this.ofEnd() ??
-        this.ofSettling(sight);
+    const unended = this.sights.filter(({ place }) => !this.over.has(place.statement));
+    const remarks = unended.flatMap((sight) => {
+      const remark = this.ofSight(sight) ?? this.ofEnd() ?? this.ofSettling(sight);
       return remark === undefined ? [] : { place: sight.place, remark };
     });
     this.sights = [];
-    return remarks;
+    return [...this.over.values().filter((one) => one !== null), ...remarks];
+  }
+
+  private ofSight(sight: Sight): Remark | undefined {
+    return (
+      this.ofSubjects(sight) ??
+      this.ofRoleItself(sight) ??
+      this.ofTicks(sight) ??
+      this.ofStoppedNode(sight)
+    );
   }
 
   private ofSubjects({ subjects, missingRoles }: Sight): Remark | undefined {

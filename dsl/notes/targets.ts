@@ -70,6 +70,7 @@ const AFFECTED_STATE_BY_KIND: Partial<Record<Action['kind'], AffectedState>> = {
   clockRuns: AFFECTS_CLOCK,
   clockStops: AFFECTS_CLOCK,
   heal: [readNetworkState, 'none of these links was cut'],
+  healLink: [readNetworkState, 'this link was not cut'],
   release: [readNetworkState, 'no `hold` was in effect'],
   calm: [
     (world) => [

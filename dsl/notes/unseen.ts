@@ -26,6 +26,7 @@ export class UnseenNotes {
   private readonly notes: Map<Statement, StatementRemark>;
   /** The watches that read only state machines. */
   private ofMachines: readonly Watched[] = [];
+  private isListening = false;
 
   constructor(state: RunState, copied?: UnseenNotes) {
     this.state = state;
@@ -41,9 +42,15 @@ export class UnseenNotes {
   /** Call this when an `always` or `never` begins. */
   watch(watched: Watched): void {
     if (!this.isOpen(watched.place) || !predicatesOf(watched.condition).every(readsMachine)) return;
-    if (this.ofMachines.length === 0)
+    if (!this.isListening)
       this.state.world.listen({ applied: (host) => this.applied(host), copy: () => null });
+    this.isListening = true;
     this.ofMachines = [...this.ofMachines, watched];
+  }
+
+  /** Call this when a watch has reached its `for` or `until`. `marks` tells its executions apart. */
+  ended(marks: Watched['marks']): void {
+    this.ofMachines = this.ofMachines.filter((watched) => watched.marks !== marks);
   }
 
   /** Call this after the last statement. */

@@ -94,7 +94,9 @@ function wordsOf(predicate: Predicate, variables: Variables): readonly string[] 
       ? resolved.items.flatMap(wordsIn)
       : [operandText(resolved).toLowerCase()];
   };
-  const operands = [...traitsOf({ kind: 'always', condition: predicate }).nodes] as Operand[];
+  const operands = [
+    ...traitsOf({ kind: 'always', condition: predicate, end: null }).nodes,
+  ] as Operand[];
   if (predicate.kind !== 'member') return operands.flatMap(wordsIn);
   // `3 in learners` asks whether there is such a learner, and `new leader` whether there is an old
   // one.

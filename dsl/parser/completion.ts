@@ -13,6 +13,7 @@ import {
   STATE_MACHINE,
   WORLD_PROPERTIES,
 } from '../words/properties.ts';
+import { EVENT_PEERS, EVENT_REASONS } from '../words/event-details.ts';
 import { RANDOM_FAULTS } from '../words/random-faults.ts';
 import {
   COUNTED_PLURALS,
@@ -82,7 +83,7 @@ function nextWordCandidates(
     const at = parts.findIndex((part) => part.startsWith('CONDITION'));
     const isInside = at > 0 && lower.slice(1, at).join(' ') === parts.slice(1, at).join(' ');
     const next = isInside
-      ? nextInCondition(lower.slice(at), parts[at + 1])
+      ? nextFromCondition(lower.slice(at), parts.slice(at + 1))
       : nextParts(parts, lower);
     return next.flatMap((part) => completionsForPart(part, words, word, around));
   });
@@ -101,6 +102,26 @@ function leadingKeywords(first: string): string {
 
 function isLiteral(part: string | undefined): boolean {
   return part !== undefined && /^[a-z]+$/.test(part);
+}
+
+/** What can follow `words`, which begin with a condition. `rest` is what the form has after that. */
+function nextFromCondition(words: readonly string[], rest: readonly string[]): readonly string[] {
+  const until = words.indexOf('until');
+  if (until < 0) return nextInCondition(words, rest.at(0)).filter((part) => fitsEvent(part, words));
+  return rest.at(0) === 'until' ? nextFromCondition(words.slice(until + 1), []) : [];
+}
+
+/** The event of the last predicate in `words`, if that is about one. */
+function lastEventIn(words: readonly string[]): string | undefined {
+  const at = words.findLastIndex((word) => ['event', 'and', 'or'].includes(word.toLowerCase()));
+  return words.at(at)?.toLowerCase() === 'event' ? words.at(at + 1)?.toLowerCase() : undefined;
+}
+
+/** False for `to` and `because` after an event that has no peer or no reason. */
+function fitsEvent(part: string, words: readonly string[]): boolean {
+  const event = lastEventIn(words);
+  if (event === undefined) return true;
+  return part === 'to' ? EVENT_PEERS.has(event) : part !== 'because' || EVENT_REASONS.has(event);
 }
 
 const PREDICATE_FORMS = allForms(predicates.form).map((form) => form.split(' '));
@@ -190,6 +211,7 @@ function completionsForPart(
   if (listed !== undefined) return listed;
   if (part === 'KIND')
     return first.toLowerCase() === 'expect' ? REQUEST_ERRORS : MESSAGE_KIND_WORDS;
+  if (part === 'REASON') return EVENT_REASONS.get(lastEventIn(words) ?? '') ?? [];
   if (part === 'FAULT') return RANDOM_FAULTS;
   if (part === 'CAPABILITY') return Object.keys(CAPABILITIES);
   if (part === 'RULE')

@@ -8,6 +8,7 @@ import {
   grouped,
 } from '../../sim/index.ts';
 import { predicatesOf, type Predicate } from '../conditions/condition.ts';
+import { conditionsOf } from '../conditions/watch-end.ts';
 import { isMarkedPath } from '../conditions/readings.ts';
 import type { Action, Definition, Operand, Statement } from '../syntax/ast.ts';
 import { statementKinds } from '../kinds/kinds.ts';
@@ -289,7 +290,7 @@ export class TestValidator {
         this.definitions.find(name, number),
       )) {
         if (action.kind === 'mark') return;
-        if (!('condition' in action) || !predicatesOf(action.condition).some(usesMark)) continue;
+        if (!conditionsOf(action).flatMap(predicatesOf).some(usesMark)) continue;
         const message = '`marked` needs a `mark` line above it';
         return accept('unknown-selector', statement.span, message, 'for example `mark 0`');
       }

@@ -1,6 +1,7 @@
 // Warns of conditions such as `0 has crashed`, which parse as "the log of n0 has the command `crashed`".
 
 import { predicatesOf, type Predicate } from '../conditions/condition.ts';
+import { conditionsOf } from '../conditions/watch-end.ts';
 import type { Action, Operand, Statement } from '../syntax/ast.ts';
 import { type ReportDiagnostic, nearest } from '../syntax/diagnostics.ts';
 import { operandText, quoted, valueText } from '../syntax/operands.ts';
@@ -42,9 +43,8 @@ export function warnOfUnsentCommands(
   line: Statement = statement,
 ): void {
   const { action } = statement;
-  if ('condition' in action)
-    for (const predicate of predicatesOf(action.condition))
-      warnOfUnsentCommand(predicate, line, sentWords, warn);
+  for (const predicate of conditionsOf(action).flatMap(predicatesOf))
+    warnOfUnsentCommand(predicate, line, sentWords, warn);
   if ('statement' in action) warnOfUnsentCommands(action.statement, sentWords, warn, line);
 }
 

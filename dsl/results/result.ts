@@ -74,6 +74,8 @@ export interface Problem {
   readonly refusal?: string;
   /** A legal design that explains the problem. The suite then skips the test. */
   readonly lack?: Lack;
+  /** Set if a wait may have been over, had the library told more. Any test is then skipped. */
+  readonly undecided?: Lack;
   /** The place to show, if it is not the statement. */
   readonly span?: Span;
   /** The request whose answer was wrong. */

@@ -320,10 +320,11 @@ export class TestRun {
     if (this.waiting !== null) return this.continueWaiting(until);
     const frame = frames.top;
     // After the last line, time passes with the faults still active until the operator has sent its queued
-    // requests.
-    if (frame === undefined && world.findPart(CarefulOperator)?.hasBacklog === true)
-      return void this.tick();
-    if (frame === undefined) return this.finishStatements();
+    // requests, and each watch with `for` or `until` has ended.
+    if (frame === undefined) {
+      const hasBacklog = world.findPart(CarefulOperator)?.hasBacklog === true;
+      return this.watcher.waitForEnds() || hasBacklog ? void this.tick() : this.finishStatements();
+    }
     const place = frame.random === null ? frames.next(frame) : this.generate(frame.random);
     if (place === 'busy') return place;
     this.watcher.beginStatement(frame.random?.stream.isAiming === true);
@@ -479,8 +480,9 @@ export class TestRun {
         this.waiting = null;
         if (answer === 'over') return this.waited(place);
         const { onFailedWait } = this.state.options;
-        if (onFailedWait === undefined) this.outcome.fail('failed', place, answer);
-        else onFailedWait();
+        if (onFailedWait !== undefined) onFailedWait();
+        else if (answer.undecided !== undefined) this.outcome.lack(place, answer.undecided);
+        else this.outcome.fail('failed', place, answer);
       } else if (world.now >= until || !this.tick()) return;
     }
   }

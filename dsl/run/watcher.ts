@@ -12,15 +12,25 @@ import {
 import { evidenceOfAssertion } from '../conditions/evidence.ts';
 import { alwaysHints } from '../conditions/pitfalls.ts';
 import type { EventCountBaseline } from '../conditions/predicate-kind.ts';
+import { whyReasonUntold } from '../conditions/untold-reasons.ts';
+import type { WatchEnd } from '../conditions/watch-end.ts';
 import { describeUnexpectedValues, explainCondition } from '../conditions/why.ts';
 import type { Statement } from '../syntax/ast.ts';
 import type { Condition } from '../conditions/condition.ts';
+import type { Scope } from '../scope/scope.ts';
 import { AimedEvents } from './aimed-events.ts';
 import type { StatementContext } from '../syntax/statement-context.ts';
 import type { Outcome } from './outcome.ts';
 import type { Invariant } from '../context/run-options.ts';
 import type { RunState, AtEventTrigger, RunWatcher, WatchKind } from '../context/run.ts';
 import { isLastingFault, Schedule } from './schedule.ts';
+import {
+  hasCome,
+  missedEndProblem,
+  type PendingEnd,
+  pendingEndOf,
+  withDeadline,
+} from './watch-ends.ts';
 
 /** A condition that is checked after every event. */
 interface WatchedCondition {
@@ -34,6 +44,10 @@ interface WatchedCondition {
   isUndecided: boolean;
   /** For `whenever`: whether the condition has held ever since its statement last ran. */
   isSpent?: boolean;
+  /** For `always` and `never` with `for` or `until`. */
+  end?: PendingEnd | undefined;
+  /** Whether the test does not wait for that end. See `Watcher.waitForEnds`. */
+  isSurplus?: boolean | undefined;
 }
 
 /**
@@ -53,6 +67,8 @@ export class Watcher implements RunWatcher {
   invariants: readonly Invariant[] = [];
   /** Whether a triggered statement is running. Nothing is checked meanwhile, so triggers cannot nest. */
   private isInside = false;
+  /** The watches that triggers have begun after the last line. Null while lines are left. */
+  private lateWatches: readonly Statement[] | null = null;
 
   /**
    * `execute` runs a statement in the middle of a tick. `record` inserts a `when` into the recording, above
@@ -81,17 +97,24 @@ export class Watcher implements RunWatcher {
     );
   }
 
+  get hasAwaitedEnds(): boolean {
+    return this.watches.some(({ end }) => end !== undefined && end.until !== null);
+  }
+
   /** Copies everything to another run. */
   copyTo(copy: Watcher): void {
     copy.watches = this.watches.map(
-      ({ kind, condition, place, marks, isUndecided, isSpent = false }) => ({
+      ({ kind, condition, place, marks, isUndecided, isSpent = false, end, isSurplus }) => ({
         ...copy.createWatch(kind, condition, place, marks),
         isUndecided,
         isSpent,
+        end,
+        isSurplus,
       }),
     );
     this.schedule.copyTo(copy.schedule);
     copy.eventTriggers = this.eventTriggers;
+    copy.lateWatches = this.lateWatches;
     copy.invariants = this.invariants;
     copy.aimed = this.aimed?.copy() ?? null;
     copy.attach();
@@ -105,10 +128,22 @@ export class Watcher implements RunWatcher {
     this.attach();
   }
 
-  watch(kind: WatchKind, condition: Condition, place: StatementContext): void {
+  watch(
+    kind: WatchKind,
+    condition: Condition,
+    place: StatementContext,
+    end: WatchEnd | null = null,
+  ): void {
     const marks = snapshotEventCounts(condition, this.state.world);
     const pinned = this.state.frames.pin(this.state.test.file, place);
-    this.watches = [...this.watches, this.createWatch(kind, condition, pinned, marks)];
+    const watch = this.createWatch(kind, condition, pinned, marks);
+    this.watches = [...this.watches, watch];
+    if (end !== null) {
+      watch.end = pendingEndOf(end, this.scopeOf(place));
+      watch.isSurplus = this.lateWatches?.includes(place.statement);
+      if (watch.isSurplus === false)
+        this.lateWatches = this.lateWatches?.concat(place.statement) ?? null;
+    }
     if (kind === 'always' || kind === 'never') {
       const { blindWatches, unseen } = this.outcome.notes;
       blindWatches.add({ kind, condition, place: pinned, marks });
@@ -123,8 +158,8 @@ export class Watcher implements RunWatcher {
     place: StatementContext,
     marks: EventCountBaseline,
   ): WatchedCondition {
-    const scope = { world: this.state.world, variables: place.variables };
-    const asker: AssertionKind = kind === 'always' || kind === 'never' ? kind : 'eventually';
+    const scope = this.scopeOf(place);
+    const asker = askerOf(kind);
     const isTrue = compileCondition(condition, scope, asker, marks);
     const { notes } = this.outcome;
     const noting = (): boolean => {
@@ -166,17 +201,27 @@ export class Watcher implements RunWatcher {
     this.attach();
   }
 
+  /**
+   * Call this while no line is left. Returns whether another tick must pass, because a watch has not reached its
+   * `for` or `until`. An `every` may begin new watches for ever, so of those, only each line's first one counts.
+   */
+  waitForEnds(): boolean {
+    this.lateWatches ??= [];
+    let isWaiting = false;
+    for (const watch of this.watches) {
+      if (watch.end === undefined || watch.isSurplus === true) continue;
+      watch.end = withDeadline(watch.end, this.state.world);
+      isWaiting = true;
+    }
+    return isWaiting;
+  }
+
   /** Stops watching after the last statement. */
   end(): void {
     this.leaveTick();
     const missed = this.eventTriggers;
-    for (const { place, condition, marks } of this.watches.filter((one) => one.isUndecided)) {
-      const scope = { world: this.state.world, variables: place.variables };
-      this.outcome.notes.addNeverKnown(
-        place,
-        describeObservedValues(condition, scope, marks).join('; '),
-      );
-    }
+    for (const watch of this.watches)
+      if (watch.isUndecided && watch.isSurplus !== true) this.noteNeverKnown(watch);
     this.watches = [];
     this.eventTriggers = [];
     this.attach();
@@ -206,6 +251,11 @@ export class Watcher implements RunWatcher {
       if (this.outcome.failure !== null) return;
       if (watch.kind === 'always' || watch.kind === 'never')
         this.outcome.notes.standIns.watched(watch.place);
+      if (watch.end !== undefined && hasCome(watch.end, this.scopeOf(watch.place))) {
+        this.finish(watch);
+        continue;
+      }
+      if (this.skipIfUntold(watch)) continue;
       if (watch.isUndecided) watch.isUndecided = !watch.isKnown();
       if (watch.isSpent === true) watch.isSpent = watch.holds();
       else if (watch.holds() !== (watch.kind === 'always')) this.react(watch);
@@ -226,7 +276,54 @@ export class Watcher implements RunWatcher {
   /** Runs the scheduled statements after a tick. */
   endOfTick(): void {
     if (!this.state.world.halted) this.outcome.notes.blindWatches.afterTick();
+    // Watches end before faults, so that `always 0.state is down for 5` fits `crash 0 for 5`.
+    for (const watch of this.watches)
+      if (watch.end !== undefined && watch.end.lastTick <= this.state.world.now)
+        this.expire(watch, watch.end);
     if (!this.schedule.isEmpty) this.runSchedule();
+  }
+
+  /** Ends a watch after its last tick. That fails the test if it still waits for its `until`. */
+  private expire(watch: WatchedCondition, { until, marks }: PendingEnd): void {
+    if (this.state.world.halted || this.outcome.hasEnded) return;
+    if (until === null) return this.finish(watch);
+    const { place } = watch;
+    const text = this.outcome.textOf(until.span, place);
+    this.outcome.fail('failed', place, missedEndProblem(until, text, this.scopeOf(place), marks));
+    if (!this.outcome.hasEnded) this.drop(place.statement);
+  }
+
+  /** Ends one execution of a watch, which has held up to its `for` or `until`. */
+  private finish(watch: WatchedCondition): void {
+    const { blindWatches, unseen, untested } = this.outcome.notes;
+    if (watch.isUndecided && !watch.isKnown()) this.noteNeverKnown(watch);
+    blindWatches.ended(watch.marks);
+    unseen.ended(watch.marks);
+    untested.ended(watch.place);
+    this.watches = this.watches.filter((each) => each !== watch);
+    this.attach();
+  }
+
+  /** Skips the test if a library's untold reason decides whether a watch fails, ends or fires now. */
+  private skipIfUntold({ kind, condition, place, marks, end }: WatchedCondition): boolean {
+    if (this.state.world.raft.library === undefined) return false;
+    const scope = this.scopeOf(place);
+    const lack =
+      (end?.until && whyReasonUntold(end.until, scope, 'eventually', end.marks)) ??
+      whyReasonUntold(condition, scope, askerOf(kind), marks);
+    if (lack === undefined) return false;
+    if (!this.outcome.hasEnded) this.outcome.lack(place, lack);
+    this.drop(place.statement);
+    return true;
+  }
+
+  private noteNeverKnown({ place, condition, marks }: WatchedCondition): void {
+    const observed = describeObservedValues(condition, this.scopeOf(place), marks);
+    this.outcome.notes.addNeverKnown(place, observed.join('; '));
+  }
+
+  private scopeOf({ variables }: StatementContext): Scope {
+    return { world: this.state.world, variables };
   }
 
   /**
@@ -313,6 +410,10 @@ export class Watcher implements RunWatcher {
     const scope = { world, variables: place.variables };
     const isAlways = kind === 'always';
     const text = this.outcome.textOf(condition.span, place);
+    const line = this.outcome.textOf(
+      { ...condition.span, endColumn: place.statement.span.endColumn },
+      place,
+    );
     const verdict = `became ${isAlways ? 'false' : 'true'} at tick ${world.now}`;
     this.outcome.fail('failed', place, {
       evidence: evidenceOfAssertion(condition, {
@@ -326,7 +427,7 @@ export class Watcher implements RunWatcher {
       observed: describeObservedValues(condition, scope, marks).join('; '),
       unexpected: describeUnexpectedValues(condition, !isAlways, scope, marks),
       why: [
-        ...(isAlways ? alwaysHints(condition, text, scope) : []),
+        ...(isAlways ? alwaysHints(condition, watch.end === undefined ? text : line, scope) : []),
         ...explainCondition(condition, !isAlways, scope, marks),
       ],
     });
@@ -370,4 +471,8 @@ export class Watcher implements RunWatcher {
     world.setCause(cause);
     if (trace !== null) trace.line = line;
   }
+}
+
+function askerOf(kind: WatchKind): AssertionKind {
+  return kind === 'always' || kind === 'never' ? kind : 'eventually';
 }

@@ -2,6 +2,7 @@ import { faults, type SimulatedHost } from '../../sim/index.ts';
 import { requestOnNodes } from '../scope/each-node.ts';
 import { requireElection } from '../actions/founder.ts';
 import { rejectionProblem } from '../scope/members.ts';
+import { stickinessProbes } from '../probes/effects/on-campaigns.ts';
 import type { Problem } from '../results/result.ts';
 import { flag, nodes, statement } from './building-blocks.ts';
 
@@ -17,7 +18,7 @@ export const campaign = statement({
       'campaign NODES',
   },
   needs: ({ force }) => (force ? ['campaign', 'forced-campaigns'] : ['campaign']),
-  effect: 'at-once',
+  effect: ({ nodes }, run) => stickinessProbes(nodes, run),
   act: ({ nodes, force }, run) => {
     const { world } = run;
     let ignored: Problem | undefined;

@@ -2,6 +2,7 @@ import { checkRecoveryAlone } from '../actions/alone.ts';
 import { holds, describeObservedValues } from '../conditions/evaluate.ts';
 import { evidenceOfAssertion } from '../conditions/evidence.ts';
 import { pitfallHints } from '../conditions/pitfalls.ts';
+import { whyReasonUntold } from '../conditions/untold-reasons.ts';
 import { describeUnexpectedValues, explainCondition } from '../conditions/why.ts';
 import { condition, flag, nodeGroupOperand, statement } from './building-blocks.ts';
 import { rejectAsInexpressible, rejectWithChoices } from '../syntax/wording.ts';
@@ -31,6 +32,8 @@ export const check = statement({
     const value = holds(condition, run);
     run.outcome.notes.evaluated(run.place, { condition, asker: 'check', value });
     if (value) return run.outcome.notes.untested.passed(run.place);
+    const lack = whyReasonUntold(condition, run, 'check');
+    if (lack !== undefined) return run.outcome.lack(run.place, lack);
     const expected = run.outcome.textOf(condition.span, run.place);
     run.fail({
       evidence: evidenceOfAssertion(condition, { kind: 'check', scope: run }),

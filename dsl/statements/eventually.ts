@@ -1,4 +1,4 @@
-import { untilTrue } from '../actions/waits.ts';
+import { untilRequired } from '../actions/required-wait.ts';
 import { condition, statement, within } from './building-blocks.ts';
 
 export const eventually = statement({
@@ -17,5 +17,5 @@ export const eventually = statement({
       'eventually old-leader not in leader and leader hears a quorum',
   },
   isBetweenEvents: false,
-  act: ({ condition, within }, run) => run.wait(untilTrue(condition, within, run)),
+  act: ({ condition, within }, run) => run.wait(untilRequired(condition, within, run)),
 });

@@ -48,6 +48,11 @@ const PENDING_TRIGGER_REFUSAL: ScopeRejection = {
   message: '`explore` cannot handle a `when`, `whenever` or `at event` that is still waiting',
   hint: 'move that line below `explore`',
 };
+/** The search would take two states for one, although the watch has ended in only one of them. */
+const PENDING_END_REFUSAL: ScopeRejection = {
+  message: '`explore` cannot handle a watch whose `until` is still waiting',
+  hint: 'delete the `until`, or wait for its condition above `explore`',
+};
 
 export const explore = statement({
   family: 'random runs',
@@ -95,9 +100,10 @@ export const explore = statement({
         most === null ? Infinity : numberOf(most, run),
       ]),
     );
-    const refusal = watcher.hasRules
-      ? PENDING_TRIGGER_REFUSAL
-      : whyScopeRejected(world, scope, options.megabytes);
+    const refusal =
+      (watcher.hasRules ? PENDING_TRIGGER_REFUSAL : undefined) ??
+      (watcher.hasAwaitedEnds ? PENDING_END_REFUSAL : undefined) ??
+      whyScopeRejected(world, scope, options.megabytes);
     if (refusal !== undefined) {
       options.onRefusal?.(refusal);
       return run.fail({

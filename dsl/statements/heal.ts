@@ -1,9 +1,14 @@
-import { faults, FUTURE_NODES } from '../../sim/index.ts';
+import { endpointNames, faults, FUTURE_NODES, type Link, directionsOf } from '../../sim/index.ts';
 import { unmatchedSelectorProblem } from '../scope/each-node.ts';
+import { coveredLinks, eachLink } from '../scope/links.ts';
 import { faultTargetsOfEach } from '../scope/scope.ts';
-import { list, optionalList, linkEndOperand, statement } from './building-blocks.ts';
+import { link, list, optionalList, linkEndOperand, statement } from './building-blocks.ts';
 import { undoCuts, linksAround } from '../actions/changes.ts';
 import { rejectWithChoices } from '../syntax/wording.ts';
+
+const RESTORE = 'heal/restore/reconnect/connect/uncut/unblock [link~] [between]';
+const NOTATION =
+  'a link is healed with `heal`, and written `->` for one way and `<->` for both ways';
 
 export const heal = statement({
   family: 'network',
@@ -18,11 +23,6 @@ export const heal = statement({
       'heal',
     'heal/reconnect/unisolate/rejoin NODES [to/with OTHERS] | NODES reconnect~ | connect NODE':
       'heal NODES NODE',
-    'heal/restore/reconnect/connect/uncut/unblock [link~] [between] NODE [->/<->/-/to/and] NODE2':
-      rejectWithChoices('`heal` restores all links of a node, and not single ones', {
-        'heal NODE2': '',
-        heal: 'for the whole network',
-      }),
   },
   changes: ({ nodes }, run) => {
     const ends = faultTargetsOfEach(nodes, run).flat();
@@ -38,5 +38,33 @@ export const heal = statement({
     const ends = faultTargetsOfEach(nodes, run).flat();
     faults.heal(run.world, nodes.length === 0 ? null : ends);
     return unmatchedSelectorProblem(nodes, run);
+  },
+});
+
+export const healLink = statement({
+  family: 'network',
+  syntax: ['heal', { link }],
+  help: 'Restores a link one way or both ways. Other cuts stay.',
+  example: 'heal 0 -> 1',
+  also: {
+    'heal END -> END2': 'heal END -> END2',
+    'heal END <-> END2': 'heal END <-> END2',
+    [`${RESTORE} NODE -> NODE2`]: rejectWithChoices(NOTATION, { 'heal NODE -> NODE2': '' }),
+    [`${RESTORE} NODE [<->/-/to/and] NODE2`]: rejectWithChoices(NOTATION, {
+      'heal NODE <-> NODE2': 'for both ways',
+      'heal NODE -> NODE2': 'for one',
+    }),
+  },
+  changes: ({ link }, run) => undoCuts(coveredLinks(link, run), run),
+  effect: 'no-fault',
+  act: ({ link }, run) => {
+    const ends = faultTargetsOfEach([link.from, link.to], run);
+    const links: Link[] = [];
+    const problem = eachLink(link, run, (one) => links.push(...directionsOf(one)), ends);
+    if (problem !== undefined) return problem;
+    const [from, to] = ends.map((side) =>
+      endpointNames(side.filter((end) => end !== FUTURE_NODES)),
+    );
+    return faults.healLinks(run.world, links, `the link ${from} ${link.way} ${to} is whole again`);
   },
 });

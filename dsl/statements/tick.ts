@@ -1,6 +1,7 @@
 import { noMatchProblem } from '../scope/each-node.ts';
 import { nodesOf, numberOf, ticksOf } from '../scope/scope.ts';
-import { untilTick, untilTrue } from '../actions/waits.ts';
+import { untilRequired } from '../actions/required-wait.ts';
+import { untilTick } from '../actions/waits.ts';
 import { condition, count, node, optional, statement, time, within } from './building-blocks.ts';
 import { rejectWithChoices } from '../syntax/wording.ts';
 
@@ -64,7 +65,7 @@ export const tickUntil = statement({
     }),
   },
   isBetweenEvents: false,
-  act: ({ condition, within }, run) => run.wait(untilTrue(condition, within, run)),
+  act: ({ condition, within }, run) => run.wait(untilRequired(condition, within, run)),
 });
 
 export const tickNode = statement({

@@ -1,6 +1,7 @@
 import { faults, isReported, mayVote, type SimulatedHost, type World } from '../../sim/index.ts';
 import { eachNode } from '../scope/each-node.ts';
 import { requireElection } from '../actions/founder.ts';
+import { stickinessProbes } from '../probes/effects/on-campaigns.ts';
 import type { Problem } from '../results/result.ts';
 import { nodesOf, type Scope } from '../scope/scope.ts';
 import type { Operand } from '../syntax/ast.ts';
@@ -22,7 +23,7 @@ export const timeOut = statement({
       'time out NODES',
   },
   isBetweenEvents: false,
-  effect: 'at-once',
+  effect: ({ nodes }, run) => stickinessProbes(nodes, run),
   act: ({ nodes }, run) => expireElectionTimers(nodes, run),
 });
 

@@ -55,7 +55,12 @@ export function usageHint(
 ): string {
   const shown = tokens.length > 1 ? nearestForms(forms, tokens, isUnfinished) : [];
   const chosen = shown.length > 0 && shown.length < 4 ? shown : forms.flatMap(formsForHelp);
-  if (chosen.every((form) => form.includes('CONDITION') && !form.includes(':')))
+  // In `never one leader for ever`, the condition is not what is wrong.
+  const lacksTicks =
+    chosen.every((form) => form.endsWith('CONDITION for N')) &&
+    tokens.slice(-2).some(({ image }) => /^for$/i.test(image)) &&
+    !/^\d/.test(tokens[tokens.length - 1].image);
+  if (!lacksTicks && chosen.every((form) => form.includes('CONDITION') && !form.includes(':')))
     return `${CONDITION_HINT} ${conditionExamplesFor(tokens)}`;
   const all = chosen.map((form) => `\`${form}\``);
   return `write it like ${[all.slice(0, -1).join(', '), ...all.slice(-1)].filter(Boolean).join(' or ')}`;
@@ -70,6 +75,7 @@ export function isConditionHint(hint: string): boolean {
 
 /** Example conditions for hints, each with a pattern for the invalid lines that it suits. */
 const CONDITION_EXAMPLES: readonly (readonly [RegExp, string])[] = [
+  [/\bevent\b/i, '`event elected on 1` or `event vote-refused on 1 to 2 because log-behind`'],
   [/\bclient\b/i, '`client 1 is answered`, `client 1 is waiting` or `client 1 got not-leader`'],
   [/\bhears?\b/i, '`leader hears a quorum` or `leader hears no quorum`'],
   [/->|\blink\b/i, '`0 -> 1 is cut` or `0 <-> 1 was not cut`'],

@@ -8,7 +8,7 @@ import type { Action } from '../syntax/ast.ts';
 /** A linked list, newest first, which copies of a run share. */
 export interface PassedAssertion {
   readonly place: StatementContext;
-  /** When it held. Infinite for a watch, which holds to the end. */
+  /** When it held. For a watch, that is its last tick, or infinite if it holds to the end. */
   readonly tick: number;
   /** If it is about a client: the number of each client's newest request at that time. */
   readonly sequences: ReadonlyMap<number, number> | undefined;
@@ -21,7 +21,7 @@ export function withAssertion(
   world: World,
 ): PassedAssertion {
   const { action } = place.statement;
-  if (isWatch(action)) return { place, tick: Infinity, sequences: undefined, before };
+  if (isEndlessWatch(action)) return { place, tick: Infinity, sequences: undefined, before };
   const isOfClient =
     'condition' in action && predicatesOf(action.condition).some(({ kind }) => kind === 'client');
   const sequences = isOfClient
@@ -39,6 +39,10 @@ export function assertionsUpTo(last: PassedAssertion | null): readonly PassedAss
 
 export function isWatch({ kind }: Action): boolean {
   return kind === 'always' || kind === 'never';
+}
+
+export function isEndlessWatch(action: Action): boolean {
+  return (action.kind === 'always' || action.kind === 'never') && action.end === null;
 }
 
 /** Statements that let no tick pass, but let the nodes act. */

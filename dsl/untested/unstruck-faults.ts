@@ -1,7 +1,7 @@
 // What to change if a fault that waits for its moment has never struck.
 
 import { reasonText, whyNoSnapshot } from '../../sim/index.ts';
-import { eventCounts } from '../conditions/event.ts';
+import { eventCounts } from '../conditions/event-counts.ts';
 import { EXPLAINED_NODES_MAX } from '../conditions/paths.ts';
 import { nodesOf, type Scope } from '../scope/scope.ts';
 import type { Action } from '../syntax/ast.ts';

@@ -12,6 +12,7 @@ import { hasKeepComment, noteAt, type StatementRemark } from '../results/note.ts
 import type { Remark, UntestedLine } from '../results/result.ts';
 import {
   assertionsUpTo,
+  isEndlessWatch,
   isWatch,
   letsNodesAct,
   type PassedAssertion,
@@ -41,6 +42,8 @@ export class UntestedLines {
   private readonly missed: Map<Statement, StatementRemark>;
   /** The watches that nothing has followed yet, each with the tick of its first execution. */
   private readonly watches: Map<Statement, { place: StatementContext; tick: number | null }>;
+  /** The watches whose `until` has ended each execution before anything had followed it. */
+  private readonly endedAtOnce: Map<Statement, StatementContext>;
   private found: readonly UntestedLine[] = [];
 
   constructor(state: RunState, copied?: UntestedLines) {
@@ -50,6 +53,7 @@ export class UntestedLines {
     this.hasRun = new Set(copied?.hasRun);
     this.missed = new Map(copied?.missed);
     this.watches = new Map(copied?.watches);
+    this.endedAtOnce = new Map(copied?.endedAtOnce);
     if (copied === undefined) return;
     this.assertions = copied.assertions;
     this.lost = copied.lost;
@@ -75,7 +79,17 @@ export class UntestedLines {
     // The rest of its tick follows a watch that begins between two events.
     const tick = place.isInside === true ? null : this.state.world.now;
     if (!this.watches.has(statement)) this.watches.set(statement, { place, tick });
+    this.endedAtOnce.delete(statement);
+    if (isEndlessWatch(action)) this.passed(place);
+  }
+
+  /** Call this when a watch has reached its `for` or `until`. */
+  ended(place: StatementContext): void {
     this.passed(place);
+    const { statement } = place;
+    if (this.watches.get(statement)?.tick !== this.state.world.now) return;
+    this.watches.delete(statement);
+    this.endedAtOnce.set(statement, place);
   }
 
   /** Call this when a check, a wait or a read with `expecting` has passed. */
@@ -172,9 +186,18 @@ export class UntestedLines {
       message: 'watches nothing: neither a tick nor a `settle` follows it',
       hint: `move it above the lines that it should watch, or end the test with \`tick 3 timeouts\`, or ${KEEP}`,
     } as const;
-    return [...this.watches.values()]
-      .filter(({ tick }) => tick === this.state.world.now)
-      .map(({ place }) => ({ place, remark }));
+    const ofEnd = {
+      kind: 'cannot-fail',
+      message: 'watches nothing: the condition after `until` held before any tick or `settle`',
+      hint: `correct that condition, or move the line up, or ${KEEP}`,
+    } as const;
+    const unfollowed = [...this.watches.values()].filter(
+      ({ tick }) => tick === this.state.world.now,
+    );
+    return [
+      ...unfollowed.map(({ place }) => ({ place, remark })),
+      ...this.endedAtOnce.values().map((place) => ({ place, remark: ofEnd })),
+    ];
   }
 
   private neverRun(): readonly StatementRemark[] {

@@ -85,6 +85,12 @@ export function heal(world: World, endpoints: readonly Endpoint[] | null = null)
   world.noteFault(WORLD, code, `${text} are whole again`);
 }
 
+/** Heals these directions of links, and leaves all others as they are. `text` is for the trace. */
+export function healLinks(world: World, links: readonly Link[], text: string): void {
+  for (const { from, to } of links) world.network.mendLink(from, to, world.now);
+  noteEndOfCut(world, text);
+}
+
 /** Whether no link between two existing nodes is cut. */
 function hasNoCutBetweenNodes({ network }: World): boolean {
   return network.cutLinks().filter(isLinkBetweenNodes).every(involvesFutureNodes);
@@ -94,7 +100,7 @@ function isLinkBetweenNodes({ from, to }: Link): boolean {
   return !isClient(from) && !isClient(to);
 }
 
-/** Notes that a timed cut has ended. The code names the groups that other cuts still separate, for diagrams. */
+/** Notes that some cuts have ended. The code names the groups that other cuts still separate, for diagrams. */
 export function noteEndOfCut(world: World, text: string): void {
   const { network, nodes } = world;
   const rest = new Set(nodes.filter(({ life }) => life.condition !== 'absent').map(({ id }) => id));

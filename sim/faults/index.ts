@@ -3,7 +3,7 @@
 
 export { clearFaults } from './clear-faults.ts';
 export { setClockRate, stopClock } from './clocks.ts';
-export { cut, heal, isolate, noteEndOfCut, partition } from './cuts.ts';
+export { cut, heal, healLinks, isolate, noteEndOfCut, partition } from './cuts.ts';
 export { addDetour } from './detours.ts';
 export {
   acceptLoss,

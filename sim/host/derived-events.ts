@@ -36,5 +36,8 @@ function isReported({ out }: HostWorld, kind: NodeEventKind): boolean {
 function derive(world: HostWorld, host: SimulatedHost, kind: NodeEventKind): void {
   if (isReported(world, kind)) return;
   host.events.countDerived(kind);
+  // The built-in Raft reports every other reason to step down.
+  if (kind === 'stepped-down')
+    host.events.countDetails(kind, NOBODY, [world.raft.library ? 'unknown' : 'higher-term']);
   world.hooks.onEvent?.({ kind, node: host.id, peer: NOBODY, isDerived: true });
 }

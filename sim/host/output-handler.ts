@@ -22,7 +22,7 @@ import type { PendingWrite } from '../node/disk.ts';
 import { failsSlowly, keepWritesFailing } from './failing-disk.ts';
 import { failShippedWrite, isOfShippedHost, reportShippedError } from './shipped/lifecycle.ts';
 import { dutiesAfterOutput, dutiesBeforeWriteConfirmation } from './host-duties.ts';
-import { countEvent, noteTruncation } from './node-events.ts';
+import { countCoreEvent, countEvent, noteTruncation } from './node-events.ts';
 import { handleLibraryNotices } from './notices.ts';
 import {
   answerApplied,
@@ -254,7 +254,7 @@ export function carryOutOutput(world: HostWorld, host: SimulatedHost, core: Node
   for (let offset = 0; offset < out.events.count; offset++) {
     const event = out.events.items[offset];
     host.diagnostics.noteEvent(host.core, event, world.now);
-    countEvent(world, host, event.kind);
+    countCoreEvent(world, host, event);
     for (const listener of world.on.coreEvent) listener.coreEvent(host, event);
   }
   out.clear();

@@ -40,6 +40,10 @@ const recovers: Meaning = {
   result: /recovery of n0, n1 and n2 alone/,
 };
 const crashAt50 = passes('tick 9; _; tick to 49; check 3 nodes; tick; check 0.state is down');
+const watchesFor5: Meaning = {
+  scenario: '_; tick 5; crash 0',
+  counterexample: 'at tick 4: crash 0 for 1; _',
+};
 const bothWays = causes('check 0 <-> 1 is cut');
 const oneWay = causes('check 0 -> 1 is cut and 1 -> 0 is not cut');
 /** The last fault sequence of a random run may go on beyond its length. */
@@ -124,13 +128,19 @@ const ROWS: readonly (readonly [wrong: string | readonly string[], ...meanings: 
     holds(`${NEW}; campaign 2; settle; isolate 2`, 'tick'),
   ],
   ['eventually one leader within 50 ticks', holds('crash all for 10', 'crash all for 50')],
+  [['always one leader within 5', 'never 0.state is down within 5'], watchesFor5],
   [
-    ['always one leader within 5', 'never 0.state is down within 5'],
-    holds('tick', 'at tick 3: crash 0 for 1'),
+    'always one leader for 5 until no leader',
+    { scenario: 'at tick 9: crash 0; _; show state', counterexample: 'at tick 3: crash 1; _' },
+    watchesFor5,
+  ],
+  [
+    'check event vote-refused on 1 because log-behnd',
+    holds(`${LOGS}; campaign 0; settle`, 'campaign 2; settle'),
   ],
   [
     'check one leader for 20',
-    holds('tick', 'at tick 20: crash 0'),
+    holds('tick', 'at tick 19: crash 0'),
     holds('tick', 'at tick 20: crash 0'),
   ],
   [['tick 5 ticks', 'tik 5'], waits(5)],

@@ -29,7 +29,7 @@ test.each([
   ['remove 1 should be rejected', 'add 3', 'tick'],
   ['expect error: remove 1', 'add 3', 'tick'],
   ['add 3 fails with no-change', 'add 3; tick 20', LEARNER],
-  ['never followers.lastIndex > 1 for 9 ticks', 'tick', 'isolate 2; client a'],
+  ['never followers.lastIndex > 1 within 9 ticks', 'tick', 'isolate 2; client a'],
   ['check event snapshot-received on 2', INSTALLED, `${WRITTEN}; snapshot 2`],
 ])(
   'the fix suggested for `%s` passes where the claim is true, and fails where it is false',

@@ -8,6 +8,7 @@ import type {
   DiskVerdict,
   ProposalOutcome,
   ReadStart,
+  StepDownReason,
   TransferOutcome,
   VoteRefusal,
 } from '../../core/index.ts';
@@ -271,12 +272,19 @@ export const NODE_REFUSALS: Glossary<ReasonOf<AttachOutcome | DiskVerdict>> = {
   'is-a-member': 'for `attach`, until its removal is committed',
 };
 
-/** Why nodes reject each other's requests. That is part of the protocol. */
-export const PEER_REFUSALS: Glossary<Exclude<VoteRefusal | AppendRefusal, 'none' | 'unknown'>> = {
-  'stale-term': '',
-  'hears-leader': 'leader stickiness',
+/** Why nodes reject each other's requests, and why a leader steps down. */
+export const REASONS: Glossary<
+  Exclude<VoteRefusal | AppendRefusal | StepDownReason, 'none' | 'unknown'> | 'higher-term'
+> = {
+  'stale-term': 'the request is of an earlier term',
+  'hears-leader': 'leader stickiness, or the promise of a lease',
   voted: 'already voted for another candidate',
   'log-behind': 'the candidate’s log is not up to date',
   'log-mismatch': 'no matching entry at prevLogIndex',
-  'checksum-mismatch': '',
+  'checksum-mismatch': 'an entry does not fit its checksum',
+  'higher-term': 'it saw a higher term',
+  'lost-quorum': 'check-quorum found no majority',
+  'stalled-disk': 'its own write did not complete',
+  requested: 'it obeyed `step down`',
+  removed: 'it is no longer a voter',
 };

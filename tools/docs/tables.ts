@@ -4,6 +4,7 @@
 import { readFileSync } from 'node:fs';
 import { format, resolveConfig } from 'prettier';
 import { runCommandLine } from '../../apps/cli/program.ts';
+import { EVENT_PEERS, EVENT_REASONS, PROVABLE_REASONS } from '../../dsl/words/event-details.ts';
 import { NODE_PROPERTIES, type Property, WORLD_PROPERTIES } from '../../dsl/words/properties.ts';
 import {
   commands,
@@ -85,10 +86,15 @@ const TABLES: Readonly<Record<string, () => string>> = {
   states: () => inline(glossary.STATES),
   events: () =>
     table(
-      ['event', 'meaning', 'change of state'],
+      ['event', 'meaning', 'change of state', 'peer'],
       (Object.keys(glossary.EVENTS) as (keyof typeof glossary.EVENTS)[]).map((name) => {
         const change = glossary.EVENT_STATES[name]?.changes[0];
-        return [code(name), glossary.EVENTS[name], change ? `${code(change[0])} ${change[1]}` : ''];
+        return [
+          code(name),
+          glossary.EVENTS[name],
+          change ? `${code(change[0])} ${change[1]}` : '',
+          EVENT_PEERS.get(name) ?? '',
+        ];
       }),
     ),
   messages: () => inline(glossary.MESSAGES),
@@ -108,7 +114,18 @@ const TABLES: Readonly<Record<string, () => string>> = {
       ]),
     ),
   'node refusals': () => inline(glossary.NODE_REFUSALS),
-  'peer refusals': () => inline(glossary.PEER_REFUSALS),
+  reasons: () =>
+    table(
+      ['event', 'reason', 'meaning', 'on a library'],
+      [...EVENT_REASONS].flatMap(([event, reasons]) =>
+        reasons.map((reason, at) => [
+          at === 0 ? code(event) : '',
+          code(reason),
+          glossary.REASONS[reason as keyof typeof glossary.REASONS],
+          PROVABLE_REASONS.includes(reason) ? 'if its state proves it' : 'never known',
+        ]),
+      ),
+    ),
   profiles: () => inline(glossary.PROFILES),
   faults: () =>
     table(

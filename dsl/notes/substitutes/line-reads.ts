@@ -4,6 +4,7 @@ import { nodeProperty } from '../../words/properties.ts';
 import { isMarkedPath, isClusterWidePath } from '../../conditions/readings.ts';
 import type { Action, Operand, Path, ShowTarget } from '../../syntax/ast.ts';
 import type { Condition, Predicate } from '../../conditions/condition.ts';
+import { conditionsOf } from '../../conditions/watch-end.ts';
 import { reachableStatements, syntaxNodesOf } from '../../syntax/each-statement.ts';
 import type { TestCase } from '../../syntax/test-case.ts';
 import {
@@ -26,7 +27,10 @@ const PROPERTIES_BY_SHOW_KIND: Partial<Record<ShowTarget['kind'], readonly strin
 };
 
 export function readsOf(action: Action, test: TestCase): readonly NodeValueRead[] {
-  if ('condition' in action) return readsOfCondition(action.condition, action.kind !== 'never');
+  if ('condition' in action)
+    return conditionsOf(action).flatMap((condition) =>
+      readsOfCondition(condition, action.kind !== 'never' || condition !== action.condition),
+    );
   switch (action.kind) {
     case 'let':
       return pathsIn(action).flatMap((path) => readsOfStoredValue(propertyOf(path), path.selector));

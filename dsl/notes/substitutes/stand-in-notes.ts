@@ -120,8 +120,9 @@ export class StandInNotes {
     return noteIfCommitCorrectionMatters(
       scope.world,
       () =>
-        ([...traitsOf({ kind: 'always', condition }).nodes] as Operand[]).every(exists) &&
-        holds(condition, scope, asker),
+        ([...traitsOf({ kind: 'always', condition, end: null }).nodes] as Operand[]).every(
+          exists,
+        ) && holds(condition, scope, asker),
     );
   }
 }

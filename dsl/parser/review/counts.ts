@@ -2,7 +2,6 @@
 // group or several.
 
 import type { PossibleMeanings, PhraseInContext, AmbiguityRule } from './ambiguity-rule.ts';
-import { healingOneLink } from './cut-links.ts';
 
 const numbersIn = (text: string): number[] => (text.match(/\d+/g) ?? []).map(Number);
 const mayBeNodeId = (number: string, { context }: PhraseInContext): boolean =>
@@ -188,15 +187,33 @@ export const NUMBER_AMBIGUITY_RULES: readonly AmbiguityRule[] = [
   [
     'STATEMENT',
     /^(?:heal|reconnect|rejoin) (?:nodes? )?\S+ and (?:node )?\S+$/,
-    ({ standard, above, context, withPhrase }) => {
+    ({ standard, withPhrase }) => {
       if (!/^heal \S+ \S+$/.test(standard)) return false;
-      const ends = standard.split(' ').slice(1).map(Number);
-      const lines = healingOneLink(ends, above(), context.nodes);
+      const [, one, other] = standard.split(' ');
       return {
-        because: 'this can mean one link, but `heal` restores all links of a node',
+        because: 'this can mean one link, or all links of both nodes',
         parsedRemark: 'for all links of both',
-        others: lines === undefined ? {} : { [withPhrase(lines)]: 'for that link' },
+        others: { [withPhrase(`heal ${one} <-> ${other}`)]: 'for that link' },
       };
+    },
+  ],
+  [
+    'USUAL',
+    /\bfor (\d+)$/,
+    ({ standard, context }, number) => {
+      const [, before, comparison] =
+        /^(.*\b(?:always|never) (?:.*[ (])?)(stateMachine\.\S+ is (?:not )?(?:"[^"]*"|\S+)) for \d+$/.exec(
+          standard,
+        ) ?? [];
+      return (
+        comparison !== undefined &&
+        Number(number) < context.nodes && {
+          because: 'a number here can be a node or a number of ticks',
+          parsedRemark: 'for ticks',
+          parsedLine: `${standard} ticks`,
+          others: { [`${before}${number}.${comparison}`]: 'for that node' },
+        }
+      );
     },
   ],
   [

@@ -156,7 +156,12 @@ export const DROPPED_WORD_RULES: readonly AmbiguityRule[] = [
           parsedRemark: 'for any of them',
           others: {
             [nodes === ''
-              ? `always not (${suspect.condition})`
+              ? suspect.withStatement(
+                  suspect.step.standard.replace(
+                    `never ${suspect.condition}`,
+                    () => `always not (${suspect.condition})`,
+                  ),
+                )
               : suspect.withPhrase(`(${each.join(' and ')})`)]: 'for all at once',
           },
         }

@@ -94,13 +94,15 @@ function eventOnSetAmbiguity(
   ...uses: PhraseInContext['conditionUse'][]
 ): PossibleMeanings | false {
   const { standard, conditionUse, condition } = suspect;
-  const [, event, set] = /^(event \S+) on \{(\S+(?: \S+)+)\}$/.exec(standard) ?? [];
+  const [, event, set, details] =
+    /^(event \S+) on \{([^\s}]+(?: [^\s}]+)+)\}((?: to \S+)?(?: because \S+)?)$/.exec(standard) ??
+    [];
   if (event === undefined || !uses.includes(conditionUse)) return false;
   if (condition.includes(`not ${standard}`)) return false;
   const joined = (word: string): string =>
     set
       .split(' ')
-      .map((node) => `${event} on ${node}`)
+      .map((node) => `${event} on ${node}${details}`)
       .join(` ${word} `);
   return {
     because: 'it is open whether the event must happen on each of these nodes',
@@ -112,7 +114,8 @@ function eventOnSetAmbiguity(
 
 /** Flags `event stepped-down on leader`: after the event, `leader` no longer selects that node. */
 function roleEndingEventAmbiguity(suspect: PhraseInContext): PossibleMeanings | false {
-  const [, event, role] = /^(event \S+) on (\w+)$/.exec(suspect.standard) ?? [];
+  const [, event, role, reason] =
+    /^(event \S+) on (\w+)((?: because \S+)?)$/.exec(suspect.standard) ?? [];
   const ends =
     role === 'leader' ? /stepped-down|node-crashed/ : /elected|campaign-started|node-crashed/;
   if (
@@ -124,10 +127,10 @@ function roleEndingEventAmbiguity(suspect: PhraseInContext): PossibleMeanings | 
   return {
     because: `this event ends the role, so \`${role}\` no longer names that node afterwards`,
     parsedRemark: 'for any node',
-    parsedLine: suspect.withPhrase(event),
-    literalLine: suspect.withPhrase(`${event} on {${role}}`),
+    parsedLine: suspect.withPhrase(`${event}${reason}`),
+    literalLine: suspect.withPhrase(`${event} on {${role}}${reason}`),
     others: {
-      [`let $watched = ${role}\n${suspect.withPhrase(`${event} on $watched`)}`]:
+      [`let $watched = ${role}\n${suspect.withPhrase(`${event} on $watched${reason}`)}`]:
         'for the role at this line',
     },
   };

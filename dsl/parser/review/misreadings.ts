@@ -20,7 +20,8 @@ function unchangedLeaderAmbiguity(suspect: PhraseInContext): PossibleMeanings {
   const { conditionUse, words, standard } = suspect;
   const isOfChange = words.includes('change');
   const change = isOfChange ? 'no leader or event elected' : 'event elected';
-  const wait = conditionUse === 'during' ? `\ntick ${standard.split(' ')[1]}` : '';
+  const [, ticks] = standard.split(' ');
+  const wait = conditionUse === 'during' ? ` for ${ticks}\ntick ${ticks}` : '';
   const meant = isOfChange ? 'if the leader must not even step down' : 'to forbid any election';
   return {
     because: 'this misses a leader that is deposed and elected again, or that has no successor',
@@ -280,15 +281,18 @@ export const MISLEADING_WORDING_RULES: readonly AmbiguityRule[] = [
   [
     'STEP',
     /\b(?:for|during)\b/,
-    (suspect) =>
-      suspect.conditionUse === 'during' && {
-        because: 'this looks only at the end of each tick, and misses what happens in between',
-        parsedRemark: 'for the ends of the ticks',
-        others: {
-          [suspect.withPhrase(
-            `always ${suspect.condition}\ntick ${suspect.standard.split(' ')[1]}`,
-          )]: 'for every event until the test ends',
-        },
-      },
+    (suspect) => {
+      const [, ticks] = suspect.standard.split(' ');
+      return (
+        suspect.conditionUse === 'during' && {
+          because: 'this looks only at the end of each tick, and misses what happens in between',
+          parsedRemark: 'for the ends of the ticks',
+          others: {
+            [suspect.withPhrase(`always ${suspect.condition} for ${ticks}\ntick ${ticks}`)]:
+              'for every event',
+          },
+        }
+      );
+    },
   ],
 ];

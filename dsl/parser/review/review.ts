@@ -3,6 +3,7 @@
 
 import type { IToken } from 'chevrotain';
 import { predicatesOf } from '../../conditions/condition.ts';
+import { conditionsOf, splitAtWatchEnd } from '../../conditions/watch-end.ts';
 import { firstWords } from '../../kinds/kinds.ts';
 import type { Statement } from '../../syntax/ast.ts';
 import { reachableStatements } from '../../syntax/each-statement.ts';
@@ -170,11 +171,13 @@ function predicatePhrasesOf(
 ): MatchedPhrase[] {
   const offset = tokens[0].startColumn ?? 1;
   return reachableStatements(statements)
-    .flatMap(({ action }) => ('condition' in action ? predicatesOf(action.condition) : []))
+    .flatMap(({ action }) => conditionsOf(action).flatMap(predicatesOf))
     .map((condition) => {
       const { span } = condition;
       const words = textOfWords(wordsOf(text.slice(span.column - offset, span.endColumn - offset)));
-      const [standard] = printStatements([{ span, action: { kind: 'always', condition } }]);
+      const [standard] = printStatements([
+        { span, action: { kind: 'always', condition, end: null } },
+      ]);
       return { phrase: 'TERM', words, standard: standard.slice('always '.length), step };
     });
 }
@@ -188,6 +191,22 @@ const CONDITION_USE_PATTERNS = [
   ['never', /(?:^|: )never (.*)/],
 ] as const;
 
+/** The condition of a phrase's statement, and how it is used. That after a watch's `until` is used like a `when`. */
+function conditionAround({
+  step,
+  standard,
+}: MatchedPhrase): Pick<PhraseInContext, 'conditionUse' | 'condition'> {
+  const [conditionUse, form] =
+    CONDITION_USE_PATTERNS.find(([, form]) => form.test(step.standard)) ?? [];
+  const condition = form?.exec(step.standard)?.[1] ?? '';
+  if (conditionUse !== 'always' && conditionUse !== 'never') return { conditionUse, condition };
+  const { watched, end } = splitAtWatchEnd(condition);
+  const awaited = end.startsWith(' until ') ? end.slice(' until '.length) : '';
+  return awaited.includes(standard) && !watched.includes(standard)
+    ? { conditionUse: 'when', condition: awaited }
+    : { conditionUse, condition: watched };
+}
+
 function phraseInContext(
   found: MatchedPhrase,
   line: TranslatedWords,
@@ -196,8 +215,7 @@ function phraseInContext(
 ): PhraseInContext {
   const { step, standard } = found;
   const { reading, tokens } = reviewed;
-  const [conditionUse, form] =
-    CONDITION_USE_PATTERNS.find(([, form]) => form.test(step.standard)) ?? [];
+  const { conditionUse, condition } = conditionAround(found);
   const withStatement = (text: string): string => line.standard.replace(step.standard, () => text);
   return {
     // V8 is many times slower if a literal with further fields begins with a spread.
@@ -205,7 +223,7 @@ function phraseInContext(
     ...reviewed,
     ...found,
     conditionUse,
-    condition: form?.exec(step.standard)?.[1] ?? '',
+    condition,
     moved: reading?.moved,
     isStandardForm: reading === undefined,
     lineNumber: tokens[0].startLine ?? 1,

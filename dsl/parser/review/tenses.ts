@@ -182,7 +182,7 @@ export const TENSE_AMBIGUITY_RULES: readonly AmbiguityRule[] = [
         because: 'this can mean at some moment, or for the whole time',
         parsedRemark: 'for some moment',
         others: {
-          [`${suspect.standard.replace(/\n?eventually .*/, '\n').trimStart()}repeat ${ticks ?? 100} times\ntick\ncheck ${suspect.condition}\nend`]:
+          [`${suspect.standard.replace(/\n?eventually .*/, '\n').trimStart()}always ${suspect.condition} for ${ticks ?? 100}\ntick ${ticks ?? 100}`]:
             'for the whole time',
         },
       },

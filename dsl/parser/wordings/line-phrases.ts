@@ -3,6 +3,7 @@
 // steps.
 
 import { predicateKinds } from '../../conditions/condition.ts';
+import { splitAtWatchEnd } from '../../conditions/watch-end.ts';
 import { statementKinds } from '../../kinds/kinds.ts';
 import {
   type LineToMatch,
@@ -20,7 +21,7 @@ import {
 
 /** Words and punctuation that can follow a complete predicate or statement. */
 const PHRASE_BOUNDARY =
-  /^(?:and|or|but|then|within|for|after|at|in|every|when(?:ever)?|do|now|[^\w"$]+)$/;
+  /^(?:and|or|but|then|within|for|until|after|at|in|every|when(?:ever)?|do|now|[^\w"$]+)$/;
 
 /** Makes a matcher for a stretch of a line that is already in standard form, while the rest may not be. */
 function standardFormMatcher(
@@ -35,7 +36,8 @@ function standardFormMatcher(
 }
 
 function standardPredicate(text: string, line: LineToMatch): string | undefined {
-  return line.standard(`always ${text}`)?.slice('always '.length);
+  const standard = line.standard(`always ${text}`)?.slice('always '.length);
+  return standard !== undefined && splitAtWatchEnd(standard).end === '' ? standard : undefined;
 }
 
 const standardStatement = (text: string, line: LineToMatch): string | undefined =>
@@ -128,7 +130,7 @@ export const LINE_PHRASES: PhraseDeclarations = {
         'STATEMENT whenever CONDITION': 'whenever CONDITION: STATEMENT',
         'STATEMENT FOR ON': 'STATEMENT ON FOR',
         'STATEMENT for TIME': rejectAsInexpressible(
-          'only a fault that can be undone takes `for`',
+          'only a fault that can be undone, `always` and `never` take `for`',
           'say what happens later on a line of its own, with `after N ticks: STATEMENT`',
           'STATEMENT',
         ),

@@ -92,6 +92,7 @@ function plainerActions(action: Action): readonly Action[] {
   if (kind === 'after' || kind === 'atTick') return [action.statement.action];
   if (kind === 'wipe' || kind === 'shutDown')
     return [{ duration: null, ...action, kind: 'crash', how: null, kept: null }];
+  if (kind === 'healLink') return [{ kind: 'heal', nodes: [] }];
   if (kind === 'keepBusy') return [{ ...action, clients: numberOperand(1) }];
   if (kind === 'partition') {
     const { groups, duration } = action;

@@ -2,16 +2,24 @@
 // rejection, because a node with blocking storage responds only after its write.
 
 import {
+  type AppendRequest,
+  type CoreEvent,
   type Message,
   type Node,
   NOBODY,
   type Output,
   type VoteRefusal,
 } from '../../../core/index.ts';
+import { withPossibleReasons } from '../../index.ts';
 import type { MirroredNode } from './mirror.ts';
 
 /** Some requests are never answered, so only the last ones are remembered. */
 const UNANSWERED_MAX = 16;
+
+type AnyVoteRequest = Extract<Message, { lastLogIndex: number }>;
+
+const UNNAMED_REASON = 'a reason of its own';
+const VOTE_REFUSALS: readonly VoteRefusal[] = ['stale-term', 'hears-leader', 'voted', 'log-behind'];
 
 const RESPONSE_TO = new Map<Message['kind'], Message['kind']>([
   ['pre-vote-request', 'pre-vote-response'],
@@ -89,13 +97,20 @@ function noteRefusal(
     if (response?.kind !== 'append-response' || response.success) return;
     const { from: leader, term } = request;
     const reason = term < response.term ? 'stale-term' : 'log-mismatch';
-    out.events.push({ kind: 'append-refused', leader, reason, index: response.rejectedIndex });
+    const event: CoreEvent = {
+      kind: 'append-refused',
+      leader,
+      reason,
+      index: response.rejectedIndex,
+    };
+    const isCertain = reason === 'stale-term' || lacksPreviousEntry(node, request);
+    out.events.push(withPossibleReasons(event, isCertain ? [reason] : [reason, UNNAMED_REASON]));
   } else if (request.kind === 'vote-request' || request.kind === 'pre-vote-request') {
     if (response !== undefined && 'granted' in response && response.granted) return;
     const { from: candidate, term, lastLogIndex, lastLogTerm } = request;
     // The state of a later term says nothing about why the node rejected the request.
     const hasMovedOn = response?.kind === 'vote-response' && response.term < node.currentTerm;
-    out.events.push({
+    const event: CoreEvent = {
       kind: 'vote-refused',
       candidate,
       term,
@@ -103,14 +118,48 @@ function noteRefusal(
       pre: request.kind === 'pre-vote-request',
       lastLogIndex,
       lastLogTerm,
-    });
+    };
+    out.events.push(
+      withPossibleReasons(event, hasMovedOn ? VOTE_REFUSALS : voteReasonsOf(node, request)),
+    );
   }
+}
+
+/** Whether the log fails the consistency check. If it passes, it may have changed since a late rejection. */
+function lacksPreviousEntry({ log }: Node, { prevLogIndex, prevLogTerm }: AppendRequest): boolean {
+  return prevLogIndex >= log.baseIndex && log.termAt(prevLogIndex) !== prevLogTerm;
+}
+
+/**
+ * Every reason that a node in this state may have had to reject a vote. Libraries check them in different
+ * orders, so a candidate that is behind may never have had its log looked at:
+ *   1. n2 misses some entries, and asks n1 for a pre-vote.
+ *   2. n1 still names its leader, and rejects the request.
+ *   3. A library that forgets to compare logs would send the same response.
+ */
+function voteReasonsOf(node: Node, request: AnyVoteRequest): readonly string[] {
+  const { currentTerm, votedFor, leaderId, role, options } = node;
+  const { kind, from, term } = request;
+  const required = reasonOf(node, request);
+  if (required === 'stale-term') return [required];
+  const hasVoted = term === currentTerm && votedFor !== NOBODY && votedFor !== from;
+  // A node that protects a leader stays in its term. After a restart, it may keep the promise of a lease.
+  const mayHearLeader =
+    leaderId !== NOBODY ||
+    role.kind === 'leader' ||
+    (kind === 'vote-request' ? term > currentTerm : options.leaseReads);
+  return [
+    ...(hasVoted ? ['voted'] : []),
+    ...(required === 'log-behind' ? [required] : []),
+    ...(mayHearLeader ? ['hears-leader'] : []),
+    ...(required === 'unknown' ? [UNNAMED_REASON] : []),
+  ];
 }
 
 /** The reason for which Raft requires this vote request to be rejected, or `unknown` if there is none. */
 function reasonOf(
   { currentTerm, votedFor, log }: Node,
-  { kind, from, term, lastLogIndex, lastLogTerm }: Extract<Message, { lastLogIndex: number }>,
+  { kind, from, term, lastLogIndex, lastLogTerm }: AnyVoteRequest,
 ): VoteRefusal {
   if (term < currentTerm) return 'stale-term';
   const isBehind =

@@ -3,8 +3,11 @@
 import { expect, it } from 'vitest';
 import { NEVER_CONFIRMED_TICKS, staleTicks, type Node } from '../../../core/index.ts';
 import { formatSource, runTest } from '../../../dsl/index.ts';
+import { EVENT_PEERS, EVENT_REASONS, PROVABLE_REASONS } from '../../../dsl/words/event-details.ts';
 import { EVENTS } from '../../../dsl/words/vocabulary.ts';
 import { createCluster } from '../../../index.ts';
+import { coreAdapter } from '../../protocol/core-adapter.ts';
+import type { Scope } from '../../../dsl/scope/scope.ts';
 import { sweep } from '../../setup/sweep.ts';
 import { parse } from '../helpers.ts';
 import { drawPredicate } from './drawn-conditions.ts';
@@ -92,12 +95,76 @@ it('counts of events and of nodes agree with the conditions on single nodes', ()
   });
 });
 
+/** The most times that an event has certainly happened. */
+function timesOf(event: string, scope: Scope): number {
+  let times = 0;
+  while (passes(`${event} more than ${times} times`, scope)) times += 1;
+  return times;
+}
+
+it('each event that can have a peer or a reason has exactly one', () => {
+  forEachRun('details', (_, lines, seed) => {
+    const run = start(lines, { seed });
+    finish(run);
+    const sumOf = (name: string, clauses: readonly string[]): number =>
+      clauses.reduce((sum, clause) => sum + timesOf(`event ${name} ${clause}`, run.scope), 0);
+    for (const name of EVENT_PEERS.keys())
+      expect(
+        sumOf(
+          name,
+          NODES.map((node) => `to ${node}`),
+        ),
+        name,
+      ).toBe(sumOf(name, ['']));
+    for (const [name, reasons] of EVENT_REASONS)
+      expect(
+        sumOf(
+          name,
+          reasons.map((reason) => `because ${reason}`),
+        ),
+        name,
+      ).toBe(sumOf(name, ['']));
+  });
+});
+
+it('what is known of the reasons of the built-in Raft behind an adapter is what it says itself', () => {
+  let known = 0;
+  for (const seed of SEEDS.map(String)) {
+    const dice = diceOf(`reasons ${seed}`);
+    const lines = Array.from({ length: 12 }, () => [
+      `isolate ${dice.below(3)}`,
+      `allow error timed-out: client foo`,
+      `tick ${dice.pick([5, 15, 40])}`,
+      'heal',
+      `set all.preVote to ${dice.pick(['on', 'off'])}`,
+      `tick ${dice.pick([1, 5, 30])}`,
+    ]).flat();
+    const [own, adapted] = [
+      start(lines, { seed }),
+      start(lines, { seed, raft: coreAdapter(undefined, seed) }),
+    ];
+    for (const run of [own, adapted]) finish(run);
+    for (const event of ['event vote-requested', 'event append-refused'])
+      expect(timesOf(event, adapted.scope), event).toBe(timesOf(event, own.scope));
+    for (const [name, reasons] of EVENT_REASONS)
+      for (const reason of reasons.filter((one) => PROVABLE_REASONS.includes(one))) {
+        const event = `event ${name} because ${reason}`;
+        const times = timesOf(event, own.scope);
+        expect(passes(`not ${event} happened ${times} times`, adapted.scope), event).toBe(false);
+        if (times > 0 && passes(`${event} happened ${times} times`, adapted.scope)) known += 1;
+      }
+  }
+  expect(known).toBeGreaterThan(SEEDS.length);
+});
+
 it('a line that tests nothing fails a drawn test, wherever it stands', () => {
   const IDLE = [
     'never 0 has committed typo',
     'check no node has stateMachine.typo = 1',
     'check client 9 is not waiting',
     'when 0.term > 999: heal',
+    'never 0.term > 999 until 0.term >= 0',
+    'never 0 has committed typo for 5',
     'at tick 99999: heal',
     'chaos leader dies every 9000..9999 ticks',
     'check 1.term >= 1.term',

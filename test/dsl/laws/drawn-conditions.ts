@@ -2,6 +2,7 @@
 
 import { CONDITION_HELP } from '../../../dsl/conditions/help.ts';
 import { NODE_PROPERTIES, type PropertyValueKind } from '../../../dsl/words/properties.ts';
+import { EVENT_PEERS, EVENT_REASONS } from '../../../dsl/words/event-details.ts';
 import { COUNTED_PLURALS, EVENTS, SELECTOR_WORDS, STATES } from '../../../dsl/words/vocabulary.ts';
 import { type Dice, NODES, testOf } from './drawn-runs.ts';
 
@@ -54,12 +55,16 @@ function aboutSubject({ pick }: Dice, rest: string): DrawnPredicate {
 }
 
 function drawEvent({ pick }: Dice): DrawnPredicate {
-  const event = `event ${pick(EVENTS)} on`;
-  const times = pick(['', '', ' at least twice', ' happened more than 2 times']);
+  const name = pick(pick([EVENTS, [...EVENT_PEERS.keys()], [...EVENT_REASONS.keys()]]));
+  const event = `event ${name} on`;
+  const reasons = (EVENT_REASONS.get(name) ?? []).map((reason) => ` because ${reason}`);
+  const peer = EVENT_PEERS.has(name) ? pick(['', ` to ${pick(NODES)}`]) : '';
+  const count = pick(['', '', ' at least twice', ' happened more than 2 times']);
+  const rest = `${peer}${pick(['', ...reasons])}${count}`;
   const subject = pick(SUBJECTS);
   return {
-    text: `${event} ${subject}${times}`,
-    about: { subject, of: (node) => `${event} ${node}${times}` },
+    text: `${event} ${subject}${rest}`,
+    about: { subject, of: (node) => `${event} ${node}${rest}` },
   };
 }
 
@@ -76,6 +81,7 @@ function draw(dice: Dice): DrawnPredicate {
     () => ({ text: `${bound}${below(4)} ${pick(COUNTED_PLURALS)}${clause}` }),
     () => ({ text: `link ${pick(['0', 'leader'])} -> 1 ${pick(['is', 'is not', 'was'])} cut` }),
     () => ({ text: `event ${pick(EVENTS)}` }),
+    () => drawEvent(dice),
     () => drawEvent(dice),
     () => ({ text: `${bound}${below(4)} nodes have ${comparison(dice).slice(1)}` }),
   ])();

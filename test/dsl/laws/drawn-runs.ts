@@ -46,7 +46,7 @@ function drawLine({ pick, below }: Dice): string {
     `restart crashed`,
     `isolate ${node}`,
     'heal',
-    'heal',
+    `heal ${id} ${id % 2 === 0 ? '->' : '<->'} all`,
     `time out ${id}`,
     `${ALLOW} client ${pick(['foo', 'bar baz', '1 writes x = 1'])}`,
     `${ALLOW} client foo bar`,

@@ -157,6 +157,8 @@ describe.each(IMPLEMENTATIONS)('on %s', (name, connect) => {
         const { verdict, ticks, lineNotes = [] } = finish(run);
         const complain = (what: string) =>
           problems.push(`seed ${seed}: \`${verb} ${text}\` ${what}`);
+        // A library that does not tell a reason gets no verdict from it.
+        if (verdict === 'skipped' && raft && text.includes('because')) continue;
         seen[verdict === 'passed' ? 'passed' : 'failed'] += 1;
         if (verdict !== 'passed') {
           if (!mayFailAt.has(ticks)) complain('fails in another tick than `check`');

@@ -1,7 +1,9 @@
 // Reads every word after every tick of a test, and compares the values with the second definitions.
 
-import { holds } from '../../../dsl/conditions/evaluate.ts';
-import { eventCounts } from '../../../dsl/conditions/event.ts';
+import { holds, snapshotEventCounts } from '../../../dsl/conditions/evaluate.ts';
+import { eventCounts } from '../../../dsl/conditions/event-counts.ts';
+import type { EventCountBaseline } from '../../../dsl/conditions/predicate-kind.ts';
+import { EVENT_PEERS, EVENT_REASONS } from '../../../dsl/words/event-details.ts';
 import { nodeProperty } from '../../../dsl/words/properties.ts';
 import { type NodeValue, readPath } from '../../../dsl/conditions/readings.ts';
 import { type RunOptions, type TestCase, TestRun } from '../../../dsl/index.ts';
@@ -17,14 +19,16 @@ import {
   AWKWARD_STATES,
   clusterValue,
   COUNTS,
+  eventBecause,
   EVENTS,
+  eventTo,
   GROUPS,
   POSSESSIONS,
   PROPERTIES,
   quorumHas,
   UNSET,
 } from './definitions.ts';
-import { TracedCluster, UNTOLD } from './traced-cluster.ts';
+import { TracedCluster, type TracedStep, UNTOLD } from './traced-cluster.ts';
 
 export interface Comparison {
   /** By word, the first moment at which the two definitions differ. */
@@ -80,6 +84,7 @@ export function compareWords(
   const { world } = scope;
   const settings = { ...world.node(0).options };
   const counts = new Map(Object.keys(EVENTS).map((name) => [name, eventCounts(name, world)]));
+  const marks = new Map<string, EventCountBaseline>();
   const first = world.trace?.count ?? 0;
   const ticks: { tick: number; count: number; answers: Answer[] }[] = [];
   world.listen({
@@ -89,6 +94,7 @@ export function compareWords(
         ...groups(scope),
         ...properties(scope),
         ...possessions(scope),
+        ...eventDetails(scope, marks),
         ...events(scope, counts),
       ];
       ticks.push({ tick: world.now, count: world.trace?.count ?? 0, answers });
@@ -210,17 +216,47 @@ function* events({ world }: Scope, counts: Map<string, readonly number[]>): Iter
         asked: `${word} on ${id}`,
         node: id,
         value: textOf(count > (counts.get(name)?.at(id) ?? 0)),
-        expected: (cluster, since) => {
-          const steps = cluster.steps[id];
-          return define(
-            steps.slice(steps.findLastIndex(({ event }) => event.i < since) + 1),
-            cluster,
-          );
-        },
+        expected: (cluster, since) => define(stepsSince(cluster, id, since), cluster),
       };
     }
     counts.set(name, now);
   }
+}
+
+/** Asks for each peer and reason of the events of this tick. `marks` is brought up to date. */
+function* eventDetails(scope: Scope, marks: Map<string, EventCountBaseline>): Iterable<Answer> {
+  const { world } = scope;
+  for (const name of new Set([...EVENT_PEERS.keys(), ...EVENT_REASONS.keys()])) {
+    const define = EVENTS[name];
+    if (typeof define === 'string' || world.raft.about.unreported.has(name)) continue;
+    const before = marks.get(name);
+    marks.set(name, snapshotEventCounts(conditionOf(`event ${name} to 0`), world));
+    const peers = EVENT_PEERS.has(name) ? [...world.nodes.keys()] : [];
+    const reasons = world.raft.library === undefined ? (EVENT_REASONS.get(name) ?? []) : [];
+    for (const { id } of world.nodes) {
+      const event = `event ${name} on ${id}`;
+      if (before === undefined || !holds(conditionOf(event), scope, 'check', before)) continue;
+      for (const [clause, second] of [
+        ...peers
+          .filter((peer) => peer !== id)
+          .map((peer) => [`to ${peer}`, eventTo(define, peer)] as const),
+        ...reasons.map((reason) => [`because ${reason}`, eventBecause(name, reason)] as const),
+      ]) {
+        const asked = `${event} ${clause}`;
+        yield {
+          word: `event ${name}`,
+          asked,
+          node: id,
+          value: textOf(holds(conditionOf(asked), scope, 'check', before)),
+          expected: (cluster, since) => second(stepsSince(cluster, id, since), cluster),
+        };
+      }
+    }
+  }
+}
+
+function stepsSince({ steps }: TracedCluster, id: number, since: number): readonly TracedStep[] {
+  return steps[id].slice(steps[id].findLastIndex(({ event }) => event.i < since) + 1);
 }
 
 const conditions = new Map<string, Condition>();

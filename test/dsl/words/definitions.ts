@@ -331,6 +331,35 @@ export const EVENTS: Readonly<Record<string, Event | string>> = {
   'attach-refused': noted('attach-refused'),
 };
 
+/** `event EVENT to PEER`: the event, among the steps that do not concern another node. */
+export function eventTo(event: Event, peer: number): Event {
+  const peerOf = (step: TracedStep): number => {
+    const note = step.event.change?.kind === 'core' ? step.event.change.event : {};
+    const named = Object.entries(note).find(([key]) =>
+      /^(?:candidate|leader|target|source)$/.test(key),
+    );
+    return sent(step)?.to ?? got(step)?.from ?? (named?.[1] as number | undefined) ?? peer;
+  };
+  return (steps, cluster) =>
+    event(
+      steps.filter((step) => peerOf(step) === peer),
+      cluster,
+    );
+}
+
+/** `event EVENT because REASON` on the built-in Raft, which notes every reason but a higher term. */
+export function eventBecause(name: string, reason: string): Event {
+  if (reason === 'higher-term')
+    return unless(
+      noted(name),
+      some(({ event, before }) => event.kind === 'role' && before.state === 'leader'),
+    );
+  return some(({ event: { change } }) => {
+    const note = change?.kind === 'core' ? change.event : undefined;
+    return note?.kind === name && 'reason' in note && note.reason === reason;
+  });
+}
+
 type Possession = (
   node: TracedNode,
   cluster: TracedCluster,
