@@ -42,9 +42,9 @@ export function baselineOf(
   const keys = new Set<string>();
   if (to !== null || because !== null)
     for (const { events } of tallies.nodes)
-      for (const [key, details] of events.details) if (details.kind === kind) keys.add(key);
+      for (const details of events.details) if (details.kind === kind) keys.add(details.key);
   const countsAt = (key: string): number[] =>
-    tallies.nodes.map(({ events }) => events.details.get(key)?.count ?? 0);
+    tallies.nodes.map(({ events }) => events.details.find((one) => one.key === key)?.count ?? 0);
   return [
     [kind, eventCounts(kind, tallies)],
     ...[...keys].map((key) => [key, countsAt(key)] as const),
@@ -111,7 +111,7 @@ function detailsSince(
   { world }: Scope,
   marks: EventCountBaseline,
 ): { readonly peer: number; readonly reasons: readonly string[]; readonly count: number }[] {
-  return [...world.node(id).events.details].flatMap(([key, details]) => {
+  return world.node(id).events.details.flatMap(({ key, ...details }) => {
     const count = details.kind === kind ? details.count - (marks.get(key)?.[id] ?? 0) : 0;
     return count > 0 ? { ...details, count } : [];
   });

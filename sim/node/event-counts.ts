@@ -20,6 +20,8 @@ export type NodeEventKind = CoreEvent['kind'] | (typeof HOST_EVENT_KINDS)[number
 
 /** How often an event has happened with one peer, and the same possible reasons. */
 interface DetailedCount {
+  /** The same on every node. */
+  readonly key: string;
   readonly kind: NodeEventKind;
   /** `NOBODY` if the event has none. */
   readonly peer: NodeId;
@@ -33,8 +35,8 @@ class WritableEventCounts {
   counts = new Map<NodeEventKind, number>();
   /** The events that only the node's state shows. Replaced, never changed. */
   derivedCounts: Readonly<Partial<Record<string, number>>> = {};
-  /** The events that have a peer or a reason once more, by a key that is the same on every node. */
-  details = new Map<string, DetailedCount>();
+  /** The events that have a peer or a reason once more. A node has few, so a search is faster than building a key. */
+  details: DetailedCount[] = [];
 
   count(kind: NodeEventKind): void {
     this.counts.set(kind, (this.counts.get(kind) ?? 0) + 1);
@@ -45,15 +47,23 @@ class WritableEventCounts {
   }
 
   countDetails(kind: NodeEventKind, peer: NodeId, reasons: readonly string[]): void {
-    const key = `${kind} ${peer} ${reasons.join()}`;
-    const count = (this.details.get(key)?.count ?? 0) + 1;
-    this.details.set(key, { kind, peer, reasons, count });
+    const { details } = this;
+    const at = details.findIndex(
+      (one) =>
+        one.peer === peer &&
+        one.kind === kind &&
+        one.reasons.length === reasons.length &&
+        one.reasons.every((reason, offset) => reason === reasons[offset]),
+    );
+    if (at < 0)
+      details.push({ key: `${kind} ${peer} ${reasons.join()}`, kind, peer, reasons, count: 1 });
+    else details[at] = { key: details[at].key, kind, peer, reasons, count: details[at].count + 1 };
   }
 
   copy(): EventCounts {
     const copy = Object.assign(new WritableEventCounts(), this);
     copy.counts = new Map(this.counts);
-    copy.details = new Map(this.details);
+    copy.details = this.details.slice();
     return copy;
   }
 }

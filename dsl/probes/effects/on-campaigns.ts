@@ -69,7 +69,7 @@ function refusalsTo(candidate: number, { nodes }: World): ReadonlyMap<string, Re
       peer,
       reasons: [reason],
       count,
-    } of events.details.values())
+    } of events.details)
       if (kind === 'vote-refused' && peer === candidate)
         found.set(`${voter} ${reason}`, { voter, reason, count });
   return found;
