@@ -90,7 +90,7 @@ export function readHistoryFiles(
   const remarks = new ReadDiagnostics();
   const ordered = orderedBy === undefined ? forms : inOrderOf(orderedBy, forms);
   if (ordered === undefined)
-    return failedRead(source, { at: 0, message: `an event has no \`${orderedBy}\`` });
+    return failedRead(source, { at: 0, message: 'an event lacks the field that gives the order' });
   const { events, unit } = eventsOf(ordered, source, remarks);
   const start = initial === undefined ? undefined : initialForm(initial);
   const assembled = assembleOperations(events, { keyed, initial: start, anyInitial }, remarks);
