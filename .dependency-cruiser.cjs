@@ -297,7 +297,8 @@ module.exports = {
       from: {
         orphan: true,
         path: layers.map(filesOf),
-        pathNot: '\\.d\\.ts$',
+        // esbuild puts the second into bundles, by its path.
+        pathNot: ['\\.d\\.ts$', '^tools/build/missing-built-ins\\.ts$'],
       },
       to: {},
     },
