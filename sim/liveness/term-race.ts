@@ -71,9 +71,12 @@ function hasReasonToCampaign({
   id,
   configuration,
   configurationIndex,
+  configurations,
   commitIndex,
 }: NodeView): boolean {
-  return mayVote(configuration, id) || configurationIndex > commitIndex;
+  const previous = configurations.at(-2);
+  const wasVoter = previous !== undefined && mayVote(previous.configuration, id);
+  return mayVote(configuration, id) || (wasVoter && configurationIndex > commitIndex);
 }
 
 /**
