@@ -206,6 +206,8 @@ export {
   type Sometimes,
 } from './service/command-checks.ts';
 export { culpritLines } from './service/culprit.ts';
+export { type OwnCall, wrapOwnCalls } from './service/own-calls.ts';
+export { type FieldDifference, snapshotDifferences } from './service/difference.ts';
 export { pathTo } from './service/step.ts';
 export {
   neverDoneNotes,

@@ -12,6 +12,7 @@ import {
   thrownMistake,
 } from './mistake.ts';
 import { firstDifference, type Observation } from './observation.ts';
+import { callOwn } from './own-calls.ts';
 
 /** A command that was applied, with its result. */
 export interface AppliedCommand<Machine = unknown> extends Applied {
@@ -54,11 +55,21 @@ export class BrokenInvariant extends OwnCodeFailure {
 }
 
 /** What is wrong according to the invariant `name`, which `check` runs. Untyped code may return anything. */
-export function complaintOf(name: string, check: () => unknown): string | undefined {
+export function complaintOf(
+  name: string,
+  check: () => unknown,
+  request?: string,
+): string | undefined {
+  const call = {
+    name: `the invariant ${shown(name)}`,
+    shown: () => afterRequest(request),
+    request,
+  };
   let said: unknown;
   try {
-    said = check() ?? undefined;
+    said = callOwn(call, check) ?? undefined;
   } catch (error) {
+    if (error instanceof ServiceMistake) throw error;
     // A report leads with one line, and `assert` has the values in its later ones.
     return messageOf(error)
       .replace(/\s*\n\s*/g, ' ')
@@ -74,17 +85,23 @@ export function complaintOf(name: string, check: () => unknown): string | undefi
 /** Errors: throws a `ServiceMistake` unless the user's function gives a yes or a no. */
 export function isReachedBy(point: Sometimes, applied: AppliedCommand): boolean {
   const name = `\`sometimes\` ${shown(point.name)}`;
+  const call = { name, shown: () => afterRequest(applied.command), request: applied.command };
   let said: unknown;
   try {
-    said = point.afterCommand(applied);
+    said = callOwn(call, () => point.afterCommand(applied));
   } catch (error) {
-    throw thrownMistake(name, `after ${shown(applied.command)}, it`, error);
+    if (error instanceof ServiceMistake) throw error;
+    throw thrownMistake(name, call.shown(), error);
   }
   if (!isThenable(said)) return Boolean(said);
   throw new ServiceMistake(`${name} must not be async`, {
     expected: 'true or false',
     observed: shownValue(said),
   });
+}
+
+function afterRequest(request: string | undefined): string {
+  return request === undefined ? 'it' : `after ${shown(request)}, it`;
 }
 
 const STATE_SHOWN_MAX = 400;

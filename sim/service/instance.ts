@@ -5,6 +5,7 @@ import type { Applied, StateMachine } from '../../core/client/index.ts';
 import type { Entry } from '../../core/index.ts';
 import { OwnCodeFailure } from './custom-state-machine.ts';
 import { isThenable, ServiceMistake, shown, shownValue, thrownMistake } from './mistake.ts';
+import { callOwn } from './own-calls.ts';
 
 export type Position = Pick<Entry, 'index' | 'term'>;
 
@@ -12,6 +13,8 @@ const METHODS = ['apply', 'read', 'snapshot', 'restore'] as const;
 
 export class Instance {
   readonly machine: StateMachine;
+  /** The last command or query that this copy was given. */
+  private request: string | undefined;
 
   /** Errors: throws a `ServiceMistake` unless `create` returns a state machine. */
   constructor(create: () => StateMachine) {
@@ -21,6 +24,7 @@ export class Instance {
 
   apply(entry: Entry): Applied {
     const call = (): string => `apply(${shown(entry.command)})`;
+    this.request = entry.command;
     // The machine gets its own entry, so that it cannot change what other copies will get.
     const own = { ...entry, request: { ...entry.request } };
     const result: unknown = this.call('apply', call, () => this.machine.apply(own));
@@ -38,6 +42,7 @@ export class Instance {
 
   read(query: string): string {
     const call = (): string => `read(${shown(query)})`;
+    this.request = query;
     const text: unknown = this.call('read', call, () => this.machine.read(query));
     if (typeof text === 'string') return text;
     throw wrongResult('read', call(), 'a string', text);
@@ -46,6 +51,7 @@ export class Instance {
   /** Undefined if the command may enter the log. */
   rejects(command: string): string | undefined {
     const call = (): string => `rejects(${shown(command)})`;
+    this.request = command;
     const text: unknown = this.call('rejects', call, () => this.machine.rejects?.(command));
     if (text === undefined || typeof text === 'string') return text;
     throw wrongResult('rejects', call(), 'a string or undefined', text);
@@ -68,11 +74,12 @@ export class Instance {
   }
 
   private call<Result>(method: string, call: () => string, run: () => Result): Result {
+    const name = `the state machine's ${method}`;
     try {
-      return run();
+      return callOwn({ name, shown: call, request: this.request }, run);
     } catch (error) {
       if (error instanceof OwnCodeFailure) throw error;
-      throw thrownMistake(`the state machine's ${method}`, call(), error);
+      throw thrownMistake(name, call(), error);
     }
   }
 
@@ -93,8 +100,9 @@ export class Instance {
 function madeBy(create: () => StateMachine): StateMachine {
   let made: unknown;
   try {
-    made = create();
+    made = callOwn({ name: 'service', shown: () => 'service()' }, create);
   } catch (error) {
+    if (error instanceof ServiceMistake) throw error;
     const isClass = /^class\b/.test(Function.prototype.toString.call(create));
     if (!isClass) throw thrownMistake('service', 'service()', error);
     throw setupMistake(`service is a class: write \`() => new ${create.name}()\``);

@@ -167,7 +167,7 @@ export class Service implements Copies {
     };
     for (const invariant of invariants) {
       const { name } = invariant;
-      const complaint = complaintOf(name, () => invariant.afterCommand(applied));
+      const complaint = complaintOf(name, () => invariant.afterCommand(applied), command);
       if (complaint !== undefined)
         throw new BrokenInvariant(name, complaint, commandLines(command, parent, seen));
     }

@@ -4,6 +4,7 @@ import { foldNumber, foldText } from '../common/determinism/hash.ts';
 import { draw } from '../common/determinism/random.ts';
 import { answersOf, type ClientKnowledge } from './answers.ts';
 import { ServiceMistake, shown, shownValue, thrownMistake } from './mistake.ts';
+import { callOwn } from './own-calls.ts';
 import type { ServiceWorld } from './service-world.ts';
 
 /**
@@ -72,11 +73,13 @@ function drawOnce(
   const salt = foldNumber(foldText(5, seed), client);
   let count = 0;
   const random = (): number => skewed(draw(salt, ordinal, ++count), seed, count) / 2 ** 32;
+  const name = `workload.${kind}`;
+  const call = { name, shown: () => `${name}(random, ${client})` };
   try {
-    return workload[kind]?.(random, client, known);
+    return callOwn(call, () => workload[kind]?.(random, client, known));
   } catch (error) {
-    const name = `workload.${kind}`;
-    const { message, details } = thrownMistake(name, `${name}(random, ${client})`, error);
+    const { message, details } =
+      error instanceof ServiceMistake ? error : thrownMistake(name, call.shown(), error);
     throw new ServiceMistake(message, { ...details, headline: HEADLINE }, { cause: error });
   }
 }
