@@ -69,7 +69,7 @@ export function patternsOfRewordedStatement(
 
 /** Whether the rates of one edition hold for another. Edition 2.0 draws from the distributions of 1.2. */
 export function drawsAlike(one: string, other: string): boolean {
-  return one === other || [one, other].every((edition) => ['1.2', '2.0'].includes(edition));
+  return one === other || [one, other].every((edition) => ['1.2', '2.0', '3.0'].includes(edition));
 }
 
 /** Whether a test's `edition` line dates it before lists named the user's tests, so that no list of its time names it. */

@@ -5,7 +5,7 @@ export const edition = statement({
   family: 'files and tests',
   syntax: ['edition', { name: operandPart('EDITION', 'version', ({ text }) => text) }],
   help: 'Names the generator that draws `run random` in all tests below it. Whitewater writes this line into the files that it saves.',
-  example: 'edition 2.0\ncluster of 5',
+  example: 'edition 3.0\ncluster of 5',
   describe: ({ name }, tests, span) => {
     if (tests.isFirst('edition', span) && isEdition(name.text)) tests.edition = name.text;
   },

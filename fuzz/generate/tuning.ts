@@ -200,6 +200,8 @@ const TUNING_1_2: Tuning = {
 
 const TUNING_2_0: Tuning = { ...TUNING_1_2, avoidsEqualSeeds: true };
 
+const TUNING_3_0: Tuning = { ...TUNING_2_0 };
+
 export const TUNINGS: Readonly<Record<EditionName, Tuning>> = {
   '0.1': TUNING_0_5,
   '0.5': TUNING_0_5,
@@ -211,6 +213,7 @@ export const TUNINGS: Readonly<Record<EditionName, Tuning>> = {
   '1.1': TUNING_1_1,
   '1.2': TUNING_1_2,
   '2.0': TUNING_2_0,
+  '3.0': TUNING_3_0,
 };
 
 export function tuningOf({ edition }: World): Tuning {

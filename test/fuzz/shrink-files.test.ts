@@ -112,7 +112,7 @@ check 0.config is not {2}
     expect(text).toMatchInlineSnapshot(`
       "# n0 panics: a b.
       # Failed on still 1
-      edition 2.0
+      edition 3.0
       test "Panic: a"
       fail on act
       cluster of 2

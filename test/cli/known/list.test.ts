@@ -15,7 +15,7 @@ const CASE = {
   rule: 'check one leader',
   scenario: 'a.raft',
   test: 'early',
-  edition: '2.0',
+  edition: '3.0',
 } as const;
 const LIST: KnownBugListFile = {
   ...KNOWN_BUGS_FILE_FORMAT,
