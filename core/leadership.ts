@@ -184,3 +184,9 @@ export function isStalledByDisk(node: Node, leader: Leader): boolean {
   const others = leader.peers.map((peer) => peer !== undefined);
   return isQuorum(node.configuration, others);
 }
+
+/** Gives up the leadership transfer to `target`, so that the leader takes commands again. */
+export function abortTransfer(leader: Leader, target: NodeId, out: Output): void {
+  leader.transfer = null;
+  out.events.push({ kind: 'transfer-aborted', target });
+}

@@ -17,7 +17,7 @@ import {
   configurationOf,
 } from './configuration.ts';
 import { configurationContent } from './entry.ts';
-import { appendOwn, broadcastHeartbeat, NO_OP, stopLeading } from './leadership.ts';
+import { abortTransfer, appendOwn, broadcastHeartbeat, NO_OP, stopLeading } from './leadership.ts';
 import type { Message } from './messages.ts';
 import type { Leader, Node } from './node.ts';
 import { isBarrierUp, lastIndexFor } from './non-voter-barrier.ts';
@@ -173,6 +173,10 @@ export function settleConfiguration(node: Node, leader: Leader, out: Output): vo
   leader.settledIndex = configurationIndex;
   if (configuration.staysJoint === true) return;
   if (isJoint(configuration)) {
+    // No change begins during a transfer, so only this step can take the vote of its target.
+    const target = leader.transfer?.target;
+    if (target !== undefined && !configuration.voters.includes(target))
+      abortTransfer(leader, target, out);
     const request = node.log.entryAt(configurationIndex)?.request ?? NO_REQUEST;
     const content = configurationContent(settledOf(configuration), request);
     appendOwn(node, leader, content, out);

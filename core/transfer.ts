@@ -1,10 +1,11 @@
 // Leadership transfer (thesis section 3.10). The leader refuses new commands, brings the target up
 // to date, and then asks it to campaign at once. If it still leads after the shortest election
-// timeout, it aborts the transfer.
+// timeout, or if the target stops being a voter, it aborts the transfer.
 
 import { isVoter } from './configuration.ts';
 import { campaign } from './election.ts';
 import type { TimeoutNow } from './messages.ts';
+import { abortTransfer } from './leadership.ts';
 import type { Leader, Node } from './node.ts';
 import type { Output } from './output.ts';
 import { NOBODY, type NodeId } from './types.ts';
@@ -53,9 +54,7 @@ export function tickTransfer(node: Node, leader: Leader, out: Output): void {
   const { electionTimeoutTicksMin, maxLeaderTicks } = node.options;
   if (transfer !== null) {
     transfer.ticks += 1;
-    if (transfer.ticks < electionTimeoutTicksMin) return;
-    leader.transfer = null;
-    out.events.push({ kind: 'transfer-aborted', target: transfer.target });
+    if (transfer.ticks >= electionTimeoutTicksMin) abortTransfer(leader, transfer.target, out);
   } else if (maxLeaderTicks > 0 && leader.ticks % maxLeaderTicks === 0) {
     // A successor that did not take over may be down, so the leader serves clients until it is time
     // to try again.

@@ -65,6 +65,16 @@ const CORRECTIONS: readonly Correction[] = [
         ? 'a fault for one message of a snapshot no longer strikes a heartbeat'
         : undefined,
   },
+  {
+    release: '3.0.0',
+    edition: '3.0',
+    because: (run, isBuiltIn) =>
+      isBuiltIn &&
+      mayHave(run, /\btransfer\b|\bmaxLeaderTicks\b/) &&
+      mayHave(run, /\b(?:remove|demote|replace|reconfigure)\b/)
+        ? 'a transfer now ends when its target stops being a voter'
+        : undefined,
+  },
 ];
 
 /** Whether a run may have a line that matches. The generator may draw any. */

@@ -92,7 +92,9 @@ describe('an older replay id', () => {
         const warning = `this run may differ from the one that ${release} made, because ${raft}the simulated host and some statements have been corrected since edition ${edition}, so a pass shows no fix`;
         const later: unknown[] = raft === '' ? [] : [expect.stringContaining('snapshot-sent')];
         const before = Number(edition) >= 1.2 ? later : [warning];
-        expect(await warningsOf(id), id).toEqual(isCorrected(release) ? [] : before);
+        const since: unknown[] =
+          raft === '' ? [] : [expect.stringContaining('a transfer now ends')];
+        expect(await warningsOf(id), id).toEqual(isCorrected(release) ? since : before);
       }
     },
   );

@@ -67,7 +67,10 @@ describe('the note', () => {
     'is on the recorded run of %s, which runs whole',
     async (release) => {
       const text = released('random.plan.raft', release);
-      const isKept = isCorrected(release) || Number(/^edition (\S+)/m.exec(text)?.[1]) >= 1.2;
+      const isRecent = isCorrected(release) || Number(/^edition (\S+)/m.exec(text)?.[1]) >= 1.2;
+      const isKept =
+        isRecent &&
+        !(/^transfer /m.test(text) && /^(remove|demote|replace|reconfigure) /m.test(text));
       const folder = folderWith({ 'a.raft': text });
       const { status, out, err } = await whitewater(folder, ['run', 'a.raft', '--json']);
       expect(status, out + err).toBe(0);
