@@ -116,6 +116,12 @@ export interface Patience {
    * @internal
    */
   readonly isUncopied?: boolean;
+  /**
+   * Whether `timeout` leaves out the time that a request waits behind earlier ones. A scenario queues all
+   * its requests at once, where a program would wait for each.
+   * @internal
+   */
+  readonly excludesQueue?: boolean;
 }
 
 export const TIMED_OUT: Outcome = { status: 'unknown', reason: 'timed-out', value: '' };
@@ -284,7 +290,8 @@ export class Client {
   private startNext(now: number, nodes: readonly NodeId[], patience: Patience, out: Outbox): void {
     const next = this.queue.shift();
     if (next === undefined) return;
-    const { operation, sequence, submittedAt } = next;
+    const { operation, sequence } = next;
+    const submittedAt = patience.excludesQueue === true ? now : next.submittedAt;
     const guess = this.likelyLeader === NOBODY ? (nodes.at(0) ?? 0) : this.likelyLeader;
     const chosen = operation.to ?? guess;
     const outstanding: Outstanding = {

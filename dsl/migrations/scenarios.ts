@@ -98,6 +98,13 @@ export function librarySettingsOf(test: {
   };
 }
 
+/** Before 3.0, busy clients sent in the same ticks, and a request could time out before it was sent. */
+export function clientSettingsOf(test: {
+  readonly writtenIn?: EditionName | undefined;
+}): Partial<WorldSetup> {
+  return isBefore('3.0', test.writtenIn) ? { hasHastyClients: true } : {};
+}
+
 /** Before 2.0, no client asked for a session. That takes a round trip, which would shift every later line. */
 export function hostSettingsOf(
   test: { readonly writtenIn?: EditionName | undefined },

@@ -23,7 +23,7 @@ import {
   SilenceTrials,
   TrialsWithoutRetry,
 } from '../../sim/index.ts';
-import { hostSettingsOf, librarySettingsOf } from '../migrations/scenarios.ts';
+import { clientSettingsOf, hostSettingsOf, librarySettingsOf } from '../migrations/scenarios.ts';
 import { statementKinds } from '../kinds/kinds.ts';
 import type { Action, Statement } from '../syntax/ast.ts';
 import { parseStatement } from '../parser/parse-file.ts';
@@ -584,6 +584,7 @@ function initialRunState(test: TestCase, options: RunOptions, seed: string): Run
     seed,
     edition: test.edition ?? options.edition,
     ...(raft !== undefined && librarySettingsOf(test)),
+    ...clientSettingsOf(test),
     trace: options.trace === true || showsTrace(test),
     coverage: options.coverage === true || waitsForCoverage(test),
     impatient: options.impatient,

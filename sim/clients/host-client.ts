@@ -41,9 +41,9 @@ export class HostClient extends Client {
   }
 
   override advance(now: number, nodes: readonly NodeId[], patience: Patience, out: Outbox): void {
-    if (this.outstanding === null && !this.beginNext()) return;
+    if (this.outstanding === null && !this.beginNext(now, patience)) return;
     const own: Outbox = { requests: [], ended: [] };
-    this.sender.advance(now, nodes, patience, own);
+    this.sender.advance(now, nodes, asShipped(patience), own);
     if (this.passOn(own, out)) this.advance(now, nodes, patience, out);
   }
 
@@ -60,7 +60,7 @@ export class HostClient extends Client {
     if (this.outstanding === null) return;
     if (!answer.ok) this.outstanding.refused = { by: from, answer };
     const own: Outbox = { requests: [], ended: [] };
-    this.sender.receive(from, request, answer, now, nodes, patience, own);
+    this.sender.receive(from, request, answer, now, nodes, asShipped(patience), own);
     if (this.passOn(own, out)) this.advance(now, nodes, patience, out);
   }
 
@@ -76,11 +76,12 @@ export class HostClient extends Client {
     return Object.assign(copy, this, super.copy(), { library, sender });
   }
 
-  private beginNext(): boolean {
+  private beginNext(now: number, { excludesQueue }: Patience): boolean {
     const next = this.queue.shift();
     if (next === undefined) return false;
-    const { operation, sequence, submittedAt } = next;
-    this.outstanding = outstandingOf({ client: this.number, sequence }, next);
+    const { operation, sequence } = next;
+    const submittedAt = excludesQueue === true ? now : next.submittedAt;
+    this.outstanding = outstandingOf({ client: this.number, sequence }, { ...next, submittedAt });
     this.sent = null;
     const earlier = this.find((one) => one.count === sequence);
     if (earlier !== undefined) {
@@ -157,6 +158,11 @@ function outstandingOf(
   const target = operation.to ?? 0;
   const progress = { retryAt: 0, attempts: 0, supersededAt: null, refused: null, accepted: false };
   return { request, operation, submittedAt, target, chosen: target, ...progress };
+}
+
+/** The library gets one request at a time, and its timeout includes the request for a session. */
+function asShipped(patience: Patience): Patience {
+  return { ...patience, excludesQueue: false };
 }
 
 function copyOf(library: Library): Library {

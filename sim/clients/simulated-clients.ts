@@ -218,7 +218,7 @@ function isPresent({ life }: SimulatedHost): boolean {
 }
 
 /** A client's timeouts. The checks' own clients never give up, because each check has its own deadline. */
-function clientTimeoutsOf({ settings, network }: HostWorld, client: Client): Patience {
+function clientTimeoutsOf({ settings, network, setup }: HostWorld, client: Client): Patience {
   const { number } = client;
   const { clientTimeout, clientRetry, diskLatency } = settings;
   if (!isProbe(number))
@@ -227,6 +227,7 @@ function clientTimeoutsOf({ settings, network }: HostWorld, client: Client): Pat
       retry: clientRetry,
       pause: RETRY_PAUSE_TICKS,
       reportsRejections: !(client instanceof HostClient),
+      excludesQueue: setup.hasHastyClients !== true,
     };
   const retry = Math.max(
     PROBE_RETRY_TICKS,

@@ -65,6 +65,11 @@ export interface WorldSetup {
    * migration of older runs on libraries sets this, because their failures can need two requests that overlap.
    */
   readonly sendsOrdersAtOnce?: boolean;
+  /**
+   * @internal Each busy client sends as soon as it is idle, and a request's timeout runs in its client's queue too.
+   * Only the migration of older runs sets this, because their failures can depend on the tick of a request.
+   */
+  readonly hasHastyClients?: boolean;
   readonly options?: Partial<Options>;
   /** The Raft implementation that all nodes run. Default: the built-in Raft. */
   readonly raft?: Raft;

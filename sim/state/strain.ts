@@ -1,5 +1,6 @@
 // Two faults that the hosts and the checks must know of: a steady load, and slow disks.
 
+import { type Salt, saltOf } from '../common/determinism/random.ts';
 import type { Part } from './part.ts';
 
 /** A number that `calm` resets to 0. */
@@ -19,6 +20,14 @@ abstract class Amount implements Part {
 
 /** How many clients send one request after another. */
 export class BusyClients extends Amount {
+  private drawn: { readonly seed: string; readonly salt: Salt } | null = null;
+
+  /** The salt of the clients' draws. It is kept, because deriving it takes longer than a tick. */
+  saltFor(seed: string): Salt {
+    if (this.drawn?.seed !== seed) this.drawn = { seed, salt: saltOf(seed, 'busy clients') };
+    return this.drawn.salt;
+  }
+
   copy(): BusyClients {
     return Object.assign(new BusyClients(), this);
   }
