@@ -51,6 +51,7 @@ export {
   FAULT_RECORDS,
   RANDOM_FAULTS,
   type RandomFault,
+  nodesNeededFor,
 } from './words/random-faults.ts';
 export { VARIED_OPTIONS } from './words/fault-records/hosts.ts';
 export type { FaultFamily } from './words/fault-records/record.ts';

@@ -2,6 +2,7 @@
 
 import type { NodeEvent, World } from '../../sim/index.ts';
 import type { Statement } from '../syntax/ast.ts';
+import type { RandomFault } from '../words/random-faults.ts';
 
 /** Sets of faults and operations that a random run may draw from. */
 export const RANDOM_PROFILES = [
@@ -40,6 +41,8 @@ export interface RandomStream {
   readonly isAiming?: boolean;
   /** @internal `when` statements for an event that has just happened, which are carried out at once. */
   aimAt?(event: NodeEvent, world: World): readonly Statement[];
+  /** @internal The faults that the line names, and that have not occurred so far. */
+  readonly missing?: ReadonlySet<RandomFault> | undefined;
   /** An independent stream that generates the same statements from here on. */
   copy(): RandomStream;
 }

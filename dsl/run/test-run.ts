@@ -344,6 +344,7 @@ export class TestRun {
   }: NonNullable<Frame['random']>): StatementContext | null | 'busy' {
     const statement = stream.next(this.state.world);
     this.outcome.randomTally.generated(statement, this.state.world);
+    if (statement === null) this.outcome.notes.untested.endedRandomRun(place, stream.missing);
     return statement === null || statement === 'busy' ? statement : asGeneratedBy(statement, place);
   }
 

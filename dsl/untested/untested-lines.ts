@@ -8,6 +8,7 @@ import { explores } from '../needs/shows.ts';
 import { statementKinds } from '../kinds/kinds.ts';
 import type { Statement } from '../syntax/ast.ts';
 import { textAt } from '../syntax/diagnostics.ts';
+import type { RandomFault } from '../words/random-faults.ts';
 import { hasKeepComment, noteAt, type StatementRemark } from '../results/note.ts';
 import type { Remark, UntestedLine } from '../results/result.ts';
 import {
@@ -20,6 +21,7 @@ import {
   withAssertion,
 } from './assertions.ts';
 import { deniesSuccess, expectsLoss, type LostRequest } from './lost-requests.ts';
+import { missingFaultRemark } from './missing-faults.ts';
 import { selfComparisonAdvice } from './self-comparisons.ts';
 import { unstruckFaultAdvice } from './unstruck-faults.ts';
 import { isClientRequest, type UnusedName, UsedNames } from './unused-names.ts';
@@ -44,6 +46,8 @@ export class UntestedLines {
   private readonly watches: Map<Statement, { place: StatementContext; tick: number | null }>;
   /** The watches whose `until` has ended each execution before anything had followed it. */
   private readonly endedAtOnce: Map<Statement, StatementContext>;
+  /** For each `run random` line: the faults that it names, and that none of its executions has had. */
+  private readonly missingFaults: Map<Statement, { place: StatementContext; names: RandomFault[] }>;
   private found: readonly UntestedLine[] = [];
 
   constructor(state: RunState, copied?: UntestedLines) {
@@ -54,6 +58,7 @@ export class UntestedLines {
     this.missed = new Map(copied?.missed);
     this.watches = new Map(copied?.watches);
     this.endedAtOnce = new Map(copied?.endedAtOnce);
+    this.missingFaults = new Map(copied?.missingFaults);
     if (copied === undefined) return;
     this.assertions = copied.assertions;
     this.lost = copied.lost;
@@ -121,6 +126,18 @@ export class UntestedLines {
     this.missed.set(place.statement, { place, remark: neverRan(reason, change) });
   }
 
+  /** Call this when a `run random` has ended. */
+  endedRandomRun(place: StatementContext, missing: ReadonlySet<RandomFault> = new Set()): void {
+    const { world, test } = this.state;
+    // The suite is for every Raft, so its lines name faults that some cannot have.
+    if (this.isExempt || (world.raft.library !== undefined && test.suite !== undefined)) return;
+    const earlier = this.missingFaults.get(place.statement)?.names ?? [...missing];
+    this.missingFaults.set(place.statement, {
+      place,
+      names: earlier.filter((name) => missing.has(name)),
+    });
+  }
+
   /** Whether an assertion so far would have been false, had the request worked. */
   isDenied(lost: LostRequest): boolean {
     return assertionsUpTo(this.assertions).some(
@@ -141,6 +158,7 @@ export class UntestedLines {
       ...selfComparisons(assertions),
       ...this.unusedVariables(),
       ...this.unwatched(),
+      ...this.withoutNamedFaults(),
       ...[...neverRun, ...this.neverStruck(idle)].filter((one) => !this.isMissedAim(one)),
       ...this.lost.filter((lost) => !this.isExpected(lost, assertions)),
     ];
@@ -198,6 +216,14 @@ export class UntestedLines {
       ...unfollowed.map(({ place }) => ({ place, remark })),
       ...this.endedAtOnce.values().map((place) => ({ place, remark: ofEnd })),
     ];
+  }
+
+  private withoutNamedFaults(): readonly StatementRemark[] {
+    return [...this.missingFaults.values()].flatMap(({ place, names }) => {
+      if (names.length === 0) return [];
+      const remark = missingFaultRemark(names, this.state.world);
+      return { place, remark: { ...remark, hint: `${remark.hint}, or ${KEEP}` } };
+    });
   }
 
   private neverRun(): readonly StatementRemark[] {

@@ -30,3 +30,9 @@ export const RANDOM_FAULTS = Object.keys(RECORDS) as readonly RandomFault[];
 export const FAULT_HELP = Object.fromEntries(
   RANDOM_FAULTS.map((name) => [name, RECORDS[name].help]),
 ) as { readonly [Name in RandomFault]: (typeof RECORDS)[Name]['help'] };
+
+/** The fewest nodes on which a fault has its effect. */
+export function nodesNeededFor(fault: RandomFault): number {
+  const { family, nodesMin } = FAULT_RECORDS[fault];
+  return nodesMin ?? (family === 'network' ? 2 : 1);
+}

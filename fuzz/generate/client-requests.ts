@@ -81,6 +81,27 @@ export function drawClientRetry({ dice, world, profile }: GeneratorContext): Gen
   return able.length > 0 && `client ${dice.pick(able)} retries`;
 }
 
+/** Disturbs the packets between a client and the nodes for a while, and lets that client send some requests. */
+export function faultyClientLink(context: GeneratorContext): GeneratorStep {
+  const { dice, profile, world, newValue } = context;
+  // Without sessions, a server may apply both copies of a write.
+  const hasSessions = world.raft.about.server?.sessions ?? true;
+  const verb = dice.pick(['lose', 'reorder', ...(hasSessions ? ['duplicate', 'replay'] : [])]);
+  const client = dice.between(1, profile.clients);
+  const link = dice.pick([`c${client} <-> all`, `c${client} -> all`, `all -> c${client}`]);
+  const request = (): string => {
+    const key = drawKey(context);
+    const words = dice.chance(30) ? `reads ${key}` : `writes ${key} = ${newValue()}`;
+    const to =
+      words.startsWith('writes') && dice.chance(30) && dice.pick(ids(everStartedNodes(context)));
+    return `client ${client} ${words}${to === false ? '' : ` to ${to}${drawRedirects(context)}`}`;
+  };
+  return [
+    `${verb} ${dice.pick([25, 50, 100])}% on ${link} for ${dice.pick([10, 30, 80])}`,
+    Array.from({ length: dice.between(1, 3) }, request),
+  ];
+}
+
 /** Keeps clients busy for a limited time, because each request costs as much CPU as several idle ticks. */
 export function steadyLoad({ dice }: GeneratorContext): string {
   return `keep ${dice.between(2, 4)} clients busy for ${dice.pick([20, 40, 80, 150])}`;

@@ -22,6 +22,8 @@ export interface GeneratorContext {
   readonly profile: Profile;
   /** A value that no client has written yet: `v1`, `v2`, …. */
   readonly newValue: () => string;
+  /** The faults that the `run random` line names, and that have not occurred yet. */
+  readonly missing: Set<RandomFault>;
 }
 
 /**

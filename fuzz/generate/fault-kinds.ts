@@ -25,6 +25,7 @@ import { provokeRareEvents } from './aimed-faults.ts';
 import {
   cas,
   drawCommand,
+  faultyClientLink,
   readGenerator,
   retriedReads,
   drawClientRetry,
@@ -152,6 +153,7 @@ const FAULT_GENERATORS: Readonly<Record<RandomFault, FaultGenerator>> = {
   'large-states': sequences.otherBandwidth,
   'failing-calls': failingCalls,
   'thin-links': sequences.electingLeaderFirst(thinLinks),
+  'client-links': faultyClientLink,
 };
 
 /** Whether the runs of an edition draw a kind. */

@@ -1,7 +1,12 @@
 // The generator of random runs chooses one step after another, with the current state of the
 // cluster in view. The generator never learns whether a bug is planted, or which.
 
-import { isFaultOrRequest, whyGeneratedUnsupported, type RandomFault } from '../../dsl/index.ts';
+import {
+  isFaultOrRequest,
+  RANDOM_FAULTS,
+  whyGeneratedUnsupported,
+  type RandomFault,
+} from '../../dsl/index.ts';
 import type { RandomOrder, RandomPort, RandomStream, Statement } from '../../dsl/index.ts';
 import {
   CAPABILITIES,
@@ -33,6 +38,7 @@ import { busyPhases, largeStatePhase } from './fault-sequences/index.ts';
 import { withLeaderAndOptionalRepair } from './fresh-start.ts';
 import { goroutinePause } from './goroutine-pauses.ts';
 import { avoidsInvalidRequests, validPartOf } from './invalid-requests.ts';
+import { missingFaults, watchingFaults } from './named-faults.ts';
 import { repairNetwork } from './network-faults.ts';
 import { repairNodes } from './node-faults.ts';
 import { initialReadOnlyPeer } from './operations.ts';
@@ -103,13 +109,17 @@ export function createRandomPort(
         order.words,
       );
       const avoids = avoidsInvalidRequests(seed, order.words, world);
-      const final = { ...possible, avoidsInvalidRequests: avoids };
+      const final = { ...watchingFaults(possible, namedIn(order)), avoidsInvalidRequests: avoids };
       const generator = new Generator(order, seed, final, onFault);
       if (!needsWorkload(world)) return generator;
       const workers = new Workers(seed, order.words.join() === 'commands');
       return new WorkloadStream(generator, seed, workers);
     },
   };
+}
+
+function namedIn({ words }: RandomOrder): readonly RandomFault[] {
+  return RANDOM_FAULTS.filter((name) => words.includes(name));
 }
 
 /**
@@ -145,6 +155,9 @@ export class Generator implements RandomStream {
   /** The steps to come. A number is a tick to wait for. */
   private queue: (GeneratorStep | number)[] = [];
   private hasEnded = false;
+  /** The named faults that have not occurred, and whether they have had their last try. */
+  missing: Set<RandomFault>;
+  private hasTriedMissing = false;
   /** The last term in which requests were queued for both the leader and a deposed leader. */
   private successorTerm = 0;
   /** The last term whose leader was cut off. */
@@ -168,6 +181,7 @@ export class Generator implements RandomStream {
     this.seed = seed;
     this.profile = profile;
     this.onFault = onFault;
+    this.missing = new Set(namedIn(order));
     this.coveredAt = order.from;
     this.activeAt = order.from;
     const dice = streamsOf(seed, 'random run');
@@ -212,6 +226,7 @@ export class Generator implements RandomStream {
       .filter(({ action }) => whyGeneratedUnsupported(action, about) === undefined);
     if (reactions.length === 0) return [];
     this.onFault('aimed-faults');
+    this.missing.delete('aimed-faults');
     const { next = null, sequel } = aimedFault;
     if (!this.hasSequel && (next || sequel)) {
       this.queue = [next, ...this.queue, sequel];
@@ -317,6 +332,8 @@ export class Generator implements RandomStream {
     copy.values = this.values;
     copy.queue = this.queue.slice();
     copy.hasEnded = this.hasEnded;
+    copy.missing = new Set(this.missing);
+    copy.hasTriedMissing = this.hasTriedMissing;
     copy.hasOverlapped = this.hasOverlapped;
     copy.activeAt = this.activeAt;
     copy.longestWait = this.longestWait;
@@ -340,12 +357,21 @@ export class Generator implements RandomStream {
       if (omitsSomeReport(world.raft.about))
         this.queue.push(this.decisions === 1 ? blackBoxOpening : blackBoxWrites);
       // A steady load begins at once, so that it meets the first faults.
-      if (this.decisions === 1 && isFaultEnabled({ profile: this.profile }, 'steady-load'))
+      if (this.decisions === 1 && isFaultEnabled({ profile: this.profile }, 'steady-load')) {
+        this.missing.delete('steady-load');
         this.queue.push(steadyLoad);
+      }
       const pause = goroutinePause(world, this.seed, this.order.words, this.decisions, until);
       this.queue.push(pause, this.extraFault(world), this.fault(world), this.wait(world, until));
     } else if (this.order.until !== null && world.now < until) {
       this.queue.push(until);
+    } else if (
+      this.missing.size > 0 &&
+      !this.hasTriedMissing &&
+      tuningOf(world).injectsNamedFaults
+    ) {
+      this.hasTriedMissing = true;
+      this.queue.push(missingFaults);
     } else {
       this.hasEnded = true;
       if (this.order.until === null) noteCoverage(world);
@@ -422,7 +448,7 @@ export class Generator implements RandomStream {
 
   private context(world: World, dice: Dice): GeneratorContext {
     const newValue = (): string => `v${(this.values += 1)}`;
-    return { world, dice, profile: this.profile, newValue };
+    return { world, dice, profile: this.profile, newValue, missing: this.missing };
   }
 
   /** Sometimes draws an additional single fault, with no wait after it. */
@@ -453,6 +479,7 @@ export class Generator implements RandomStream {
     if (this.isBusyPhase && this.openingPhase !== undefined) {
       const [name, phase] = this.openingPhase;
       this.onFault(name);
+      this.missing.delete(name);
       this.hasOverlapped = true;
       return phase;
     }

@@ -103,6 +103,8 @@ const TUNING_0_5 = {
   readsWithoutReadIndex: false,
   /** A run whose seed collides with that of an earlier run of its session takes another seed. */
   avoidsEqualSeeds: false,
+  /** A fault that `run random` names, and that chance has left out, is injected at the end. */
+  injectsNamedFaults: false,
 };
 
 export type Tuning = Readonly<typeof TUNING_0_5>;
@@ -200,7 +202,7 @@ const TUNING_1_2: Tuning = {
 
 const TUNING_2_0: Tuning = { ...TUNING_1_2, avoidsEqualSeeds: true };
 
-const TUNING_3_0: Tuning = { ...TUNING_2_0 };
+const TUNING_3_0: Tuning = { ...TUNING_2_0, injectsNamedFaults: true };
 
 export const TUNINGS: Readonly<Record<EditionName, Tuning>> = {
   '0.1': TUNING_0_5,

@@ -41,6 +41,10 @@ export class WorkloadStream implements RandomStream {
     return this.inner.isAiming === true;
   }
 
+  get missing(): RandomStream['missing'] {
+    return this.inner.missing;
+  }
+
   next(world: World): Statement | null | 'busy' {
     const { now } = world;
     while (now >= this.waitsUntil) {

@@ -74,6 +74,7 @@ const FAULTS_BY_TOPIC: readonly (readonly [readonly string[], readonly RandomFau
       'slow-links',
       'thin-links',
       'duplicates',
+      'client-links',
     ],
   ],
   [

@@ -1,7 +1,7 @@
 // Faults of links: random loss, duplication and reordering, latency, clogs, queue limits, and shuffled
 // deliveries. Cut links are in cuts.ts.
 
-import { endpointName, WORLD } from '../common/endpoint.ts';
+import { endpointName, isClient, WORLD } from '../common/endpoint.ts';
 import type { Latency, Range } from '../common/latency.ts';
 import type { ExcludableFault } from '../common/declared/model.ts';
 import type { Chance } from '../network/chances.ts';
@@ -27,7 +27,8 @@ export function setChance(
   percent: number,
   link: Connection | null = null,
 ): void {
-  if (percent > 0)
+  // A fault model speaks of the links between nodes.
+  if (percent > 0 && !(link !== null && (isClient(link.from) || isClient(link.to))))
     for (const fault of EXCLUDABLE_FAULTS_BY_CHANCE[chance]) noteDeparture(world, fault);
   world.network.setChance(link && directionsOf(link), chance, percent);
   if (link !== null && involvesFutureNodes(link)) return;

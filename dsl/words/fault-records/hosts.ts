@@ -31,6 +31,7 @@ export const HOST_FAULTS = {
     isSequence: true,
     needs: ['changes'],
     since: '0.6',
+    nodesMin: 2,
   },
   'partial-writes': {
     help: 'A crash leaves a partial write that `writeOrder` allows.',
@@ -91,6 +92,7 @@ export const HOST_FAULTS = {
     weight: 4,
     isSequence: true,
     since: '0.6',
+    nodesMin: 2,
   },
   'second-terms': {
     help: 'A leader steps down with pending requests, and soon leads again.',
@@ -100,6 +102,7 @@ export const HOST_FAULTS = {
     isSequence: true,
     needs: ['status'],
     since: '0.6',
+    nodesMin: 2,
   },
   shutdowns: {
     help: 'A node shuts down cleanly, often with requests or writes pending.',
@@ -135,5 +138,6 @@ export const HOST_FAULTS = {
     isSequence: true,
     needs: ['status', 'write-errors'],
     since: '0.8',
+    nodesMin: 2,
   },
 } as const satisfies Record<string, FaultRecord>;

@@ -12,6 +12,7 @@ export const OVERLAPPING_FAULTS = {
     isSequence: true,
     needs: ['status'],
     since: '0.8',
+    nodesMin: 3,
   },
   'interrupted-changes': {
     help: 'Reads, restarts and snapshots meet a membership change that a partition has stopped.',
@@ -21,6 +22,7 @@ export const OVERLAPPING_FAULTS = {
     isSequence: true,
     needs: ['changes'],
     since: '0.8',
+    nodesMin: 2,
   },
   'aimed-faults': {
     help: 'A fault or a request strikes at an event of any other fault, such as between two writes of log repair.',
@@ -29,6 +31,7 @@ export const OVERLAPPING_FAULTS = {
     weight: 9,
     isSequence: true,
     since: '0.9',
+    nodesMin: 2,
   },
   'crossed-operations': {
     help: 'Reads, membership changes and transfers overlap, and meet a fault.',
@@ -47,6 +50,7 @@ export const OVERLAPPING_FAULTS = {
     isSequence: true,
     needs: ['status', 'changes'],
     since: '0.9',
+    nodesMin: 3,
   },
   'overdue-messages': {
     help: 'One message arrives after its timeout, and after later ones.',
@@ -64,6 +68,7 @@ export const OVERLAPPING_FAULTS = {
     weight: 5,
     isSequence: true,
     since: '0.9',
+    nodesMin: 3,
   },
   'strained-leases': {
     help: 'A leader with a lease is cut off, while its last voters restart, campaign or get TimeoutNow.',
@@ -73,6 +78,7 @@ export const OVERLAPPING_FAULTS = {
     isSequence: true,
     needs: ['status', 'lease-reads'],
     since: '0.9',
+    requires: '`cluster of N with leaseReads on`',
   },
   'own-operations': {
     help: 'Nodes get calls of their adapter’s operations, also during writes, shutdowns and each other.',
@@ -93,6 +99,7 @@ export const OVERLAPPING_FAULTS = {
     isSequence: true,
     needs: ['status'],
     since: '0.9',
+    nodesMin: 2,
   },
   'silent-followers': {
     help: 'Followers stop answering, for long or one after the other, and then the leader needs them.',
@@ -102,6 +109,7 @@ export const OVERLAPPING_FAULTS = {
     isSequence: true,
     needs: ['status'],
     since: '0.9',
+    nodesMin: 2,
   },
   'weak-sources': {
     help: 'The source of a read-only peer is removed, or passes on entries that its own disk lacks.',
@@ -112,6 +120,7 @@ export const OVERLAPPING_FAULTS = {
     needs: ['read-only-peers'],
     since: '1.2',
     isDrawnOnlyIfPossible: true,
+    nodesMin: 2,
   },
   'lost-promotions': {
     help: 'A promotion or an addition is lost with its leader, and only that node hears the next leader.',
@@ -122,6 +131,7 @@ export const OVERLAPPING_FAULTS = {
     needs: ['status', 'changes'],
     since: '1.2',
     isDrawnOnlyIfPossible: true,
+    nodesMin: 3,
   },
   'large-states': {
     help: 'Messages and writes take time by their size, and a node needs a large snapshot under load.',
@@ -154,5 +164,14 @@ export const OVERLAPPING_FAULTS = {
       about.server !== undefined && isReported(about, 'messages'),
     since: '2.0',
     isDrawnOnlyIfPossible: true,
+  },
+  'client-links': {
+    help: 'Loses and reorders a client’s packets, and duplicates them unless a server has no sessions.',
+    family: 'network',
+    likelihood: 25,
+    weight: 3,
+    causes: ['clients'],
+    since: '3.0',
+    nodesMin: 1,
   },
 } as const satisfies Record<string, FaultRecord>;

@@ -9,6 +9,7 @@ export const FAULT_SEQUENCES = {
     likelihood: 35,
     weight: 6,
     isSequence: true,
+    nodesMin: 2,
   },
   'stale-leaders': {
     help: 'An isolated leader is replaced, and then reconnects.',
@@ -16,6 +17,7 @@ export const FAULT_SEQUENCES = {
     likelihood: 40,
     weight: 6,
     isSequence: true,
+    nodesMin: 2,
   },
   'repeated-crashes': {
     help: 'Nodes crash and restart, some with corrupt disks.',
@@ -39,6 +41,7 @@ export const FAULT_SEQUENCES = {
     weight: 5,
     isSequence: true,
     needs: ['transfer'],
+    nodesMin: 2,
   },
   'returning-members': {
     help: 'A removed member rejoins, possibly in another role.',
@@ -47,6 +50,7 @@ export const FAULT_SEQUENCES = {
     weight: 7,
     isSequence: true,
     needs: ['changes', 'reused-ids'],
+    nodesMin: 2,
   },
   'split-reconfigurations': {
     help: 'Two leaders change the configuration concurrently.',
@@ -55,6 +59,7 @@ export const FAULT_SEQUENCES = {
     weight: 6,
     isSequence: true,
     needs: ['changes'],
+    nodesMin: 3,
   },
   'retried-reads': {
     help: 'Nodes repeat unconfirmed ReadIndex requests.',
@@ -62,6 +67,7 @@ export const FAULT_SEQUENCES = {
     likelihood: 30,
     weight: 3,
     needs: ['reads'],
+    nodesMin: 2,
   },
   'paused-leaders': {
     help: 'A busy leader pauses, and is replaced.',
@@ -70,6 +76,7 @@ export const FAULT_SEQUENCES = {
     likelihood: 35,
     weight: 6,
     isSequence: true,
+    nodesMin: 2,
   },
   'sole-voters': {
     help: 'A cluster shrinks to one voter, which crashes and restarts.',
@@ -86,6 +93,7 @@ export const FAULT_SEQUENCES = {
     weight: 4,
     isSequence: true,
     needs: ['writes'],
+    requires: 'at least 3 voters, so that a majority keeps its data',
   },
   'near-timeouts': {
     help: 'Messages arrive just before their receiver times out.',
@@ -101,6 +109,7 @@ export const FAULT_SEQUENCES = {
     likelihood: 20,
     weight: 4,
     isSequence: true,
+    nodesMin: 3,
   },
   'mid-tick-cuts': {
     help: 'Links are cut between two deliveries of one tick.',
@@ -121,5 +130,6 @@ export const FAULT_SEQUENCES = {
     likelihood: 12,
     weight: 2,
     isSequence: true,
+    nodesMin: 2,
   },
 } as const satisfies Record<string, FaultRecord>;

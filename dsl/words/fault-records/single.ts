@@ -77,12 +77,14 @@ export const SINGLE_FAULTS = {
     family: 'network',
     likelihood: 12,
     weight: 2,
+    nodesMin: 3,
   },
   rings: {
     help: 'Connects each node only to its two neighbours.',
     family: 'network',
     likelihood: 18,
     weight: 1,
+    nodesMin: 4,
   },
   'one-way-cuts': {
     help: 'Cuts links in one direction.',
@@ -185,6 +187,7 @@ export const SINGLE_FAULTS = {
     likelihood: 15,
     weight: 2,
     needs: ['forget-leader'],
+    nodesMin: 2,
   },
   'triggered-faults': {
     help: 'Injects a fault when a node enters a certain state.',
@@ -216,6 +219,7 @@ export const SINGLE_FAULTS = {
     family: 'disks',
     likelihood: 16,
     weight: 2,
+    requires: 'at least 3 voters, so that a majority keeps its data',
   },
   corruptions: {
     help: 'Corrupts an entry or a snapshot.',
@@ -223,6 +227,7 @@ export const SINGLE_FAULTS = {
     likelihood: 18,
     weight: 2,
     needs: ['damaged-memory'],
+    requires: 'at least 3 voters, so that a majority keeps its data',
   },
   'lost-entries': {
     help: 'Loses the last durable entries of a disk.',
@@ -230,6 +235,7 @@ export const SINGLE_FAULTS = {
     likelihood: 12,
     weight: 2,
     needs: ['writes'],
+    requires: 'at least 3 voters, so that a majority keeps its data',
   },
   'skewed-clocks': {
     help: 'Makes a clock run fast or slow.',
