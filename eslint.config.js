@@ -221,6 +221,11 @@ export default defineConfig(
     },
   },
   {
+    // The template must also compile with `noUncheckedIndexedAccess`, which `tsc --init` turns on.
+    files: ['examples/service-typescript/*.ts'],
+    rules: { '@typescript-eslint/no-non-null-assertion': 'off' },
+  },
+  {
     files: ['test/**/*.ts'],
     rules: {
       '@typescript-eslint/no-non-null-assertion': 'off',

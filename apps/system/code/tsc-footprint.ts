@@ -1,31 +1,18 @@
-// Lists the inputs and outputs of `npm run SCRIPT`, so that the build can be skipped if none has
-// changed. It handles only a script that just runs tsc, because tsc can list the files that it
-// reads.
+// Lists the inputs and outputs of `npx tsc` or `npm run SCRIPT`, so that the build can be skipped if
+// none has changed. It handles only a script that just runs tsc, because tsc can list the files that
+// it reads.
 
 import { rmSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import { dirname, join, relative, resolve } from 'node:path';
 import { globSync } from 'tinyglobby';
 import { withForwardSlashes } from '../files/port.ts';
 import type { BuildFileSet } from './footprint.ts';
-import { allFilesUnder, folderAndAncestors, readTextOrEmpty } from './tree.ts';
+import { allFilesUnder, folderAndAncestors } from './tree.ts';
+import { readJsonWithComments, readTsconfig, type ResolvedTsconfig } from './tsconfig.ts';
 
 const SCRIPT_EXTENSION_PATTERN = /(\.d)?\.[cm]?[jt]sx?$/;
 /** In any folder above a module, these files decide what an import finds, or which tsc runs. */
 const MODULE_RESOLUTION_FILES = ['package.json', '.npmrc', 'node_modules/.package-lock.json'];
-
-interface ResolvedTsconfig {
-  /** The path of tsconfig.json, and of each file that it extends. All paths are absolute. */
-  readonly files: readonly string[];
-  readonly include: readonly string[] | undefined;
-  readonly outDir: string | undefined;
-}
-
-interface TsconfigJson {
-  readonly extends?: string | string[];
-  readonly include?: string[];
-  readonly compilerOptions?: { readonly outDir?: string };
-}
 
 /**
  * Describes the inputs and outputs of a tsc build, so that it can be skipped if none has changed.
@@ -35,14 +22,14 @@ export function tscBuildFileSet(
   words: readonly string[],
   folder: string,
 ): BuildFileSet | undefined {
-  const [, prefix = '.', name] = /^npm (?:--prefix (\S+) )?run (\S+)$/.exec(words.join(' ')) ?? [];
-  if (name === undefined) return undefined;
+  const line = words.join(' ');
+  const [, prefix = '.', name] = /^npm (?:--prefix (\S+) )?run (\S+)$/.exec(line) ?? [];
   const root = resolve(folder, prefix);
-  const config = tsconfigOfNpmScript(name, root);
+  const config = tsconfigOfBuild(line, name, root);
   const outDir = config?.outDir;
   if (config === undefined || outDir === undefined) return undefined;
   return {
-    listFlags: ['--', '--listFiles'],
+    listFlags: name === undefined ? ['--listFiles'] : ['--', '--listFiles'],
     inputs(listed) {
       if (listed.length === 0) return undefined;
       const folders = new Set([root, ...new Set(listed.map(dirname))].flatMap(folderAndAncestors));
@@ -62,13 +49,19 @@ export function tscBuildFileSet(
   };
 }
 
-function tsconfigOfNpmScript(name: string, root: string): ResolvedTsconfig | undefined {
+/** `script` is the name of the npm script that `line` runs, if it runs one. */
+function tsconfigOfBuild(
+  line: string,
+  script: string | undefined,
+  root: string,
+): ResolvedTsconfig | undefined {
   try {
-    const { scripts } = readJsonWithComments(join(root, 'package.json')) as {
-      scripts: Record<string, string>;
-    };
-    const call = /^tsc(?: (?:-p|--project) ([\w./-]+))?$/.exec(scripts[name]);
-    if (call === null || `pre${name}` in scripts || `post${name}` in scripts) return undefined;
+    const command =
+      script === undefined
+        ? /^npx (?:--no-install )?(.*)/.exec(line)?.[1]
+        : onlyCommandOf(script, root);
+    const call = /^tsc(?: (?:-p|--project) ([\w./-]+))?$/.exec(command ?? '');
+    if (call === null) return undefined;
     const [, project = '.'] = call;
     return readTsconfig(resolve(root, project, project.endsWith('.json') ? '' : 'tsconfig.json'));
   } catch {
@@ -77,29 +70,11 @@ function tsconfigOfNpmScript(name: string, root: string): ResolvedTsconfig | und
   }
 }
 
-function readTsconfig(path: string): ResolvedTsconfig {
-  const {
-    extends: names = [],
-    include,
-    compilerOptions,
-  } = readJsonWithComments(path) as TsconfigJson;
-  const bases = [names].flat().map((name) => readTsconfig(createRequire(path).resolve(name)));
-  const placed = (one: string): string => {
-    if (one.includes('${')) throw new Error('only tsc can resolve this path');
-    return resolve(dirname(path), one);
+function onlyCommandOf(script: string, root: string): string | undefined {
+  const { scripts } = readJsonWithComments(join(root, 'package.json')) as {
+    scripts: Record<string, string>;
   };
-  const outDir = compilerOptions?.outDir;
-  return {
-    files: [path, ...bases.flatMap(({ files }) => files)],
-    include: include?.map(placed) ?? bases.findLast((base) => base.include)?.include,
-    outDir: outDir === undefined ? bases.findLast((base) => base.outDir)?.outDir : placed(outDir),
-  };
-}
-
-/** Reads a JSON file that may have comments and trailing commas, as tsconfig.json may. */
-function readJsonWithComments(path: string): unknown {
-  const bare = readTextOrEmpty(path).replace(/("(?:\\.|[^"\\])*")|\/\/.*|\/\*[^]*?\*\//g, '$1');
-  return JSON.parse(bare.replace(/,(?=\s*[\]}])/g, ''));
+  return `pre${script}` in scripts || `post${script}` in scripts ? undefined : scripts[script];
 }
 
 /**
