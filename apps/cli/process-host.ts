@@ -13,6 +13,7 @@ import type {
   FileReadResult,
 } from '../system/common/host.ts';
 import { defuseCiCommands } from '../system/common/inert.ts';
+import { OWN_PROCESS } from '../system/common/own-process.ts';
 
 /** Options that are needed before the command line is parsed. */
 interface ProcessHostOptions {
@@ -92,7 +93,8 @@ function interruptOnWriteError(stream: NodeJS.WriteStream, interruption: AbortCo
     isLost = true;
     interruption.abort();
     const isClosed = error.code === 'EPIPE';
-    process.exitCode = isClosed ? EXIT_STATUS.interrupted : EXIT_STATUS.usage;
+    OWN_PROCESS.status = isClosed ? EXIT_STATUS.interrupted : EXIT_STATUS.usage;
+    process.exitCode = OWN_PROCESS.status;
     if (isClosed || stream === process.stderr) return;
     process.stderr.write(
       `whitewater: cannot write the output: ${describeSystemError(error, 'write')}\n`,

@@ -1,37 +1,24 @@
-// Loads the module that a project file names as its service, as that code is now.
+// Loads the module that a project file names as its service.
 
 import { existsSync } from 'node:fs';
-import nodeModule from 'node:module';
-import { extname, resolve } from 'node:path';
+import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { ownCodeOptions } from '../../api/index.ts';
 import { nearest } from '../../dsl/index.ts';
-import { Service } from '../../sim/index.ts';
+import { Service, ServiceMistake } from '../../sim/index.ts';
 import { printable } from '../../sim/view/index.ts';
 import type { Project } from '../command-line/index.ts';
-import { checksumOfData, contentChecksumsOf } from '../system/code/checksums.ts';
-import { serviceFilesOf, sourcePathsOf } from '../system/code/code.ts';
-import { projectFileError } from '../system/project/project-file.ts';
+import { typeScriptBuildOf } from '../system/code/typescript-service.ts';
+import { UsageError } from '../system/common/exit.ts';
+import { OWN_PROCESS } from '../system/common/own-process.ts';
+import { PROJECT_FILE_NAME } from '../system/files/users-work.ts';
+import { projectFileError, projectFileText } from '../system/project/project-file.ts';
+import { placeOfError, withSyntaxPlace } from './places.ts';
+import { importGuarded } from './service-guard.ts';
 
 const EXPORTS = ['service', 'workload', 'invariants', 'sometimes'] as const;
 const GUIDE_HINT =
   'docs/testing-your-service.md shows such a module, and `init service` writes one';
-const VERSION_PARAMETER = 'whitewater-version';
-
-/** Gives the version in a module's URL to all files of the project that it imports. */
-const VERSION_HOOKS = `
-export async function resolve(specifier, context, next) {
-  const found = await next(specifier, context);
-  const version = /\\?${VERSION_PARAMETER}=\\w+$/.exec(context.parentURL ?? '')?.[0];
-  const isOwn = /^file:[^?]*$/.test(found.url) && !found.url.includes('/node_modules/');
-  return version && isOwn ? { ...found, url: found.url + version } : found;
-}`;
-
-/** Node's cache of modules can outlive this module, as under vitest, so the record is global. */
-const loaded = ((globalThis as Record<symbol, unknown>)[Symbol.for('whitewater.services')] ??= {
-  hasHooks: false,
-  firstVersions: new Map(),
-}) as { hasHooks: boolean; readonly firstVersions: Map<string, string> };
 
 /** The name of a project's service, and the options that put it on the nodes. Errors: a `UsageError`. */
 export async function loadService(project: Project, module: string, current: string) {
@@ -42,19 +29,19 @@ export async function loadService(project: Project, module: string, current: str
     throw projectFileError(line, `there is no file ${shown}`, 'correct the path of "service"');
   let exported: Record<string, unknown>;
   try {
-    exported = await importAsItIsNow(path, project, folder);
+    exported = await exportsOf(path);
   } catch (error) {
-    throw projectFileError(
-      line,
-      `cannot load ${shown}: ${reasonOf(error)}`,
-      loadHint(error, shown),
+    const hint = needsCompiler(error, path) ? compilerHint(module, folder) : [];
+    throw new UsageError(
+      `${at(withSyntaxPlace(error, path))}cannot load ${shown}: ${reasonOf(error)}`,
+      ...hint,
     );
   }
   for (const name of EXPORTS.filter((one) => !(one in exported))) {
     const typo = nearest(name, Object.keys(exported), 2);
     if (name === 'service' || (typo !== undefined && /^[a-z]/.test(typo))) {
       const hint = typo === undefined ? GUIDE_HINT : `rename its export \`${typo}\``;
-      throw projectFileError(line, `${shown} does not export \`${name}\``, hint);
+      throw new UsageError(`${shown} does not export \`${name}\``, hint);
     }
   }
   try {
@@ -62,41 +49,49 @@ export async function loadService(project: Project, module: string, current: str
     if (options.service === undefined) throw new TypeError('service is undefined');
     return { name: new Service(options.service).name, options };
   } catch (error) {
-    throw projectFileError(line, `${shown}: ${reasonOf(error)}`, GUIDE_HINT);
+    const { cause } = error as Error;
+    const why = error instanceof ServiceMistake ? error.details.why : undefined;
+    const hint = cause === undefined ? [...(why ?? []), GUIDE_HINT] : [];
+    throw new UsageError(`${at(cause) || `${shown}: `}${reasonOf(error)}`, ...hint);
   }
 }
 
-/** Node loads a URL only once. So after a change, as with `--watch`, each file gets a new URL. */
-async function importAsItIsNow(
-  path: string,
-  project: Project,
-  folder: string,
-): Promise<Record<string, unknown>> {
-  const files = [...serviceFilesOf(project, folder), ...sourcePathsOf(project, folder)];
-  const version = checksumOfData(contentChecksumsOf(files, folder));
-  const first = loaded.firstVersions.get(path) ?? version;
-  loaded.firstVersions.set(path, first);
-  let url = pathToFileURL(path).href;
-  if (version !== first) {
-    if (!loaded.hasHooks)
-      nodeModule.register(`data:text/javascript,${encodeURIComponent(VERSION_HOOKS)}`);
-    loaded.hasHooks = true;
-    const { cache } = nodeModule.createRequire(path);
-    for (const file of files) Reflect.deleteProperty(cache, resolve(folder, file));
-    url += `?${VERSION_PARAMETER}=${version}`;
-  }
-  const exported = (await import(/* @vite-ignore */ url)) as Record<string, unknown>;
+async function exportsOf(path: string): Promise<Record<string, unknown>> {
+  const url = pathToFileURL(path).href;
+  const isGuarded = OWN_PROCESS.abort !== undefined;
+  const loaded: unknown = isGuarded
+    ? await importGuarded(path)
+    : await import(/* @vite-ignore */ url);
+  const exported = Object(loaded) as Record<string, unknown>;
   // CommonJS has its exports in `default`.
   return 'service' in exported ? exported : { ...(exported['default'] as object), ...exported };
 }
 
-function reasonOf(error: unknown): string {
-  return printable(error instanceof Error ? error.message : String(error));
+function at(error: unknown): string {
+  const place = placeOfError(error);
+  return place === undefined ? '' : `${place}: `;
 }
 
-function loadHint(error: unknown, module: string): string {
-  const { code } = (error ?? {}) as { readonly code?: unknown };
-  return code === 'ERR_UNKNOWN_FILE_EXTENSION'
-    ? `this Node cannot import ${extname(module)} files: name the compiled module, and its command as "build"`
-    : `to see the place, type: node ${module}`;
+function reasonOf(error: unknown): string {
+  return printable((error instanceof Error ? error.message : String(error)).split('\n')[0]);
+}
+
+/** Whether the module is TypeScript, and the error is Node's refusal to parse or to link it. */
+function needsCompiler(error: unknown, path: string): boolean {
+  const { code = '' } = (error ?? {}) as NodeJS.ErrnoException;
+  const isRefusal = error instanceof SyntaxError || /MODULE|IMPORT|EXTENSION|TYPESCRIPT/.test(code);
+  return isRefusal && /\.[cm]?tsx?$/.test(path);
+}
+
+function compilerHint(module: string, folder: string): string[] {
+  const { project, files, missingPackages } = typeScriptBuildOf(module, folder);
+  return [
+    `Node loads only a part of TypeScript. To compile the module, put these keys into ${PROJECT_FILE_NAME}:`,
+    ...projectFileText(project).trimEnd().split('\n'),
+    ...files.flatMap(([file, text]) => [
+      `and save this as ${file}:`,
+      ...text.trimEnd().split('\n'),
+    ]),
+    ...missingPackages.map((name) => `and type: npm install --save-dev ${name}`),
+  ];
 }

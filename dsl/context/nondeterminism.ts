@@ -7,7 +7,12 @@ export const NOT_REPEATED_HEADLINE = 'A failure did not repeat';
 
 /** Who is to blame for runs of one test that differ, and the likely reason. */
 export function whyRunsDiffer(
-  { raft, service, stateMachine, invariants = [] }: RunOptions,
+  {
+    raft,
+    service,
+    stateMachine,
+    invariants = [],
+  }: Pick<RunOptions, 'raft' | 'stateMachine' | 'invariants'> & { readonly service?: unknown },
   hasTimedOut: boolean,
 ): { readonly problem: string; readonly reason: string } {
   if (raft !== undefined && hasTimedOut) {

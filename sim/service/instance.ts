@@ -12,12 +12,16 @@ export type Position = Pick<Entry, 'index' | 'term'>;
 const METHODS = ['apply', 'read', 'snapshot', 'restore'] as const;
 
 export class Instance {
-  readonly machine: StateMachine;
+  machine: StateMachine;
+  private readonly create: () => StateMachine;
+  /** The calls that have made the state, for `undo`. */
+  private readonly changes: (() => unknown)[] = [];
   /** The last command or query that this copy was given. */
   private request: string | undefined;
 
   /** Errors: throws a `ServiceMistake` unless `create` returns a state machine. */
   constructor(create: () => StateMachine) {
+    this.create = create;
     this.machine = madeBy(create);
     this.mustBeAt({ index: 0, term: 0 }, 'a new machine');
   }
@@ -26,8 +30,8 @@ export class Instance {
     const call = (): string => `apply(${shown(entry.command)})`;
     this.request = entry.command;
     // The machine gets its own entry, so that it cannot change what other copies will get.
-    const own = { ...entry, request: { ...entry.request } };
-    const result: unknown = this.call('apply', call, () => this.machine.apply(own));
+    const own = (): Entry => ({ ...entry, request: { ...entry.request } });
+    const result: unknown = this.call('apply', call, () => this.machine.apply(own()));
     const { outcome, value } = (result ?? {}) as Partial<Applied>;
     if ((outcome !== 'done' && outcome !== 'mismatch') || typeof value !== 'string')
       throw wrongResult(
@@ -76,12 +80,19 @@ export class Instance {
   private call<Result>(method: string, call: () => string, run: () => Result): Result {
     const name = `the state machine's ${method}`;
     try {
-      return callOwn({ name, shown: call, request: this.request }, run);
+      const result = callOwn({ name, shown: call, request: this.request, undo: this.undo }, run);
+      if (method === 'apply' || method === 'restore') this.changes.push(run);
+      return result;
     } catch (error) {
       if (error instanceof OwnCodeFailure) throw error;
       throw thrownMistake(name, call(), error);
     }
   }
+
+  private readonly undo = (): void => {
+    this.machine = madeBy(this.create);
+    for (const change of this.changes) change();
+  };
 
   /** A `Host` that restarts relies on `applied` to skip the entries that the state contains. */
   private mustBeAt({ index, term }: Position, after: string): void {

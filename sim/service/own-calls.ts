@@ -12,6 +12,8 @@ export interface OwnCall {
    * last one that this copy was given. Undefined if there is none.
    */
   readonly request?: string | undefined;
+  /** Takes back what the call has changed before it was cut off, so that it can be made again. */
+  readonly undo?: () => void;
 }
 
 /** Calls `run`, and returns its result. It may also throw an `OwnCodeFailure`, which fails the run. */

@@ -2,11 +2,8 @@
 
 import { appendFileSync, cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
-import { execFileSync } from 'node:child_process';
-import { pathToFileURL } from 'node:url';
 import type { TaskMeta } from 'vitest';
 import { expect, test } from 'vitest';
-import { filesOfModule } from '../../apps/system/code/imports.ts';
 import { runFile } from '../../integrations/node/index.ts';
 import { checkOptions } from '../../integrations/vitest/options.ts';
 import { projectUse } from '../../integrations/vitest/project.ts';
@@ -132,34 +129,6 @@ test('a `sometimes` that no run reaches fails the session, and a shard leaves th
   expect(merged.out).toContain(/^acquire .*$/m.exec(whole.out)![0]);
   appendFileSync(join(folder, 'locks.mjs'), '// Another version.\n');
   expect((await typed(folder, 'merge s1 s2')).text).toContain('other sources');
-});
-
-test('a process that loads a service again gets today’s code of each file', () => {
-  const folder = folderWith({
-    'service.mjs': "export { service } from './lib/machine.mjs';",
-    'lib/machine.mjs': `import name from './name.cjs';
-      const Machine = { [name]: class { apply() {} read() {} restore() {} snapshot() { return ''; } } }[name];
-      export const service = () => new Machine();`,
-    'lib/name.cjs': "module.exports = 'First';",
-  });
-  expect(filesOfModule('service.mjs', folder)).toEqual([
-    'service.mjs',
-    'lib/machine.mjs',
-    'lib/name.cjs',
-  ]);
-  const loader = pathToFileURL(resolve('apps/engine/service.ts')).href;
-  const program = `
-    const { writeFileSync } = await import('node:fs');
-    const loader = await import(${JSON.stringify(loader)});
-    const folder = ${JSON.stringify(folder)};
-    for (const next of ['Second', 'Third', 'First', '']) {
-      const project = { line: 1, service: 'service.mjs' };
-      console.log((await loader.loadService(project, project.service, folder)).name);
-      writeFileSync(folder + '/lib/name.cjs', 'module.exports = ' + JSON.stringify(next));
-    }`;
-  const words = ['--input-type=module', '--eval', program];
-  const names = execFileSync(process.execPath, words, { encoding: 'utf8' });
-  expect(names.trim().split(/\s+/)).toEqual(['First', 'Second', 'Third', 'First']);
 });
 
 test.each([

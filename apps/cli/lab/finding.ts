@@ -107,7 +107,11 @@ async function whyRunDoesNotRepeat(
   const again = await runToEnd(restart(), interrupted, {});
   await readSignals();
   if (isInterrupted() || language.isSameRun(result, again)) return undefined;
-  return unrepeatedRunText([result, again], raft, [result, again].some(language.isAdapterTimeout));
+  return unrepeatedRunText(
+    [result, again],
+    { raft },
+    [result, again].some(language.isAdapterTimeout),
+  );
 }
 
 /**

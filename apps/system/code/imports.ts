@@ -1,7 +1,7 @@
 // Finds the files of a service: its module, and all that it imports.
 
 import { readFileSync, realpathSync } from 'node:fs';
-import { createRequire } from 'node:module';
+import { createRequire, registerHooks } from 'node:module';
 import { resolve, sep } from 'node:path';
 import { displayPathOf } from '../files/port.ts';
 
@@ -15,14 +15,17 @@ const SPECIFIER_PATTERN = /\b(?:from|import|require)\s*\(?\s*(['"`])([^'"`\n]+)\
 export function filesOfModule(module: string, folder: string): string[] {
   const root = realpathSync(folder);
   const files = new Set<string>();
-  const visit = (from: string, specifier: string): void => {
+  const visit = (from: string, specifier: string, isRequired = false): void => {
     try {
-      const path = createRequire(from).resolve(specifier);
+      const path = isRequired
+        ? createRequire(from).resolve(specifier)
+        : resolveImport(from, specifier);
       if (files.has(path)) return;
       const text = readFileSync(path, 'utf8');
       files.add(path);
       if (path.split(sep).includes('node_modules')) return;
-      for (const [, , imported] of text.matchAll(SPECIFIER_PATTERN)) visit(path, imported);
+      for (const [words, , imported] of text.matchAll(SPECIFIER_PATTERN))
+        visit(path, imported, words.startsWith('require'));
     } catch {
       // It is a module of Node, or missing, which loading the service reports.
     }
@@ -30,4 +33,19 @@ export function filesOfModule(module: string, folder: string): string[] {
   const entry = resolve(root, module);
   visit(entry, entry);
   return [...(files.size > 0 ? files : [entry])].map((path) => displayPathOf(path, root));
+}
+
+/** The file that `import` loads. A package's `exports` may have another one for `require`, or none. */
+function resolveImport(from: string, specifier: string): string {
+  const hooks = registerHooks({
+    resolve: (name, context, next) => {
+      const conditions = context.conditions.map((one) => (one === 'require' ? 'import' : one));
+      return next(name, { ...context, conditions });
+    },
+  });
+  try {
+    return createRequire(from).resolve(specifier);
+  } finally {
+    hooks.deregister();
+  }
 }

@@ -31,7 +31,22 @@ export class UsageError extends Error {
     this.name = 'UsageError';
     this.hint = hint.flatMap((line) => line ?? []);
   }
+
+  /** An error that a thread sends loses its class and its fields, except `message` and `cause`. */
+  forOtherThread(): Error {
+    const cause = { hint: this.hint, isCrash: this instanceof ServiceCrash };
+    return new Error(this.message, { cause });
+  }
+
+  /** The error that `forOtherThread` was called on. Undefined for any other. */
+  static fromOtherThread({ message, cause }: Error): UsageError | undefined {
+    const { hint, isCrash } = (cause ?? {}) as { hint?: string[]; isCrash?: boolean };
+    return hint && new (isCrash ? ServiceCrash : UsageError)(message, ...hint);
+  }
 }
+
+/** An error of the user's service outside of any call, as in a timer. The command ends as failed. */
+export class ServiceCrash extends UsageError {}
 
 /** The error for files that contain no test. */
 export function noTestsError(files: readonly string[]): UsageError {

@@ -3,6 +3,7 @@
 import { fstatSync, statSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { describeSystemError, UsageError } from '../common/exit.ts';
+import { standardOutput } from '../common/own-process.ts';
 import { withoutAdapterArguments } from './adapter-arguments.ts';
 import { StreamMarker } from './output-mark.ts';
 import { isStreamPath, refuseToOverwriteUserFile } from './target.ts';
@@ -35,7 +36,7 @@ function openStreamAt(path: string): OutputStream {
   // would get a second position, so that one writer overwrites the other.
   const descriptor = openDescriptorOf(path);
   if (descriptor !== undefined) {
-    const standard = [undefined, process.stdout, process.stderr].at(descriptor);
+    const standard = [undefined, standardOutput(), process.stderr].at(descriptor);
     return {
       write: (data) => (standard ? void standard.write(data) : writeFileSync(descriptor, data)),
       close: () => undefined,

@@ -61,12 +61,14 @@ export async function executeAttempt(
 
 /** Like `runToEnd`, but a failure that Ctrl-C has caused by ending the adapter does not count. */
 export async function runToVerdict(
-  { implementation }: BareEngine,
+  { implementation, service }: BareEngine,
   run: RunningTest,
   signal: AbortSignal,
   listener: RunListener = {},
 ): Promise<TestResult> {
   const result = await runToEnd(run, signal, listener);
+  // A promise that the service has left rejected must be noticed before the run counts as passed.
+  if (service !== undefined) await yieldToEventLoop();
   const { failure, ...rest } = result;
   if (failure === undefined || implementation === undefined) return result;
   await readSignals();

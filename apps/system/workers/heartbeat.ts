@@ -3,12 +3,14 @@
 
 const STOP_FLAG_INDEX = 0;
 const BEAT_COUNT_INDEX = 1;
+const CALL_COUNT_INDEX = 2;
+const LIMIT_FLAG_INDEX = 3;
 
 /** A stop flag and a counter of a worker thread's signs of life, in memory that threads share. */
 export class ThreadHeartbeat {
   readonly cells: Int32Array<SharedArrayBuffer>;
 
-  constructor(cells = new Int32Array(new SharedArrayBuffer(8))) {
+  constructor(cells = new Int32Array(new SharedArrayBuffer(16))) {
     this.cells = cells;
   }
 
@@ -28,6 +30,26 @@ export class ThreadHeartbeat {
 
   get beats(): number {
     return Atomics.load(this.cells, BEAT_COUNT_INDEX);
+  }
+
+  /** Marks the start or the end of a call of the user's code. A thread that stays in one is terminated. */
+  enterOrLeaveCall(): void {
+    Atomics.add(this.cells, CALL_COUNT_INDEX, 1);
+  }
+
+  /** Identifies the call that the thread is in. Undefined between calls. */
+  get call(): number | undefined {
+    const count = Atomics.load(this.cells, CALL_COUNT_INDEX);
+    return count % 2 === 0 ? undefined : count;
+  }
+
+  /** From now on, the thread itself cuts off a call that takes too long, and is not terminated for one. */
+  limitCalls(): void {
+    Atomics.store(this.cells, LIMIT_FLAG_INDEX, 1);
+  }
+
+  get limitsCalls(): boolean {
+    return Atomics.load(this.cells, LIMIT_FLAG_INDEX) === 1;
   }
 }
 

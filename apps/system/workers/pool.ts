@@ -48,6 +48,8 @@ const MEMORY_GROWTH_BYTES_MAX = 400 * 2 ** 20;
  * less than half of `MEMORY_GROWTH_BYTES_MAX`, so the task is aborted before V8 ends the process.
  */
 const WATCHDOG_POLL_MS = 100;
+/** Milliseconds in one call of the user's code, after which the task is tried again. */
+const CALL_PATIENCE_MS = 300;
 
 /** A pool of threads that run tasks. Tasks (`Order`) and results (`Answer`) are plain data. */
 export class WorkerPool<Order, Answer> implements AsyncDisposable {
@@ -82,12 +84,14 @@ export class WorkerPool<Order, Answer> implements AsyncDisposable {
   async run(order: Order, patienceMs = this.patienceMs): Promise<TaskOutcome<Answer>> {
     const heartbeat = new ThreadHeartbeat();
     const first = await this.attempt(order, patienceMs, heartbeat);
-    if (first !== 'grown') return first;
-    // Memory is measured for the whole process, so another thread may be to blame. Try again.
+    if (first !== 'suspect') return first;
+    // Try again. Memory is measured for the whole process, so another thread may be to blame for
+    // growth. And in a second try, the thread limits the calls of the user's code itself.
     const again = new ThreadHeartbeat();
+    again.limitCalls();
     if (heartbeat.isStopped) again.stop();
     const second = await this.attempt(order, patienceMs, again);
-    if (second !== 'grown') return second;
+    if (second !== 'suspect') return second;
     return { kind: 'stuck', megabytes: Math.round(this.growthMax / 2 ** 20) };
   }
 
@@ -95,10 +99,10 @@ export class WorkerPool<Order, Answer> implements AsyncDisposable {
     order: Order,
     patienceMs: number,
     heartbeat: ThreadHeartbeat,
-  ): Promise<TaskOutcome<Answer> | 'grown'> {
+  ): Promise<TaskOutcome<Answer> | 'suspect'> {
     const ending = new AbortController();
-    let why: 'stuck' | 'grown' | null = null;
-    const giveUp = (reason: 'stuck' | 'grown'): void => {
+    let why: 'stuck' | 'suspect' | null = null;
+    const giveUp = (reason: 'stuck' | 'suspect'): void => {
       why ??= reason;
       ending.abort();
     };
@@ -109,7 +113,7 @@ export class WorkerPool<Order, Answer> implements AsyncDisposable {
       this.working.set(heartbeat, answer);
       return { kind: 'answer', answer: await answer };
     } catch (error) {
-      if (why !== null) return why === 'grown' ? 'grown' : { kind: 'stuck', megabytes: null };
+      if (why !== null) return why === 'suspect' ? 'suspect' : { kind: 'stuck', megabytes: null };
       return { kind: 'lost', error: error instanceof Error ? error : new Error(String(error)) };
     } finally {
       clearInterval(watching);
@@ -156,16 +160,18 @@ export async function waitUntilSettledOrTimeout(
 
 /**
  * Calls `giveUp` if a thread gives no sign of life for `patienceMs`, or none while the process
- * grows by more than `growthMax` bytes.
+ * grows by more than `growthMax` bytes, or if it stays in one call of the user's code.
  */
 function startWatchdog(
   heartbeat: ThreadHeartbeat,
   patienceMs: number,
   growthMax: number,
-  giveUp: (reason: 'stuck' | 'grown') => void,
+  giveUp: (reason: 'stuck' | 'suspect') => void,
 ): NodeJS.Timeout {
   const pollMs = Math.min(WATCHDOG_POLL_MS, patienceMs / 10);
   let [beats, silentMs, least] = [0, 0, 0];
+  let call: number | undefined;
+  let callMs = 0;
   const poll = (): void => {
     const bytes = process.memoryUsage.rss();
     // A task that has given no sign of life yet is still waiting for a free thread.
@@ -173,8 +179,11 @@ function startWatchdog(
     beats = heartbeat.beats;
     silentMs = isSilent ? silentMs + pollMs : 0;
     least = isSilent ? Math.min(least, bytes) : bytes;
+    callMs = call !== undefined && heartbeat.call === call ? callMs + pollMs : 0;
+    call = heartbeat.call;
     if (silentMs >= patienceMs) giveUp('stuck');
-    else if (bytes - least > growthMax) giveUp('grown');
+    else if (call !== undefined && heartbeat.limitsCalls) least = bytes;
+    else if (bytes - least > growthMax || callMs >= CALL_PATIENCE_MS) giveUp('suspect');
   };
   return setInterval(poll, pollMs);
 }

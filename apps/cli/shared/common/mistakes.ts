@@ -1,7 +1,12 @@
 // Prints errors for users: one sentence, and what to do. Stack traces need WHITEWATER_DEBUG.
 
 import type { TestCase, TestResult } from '../../../../dsl/index.ts';
-import { EXIT_STATUS, type ExitStatus, UsageError } from '../../../system/common/exit.ts';
+import {
+  EXIT_STATUS,
+  type ExitStatus,
+  ServiceCrash,
+  UsageError,
+} from '../../../system/common/exit.ts';
 import type { CommandHost } from '../../../system/common/host.ts';
 
 /** The text that asks the user to report an internal error. */
@@ -24,7 +29,7 @@ export async function printErrorForUser(
     const hint = error.hint.map((line, at) => (at === 0 ? `hint: ${line}` : line));
     const lines = [`whitewater: ${error.message}`, ...hint].map(printable);
     write(`${lines.map(redactRedisPassword).join('\n')}\n`);
-    return EXIT_STATUS.usage;
+    return error instanceof ServiceCrash ? EXIT_STATUS.failed : EXIT_STATUS.usage;
   }
   write(
     `whitewater: internal error: ${printable(firstLineOfErrorMessage(error))}\n${BUG_REPORT_REQUEST}\n`,

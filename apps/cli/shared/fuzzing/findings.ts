@@ -245,7 +245,8 @@ export class SessionBugs {
     if (!isRecorded || again.hash === run.hash || session.version !== packageVersion())
       return undefined;
     const hasTimedOut = isTimeout(run) || isAdapterTimeout(again);
-    return unrepeatedRunText([run, again], bugChecker.raft, hasTimedOut);
+    const tested = { raft: bugChecker.raft, service: bugChecker.engine?.service };
+    return unrepeatedRunText([run, again], tested, hasTimedOut);
   }
 
   private showCommonCause(

@@ -8,6 +8,7 @@ import { EXIT_STATUS, type ExitStatus } from '../../../system/common/exit.ts';
 import type { InputFile } from '../../../system/files/collect.ts';
 import { createConfinedFileReader } from '../../../system/files/port.ts';
 import type { CommandHost } from '../../../system/common/host.ts';
+import { standardOutput } from '../../../system/common/own-process.ts';
 import { defaultEditionForFile } from '../../../system/project/project-search.ts';
 import type { TestTargetOptions } from '../../../command-line/index.ts';
 import { textStylesFor } from '../common/paint.ts';
@@ -99,7 +100,8 @@ function printReplGreeting(
 }
 
 function standardStreams(): ReplStreams {
+  const output = standardOutput();
   // For a pipe, isTTY is undefined, although its type is boolean.
-  const isTerminal = Boolean(process.stdin.isTTY) && Boolean(process.stdout.isTTY);
-  return { input: process.stdin, output: process.stdout, isTerminal };
+  const isTerminal = Boolean(process.stdin.isTTY) && Boolean(output.isTTY);
+  return { input: process.stdin, output, isTerminal };
 }

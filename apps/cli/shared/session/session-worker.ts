@@ -19,8 +19,13 @@ export default createThreadTaskHandler(
     isStopped = () => heartbeat.isStopped;
     patterns.splice(0, Infinity, ...(asked.tested.patterns ?? []));
     const tested = { ...asked.tested, patterns: asked.tested.patterns && patterns };
-    engine ??= loadEngine(tested, undefined, () => isStopped());
-    const loaded = await engine;
-    return 'task' in asked ? doTask(loaded, asked, heartbeat) : null;
+    const work = async (): Promise<unknown> => {
+      engine ??= loadEngine(tested, undefined, () => isStopped());
+      const loaded = await engine;
+      return 'task' in asked ? doTask(loaded, asked, heartbeat) : null;
+    };
+    if (tested.project?.service === undefined) return work();
+    const { doServiceTask } = await import('../../../engine/service-guard.ts');
+    return doServiceTask(work, heartbeat, !('task' in asked) || asked.task !== 'attempt');
   },
 );

@@ -3,6 +3,8 @@
 
 import { CHILD_EXIT_GRACE_MS } from '../../../system/adapter/grace.ts';
 import { loadEngine, type Engine } from '../../../engine/load.ts';
+import { UsageError } from '../../../system/common/exit.ts';
+import { OWN_PROCESS } from '../../../system/common/own-process.ts';
 import type { EngineOptions } from '../../../system/runs/engine.ts';
 import {
   type TaskOutcome,
@@ -116,7 +118,13 @@ export function workersFromPool(
   tested: EngineOptions,
 ): Workers {
   return {
-    ask: (task, order) => pool.run({ task, order, tested }),
+    async ask(task, order) {
+      const outcome = await pool.run({ task, order, tested });
+      // Such an error of the service belongs to no run, so it ends the command.
+      const error = outcome.kind === 'lost' && UsageError.fromOtherThread(outcome.error);
+      const { abort } = OWN_PROCESS;
+      return error && abort ? new Promise(() => abort(error)) : outcome;
+    },
     stop: () => pool.stop(),
     [Symbol.asyncDispose]: () => pool.close(),
   };

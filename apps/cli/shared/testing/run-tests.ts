@@ -59,12 +59,20 @@ export async function runTests(
     // path may only have been renamed or deleted briefly.
     await collectFiles(paths, host.folder, { picksTests: true });
     const { watchFiles } = await import('./watch.ts');
+    const { runInNewProcess } = await import('./watched-process.ts');
     const { createProjectRereader } = await import('./reread-project.ts');
     const { seed, isDrawn, isSuite, topics } = options;
     const fixed = { seed, isDrawn, ...(topics && { isSuite, topics }) };
-    const lastFailures = new LastFailures();
-    const run: WatchedCommand['run'] = (today, ownHost) =>
-      runTestFilesOnce(paths, { ...today, ...fixed }, ownHost, lastFailures);
+    let lastFailures = new LastFailures();
+    const run: WatchedCommand['run'] = async (today, ownHost) => {
+      const now = { ...today, ...fixed };
+      if (now.project?.service === undefined)
+        return runTestFilesOnce(paths, now, ownHost, lastFailures);
+      const order = { paths, options: now, failures: lastFailures.all };
+      const { used, failures } = await runInNewProcess(order, ownHost);
+      lastFailures = new LastFailures(failures);
+      return { used };
+    };
     const reread = command && createProjectRereader(command, host);
     return watchFiles({ paths: isSuite ? [] : paths, options, reread, run }, host);
   }
@@ -81,6 +89,16 @@ export async function runTests(
     host,
   );
   return opened === EXIT_STATUS.interrupted ? opened : status;
+}
+
+/** The whole work of a process that `runInNewProcess` has started. */
+export async function runTestsForWatcher(host: CommandHost): Promise<ExitStatus> {
+  const { serveWatcher } = await import('./watched-process.ts');
+  return serveWatcher(host, async ({ paths, options, failures }, ownHost) => {
+    const lastFailures = new LastFailures(failures);
+    const { used } = await runTestFilesOnce(paths, options, ownHost, lastFailures);
+    return { used, failures: lastFailures.all };
+  });
 }
 
 async function runTestFilesOnce(

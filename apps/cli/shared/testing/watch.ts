@@ -168,7 +168,7 @@ class WatchLoop {
  * `outdated` aborts. From then on, text output is muted, but a machine-readable report is still
  * completed.
  */
-function interruptibleCommandHost(
+export function interruptibleCommandHost(
   outdated: AbortSignal,
   { json, reporter }: RunOptions,
   host: CommandHost,

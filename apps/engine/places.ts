@@ -1,0 +1,61 @@
+// Finds the user's file and line in a stack trace or in a CPU profile.
+
+import { spawnSync } from 'node:child_process';
+import type { Profiler } from 'node:inspector';
+import { findSourceMap } from 'node:module';
+import { dirname, relative } from 'node:path';
+import { fileURLToPath } from 'node:url';
+
+/** In a clone, the folder of this file. In the package, that of all bundles. */
+const OWN_FOLDER = dirname(fileURLToPath(import.meta.url));
+
+/** A frame of a stack, or the line above a syntax error's excerpt. */
+const STACK_PLACE = /(?:^|^\s+at (?:.*? \()?)((?:file:|\/|[A-Z]:\\).*?):(\d+)(?::\d+\)?)?$/gm;
+
+/** Where an error arose, such as `src/bank.ts:12`. */
+export function placeOfError(error: unknown): string | undefined {
+  const stack = error instanceof Error ? (error.stack ?? '') : '';
+  const found = stack.matchAll(STACK_PLACE).find(([, file]) => isUsersFile(file));
+  return found && shownPlace(found[1], Number(found[2]));
+}
+
+/** The syntax error of an ES module has no place in its stack. Node prints that only if the error ends it. */
+export function withSyntaxPlace(error: unknown, module: string): unknown {
+  if (!(error instanceof SyntaxError) || placeOfError(error) !== undefined) return error;
+  const { stderr } = spawnSync(process.execPath, [module], { encoding: 'utf8', timeout: 10_000 });
+  return Object.assign(new SyntaxError(error.message), { stack: stderr });
+}
+
+/** The user's innermost line that was running for nearly all of a profile, given as JSON. */
+export function busiestPlaceIn(profile: string): string | undefined {
+  const { nodes } = JSON.parse(profile) as Profiler.Profile;
+  const childrenOf = ({ children = [] }: Profiler.ProfileNode) =>
+    nodes.filter(({ id }) => children.includes(id));
+  const hitsOf = (node: Profiler.ProfileNode): number =>
+    childrenOf(node).reduce((sum, child) => sum + hitsOf(child), node.hitCount ?? 0);
+  const users = nodes.filter(({ callFrame }) => isUsersFile(callFrame.url));
+  const most = Math.max(1, ...users.map(hitsOf));
+  // A node comes after its caller.
+  const busiest = users.findLast((node) => hitsOf(node) >= 0.9 * most);
+  if (busiest === undefined) return undefined;
+  const { callFrame, positionTicks = [] } = busiest;
+  const hottest = positionTicks.toSorted((one, other) => other.ticks - one.ticks).at(0);
+  const line = hottest?.line ?? callFrame.lineNumber + 1;
+  const origin = findSourceMap(callFrame.url)?.findOrigin(line, Number.MAX_SAFE_INTEGER) ?? {};
+  return 'fileName' in origin && 'lineNumber' in origin
+    ? shownPlace(String(origin.fileName), Number(origin.lineNumber))
+    : shownPlace(callFrame.url, line);
+}
+
+function isUsersFile(file: string): boolean {
+  if (!/^(file:|\/|[A-Z]:\\)/.test(file) || /[\\/]node_modules[\\/]/.test(file)) return false;
+  return dirname(pathOf(file)) !== OWN_FOLDER;
+}
+
+function shownPlace(file: string, line: number): string {
+  return `${relative('.', pathOf(file))}:${line}`;
+}
+
+function pathOf(file: string): string {
+  return file.startsWith('file:') ? fileURLToPath(file) : file;
+}
