@@ -13,6 +13,7 @@ export { pauseScenario } from './generate/pause-scenarios.ts';
 export type { Pace, ProfileOverrides } from './generate/profile.ts';
 export { editedScenarios, type NeighbourScenario, relatedRuns } from './neighbours/neighbours.ts';
 export { GeneratingRunner } from './run/generating-runner.ts';
+export { hasLonePass } from './run/lone-pass.ts';
 export { RandomRun } from './run/random-run.ts';
 export { FuzzRunner } from './run/runner.ts';
 export { allotShrinkBudgets, CAUSE_SEARCH_BUDGET, secondTryBudget } from './shrink/budget.ts';

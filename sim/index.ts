@@ -206,15 +206,22 @@ export {
   type Sometimes,
 } from './service/command-checks.ts';
 export { culpritLines } from './service/culprit.ts';
+export { findingOfError, findingOfInvariant } from './service/findings.ts';
+export { type LoneCall, LoneNode } from './service/lone-node.ts';
+export { Trial } from './service/trial.ts';
+export { wrapClocksAndRandomness } from './service/wrapped-globals.ts';
+export { SERVICE_PROPERTY } from './common/findings/finding.ts';
 export { type OwnCall, wrapOwnCalls } from './service/own-calls.ts';
 export { type FieldDifference, snapshotDifferences } from './service/difference.ts';
 export { pathTo } from './service/step.ts';
 export {
+  hasNoSuccess,
   neverDoneNotes,
   outcomeRows,
   type ServiceTally,
   serviceTallyOf,
   sumServiceTallies,
+  tallyOf,
   unreachedIn,
 } from './service/tally.ts';
 export { HOST } from './state/host-settings.ts';

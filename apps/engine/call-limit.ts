@@ -94,6 +94,10 @@ function cpuMs(): number {
 
 function hangMistake(call: OwnCall, how: string, place: string | undefined): ServiceMistake {
   return new ServiceMistake(`${call.name} does not return`, {
+    ...(call.name.startsWith('the state machine') && {
+      rule: 'hangs',
+      facts: [call.name.replace(/.* /, '')],
+    }),
     expected: `a result within ${CALL_CPU_MS_MAX} ms of CPU time`,
     observed: `${describeCall(call)} was stopped ${how}`,
     why: place === undefined ? [] : [`it spent that time at ${place}`],

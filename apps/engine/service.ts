@@ -5,7 +5,7 @@ import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { ownCodeOptions } from '../../api/index.ts';
 import { nearest } from '../../dsl/index.ts';
-import { Service, ServiceMistake } from '../../sim/index.ts';
+import { Service, ServiceMistake, wrapClocksAndRandomness } from '../../sim/index.ts';
 import { printable } from '../../sim/view/index.ts';
 import type { Project } from '../command-line/index.ts';
 import { typeScriptBuildOf } from '../system/code/typescript-service.ts';
@@ -27,6 +27,7 @@ export async function loadService(project: Project, module: string, current: str
   const path = resolve(folder, module);
   if (!existsSync(path))
     throw projectFileError(line, `there is no file ${shown}`, 'correct the path of "service"');
+  wrapClocksAndRandomness();
   let exported: Record<string, unknown>;
   try {
     exported = await exportsOf(path);

@@ -82,6 +82,8 @@ export interface RunOptions {
   readonly raft?: RaftFactory | undefined;
   /** Custom invariants. */
   readonly invariants?: readonly (Invariant | CommandInvariant)[];
+  /** @internal Whether a random run leaves out the trials of its service's state machine alone. */
+  readonly isClusterOnly?: boolean;
   /** What the commands of a service must do at least once in a fuzz session, for `TestResult.service`. */
   readonly sometimes?: readonly Sometimes[] | undefined;
   /** A custom state machine for all nodes. */

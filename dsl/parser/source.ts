@@ -8,7 +8,7 @@ import { editionProblems, grouped, NEWEST_EDITION } from '../../sim/index.ts';
 import { LineReader, type Ambiguity } from './line-reader.ts';
 import type { Limits } from '../syntax/limits.ts';
 import type { ParsedLine } from './standard/parser.ts';
-import { linesOf, NOWHERE } from '../syntax/tokens.ts';
+import { linesOf, NOWHERE, Text } from '../syntax/tokens.ts';
 import type { PrecedingPiece } from './warnings.ts';
 import { prebuildParserForText } from './standard/read-statement.ts';
 
@@ -256,13 +256,17 @@ export function isTextWithinLimits(
   return hasShortLines(text, limits, accept);
 }
 
+const STRINGS = new RegExp(Text.PATTERN as RegExp, 'g');
+
 function hasShortLines(text: string, limits: Limits, accept: ReportDiagnostic): boolean {
   let line = 1;
   let start = 0;
   while (start < text.length) {
     let end = start;
     while (end < text.length && text[end] !== '\n' && text[end] !== '\r') end += 1;
-    if (end - start > limits.lineLength) {
+    // A string is one token, and may be as long as a command that a real node takes.
+    const isTooLong = (length: number): boolean => length > limits.lineLength;
+    if (isTooLong(end - start) && isTooLong(text.slice(start, end).replace(STRINGS, '').length)) {
       const message = `line ${line} has ${grouped(end - start)} characters; at most ${grouped(limits.lineLength)} are read`;
       const span = { line, column: 1, endLine: line, endColumn: 2 };
       accept('line-too-long', span, message, 'write one statement per line');

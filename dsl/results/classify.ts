@@ -36,6 +36,8 @@ export function classifyFailure(
     return { level: levelOf(id, finding.rule), evidence: evidenceOf(problem), finding, ...earlier };
   }
   if (verdict === 'broken') return earlier;
+  if (problem.finding !== undefined)
+    return { level: 'harm', evidence: 'outcome', finding: problem.finding, ...earlier };
   // Only a violated custom invariant or a hung implementation gets here. Both are user-visible failures.
   if (verdict !== 'failed') return { level: 'harm', evidence: 'outcome', ...earlier };
   const occurrence = occurrenceOf(failing, test);

@@ -68,6 +68,8 @@ export interface Problem {
   readonly isOfCluster?: boolean;
   /** See `Failure`. */
   readonly isOfService?: true;
+  /** The signature of a bug of the user's service. */
+  readonly finding?: Finding | undefined;
   /** Golden lines and what was printed instead, see `goldenDifference`. */
   readonly difference?: readonly string[];
   /** If an operation was rejected, the error as `expect error` names it. */

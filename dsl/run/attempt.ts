@@ -71,7 +71,7 @@ export function notRepeated(
 ): TestResult {
   const { failure } = first;
   // A state machine that is not deterministic fails in another place each time, and says so itself.
-  if (failure === undefined || (options.service !== undefined && first.verdict === 'broken'))
+  if (failure === undefined || (failure.isOfService && failure.property === undefined))
     return first;
   const { file, span, statement, inFinalCheck, level, evidence, property, state, events } = failure;
   const { problem, reason } = whyRunsDiffer(options, [first, second].some(isAdapterTimeout));

@@ -3,6 +3,8 @@
 import {
   answersTo,
   BrokenInvariant,
+  findingOfError,
+  findingOfInvariant,
   CannotContinue,
   checkClientHistory,
   clientOf,
@@ -313,7 +315,9 @@ export class Outcome implements RunOutcome {
     }
     this.failure = null;
     const isOfCall = error instanceof ServiceMistake && error.details.headline === undefined;
-    this.fail('broken', this.placeOfCall(isOfCall), {
+    const finding = findingOfError(error);
+    this.fail(finding === undefined ? 'broken' : 'violated', this.placeOfCall(isOfCall), {
+      finding,
       headline: isCustom ? 'Error in the state machine' : 'Error in Whitewater',
       message: isCustom ? observed : `the simulator failed: ${observed}`,
       expected: `no failure in ${isCustom ? 'the state machine' : 'Whitewater'}`,
@@ -465,6 +469,7 @@ export class Outcome implements RunOutcome {
       headline,
       message,
       expected: name,
+      finding: this.state.world.setup.service && findingOfInvariant(name),
       observed: message,
       ...(why.length > 0 ? { why, isOfService: true as const } : { isOfCluster: true }),
     };

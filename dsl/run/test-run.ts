@@ -601,7 +601,9 @@ function initialRunState(test: TestCase, options: RunOptions, seed: string): Run
     staysInModel: options.staysInModel,
     needsWholeCalls: true,
     off: PROPERTIES.map(({ id }) => id).filter((id) => disabled.includes(id)),
-    ...(service === undefined ? {} : { service: new Service(service, commandChecksOf(options)) }),
+    ...(service === undefined
+      ? {}
+      : { service: new Service(service, commandChecksOf(options), seed) }),
     ...(workload === undefined ? {} : { workload }),
     ...(raft === undefined ? {} : { raft: raft.begin() }),
   });

@@ -239,6 +239,7 @@ export class Watcher implements RunWatcher {
     for (const invariant of this.invariants) {
       if (this.outcome.failure !== null) return;
       const { world } = this.state;
+      if (world.setup.service?.isSpoiled === true) break;
       const complaint = (): string | undefined =>
         complaintOf(invariant.name, () => invariant.check(world));
       const sentence = complaint();

@@ -4,6 +4,7 @@ import { textOf } from '../scope/scope.ts';
 import {
   toNodeClause,
   client,
+  flag,
   redirects,
   statement,
   valueWithPlaceholder,
@@ -22,9 +23,14 @@ export const clientSends = statement({
     { command: valueWithPlaceholder('COMMAND') },
     { to: toNodeClause },
     { redirects },
+    { isDamaged: flag('as damaged') },
   ],
   help: 'Sends one command.',
-  options: TO_NODE_HELP,
+  options: {
+    ...TO_NODE_HELP,
+    'as damaged':
+      'for a service: the command may get any answer, and your invariants do not see it',
+  },
   example: 'client 1 sends foo',
   also: {
     'CLIENT send~/submit~/propose~ [command] VALUE [VIA]': 'CLIENT sends VALUE VIA',
@@ -38,10 +44,9 @@ export const clientSends = statement({
     ),
   },
   substitutes: otherResponderProbes,
-  act: (fields, run) =>
-    submitClientRequest(
-      fields,
-      run,
-      commandAsk({ kind: 'value', value: textOf(fields.command, run) }),
-    ),
+  act: (fields, run) => {
+    const value = textOf(fields.command, run);
+    if (fields.isDamaged) run.world.setup.service?.damaged.add(value);
+    return submitClientRequest(fields, run, commandAsk({ kind: 'value', value }));
+  },
 });

@@ -288,9 +288,10 @@ function numberOperand(token: IToken): NumberOperand {
 
 /** Converts a quoted token to a string operand, and resolves its escapes. */
 function textOperand(token: IToken): StringOperand {
-  const text = token.image
-    .slice(1, -1)
-    .replace(/\\(.)/g, (whole, letter: string) => ESCAPES[letter] ?? whole);
+  const inner = token.image.slice(1, -1);
+  const text = token.image.startsWith("'")
+    ? inner
+    : inner.replace(/\\(.)/g, (whole, letter: string) => ESCAPES[letter] ?? whole);
   return { kind: 'string', text, span: t.spanOf(token) };
 }
 

@@ -14,7 +14,7 @@ export interface Limits {
   readonly nodes: number;
   /** The largest file, in UTF-16 code units. */
   readonly fileSize: number;
-  /** The longest line, in UTF-16 code units. */
+  /** The longest line without its strings, in UTF-16 code units. */
   readonly lineLength: number;
   /** The most combinations of `for` values that one test may have. */
   readonly combinations: number;

@@ -26,8 +26,9 @@ export function valueText(operand: Operand): string {
   return operand.kind === 'string' ? operand.text : operandText(operand);
 }
 
-/** Quotes and escapes a text as a string literal of the scenario language. */
+/** Quotes and escapes a text as a string literal of the scenario language. JSON gets single quotes. */
 export function quoted(text: string): string {
+  if (/^[[{][^'\t\r\n]*$/.test(text) && text.includes('"')) return `'${text}'`;
   const escaped = text
     .replace(/[\\"]/g, '\\$&')
     .replaceAll('\n', '\\n')

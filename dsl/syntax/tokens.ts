@@ -23,9 +23,10 @@ const PlainWord = createToken({
   line_breaks: false,
 });
 export const Numeral = createToken({ name: 'Numeral', pattern: /-?[0-9]+/, label: 'a number' });
+/** JSON may also stand in single quotes, without escapes. */
 export const Text = createToken({
   name: 'Text',
-  pattern: /"(?:[^"\\\r\n]|\\[^\r\n])*"/,
+  pattern: /"(?:[^"\\\r\n]|\\[^\r\n])*"|'[[{][^'\r\n]*'/,
   label: 'a string in double quotes',
 });
 /** A string whose closing quote is missing on its line. */

@@ -14,6 +14,8 @@ export class Locks {
 
   apply({ command }: { command: string }): { outcome: 'done' | 'mismatch'; value: string } {
     const [verb, lock, number] = command.split(' ') as [string, string, string];
+    // Any client can send any text.
+    if (!/^\d{1,15}$/.test(number)) return { outcome: 'mismatch', value: 'malformed command' };
     const holder = this.holders.get(lock);
     if (verb === 'acquire') {
       const now = Number(number);

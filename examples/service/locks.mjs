@@ -9,6 +9,8 @@ export class Locks {
 
   apply({ command }) {
     const [verb, lock, number] = command.split(' ');
+    // Any client can send any text.
+    if (!/^\d{1,15}$/.test(number)) return { outcome: 'mismatch', value: 'malformed command' };
     const holder = this.holders.get(lock);
     if (verb === 'acquire') {
       const now = Number(number);

@@ -105,6 +105,8 @@ const TUNING_0_5 = {
   avoidsEqualSeeds: false,
   /** A fault that `run random` names, and that chance has left out, is injected at the end. */
   injectsNamedFaults: false,
+  /** A run on a service begins with trials of its state machine alone. */
+  triesServiceAlone: false,
 };
 
 export type Tuning = Readonly<typeof TUNING_0_5>;
@@ -202,7 +204,7 @@ const TUNING_1_2: Tuning = {
 
 const TUNING_2_0: Tuning = { ...TUNING_1_2, avoidsEqualSeeds: true };
 
-const TUNING_3_0: Tuning = { ...TUNING_2_0, injectsNamedFaults: true };
+const TUNING_3_0: Tuning = { ...TUNING_2_0, injectsNamedFaults: true, triesServiceAlone: true };
 
 export const TUNINGS: Readonly<Record<EditionName, Tuning>> = {
   '0.1': TUNING_0_5,

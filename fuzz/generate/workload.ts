@@ -95,6 +95,9 @@ export class WorkloadStream implements RandomStream {
     if (action.kind === 'clientReads' && workload?.query !== undefined)
       return { action: { ...action, key: drawn('query') }, span };
     const command = drawn('command');
-    return { action: { client, command, to, redirects, kind: 'clientSends' }, span };
+    return {
+      action: { client, command, to, redirects, isDamaged: false, kind: 'clientSends' },
+      span,
+    };
   }
 }

@@ -1,5 +1,6 @@
 // One random run: a test that ends in `run random`. It is recorded, so that it can be written as a
-// scenario that comes to the same hash.
+// scenario that comes to the same hash. On a service, it begins with the state machine alone, and if
+// that fails, the test makes the same calls on a cluster of one node.
 
 import {
   uncheckedAsUnsupported,
@@ -21,16 +22,19 @@ import { drawProfile, profileLines } from '../generate/profile.ts';
 import { TUNINGS } from '../generate/tuning.ts';
 import { profileWithinFaultModel } from '../generate/within-model.ts';
 import { GeneratingRunner } from './generating-runner.ts';
+import { loneFailureText, LonePass } from './lone-pass.ts';
 import { drawingSeedOf, type RunSpec, specText } from './spec.ts';
 import { withoutUnreportedFaults } from '../generate/unreported.ts';
 
 export class RandomRun {
   /** The run's definition, including the `failOn`, `waive` and `stage` in effect, which its replay id needs. */
   readonly spec: RunSpec;
-  readonly test: TestCase;
   /** The kinds of faults and operations so far. */
   readonly faults = new Set<RandomFault>();
-  private readonly run: TestRun;
+  private readonly options: RunOptions;
+  private readonly alone: LonePass | undefined;
+  /** Undefined until the pass of the state machine alone has ended, since that decides the test. */
+  private started: TestRun | undefined;
 
   constructor(given: RunSpec, options: RunOptions = {}) {
     const problems = [options, given].flatMap(strictnessProblems);
@@ -39,21 +43,17 @@ export class RandomRun {
     const { failOn: _failOn, waive: _waive, stage: _stage, ...rest } = given;
     const spec = { ...rest, ...strictness };
     this.spec = spec;
-    const about = implementationOf({ ...options, ...strictness });
-    const test = testOf(specText(spec, about));
-    const { fitsTimeouts } = TUNINGS[spec.edition ?? NEWEST_EDITION];
-    this.test = about === undefined ? test : withoutLacks(test, about, fitsTimeouts);
-    const runner = new GeneratingRunner(options).forSpec(spec, (fault) => this.faults.add(fault));
-    this.run = runner.start(this.test, { record: true });
-    const { world } = this.run.scope;
-    if (options.raft !== undefined) {
-      for (const gap of uncheckedAsUnsupported(test, world.raft.about, fitsTimeouts))
-        world.noteGap(gap);
-    }
+    this.options = options;
+    this.alone = LonePass.of(spec, options);
+    if (this.alone === undefined) this.started = this.start();
+  }
+
+  get test(): TestCase {
+    return this.run.test;
   }
 
   get ticks(): number {
-    return this.run.ticks;
+    return this.started?.ticks ?? 0;
   }
 
   get seed(): string {
@@ -66,28 +66,34 @@ export class RandomRun {
 
   /** Runs about so many ticks. Returns whether the run has ended. */
   advance(ticks: number): boolean {
-    return this.run.advance(ticks);
+    if (this.started !== undefined || this.alone?.hasEnded !== false)
+      return this.run.advance(ticks);
+    this.alone.advance();
+    return false;
   }
 
   /** The events since the last call, if the run is traced. The run keeps no copy of them. */
   takeEvents(): readonly TraceEvent[] {
-    return this.run.takeEvents();
+    return this.started?.takeEvents() ?? [];
   }
 
   /** Ends the run early. */
   interrupt(): void {
-    this.run.interrupt();
+    (this.started ??= this.start()).interrupt();
   }
 
   /** The result. Available only after the run has ended. */
   result(): TestResult {
-    return this.run.result();
+    const result = this.run.result();
+    return this.alone ? { ...result, service: this.alone.tally(result.service) } : result;
   }
 
   /**
    * Everything that happened, as a scenario with the same hash. `comments` are written at the top.
    */
   planText(comments: readonly string[] = []): string {
+    if (this.alone?.failure !== undefined)
+      return recordingText(this.test, this.run.recording, { comments });
     const { profile, overrides } = this.spec;
     const { world } = this.run.scope;
     const { edition, raft } = world;
@@ -97,6 +103,41 @@ export class RandomRun {
     );
     const lines = profileLines(profileWithinFaultModel(raft.about, edition, drawn, [profile]));
     return recordingText(this.test, this.run.recording, { comments: [...comments, ...lines] });
+  }
+
+  private get run(): TestRun {
+    while (this.started === undefined && this.alone?.hasEnded === false) this.alone.advance();
+    return (this.started ??= this.start());
+  }
+
+  private start(): TestRun {
+    const { spec, options } = this;
+    const runner = new GeneratingRunner(options).forSpec(spec, (fault) => this.faults.add(fault));
+    const failure = this.alone?.failure;
+    if (failure !== undefined) {
+      // A failure that the test does not repeat is still a failure.
+      const onLastStatement = (): never => {
+        throw failure.error;
+      };
+      return runner.start(testOf(loneFailureText(spec, failure)), {
+        record: true,
+        onLastStatement,
+      });
+    }
+    const about = implementationOf({
+      ...options,
+      ...recordedStrictness(spec, options.raft?.about),
+    });
+    const test = testOf(specText(spec, about));
+    const { fitsTimeouts } = TUNINGS[spec.edition ?? NEWEST_EDITION];
+    const fitting = about === undefined ? test : withoutLacks(test, about, fitsTimeouts);
+    const run = runner.start(fitting, { record: true });
+    const { world } = run.scope;
+    if (options.raft !== undefined) {
+      for (const gap of uncheckedAsUnsupported(test, world.raft.about, fitsTimeouts))
+        world.noteGap(gap);
+    }
+    return run;
   }
 }
 

@@ -2,7 +2,7 @@
 // chain of faults, each triggered by the one before, has brought the cluster into the state that
 // the bug needs, and no single line of that chain can go. Other draws often get there directly.
 
-import { type TestResult, slicesOf } from '../../dsl/index.ts';
+import { type RunOptions, type TestResult, slicesOf } from '../../dsl/index.ts';
 import { bugIdOf, type Finding } from '../../sim/index.ts';
 import type { RandomRun } from './random-run.ts';
 import type { RunSpec } from './spec.ts';
@@ -22,18 +22,21 @@ const BUDGET_FACTOR = 2;
  */
 export function* shorterRunLike(
   spec: RunSpec,
-  start: (spec: RunSpec) => RandomRun,
+  start: (spec: RunSpec, options?: RunOptions) => RandomRun,
   budgetWork: number,
 ): PausableRuns<RandomRun | undefined> {
   const original = yield* resultOf(start(spec));
   const finding = original.failure?.finding;
-  if (finding === undefined) return undefined;
+  if (finding === undefined || original.failure?.isOfService) return undefined;
   const ticks = Math.min(TICKS, spec.overrides.ticks ?? TICKS);
   let shortest: RandomRun | undefined;
   let work = workOfRandomRun(original.ticks);
   for (let number = 1; work < BUDGET_FACTOR * budgetWork; number += 1) {
     const branches = [{ tick: 0, seed: `shorter${number}` }];
-    const run = start({ ...spec, overrides: { ...spec.overrides, ticks, branches } });
+    const run = start(
+      { ...spec, overrides: { ...spec.overrides, ticks, branches } },
+      { isClusterOnly: true },
+    );
     const result = yield* resultOf(run);
     // An adapter that hangs costs its timeout in each run.
     if (result.failure !== undefined && result.failure.finding === undefined) break;

@@ -7,3 +7,4 @@ export * from './parts.ts';
 export * from './renumber.ts';
 export * from './scenario.ts';
 export * from './script.ts';
+export { loneCallLines, loneClusterLine } from './lone-calls.ts';

@@ -127,6 +127,8 @@ export class Reproducer {
    * left of a line without some words, could fail for ever, whatever the user fixes.
    */
   private requests: Set<string> | undefined;
+  /** The damaged ones among them. Without its mark, such a command could fail an invariant for ever. */
+  private damaged: ReadonlySet<string> = new Set();
 
   constructor(engine: Engine, original: TestCase, options: ShrinkOptions) {
     this.runner = options.runner ?? new Runner({ build: engine });
@@ -204,6 +206,7 @@ export class Reproducer {
     let ending = this.run(draft);
     const { service } = ending.world.setup;
     this.requests = service && new Set([...service.requests, ...quotedTextsIn(draft)]);
+    this.damaged = service?.damaged ?? this.damaged;
     this.isTestSkipped = ending.result.verdict === 'skipped';
     this.target = targetFailureOf(ending, this.options);
     // Rerun a failed check with a trace, which is needed to tell why it failed.
@@ -391,8 +394,10 @@ export class Reproducer {
   private hitIn(ending: FinishedDraftRun): Reproduction | null {
     const { target } = this;
     if (ending.cost === null || target?.shows(ending) !== true) return null;
-    for (const text of ending.world.setup.service?.requests ?? [])
-      if (this.requests?.has(text) === false) return null;
+    const { requests = [], damaged } = ending.world.setup.service ?? {};
+    for (const text of requests)
+      if (this.requests?.has(text) === false || this.damaged.has(text) !== damaged?.has(text))
+        return null;
     return {
       ...ending.cost,
       at: ending.at,

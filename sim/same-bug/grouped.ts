@@ -5,6 +5,7 @@ import {
   findingName,
   type Level,
   type RunFindings,
+  SERVICE_PROPERTY,
 } from '../common/findings/finding.ts';
 import { panicTemplateOf } from '../common/findings/panic-message.ts';
 import { findProperty, OWN_INVARIANT_SOURCE } from '../common/findings/properties.ts';
@@ -50,18 +51,23 @@ export function symptomOf(result: RunOutcome, session: { readonly known?: string
   const { level, evidence, finding, message = verdict } = failure ?? {};
   const isCase =
     session.known !== undefined && finding !== undefined && isRecognizableInAnyTest(finding);
-  const signature = isCase
-    ? findingName(finding)
-    : isOwnInvariant(failure)
-      ? `invariant: ${failure?.property?.name ?? ''}`
+  const signature = isOwnInvariant(failure)
+    ? `invariant: ${failure?.property?.name ?? ''}`
+    : finding !== undefined && (isCase || finding.property === SERVICE_PROPERTY)
+      ? bugNameOf(finding)
       : signatureOf(violatedPropertyOrVerdict(result), message);
   return { verdict, level, evidence, finding, signature };
+}
+
+function bugNameOf(finding: Finding): string {
+  return finding.property === SERVICE_PROPERTY ? bugKeyOf(finding) : findingName(finding);
 }
 
 /** The id of the property that the run violated, or else the run's verdict. */
 export function violatedPropertyOrVerdict({ failure, verdict }: RunOutcome): string {
   const property = failure?.property;
   if (isOwnInvariant(failure)) return 'invariant';
+  if (failure?.finding?.property === SERVICE_PROPERTY) return SERVICE_PROPERTY;
   return property === undefined ? verdict : (findProperty(property.name)?.id ?? 'assertion');
 }
 

@@ -33,8 +33,8 @@ export interface ClientKnowledge {
   readonly reads: readonly WorkloadRead[];
 }
 
-/** A command that the client has repeated counts once, with its best answer. */
-export function answersOf({ clients, now }: ServiceWorld, client: number): ClientKnowledge {
+/** A command that the client has repeated counts once, with its best answer. A damaged one does not count. */
+export function answersOf({ clients, now, setup }: ServiceWorld, client: number): ClientKnowledge {
   const answers = new Map<number, WorkloadAnswer>();
   const reads: WorkloadRead[] = [];
   const all: readonly Ended[] = isProbe(client) ? [] : (clients.get(client)?.ended ?? []);
@@ -46,7 +46,8 @@ export function answersOf({ clients, now }: ServiceWorld, client: number): Clien
     if (ask.kind === 'command' && earlier === 'unknown')
       answers.set(request.sequence, { command: commandText(ask.command), ...told(outcome), at });
   }
-  return { now, answers: [...answers.values()], reads };
+  const isSound = ({ command }: WorkloadAnswer) => setup.service?.damaged.has(command) !== true;
+  return { now, answers: [...answers.values()].filter(isSound), reads };
 }
 
 function told(outcome: Outcome): Pick<WorkloadAnswer, 'outcome' | 'value'> {

@@ -2,6 +2,7 @@
 
 import type { Applied } from '../../core/client/index.ts';
 import { OwnCodeFailure } from './custom-state-machine.ts';
+import { changeLines } from './difference.ts';
 import {
   afterCommands,
   isThenable,
@@ -13,15 +14,42 @@ import {
 } from './mistake.ts';
 import { firstDifference, type Observation } from './observation.ts';
 import { callOwn } from './own-calls.ts';
+import { placeOf } from './place.ts';
 
 /** A command that was applied, with its result. */
 export interface AppliedCommand<Machine = unknown> extends Applied {
   readonly command: string;
-  /** Copies of the state machine. */
+  /** Copies of the state machine. Each check gets its own. */
   readonly before: Machine;
   readonly after: Machine;
   /** All commands before this one, in the order of the log. */
   readonly earlier: readonly (Applied & { readonly command: string })[];
+}
+
+type Costly = 'before' | 'after' | 'earlier';
+
+/** The argument of one check. It gets its own copies, which are made when it first asks for them. */
+export function appliedCommand(
+  { command, outcome, value }: Omit<AppliedCommand, Costly>,
+  make: { readonly [Name in Costly]: () => AppliedCommand[Name] },
+): AppliedCommand {
+  let before: unknown;
+  let after: unknown;
+  let earlier: AppliedCommand['earlier'] | undefined;
+  return {
+    command,
+    outcome,
+    value,
+    get before() {
+      return (before ??= make.before());
+    },
+    get after() {
+      return (after ??= make.after());
+    },
+    get earlier() {
+      return (earlier ??= make.earlier());
+    },
+  };
 }
 
 /** An invariant that is checked once for each command, in the order of the log. */
@@ -71,9 +99,12 @@ export function complaintOf(
   } catch (error) {
     if (error instanceof ServiceMistake) throw error;
     // A report leads with one line, and `assert` has the values in its later ones.
-    return messageOf(error)
+    const sentence = messageOf(error)
       .replace(/\s*\n\s*/g, ' ')
       .trim();
+    const isAccident = error instanceof TypeError || error instanceof ReferenceError;
+    const place = isAccident ? placeOf(error) : undefined;
+    return place === undefined ? sentence : `${sentence}, at ${place.text}`;
   }
   if (said === undefined) return undefined;
   if (said === '') return `${name} does not hold`;
@@ -106,7 +137,7 @@ function afterRequest(request: string | undefined): string {
 
 const STATE_SHOWN_MAX = 400;
 
-/** The lines of a report that show a command, and the snapshots on both sides of it. */
+/** The lines of a report that show a command, the state before it, and what it has changed. */
 export function commandLines(
   command: string,
   before: { readonly count: number; readonly text: string },
@@ -114,9 +145,13 @@ export function commandLines(
 ): string[] {
   const offset = firstDifference(before.text, text);
   const state = (snapshot: string): string => shown(snapshot, offset, STATE_SHOWN_MAX);
+  const changes = changeLines(before.text, text);
   return [
     `${before.count === 0 ? 'as the first command' : afterCommands(before)}, apply(${shown(command)}) broke it, and answered ${kind} ${shown(value)}`,
     `state before: ${state(before.text)}`,
-    `state after: ${text === before.text ? 'the same' : state(text)}`,
+    ...(changes.length === 0
+      ? [`state after: ${text === before.text ? 'the same' : state(text)}`]
+      : []),
+    ...changes,
   ];
 }

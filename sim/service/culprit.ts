@@ -16,7 +16,7 @@ export function culpritLines(service: Service, holds: () => boolean): string[] {
   if (replica === undefined) return [];
   for (const { parent, entry } of pathTo(replica.step).slice(-COMMANDS_BACK_MAX).reverse()) {
     const earlier = replayed(service, parent ?? service.root);
-    if (!replica.showing(earlier, holds)) continue;
+    if (!replica.showing(earlier, parent ?? service.root, holds)) continue;
     const before = { count: parent?.count ?? 0, text: earlier.snapshot() };
     return commandLines(entry.command, before, applyProbe(entry).run(earlier));
   }

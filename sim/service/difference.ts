@@ -59,12 +59,32 @@ export function fieldDifferences(one: unknown, other: unknown): FieldDifference[
   return found;
 }
 
+const DIFFERENCES_SHOWN_MAX = 6;
+
+/** The first differences as lines of a report. */
+export function differenceLines(
+  differences: readonly FieldDifference[],
+  lineOf: (difference: FieldDifference) => string,
+): string[] {
+  const lines = differences.slice(0, DIFFERENCES_SHOWN_MAX).map(lineOf);
+  const more = differences.length - lines.length;
+  return more > 0 ? [...lines, `and ${more} more`] : lines;
+}
+
+/** What a call has changed, as lines of a report. Empty unless the snapshots have fields. */
+export function changeLines(before: string, after: string): string[] {
+  return differenceLines(
+    snapshotDifferences(before, after).filter(({ path }) => path !== ''),
+    ({ path, one = 'absent', other = 'absent' }) => `changed: ${path} from ${one} to ${other}`,
+  );
+}
+
 /** The parts of a value, each by the text that leads to it, such as `.sum` or `[0]`. */
 type Parts = ReadonlyMap<string, unknown>;
 
 function comparableParts(one: unknown, other: unknown): [Parts, Parts] | undefined {
   if (!isObject(one) || !isObject(other) || classOf(one) !== classOf(other)) return undefined;
-  if (one instanceof Date) return undefined;
+  if (isDate(one)) return undefined;
   const isKeyed = isListOfEntries(one) && isListOfEntries(other);
   return [partsOf(one, isKeyed), partsOf(other, isKeyed)];
 }
@@ -97,7 +117,7 @@ function valueText(value: unknown, depth = 0): string {
   if (typeof value === 'bigint') return `${value}n`;
   if (typeof value === 'function') return 'a function';
   if (!isObject(value)) return String(value);
-  if (value instanceof Date) return `Date ${JSON.stringify(value)}`;
+  if (isDate(value)) return `Date ${JSON.stringify(value).replace('null', '(invalid)')}`;
   if (depth > 3) return '…';
   const isList = Array.isArray(value) || value instanceof Set;
   const items = [...partsOf(value, false)].slice(0, VALUE_SHOWN_MAX).map(([key, part]) => {
@@ -115,6 +135,10 @@ function cut(text: string): string {
 
 function isObject(value: unknown): value is object {
   return typeof value === 'object' && value !== null;
+}
+
+function isDate(value: object): boolean {
+  return classOf(value) === 'Date';
 }
 
 function classOf(value: object): string {

@@ -4,25 +4,41 @@
 import type { Applied, StateMachine } from '../../core/client/index.ts';
 import type { Entry } from '../../core/index.ts';
 import { OwnCodeFailure } from './custom-state-machine.ts';
-import { isThenable, ServiceMistake, shown, shownValue, thrownMistake } from './mistake.ts';
-import { callOwn } from './own-calls.ts';
+import { type Luck, present } from './luck.ts';
+import {
+  isThenable,
+  messageOf,
+  ServiceMistake,
+  shown,
+  shownValue,
+  thrownMistake,
+} from './mistake.ts';
+import { callOwn, type OwnCall } from './own-calls.ts';
 
 export type Position = Pick<Entry, 'index' | 'term'>;
 
 const METHODS = ['apply', 'read', 'snapshot', 'restore'] as const;
+
+const DAMAGED_ADVICE =
+  'any client can send such a text, and an exception in apply stops every node, again after each restart; refuse the command in apply or in rejects';
 
 export class Instance {
   machine: StateMachine;
   private readonly create: () => StateMachine;
   /** The calls that have made the state, for `undo`. */
   private readonly changes: (() => unknown)[] = [];
+  private readonly luck: Luck;
+  /** The texts that the test has marked as damaged commands. */
+  private readonly damaged: ReadonlySet<string>;
   /** The last command or query that this copy was given. */
   private request: string | undefined;
 
   /** Errors: throws a `ServiceMistake` unless `create` returns a state machine. */
-  constructor(create: () => StateMachine) {
+  constructor(create: () => StateMachine, luck: Luck, damaged: ReadonlySet<string>) {
     this.create = create;
-    this.machine = madeBy(create);
+    this.luck = luck;
+    this.damaged = damaged;
+    this.machine = madeBy(create, luck);
     this.mustBeAt({ index: 0, term: 0 }, 'a new machine');
   }
 
@@ -56,7 +72,15 @@ export class Instance {
   rejects(command: string): string | undefined {
     const call = (): string => `rejects(${shown(command)})`;
     this.request = command;
-    const text: unknown = this.call('rejects', call, () => this.machine.rejects?.(command));
+    const text: unknown = this.call('rejects', call, () => {
+      try {
+        return this.machine.rejects?.(command);
+      } catch (error) {
+        // `Host` refuses such a command.
+        if (this.damaged.has(command)) return messageOf(error);
+        throw error;
+      }
+    });
     if (text === undefined || typeof text === 'string') return text;
     throw wrongResult('rejects', call(), 'a string or undefined', text);
   }
@@ -80,18 +104,27 @@ export class Instance {
   private call<Result>(method: string, call: () => string, run: () => Result): Result {
     const name = `the state machine's ${method}`;
     try {
-      const result = callOwn({ name, shown: call, request: this.request, undo: this.undo }, run);
+      const result = callWith(
+        this.luck,
+        { name, shown: call, request: this.request, undo: this.undo },
+        run,
+      );
       if (method === 'apply' || method === 'restore') this.changes.push(run);
       return result;
     } catch (error) {
       if (error instanceof OwnCodeFailure) throw error;
-      throw thrownMistake(name, call(), error);
+      const { message, details } = thrownMistake(name, call(), error);
+      const isDamaged = method === 'apply' && this.damaged.has(this.request ?? '');
+      const why = [...(details.why ?? []), ...(isDamaged ? [DAMAGED_ADVICE] : [])];
+      const observed = `${details.observed}${isDamaged ? ' on this damaged command' : ''}`;
+      const bug = { ...details, rule: 'throws', facts: [method], observed, why } as const;
+      throw new ServiceMistake(message, bug, { cause: error });
     }
   }
 
   private readonly undo = (): void => {
-    this.machine = madeBy(this.create);
-    for (const change of this.changes) change();
+    this.machine = madeBy(this.create, this.luck);
+    for (const change of this.changes) withLuck(this.luck, change);
   };
 
   /** A `Host` that restarts relies on `applied` to skip the entries that the state contains. */
@@ -101,6 +134,7 @@ export class Instance {
     throw new ServiceMistake(
       `the state machine's \`applied\` must be the position of its last apply or restore, and { index: 0, term: 0 } before`,
       {
+        rule: 'wrong-position',
         expected: `{ index: ${index}, term: ${term} }`,
         observed: `${after} leaves it at ${shownValue(applied)}`,
       },
@@ -108,10 +142,29 @@ export class Instance {
   }
 }
 
-function madeBy(create: () => StateMachine): StateMachine {
+function callWith<Result>(luck: Luck, call: OwnCall, run: () => Result): Result {
+  try {
+    return callOwn(call, () => withLuck(luck, run));
+  } finally {
+    // A call that is cut off skips its own `finally`.
+    present.luck = undefined;
+  }
+}
+
+function withLuck<Result>(luck: Luck, run: () => Result): Result {
+  luck.beginCall();
+  present.luck = luck;
+  try {
+    return run();
+  } finally {
+    present.luck = undefined;
+  }
+}
+
+function madeBy(create: () => StateMachine, luck: Luck): StateMachine {
   let made: unknown;
   try {
-    made = callOwn({ name: 'service', shown: () => 'service()' }, create);
+    made = callWith(luck, { name: 'service', shown: () => 'service()' }, create);
   } catch (error) {
     if (error instanceof ServiceMistake) throw error;
     const isClass = /^class\b/.test(Function.prototype.toString.call(create));
@@ -140,5 +193,10 @@ function wrongResult(method: string, call: string, expected: string, got: unknow
   const message = isThenable(got)
     ? `the state machine's ${method} returns a promise, but must be synchronous`
     : `the state machine's ${method} must return ${expected}`;
-  return new ServiceMistake(message, { expected, observed: `${call} returns ${shownValue(got)}` });
+  return new ServiceMistake(message, {
+    rule: 'wrong-result',
+    facts: [method],
+    expected,
+    observed: `${call} returns ${shownValue(got)}`,
+  });
 }

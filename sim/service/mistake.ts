@@ -1,9 +1,30 @@
 // How a mistake in the user's service is reported.
 
 import { kindOf, OwnCodeFailure } from './custom-state-machine.ts';
+import { type Place, placeOf } from './place.ts';
+
+/** The rules that a service can break. JSON and lists of known bugs have these codes, so they never change. */
+export type ServiceRule =
+  | 'invariant'
+  | 'throws'
+  | 'hangs'
+  | 'wrong-result'
+  | 'wrong-position'
+  | 'unequal-start'
+  | 'not-deterministic'
+  | 'loses-state'
+  | 'keeps-old-state'
+  | 'hidden-state'
+  | 'changes-state'
+  | 'rejects-too-much';
 
 /** What a report says besides the cause. */
 export interface MistakeDetails {
+  /** Absent if the mistake is no bug of the state machine, but keeps it from being tested. */
+  readonly rule?: ServiceRule;
+  /** What tells two bugs of one rule apart, and is the same in every run of one bug. */
+  readonly facts?: readonly string[];
+  readonly place?: Place | undefined;
   readonly headline?: string;
   readonly expected: string;
   readonly observed: string;
@@ -12,7 +33,7 @@ export interface MistakeDetails {
 
 /**
  * A mistake in the user's state machine or workload. The message names only the cause, and the
- * details have the values, because the shrinker keeps a smaller test only if its message is equal.
+ * details have the values.
  */
 export class ServiceMistake extends OwnCodeFailure {
   readonly details: MistakeDetails;
@@ -25,11 +46,12 @@ export class ServiceMistake extends OwnCodeFailure {
 
 /** The mistake that the user's function `name` has thrown `error`. `call` has its arguments. */
 export function thrownMistake(name: string, call: string, error: unknown): ServiceMistake {
-  const place = error instanceof Error ? /^\s+(at .*)$/m.exec(error.stack ?? '')?.[1] : undefined;
+  const place = placeOf(error);
   const details = {
     expected: 'no exception',
     observed: `${call} throws`,
-    why: place === undefined ? [] : [`the exception was thrown ${place}`],
+    why: place === undefined ? [] : [`the exception was thrown at ${place.text}`],
+    place,
   };
   return new ServiceMistake(`${name} throws: ${messageOf(error)}`, details, { cause: error });
 }

@@ -3,7 +3,9 @@
 import type { Applied, StateMachine } from '../../core/client/index.ts';
 import type { Entry } from '../../core/index.ts';
 import { diagnose, repeatedResult } from './diagnose.ts';
+import { changeLines } from './difference.ts';
 import type { Instance } from './instance.ts';
+import { CRAWLING, eraOf, LEAPING, ORDINARY } from './luck.ts';
 import { afterCommands, REJECTS_ADVICE, ServiceMistake, shown } from './mistake.ts';
 import {
   applyProbe,
@@ -20,19 +22,35 @@ import {
 import type { Service, ServiceCall } from './service.ts';
 import { eventsOf, type Life, relived, type Step } from './step.ts';
 
+/** A query, or a command that `rejects` has turned down, with its answer. The newest comes first. */
+export interface Look {
+  readonly earlier: Look | null;
+  /** The state in which it was made. */
+  readonly step: Step;
+  readonly method: 'read' | 'rejects';
+  readonly text: string;
+  readonly value: string;
+}
+
 /** Errors: all methods throw a `ServiceMistake` if the state machine breaks its contract. */
 export class Replica {
   step: Step;
   /** The snapshot of the present state. */
   text: string;
+  /** The calls that have left no step, for the shrinker. */
+  looks: Look | null = null;
   private readonly service: Service;
+  private readonly era: number;
+  /** The snapshot before the last command. Undefined if this copy has not applied that command. */
+  private textBefore: string | undefined;
   private life: Life | null = null;
   /** Null until it is needed, because most copies of a world never touch most nodes. */
   private made: Instance | null = null;
   /** By command that `rejects` has turned down: the state in which it first did. */
   private rejected = new Map<string, Step>();
 
-  constructor(service: Service) {
+  constructor(service: Service, era = eraOf(ORDINARY, service.replicas++)) {
+    this.era = era;
     this.service = service;
     this.step = service.root;
     this.text = service.emptyText;
@@ -43,25 +61,33 @@ export class Replica {
     return this.instance.machine;
   }
 
-  /** Calls `look` while another object stands for this copy's. */
-  showing<Result>(other: Instance, look: () => Result): Result {
-    const { made } = this;
-    this.made = other;
+  /** Calls `look` while another object, which is in the state `earlier`, stands for this copy's. */
+  showing<Result>(other: Instance, earlier: Step, look: () => Result): Result {
+    const { made, step, text, textBefore, looks, service } = this;
+    const { lastCall } = service;
+    Object.assign(this, {
+      made: other,
+      step: earlier,
+      text: other.snapshot(),
+      textBefore: undefined,
+    });
     try {
       return look();
     } finally {
-      this.made = made;
+      Object.assign(this, { made, step, text, textBefore, looks });
+      service.lastCall = lastCall;
     }
   }
 
   apply(entry: Entry): Applied {
-    this.noteCall('apply', entry.command);
+    this.noteCall('apply', entry.command, entry);
     const step = this.service.next(this.step, this.text, entry);
     const probe = applyProbe(entry);
     const seen = observe(probe, this.instance);
     if (!isSame(brief(seen), step.seen)) throw this.diagnosis(probe, seen, step.seen);
     if (seen.kind === 'done') this.mustNotBeRejected(entry.command);
     this.step = step;
+    this.textBefore = this.text;
     this.text = seen.text;
     this.life = { earlier: this.life, step, restored: null };
     return { outcome: seen.kind === 'done' ? 'done' : 'mismatch', value: seen.value };
@@ -69,7 +95,11 @@ export class Replica {
 
   read(query: string): string {
     this.noteCall('read', query);
-    return this.look('read', readProbe(query)).value;
+    const probe = readProbe(query);
+    const seen = this.look('read', probe);
+    this.readAcrossRestore(probe, seen);
+    this.noteLook('read', query, seen.value);
+    return seen.value;
   }
 
   rejects(command: string): string | undefined {
@@ -78,6 +108,7 @@ export class Replica {
     const { kind, value } = this.look('rejects', rejectsProbe(command));
     if (kind === 'accepts') return undefined;
     if (!this.rejected.has(command)) this.rejected.set(command, this.step);
+    this.noteLook('rejects', command, value);
     return value;
   }
 
@@ -96,6 +127,7 @@ export class Replica {
     const text = data.slice(end + 1);
     this.instance.restore(text, step.entry ?? { index: 0, term: 0 });
     this.step = step;
+    this.textBefore = undefined;
     this.text = text;
     this.life = { earlier: this.life, step, restored: text };
     const seen = observe(SNAPSHOT_PROBE, this.instance);
@@ -104,7 +136,9 @@ export class Replica {
 
   /** The copy repeats this one's life, because a snapshot might not carry all of its state. */
   copy(): Replica {
-    const copy = new Replica(this.service);
+    const copy = new Replica(this.service, this.era);
+    copy.looks = this.looks;
+    copy.textBefore = this.textBefore;
     copy.step = this.step;
     copy.text = this.text;
     copy.life = this.life;
@@ -113,27 +147,56 @@ export class Replica {
   }
 
   private get instance(): Instance {
-    return (this.made ??= relived(this.service, eventsOf(this.life)));
+    return (this.made ??= relived(this.service, eventsOf(this.life), this.era));
   }
 
-  private noteCall(method: ServiceCall['method'], text: string): void {
-    this.service.lastCall = { replica: this, after: this.step, method, text };
+  private noteCall(method: ServiceCall['method'], text: string, entry?: Entry): void {
+    this.service.lastCall = { replica: this, after: this.step, method, text, entry };
     this.service.requests.add(text);
+  }
+
+  private noteLook(method: Look['method'], text: string, value: string): void {
+    // An invariant with `check` may repeat its query after every event.
+    for (let look = this.looks; look?.step === this.step; look = look.earlier)
+      if (look.method === method && look.text === text) return;
+    this.looks = { earlier: this.looks, step: this.step, method, text, value };
+  }
+
+  /** A follower answers a query, misses a command, gets a snapshot, and is asked again. */
+  private readAcrossRestore(probe: Probe, right: Observation): void {
+    const { service, step, text, textBefore } = this;
+    const { parent, entry } = step;
+    if (parent === null || entry === null || textBefore === undefined || textBefore === text)
+      return;
+    const readBefore = (era: number): Instance => {
+      const follower = service.restored(parent, textBefore, era);
+      // The query may make no sense yet in the earlier state.
+      observe(probe, follower);
+      follower.restore(text, entry);
+      return follower;
+    };
+    const seen = observe(probe, readBefore(eraOf(LEAPING, step.count)));
+    if (!isSame(seen, right)) throw diagnose(service, { step, text, probe, seen, readBefore });
   }
 
   /** Makes a call that must change nothing. */
   private look(method: string, probe: Probe): Observation {
     const { service, step, text } = this;
     const seen = probe.run(this.instance);
-    const restored = observe(probe, service.restored(step, text));
+    const restored = observe(probe, service.restored(step, text, eraOf(CRAWLING, step.count)));
     if (seen.text === text && isSame(seen, restored)) return seen;
     const clean = repeatedResult(service, { step, probe });
     if (clean.text === text) throw this.diagnosis(probe, isSame(seen, clean) ? restored : seen);
     const before = { ...clean, text };
     throw new ServiceMistake(`the state machine's ${method} changes the state`, {
+      rule: 'changes-state',
+      facts: [method],
       expected: `${probe.name()} ${contrast(before, clean)}`,
       observed: `it ${contrast(clean, before)}`,
-      why: [`only one node calls ${method}, so the others miss the change; make it in apply`],
+      why: [
+        ...changeLines(text, clean.text),
+        `only one node calls ${method}, so the others miss the change; make it in apply`,
+      ],
     });
   }
 
@@ -144,6 +207,7 @@ export class Replica {
     throw new ServiceMistake(
       "the state machine's rejects turns down a command that takes effect in a later state",
       {
+        rule: 'rejects-too-much',
         expected: `${shown(command)} never takes effect, because it was rejected ${afterCommands(step)}`,
         observed: `apply carries it out ${afterCommands(this.step)}`,
         why: [REJECTS_ADVICE],

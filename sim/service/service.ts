@@ -8,13 +8,15 @@
 // behind.
 // - Each node has a copy of its own (replica.ts), which lives as long as it would in a `Host`.
 //
-// When two copies disagree, diagnose.ts finds out why.
+// Each copy has its own time and random numbers (luck.ts). When two copies disagree,
+// diagnose.ts finds out why.
 
 import type { StateMachine } from '../../core/client/index.ts';
 import type { Entry } from '../../core/index.ts';
 import { foldNumber, foldText } from '../common/determinism/hash.ts';
 import {
   type AppliedCommand,
+  appliedCommand,
   BrokenInvariant,
   type CommandChecks,
   commandLines,
@@ -22,8 +24,9 @@ import {
   isReachedBy,
 } from './command-checks.ts';
 import { plainStateOf } from './custom-state-machine.ts';
-import { diagnose, replayed } from './diagnose.ts';
+import { diagnose, replayed, sourceLines } from './diagnose.ts';
 import { Instance } from './instance.ts';
+import { CRAWLING, eraOf, LEAPING, Luck } from './luck.ts';
 import { ServiceMistake, shown } from './mistake.ts';
 import {
   applyProbe,
@@ -35,6 +38,7 @@ import {
 } from './observation.ts';
 import type { Replica } from './replica.ts';
 import { type Copies, pathTo, relived, type Step } from './step.ts';
+import { wrapClocksAndRandomness } from './wrapped-globals.ts';
 
 /** A function that returns a new, empty state machine, of the type that `Host` takes. */
 export type StateMachineFactory = () => StateMachine;
@@ -45,6 +49,7 @@ export interface ServiceCall {
   readonly after: Step;
   readonly method: 'apply' | 'read' | 'rejects';
   readonly text: string;
+  readonly entry?: Entry | undefined;
 }
 
 /** Copies of a world share the service. What it remembers depends only on the commands. */
@@ -63,6 +68,14 @@ export class Service implements Copies {
   /** All commands and queries so far, and the last call, for reports and for the shrinker. */
   readonly requests = new Set<string>();
   lastCall: ServiceCall | undefined;
+  /** The commands that the test has marked as damaged. The user's own checks never see those. */
+  readonly damaged = new Set<string>();
+  /** Whether a damaged command has changed any state so far. */
+  isSpoiled = false;
+  readonly sources = new Map<string, string | undefined>();
+  /** How many copies the nodes have got. */
+  replicas = 0;
+  private readonly seed: string;
   private readonly checks: CommandChecks;
   private readonly factory: StateMachineFactory;
   private readonly made = new WeakSet<object>();
@@ -70,11 +83,13 @@ export class Service implements Copies {
   private reference: { readonly instance: Instance; readonly step: Step } | null;
 
   /** Errors: throws a `ServiceMistake` unless `factory` returns new and equal state machines. */
-  constructor(factory: StateMachineFactory, checks: CommandChecks = {}) {
+  constructor(factory: StateMachineFactory, checks: CommandChecks = {}, seed = '') {
+    wrapClocksAndRandomness();
+    this.seed = seed;
     this.factory = factory;
     this.checks = checks;
     this.reached = new Map(checks.sometimes?.map(({ name }) => [name, false]));
-    const instance = new Instance(factory);
+    const instance = this.instanceOf(LEAPING);
     this.name = classNameOf(instance.machine);
     this.made.add(instance.machine);
     this.emptyText = instance.snapshot();
@@ -85,11 +100,11 @@ export class Service implements Copies {
     this.root = { id: '0', count: 0, parent: null, entry: null, seen };
     this.steps.set(this.root.id, this.root);
     this.reference = { instance, step: this.root };
-    this.create();
+    this.create(LEAPING);
   }
 
-  create(): Instance {
-    const instance = new Instance(this.factory);
+  create(era: number): Instance {
+    const instance = this.instanceOf(era);
     const expected = 'a new, empty state machine from each call';
     if (this.made.has(instance.machine)) {
       throw new ServiceMistake(
@@ -103,14 +118,16 @@ export class Service implements Copies {
     throw new ServiceMistake(
       'new state machines do not start equal: they share state, or depend on something outside, such as a clock',
       {
+        rule: 'unequal-start',
+        why: sourceLines(this),
         expected: `the snapshot of the first new machine, ${shown(this.emptyText)}`,
         observed: `a later one starts with ${shown(text)}`,
       },
     );
   }
 
-  restored(step: Step, text: string): Instance {
-    const instance = this.create();
+  restored(step: Step, text: string, era: number): Instance {
+    const instance = this.create(era);
     instance.restore(text, step.entry ?? { index: 0, term: 0 });
     return instance;
   }
@@ -133,58 +150,92 @@ export class Service implements Copies {
     this.reference = null;
     const instance = reference?.step === parent ? reference.instance : replayed(this, parent);
     const first = probe.run(instance);
-    const step = { id, count: parent.count + 1, parent, entry, seen: brief(first) };
+    const isDamaged = this.damaged.has(entry.command);
+    const isSpoiled = parent.isSpoiled === true || (isDamaged && first.text !== text);
+    const step = {
+      id,
+      count: parent.count + 1,
+      parent,
+      entry,
+      seen: brief(first),
+      isDamaged,
+      isSpoiled,
+    };
     this.reference = { instance, step };
-    const copy = this.restored(parent, text);
+    const copy = this.restored(parent, text, eraOf(CRAWLING, step.count));
     const seen = observe(probe, copy);
     if (!isSame(seen, first))
       throw diagnose(this, { step: parent, text, probe, seen, first: step.seen });
     this.checkRestore(parent, text, step, first.text);
-    this.checkCommand({ ...parent, text }, entry, first, copy);
+    this.isSpoiled ||= isSpoiled;
+    if (!isDamaged && !isSpoiled) this.checkCommand({ ...parent, text }, entry, first, copy);
     this.steps.set(id, step);
     return step;
   }
 
-  /** Runs the user's own checks on throwaway copies. Errors: throws a `BrokenInvariant`. */
+  private instanceOf(era: number): Instance {
+    return new Instance(this.factory, new Luck(this.seed, era, this.sources), this.damaged);
+  }
+
+  /**
+   * Runs the user's own checks. `copy` has just applied the command, and is not needed any more.
+   * Errors: throws a `BrokenInvariant`.
+   */
   private checkCommand(
     parent: Step & { readonly text: string },
-    { command }: Entry,
+    entry: Entry,
     seen: Observation,
-    { machine: after }: Instance,
+    copy: Instance,
   ): void {
     const { invariants = [], sometimes = [] } = this.checks;
-    const open = sometimes.filter(({ name }) => this.reached.get(name) === false);
-    if (invariants.length + open.length === 0) return;
-    const { machine: before } = this.restored(parent, parent.text);
+    const { command } = entry;
+    const unused = [copy];
     let earlier: AppliedCommand['earlier'] | undefined;
-    const applied: AppliedCommand = {
-      ...resultOf(command, seen),
-      before,
-      after,
-      get earlier() {
-        return (earlier ??= pathTo(parent).map((one) => resultOf(one.entry.command, one.seen)));
-      },
+    const before = (): Instance =>
+      this.restored(parent, parent.text, eraOf(CRAWLING, parent.count));
+    const after = (): Instance => {
+      const instance = before();
+      instance.apply(entry);
+      return instance;
     };
+    const argument = (): AppliedCommand =>
+      appliedCommand(resultOf(command, seen), {
+        before: () => before().machine,
+        after: () => (unused.pop() ?? after()).machine,
+        earlier: () => [...(earlier ??= resultsUpTo(parent))],
+      });
     for (const invariant of invariants) {
       const { name } = invariant;
-      const complaint = complaintOf(name, () => invariant.afterCommand(applied), command);
+      const complaint = complaintOf(name, () => invariant.afterCommand(argument()), command);
       if (complaint !== undefined)
         throw new BrokenInvariant(name, complaint, commandLines(command, parent, seen));
     }
-    for (const point of open) this.reached.set(point.name, isReachedBy(point, applied));
+    for (const point of sometimes)
+      if (this.reached.get(point.name) === false)
+        this.reached.set(point.name, isReachedBy(point, argument()));
   }
 
   /** Restores a state over the one before it, as a node does that has missed one command. */
   private checkRestore(parent: Step, parentText: string, step: Step, text: string): void {
     const before = { earlier: null, step: parent, restored: parentText };
     const life = { earlier: before, step, restored: text };
-    const seen = observe(SNAPSHOT_PROBE, relived(this, [before, life]));
+    const seen = observe(SNAPSHOT_PROBE, relived(this, [before, life], eraOf(LEAPING, step.count)));
     if (seen.text !== text) throw diagnose(this, { step, text, probe: SNAPSHOT_PROBE, seen, life });
   }
 }
 
 function resultOf(command: string, { kind, value }: Observation) {
-  return { command, outcome: kind === 'done' ? 'done' : 'mismatch', value } as const;
+  return Object.freeze({ command, outcome: kind === 'done' ? 'done' : 'mismatch', value } as const);
+}
+
+const results = new WeakMap<Observation, AppliedCommand['earlier'][number]>();
+
+function resultsUpTo(last: Step): AppliedCommand['earlier'] {
+  return pathTo(last)
+    .filter(({ isDamaged }) => isDamaged !== true)
+    .map(({ entry, seen }) =>
+      results.getOrInsertComputed(seen, () => resultOf(entry.command, seen)),
+    );
 }
 
 /** The first class that has `apply`, so that a subclass with a bug or with its fix is the same service. */

@@ -14,6 +14,10 @@ export interface Step {
   readonly entry: Entry | null;
   /** What the reference showed when it applied the command. A long snapshot is only a hash. */
   readonly seen: Observation;
+  /** Whether the command was a damaged one, which the user's own checks never see. */
+  readonly isDamaged?: boolean;
+  /** Whether a damaged command has changed the state on the way here, which ends those checks. */
+  readonly isSpoiled?: boolean;
 }
 
 /** What has changed one node's copy, the newest event first. Copies of a world share the list. */
@@ -27,10 +31,12 @@ export interface Life {
 
 /** Makes copies of the state machine. */
 export interface Copies {
-  /** An empty copy. */
-  create(): Instance;
+  /** By each clock or source of randomness that a copy has used: the first place that did. */
+  readonly sources: ReadonlyMap<string, string | undefined>;
+  /** An empty copy. Its era decides its time and its random numbers; see luck.ts. */
+  create(era: number): Instance;
   /** A new copy that has restored `text`, the snapshot of `step`. */
-  restored(step: Step, text: string): Instance;
+  restored(step: Step, text: string, era: number): Instance;
 }
 
 /** The commands that lead to a step, in order, each with the step after it. */
@@ -52,8 +58,8 @@ export function eventsOf(life: Life | null): Life[] {
 }
 
 /** A new copy that has gone through these events. */
-export function relived(copies: Copies, events: readonly Life[]): Instance {
-  const instance = copies.create();
+export function relived(copies: Copies, events: readonly Life[], era: number): Instance {
+  const instance = copies.create(era);
   for (const { step, restored } of events) {
     if (restored !== null) instance.restore(restored, step.entry ?? { index: 0, term: 0 });
     else if (step.entry !== null) instance.apply(step.entry);

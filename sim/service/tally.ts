@@ -11,6 +11,8 @@ export interface ServiceTally {
   readonly commands: Readonly<Record<string, OutcomeCounts>>;
   /** By the name of each `sometimes`: how many runs reached it. */
   readonly sometimes: Readonly<Record<string, number>>;
+  /** How many of those commands the state machine got alone, and how many damaged ones besides. */
+  readonly alone?: { readonly commands: number; readonly damaged: number } | undefined;
 }
 
 const OUTCOMES = ['done', 'mismatch', 'unknown'] as const;
@@ -23,15 +25,22 @@ const KINDS_SHOWN_MAX = 12;
 export function serviceTallyOf(world: ServiceWorld): ServiceTally | undefined {
   const { service } = world.setup;
   if (service === undefined) return undefined;
+  const answers = [...world.clients.keys()].flatMap((client) => answersOf(world, client).answers);
+  return tallyOf(answers, service.reached);
+}
+
+/** `reached` says for each `sometimes` whether a command has reached it. */
+export function tallyOf(
+  answers: readonly WorkloadAnswer[],
+  reached: ReadonlyMap<string, boolean>,
+): ServiceTally {
   const commands = new Map<string, OutcomeCounts>();
-  for (const client of world.clients.keys()) {
-    for (const { command, outcome } of answersOf(world, client).answers) {
-      const kind = kindOfCommand(command);
-      const counts = commands.get(kind) ?? NO_COMMANDS;
-      commands.set(kind, { ...counts, [outcome]: counts[outcome] + 1 });
-    }
+  for (const { command, outcome } of answers) {
+    const kind = kindOfCommand(command);
+    const counts = commands.get(kind) ?? NO_COMMANDS;
+    commands.set(kind, { ...counts, [outcome]: counts[outcome] + 1 });
   }
-  const sometimes = [...service.reached].map(([name, is]) => [name, Number(is)] as const);
+  const sometimes = [...reached].map(([name, is]) => [name, Number(is)] as const);
   return { commands: sortedRecord(commands), sometimes: Object.fromEntries(sometimes) };
 }
 
@@ -61,7 +70,21 @@ export function sumServiceTallies(
   const sometimes = new Map(Object.entries(one.sometimes));
   for (const [name, runs] of Object.entries(other.sometimes))
     sometimes.set(name, (sometimes.get(name) ?? 0) + runs);
-  return { commands: sortedRecord(commands), sometimes: Object.fromEntries(sometimes) };
+  const alone = (one.alone ?? other.alone) && {
+    commands: (one.alone?.commands ?? 0) + (other.alone?.commands ?? 0),
+    damaged: (one.alone?.damaged ?? 0) + (other.alone?.damaged ?? 0),
+  };
+  return {
+    commands: sortedRecord(commands),
+    sometimes: Object.fromEntries(sometimes),
+    ...(alone && { alone }),
+  };
+}
+
+/** Whether the clients have sent commands, and none has succeeded. */
+export function hasNoSuccess(tally: ServiceTally | undefined): boolean {
+  const counts = Object.values(tally?.commands ?? {});
+  return counts.length > 0 && counts.every(({ done }) => done === 0);
 }
 
 function sortedRecord<Value>(map: ReadonlyMap<string, Value>): Record<string, Value> {

@@ -42,8 +42,17 @@ export function drawRequest(world: ServiceWorld, kind: keyof Workload, key: Draw
       'no workload',
     );
   }
+  return drawKnowing(workload, kind, key, answersOf(world, key.client));
+}
+
+/** Errors: throws a `ServiceMistake` if the workload breaks its contract. */
+export function drawKnowing(
+  workload: Workload,
+  kind: keyof Workload,
+  key: DrawKey,
+  known: ClientKnowledge,
+): string {
   const name = `workload.${kind}`;
-  const known = answersOf(world, key.client);
   const text = drawOnce(workload, kind, key, known);
   if (typeof text !== 'string')
     throw mistake(`${name} must return a string`, 'a string', `it returns ${shownValue(text)}`);
@@ -54,7 +63,7 @@ export function drawRequest(world: ServiceWorld, kind: keyof Workload, key: Draw
       `it returns ${shown(text)}`,
     );
   }
-  const again = drawOnce(workload, kind, key, answersOf(world, key.client));
+  const again = drawOnce(workload, kind, key, known);
   if (again === text) return text;
   throw mistake(
     `${name} is not deterministic: it must depend only on its arguments; for what a client remembers, read \`answers\` in the third one`,
@@ -67,8 +76,10 @@ function drawOnce(
   workload: Workload,
   kind: keyof Workload,
   key: DrawKey,
-  known: ClientKnowledge,
+  { now, answers, reads }: ClientKnowledge,
 ): unknown {
+  // The workload may sort or reverse its lists.
+  const known = { now, answers: [...answers], reads: [...reads] };
   const { seed, client, ordinal } = key;
   const salt = foldNumber(foldText(5, seed), client);
   let count = 0;

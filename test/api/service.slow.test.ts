@@ -293,7 +293,7 @@ describe('a faulty service fails with its cause', () => {
       cluster.expectConverges();
     });
     expect(failure.message).toContain(cause);
-    expect(verdict).toBe('broken');
+    expect(verdict).toBe('violated');
     const again = runScenario(cluster.scenario(), { service: () => new Machine(), workload });
     expect(again.tests[0].failure?.message).toContain(cause);
   });
@@ -324,13 +324,15 @@ describe('a faulty service fails with its cause', () => {
     const [, Machine] = BUGS['a restore that merges'];
     const failure = failureOf(() => sendAll(clusterOf(Machine), 'acquire a ann', 'release a ann'));
     expect(failure.message.split('\n\n').slice(0, 2).join('\n\n')).toMatchInlineSnapshot(`
-      "the state machine's restore keeps some of the old state
+      "the state machine's restore keeps some of the old state: \`owners\`
 
       line 4    allow error mismatch: client 1 sends "release a ann"
+      level     user-visible failure
       expected  after 2 commands, snapshot() returns '{"owners":[],"token":1}'
       observed  on a copy that had a state of its own when it was restored, it returns
                   '{"owners":[["a","ann"]],"token":1}'
-      why       a node that has fallen behind restores a snapshot into its running machine, so restore
+      why       owners["a"] is "ann" on that copy, and absent on the first
+                a node that has fallen behind restores a snapshot into its running machine, so restore
                   must clear every field first"
     `);
   });
@@ -456,7 +458,7 @@ describe('bad input', () => {
   ])('fails the run: %s', (message, options) => {
     const { verdict, failure } = randomFailureOf(clusterOf(Locks, options));
     expect(failure.message).toContain(message);
-    expect(verdict).toBe('broken');
+    expect(verdict).toBe('workload' in options ? 'broken' : 'violated');
   });
 });
 

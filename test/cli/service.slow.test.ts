@@ -154,3 +154,13 @@ test('the trace does not call the final check’s write a duplicate', async () =
   expect(out).toContain('converged');
   expect(out).not.toContain('was done before');
 });
+
+test('a session in which no command succeeds fails', async () => {
+  const typo = edited(project(), 'service.mjs', 'return `acquire ', 'return `aquire ');
+  const folder = edited(typo, 'service.mjs', 'export const sometimes', 'const unused');
+  const { status, out } = await typed(
+    folder,
+    'fuzz --runs 1 --ticks 20 --edition 2.0 --pace steady',
+  );
+  expect([status, out]).toEqual([1, expect.stringContaining('no command succeeded')]);
+});

@@ -41,7 +41,7 @@ export function runUnderLoad(engine: Engine, seed: string): TestResult[] {
 /** A run that `whitewater fuzz` makes of the example's service, to its end. */
 export function serviceRun(engine: Engine, seed: string) {
   const spec = { seed, profile: 'everything', overrides: {}, service: 'Locks' } as const;
-  const run = new engine.RandomRun(spec, { service, workload, invariants });
+  const run = new engine.RandomRun(spec, { service, workload, invariants, isClusterOnly: true });
   while (!run.advance(1000));
   return run;
 }

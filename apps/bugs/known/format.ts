@@ -40,7 +40,7 @@ const EditionNameSchema = wordUnionSchema(EDITION_NAMES, `"${EDITION_NAMES.join(
 const KnownCaseSchema = Type.Object(
   {
     property: wordUnionSchema<string>(
-      ['statement', ...PROPERTIES.map(({ id }) => id)],
+      ['statement', 'service', ...PROPERTIES.map(({ id }) => id)],
       'the id of a property, or "statement"',
     ),
     rule: Type.Optional(NonBlankTextSchema),

@@ -106,6 +106,16 @@ async function runFuzzSession(
   const signal = host.interrupted;
   const code = testedCodeIdentityOf(options, host.folder);
   const stored = await folder.load({ ...options, edition });
+  // A continued session keeps the defaults of its edition.
+  if (shard === undefined) {
+    const {
+      runs,
+      range,
+      bail,
+      isQuick = false,
+    } = readFuzzOptions({ ...typed, edition: stored.edition });
+    options = { ...options, runs, range, bail, isQuick };
+  }
   const commandWith = (changed: object): string =>
     fuzzCommandLine({
       ...typed,

@@ -15,7 +15,7 @@ export type Level = 'harm' | 'rule' | 'expectation';
  * change.
  */
 export interface Finding {
-  /** The id of a property, or `statement` if a line of a test failed. */
+  /** The id of a property, `statement` if a line of a test failed, or `service` for a bug of a service. */
   readonly property: string;
   /** Which rule of the property broke, or the text of the line. Empty if the check does not say. */
   readonly rule: string;
@@ -33,6 +33,9 @@ export interface Finding {
   /** The known bugs that showed earlier in the run, each as its `ruleName`. */
   readonly after: readonly string[];
 }
+
+/** The `property` of a bug in the user's service. */
+export const SERVICE_PROPERTY = 'service';
 
 /** A pattern that matches the findings of a known bug. */
 export interface FindingPattern extends Finding {

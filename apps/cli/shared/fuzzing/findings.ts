@@ -213,9 +213,9 @@ export class SessionBugs {
       };
     const symptom = outcome && symptomOf(outcome.result, session);
     // Check that the saved scenario shows the same bug. Compare both forms of the bug's key,
-    // because version 0.8.0 stored the result of `bugKeyOfSymptom`.
-    if (symptom === null || [bugIdOfSymptom(symptom), bugKeyOfSymptom(symptom)].includes(bug.key))
-      return { ...report, outcome, signature };
+    // because version 0.8.0 stored the result of `bugKeyOfSymptom`, and 2.0.0 an invariant's signature.
+    const keys = symptom && [bugIdOfSymptom(symptom), bugKeyOfSymptom(symptom), symptom.signature];
+    if (keys === null || keys.includes(bug.key)) return { ...report, outcome, signature };
     const unrepeated =
       outcome && this.whyNotRepeated(smallest, file === saved.plan, outcome.result);
     const instead = outcome?.result.failure?.message ?? 'it passed';

@@ -3,6 +3,7 @@
 import { availableParallelism } from 'node:os';
 import { RANDOM_PROFILES, type RandomProfile, suggestion } from '../../../../dsl/index.ts';
 import {
+  hasLonePass,
   isProfile,
   isReplayIdSeed,
   NUMBER_OVERRIDES,
@@ -57,6 +58,8 @@ export type RawRandomRunOptions = { readonly [Name in NumberOverride]?: string |
 export interface FuzzOptions extends Omit<RawFuzzOptions, 'shard' | 'queue'> {
   /** Whether `seed` was chosen at random, because of `--seed random`. */
   readonly isDrawn: boolean;
+  /** Whether this is the default session of a service, which has few runs and ends at the first failure. */
+  readonly isQuick?: boolean;
   readonly profile: RandomProfile;
   readonly overrides: Overrides;
   /** Infinity if only time ends the fuzz session. */
@@ -72,6 +75,8 @@ export interface FuzzOptions extends Omit<RawFuzzOptions, 'shard' | 'queue'> {
 
 export const DEFAULT_PROFILE = 'everything';
 const DEFAULT_RUN_COUNT = 1_000;
+/** The state machine alone finds most bugs of a service, in a fraction of the time. */
+const DEFAULT_RUN_COUNT_OF_SERVICE = 50;
 const SEED_LENGTH_MAX = 50;
 
 /**
@@ -81,19 +86,29 @@ const SEED_LENGTH_MAX = 50;
 export function readFuzzOptions(typed: RawFuzzOptions): FuzzOptions {
   if (fuzzesExistingTests(typed)) rejectRandomOnlyOptions(typed);
   const { minutes = Infinity, seconds = minutes * 60 } = typed;
-  const runs = typed.runs ?? (seconds === Infinity ? DEFAULT_RUN_COUNT : Infinity);
+  const isQuick = typed.runs === undefined && seconds === Infinity && beginsAlone(typed);
+  const usual = isQuick ? DEFAULT_RUN_COUNT_OF_SERVICE : DEFAULT_RUN_COUNT;
+  const runs = typed.runs ?? (seconds === Infinity ? usual : Infinity);
   const shard = parseShardOption(typed, runs);
   return {
     ...typed,
     ...resolveSessionSeed(typed.seed),
     ...parseRandomRunOptions(typed),
     runs,
+    bail: isQuick || typed.bail,
+    isQuick,
     shard,
     queue: parseQueueAddress(typed),
     range: shard === undefined ? { from: 0, to: runs } : runRangeOfShard(shard, runs),
     timeMs: seconds * 1_000,
     jobs: typed.jobs ?? availableParallelism(),
   };
+}
+
+/** Whether the session tests a service, and begins with its state machine alone. */
+function beginsAlone(typed: RawFuzzOptions): boolean {
+  if (typed.project?.service === undefined || fuzzesExistingTests(typed)) return false;
+  return hasLonePass(typed.adapter !== undefined, typed.edition ?? typed.projectEdition);
 }
 
 /** Whether the session reruns existing tests with added faults, instead of making random runs. */

@@ -34,7 +34,7 @@ import type { SavedAndKnownBugChecker } from './bug-checker.ts';
 import { SessionBugs } from './findings.ts';
 import type { FuzzOptions } from './options.ts';
 import type { FuzzReporter, FuzzSessionSummary } from './reports/report.ts';
-import { missedSometimes } from './reports/service-lines.ts';
+import { lacksSuccess, missedSometimes } from './reports/service-lines.ts';
 import { withSampledRuns } from './progress/resume.ts';
 import { findRateIncreases, missingRatesAdvice } from './known/rises.ts';
 import { makeRuns, type RangeExecutor } from './runs.ts';
@@ -109,6 +109,7 @@ export async function runSession(
     internal: different.length > 0,
     failed:
       isUncovered ||
+      lacksSuccess(totals, session, isShard) ||
       missedSometimes(totals, session, isShard).length > 0 ||
       (risen.length > 0 && known?.recorded === undefined) ||
       earlier.failingOnOtherSeeds > 0 ||

@@ -298,6 +298,7 @@ const FuzzTotalsSchema = strictObjectSchema({
         strictObjectSchema({ done: CountSchema, mismatch: CountSchema, unknown: CountSchema }),
       ),
       sometimes: CountsByNameSchema,
+      alone: optional(strictObjectSchema({ commands: CountSchema, damaged: CountSchema })),
     }),
   ),
   /** Present if a library applied a write in any run. */

@@ -47,7 +47,11 @@ export async function retryShrinkWithShorterRun(
   const budgetWork = secondTryBudget(statements, work ?? 0, engine.implementation);
   const read = readReplayId(replayIdInComments(text) ?? '');
   if (budgetWork === 0 || !read.ok || first.unfinished === 'interrupted') return first;
-  const search = shorterRunLike(read.spec, (spec) => engine.runner.startRandom(spec), budgetWork);
+  const search = shorterRunLike(
+    read.spec,
+    (spec, options) => engine.runner.startRandom(spec, options),
+    budgetWork,
+  );
   let step = search.next();
   for (; step.done !== true; step = search.next()) {
     watcher.advanced();

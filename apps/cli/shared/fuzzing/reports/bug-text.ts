@@ -1,7 +1,7 @@
 // Renders one bug in less than a screen: what happened, its shrunk scenario, and what to type next.
 
 import type { Failure } from '../../../../../dsl/index.ts';
-import { cellsOf, findRule, isAdapterHint } from '../../../../../sim/index.ts';
+import { cellsOf, findRule, isAdapterHint, SERVICE_PROPERTY } from '../../../../../sim/index.ts';
 import {
   counted,
   wrappedWithHangingIndent,
@@ -111,6 +111,10 @@ export function headlineWithFacts(run: FailedRun): string {
 /** The facts of `headlineWithFacts`. Empty if there are none. */
 export function distinguishingFacts({ finding }: FailedRun): string {
   const { rule, facts = [], site } = finding ?? {};
+  if (finding?.property === SERVICE_PROPERTY)
+    return rule === 'invariant'
+      ? ''
+      : printable([rule, ...(site === undefined ? facts : [`in ${site}`])].join(', '));
   // A panic's only fact is its message, which the headline already has.
   return printable(
     (rule !== 'crash' ? facts : site === undefined ? [] : [`in ${site}`]).join(', '),

@@ -1,19 +1,42 @@
 // The part of a fuzz session's summary that says what a service's clients have achieved.
 
-import { neverDoneNotes, outcomeRows, unreachedIn } from '../../../../../sim/index.ts';
-import { counted, printable, renderTable, type Style } from '../../../../../sim/view/index.ts';
+import {
+  hasNoSuccess,
+  neverDoneNotes,
+  outcomeRows,
+  unreachedIn,
+} from '../../../../../sim/index.ts';
+import {
+  counted,
+  grouped,
+  printable,
+  renderTable,
+  type Style,
+} from '../../../../../sim/view/index.ts';
 import type { FuzzSession, FuzzTotals } from '../../session/schemas.ts';
 
 /**
- * The `sometimes` that fail a session. A failure ends its run, so it may be all that keeps the runs
- * from getting further. `fuzz FILE` draws no commands, and a shard has only some of the runs.
+ * Whether a session fails for what its commands have not reached. A failure ends its run, so it may be all
+ * that keeps the runs from getting further. `fuzz FILE` draws no commands, and a shard has only some of the runs.
  */
+function mustReachAll({ failed }: FuzzTotals, { tests }: FuzzSession, isShard: boolean): boolean {
+  return failed === 0 && tests === undefined && !isShard;
+}
+
+/** The `sometimes` that fail a session. */
 export function missedSometimes(
-  { service, failed }: FuzzTotals,
-  { tests }: FuzzSession,
+  totals: FuzzTotals,
+  session: FuzzSession,
   isShard: boolean,
 ): string[] {
-  return failed > 0 || tests !== undefined || isShard ? [] : unreachedIn(service);
+  return mustReachAll(totals, session, isShard) ? unreachedIn(totals.service) : [];
+}
+
+export const NO_SUCCESS_TEXT = 'no command succeeded, so nothing was tested';
+
+/** Whether a session fails because its service has carried out no command. */
+export function lacksSuccess(totals: FuzzTotals, session: FuzzSession, isShard: boolean): boolean {
+  return mustReachAll(totals, session, isShard) && hasNoSuccess(totals.service);
 }
 
 export function serviceLines(
@@ -42,6 +65,11 @@ export function serviceLines(
   const lines = [
     ...(rows.length > 0 ? renderTable(columns, rows, style) : []),
     ...points,
+    ...(service.alone === undefined
+      ? []
+      : [
+          `the state machine alone got ${grouped(service.alone.commands)} of these commands, and ${counted(service.alone.damaged, 'damaged one')}`,
+        ]),
     ...hints.map((hint) => style.remark(`hint: ${printable(hint)}`)),
   ];
   return lines.length > 0 ? [...lines, ''] : [];

@@ -25,7 +25,7 @@ import { runSpecAt } from '../../session/run-ids.ts';
 import { shardText } from '../shard.ts';
 import { REPORT_PHRASES } from '../../report/phrases.ts';
 import type { FuzzSessionStartInfo, FuzzSessionSummary } from './report.ts';
-import { missedSometimes, serviceLines } from './service-lines.ts';
+import { lacksSuccess, missedSometimes, NO_SUCCESS_TEXT, serviceLines } from './service-lines.ts';
 import { testedRaftName } from './subject-name.ts';
 import {
   sessionHashText,
@@ -121,6 +121,7 @@ function runCountsLine(
     skipped > 0 && style.remark(`${grouped(skipped)} skipped`),
     warned > 0 && style.remark(`${counted(warned, 'rule')} warned`),
     risen !== undefined && style.bad(risen),
+    lacksSuccess(totals, session, head.shard !== undefined) && style.bad(NO_SUCCESS_TEXT),
     unreached > 0 && style.bad(`${grouped(unreached)} \`sometimes\` never reached`),
     savedFailing > 0 && style.bad(`${files(savedFailing)} ${REPORT_PHRASES.stillFailing}`),
     saved.fixed > 0 && style.good(`${files(saved.fixed)} fixed`),
@@ -140,8 +141,10 @@ function runCountsLine(
 /** What the runs did, and how long ago the search last paid, which tells whether more runs would. */
 function activityLines({ totals, session, lastNewBugRun }: FuzzSessionSummary): string[] {
   const { activity, runs } = totals;
+  // A run whose state machine fails alone makes no random run on a cluster.
+  const isIdle = totals.service?.alone !== undefined && totals.failed === runs && !activity?.faults;
   const sentences = [
-    activity && `${runs === 1 ? 'It' : 'They'} had ${activityText(activity)}.`,
+    activity && !isIdle && `${runs === 1 ? 'It' : 'They'} had ${activityText(activity)}.`,
     lastNewBugRun !== undefined &&
       runs > 1 &&
       `Run ${runSpecAt(session, lastNewBugRun).seed} found the last new bug.`,
@@ -201,6 +204,11 @@ function nextStepAdviceLines(
   const merge =
     shardFile && `${commandName()} merge ${shellQuoted(dirname(shardFile))} OTHER_FOLDERS${tested}`;
   return [
+    ...(head.isQuick === true && summary.totals.failed > 0
+      ? [
+          `The search ended at the first failure. To look for more bugs, add ${style.strong(`--runs ${head.runs}`)}`,
+        ]
+      : []),
     ...(overview === undefined ? [] : [`Overview: ${style.strong(shellQuoted(overview))}`]),
     ...(merge === undefined ? [] : [`When all shards have ended: ${style.strong(merge)}`]),
     ...(interrupted ? [`To continue: ${style.strong(command)}`] : []),

@@ -1,0 +1,126 @@
+// The pass with which a random run on a service begins: trials of the state machine alone, which
+// make some thirty times as many commands a second as a cluster.
+
+import { recordedStrictness, type RunOptions, seedText, strictnessLines } from '../../dsl/index.ts';
+import {
+  type EditionName,
+  type LoneCall,
+  LoneNode,
+  NEWEST_EDITION,
+  Service,
+  type ServiceTally,
+  type StateMachineFactory,
+  type Workload,
+  sumServiceTallies,
+  tallyOf,
+  Trial,
+  type WorkloadAnswer,
+} from '../../sim/index.ts';
+import { streamsOf } from '../generate/dice.ts';
+import { TUNINGS } from '../generate/tuning.ts';
+import { loneCallLines, loneClusterLine } from '../scenario/index.ts';
+import { drawingSeedOf, type RunSpec } from './spec.ts';
+
+/** The steps of a session's first run, so that most bugs show before any cluster starts, and of each later run. */
+const OPENING_STEPS = 15_000;
+const STEPS_PER_RUN = 4_500;
+/** The opening begins with short trials, whose failures are quick to shrink. */
+const FIRST_TRIALS = [10, 10, 10, 10, 20, 20, 20, 20, 40, 40, 40, 40];
+const TRIAL_STEPS = [20, 20, 50, 50, 50, 120, 120, 400];
+
+/** What has ended a trial, and the calls that led there. */
+interface LoneFailure {
+  readonly error: unknown;
+  readonly calls: readonly LoneCall[];
+  readonly seed: string;
+}
+
+type Subject = RunOptions & { readonly service: StateMachineFactory; readonly workload: Workload };
+
+/** Whether the runs of a fuzz session on a service begin with this pass. */
+export function hasLonePass(hasAdapter: boolean, edition: EditionName = NEWEST_EDITION): boolean {
+  return TUNINGS[edition].triesServiceAlone && !hasAdapter;
+}
+
+/** The test that makes the calls of a failed trial. */
+export function loneFailureText(spec: RunSpec, { calls, seed }: LoneFailure): string {
+  const lines = [
+    `edition ${spec.edition ?? NEWEST_EDITION}`,
+    ...strictnessLines(recordedStrictness(spec, undefined)),
+    'plan',
+    `seed ${seedText(seed)}`,
+    loneClusterLine(false),
+    ...loneCallLines(calls),
+  ];
+  return `${lines.join('\n')}\n`;
+}
+
+export class LonePass {
+  failure: LoneFailure | undefined;
+  private readonly subject: Subject;
+  private readonly seed: string;
+  private readonly isOpening: boolean;
+  private readonly answers: WorkloadAnswer[] = [];
+  private readonly reached = new Map<string, boolean>();
+  private damaged = 0;
+  private trials = 0;
+  private stepsLeft: number;
+
+  /** Undefined if the run has no such pass. */
+  static of(spec: RunSpec, options: RunOptions): LonePass | undefined {
+    const { service, workload, raft } = options;
+    if (service === undefined || workload === undefined || spec.service === undefined)
+      return undefined;
+    if (options.isClusterOnly === true || !hasLonePass(raft !== undefined, spec.edition))
+      return undefined;
+    return new LonePass(spec, { ...options, service, workload });
+  }
+
+  private constructor(spec: RunSpec, subject: Subject) {
+    this.subject = subject;
+    this.seed = drawingSeedOf(spec);
+    this.isOpening = spec.seed.endsWith('.0');
+    this.stepsLeft = this.isOpening ? OPENING_STEPS : STEPS_PER_RUN;
+  }
+
+  get hasEnded(): boolean {
+    return this.stepsLeft <= 0 || this.failure !== undefined;
+  }
+
+  /** Makes one more trial. */
+  advance(): void {
+    const { service: factory, workload, invariants = [], sometimes = [] } = this.subject;
+    const seed = `${this.seed}-${this.trials}`;
+    const first = this.isOpening ? FIRST_TRIALS.at(this.trials) : undefined;
+    const steps = first ?? streamsOf(seed, 'alone')('steps').pick(TRIAL_STEPS);
+    this.trials += 1;
+    const checks = {
+      invariants: invariants.filter((one) => 'afterCommand' in one),
+      sometimes: sometimes.filter(({ name }) => this.reached.get(name) !== true),
+    };
+    let trial: Trial | undefined;
+    let node: LoneNode | undefined;
+    try {
+      node = new LoneNode(new Service(factory, checks, seed));
+      trial = new Trial(node, workload, seed);
+      trial.run(steps);
+    } catch (error) {
+      this.failure = { error, calls: node?.calls ?? [], seed };
+    }
+    this.stepsLeft -= Math.max(1, trial?.steps ?? 0);
+    this.answers.push(...(trial?.answers ?? []));
+    this.damaged += node?.calls.filter(({ kind }) => kind === 'damaged').length ?? 0;
+    for (const [name, is] of node?.service.reached ?? []) this.reached.set(name, is);
+  }
+
+  /** The tally of the whole run. `later` is that of its cluster, which after a failure only repeats commands. */
+  tally(later: ServiceTally | undefined): ServiceTally {
+    const { answers, reached, damaged } = this;
+    const own = { ...tallyOf(answers, reached), alone: { commands: answers.length, damaged } };
+    const sum = sumServiceTallies(own, this.failure === undefined ? later : undefined) ?? own;
+    const sometimes = Object.entries(sum.sometimes).map(
+      ([name, runs]) => [name, Math.min(runs, 1)] as const,
+    );
+    return { ...sum, sometimes: Object.fromEntries(sometimes) };
+  }
+}
