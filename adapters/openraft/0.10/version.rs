@@ -161,6 +161,9 @@ fn other(name: &str, vote: &Vote) -> Message {
     Message { name: name.into(), ..label(MessageKind::Other, vote, None) }
 }
 
+/// `install_snapshot_timeout` is for one segment of a snapshot, and the transport sends all at once.
+const SEGMENT_SIZE: usize = 2000;
+
 /// This version leaves most timeouts to the transport.
 async fn within<T>(option: RPCOption, call: impl Future<Output = Sent<T>>) -> Rpc<T> {
     let outcome = tokio::time::timeout(option.hard_ttl(), call).await;
@@ -206,6 +209,8 @@ impl RaftNetworkV2<Types> for Link {
         option: RPCOption,
     ) -> Result<SnapshotResponse<Types>, StreamingError<Types>> {
         let label = label(MessageKind::SnapshotRequest, &vote, meta.last_log_id);
+        let segments = (snapshot.len() / SEGMENT_SIZE).max(1) as u32;
+        let option = RPCOption::new(option.hard_ttl() * segments);
         let request = network::Request::Other(Request::Snapshot(vote, meta, snapshot));
         tokio::select! {
             closed = cancel => Err(closed.into()),
