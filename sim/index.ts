@@ -288,7 +288,8 @@ export {
 } from './common/declared/places.ts';
 export { IS_PLANTED } from './common/planted.ts';
 export { type NodeView } from './common/node-view.ts';
-export type { Library, LogWrite, Notice, Stored } from './common/library.ts';
+export { haveSameMembers } from './common/majority.ts';
+export type { ConfigurationStep, Library, LogWrite, Notice, Stored } from './common/library.ts';
 export { STORAGE_ACCESSES, type StorageAccess } from './common/library.ts';
 export type { OtherMessage } from './common/packet.ts';
 export {

@@ -16,7 +16,7 @@ ABOUT: About = {
     "name": "asyncio_raft.py",
     "version": "1",
     "failOn": "convention",
-    "can": [],
+    "can": ["reported-configuration"],
     "options": ["electionTimeoutTicksMax"],
 }
 
@@ -81,6 +81,7 @@ class Node:
             "vote": raft.vote,
             "leader": raft.leader,
             "commit": raft.commit_index,
+            "members": {"voters": raft.members},
         }
 
 

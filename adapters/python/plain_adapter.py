@@ -63,6 +63,7 @@ class Host:
             "vote": server.voted_for,
             "leader": server.leader,
             "commit": server.commit_index,
+            "members": {"voters": server.members},
         }
         output: Json = {"status": status}
         if server.unsaved or self.stored != (server.current_term, server.voted_for):
@@ -105,7 +106,7 @@ ABOUT: About = {
     "name": "raft.py",
     "version": "1",
     "failOn": "convention",
-    "can": ["campaign", "timeouts"],
+    "can": ["campaign", "timeouts", "reported-configuration"],
     "options": ["electionTimeoutTicksMax"],
     "contract": {"applies": "during-write"},
 }

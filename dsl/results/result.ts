@@ -292,6 +292,8 @@ export interface TestResult {
     /** Only if the run had begun and could not continue: the tick in which it ended. */
     readonly tick?: number;
   };
+  /** @internal Why a run that has passed counts as skipped: a condition has read an assumed configuration. */
+  readonly assumed?: Lack & { readonly line: number };
   /** In the suite: the line below which nothing was carried out. Unless something failed, the verdict is `skipped`. */
   readonly unreached?: Unreached;
   /** What was not checked, because it was skipped, exempt or not observable. Absent if everything was checked. */

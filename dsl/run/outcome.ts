@@ -67,6 +67,7 @@ import {
 } from './suite-lines.ts';
 import { firstUnreportedValue, unreportedValueIn } from './unreported-values.ts';
 import { hasAppliedWrite, suggestedStage } from '../results/suggested-stage.ts';
+import { lackOfAssumption } from '../needs/assumed-configuration.ts';
 import { withMeantName } from '../untested/unused-names.ts';
 
 const ADAPTER_FAULT_HINT = 'this is a fault of the adapter, and says nothing about the library';
@@ -505,8 +506,11 @@ export class Outcome implements RunOutcome {
     // The suite's lines were not written for another Raft.
     const isOwn = test.suite === undefined || world.raft.library === undefined;
     // The violation that a test expects ends it in the middle of a step, and is its claim.
-    const isJudged = verdict === 'passed' && isOwn && test.expectedViolation === null;
+    const isJudgedByConditions = verdict === 'passed' && test.expectedViolation === null;
+    const isJudged = isJudgedByConditions && isOwn;
     const untested = isJudged ? this.notes.untested.list() : [];
+    const { assumption } = this.notes.standIns;
+    const assumed = isJudgedByConditions && assumption && lackOfAssumption(assumption, test, about);
     const random = this.randomTally.activity(world);
     const service = serviceTallyOf(world);
     return {
@@ -523,6 +527,7 @@ export class Outcome implements RunOutcome {
       ...(tolerated.length === 0 ? {} : { tolerated }),
       ...(warned.length === 0 ? {} : { warnings: warned }),
       ...(this.skipped === undefined ? {} : { skipped: this.skipped }),
+      ...(assumed && { assumed }),
       ...(unreached === undefined ? {} : { unreached }),
       ...(gaps.length === 0 ? {} : { gaps }),
       ...(waived.length === 0 ? {} : { waived }),

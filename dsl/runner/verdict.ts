@@ -2,6 +2,7 @@
 // function, and only say which of its steps their manual gives them.
 
 import { type CauseBudget, findCause } from '../cause/search.ts';
+import { skippedIfAssumed } from '../needs/assumed-configuration.ts';
 import { failedIfSkipUnexplained } from '../needs/unexplained-skip.ts';
 import type { TestResult, UntestedLine } from '../results/result.ts';
 import type { RunStarter } from '../run/run-starter.ts';
@@ -51,7 +52,8 @@ export function* verdictOf(
     if (cause === 'later') return { result: ran, awaitsCause: true };
     return { result: yield* findCause(test, ran, reruns, cause) };
   }
-  let result = keepsSkip === true ? ran : failedIfSkipUnexplained(test, ran);
+  let result = skippedIfAssumed(ran, test.isSaved === true || known?.isScenario === true);
+  if (keepsSkip !== true) result = failedIfSkipUnexplained(test, result);
   if (untested !== 'off' && known?.isScenario !== true) {
     const lines = yield* untestedWithEveryValue(test, result, reruns);
     result = failedOn(untested?.(lines) ?? lines, test, result);

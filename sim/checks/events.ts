@@ -27,7 +27,12 @@ import type { AppliedWrite, CalmAttempt, Rejection } from './facts/clients/first
 import type { IdleDeposition } from './facts/leadership/calm.ts';
 import type { ConfirmedChange, ViewFault } from '../common/declared/whole-server.ts';
 import type { Fault } from '../common/fault.ts';
-import type { CoveredApplyNotice, LogWrite, StoredConfigurationNotice } from '../common/library.ts';
+import type {
+  ConfigurationReport,
+  CoveredApplyNotice,
+  LogWrite,
+  StoredConfigurationNotice,
+} from '../common/library.ts';
 import type { NodeView } from '../common/node-view.ts';
 import type { OpenOperation } from '../common/declared/own-operations.ts';
 import type { ClientRequest, ClientResponse, Packet } from '../common/packet.ts';
@@ -162,6 +167,8 @@ export interface RuleEvents {
     before: ConfigurationAt,
     next: ConfigurationAt,
   ): void;
+  /** A library's node has finished a start, a truncation or a snapshot, and reports its configuration. */
+  configurationReported(host: HostView, node: NodeView, report: ConfigurationReport): void;
   commitIndexChanged(host: HostView, node: NodeView, before: ReadOnly<Before>): void;
   /** A node is the first to commit `entry`. `asLeader`: the node leads, or was elected in the entry's term. */
   committing(host: HostView, node: NodeView, entry: Entry, asLeader: boolean): void;
@@ -366,6 +373,7 @@ export const IS_IN_CORE_SEARCH: Readonly<Record<RuleEvent, boolean>> = {
   termOrVoteChanged: true,
   voteErased: true,
   viewFaulted: false,
+  configurationReported: false,
   restarted: true,
   voted: true,
   votedAsCandidate: true,

@@ -54,6 +54,8 @@ const RULES_WITH_ADAPTER_NEEDS = RULES.flatMap((rule) =>
  */
 export function uncheckedRules(about: Implementation): readonly Gap[] {
   const single = RULES_WITH_ADAPTER_NEEDS.flatMap(({ rule, need }): Gap[] => {
+    // A configuration that never changes needs no report.
+    if (need === 'reported-configuration' && !about.can.has('changes')) return [];
     const reason = isInStage(rule, about) ? whyNeedsAreUnmet([need], about) : undefined;
     if (reason === undefined || reportsNeededBy(rule).some((one) => !isReported(about, one)))
       return [];

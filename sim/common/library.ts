@@ -2,6 +2,7 @@
 // `Output`.
 
 import type {
+  Configuration,
   ConfigurationAt,
   Entry,
   Log,
@@ -14,6 +15,7 @@ import type {
   Term,
   Write,
 } from '../../core/index.ts';
+import type { NodeView } from './node-view.ts';
 import type { OtherMessage } from './packet.ts';
 import type { StandIns } from './stand-ins.ts';
 import type { PausedGoroutine } from './declared/places.ts';
@@ -98,6 +100,7 @@ export type Notice =
       readonly kind: 'exempt';
       readonly name: 'two-leaders/during-write' | 'vote-not-asked-for/earlier-term-in-reply';
     }
+  | { readonly kind: 'uses-configuration'; readonly report: ConfigurationReport }
   | StoredConfigurationNotice
   | CoveredApplyNotice
   /** An adapter, or a `Raft` that a user's program supplies, has found a violation by itself. */
@@ -131,6 +134,16 @@ export interface CoveredApplyNotice {
 export interface StoredConfigurationNotice {
   readonly kind: 'stored-members';
   readonly members: ConfigurationAt;
+}
+
+/** A step after which a node must work out its configuration again. */
+export type ConfigurationStep =
+  'start' | 'restart' | 'truncation' | 'installed-snapshot' | 'own-snapshot' | 'compaction';
+
+/** The configuration in a node's status, once the node has finished a step and its writes. */
+export interface ConfigurationReport {
+  readonly reported: Configuration;
+  readonly after: ConfigurationStep;
 }
 
 type Position = Pick<Snapshot, 'index' | 'term'>;
@@ -212,7 +225,7 @@ export interface Library {
     valueOf(node: Node, name: string): string;
   };
   /** The parts of the node's mirrored state that Whitewater supplied, and the library did not report. */
-  standIns?(node: Node): StandIns;
+  standIns?(node: NodeView): StandIns;
   /** Returns and clears the node's pending notices. */
   takeNotices(node: Node): readonly Notice[];
   /** @internal Returns and clears the answers that a server has given its clients. */

@@ -1,14 +1,16 @@
 // Records where Whitewater, as host or mirror, supplied a value or an answer instead of the library. A
 // statement that depends on such a stand-in gets a note. docs/reference/protocol.md lists them.
 
-import type { LogIndex } from '../../core/index.ts';
+import type { Configuration, LogIndex } from '../../core/index.ts';
 
 /** How the mirror of a node differs from what its library has reported. */
 export interface StandIns {
   /** The library's own commit index, if the mirror's differs. */
   readonly commitIndex: LogIndex | undefined;
-  /** The source of the mirror's configuration, unless that is an entry which the library has just reported. */
+  /** The source of the mirror's configuration, unless a new entry or the node's status has shown it. */
   readonly members: 'disk' | 'snapshot' | 'truncation' | undefined;
+  /** The configuration in the node's status, if that has one. */
+  readonly reportedMembers: Configuration | undefined;
   /** Why the library's log begins at another entry than the mirror's. */
   readonly logStart: 'restart' | 'compaction' | 'covered-write' | undefined;
   /** Whether the host has kept a wiped node from campaigning, and still would. */

@@ -150,8 +150,16 @@ function leaderConfigurationReasons(world: CheckedWorld, leader: NodeView): read
       ? [head, clause('catch-up', [], { ...catchUp, most: options.electionTimeoutTicksMin })]
       : [head];
   });
+  const isAssumed = world.raft.library?.standIns?.(leader).members !== undefined;
   return [
-    [clause('members', [id], { members, index, isCommitted }, { kind: 'append', node: id, index })],
+    [
+      clause(
+        'members',
+        [id],
+        { members, index, isCommitted, isAssumed },
+        { kind: 'append', node: id, index },
+      ),
+    ],
     ...learners,
   ];
 }

@@ -10,7 +10,10 @@ import type { HostView } from '../state/view.ts';
 import type { CheckedWorld } from '../checks/checked-world.ts';
 
 export interface ConfigurationCells {
-  /** The node's active configuration: `{0 1 2}` or `joint {0 1 2} to {1 2 3}`. `-` if it is empty or unknown. */
+  /**
+   * The node's active configuration: `{0 1 2}`, `joint {0 1 2} to {1 2 3}` or `assumed: {0 1 2}`. `-` if it is
+   * empty or unknown.
+   */
   readonly configuration?: string;
   /**
    * The entry of the active configuration, and later configuration entries in the log, as in `2@1 committed,
@@ -42,8 +45,12 @@ export function configurationCells(
 ): ConfigurationCells {
   const { configuration, entries } =
     host.core === null ? configurationOnDisk(world, host) : configurationInUse(host.core);
+  const standIns = host.core === null ? undefined : world.raft.library?.standIns?.(host.core);
+  const isAssumed = hasChange && standIns?.members !== undefined;
+  const reported = isAssumed ? standIns.reportedMembers : undefined;
+  const text = configurationCellText(reported ?? configuration);
   return {
-    configuration: configurationCellText(configuration),
+    configuration: isAssumed && reported === undefined ? `assumed: ${text}` : text,
     ...(hasChange && { configurationEntries: entries.join(', ') || '-' }),
   };
 }

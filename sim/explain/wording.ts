@@ -289,9 +289,10 @@ const REPLICATION_CLAUSE_TEXTS = {
       members,
       index,
       isCommitted,
-    }: { members: Configuration; index: number; isCommitted: boolean },
+      isAssumed,
+    }: { members: Configuration; index: number; isCommitted: boolean; isAssumed: boolean },
   ) =>
-    `${leader}, the leader, uses the configuration ${configurationText(members)}${index === 0 ? ', as at the start' : ` of entry ${index}, which is ${isCommitted ? '' : 'not '}committed`}`,
+    `${leader}, the leader, ${isAssumed ? 'is assumed to use' : 'uses'} the configuration ${configurationText(members)}${index === 0 ? ', as at the start' : ` of entry ${index}, which is ${isCommitted ? '' : 'not '}committed`}`,
   'change-not-applied': ([node]: NodeNames, { index, term }: EntryPosition) =>
     `${node} has the configuration entry ${positionName(index, term)}, but has not applied it: this library uses a configuration only once it is applied`,
   learner: ([node]: NodeNames, { count, last }: NumberFields<'count' | 'last'>) =>

@@ -88,6 +88,9 @@ export function handleLibraryNotices(
         if (notice.kind === 'covered-apply') world.checks.confirmations.applied(notice.entry);
         world.checks.rules.libraryWrote(host, notice);
         break;
+      case 'uses-configuration':
+        world.checks.rules.configurationReported(host, core, notice.report);
+        break;
       case 'shut-down':
         if (host.life.shutdown !== null)
           host.life.setShutdown({ ...host.life.shutdown, open: notice.open });

@@ -227,7 +227,10 @@ export class AdapterRaft implements Raft {
       : recordSnapshot(node, data, out);
     if (snapshot !== null) {
       mirror.offeredSnapshot = snapshot.index;
-      if (!this.libraryDecidesSnapshots) mirror.written?.keep(snapshot);
+      if (!this.libraryDecidesSnapshots) {
+        mirror.written?.keep(snapshot);
+        mirror.uncheckedStep ??= 'own-snapshot';
+      }
       callAndProcess(node, { call: 'snapshot', snapshot: toAdapterSnapshot(snapshot) }, out);
     }
     mirror.wantsSnapshot = false;
@@ -326,7 +329,7 @@ function libraryOf(adapter: Adapter, { ownNames }: ClusterExtent): Library {
     unheardTicks: (node) => asMirrored(node).mirror.unheardTicks,
     getsNoTicks: isWipedNodeFrozen,
     own: { names: ownNames, valueOf: (node, name) => asMirrored(node).mirror.own.get(name) ?? '' },
-    standIns: (node) => standInsOf(asMirrored(node)),
+    standIns: (node) => standInsOf(node as MirroredNode),
     takeNotices(node) {
       const { mirror } = asMirrored(node);
       const { notices } = mirror;

@@ -43,6 +43,9 @@ export function undeclaredIn(
   const { applied, restored } = output;
   if (isFieldSet(output.raised) && !hello.can.includes('start-errors'))
     return 'has a field `raised`, but `can` in `hello` lacks `start-errors`: add it there, or leave out `raised`';
+  const status = output.status ?? output.statusAfterWrite;
+  if (status?.members !== undefined && !hello.can.includes('reported-configuration'))
+    return 'has `members` in its status, but `can` in `hello` lacks `reported-configuration`: add it there, or leave out `members`';
   if (isReported(about, 'writes') && (isFieldSet(applied) || restored !== undefined))
     return `has \`${isFieldSet(applied) ? 'applied' : 'restored'}\`, but its \`reports\` include \`writes\`: report entries in \`committed\` and snapshots in \`write\`, or leave \`writes\` out of \`reports\``;
   if (
@@ -51,7 +54,7 @@ export function undeclaredIn(
     !serverDeclarationsOf(hello)
   )
     return 'has `write.partialState`, but its `reports` include `writes`: declare `writeOrder` instead, or leave `writes` out of `reports`';
-  if (!isReported(about, 'status') && (output.status ?? output.statusAfterWrite) !== undefined)
+  if (!isReported(about, 'status') && status !== undefined)
     return undeclaredReportText('a `status`', 'status', 'leave the status out');
   if (!isReported(about, 'messages')) {
     const all = [...(output.messages ?? []), ...(output.messagesAfterWrite ?? [])];
@@ -64,6 +67,19 @@ export function undeclaredIn(
       );
   }
   return isReported(about, 'writes') ? undefined : undeclaredLogIn(output);
+}
+
+/**
+ * Describes a status that lacks the declared `members`, as the predicate of an error message. Only a follower
+ * may lack them, because it may still be loading its configuration.
+ */
+export function missingMembersIn(output: AdapterOutput, hello: Hello): string | undefined {
+  const { role = 'follower', members } = output.status ?? output.statusAfterWrite ?? {};
+  if (members !== undefined || role === 'follower') return undefined;
+  // Whitewater derives a server's status, and leaves `members` out in the middle of an update.
+  if (!hello.can.includes('reported-configuration') || serverDeclarationsOf(hello))
+    return undefined;
+  return `has the status of a ${role} without \`members\`: add the configuration that the node uses, or remove \`reported-configuration\` from \`can\``;
 }
 
 function undeclaredLogIn(output: AdapterOutput): string | undefined {

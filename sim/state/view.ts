@@ -1,5 +1,7 @@
 // What the rules, the trace, coverage and reports can see of a world. They can report, but not move it.
 
+import type { StandIns } from '../common/stand-ins.ts';
+import type { NodeView } from '../common/node-view.ts';
 import type { LogIndex, Node, NodeId, Output, Configuration } from '../../core/index.ts';
 import type { Implementation } from '../common/declared/implementation.ts';
 import type { Gap } from '../common/findings/gaps.ts';
@@ -32,6 +34,7 @@ export interface RunningHostView extends HostView {
 interface LibraryView {
   stored(node: ReadOnly<Node>): ReadOnly<Stored>;
   unheardTicks(node: ReadOnly<Node>): number;
+  standIns?(node: NodeView): StandIns;
 }
 
 /** A world, for those who watch it. They may also report what they find, and nothing else. */

@@ -179,6 +179,21 @@ const STEP_DOWN_TEXTS: Readonly<Record<StepDownReason, string>> = {
  * Formats a node's event as a phrase that follows the node's name. `refusals.ts` adds the reasons for
  * rejections.
  */
+export type ConfigurationEvent = Extract<
+  CoreEvent,
+  { kind: 'configuration-adopted' | 'configuration-rolled-back' }
+>;
+
+/** Replaces `coreEventText` if the library has not reported the configuration. */
+export function assumedConfigurationText({
+  kind,
+  configuration,
+  index,
+}: ConfigurationEvent): string {
+  const verb = kind === 'configuration-adopted' ? 'use' : 'go back to';
+  return `is assumed to ${verb} the members ${configurationText(configuration)} of entry ${index}`;
+}
+
 export function coreEventText(event: CoreEvent): string {
   switch (event.kind) {
     case 'checksum-mismatch':

@@ -31,7 +31,13 @@ import type { PendingRead } from '../node/pending-requests.ts';
 import type { ApplyResult } from '../node/state-machine.ts';
 import { entryText } from '../common/text/describe-entry.ts';
 import { CallStacks } from './call-stacks.ts';
-import { coreEventText, endedRequestText, packetText } from './describe.ts';
+import {
+  assumedConfigurationText,
+  type ConfigurationEvent,
+  coreEventText,
+  endedRequestText,
+  packetText,
+} from './describe.ts';
 import { MESSAGE_FATE_TEXTS, type MessageFate } from './fates.ts';
 import { sanitizedLine, LibraryTextLimiter } from './library-text.ts';
 import { appendRefusalText, voteRefusalText } from './refusals.ts';
@@ -163,11 +169,21 @@ export class Tracer extends TraceLog implements Listener<TracedWorld> {
     } else this.note(host.id, kind, text, { kind: 'core', event });
   }
 
+  /** Whether Whitewater has inferred a change of a library's configuration, and no status has shown it yet. */
+  private isAssumed(core: NodeView, event: CoreEvent): event is ConfigurationEvent {
+    const standIns = this.world.raft.library?.standIns?.(core);
+    if (standIns === undefined) return false;
+    if (event.kind === 'configuration-adopted') return standIns.members === 'snapshot';
+    if (event.kind !== 'configuration-rolled-back') return false;
+    return standIns.members !== undefined || standIns.reportedMembers === undefined;
+  }
+
   private textOf({ core, diagnostics }: HostView, event: CoreEvent): string {
     if (event.kind === 'vote-refused') {
       const refused = diagnostics.voteRefusals.get(event.candidate);
       return `${coreEventText(event)}${refused === undefined ? '' : voteRefusalText(refused)}`;
     }
+    if (core !== null && this.isAssumed(core, event)) return assumedConfigurationText(event);
     if (event.kind !== 'append-refused' || core === null) return coreEventText(event);
     const { arrived, world } = this;
     // A mismatch cannot be described without the log.

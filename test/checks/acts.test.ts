@@ -225,9 +225,12 @@ it.each(['act', 'convention'] as const)(
       return { ...answer, status: { ...status, role: 'leader', leader: 0, commit: 1 } };
     };
     const lines = `${PLAIN}; ${ELECT}; isolate 0; campaign 1; settle; heal; tick 4; check 0.term is 2`;
-    expect(runAdapter(lines, failOn, storesFirst, { can: ['campaign'], contract: {} })).toEqual([
-      'passed',
-    ]);
+    expect(
+      runAdapter(lines, failOn, storesFirst, {
+        can: ['campaign', 'reported-configuration'],
+        contract: {},
+      }),
+    ).toEqual(['passed']);
   },
 );
 
@@ -276,7 +279,10 @@ it('applying an entry that was never written is an invariant violation, not an e
   const hasty = (answer: AdapterOutput, { call }: Call): AdapterOutput => {
     if (call !== 'propose') return answer;
     const status = { role: 'leader', term: 1, vote: 0, leader: 0, commit: 2 } as const;
-    return { status, committed: answer.write?.entries ?? [] };
+    return {
+      status: { ...status, members: { voters: [0] } },
+      committed: answer.write?.entries ?? [],
+    };
   };
   const found = runAdapter(`cluster of 1; ${ELECT}; client a; tick 2`, 'act', hasty);
   expect(found[0]).toBe('own-write-counted-early (act)');

@@ -42,6 +42,7 @@ const OF_ADAPTERS: Absent = {
   ...OF_BLACK_BOXES,
   'only an adapter tells of them': [
     'libraryWrote',
+    'configurationReported',
     'readDropped',
     'readConfirmedLate',
     'confirmationOvertaken',

@@ -101,7 +101,7 @@ test('an error that fails every check is shown once', async () => {
         answered  the adapter’s own code failed in \`start\`: no disk
     ✗ N more checks failed with an answer that is shown above"
   `);
-  expect(out).toMatch(/shown above\n {4}.*the first tick with output; /);
+  expect(out).toMatch(/shown above\n {4}.*a reported configuration; /);
 });
 
 test('an error of the adapter is shown once, whatever it quotes, and suggests no stage', async () => {

@@ -22,8 +22,8 @@ const RAFTS = {
     ['adapter.mjs', "failOn: 'convention'", "failOn: 'act'"],
     [
       'adapter.mjs',
-      'vote, leader, commit } }',
-      "vote: role === 'leader' ? -1 : vote, leader, commit } }",
+      'vote, leader, commit, members } }',
+      "vote: role === 'leader' ? -1 : vote, leader, commit, members } }",
     ],
   ],
   // Of all its processes, one votes once for an outdated log.

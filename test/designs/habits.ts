@@ -4,6 +4,7 @@
 import type { AdapterOutput, Call, HelloAnswer, TickAnswer } from '../../sim/protocol/index.ts';
 import type { AdapterEntry, AdapterMessage, Members } from '../../sim/protocol/messages.ts';
 import { type Answerer, createAdapter, type Switch } from '../../tools/designs/raft/index.ts';
+import { withoutConfiguration } from '../protocol/mistakes.ts';
 
 type NodeAnswerer = (call: Call) => AdapterOutput;
 type Write = NonNullable<AdapterOutput['write']>;
@@ -16,10 +17,11 @@ export function libraryWith(
   switches: readonly Switch[] = [],
   hello: Partial<HelloAnswer> = {},
 ): Answerer {
-  const answer = createAdapter(switches, '1');
+  // A habit changes the entries that a node reports, and not the configuration that it uses.
+  const answer = withoutConfiguration(createAdapter(switches, '1')) as Answerer;
   const nodes = new Map<number, NodeAnswerer>();
   const plain: NodeAnswerer = (call) => {
-    const answered = structuredClone(answer(call));
+    const answered = answer(call);
     if (call.call !== 'tick') return answered as AdapterOutput;
     const { node: _, ...output } = (answered as TickAnswer).outputs?.at(0) ?? { node: 0 };
     return output;

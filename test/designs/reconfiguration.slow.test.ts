@@ -38,7 +38,8 @@ function expectToPass(create: () => Answerer, names: readonly string[]): void {
 function offering(create: () => Answerer, can: HelloAnswer['can']): () => Answerer {
   return () => {
     const answer = create();
-    return (call) => (call.call === 'hello' ? { ...answer(call), can, options: [] } : answer(call));
+    const offers: Partial<HelloAnswer> = { can: [...can, 'reported-configuration'], options: [] };
+    return (call) => (call.call === 'hello' ? { ...answer(call), ...offers } : answer(call));
   };
 }
 

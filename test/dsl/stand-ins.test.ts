@@ -13,6 +13,7 @@ import {
 import { createDesign } from '../../tools/designs/designs.ts';
 import { read } from '../../tools/docs/pages.ts';
 import { answerer } from '../protocol/core-adapter.ts';
+import { withoutConfiguration } from '../protocol/mistakes.ts';
 import { partialAnswerer } from '../protocol/partial-adapter.ts';
 import { slow } from '../setup/tier.ts';
 import { run as runText } from './helpers.ts';
@@ -41,6 +42,7 @@ const startingWithCommit = (commit: (own: number) => number): Library =>
   });
 
 const forgetful = startingWithCommit(() => 0);
+const withoutMembers: Library = () => withoutConfiguration(answerer());
 const opaque: Library = () => partialAnswerer(['status']);
 const design =
   (name: string): Library =>
@@ -81,10 +83,9 @@ const CASES: Case[] = [
   ['commit index', forgetful, RESTARTED, 'mark 1; check marked.commitIndex is 3', /reports 0/, 'mark 1; check marked.term is 1'],
   ['commit index', forgetful, RESTARTED, 'show state', /reports 0/, 'show links'],
   ['commit index', startingWithCommit((own) => 2 * own), `${WRITTEN}; snapshot 1; crash 1; client c d e; tick 20; restart 1`, 'check 1.commitIndex <= 1.lastIndex', /reports 6 .* log ends/, 'check 1.commitIndex > 0'],
-  ['configuration', answerer, `${ADDED}; crash 1; restart 1`, 'check 3 in 1.config', /n1.* from the disk/, 'remove 3; eventually 1.config is {0 1 2}'],
-  ['configuration', answerer, `crash 2; ${ADDED}; compact 0; restart 2`, 'eventually 2.config is {0 1 2 3}', /installed snapshot/, 'check 1.config is {0 1 2 3}'],
-  ['configuration', answerer, TRUNCATED, 'check all.config is {0 1 2}', /n0.* rolled it back/, 'check 1.config is {0 1 2}'],
-  ['configuration', answerer, TRUNCATED, 'check event configuration-rolled-back', /inferred it when n0/, 'check event log-truncated'],
+  ['configuration', withoutMembers, `${ADDED}; crash 1; restart 1`, 'let $c = 1.config', /n1.* from the disk/, 'remove 3; eventually 1.config is {0 1 2}'],
+  ['configuration', withoutMembers, `crash 2; ${ADDED}; compact 0; restart 2; tick 20`, 'let $c = 2.config', /installed snapshot/, 'check 1.config is {0 1 2 3}'],
+  ['configuration', withoutMembers, TRUNCATED, 'let $c = 0.config', /n0.* rolled it back/, 'check 1.config is {0 1 2}'],
   ['start of the log', design('textbook'), RESTARTED, 'check 1.firstIndex is 1', /restarted without/, 'check 2.firstIndex is 1'],
   ['options', declaring(({ options }) => ({ options: options.filter((name) => name !== 'inflightMax') })), 'tick', 'check 0.window > 0', /value of `inflightMax`/, 'check 0.preVote is on'],
   ['unreported log', opaque, `isolate 2; client a; tick 9`, 'check 2 has not committed a', /only once it is applied/, 'check 1 has committed a'],

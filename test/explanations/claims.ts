@@ -557,7 +557,7 @@ const ENTRIES: readonly Claim[] = [
         .some((each) => each.tick === tick && each.from < index && index <= each.to),
   ],
   [
-    'n#, the leader, uses the configuration (.*?)(?:, as at the start| of entry #, which is (not )?committed)',
+    'n#, the leader, (?:uses|is assumed to use) the configuration (.*?)(?:, as at the start| of entry #, which is (not )?committed)',
     (w, [id, , index], words) =>
       w.node(id).role === 'leader' &&
       w.membersOf(id).some(({ voters }) => words[1].includes(`{${voters.join(' ')}}`)) &&

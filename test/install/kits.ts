@@ -57,6 +57,7 @@ export async function checkSteps(language: string, shell: Shell): Promise<void> 
   const options = `--adapter ${shellQuoted(programs[0].adapter)} --fail-on convention`;
   for (const report of [undefined, ...ADAPTER_REPORTS]) {
     if (report !== undefined) takeStep(project, programs[0], report);
+    if (report === 'writes') takeStep(project, programs[0], 'configuration');
     await checkAdapter(project, programs[0]);
     // On a black box, only the random tests can run.
     await project.run(`whitewater suite ${report === undefined ? 'random ' : ''}${options}`);

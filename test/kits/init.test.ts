@@ -10,11 +10,10 @@ import {
   newProjectFiles,
 } from '../../apps/cli/init/project.ts';
 import { NIGHTLY_WORKFLOW_PATH, PUSH_WORKFLOW_PATH } from '../../apps/cli/init/workflows.ts';
-import { ADAPTER_REPORTS } from '../../sim/index.ts';
 import { folderWith, whitewater } from '../cli/surroundings.ts';
 import { readProjectFile } from '../../apps/system/project/project-file.ts';
 import { workflowIn } from '../install/runner.ts';
-import { afterStep } from '../../tools/kits/steps.ts';
+import { afterStep, KIT_STEPS } from '../../tools/kits/steps.ts';
 import { lastLines } from '../excerpts.ts';
 import { slow } from '../setup/tier.ts';
 import { needsUnix } from '../setup/unix.ts';
@@ -51,10 +50,7 @@ test.each(SUPPORTED)('the project for %s is whole', async (name, language) => {
   }
   // test/install builds what the steps make of the black box.
   const blackBox = textOf(language.programs[0].edit);
-  const full = ADAPTER_REPORTS.reduce(
-    (text, one) => afterStep(text, textOf('README.md'), one),
-    blackBox,
-  );
+  const full = KIT_STEPS.reduce((text, one) => afterStep(text, textOf('README.md'), one), blackBox);
   const reportsWrites = /reports.*writes/i;
   expect([blackBox, full].map((text) => reportsWrites.test(text))).toEqual([false, true]);
   expect(readProjectFile(folder, false).adapter).toBe(language.programs[0].adapter);

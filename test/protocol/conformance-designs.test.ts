@@ -52,6 +52,7 @@ function reporting(reports: Reports): Mistake {
     const hasLog = reports.includes('writes');
     const reduced = forEachNode((output, number) => {
       const node = nodes.get(number)!;
+      delete output.status?.members;
       node.status = output.status ?? node.status;
       if (!reports.includes('status')) delete output.status;
       if (output.messages && !reports.includes('messages'))

@@ -13,6 +13,7 @@ import {
   CAPABILITIES,
   type Capability,
   type HelloAnswer,
+  type Members,
   type Status,
 } from '../../sim/protocol/messages.ts';
 import {
@@ -97,6 +98,7 @@ class CoreNode {
   private readonly hasProgress: boolean;
   /** What was reported last. */
   private status: Status | undefined;
+  private members: { readonly of: cleanCore.Configuration; readonly reported: Members } | undefined;
   private progress = '';
   private unapplied: Entry[] = [];
   private base: LogBase;
@@ -206,7 +208,10 @@ class CoreNode {
     if (this.failsWrite && out.write.needed) return { stopped: 'a write failed' };
     const { role, currentTerm: term, votedFor: vote, leaderId: leader, commitIndex: commit } = node;
     const output: AdapterOutput = {};
-    const status = { role: role.kind as Status['role'], term, vote, leader, commit };
+    if (node.configuration !== this.members?.of)
+      this.members = { of: node.configuration, reported: toAdapterMembers(node.configuration) };
+    const members = this.members.reported;
+    const status = { role: role.kind as Status['role'], term, vote, leader, commit, members };
     if (!isSameStatus(status, this.status)) output.status = this.status = status;
     const peers = this.hasProgress ? this.ifNew(this.peers()) : undefined;
     if (peers !== undefined && peers.length > 0) output.progress = peers;
@@ -283,7 +288,8 @@ function isSameStatus(one: Status, other: Status | undefined): boolean {
     one.term === other.term &&
     one.vote === other.vote &&
     one.leader === other.leader &&
-    one.commit === other.commit
+    one.commit === other.commit &&
+    one.members === other.members
   );
 }
 

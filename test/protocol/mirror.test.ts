@@ -59,7 +59,11 @@ test('endless writes that each raise the term are reported as an election loop, 
     if (call === 'start') term = 1;
     if (call !== 'written') return answer;
     term += 1;
-    return { status: { role: 'candidate', term, vote: 0, leader: -1, commit: 0 }, write: {} };
+    const members = { voters: [0, 1, 2] };
+    return {
+      status: { role: 'candidate', term, vote: 0, leader: -1, commit: 0, members },
+      write: {},
+    };
   });
   expect(failure?.message).toMatchInlineSnapshot(
     `"n0 answers \`written\` with another write 500 times in a row, and goes from term 1 to 500 while no time passes: look for an election that starts again without waiting for its timeout"`,

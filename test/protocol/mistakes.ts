@@ -5,6 +5,7 @@ import {
   type Call,
   connectionTo,
   checkConformance,
+  type HelloAnswer,
 } from '../../sim/protocol/index.ts';
 
 export type Answer = (call: Call) => unknown;
@@ -23,6 +24,18 @@ export function answering(change: (output: AdapterOutput, call: Call) => void): 
     return answered;
   };
 }
+
+/** An adapter that does not report its configuration. */
+export const withoutConfiguration: Mistake = (answer) => {
+  const others = answering(({ status, statusAfterWrite }) => {
+    delete (status ?? statusAfterWrite)?.members;
+  })(answer);
+  return (call) => {
+    if (call.call !== 'hello') return others(call);
+    const hello = answer(call) as HelloAnswer;
+    return { ...hello, can: hello.can.filter((name) => name !== 'reported-configuration') };
+  };
+};
 
 /** Changes what a node is started with. */
 export function starting(change: (start: Call<'start'>) => Partial<Call<'start'>>): Mistake {

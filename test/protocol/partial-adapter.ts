@@ -73,6 +73,7 @@ function helloOf(
   const can = hello.can.filter((name) => {
     const needed = reportRequiredFor(name);
     return (
+      name !== 'reported-configuration' &&
       (needed === undefined || reports.includes(needed)) &&
       (hasLog || hasReads || !name.endsWith('reads'))
     );
@@ -92,6 +93,10 @@ function helloOf(
 }
 
 function reduced(output: AdapterOutput, reports: readonly AdapterReport[]): AdapterOutput {
+  if (output.status !== undefined) {
+    const { members: _members, ...status } = output.status;
+    output.status = status;
+  }
   const { status, transferAborted, ...rest } = output;
   const all: AdapterOutput =
     reports.includes('status') || (status ?? transferAborted) === undefined ? output : rest;

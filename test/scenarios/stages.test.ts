@@ -161,7 +161,9 @@ describe('a test at a stage of an unfinished Raft', () => {
 
 it('a skip reason advises adding a capability to `can` only if an adapter can declare it', () => {
   for (const name of Object.keys(CAPABILITIES) as Capability[])
-    expect(howToDeclare(name) === `\`${name}\` in \`can\``, name).toBe(name in DECLARABLE);
+    expect(howToDeclare(name)?.endsWith(`\`${name}\` in \`can\``) === true, name).toBe(
+      name in DECLARABLE,
+    );
 });
 
 it('durability is checked only from persistence on, and votes at every stage', () => {

@@ -16,6 +16,8 @@ export interface Shape extends Design {
   readonly firstIndex?: 0;
   readonly hasSentinel?: true;
   readonly hidesStore?: true;
+  /** The view has `members`: those of the log, or by a mistake always those of the snapshot. */
+  readonly showsMembers?: 'of the log' | 'of the snapshot';
   /** Each caller has one TCP connection to each peer, which keeps its order. */
   readonly hasStreams?: true;
   readonly contract?: { readonly configuration: 'apply' };
@@ -63,14 +65,15 @@ export function viewedServer(shape: Shape = {}): () => Answerer {
   };
 }
 
-function helloOf({ reads = 'quorum', sessions, inMemory, firstIndex, declares, contract }: Shape) {
+function helloOf(shape: Shape) {
+  const { reads = 'quorum', sessions, inMemory, firstIndex, declares, contract } = shape;
   const ids = Array.from({ length: 32 }, (_, id) => [address(id)]);
   const functions = ['delete', 'snapshot', ...(inMemory ? [] : ['save'])];
   return {
     protocol: 5,
     name: 'server',
     version: '1',
-    can: [],
+    can: shape.showsMembers ? ['reported-configuration'] : [],
     options: [],
     fixed: { noOp: true },
     contract: { heartbeatsPerTimeout: 3, ...contract },
@@ -135,6 +138,7 @@ class Node {
       deletes: value === undefined ? key : undefined,
       members: voters?.map(address),
     }));
+    const index = snapshot.index + (this.shape.showsMembers === 'of the log' ? log.length : 0);
     const sentinel = {
       log: [{ term: snapshot.term }, ...items],
       logStart: this.own(snapshot.index),
@@ -147,6 +151,7 @@ class Node {
       applied: this.own(commit),
       snapshotIndex: this.own(snapshot.index),
       snapshotTerm: snapshot.term,
+      members: this.shape.showsMembers && this.raft!.votersAt(index).map(address),
       kept: 0,
       ...(this.shape.hasSentinel ? sentinel : { log: items }),
       store: this.shape.hidesStore ? undefined : machine.values,

@@ -5,6 +5,7 @@ import type { Call } from '../../sim/protocol/index.ts';
 import { LogHistory } from '../../sim/protocol/server/history.ts';
 import { ServerMemoryTracker } from '../../sim/protocol/server/memory.ts';
 import type { DerivedOutput } from '../../sim/protocol/server/output.ts';
+import { ViewedMembers } from '../../sim/protocol/server/members.ts';
 import type { ServerView } from '../../sim/protocol/server/views.ts';
 
 function viewOf(terms: number[], commit: number): ServerView {
@@ -19,6 +20,7 @@ function viewOf(terms: number[], commit: number): ServerView {
     logStart: 1,
     items: terms.map((term) => ({ term })),
     store: undefined,
+    members: undefined,
   };
 }
 
@@ -28,6 +30,32 @@ function nodeWith(terms: number[]) {
   memory.update(viewOf(terms, 1), false, false, {});
   return memory;
 }
+
+it('keeps the learners and the joint configuration of an entry, also through a restart', () => {
+  const members = { voters: [1, 3], outgoing: [0, 1, 2], learners: [4] };
+  const node = nodeWith([]);
+  const items = [{ term: 1, members: () => members }];
+  node.update({ ...viewOf([], 0), items }, false, false, {});
+  const { entry } = node.log.last;
+  expect(entry.members).toEqual(members);
+  const start = { id: 0, members: { voters: [0] }, entries: [entry] } as unknown as Call<'start'>;
+  const semantics = { hasSessions: false, membersCountOnAppend: true };
+  expect(new ServerMemoryTracker(start, semantics).log.last.members).toEqual(members);
+});
+
+it('lets a configuration differ from the log’s only during a write, or while the server awaits I/O', () => {
+  const semantics = { hasSessions: false, membersCountOnAppend: true };
+  const viewed = new ViewedMembers(nodeWith([1]), { semantics, reportsMembers: true }, 4);
+  const members = { voters: [0, 1] };
+  const reportAt = (ticks: number, isWriting: boolean) => {
+    const out: DerivedOutput = {};
+    viewed.report({ ...viewOf([1], 1), members }, isWriting, ticks, out);
+    return out.status?.members;
+  };
+  const early = [reportAt(0, true), reportAt(9, true), reportAt(10, false), reportAt(13, false)];
+  expect(early.filter(Boolean)).toEqual([]);
+  expect(reportAt(14, false)).toEqual(members);
+});
 
 it('takes a log whose stale tail was replaced and committed in one step', () => {
   const follower = nodeWith([1, 1, 1, 1, 1]);
@@ -48,7 +76,7 @@ it('explains a late snapshot after it has heard a node that restarted from a new
   const semantics = { hasSessions: false, membersCountOnAppend: true };
   const follower = nodeWith([1]);
   follower.noteHistory(last);
-  follower.noteHistory(LogHistory.beginning(last.voters, semantics, last.toSnapshot()));
+  follower.noteHistory(LogHistory.beginning(last.members, semantics, last.toSnapshot()));
   const installed = { ...viewOf([], 2), snapshotIndex: 2, snapshotTerm: 3, logStart: 3 };
   follower.update(installed, false, false, {});
   expect(follower.log.last.entry).toMatchObject({ index: 2, term: 3 });

@@ -15,7 +15,7 @@ function nodeWith(raft: KitView): ViewedNode {
   const options = { electionTimeoutTicksMin: 10 };
   const start = { id: 0, members: { voters: [0, 1, 2] }, entries: [], options };
   const node = new ViewedNode(
-    { server, semantics } as unknown as ServerProcess,
+    { server, semantics, reportsMembers: false } as unknown as ServerProcess,
     start as unknown as Call<'start'>,
   );
   node.derive({ raft });

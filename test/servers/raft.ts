@@ -289,7 +289,7 @@ export class Raft {
       : this.log[index - this.snapshot.index - 1];
   }
 
-  private votersAt(index: number): number[] {
+  votersAt(index: number): number[] {
     const entries = this.log.slice(0, index - this.snapshot.index);
     return entries.findLast(({ voters }) => voters)?.voters ?? this.snapshot.voters;
   }

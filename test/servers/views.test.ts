@@ -86,6 +86,15 @@ it('a stored membership change that takes effect when applied is no command afte
   );
 });
 
+it.each([
+  ['of the log', 'passed'],
+  ['of the snapshot', 'wrong-configuration'],
+] as const)('a view that has the members %s after a restart: %s', (showsMembers, outcome) => {
+  const shape = { showsMembers, declares: { functions: ['change'] } } satisfies Shape;
+  const lines = 'tick 9; add 3; tick 20; crash 1; restart 1; tick 20; check 3 in 1.config';
+  expect(outcomeOf(run(shape, lines))).toBe(outcome);
+});
+
 it('a test is skipped, and sends no tidier value than its line says', () => {
   const shape = { bug: 'cuts values at a space' } as const;
   for (const line of [UNTIDY, 'client "a b"'])

@@ -69,6 +69,7 @@ function typeOf(name: string, description: string, declared: readonly Field[]): 
   if (required.length === fields.length) {
     return comment(description) + block(`public record ${name}(${parameters})`, enums);
   }
+  if (name === 'Status') return comment(description) + statusRecord(parameters, required, enums);
   const set = (field: Field): string => `this.${field.name} = ${field.name};`;
   const members = [
     ...enums,
@@ -82,6 +83,16 @@ function typeOf(name: string, description: string, declared: readonly Field[]): 
       }),
   ];
   return comment(description) + block(`public static final class ${name}`, members);
+}
+
+/** A status is a record despite its optional `members`, because adapters copy it and the kit compares it. */
+function statusRecord(parameters: string, required: readonly Field[], enums: string[]): string {
+  const values = required.map(({ name }) => name).join(', ');
+  return block(`public record Status(${parameters}, Members members)`, [
+    ...enums,
+    block(`public Status(${parameters})`, [`this(${values}, null);`]),
+    block('public Status members(Members members)', [`return new Status(${values}, members);`]),
+  ]);
 }
 
 function wordsIn(type: string): string[] {

@@ -3,9 +3,12 @@
 import assert from 'node:assert/strict';
 import { ADAPTER_REPORTS } from '../../sim/index.ts';
 
+/** The steps, in order: the three reports, and then the configuration in use. */
+export const KIT_STEPS = [...ADAPTER_REPORTS, 'configuration'];
+
 /** The adapter after the step that adds `report`. Errors: throws if the step does not fit it. */
 export function afterStep(adapter: string, readme: string, report: string): string {
-  const number = ADAPTER_REPORTS.findIndex((one) => one === report) + 1;
+  const number = KIT_STEPS.indexOf(report) + 1;
   const heading = `### Step ${number}: ${report}`;
   const diff = new RegExp(`^${heading}\\n[^]*?^\`\`\`diff\\n([^]*?)^\`\`\`$`, 'm').exec(readme);
   assert(diff !== null, `the README has no diff under “${heading}”`);

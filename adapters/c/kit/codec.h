@@ -42,6 +42,7 @@ typedef struct ww_type {
                                     sizeof name##_fields / sizeof(ww_field)}
 
 extern const ww_type ww_about_type, ww_call_type, ww_message_type, ww_output_type, ww_status_type;
+extern const ww_type ww_members_type;
 
 json_t *ww_encode(const ww_type *type, const void *value);
 // The result is scratch memory, and points to the strings in `json`.

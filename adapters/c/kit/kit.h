@@ -74,8 +74,9 @@ typedef struct ww_node {
   STAILQ_HEAD(ww_sent_writes, ww_pending_write) sent_writes;
   bool is_blocked;
   STAILQ_HEAD(ww_turns, ww_turn) waiting;
-  // The status of the last output.
+  // The status of the last output, and its members or NULL.
   ww_status status;
+  json_t *members;
   int64_t stored_term;
   int64_t stored_vote;
   // The values of `ww_own`, by name.

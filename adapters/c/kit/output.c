@@ -161,9 +161,19 @@ static bool is_same_status(const ww_status *a, const ww_status *b) {
          a->commit == b->commit;
 }
 
+// Keeps the members of a status, whose memory is the library's. Returns whether they are new.
+static bool keep_members(ww_node *node, const ww_members *members) {
+  json_t *earlier = node->members;
+  node->members = members ? ww_encode(&ww_members_type, members) : NULL;
+  bool is_new = earlier != node->members && !json_equal(earlier, node->members);
+  json_decref(earlier);
+  return is_new;
+}
+
 static void add_status(ww_node *node, json_t **output, const ww_status *status) {
-  if (is_same_status(status, &node->status)) return;
+  if (!keep_members(node, status->members) && is_same_status(status, &node->status)) return;
   node->status = *status;
+  node->status.members = NULL;
   if (!*output) *output = json_object();
   json_object_set_new_nocheck(*output, "status", ww_encode(&ww_status_type, status));
 }

@@ -216,7 +216,7 @@ static const char *const capabilities_words[] = {
   "probing-heartbeats", "prompt-answers", "steady-quorum-checks", "lost-messages",
   "explicit-joint", "slow-apply", "durable-state-machine", "write-errors", "read-errors",
   "unreachable-peers", "aborted-transfers", "late-write-errors", "snapshot-errors", "shutdown",
-  "start-errors", NULL,
+  "start-errors", "reported-configuration", NULL,
 };
 static const char *const supported_options_words[] = {
   "electionTimeoutTicksMax", "preVote", "checkQuorum", "batchSizeMax", "inflightMax", "noOp",
@@ -260,6 +260,7 @@ static const ww_field status_fields[] = {
   {"vote", true, WW_VALUE, WW_INTEGER, offsetof(ww_status, vote), 0, NULL, NULL},
   {"leader", true, WW_VALUE, WW_INTEGER, offsetof(ww_status, leader), 0, NULL, NULL},
   {"commit", true, WW_VALUE, WW_INTEGER, offsetof(ww_status, commit), 0, NULL, NULL},
+  {"members", false, WW_POINTER, WW_STRUCT, offsetof(ww_status, members), 0, NULL, &ww_members_type},
 };
 WW_TYPE(status);
 

@@ -393,6 +393,7 @@ typedef uint64_t ww_capabilities;
 #define WW_CAN_SNAPSHOT_ERRORS (UINT64_C(1) << 30)
 #define WW_CAN_SHUTDOWN (UINT64_C(1) << 31)
 #define WW_CAN_START_ERRORS (UINT64_C(1) << 32)
+#define WW_CAN_REPORTED_CONFIGURATION (UINT64_C(1) << 33)
 
 typedef uint64_t ww_supported_options;
 #define WW_OPTION_ELECTION_TIMEOUT_TICKS_MAX (UINT64_C(1) << 0)
@@ -474,7 +475,8 @@ typedef enum ww_role {
   WW_ROLE_LEADER = 4,
 } ww_role;
 
-// A node's Raft state. Report it in the answer to `start`, and after each change.
+// A node's Raft state. Report it in the answer to `start`, and after each change. With
+// `reported-configuration`, `members` is the configuration that the node uses.
 typedef struct ww_status {
   ww_role role;
   // The current term.
@@ -485,6 +487,8 @@ typedef struct ww_status {
   int64_t leader;
   // Its commit index.
   int64_t commit;
+  // A configuration.
+  const ww_members *members;
 } ww_status;
 
 // A disk write, which Whitewater confirms with `written`. A new commit index needs no write: it
@@ -702,7 +706,8 @@ typedef struct ww_violation {
 
 // The library's output. Omit empty fields.
 typedef struct ww_output {
-  // A node's Raft state. Report it in the answer to `start`, and after each change.
+  // A node's Raft state. Report it in the answer to `start`, and after each change. With
+  // `reported-configuration`, `members` is the configuration that the node uses.
   const ww_status *status;
   // Replaces `status` if its commit index and `committed` hold only once all pending writes are
   // durable.

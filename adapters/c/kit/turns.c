@@ -64,6 +64,7 @@ void ww_free_node(ww_node *node) {
   ww_free_requests(node);
   json_decref(node->served);
   json_decref(node->own);
+  json_decref(node->members);
   json_decref(node->deferred);
   json_decref(node->held);
   json_decref(node->output);

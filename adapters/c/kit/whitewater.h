@@ -33,7 +33,8 @@ typedef struct ww_adapter {
   void (*receive)(void *node, const ww_packet *packet);
   // Gets `propose`, the calls of the features in `about.can`, and `operate` for `about.operations`.
   void (*call)(void *node, const ww_call *call);
-  // Needed with WW_REPORTS_STATUS. It follows every other callback.
+  // Needed with WW_REPORTS_STATUS. It follows every other callback. The kit reads `members` after
+  // the call has returned, so keep them in the node or in `ww_scratch`.
   ww_status (*status)(void *node);
 } ww_adapter;
 

@@ -114,7 +114,7 @@ static void *on_start(const ww_call *start) {
 }
 
 static ww_status status_of(void *node) {
-  ww_status status = {WW_ROLE_FOLLOWER, ((const toy *)node)->term, -1, -1, 0};
+  ww_status status = {WW_ROLE_FOLLOWER, ((const toy *)node)->term, -1, -1, 0, nullptr};
   return status;
 }
 

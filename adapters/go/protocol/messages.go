@@ -287,6 +287,8 @@ type Status struct {
 	Vote   int    `json:"vote"`
 	Leader int    `json:"leader"`
 	Commit uint64 `json:"commit"`
+	// Members is the configuration that the node uses, with "reported-configuration" in About.Can.
+	Members *Members `json:"members,omitempty"`
 }
 
 // Write is what must be stored. Without Term and Vote, those of the newest status are stored. The

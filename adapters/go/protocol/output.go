@@ -94,7 +94,7 @@ func (o *Output) fit(about *About) {
 		return
 	}
 	if s := o.Status; s != nil {
-		o.Status = &Status{Role: s.Role, Term: s.Term, Vote: -1, Leader: s.Leader}
+		o.Status = &Status{Role: s.Role, Term: s.Term, Vote: -1, Leader: s.Leader, Members: s.Members}
 	}
 	for _, entry := range o.Committed {
 		if entry.Kind == "" {

@@ -74,6 +74,10 @@ type Raft struct {
 	Kept  int                `json:"kept"`
 	Log   []RaftEntry        `json:"log"`
 	Store *map[string]string `json:"store,omitempty"`
+	// Members has the voters in use. It is nil only if the adapter does not report them.
+	Members  []string `json:"members,omitzero"`
+	Outgoing []string `json:"outgoing,omitempty"`
+	Learners []string `json:"learners,omitempty"`
 }
 
 // RaftState has the server's own indexes. Each number is an int64, or nil.
@@ -99,6 +103,9 @@ type RaftEntry struct {
 	Members []string `json:"members,omitempty"`
 	Adds    string   `json:"adds,omitempty"`
 	Removes string   `json:"removes,omitempty"`
+	// With Members: the old voters of a joint configuration, and the learners.
+	Outgoing []string `json:"outgoing,omitempty"`
+	Learners []string `json:"learners,omitempty"`
 }
 
 // RaftAtSync returns the view of the node that calls StoreSync, or nil.
@@ -112,7 +119,9 @@ func (r Raft) since(last *Raft) *Raft {
 	if r.Store != nil && last.Store != nil && (r.Store == last.Store || maps.Equal(*r.Store, *last.Store)) {
 		r.Store = nil
 	}
-	if r.RaftState == last.RaftState && r.Kept == max(len(r.Log), len(last.Log)) && r.Store == nil {
+	hasSameMembers := slices.Equal(r.Members, last.Members) && slices.Equal(r.Outgoing, last.Outgoing) &&
+		slices.Equal(r.Learners, last.Learners)
+	if r.RaftState == last.RaftState && hasSameMembers && r.Kept == max(len(r.Log), len(last.Log)) && r.Store == nil {
 		return nil
 	}
 	changes := r
@@ -122,5 +131,6 @@ func (r Raft) since(last *Raft) *Raft {
 
 func (e *RaftEntry) equals(other *RaftEntry) bool {
 	return e.Term == other.Term && e.Value == other.Value && e.Deletes == other.Deletes &&
-		e.Adds == other.Adds && e.Removes == other.Removes && slices.Equal(e.Members, other.Members)
+		e.Adds == other.Adds && e.Removes == other.Removes && slices.Equal(e.Members, other.Members) &&
+		slices.Equal(e.Outgoing, other.Outgoing) && slices.Equal(e.Learners, other.Learners)
 }

@@ -24,7 +24,11 @@ func (l line) output(o *Output) line {
 	l = append(l, '{').optional(`"node":`, uint64(o.Node))
 	if s := o.Status; s != nil {
 		l = append(l, `"status":{`...).text(`"role":`, s.Role).unsigned(`"term":`, s.Term).
-			number(`"vote":`, s.Vote).number(`"leader":`, s.Leader).unsigned(`"commit":`, s.Commit).end('}')
+			number(`"vote":`, s.Vote).number(`"leader":`, s.Leader).unsigned(`"commit":`, s.Commit)
+		if s.Members != nil {
+			l = l.value(`"members":`, s.Members)
+		}
+		l = l.end('}')
 	}
 	if o.Write != nil {
 		l = l.write(o.Write)

@@ -112,6 +112,9 @@ func (s *Server) send(to int, m Message) {
 	s.config.Send(m)
 }
 
+// Members are the voters, which never change.
+func (s *Server) Members() []int { return s.config.Members }
+
 func (s *Server) peers() []int {
 	return slices.DeleteFunc(slices.Clone(s.config.Members), func(id int) bool { return id == s.config.ID })
 }

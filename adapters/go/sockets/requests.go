@@ -39,6 +39,9 @@ const nodesMax = 32
 
 var optionalFunctions = []string{"delete", "snapshot", "save", "change", "transfer"}
 
+// reportsMembers is the one item of About.Can that names no function.
+const reportsMembers = "reported-configuration"
+
 func (s *Server) hasView() bool { return s.Reads != "" }
 
 func (s *Server) viewMistake() string {
@@ -51,8 +54,8 @@ func (s *Server) viewMistake() string {
 		return `needs Reads: "quorum", "lease", "log" or "local"`
 	}
 	for _, name := range s.About.Can {
-		if !slices.Contains(optionalFunctions, name) {
-			return fmt.Sprintf("has %q in About.Can, where a server with Reads can have only %q", name, optionalFunctions)
+		if name != reportsMembers && !slices.Contains(optionalFunctions, name) {
+			return fmt.Sprintf("has %q in About.Can, where a server with Reads can have only %q and %q", name, optionalFunctions, reportsMembers)
 		}
 	}
 	for kind, names := range s.RPCs {
@@ -65,8 +68,16 @@ func (s *Server) viewMistake() string {
 
 func (s *Server) declareView(about *protocol.About) {
 	about.Reports, about.Can, about.Places = []string{}, nil, declaredPlaces()
+	functions := []string{}
+	for _, name := range s.About.Can {
+		if name == reportsMembers {
+			about.Can = append(about.Can, name)
+		} else {
+			functions = append(functions, name)
+		}
+	}
 	about.Server = &protocol.Server{
-		Reads: s.Reads, Functions: append([]string{}, s.About.Can...), Sessions: s.Sessions, InMemory: s.InMemory,
+		Reads: s.Reads, Functions: functions, Sessions: s.Sessions, InMemory: s.InMemory,
 		AnyValues: s.AnyValues != false, FailingCalls: failingCalls, FirstIndex: 1, RPCs: s.RPCs,
 	}
 	if s.ZeroBased {

@@ -479,7 +479,8 @@ export type Capability =
   | 'late-write-errors'
   | 'snapshot-errors'
   | 'shutdown'
-  | 'start-errors';
+  | 'start-errors'
+  | 'reported-configuration';
 
 export type Setting =
   | 'electionTimeoutTicksMax'
@@ -652,7 +653,10 @@ export interface About {
 
 export type Role = 'follower' | 'pre-candidate' | 'candidate' | 'leader';
 
-/** A node’s Raft state. Report it in the answer to `start`, and after each change. */
+/**
+ * A node’s Raft state. Report it in the answer to `start`, and after each change. With
+ * `reported-configuration`, `members` is the configuration that the node uses.
+ */
 export interface Status {
   role: Role;
   /** The current term. */
@@ -663,6 +667,8 @@ export interface Status {
   leader: number;
   /** Its commit index. */
   commit: number;
+  /** A configuration. */
+  members?: Members;
 }
 
 /**
@@ -861,7 +867,10 @@ export interface Violation {
 
 /** The library’s output. Omit empty fields. */
 export interface Output {
-  /** A node’s Raft state. Report it in the answer to `start`, and after each change. */
+  /**
+   * A node’s Raft state. Report it in the answer to `start`, and after each change. With
+   * `reported-configuration`, `members` is the configuration that the node uses.
+   */
   status?: Status;
   /**
    * Replaces `status` if its commit index and `committed` hold only once all pending writes are
@@ -951,7 +960,10 @@ export interface Output {
 export interface NodeOutput {
   /** Which node. */
   node: number;
-  /** A node’s Raft state. Report it in the answer to `start`, and after each change. */
+  /**
+   * A node’s Raft state. Report it in the answer to `start`, and after each change. With
+   * `reported-configuration`, `members` is the configuration that the node uses.
+   */
   status?: Status;
   /**
    * Replaces `status` if its commit index and `committed` hold only once all pending writes are

@@ -45,7 +45,7 @@ export class Raft {
   private electionTimer: NodeJS.Timeout | undefined;
   private queue: Promise<unknown> = Promise.resolve();
 
-  constructor(private readonly config: Config) {
+  constructor(readonly config: Config) {
     this.term = config.stored.term;
     this.vote = config.stored.vote;
     this.log = [{ index: 0, term: 0 }, ...config.stored.log];

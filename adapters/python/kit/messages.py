@@ -434,6 +434,7 @@ Capability = Literal[
     "snapshot-errors",
     "shutdown",
     "start-errors",
+    "reported-configuration",
 ]
 
 
@@ -601,6 +602,8 @@ class Status(TypedDict):
     leader: int
     # Its commit index.
     commit: int
+    # A configuration.
+    members: NotRequired[Members]
 
 
 class Write(TypedDict, total=False):
@@ -784,7 +787,8 @@ class Violation(TypedDict):
 
 
 class Output(TypedDict, total=False):
-    # A node’s Raft state. Report it in the answer to `start`, and after each change.
+    # A node’s Raft state. Report it in the answer to `start`, and after each change. With
+    # `reported-configuration`, `members` is the configuration that the node uses.
     status: Status
     # Replaces `status` if its commit index and `committed` hold only once all pending writes are
     # durable.
@@ -856,7 +860,8 @@ class Output(TypedDict, total=False):
 class NodeOutput(TypedDict):
     # Which node.
     node: int
-    # A node’s Raft state. Report it in the answer to `start`, and after each change.
+    # A node’s Raft state. Report it in the answer to `start`, and after each change. With
+    # `reported-configuration`, `members` is the configuration that the node uses.
     status: NotRequired[Status]
     # Replaces `status` if its commit index and `committed` hold only once all pending writes are
     # durable.

@@ -1,5 +1,6 @@
 """The kit for a library that leaves time, messages and storage to its host."""
 
+import copy
 import json
 import os
 import sys
@@ -178,6 +179,8 @@ class Running:
                 # A new leader may begin with the numbers of its last term.
                 reported.pop("progress", None)
                 reported["status"] = dict(news["status"])
+                if members := news["status"].get("members"):  # Its lists may be the library's.
+                    reported["status"]["members"] = {k: copy.copy(v) for k, v in members.items()}
         for name in ("progress", "view"):
             if name in news:
                 text = repr(news[name])

@@ -23,6 +23,7 @@ async def start(host: Host, call: Any) -> Any:
             "snapshotIndex": raft.snapshot["index"],
             "snapshotTerm": raft.snapshot["term"],
             "store": raft.values,
+            "members": [host.id, *raft.peers],  # The voters that the node uses now.
         }
 
     async def ask(path: str, **request: str) -> Any:
@@ -51,7 +52,7 @@ rpcs = {"vote": "/vote", "append": "/append", "snapshot": "/snapshot", "timeoutN
 about = {
     "name": "example",
     "reads": "log",  # Or "quorum", "lease" or "local".
-    "can": ["delete", "snapshot", "save", "transfer"],
+    "can": ["delete", "snapshot", "save", "transfer", "reported-configuration"],
     "fixed": {"noOp": True},  # Whether a new leader appends an empty entry.
     "rpcs": rpcs,
 }

@@ -75,7 +75,7 @@ pub enum Rpc {
 
 pub struct Server<S> {
     id: u64,
-    members: Vec<u64>,
+    pub members: Vec<u64>,
     heartbeat_ticks: u64,
     surroundings: S,
 

@@ -2,7 +2,13 @@
 // another value or none.
 
 import type { Options } from '../../../core/index.ts';
-import { designOf, type SimulatedHost, type StandIns, type World } from '../../../sim/index.ts';
+import {
+  configurationText,
+  designOf,
+  type SimulatedHost,
+  type StandIns,
+  type World,
+} from '../../../sim/index.ts';
 import { OPTION_NAMES } from '../../words/properties.ts';
 import { substitutionRemark } from '../../results/note.ts';
 import type { Remark } from '../../results/result.ts';
@@ -65,16 +71,22 @@ const CONFIGURATION_SOURCE_TEXT = {
   truncation: 'rolled it back when the log was truncated',
 };
 
-const CHECK_BY_BEHAVIOUR_HINT = 'also check which nodes it needs to win an election or to commit';
+const REPORT_CONFIGURATION_HINT = 'let the adapter report the configuration in `members`';
+const WAIT_FOR_REPORT_HINT = 'the node’s own configuration is checked once its writes are durable';
 
 const inferredConfigurationNote: SubstitutedValueCheck = (host, world) => {
-  const from = standInsAt(host, world)?.members;
-  if (from === undefined) return undefined;
+  const { members: from, reportedMembers } = standInsAt(host, world) ?? {};
+  if (from === undefined || host.core === null) return undefined;
+  const own = reportedMembers && `, but the library reports ${configurationText(reportedMembers)}`;
   return substitutionRemark(
-    `depends on the configuration of ${host.name}, which the library does not report: Whitewater ${CONFIGURATION_SOURCE_TEXT[from]}`,
-    CHECK_BY_BEHAVIOUR_HINT,
+    `depends on an assumption: ${host.name} is assumed to use the configuration ${configurationText(host.core.configuration)}, because Whitewater ${CONFIGURATION_SOURCE_TEXT[from]}${own ?? ''}`,
+    reportsConfiguration(world) ? WAIT_FOR_REPORT_HINT : REPORT_CONFIGURATION_HINT,
   );
 };
+
+export function reportsConfiguration({ raft }: World): boolean {
+  return raft.about.can.has('reported-configuration');
+}
 
 const LOG_START_CAUSE_TEXT = {
   restart: 'was restarted without the entries that its snapshot covers',
@@ -134,13 +146,19 @@ function countOf({ events }: SimulatedHost, event: string): number {
   return counts.get(event) ?? 0;
 }
 
-const inferredRollbackNote: SubstitutedValueCheck = (host) => {
-  if (countOf(host, 'configuration-rolled-back') === 0) return undefined;
+const inferredRollbackNote: SubstitutedValueCheck = (host, world) => {
+  if (reportsConfiguration(world) || countOf(host, 'configuration-rolled-back') === 0)
+    return undefined;
   return substitutionRemark(
-    `depends on an event that the library does not report: Whitewater inferred it when ${host.name} truncated a configuration entry`,
-    CHECK_BY_BEHAVIOUR_HINT,
+    `depends on an assumption: ${host.name} is assumed to roll its configuration back, because it truncated a configuration entry`,
+    REPORT_CONFIGURATION_HINT,
   );
 };
+
+/** Whether a check finds an assumption that a reported configuration would replace. */
+export function isOfConfiguration(check: SubstitutedValueCheck): boolean {
+  return check === inferredConfigurationNote || check === inferredRollbackNote;
+}
 
 const inferredTransferNote: SubstitutedValueCheck = (host) => {
   const proven = countOf(host, 'timeout-now-sent') + countOf(host, 'transfer-aborted');

@@ -17,9 +17,15 @@ import {
   rejectionOriginRemark,
   hostRejectionRemark,
 } from './of-answers.ts';
-import { noteIfCommitCorrectionMatters } from './of-values.ts';
+import {
+  isOfConfiguration,
+  noteIfCommitCorrectionMatters,
+  reportsConfiguration,
+} from './of-values.ts';
 
 export class StandInNotes {
+  /** The first line whose condition has read a configuration that the adapter cannot report. */
+  assumption: StatementRemark | undefined;
   private readonly state: RunState;
   private noted = new Map<Statement, StatementRemark>();
   private readonly reads = new Map<Action, readonly NodeValueRead[]>();
@@ -34,6 +40,7 @@ export class StandInNotes {
     const copy = new StandInNotes(state);
     copy.noted = new Map(this.noted);
     copy.duringWait = this.duringWait;
+    copy.assumption = this.assumption;
     return copy;
   }
 
@@ -43,7 +50,9 @@ export class StandInNotes {
 
   /** Call after each statement. `action` may be nested in the statement at `place`, as after `expect error`. */
   acted(place: StatementContext, action: Action, problem: Problem | undefined): void {
-    if (!this.isOpen(place) || ('isForCore' in action && action.isForCore === true)) return;
+    if ('isForCore' in action && action.isForCore === true) return;
+    if (action.kind === 'check') this.noteAssumption(place, action);
+    if (!this.isOpen(place)) return;
     if (problem !== undefined) {
       // Note a rejection only on a line that allows errors. Any other line fails with its own explanation.
       if (place.allowed !== undefined)
@@ -58,6 +67,7 @@ export class StandInNotes {
   /** Call each time that a wait has evaluated its condition. */
   waited(place: StatementContext, answer: 'waiting' | 'over' | Problem): void {
     const { action } = place.statement;
+    if (answer === 'over') this.noteAssumption(place, action);
     if (!('condition' in action) || !this.isOpen(place)) return;
     if (answer === 'waiting') {
       this.duringWait ??= this.ofCommit(place, action);
@@ -70,6 +80,7 @@ export class StandInNotes {
 
   /** Call it whenever `always` or `never` looks at the cluster, and when a `when` or `whenever` fires. */
   watched(place: StatementContext): void {
+    this.noteAssumption(place, place.statement.action);
     if (this.isOpen(place)) this.add(place, this.ofValues(place, place.statement.action));
   }
 
@@ -80,10 +91,22 @@ export class StandInNotes {
   }
 
   /** Whether a line can still get a note. */
-  private isOpen({ statement, isGenerated }: StatementContext): boolean {
+  private isOpen(place: StatementContext): boolean {
+    return this.isWrittenLineOnLibrary(place) && !this.noted.has(place.statement);
+  }
+
+  private isWrittenLineOnLibrary({ isGenerated }: StatementContext): boolean {
     const { world, isPlan } = this.state;
-    if (world.raft.library === undefined || isPlan || isGenerated === true) return false;
-    return !this.noted.has(statement);
+    return world.raft.library !== undefined && !isPlan && isGenerated !== true;
+  }
+
+  private noteAssumption(place: StatementContext, action: Action): void {
+    const { world, test } = this.state;
+    if (this.assumption !== undefined || !this.isWrittenLineOnLibrary(place)) return;
+    if (!('condition' in action) || reportsConfiguration(world)) return;
+    const reads = this.readsOf(action).filter(({ standIn }) => isOfConfiguration(standIn));
+    const remark = this.firstRemark(place, reads);
+    if (remark !== undefined && !hasKeepComment(place, test)) this.assumption = { place, remark };
   }
 
   private add(place: StatementContext, remark: Remark | undefined): void {
@@ -95,9 +118,20 @@ export class StandInNotes {
   }
 
   private ofValues(place: StatementContext, action: Action): Remark | undefined {
-    const { world, test } = this.state;
-    const reads = this.reads.get(action) ?? readsOf(action, test);
+    return this.firstRemark(place, this.readsOf(action)) ?? this.ofCommit(place, action);
+  }
+
+  private readsOf(action: Action): readonly NodeValueRead[] {
+    const reads = this.reads.get(action) ?? readsOf(action, this.state.test);
     this.reads.set(action, reads);
+    return reads;
+  }
+
+  private firstRemark(
+    place: StatementContext,
+    reads: readonly NodeValueRead[],
+  ): Remark | undefined {
+    const { world } = this.state;
     for (const { nodes, standIn } of reads) {
       for (const host of world.nodes) {
         const remark = standIn(host, world);
@@ -106,7 +140,7 @@ export class StandInNotes {
           return remark;
       }
     }
-    return this.ofCommit(place, action);
+    return undefined;
   }
 
   private ofCommit(place: StatementContext, action: Action): Remark | undefined {

@@ -29,6 +29,7 @@ export * from './log-matching.ts';
 export * from './progress.ts';
 export * from './snapshot-not-committed.ts';
 export * from './snapshot-has-other-members.ts';
+export * from './wrong-configuration.ts';
 export * from './snapshot-behind-applied.ts';
 export * from './gap-before-log.ts';
 export * from './apply-order.ts';

@@ -20,6 +20,7 @@ const HELLO_FIELD_BY_CAPABILITY: Partial<Record<Capability, string | null>> = {
   'reused-ids': '`contract.ids`',
   demotions: '`contract.demotions`',
   'telling-removed': '`contract.removedNodes`',
+  'reported-configuration': '`members` in each status, and `reported-configuration` in `can`',
   'own-deadlines': null,
   'running-removed': '`contract.removedNodes`',
   'automatic-promotion': null,

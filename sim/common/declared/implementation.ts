@@ -70,6 +70,7 @@ export const CAPABILITIES = {
   shutdown: 'shut down cleanly',
   'unreachable-peers': 'be told that a peer is unreachable',
   'aborted-transfers': 'report an aborted leadership transfer',
+  'reported-configuration': 'report the configuration that it uses',
   'inner-state': 'show its timers, pipelines and other internal state',
   core: 'stand in for the built-in Raft',
 } as const;

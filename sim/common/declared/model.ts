@@ -93,6 +93,7 @@ const CAPABILITIES_NEEDING_REPORT: Readonly<Record<AdapterReport, readonly Capab
     'exact-leader',
     'aborted-transfers',
     'steady-quorum-checks',
+    'reported-configuration',
   ],
   messages: [],
   writes: [

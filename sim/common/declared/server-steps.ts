@@ -22,11 +22,17 @@ const REASONS_WITH_VIEW = new Map([
   ['any-values', 'its adapter has `anyValues` off'],
   ['reads', 'its adapter’s `reads` is neither "quorum" nor "lease"'],
   ['messages', 'its adapter names no `rpcs`'],
+  [
+    'reported-configuration',
+    'its adapter has no `members` in its view, and no `reported-configuration` in `can`',
+  ],
 ]);
 const NO_VIEW_REASON = 'its adapter declares no `reads`, and so no view of the node';
 const REASONS_WITHOUT_VIEW = new Map([
   ...REASONS_FOR_ANY_SERVER,
-  ...['status', 'messages', 'writes', 'transfer'].map((need) => [need, NO_VIEW_REASON] as const),
+  ...['status', 'messages', 'writes', 'transfer', 'reported-configuration'].map(
+    (need) => [need, NO_VIEW_REASON] as const,
+  ),
   ['reads', 'its adapter has no `reads` in `can`'],
 ]);
 

@@ -21,7 +21,7 @@ import type {
   Members,
   OPTIONS_SENT_IF_LISTED,
 } from '../messages.ts';
-import { undeclaredIn } from '../reports.ts';
+import { missingMembersIn, undeclaredIn } from '../reports.ts';
 import { serverDeclarationsOf } from '../server/hello.ts';
 import { ownSettingsOf } from '../start.ts';
 import { optionsInSteps, stepsPerTickOf } from '../steps.ts';
@@ -469,7 +469,7 @@ export class ConformanceHost {
     // Skip this for a whole server, whose reports Whitewater derives itself.
     const undeclared = serverDeclarationsOf(this.hello)
       ? undefined
-      : undeclaredIn(output, this.hello, this.about);
+      : (undeclaredIn(output, this.hello, this.about) ?? missingMembersIn(output, this.hello));
     ensure(undeclared === undefined, `an answer of n${node.id} ${undeclared ?? ''}`);
     for (const snapshot of [write.snapshot, write.taken])
       if (snapshot !== undefined) this.ensureOffered(node, snapshot);

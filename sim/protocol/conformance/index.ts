@@ -28,7 +28,12 @@ import { NODE_STARTS, SINGLE_NODE_CHECKS } from './nodes.ts';
 import { followersPull } from './pulling.ts';
 import { QUEUED_WRITES } from './queued-writes.ts';
 import type { ReplayContext } from './repetition.ts';
-import { DECLARED_REPORTS, RESTORED_SNAPSHOT_CHECK, CONSISTENT_STATUS_CHECK } from './reports.ts';
+import {
+  DECLARED_REPORTS,
+  REPORTED_CONFIGURATION_CHECK,
+  RESTORED_SNAPSHOT_CHECK,
+  CONSISTENT_STATUS_CHECK,
+} from './reports.ts';
 import { VIEW_CHECKS } from './server/checks.ts';
 import { type ConformanceSkipReason, skipOf, votersFor } from './skipping.ts';
 import { SNAPSHOT_CHECKS } from './snapshots.ts';
@@ -63,6 +68,7 @@ export const CONFORMANCE_CHECKS: readonly ConformanceCheck[] = [
   ...VIEW_CHECKS,
   NODE_STARTS,
   ...DECLARED_REPORTS,
+  REPORTED_CONFIGURATION_CHECK,
   ...SINGLE_NODE_CHECKS,
   ...VOTE_CHECKS,
   ...DECLARED_ELECTIONS,

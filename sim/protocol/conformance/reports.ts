@@ -12,7 +12,7 @@ import {
   withLeader,
 } from './check.ts';
 import type { ConformanceHost } from './host.ts';
-import { ensure } from './mismatch.ts';
+import { ensure, toSortedJson } from './mismatch.ts';
 import type { ConformanceNode } from './node.ts';
 
 /**
@@ -64,6 +64,49 @@ export const DECLARED_REPORTS: readonly ConformanceCheck[] = [
     }),
   },
 ];
+
+export const REPORTED_CONFIGURATION_CHECK: ConformanceCheck = {
+  name: 'a reported configuration',
+  required: 'each node of a new cluster reports the `members` of its call `start`',
+  section: 'members',
+  voters: 'any',
+  concerns: ({ can }) => can.includes('reported-configuration'),
+  run(cluster) {
+    const { voters } = cluster.members;
+    const nodes = voters.map((id) => cluster.start(id));
+    cluster.runUntil(() => nodes.every(({ status }) => status.members !== undefined));
+    for (const node of nodes) ensureInitialMembers(node, voters);
+  },
+};
+
+function ensureInitialMembers({ id, status }: ConformanceNode, initial: readonly number[]): void {
+  const { members } = status;
+  ensure(
+    members !== undefined,
+    `no status of n${id} had \`members\``,
+    'add the configuration that the node uses, or remove `reported-configuration` from `can`',
+  );
+  const { voters, outgoing = [], learners = [] } = members;
+  const reported = `n${id} reported the configuration ${toSortedJson(members)}`;
+  const unknown = [...voters, ...outgoing, ...learners].find((one) => !initial.includes(one));
+  ensure(
+    unknown === undefined,
+    `${reported}, but this cluster has no node ${unknown ?? ''}`,
+    'name each node by the `id` of its `start`, which begins at 0; if your library shifts the ids, shift them back',
+  );
+  ensure(
+    voters.length > 0,
+    `${reported}, which has no voter, although n${id} founded the cluster`,
+    'until its log has a configuration entry, a node uses the `members` of `start`: report those; only a node with `joins` may have no voter',
+  );
+  ensure(
+    initial.every((one) => voters.includes(one)) && outgoing.length + learners.length === 0,
+    `${reported}, but the cluster began with the voters ${toSortedJson(initial)}`,
+    voters.includes(id)
+      ? 'report all voters, and give `outgoing` only in a joint configuration'
+      : 'if your library keeps only the peers of a node, add the node itself while it is a voter',
+  );
+}
 
 export const CONSISTENT_STATUS_CHECK: ConformanceCheck = {
   name: 'a status during a write',

@@ -7,7 +7,13 @@ import type { AdapterEntry, AdapterMessage, AdapterOutput } from '../messages.ts
 import type { DerivedOutput } from '../server/output.ts';
 import { configurationFrom, fromAdapterEntry, parseRequestId } from '../translate.ts';
 import { checkComplete, checkFields } from './declared.ts';
-import { adoptMembers, rememberMembers, takeStoredMembers } from './members.ts';
+import {
+  adoptMembers,
+  compareReportedMembers,
+  rememberMembers,
+  takeReportedMembers,
+  takeStoredMembers,
+} from './members.ts';
 import type { MirroredNode } from './mirror.ts';
 import { commandFrom, asNumberedEntries, takeRestored, withoutLog } from './opaque.ts';
 import { messageFrom } from './packets.ts';
@@ -30,6 +36,7 @@ export function processAnswers(node: MirroredNode, out: Output, taken?: Message)
   if (mirror.waiting.length > 0) releaseCommits(node, out);
   for (let next = remote.take(); next !== undefined; next = remote.take())
     processAnswer(node, next, out);
+  compareReportedMembers(node);
   if (node.role.kind === 'leader' && isFormerSoleVoter(node))
     mirror.notify({ kind: 'former-leader' });
   if (out.write.needed) mirror.writes = [...mirror.writes, mirror.writesAsked - writesAsked];
@@ -75,7 +82,10 @@ function processAnswer(node: MirroredNode, answer: DerivedOutput, out: Output): 
   if (write !== undefined) takeWrite(node, write, out);
   if (write?.snapshot !== undefined && write.diskOnly !== true) covered = write.snapshot.index;
   if (output.storedMembers !== undefined) takeStoredMembers(node, output.storedMembers, out);
-  if (status !== undefined) takeStatus(node, status, out);
+  if (status !== undefined) {
+    takeStatus(node, status, out);
+    takeReportedMembers(node, status);
+  }
   flagUnreportedEntries(node, output);
   if (write !== undefined) {
     flagRevertedTerm(node, write);

@@ -4,7 +4,7 @@ import { isReported } from '../../index.ts';
 import { adapterCodeFailure } from '../check-answer.ts';
 import { adapterFault } from '../connection.ts';
 import type { AdapterOutput } from '../messages.ts';
-import { undeclaredIn } from '../reports.ts';
+import { missingMembersIn, undeclaredIn } from '../reports.ts';
 import type { Mirror, MirroredNode } from './mirror.ts';
 import { withLastLines } from './diagnostics.ts';
 
@@ -12,7 +12,8 @@ import { withLastLines } from './diagnostics.ts';
 export function checkFields(node: MirroredNode, output: AdapterOutput): void {
   const { id } = node;
   const { adapter } = node.mirror;
-  const problem = undeclaredIn(output, adapter.hello, adapter.about);
+  const problem =
+    undeclaredIn(output, adapter.hello, adapter.about) ?? missingMembersIn(output, adapter.hello);
   if (problem !== undefined) throw adapter.fail(adapterFault(`an answer of n${id} ${problem}`));
   if (output.adapterError !== undefined)
     throw adapter.fail(

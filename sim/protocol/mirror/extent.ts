@@ -72,7 +72,8 @@ export class ClusterExtent {
    * Checks a status against the longest log of the cluster, because a node may learn of a commit before it
    * has the entries.
    */
-  private checkStatus(id: NodeId, field: string, { vote, leader, commit }: Status): void {
+  private checkStatus(id: NodeId, field: string, { vote, leader, commit, members }: Status): void {
+    this.checkMembers(id, field, members);
     if (vote > this.lastId) this.checkNode(id, `${field}.vote`, vote);
     if (leader > this.lastId) this.checkNode(id, `${field}.leader`, leader);
     if (commit <= this.lastIndex) return;

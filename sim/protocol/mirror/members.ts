@@ -1,8 +1,8 @@
 // Tracks the configuration that is in effect on a mirrored node.
 
 import type { Configuration, LogIndex, Node, Output } from '../../../core/index.ts';
-import type { StandIns } from '../../index.ts';
-import type { AdapterOutput } from '../messages.ts';
+import { haveSameMembers, type StandIns } from '../../index.ts';
+import type { AdapterOutput, Status } from '../messages.ts';
 import { configurationFrom } from '../translate.ts';
 import type { MirroredNode } from './mirror.ts';
 
@@ -46,6 +46,24 @@ export function takeStoredMembers(
 export function rememberMembers(node: Node, index: LogIndex, configuration: Configuration): void {
   const others = node.configurations.filter((known) => known.index !== index);
   node.configurations = [...others, { index, configuration }].sort((a, b) => a.index - b.index);
+}
+
+export function takeReportedMembers({ mirror }: MirroredNode, { members }: Status): void {
+  mirror.reportedMembers = members && configurationFrom(members);
+}
+
+/**
+ * Call it after all answers to a call. A report that agrees with the mirror ends its assumption. The rules get
+ * the report once the node has finished a step and its writes, because its status may lag until then.
+ */
+export function compareReportedMembers({ mirror, configuration }: MirroredNode): void {
+  const { reportedMembers: reported, uncheckedStep: after } = mirror;
+  if (reported === undefined || mirror.hasStopped) return;
+  if (mirror.assumedMembers !== undefined && haveSameMembers(reported, configuration))
+    mirror.assumedMembers = undefined;
+  if (after === undefined || mirror.writesAsked > mirror.writesDurable) return;
+  mirror.uncheckedStep = undefined;
+  mirror.notify({ kind: 'uses-configuration', report: { reported, after } });
 }
 
 /** Returns to the configuration before `from`, because the log was truncated there. */

@@ -9,6 +9,7 @@ import {
   type Node,
 } from '../../../core/index.ts';
 import {
+  type ConfigurationStep,
   isReported,
   type Notice,
   type ServerAnswer,
@@ -60,6 +61,10 @@ export class Mirror {
    * replace it.
    */
   storedMembersIndex: LogIndex = 0;
+  /** The configuration in the node's last status, if that had one. */
+  reportedMembers: Configuration | undefined = undefined;
+  /** The step after which `reportedMembers` has yet to be checked. */
+  uncheckedStep: ConfigurationStep | undefined = undefined;
   lastWrite: AdapterOutput['write'] = undefined;
   /** How many writes the node has asked for, and how many of them are durable. */
   writesAsked = 0;

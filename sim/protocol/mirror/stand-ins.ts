@@ -14,6 +14,7 @@ export function standInsOf(node: MirroredNode): StandIns {
   return {
     commitIndex: isKnown && commitIndex !== node.commitIndex ? commitIndex : undefined,
     members: mirror.assumedMembers,
+    reportedMembers: mirror.reportedMembers,
     logStart: logStart !== null && log.baseIndex < logStart.agreesAt ? logStart.cause : undefined,
     isHeldBack: mirror.wasHeldBack && awaitsAddition(node),
     refusedStepDown: mirror.refusedStepDown,

@@ -71,6 +71,7 @@ function install(node: MirroredNode, snapshot: Snapshot, keepsLog: boolean, out:
   node.lastApplied = index;
   out.events.push({ kind: 'snapshot-installed', index });
   out.install = snapshot;
+  node.mirror.uncheckedStep = 'installed-snapshot';
   if (keepsLog && (index < log.baseIndex || log.holds(index, term))) {
     node.commitIndex = Math.max(node.commitIndex, index);
     if (index > coveredIndex(node)) store(node, snapshot, out);
@@ -112,6 +113,7 @@ function storeTakenSnapshot(node: MirroredNode, snapshot: Snapshot, out: Output)
   // A newer snapshot may have been installed while this one was being written.
   if (snapshot.index <= coveredIndex(node) || snapshot.index > node.log.lastIndex) return;
   store(node, snapshot, out);
+  node.mirror.uncheckedStep ??= 'own-snapshot';
   out.events.push({ kind: 'snapshot-taken', index: snapshot.index });
 }
 
@@ -131,6 +133,7 @@ function truncateFrom(node: MirroredNode, asked: LogIndex, out: Output): void {
   const index = Math.max(asked, covered + 1);
   if (index > node.log.lastIndex) return;
   node.log.truncateFrom(index);
+  node.mirror.uncheckedStep = 'truncation';
   node.stableIndex = Math.min(node.stableIndex, index - 1);
   out.logChangedFrom(index);
   if (adoptsConfigurationOnAppend(node)) rollBackMembers(node, index, out);
@@ -208,6 +211,7 @@ export function compactTo(node: MirroredNode, upTo: LogIndex, out: Output): void
   const index = Math.min(upTo, covered);
   if (index <= node.log.baseIndex) return;
   node.log.compactTo(index);
+  node.mirror.uncheckedStep ??= 'compaction';
   out.baseMoved();
   out.events.push({ kind: 'log-compacted', index });
 }

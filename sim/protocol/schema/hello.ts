@@ -53,6 +53,8 @@ export const CAPABILITIES = {
   'snapshot-errors': '`save` and `load` in `failStorage`',
   shutdown: '`shutdown`, and `shutDown` in answers',
   'start-errors': '`failing` in `start`, and `raised` in answers',
+  'reported-configuration':
+    '`members` in a status, and a check of it after each start, truncation and snapshot',
 } as const;
 
 /** An optional feature that an adapter declares in `can`. */

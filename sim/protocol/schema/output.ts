@@ -14,8 +14,9 @@ export const StatusSchema = object(
     vote: nodeOrNone('Its vote in this term, or -1.'),
     leader: nodeOrNone('The leader that it knows, or -1. It may be from an earlier term.'),
     commit: natural('Its commit index.'),
+    members: Type.Optional(MembersSchema),
   },
-  'A node’s Raft state. Report it in the answer to `start`, and after each change.',
+  'A node’s Raft state. Report it in the answer to `start`, and after each change. With `reported-configuration`, `members` is the configuration that the node uses.',
 );
 
 export const MESSAGE_KINDS = [

@@ -20,12 +20,12 @@ const oneOf = <const Word extends string>(words: readonly Word[], description: s
  * it.
  */
 function rpc(description: string, ...fields: readonly string[]) {
-  const names = ['reply', 'term', 'replyTerm', ...fields].map(
+  const renamed = ['reply', 'term', 'replyTerm', ...fields].map(
     (field) => [field, Type.Optional(Type.String())] as const,
   );
   const name = text('The end of its path or method, or its type on a bare stream.');
   return Type.Optional(
-    Type.Unsafe<RpcNames>(object({ name, ...Object.fromEntries(names) }, description)),
+    Type.Unsafe<RpcNames>(object({ name, ...Object.fromEntries(renamed) }, description)),
   );
 }
 
@@ -88,11 +88,19 @@ export const ServerSchema = object(
   'The adapter gives a view of a server.',
 );
 
+const names = (description: string) => Type.Optional(Type.Array(Type.String(), { description }));
+
+const besideMembers = {
+  outgoing: names('With `members`: the old voters of a joint configuration.'),
+  learners: names('With `members`: the learners.'),
+};
+
 const ItemSchema = object({
   term: index('Its term.'),
   value: Type.Optional(text('Any text that contains the value of a put.')),
   deletes: Type.Optional(text('The key of a delete.')),
-  members: Type.Optional(Type.Array(Type.String(), { description: 'The voters after a change.' })),
+  members: names('The voters after a change.'),
+  ...besideMembers,
   adds: Type.Optional(text('The voter that a change adds.')),
   removes: Type.Optional(text('The voter that a change removes.')),
 });
@@ -109,6 +117,8 @@ export const ViewSchema = object(
     logStart: Type.Optional(
       index('The index of the log’s first item. Default: the one after the snapshot.'),
     ),
+    members: names('With `reported-configuration`: the voters of the configuration in use.'),
+    ...besideMembers,
     kept: natural('How many items of the previous view’s log stay.'),
     log: Type.Array(ItemSchema, { description: 'The items after those.' }),
     store: Type.Optional(

@@ -6,7 +6,7 @@
 
 import { dataChecksumOf, type Entry } from '../../../core/index.ts';
 import { StateMachine } from '../../index.ts';
-import type { AdapterEntry, AdapterSnapshot } from '../messages.ts';
+import type { AdapterEntry, AdapterSnapshot, Members } from '../messages.ts';
 import {
   configurationFrom,
   fromAdapterEntry,
@@ -21,13 +21,30 @@ export interface EntrySemantics extends ValueSemantics {
 }
 
 /**
- * A log entry without its index. A command has `data`, a membership change has `voters`, which maps the old
- * voters to the new ones, and a no-op has neither.
+ * A log entry without its index. A command has `data`, a membership change has `members`, which maps the old
+ * configuration to the new one, and a no-op has neither.
  */
 export interface ViewedEntry {
   readonly term: number;
   readonly data?: string | undefined;
-  readonly voters?: ((before: readonly number[]) => readonly number[]) | undefined;
+  readonly members?: ((before: Members) => Members) | undefined;
+}
+
+/** A configuration as the `data` of its entry: `0 1 2`, or with outgoing voters and learners `0 1 2/0 1/3`. */
+export function membersText({ voters, outgoing = [], learners = [] }: Members): string {
+  const parts = outgoing.length + learners.length === 0 ? [voters] : [voters, outgoing, learners];
+  return parts.map((ids) => [...new Set(ids)].sort((a, b) => a - b).join(' ')).join('/');
+}
+
+export function parseMembersText(text: string): Members {
+  const [voters, outgoing = [], learners = []] = text
+    .split('/')
+    .map((ids) => (ids === '' ? [] : ids.split(' ').map(Number)));
+  return {
+    voters,
+    ...(outgoing.length > 0 && { outgoing }),
+    ...(learners.length > 0 && { learners }),
+  };
 }
 
 /**
@@ -44,29 +61,29 @@ export class LogHistory {
   private readonly semantics: EntrySemantics;
   private mirrored: Entry | undefined;
   private checksum = 0;
-  voters: readonly number[];
-  private votersIndex = 0;
+  readonly members: Members;
+  private membersIndex = 0;
   /** The cached result of `toSnapshot`. */
   private snapshot: AdapterSnapshot | undefined;
 
-  private constructor(entry: AdapterEntry, voters: readonly number[], semantics: EntrySemantics) {
+  private constructor(entry: AdapterEntry, members: Members, semantics: EntrySemantics) {
     this.entry = entry;
     this.startIndex = entry.index;
-    this.voters = voters;
+    this.members = members;
     this.semantics = semantics;
   }
 
   static beginning(
-    voters: readonly number[],
+    members: Members,
     semantics: EntrySemantics,
     snapshot?: AdapterSnapshot,
   ): LogHistory {
     const { index = 0, term = 0 } = snapshot ?? {};
-    const history = new LogHistory({ index, term }, voters, semantics);
+    const history = new LogHistory({ index, term }, members, semantics);
     if (snapshot === undefined) return history;
     const { checksum, configurationIndex } = fromAdapterSnapshot(snapshot);
     history.checksum = checksum;
-    history.votersIndex = configurationIndex;
+    history.membersIndex = configurationIndex;
     history.snapshot = snapshot;
     return history;
   }
@@ -80,20 +97,21 @@ export class LogHistory {
   }
 
   /** Returns this history with one entry appended. Reuses `known` if it already is that result. */
-  extended({ term, data, voters: change }: ViewedEntry, known?: LogHistory): LogHistory {
-    const voters = change && [...new Set(change(this.voters))].sort((a, b) => a - b);
-    const text = voters?.join(' ') ?? data;
+  extended({ term, data, members: change }: ViewedEntry, known?: LogHistory): LogHistory {
+    const changed = change && membersText(change(this.members));
+    const text = changed ?? data;
     if (known?.previous === this && known.term === term && known.entry.data === text) return known;
     const entry: AdapterEntry = { index: this.index + 1, term };
     if (text === undefined) entry.kind = 'no-op';
     else entry.data = text;
-    if (voters !== undefined) Object.assign(entry, { kind: 'configuration', members: { voters } });
-    const next = new LogHistory(entry, voters ?? this.voters, this.semantics);
+    if (changed !== undefined)
+      Object.assign(entry, { kind: 'configuration', members: parseMembersText(changed) });
+    const next = new LogHistory(entry, entry.members ?? this.members, this.semantics);
     next.previous = this;
     next.startIndex = this.startIndex;
     next.mirrored = fromAdapterEntry(this.checksum, entry, this.semantics.membersCountOnAppend);
     next.checksum = next.mirrored.checksum;
-    next.votersIndex = voters === undefined ? this.votersIndex : entry.index;
+    next.membersIndex = changed === undefined ? this.membersIndex : entry.index;
     return next;
   }
 
@@ -150,8 +168,8 @@ export class LogHistory {
       index: this.index,
       term: this.term,
       checksum: this.checksum,
-      configuration: configurationFrom({ voters: [...this.voters] }),
-      configurationIndex: this.votersIndex,
+      configuration: configurationFrom(this.members),
+      configurationIndex: this.membersIndex,
       data,
       dataChecksum: dataChecksumOf(data),
       extra: store.toText(),

@@ -2,7 +2,7 @@
 
 import { NOBODY } from '../../../core/index.ts';
 import type { Call, Status } from '../messages.ts';
-import { LogHistory, type EntrySemantics } from './history.ts';
+import { LogHistory, type EntrySemantics, parseMembersText } from './history.ts';
 import {
   entriesBetween,
   snapshotInstallWrite,
@@ -47,14 +47,14 @@ export class ServerMemoryTracker {
 
   constructor({ id, members, snapshot, entries }: Call<'start'>, semantics: EntrySemantics) {
     this.id = id;
-    this.empty = LogHistory.beginning(members.voters, semantics);
-    const base = LogHistory.beginning(members.voters, semantics, snapshot);
+    this.empty = LogHistory.beginning(members, semantics);
+    const base = LogHistory.beginning(members, semantics, snapshot);
     let last = base;
     for (const { index, term, kind, data } of entries) {
       // A stored change has `members` only if it takes effect when appended, but its `data` always lists them.
-      const voters = () => data?.split(' ').map(Number) ?? [];
+      const change = { members: () => parseMembersText(data ?? '') };
       if (index > base.index)
-        last = last.extended({ term, data, ...(kind === 'configuration' && { voters }) });
+        last = last.extended({ term, data, ...(kind === 'configuration' && change) });
     }
     const compacted = (entries.at(0)?.index ?? base.index + 1) - 1;
     this.log = { last, snapshot: base, compacted };

@@ -40,7 +40,7 @@ export function serverOperationFor(
       return { op: 'transfer', id: call.to };
     case 'change': {
       const { voters } = call.members;
-      const current = memory.log.last.voters;
+      const current = memory.log.last.members.voters;
       const changed = [...voters, ...current].filter(
         (id) => voters.includes(id) !== current.includes(id),
       );

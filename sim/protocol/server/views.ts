@@ -3,7 +3,7 @@
 import { NOBODY } from '../../../core/index.ts';
 import { sanitizedLine } from '../../index.ts';
 import { adapterFault } from '../connection.ts';
-import type { Status } from '../messages.ts';
+import type { Members, Status } from '../messages.ts';
 import type { KitItem, KitView, ServerHello } from '../schema/server.ts';
 import type { ViewedEntry } from './history.ts';
 import { deleteEntryData, findPutData } from './values.ts';
@@ -23,6 +23,8 @@ export interface ServerView {
   /** The log entries. An unchanged log keeps the array of the previous view, so `===` detects that. */
   readonly items: readonly ViewedEntry[];
   readonly store: Readonly<Record<string, string>> | undefined;
+  /** The configuration that the node uses, if the adapter reports that. */
+  readonly members: Members | undefined;
 }
 
 /** Values of votedFor that mean "no vote", unless a node has that value as its id. */
@@ -66,6 +68,7 @@ export function readView(
         ? earlier
         : [...earlier.slice(0, kept), ...added],
     store: given.store ?? previous?.store,
+    members: given.members && parseMembers(given, server),
   };
 }
 
@@ -100,19 +103,32 @@ function parseServerNodeId(text: string, field: string, { ids }: ServerHello): n
   );
 }
 
-function viewedEntryOf(
-  { term, value, deletes, members, adds, removes }: KitItem,
-  server: ServerHello,
-): ViewedEntry {
-  if (members !== undefined && members.length > 0) {
-    const voters = members.map((member) => parseServerNodeId(member, 'members', server));
-    return { term, voters: () => voters };
+function parseMembers(given: KitItem | KitView, server: ServerHello): Members {
+  const [voters, outgoing, learners] = (['members', 'outgoing', 'learners'] as const).map((field) =>
+    (given[field] ?? []).map((name) => parseServerNodeId(name, field, server)),
+  );
+  return { voters, outgoing, learners };
+}
+
+function viewedEntryOf(item: KitItem, server: ServerHello): ViewedEntry {
+  const { term, value, deletes, adds, removes } = item;
+  if (item.members !== undefined && item.members.length > 0) {
+    const members = parseMembers(item, server);
+    return { term, members: () => members };
   }
-  if (adds)
-    return { term, voters: (before) => [...before, parseServerNodeId(adds, 'adds', server)] };
+  if (adds) {
+    const added = parseServerNodeId(adds, 'adds', server);
+    return { term, members: (before) => withVoters(before, [...before.voters, added], added) };
+  }
   if (removes) {
     const removed = parseServerNodeId(removes, 'removes', server);
-    return { term, voters: (before) => before.filter((id) => id !== removed) };
+    const others = ({ voters }: Members) => voters.filter((id) => id !== removed);
+    return { term, members: (before) => withVoters(before, others(before), removed) };
   }
   return { term, data: deletes ? deleteEntryData(deletes) : findPutData(value ?? '') };
+}
+
+/** The configuration after the node `changed` was added or removed. Either ends its time as a learner. */
+function withVoters({ learners = [] }: Members, voters: number[], changed: number): Members {
+  return { voters, learners: learners.filter((id) => id !== changed) };
 }

@@ -15,7 +15,7 @@ import {
   LED,
   onTick,
 } from '../bugs.ts';
-import type { Bug, Case } from '../case.ts';
+import { type Bug, type Case, UNCHANGED } from '../case.ts';
 
 const SINGLY = 'cluster of 3 with jointConsensus off';
 const JOINT = `${LED}; reconfigure to {0 1} staying joint; settle`;
@@ -30,6 +30,15 @@ export const MEMBERS = {
   'joint-step-missing': { given: LED, bug: changesTo([0]) },
   'joint-left-wrongly': { given: JOINT, bug: changesTo([0, 2]) },
   'joint-left-unasked': { given: JOINT, bug: changesTo([0, 1]) },
+  'wrong-configuration': {
+    given: `${LED}; add 3; settle; crash 1`,
+    lines: 'restart 1; tick',
+    adapter: UNCHANGED,
+    bug: {
+      restoreNode: (id, options, initial, ...rest) =>
+        Object.assign(core.restoreNode(id, options, initial, ...rest), { configuration: initial }),
+    },
+  },
   'no-voters-left': { given: `cluster of 1 with jointConsensus off; ${ELECT}`, bug: changesTo([]) },
   'nothing-to-leave': {
     given: LED,

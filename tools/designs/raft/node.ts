@@ -114,7 +114,10 @@ export class Node {
     this.commit = Math.max(this.applied, Math.min(start.commit, this.log.last.index));
     this.random = start.seed;
     this.isVerbose = start.verbose === true;
-    this.outbox = new Outbox(on, { term, index: this.log.last.index }, () => this.status());
+    const reportsMembers = !on.has('required-calls');
+    this.outbox = new Outbox(on, { term, index: this.log.last.index }, () =>
+      reportsMembers ? { ...this.status(), members: this.members } : this.status(),
+    );
     this.restartTimer();
   }
 

@@ -24,6 +24,7 @@ export class Outbox {
   private readonly closed: AdapterOutput[] = [];
   private isWaiting = false;
   private reported = '';
+  private members: Status['members'];
   private readonly on: Switches;
   private readonly status: () => Status;
 
@@ -87,8 +88,9 @@ export class Outbox {
     const answer = this.open;
     const status = this.status();
     const text = `${status.role} ${status.term} ${status.vote} ${status.leader} ${status.commit}`;
-    if (text !== this.reported) answer.status = status;
+    if (text !== this.reported || status.members !== this.members) answer.status = status;
     this.reported = text;
+    this.members = status.members;
     this.open = {};
     return answer;
   }

@@ -86,6 +86,7 @@ export function switchesOf(chosen: readonly Switch[]): Switches {
 
 export function helloOf(on: Switches, version: string): HelloAnswer {
   const can: HelloAnswer['can'] = ['changes', 'learners', 'transfer', 'reads', 'snapshots'];
+  can.push('reported-configuration');
   if (!on.has('no-timers')) can.push('campaign', 'timeouts');
   if (!on.has('never-joint')) can.push('joint-consensus');
   if (!on.has('blocking')) can.push('concurrent-writes', 'progress');

@@ -510,6 +510,7 @@ public final class Protocol {
     @SerializedName("snapshot-errors") SNAPSHOT_ERRORS,
     @SerializedName("shutdown") SHUTDOWN,
     @SerializedName("start-errors") START_ERRORS,
+    @SerializedName("reported-configuration") REPORTED_CONFIGURATION,
   }
 
   public enum Setting {
@@ -1038,8 +1039,19 @@ public final class Protocol {
     @SerializedName("leader") LEADER,
   }
 
-  /** A node's Raft state. Report it in the answer to {@code start}, and after each change. */
-  public record Status(Role role, long term, int vote, int leader, long commit) {}
+  /**
+   * A node's Raft state. Report it in the answer to {@code start}, and after each change. With
+   * {@code reported-configuration}, {@code members} is the configuration that the node uses.
+   */
+  public record Status(Role role, long term, int vote, int leader, long commit, Members members) {
+    public Status(Role role, long term, int vote, int leader, long commit) {
+      this(role, term, vote, leader, commit, null);
+    }
+
+    public Status members(Members members) {
+      return new Status(role, term, vote, leader, commit, members);
+    }
+  }
 
   /**
    * A disk write, which Whitewater confirms with {@code written}. A new commit index needs no
@@ -1406,7 +1418,10 @@ public final class Protocol {
     /** Set by the kit. */
     public Integer node;
 
-    /** A node's Raft state. Report it in the answer to {@code start}, and after each change. */
+    /**
+     * A node's Raft state. Report it in the answer to {@code start}, and after each change. With
+     * {@code reported-configuration}, {@code members} is the configuration that the node uses.
+     */
     public Status status;
 
     /**

@@ -2,6 +2,7 @@ package whitewater;
 
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -9,6 +10,7 @@ import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import whitewater.Protocol.Call;
 import whitewater.Protocol.Failed;
+import whitewater.Protocol.Members;
 import whitewater.Protocol.Output;
 import whitewater.Protocol.OwnValue;
 import whitewater.Protocol.Progress;
@@ -42,6 +44,7 @@ final class Running {
 
   // What was last reported.
   private Status status;
+  private Members members;
   private List<Progress> progress;
   private String view;
   private ShutDown shutDown;
@@ -263,9 +266,28 @@ final class Running {
       return null;
     }
     Status now = node.status();
+    if (now != null && now.members() != null) {
+      now = now.members(keptCopyOf(now.members()));
+    }
     return host.isReported(Report.WRITES)
         ? now
-        : new Status(now.role(), now.term(), -1, now.leader(), 0);
+        : new Status(now.role(), now.term(), -1, now.leader(), 0, now.members());
+  }
+
+  /** The same object while the configuration stays, even if the library changes its own lists. */
+  private Members keptCopyOf(Members now) {
+    if (members == null
+        || !Objects.equals(members.voters, now.voters)
+        || !Objects.equals(members.outgoing, now.outgoing)
+        || !Objects.equals(members.learners, now.learners)) {
+      members = new Members(copyOf(now.voters));
+      members.outgoing(copyOf(now.outgoing)).learners(copyOf(now.learners));
+    }
+    return members;
+  }
+
+  private static List<Integer> copyOf(List<Integer> ids) {
+    return ids == null ? null : List.copyOf(ids);
   }
 
   /** The library is in the middle of a call, where its fields need not agree with each other. */
@@ -274,7 +296,8 @@ final class Running {
     if (old == null || old.commit() >= host.lastApplied()) {
       return old;
     }
-    return new Status(old.role(), old.term(), old.vote(), old.leader(), host.lastApplied());
+    long commit = host.lastApplied();
+    return new Status(old.role(), old.term(), old.vote(), old.leader(), commit, old.members());
   }
 
   private void guard(Runnable task) {

@@ -20,12 +20,16 @@ import { placeOf } from './running.mjs';
  * @property {number} [snapshotTerm]
  * @property {number} [logStart] The index of `log[0]`. Default: the one after the snapshot.
  * @property {Map<string, unknown> | Record<string, unknown>} [store]
+ * @property {Iterable<unknown>} [members] The voters that it uses, with `reported-configuration` in `can`.
+ * @property {Iterable<unknown>} [outgoing] The old voters of a joint configuration.
+ * @property {Iterable<unknown>} [learners]
  */
 
 /**
  * `value` is anything that contains the value of a put, such as the whole command.
  * @typedef {{
- *   term: number, value?: unknown, deletes?: unknown, members?: unknown[], adds?: unknown, removes?: unknown
+ *   term: number, value?: unknown, deletes?: unknown, adds?: unknown, removes?: unknown,
+ *   members?: Iterable<unknown>, outgoing?: Iterable<unknown>, learners?: Iterable<unknown>
  * }} Item
  */
 
@@ -59,7 +63,9 @@ import { placeOf } from './running.mjs';
 
 export const IDS = Array.from({ length: 32 }, (_, id) => id);
 const NUMBERS = ['term', 'commit', 'applied', 'snapshotIndex', 'snapshotTerm', 'logStart'];
-const FIELDS = ['role', 'vote', 'log', 'store', ...NUMBERS];
+const FIELDS = ['role', 'vote', 'log', 'store', ...NUMBERS, 'members', 'outgoing', 'learners'];
+/** The one item of a view's `can` that names no function. */
+const REPORTS_MEMBERS = 'reported-configuration';
 /** Node retries a failed `accept` by itself. */
 const FAILING_CALLS = ['file sync', 'folder sync', 'rename'];
 const REQUIRED = ['role', 'term', 'vote', 'log', 'commit'];
@@ -93,9 +99,11 @@ export function withView(declared, address) {
   const ids = IDS.map((id) =>
     namesOf(id).flatMap((name) => (name === undefined ? [] : String(name))),
   );
-  const server = { reads, sessions, inMemory, anyValues, firstIndex, functions: can, ids };
+  const functions = can.filter((name) => name !== REPORTS_MEMBERS);
+  const server = { reads, sessions, inMemory, anyValues, firstIndex, functions, ids };
   return {
     ...about,
+    can: can.includes(REPORTS_MEMBERS) ? [REPORTS_MEMBERS] : [],
     reports: [],
     server: { ...server, failingCalls: FAILING_CALLS, rpcs: Object.fromEntries(named) },
   };
@@ -197,8 +205,8 @@ export class Viewer {
 
   /** @returns {Reading} */
   #read() {
-    const { role, vote, log, store, ...numbers } = checked(this.#viewed.view());
-    const state = { role: String(role), vote: textOf(vote) ?? '', ...numbers };
+    const { role, vote, log, store, ...rest } = checked(this.#viewed.view());
+    const state = { role: String(role), vote: textOf(vote) ?? '', ...rest, ...membersIn(rest) };
     const items = Array.from(log, (item) => this.#itemOf(item));
     if (store === undefined) return { state, log: items };
     const pairs = store instanceof Map ? [...store] : Object.entries(store);
@@ -210,17 +218,15 @@ export class Viewer {
   #itemOf(item) {
     if (item === null || item === undefined) return { term: 0 };
     /** @type {Item} */
-    const { term, value, deletes, members, adds, removes } = this.#viewed.entry?.(item) ?? {
-      term: item.term,
-      value: item,
-    };
+    const entry = this.#viewed.entry?.(item) ?? { term: item.term, value: item };
+    const { term, value, deletes, adds, removes } = entry;
     if (!Number.isInteger(term))
       throw new Mistake(`the log has the item ${textOf(item)}: \`entry\` must return its \`term\``);
     return {
       term,
       value: textOf(value),
       deletes: textOf(deletes),
-      members: members?.map(String),
+      ...membersIn(entry),
       adds: textOf(adds),
       removes: textOf(removes),
     };
@@ -242,6 +248,21 @@ export class Viewer {
     if (hasSameLog && news === undefined && isSame(state, before.state)) delete out.raft;
     else out.raft = { ...state, kept, log: log.slice(kept), store: news };
   }
+}
+
+/** @param {Pick<Item, 'members' | 'outgoing' | 'learners'>} given */
+function membersIn({ members, outgoing, learners }) {
+  return { members: namesIn(members), outgoing: namesIn(outgoing), learners: namesIn(learners) };
+}
+
+/** @param {Iterable<unknown> | undefined} nodes */
+function namesIn(nodes) {
+  if (nodes === undefined || nodes === null) return undefined;
+  if (typeof nodes !== 'object' || !(Symbol.iterator in nodes))
+    throw new Mistake(
+      `\`members\`, \`outgoing\` and \`learners\` are lists, but one is ${textOf(nodes)}`,
+    );
+  return Array.from(nodes, String);
 }
 
 /** @param {View} view */

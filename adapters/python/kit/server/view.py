@@ -11,8 +11,10 @@ from ..plain import Json
 from .status import role_of
 
 REQUIRED = ("role", "term", "vote", "log", "commit")
-OPTIONAL = ("applied", "logStart", "snapshotIndex", "snapshotTerm", "store")
-OF_ENTRY = ("value", "deletes", "members", "adds", "removes")
+INDEXES = ("applied", "logStart", "snapshotIndex", "snapshotTerm")
+MEMBERS = ("members", "outgoing", "learners")
+OPTIONAL = (*INDEXES, "store", *MEMBERS)
+OF_ENTRY = ("value", "deletes", *MEMBERS, "adds", "removes")
 
 
 def read_view(library: Any) -> Json:
@@ -22,6 +24,9 @@ def read_view(library: Any) -> Json:
         view = checked(name, library.view(), REQUIRED, OPTIONAL)
         if view.get("store") is not None:
             view["store"] = dict(view["store"])
+        for part in MEMBERS:
+            if view.get(part) is not None:
+                view[part] = list(map(text_of, view[part]))
         name = "entry"
         view["log"] = list(map(library.entry, view["log"]))
     except Misuse:
@@ -53,7 +58,7 @@ def news_in(view: Json, last: Json) -> Json:
     news.update(role=str(role_of(view["role"])), vote=text_of(view["vote"]))
     if (store := news.pop("store", None)) is not None and store != last.get("store"):
         news["store"] = {text_of(key): text_of(value) for key, value in store.items()}
-    for name in ("term", "commit", *OPTIONAL[:-1]):
+    for name in ("term", "commit", *INDEXES):
         if name in news or name in REQUIRED:
             require_integer(f"`{name}` of the view", view[name])
     return news
@@ -65,7 +70,7 @@ def item_of(entry: Any) -> Json:
     for name in OF_ENTRY:
         # As from `is_delete and key`. But 0 is the id of a node.
         if (part := entry.get(name)) is not None and part is not False:
-            item[name] = list(map(text_of, part)) if name == "members" else text_of(part)
+            item[name] = list(map(text_of, part)) if name in MEMBERS else text_of(part)
     return item
 
 

@@ -4,7 +4,7 @@
 use std::mem::take;
 use std::sync::{Arc, Mutex, PoisonError};
 
-use crate::{Call, Entry, Message, Node, Outcome, Output, Progress, Start, Status, Write};
+use crate::{Call, Entry, Members, Message, Node, Outcome, Output, Progress, Start, Status, Write};
 
 /// A node of your library. An error means that the library rejects the call.
 pub trait Library: Sized {
@@ -23,6 +23,12 @@ pub trait Library: Sized {
     /// The node's Raft status, for [`crate::Report::Status`]. Asked only between calls.
     fn status(&self) -> Status {
         Status::UNKNOWN
+    }
+
+    /// The configuration that the node uses, for [`crate::Can::ReportedConfiguration`]. Asked with
+    /// the status.
+    fn members(&self) -> Option<Members> {
+        None
     }
 
     /// How far a leader has replicated to each of its peers, for [`crate::Can::Progress`].
@@ -118,6 +124,10 @@ impl<L: Library> Node for Blocking<L> {
 
     fn status(&self) -> Status {
         self.library.status()
+    }
+
+    fn members(&self) -> Option<Members> {
+        self.library.members()
     }
 
     fn progress(&self) -> Vec<Progress> {

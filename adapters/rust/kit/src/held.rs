@@ -77,12 +77,12 @@ impl Held {
                     (*write.term.get_or_insert(*term), *write.vote.get_or_insert(*vote));
             }
         }
-        let first = parts.remove(0);
+        let (first, members) = (parts.remove(0), last.members.clone());
         self.answers.extend(parts.into_iter().chain([last]));
         // Only the status at the end of a call is true. The log must not get ahead of the role and
         // the term, so these go out with the first write. A commit may depend on the last one.
         let commit = before.max(first.committed.last().map_or(0, |entry| entry.index));
         let status = status.map(|status| Status { commit: status.commit.min(commit), ..status });
-        Output { status, ..first }
+        Output { status, members, ..first }
     }
 }

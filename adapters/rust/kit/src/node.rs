@@ -1,7 +1,7 @@
 use std::error::Error;
 use std::fmt;
 
-use crate::{Call, Output, Progress, Start, Status};
+use crate::{Call, Members, Output, Progress, Start, Status};
 
 /// An error is a refusal, which must not have changed anything.
 pub type Outcome<T = ()> = Result<T, Box<dyn Error + Send + Sync>>;
@@ -51,6 +51,12 @@ pub trait Node: Sized {
     /// with [`crate::Report::Status`].
     fn status(&self) -> Status {
         Status::UNKNOWN
+    }
+
+    /// The configuration that the node uses, for [`crate::Can::ReportedConfiguration`]. Asked with
+    /// the status.
+    fn members(&self) -> Option<Members> {
+        None
     }
 
     /// How far a leader has replicated to each of its peers, after `output`.

@@ -69,7 +69,8 @@ impl Output {
             self.restore(commands);
         }
         if later.status.is_some() {
-            (self.status, self.progress) = (later.status, later.progress);
+            (self.status, self.members) = (later.status, later.members);
+            self.progress = later.progress;
         }
         if !later.view.is_empty() {
             self.view = later.view;

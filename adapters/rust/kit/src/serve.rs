@@ -11,7 +11,7 @@ use crate::held::Held;
 use crate::own::OwnValues;
 use crate::printed;
 use crate::{
-    Call, Hello, Node, Output, Pending, Progress, Report, Start, Status, Ticked, is_default,
+    Call, Hello, Node, Output, Pending, Progress, Report, SentStatus, Start, Status, Ticked, is_default,
 };
 
 /// Enough for the calls that arrive together, and for their answers.
@@ -72,7 +72,7 @@ struct Running<N> {
 /// What a node reported last.
 #[derive(Default)]
 struct Reported {
-    status: Option<Status>,
+    status: Option<SentStatus>,
     progress: Vec<Progress>,
     view: String,
 }
@@ -189,6 +189,7 @@ fn run(
         if output.status_after_write.is_none() && hello.has(Report::Status) {
             output.status = Some(node.status()).filter(|status| *status != Status::UNKNOWN);
         }
+        output.members = node.members();
         output.progress = node.progress();
         own.take(node.own());
         if is_verbose {
@@ -201,9 +202,15 @@ fn run(
 impl Reported {
     /// An output without a status is a refusal or a part of a call, and says nothing about progress.
     fn drop_unchanged(&mut self, output: &mut Output) {
-        let status = output.status_after_write.or(output.status);
-        if status.is_some() {
-            output.status = news(&mut self.status, status).and(output.status);
+        let (after_write, members) = (output.status_after_write.take(), output.members.take());
+        if let Some(status) = after_write.or(output.status.take()) {
+            let sent = Some(SentStatus { status, members });
+            if after_write.is_some() {
+                self.status.clone_from(&sent);
+                output.sent_status_after_write = sent;
+            } else {
+                output.sent_status = news(&mut self.status, sent);
+            }
             output.progress = news(&mut self.progress, take(&mut output.progress));
         }
         if !output.view.is_empty() {

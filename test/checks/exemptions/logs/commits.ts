@@ -165,6 +165,9 @@ export const COMMITS = {
       edits: [
         ['switches.ts', "failOn: 'convention'", "failOn: 'act'"],
         ...COMMITS_IN_TICK,
+        // These edits only report the stored configuration, so the status must not contradict them.
+        ['switches.ts', "can.push('reported-configuration');", ''],
+        ['node.ts', "!on.has('required-calls')", 'false'],
         storesMembersAt('node.counted'),
         onStart('if (node.hard.stored) node.outbox.open.storedMembers = node.hard.stored;'),
       ],

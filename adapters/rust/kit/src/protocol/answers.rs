@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::{Access, Entry, MemoryChange, StoredMembers, Write, is_default};
+use super::{Access, Entry, Members, MemoryChange, StoredMembers, Write, is_default};
 
 /// What a node stores, sends and applies after a call.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -24,7 +24,7 @@ pub struct Output {
     pub failed: Vec<Failed>,
     /// Only if the library has gone on as if its writes were durable. This commit index and
     /// `committed` then count once they are.
-    #[serde(default, skip_serializing_if = "is_default")]
+    #[serde(skip)]
     pub status_after_write: Option<Status>,
     /// The library asks for the call [`super::Call::Snapshot`].
     #[serde(default, skip_serializing_if = "is_default")]
@@ -69,8 +69,14 @@ pub struct Output {
     #[serde(default, skip_serializing_if = "is_default")]
     pub violations: Vec<Violation>,
     // The kit fills in the rest.
-    #[serde(default, skip_serializing_if = "is_default")]
+    #[serde(skip)]
     pub status: Option<Status>,
+    #[serde(skip)]
+    pub members: Option<Members>,
+    #[serde(rename = "status", default, skip_serializing_if = "is_default")]
+    pub sent_status: Option<SentStatus>,
+    #[serde(rename = "statusAfterWrite", default, skip_serializing_if = "is_default")]
+    pub sent_status_after_write: Option<SentStatus>,
     #[serde(default, skip_serializing_if = "is_default")]
     pub progress: Vec<Progress>,
     #[serde(default, skip_serializing_if = "is_default")]
@@ -272,6 +278,16 @@ pub struct Status {
     pub vote: i64,
     pub leader: i64,
     pub commit: u64,
+}
+
+/// A status as the protocol has it. An adapter gives the two parts separately, so that a [`Status`]
+/// is cheap to copy.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct SentStatus {
+    #[serde(flatten)]
+    pub status: Status,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub members: Option<Members>,
 }
 
 impl Status {

@@ -195,6 +195,7 @@ pub enum Can {
     SnapshotErrors,
     Shutdown,
     StartErrors,
+    ReportedConfiguration,
 }
 
 /// A call of the library that tests make with `call NAME [N] on NODE`.

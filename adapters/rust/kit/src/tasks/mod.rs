@@ -18,7 +18,7 @@ use std::sync::Arc;
 use tokio::sync::oneshot;
 
 use crate::{
-    Call, Failed, FailedCall, Message, Node, Outcome, Output, Pending, ShutDown, Start, Status,
+    Call, Failed, FailedCall, Members, Message, Node, Outcome, Output, Pending, ShutDown, Start, Status,
 };
 pub use host::Host;
 pub use network::Lost;
@@ -42,6 +42,12 @@ pub trait Library: Sized + Send + Sync + 'static {
     /// [`crate::Report::Status`].
     fn status(&self) -> Status {
         Status::UNKNOWN
+    }
+
+    /// The configuration that the node uses, for [`crate::Can::ReportedConfiguration`]. Asked with
+    /// the status.
+    fn members(&self) -> Option<Members> {
+        None
     }
 
     /// The library's own description of its state.
@@ -138,6 +144,10 @@ impl<L: Library> Node for Tasks<L> {
 
     fn status(&self) -> Status {
         self.status
+    }
+
+    fn members(&self) -> Option<Members> {
+        self.sandbox.look(|| self.library.members())
     }
 
     fn view(&self) -> String {

@@ -58,7 +58,7 @@ final class Raft {
   int commitIndex;
 
   private final int id;
-  private final Config config;
+  final Config config;
   private final List<Integer> peers;
   private final Environment environment;
   private final ScheduledExecutorService executor;

@@ -1,0 +1,53 @@
+import type { Configuration } from '../../../core/index.ts';
+import type { ConfigurationStep } from '../../common/library.ts';
+import { haveSameMembers, isJoint } from '../../common/majority.ts';
+import type { NodeView } from '../../common/node-view.ts';
+import { configurationText } from '../../common/text/describe-requests.ts';
+import { rule } from '../rule.ts';
+
+const STEP_TEXTS: Readonly<Record<ConfigurationStep, string>> = {
+  start: 'after its first start',
+  restart: 'after a restart',
+  truncation: 'after it has truncated its log',
+  'installed-snapshot': 'after it has installed a snapshot',
+  'own-snapshot': 'after it has taken a snapshot',
+  compaction: 'after it has compacted its log',
+};
+
+// `node.configuration` is what the node's reported log and its contract amount to: see sim/protocol/mirror/.
+export const wrongConfiguration = rule({
+  property: 'elected-by-quorum',
+  code: 'wrong-configuration',
+  headline: 'Node uses the wrong configuration',
+  evidence: 'act',
+  says: 'After a start, a truncation or a snapshot, a node uses the latest configuration in its log, or by its contract the latest that it has applied.',
+  source: 'thesis 4.1, 5.1',
+  reports: [],
+  needs: ['adapter', 'reported-configuration'],
+  on: {
+    configurationReported(check, { id, name }, node, { reported, after }) {
+      if (haveSameMembers(reported, node.configuration)) return;
+      const isApplied = check.world.raft.about.membersCountOn === 'apply';
+      const uses = `${name} uses the ${describe(reported)} ${STEP_TEXTS[after]}`;
+      const due = describe(node.configuration);
+      check.fail(id, {
+        headline: `Wrong configuration: ${uses}`,
+        facts: [after],
+        about: { nodes: [id] },
+        message: `${uses}, but must use the ${due}`,
+        expected: `the ${due}, ${sourceOf(node, isApplied)}`,
+        observed: `its status has the ${describe(reported)}`,
+      });
+    },
+  },
+});
+
+function describe(configuration: Configuration): string {
+  return `${isJoint(configuration) ? 'joint ' : ''}configuration ${configurationText(configuration)}`;
+}
+
+function sourceOf({ configurationIndex: index, log }: NodeView, isApplied: boolean): string {
+  if (index === 0) return 'with which it first started';
+  if (index <= log.baseIndex) return 'which is in its snapshot';
+  return `of entry ${index}, the latest ${isApplied ? 'that it has applied' : 'in its log'}`;
+}
