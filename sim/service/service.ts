@@ -37,7 +37,7 @@ import {
   SNAPSHOT_PROBE,
 } from './observation.ts';
 import type { Replica } from './replica.ts';
-import { type Copies, pathTo, relived, type Step } from './step.ts';
+import { type Copies, relived, type Step } from './step.ts';
 import { wrapClocksAndRandomness } from './wrapped-globals.ts';
 
 /** A function that returns a new, empty state machine, of the type that `Host` takes. */
@@ -158,7 +158,7 @@ export class Service implements Copies {
       parent,
       entry,
       seen: brief(first),
-      isDamaged,
+      result: isDamaged ? undefined : resultOf(entry.command, first),
       isSpoiled,
     };
     this.reference = { instance, step };
@@ -202,7 +202,7 @@ export class Service implements Copies {
       appliedCommand(resultOf(command, seen), {
         before: () => before().machine,
         after: () => (unused.pop() ?? after()).machine,
-        earlier: () => [...(earlier ??= resultsUpTo(parent))],
+        earlier: () => (earlier ??= resultsUpTo(parent)).slice(),
       });
     for (const invariant of invariants) {
       const { name } = invariant;
@@ -228,14 +228,11 @@ function resultOf(command: string, { kind, value }: Observation) {
   return Object.freeze({ command, outcome: kind === 'done' ? 'done' : 'mismatch', value } as const);
 }
 
-const results = new WeakMap<Observation, AppliedCommand['earlier'][number]>();
-
 function resultsUpTo(last: Step): AppliedCommand['earlier'] {
-  return pathTo(last)
-    .filter(({ isDamaged }) => isDamaged !== true)
-    .map(({ entry, seen }) =>
-      results.getOrInsertComputed(seen, () => resultOf(entry.command, seen)),
-    );
+  const results = [];
+  for (let step: Step | null = last; step !== null; step = step.parent)
+    if (step.result !== undefined) results.push(step.result);
+  return results.reverse();
 }
 
 /** The first class that has `apply`, so that a subclass with a bug or with its fix is the same service. */

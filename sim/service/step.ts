@@ -1,5 +1,6 @@
 // The states of the user's state machine, each named by the commands that lead to it.
 
+import type { Applied } from '../../core/client/index.ts';
 import type { Entry } from '../../core/index.ts';
 import type { Instance } from './instance.ts';
 import type { Observation } from './observation.ts';
@@ -14,8 +15,8 @@ export interface Step {
   readonly entry: Entry | null;
   /** What the reference showed when it applied the command. A long snapshot is only a hash. */
   readonly seen: Observation;
-  /** Whether the command was a damaged one, which the user's own checks never see. */
-  readonly isDamaged?: boolean;
+  /** The command as the user's own checks see it. Absent at the root, and for a damaged command. */
+  readonly result?: (Applied & { readonly command: string }) | undefined;
   /** Whether a damaged command has changed the state on the way here, which ends those checks. */
   readonly isSpoiled?: boolean;
 }
