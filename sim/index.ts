@@ -208,6 +208,7 @@ export {
 export { culpritLines } from './service/culprit.ts';
 export { findingOfError, findingOfInvariant } from './service/findings.ts';
 export { type LoneCall, LoneNode } from './service/lone-node.ts';
+export { damaged } from './service/damage.ts';
 export { Trial } from './service/trial.ts';
 export { wrapClocksAndRandomness } from './service/wrapped-globals.ts';
 export { SERVICE_PROPERTY } from './common/findings/finding.ts';
@@ -227,7 +228,7 @@ export {
 export { HOST } from './state/host-settings.ts';
 export { ServiceMistake } from './service/mistake.ts';
 export { Service, type StateMachineFactory } from './service/service.ts';
-export { drawRequest, type Workload } from './service/workload.ts';
+export { drawRequest, type Workload, WORKLOAD_HEADLINE } from './service/workload.ts';
 export { LOAD_KEY } from './clients/load.ts';
 export { type Packet, PACKET_KINDS, type PacketKind, isSameRequest } from './common/packet.ts';
 export { withPossibleReasons } from './common/possible-reasons.ts';

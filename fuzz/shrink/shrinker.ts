@@ -168,7 +168,10 @@ export class Shrinker {
     const isDifferent =
       failsAsFile &&
       !reproducer.isSameFailure(reproducer.run(draft, { trace: reproducer.isFailedCheck }));
-    for (const isPlan of isDifferent ? [false] : [true, false]) {
+    // Without `plan`, any refusal by a service would fail a recorded run.
+    const modes =
+      test.plan && this.options.runner?.setup.service !== undefined ? [true] : [true, false];
+    for (const isPlan of isDifferent ? [false] : modes) {
       reproducer.isPlan = isPlan;
       const ending = reproducer.learn(draft);
       if (ending === null) continue;

@@ -28,7 +28,7 @@ export interface DrawKey {
 const SKEW_PARTS = [0, 1, 2, 3, 4, 5, 6, 7];
 const FAVOURED_WEIGHT = 12;
 
-const HEADLINE = 'Error in the workload';
+export const WORKLOAD_HEADLINE = 'Error in the workload';
 /** A `.raft` file cannot hold these, and U+0001 also marks the built-in commands. */
 const UNWRITABLE = /[^\P{Cc}\t\n\r\x7f-\x9f]|\p{Cs}/u;
 
@@ -91,7 +91,13 @@ function drawOnce(
   } catch (error) {
     const { message, details } =
       error instanceof ServiceMistake ? error : thrownMistake(name, call.shown(), error);
-    throw new ServiceMistake(message, { ...details, headline: HEADLINE }, { cause: error });
+    // A recorded run does not call the workload, so a report may have only this message.
+    const at = details.place === undefined ? '' : `, at ${details.place.text}`;
+    throw new ServiceMistake(
+      `${message}${at}`,
+      { ...details, headline: WORKLOAD_HEADLINE },
+      { cause: error },
+    );
   }
 }
 
@@ -111,5 +117,5 @@ function skewed(value: number, seed: string, nth: number): number {
 }
 
 function mistake(message: string, expected: string, observed: string): ServiceMistake {
-  return new ServiceMistake(message, { headline: HEADLINE, expected, observed });
+  return new ServiceMistake(message, { headline: WORKLOAD_HEADLINE, expected, observed });
 }

@@ -164,3 +164,10 @@ test('a session in which no command succeeds fails', async () => {
   );
   expect([status, out]).toEqual([1, expect.stringContaining('no command succeeded')]);
 });
+
+test('a mistake in the workload names its line, and saves no test', async () => {
+  const folder = edited(project(), 'service.mjs', 'answers.filter(isGrant)', 'answers.none.x');
+  const { status, out } = await typed(folder, 'fuzz');
+  expect([status, out]).toEqual([1, expect.stringMatching(/service\.mjs:13:/)]);
+  expect(out).not.toMatch(/warning|\.raft/);
+});

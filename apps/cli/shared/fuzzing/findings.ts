@@ -10,6 +10,7 @@ import {
   bugKeyOfSymptom,
   type StageSuggestion,
   symptomOf,
+  WORKLOAD_HEADLINE,
 } from '../../../../sim/index.ts';
 import { shortFormOf } from '../../../../sim/view/index.ts';
 import { pickTargetOptions } from '../../../command-line/index.ts';
@@ -153,7 +154,7 @@ export class SessionBugs {
   }
 
   private isNew(bug: Bug): boolean {
-    return this.earlier.showing(groupKeyOfBug(bug)) === undefined;
+    return !isOfWorkload(bug) && this.earlier.showing(groupKeyOfBug(bug)) === undefined;
   }
 
   /** Saves the shortest run of each new bug before any shrinking, and allots the shrink budgets. */
@@ -191,6 +192,7 @@ export class SessionBugs {
       indexes: runIndexesOfBug(bug),
       smallest,
     };
+    if (isOfWorkload(bug)) return { ...found, ...NO_SAVED_FILES, known: null };
     const known = this.earlier.showing(groupKeyOfBug(bug))?.result.file;
     if (known !== undefined) return { ...found, ...NO_SAVED_FILES, known };
     const rate = {
@@ -358,6 +360,11 @@ function mergeBugReports(reports: readonly BugReport[]): BugReport {
     indexes,
     firstRun: Math.min(...reports.map(({ firstRun }) => firstRun)),
   };
+}
+
+/** A saved test does not call the workload, so only `replay` repeats such a mistake. */
+function isOfWorkload({ smallest }: Bug): boolean {
+  return smallest.headline === WORKLOAD_HEADLINE;
 }
 
 function savedFilesOf({ plan, shrunk }: BugReport): string[] {
