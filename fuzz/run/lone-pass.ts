@@ -33,6 +33,8 @@ interface LoneFailure {
   readonly error: unknown;
   readonly calls: readonly LoneCall[];
   readonly seed: string;
+  /** Undefined if no machine could be made. */
+  readonly service: Service | undefined;
 }
 
 type Subject = RunOptions & { readonly service: StateMachineFactory; readonly workload: Workload };
@@ -105,7 +107,7 @@ export class LonePass {
       trial = new Trial(node, workload, seed);
       trial.run(steps);
     } catch (error) {
-      this.failure = { error, calls: node?.calls ?? [], seed };
+      this.failure = { error, calls: node?.calls ?? [], seed, service: node?.service };
     }
     this.stepsLeft -= Math.max(1, trial?.steps ?? 0);
     this.answers.push(...(trial?.answers ?? []));

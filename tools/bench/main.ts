@@ -19,6 +19,7 @@ const BENCHMARKS = new Map([
   ['editor', [BUILD, 'tools/bench/editor.ts']],
   ['fleet', [BUILD, 'tools/bench/fleet.ts']],
   ['service', [BUILD, 'tools/bench/service/main.ts']],
+  ['machines', [BUILD, 'tools/bench/machines/main.ts']],
   ['page', [BUILD, 'apps/web/build/main.ts', 'apps/web/check/scale.ts']],
 ]);
 

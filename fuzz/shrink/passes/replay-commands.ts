@@ -2,7 +2,13 @@
 // requests that a node has got to a cluster of one node, and removes as many as it can. If the state
 // machine shows the bug alone, only the result is run on a cluster.
 
-import { bugIdOf, findingOfError, LoneNode, type Service } from '../../../sim/index.ts';
+import {
+  bugIdOf,
+  type Finding,
+  findingOfError,
+  LoneNode,
+  type Service,
+} from '../../../sim/index.ts';
 import { loneCallLines, loneClusterLine, withLines } from '../../scenario/index.ts';
 import {
   type Conversation,
@@ -28,9 +34,18 @@ export function* replayCommands(search: ShrinkSearch): ShrinkPass {
     return (yield { larger: draftOf(search.current, conversation) }) ? conversation : undefined;
   };
   const finding = result.failure?.finding;
-  const alone = finding && (yield* reduced(whole, service, judgeAlone(service, bugIdOf(finding))));
+  const alone = finding && (yield* reducedAlone(whole, service, finding));
   if (alone === undefined || (yield* onCluster(alone)) === undefined)
     yield* reduced(whole, service, onCluster);
+}
+
+/** The least conversation with which a lone node shows the same bug. Undefined if there is none. */
+export function reducedAlone(
+  whole: Conversation,
+  service: Service,
+  finding: Finding,
+): ShrinkPass<Conversation | undefined> {
+  return reduced(whole, service, judgeAlone(service, bugIdOf(finding)));
 }
 
 function judgeAlone(service: Service, bug: string): Judge {
