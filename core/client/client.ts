@@ -21,8 +21,9 @@ export interface Operation {
   readonly isPinned?: boolean;
 }
 
-/** Why a request certainly had no effect. `cas-mismatch`: its condition did not hold. */
-export type ErrorReason = Exclude<Refusal['reason'], 'session-expired'> | 'cas-mismatch';
+/** Why a request certainly had no effect. `cas-mismatch`: its condition did not hold. `timed-out`: it was never sent. */
+export type ErrorReason =
+  Exclude<Refusal['reason'], 'session-expired'> | 'cas-mismatch' | 'timed-out';
 
 type TemporaryReason = (typeof TEMPORARY_REASONS)[number];
 

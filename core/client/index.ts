@@ -8,6 +8,7 @@ export {
   type Ended,
   type ErrorReason,
   isRejected,
+  TIMED_OUT,
   type Operation,
   type Outbox,
   type Outcome,

@@ -7,9 +7,9 @@ import {
   Client,
   type Ended,
   type Operation,
+  type Outcome,
   type Outbox,
   type Patience,
-  TIMED_OUT,
 } from './client.ts';
 import type { Answer, Ask, Request, SessionAsk } from './protocol.ts';
 
@@ -23,6 +23,14 @@ export interface SessionOutbox {
 const NO_SESSION = -1;
 /** What `Client` sees in place of a `SessionAsk`. Like a read, that can be repeated freely. */
 const OPEN: Ask = { kind: 'read', query: '', manner: 'index' };
+
+/** Two ways to time out before the first attempt. */
+const QUEUED: Outcome = {
+  status: 'error',
+  reason: 'timed-out',
+  value: 'it was never sent, because its time ran out while it waited for its turn',
+};
+const WITHOUT_SESSION: Outcome = { status: 'error', reason: 'timed-out', value: '' };
 
 type Queued = Client['queue'][number];
 
@@ -83,12 +91,16 @@ export class SessionClient {
     if (this.passOn(own, out)) this.advance(now, nodes, patience, out);
   }
 
-  /** Otherwise, the queue would grow for ever while the cluster is down or too slow. */
-  private endOverdue(now: number, { timeout }: Patience, out: SessionOutbox): void {
-    const count = this.queue.findIndex(({ submittedAt }) => now - submittedAt < timeout);
+  /**
+   * Otherwise, the queue would grow for ever while the cluster is down or too slow. A request that has
+   * hardly any time left stays unsent too, because it would only end as unknown.
+   */
+  private endOverdue(now: number, { timeout, retry }: Patience, out: SessionOutbox): void {
+    const latest = timeout - Math.min(retry, timeout / 10);
+    const count = this.queue.findIndex(({ submittedAt }) => now - submittedAt < latest);
     for (const { sequence, ...queued } of this.queue.splice(0, count < 0 ? Infinity : count)) {
       const request = { client: this.session, sequence };
-      const end = { endedAt: now, answeredBy: NOBODY, outcome: TIMED_OUT, refusal: null };
+      const end = { endedAt: now, answeredBy: NOBODY, outcome: QUEUED, refusal: null };
       out.ended.push({ request, ...queued, ...end });
     }
   }
@@ -116,7 +128,12 @@ export class SessionClient {
     }
     if ('reason' in outcome && outcome.reason === 'session-expired') this.confirmedAt = null;
     else if (outcome.status === 'ok' && needsSession(operation)) this.confirmedAt = endedAt;
-    out.ended.push({ ...last, operation: this.queue.shift()?.operation ?? operation });
+    const isUnsent = operation.ask === OPEN && outcome.status === 'unknown';
+    out.ended.push({
+      ...last,
+      operation: this.queue.shift()?.operation ?? operation,
+      outcome: isUnsent ? WITHOUT_SESSION : outcome,
+    });
     return true;
   }
 

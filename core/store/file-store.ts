@@ -58,8 +58,9 @@ class TwoFiles implements FileStore {
     files.makeFolder(paths.logFolder);
     files.makeFolder(paths.markFolder);
     yield (done) => files.syncFolder(settings.folder, done);
-    if (found.torn.length > 0) yield* this.keepTorn(found);
+    // The copy comes first, so that each start on a full disk does not leave another torn write.
     yield* this.put(`${paths.log}.new`, found.sound);
+    if (found.torn.length > 0) yield* this.keepTorn(found);
     yield* this.replace(paths.log, paths.logFolder);
     this.mark = markOf(found.sound);
     yield* this.put(`${paths.mark}.new`, markLineOf([this.mark]));

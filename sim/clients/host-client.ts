@@ -11,6 +11,7 @@ import {
   type Request,
   SessionClient,
   type SessionOutbox,
+  TIMED_OUT,
 } from '../../core/client/index.ts';
 import type { NodeId, RequestId } from '../../core/index.ts';
 import type { SentRequest } from '../common/packet.ts';
@@ -132,7 +133,9 @@ export class HostClient extends Client {
     }
     const last = ended.at(0);
     if (last === undefined) return false;
-    const named = { ...last, request, operation };
+    // A test has one `timed-out`, whether or not the request has left.
+    const isTimedOut = last.outcome.status === 'error' && last.outcome.reason === 'timed-out';
+    const named = { ...last, request, operation, outcome: isTimedOut ? TIMED_OUT : last.outcome };
     this.outstanding = null;
     this.ended.push(named);
     out.ended.push(named);

@@ -80,10 +80,7 @@ export class Connection {
 
   /** Ends it because the other side has been silent for too long. */
   giveUp(): void {
-    const { place } = this;
-    if (this.isOpen || this.socket?.connecting === true)
-      this.end('down', `${place} does not respond`);
-    else this.end('mistake', `${place} does not answer TLS, so it hangs or is older. ${UPGRADE}`);
+    this.end('down', `${this.place} does not respond`);
   }
 
   private watch(socket: TLSSocket, id: NodeId): void {
@@ -116,9 +113,14 @@ export class Connection {
       return this.end('mistake', `${this.place} is another server; correct its address`);
     if (greeting !== greetingOf(id)) {
       const says = `${this.place} says "${greeting.slice(0, 40)}" instead of "${greetingOf(id)}"`;
-      return this.end('mistake', `${says}; check its address and its release`);
+      return this.end(
+        'mistake',
+        `${says}. ${greeting.endsWith(` n${id}`) ? UPGRADE : 'Check its address'}`,
+      );
     }
     clearTimeout(this.deadline);
+    // Node takes a new handle for each address of a name, and does not repeat `unref`.
+    socket.unref();
     this.isOpen = true;
     this.lines?.release();
   }

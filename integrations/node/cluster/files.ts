@@ -1,36 +1,54 @@
 // Node's files for core/store. Only their owner can read them.
 
 import {
+  appendFileSync,
   chmodSync,
   closeSync,
   existsSync,
   fdatasync,
+  fstatSync,
   fsync,
   fsyncSync,
   mkdirSync,
   openSync,
   readFileSync,
+  readSync,
   rename,
   rmSync,
   writeSync,
 } from 'node:fs';
-import { dirname } from 'node:path';
+import { dirname, join } from 'node:path';
 import type { Done, Files } from '../../../core/store/index.ts';
 
 export const PRIVATE_FILE = 0o600;
 const PRIVATE_FOLDER = 0o700;
+const PIECE_BYTES = 2 ** 30;
 
 /** Only syncs and renames wait for the disk. The rest takes less time than a trip to Node's threads. */
 export class NodeFiles implements Files {
   /** A file stays open from a write to its sync, because Linux may forget the error of a closed one. */
   private readonly unsynced = new Map<string, number>();
 
+  /** Throws if the files are no longer this process's. It runs before each change. */
+  checkOwnership: () => void = () => undefined;
+
+  /** In pieces, because Node reads at most 2 GiB at once. */
   read(path: string): Uint8Array | null {
+    let file: number;
     try {
-      return readFileSync(path);
+      file = openSync(path, 'r');
     } catch (error) {
       if (codeOf(error) === 'ENOENT') return null;
       throw error;
+    }
+    try {
+      const bytes = new Uint8Array(fstatSync(file).size);
+      let at = 0;
+      for (let count = 1; count > 0 && at < bytes.length; at += count)
+        count = readSync(file, bytes, at, Math.min(PIECE_BYTES, bytes.length - at), at);
+      return bytes.subarray(0, at);
+    } finally {
+      closeSync(file);
     }
   }
 
@@ -40,17 +58,24 @@ export class NodeFiles implements Files {
   }
 
   create(path: string): void {
+    this.checkOwnership();
     rmSync(path, { force: true });
     this.unsynced.set(path, openSync(path, 'wx', PRIVATE_FILE));
   }
 
   write(path: string, offset: number, bytes: Uint8Array): void {
+    this.checkOwnership();
     const file = this.open(path);
     for (let at = 0; at < bytes.length;)
-      at += writeSync(file, bytes, at, bytes.length - at, offset + at);
+      at += writeSync(file, bytes, at, Math.min(PIECE_BYTES, bytes.length - at), offset + at);
   }
 
   rename(from: string, to: string, done: Done): void {
+    try {
+      this.checkOwnership();
+    } catch (error) {
+      return done(error);
+    }
     rename(from, to, done);
   }
 
@@ -60,6 +85,11 @@ export class NodeFiles implements Files {
 
   syncFolder(path: string, done: Done): void {
     this.finish(path, 'r', fsync, done);
+  }
+
+  /** Deletes the files that were created, and never synced. */
+  dropDrafts(): void {
+    for (const path of this.unsynced.keys()) rmSync(path, { force: true });
   }
 
   close(): void {
@@ -100,16 +130,31 @@ export function makeDurableFolder(folder: string): void {
   if (!existsSync(parent)) makeDurableFolder(parent);
   mkdirSync(folder, { recursive: true, mode: PRIVATE_FOLDER });
   try {
-    const file = openSync(parent, 'r');
-    try {
-      fsyncSync(file);
-    } finally {
-      closeSync(file);
-    }
+    syncFolder(parent);
   } catch (error) {
     // Such a parent belongs to someone else, who has also made the folder.
     if (!['EACCES', 'EROFS', 'EINVAL'].includes(codeOf(error))) throw error;
   }
+}
+
+export function syncFolder(folder: string): void {
+  const file = openSync(folder, 'r');
+  try {
+    fsyncSync(file);
+  } finally {
+    closeSync(file);
+  }
+}
+
+/** Only these names, because the folder may be one with other files of the user's. */
+const IGNORED = ['/cluster.key*', '/n[0-9]*/', '/n[0-9]*.port*', '/synced/'];
+
+/** A cluster's folder often lies in a repository, and `git add .` must publish neither the key nor a log. */
+export function keepOutOfGit(folder: string): void {
+  const path = join(folder, '.gitignore');
+  const lines = existsSync(path) ? readFileSync(path, 'utf8').split(/\r?\n/) : [];
+  const missing = IGNORED.filter((line) => !lines.includes(line));
+  if (missing.length > 0) appendFileSync(path, `\n${missing.join('\n')}\n`, { mode: PRIVATE_FILE });
 }
 
 export function codeOf(error: unknown): string {

@@ -1,17 +1,9 @@
 // The cluster's key. Whoever has it can read, write and change the members, and nobody else can connect.
 
 import { randomBytes, randomUUID } from 'node:crypto';
-import {
-  appendFileSync,
-  existsSync,
-  linkSync,
-  readFileSync,
-  rmSync,
-  statSync,
-  writeFileSync,
-} from 'node:fs';
+import { existsSync, linkSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { PRIVATE_FILE } from './files.ts';
+import { keepOutOfGit, PRIVATE_FILE } from './files.ts';
 
 const KEY_BYTES = 32;
 
@@ -33,7 +25,9 @@ export function readKey(folder: string): Buffer {
     );
   }
   if (process.platform !== 'win32' && (stats.mode & 0o077) !== 0)
-    throw new Error(`other users have access to ${path}. Type \`chmod 600 ${path}\``);
+    throw new Error(
+      `other users have access to ${path}. Type \`chmod 600 ${path}\`. If it is a mounted secret, read it yourself, and pass it as the setting \`key\``,
+    );
   const key = readFileSync(path);
   if (key.length === KEY_BYTES) return key;
   throw new Error(
@@ -45,8 +39,7 @@ export function readKey(folder: string): Buffer {
 export function provideKey(folder: string): void {
   const path = pathIn(folder);
   if (existsSync(path)) return;
-  // The folder often lies in a repository, and `git add .` must not publish the key.
-  appendFileSync(join(folder, '.gitignore'), '\n/cluster.key*\n', { mode: PRIVATE_FILE });
+  keepOutOfGit(folder);
   const draft = `${path}.${randomUUID()}`;
   writeFileSync(draft, randomBytes(KEY_BYTES), { mode: PRIVATE_FILE, flush: true });
   try {

@@ -45,23 +45,24 @@ export class Listener {
     this.server.on('tlsClientError', (error, socket) => this.refuse(codeOf(error), socket));
   }
 
-  /** Returns the port. Errors: rejects if the address is in use, or not this machine's. */
-  async listen(address: Address): Promise<number> {
+  /** Returns the bound address. Errors: rejects if the address is in use, or not this machine's. */
+  async listen(address: Address): Promise<Address> {
     const { server } = this;
-    await once(server.listen({ ...address, backlog: HANDSHAKES_MAX }), 'listening').catch(
-      (cause: unknown) => {
-        const advice =
-          codeOf(cause) === 'EADDRINUSE'
-            ? 'Stop the process that has this port, or choose another'
-            : 'Correct the address, or set `listen` to one of this machine';
-        const problem = `cannot listen on ${addressText(address)} (${codeOf(cause)})`;
-        throw new Error(`${problem}. ${advice}`, { cause });
-      },
-    );
+    // The workers of `node:cluster` would otherwise share one port.
+    const options = { ...address, backlog: HANDSHAKES_MAX, exclusive: true };
+    await once(server.listen(options), 'listening').catch((cause: unknown) => {
+      const advice =
+        codeOf(cause) === 'EADDRINUSE'
+          ? 'Stop the process that has this port, or choose another'
+          : 'Correct the address, or set `listen` to one of this machine';
+      const problem = `cannot listen on ${addressText(address)} (${codeOf(cause)})`;
+      throw new Error(`${problem}. ${advice}`, { cause });
+    });
     server.on('error', (error) =>
       this.settings.warn('accept', `cannot accept a connection (${codeOf(error)})`),
     );
-    return (server.address() as AddressInfo).port;
+    const { address: host, port } = server.address() as AddressInfo;
+    return { host, port };
   }
 
   async close(): Promise<void> {

@@ -14,8 +14,14 @@ const ATTEMPTS = 5;
 /** The path of a socket can have only about 100 bytes, with its name. */
 const FOLDER_BYTES_MAX = 75;
 
-/** Takes an absolute path, and returns the function that unlocks it. Errors: rejects if it is locked. */
-export async function lockFolder(folder: string): Promise<() => void> {
+export interface Lock {
+  /** False once the folder or the lock has been deleted, moved or replaced. */
+  isHeld(): boolean;
+  unlock(): void;
+}
+
+/** Takes an absolute path. Errors: rejects if it is locked. */
+export async function lockFolder(folder: string): Promise<Lock> {
   const isLong = Buffer.byteLength(folder) > FOLDER_BYTES_MAX;
   const shortcut = isLong ? `/tmp/whitewater-${randomBytes(8).toString('hex')}` : folder;
   if (isLong) symlinkSync(folder, shortcut);
@@ -23,14 +29,16 @@ export async function lockFolder(folder: string): Promise<() => void> {
     for (let attempt = 0; attempt < ATTEMPTS; attempt += 1) {
       const name = `lock-${randomBytes(8).toString('hex')}`;
       const server = createServer((socket) => socket.destroy()).unref();
-      await once(server.listen(join(shortcut, name)), 'listening');
+      // In a worker of `node:cluster`, the primary would otherwise own the socket, and close it at a reload.
+      await once(server.listen({ path: join(shortcut, name), exclusive: true }), 'listening');
       const unlock = (): void => {
         rmSync(join(folder, name), { force: true });
         server.close();
       };
       // Each process listens before it looks for others, so two cannot miss each other. If both
       // withdraw, the random pause decides.
-      if (await isAlone(shortcut, name)) return unlock;
+      const path = join(folder, name);
+      if (await isAlone(shortcut, name)) return { isHeld: () => existsSync(path), unlock };
       unlock();
       await sleep(randomInt(50));
     }

@@ -4,7 +4,6 @@ import type { ErrorReason } from '../../../core/client/index.ts';
 type Reason =
   | Exclude<ErrorReason, 'cas-mismatch'>
   | 'mismatch'
-  | 'timed-out'
   | 'session-expired'
   | 'no-connection'
   | 'closed';

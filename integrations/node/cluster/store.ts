@@ -10,7 +10,7 @@ import {
   type StoreSettings,
 } from '../../../core/store/index.ts';
 import { checkFolder, checkId } from './directory.ts';
-import { makeDurableFolder, NodeFiles } from './files.ts';
+import { codeOf, keepOutOfGit, makeDurableFolder, NodeFiles } from './files.ts';
 import { lockFolder } from './lock.ts';
 
 /** A store for a `Host`, which has locked its files. */
@@ -35,17 +35,31 @@ export async function openFileStore(given: StoreSettings): Promise<OpenFileStore
   if (!existsSync(logFolder)) inspect(files, settings);
   makeDurableFolder(settings.folder);
   files.makeFolder(logFolder);
-  const unlock = await lockFolder(logFolder);
+  const lock = await lockFolder(logFolder);
+  files.checkOwnership = () => {
+    if (lock.isHeld()) return;
+    throw new Error(
+      `${logFolder} or its lock was deleted, moved or replaced while n${settings.id} ran, so it stops without another write. Stop a node before you touch its folder`,
+    );
+  };
   const release = (): void => {
     files.close();
-    unlock();
+    lock.unlock();
   };
   const opened = await new Promise<{ store: FileStore } | { error: unknown }>((done) =>
     openStore(files, settings, done),
   );
-  if ('store' in opened) return closable(opened.store, release);
+  if ('store' in opened) {
+    keepOutOfGit(settings.folder);
+    return closable(opened.store, release);
+  }
+  files.dropDrafts();
   release();
-  throw opened.error;
+  if (!['ENOSPC', 'EDQUOT'].includes(codeOf(opened.error))) throw opened.error;
+  throw new Error(
+    `the disk of ${logFolder} is full, and a start needs room for a second copy of state.log. The data is unchanged. Free some space, and start n${settings.id} again`,
+    { cause: opened.error },
+  );
 }
 
 function closable(store: FileStore, release: () => void): OpenFileStore {
