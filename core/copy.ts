@@ -41,6 +41,7 @@ export function copyNode(node: Node): Node {
     loans: node.loans,
     fetchers: node.fetchers,
     awaitedReport: node.awaitedReport,
+    termNote: node.termNote,
   };
 }
 

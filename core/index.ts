@@ -149,7 +149,13 @@ export {
 export { compactionLimit } from './rejoining.ts';
 export { reportUnreachable } from './replication.ts';
 export { type SessionCheck, SessionTable } from './sessions.ts';
-export { dataChecksumOf, isIntact, type PartialSnapshot, type Snapshot } from './snapshot.ts';
+export {
+  dataChecksumOf,
+  isIntact,
+  type PartialSnapshot,
+  sealed as sealedSnapshot,
+  type Snapshot,
+} from './snapshot.ts';
 export { compactLog, recordSnapshot, takeSnapshot, takeSnapshotAt } from './snapshot-taking.ts';
 export { transferLeadership, type TransferOutcome } from './transfer.ts';
 export {

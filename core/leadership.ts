@@ -39,7 +39,9 @@ export type ProposalOutcome =
 
 /** Announces a new leader by a no-op, or by heartbeats if the option `noOp` is off. */
 export function openTerm(node: Node, leader: Leader, out: Output): void {
-  if (node.options.noOp) appendOwn(node, leader, NO_OP, out);
+  const { termNote: command } = node;
+  if (node.options.noOp)
+    appendOwn(node, leader, command === undefined ? NO_OP : { ...NO_OP, command }, out);
   else broadcastHeartbeat(node, leader, out);
 }
 

@@ -59,7 +59,7 @@ const NODE_ID_MAX = 65_535;
 type Reader<Value = unknown> = (value: unknown) => Value | undefined;
 type Body<Kind extends MessageKind> = Omit<
   Extract<Message, { readonly kind: Kind }>,
-  'kind' | 'from' | 'to' | 'id'
+  'kind' | keyof typeof ENVELOPE
 >;
 type Shape<Fields> = { readonly [Field in keyof Fields]-?: Reader<Fields[Field]> };
 
@@ -99,9 +99,9 @@ function recordOf<Fields>(shape: Shape<Fields>): Reader<Fields> {
   };
 }
 
-/** Whether a field is missing that releases before 1.1 do not send. */
+/** Whether an optional field is missing. Snapshots of releases before 1.1 have no `headerChecksum`. */
 function isLeftOut(given: Readonly<Record<string, unknown>>, field: string): boolean {
-  return field === 'headerChecksum' && given[field] === undefined;
+  return (field === 'headerChecksum' || field === 'cluster') && given[field] === undefined;
 }
 
 const whole = between(0);
@@ -135,7 +135,7 @@ const entry = recordOf<Entry>({
 });
 const entries = listOf(entry, isRun);
 
-const ENVELOPE = { from: nodeId, to: nodeId, id: whole } as const;
+const ENVELOPE = { from: nodeId, to: nodeId, id: whole, cluster: text } as const;
 const ASKS = { term: whole, lastLogIndex: whole, lastLogTerm: whole } as const;
 const VOTES = { term: whole, granted: flag } as const;
 const PIECE: Shape<SnapshotPiece> = {

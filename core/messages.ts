@@ -15,6 +15,8 @@ interface Envelope {
    * The server assigns it to a request when it sends it. A response carries the id of its request.
    */
   id: MessageId;
+  /** Which cluster the sender is in, as `Host` writes it. The core ignores it. */
+  readonly cluster?: string;
 }
 
 /**

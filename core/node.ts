@@ -354,6 +354,8 @@ export interface Node {
   fetchers?: readonly Fetcher[] | undefined;
   /** @internal Once the node has committed so much, `unheardTicks` falls by `gain`. */
   awaitedReport?: { readonly commitIndex: LogIndex; readonly gain: number } | undefined;
+  /** @internal The text of the no-op with which this node begins a term, for the servers. */
+  termNote?: string | undefined;
 }
 
 /** A snapshot that a read-only peer is fetching. The source keeps it even if it takes a newer one. */
@@ -469,6 +471,7 @@ export function restoreNode(
     loans: undefined,
     fetchers: undefined,
     awaitedReport: undefined,
+    termNote: undefined,
   };
 }
 

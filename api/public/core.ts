@@ -81,7 +81,9 @@ export {
   type WritePosition,
 } from '../../core/index.ts';
 export {
+  backupOfRecords,
   FIRST_RECORD,
+  firstRecordFrom,
   Host,
   type HostSettings,
   type HostStatus,

@@ -1,6 +1,6 @@
 // The user's state machine, and what the host replicates beside it: the client sessions (thesis
-// section 6.3), and every id that has been a member. A snapshot has those two as JSON in its first
-// line, and then the text of the state machine.
+// section 6.3), the cluster's id, and every id that has been a member. A snapshot has those as JSON in
+// its first line, and then the text of the state machine.
 
 import type { Applied } from '../client/index.ts';
 import {
@@ -15,7 +15,7 @@ import {
   type Snapshot,
   type Term,
 } from '../index.ts';
-import { noteIn, textOf, valueIn } from './notes.ts';
+import { noteIn, valueIn } from './notes.ts';
 import { CHANGE, LOST, REFUSED } from './session-rows.ts';
 import { Sessions, type StoredSessions, TAKEN } from './sessions.ts';
 import type { CompleteSettings, Position, StateMachine } from './settings.ts';
@@ -29,12 +29,19 @@ export function digestOf(command: string): number {
   return dataChecksumOf(command) >>> 0;
 }
 
+/** The most characters of a command in a warning. */
+const SHOWN_MAX = 200;
+
 const DONE: Applied = { outcome: 'done', value: '' };
 
 export class Applier {
   /** The last entry that the state contains. */
   position: Position = { index: 0, term: 0 };
   sessions: Sessions;
+  /** Null until an entry or a snapshot has named it. */
+  cluster: string | null = null;
+  /** The state with which the machine begins. Undefined if it is durable, or begins with a snapshot. */
+  readonly initial: string | undefined;
   private readonly isDurable: boolean;
   /** What is committed but not applied, in order, each with the tick in which it arrived. */
   private queue: { readonly item: Entry | Snapshot; readonly since: number }[] = [];
@@ -42,16 +49,24 @@ export class Applier {
   private readonly machine: StateMachine;
   private readonly responsesSizeMax: number;
   private readonly usedIds: Set<NodeId>;
+  private readonly onWarning: (text: string) => void;
 
   /**
-   * Errors: throws if the state machine is asynchronous, or is durable and does not fit the log. It
-   * is then unchanged.
+   * `initial` is the machine's state at the node's first start, if the store has it.
+   * Errors: throws if the state machine is asynchronous, cannot return to that state, or is durable and
+   * does not fit the log.
    */
-  constructor(settings: CompleteSettings, founders: readonly NodeId[], state: DurableState) {
+  constructor(
+    settings: CompleteSettings,
+    founders: readonly NodeId[],
+    state: DurableState,
+    initial?: string,
+  ) {
     const { machine, responsesSizeMax } = settings;
     const { applied } = machine;
     const { snapshot, entries } = state;
     this.machine = machine;
+    this.onWarning = settings.onWarning;
     this.responsesSizeMax = responsesSizeMax;
     this.sessions = new Sessions(responsesSizeMax);
     this.usedIds = new Set(founders);
@@ -61,6 +76,7 @@ export class Applier {
     const kept = applied?.index ?? 0;
     if (snapshot !== null && kept < snapshot.index) this.install(snapshot);
     else if (snapshot !== null) this.readHeader(snapshot);
+    else if (!this.isDurable) this.initial = this.returnTo(initial);
     // A durable state machine has these entries already. The log shows which requests they were, so
     // none is applied again, but their results are gone.
     for (const entry of entries) {
@@ -99,22 +115,28 @@ export class Applier {
   }
 
   apply(entry: Entry): Result {
-    return this.advance(entry, () =>
-      checked(settled('apply', this.machine.apply(entry)), entry.index),
-    );
+    return this.advance(entry, () => {
+      try {
+        return checked(settled('apply', this.machine.apply(entry)), entry.index);
+      } catch (error) {
+        this.onWarning(poisonText(entry));
+        throw error;
+      }
+    });
   }
 
   install(snapshot: Snapshot): void {
-    const data = this.readHeader(snapshot);
-    const machine: { restore(data: string, position: Position): unknown } = this.machine;
-    settled('restore', machine.restore(data, this.position));
+    this.restore(this.readHeader(snapshot));
   }
 
   snapshot(): string {
-    const data: unknown = settled('snapshot', this.machine.snapshot());
-    if (typeof data !== 'string') throw new TypeError('machine.snapshot must return a string');
-    const header = { ...this.sessions.stored(), usedIds: [...this.usedIds] };
-    return `${textOf(header, this.sessions.isUpgraded)}\n${data}`;
+    const { cluster, sessions, usedIds } = this;
+    const header = {
+      ...sessions.stored(),
+      usedIds: [...usedIds],
+      ...(cluster !== null && { cluster }),
+    };
+    return `${JSON.stringify(header)}\n${this.machineText()}`;
   }
 
   /** The result of a request. Undefined if it has not been applied, or has no session. */
@@ -132,12 +154,40 @@ export class Applier {
     return this.usedIds.has(id);
   }
 
+  private restore(data: string): void {
+    const machine: { restore(data: string, position: Position): unknown } = this.machine;
+    settled('restore', machine.restore(data, this.position));
+  }
+
+  private machineText(): string {
+    const data: unknown = settled('snapshot', this.machine.snapshot());
+    if (typeof data === 'string') return data;
+    throw new TypeError('machine.snapshot must return a string');
+  }
+
+  /** The whole log is applied again after each start, so a machine that has kept its state would apply it twice. */
+  private returnTo(initial: string | undefined): string {
+    const now = this.machineText();
+    if (initial === undefined || now === initial) return now;
+    try {
+      this.restore(initial);
+    } catch (cause) {
+      throw new Error(
+        "the state machine is not in the state of this node's first start, and machine.restore fails on that state. Give the node a new machine whose restore reads its earlier snapshots. If the machine stores its state itself, it needs `applied`",
+        { cause },
+      );
+    }
+    return initial;
+  }
+
   private advance(entry: Entry, execute: () => Result): Result {
     const { index, term, kind, configuration, request } = entry;
     this.position = { index, term };
     if (configuration !== null) for (const id of membersOf(configuration)) this.usedIds.add(id);
     const { rules, session, sessionsMax, refused = '', ...note } = noteIn(entry);
+    this.cluster ??= note.cluster ?? null;
     if (rules !== undefined) this.sessions.adopt(rules);
+    if (note.endsSessions === true) this.sessions.endAll();
     if (session !== undefined)
       return { outcome: 'done', value: `${this.sessions.open(index, session)}` };
     if (sessionsMax !== undefined)
@@ -162,9 +212,15 @@ export class Applier {
   private readHeader({ index, term, data, configuration }: Snapshot): string {
     const end = data.indexOf('\n');
     try {
-      const { usedIds = membersOf(configuration), ...sessions } = valueIn(
-        end < 0 ? data : data.slice(0, end),
-      ) as StoredSessions & { usedIds?: NodeId[] };
+      const {
+        usedIds = membersOf(configuration),
+        cluster,
+        ...sessions
+      } = valueIn(end < 0 ? data : data.slice(0, end)) as StoredSessions & {
+        usedIds?: NodeId[];
+        cluster?: string;
+      };
+      this.cluster ??= cluster ?? null;
       this.sessions = new Sessions(this.responsesSizeMax, sessions);
       for (const id of usedIds) this.usedIds.add(id);
     } catch (cause) {
@@ -174,6 +230,12 @@ export class Applier {
     this.position = { index, term };
     return data.slice(end + 1);
   }
+}
+
+function poisonText({ index, command }: Entry): string {
+  const shown =
+    JSON.stringify(command.slice(0, SHOWN_MAX)) + (command.length > SHOWN_MAX ? '…' : '');
+  return `stops, because machine.apply fails on entry ${index}, the command ${shown}. That entry is committed, so every node stops at it, also after a restart. Make apply return a mismatch for such a command, and start the nodes again`;
 }
 
 function responseOf(result: Result): string {

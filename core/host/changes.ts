@@ -20,7 +20,6 @@ import { type Contacts, patienceOf } from './contacts.ts';
 import { proposeNote } from './notes.ts';
 import { CHANGE } from './session-rows.ts';
 import type { CompleteSettings, Position } from './settings.ts';
-import type { Upgrade } from './upgrade.ts';
 import { NOT_YET, refused, rejected } from './waiting.ts';
 
 /** What a change waits for: its entry, the entry that records its refusal, or news of peers. */
@@ -38,20 +37,12 @@ export class Changes {
   private readonly applier: Applier;
   private readonly contacts: Contacts;
   private readonly settings: CompleteSettings;
-  private readonly upgrade: Upgrade;
 
-  constructor(
-    node: Node,
-    applier: Applier,
-    contacts: Contacts,
-    settings: CompleteSettings,
-    upgrade: Upgrade,
-  ) {
+  constructor(node: Node, applier: Applier, contacts: Contacts, settings: CompleteSettings) {
     this.node = node;
     this.applier = applier;
     this.contacts = contacts;
     this.settings = settings;
-    this.upgrade = upgrade;
   }
 
   /** `waited`: for how many ticks the request has been undecided. */
@@ -117,19 +108,14 @@ export class Changes {
     out: Output,
   ): string | typeof UNDECIDED | undefined {
     const { configuration, options } = this.node;
-    const { isDone: isUpgraded } = this.upgrade;
     const danger = this.dangerOf(members);
-    if (danger === undefined && !isUpgraded) return undefined;
-    const added = [...members.voters, ...members.learners].filter(
-      (id) => !isMember(configuration, id),
-    );
-    const releases = added.map((id) => this.contacts.probes.ask(id, out));
-    if (isUpgraded && releases.includes('older'))
-      return `n${added[releases.indexOf('older')]} runs a release before 2.0, and this cluster has been upgraded: upgrade that node first`;
+    if (danger === undefined) return undefined;
+    const added = members.voters.filter((id) => !isMember(configuration, id));
+    const unheard = added.filter((id) => this.contacts.isSilent(id));
+    for (const id of unheard) this.contacts.probes.ask(id, out);
     // The leader may not have heard from a healthy node yet, because one of the two is new.
     const timeout = patienceOf(options);
-    if (releases.includes(undefined) && waited < timeout) return UNDECIDED;
-    return danger !== undefined && leader.ticks < timeout ? UNDECIDED : danger;
+    return leader.ticks < timeout || (unheard.length > 0 && waited < timeout) ? UNDECIDED : danger;
   }
 
   /** Why the cluster would stop with these members. etcd's strict reconfiguration check. */

@@ -29,9 +29,12 @@ import {
 import { Applier } from './applier.ts';
 import { checkedAsk } from './asks.ts';
 import { Contacts } from './contacts.ts';
+import { Gate } from './gate.ts';
+import { Identity } from './identity.ts';
 import { Jobs } from './jobs.ts';
 import { Messenger, type Respond } from './messenger.ts';
-import { ownerOf, stateIn } from './records.ts';
+import type { Note } from './notes.ts';
+import { factsIn, ownerOf, stateIn } from './records.ts';
 import { Requests } from './requests.ts';
 import {
   type CompleteSettings,
@@ -58,6 +61,10 @@ export interface HostStatus {
   /** The newest configuration in the log. It is committed once `commitIndex` reaches its index. */
   readonly configuration: Configuration;
   readonly configurationIndex: LogIndex;
+  /** The cluster's id. Null until the node has applied the first leader's first entry. */
+  readonly cluster: string | null;
+  /** On a leader: the members that have lost entries which they had acknowledged. Replace them. */
+  readonly lost: readonly NodeId[];
 }
 
 /**
@@ -76,6 +83,8 @@ export class Host {
   private readonly requests: Requests;
   private readonly contacts: Contacts;
   private readonly snapshots: SnapshotPolicy;
+  private readonly identity: Identity;
+  private readonly gate: Gate;
   private readonly jobs: Jobs;
   private isStopped = false;
 
@@ -90,12 +99,20 @@ export class Host {
     const owner = ownerOf(id, founders);
     const records = store.read();
     const state = stateIn(records, owner);
-    this.applier = new Applier(this.settings, membersOf(founders), state);
+    const facts = factsIn(records);
+    this.applier = new Applier(this.settings, membersOf(founders), state, facts.initial);
     const { index: applied, term: appliedTerm } = this.applier.position;
     this.node = restoreNode(id, options, founders, { ...state, applied, appliedTerm });
     this.writer = new Writer(this.node, this.settings, owner, records.at(-1)?.checksum);
     this.jobs = new Jobs(this.settings.onError);
     this.contacts = new Contacts(this.node);
+    const { initial } = this.applier;
+    this.writer.facts = { ...facts, ...(initial !== undefined && { initial }) };
+    this.identity = new Identity(id, founders, facts);
+    this.learnIdentity();
+    this.gate = new Gate(this.node, this.identity, this.contacts, (text) =>
+      this.jobs.add(() => this.settings.onWarning(text)),
+    );
     const parts = [this.node, this.applier, this.contacts, this.settings] as const;
     this.snapshots = new SnapshotPolicy(...parts);
     this.requests = new Requests(...parts, (error) =>
@@ -105,6 +122,7 @@ export class Host {
       if (response) this.receive(response, () => undefined);
       else if (error === 'unreachable') this.call((node) => reportUnreachable(node, peer));
     });
+    this.node.termNote = termNoteOf(this.settings);
   }
 
   get status(): HostStatus {
@@ -120,6 +138,8 @@ export class Host {
       lastApplied: this.applier.position.index,
       configuration: node.configuration,
       configurationIndex: node.configurationIndex,
+      cluster: this.identity.cluster,
+      lost: this.gate.lost,
     };
   }
 
@@ -145,15 +165,15 @@ export class Host {
 
   /**
    * Handles a message from another node. If it is a request, `respond` is called at most once, with
-   * the response for the sender's `onResponse`. A message for another id is dropped.
+   * the response for the sender's `onResponse`. A message for another id, or of another cluster, is dropped.
    */
   receive(message: Message, respond: Respond): void {
     if (message.to !== this.node.id) return;
     this.call((node, out) => {
-      this.contacts.hear(message.from);
       const admitted = this.messenger.admit(message, respond);
-      if (this.contacts.probes.take(admitted, out)) this.requests.reconsider(out);
-      else step(node, admitted, out);
+      const way = this.gate.pass(admitted, out);
+      if (way === 'core') step(node, admitted, out);
+      else if (way === 'probe') this.requests.reconsider(out);
     });
   }
 
@@ -170,18 +190,17 @@ export class Host {
         'a request id needs a whole number as client, and one from 0 as sequence',
       );
     const checked = checkedAsk(ask);
-    const replyLater: Reply = (answer) => this.jobs.add(() => reply(answer));
-    this.jobs.add(() => {
-      let isTaken = false as boolean;
-      try {
-        this.run((_, out) => {
-          this.requests.serve(id, checked, replyLater, out);
-          isTaken = true;
-        });
-      } finally {
-        if (!isTaken) replyLater(null);
-      }
-    });
+    this.take(reply, (replyLater, out) => this.requests.serve(id, checked, replyLater, out));
+  }
+
+  /**
+   * Answers like a linearizable read, on any node. The value is a backup for `firstRecordFrom`, with every
+   * command that was acknowledged before this call.
+   */
+  backUp(reply: Reply): void {
+    this.take(reply, (replyLater, out) =>
+      this.requests.reads.serve({ query: null, manner: 'index' }, replyLater, out),
+    );
   }
 
   /** Makes this node a follower if it leads. It may win the next election. */
@@ -193,6 +212,28 @@ export class Host {
   stop(): void {
     this.isStopped = true;
     this.jobs.add(() => this.expire(0));
+  }
+
+  private take(reply: Reply, serve: (reply: Reply, out: Output) => void): void {
+    const replyLater: Reply = (answer) => this.jobs.add(() => reply(answer));
+    this.jobs.add(() => {
+      let isTaken = false as boolean;
+      try {
+        this.run((_, out) => {
+          serve(replyLater, out);
+          isTaken = true;
+        });
+      } finally {
+        if (!isTaken) replyLater(null);
+      }
+    });
+  }
+
+  private learnIdentity(): void {
+    const { applier, identity, writer } = this;
+    if (identity.cluster !== null || applier.cluster === null) return;
+    identity.learn(applier.cluster);
+    writer.facts = { ...writer.facts, cluster: applier.cluster };
   }
 
   private expire(ticks: number): void {
@@ -222,10 +263,11 @@ export class Host {
   private takeOutput(): void {
     const { out, writer, messenger, applier } = this;
     if (out.isEmpty) return;
+    const { stamp } = this.identity;
     if (out.write.needed) writer.add(out.write, out.position);
-    for (const message of out.messages) messenger.route(message)();
+    for (const message of out.messages) messenger.route(message, stamp)();
     for (const message of out.messagesAfterWrite) {
-      const send = messenger.route(message);
+      const send = messenger.route(message, stamp);
       if (!writer.hold(message, send)) send();
     }
     if (out.install !== null) applier.add(out.install);
@@ -250,6 +292,7 @@ export class Host {
         this.snapshots.applied(item);
       }
     }
+    this.learnIdentity();
     requests.reads.answerDue();
   }
 
@@ -276,6 +319,13 @@ export class Host {
     for (const send of batch.voteRequests.values()) send();
     acknowledgeWrite(this.node, batch.position, this.out);
   }
+}
+
+/** What a leader tells all nodes in its first entry. */
+function termNoteOf(settings: CompleteSettings): string {
+  const cluster = drawBelow(settings, Number.MAX_SAFE_INTEGER).toString(36);
+  const note: Note = { cluster, rules: { chosenMax: settings.chosenSessionsMax } };
+  return JSON.stringify(note);
 }
 
 function checkEntry({ id, log }: Node, entry: Entry): void {

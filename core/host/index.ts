@@ -2,11 +2,12 @@
 // it has no I/O, clock or randomness of its own. See docs/internals/embedding.md.
 //
 // host.ts passes each input to the core, and hands the output to four parts: writer.ts stores,
-// messenger.ts sends, applier.ts applies, and requests.ts answers clients, with reads.ts,
-// changes.ts and upgrade.ts. snapshot-policy.ts keeps the log short. settings.ts and records.ts check what a node
-// starts with.
+// messenger.ts sends, applier.ts applies, and requests.ts answers clients, with reads.ts and
+// changes.ts. gate.ts keeps out other clusters, and snapshot-policy.ts keeps the log short.
+// settings.ts and records.ts check what a node starts with, and backup.ts lets a cluster begin again.
 
 export { checkedAsk } from './asks.ts';
+export { backupOfRecords, firstRecordFrom } from './backup.ts';
 export { Host, type HostStatus } from './host.ts';
 export { FIRST_RECORD, type StoredRecord } from './records.ts';
 export { type HostSettings, isNodeId, type StateMachine, type Store } from './settings.ts';

@@ -37,11 +37,11 @@ export class Messenger {
   }
 
   /** Finds the way for a message of the core, which stays open however long a write takes. */
-  route(message: Message): Outgoing {
-    if (!isResponse(message)) return () => this.request(message);
+  route(message: Message, cluster: string): Outgoing {
+    if (!isResponse(message)) return () => this.request({ ...message, cluster });
     const request = this.received.get(message.id);
     this.received.delete(message.id);
-    return () => request?.respond(message);
+    return () => request?.respond({ ...message, cluster });
   }
 
   tick(): void {

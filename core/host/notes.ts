@@ -10,19 +10,16 @@ import {
   type RequestId,
 } from '../index.ts';
 
-/**
- * Begins a note or a snapshot that a host of 1.2 would misread. It is no JSON, so that host stops,
- * and its error quotes these words.
- */
-const NEEDS_UPGRADE = 'needs 2.0 ';
+/** Release 2.0 began some notes and snapshots with these words. */
+const PREFIX_OF_2_0 = 'needs 2.0 ';
 
 export type OpenSession = readonly [client: number, sequence: number];
 
-/** Ends the rules of 1.2, or changes a limit afterwards. */
+/** Sets a limit, and in an old log also ends the rules of 1.2. */
 export interface Rules {
   readonly chosenMax: number;
-  /** The sessions of 1.2 that stay open, oldest first. Nodes may differ in those that they have. */
-  readonly open: readonly OpenSession[];
+  /** The sessions of 1.2 that stay open, oldest first. A leader's first entry cannot tell yet. */
+  readonly open?: readonly OpenSession[];
 }
 
 /** Issues a session. */
@@ -34,7 +31,11 @@ export interface SessionNote {
 }
 
 export interface Note {
+  /** The id that the leader has drawn. Only the first one in the log counts. */
+  readonly cluster?: string;
   readonly rules?: Rules;
+  /** Follows the entries of a backup. */
+  readonly endsSessions?: true;
   readonly session?: SessionNote;
   /** Issues a session as 1.2 does. */
   readonly sessionsMax?: number;
@@ -44,13 +45,8 @@ export interface Note {
   readonly digest?: number;
 }
 
-export function textOf(value: object, needsUpgrade: boolean): string {
-  return (needsUpgrade ? NEEDS_UPGRADE : '') + JSON.stringify(value);
-}
-
-/** The inverse of `textOf`. */
 export function valueIn(text: string): unknown {
-  return JSON.parse(text.startsWith(NEEDS_UPGRADE) ? text.slice(NEEDS_UPGRADE.length) : text);
+  return JSON.parse(text.startsWith(PREFIX_OF_2_0) ? text.slice(PREFIX_OF_2_0.length) : text);
 }
 
 export function proposeNote(
@@ -59,7 +55,7 @@ export function proposeNote(
   note: Note,
   out: Output,
 ): ProposalOutcome {
-  return appendNote(node, request, textOf(note, note.rules !== undefined), out);
+  return appendNote(node, request, JSON.stringify(note), out);
 }
 
 export function noteIn({ kind, command }: Pick<Entry, 'kind' | 'command'>): Note {

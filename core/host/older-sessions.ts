@@ -1,9 +1,9 @@
-// The sessions that release 1.2 issues, and its rules for them. Until every member has been
-// upgraded, a host must follow those rules exactly.
+// The sessions that release 1.2 issues, and its rules for them. An old log must be applied by
+// those rules, up to the entry with which a later leader ends them.
 //
 // They have a fault: sessions expire by the size of their responses, and a restarted durable node
-// has lost those. So it can keep a session that has expired on the others. A leader therefore takes
-// a request only in a session that is certainly open on all nodes.
+// has lost those. So it can keep a session that has expired on the others. That entry therefore
+// keeps only the sessions that are certainly open on all nodes.
 
 import type { LogIndex } from '../index.ts';
 import type { OpenSession } from './notes.ts';
@@ -34,13 +34,9 @@ export class OlderSessions {
     return client > OLDER_BASE && client <= this.newest;
   }
 
-  isOpenOnAll(client: number): boolean {
-    return this.certain.has(client);
-  }
-
-  /** The most recently used of those sessions, oldest first. */
+  /** The most recently used sessions that are certainly open on all nodes, oldest first. */
   openOnAll(): OpenSession[] {
-    const rows = this.rows.all().filter(([client]) => this.isOpenOnAll(client));
+    const rows = this.rows.all().filter(([client]) => this.certain.has(client));
     return rows.slice(-LISTED_MAX).map(([client, sequence]) => [client, sequence]);
   }
 

@@ -1,20 +1,20 @@
-// Asks another node whether it runs, and which release of `Host` it is. The question is a
-// read-request, so it passes every bus. A host before 2.0 takes it for one, and answers it too.
+// Asks another node whether it runs, and where its log ends. The question is a read-request, so it passes every bus.
 
-import type { Message, Node, NodeId, Output, RequestId } from '../index.ts';
+import type { LogIndex, Message, Node, NodeId, Output, RequestId } from '../index.ts';
 
-/** The readers of real read-requests have numbers from 0. */
-const PROBE: RequestId = { client: -2, sequence: 0 };
-/** Sent as the index of a refused read, where an older host has 0. */
-const RELEASE = 2;
+/** The readers of real read-requests have numbers from 0. A probe's sequence is an index that the peer must have. */
+const PROBER = -2;
 
-/** `older`: a host before 2.0. */
-type Release = 'current' | 'older';
+/** A member whose log ends at `lastIndex`, although it had acknowledged `acknowledged`, which is committed. */
+export interface Loss {
+  readonly peer: NodeId;
+  readonly acknowledged: LogIndex;
+  readonly lastIndex: LogIndex;
+}
 
 export class Probes {
   private readonly node: Node;
   private readonly sentAt = new Map<NodeId, number>();
-  private readonly answers = new Map<NodeId, { release: Release; at: number }>();
   private ticks = 0;
 
   constructor(node: Node) {
@@ -25,33 +25,50 @@ export class Probes {
     this.ticks += 1;
   }
 
-  /**
-   * A peer's recent answer. Without one, sends it a probe. An old answer does not count, because a
-   * node can stop, or restart with another release.
-   */
-  ask(peer: NodeId, out: Output): Release | undefined {
+  /** Sends at most one probe in each heartbeat's time. */
+  ask(peer: NodeId, out: Output, acknowledged: LogIndex = 0): void {
     const { id, options } = this.node;
-    const answer = this.answers.get(peer);
-    if (answer !== undefined && this.ticks - answer.at < options.electionTimeoutTicksMin)
-      return answer.release;
-    if (this.ticks - (this.sentAt.get(peer) ?? -Infinity) >= options.heartbeatTicks) {
-      this.sentAt.set(peer, this.ticks);
-      out.messages.push({ kind: 'read-request', from: id, to: peer, id: 0, request: PROBE });
-    }
-    return undefined;
+    if (this.ticks - (this.sentAt.get(peer) ?? -Infinity) < options.heartbeatTicks) return;
+    this.sentAt.set(peer, this.ticks);
+    const request = { client: PROBER, sequence: acknowledged };
+    out.messages.push({ kind: 'read-request', from: id, to: peer, id: 0, request });
   }
 
-  /** Handles a probe or its answer. Returns false for any other message. */
-  take(message: Message, out: Output): boolean {
-    if (!('request' in message) || message.request.client !== PROBE.client) return false;
-    const { from, to, id, request } = message;
-    if (message.kind === 'read-request') {
-      const answer = { request, ok: false, readIndex: RELEASE };
-      out.messages.push({ kind: 'read-response', from: to, to: from, id, ...answer });
-    } else {
-      const release = !message.ok && message.readIndex >= RELEASE ? 'current' : 'older';
-      this.answers.set(from, { release, at: this.ticks });
-    }
+  /**
+   * Probes a follower whose rejection says that it lacks what it has acknowledged. The rejection alone proves
+   * nothing, because it may be older than the acknowledgement. The answer to the probe is newer.
+   */
+  checkRejection(message: Message, out: Output): void {
+    const { role, commitIndex, currentTerm } = this.node;
+    if (message.kind !== 'append-response' || message.success || role.kind !== 'leader') return;
+    // A later leader may remove an entry that is not committed.
+    const kept = Math.min(role.matchIndex[message.from] ?? 0, commitIndex);
+    if (message.term === currentTerm && message.hintIndex < kept) this.ask(message.from, out, kept);
+  }
+
+  /** Answers a request as a probe. That also shows a node of another cluster whom it has reached. */
+  answer({ from, to, id }: Message, out: Output, request: RequestId = NO_CLAIM): void {
+    const { lastIndex: readIndex } = this.node.log;
+    out.messages.push({
+      kind: 'read-response',
+      from: to,
+      to: from,
+      id,
+      request,
+      ok: false,
+      readIndex,
+    });
+  }
+
+  /** Handles a probe or its answer, and returns the loss that an answer shows. False for any other message. */
+  take(message: Message, out: Output): Loss | boolean {
+    if (!('request' in message) || message.request.client !== PROBER) return false;
+    const { from: peer, request } = message;
+    if (message.kind === 'read-request') this.answer(message, out, request);
+    else if (message.readIndex < request.sequence)
+      return { peer, acknowledged: request.sequence, lastIndex: message.readIndex };
     return true;
   }
 }
+
+const NO_CLAIM: RequestId = { client: PROBER, sequence: 0 };

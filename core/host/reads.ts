@@ -1,6 +1,6 @@
 // The reads of clients, which need no entry. Source: thesis section 6.4.
 
-import type { Answer, Ask } from '../client/index.ts';
+import type { Answer, ReadManner } from '../client/index.ts';
 import {
   type LogIndex,
   type Node,
@@ -11,14 +11,16 @@ import {
   staleTicks,
 } from '../index.ts';
 import type { Applier } from './applier.ts';
+import { backupText } from './backup.ts';
 import { LeaseClock } from './lease-clock.ts';
 import { type CompleteSettings, drawBelow } from './settings.ts';
-import { settled } from './synchronous.ts';
+import { settled, typeOf } from './synchronous.ts';
 import { failureOf, type OnError, rejected, type Reply, Waiting } from './waiting.ts';
 
 /** The `index` is infinite until the core grants the read. */
 interface Read {
-  readonly query: string;
+  /** Null for a backup. */
+  readonly query: string | null;
   readonly sequence: number;
   /** The leader that was asked to grant it. */
   readonly leader: NodeId;
@@ -52,7 +54,11 @@ export class Reads {
     return this.waiting.size;
   }
 
-  serve({ query, manner }: Ask & { kind: 'read' }, reply: Reply, out: Output): void {
+  serve(
+    { query, manner }: Pick<Read, 'query'> & { manner: ReadManner },
+    reply: Reply,
+    out: Output,
+  ): void {
     const { node } = this;
     if (manner === 'stale')
       return reply(this.read(query, staleTicks(node) + this.applier.lagTicks));
@@ -101,13 +107,21 @@ export class Reads {
     return { ok: false, reason: 'not-leader', leader: this.node.leaderId };
   }
 
-  private read(query: string, age: number): Answer {
+  private read(query: string | null, age: number): Answer {
     try {
-      const value = settled('read', this.settings.machine.read(query));
+      const value: unknown =
+        query === null ? this.backup() : settled('read', this.settings.machine.read(query));
+      if (typeof value !== 'string')
+        throw new TypeError(`it has returned ${typeOf(value)} instead of a string`);
       return { ok: true, kind: 'read', value, index: this.applier.position.index, staleTicks: age };
     } catch (error) {
       this.onError(error);
-      return rejected(failureOf('read', error));
+      return rejected(failureOf(query === null ? 'snapshot' : 'read', error));
     }
+  }
+
+  private backup(): string {
+    const { applier } = this;
+    return backupText({ snapshot: { ...applier.position, data: applier.snapshot() }, entries: [] });
   }
 }

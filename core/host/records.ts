@@ -13,6 +13,16 @@ import {
   type Term,
 } from '../index.ts';
 
+/** What a node must remember beside its log. */
+export interface Facts {
+  /** The cluster's id, once the node has learned it. */
+  readonly cluster?: string;
+  /** The checksum of the backup with which this founder began. */
+  readonly backup?: string;
+  /** The state of a machine that is not durable at its first start, until there is a snapshot. */
+  readonly initial?: string;
+}
+
 /** A `checkpoint` is the whole state of a node, and an `append` is a change of it. */
 export type StoredRecord = (
   | { readonly kind: 'checkpoint'; readonly state: DurableState }
@@ -25,6 +35,8 @@ export type StoredRecord = (
       readonly entries: readonly Entry[];
     }
 ) & {
+  /** In each checkpoint since 3.0, and wherever they have changed. */
+  readonly facts?: Facts;
   /** The node and its founders. `FIRST_RECORD` and records from before 1.1 have neither field. */
   readonly owner?: string;
   /** Covers this record, and those before it back to the checkpoint. */
@@ -86,8 +98,12 @@ function withSortedKeys(value: unknown): unknown {
   return sorted;
 }
 
-/** The state after the records. Errors: throws if the node must not start with them. */
-export function stateIn(records: readonly StoredRecord[], owner: string): DurableState {
+export function factsIn(records: readonly StoredRecord[]): Facts {
+  return records.findLast(({ facts }) => facts !== undefined)?.facts ?? {};
+}
+
+/** The state after the records. Errors: throws if they are damaged, or are not those of `owner`. */
+export function stateIn(records: readonly StoredRecord[], owner?: string): DurableState {
   if (records.length === 0) {
     throw new Error(
       `the store is empty. If this node has never run, put FIRST_RECORD into its store. Otherwise, ${REPLACE}`,
@@ -101,9 +117,9 @@ export function stateIn(records: readonly StoredRecord[], owner: string): Durabl
     throw new Error(`the store is damaged: ${problem}. To recover, ${REPLACE}`, { cause });
   }
   const stored = records.at(-1)?.owner ?? owner;
-  if (stored === owner) return state;
+  if (owner === undefined || stored === owner) return state;
   throw new Error(
-    `the store belongs to ${stored}, but this is ${owner}. Start each store with the id and the founders of its first start`,
+    `the store belongs to ${stored}, but this is ${owner}. Start each store with the id and the founders of its first start. To grow a cluster, keep its founders, and add nodes by a membership change`,
   );
 }
 

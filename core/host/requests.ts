@@ -15,13 +15,13 @@ import {
 } from '../index.ts';
 import { type Applier, digestOf, type Result } from './applier.ts';
 import { changed, Changes, type ChangeWait, UNDECIDED } from './changes.ts';
-import { type Contacts, patienceOf } from './contacts.ts';
+import type { Contacts } from './contacts.ts';
 import { proposeNote } from './notes.ts';
+import { OLDER_BASE } from './older-sessions.ts';
 import { Reads } from './reads.ts';
 import { SPAN } from './sessions.ts';
 import { type CompleteSettings, drawBelow, type Position } from './settings.ts';
-import { settled } from './synchronous.ts';
-import { Upgrade } from './upgrade.ts';
+import { settled, typeOf } from './synchronous.ts';
 import {
   failureOf,
   NOT_YET,
@@ -49,8 +49,8 @@ export class Requests {
   private readonly applier: Applier;
   private readonly settings: CompleteSettings;
   private readonly onError: OnError;
-  private readonly upgrade: Upgrade;
   private readonly changes: Changes;
+  private endedRulesIn = 0;
   /** Those that wait for an entry. */
   private readonly logged = new Waiting<Wait & { readonly request: RequestId }>();
   private readonly undecided = new Waiting<{
@@ -70,8 +70,7 @@ export class Requests {
     this.settings = settings;
     this.onError = onError;
     this.reads = new Reads(node, applier, settings, onError);
-    this.upgrade = new Upgrade(node, applier, contacts, settings);
-    this.changes = new Changes(node, applier, contacts, settings, this.upgrade);
+    this.changes = new Changes(node, applier, contacts, settings);
   }
 
   serve(request: RequestId, ask: Ask | SessionAsk, reply: Reply, out: Output): void {
@@ -87,6 +86,7 @@ export class Requests {
 
   /** Looks again at the requests that the leader could not decide. */
   reconsider(out: Output): void {
+    if (!this.applier.sessions.isUpgraded) this.endOlderRules(out);
     for (const waiter of this.undecided) {
       const { wait, reply } = waiter;
       const begun = this.begin(wait.request, wait.ask, this.undecided.ageOf(waiter), out);
@@ -126,6 +126,17 @@ export class Requests {
   /** Gives up on the requests that are at least `ticks` old. */
   expire(ticks: number): void {
     for (const part of [this.logged, this.undecided, this.reads]) part.expire(ticks);
+  }
+
+  /** Once a leader has applied an old log, it knows which sessions of 1.2 can stay. */
+  private endOlderRules(out: Output): void {
+    const { node, applier } = this;
+    if (this.endedRulesIn === node.currentTerm || !applier.hasReached(node.currentTerm)) return;
+    const rules = {
+      chosenMax: this.settings.chosenSessionsMax,
+      open: applier.sessions.older.openOnAll(),
+    };
+    if (proposeNote(node, NO_REQUEST, { rules }, out).ok) this.endedRulesIn = node.currentTerm;
   }
 
   private decide(wait: Wait, entry: Entry, result: Result): Answer | undefined {
@@ -177,28 +188,22 @@ export class Requests {
   ): Answer | Wait | Undecided {
     const { role, leaderId, log, commitIndex } = this.node;
     if (role.kind !== 'leader') return { ok: false, reason: 'not-leader', leader: leaderId };
-    const doubt = this.upgrade.admit(role, request, out);
-    if (doubt !== undefined) return doubt;
+    // Under the rules of 1.2, the members could disagree on whether this session is open.
+    const mayBeOlder = request.client > OLDER_BASE && request.client <= OLDER_BASE + log.lastIndex;
+    if (mayBeOlder && !this.applier.sessions.isUpgraded) return NOT_YET;
     if (ask.kind === 'change') return this.changes.begin(role, request, ask, waited, out);
     if (log.lastIndex - commitIndex >= this.settings.requestsMax)
       return refused('too many uncommitted entries');
-    if (ask.kind === 'session') return this.beginSession(role, ask, waited, out);
+    if (ask.kind === 'session') return this.beginSession(role, ask, out);
     const refusal = this.refusalOf(ask.command);
     if (refusal !== undefined) return this.refuse(request, ask.command, refusal, out);
     if (this.isBacklogFull(ask.command)) return refused('too much uncommitted data');
     return waitFor(propose(this.node, ask.command, request, out), ask.command);
   }
 
-  private beginSession(
-    leader: Leader,
-    { previous }: SessionAsk,
-    waited: number,
-    out: Output,
-  ): Answer | Wait | Undecided {
-    const { node, upgrade } = this;
+  private beginSession(leader: Leader, { previous }: SessionAsk, out: Output): Answer | Wait {
+    const { node } = this;
     const { sessions } = this.applier;
-    const isSoon = upgrade.advance(leader, out) === 'soon';
-    if (isSoon && waited < patienceOf(node.options)) return UNDECIDED;
     // If this leader is out of date, the next command ends as unknown, which is safe.
     if (previous !== undefined && sessions.isGood(previous))
       return this.answerOf({ outcome: 'done', value: `${previous}` });
@@ -229,8 +234,11 @@ export class Requests {
       return { outcome: 'refused', value: `${problem}: send the data in parts` };
     }
     try {
-      const value = settled('rejects', machine.rejects?.(command));
-      return value === undefined ? undefined : { outcome: 'mismatch', value };
+      const value: unknown = settled('rejects', machine.rejects?.(command));
+      // As in `return isTaken && 'taken'`.
+      if (value === undefined || value === null || value === false) return undefined;
+      if (typeof value === 'string') return { outcome: 'mismatch', value };
+      throw new TypeError(`it has returned ${typeOf(value)} instead of a string`);
     } catch (error) {
       this.onError(error);
       return { outcome: 'refused', value: failureOf('rejects', error).slice(0, REASON_SIZE_MAX) };

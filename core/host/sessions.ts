@@ -26,7 +26,7 @@ const LENT = ISSUED + SPAN;
 export interface StoredSessions {
   readonly sessions: readonly Row[];
   readonly issued?: { readonly newest: number; readonly sessions: readonly Row[] };
-  /** Missing until the cluster is upgraded. */
+  /** Missing under the rules of 1.2. */
   readonly chosenMax?: number;
 }
 
@@ -53,15 +53,23 @@ export class Sessions {
   }
 
   adopt({ chosenMax, open }: Rules): void {
-    if (!this.isUpgraded) this.older.keepOnly(open);
+    if (!this.isUpgraded && open === undefined && this.older.newest > OLDER_BASE) return;
+    if (!this.isUpgraded) this.older.keepOnly(open ?? []);
     this.isUpgraded = true;
     this.chosenMax = chosenMax;
     this.forgetOldest();
   }
 
+  /** No client of the cluster that a backup is from may go on in the new one. */
+  endAll(): void {
+    this.issued.endWhile(() => this.issued.size > 0);
+    for (const client of this.chosen.endWhile(() => this.chosen.size > 0))
+      this.forgotten.add(client);
+  }
+
   /**
-   * Issues the session of the entry at `index`, and ends the oldest ones beyond `capacity`. Before
-   * the upgrade, it only lends a number, which every release takes for one that a client has chosen.
+   * Issues the session of the entry at `index`, and ends the oldest ones beyond `capacity`. Under
+   * the rules of 1.2, a log of 2.0 only lends a number, which counts as one that a client has chosen.
    */
   open(index: LogIndex, { capacity, drawn }: SessionNote): number {
     // Another cluster, or a restored backup, has the same indexes. Within one log, they keep the
@@ -75,8 +83,7 @@ export class Sessions {
 
   /** Whether an idle client should go on with this number, and needs no new one. */
   isGood(client: number): boolean {
-    if (this.isUpgraded) return client < LENT && this.issued.has(client);
-    return client >= LENT && client < LENT + SPAN && this.chosen.has(client);
+    return client < LENT && this.issued.has(client);
   }
 
   /** The response to a request, or `LOST`, or `TAKEN`. Undefined if it is yet to be applied. */

@@ -40,7 +40,7 @@ export interface HostSettings {
   readonly machine: StateMachine;
   readonly store: Store;
   readonly bus: MessageBus;
-  /** Like `Math.random`. Each start needs other numbers, because they name reads and sessions. */
+  /** Like `Math.random`. Each start needs other numbers, because they name reads, sessions and the cluster. */
   readonly random: () => number;
   readonly options?: Partial<Options>;
   /**
@@ -95,6 +95,8 @@ export interface HostSettings {
    * the one that has stopped the host. `status` shows which.
    */
   readonly onError?: (error: unknown) => void;
+  /** Called with what an operator must know, such as a peer of another cluster. The text follows the node's name. */
+  readonly onWarning?: (text: string) => void;
 }
 
 type WithoutDefault = 'clock' | 'snapshotEvery' | 'snapshotKeep';
@@ -149,13 +151,14 @@ export function completeSettings(given: HostSettings): CompleteSettings {
     requestTicks: given.requestTicks ?? 10 * options.electionTimeoutTicksMax,
     onEvent: given.onEvent ?? (() => undefined),
     onError: given.onError ?? (() => undefined),
+    onWarning: given.onWarning ?? (() => undefined),
   };
   const problems = [
     ...unknownNames('setting', given, settings),
     ...unknownNames('option', given.options ?? {}, options),
     ...optionProblems(options),
     ...valueProblems(settings),
-    ...missingFunctions('', settings, ['random', 'onEvent', 'onError']),
+    ...missingFunctions('', settings, ['random', 'onEvent', 'onError', 'onWarning']),
     ...missingFunctions('', settings, settings.clock === undefined ? [] : ['clock']),
     ...missingFunctions('machine.', given.machine, ['apply', 'read', 'snapshot', 'restore']),
     ...missingFunctions('store.', given.store, ['read', 'write']),

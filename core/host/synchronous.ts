@@ -27,3 +27,10 @@ function errorOf(name: Method, problem: string): TypeError {
     `machine.${name} ${problem}, but a state machine must be synchronous: finish the work before the method returns`,
   );
 }
+
+/** Names the type of a value that a method of the state machine must not return. */
+export function typeOf(value: unknown): string {
+  return value === null || value === undefined
+    ? String(value)
+    : `a value of the type ${typeof value}`;
+}

@@ -92,6 +92,6 @@ export function rejected(why: string): Answer {
 }
 
 /** What a client is told if a method of the state machine throws on its request. */
-export function failureOf(method: 'read' | 'rejects', error: unknown): string {
+export function failureOf(method: 'read' | 'rejects' | 'snapshot', error: unknown): string {
   return `machine.${method} has failed: ${error instanceof Error ? error.message : String(error)}`;
 }

@@ -3,7 +3,7 @@
 
 import type { LogIndex, Message, Node, NodeId, Write, WritePosition } from '../index.ts';
 import type { Outgoing } from './messenger.ts';
-import { sealed, type StoredRecord } from './records.ts';
+import { type Facts, sealed, type StoredRecord } from './records.ts';
 import type { CompleteSettings } from './settings.ts';
 
 export interface Batch {
@@ -19,6 +19,9 @@ export interface Batch {
 }
 
 export class Writer {
+  /** The next record has them if they have changed. Replaced, never changed. */
+  facts: Facts = {};
+  private writtenFacts: Facts | undefined;
   private readonly node: Node;
   private readonly settings: CompleteSettings;
   private readonly owner: string;
@@ -102,6 +105,7 @@ export class Writer {
     this.next = null;
     const record = this.recordFor(batch);
     this.lastChecksum = record.checksum;
+    this.writtenFacts = this.facts;
     return { batch, record };
   }
 
@@ -112,7 +116,11 @@ export class Writer {
   }
 
   private recordFor(batch: Batch): StoredRecord {
-    return sealed(recordOf(this.node, batch), this.owner, this.lastChecksum);
+    const record = recordOf(this.node, batch);
+    const { initial, ...lasting } = this.facts;
+    const hasFacts = batch.needsCheckpoint || this.facts !== this.writtenFacts;
+    const facts = initial === undefined || this.node.snapshot !== null ? lasting : this.facts;
+    return sealed(hasFacts ? { ...record, facts } : record, this.owner, this.lastChecksum);
   }
 }
 

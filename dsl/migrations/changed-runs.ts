@@ -75,6 +75,14 @@ const CORRECTIONS: readonly Correction[] = [
         ? 'a transfer now ends when its target stops being a voter'
         : undefined,
   },
+  {
+    release: '3.0.0',
+    edition: '3.0',
+    because: ({ text = '' }) =>
+      /^needs service\b/m.test(text)
+        ? 'a new cluster of `Host` now gives out sessions sooner'
+        : undefined,
+  },
 ];
 
 /** Whether a run may have a line that matches. The generator may draw any. */

@@ -1,6 +1,6 @@
 // The operator's commands.
 
-import { RequestError } from 'whitewater/node';
+import { backUpFolder, RequestError } from 'whitewater/node';
 import { leaderIn, RemoteClient } from './client.js';
 import { readNumber } from './settings.js';
 
@@ -8,11 +8,13 @@ import { readNumber } from './settings.js';
 /** @import { ClusterClient } from 'whitewater/node' */
 
 const USAGE = `usage: node operator.js FOLDER COMMAND
-  status      shows each node's role, log and configuration
-  add ID      adds a node as a learner; start it with \`node server.js ID FOLDER --new\`
-  promote ID  makes a learner a voter, if it has caught up
-  remove ID   removes a member, whose id can never be used again
-  step-down   makes the leader a follower`;
+  status           shows each node's role, log and configuration
+  add ID           adds a node as a learner; start it with \`node server.js ID FOLDER --new\`
+  promote ID       makes a learner a voter, if it has caught up
+  remove ID        removes a member, whose id can never be used again
+  step-down        makes the leader a follower
+  backup FILE      writes a backup of the running cluster
+  salvage ID FILE  writes one from the data of a stopped node, after the quorum is lost`;
 
 const CHANGES = /** @type {const} */ ({
   add: { kind: 'add-learner', done: 'is added', needless: 'is a member already' },
@@ -21,15 +23,22 @@ const CHANGES = /** @type {const} */ ({
 });
 
 const [folder = '', command = '', ...rest] = process.argv.slice(2);
+const file = command === 'backup' || command === 'salvage' ? (rest.pop() ?? fail(USAGE, 2)) : '';
 const id = readNumber(rest.join(' '));
 const isChange = command === 'add' || command === 'promote' || command === 'remove';
-if (isChange ? id === null : !['status', 'step-down'].includes(command) || rest.length > 0)
+const takesId = isChange || command === 'salvage';
+if (takesId ? id === null : !['status', 'step-down', 'backup'].includes(command) || rest.length > 0)
   fail(USAGE, 2);
 const SEE = `see \`node operator.js ${folder} status\``;
 
 await operate().catch((/** @type {Error} */ { message }) => fail(message));
 
 async function operate() {
+  const next = `wrote ${file}; start each founder of a new cluster with \`node server.js ID NEW_FOLDER --backup ${file}\``;
+  if (command === 'salvage' && id !== null) {
+    console.error(`warning: ${(await backUpFolder({ folder, id }, file)).warning}`);
+    return console.log(next);
+  }
   const { cluster } = new RemoteClient(folder);
   const statuses = await cluster.statuses();
   const lines = [...statuses.values()].map(textOf);
@@ -39,6 +48,7 @@ async function operate() {
     fail(['no node responds:', ...lines].join('\n  '));
   if (isChange && id !== null) return change(cluster, CHANGES[command], id);
   if (command === 'status') return console.log(lines.join('\n'));
+  if (command === 'backup') return cluster.backUp(file).then(() => console.log(next));
   const leader = leaderIn(statuses) ?? fail(`no leader responds; ${SEE}`);
   await cluster.stepDown(leader.id);
   console.log(`n${leader.id} no longer leads term ${leader.term}`);
@@ -70,7 +80,8 @@ function textOf(/** @type {HostStatus | string} */ status) {
     .filter((name) => configuration[name].length > 0)
     .map((name) => `${name} {${configuration[name].join(' ')}}`);
   const note = configurationIndex > commitIndex ? ' (not known to be committed)' : '';
-  return `n${id} ${role}, term ${term}, committed ${commitIndex} of ${lastIndex}, ${lists.join(', ')}${note}`;
+  const losses = status.lost.map((lost) => `; n${lost} has lost entries, so replace it`).join('');
+  return `n${id} ${role}, term ${term}, committed ${commitIndex} of ${lastIndex}, ${lists.join(', ')}${note}${losses}`;
 }
 
 /** @returns {never} */

@@ -81,7 +81,8 @@ export class Instance {
         throw error;
       }
     });
-    if (text === undefined || typeof text === 'string') return text;
+    if (typeof text === 'string') return text;
+    if (text === undefined || text === null || text === false) return undefined;
     throw wrongResult('rejects', call(), 'a string or undefined', text);
   }
 

@@ -41,8 +41,8 @@ export class LoneNode {
     this.service = service;
     this.options = options;
     this.copy = this.newCopy();
-    // One entry has the rules for sessions, and one opens the session.
-    if (options.hasSession === true) this.index += 2;
+    // One entry opens the session.
+    if (options.hasSession === true) this.index += 1;
   }
 
   /** The length of the present snapshot, if the calls are checked. */

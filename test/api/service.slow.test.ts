@@ -147,7 +147,7 @@ describe('a correct service', () => {
       }
     }
     const cluster = clusterOf(Spy);
-    cluster.do('keep 2 clients busy for 10');
+    cluster.do('keep 2 clients busy for 40');
     cluster.runRandom(150);
     const scenario = cluster.scenario();
     cluster.expectConverges();
@@ -356,7 +356,7 @@ describe('answers are checked against one copy', () => {
       violates  linearizability (M. Herlihy, J. Wing, 1990), at line 9
       level     user-visible failure
       observed  that copy does not apply or reject that command while the request is in progress
-      why       c2.2 was sent in tick 56, and answered by n0 in tick 60
+      why       c2.2 was sent in tick 54, and answered by n0 in tick 58
                 a leader calls rejects on its own state, which may be stale, so rejects may turn down
                   only what no later state accepts; test all other conditions in apply"
     `);
@@ -448,7 +448,7 @@ describe('bad input', () => {
     ['restore returns a promise', locksWith({ restore: () => Promise.resolve() })],
     ['apply must return { outcome', locksWith({ apply: () => ({ outcome: 'done', value: 1 }) })],
     ['read must return a string', locksWith({ read: () => undefined })],
-    ['rejects must return a string or undefined', locksWith({ rejects: () => false })],
+    ['rejects must return a string or undefined', locksWith({ rejects: () => true })],
     ['they share state', locksWith({ owners })],
     ['need the option `workload`', { workload: undefined }],
     ['workload.command throws: out of order', { workload: { command: fail } }],

@@ -161,7 +161,7 @@ describe('a snapshot transfer', () => {
       ];
       cluster.tick();
     }
-    expect(offsets.filter((offset) => offset !== 100)).toEqual([0, 200, 300, 400, 500]);
+    expect(offsets.filter((offset) => offset !== 100)).toEqual([0, 200, 300, 400, 500, 600]);
     expect(cluster.count('snapshot-installed', 3)).toBe(1);
   });
 
@@ -184,7 +184,7 @@ describe('a snapshot transfer', () => {
     cluster.passes = (message) =>
       !('piece' in message) || Buffer.from(message.piece).toString() === message.piece;
     cluster.send(ADD);
-    expect(cluster.tick(250).count('snapshot-installed', 3)).toBe(1);
+    expect(cluster.tick(450).count('snapshot-installed', 3)).toBe(1);
   });
 
   long.it('brings 30 MB to a new node under load, with the defaults', () => {
@@ -231,7 +231,7 @@ describe('snapshots', () => {
     const cluster = clusterOf('', { snapshotLogSizeMin: 10_000, snapshotKeep: 0 });
     cluster.writeTicks = ({ kind }, id) =>
       kind === 'checkpoint' && id !== cluster.leader ? 90 : 0;
-    load(cluster, 1000);
+    load(cluster, 1300);
     expect(cluster.count('snapshot-taken', cluster.leader)).toBeGreaterThan(4);
     expect(cluster.count('snapshot-installed')).toBe(0);
   });

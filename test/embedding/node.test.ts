@@ -1,9 +1,20 @@
 // Real nodes and clients in this process, on loopback. Most tests have a sole voter, so that no
 // election depends on the speed of the machine.
 
+import { execFileSync } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
-import { chmodSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import {
+  chmodSync,
+  cpSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -11,6 +22,7 @@ import { connect as connectTls } from 'node:tls';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { Host } from '../../core/host/index.ts';
 import {
+  backUpFolder,
   type ClientSettings,
   ClusterClient,
   type NodeSettings,
@@ -132,7 +144,7 @@ it('a wrong key, no key, and an invalid line or request get an error, and the no
     ['{"kind":"timeout-now"}', 'from of timeout-now is missing'],
   ]) {
     const answer = await exchange(node, `${line}\nstep-down\n`, cluster.key);
-    expect(answer).toBe(`whitewater 1 n0\nerror the line is refused: ${problem}\n`);
+    expect(answer).toBe(`whitewater 2 n0\nerror the line is refused: ${problem}\n`);
   }
   await expect(client.command(5 as never)).rejects.toThrow('a command must be a string');
   await expect(client.command('x'.repeat(11))).rejects.toThrow('commandSizeMax is 10');
@@ -184,6 +196,60 @@ it('a request that is under way is not refused because a callback throws', async
   expect(uncaught).toMatchObject([{ message: 'a bug' }]);
 });
 
+it('a backup of a running node, or of its folder, founds a new cluster that old clients refuse', async () => {
+  const [old, files] = [new Cluster(), new Cluster()];
+  const node = await old.start();
+  const client = old.client({ timeoutMs: 3000 });
+  await client.command('a');
+  const [hot, cold] = [join(files.folder, 'hot'), join(files.folder, 'cold')];
+  await client.backUp(hot);
+  await expect(client.backUp(hot)).rejects.toThrow('exists already');
+  await client.command('b');
+  await expect(backUpFolder({ folder: old.folder, id: 0 }, cold)).rejects.toThrow(
+    'another process',
+  );
+  await node.stop();
+  const { warning } = await backUpFolder({ folder: old.folder, id: 0 }, cold);
+  expect(warning).toContain('ends at entry 4 of term 1');
+  await expect(old.start({ backup: hot })).rejects.toThrow('a backup founds only a new cluster');
+  const fresh = new Cluster();
+  const machine = Object.assign(new List(), { restore: () => void JSON.parse('') });
+  await expect(fresh.start({ backup: hot, machine })).rejects.toThrow(`cannot begin with ${hot}`);
+  expect(readdirSync(fresh.folder)).toEqual([]);
+  await fresh.start({ backup: cold });
+  expect(await fresh.client().read()).toBe('a b');
+  for (const name of ['n0', 'synced']) rmSync(join(old.folder, name), { recursive: true });
+  await old.start({ backup: hot });
+  expect(await old.client().read()).toBe('a');
+  await expect(client.read()).rejects.toThrow('this client belongs to');
+});
+
+it('a node whose folder is replaced stops before it writes', async () => {
+  const cluster = new Cluster();
+  const node = await cluster.start();
+  const client = cluster.client();
+  await client.command('a');
+  const folder = join(cluster.folder, 'n0');
+  cpSync(folder, `${folder}.copy`, { recursive: true, filter: (path) => !path.includes('lock-') });
+  rmSync(folder, { recursive: true });
+  renameSync(`${folder}.copy`, folder);
+  const before = readFileSync(join(folder, 'state.log'));
+  client.command('b').catch(() => undefined);
+  const error = (await node.stopped.catch((thrown: unknown) => thrown)) as Error;
+  expect(String(error.cause)).toContain('deleted, moved or replaced');
+  expect(readFileSync(join(folder, 'state.log'))).toEqual(before);
+});
+
+it('Git ignores the key and the data of a folder, and nothing else in it', async () => {
+  const cluster = new Cluster();
+  await (await cluster.start()).stop();
+  writeFileSync(join(cluster.folder, 'node.mjs'), '');
+  const git = (...words: string[]) =>
+    execFileSync('git', words, { cwd: cluster.folder, encoding: 'utf8' });
+  git('init', '-q');
+  expect(git('ls-files', '--others', '--exclude-standard')).toBe('.gitignore\nnode.mjs\n');
+});
+
 it('a client that times out says what it knows of each node', async () => {
   await expect(new Cluster().client({ timeoutMs: 50 }).read()).rejects.toThrow(
     /may or may not take effect \(timed-out\): no leader has answered in 50 ms; n0 has not started in/,
@@ -226,7 +292,7 @@ it('nothing is sent to a node with another id', async () => {
   const cluster = new Cluster();
   const { address } = await cluster.start();
   const statuses = await cluster.client({ addresses: { 1: address } }).statuses();
-  expect(statuses.get(1)).toContain('says "whitewater 1 n0" instead of "whitewater 1 n1"');
+  expect(statuses.get(1)).toContain('says "whitewater 2 n0" instead of "whitewater 2 n1"');
 });
 
 it('a host of your own runs on the store and the bus, and its traffic is encrypted', async () => {
@@ -295,17 +361,14 @@ slow.it(
   async () => {
     const cluster = new Cluster();
     const founders = [0, 1, 2, 3, 4];
-    // A node of 1.2.0 ignores what it cannot read.
-    const older = await cluster.listen((socket) => socket.resume());
-    writeFileSync(join(cluster.folder, 'n4.port'), `${portOf(older)}`);
+    const paused = await cluster.listen((socket) => socket.resume());
+    writeFileSync(join(cluster.folder, 'n4.port'), `${portOf(paused)}`);
     await cluster.start({ id: 0, founders, key: randomBytes(32) });
     await Promise.all([1, 2, 3].map((id) => cluster.start({ id, founders })));
     expect(await cluster.client().command('a')).toBe('1');
     await vi.waitFor(() => {
       expect(cluster.log.join('\n')).toMatch(/n[123] cannot send: n0 at \S+ has another key/);
-      expect(cluster.log.join('\n')).toMatch(
-        /n4 at \S+ does not answer TLS.*stop all nodes, upgrade/,
-      );
+      expect(cluster.log.join('\n')).toMatch(/n4 at \S+ does not respond/);
     }, PATIENT);
   },
 );

@@ -44,7 +44,7 @@ it('an idle client keeps a session that is still open, without an entry', () => 
 it('large responses push the oldest ones out', () => {
   const value = 'x'.repeat(6e6);
   const machine = Object.assign(new List(), { apply: () => ({ outcome: 'done', value }) as const });
-  const cluster = new Hosts({ founders: [0], machine, snapshotEvery: 10 }).tick(30);
+  const cluster = new Hosts({ founders: [0], machine, snapshotEvery: 9 }).tick(30);
   for (let count = 0; count < 4; count++) cluster.client().run(command('a'));
   expect(Math.round(snapshotSize(cluster.tick()) / value.length)).toBe(2);
 });
@@ -87,7 +87,7 @@ it('a client that gets no session gives up on its command, and goes on', () => {
   const cluster = new Hosts().tick(50);
   const client = cluster.client();
   cluster.passes = () => false;
-  expect(client.run(command('a'))).toMatchObject({ status: 'unknown', reason: 'timed-out' });
+  expect(client.run(command('a'))).toMatchObject({ status: 'error', reason: 'timed-out' });
   cluster.passes = () => true;
   expect(client.run(command('b'))).toMatchObject({ status: 'ok', value: '1' });
 });

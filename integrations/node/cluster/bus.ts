@@ -8,6 +8,7 @@ import {
   type MessageBus,
   type MessageId,
   messageText,
+  NOBODY,
   type NodeId,
   type OnResponse,
   readMessage,
@@ -27,7 +28,8 @@ export interface BusSettings extends ClusterSettings {
   readonly log?: ((line: string) => void) | undefined;
 }
 
-type Served = Pick<Host, 'receive' | 'serve' | 'stepDown' | 'status'>;
+type Served = Pick<Host, 'receive' | 'serve' | 'stepDown' | 'status'> &
+  Partial<Pick<Host, 'backUp'>>;
 
 /** Give it to a `Host`, and then call `listen`. Every connection needs the cluster's key. */
 export class TcpBus implements MessageBus {
@@ -65,9 +67,9 @@ export class TcpBus implements MessageBus {
       take: (line, respond) => take(host, line, respond),
       warn: (topic, problem) => this.warn(topic, problem),
     });
-    const port = await this.listener.listen(address);
-    this.directory.announce(id, port);
-    return addressText({ ...address, port });
+    const bound = await this.listener.listen(address);
+    this.directory.announce(id, bound.port);
+    return addressText(bound);
   }
 
   send(from: NodeId, to: NodeId, message: Message, onResponse: OnResponse): MessageId {
@@ -132,8 +134,17 @@ function serve(host: Served, line: string, respond: (line: string) => void): str
   const request = readRequestId(parts[0]);
   if (request === undefined) return 'it has no valid request id';
   const reply = (answer: Answer | null): void => {
-    if (answer !== null) respond(JSON.stringify([request, answer]));
+    if (answer !== null) respond(JSON.stringify([request, answer, host.status.cluster]));
   };
+  // A node that does not know its cluster yet may be the first of another one.
+  if (typeof parts[2] === 'string' && parts[2] !== host.status.cluster) {
+    reply({ ok: false, reason: 'not-leader', leader: NOBODY });
+    return undefined;
+  }
+  if (parts[1] === 'backup' && host.backUp !== undefined) {
+    host.backUp(reply);
+    return undefined;
+  }
   let ask;
   try {
     // What `serve` throws may come from a callback, after the request has entered the log.

@@ -1,6 +1,7 @@
 // A client with promises. `SessionClient` decides which node to ask, and when to repeat a request.
 // This file gives it sockets and the time.
 
+import { setTimeout as sleep } from 'node:timers/promises';
 import {
   type Answer,
   type Ask,
@@ -12,7 +13,8 @@ import {
   type SessionOutbox,
 } from '../../../core/client/index.ts';
 import type { HostStatus } from '../../../core/host/index.ts';
-import { NOBODY, type NodeId, type RequestId } from '../../../core/index.ts';
+import { NO_REQUEST, NOBODY, type NodeId, type RequestId } from '../../../core/index.ts';
+import { checkNewFile, writeBackup } from './backup.ts';
 import { Connection, Connections, type Ending } from './connection.ts';
 import { type ClusterSettings, Directory } from './directory.ts';
 import { RequestError } from './request-error.ts';
@@ -48,6 +50,8 @@ export class ClusterClient {
   private readonly problems = new Map<NodeId, string>();
   /** It runs, and keeps the process alive, only while a request waits. */
   private clock: NodeJS.Timeout | undefined;
+  /** The id of the first cluster that has served this client. */
+  private cluster: string | null = null;
   private hasReached = false;
   private isCheckingKey = false;
   private isClosed = false;
@@ -61,8 +65,7 @@ export class ClusterClient {
     this.directory = new Directory({ folder, addresses, key });
     this.connections = new Connections(this.directory, (node) => ({
       onLine: (line) => {
-        const [request, answer] = JSON.parse(line) as [RequestId, Answer];
-        this.problems.delete(node);
+        const [request, answer] = this.answerIn(node, line);
         this.receive(node, request, answer);
       },
       onEnd: (ending, connection) => this.noteEnd(node, ending, connection),
@@ -90,6 +93,28 @@ export class ClusterClient {
     await this.ask({ kind: 'transfer', target });
   }
 
+  /**
+   * Writes a backup of the running cluster to a new file, for the setting `backup` of `startNode`. It has every
+   * command that was acknowledged before this call.
+   */
+  async backUp(file: string): Promise<void> {
+    checkNewFile(file);
+    const { timeout, pause } = this.patience;
+    const deadline = performance.now() + timeout;
+    while (performance.now() < deadline && !this.isClosed) {
+      this.findNodes();
+      for (const node of this.nodes) {
+        const answer = await this.askForBackup(node);
+        if (answer?.ok === true && answer.kind === 'read') return writeBackup(file, answer.value);
+        if (answer?.ok === false && answer.reason === 'refused' && answer.isFinal === true)
+          throw new RequestError('error', 'refused', answer.why);
+      }
+      await sleep(pause);
+    }
+    const leader = `no node has reached a leader in ${timeout} ms. If the cluster has lost its quorum, use backUpFolder`;
+    throw new RequestError('error', 'timed-out', [leader, ...this.problems.values()].join('; '));
+  }
+
   /** What each node knows, or why it does not respond. */
   async statuses(): Promise<Map<NodeId, HostStatus | string>> {
     const found = await this.askAll();
@@ -98,7 +123,7 @@ export class ClusterClient {
 
   /** Makes a node a follower if it leads. It may win the next election. */
   async stepDown(node: NodeId): Promise<void> {
-    const found = await this.askOnce(node, 'step-down');
+    const found = await this.statusAfter(node, 'step-down');
     if ('problem' in found)
       throw new RequestError(found.wasOpen ? 'unknown' : 'error', 'no-connection', found.problem);
   }
@@ -123,10 +148,22 @@ export class ClusterClient {
     if (outcome instanceof RequestError) throw outcome;
     if (outcome.status === 'ok') return outcome.value;
     const { status, reason, value } = outcome;
-    if (reason !== 'timed-out')
+    if (reason !== 'timed-out' || value !== '')
       throw new RequestError(status, reason === 'cas-mismatch' ? 'mismatch' : reason, value);
     const leader = `no leader has answered in ${this.patience.timeout} ms`;
     throw new RequestError(status, reason, [leader, ...this.problems.values()].join('; '));
+  }
+
+  private answerIn(node: NodeId, line: string): [RequestId, Answer] {
+    const [request, answer, cluster] = JSON.parse(line) as [RequestId, Answer, string | null];
+    if (answer.ok) this.cluster ??= cluster;
+    if (cluster === null || this.cluster === null || cluster === this.cluster) {
+      this.problems.delete(node);
+      return [request, answer];
+    }
+    const problem = `n${node} is in the cluster ${cluster}, and this client belongs to ${this.cluster}. To use that cluster, create a new client`;
+    this.problems.set(node, problem);
+    return [request, { ok: false, reason: 'not-leader', leader: NOBODY }];
   }
 
   private tick(): void {
@@ -164,7 +201,7 @@ export class ClusterClient {
     for (const { to, request, ask } of requests) {
       const connection = this.connections.to(to);
       this.lastSent.set(connection, request);
-      connection.send(JSON.stringify([request, ask]));
+      connection.send(JSON.stringify([request, ask, this.cluster]));
     }
     for (const { request, outcome } of ended) {
       this.waiting.get(request.sequence)?.(outcome);
@@ -204,14 +241,27 @@ export class ClusterClient {
 
   private async askAll(): Promise<(readonly [NodeId, HostStatus | Ending])[]> {
     const ids = this.directory.ids();
-    return Promise.all(ids.map(async (id) => [id, await this.askOnce(id, 'status')] as const));
+    return Promise.all(ids.map(async (id) => [id, await this.statusAfter(id, 'status')] as const));
   }
 
-  private askOnce(node: NodeId, line: string): Promise<HostStatus | Ending> {
+  private async askForBackup(node: NodeId): Promise<Answer | undefined> {
+    const line = JSON.stringify([NO_REQUEST, 'backup', this.cluster]);
+    const found = await this.askOnce(node, line, this.patience.timeout);
+    if (typeof found === 'string') return this.answerIn(node, found)[1];
+    this.problems.set(node, found.problem);
+    return undefined;
+  }
+
+  private async statusAfter(node: NodeId, line: string): Promise<HostStatus | Ending> {
+    const found = await this.askOnce(node, line, STATUS_MS);
+    return typeof found === 'string' ? (JSON.parse(found) as HostStatus) : found;
+  }
+
+  private askOnce(node: NodeId, line: string, timeoutMs: number): Promise<string | Ending> {
     return new Promise((done) => {
       const connection = new Connection(this.directory, node, {
-        onLine: (status) => {
-          done(JSON.parse(status) as HostStatus);
+        onLine: (answer) => {
+          done(answer);
           connection.close();
         },
         onEnd: (ending) => {
@@ -219,7 +269,7 @@ export class ClusterClient {
           done(ending);
         },
       });
-      const deadline = setTimeout(() => connection.giveUp(), STATUS_MS);
+      const deadline = setTimeout(() => connection.giveUp(), timeoutMs);
       connection.send(line);
     });
   }

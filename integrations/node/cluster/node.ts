@@ -1,8 +1,10 @@
 // One real node: a host with a file store, a TCP bus and a timer.
 
+import { promisify } from 'node:util';
 import { Host, type HostSettings, type HostStatus } from '../../../core/host/index.ts';
 import { completeOptions, type CoreEvent } from '../../../core/index.ts';
 import type { StoreSettings } from '../../../core/store/index.ts';
+import { firstRecordIn } from './backup.ts';
 import { type BusSettings, TcpBus } from './bus.ts';
 import { openFileStore } from './store.ts';
 import { LINE_MAX } from './wire.ts';
@@ -15,6 +17,8 @@ export interface NodeSettings
     Omit<BusSettings, 'folder'> {
   /** The milliseconds of a tick, the same on all nodes. An election takes 10 to 20 ticks. Default 50. */
   readonly tickMs?: number;
+  /** The file with which each founder of a new cluster begins, in place of `isNew`. Only for its first start. */
+  readonly backup?: string | undefined;
 }
 
 /** A node that `startNode` has started. */
@@ -40,12 +44,14 @@ const OPTIONS = { inflightMax: 2, batchEntriesMax: 256 };
  */
 export async function startNode(settings: NodeSettings): Promise<RunningNode> {
   const { folder, isNew, addresses, key, listen, log = console.error, ...others } = settings;
-  const { tickMs = 50, ...own } = others;
+  const { tickMs = 50, backup, ...own } = others;
   const { id } = own;
   const options = { ...OPTIONS, ...own.options };
   checkSettings({ ...settings, tickMs, options });
   const bus = new TcpBus({ id, folder, addresses, key, listen, log });
-  const store = await openFileStore({ id, folder, isNew: isNew ?? false });
+  const first =
+    backup === undefined ? undefined : firstRecordIn(backup, { ...own, folder, options });
+  const store = await openFileStore({ id, folder, isNew: first !== undefined || (isNew ?? false) });
   let clock: NodeJS.Timeout | undefined;
   const { promise: ended, resolve: end } = Promise.withResolvers<{ error: unknown } | undefined>();
   const stopped = ended.then(async (failure) => {
@@ -70,6 +76,7 @@ export async function startNode(settings: NodeSettings): Promise<RunningNode> {
     return stopped;
   };
   try {
+    if (first !== undefined) await promisify(store.write.bind(store))(first);
     host = new Host({
       ...own,
       options,
@@ -88,6 +95,10 @@ export async function startNode(settings: NodeSettings): Promise<RunningNode> {
         if (news !== undefined) log(`n${id} ${news}`);
         own.onEvent?.(event);
       },
+      onWarning(text) {
+        log(`n${id} ${text}`);
+        own.onWarning?.(text);
+      },
       onError(error) {
         if (host.status.role === 'stopped') end({ error });
         else if (own.onError === undefined) log(`n${id} goes on after an error: ${String(error)}`);
@@ -97,6 +108,7 @@ export async function startNode(settings: NodeSettings): Promise<RunningNode> {
     const address = await bus.listen({
       receive: guarded(host.receive.bind(host)),
       serve: guarded(host.serve.bind(host)),
+      backUp: guarded(host.backUp.bind(host)),
       stepDown: guarded(() => host.stepDown()),
       get status() {
         return host.status;

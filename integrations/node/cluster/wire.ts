@@ -2,9 +2,11 @@
 //
 // A node greets whoever connects, and answers on the same connection:
 //   a message of Raft, as `messageText`   its response, if it has one
-//   [REQUEST_ID, ASK]                     [REQUEST_ID, ANSWER], unless the outcome is unknown
+//   [REQUEST_ID, ASK, CLUSTER]            [REQUEST_ID, ANSWER, CLUSTER], unless the outcome is unknown
+//   [REQUEST_ID, "backup", CLUSTER]       the same, with a backup as the answer's value
 //   status, or step-down                  its `HostStatus`
 //   anything else, or too long a line     `error` and the reason, and it closes the connection
+// CLUSTER is the id that the sender knows, or null. A node does nothing for a client of another cluster.
 // An empty line from a node only shows that it is alive.
 
 import type { SecureContextOptions, TLSSocket } from 'node:tls';
@@ -27,11 +29,11 @@ export const SILENCE_MS = 5000;
 
 export const ERROR = 'error ';
 export const UPGRADE =
-  'Releases before 2.0 cannot talk to later ones: stop all nodes, upgrade them and their clients, and start them again';
+  'It runs another release of Whitewater: stop all nodes, upgrade them and their clients, and start them again';
 
 /** It has the version of these lines. */
 export function greetingOf(id: NodeId): string {
-  return `whitewater 1 n${id}`;
+  return `whitewater 2 n${id}`;
 }
 
 /** The lines of one connection. All that are sent in one turn of the event loop share a system call. */
