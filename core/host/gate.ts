@@ -1,7 +1,7 @@
 // Decides which messages reach the core. It keeps out those of other clusters, and the responses of a member that
 // has gone back in time.
 
-import { type Message, type Node, type NodeId, type Output, type Term } from '../index.ts';
+import type { Message, Node, NodeId, Output, Term } from '../index.ts';
 import type { Contacts } from './contacts.ts';
 import type { Identity, Objection } from './identity.ts';
 import type { Loss } from './probes.ts';

@@ -116,8 +116,8 @@ export function stateIn(records: readonly StoredRecord[], owner?: string): Durab
     const problem = cause instanceof Damage ? cause.message : 'a record is malformed';
     throw new Error(`the store is damaged: ${problem}. To recover, ${REPLACE}`, { cause });
   }
-  const stored = records.at(-1)?.owner ?? owner;
-  if (owner === undefined || stored === owner) return state;
+  const stored = records.at(-1)?.owner;
+  if (owner === undefined || stored === undefined || stored === owner) return state;
   throw new Error(
     `the store belongs to ${stored}, but this is ${owner}. Start each store with the id and the founders of its first start. To grow a cluster, keep its founders, and add nodes by a membership change`,
   );

@@ -14,7 +14,7 @@ import {
   transferLeadership,
 } from '../index.ts';
 import { type Applier, digestOf, type Result } from './applier.ts';
-import { changed, Changes, type ChangeWait, UNDECIDED } from './changes.ts';
+import { changed, Changes, type ChangeWait, type UNDECIDED } from './changes.ts';
 import type { Contacts } from './contacts.ts';
 import { proposeNote } from './notes.ts';
 import { OLDER_BASE } from './older-sessions.ts';

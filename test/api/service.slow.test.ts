@@ -147,8 +147,8 @@ describe('a correct service', () => {
       }
     }
     const cluster = clusterOf(Spy);
-    cluster.do('keep 2 clients busy for 40');
-    cluster.runRandom(150);
+    cluster.do('keep 2 clients busy for 10\ntick 10');
+    cluster.runRandom(150, ['everything', 'steady-load']);
     const scenario = cluster.scenario();
     cluster.expectConverges();
     expect([...seen].sort()).toEqual(['a', 'acquire', 'b', 'release']);

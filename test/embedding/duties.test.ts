@@ -40,7 +40,7 @@ it('a node of another cluster with the same founders is refused, and keeps its d
   expect(cluster.tick(60).ask(command('d'))?.ok).toBe(true);
   expect(cluster.disks[id]).toEqual(other.disks[id]);
   expect(warnings).toContainEqual(
-    expect.stringContaining(`n${id} is in the cluster ${idsOf(other)[0]}`),
+    expect.stringContaining(`n${id} is in the cluster ${idsOf(other).join()}`),
   );
 });
 
