@@ -48,7 +48,8 @@ test.each([
 slow.test.each(['paper', 'like-hashicorp'])(
   'without ReadIndex, random runs of the design %s include reads only from edition 0.9 on',
   (design) => {
-    const text = 'cluster of 3\nrun random 200 ticks with reads, writes, crashes, snapshots';
+    const text =
+      'cluster of 3\nrun random 200 ticks with reads, writes, crashes, snapshots  # keep: edition 0.8 has no such reads';
     const hasRead = (edition: EditionName): boolean => {
       const faults = new Set<string>();
       const random = createRandomPort({}, (fault) => faults.add(fault));

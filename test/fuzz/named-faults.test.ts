@@ -1,23 +1,27 @@
 // A fault that `run random` names occurs, or the test fails.
 
 import { expect, test } from 'vitest';
-import { nodesNeededFor, RANDOM_FAULTS } from '../../dsl/index.ts';
+import { nodesNeededFor, RANDOM_FAULTS, type RandomFault } from '../../dsl/index.ts';
 import { runScenario } from '../../index.ts';
-import { sampleOf } from '../setup/sweep.ts';
+import { sampleOf, sweep } from '../setup/sweep.ts';
+import { slow } from '../setup/tier.ts';
 
 const resultOf = (lines: string) => runScenario(lines.replaceAll('; ', '\n')).tests[0];
 
 const ONLY_ON_ADAPTERS = ['own-operations', 'failing-calls', 'thin-links'];
 
-test.each(
-  sampleOf(
-    RANDOM_FAULTS.filter((name) => !ONLY_ON_ADAPTERS.includes(name)),
-    12,
-  ),
-)('%s occurs even in a run of 5 ticks', (name) => {
-  const nodes = Math.max(3, nodesNeededFor(name));
-  const lines = `cluster of ${nodes} with leaseReads on; run random 5 ticks with ${name}`;
-  expect(resultOf(lines).failure).toBeUndefined();
+const POSSIBLE = RANDOM_FAULTS.filter((name) => !ONLY_ON_ADAPTERS.includes(name));
+
+const clusterFor = (name: RandomFault): string =>
+  `cluster of ${Math.max(3, nodesNeededFor(name))}${name === 'strained-leases' ? ' with leaseReads on' : ''}`;
+
+test.each(sampleOf(POSSIBLE, 12))('%s occurs even in a run of 5 ticks', (name) => {
+  expect(resultOf(`${clusterFor(name)}; run random 5 ticks with ${name}`).failure).toBeUndefined();
+});
+
+slow.test.each(POSSIBLE)('a run passes with %s as its only kind of fault', (name) => {
+  const lines = `${clusterFor(name)}; set snapshot.every to 4; run random ${sweep(150, 40)} ticks with ${name}`;
+  expect(resultOf(lines).failure?.message).toBeUndefined();
 });
 
 test('each of several named faults occurs', () => {

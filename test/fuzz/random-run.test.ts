@@ -4,7 +4,6 @@ import { describe, expect, it } from 'vitest';
 import {
   parseFile,
   printStatements,
-  RANDOM_FAULTS,
   RANDOM_PROFILES,
   runTest,
   type TestResult,
@@ -148,12 +147,5 @@ describe('`run random` in a scenario', () => {
     expect(verdict).toBe('broken');
     expect(failure?.message).toMatchInlineSnapshot(`"this run has no generator for random runs"`);
     expect(failure?.expected).toContain('createRandomPort()');
-  });
-
-  slow.it.each(RANDOM_FAULTS)('passes with %s as its only kind of fault', (name) => {
-    const text = `cluster of 3\nset snapshot.every to 4\nrun random ${sweep(150, 40)} ticks with ${name}`;
-    const { tests } = parseFile('kind.raft', text, NO_FILES);
-    const result = runTest(tests[0], { random: createRandomPort() });
-    expect([name, result.verdict, result.failure?.message]).toEqual([name, 'passed', undefined]);
   });
 });
