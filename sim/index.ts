@@ -212,6 +212,7 @@ export { damaged } from './service/damage.ts';
 export { Trial } from './service/trial.ts';
 export { wrapClocksAndRandomness } from './service/wrapped-globals.ts';
 export { SERVICE_PROPERTY } from './common/findings/finding.ts';
+export { locateOwnFunctions, whyOfMistake } from './service/definitions.ts';
 export { type OwnCall, wrapOwnCalls } from './service/own-calls.ts';
 export { type FieldDifference, snapshotDifferences } from './service/difference.ts';
 export { pathTo } from './service/step.ts';

@@ -40,8 +40,8 @@ export function isDebugged(): boolean {
   return debuggerUrl() !== undefined;
 }
 
-/** By the name of a function: its calls that have exceeded the full limit in this thread. */
-const hung = new Map<string, Set<string>>();
+/** By the name of a function: its calls that have exceeded the full limit in this thread, each with its place. */
+const hung = new Map<string, Map<string, string | undefined>>();
 
 export function hasSeenHang(): boolean {
   return hung.size > 0;
@@ -57,7 +57,7 @@ export function limitedCall<Result>(call: OwnCall, run: () => Result, isSearch: 
   const limitMs = isRepeated || (isSearch && earlier) ? REPEATED_CPU_MS_MAX : CALL_CPU_MS_MAX;
   let wallMs = limitMs * 1.2;
   for (let tries = 0, overruns = 0; ; tries += 1) {
-    const profile = tries > 0 ? startProfile() : undefined;
+    const profile = tries > 0 && limitMs === CALL_CPU_MS_MAX ? startProfile() : undefined;
     const before = cpuMs();
     let ended, samples;
     try {
@@ -68,12 +68,14 @@ export function limitedCall<Result>(call: OwnCall, run: () => Result, isSearch: 
     if (ended !== undefined) return ended.value;
     const isOverrun = cpuMs() - before >= limitMs;
     if (isOverrun ? ++overruns === 2 : wallMs === WAIT_MS_MAX) {
+      const shown = describeCall(call);
+      const place = samples === undefined ? earlier?.get(shown) : busiestPlaceIn(samples);
       if (isOverrun && limitMs === CALL_CPU_MS_MAX)
-        hung.set(call.name, (earlier ?? new Set<string>()).add(describeCall(call)));
+        hung.set(call.name, new Map(earlier).set(shown, place));
       const how = isOverrun
         ? `twice, after ${isRepeated ? CALL_CPU_MS_MAX : limitMs} ms of CPU time each`
         : `after it had waited for ${WAIT_MS_MAX / 1000} seconds`;
-      throw hangMistake(call, how, samples && busiestPlaceIn(samples));
+      throw hangMistake(call, how, place);
     }
     if (!isOverrun) wallMs = Math.min(wallMs * 2, WAIT_MS_MAX);
     call.undo?.();

@@ -1,7 +1,12 @@
-// Finds the user's file and line in a stack trace or in a CPU profile.
+// Finds the user's file and line of an error, of a function, or in a CPU profile.
 
 import { spawnSync } from 'node:child_process';
-import type { Profiler } from 'node:inspector';
+import {
+  type Debugger,
+  type Profiler,
+  type Runtime,
+  Session as InspectorSession,
+} from 'node:inspector';
 import { findSourceMap } from 'node:module';
 import { dirname, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -41,10 +46,48 @@ export function busiestPlaceIn(profile: string): string | undefined {
   const { callFrame, positionTicks = [] } = busiest;
   const hottest = positionTicks.toSorted((one, other) => other.ticks - one.ticks).at(0);
   const line = hottest?.line ?? callFrame.lineNumber + 1;
-  const origin = findSourceMap(callFrame.url)?.findOrigin(line, Number.MAX_SAFE_INTEGER) ?? {};
+  return sourcePlace(callFrame.url, line);
+}
+
+/** The URLs of scripts, by their ids. */
+const scripts = new Map<string, string>();
+
+/** Where a function of the user is defined. Only the debugger knows that. */
+export function placeOfFunction(code: unknown): string | undefined {
+  if (typeof code !== 'function') return undefined;
+  const session = new InspectorSession();
+  session.connect();
+  const ask = (method: string, params?: object): unknown => {
+    let answer: unknown;
+    session.post(method, params, (_, result) => (answer = result));
+    return answer;
+  };
+  const key = 'whitewater.locatedFunction';
+  Reflect.set(globalThis, Symbol.for(key), code);
+  const expression = `this[Symbol.for('${key}')]`;
+  const { objectId } = (ask('Runtime.evaluate', { expression }) as Runtime.EvaluateReturnType)
+    .result;
+  const { internalProperties } = ask('Runtime.getProperties', {
+    objectId,
+  }) as Runtime.GetPropertiesReturnType;
+  const property = internalProperties?.find(({ name }) => name === '[[FunctionLocation]]');
+  const { scriptId = '', lineNumber = 0 } = (property?.value?.value ??
+    {}) as Partial<Debugger.Location>;
+  if (!scripts.has(scriptId)) {
+    session.on('Debugger.scriptParsed', ({ params }) => scripts.set(params.scriptId, params.url));
+    ask('Debugger.enable');
+  }
+  session.disconnect();
+  const url = scripts.get(scriptId) ?? '';
+  return isUsersFile(url) ? sourcePlace(url, lineNumber + 1) : undefined;
+}
+
+/** With a source map, the place in the file that was compiled. */
+function sourcePlace(url: string, line: number): string {
+  const origin = findSourceMap(url)?.findOrigin(line, Number.MAX_SAFE_INTEGER) ?? {};
   return 'fileName' in origin && 'lineNumber' in origin
     ? shownPlace(String(origin.fileName), Number(origin.lineNumber))
-    : shownPlace(callFrame.url, line);
+    : shownPlace(url, line);
 }
 
 function isUsersFile(file: string): boolean {

@@ -6,13 +6,13 @@ import { createRequire, setSourceMapsSupport } from 'node:module';
 import { setTimeout } from 'node:timers/promises';
 import { pathToFileURL } from 'node:url';
 import { isMainThread } from 'node:worker_threads';
-import { type OwnCall, wrapOwnCalls } from '../../sim/index.ts';
+import { locateOwnFunctions, type OwnCall, wrapOwnCalls } from '../../sim/index.ts';
 import { ServiceCrash, UsageError } from '../system/common/exit.ts';
 import { yieldToEventLoop } from '../system/common/host.ts';
 import { handleUncaught, OWN_PROCESS } from '../system/common/own-process.ts';
 import type { ThreadHeartbeat } from '../system/workers/index.ts';
 import { describeCall, hasSeenHang, isDebugged, limitedCall, withinTime } from './call-limit.ts';
-import { placeOfError } from './places.ts';
+import { placeOfError, placeOfFunction } from './places.ts';
 
 const LOADING_SECONDS_MAX = 30;
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'];
@@ -92,6 +92,7 @@ function keptListeners(): Disposable {
 
 function guardProcess(): void {
   setSourceMapsSupport(true);
+  locateOwnFunctions(placeOfFunction);
   OWN_PROCESS.blame = blame;
   OWN_PROCESS.stdout = process.stdout;
   const { stderr } = process;

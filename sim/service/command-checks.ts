@@ -2,6 +2,7 @@
 
 import type { Applied } from '../../core/client/index.ts';
 import { OwnCodeFailure } from './custom-state-machine.ts';
+import { atDefinitionOf } from './definitions.ts';
 import { changeLines } from './difference.ts';
 import {
   afterCommands,
@@ -82,11 +83,12 @@ export class BrokenInvariant extends OwnCodeFailure {
   }
 }
 
-/** What is wrong according to the invariant `name`, which `check` runs. Untyped code may return anything. */
+/** What is wrong according to the invariant `name`, whose function `code` `check` runs. Untyped code may return anything. */
 export function complaintOf(
   name: string,
   check: () => unknown,
   request?: string,
+  code?: unknown,
 ): string | undefined {
   const call = {
     name: `the invariant ${shown(name)}`,
@@ -110,7 +112,7 @@ export function complaintOf(
   if (said === '') return `${name} does not hold`;
   if (typeof said === 'string') return said;
   const what = isThenable(said) ? 'a promise' : `a ${typeof said}`;
-  return `the invariant returned ${what}; it must return a string that says what is wrong, or undefined`;
+  return `the invariant returned ${what}${atDefinitionOf(code)}; it must return a string that says what is wrong, or undefined`;
 }
 
 /** Errors: throws a `ServiceMistake` unless the user's function gives a yes or a no. */

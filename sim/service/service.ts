@@ -68,6 +68,8 @@ export class Service implements Copies {
   /** All commands and queries so far, and the last call, for reports and for the shrinker. */
   readonly requests = new Set<string>();
   lastCall: ServiceCall | undefined;
+  /** One object of the user's class, for the places of its methods. */
+  readonly sample: StateMachine;
   /** The commands that the test has marked as damaged. The user's own checks never see those. */
   readonly damaged = new Set<string>();
   /** Whether a damaged command has changed any state so far. */
@@ -90,6 +92,7 @@ export class Service implements Copies {
     this.checks = checks;
     this.reached = new Map(checks.sometimes?.map(({ name }) => [name, false]));
     const instance = this.instanceOf(LEAPING);
+    this.sample = instance.machine;
     this.name = classNameOf(instance.machine);
     this.made.add(instance.machine);
     this.emptyText = instance.snapshot();
@@ -206,7 +209,12 @@ export class Service implements Copies {
       });
     for (const invariant of invariants) {
       const { name } = invariant;
-      const complaint = complaintOf(name, () => invariant.afterCommand(argument()), command);
+      const complaint = complaintOf(
+        name,
+        () => invariant.afterCommand(argument()),
+        command,
+        Reflect.get(invariant, 'afterCommand'),
+      );
       if (complaint !== undefined)
         throw new BrokenInvariant(name, complaint, commandLines(command, parent, seen));
     }

@@ -79,6 +79,11 @@ test('an endless loop in a thread is a failure with its command and its line', a
   expect(status).toBe(1);
 });
 
+test('a wrong result, which has no stack, names the line of its method', async () => {
+  const { status, text } = await run(project('return 5;'));
+  expect([status, text]).toEqual([1, expect.stringContaining('apply is defined at service.mjs:3')]);
+});
+
 test('a call that is cut off once is made again, on the state before it', async () => {
   const once = `if (command === 'second' && !globalThis.wasSlow) for (globalThis.wasSlow = true; ; );`;
   expect(await run(project(once))).toMatchObject({ status: 0 });
