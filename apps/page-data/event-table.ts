@@ -9,7 +9,7 @@ export interface EventTable {
   readonly values: readonly unknown[];
 }
 
-const WIDTH = 13;
+const WIDTH = 14;
 
 /** The table of some events. */
 export function tableOf(events: readonly TraceEvent[]): EventTable {
@@ -23,9 +23,24 @@ export function tableOf(events: readonly TraceEvent[]): EventTable {
     return position;
   };
   const cells = events.flatMap(
-    ({ i, tick, node, cause, line, kind, request, message, text, change, requests, fate, said }) =>
+    ({
+      i,
+      tick,
+      node,
+      cause,
+      line,
+      kind,
+      request,
+      message,
+      text,
+      change,
+      requests,
+      fate,
+      said,
+      service,
+    }) =>
       [i, tick, node, cause, line].concat(
-        [kind, request, message, text, change, requests, fate, said].map(positionOf),
+        [kind, request, message, text, change, requests, fate, said, service].map(positionOf),
       ),
   );
   return { cells, values };
@@ -50,6 +65,7 @@ export function eventsOf({ cells, values }: EventTable): TraceEvent[] {
       requests: valueAt(at + 10),
       fate: valueAt(at + 11),
       said: valueAt(at + 12),
+      service: valueAt(at + 13),
     });
   }
   return events as TraceEvent[];

@@ -8,7 +8,7 @@ export const EVENTS_MAX = 200_000;
 /** Changes that the picture of a cluster does not depend on. */
 const UNSEEN = ['apply', 'write', 'sync', 'ended'];
 /** Changes that later ones of their kind make less important. */
-const FREQUENT = ['append', 'commit'];
+const FREQUENT = ['append', 'commit', 'apply'];
 
 /** The last events of a run, preceded by those earlier ones that give the state in which they start. */
 export class EventWindow {
@@ -37,7 +37,8 @@ export class EventWindow {
 
   private trim(): void {
     for (const event of this.last.splice(0, this.last.length - this.limit)) {
-      if (event.change && !UNSEEN.includes(event.change.kind)) this.earlier.push(event);
+      const isSeen = event.change && !UNSEEN.includes(event.change.kind);
+      if (isSeen || event.service !== undefined) this.earlier.push(event);
     }
     let excess = this.earlier.length - this.limit;
     this.earlier = this.earlier

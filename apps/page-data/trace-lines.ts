@@ -80,12 +80,13 @@ export function eventOf(line: Line): TraceEvent | undefined {
       ...((line.said === 'log' || line.said === 'view' || line.said === 'own') && {
         said: line.said,
       }),
+      ...(typeof line.service === 'string' && { service: line.service }),
       ...(requests ? { requests: checked(requests, ['']).map(requestOf) } : {}),
       ...(change
         ? { change: checked(change, CHANGES[checked(change, { kind: '' }).kind] ?? {}) }
         : {}),
     };
-    checked(event.change?.content ?? '', '');
+    for (const name of ['content', 'answer', 'found']) checked(event.change?.[name] ?? '', '');
     return event.cause < i ? completeEvent(event as unknown as TraceEvent) : undefined;
   } catch {
     return undefined;

@@ -23,6 +23,7 @@ import {
   OWN_INVARIANT_SOURCE,
   OwnCodeFailure,
   ServiceMistake,
+  whyOfMistake,
   type PropertyId,
   propertyOf,
   type AdapterReport,
@@ -323,7 +324,11 @@ export class Outcome implements RunOutcome {
       message: isCustom ? observed : `the simulator failed: ${observed}`,
       expected: `no failure in ${isCustom ? 'the state machine' : 'Whitewater'}`,
       observed,
-      ...(error instanceof ServiceMistake && { ...error.details, isOfService: true }),
+      ...(error instanceof ServiceMistake && {
+        ...error.details,
+        why: whyOfMistake(error, this.state.world),
+        isOfService: true,
+      }),
     });
   }
 
@@ -618,6 +623,9 @@ export class Outcome implements RunOutcome {
     this.verdict = verdict;
     const statement = this.textOf(span, { file });
     const stacks = world.trace?.stacks.ofViolation(problem.node) ?? [];
+    // `needs` and the workload fail outside of any node.
+    if (problem.isOfService && problem.finding !== undefined)
+      world.trace?.serviceFailed(headline ?? message, requestOfLastCall(world));
     const hasPassed = !this.unreached && !this.state.world.notes.warnings.some(isAssertionWarning);
     this.failure = {
       ...classifyFailure(

@@ -53,6 +53,8 @@ export type TraceChange =
       readonly outcome: ApplyOutcome;
       /** The value that a compare-and-set found instead; empty if the key is unset. */
       readonly found?: string;
+      /** A service's answer to a command that it has carried out. */
+      readonly answer?: string;
     }
   /**
    * A disk write began (`write`) or became durable (`sync`). It covers the term, the vote and the log up to

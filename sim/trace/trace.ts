@@ -64,6 +64,8 @@ export interface TraceEvent {
   readonly fate?: MessageFate;
   /** Set on a `note` whose text is the library's own: a line of its log, its view of its state, or `NAME is VALUE`. */
   readonly said?: 'log' | 'view' | 'own';
+  /** The snapshot of the node's service, if that has changed since the node's last event. A long one is cut. */
+  readonly service?: string;
   /** The event in words, without node and tick, such as `votes for n1 in term 3`. */
   readonly text: string;
 }
@@ -80,6 +82,7 @@ export interface NewTraceEvent {
   readonly change?: TraceChange | undefined;
   readonly fate?: MessageFate | undefined;
   readonly said?: 'log' | 'view' | 'own';
+  readonly service?: string | undefined;
 }
 
 /**
@@ -125,6 +128,7 @@ export class TraceLog {
       ...(change === undefined ? {} : { change }),
       ...(fate && { fate }),
       ...(said && { said }),
+      ...(recorded.service !== undefined && { service: recorded.service }),
     });
     return i;
   }

@@ -8,6 +8,7 @@ import {
   type LogIndex,
   NOBODY,
   type NodeId,
+  type RequestId,
 } from '../../core/index.ts';
 import {
   clientEndpoint,
@@ -29,6 +30,7 @@ import type { Before } from '../node/before.ts';
 import type { PendingWrite } from '../node/disk.ts';
 import type { PendingRead } from '../node/pending-requests.ts';
 import type { ApplyResult } from '../node/state-machine.ts';
+import { outcomeOfCall } from '../service/culprit.ts';
 import { entryText } from '../common/text/describe-entry.ts';
 import { CallStacks } from './call-stacks.ts';
 import {
@@ -49,15 +51,69 @@ import {
   traceStart,
   traceStateChanges,
 } from './trace-step.ts';
+import type { ApplyOutcome } from './trace-change.ts';
 import { type NewTraceEvent, TraceLog, type TraceKind, type TracedWorld } from './trace.ts';
 import { isReported, missingReports } from '../common/declared/model.ts';
 import type { ReadOnly } from '../common/read-only.ts';
+
+const SNAPSHOT_SHOWN_MAX = 20_000;
 
 export class Tracer extends TraceLog implements Listener<TracedWorld> {
   /** The event of the disk write that began last. */
   lastWrite = -1;
   stacks = new CallStacks();
   private library = new LibraryTextLimiter();
+  /** By node: the snapshot of its service that the trace has last shown. */
+  private snapshots = new Map<Endpoint, string>();
+  /** Shared with all copies: the one that has recorded the newest event of a node with a service. */
+  private latest: { tracer?: Tracer } = {};
+
+  override record(recorded: NewTraceEvent): number {
+    const { node } = recorded;
+    if (this.world.setup.service === undefined || node === WORLD || isClient(node))
+      return super.record(recorded);
+    this.latest.tracer = this;
+    // A failing command has left its node's copy as it was, so the node's last event keeps its snapshot.
+    const own = recorded.kind === 'violation' ? undefined : this.replicaOf(node)?.text;
+    const text = recorded.service ?? own;
+    if (text === undefined || text === this.snapshots.get(node)) return super.record(recorded);
+    this.snapshots.set(node, text);
+    return super.record({ ...recorded, service: text.slice(0, SNAPSHOT_SHOWN_MAX) });
+  }
+
+  private replicaOf(node: NodeId) {
+    return this.world.nodes.at(node)?.machine.replica;
+  }
+
+  /**
+   * Adds the events of a service's failure: the command that no node has finished, and the violation. If that
+   * happened in a copy that the final check has made, the copy's events come first. `asked` is the request of
+   * the last call, if that call applied no entry.
+   */
+  serviceFailed(headline: string, asked: RequestId | undefined): void {
+    const { service } = this.world.setup;
+    const call = service?.lastCall;
+    if (service === undefined || call === undefined) return;
+    const { replica, entry } = call;
+    for (const tracer of [this, this.latest.tracer ?? this]) {
+      const node = tracer.world.nodes.find(({ id }) => tracer.replicaOf(id) === replica)?.id;
+      if (node === undefined || !tracer.continues(this)) continue;
+      const seen = replica.step === call.after ? outcomeOfCall(service, call) : undefined;
+      if (entry !== undefined && seen !== undefined)
+        tracer.record({ ...applyEvent(node, entry, seen, seen.outcome, true), service: seen.text });
+      const request = entry?.request ?? asked ?? null;
+      tracer.record({ kind: 'violation', node, text: headline, request });
+      this.events = this.events.concat(tracer.since(this.count));
+      this.count = tracer.count;
+      return;
+    }
+  }
+
+  /** Whether this trace has all events of another one. */
+  private continues({ events, count }: Tracer): boolean {
+    const last = events.at(-1);
+    return this.count >= count && (last === undefined || this.at(last.i) === last);
+  }
 
   said({ id }: HostView, said: 'log' | 'view' | 'own', foreign: string): void {
     const text = this.library.admit(id, said, foreign, this.world.now + this.count);
@@ -246,19 +302,10 @@ export class Tracer extends TraceLog implements Listener<TracedWorld> {
   }
 
   applied({ id, machine }: HostView, entry: Entry, result: ApplyResult, hadEffect: boolean): void {
-    const { index, term, request } = entry;
     // The checks' own write never reaches a service, so its lack of an effect shows no duplicate.
-    const isWithheld = machine.replica !== null && isProbe(request.client);
+    const isWithheld = machine.replica !== null && isProbe(entry.request.client);
     const outcome = outcomeOf(entry, result, hadEffect || isWithheld);
-    const text = `applies ${entryText(entry)}${outcomeText(request, outcome, result.value)}`;
-    const change = {
-      kind: 'apply',
-      index,
-      term,
-      outcome,
-      ...(outcome === 'mismatch' && { found: result.value }),
-    } as const;
-    this.record({ kind: 'apply', node: id, text, request, change });
+    this.record(applyEvent(id, entry, result, outcome, machine.replica !== null && hadEffect));
   }
 
   readAllowed({ id, machine }: HostView, { packet, readIndex }: ReadOnly<PendingRead>): void {
@@ -313,6 +360,28 @@ export class Tracer extends TraceLog implements Listener<TracedWorld> {
     copy.library = this.library.copy();
     copy.stacks = this.stacks.copy();
     copy.line = this.line;
+    copy.snapshots = new Map(this.snapshots);
+    copy.latest = this.latest;
     return copy;
   }
+}
+
+function applyEvent(
+  node: NodeId,
+  entry: Entry,
+  { value }: Pick<ApplyResult, 'value'>,
+  outcome: ApplyOutcome,
+  isOfService: boolean,
+): NewTraceEvent {
+  const { index, term, request } = entry;
+  const text = `applies ${entryText(entry)}${outcomeText(request, outcome, value)}`;
+  const change = {
+    kind: 'apply',
+    index,
+    term,
+    outcome,
+    ...(outcome === 'mismatch' && { found: value }),
+    ...(outcome === 'done' && isOfService && { answer: value }),
+  } as const;
+  return { kind: 'apply', node, text, request, change };
 }

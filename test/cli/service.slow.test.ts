@@ -171,3 +171,17 @@ test('a mistake in the workload names its line, and saves no test', async () => 
   expect([status, out]).toEqual([1, expect.stringMatching(/service\.mjs:13:/)]);
   expect(out).not.toMatch(/warning|\.raft/);
 });
+
+test('a trace has the service’s snapshots, up to the command that breaks a rule', async () => {
+  const folder = edited(project(), 'locks.mjs', RIGHT, WRONG);
+  await typed(folder, 'run saved.raft --json --trace-out trace.jsonl');
+  const events = readFileSync(join(folder, 'trace.jsonl'), 'utf8').trim().split('\n');
+  const snapshots = events.flatMap(
+    (line) => (JSON.parse(line) as { service?: string }).service ?? [],
+  );
+  expect(snapshots).toEqual([
+    '{"holders":[],"lastToken":0}',
+    '{"holders":[["a",{"token":1,"until":30}]],"lastToken":1}',
+    '{"holders":[],"lastToken":1}',
+  ]);
+});

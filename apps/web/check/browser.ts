@@ -46,10 +46,18 @@ export function scratchFile(name: string, text = ''): string {
 
 /** Runs the command, and returns what it prints. Errors: it prints nothing but an error. */
 export function whitewater(...words: string[]): string {
-  const { stdout, stderr, status } = spawnSync(process.execPath, ['bin/whitewater.js', ...words], {
-    cwd: ROOT,
-    encoding: 'utf8',
-  });
+  return whitewaterIn(ROOT, ...words);
+}
+
+export function whitewaterIn(cwd: string, ...words: string[]): string {
+  const { stdout, stderr, status } = spawnSync(
+    process.execPath,
+    [join(ROOT, 'bin/whitewater.js'), ...words],
+    {
+      cwd,
+      encoding: 'utf8',
+    },
+  );
   if (status !== 0 && stdout === '') throw new Error(`whitewater ${words.join(' ')}: ${stderr}`);
   return stdout;
 }

@@ -9,5 +9,6 @@ import './failures.ts';
 import './cause.ts';
 import './viewer.ts';
 import './overview.ts';
+import './service.ts';
 import './bad-input.ts';
 import './content.ts';

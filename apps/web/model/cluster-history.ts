@@ -70,7 +70,7 @@ export class ClusterHistory {
     return this.lanes[id]?.states.at(-1) ?? ABSENT;
   }
 
-  private changeNode({ node: id, kind, change, message, text, said }: TraceEvent): void {
+  private changeNode({ node: id, kind, change, message, text, said, service }: TraceEvent): void {
     const { row } = this;
     if (id < 0 || isClient(id)) return;
     this.grow(id + 1, ABSENT);
@@ -88,6 +88,8 @@ export class ClusterHistory {
     // Of the events that a recording leaves out, it keeps the entries but not their writes.
     const isCounted = change !== undefined && (row >= 0 || change.kind !== 'append');
     if (isCounted && this.writes[id].take(change)) update = { ...update, ...this.writes[id].state };
+    if (service !== undefined)
+      update = { ...update, service: { text: service, row, before: node.service?.text } };
     if (update === undefined) return;
     const state = withRole({ ...node, ...update, row }, id);
     if (state.members !== node.members) this.adopted[id].push(state);

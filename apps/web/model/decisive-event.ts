@@ -22,7 +22,9 @@ export interface DecisiveRows {
   readonly shown: number;
 }
 
-export function decisiveRows({ request, events }: Failure): DecisiveRows {
+export function decisiveRows({ request, events, isOfService }: Failure): DecisiveRows {
+  const command = isOfService ? failedCommandRow(events) : -1;
+  if (command >= 0) return { outcome: command, healing: -1, shown: command };
   const answer = request === undefined ? -1 : answerRow(events, request);
   const outcome = answer >= 0 ? answer : events.findIndex(({ kind }) => kind === 'violation');
   const past = outcome < 0 ? events : events.slice(0, outcome);
@@ -36,6 +38,18 @@ export function decisiveRows({ request, events }: Failure): DecisiveRows {
           (event) => event.message?.kind === 'client-request' && isOf(event, request),
         );
   return { outcome, healing, shown: asked < 0 ? outcome : asked };
+}
+
+/** The row in which a node applied the command on which its service failed; -1 if none did. */
+function failedCommandRow(events: readonly TraceEvent[]): number {
+  const violation = events.at(-1);
+  if (violation?.kind !== 'violation') return -1;
+  return events.findLastIndex(
+    (event) =>
+      event.kind === 'apply' &&
+      event.node === violation.node &&
+      isOf(event, violation.request ?? undefined),
+  );
 }
 
 /** The row in which a node sent the answer that ended a request, or else that of its end; -1 if it is open. */

@@ -94,6 +94,7 @@ const SENTENCE_MAX = 2_000;
 const OUTPUT_MAX = 20_000;
 /** The most requests whose answers become steps. */
 const ANSWERS_MAX = 3;
+const COMMANDS_MAX = 5;
 
 /** Explains a failure of the test in file `path`. `events` are those that the viewer keeps. */
 export function explain(
@@ -165,7 +166,13 @@ export function explain(
   const labelled = (label: string, clauses: readonly Clause[]): Fact[] =>
     clauses.map((each, at) => ({ label: at === 0 ? label : '', clauses: [each] }));
   const observed = operations.length === 2 ? operations : linesOf(failure.observed);
-  const accused = pair.length === 2 ? pair : [...(about?.requests ?? []), request ?? []].flat();
+  const rows = decisiveRows(failure);
+  const { outcome, shown } = rows;
+  const failedOn = failure.isOfService ? events[outcome]?.request : undefined;
+  const accused =
+    pair.length === 2 ? pair : [...(about?.requests ?? []), request ?? failedOn ?? []].flat();
+  // The headline has an invariant's name, and the story its sentence.
+  const isTold = failure.isOfService === true && failure.observed === failure.message;
   const evidence = request === undefined ? ['why'] : [];
   const trials = ['tried', 'compare', 'hint'];
   const factsWhere = (isWanted: (label: string) => boolean): Fact[] =>
@@ -173,9 +180,8 @@ export function explain(
       .filter(([label]) => isWanted(label))
       .flatMap(([label, text]) =>
         clausesOf(label, text).map((clauses, at) => ({ label: at === 0 ? label : '', clauses })),
-      );
-  const rows = decisiveRows(failure);
-  const { outcome, shown } = rows;
+      )
+      .map((fact, at, all) => (fact.label === all[at - 1]?.label ? { ...fact, label: '' } : fact));
   const hasProbe = concernsProbe(failure, outcome);
   const steps = wayTo(failure, rows, hasProbe);
   const logs = logLinesPerStep(steps, withoutIdleSyncLines(events, failure.finding?.property));
@@ -188,7 +194,7 @@ export function explain(
     story: clause(sentence).text,
     // The output of a crash, and the lines that `show` should print, have their own places.
     contrast:
-      hasOutput || difference.length > 0
+      hasOutput || isTold || difference.length > 0
         ? []
         : [...labelled('expected', linesOf(failure.expected)), ...labelled('observed', observed)],
     evidence: factsWhere((label) => evidence.includes(label)),
@@ -247,6 +253,7 @@ function operationOf(
 function wayTo(failure: Failure, rows: DecisiveRows, hasProbe: boolean): Step[] {
   const { events, about, request } = failure;
   const { outcome, healing, shown } = rows;
+  if (failure.isOfService && outcome >= 0) return commandsBefore(events, outcome);
   const requests = request === undefined ? [] : (about?.requests ?? []).slice(-ANSWERS_MAX);
   const added = [
     ...requests.map((each) => answerRow(events, each)),
@@ -259,6 +266,19 @@ function wayTo(failure: Failure, rows: DecisiveRows, hasProbe: boolean): Step[] 
     return !isLate && (hasProbe || !isProbe(events[row]?.request?.client ?? 0));
   });
   return withDelays([...added, ...otherSide(failure, events, outcome), ...own], events, outcome);
+}
+
+/** The last commands that the service of a row's node has carried out or refused, up to that row. */
+function commandsBefore(events: readonly TraceEvent[], row: number): Step[] {
+  const isCommand = ({ node, change }: TraceEvent): boolean =>
+    node === events[row].node &&
+    change?.kind === 'apply' &&
+    (change.answer ?? change.found) !== undefined;
+  return events
+    .slice(0, row + 1)
+    .filter(isCommand)
+    .slice(-COMMANDS_MAX)
+    .map(stepAt);
 }
 
 function stepAt(event: TraceEvent): Step {

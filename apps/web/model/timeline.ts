@@ -73,6 +73,15 @@ export interface NodeState {
   readonly view: string;
   /** The values that it reports, by name. */
   readonly own: ReadonlyMap<string, string>;
+  readonly service?: ServiceState | undefined;
+}
+
+/** The state of a node's service, as its snapshot. */
+export interface ServiceState {
+  readonly text: string;
+  /** The row that has changed it, and the snapshot before that. The first state has none. */
+  readonly row: number;
+  readonly before: string | undefined;
 }
 
 /** A stretch in which a node keeps its state and term. It lasts until the next one. */
@@ -120,7 +129,7 @@ export interface ClientRequest {
   readonly text: string;
   /** `unknown` also if it never ends. */
   status: 'ok' | 'error' | 'unknown';
-  /** The value that it has read, or why it failed. Empty if there is neither. */
+  /** The value that it has read or that a service has answered, or why it failed. Empty if there is neither. */
   result: string;
 }
 

@@ -83,7 +83,8 @@ export function Controls() {
 function Clock() {
   return (
     <span class="clock">
-      <b>tick {grouped(tick.value)}</b> of {grouped(run.value?.ticks ?? 0)}
+      <b>tick {grouped(tick.value)}</b> of{' '}
+      {grouped(Math.max(run.value?.ticks ?? 0, timeline.value.events.tick.at(-1) ?? 0))}
     </span>
   );
 }

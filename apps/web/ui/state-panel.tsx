@@ -12,6 +12,7 @@ import { AllConfigurations } from './configurations.tsx';
 import { openMessageMenu } from './menu.tsx';
 import { slowText } from './ring/link.tsx';
 import { flying, FLYING_MAX } from './ring/messages.tsx';
+import { ServiceStates } from './service-state.tsx';
 
 const ENTRIES_MAX = 12;
 const REQUESTS_MAX = 50;
@@ -50,6 +51,7 @@ export function StatePanel() {
           ))}
         </tbody>
       </table>
+      <ServiceStates />
       <OwnValues />
       {nodes.value.some(({ view }) => view !== '') && <h2>The library’s own view</h2>}
       {nodes.value.map(

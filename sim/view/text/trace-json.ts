@@ -53,6 +53,7 @@ export function eventObject(event: TraceEvent): object {
     change: change ?? null,
     ...(event.fate && { fate: event.fate }),
     ...(event.said && { said: event.said }),
+    ...(event.service !== undefined && { service: event.service }),
     text,
   };
 }

@@ -23,6 +23,16 @@ export interface Overview {
   readonly warnings: readonly string[];
   readonly account: ResultCaveats;
   readonly growth?: DiscoveryProgress;
+  readonly service?: ServiceOutcomes | undefined;
+}
+
+/** What the commands of a fuzz session have done to a service. */
+export interface ServiceOutcomes {
+  /** The titles, and then a row for each kind of command. */
+  readonly table: readonly (readonly string[])[];
+  /** Each `sometimes`, with the number of runs that reached it. */
+  readonly sometimes: readonly (readonly [name: string, runs: number])[];
+  readonly hints: readonly string[];
 }
 
 export const TEST_STATUSES = [

@@ -23,6 +23,7 @@ import {
 } from './markup.ts';
 import type { Overview } from './model.ts';
 import { OVERVIEW_SCRIPT } from './script.ts';
+import { serviceSection } from './service.ts';
 import { OVERVIEW_CSS } from './style.ts';
 import { renderStatusBar, renderTestList } from './tests.ts';
 
@@ -91,6 +92,7 @@ function sectionsOf(overview: Overview): OverviewSection[] {
   return [
     ...(plots === undefined ? [] : [plots]),
     { title: isFuzz ? 'Bugs' : 'Failures', count: bugs.length, body: [cause, bugCards(bugs)] },
+    ...(overview.service === undefined ? [] : [serviceSection(overview.service)]),
     warningSection(overview),
     {
       title: isFuzz ? 'Saved scenarios' : 'Tests',

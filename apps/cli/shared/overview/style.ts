@@ -93,6 +93,11 @@ summary { cursor: pointer }
 .card[open] > summary { border-radius: 7px 7px 0 0; border-bottom: 1px solid var(--hair) }
 .card[open] > summary::before { rotate: 45deg }
 :is(.rows, .pairs) > li { padding: .5rem 1rem; box-shadow: 0 -1px var(--hair) }
+.card table { width: 100%; border-collapse: collapse; font-variant-numeric: tabular-nums }
+.card :is(th, td) { padding: .5rem 1rem; text-align: right; font-weight: 400 }
+.card tr > :first-child { text-align: left; overflow-wrap: anywhere }
+.card thead { color: var(--soft) }
+.card tbody tr { border-top: 1px solid var(--hair) }
 .pairs > li:first-child { box-shadow: none }
 .pairs > li { display: grid; grid-template-columns: 19rem 1fr; gap: .15rem 1rem; align-items: baseline }
 .pairs.narrow > li { grid-template-columns: 6rem 1fr }

@@ -1,7 +1,7 @@
 // The HTML overview page of `fuzz` and `merge`.
 
 import { dirname } from 'node:path';
-import { findRule, SITUATIONS } from '../../../../../sim/index.ts';
+import { findRule, outcomeRows, SITUATIONS } from '../../../../../sim/index.ts';
 import { counted, grouped, testedName } from '../../../../../sim/view/index.ts';
 import { reproduceCommandLine } from '../../../../command-line/index.ts';
 import { EXIT_STATUS } from '../../../../system/common/exit.ts';
@@ -10,6 +10,7 @@ import type { PreviouslySavedScenarios } from '../saved/earlier-files.ts';
 import { capitalized, REPORT_PHRASES } from '../../report/phrases.ts';
 import { distinguishingFacts } from './bug-text.ts';
 import type { BugReport, FuzzSessionSummary } from './report.ts';
+import { lacksSuccess, missedSometimes, NO_SUCCESS_TEXT, serviceHints } from './service-lines.ts';
 import type { SessionContext } from '../run-session.ts';
 import { failingTestsIn, type SavedTestOutcome } from '../saved/saved.ts';
 import { passedRunCount, timedOutRunCount, timedOutText } from '../../session/totals.ts';
@@ -54,13 +55,21 @@ function buildSessionOverview(
   const points = SITUATIONS.filter(
     ({ id }) => bugChecker.reach.situations.includes(id) || firstReached?.[id] !== undefined,
   );
+  const isShard = options.shard !== undefined;
+  const missed = missedSometimes(totals, session, isShard);
+  const untested = [
+    ...(lacksSuccess(totals, session, isShard) ? [NO_SUCCESS_TEXT] : []),
+    ...(missed.length > 0 ? [`${grouped(missed.length)} “sometimes” never reached`] : []),
+  ];
   const tested =
     session.implementation ??
     testedName({ bug: session.bug ?? undefined, service: session.service });
   return {
     kind: 'fuzz',
     isPassed: summary.status === EXIT_STATUS.ok,
-    title: sessionOverviewTitle(summary),
+    title:
+      sessionOverviewTitle(summary) +
+      (untested.length > 0 ? `, but ${untested.join(', and ')}` : ''),
     facts: [
       tested ?? 'the built-in Raft',
       ...(session.stage ? [`stage ${session.stage}`] : []),
@@ -77,6 +86,7 @@ function buildSessionOverview(
     command: summary.command,
     counts: runCountsByStatus(summary),
     problems: [
+      ...missed.map((name) => `sometimes ${name}: never reached`),
       ...(different > 0 ? [`${counted(different, 'run')} ${REPORT_PHRASES.notDeterministic}`] : []),
       ...saved.flatMap(({ file, run }) =>
         run.kind === 'unreadable' ? `${file} cannot run: ${run.problem}` : [],
@@ -96,6 +106,11 @@ function buildSessionOverview(
       })),
     warnings: [],
     account: summary,
+    service: totals.service && {
+      table: outcomeRows(totals.service),
+      sometimes: Object.entries(totals.service.sometimes),
+      hints: serviceHints(totals, missed),
+    },
     ...(runs > 0 && { growth: { from: options.range.from, runs, points, firstReached } }),
   };
 }

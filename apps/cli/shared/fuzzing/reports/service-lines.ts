@@ -40,10 +40,11 @@ export function lacksSuccess(totals: FuzzTotals, session: FuzzSession, isShard: 
 }
 
 export function serviceLines(
-  { service, failed }: FuzzTotals,
+  totals: FuzzTotals,
   missed: readonly string[],
   style: Style,
 ): string[] {
+  const { service } = totals;
   if (service === undefined) return [];
   const [titles = [], ...rows] = outcomeRows(service);
   const columns = titles.map((title, at) => ({
@@ -56,12 +57,6 @@ export function serviceLines(
     if (missed.includes(name)) return style.bad(`${label}: never reached`);
     return runs > 0 ? `${label}: ${counted(runs, 'run')}` : [];
   });
-  const hints = [
-    ...(failed > 0 ? [] : neverDoneNotes(service)),
-    ...(missed.length > 0
-      ? ['no command did what a `sometimes` asks for: make the workload lead there, or add --runs']
-      : []),
-  ];
   const lines = [
     ...(rows.length > 0 ? renderTable(columns, rows, style) : []),
     ...points,
@@ -70,7 +65,16 @@ export function serviceLines(
       : [
           `the state machine alone got ${grouped(service.alone.commands)} of these commands, and ${counted(service.alone.damaged, 'damaged one')}`,
         ]),
-    ...hints.map((hint) => style.remark(`hint: ${printable(hint)}`)),
+    ...serviceHints(totals, missed).map((hint) => style.remark(`hint: ${printable(hint)}`)),
   ];
   return lines.length > 0 ? [...lines, ''] : [];
+}
+
+export function serviceHints({ service, failed }: FuzzTotals, missed: readonly string[]): string[] {
+  return [
+    ...(failed > 0 || service === undefined ? [] : neverDoneNotes(service)),
+    ...(missed.length > 0
+      ? ['no command did what a `sometimes` asks for: make the workload lead there, or add --runs']
+      : []),
+  ];
 }
