@@ -16,18 +16,17 @@ export function atDefinitionOf(code: unknown): string {
   return place === undefined ? '' : `, at ${place}`;
 }
 
-/** The reasons that a mistake gives, and the place of the function that has made it. */
+/** The reasons that a mistake of the state machine gives, and the place of the method that has made it. */
 export function whyOfMistake(
-  { message, details, cause }: ServiceMistake,
-  { setup }: ServiceWorld,
+  { details }: ServiceMistake,
+  { setup: { service } }: ServiceWorld,
 ): readonly string[] {
   const { rule, facts = [], why = [] } = details;
-  if (cause !== undefined || rule === 'hangs') return why;
-  const drawing = /^workload\.(\w+)/.exec(message)?.[1];
+  if (service === undefined || rule === undefined || rule === 'throws' || rule === 'hangs')
+    return why;
   const isOfRestore = rule === 'loses-state' || rule === 'keeps-old-state';
-  const called = rule === 'wrong-result' ? facts[0] : setup.service?.lastCall?.method;
-  const name = drawing ?? (isOfRestore ? 'restore' : rule && called);
-  const owner = drawing === undefined ? setup.service?.sample : setup.workload;
-  const place = owner && name && locate(Reflect.get(owner, name));
+  const called = rule === 'wrong-result' ? facts[0] : service.lastCall?.method;
+  const name = isOfRestore ? 'restore' : called;
+  const place = name && locate(Reflect.get(service.sample, name));
   return place ? [...why, `${name} is defined at ${place}`] : why;
 }

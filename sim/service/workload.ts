@@ -3,6 +3,7 @@
 import { foldNumber, foldText } from '../common/determinism/hash.ts';
 import { draw } from '../common/determinism/random.ts';
 import { answersOf, type ClientKnowledge } from './answers.ts';
+import { atDefinitionOf } from './definitions.ts';
 import { ServiceMistake, shown, shownValue, thrownMistake } from './mistake.ts';
 import { callOwn } from './own-calls.ts';
 import type { ServiceWorld } from './service-world.ts';
@@ -53,12 +54,17 @@ export function drawKnowing(
   known: ClientKnowledge,
 ): string {
   const name = `workload.${kind}`;
+  const at = (): string => atDefinitionOf(Reflect.get(workload, kind));
   const text = drawOnce(workload, kind, key, known);
   if (typeof text !== 'string')
-    throw mistake(`${name} must return a string`, 'a string', `it returns ${shownValue(text)}`);
+    throw mistake(
+      `${name} must return a string${at()}`,
+      'a string',
+      `it returns ${shownValue(text)}`,
+    );
   if (UNWRITABLE.test(text)) {
     throw mistake(
-      `${name} returns a text that a scenario cannot hold: encode it, for example with JSON.stringify`,
+      `${name} returns a text that a scenario cannot hold${at()}: encode it, for example with JSON.stringify`,
       'no control character except tabs and line ends, and no lone surrogate',
       `it returns ${shown(text)}`,
     );
@@ -66,7 +72,7 @@ export function drawKnowing(
   const again = drawOnce(workload, kind, key, known);
   if (again === text) return text;
   throw mistake(
-    `${name} is not deterministic: it must depend only on its arguments; for what a client remembers, read \`answers\` in the third one`,
+    `${name} is not deterministic${at()}: it must depend only on its arguments; for what a client remembers, read \`answers\` in the third one`,
     `${shown(text)} again, from the same arguments`,
     shownValue(again),
   );
@@ -92,7 +98,10 @@ function drawOnce(
     const { message, details } =
       error instanceof ServiceMistake ? error : thrownMistake(name, call.shown(), error);
     // A recorded run does not call the workload, so a report may have only this message.
-    const at = details.place === undefined ? '' : `, at ${details.place.text}`;
+    const at =
+      details.place === undefined
+        ? atDefinitionOf(Reflect.get(workload, kind))
+        : `, at ${details.place.text}`;
     throw new ServiceMistake(
       `${message}${at}`,
       { ...details, headline: WORKLOAD_HEADLINE },
