@@ -23,7 +23,7 @@ import { drawingSeedOf, type RunSpec } from './spec.ts';
 
 /** The steps of a session's first run, so that most bugs show before any cluster starts, and of each later run. */
 const OPENING_STEPS = 15_000;
-const STEPS_PER_RUN = 4_500;
+const STEPS_PER_RUN = 4_600;
 /** The opening begins with short trials, whose failures are quick to shrink. */
 const FIRST_TRIALS = [10, 10, 10, 10, 20, 20, 20, 20, 40, 40, 40, 40];
 const TRIAL_STEPS = [20, 20, 50, 50, 50, 120, 120, 400];

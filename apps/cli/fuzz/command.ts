@@ -60,7 +60,7 @@ export function addFuzzCommand({ program, host, onStatus }: CommandContext): voi
     .addOption(builtInOption())
     .option(
       '-n, --runs <count>',
-      'number of runs (default: 1000, 50 for a service, or as many as fit the time limit)',
+      'number of runs (default: 1000, 40 for a service, or as many as fit the time limit)',
       wholeNumberParser(1, MAX_RUNS_FLAG_VALUE),
     )
     .option('--minutes <count>', 'time limit, not counting shrinking', wholeNumberParser(1, 1e6))

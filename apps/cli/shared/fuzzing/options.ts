@@ -76,7 +76,7 @@ export interface FuzzOptions extends Omit<RawFuzzOptions, 'shard' | 'queue'> {
 export const DEFAULT_PROFILE = 'everything';
 const DEFAULT_RUN_COUNT = 1_000;
 /** The state machine alone finds most bugs of a service, in a fraction of the time. */
-const DEFAULT_RUN_COUNT_OF_SERVICE = 50;
+const DEFAULT_RUN_COUNT_OF_SERVICE = 40;
 const SEED_LENGTH_MAX = 50;
 
 /**
