@@ -115,7 +115,9 @@ export function startMirroredNode(
   node.mirror.appliedAtStart = applied;
   node.mirror.mayStop = failing.length > 0;
   node.mirror.written = written;
-  node.mirror.uncheckedStep = incarnation > 1 ? 'restart' : 'start';
+  // A test that begins with learners is skipped if the library has none, but only after its nodes have started.
+  if (members.learners.length === 0 || adapter.about.can.has('learners'))
+    node.mirror.uncheckedStep = incarnation > 1 ? 'restart' : 'start';
   if (!isWhole) node.mirror.logStart = { cause: 'restart', agreesAt: covered };
   if (incarnation > 1 && node.configurationIndex > 0) node.mirror.assumedMembers = 'disk';
   if (appliedMembers !== undefined && appliedMembers.index > node.configurationIndex)

@@ -11,7 +11,8 @@ use crate::held::Held;
 use crate::own::OwnValues;
 use crate::printed;
 use crate::{
-    Call, Hello, Node, Output, Pending, Progress, Report, SentStatus, Start, Status, Ticked, is_default,
+    Call, Hello, Node, Output, Pending, Progress, Report, SentStatus, Start, Status, Ticked,
+    is_default,
 };
 
 /// Enough for the calls that arrive together, and for their answers.

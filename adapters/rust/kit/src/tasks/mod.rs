@@ -18,7 +18,8 @@ use std::sync::Arc;
 use tokio::sync::oneshot;
 
 use crate::{
-    Call, Failed, FailedCall, Members, Message, Node, Outcome, Output, Pending, ShutDown, Start, Status,
+    Call, Failed, FailedCall, Members, Message, Node, Outcome, Output, Pending, ShutDown, Start,
+    Status,
 };
 pub use host::Host;
 pub use network::Lost;
