@@ -43,6 +43,7 @@ const ABOUT = {
     'aborted-transfers',
     'read-errors',
     'start-errors',
+    'reported-configuration',
   ],
   added: ['read-errors', 'start-errors'].map((name) => ({ name, edition: '0.9' })),
   options: [
@@ -136,7 +137,7 @@ class Node {
     );
     /** The Ready that is being written. The library allows one at a time. */
     this.writing = null;
-    this.out.status = this.status();
+    this.out.status = this.handedOut = this.status();
   }
 
   tick() {
@@ -256,7 +257,7 @@ class Node {
   /** Like the host in the library, this one writes first, then sends, and then applies. */
   take(ready) {
     const { out } = this;
-    out.status = this.status();
+    out.status = this.handedOut = this.status();
     this.reportProgress();
     if (ready.messages.length > 0) {
       out.messagesAfterWrite = (out.messagesAfterWrite ?? []).concat(ready.messages.map(describe));
@@ -285,6 +286,7 @@ class Node {
       if (entry.type !== pb.EntryType.EntryNormal) {
         this.members = this.raw.applyConfChange(new pb.ConfChangeV2(entry.data ?? {}));
         committed.members = membersFrom(this.members);
+        out.status = { ...this.handedOut, members: this.status().members };
       }
       (out.committed ??= []).push(committed);
     }
@@ -318,9 +320,10 @@ class Node {
   }
 
   status() {
-    const { state, term, vote, lead, raftLog } = this.raw.raft;
+    const { state, term, vote, lead, raftLog, prs } = this.raw.raft;
+    const members = membersFrom(prs.confState());
     const commit = raftLog.committed;
-    return { role: ROLES[state], term, vote: idOf(vote), leader: idOf(lead), commit };
+    return { role: ROLES[state], term, vote: idOf(vote), leader: idOf(lead), commit, members };
   }
 
   drawTimeout() {

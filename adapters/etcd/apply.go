@@ -21,6 +21,7 @@ func (n *node) apply(out *protocol.Output) {
 			if committed.Kind == "configuration" {
 				n.members = field(n.ApplyConfChange(changeIn(e)))
 				committed.Members = new(membersFrom(n.members))
+				n.status.Members = n.membersInUse()
 			}
 			out.Committed = append(out.Committed, committed)
 		}

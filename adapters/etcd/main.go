@@ -28,6 +28,7 @@ func main() {
 			"campaign", "timeouts", "changes", "joint-consensus", "learners", "transfer", "reads",
 			"snapshots", "progress", "forced-campaigns", "exact-leader", "explicit-joint",
 			"durable-state-machine", "read-errors", "start-errors", "unreachable-peers", "aborted-transfers",
+			"reported-configuration",
 		},
 		Options: []string{
 			"electionTimeoutTicksMax", "preVote", "checkQuorum", "batchSizeMax", "inflightMax",

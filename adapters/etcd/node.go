@@ -107,6 +107,7 @@ func start(call *protocol.Call) (protocol.Node, error) {
 	n.RawNode, err = raft.NewRawNode(&config)
 	must(err)
 	n.status = n.statusNow()
+	n.status.Members = n.membersInUse()
 	n.timeout = private[int](n.RawNode, "randomizedElectionTimeout")
 	n.elapsed = private[int](n.RawNode, "electionElapsed")
 	n.pendingChange = private[uint64](n.RawNode, "pendingConfIndex")

@@ -35,6 +35,7 @@ func (n *node) take(out *protocol.Output) {
 	n.ready = n.Ready()
 	n.checkReady()
 	n.status = n.statusNow()
+	n.status.Members = n.membersInUse()
 	// Whitewater stores the term and the vote of the status, so those are what the library hands out.
 	n.status.Term, n.status.Vote = before.Term, before.Vote
 	if state := n.stateToStore(); !raft.IsEmptyHardState(state) {

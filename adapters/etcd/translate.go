@@ -3,6 +3,7 @@ package main
 import (
 	"cmp"
 	"encoding/base64"
+	"maps"
 	"slices"
 	"strings"
 
@@ -72,6 +73,17 @@ func membersFrom(state confState) protocol.Members {
 		Outgoing:   idsFrom(state.VotersOutgoing),
 		Learners:   idsFrom(slices.Concat(state.Learners, state.LearnersNext)),
 		StaysJoint: len(state.VotersOutgoing) > 0 && !value(state.AutoLeave),
+	}
+}
+
+// membersInUse asks the library, because n.members is only the application's copy.
+func (n *node) membersInUse() *protocol.Members {
+	config := n.Status().Config
+	sorted := func(ids map[uint64]struct{}) []uint64 { return slices.Sorted(maps.Keys(ids)) }
+	return &protocol.Members{
+		Voters:   idsFrom(sorted(config.Voters[0])),
+		Outgoing: idsFrom(sorted(config.Voters[1])),
+		Learners: idsFrom(slices.Concat(sorted(config.Learners), sorted(config.LearnersNext))),
 	}
 }
 

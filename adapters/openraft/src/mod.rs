@@ -31,6 +31,7 @@ pub fn hello() -> Hello {
             Can::SnapshotErrors,
             Can::StartErrors,
             Can::Shutdown,
+            Can::ReportedConfiguration,
         ],
         settings: settings::ranges(),
         operations: operations::declared(),

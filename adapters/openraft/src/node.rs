@@ -5,7 +5,7 @@ use std::sync::atomic::{AtomicBool, AtomicU32, Ordering::Relaxed};
 
 use openraft::{ChangeMembers, ServerState};
 use whitewater::tasks::{Host, Library};
-use whitewater::{Call, Message, Options, Outcome, Read, Role, Start, Status};
+use whitewater::{Call, Members, Message, Options, Outcome, Read, Role, Start, Status};
 
 use super::members::{self, Step};
 use super::settings::config_of;
@@ -69,6 +69,10 @@ impl Library for Node {
         let is_passive = matches!(metrics.state, ServerState::Follower | ServerState::Learner);
         self.store.contents().given_up = is_passive.then_some(metrics.vote);
         self.store.status()
+    }
+
+    fn members(&self) -> Option<Members> {
+        Some(members_of(look(&self.metrics).membership_config.membership()))
     }
 
     fn view(&self) -> String {

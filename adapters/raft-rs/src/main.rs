@@ -212,6 +212,10 @@ impl Node for RaftRs {
         text
     }
 
+    fn members(&self) -> Option<Members> {
+        Some(self.configuration())
+    }
+
     fn status(&self) -> Status {
         let raft = &self.node.raft;
         Status {
@@ -247,7 +251,7 @@ impl RaftRs {
         // To raft-rs, an empty change means the end of a joint one.
         let mut change = ConfChangeV2::default();
         if joint != Some(Joint::Leave) {
-            change.set_changes(difference(&self.members(), &members).into());
+            change.set_changes(difference(&self.configuration(), &members).into());
             if change.changes.is_empty() {
                 return Err("the configuration would not change".into());
             }
@@ -333,7 +337,7 @@ impl RaftRs {
                     why: why.to_string(),
                 });
             }
-            self.members()
+            self.configuration()
         });
         Entry { members, ..entry_from(entry) }
     }
@@ -349,7 +353,7 @@ impl RaftRs {
         }
     }
 
-    fn members(&self) -> Members {
+    fn configuration(&self) -> Members {
         members_from(&self.node.raft.prs().conf().to_conf_state())
     }
 
@@ -410,6 +414,7 @@ fn main() -> std::io::Result<()> {
             ExplicitJoint,
             SlowApply,
             DurableStateMachine,
+            ReportedConfiguration,
             ReadErrors,
             StartErrors,
             UnreachablePeers,

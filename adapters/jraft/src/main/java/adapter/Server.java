@@ -5,6 +5,7 @@ import com.alipay.sofa.jraft.FSMCaller;
 import com.alipay.sofa.jraft.NodeManager;
 import com.alipay.sofa.jraft.closure.ReadIndexClosure;
 import com.alipay.sofa.jraft.conf.Configuration;
+import com.alipay.sofa.jraft.conf.ConfigurationEntry;
 import com.alipay.sofa.jraft.core.BallotBox;
 import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.entity.PeerId;
@@ -42,6 +43,7 @@ final class Server implements Node {
     TERM("currTerm"),
     VOTE("votedId"),
     LEADER("leaderId"),
+    CONFIGURATION("conf"),
     READ_LOCK("readLock"),
     BALLOT_BOX("ballotBox"),
     LOG("logManager"),
@@ -98,7 +100,9 @@ final class Server implements Node {
     long commit = Math.max(machine.applied(), committed);
     Lock lock = Inner.READ_LOCK.of(node, Lock.class);
     if (!lock.tryLock()) {
-      return new Status(status.role(), status.term(), status.vote(), status.leader(), commit);
+      // A follower may be on its way to another configuration.
+      Members last = status.role() == Role.FOLLOWER ? null : status.members();
+      return new Status(status.role(), status.term(), status.vote(), status.leader(), commit, last);
     }
     lock.unlock();
     Role role =
@@ -109,8 +113,16 @@ final class Server implements Node {
         };
     int vote = Entries.idOf(Inner.VOTE.of(node, PeerId.class));
     int leader = Entries.idOf(Inner.LEADER.of(node, PeerId.class));
-    status = new Status(role, Inner.TERM.of(node, Long.class), vote, leader, commit);
+    status = new Status(role, Inner.TERM.of(node, Long.class), vote, leader, commit, members());
     return status;
+  }
+
+  /** Null until {@code init} has loaded the configuration. */
+  private Members members() {
+    ConfigurationEntry entry = Inner.CONFIGURATION.of(node, ConfigurationEntry.class);
+    return entry == null
+        ? null
+        : Entries.membersOf(entry.getConf().getPeers(), entry.getOldConf().getPeers());
   }
 
   @Override

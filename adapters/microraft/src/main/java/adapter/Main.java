@@ -36,6 +36,7 @@ public final class Main {
     List<Capability> can =
         List.of(
             Capability.CHANGES,
+            Capability.REPORTED_CONFIGURATION,
             Capability.LEARNERS,
             Capability.TRANSFER,
             Capability.READS,

@@ -105,7 +105,11 @@ final class Server implements Node, RaftNodeExecutor, Transport {
           default -> state.preCandidateState() == null ? Role.FOLLOWER : Role.PRE_CANDIDATE;
         };
     int vote = numberOf(state.votedEndpoint());
-    return new Status(role, state.term(), vote, numberOf(state.leader()), state.commitIndex());
+    return new Status(role, state.term(), vote, numberOf(state.leader()), state.commitIndex())
+        .members(
+            Model.membersOf(
+                state.effectiveGroupMembers().getMembers(),
+                state.effectiveGroupMembers().getVotingMembers()));
   }
 
   @Override
