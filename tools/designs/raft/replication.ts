@@ -1,7 +1,7 @@
 // How a leader gets its log to its peers (paper 5.3 and section 7).
 
 import type { Snapshot } from './log.ts';
-import { idsOf, isMember } from './members.ts';
+import { idsOf, isMember, isVoter } from './members.ts';
 import type { Message } from './messages.ts';
 import type { Leader, Node, Peer } from './node.ts';
 import { batchOf, RPC_TIMEOUT } from './switches.ts';
@@ -63,9 +63,10 @@ export function feed(node: Node, peer: Peer): void {
   const { log, snapshot, commit, now } = node;
   if (peer.awaited !== null && now < peer.awaited.until) return;
   const needsSnapshot = snapshot !== null && peer.next <= log.base.index;
-  if (!peer.isDue && (needsSnapshot || peer.next > log.last.index)) return;
+  const end = Math.max(peer.next - 1, sendableEnd(node, peer));
+  if (!peer.isDue && (needsSnapshot || peer.next > end)) return;
   // Without a pipeline, the leader repeats a request only as a heartbeat, or with more entries.
-  const last = Math.min(log.last.index, peer.next - 1 + batchOf(node.on));
+  const last = Math.min(end, peer.next - 1 + batchOf(node.on));
   if (!peer.isDue && node.on.has('resends') && last <= peer.sent) return;
   peer.sent = last;
   const serial = ++node.serial;
@@ -73,12 +74,20 @@ export function feed(node: Node, peer: Peer): void {
   if (needsSnapshot) sendChunk(node, peer, snapshot);
   else {
     const previous = { index: peer.next - 1, term: log.termAt(peer.next - 1) };
-    const entries = log.after(previous.index).slice(0, batchOf(node.on));
+    const entries = log.after(previous.index).slice(0, last - previous.index);
     node.sendEarly(peer.id, { kind: 'append-request', serial, previous, entries, commit });
   }
   if (node.on.has('rpc')) {
     peer.awaited = { serial, until: now + RPC_TIMEOUT * node.options.electionTimeoutTicksMin };
   } else if (!needsSnapshot && !node.on.has('resends')) peer.next = last + 1;
+}
+
+/**
+ * A non-voter gets no entry of a term that has no commit yet. With the newest log, it could block
+ * a candidate that counts it as a voter, and it would never campaign itself.
+ */
+function sendableEnd({ log, commit, members }: Node, { id }: Peer): number {
+  return isVoter(members, id) || log.termAt(commit) === log.last.term ? log.last.index : commit;
 }
 
 function sendChunk(node: Node, { id, offset }: Peer, whole: Snapshot): void {
