@@ -338,8 +338,6 @@ export interface RuleEvents {
    * in `ticks`, and `trial` how a comparison cluster did.
    */
   stalledByDelays(missing: string, ticks: number, trial: string): void;
-  /** A majority of every configuration runs, but a non-voter's newer log lets no node win. */
-  majorityBlocked(reason: string): void;
   /** A node has not caught up in time under a steady load without faults. */
   lagsUnderLoad(host: RunningHostView, lag: LagUnderLoad): void;
   /** A leader has stopped leading or answering under a steady load without faults. */
@@ -449,7 +447,6 @@ export const IS_IN_CORE_SEARCH: Readonly<Record<RuleEvent, boolean>> = {
   operationOverdue: false,
   leftWaiting: false,
   stalledByDelays: false,
-  majorityBlocked: false,
   lagsUnderLoad: false,
   failsUnderLoad: false,
   stalled: false,

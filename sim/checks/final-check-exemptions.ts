@@ -48,10 +48,6 @@ export const EXEMPTION_CONDITIONS: Readonly<Record<FinalCheckExemptionCode, Exem
       still: 'the cluster recovers if the voting rules let any running node win',
       proves: 'no-write/open-change',
     },
-    'non-voter-ahead': {
-      still: 'the rule `blocked-majority` warns, and the built-in Raft fails',
-      proves: 'no-leader/non-voter-ahead',
-    },
     'damaged-leader': {
       still: RECOVERS_WITHOUT_CULPRIT,
       trial: 'without-node',

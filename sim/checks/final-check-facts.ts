@@ -58,6 +58,8 @@ export interface UnservedRead<Copy = CheckedWorld> {
 /** What a cluster has and has not achieved when its deadline passes. */
 export interface Stall {
   readonly leader: RunningHostView | undefined;
+  /** Whether a majority of every configuration runs, but a lost membership change lets no node win. */
+  readonly isMajorityBlocked: boolean;
   /** The members that did not catch up before the new write. */
   readonly idleBehind: readonly NodeId[];
   /** Whether the new write has succeeded. */

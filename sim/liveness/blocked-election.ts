@@ -6,9 +6,8 @@
 import { hasRejoinedSince } from '../checks/facts/elections/rivals.ts';
 import { hasMajority, mayVote } from '../common/majority.ts';
 import { configurationText } from '../common/text/describe-requests.ts';
-import type { SimulatedHost } from '../node/simulated-host.ts';
 import type { World } from '../world/world.ts';
-import { hasMoreUpToDateLog, wouldSupport } from './electable.ts';
+import { couldLead, hasMoreUpToDateLog, liveHosts, wouldSupport } from './electable.ts';
 
 interface BlockedElection {
   readonly reason: string;
@@ -21,12 +20,11 @@ interface BlockedElection {
 /**
  * Finds a node that could win under the committed configuration, but whose log has an uncommitted
  * change (thesis 4.1), under which it needs a voter with a newer log. Only nodes that are not
- * running could replace the change. Call this only if no node in `live` could lead.
+ * running could replace the change. Undefined if any running node could lead.
  */
-export function blockedElection(
-  world: World,
-  live: readonly SimulatedHost[],
-): BlockedElection | undefined {
+export function blockedElection(world: World): BlockedElection | undefined {
+  const live = liveHosts(world);
+  if (live.some((host) => couldLead(host, live))) return undefined;
   const committed = world.checker.committedConfiguration;
   const { voters, outgoing } = committed.configuration;
   const isWhole = [...voters, ...outgoing].every((id) => live.some((host) => host.id === id));

@@ -17,6 +17,7 @@ import { isInAutoLeavingJoint } from './idle-joint.ts';
 import { FinalCheckWrite } from './new-write.ts';
 import { areReadOnlyPeersUpToDate } from './read-only-peers.ts';
 import { longestTimeout } from './recovery-time.ts';
+import { isMajorityBlocked } from './unrecoverable.ts';
 
 /** What one liveness check demands, and where it runs. */
 export interface CheckScope {
@@ -91,6 +92,7 @@ export class RecoveryProgress {
     const leader = world.currentLeader();
     return {
       leader,
+      isMajorityBlocked: isMajorityBlocked(world),
       idleBehind: this.idle?.behind ?? [],
       hasWritten: write.index > 0 || excludesFault(world.raft.about, 'clients'),
       unpromoted: leader === undefined ? [] : learnersDueForPromotion(leader),

@@ -70,7 +70,6 @@ export function tryExemption<Failure>(
   const verdict = verdictOfTrial(world, exemption, step);
   if (verdict.kind !== 'exempt') return verdict;
   world.checks.rules.exempt(id);
-  if (exemption.code === 'non-voter-ahead') world.checks.rules.majorityBlocked(exemption.detail);
   return verdict;
 }
 

@@ -6,7 +6,6 @@ import { isReported } from '../common/declared/model.ts';
 import { type Reason, whyStalled } from '../explain/index.ts';
 import type { World } from '../world/world.ts';
 import { blockedElection } from './blocked-election.ts';
-import { couldLead, liveHosts } from './electable.ts';
 import type { Trial } from './exemption-trials.ts';
 import { fasterRival, fasterRivalText } from './faster-rival.ts';
 import { laggingPeerReasons } from './read-only-peers.ts';
@@ -16,6 +15,8 @@ import { stallDetails, stallFacts } from './stall-facts.ts';
 const RECOVERS_WITH_WRITE_NOTE = 'with one more write, the cluster recovers';
 const STALLS_WITH_BETTER_TIMING_NOTE =
   'the timing of this test does not explain the stall: this report shows a copy of the cluster with a better timing, such as fast messages and writes, which stalls too';
+const BARRIER_HINT =
+  'a leader avoids this if, until it has committed in its term, it adds no voter and sends non-voters only committed entries';
 const NO_OP_ADAPTER_HINT =
   'this assumes that a new leader appends an empty entry; if the library does not, declare `fixed.noOp: false` in the adapter, but first rule out a bug that looks the same: a new leader may forget its no-op';
 const LEADER_FIELD_ADAPTER_HINT =
@@ -82,10 +83,8 @@ function shownTrialNote({ kind, change }: Trial): string {
 function ownReasons(recovery: RecoveryProgress): readonly (Reason | string)[] {
   const { world } = recovery;
   const why = whyStalled(world);
-  const live = liveHosts(world);
-  const isStuck = world.currentLeader() === undefined && !live.some((one) => couldLead(one, live));
-  const blocked = isStuck ? blockedElection(world, live) : undefined;
-  if (blocked !== undefined) return [blocked.reason, ...why];
+  const blocked = world.currentLeader() === undefined ? blockedElection(world) : undefined;
+  if (blocked !== undefined) return [blocked.reason, BARRIER_HINT, ...why];
   const faster = fasterRival(world, recovery.deadline.traffic);
   if (faster !== undefined) return [...why, fasterRivalText(faster)];
   if (recovery.idle?.recoversWithWrite === true) {

@@ -56,8 +56,10 @@ export function whyUnrecoverable(world: World): StallExemption | undefined {
   if (isStuck) {
     return countsOnApply
       ? appliedExemption('no-known-majority', noKnownQuorumReason(world, live))
-      : (appliedExemption('open-change', uncommittedQuorumReason(world, live)) ??
-          blockedChangeExemption(world, live));
+      : appliedExemption(
+          'open-change',
+          uncommittedQuorumReason(world, live) ?? replacedQuorumReason(world),
+        );
   }
   // Without pre-vote, nodes that cannot win campaign as well. After an election, all other nodes
   // could have won it.
@@ -115,19 +117,20 @@ function uncommittedQuorumReason(world: World, live: readonly SimulatedHost[]): 
   return undefined;
 }
 
-/**
- * The built-in Raft must avoid a blocked election by its barrier. The thesis has no cure,
- * so any other Raft gets the exemption `non-voter-ahead`, and a warning.
- */
-function blockedChangeExemption(
-  world: World,
-  live: readonly SimulatedHost[],
-): StallExemption | undefined {
-  const blocked = blockedElection(world, live);
-  if (blocked === undefined) return undefined;
-  if (!blocked.hasQuorum) return { code: 'open-change', detail: blocked.reason };
-  const hasCure = world.raft.library === undefined;
-  return hasCure ? undefined : { code: 'non-voter-ahead', detail: blocked.reason };
+/** Explains a blocked election whose change counts on nodes that are gone (`open-change`). */
+function replacedQuorumReason(world: World): string | undefined {
+  const blocked = blockedElection(world);
+  return blocked?.hasQuorum === false ? blocked.reason : undefined;
+}
+
+/** Whether a lost membership change blocks the election, although no configuration lacks its majority. */
+export function isMajorityBlocked(world: World): boolean {
+  return (
+    world.currentLeader() === undefined &&
+    world.raft.about.membersCountOn !== 'apply' &&
+    blockedElection(world) !== undefined &&
+    whyUnrecoverable(world) === undefined
+  );
 }
 
 /**

@@ -1,6 +1,6 @@
 // Every rule fires when a node misbehaves, and the same lines pass when none does.
 
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { NO_CONFIGURATION } from '../../core/index.ts';
 import { RULES, type World } from '../../sim/index.ts';
 import { reportOpeningOf } from '../../sim/view/index.ts';
@@ -28,11 +28,22 @@ const {
   ...OF_THE_CORE
 } = CASES;
 
-it('a majority that a lost promotion blocks is a warning on a library without the barrier', async () => {
-  const [{ verdict, warnings, gaps }] = await runTrial(paper(losesPromotion.given), [true]);
-  expect(verdict).toBe('passed');
-  expect(warnings).toMatchObject([{ rule: 'blocked-majority' }]);
-  expect(gaps?.map(({ code }) => code)).toContain('convergence/non-voter-ahead');
+describe('a majority that a lost promotion blocks, on a library without the barrier', () => {
+  const sendsEverything = ['replication.ts', 'sendableEnd(node, peer)', 'log.last.index'] as const;
+
+  it.each([
+    ['the final check', losesPromotion.given],
+    ['`recover alone`', losesPromotion.given.replace('wipe 1', 'check {0 2 3} recover alone')],
+  ])('fails %s, even with the most lenient `fail on`', async (_, lines) => {
+    const results = await runTrial(paper(`fail on outcome; ${lines}`, sendsEverything), [true]);
+    expect(results.map(outcomeOf)).toEqual(['blocked-majority']);
+  });
+
+  it('recovers with the barrier', async () => {
+    const [{ verdict, gaps }] = await runTrial(paper(losesPromotion.given), [true]);
+    expect(verdict).toBe('passed');
+    expect(gaps?.filter(({ kind }) => kind === 'excused') ?? []).toEqual([]);
+  });
 });
 
 it('a lost promotion blocks no majority of the built-in Raft', () => {

@@ -48,7 +48,6 @@ const OF_ADAPTERS: Absent = {
     'confirmationOvertaken',
   ],
   'the core has no shutdown of its own': ['shutdownOverdue'],
-  'the barrier of the built-in Raft prevents it': ['majorityBlocked'],
   'only a library is compared with the built-in Raft': ['stalledByDelays'],
   'the core declares no operations': ['operationOverdue'],
 };
@@ -168,7 +167,6 @@ it('behind an adapter, rules receive every applicable event, and the same rules 
     {
       ...OF_BLACK_BOXES,
       'the protocol has no read-only peers': ['fetched'],
-      'the barrier of the built-in Raft prevents it': ['majorityBlocked'],
       'the protocol has no recovery': ['served'],
       'the host checks the disk before the library starts': ['startsDamaged'],
     },

@@ -5,21 +5,16 @@ export const blockedMajority = rule({
   property: 'convergence',
   code: 'blocked-majority',
   headline: 'A lost membership change blocks a running majority',
-  evidence: 'convention',
-  says: 'A running majority of every configuration elects a leader, even after a lost promotion. On a library, this only warns. The built-in Raft fails `no-leader` instead.',
-  source: 'thesis 4.1, 4.2.1',
-  level: 'expectation',
+  evidence: 'outcome',
+  says: 'A running majority of every configuration elects a leader, even after a lost promotion.',
+  source: 'paper 2, thesis 4.1, 4.2.1',
   reports: ['status', 'writes'],
+  parts: ['recover-alone'],
   on: {
-    majorityBlocked(check, reason) {
-      const cure =
-        'a leader avoids this if, until it has committed in its term, it adds no voter and sends non-voters only committed entries';
-      check.fail(WORLD, {
-        onlyWarns: true,
-        message: `a majority of every configuration runs, but no node can win an election: ${reason}; ${cure}`,
-        expected: 'a leader',
-        observed: reason,
-      });
+    stalled(check, { isMajorityBlocked }) {
+      if (!isMajorityBlocked) return;
+      const message = 'a majority of every configuration runs, but no node can win an election';
+      check.fail(WORLD, { message, expected: 'a leader', observed: message });
     },
   },
 });

@@ -14,7 +14,6 @@ export const noLeader = rule({
     'no-majority',
     'no-known-majority',
     'open-change',
-    'non-voter-ahead',
     'removed-disturber',
     'slow-messages',
     'equal-timeouts',

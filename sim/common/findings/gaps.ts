@@ -50,8 +50,6 @@ export const EXEMPTION_REASONS = {
     'a majority of the earlier configuration is gone, and no running node knows that a later one is committed',
   'open-change':
     'a majority of an uncommitted configuration is gone, and the voting rules let no other node win',
-  'non-voter-ahead':
-    'a lost membership change makes the only possible winner need the vote of a non-voter with a newer log',
   'damaged-leader': 'an entry is damaged in the memory of the leader',
   'removed-disturber': 'a former voter campaigns without pre-vote',
   'slow-messages': 'messages and writes are too slow for the election timeout',

@@ -10,7 +10,6 @@ import {
   OPEN_ADDITION,
   WIPED_VOTER_NEEDED,
 } from '../exemptions/progress/stalls.ts';
-import { LOST_PROMOTION } from '../lost-promotion.ts';
 
 export interface Situation {
   readonly code: AppliedExemption['code'];
@@ -63,6 +62,4 @@ export const NEAREST_RECOVERABLE: readonly Situation[] = [
   },
   // The new voter has not got its addition, but runs.
   { code: 'open-change', lines: `${OPEN_ADDITION}; crash 0` },
-  // The learner has not heard the lost leader either.
-  { code: 'non-voter-ahead', lines: LOST_PROMOTION.replace('from 1 to 2', 'from 1 to {2 3}') },
 ];

@@ -5,7 +5,6 @@ import { createRandomPort } from '../../../../fuzz/index.ts';
 import type { Edit } from '../../../designs/planted.ts';
 import { ignores, instead, LED as CORE_LED, WAKES_ONLY_FOR_WRITES } from '../../bugs.ts';
 import type { Bug } from '../../case.ts';
-import { LOST_PROMOTION } from '../../lost-promotion.ts';
 import type { SomeCases } from '../trial.ts';
 import { before, campaignsUnless, commitsUnless, LED, paper } from './edits.ts';
 
@@ -101,16 +100,6 @@ export const STALLS = {
         campaignsUnless('node.configuration.index > node.commit'),
       ),
       mistake: 'does not campaign during a change that it could finish',
-    },
-  },
-  'no-leader/non-voter-ahead': {
-    legal: paper(LOST_PROMOTION),
-    bug: {
-      ...paper(
-        LOST_PROMOTION.replace('from 1 to 2', 'from 1 to {2 3}'),
-        campaignsUnless('node.term >= 2 || (node.id === 0 && node.term > 0)'),
-      ),
-      mistake: 'wins no election although the learner has not heard the lost leader',
     },
   },
   'no-write/open-change': {
