@@ -340,7 +340,7 @@ export interface RuleEvents {
   stalledByDelays(missing: string, ticks: number, trial: string): void;
   /** A node has not caught up in time under a steady load without faults. */
   lagsUnderLoad(host: RunningHostView, lag: LagUnderLoad): void;
-  /** A leader has stopped leading or answering under a steady load without faults. */
+  /** No client has had an answer in time under a steady load without faults. `host` leads, or has led. */
   failsUnderLoad(host: RunningHostView, outage: OutageUnderLoad): void;
   /** The cluster has not recovered in time. The stall is reported under the first rule that fails. */
   stalled(stall: Stall): void;

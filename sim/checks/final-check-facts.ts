@@ -23,11 +23,13 @@ export interface LagUnderLoad {
   readonly isLoadLight: boolean;
 }
 
-/** A leader that has stopped leading or answering under load. */
+/** A cluster that has stopped answering under load. */
 export interface OutageUnderLoad {
   readonly term: Term;
-  /** The ticks without an answer; undefined if the leader was deposed. */
-  readonly silentTicks: number | undefined;
+  /** The ticks in which no client has had an answer. */
+  readonly silentTicks: number;
+  /** Whether the leader of `term` has stopped leading. */
+  readonly isDeposed: boolean;
   /** The ticks in which the leader's disk has been writing a snapshot, if it still does. */
   readonly checkpointTicks: number | undefined;
   readonly isLoadLight: boolean;

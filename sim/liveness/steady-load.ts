@@ -1,6 +1,6 @@
 // Watches a cluster while `keep N clients busy` lasts and no fault is active: members must catch
-// up, and the leader must keep leading and answering. The final check cannot see either, because
-// it begins by ending the load.
+// up, and clients must keep getting answers. The final check cannot see either, because it begins
+// by ending the load.
 //
 // Catching up is measured in rounds, as in thesis 4.2.1. A round ends when the member has applied
 // what the leader had committed at its start, and the member has caught up if the round was short.
@@ -8,6 +8,7 @@
 import type { Ended } from '../../core/client/index.ts';
 import type { CoreEvent, Entry, LogIndex, NodeId, Term } from '../../core/index.ts';
 import { isClusterFaultFreeSince } from '../checks/facts/leadership/leaderships.ts';
+import type { OutageUnderLoad } from '../checks/final-check-facts.ts';
 import { WORLD } from '../common/endpoint.ts';
 import { hasMajority, isJoint, isMember, mayVote } from '../common/majority.ts';
 import { sizeOfEntry } from '../common/throughput.ts';
@@ -24,7 +25,12 @@ import {
   isLoadLight,
   shortRoundTicks,
 } from './load-limits.ts';
-import { leftoverDelayTicks, longestTimeout, usualRecoveryTicks } from './recovery-time.ts';
+import {
+  leftoverDelayTicks,
+  longestTimeout,
+  remainingTicks,
+  usualRecoveryTicks,
+} from './recovery-time.ts';
 import { BusyClients, busyClientsOf } from '../state/strain.ts';
 
 /** A member may need the snapshot in transit, a newer one, and an earlier leader's. */
@@ -55,6 +61,18 @@ interface Period extends Load {
   isSettled: boolean;
 }
 
+/**
+ * The time from the loss of a settled leader until another settled leader has answered. Leaders may
+ * change in it, but clients must get answers.
+ */
+interface Succession extends Pick<Period, 'leader' | 'term' | 'settings' | 'since'> {
+  readonly answeredAt: number;
+  /** Measured at the loss, because a cluster without a leader carries no load. */
+  readonly isLoadLight: boolean;
+  /** Set once the usual time is over, because it depends on what the nodes then still lack. */
+  readonly deadline: number | undefined;
+}
+
 interface Progress {
   /** When the node last ended a short round, or was first watched. */
   readonly caughtUpAt: number;
@@ -69,6 +87,7 @@ interface Progress {
 class SteadyLoadWatch implements Listener<CheckedWorld> {
   private readonly world: CheckedWorld;
   private period: Period | null = null;
+  private succession: Succession | null = null;
   private progress: (Progress | undefined)[] = [];
 
   constructor(world: CheckedWorld) {
@@ -91,28 +110,32 @@ class SteadyLoadWatch implements Listener<CheckedWorld> {
   }
 
   requestEnded({ outcome }: Ended): void {
-    const isAnswered = outcome.status === 'ok' || outcome.reason !== 'timed-out';
-    if (this.period !== null && isAnswered) this.period.answeredAt = this.world.now;
+    if (outcome.status !== 'ok' && outcome.reason === 'timed-out') return;
+    const { period, succession, world } = this;
+    if (period !== null) period.answeredAt = world.now;
+    if (succession === null) return;
+    this.succession = period?.isSettled
+      ? null
+      : { ...succession, answeredAt: world.now, deadline: undefined };
   }
 
   handedOver(): void {
-    this.unsettle();
+    this.allowChangeOfLeader();
   }
 
   coreEvent(_host: HostView, { kind }: CoreEvent): void {
-    if (kind === 'transfer-started') this.unsettle();
+    if (kind === 'transfer-started') this.allowChangeOfLeader();
   }
 
   tickEnded(): void {
     const { world, period } = this;
-    if (busyClientsOf(world) === 0) return void (this.period = null);
-    if (period?.settings !== settingsOf(world) || !isClusterFaultFreeSince(world, period.since - 1))
-      return this.begin();
-    if (isTransferAsked(world)) this.unsettle();
+    if (busyClientsOf(world) === 0) return void (this.period = this.succession = null);
+    if (isTransferAsked(world)) this.allowChangeOfLeader();
+    this.watchSuccession();
+    if (period === null || !isUndisturbed(world, period)) return this.begin();
     const leader = world.currentLeader();
     if (leader?.id !== period.leader || leader.core.currentTerm !== period.term) {
-      const { core } = world.nodes[period.leader];
-      if (core !== null && keepsLeader(core)) this.reportOutage(period, undefined);
+      this.noteLoss(period);
       return this.begin();
     }
     const hosts = world.nodes.filter(isRunning);
@@ -142,6 +165,11 @@ class SteadyLoadWatch implements Listener<CheckedWorld> {
             unsettledMessage: world.counts.lastMessageId,
             isSettled: false,
           };
+  }
+
+  private allowChangeOfLeader(): void {
+    this.succession = null;
+    this.unsettle();
   }
 
   private unsettle(): void {
@@ -193,11 +221,18 @@ class SteadyLoadWatch implements Listener<CheckedWorld> {
     // A removed node hears no heartbeats, and may disrupt the cluster (thesis 4.2.3).
     const isOutsider = ({ id, state }: HostView): boolean =>
       state !== 'read-only' && !isMember(configuration, id);
-    if (!keepsLeader(leader.core) || hosts.some(isOutsider)) return this.unsettle();
+    if (!keepsLeader(leader.core) || hosts.some(isOutsider)) return this.allowChangeOfLeader();
     if (period.isSettled) {
       const silentTicks = now - period.answeredAt;
       if (silentTicks <= answerTicks(world, hosts)) return;
-      this.reportOutage(period, silentTicks);
+      const isWriting = leader.disk.pending.some(({ snapshot }) => snapshot !== null);
+      this.reportOutage(period.leader, {
+        term: period.term,
+        silentTicks,
+        isDeposed: false,
+        checkpointTicks: isWriting ? now - period.checkpointAt : undefined,
+        isLoadLight: isLoadLight(world, leader, period),
+      });
       return this.unsettle();
     }
     if (!hosts.every(isFollowing)) return this.unsettle();
@@ -211,25 +246,55 @@ class SteadyLoadWatch implements Listener<CheckedWorld> {
       });
   }
 
-  private reportOutage(period: Period, silentTicks: number | undefined): void {
+  private noteLoss(period: Period): void {
     const { world } = this;
-    const leader = world.nodes[period.leader];
-    if (!period.isSettled || !isRunning(leader) || !hasTimeForHeartbeats(world)) return;
-    const isWriting = leader.disk.pending.some(({ snapshot }) => snapshot !== null);
-    world.checks.rules.failsUnderLoad(leader, {
-      term: period.term,
+    const { leader: id, term, settings, since, answeredAt, isSettled } = period;
+    const leader = world.nodes[id];
+    if (!isSettled || !isRunning(leader) || !keepsLeader(leader.core)) return;
+    const lost = { leader: id, term, settings, since, answeredAt, deadline: undefined };
+    this.succession ??= { ...lost, isLoadLight: isLoadLight(world, leader, period) };
+  }
+
+  /** A new leader must be elected before it can answer, so the deadline also allows for a recovery. */
+  private watchSuccession(): void {
+    const { world, succession } = this;
+    if (succession === null) return;
+    if (!isUndisturbed(world, succession)) return void (this.succession = null);
+    const hosts = world.nodes.filter(isRunning);
+    const silentTicks = world.now - succession.answeredAt;
+    if (silentTicks <= answerTicks(world, hosts) + usualRecoveryTicks(world, hosts)) return;
+    const { leader, term, isLoadLight: isLight } = succession;
+    const deadline = succession.deadline ?? world.now + remainingTicks(world, hosts, silentTicks);
+    if (world.now < deadline) return void (this.succession = { ...succession, deadline });
+    this.reportOutage(leader, {
+      term,
       silentTicks,
-      checkpointTicks: isWriting ? world.now - period.checkpointAt : undefined,
-      isLoadLight: isLoadLight(world, leader, period),
+      isDeposed: true,
+      checkpointTicks: undefined,
+      isLoadLight: isLight,
     });
+  }
+
+  private reportOutage(id: NodeId, outage: OutageUnderLoad): void {
+    const { world } = this;
+    const leader = world.nodes[id];
+    this.succession = null;
+    if (isRunning(leader) && hasTimeForHeartbeats(world))
+      world.checks.rules.failsUnderLoad(leader, outage);
   }
 
   copy(world: CheckedWorld): SteadyLoadWatch {
     const copy = new SteadyLoadWatch(world);
     copy.period = this.period && { ...this.period };
+    copy.succession = this.succession;
     copy.progress = this.progress.slice();
     return copy;
   }
+}
+
+/** Whether the settings are the same as in the tick `since`, and there has been no fault. */
+function isUndisturbed(world: CheckedWorld, { settings, since }: Period | Succession): boolean {
+  return settings === settingsOf(world) && isClusterFaultFreeSince(world, since - 1);
 }
 
 /** The settings that decide what a cluster can carry. A change of most of them is no fault. */

@@ -36,5 +36,5 @@ it('a host that takes a slow checkpoint for a stalled disk deposes its leader', 
     find: 'excuseDisk(node);',
     replace: ';',
   });
-  expect(problems.at(-1)).toMatch(/^outage-under-load: .* n0 stops leading .* writing a snapshot/);
+  expect(problems.at(-1)).toMatch(/0\.term is 1/);
 });

@@ -38,27 +38,27 @@ export const behindUnderLoad = rule({
 export const outageUnderLoad = rule({
   ...like(behindUnderLoad),
   code: 'outage-under-load',
-  headline: 'Leader stops serving under load',
-  says: 'Under a steady load without faults, a leader whose heartbeats have time to arrive keeps leading and answering. On a library, this only warns.',
+  headline: 'Cluster stops serving under load',
+  says: 'Under a steady load without faults, a cluster whose heartbeats have time to arrive keeps answering its clients.',
   source: 'paper 5.6, thesis 5.1.1',
   exemptions: HEAVY_LOAD,
   on: {
     failsUnderLoad(check, { id, name, core }, outage) {
-      const { term, silentTicks, checkpointTicks, isLoadLight } = outage;
+      const { term, silentTicks, isDeposed, checkpointTicks, isLoadLight } = outage;
       if (!isLoadLight) return check.exempt('heavy-load');
-      const what =
-        silentTicks === undefined
-          ? `${name} stops leading term ${term}`
-          : `${name} leads, but no client has had an answer for ${grouped(silentTicks)} ticks`;
+      const leader = isDeposed
+        ? `${name} has stopped leading term ${term}, and`
+        : `${name} leads, but`;
       const disk =
         checkpointTicks === undefined
           ? ''
           : `; its disk has been writing a snapshot for ${checkpointTicks} ticks`;
       const breach = {
-        facts: [silentTicks === undefined ? 'deposed' : 'silent'],
+        facts: [isDeposed ? 'deposed' : 'silent'],
         about: { term },
-        message: `under a steady load without faults, ${what}${disk}`,
-        expected: `${name} keeps leading and answering, because the load takes at most half of what links and disks can carry`,
+        message: `under a steady load without faults, ${leader} no client has had an answer for ${grouped(silentTicks)} ticks${disk}`,
+        expected:
+          'the cluster keeps answering, because the load takes at most half of what links and disks can carry',
         observed: `${name} is a ${core.role.kind} in term ${core.currentTerm}, with commitIndex ${core.commitIndex}`,
       };
       check.fail(id, withSeverity(check.world, breach));

@@ -1,7 +1,7 @@
 // Test cases for the rules that judge a cluster under a steady load.
 
 import * as core from '../../../core/index.ts';
-import { ELECT } from '../bugs.ts';
+import { ELECT, ignores } from '../bugs.ts';
 import type { Bug, Case } from '../case.ts';
 
 /**
@@ -36,8 +36,8 @@ export const LOAD = {
   'behind-under-load': { ...returnsToBusyCluster(), bug: COMPACTS_EVERYTHING },
   'outage-under-load': {
     given: BUSY,
-    lines: 'tick 5; no convergence',
-    bug: IMPATIENT_LEADER,
+    lines: 'tick 600; no convergence',
+    bug: { ...IMPATIENT_LEADER, ...ignores('vote-response') },
     off: ['no-disruption'],
   },
 } satisfies Record<string, Case>;

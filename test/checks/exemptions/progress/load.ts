@@ -17,10 +17,13 @@ export const UNDER_LOAD = {
   },
   'outage-under-load/heavy-load': {
     legal: {
-      given: BUSY,
-      lines: `set disk.bandwidth to 10; tick 40; client 1 sends ${'x'.repeat(900)}; tick 100`,
+      given: BUSY.replace('cluster of 3', 'cluster of 3 with checkQuorum off'),
+      lines: `set disk.bandwidth to 10; tick 40; client 1 sends ${'x'.repeat(1_500)}; tick 200`,
     },
-    bug: { ...LOAD['outage-under-load'], mistake: 'steps down under a light load' },
+    bug: {
+      ...LOAD['outage-under-load'],
+      mistake: 'steps down under a light load, and wins no election',
+    },
   },
   'log-grows/transfer': {
     legal: RETURNS,
