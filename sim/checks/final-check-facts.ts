@@ -30,6 +30,8 @@ export interface OutageUnderLoad {
   readonly silentTicks: number;
   /** Whether the leader of `term` has stopped leading. */
   readonly isDeposed: boolean;
+  /** Whether nodes keep campaigning, but the timeouts and delays let no election end. */
+  readonly isElectionMistimed: boolean;
   /** The ticks in which the leader's disk has been writing a snapshot, if it still does. */
   readonly checkpointTicks: number | undefined;
   readonly isLoadLight: boolean;

@@ -4,6 +4,7 @@
 import type { NodeId } from '../../core/index.ts';
 import { hasMajority, mayVote } from '../common/majority.ts';
 import type { SimulatedHost } from '../node/simulated-host.ts';
+import type { HostView } from '../state/view.ts';
 import type { World } from '../world/world.ts';
 import { isMoreUpToDate } from '../checks/facts/elections/receivers.ts';
 import { hasRejoinedSince } from '../checks/facts/elections/rivals.ts';
@@ -19,7 +20,7 @@ export function liveHosts(world: World): readonly SimulatedHost[] {
  * Whether a node can win an election, or has won one, and can commit: a quorum of its newest
  * configuration is running and, unless the node already leads, would vote for it.
  */
-export function couldLead(host: SimulatedHost, live: readonly SimulatedHost[]): boolean {
+export function couldLead(host: HostView, live: readonly HostView[]): boolean {
   const {
     core,
     observed: { configurations },
@@ -36,11 +37,7 @@ export function couldLead(host: SimulatedHost, live: readonly SimulatedHost[]): 
 }
 
 /** Whether node `id` is running and would vote for `candidate`, or would follow it if it already leads. */
-export function wouldSupport(
-  id: NodeId,
-  candidate: SimulatedHost,
-  live: readonly SimulatedHost[],
-): boolean {
+export function wouldSupport(id: NodeId, candidate: HostView, live: readonly HostView[]): boolean {
   const voter = live.find((host) => host.id === id);
   if (voter === undefined) return false;
   const known = candidate.observed.configurations.at(-1)?.index ?? 0;
@@ -52,7 +49,7 @@ export function wouldSupport(
  * Whether the log of `one` is more up to date than that of `other`, so that `one` would not vote for it
  * (paper 5.4.1).
  */
-export function hasMoreUpToDateLog(one: SimulatedHost, other: SimulatedHost): boolean {
+export function hasMoreUpToDateLog(one: HostView, other: HostView): boolean {
   if (one.core === null || other.core === null) return false;
   const a = one.core.log;
   const b = other.core.log;

@@ -31,6 +31,7 @@ import {
   remainingTicks,
   usualRecoveryTicks,
 } from './recovery-time.ts';
+import { timingExemption } from './timing-requirement.ts';
 import { BusyClients, busyClientsOf } from '../state/strain.ts';
 
 /** A member may need the snapshot in transit, a newer one, and an earlier leader's. */
@@ -230,6 +231,7 @@ class SteadyLoadWatch implements Listener<CheckedWorld> {
         term: period.term,
         silentTicks,
         isDeposed: false,
+        isElectionMistimed: false,
         checkpointTicks: isWriting ? now - period.checkpointAt : undefined,
         isLoadLight: isLoadLight(world, leader, period),
       });
@@ -270,6 +272,7 @@ class SteadyLoadWatch implements Listener<CheckedWorld> {
       term,
       silentTicks,
       isDeposed: true,
+      isElectionMistimed: timingExemption(world, hosts, hosts) !== undefined,
       checkpointTicks: undefined,
       isLoadLight: isLight,
     });

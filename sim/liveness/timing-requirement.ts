@@ -14,8 +14,8 @@ import {
   usualRecoveryTicks,
 } from './recovery-time.ts';
 import { couldLead } from './electable.ts';
-import type { SimulatedHost } from '../node/simulated-host.ts';
-import type { World } from '../world/world.ts';
+import type { HostView } from '../state/view.ts';
+import type { CheckedWorld } from '../checks/checked-world.ts';
 import { isReported } from '../common/declared/model.ts';
 import { isHeldUp } from '../checks/hold-ups.ts';
 
@@ -24,9 +24,9 @@ import { isHeldUp } from '../checks/hold-ups.ts';
  * `candidates`: the nodes among `hosts` that may disturb each other's elections.
  */
 export function timingExemption(
-  world: World,
-  hosts: readonly SimulatedHost[],
-  candidates: readonly SimulatedHost[],
+  world: CheckedWorld,
+  hosts: readonly HostView[],
+  candidates: readonly HostView[],
 ): AppliedExemption | undefined {
   if (hasNoElectionActivity(world, hosts)) return undefined;
   return (
@@ -45,7 +45,7 @@ export function timingExemption(
 }
 
 /** Whether no node has led or campaigned for a long time, which no timing can explain. */
-export function hasNoElectionActivity(world: World, hosts: readonly SimulatedHost[]): boolean {
+export function hasNoElectionActivity(world: CheckedWorld, hosts: readonly HostView[]): boolean {
   if (!isReported(world.raft.about, 'status')) return false;
   const since = world.now - RECENT_TIMEOUTS * longestTimeout(hosts);
   return hosts.every(
@@ -57,7 +57,7 @@ export function hasNoElectionActivity(world: World, hosts: readonly SimulatedHos
 }
 
 /** Whether one node has led for all the time that a recovery usually takes. */
-export function hasSteadyLeader(world: World, hosts: readonly SimulatedHost[]): boolean {
+export function hasSteadyLeader(world: CheckedWorld, hosts: readonly HostView[]): boolean {
   const leader = world.currentLeader();
   return (
     leader !== undefined &&
@@ -69,7 +69,7 @@ export function hasSteadyLeader(world: World, hosts: readonly SimulatedHost[]): 
  * Explains how the slowest messages and writes break the timing requirement, or returns undefined if they
  * meet it. Unlike the hold-up `slow-messages`, this counts a whole election.
  */
-export function latencyReason(world: World, hosts: readonly SimulatedHost[]): string | undefined {
+export function latencyReason(world: CheckedWorld, hosts: readonly HostView[]): string | undefined {
   const message = world.network.latency.max;
   const write = world.settings.diskLatency.max;
   const least = Math.min(...hosts.map(({ options }) => options.electionTimeoutTicksMin));
@@ -100,7 +100,7 @@ const RECENT_TERMS = 3;
  * write. A voter may store term and vote separately, if it blocks or handles the request as an RPC, even with
  * concurrent log writes. `rpcTimeout` is rounded, so the real limit may be half an election timeout less.
  */
-function lateVotesReason(world: World, hosts: readonly SimulatedHost[]): string | undefined {
+function lateVotesReason(world: CheckedWorld, hosts: readonly HostView[]): string | undefined {
   const { rpcTimeout } = designOf(world.raft.about);
   const blocks = blocksOnWrites(world);
   if ((rpcTimeout === 0 && !blocks) || world.currentLeader() !== undefined) return undefined;
@@ -133,10 +133,10 @@ function lateVotesReason(world: World, hosts: readonly SimulatedHost[]): string 
  *
  * Every possible winner must keep trying, so a node whose timer is reset by each rejection still fails.
  */
-function latePreVotesReason(world: World, hosts: readonly SimulatedHost[]): string | undefined {
+function latePreVotesReason(world: CheckedWorld, hosts: readonly HostView[]): string | undefined {
   if (world.currentLeader() !== undefined) return undefined;
   const electable = hosts.filter((host) => couldLead(host, hosts));
-  const isTrying = (host: SimulatedHost): boolean => recentCampaigns(host, world.now).length > 0;
+  const isTrying = (host: HostView): boolean => recentCampaigns(host, world.now).length > 0;
   if (!electable.every((host) => host.options.preVote && isTrying(host))) return undefined;
   const ticks = 4 * world.network.latency.max + 2 * world.settings.diskLatency.max;
   const rival = hosts.find(
@@ -152,7 +152,10 @@ function latePreVotesReason(world: World, hosts: readonly SimulatedHost[]): stri
  * Explains a stall by a `maxLeaderTicks` so short that leadership moves before a write reaches all members.
  * Otherwise undefined.
  */
-function shortLeadershipReason(world: World, hosts: readonly SimulatedHost[]): string | undefined {
+function shortLeadershipReason(
+  world: CheckedWorld,
+  hosts: readonly HostView[],
+): string | undefined {
   for (const { name, options } of hosts) {
     const { heartbeatTicks, maxLeaderTicks } = options;
     const ticks =
@@ -172,9 +175,9 @@ const RECENT_TIMEOUTS = 10;
  * winner, or the timeouts of both vary by no more than the time that a request takes.
  */
 function splitVoteReason(
-  world: World,
-  hosts: readonly SimulatedHost[],
-  candidates: readonly SimulatedHost[],
+  world: CheckedWorld,
+  hosts: readonly HostView[],
+  candidates: readonly HostView[],
 ): string | undefined {
   if (hasSteadyLeader(world, hosts)) return undefined;
   const ticks = Math.max(1, messageAndWriteTicks(world));
@@ -201,16 +204,13 @@ function splitVoteReason(
 }
 
 /** Whether two nodes keep up with each other's terms, and one does not ask the other for its vote. */
-function areRacingWithoutAsking(
-  { core: one }: SimulatedHost,
-  { core: other }: SimulatedHost,
-): boolean {
+function areRacingWithoutAsking({ core: one }: HostView, { core: other }: HostView): boolean {
   if (one === null || other === null) return false;
   const areKnown = mayVote(one.configuration, other.id) && mayVote(other.configuration, one.id);
   return !areKnown && Math.abs(one.currentTerm - other.currentTerm) <= 1;
 }
 
-function recentCampaigns({ options, diagnostics }: SimulatedHost, now: number): readonly number[] {
+function recentCampaigns({ options, diagnostics }: HostView, now: number): readonly number[] {
   return diagnostics.campaigns.filter(
     (tick) => now - tick <= RECENT_TIMEOUTS * options.electionTimeoutTicksMax,
   );
@@ -221,7 +221,7 @@ function haveCoincided(some: readonly number[], others: readonly number[], ticks
 }
 
 /** The range of a node's election timeout, as a test writes it. */
-export function timeoutRangeText({ options }: SimulatedHost): string {
+export function timeoutRangeText({ options }: HostView): string {
   return `${options.electionTimeoutTicksMin}..${options.electionTimeoutTicksMax}`;
 }
 
@@ -230,7 +230,7 @@ export function timeoutRangeText({ options }: SimulatedHost): string {
  * over. Otherwise undefined. Leadership may just have changed, so every node that might send a snapshot
  * counts.
  */
-function slowSnapshotReason(hosts: readonly SimulatedHost[], message: number): string | undefined {
+function slowSnapshotReason(hosts: readonly HostView[], message: number): string | undefined {
   const cores = hosts.flatMap(({ core }) => (core === null ? [] : [core]));
   for (const { snapshot, log, options } of cores) {
     const { snapshotChunkSize: piece, maxLeaderTicks } = options;

@@ -1,15 +1,23 @@
 // An outage under load is a time without answers, and not a change of leader.
 
 import { expect, it } from 'vitest';
+import * as core from '../../core/index.ts';
 import { ignores } from '../checks/bugs.ts';
-import { outcomeOf, runCase } from '../checks/case.ts';
+import { type Bug, outcomeOf, runCase } from '../checks/case.ts';
 import { BUSY, IMPATIENT_LEADER, LOAD } from '../checks/cases/load.ts';
 
 const NEVER_REPLACED = LOAD['outage-under-load'];
 
 it('leaders may keep changing, if clients get answers', () => {
   const lines = 'tick 600; check 0.term > 5; no convergence';
-  expect(outcomeOf(runCase({ ...NEVER_REPLACED, lines, bug: IMPATIENT_LEADER }))).toBe('passed');
+  let ticksLed = 0;
+  const bug: Bug = {
+    tick(node, timeout, out) {
+      if (node.role.kind === 'leader' && ticksLed++ % 30 === 0) core.stepDown(node, out);
+      else core.tick(node, timeout, out);
+    },
+  };
+  expect(outcomeOf(runCase({ ...NEVER_REPLACED, lines, bug }))).toBe('passed');
 });
 
 it('a leader that is never replaced is an outage', () => {
@@ -18,8 +26,8 @@ it('a leader that is never replaced is an outage', () => {
 });
 
 it('so are leaders that keep changing, and commit nothing', () => {
-  const bug = { ...IMPATIENT_LEADER, ...ignores('append-response') };
-  expect(outcomeOf(runCase({ ...NEVER_REPLACED, bug }))).toBe('outage-under-load');
+  const result = runCase({ ...NEVER_REPLACED, bug: IMPATIENT_LEADER });
+  expect(outcomeOf(result)).toBe('outage-under-load');
 });
 
 it('so is a leader that stays, and commits nothing', () => {

@@ -41,11 +41,18 @@ export const outageUnderLoad = rule({
   headline: 'Cluster stops serving under load',
   says: 'Under a steady load without faults, a cluster whose heartbeats have time to arrive keeps answering its clients.',
   source: 'paper 5.6, thesis 5.1.1',
-  exemptions: HEAVY_LOAD,
+  exemptions: {
+    ...HEAVY_LOAD,
+    'election-timing': {
+      when: 'the leader is lost, and election timeouts are too alike or too short to elect another (paper 5.2, 5.6)',
+      still: 'nodes keep campaigning',
+    },
+  },
   on: {
     failsUnderLoad(check, { id, name, core }, outage) {
       const { term, silentTicks, isDeposed, checkpointTicks, isLoadLight } = outage;
       if (!isLoadLight) return check.exempt('heavy-load');
+      if (outage.isElectionMistimed) return check.exempt('election-timing');
       const leader = isDeposed
         ? `${name} has stopped leading term ${term}, and`
         : `${name} leads, but`;

@@ -1,10 +1,28 @@
 // A load that a correct Raft cannot carry, and a log that is kept for a transfer.
 
 import * as core from '../../../../core/index.ts';
+import type { Bug } from '../../case.ts';
 import { BUSY, LOAD, returnsToBusyCluster } from '../../cases/load.ts';
 import type { SomeCases } from '../trial.ts';
 
 const RETURNS = returnsToBusyCluster();
+
+const EQUAL_TIMEOUTS = {
+  given:
+    'cluster of 3 with electionTimeout 10..10, preVote off; set network.latency to 2; elect 0; keep 2 clients busy; tick 60',
+  lines: 'tick 400; no convergence',
+  off: ['no-disruption'],
+} as const;
+
+/** The leader of term 1 steps down, as any leader may. All timeouts then end within one latency. */
+function stepsDownOnce(campaigns: boolean): Bug {
+  return {
+    tick(node, timeout, out) {
+      if (node.role.kind === 'leader' && node.currentTerm === 1) core.stepDown(node, out);
+      else if (campaigns) core.tick(node, timeout, out);
+    },
+  };
+}
 
 export const UNDER_LOAD = {
   'behind-under-load/heavy-load': {
@@ -24,6 +42,10 @@ export const UNDER_LOAD = {
       ...LOAD['outage-under-load'],
       mistake: 'steps down under a light load, and wins no election',
     },
+  },
+  'outage-under-load/election-timing': {
+    legal: { ...EQUAL_TIMEOUTS, bug: stepsDownOnce(true) },
+    bug: { ...EQUAL_TIMEOUTS, bug: stepsDownOnce(false), mistake: 'never campaigns after that' },
   },
   'log-grows/transfer': {
     legal: RETURNS,
