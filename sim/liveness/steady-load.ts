@@ -191,7 +191,7 @@ class SteadyLoadWatch implements Listener<CheckedWorld> {
     const { now } = world;
     const { id, core } = host;
     if (!isFed(leader, host)) return void (progress[id] = undefined);
-    const round = { roundAt: now, target: leader.core.commitIndex };
+    const round = { roundAt: now, target: committedBy(world, leader) };
     const fresh: Progress = { caughtUpAt: now, installs: 0, ...round };
     let known = progress[id] ?? fresh;
     if (core.lastApplied >= known.target) {
@@ -216,6 +216,7 @@ class SteadyLoadWatch implements Listener<CheckedWorld> {
     const { now, network } = world;
     const { configuration } = leader.core;
     const hasEntries = (id: NodeId): boolean =>
+      !world.checks.reportsLog ||
       (world.nodes.at(id)?.core?.log.lastIndex ?? -1) >= leader.core.commitIndex;
     const isFollowing = ({ state, core }: RunningHostView): boolean =>
       core.currentTerm <= period.term && state !== 'candidate' && state !== 'pre-candidate';
@@ -306,6 +307,11 @@ function settingsOf(world: CheckedWorld): string {
   const busyClients = busyClientsOf(world);
   const { diskLatency, snapshotPadding = 0, clientTimeout } = settings;
   return `${busyClients} ${diskLatency.max} ${snapshotPadding} ${clientTimeout} ${network.latency.max}`;
+}
+
+/** What others must apply. Without a log, `lastApplied` counts commands, and a commit index does not. */
+function committedBy({ checks }: CheckedWorld, { core }: RunningHostView): LogIndex {
+  return checks.reportsLog ? core.commitIndex : core.lastApplied;
 }
 
 /** Whether a node gets its entries from the leader, or as a read-only peer from a member. */

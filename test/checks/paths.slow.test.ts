@@ -157,8 +157,8 @@ it('behind an adapter, rules receive every applicable event, and the same rules 
   expect(heard.map(({ result }) => result)).toEqual([
     'passed',
     'passed',
-    'passed',
-    'passed',
+    'behind-under-load',
+    'outage-under-load',
     ...codes,
     'crash',
     'endless-call',

@@ -1,10 +1,11 @@
 // Messages and writes take time by their size, and a steady load is judged while it lasts.
 
 import { describe, expect, it } from 'vitest';
+import * as core from '../../core/index.ts';
 import { parseFile, runTest } from '../../dsl/index.ts';
 import { createRandomPort } from '../../fuzz/index.ts';
-import { outcomeOf, runCase, UNCHANGED } from '../checks/case.ts';
-import { COMPACTS_EVERYTHING, returnsToBusyCluster } from '../checks/cases/load.ts';
+import { type Bug, type Case, outcomeOf, runCase, UNCHANGED } from '../checks/case.ts';
+import { BUSY, COMPACTS_EVERYTHING, returnsToBusyCluster } from '../checks/cases/load.ts';
 
 function run(lines: string, options = {}) {
   const { tests, diagnostics } = parseFile('a.raft', lines.replaceAll('; ', '\n'));
@@ -76,11 +77,21 @@ describe('a learner that gets a snapshot for each entry until its first response
 });
 
 describe('a node that never catches up under load', () => {
-  it('only warns on a library', () => {
-    const library = { ...returnsToBusyCluster(), adapter: UNCHANGED };
-    const { verdict, warnings } = runCase({ ...library, bug: COMPACTS_EVERYTHING });
-    expect(verdict).toBe('passed');
-    expect(warnings).toMatchObject([{ rule: 'behind-under-load' }]);
+  it('fails a library, even with the most lenient `failOn`', () => {
+    const library = { ...returnsToBusyCluster(), adapter: UNCHANGED, bug: COMPACTS_EVERYTHING };
+    expect(outcomeOf(runCase(library, 'fast', { failOn: 'outcome' }))).toBe('behind-under-load');
+  });
+
+  it('fails a library that reports only its status', () => {
+    const busy: Case = { given: BUSY, lines: 'tick 600; no convergence', reports: ['status'] };
+    const neverApplies: Bug = {
+      step(node, message, out) {
+        const isWithheld = node.id === 2 && message.kind === 'append-request';
+        core.step(node, isWithheld ? { ...message, leaderCommit: 0 } : message, out);
+      },
+    };
+    expect(outcomeOf(runCase(busy))).toBe('passed');
+    expect(outcomeOf(runCase({ ...busy, bug: neverApplies }))).toBe('behind-under-load');
   });
 
   it('is not caused by the simulated host, which keeps a library’s log for the transfer', () => {

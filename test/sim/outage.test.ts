@@ -25,6 +25,10 @@ it('a leader that is never replaced is an outage', () => {
   expect(failure?.finding).toMatchObject({ rule: 'outage-under-load', facts: ['deposed'] });
 });
 
+it('so it is on a library that reports only its status', () => {
+  expect(outcomeOf(runCase({ ...NEVER_REPLACED, reports: ['status'] }))).toBe('outage-under-load');
+});
+
 it('so are leaders that keep changing, and commit nothing', () => {
   const result = runCase({ ...NEVER_REPLACED, bug: IMPATIENT_LEADER });
   expect(outcomeOf(result)).toBe('outage-under-load');

@@ -1,6 +1,5 @@
 import { grouped } from '../../common/text/grouped.ts';
-import { type Breach, like, rule } from '../rule.ts';
-import type { CheckedWorld } from '../checked-world.ts';
+import { like, rule } from '../rule.ts';
 
 const HEAVY_LOAD = {
   'heavy-load': {
@@ -14,23 +13,24 @@ export const behindUnderLoad = rule({
   code: 'behind-under-load',
   headline: 'Node never catches up under load',
   evidence: 'outcome',
-  says: 'Under a steady load without faults, a member or read-only peer catches up. On a library, this only warns.',
+  says: 'Under a steady load without faults, a member or read-only peer catches up.',
   source: 'thesis 4.2.1, 5.1',
-  reports: ['status', 'writes'],
+  reports: ['status'],
   exemptions: HEAVY_LOAD,
   on: {
     lagsUnderLoad(check, { id, name, core }, { leader, ticks, installs, isLoadLight }) {
       if (!isLoadLight) return check.exempt('heavy-load');
-      const { commitIndex, log } = leader.core;
+      const { commitIndex, lastApplied, log } = leader.core;
       const snapshots = installs === 1 ? '1 snapshot' : `${installs} snapshots`;
-      const breach = {
+      check.fail(id, {
         facts: [installs > 1 ? 'repeated-snapshots' : 'slow'],
         about: { nodes: [leader.id] },
         message: `${name} has not caught up in ${grouped(ticks)} ticks of steady load without faults, and has installed ${snapshots} in that time`,
         expected: `${name} catches up, because the load takes at most half of what links and disks can carry`,
-        observed: `${name} has applied entry ${core.lastApplied}; the leader ${leader.name} has committed ${commitIndex}, and compacted its log up to ${log.baseIndex}`,
-      };
-      check.fail(id, withSeverity(check.world, breach));
+        observed: check.world.checks.reportsLog
+          ? `${name} has applied entry ${core.lastApplied}; the leader ${leader.name} has committed ${commitIndex}, and compacted its log up to ${log.baseIndex}`
+          : `${name} has applied ${core.lastApplied} commands, and the leader ${leader.name} ${lastApplied}`,
+      });
     },
   },
 });
@@ -60,20 +60,14 @@ export const outageUnderLoad = rule({
         checkpointTicks === undefined
           ? ''
           : `; its disk has been writing a snapshot for ${checkpointTicks} ticks`;
-      const breach = {
+      check.fail(id, {
         facts: [isDeposed ? 'deposed' : 'silent'],
         about: { term },
         message: `under a steady load without faults, ${leader} no client has had an answer for ${grouped(silentTicks)} ticks${disk}`,
         expected:
           'the cluster keeps answering, because the load takes at most half of what links and disks can carry',
         observed: `${name} is a ${core.role.kind} in term ${core.currentTerm}, with commitIndex ${core.commitIndex}`,
-      };
-      check.fail(id, withSeverity(check.world, breach));
+      });
     },
   },
 });
-
-/** Only the built-in Raft promises to bear a load. */
-function withSeverity({ raft }: CheckedWorld, breach: Breach): Breach {
-  return raft.library === undefined ? breach : { ...breach, onlyWarns: true };
-}
