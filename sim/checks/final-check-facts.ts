@@ -18,7 +18,7 @@ export function readsNeedWrite({ checks }: CheckedWorld, { core }: HostView): bo
 export interface LagUnderLoad {
   readonly leader: RunningHostView;
   readonly ticks: number;
-  /** How many snapshots the node has installed in that time. */
+  /** How many snapshots the node has needed in that time. The last may still be on its way. */
   readonly installs: number;
   readonly isLoadLight: boolean;
 }

@@ -202,7 +202,9 @@ class SteadyLoadWatch implements Listener<CheckedWorld> {
     if (known.deadline === undefined && ticks > 0 && ticks > usualRecoveryTicks(world, hosts))
       known = { ...known, deadline: now + catchUpTicksUnderLoad(world, leader, host, period) };
     progress[id] = known;
-    const { installs, deadline = Infinity } = known;
+    const { deadline = Infinity } = known;
+    const isLastBegun = known.installs === INSTALLS_MAX && awaitsSnapshot(world, leader, host);
+    const installs = known.installs + Number(isLastBegun);
     // A leader may send any number of snapshots before the first response can reach it.
     const repeats = installs > INSTALLS_MAX && ticks > shortRoundTicks(world, leader);
     if (!repeats && now <= deadline) return;
@@ -312,6 +314,18 @@ function settingsOf(world: CheckedWorld): string {
 /** What others must apply. Without a log, `lastApplied` counts commands, and a commit index does not. */
 function committedBy({ checks }: CheckedWorld, { core }: RunningHostView): LogIndex {
   return checks.reportsLog ? core.commitIndex : core.lastApplied;
+}
+
+/** Whether a snapshot is on its way to a node, and the leader no longer has the entries that it lacks. */
+function awaitsSnapshot(world: CheckedWorld, leader: RunningHostView, host: RunningHostView) {
+  return (
+    host.core.log.lastIndex < leader.core.log.baseIndex &&
+    world.network.wheel
+      .list(world.now)
+      .some(
+        ({ travelling: { packet } }) => packet.kind === 'snapshot-request' && packet.to === host.id,
+      )
+  );
 }
 
 /** Whether a node gets its entries from the leader, or as a read-only peer from a member. */

@@ -25,7 +25,7 @@ export const behindUnderLoad = rule({
       check.fail(id, {
         facts: [installs > 1 ? 'repeated-snapshots' : 'slow'],
         about: { nodes: [leader.id] },
-        message: `${name} has not caught up in ${grouped(ticks)} ticks of steady load without faults, and has installed ${snapshots} in that time`,
+        message: `${name} has not caught up in ${grouped(ticks)} ticks of steady load without faults, and has needed ${snapshots} in that time`,
         expected: `${name} catches up, because the load takes at most half of what links and disks can carry`,
         observed: check.world.checks.reportsLog
           ? `${name} has applied entry ${core.lastApplied}; the leader ${leader.name} has committed ${commitIndex}, and compacted its log up to ${log.baseIndex}`
