@@ -14,7 +14,11 @@ import (
 	"whitewater/protocol"
 )
 
-const rpcTimeout = 2 * time.Second
+const (
+	rpcTimeout = 2 * time.Second
+	// As in NetworkTransport, a snapshot gets one rpcTimeout for each so many bytes.
+	timeoutScale = 2000
+)
 
 type transport struct {
 	hasPipeline, hasFastPath bool
@@ -68,7 +72,8 @@ func (t *transport) TimeoutNow(to id, _ address, q *raft.TimeoutNowRequest, r *r
 }
 
 func (t *transport) InstallSnapshot(to id, _ address, q *raft.InstallSnapshotRequest, r *raft.InstallSnapshotResponse, data io.Reader) error {
-	return await(t.send(to, request{Snapshot: q, SnapshotData: must(io.ReadAll(data))}, nil), r)
+	sent := t.send(to, request{Snapshot: q, SnapshotData: must(io.ReadAll(data))}, nil)
+	return awaitFor(rpcTimeout*time.Duration(max(1, q.Size/timeoutScale)), sent, r)
 }
 
 func (t *transport) send(to id, q request, previous *goroutines.Request) *goroutines.Request {
@@ -78,7 +83,11 @@ func (t *transport) send(to id, q request, previous *goroutines.Request) *gorout
 }
 
 func await(sent *goroutines.Request, response any) error {
-	body, err := sent.Wait(rpcTimeout)
+	return awaitFor(rpcTimeout, sent, response)
+}
+
+func awaitFor(timeout time.Duration, sent *goroutines.Request, response any) error {
+	body, err := sent.Wait(timeout)
 	if err != nil {
 		return err
 	}
