@@ -32,7 +32,15 @@ const RULES: Readonly<Record<Impact, readonly string[]>> = {
   'lost write or divergence': ['states-differ', 'other-entry-applied'],
   'stale read': ['stale-read'],
   crash: ['crash'],
-  stall: ['no-leader', 'no-write', 'member-behind', 'no-voters-left'],
+  stall: [
+    'no-leader',
+    'no-write',
+    'member-behind',
+    'no-voters-left',
+    'blocked-majority',
+    'behind-under-load',
+    'outage-under-load',
+  ],
 };
 
 export function listOf({ id }: Program): string {

@@ -134,4 +134,14 @@ export const HASHICORP: Labels = {
     found: 'reading',
     status: 'unreported',
   },
+  'A lost promotion can block a running majority': {
+    found: 'fuzz',
+    status: 'unreported',
+    exempt: ['by design', 'The membership changes of the thesis have this stall too.'],
+  },
+  'A node never catches up if the leader compacts during each transfer': {
+    found: 'suite or fuzz',
+    status: 'reported',
+    exempt: ['by design', 'The host must choose `TrailingLogs` to fit its load and state.'],
+  },
 };

@@ -88,4 +88,17 @@ export const LIBRAFT: Labels = {
     status: 'fixed',
     report: 'skipped-changes',
   },
+  'A lost promotion can block a running majority': {
+    found: 'fuzz',
+    status: 'unreported',
+    exempt: ['by design', 'The membership changes of the thesis have this stall too.'],
+  },
+  'A node never catches up if the leader compacts during each transfer': {
+    found: 'suite or fuzz',
+    status: 'unreported',
+    exempt: [
+      'by design',
+      'The host must choose the number of trailing entries to fit its load and state.',
+    ],
+  },
 };

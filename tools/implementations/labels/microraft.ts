@@ -101,4 +101,17 @@ export const MICRORAFT: Labels = {
     found: 'fuzz',
     status: 'unreported',
   },
+  'A lost promotion can block a running majority': {
+    found: 'fuzz',
+    status: 'unreported',
+    exempt: ['by design', 'The membership changes of the thesis have this stall too.'],
+  },
+  'A node never catches up if the leader compacts during each transfer': {
+    found: 'suite or fuzz',
+    status: 'unreported',
+    exempt: [
+      'by design',
+      'The host must choose `commitCountToTakeSnapshot` to fit its load and state.',
+    ],
+  },
 };

@@ -65,4 +65,9 @@ export const OPENRAFT: Labels = {
     status: 'unreported',
     exempt: ['by design', 'The read fails within its timeout, as any read may.'],
   },
+  'A lost promotion can block a running majority': {
+    found: 'fuzz',
+    status: 'unreported',
+    exempt: ['by design', 'The membership changes of the thesis have this stall too.'],
+  },
 };

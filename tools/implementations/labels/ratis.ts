@@ -115,4 +115,9 @@ export const RATIS: Labels = {
     found: 'fuzz',
     status: 'unreported',
   },
+  'A node never catches up if the leader compacts during each transfer': {
+    found: 'fuzz',
+    status: 'unreported',
+    exempt: ['by design', 'The host asks for a purge up to each snapshot.'],
+  },
 };
