@@ -201,8 +201,8 @@ export const DEADLINES = {
       `${LED}; drop all append-request with entries; ${WRITE}; tick 120`,
       [
         'replication.ts',
-        'const entries = log.after(previous.index).slice(0, batchOf(node.on));',
-        `const entries = log.after(previous.index).slice(0, batchOf(node.on));
+        'const entries = log.after(previous.index).slice(0, last - previous.index);',
+        `const entries = log.after(previous.index).slice(0, last - previous.index);
       // Heartbeats name only what the peer is known to have.
       const known = { index: peer.match, term: log.termAt(peer.match) };
       node.sendEarly(peer.id, { kind: 'append-request', serial, previous: known, entries: [], commit });`,
