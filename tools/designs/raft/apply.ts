@@ -3,6 +3,7 @@
 import type { Snapshot } from './log.ts';
 import { isMember } from './members.ts';
 import { NOBODY, type Node } from './node.ts';
+import { isCatchingUp } from './replication.ts';
 
 /** With `own-snapshots`: after how many entries it asks for one, accepts one, and how many it keeps. */
 const WANTED_AFTER = 16;
@@ -33,6 +34,7 @@ export function takeSnapshot(node: Node, offered: Snapshot): string | undefined 
     return undefined;
   }
   if (gain < ACCEPTED_AFTER) return 'too few new entries';
+  if (isCatchingUp(node)) return 'a peer still needs the log';
   const extra = JSON.stringify(node.log.configurationAt(offered.index).retired);
   const taken = node.on.has('snapshot-extra') ? { ...offered, extra } : offered;
   const compact = offered.index - TRAILING;

@@ -29,6 +29,10 @@ export interface Peer {
   awaited: { readonly serial: number; readonly until: number } | null;
   /** How much of the snapshot it has. */
   offset: number;
+  /** Until this tick, a large chunk may still be on its way, and the peer gets only heartbeats. */
+  chunkDueAt: number;
+  /** Until this tick, it may need the entries after a large snapshot. */
+  needsLogUntil: number;
   /** With `tells-removed`: the index of its removal. */
   removedAt: number | null;
 }

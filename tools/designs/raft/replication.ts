@@ -11,6 +11,9 @@ export type Response = Message<'append-response' | 'log-end' | 'snapshot-respons
 /** With `chunks`: how many a snapshot has. */
 const CHUNKS = 3;
 
+/** A chunk of at least this size may be slow to arrive, so it is not repeated for so many ticks. */
+const LARGE_CHUNK = { size: 1_000, ticks: 80 };
+
 /** Makes the peers follow the members. */
 export function updatePeers(node: Node, leader: Leader): void {
   const { index, members } = node.configuration;
@@ -45,6 +48,8 @@ function newPeer({ serial, now }: Node, id: number, next: number): Peer {
     isDue: true,
     awaited: null,
     offset: 0,
+    chunkDueAt: 0,
+    needsLogUntil: 0,
     removedAt: null,
   };
 }
@@ -71,8 +76,11 @@ export function feed(node: Node, peer: Peer): void {
   peer.sent = last;
   const serial = ++node.serial;
   peer.isDue = false;
-  if (needsSnapshot) sendChunk(node, peer, snapshot);
-  else {
+  if (needsSnapshot && now >= peer.chunkDueAt) sendChunk(node, peer, snapshot);
+  else if (needsSnapshot) {
+    const previous = { index: log.base.index, term: log.base.term };
+    node.sendEarly(peer.id, { kind: 'append-request', serial, previous, entries: [], commit });
+  } else {
     const previous = { index: peer.next - 1, term: log.termAt(peer.next - 1) };
     const entries = log.after(previous.index).slice(0, last - previous.index);
     node.sendEarly(peer.id, { kind: 'append-request', serial, previous, entries, commit });
@@ -90,12 +98,24 @@ function sendableEnd({ log, commit, members }: Node, { id }: Peer): number {
   return isVoter(members, id) || log.termAt(commit) === log.last.term ? log.last.index : commit;
 }
 
-function sendChunk(node: Node, { id, offset }: Peer, whole: Snapshot): void {
+function sendChunk(node: Node, peer: Peer, whole: Snapshot): void {
+  const { id, offset } = peer;
   const { length } = whole.data;
   const end = offset + (node.on.has('chunks') ? Math.ceil(length / CHUNKS) : length);
   const snapshot = { ...whole, data: whole.data.slice(offset, end) };
   const { serial } = node;
+  if (snapshot.data.length >= LARGE_CHUNK.size) {
+    peer.chunkDueAt = node.now + LARGE_CHUNK.ticks;
+    peer.needsLogUntil = node.now + 2 * LARGE_CHUNK.ticks;
+  }
   node.sendEarly(id, { kind: 'snapshot-request', serial, snapshot, offset, isLast: end >= length });
+}
+
+/** Whether a peer that answers will need the entries after a large snapshot. */
+export function isCatchingUp({ role, now }: Node): boolean {
+  const needsLog = (peer: Peer) =>
+    now < peer.needsLogUntil && now - peer.heardAt < LARGE_CHUNK.ticks;
+  return role.kind === 'leader' && [...role.peers.values()].some(needsLog);
 }
 
 export function takeResponse(node: Node, { peers }: Leader, response: Response): void {
@@ -111,6 +131,7 @@ export function takeResponse(node: Node, { peers }: Leader, response: Response):
     if (serial <= peer.rewound) return;
     peer.rewound = node.serial;
     peer.offset = response.offset;
+    peer.chunkDueAt = 0;
     peer.isDue = true;
     return;
   }
