@@ -141,9 +141,11 @@ export class SuiteScore {
     const written =
       this.about === undefined ? [] : [...missingFeaturesFor(test, this.about, test.plan)];
     if (written.length > 0 || skipped === undefined) return written;
-    return gaps
-      .filter(isSkippedTestGap)
-      .map(({ code }) => ({ code: code.slice('test/'.length), reason: skipped.reason }));
+    return gaps.filter(isSkippedTestGap).map(({ code, text }) => ({
+      code: code.slice('test/'.length),
+      // The summary adds how to declare a capability, which the reason of one test has already.
+      reason: code.startsWith('test/needs-') ? text.slice('test: '.length) : skipped.reason,
+    }));
   }
 }
 
