@@ -58,6 +58,7 @@ export {
   stepDown,
   stopLeading,
 } from './leadership.ts';
+export { commitTo } from './commit.ts';
 export { Log, LOG_START, type LogBase } from './log.ts';
 export {
   awaitsAddition,

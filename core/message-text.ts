@@ -101,7 +101,7 @@ function recordOf<Fields>(shape: Shape<Fields>): Reader<Fields> {
 
 /** Whether an optional field is missing. Snapshots of releases before 1.1 have no `headerChecksum`. */
 function isLeftOut(given: Readonly<Record<string, unknown>>, field: string): boolean {
-  return (field === 'headerChecksum' || field === 'cluster') && given[field] === undefined;
+  return given[field] === undefined && ['headerChecksum', 'cluster', 'answers'].includes(field);
 }
 
 const whole = between(0);
@@ -135,7 +135,13 @@ const entry = recordOf<Entry>({
 });
 const entries = listOf(entry, isRun);
 
-const ENVELOPE = { from: nodeId, to: nodeId, id: whole, cluster: text } as const;
+const ENVELOPE = {
+  from: nodeId,
+  to: nodeId,
+  id: whole,
+  cluster: text,
+  answers: listOf(integer, ({ length }) => length === 6),
+} as const;
 const ASKS = { term: whole, lastLogIndex: whole, lastLogTerm: whole } as const;
 const VOTES = { term: whole, granted: flag } as const;
 const PIECE: Shape<SnapshotPiece> = {

@@ -17,6 +17,8 @@ interface Envelope {
   id: MessageId;
   /** Which cluster the sender is in, as `Host` writes it. The core ignores it. */
   readonly cluster?: string;
+  /** What `Host` reports of its state machine's answers and version. The core ignores it. */
+  readonly answers?: readonly number[];
 }
 
 /**

@@ -87,6 +87,7 @@ export {
   Host,
   type HostSettings,
   type HostStatus,
+  type PreviousVersion,
   type StateMachine,
   type Store,
   type StoredRecord,

@@ -15,11 +15,14 @@ import {
   type Snapshot,
   type Term,
 } from '../index.ts';
+import { type AnswerSum, AnswerSums } from './answer-sums.ts';
 import { noteIn, valueIn } from './notes.ts';
+import type { Facts } from './records.ts';
 import { CHANGE, LOST, REFUSED } from './session-rows.ts';
 import { Sessions, type StoredSessions, TAKEN } from './sessions.ts';
 import type { CompleteSettings, Position, StateMachine } from './settings.ts';
-import { checkSynchronous, settled } from './synchronous.ts';
+import { settled } from './synchronous.ts';
+import { Versions } from './versions.ts';
 
 /** `unknown`: the sessions no longer have the result of this request. */
 export type Result = Applied | 'unknown' | { readonly outcome: 'refused'; readonly value: string };
@@ -27,6 +30,15 @@ export type Result = Applied | 'unknown' | { readonly outcome: 'refused'; readon
 /** What tells a command from another one with the same request id. */
 export function digestOf(command: string): number {
   return dataChecksumOf(command) >>> 0;
+}
+
+/** The first line of a snapshot. Earlier releases wrote fewer fields. */
+interface Header extends StoredSessions {
+  readonly usedIds?: readonly NodeId[];
+  readonly cluster?: string;
+  readonly answers?: AnswerSum;
+  readonly version?: number;
+  readonly switchedAt?: number;
 }
 
 /** The most characters of a command in a warning. */
@@ -40,13 +52,16 @@ export class Applier {
   sessions: Sessions;
   /** Null until an entry or a snapshot has named it. */
   cluster: string | null = null;
-  /** The state with which the machine begins. Undefined if it is durable, or begins with a snapshot. */
-  readonly initial: string | undefined;
+  readonly versions: Versions;
+  /** The index of the entry that switched to the current version. 0 if the log began with it. */
+  switchedAt = 0;
+  answers = new AnswerSums([0, 0, 0]);
+  /** By version: the state with which it begins. Undefined if the machine is durable, or begins with a snapshot. */
+  readonly initial: Facts['initial'];
   private readonly isDurable: boolean;
   /** What is committed but not applied, in order, each with the tick in which it arrived. */
   private queue: { readonly item: Entry | Snapshot; readonly since: number }[] = [];
   private ticks = 0;
-  private readonly machine: StateMachine;
   private readonly responsesSizeMax: number;
   private readonly usedIds: Set<NodeId>;
   private readonly onWarning: (text: string) => void;
@@ -60,29 +75,28 @@ export class Applier {
     settings: CompleteSettings,
     founders: readonly NodeId[],
     state: DurableState,
-    initial?: string,
+    initial: Facts['initial'] = {},
   ) {
-    const { machine, responsesSizeMax } = settings;
-    const { applied } = machine;
+    const { responsesSizeMax } = settings;
+    this.versions = new Versions(settings);
+    const { applied } = this.versions;
     const { snapshot, entries } = state;
-    this.machine = machine;
     this.onWarning = settings.onWarning;
     this.responsesSizeMax = responsesSizeMax;
     this.sessions = new Sessions(responsesSizeMax);
     this.usedIds = new Set(founders);
     this.isDurable = applied !== undefined;
-    checkSynchronous(machine);
     if (applied !== undefined) checkApplied(applied, state);
     const kept = applied?.index ?? 0;
     if (snapshot !== null && kept < snapshot.index) this.install(snapshot);
     else if (snapshot !== null) this.readHeader(snapshot);
-    else if (!this.isDurable) this.initial = this.returnTo(initial);
+    else if (!this.isDurable) this.initial = this.versions.returnTo(initial);
     // A durable state machine has these entries already. The log shows which requests they were, so
     // none is applied again, but their results are gone.
     for (const entry of entries) {
-      if (entry.index > this.position.index && entry.index <= kept)
-        this.advance(entry, () => 'unknown');
+      if (entry.index > this.position.index && entry.index <= kept) this.advance(entry, null);
     }
+    if (this.position.index > this.answers.last[1]) this.answers = new AnswerSums([kept, kept, 0]);
   }
 
   /** For how long the state has lacked something that the node knows to be committed. */
@@ -115,28 +129,35 @@ export class Applier {
   }
 
   apply(entry: Entry): Result {
-    return this.advance(entry, () => {
+    let response: string | undefined;
+    const result = this.advance(entry, (machine) => {
       try {
-        return checked(settled('apply', this.machine.apply(entry)), entry.index);
+        const applied = checked(settled('apply', machine.apply(entry)), entry.index);
+        response = responseOf(applied);
+        return applied;
       } catch (error) {
         this.onWarning(poisonText(entry));
         throw error;
       }
     });
+    this.answers.add(response);
+    return result;
   }
 
   install(snapshot: Snapshot): void {
-    this.restore(this.readHeader(snapshot));
+    this.versions.restore(this.readHeader(snapshot), this.position);
   }
 
   snapshot(): string {
-    const { cluster, sessions, usedIds } = this;
+    const { cluster, sessions, usedIds, answers, versions, switchedAt } = this;
     const header = {
       ...sessions.stored(),
       usedIds: [...usedIds],
       ...(cluster !== null && { cluster }),
+      answers: answers.last,
+      ...(versions.current > 1 && { version: versions.current, switchedAt }),
     };
-    return `${JSON.stringify(header)}\n${this.machineText()}`;
+    return `${JSON.stringify(header)}\n${versions.snapshot()}`;
   }
 
   /** The result of a request. Undefined if it has not been applied, or has no session. */
@@ -154,33 +175,8 @@ export class Applier {
     return this.usedIds.has(id);
   }
 
-  private restore(data: string): void {
-    const machine: { restore(data: string, position: Position): unknown } = this.machine;
-    settled('restore', machine.restore(data, this.position));
-  }
-
-  private machineText(): string {
-    const data: unknown = settled('snapshot', this.machine.snapshot());
-    if (typeof data === 'string') return data;
-    throw new TypeError('machine.snapshot must return a string');
-  }
-
-  /** The whole log is applied again after each start, so a machine that has kept its state would apply it twice. */
-  private returnTo(initial: string | undefined): string {
-    const now = this.machineText();
-    if (initial === undefined || now === initial) return now;
-    try {
-      this.restore(initial);
-    } catch (cause) {
-      throw new Error(
-        "the state machine is not in the state of this node's first start, and machine.restore fails on that state. Give the node a new machine whose restore reads its earlier snapshots. If the machine stores its state itself, it needs `applied`",
-        { cause },
-      );
-    }
-    return initial;
-  }
-
-  private advance(entry: Entry, execute: () => Result): Result {
+  /** `execute` is null for an entry that a durable state machine has applied already. */
+  private advance(entry: Entry, execute: ((machine: StateMachine) => Result) | null): Result {
     const { index, term, kind, configuration, request } = entry;
     this.position = { index, term };
     if (configuration !== null) for (const id of membersOf(configuration)) this.usedIds.add(id);
@@ -188,6 +184,8 @@ export class Applier {
     this.cluster ??= note.cluster ?? null;
     if (rules !== undefined) this.sessions.adopt(rules);
     if (note.endsSessions === true) this.sessions.endAll();
+    if (index === 1) this.versions.current = note.firstVersion ?? 1;
+    if (note.version !== undefined) this.switchTo(note.version, execute === null);
     if (session !== undefined)
       return { outcome: 'done', value: `${this.sessions.open(index, session)}` };
     if (sessionsMax !== undefined)
@@ -200,9 +198,18 @@ export class Applier {
       outcome: digest === CHANGE ? 'mismatch' : 'refused',
       value: refused,
     };
-    const result = kind === 'command' ? execute() : kind === 'no-op' ? unchanged : DONE;
+    const other = kind === 'no-op' ? unchanged : DONE;
+    const result = kind === 'command' ? (execute?.(this.versions.machine) ?? 'unknown') : other;
     this.sessions.record(request, digest, responseOf(result));
     return result;
+  }
+
+  private switchTo(version: number, isDone: boolean): void {
+    const { versions, position } = this;
+    if (version <= versions.current) return;
+    this.switchedAt = position.index;
+    if (isDone) versions.current = version;
+    else versions.switchTo(version, position);
   }
 
   /**
@@ -215,12 +222,15 @@ export class Applier {
       const {
         usedIds = membersOf(configuration),
         cluster,
+        answers,
+        version,
+        switchedAt,
         ...sessions
-      } = valueIn(end < 0 ? data : data.slice(0, end)) as StoredSessions & {
-        usedIds?: NodeId[];
-        cluster?: string;
-      };
+      } = valueIn(end < 0 ? data : data.slice(0, end)) as Header;
       this.cluster ??= cluster ?? null;
+      this.answers = new AnswerSums(answers ?? [index, index, 0]);
+      this.versions.current = version ?? 1;
+      this.switchedAt = switchedAt ?? 0;
       this.sessions = new Sessions(this.responsesSizeMax, sessions);
       for (const id of usedIds) this.usedIds.add(id);
     } catch (cause) {

@@ -14,7 +14,7 @@ import {
   type Snapshot,
 } from '../index.ts';
 import { noteIn, valueIn } from './notes.ts';
-import { factsIn, ownerOf, sealed, stateIn, type StoredRecord } from './records.ts';
+import { type Facts, factsIn, ownerOf, sealed, stateIn, type StoredRecord } from './records.ts';
 import type { HostSettings } from './settings.ts';
 
 /** Every later release must read what follows this line. */
@@ -27,7 +27,7 @@ interface Content {
   readonly snapshot: Pick<Snapshot, 'index' | 'term' | 'data'> | null;
   readonly entries: readonly Step[];
   /** The state before the first entry, if there is no snapshot. */
-  readonly initial?: string | undefined;
+  readonly initial?: Facts['initial'];
 }
 
 export function backupText(content: Content): string {

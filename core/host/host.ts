@@ -5,6 +5,7 @@ import {
   acknowledgeApply,
   acknowledgeWrite,
   checksumAfter,
+  commitTo,
   type Configuration,
   configurationOf,
   type Entry,
@@ -12,6 +13,7 @@ import {
   type LogIndex,
   membersOf,
   type Message,
+  NO_REQUEST,
   type Node,
   type NodeId,
   Output,
@@ -26,6 +28,7 @@ import {
   type Term,
   tick,
 } from '../index.ts';
+import { Agreement } from './agreement.ts';
 import { Applier } from './applier.ts';
 import { checkedAsk } from './asks.ts';
 import { Contacts } from './contacts.ts';
@@ -33,7 +36,8 @@ import { Gate } from './gate.ts';
 import { Identity } from './identity.ts';
 import { Jobs } from './jobs.ts';
 import { Messenger, type Respond } from './messenger.ts';
-import type { Note } from './notes.ts';
+import { type Note, proposeNote } from './notes.ts';
+import { OwnRecord } from './own-record.ts';
 import { factsIn, ownerOf, stateIn } from './records.ts';
 import { Requests } from './requests.ts';
 import {
@@ -65,6 +69,12 @@ export interface HostStatus {
   readonly cluster: string | null;
   /** On a leader: the members that have lost entries which they had acknowledged. Replace them. */
   readonly lost: readonly NodeId[];
+  /** The members whose state machines have answered the same log differently than this node's. */
+  readonly differing: readonly NodeId[];
+  /** The version of the state machine that is in use. */
+  readonly version: number;
+  /** Whether this node's log still has entries of an earlier version. */
+  readonly needsPrevious: boolean;
 }
 
 /**
@@ -85,7 +95,12 @@ export class Host {
   private readonly snapshots: SnapshotPolicy;
   private readonly identity: Identity;
   private readonly gate: Gate;
+  private readonly agreement: Agreement;
+  private readonly ownRecord: OwnRecord;
   private readonly jobs: Jobs;
+  /** The term in which this node has proposed to switch the machine's version. */
+  private switchTerm = 0;
+  private hasReplayed = false;
   private isStopped = false;
 
   /**
@@ -103,18 +118,19 @@ export class Host {
     this.applier = new Applier(this.settings, membersOf(founders), state, facts.initial);
     const { index: applied, term: appliedTerm } = this.applier.position;
     this.node = restoreNode(id, options, founders, { ...state, applied, appliedTerm });
-    this.writer = new Writer(this.node, this.settings, owner, records.at(-1)?.checksum);
+    this.writer = new Writer(this.node, this.settings, owner, records);
     this.jobs = new Jobs(this.settings.onError);
     this.contacts = new Contacts(this.node);
     const { initial } = this.applier;
-    this.writer.facts = { ...facts, ...(initial !== undefined && { initial }) };
+    if (initial !== undefined) this.writer.facts = { ...this.writer.facts, initial };
     this.identity = new Identity(id, founders, facts);
     this.learnIdentity();
-    this.gate = new Gate(this.node, this.identity, this.contacts, (text) =>
-      this.jobs.add(() => this.settings.onWarning(text)),
-    );
+    const warn = (text: string): void => this.jobs.add(() => this.settings.onWarning(text));
+    this.gate = new Gate(this.node, this.identity, this.contacts, warn);
+    this.agreement = new Agreement(this.node, this.applier, this.contacts, warn);
+    this.ownRecord = new OwnRecord(id, this.applier, facts);
     const parts = [this.node, this.applier, this.contacts, this.settings] as const;
-    this.snapshots = new SnapshotPolicy(...parts);
+    this.snapshots = new SnapshotPolicy(...parts, this.agreement);
     this.requests = new Requests(...parts, (error) =>
       this.jobs.add(() => this.settings.onError(error)),
     );
@@ -140,6 +156,9 @@ export class Host {
       configurationIndex: node.configurationIndex,
       cluster: this.identity.cluster,
       lost: this.gate.lost,
+      differing: this.agreement.differing,
+      version: this.applier.versions.current,
+      needsPrevious: node.log.baseIndex < this.applier.switchedAt,
     };
   }
 
@@ -155,6 +174,11 @@ export class Host {
       // would lead for ever, and answer no client.
       const isStalled = Math.min(applier.lagTicks, writer.ticksSinceCheckpoint) > 2 * max;
       if (isStalled && node.role.kind === 'leader') stopLeading(node, 'stalled-disk', out);
+      this.agreement.tick(out);
+      this.proposeSwitch(out);
+      this.noteFacts(writer.idleTicks >= min);
+      // The last answers before a pause would otherwise stay unrecorded.
+      if (writer.hasNews && writer.idleTicks > node.options.heartbeatTicks) out.hardStateChanged();
       tick(node, min + drawBelow(this.settings, max - min + 1), out);
       this.takeOutput();
       requests.reconsider(out);
@@ -172,6 +196,8 @@ export class Host {
     this.call((node, out) => {
       const admitted = this.messenger.admit(message, respond);
       const way = this.gate.pass(admitted, out);
+      if (way !== 'refused' && message.answers !== undefined)
+        this.agreement.take(message.from, message.answers);
       if (way === 'core') step(node, admitted, out);
       else if (way === 'probe') this.requests.reconsider(out);
     });
@@ -208,6 +234,15 @@ export class Host {
     this.call(stepDown);
   }
 
+  /** Begins to store the last answers, so that the next start can be checked against them. @internal */
+  flush(): void {
+    this.call((node, out) => {
+      if (!this.writer.hasNews) return;
+      out.hardStateChanged();
+      out.notePosition(node.currentTerm, node.log.lastIndex, node.log.lastTerm);
+    });
+  }
+
   /** Ends all requests, and ignores later input. A write in progress is left to the store. */
   stop(): void {
     this.isStopped = true;
@@ -216,6 +251,7 @@ export class Host {
 
   private take(reply: Reply, serve: (reply: Reply, out: Output) => void): void {
     const replyLater: Reply = (answer) => this.jobs.add(() => reply(answer));
+    this.replay();
     this.jobs.add(() => {
       let isTaken = false as boolean;
       try {
@@ -227,6 +263,37 @@ export class Host {
         if (!isTaken) replyLater(null);
       }
     });
+  }
+
+  private noteFacts(isQuiet: boolean): void {
+    const { writer } = this;
+    writer.facts = this.ownRecord.update(writer.facts, this.agreement.agreed, isQuiet);
+  }
+
+  /** No client can cause the switch. The leader makes it once every member has the new version. */
+  private proposeSwitch(out: Output): void {
+    const { node, applier } = this;
+    const { current, newest } = applier.versions;
+    if (current >= newest || node.role.kind !== 'leader' || node.role.transfer !== null) return;
+    const version = this.agreement.commonVersion;
+    const isDue = version > current && applier.hasReached(node.currentTerm);
+    if (!isDue || this.switchTerm === node.currentTerm) return;
+    this.switchTerm = node.currentTerm;
+    proposeNote(node, NO_REQUEST, { version }, out);
+  }
+
+  /** After a start, the node first applies what it has recorded, all of which is committed. */
+  private replay(): void {
+    if (this.hasReplayed) return;
+    this.hasReplayed = true;
+    const index = Math.min(this.ownRecord.dueIndex, this.node.log.lastIndex);
+    if (index > this.node.commitIndex) this.call((node, out) => commitTo(node, index, out));
+  }
+
+  private stampFor({ to }: Message): Pick<Message, 'cluster' | 'answers'> {
+    const answers = this.agreement.reportFor(to);
+    const { stamp: cluster } = this.identity;
+    return answers === undefined ? { cluster } : { cluster, answers };
   }
 
   private learnIdentity(): void {
@@ -242,6 +309,7 @@ export class Host {
   }
 
   private call(input: (node: Node, out: Output) => void): void {
+    this.replay();
     this.jobs.add(() => this.run(input));
   }
 
@@ -251,6 +319,8 @@ export class Host {
       input(this.node, this.out);
       this.takeOutput();
       this.applyDue();
+      this.agreement.compare();
+      this.noteFacts(false);
       this.snapshots.check(this.out);
       this.takeOutput();
       this.startWrite();
@@ -263,11 +333,10 @@ export class Host {
   private takeOutput(): void {
     const { out, writer, messenger, applier } = this;
     if (out.isEmpty) return;
-    const { stamp } = this.identity;
     if (out.write.needed) writer.add(out.write, out.position);
-    for (const message of out.messages) messenger.route(message, stamp)();
+    for (const message of out.messages) messenger.route(message, this.stampFor(message))();
     for (const message of out.messagesAfterWrite) {
-      const send = messenger.route(message, stamp);
+      const send = messenger.route(message, this.stampFor(message));
       if (!writer.hold(message, send)) send();
     }
     if (out.install !== null) applier.add(out.install);
@@ -289,6 +358,7 @@ export class Host {
         checkEntry(node, item);
         requests.applied(item, applier.apply(item));
         acknowledgeApply(node, item.index);
+        this.ownRecord.check();
         this.snapshots.applied(item);
       }
     }
@@ -324,7 +394,11 @@ export class Host {
 /** What a leader tells all nodes in its first entry. */
 function termNoteOf(settings: CompleteSettings): string {
   const cluster = drawBelow(settings, Number.MAX_SAFE_INTEGER).toString(36);
-  const note: Note = { cluster, rules: { chosenMax: settings.chosenSessionsMax } };
+  const note: Note = {
+    cluster,
+    ...(settings.version > 1 && { firstVersion: settings.version }),
+    rules: { chosenMax: settings.chosenSessionsMax },
+  };
   return JSON.stringify(note);
 }
 

@@ -37,11 +37,11 @@ export class Messenger {
   }
 
   /** Finds the way for a message of the core, which stays open however long a write takes. */
-  route(message: Message, cluster: string): Outgoing {
-    if (!isResponse(message)) return () => this.request({ ...message, cluster });
+  route(message: Message, stamp: Pick<Message, 'cluster' | 'answers'>): Outgoing {
+    if (!isResponse(message)) return () => this.request({ ...message, ...stamp });
     const request = this.received.get(message.id);
     this.received.delete(message.id);
-    return () => request?.respond({ ...message, cluster });
+    return () => request?.respond({ ...message, ...stamp });
   }
 
   tick(): void {

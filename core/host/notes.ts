@@ -33,6 +33,10 @@ export interface SessionNote {
 export interface Note {
   /** The id that the leader has drawn. Only the first one in the log counts. */
   readonly cluster?: string;
+  /** The newest version of the leader's machine. A log begins with that of its first entry. */
+  readonly firstVersion?: number;
+  /** Switches the machine to this version. */
+  readonly version?: number;
   readonly rules?: Rules;
   /** Follows the entries of a backup. */
   readonly endsSessions?: true;

@@ -30,7 +30,6 @@ interface Read {
 export class Reads {
   private readonly node: Node;
   private readonly applier: Applier;
-  private readonly settings: CompleteSettings;
   private readonly onError: OnError;
   private readonly leaseClock: LeaseClock;
   private readonly waiting = new Waiting<Read>();
@@ -44,7 +43,6 @@ export class Reads {
   constructor(node: Node, applier: Applier, settings: CompleteSettings, onError: OnError) {
     this.node = node;
     this.applier = applier;
-    this.settings = settings;
     this.onError = onError;
     this.leaseClock = new LeaseClock(node, settings.clock);
     this.reader = drawBelow(settings, Number.MAX_SAFE_INTEGER);
@@ -110,7 +108,7 @@ export class Reads {
   private read(query: string | null, age: number): Answer {
     try {
       const value: unknown =
-        query === null ? this.backup() : settled('read', this.settings.machine.read(query));
+        query === null ? this.backup() : settled('read', this.applier.versions.machine.read(query));
       if (typeof value !== 'string')
         throw new TypeError(`it has returned ${typeOf(value)} instead of a string`);
       return { ok: true, kind: 'read', value, index: this.applier.position.index, staleTicks: age };

@@ -12,6 +12,7 @@ import {
   type NodeId,
   type Term,
 } from '../index.ts';
+import type { AnswerSum } from './answer-sums.ts';
 
 /** What a node must remember beside its log. */
 export interface Facts {
@@ -19,8 +20,12 @@ export interface Facts {
   readonly cluster?: string;
   /** The checksum of the backup with which this founder began. */
   readonly backup?: string;
-  /** The state of a machine that is not durable at its first start, until there is a snapshot. */
-  readonly initial?: string;
+  /** By version: the state of a machine that is not durable at its first start, until there is a snapshot. */
+  readonly initial?: Readonly<Partial<Record<number, string>>>;
+  /** The last sum of this node's answers that a quorum has shared. */
+  readonly answers?: AnswerSum;
+  /** A small state, after the entry at `index`. */
+  readonly state?: { readonly index: LogIndex; readonly text: string };
 }
 
 /** A `checkpoint` is the whole state of a node, and an `append` is a change of it. */
@@ -35,7 +40,7 @@ export type StoredRecord = (
       readonly entries: readonly Entry[];
     }
 ) & {
-  /** In each checkpoint since 3.0, and wherever they have changed. */
+  /** Since 3.0: all of them in a checkpoint, and otherwise those that have changed. */
   readonly facts?: Facts;
   /** The node and its founders. `FIRST_RECORD` and records from before 1.1 have neither field. */
   readonly owner?: string;
@@ -99,7 +104,8 @@ function withSortedKeys(value: unknown): unknown {
 }
 
 export function factsIn(records: readonly StoredRecord[]): Facts {
-  return records.findLast(({ facts }) => facts !== undefined)?.facts ?? {};
+  const start = records.findLastIndex(({ kind }) => kind === 'checkpoint');
+  return records.slice(start).reduce<Facts>((all, { facts }) => Object.assign(all, facts), {});
 }
 
 /** The state after the records. Errors: throws if they are damaged, or are not those of `owner`. */

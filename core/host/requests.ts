@@ -228,13 +228,13 @@ export class Requests {
 
   /** The result of a command that must stay out of the log. */
   private refusalOf(command: string): Refusal | undefined {
-    const { machine, commandSizeMax: most } = this.settings;
+    const { commandSizeMax: most } = this.settings;
     if (command.length > most) {
       const problem = `the command has ${command.length} characters, and commandSizeMax is ${most}`;
       return { outcome: 'refused', value: `${problem}: send the data in parts` };
     }
     try {
-      const value: unknown = settled('rejects', machine.rejects?.(command));
+      const value: unknown = settled('rejects', this.applier.versions.machine.rejects?.(command));
       // As in `return isTaken && 'taken'`.
       if (value === undefined || value === null || value === false) return undefined;
       if (typeof value === 'string') return { outcome: 'mismatch', value };

@@ -29,6 +29,14 @@ export interface Store {
   write(record: StoredRecord, done: (error?: unknown) => void): void;
 }
 
+/** The version of a state machine that came before another one. */
+export interface PreviousVersion {
+  readonly machine: StateMachine;
+  /** Turns a snapshot of this version into one of the next. Default: the next one restores it as it is. */
+  readonly convert?: (snapshot: string) => string;
+  readonly previous?: PreviousVersion;
+}
+
 /** The parts and settings of a host. */
 export interface HostSettings {
   /** From 0 to 65,535. No other node of the cluster may ever have had it. */
@@ -38,6 +46,10 @@ export interface HostSettings {
   /** The cluster's first learners, also the same on all nodes for ever. Default: none. */
   readonly learners?: readonly NodeId[];
   readonly machine: StateMachine;
+  /** The number of `machine`. Raise it with each change of answers or states. Default 1. */
+  readonly version?: number;
+  /** The version before it, which applies the entries from before the cluster's switch. */
+  readonly previous?: PreviousVersion;
   readonly store: Store;
   readonly bus: MessageBus;
   /** Like `Math.random`. Each start needs other numbers, because they name reads, sessions and the cluster. */
@@ -99,7 +111,7 @@ export interface HostSettings {
   readonly onWarning?: (text: string) => void;
 }
 
-type WithoutDefault = 'clock' | 'snapshotEvery' | 'snapshotKeep';
+type WithoutDefault = 'clock' | 'previous' | 'snapshotEvery' | 'snapshotKeep';
 
 export type CompleteSettings = Required<Omit<HostSettings, WithoutDefault>> & {
   readonly [Name in WithoutDefault]: HostSettings[Name];
@@ -107,6 +119,7 @@ export type CompleteSettings = Required<Omit<HostSettings, WithoutDefault>> & {
 
 /** The settings that are whole numbers, each with its least value. */
 const LEAST = {
+  version: 1,
   snapshotEvery: 0,
   snapshotLogSizeMin: 1,
   snapshotSizePerTick: 1,
@@ -130,6 +143,8 @@ export function completeSettings(given: HostSettings): CompleteSettings {
     founders: given.founders,
     learners: given.learners ?? [],
     machine: given.machine,
+    version: given.version ?? 1,
+    previous: given.previous ?? undefined,
     store: given.store,
     bus: given.bus,
     random: given.random,
@@ -160,7 +175,7 @@ export function completeSettings(given: HostSettings): CompleteSettings {
     ...valueProblems(settings),
     ...missingFunctions('', settings, ['random', 'onEvent', 'onError', 'onWarning']),
     ...missingFunctions('', settings, settings.clock === undefined ? [] : ['clock']),
-    ...missingFunctions('machine.', given.machine, ['apply', 'read', 'snapshot', 'restore']),
+    ...machineProblems('', settings, settings.version),
     ...missingFunctions('store.', given.store, ['read', 'write']),
     ...missingFunctions('bus.', given.bus, ['send', 'cancel']),
   ];
@@ -216,6 +231,32 @@ function* valueProblems(settings: CompleteSettings): Iterable<string> {
     yield 'noOp must be true, because a new leader would otherwise serve no read or change before its first command';
   if (options.memberAfterIndex > 0 || (options.memberAfterTerm ?? 0) > 0)
     yield 'memberAfterIndex and memberAfterTerm must be 0, because a reused id can elect a second leader: give the node a new id';
+}
+
+function machineProblems(
+  prefix: string,
+  { machine, previous }: { machine?: StateMachine; previous?: PreviousVersion | undefined },
+  version: number,
+): string[] {
+  const own = missingFunctions(`${prefix}machine.`, machine, [
+    'apply',
+    'read',
+    'snapshot',
+    'restore',
+  ]);
+  if (previous === undefined) return own;
+  const name = `${prefix}previous`;
+  if (version <= 1) return [...own, `${name} would be version 0: raise version by one`];
+  const isMixed =
+    (machine?.applied === undefined) !==
+    ((previous as Partial<PreviousVersion>).machine?.applied === undefined);
+  return [
+    ...own,
+    ...(isMixed ? [`${name}.machine and its successor must both be durable, or neither`] : []),
+    ...unknownNames(`setting`, previous, { machine, previous, convert: null }),
+    ...missingFunctions(`${name}.`, previous, previous.convert === undefined ? [] : ['convert']),
+    ...machineProblems(`${name}.`, previous, version - 1),
+  ];
 }
 
 function unknownNames(what: string, given: object, known: object): string[] {

@@ -12,6 +12,7 @@ import {
   takeSnapshotAt,
   TextSum,
 } from '../index.ts';
+import type { Agreement } from './agreement.ts';
 import type { Applier } from './applier.ts';
 import type { Contacts } from './contacts.ts';
 import { type CompleteSettings, drawBelow } from './settings.ts';
@@ -27,14 +28,22 @@ export class SnapshotPolicy {
   private readonly applier: Applier;
   private readonly contacts: Contacts;
   private readonly settings: CompleteSettings;
+  private readonly agreement: Agreement;
   /** The size of the entries that were applied since the last snapshot. */
   private logSize = 0;
   /** By how many percent this node lets the log exceed its size. Drawn for each snapshot. */
   private excess: number | undefined;
-  /** A copy of the state that waits for its checksum. */
+  /** A copy of the state that waits for its checksum, and for a quorum to agree with its answers. */
   private begun: { index: LogIndex; data: string; sum: TextSum; needed: LogIndex } | undefined;
 
-  constructor(node: Node, applier: Applier, contacts: Contacts, settings: CompleteSettings) {
+  constructor(
+    node: Node,
+    applier: Applier,
+    contacts: Contacts,
+    settings: CompleteSettings,
+    agreement: Agreement,
+  ) {
+    this.agreement = agreement;
     this.node = node;
     this.applier = applier;
     this.contacts = contacts;
@@ -55,9 +64,10 @@ export class SnapshotPolicy {
     this.begun = undefined;
   }
 
-  /** Begins a snapshot if one is due. A small one, or one by count, is complete at once. */
+  /** Begins a snapshot if one is due. A small one, or one by count, gets its checksum at once. */
   check(out: Output): void {
-    if (this.begun !== undefined || !this.isDue() || this.wouldKeepMuch()) return;
+    if (this.begun !== undefined) return this.advance(0, out);
+    if (!this.isDue() || this.wouldKeepMuch()) return;
     const data = this.applier.snapshot();
     // Whether to wait for a lagging follower depends on the size, which begins again now.
     const needed = this.neededAfter();
@@ -77,12 +87,16 @@ export class SnapshotPolicy {
     const { begun, node } = this;
     const dataChecksum = begun?.sum.advance(count);
     if (begun === undefined || dataChecksum === undefined) return;
+    if (!this.agreement.allowsSnapshotAt(begun.index)) return;
     this.begun = undefined;
-    const upTo = Math.min(
+    const { switchedAt } = this.applier;
+    const usual = Math.min(
       begun.index - this.keptAt(begun.index),
       begun.needed,
       this.transferLimit(),
     );
+    // A node that joins must not need an earlier version of the machine.
+    const upTo = Math.max(usual, Math.min(switchedAt, begun.index));
     takeSnapshotAt(node, { index: begun.index, data: begun.data, dataChecksum }, out);
     compactLog(node, upTo, out);
   }
@@ -93,6 +107,7 @@ export class SnapshotPolicy {
     if (this.applier.position.index > commitIndex) return false;
     const { snapshotEvery } = this.settings;
     const count = this.applier.position.index - (snapshot?.index ?? 0);
+    if (snapshotEvery !== 0 && (snapshot?.index ?? 0) < this.applier.switchedAt) return true;
     if (snapshotEvery !== undefined) return snapshotEvery > 0 && count >= snapshotEvery;
     const size = this.dueSize();
     if (this.logSize < size) return false;

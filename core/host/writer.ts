@@ -3,7 +3,7 @@
 
 import type { LogIndex, Message, Node, NodeId, Write, WritePosition } from '../index.ts';
 import type { Outgoing } from './messenger.ts';
-import { type Facts, sealed, type StoredRecord } from './records.ts';
+import { type Facts, factsIn, sealed, type StoredRecord } from './records.ts';
 import type { CompleteSettings } from './settings.ts';
 
 export interface Batch {
@@ -19,9 +19,9 @@ export interface Batch {
 }
 
 export class Writer {
-  /** The next record has them if they have changed. Replaced, never changed. */
-  facts: Facts = {};
-  private writtenFacts: Facts | undefined;
+  /** The next record has those that have changed. Replaced, never changed. */
+  facts: Facts;
+  private writtenFacts: Facts;
   private readonly node: Node;
   private readonly settings: CompleteSettings;
   private readonly owner: string;
@@ -37,17 +37,29 @@ export class Writer {
     node: Node,
     settings: CompleteSettings,
     owner: string,
-    lastChecksum: number | undefined,
+    records: readonly StoredRecord[],
   ) {
     this.node = node;
     this.settings = settings;
     this.owner = owner;
-    this.lastChecksum = lastChecksum;
+    this.lastChecksum = records.at(-1)?.checksum;
+    this.facts = this.writtenFacts = factsIn(records);
   }
 
   /** For how long the store has had no checkpoint as its reason to be slow. */
   get ticksSinceCheckpoint(): number {
     return this.ticks - this.checkpointAt;
+  }
+
+  /** For how long the store has had nothing to do. */
+  get idleTicks(): number {
+    return this.current === null && this.next === null ? this.ticks - this.beganAt : 0;
+  }
+
+  /** Whether a write would record more answers, or a state. */
+  get hasNews(): boolean {
+    const { facts, writtenFacts } = this;
+    return facts.answers !== writtenFacts.answers || facts.state !== writtenFacts.state;
   }
 
   tick(): void {
@@ -117,10 +129,21 @@ export class Writer {
 
   private recordFor(batch: Batch): StoredRecord {
     const record = recordOf(this.node, batch);
+    const facts = batch.needsCheckpoint ? this.lastingFacts() : this.changedFacts();
+    const whole = Object.keys(facts).length > 0 ? { ...record, facts } : record;
+    return sealed(whole, this.owner, this.lastChecksum);
+  }
+
+  private lastingFacts(): Facts {
     const { initial, ...lasting } = this.facts;
-    const hasFacts = batch.needsCheckpoint || this.facts !== this.writtenFacts;
-    const facts = initial === undefined || this.node.snapshot !== null ? lasting : this.facts;
-    return sealed(hasFacts ? { ...record, facts } : record, this.owner, this.lastChecksum);
+    return initial === undefined || this.node.snapshot !== null ? lasting : this.facts;
+  }
+
+  private changedFacts(): Facts {
+    const written = new Map(Object.entries(this.writtenFacts));
+    return Object.fromEntries(
+      Object.entries(this.facts).filter(([name, value]) => written.get(name) !== value),
+    );
   }
 }
 

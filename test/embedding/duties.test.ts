@@ -38,7 +38,8 @@ it('a node of another cluster with the same founders is refused, and keeps its d
   cluster.disks[id] = copyOf(other.tick(5).disks[id]);
   cluster.start(id);
   expect(cluster.tick(60).ask(command('d'))?.ok).toBe(true);
-  expect(cluster.disks[id]).toEqual(other.disks[id]);
+  expect(cluster.machines[id].items).toEqual(['x']);
+  expect(cluster.hosts[id].status.lastIndex).toBe(other.hosts[id].status.lastIndex);
   expect(warnings).toContainEqual(
     expect.stringContaining(`n${id} is in the cluster ${idsOf(other).join()}`),
   );

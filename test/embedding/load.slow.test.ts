@@ -211,7 +211,8 @@ describe('snapshots', () => {
     const gaps = indexes.flatMap((own) => own.slice(1).map((index, at) => index - own[at]));
     expect(gaps.length).toBeGreaterThan(8);
     expect(gaps.filter((gap) => gap < 100 || gap > 200)).toEqual([]);
-    expect(new Set(indexes.map((own) => own[2])).size).toBe(3);
+    // Two nodes may meet at an index by chance.
+    expect(new Set(indexes.flat()).size).toBeGreaterThan(indexes.flat().length - 3);
   });
 
   it.each([

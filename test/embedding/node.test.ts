@@ -172,8 +172,14 @@ it('a mismatch rejects with its value, and a failure of the state machine stops 
   client.close();
   await expect(cutOff).rejects.toMatchObject({ status: 'unknown', reason: 'closed' });
   await expect(client.read()).rejects.toMatchObject({ status: 'error', reason: 'closed' });
-  // It has released its folder.
-  expect((await cluster.start({ isNew: false })).status.lastIndex).toBeGreaterThan(2);
+  // It has released its folder. A machine with other answers is refused, and a mended one is not.
+  await expect(cluster.start({ isNew: false })).rejects.toThrow('n0 gives other answers');
+  const mended = Object.assign(new List(), {
+    apply: () => ({ outcome: 'mismatch', value: 'no funds' }) as const,
+  });
+  expect((await cluster.start({ isNew: false, machine: mended })).status.lastIndex).toBeGreaterThan(
+    2,
+  );
 });
 
 it('a request that is under way is not refused because a callback throws', async () => {

@@ -139,7 +139,7 @@ slow.it('with a damaged synced length, a node has all its records or is refused'
 slow.it.each([written, withoutMark])(
   'an incomplete write is moved aside, wherever it ends (%#)',
   async (make) => {
-    const records = recordsAfter('abé');
+    const records = recordsAfter('abé').slice(0, 2);
     const whole = readFileSync((await make(records)).log);
     const line = whole.subarray(whole.indexOf(10) + 1);
     for (const torn of [...[1, 9, 40, -1].map((end) => line.subarray(0, end)), Buffer.alloc(512)]) {

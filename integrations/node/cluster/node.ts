@@ -60,6 +60,7 @@ export async function startNode(settings: NodeSettings): Promise<RunningNode> {
     if (failure !== undefined) throw failure.error;
   });
   let host: Host;
+  let isRunning = false;
   /** The error with which the host stops goes to `stopped`, and not to a socket's or a file's callback. */
   const guarded =
     <Inputs extends unknown[]>(call: (...inputs: Inputs) => void) =>
@@ -71,6 +72,7 @@ export async function startNode(settings: NodeSettings): Promise<RunningNode> {
       }
     };
   const stop = (): Promise<void> => {
+    guarded(() => host.flush())();
     end(undefined);
     host.stop();
     return stopped;
@@ -100,11 +102,15 @@ export async function startNode(settings: NodeSettings): Promise<RunningNode> {
         own.onWarning?.(text);
       },
       onError(error) {
+        if (!isRunning) return;
         if (host.status.role === 'stopped') end({ error });
         else if (own.onError === undefined) log(`n${id} goes on after an error: ${String(error)}`);
         own.onError?.(error);
       },
     });
+    // The node replays its log now, so that a changed state machine fails the start.
+    host.flush();
+    isRunning = true;
     const address = await bus.listen({
       receive: guarded(host.receive.bind(host)),
       serve: guarded(host.serve.bind(host)),
@@ -118,9 +124,11 @@ export async function startNode(settings: NodeSettings): Promise<RunningNode> {
     const start = `n${id} starts in term ${term} with the log up to entry ${lastIndex}, on ${address}`;
     log([start, ...store.repairs].join('; '));
     let ledTerm = 0;
+    let { version } = host.status;
     const tick = (): void => {
       host.tick();
-      const { role, term } = host.status;
+      const { role, term, version: now } = host.status;
+      if (now !== version) log(`n${id} uses version ${(version = now)} of its state machine`);
       if (role !== 'leader' || term === ledTerm) return;
       ledTerm = term;
       log(`n${id} leads term ${term}`);

@@ -257,6 +257,12 @@ export class RecordedHost {
       this.outside?.applied(entry, result);
       return result;
     };
+    // A host's first call also replays its log. Here both are one step, in which a snapshot may overtake that replay.
+    const add = applier.add.bind(applier);
+    applier.add = (item) => {
+      const { install: snapshot } = this.host['out'];
+      if (snapshot === null || item === snapshot || item.index > snapshot.index) add(item);
+    };
     applier.install = (snapshot) => {
       install(snapshot);
       this.outside?.installed();
