@@ -45,7 +45,7 @@ function rejects(text: string): Pick<Step, 'bug' | 'edit'> {
 
 export const STEPS = {
   election: {
-    rules: ['no-leader'],
+    rules: ['no-leader', 'blocked-majority'],
     lines: ['tick 100'],
     bug: ignores('vote-response'),
     edit: (term) =>
