@@ -20,6 +20,8 @@ export interface LagUnderLoad {
   readonly ticks: number;
   /** How many snapshots the node has needed in that time. The last may still be on its way. */
   readonly installs: number;
+  /** Whether the node needs only entries, and their copies fill its link. */
+  readonly isFloodedWithCopies: boolean;
   readonly isLoadLight: boolean;
 }
 

@@ -33,6 +33,24 @@ export function isLoadLight(world: CheckedWorld, leader: RunningHostView, load: 
   );
 }
 
+/** Whether a link of limited bandwidth holds a backlog, in which several requests carry the same entries. */
+export function isFloodedWithCopies(
+  world: CheckedWorld,
+  leader: RunningHostView,
+  { id }: HostView,
+): boolean {
+  const { bandwidth, wheel } = world.network;
+  if ((bandwidth?.longestWait ?? 0) <= shortRoundTicks(world, leader)) return false;
+  const starts = wheel
+    .list(world.now)
+    .flatMap(({ travelling: { packet } }) =>
+      packet.kind === 'append-request' && packet.to === id && packet.entries.length > 0
+        ? packet.prevLogIndex
+        : [],
+    );
+  return new Set(starts).size < starts.length;
+}
+
 /** The longest round after which a member counts as caught up. */
 export function shortRoundTicks(world: CheckedWorld, leader: RunningHostView): number {
   return leader.options.electionTimeoutTicksMin + 2 * roundTicks(world, leader);

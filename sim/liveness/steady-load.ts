@@ -22,6 +22,7 @@ import {
   answerTicks,
   catchUpTicksUnderLoad,
   hasTimeForHeartbeats,
+  isFloodedWithCopies,
   isLoadLight,
   shortRoundTicks,
 } from './load-limits.ts';
@@ -210,7 +211,13 @@ class SteadyLoadWatch implements Listener<CheckedWorld> {
     if (!repeats && now <= deadline) return;
     const isLight = isLoadLight(world, leader, period);
     progress[id] = fresh;
-    world.checks.rules.lagsUnderLoad(host, { leader, ticks, installs, isLoadLight: isLight });
+    world.checks.rules.lagsUnderLoad(host, {
+      leader,
+      ticks,
+      installs,
+      isLoadLight: isLight,
+      isFloodedWithCopies: installs === 0 && isFloodedWithCopies(world, leader, host),
+    });
   }
 
   private watchLeader(period: Period, leader: RunningHostView, hosts: RunningHostView[]): void {

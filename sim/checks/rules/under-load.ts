@@ -16,10 +16,19 @@ export const behindUnderLoad = rule({
   says: 'Under a steady load without faults, a member or read-only peer catches up.',
   source: 'thesis 4.2.1, 5.1',
   reports: ['status'],
-  exemptions: HEAVY_LOAD,
+  exemptions: {
+    ...HEAVY_LOAD,
+    'resent-entries': {
+      when: 'the leader resends entries until they are acknowledged (paper Figure 2), and those copies fill a link of limited bandwidth',
+      still:
+        'the rule applies to snapshots and to any other link, and the node catches up once the load ends',
+    },
+  },
   on: {
-    lagsUnderLoad(check, { id, name, core }, { leader, ticks, installs, isLoadLight }) {
+    lagsUnderLoad(check, { id, name, core }, lag) {
+      const { leader, ticks, installs, isLoadLight, isFloodedWithCopies } = lag;
       if (!isLoadLight) return check.exempt('heavy-load');
+      if (isFloodedWithCopies) return check.exempt('resent-entries');
       const { commitIndex, lastApplied, log } = leader.core;
       const snapshots = installs === 1 ? '1 snapshot' : `${installs} snapshots`;
       check.fail(id, {

@@ -4,8 +4,13 @@ import * as core from '../../../../core/index.ts';
 import type { Bug } from '../../case.ts';
 import { BUSY, LOAD, returnsToBusyCluster } from '../../cases/load.ts';
 import type { SomeCases } from '../trial.ts';
+import { appliesUnless, on } from './edits.ts';
 
 const RETURNS = returnsToBusyCluster();
+
+const resends = on('resends+batch-64');
+const returnsOverLink = (bandwidth: number): string =>
+  `cluster of 3; elect 0; set network.bandwidth to ${bandwidth}; keep 4 clients busy; crash 2; tick 60; restart 2; tick 560; no convergence`;
 
 const EQUAL_TIMEOUTS = {
   given:
@@ -32,6 +37,14 @@ export const UNDER_LOAD = {
       lines: 'restart 2; tick 1400',
     },
     bug: { ...LOAD['behind-under-load'], mistake: 'compacts during a transfer under a light load' },
+  },
+  'behind-under-load/resent-entries': {
+    legal: resends(returnsOverLink(200)),
+    bug: {
+      ...resends(returnsOverLink(0), appliesUnless('node.id === 2 && node.commit > 10')),
+      options: { failOn: 'outcome' },
+      mistake: 'resends entries too, but stops applying on a link without a limit',
+    },
   },
   'outage-under-load/heavy-load': {
     legal: {
