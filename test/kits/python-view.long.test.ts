@@ -93,6 +93,7 @@ test('one function each connects membership changes and transfers', async () => 
     '"server.py"': '"with_members.py"',
     '"save": save,': '$& "change": raft.change,',
     '"can": [': '$&"change", ',
+    '[host.id, *raft.peers]': 'raft.voters()',
     '{"term": one["term"],': '$& "members": one.get("key") == "$voters" and one["value"],',
   };
   const scenario = `cluster of 3

@@ -74,6 +74,7 @@ const MEMBERS: readonly Edit[] = [
     'if r.isDisruptive(request) { reply.Term = r.Term; return nil }; $&',
   ],
   ['adapter.go', '"save",', '$& "change",'],
+  ['adapter.go', 'peer := range r.peers {', 'id := range r.voters() { peer := r.peers[id]'],
   [
     'adapter.go',
     'r := NewRaft(host.ID, host.Addresses)',
