@@ -60,7 +60,7 @@ export function guardsSafety(rule: Rule, evidence: EvidenceKind, hasLeases: bool
 export function waiverProblem(code: string): string | undefined {
   const rule = findRule(code);
   if (rule === undefined) return `there is no rule \`${code}\``;
-  if (rule.evidence !== 'outcome') return undefined;
+  if (rule.evidence !== 'outcome' || rule.isWaivable === true) return undefined;
   return `\`${code}\` is an outcome, which users of the cluster see, so it cannot be waived`;
 }
 

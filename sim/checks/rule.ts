@@ -57,6 +57,8 @@ interface RuleDeclaration<Code extends string, State, ExemptionName extends stri
    * status shows it.
    */
   readonly evidence: EvidenceKind;
+  /** For an outcome: whether users may waive it all the same, as a stall that their design accepts. */
+  readonly isWaivable?: true;
   /**
    * For a convention: the part of it that no correct Raft breaks, as a clause for the manual. The `Breach` then
    * has the evidence `act`.

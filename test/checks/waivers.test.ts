@@ -2,6 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { parseFile, TestRun } from '../../dsl/index.ts';
+import { runScenario } from '../../index.ts';
 import {
   type Capability,
   CORE,
@@ -64,3 +65,11 @@ describe('a rule that needs a capability', () => {
     expect(Object.keys(rulesOff(CORE.about)).sort()).toEqual(others.map(([code]) => code).sort());
   });
 });
+
+it.each(['blocked-majority', 'behind-under-load', 'outage-under-load'])(
+  'a stored test that waives %s still runs',
+  (code) => {
+    const text = `edition 2.0\nwaive ${code}\ncluster of 3\nelect 0\n`;
+    expect(runScenario(text).passed).toBe(true);
+  },
+);

@@ -6,6 +6,7 @@ export const blockedMajority = rule({
   code: 'blocked-majority',
   headline: 'A lost membership change blocks a running majority',
   evidence: 'outcome',
+  isWaivable: true,
   says: 'A running majority of every configuration elects a leader, even after a lost promotion.',
   source: 'paper 2, thesis 4.1, 4.2.1',
   reports: ['status', 'writes'],

@@ -13,6 +13,7 @@ export const behindUnderLoad = rule({
   code: 'behind-under-load',
   headline: 'Node never catches up under load',
   evidence: 'outcome',
+  isWaivable: true,
   says: 'Under a steady load without faults, a member or read-only peer catches up.',
   source: 'thesis 4.2.1, 5.1',
   reports: ['status'],
@@ -47,6 +48,7 @@ export const behindUnderLoad = rule({
 export const outageUnderLoad = rule({
   ...like(behindUnderLoad),
   code: 'outage-under-load',
+  isWaivable: true,
   headline: 'Cluster stops serving under load',
   says: 'Under a steady load without faults, a cluster whose heartbeats have time to arrive keeps answering its clients.',
   source: 'paper 5.6, thesis 5.1.1',

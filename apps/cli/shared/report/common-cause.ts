@@ -3,9 +3,9 @@
 
 import {
   type EvidenceKind,
+  evidenceOf,
   type Finding,
   type StageSuggestion,
-  waiverProblem,
 } from '../../../../sim/index.ts';
 import {
   counted,
@@ -73,9 +73,9 @@ export interface CommonCause {
   readonly command?: string | undefined;
 }
 
-/** Returns the code of the violated rule, or undefined if that rule cannot be waived. */
+/** Returns the code of the violated rule, if a report may suggest its waiver. Users would see any outcome. */
 export function waivableRuleOf(finding?: Pick<Finding, 'rule'>): string | undefined {
-  return finding && waiverProblem(finding.rule) === undefined ? finding.rule : undefined;
+  return finding && evidenceOf({ rule: finding.rule }) !== 'outcome' ? finding.rule : undefined;
 }
 
 /**
@@ -192,7 +192,9 @@ export function remediesOf(cause: CommonCause): (readonly [advice: string, line:
       ...offer('To try without the rule:', command),
     ];
   }
-  return rule === undefined ? [] : offer('Users would see this, so it cannot be waived.', '');
+  return rule === undefined
+    ? []
+    : offer('Users would see this, so a waiver would only hide it.', '');
 }
 
 function rerunResultsText({ cases, passed, skipped }: NonNullable<CommonCause['checked']>): string {
