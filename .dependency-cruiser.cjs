@@ -312,7 +312,7 @@ module.exports = {
   ],
   options: {
     doNotFollow: { path: ['node_modules'] },
-    // The project of the fixtures imports the package by its name, as it is installed; the check of the diagrams has
+    // The projects of the fixtures import the package by its name, as it is installed; the check of the diagrams has
     // dependencies of its own.
     exclude: {
       path: [
@@ -321,7 +321,7 @@ module.exports = {
         '^\\.whitewater/',
         '^tools/bench/peers/',
         '^adapters/coaty/',
-        '^fixtures/(vitest-project|released)/',
+        '^fixtures/(vitest-project|services|released)/',
         '^test/mermaid/',
         '^integrations/editors/vscode/',
       ],

@@ -130,6 +130,8 @@ export default defineConfig(
     'coverage/',
     // Frozen as they were released.
     'fixtures/released/',
+    // Kept as their blind author wrote them.
+    'fixtures/services/',
     '.whitewater/',
     'tools/bench/peers/node_modules/',
     'tools/bench/peers/stubs/',

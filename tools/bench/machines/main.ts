@@ -12,6 +12,8 @@ interface Bug {
   readonly id: string;
   /** The file of its service. */
   readonly service: string;
+  /** The bug is deterministic and breaks none of the service's invariants, so no search can show it. */
+  readonly isUnspecified?: boolean;
   readonly edits: readonly { readonly find: string; readonly replace: string }[];
 }
 
@@ -83,7 +85,10 @@ runBench(() => {
   );
   const bugs = JSON.parse(readFileSync(join(from, 'bugs.json'), 'utf8')) as Bug[];
   const programs = ['lone-pass', 'fast-check'].map((name) => compile(`machines/${name}`));
-  const results = bugs.map((bug) => {
+  const { shown = [], skipped = [] } = Object.groupBy(bugs, ({ isUnspecified }) =>
+    isUnspecified === true ? 'skipped' : 'shown',
+  );
+  const results = shown.map((bug) => {
     const folder = planted(bug, from);
     const words = [join(folder, bug.service), seed, limit];
     const outcomes = [
@@ -111,4 +116,5 @@ runBench(() => {
     ...correct,
   ];
   console.log(table(rows).join('\n'));
+  for (const { id } of skipped) console.log(`${id} is skipped: it breaks no check of its service`);
 });
