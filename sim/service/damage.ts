@@ -10,13 +10,19 @@ const ODD_WORDS = ['1e999', '-1', '0.5', 'NaN', 'x', '__proto__', 'constructor']
 const ODD_VALUES = ['null', 'true', '[]', '{}', '""', '"x"', '"__proto__"', '"constructor"'].concat(
   ['"1"', '1e999', '-1', '0.5'],
 );
+/** What a home-made format must escape. */
+const SEPARATORS = ',;:|=/"\'\\\t\n';
 const EMPTY_VALUES = ['', 'null', '{}', '[]'];
 const HOLE = '\u0000hole';
+const KINDS = ['empty', 'cut', 'missing', 'missing', 'odd', 'odd', 'odd', 'odd', 'split', 'split'];
 
-/** A command that is empty, is cut, or has a word or a field missing or of another type. */
+/** A command that is empty, is cut, or has a word or a field that is missing, of another type, or split by a separator. */
 export function damaged(command: string, below: Below): string {
   const pick = <Item>(items: readonly Item[]): Item => items[below(items.length)];
-  const kind = pick(['empty', 'cut', 'missing', 'missing', 'odd', 'odd', 'odd', 'odd']);
+  const kind = pick(KINDS);
+  // All at once find most, and a single one gets past a parser that refuses another.
+  const split = (word: string): string =>
+    `${word}${pick([SEPARATORS, pick(`${SEPARATORS} `.split(''))])}x`;
   const json = structureOf(command);
   if (kind === 'empty') return json === undefined ? '' : pick(EMPTY_VALUES);
   if (kind === 'cut') return command.slice(0, below(command.length)).toWellFormed();
@@ -24,12 +30,14 @@ export function damaged(command: string, below: Below): string {
     const parts = command.split(/([\s,:;=|/]+)/);
     const at = 2 * below((parts.length + 1) / 2);
     if (kind === 'odd') return parts.with(at, pick(ODD_WORDS)).join('');
+    if (kind === 'split') return parts.with(at, split(parts[at])).join('');
     return parts.toSpliced(Math.max(0, at - 1), 2).join('');
   }
   const fields = fieldsIn(json);
   if (fields.length === 0) return '';
   const [owner, key] = pick(fields);
   if (kind === 'odd') Reflect.set(owner, key, HOLE);
+  else if (kind === 'split') Reflect.set(owner, key, split(String(Reflect.get(owner, key))));
   else if (Array.isArray(owner)) owner.splice(Number(key), 1);
   else Reflect.deleteProperty(owner, key);
   return JSON.stringify(json).replace(JSON.stringify(HOLE), pick(ODD_VALUES));

@@ -168,6 +168,27 @@ describe('a damaged command', () => {
     expect(seenIn('one', '"acquire" as damaged', 'two')).toEqual(['one']);
   });
 
+  it.each([
+    [',', 'add ann'],
+    ['\n', 'add ann'],
+    ['|', '{"add":"ann"}'],
+  ])('shows a snapshot that does not escape %j, from %s', (separator, command) => {
+    class Names {
+      names: string[] = [];
+      apply({ command }: Entry): Applied {
+        const name = /^(?:add |\{"add":")([^"]+)/.exec(command)?.[1];
+        return done(name === undefined ? 0 : this.names.push(name));
+      }
+      read = () => '';
+      snapshot = () => this.names.map((name) => `${name}${separator}`).join('');
+      restore = (text: string) => void (this.names = text.split(separator).slice(0, -1));
+    }
+    const options = { service: () => new Names(), workload: { command: () => command } };
+    const text = fuzzed(options).shrunk();
+    expect(text).toContain(' as damaged');
+    expect(resultOf(text, options).verdict).toBe('violated');
+  });
+
   it('may make `rejects` throw, which another command may not', () => {
     const rejects = (command: string) => void JSON.parse(command);
     const service = () => Object.assign(new Locks(), { rejects });
