@@ -215,6 +215,7 @@ export { SERVICE_PROPERTY } from './common/findings/finding.ts';
 export { locateOwnFunctions, whyOfMistake } from './service/definitions.ts';
 export { type OwnCall, wrapOwnCalls } from './service/own-calls.ts';
 export { type FieldDifference, snapshotDifferences } from './service/difference.ts';
+export { framesOf } from './service/place.ts';
 export { pathTo } from './service/step.ts';
 export {
   hasNoSuccess,

@@ -10,18 +10,15 @@ import {
 import { findSourceMap } from 'node:module';
 import { dirname, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { framesOf } from '../../sim/index.ts';
 
 /** In a clone, the folder of this file. In the package, that of all bundles. */
 const OWN_FOLDER = dirname(fileURLToPath(import.meta.url));
 
-/** A frame of a stack, or the line above a syntax error's excerpt. */
-const STACK_PLACE = /(?:^|^\s+at (?:.*? \()?)((?:file:|\/|[A-Z]:\\).*?):(\d+)(?::\d+\)?)?$/gm;
-
 /** Where an error arose, such as `src/bank.ts:12`. */
 export function placeOfError(error: unknown): string | undefined {
-  const stack = error instanceof Error ? (error.stack ?? '') : '';
-  const found = stack.matchAll(STACK_PLACE).find(([, file]) => isUsersFile(file));
-  return found && shownPlace(found[1], Number(found[2]));
+  const found = framesOf(error).find(({ file }) => isUsersFile(file));
+  return found && shownPlace(found.file, found.line);
 }
 
 /** The syntax error of an ES module has no place in its stack. Node prints that only if the error ends it. */

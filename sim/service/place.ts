@@ -8,24 +8,33 @@ export interface Place {
   readonly line: number;
 }
 
-const FRAME = /^\s+at (?:(.+?) \()?(?:file:\/\/)?((?!node:).+?)(?:\?[\w=-]+)?:(\d+):(\d+)\)?$/;
+/** A frame of a stack, or the line above a syntax error's excerpt, which has no column. */
+const FRAME =
+  /^(?:\s+at (?:(.+?) \(|async )?|(?=file:|\/|[A-Z]:\\))(.+?)(?:\?[\w=-]+)?:(\d+)(?::(\d+))?\)?$/gm;
+
+/** The places in an error's stack, the innermost first. `file` is a path or a URL. */
+export function framesOf(error: unknown) {
+  const stack = error instanceof Error ? (error.stack ?? '') : '';
+  return Array.from(stack.matchAll(FRAME), (frame) => ({
+    name: frame.at(1),
+    file: frame[2],
+    line: Number(frame[3]),
+    column: frame.at(4),
+  }));
+}
 
 /** The innermost frame of an error's stack, after `skipped` frames, that is not of Node or of a package. */
 export function placeOf(error: unknown, skipped = 0): Place | undefined {
-  const lines = error instanceof Error ? (error.stack ?? '').split('\n') : [];
-  const frames = lines
-    .filter((line) => /^\s+at /.test(line))
+  const frames = framesOf(error)
     .slice(skipped)
-    .filter((line) => !/[( ]node:/.test(line))
-    .flatMap((line) => [FRAME.exec(line)].filter((frame) => frame !== null));
-  const frame = frames.find(([, , file]) => !file.includes('node_modules')) ?? frames.at(0);
+    .filter(({ file, column }) => column !== undefined && !file.startsWith('node:'));
+  const frame = frames.find(({ file }) => !file.includes('node_modules')) ?? frames.at(0);
   if (frame === undefined) return undefined;
-  const [, , file, line, column] = frame;
-  const name = frame.at(1);
-  const at = `${file}:${line}:${column}`;
+  const { name, file, line, column = '' } = frame;
+  const at = `${file.replace(/^file:\/\//, '')}:${line}:${column}`;
   return {
     text: name === undefined ? at : `${name} (${at})`,
     site: name ?? file.replace(/.*[\\/]/, ''),
-    line: Number(line),
+    line,
   };
 }
