@@ -13,8 +13,6 @@ export { pauseScenario } from './generate/pause-scenarios.ts';
 export type { Pace, ProfileOverrides } from './generate/profile.ts';
 export { editedScenarios, type NeighbourScenario, relatedRuns } from './neighbours/neighbours.ts';
 export { GeneratingRunner } from './run/generating-runner.ts';
-export { conversationIn } from './shrink/conversation.ts';
-export { reducedAlone } from './shrink/passes/replay-commands.ts';
 export { hasLonePass, LonePass } from './run/lone-pass.ts';
 export { RandomRun } from './run/random-run.ts';
 export { FuzzRunner } from './run/runner.ts';

@@ -4,6 +4,7 @@
 import { recordedStrictness, type RunOptions, seedText, strictnessLines } from '../../dsl/index.ts';
 import {
   type EditionName,
+  findingOfError,
   type LoneCall,
   LoneNode,
   NEWEST_EDITION,
@@ -19,6 +20,8 @@ import {
 import { streamsOf } from '../generate/dice.ts';
 import { TUNINGS } from '../generate/tuning.ts';
 import { loneCallLines, loneClusterLine } from '../scenario/index.ts';
+import { conversationIn } from '../shrink/conversation.ts';
+import { reducedAlone } from '../shrink/passes/replay-commands.ts';
 import { drawingSeedOf, type RunSpec } from './spec.ts';
 
 /** The steps of a session's first run, so that most bugs show before any cluster starts, and of each later run. */
@@ -33,8 +36,8 @@ interface LoneFailure {
   readonly error: unknown;
   readonly calls: readonly LoneCall[];
   readonly seed: string;
-  /** Undefined if no machine could be made. */
-  readonly service: Service | undefined;
+  /** Whether all calls are of one client, which has a session. */
+  readonly hasSession: boolean;
 }
 
 type Subject = RunOptions & { readonly service: StateMachineFactory; readonly workload: Workload };
@@ -45,13 +48,13 @@ export function hasLonePass(hasAdapter: boolean, edition: EditionName = NEWEST_E
 }
 
 /** The test that makes the calls of a failed trial. */
-export function loneFailureText(spec: RunSpec, { calls, seed }: LoneFailure): string {
+export function loneFailureText(spec: RunSpec, { calls, seed, hasSession }: LoneFailure): string {
   const lines = [
     `edition ${spec.edition ?? NEWEST_EDITION}`,
     ...strictnessLines(recordedStrictness(spec, undefined)),
     'plan',
     `seed ${seedText(seed)}`,
-    loneClusterLine(false),
+    loneClusterLine(hasSession),
     ...loneCallLines(calls),
   ];
   return `${lines.join('\n')}\n`;
@@ -67,6 +70,7 @@ export class LonePass {
   private damaged = 0;
   private trials = 0;
   private stepsLeft: number;
+  private reduction: Generator<null, void> | undefined;
 
   /** Undefined if the run has no such pass. */
   static of(spec: RunSpec, options: RunOptions): LonePass | undefined {
@@ -86,11 +90,27 @@ export class LonePass {
   }
 
   get hasEnded(): boolean {
-    return this.stepsLeft <= 0 || this.failure !== undefined;
+    return this.failure === undefined ? this.stepsLeft <= 0 : this.reduction === undefined;
   }
 
-  /** Makes one more trial. */
+  /** Makes one more trial, or one more step to shorten the one that has failed. */
   advance(): void {
+    if (this.reduction === undefined) this.makeTrial();
+    else if (this.reduction.next().done === true) this.reduction = undefined;
+  }
+
+  /** The tally of the whole run. `later` is that of its cluster, which after a failure only repeats commands. */
+  tally(later: ServiceTally | undefined): ServiceTally {
+    const { answers, reached, damaged } = this;
+    const own = { ...tallyOf(answers, reached), alone: { commands: answers.length, damaged } };
+    const sum = sumServiceTallies(own, this.failure === undefined ? later : undefined) ?? own;
+    const sometimes = Object.entries(sum.sometimes).map(
+      ([name, runs]) => [name, Math.min(runs, 1)] as const,
+    );
+    return { ...sum, sometimes: Object.fromEntries(sometimes) };
+  }
+
+  private makeTrial(): void {
     const { service: factory, workload, invariants = [], sometimes = [] } = this.subject;
     const seed = `${this.seed}-${this.trials}`;
     const first = this.isOpening ? FIRST_TRIALS.at(this.trials) : undefined;
@@ -107,7 +127,10 @@ export class LonePass {
       trial = new Trial(node, workload, seed);
       trial.run(steps);
     } catch (error) {
-      this.failure = { error, calls: node?.calls ?? [], seed, service: node?.service };
+      this.failure = { error, calls: node?.calls ?? [], seed, hasSession: false };
+      // Later runs mostly repeat a bug, of which only one run is shrunk.
+      if (this.isOpening && node !== undefined)
+        this.reduction = this.reduce(this.failure, node.service);
     }
     this.stepsLeft -= Math.max(1, trial?.steps ?? 0);
     this.answers.push(...(trial?.answers ?? []));
@@ -115,14 +138,14 @@ export class LonePass {
     for (const [name, is] of node?.service.reached ?? []) this.reached.set(name, is);
   }
 
-  /** The tally of the whole run. `later` is that of its cluster, which after a failure only repeats commands. */
-  tally(later: ServiceTally | undefined): ServiceTally {
-    const { answers, reached, damaged } = this;
-    const own = { ...tallyOf(answers, reached), alone: { commands: answers.length, damaged } };
-    const sum = sumServiceTallies(own, this.failure === undefined ? later : undefined) ?? own;
-    const sometimes = Object.entries(sum.sometimes).map(
-      ([name, runs]) => [name, Math.min(runs, 1)] as const,
-    );
-    return { ...sum, sometimes: Object.fromEntries(sometimes) };
+  /** Drops the calls that the failure does not need, which a cluster would otherwise make three times. */
+  private *reduce(failure: LoneFailure, service: Service): Generator<null, void> {
+    const [whole, finding] = [conversationIn(service), findingOfError(failure.error)];
+    if (whole === undefined || finding === undefined) return;
+    const steps = reducedAlone(whole, service, finding);
+    let step = steps.next(false);
+    for (; step.done !== true; step = steps.next(false)) yield null;
+    const { exchanges: calls, hasSession } = step.value ?? { ...failure, exchanges: failure.calls };
+    this.failure = { ...failure, calls, hasSession };
   }
 }
