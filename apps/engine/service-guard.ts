@@ -5,7 +5,6 @@ import { once } from 'node:events';
 import { createRequire, setSourceMapsSupport } from 'node:module';
 import { setTimeout } from 'node:timers/promises';
 import { pathToFileURL } from 'node:url';
-import { isMainThread } from 'node:worker_threads';
 import { locateOwnFunctions, type OwnCall, wrapOwnCalls } from '../../sim/index.ts';
 import { ServiceCrash, UsageError } from '../system/common/exit.ts';
 import { yieldToEventLoop } from '../system/common/host.ts';
@@ -97,10 +96,10 @@ function guardProcess(): void {
   OWN_PROCESS.stdout = process.stdout;
   const { stderr } = process;
   Object.defineProperty(process, 'stdout', { get: () => stderr });
-  if (!isMainThread) {
-    const write = stderr.write.bind(stderr);
-    stderr.write = (chunk: string, ...rest: never[]) => write(task?.isSearch ? '' : chunk, ...rest);
-  }
+  const write = stderr.write.bind(stderr);
+  const isMuted = (): boolean =>
+    task?.isSearch ?? (OWN_PROCESS.isShrinking === true && origins.getStore() !== undefined);
+  stderr.write = (chunk: string, ...rest: never[]) => write(isMuted() ? '' : chunk, ...rest);
   const exit = process.exit.bind(process);
   process.exit = function refuseExit(status) {
     if (origins.getStore() === undefined) return exit(status);

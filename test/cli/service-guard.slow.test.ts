@@ -64,6 +64,13 @@ test('output, timers and handlers of a service change neither report nor status'
   expect([searched.status, searched.text.includes('applying')]).toEqual([0, false]);
 });
 
+test('`shrink` does not show what a service prints for each candidate', async () => {
+  const folder = project(`console.log('applying'); if (command === 'second') process.exit(0);`);
+  const { status, out, err } = await run(folder, ['shrink', 'a.raft', '--runs', '40']);
+  expect([status, out]).toEqual([0, expect.stringContaining('must not call process.exit(0)')]);
+  expect(err.match(/applying/g)?.length).toBeLessThan(40);
+});
+
 test.each([[['run', 'a.raft']], [FUZZ]])('a stray rejection fails %j', async (words) => {
   const folder = project(`if (command === 'second') Promise.reject(new Error('no audit'));`);
   const { status, text } = await run(folder, words);

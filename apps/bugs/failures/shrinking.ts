@@ -10,6 +10,7 @@ import {
 import type { ShrinkOptions, ShrinkProgress } from '../../../fuzz/index.ts';
 import type { BareEngine } from '../../system/runs/engine.ts';
 import { yieldToEventLoop } from '../../system/common/host.ts';
+import { OWN_PROCESS } from '../../system/common/own-process.ts';
 import type { ShrinkStopReason } from './remarks.ts';
 import { countStatements } from './statements.ts';
 
@@ -36,6 +37,8 @@ export async function shrinkScenarioText(
   options: ShrinkOptions,
   watcher: ShrinkWatcher,
 ): Promise<ShrunkScenario | undefined> {
+  OWN_PROCESS.isShrinking = true;
+  using _ = { [Symbol.dispose]: () => void (OWN_PROCESS.isShrinking = false) };
   const shrinker = runner.startShrinker(text, { plantedBug, ...options });
   if (!shrinker.fails) return undefined;
   let isDone = false;

@@ -12,6 +12,8 @@ interface OwnProcess {
   blame?: (error: unknown) => unknown;
   /** The real standard output, once `process.stdout` leads to standard error for a service. */
   stdout?: NodeJS.WriteStream;
+  /** Whether the shrinker is at work, which makes too many runs to show what a service prints. */
+  isShrinking?: boolean;
   /** Overrides the command's exit status. A service can write `process.exitCode`. */
   status?: ExitStatus;
 }
