@@ -26,6 +26,7 @@ func main() {
 		Can: []string{
 			"changes", "learners", "transfer", "reads", "snapshots", "lost-messages", "slow-apply",
 			"write-errors", "read-errors", "late-write-errors", "snapshot-errors", "start-errors", "shutdown",
+			"reported-configuration",
 		},
 		Options: []string{"preVote", "batchEntriesMax"},
 		Fixed:   map[string]bool{"checkQuorum": true},

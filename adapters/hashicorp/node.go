@@ -32,6 +32,7 @@ func (n *node) Report(out *protocol.Output) {
 	n.status = protocol.Status{
 		Role: n.role(term, out.Messages), Term: term, Vote: n.store.voteWrites.last(n.store.Vote).in(term),
 		Leader: numberOf(leader), Commit: n.raft.CommitIndex(),
+		Members: membersOf(n.raft.GetConfiguration().Configuration()),
 	}
 	out.Status = &n.status
 	for i := range out.Messages {
