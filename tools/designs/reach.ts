@@ -8,6 +8,7 @@ import { switchesOf } from './raft/switches.ts';
 import { ELECTIONS } from './unreachable/elections.ts';
 import { REPLICATION } from './unreachable/replication.ts';
 import { SNAPSHOTS } from './unreachable/snapshots.ts';
+import type { Unreachable } from './unreachable/unreachable.ts';
 
 const UNREACHABLE = [...ELECTIONS, ...REPLICATION, ...SNAPSHOTS];
 
@@ -21,14 +22,18 @@ interface Reach {
 export function reachOf(design: string, results: readonly Pick<TestResult, 'coverage'>[]): Reach {
   const seen = new Set(results.flatMap(({ coverage }) => Object.keys(coverage?.cases ?? {})));
   const on = switchesOf(switchesIn(design));
-  const reasonFor = (id: string): string | undefined =>
-    UNREACHABLE.find((one) => matchesCase(one.cases, id) && (one.in?.(on) ?? true))?.because;
+  const reasonsFor = (id: string): Unreachable[] =>
+    UNREACHABLE.filter((one) => matchesCase(one.cases, id) && (one.in?.(on) ?? true));
+  const strictReasonFor = (id: string): string | undefined => {
+    const reasons = reasonsFor(id);
+    return reasons.some(({ isRare }) => isRare) ? undefined : reasons.at(0)?.because;
+  };
   const offered = reachableCasesOn(
     new Adapter(() => connectionTo(() => createDesign(design))).about,
   );
   const missed = offered.filter(({ id }) => !seen.has(id));
-  const unexplained = missed.filter(({ id }) => reasonFor(id) === undefined);
-  const disproved = allCases().flatMap(({ id, impossible = reasonFor(id) }) =>
+  const unexplained = missed.filter(({ id }) => reasonsFor(id).length === 0);
+  const disproved = allCases().flatMap(({ id, impossible = strictReasonFor(id) }) =>
     impossible !== undefined && seen.has(id) ? `${id} was reached, in spite of: ${impossible}` : [],
   );
   return {

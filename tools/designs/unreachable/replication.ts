@@ -11,7 +11,8 @@ const STEPS_BACK = 'The leader goes back one entry at a time, so it stops at the
 export const REPLICATION: readonly Unreachable[] = [
   {
     cases: 'append-match/none/*/beyond',
-    because: 'A request is empty only at the end of the leader’s log.',
+    because: 'A request is empty only at the end of the leader’s log, or behind a large snapshot.',
+    isRare: true,
   },
   {
     cases: 'append-match/none/stale',

@@ -7,4 +7,6 @@ export interface Unreachable {
   /** Without it, the reason holds for every design. */
   readonly in?: (on: Switches) => boolean;
   readonly because: string;
+  /** A run may still reach these cases by chance, which does not disprove the reason. */
+  readonly isRare?: true;
 }
