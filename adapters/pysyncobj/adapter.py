@@ -34,7 +34,7 @@ ABOUT: About = {
     "name": "PySyncObj",
     "version": VERSION,
     "failOn": "convention",
-    "can": ["changes", "transfer", "snapshots", *FAULTS],
+    "can": ["changes", "transfer", "snapshots", "reported-configuration", *FAULTS],
     "added": [{"name": name, "edition": "0.9"} for name in FAULTS],
     "options": ["electionTimeoutTicksMax"],
     "contract": {"configuration": "append", "snapshots": "library"},
@@ -122,12 +122,16 @@ class Server:
 
     def status(self) -> Status:
         leader = self.raft._getLeader()
+        # The library keeps only the other nodes. Whether this one is a member is only in its log.
+        own = self.disk.voters_at(NEVER) & {self.host.id}
+        voters = sorted(own | {int(node.id) for node in self.raft.otherNodes})
         return {
             "role": self.role,
             "term": self.raft.raftCurrentTerm,
             "vote": int(self.disk.journal.getVotedForNodeId() or -1),
             "leader": -1 if leader is None else int(leader.id),
             "commit": self.raft.raftCommitIndex - 1,
+            "members": {"voters": voters},
         }
 
     def tick(self) -> None:
