@@ -236,8 +236,9 @@ static ww_role role_of(struct raft *raft) {
   return raft->candidate_state.in_pre_vote ? WW_ROLE_PRE_CANDIDATE : WW_ROLE_CANDIDATE;
 }
 
-static ww_status status_of(void *node) {
-  struct raft *raft = &((raft_node *)node)->raft;
+static ww_status status_of(void *context) {
+  raft_node *node = context;
+  struct raft *raft = &node->raft;
   raft_id leader = 0;
   const char *address = nullptr;
   raft_leader(raft, &leader, &address);
@@ -249,6 +250,8 @@ static ww_status status_of(void *node) {
       .vote = reported_id(raft->voted_for),
       .leader = reported_id(leader),
       .commit = (int64_t)raft->commit_index,
+      // `raft_close` frees the configuration.
+      .members = node->is_ending ? nullptr : reported_members(&raft->configuration),
   };
 }
 
@@ -269,7 +272,8 @@ int main(void) {
               .reports = WW_REPORTS_STATUS | WW_REPORTS_MESSAGES | WW_REPORTS_WRITES,
               .can = WW_CAN_CHANGES | WW_CAN_LEARNERS | WW_CAN_TRANSFER | WW_CAN_SNAPSHOTS |
                      WW_CAN_WRITE_ERRORS | WW_CAN_LATE_WRITE_ERRORS | WW_CAN_READ_ERRORS |
-                     WW_CAN_SNAPSHOT_ERRORS | WW_CAN_START_ERRORS | WW_CAN_SHUTDOWN,
+                     WW_CAN_SNAPSHOT_ERRORS | WW_CAN_START_ERRORS | WW_CAN_SHUTDOWN |
+                     WW_CAN_REPORTED_CONFIGURATION,
               .added = ADDED,
               .added_count = sizeof ADDED / sizeof *ADDED,
               .options = WW_OPTION_PRE_VOTE,

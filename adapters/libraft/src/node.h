@@ -72,6 +72,7 @@ char *copy_text(const char *text);
 raft_id library_id(int64_t id);
 int64_t reported_id(raft_id id);
 const char *address_of(raft_id id);
+const ww_members *reported_members(const struct raft_configuration *configuration);
 ww_entry reported_entry(const struct raft_entry *entry, int64_t index);
 struct raft_entry *library_entries(const ww_entry *entries, size_t count);
 ww_snapshot reported_snapshot(const struct raft_snapshot *snapshot);

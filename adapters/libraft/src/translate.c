@@ -49,14 +49,15 @@ static struct raft_configuration decode_configuration(const char *encoded) {
 }
 
 // A spare gets no entries and has no vote, so Whitewater does not count it as a member.
-static ww_members members_of(const struct raft_configuration *configuration) {
+const ww_members *reported_members(const struct raft_configuration *configuration) {
   int64_t *voters = ww_scratch(configuration->n, sizeof *voters);
   int64_t *learners = ww_scratch(configuration->n, sizeof *learners);
-  ww_members members = {.voters = voters, .learners = learners};
+  ww_members *members = ww_scratch(1, sizeof *members);
+  *members = (ww_members){.voters = voters, .learners = learners};
   for (unsigned i = 0; i < configuration->n; i++) {
     const struct raft_server *server = &configuration->servers[i];
-    if (server->role == RAFT_VOTER) voters[members.voters_count++] = reported_id(server->id);
-    if (server->role == RAFT_STANDBY) learners[members.learners_count++] = reported_id(server->id);
+    if (server->role == RAFT_VOTER) voters[members->voters_count++] = reported_id(server->id);
+    if (server->role == RAFT_STANDBY) learners[members->learners_count++] = reported_id(server->id);
   }
   return members;
 }
@@ -71,9 +72,7 @@ ww_entry reported_entry(const struct raft_entry *entry, int64_t index) {
   reported.data = ww_base64(entry->buf.base, entry->buf.len);
   if (entry->type == RAFT_CHANGE) {
     struct raft_configuration configuration = decode_configuration(entry->buf.base);
-    ww_members *members = ww_scratch(1, sizeof *members);
-    *members = members_of(&configuration);
-    reported.members = members;
+    reported.members = reported_members(&configuration);
     raft_configuration_close(&configuration);
   }
   return reported;
@@ -118,7 +117,7 @@ ww_snapshot reported_snapshot(const struct raft_snapshot *snapshot) {
   return (ww_snapshot){
       .index = (int64_t)snapshot->index,
       .term = (int64_t)snapshot->term,
-      .members = members_of(&snapshot->configuration),
+      .members = *reported_members(&snapshot->configuration),
       .data = text_of(snapshot->bufs[0]),
       .extra = extra,
   };
