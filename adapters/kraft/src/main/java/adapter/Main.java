@@ -52,6 +52,7 @@ public final class Main {
     List<Capability> can =
         List.of(
             Capability.CHANGES,
+            Capability.REPORTED_CONFIGURATION,
             Capability.SNAPSHOTS,
             Capability.STEP_DOWN,
             Capability.LOST_MESSAGES,

@@ -131,7 +131,8 @@ final class Server implements Node {
       return new Status(Role.FOLLOWER, start.term, start.vote, -1, commit);
     }
     int vote = quorum.votedKey().map(ReplicaKey::id).orElse(-1);
-    return new Status(role(), quorum.epoch(), vote, quorum.leaderIdOrSentinel(), commit);
+    Members members = new Members(Internals.voterIdsOf(client));
+    return new Status(role(), quorum.epoch(), vote, quorum.leaderIdOrSentinel(), commit, members);
   }
 
   private long snapshotIndex() {
