@@ -710,7 +710,7 @@ describe('a custom state machine', () => {
       { stateMachine: counter },
     );
     expect(report).toMatchInlineSnapshot(`
-      "passed  scenario.raft:1  test at line 1  (74 ticks, seed 1, hash 432d55e2833a544f)
+      "passed  scenario.raft:1  test at line 1  (74 ticks, seed 1, hash 30bd21bd53d2760f)
       on the built-in Raft"
     `);
     expect(passed, report).toBe(true);

@@ -195,7 +195,10 @@ export const HELD_UP_BUGS: readonly HeldUpBug[] = [
         'peer.isSlow ||= node.now - peer.heardAt > 10;',
       ),
     ],
-    at: ['replication.ts', "node.sendEarly(peer.id, { kind: 'append-request'"],
+    at: [
+      'replication.ts',
+      "node.sendEarly(peer.id, { kind: 'append-request', serial, previous, entries, ",
+    ],
     when: 'peer.isSlow && entries.length > 0',
     does: "return node.sendEarly(peer.id, { kind: 'append-request', serial, previous, entries: [], commit });",
   },

@@ -24,7 +24,7 @@ const SYMPTOMS: Readonly<Record<string, readonly [RegExp, number]>> = {
   'empty-folder-starts': [/^crash: .* starts as new/, 11],
   'failed-sync-repeated': [/^crash: .* does not start: .*state\.log/, 15],
   'new-voter-counts-as-alive': [/^unsafe-change/, 1],
-  'oversized-command-appended': [/^(no-write|clients-wait|commit-)/, 86],
+  'oversized-command-appended': [/^(no-write|clients-wait|commit-|member-behind)/, 86],
   'reused-id-gets-old-result': [/^unexplained-answer/, 20],
   'sessions-expire-by-size': [/^states-differ/, 25],
 };

@@ -97,7 +97,7 @@ describe('a replay id', () => {
     expect(traced.out).toMatch(/^ +#0 +tick /m);
     const saved = await whitewater(folder, ['run', 'saved.raft']);
     expect(saved.out).toMatchInlineSnapshot(`
-      "✓    132 ticks  seed 1.7  64b938df54e2ae92  saved.raft  test at line 7
+      "✓    132 ticks  seed 1.7  ce7a3bd008b55596  saved.raft  test at line 7
 
       1 passed on the built-in Raft  (1 file, default seed 1, <time>)
       "

@@ -67,7 +67,7 @@ describe('an entry of a list', () => {
       expect((await run()).out.split('\n').slice(2, 6)).toMatchInlineSnapshot(`
         [
           "not fixed: A (own.raft still shows it with \`disk 0 fails next write\` in tick 18)",
-          "to see that run, type whitewater run whitewater-out/not-fixed/own-dbddb0a0.raft",
+          "to see that run, type whitewater run whitewater-out/not-fixed/own-2273bca7.raft",
           "to add such a run to k.json as a scenario, add --update-known",
           "",
         ]
