@@ -56,7 +56,7 @@ test.each([
   ['fuzz', '--runs', '1', '--ticks', '20'],
 ])('a green %s says what it has not checked', async (...words) => {
   const edits = [
-    [/^ *(rpcs|can|store): .*$/gm, ''],
+    [/^ *(rpcs|can|store|members): .*$/gm, ''],
     ["reads: 'log',", '$& powerCuts: false, anyValues: false,'],
   ] as const;
   expect((await onEditedExample(edits, ...words)).sentences).toMatch(
