@@ -1,5 +1,6 @@
 package adapter;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.UUID;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -10,6 +11,7 @@ import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import whitewater.Protocol.Entry;
 import whitewater.Protocol.Members;
@@ -47,6 +49,15 @@ final class Entries {
     Members members = new Members(idsOf(proto.getPeersList()));
     members.outgoing = proto.getOldPeersCount() == 0 ? null : idsOf(proto.getOldPeersList());
     return entry.kind(Entry.Kind.CONFIGURATION).members(members);
+  }
+
+  static Members membersOf(RaftConfiguration configuration) {
+    return new Members(idsOfPeers(configuration.getCurrentPeers()))
+        .outgoing(idsOfPeers(configuration.getPreviousPeers()));
+  }
+
+  private static List<Integer> idsOfPeers(Collection<RaftPeer> peers) {
+    return peers.stream().map(peer -> idOf(peer.getId())).sorted().toList();
   }
 
   static LogEntryProto protoOf(Entry from) {

@@ -29,6 +29,7 @@ public final class Main {
     List<Capability> can =
         List.of(
             Capability.CHANGES,
+            Capability.REPORTED_CONFIGURATION,
             Capability.JOINT_CONSENSUS,
             Capability.TRANSFER,
             Capability.READS,

@@ -93,7 +93,10 @@ final class Server implements Node {
     }
     long commit = machine.reportMemory();
     if (RealThreads.isLocked(division)) {
-      status = new Status(status.role(), status.term(), status.vote(), status.leader(), commit);
+      // A follower may be on its way to another configuration.
+      Members last = status.role() == Role.FOLLOWER ? null : status.members();
+      status =
+          new Status(status.role(), status.term(), status.vote(), status.leader(), commit, last);
       return status;
     }
     long term = info.getCurrentTerm();
@@ -103,7 +106,8 @@ final class Server implements Node {
     if (info.isCandidate()) {
       role = network.asksForVotesIn(term) ? Role.CANDIDATE : Role.PRE_CANDIDATE;
     }
-    status = new Status(role, term, voteIn(term), leader, commit);
+    Members members = Entries.membersOf(division.getRaftConf());
+    status = new Status(role, term, voteIn(term), leader, commit, members);
     return status;
   }
 
