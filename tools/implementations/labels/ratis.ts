@@ -120,4 +120,12 @@ export const RATIS: Labels = {
     status: 'unreported',
     exempt: ['by design', 'The host asks for a purge up to each snapshot.'],
   },
+  'A snapshot brings a configuration that lies beyond its end': {
+    found: 'fuzz',
+    status: 'unreported',
+    exempt: [
+      'counted elsewhere',
+      'The receiver adopts the configuration of any InstallSnapshot, as it does of one that it rejects.',
+    ],
+  },
 };
