@@ -91,7 +91,7 @@ test('a password and TLS work from the environment, and the password appears now
   const working = started(folder, ['worker', '-j', '1', '--stderr-out', 'log'], env);
   const line = `fuzz --queue --json --out . ${SMALL}`;
   const done = await started(folder, line, env).ended;
-  expect(done).toMatchObject({
+  expect(done, done.err).toMatchObject({
     status: 0,
     out: expect.stringContaining('"runs":4,"ticks"') as unknown,
   });

@@ -108,12 +108,9 @@ async function runFuzzSession(
   const stored = await folder.load({ ...options, edition });
   // A continued session keeps the defaults of its edition.
   if (shard === undefined) {
-    const {
-      runs,
-      range,
-      bail,
-      isQuick = false,
-    } = readFuzzOptions({ ...typed, edition: stored.edition });
+    // The first reading has taken the queue's URL out of the environment.
+    const again = { ...typed, edition: stored.edition, queue: queue?.shown };
+    const { runs, range, bail, isQuick = false } = readFuzzOptions(again);
     options = { ...options, runs, range, bail, isQuick };
   }
   const commandWith = (changed: object): string =>
