@@ -30,14 +30,16 @@ export function send(world: HostWorld, packet: Packet): void {
 /** Gives a packet to the network. The caller passes `from` and `to`, because reading them again is slow. */
 export function dispatch(world: HostWorld, packet: Packet, from: Endpoint, to: Endpoint): void {
   const sending = world.network.send(packet, linkKey(from, to), world.cause, world.now);
-  if (sending !== 'once') reportLossOrDuplicate(world, packet, sending);
+  // The fault may have been set long ago, but it has its effect now.
+  if (sending === 'delayed') world.noteDisturbance();
+  else if (sending !== 'once') reportLossOrDuplicate(world, packet, sending);
   checkInFlight(world);
 }
 
 function reportLossOrDuplicate(
   world: HostWorld,
   packet: Packet,
-  sending: Exclude<Sending, 'once'>,
+  sending: Exclude<Sending, 'once' | 'delayed'>,
 ): void {
   if (sending !== 'twice' && sending !== 'replayed') reportLoss(world, packet);
   else if (packet.kind === 'client-request') world.clients.noteCopied(packet.request);

@@ -52,10 +52,10 @@ interface FilteredDelay {
 export type LossReason = 'cut' | 'lost' | 'overflow' | 'dropped' | 'down' | 'refused';
 
 /**
- * What the network does with a sent packet: it arrives once, twice in quick succession, again much later, or
- * never.
+ * What the network does with a sent packet: it arrives once, once after a fault has delayed it, twice in quick
+ * succession, again much later, or never.
  */
-export type Sending = 'once' | 'twice' | 'replayed' | 'cut' | 'lost' | 'overflow';
+export type Sending = 'once' | 'delayed' | 'twice' | 'replayed' | 'cut' | 'lost' | 'overflow';
 
 /** The last loss on a link, for diagnosis. */
 export interface Loss {
@@ -260,7 +260,7 @@ export class Network {
       sending = detour.ticks === 0 ? 'twice' : 'replayed';
     if (sending === 'replayed') this.order?.loosen(packet);
     if (sending !== 'once') this.hasDuplicated = true;
-    return sending;
+    return sending === 'once' && detour?.action === 'delay' ? 'delayed' : sending;
   }
 
   /** Returns the first detour that matches a packet, and reduces its remaining count. */

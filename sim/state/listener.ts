@@ -73,7 +73,7 @@ export interface Events {
   /** A leader sends TimeoutNow to transfer its leadership. */
   handedOver(order: Readonly<TimeoutNow>): void;
   /** The network has dropped or duplicated a packet as it was sent. */
-  diverted(packet: Readonly<Packet>, sending: Exclude<Sending, 'once'>): void;
+  diverted(packet: Readonly<Packet>, sending: Exclude<Sending, 'once' | 'delayed'>): void;
   /** A packet has reached the end of its link, and is held back there. */
   held(packet: Readonly<Packet>, why: 'clogged' | 'rule' | 'paused'): void;
   /** A packet is dropped on arrival. `isRefused`: its sender sees a refused connection. */

@@ -177,7 +177,7 @@ export class Tracer extends TraceLog implements Listener<TracedWorld> {
     this.world.setCause(this.recordPacket(packet.from, 'send', packet));
   }
 
-  diverted(packet: Packet, sending: Exclude<Sending, 'once'>): void {
+  diverted(packet: Packet, sending: Exclude<Sending, 'once' | 'delayed'>): void {
     const arrives = sending === 'twice' || sending === 'replayed';
     this.recordPacket(packet.from, arrives ? 'duplicate' : 'lose', packet, sending);
   }
