@@ -67,7 +67,10 @@ export function patternsOfRewordedStatement(
   return [listed, ...successors].map((form) => ({ ...form, after: [] }));
 }
 
-/** Whether the rates of one edition hold for another. Edition 2.0 draws from the distributions of 1.2. */
+/**
+ * Whether the rates of one edition are compared with another's. Edition 2.0 draws from the distributions of 1.2.
+ * Edition 3.0 adds the fault `client-links`, and puts busy clients out of step, so its rates may differ somewhat.
+ */
 export function drawsAlike(one: string, other: string): boolean {
   return one === other || [one, other].every((edition) => ['1.2', '2.0', '3.0'].includes(edition));
 }

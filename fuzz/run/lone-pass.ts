@@ -1,5 +1,5 @@
 // The pass with which a random run on a service begins: trials of the state machine alone, which
-// make some thirty times as many commands a second as a cluster.
+// make far more commands a second than a cluster.
 
 import { recordedStrictness, type RunOptions, seedText, strictnessLines } from '../../dsl/index.ts';
 import {

@@ -175,10 +175,6 @@ const STEP_DOWN_TEXTS: Readonly<Record<StepDownReason, string>> = {
   unknown: '',
 };
 
-/**
- * Formats a node's event as a phrase that follows the node's name. `refusals.ts` adds the reasons for
- * rejections.
- */
 export type ConfigurationEvent = Extract<
   CoreEvent,
   { kind: 'configuration-adopted' | 'configuration-rolled-back' }
@@ -194,6 +190,10 @@ export function assumedConfigurationText({
   return `is assumed to ${verb} the members ${configurationText(configuration)} of entry ${index}`;
 }
 
+/**
+ * Formats a node's event as a phrase that follows the node's name. `refusals.ts` adds the reasons for
+ * rejections.
+ */
 export function coreEventText(event: CoreEvent): string {
   switch (event.kind) {
     case 'checksum-mismatch':

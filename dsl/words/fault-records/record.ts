@@ -23,7 +23,7 @@ export interface FaultRecord {
   readonly needs?: readonly Requirement[] | ((about: Implementation) => boolean);
   /** The fewest nodes on which this kind has its effect. Default: 2 in the family `network`, and otherwise 1. */
   readonly nodesMin?: number;
-  /** What else the cluster must have for this kind to occur, for the report of a test that names it in vain. */
+  /** What else the cluster must have for this kind to occur. A test that names it, and never has it, says so. */
   readonly requires?: string;
   /**
    * The classes of faults that this kind causes. If a library's fault model excludes one of them, the kind is
