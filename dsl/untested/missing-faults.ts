@@ -20,13 +20,16 @@ export function missingFaultRemark(
   };
 }
 
-function reasonFor(name: RandomFault, { raft: { about }, nodes }: World): string {
-  const { needs = [], requires = 'a healthy cluster with a leader and spare voters' } =
-    FAULT_RECORDS[name];
+function reasonFor(name: RandomFault, { raft: { about }, nodes, edition }: World): string {
+  const { needs = [], requires } = FAULT_RECORDS[name];
   const lack = typeof needs === 'function' ? undefined : firstUnmetRequirement(needs, about);
   if (lack !== undefined) return `because of this Raft: ${lack.reason}`;
   if (typeof needs === 'function' && !needs(about)) return 'because this Raft cannot have it';
   const fewest = nodesNeededFor(name);
   const started = nodes.filter(({ life }) => life.condition !== 'absent').length;
-  return `and needs ${started < fewest ? `at least ${fewest} nodes` : requires}`;
+  if (started < fewest) return `and needs at least ${fewest} nodes`;
+  if (requires !== undefined) return `and needs ${requires}`;
+  return edition === NEWEST_EDITION
+    ? 'and may need a leader, or more running voters'
+    : `and edition ${edition} leaves that to chance`;
 }

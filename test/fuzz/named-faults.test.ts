@@ -44,6 +44,11 @@ test.each([
   expect(resultOf(`${lines}  # keep: other sizes have it`).verdict).toBe('passed');
 });
 
+test('an older edition names no need that the cluster meets', () => {
+  const { failure } = resultOf('edition 0.1; cluster of 3; run random 30 ticks with forgetting');
+  expect(failure?.message).toMatch(/never occurred, and edition 0\.1 leaves that to chance$/);
+});
+
 test('a profile promises no single fault', () => {
   expect(resultOf('cluster of 1; run random 20 ticks with network').verdict).toBe('passed');
 });
