@@ -507,7 +507,9 @@ export class Outcome implements RunOutcome {
       test.suite !== undefined && verdict === 'passed'
         ? missedAimsOfFaults(test, about, noted)
         : [];
-    const gaps = gapsOf(about, [...serverGaps(about, hasSnapshot), ...world.notes.gaps, ...missed]);
+    const ofService = verdict === 'passed' ? (world.setup.service?.gaps ?? []) : [];
+    const ofRun = [...world.notes.gaps, ...missed, ...ofService];
+    const gaps = gapsOf(about, [...serverGaps(about, hasSnapshot), ...ofRun]);
     // The suite's lines were not written for another Raft.
     const isOwn = test.suite === undefined || world.raft.library === undefined;
     // The violation that a test expects ends it in the middle of a step, and is its claim.

@@ -14,6 +14,7 @@
 import type { StateMachine } from '../../core/client/index.ts';
 import type { Entry } from '../../core/index.ts';
 import { foldNumber, foldText } from '../common/determinism/hash.ts';
+import type { Gap } from '../common/findings/gaps.ts';
 import {
   type AppliedCommand,
   appliedCommand,
@@ -104,6 +105,12 @@ export class Service implements Copies {
     this.steps.set(this.root.id, this.root);
     this.reference = { instance, step: this.root };
     this.create(LEAPING);
+  }
+
+  /** What a run that has passed must not claim. */
+  get gaps(): readonly Gap[] {
+    const text = 'your invariants, after a damaged command changed the state';
+    return this.isSpoiled ? [{ kind: 'unchecked', code: 'invariants/damaged-command', text }] : [];
   }
 
   create(era: number): Instance {

@@ -189,6 +189,15 @@ describe('a damaged command', () => {
     expect(resultOf(text, options).verdict).toBe('violated');
   });
 
+  it('is named in the result if it has ended the invariants', () => {
+    const gapsAfter = (command: string) =>
+      resultOf(`plan\ncluster of 1\nclient 1 sends ${command} as damaged\nsettle`, {
+        service: () => new Locks(),
+      }).gaps?.map(({ code }) => code) ?? [];
+    expect(gapsAfter('"acquire"')).toContain('invariants/damaged-command');
+    expect(gapsAfter('""')).not.toContain('invariants/damaged-command');
+  });
+
   it('may make `rejects` throw, which another command may not', () => {
     const rejects = (command: string) => void JSON.parse(command);
     const service = () => Object.assign(new Locks(), { rejects });
