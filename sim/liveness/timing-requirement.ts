@@ -189,7 +189,11 @@ function splitVoteReason(
   for (const one of tying) {
     const own = recentCampaigns(one, world.now);
     const other = tying.find((each) => {
-      const apart = areRacingWithoutAsking(one, each) ? one.options.electionTimeoutTicksMin : ticks;
+      // A pre-vote's last answer can start an election in the very tick in which the rival's request arrives.
+      const crossing = one.options.preVote || each.options.preVote ? ticks + 1 : ticks;
+      const apart = areRacingWithoutAsking(one, each)
+        ? one.options.electionTimeoutTicksMin
+        : crossing;
       // The campaigns of a black box cannot be seen, so assume that they have coincided.
       const isUnseen = !isReported(world.raft.about, 'status');
       return (

@@ -14,7 +14,7 @@ import { hasMajority, isMember, mayVote } from '../common/majority.ts';
 import type { SimulatedHost } from '../node/simulated-host.ts';
 import { type AppliedExemption, appliedExemption } from '../common/findings/gaps.ts';
 import { blockedElection } from './blocked-election.ts';
-import { couldLead, liveHosts } from './electable.ts';
+import { couldLead, hasMoreUpToDateLog, liveHosts } from './electable.ts';
 import { hasRejoinedSince } from '../checks/facts/elections/rivals.ts';
 import { timingExemption } from './timing-requirement.ts';
 import type { World } from '../world/world.ts';
@@ -143,26 +143,42 @@ function removedDisrupterExemption(
   live: readonly SimulatedHost[],
   electable: readonly SimulatedHost[],
 ): StallExemption | undefined {
-  for (const {
-    id,
-    options,
-    diagnostics,
-    observed: { configurations },
-  } of live) {
+  for (const host of live) {
+    const { id, options, diagnostics } = host;
     if (options.preVote || diagnostics.campaigned === null || diagnostics.campaigned.isOrdered)
       continue;
     if (world.now - diagnostics.campaigned.tick > 2 * options.electionTimeoutTicksMax) continue;
-    const newest = configurations.at(-1);
-    const departure = configurationThatRemoved(world, id, newest?.index ?? 0, electable);
-    if (departure === undefined) continue;
-    const knows =
-      newest?.index === departure.index
-        ? `does not know whether the configuration ${configurationText(departure.configuration)} of entry ${departure.index}, without it, is committed`
-        : `knows only the earlier configuration ${configurationText(newest?.configuration ?? NO_CONFIGURATION)}`;
+    const knows = whyFormerVoterStays(world, host, electable);
+    if (knows === undefined) continue;
     const detail = `${endpointName(id)} ${knows}, and runs without pre-vote, so it disrupts every election, last in tick ${diagnostics.campaigned.tick} (thesis 4.2.3)`;
     return { code: 'removed-disturber', detail, culprits: [id] };
   }
   return undefined;
+}
+
+/** Why a node that the cluster has left out still campaigns. Undefined if it is not left out. */
+function whyFormerVoterStays(
+  world: World,
+  host: SimulatedHost,
+  electable: readonly SimulatedHost[],
+): string | undefined {
+  const newest = host.observed.configurations.at(-1);
+  const own = configurationText(newest?.configuration ?? NO_CONFIGURATION);
+  const departure = configurationThatRemoved(world, host.id, newest?.index ?? 0, electable);
+  if (departure !== undefined)
+    return newest?.index === departure.index
+      ? `does not know whether the configuration ${configurationText(departure.configuration)} of entry ${departure.index}, without it, is committed`
+      : `knows only the earlier configuration ${own}`;
+  if (newest === undefined || !mayVote(newest.configuration, host.id)) return undefined;
+  // No leader sends entries to a node whose addition it lacks, so nothing truncates that node's log.
+  const lacksAddition = (leader: SimulatedHost): boolean => {
+    const last = leader.observed.configurations.at(-1);
+    const isLeftOut = last !== undefined && !isMember(last.configuration, host.id);
+    return isLeftOut && hasMoreUpToDateLog(leader, host);
+  };
+  return electable.length > 0 && electable.every(lacksAddition)
+    ? `is a voter only in the configuration ${own} of entry ${newest.index}, which later leaders have not kept`
+    : undefined;
 }
 
 /**

@@ -51,7 +51,8 @@ export const EXEMPTION_REASONS = {
   'open-change':
     'a majority of an uncommitted configuration is gone, and the voting rules let no other node win',
   'damaged-leader': 'an entry is damaged in the memory of the leader',
-  'removed-disturber': 'a former voter campaigns without pre-vote',
+  'removed-disturber':
+    'a voter that was removed, or whose addition was lost, campaigns without pre-vote',
   'slow-messages': 'messages and writes are too slow for the election timeout',
   'slow-disk': 'the disk is too slow for this Raft, whose writes were queued throughout a stall',
   'equal-timeouts':
