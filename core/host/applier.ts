@@ -55,6 +55,8 @@ export class Applier {
   readonly versions: Versions;
   /** The index of the entry that switched to the current version. 0 if the log began with it. */
   switchedAt = 0;
+  /** The last switch that this node has proposed. */
+  proposedSwitch: Position = { index: 0, term: 0 };
   answers = new AnswerSums([0, 0, 0]);
   /** By version: the state with which it begins. Undefined if the machine is durable, or begins with a snapshot. */
   readonly initial: Facts['initial'];
@@ -107,6 +109,14 @@ export class Applier {
   /** Whether the state has all entries of the terms before this one. */
   hasReached(term: Term): boolean {
     return this.position.term >= term;
+  }
+
+  /** Whether the current version is the one that will apply the next entry of this term's leader. */
+  isVersionSettledIn(term: Term): boolean {
+    const { versions, position, proposedSwitch } = this;
+    if (versions.current >= versions.newest) return true;
+    const isSwitching = proposedSwitch.term === term && position.index < proposedSwitch.index;
+    return this.hasReached(term) && !isSwitching;
   }
 
   tick(): void {

@@ -98,8 +98,6 @@ export class Host {
   private readonly agreement: Agreement;
   private readonly ownRecord: OwnRecord;
   private readonly jobs: Jobs;
-  /** The term in which this node has proposed to switch the machine's version. */
-  private switchTerm = 0;
   private hasReplayed = false;
   private isStopped = false;
 
@@ -276,10 +274,9 @@ export class Host {
     const { current, newest } = applier.versions;
     if (current >= newest || node.role.kind !== 'leader' || node.role.transfer !== null) return;
     const version = this.agreement.commonVersion;
-    const isDue = version > current && applier.hasReached(node.currentTerm);
-    if (!isDue || this.switchTerm === node.currentTerm) return;
-    this.switchTerm = node.currentTerm;
+    if (version <= current || !applier.isVersionSettledIn(node.currentTerm)) return;
     proposeNote(node, NO_REQUEST, { version }, out);
+    applier.proposedSwitch = { index: node.log.lastIndex, term: node.currentTerm };
   }
 
   /** After a start, the node first applies what it has recorded, all of which is committed. */

@@ -195,6 +195,8 @@ export class Requests {
     if (log.lastIndex - commitIndex >= this.settings.requestsMax)
       return refused('too many uncommitted entries');
     if (ask.kind === 'session') return this.beginSession(role, ask, out);
+    // `apply` may rely on the `rejects` of its own version.
+    if (!this.applier.isVersionSettledIn(this.node.currentTerm)) return NOT_YET;
     const refusal = this.refusalOf(ask.command);
     if (refusal !== undefined) return this.refuse(request, ask.command, refusal, out);
     if (this.isBacklogFull(ask.command)) return refused('too much uncommitted data');

@@ -4,8 +4,8 @@ import type { CompleteSettings, Position, PreviousVersion, StateMachine } from '
 import { checkSynchronous, settled } from './synchronous.ts';
 
 export class Versions {
-  /** The version that has the state. A log without a word on that is of the first. */
-  current = 1;
+  /** The version that has the state. Until the log names one, that is the oldest. */
+  current: number;
   readonly newest: number;
   /** By version. `convert` leads to the next one. */
   private readonly all = new Map<number, Pick<PreviousVersion, 'machine' | 'convert'>>();
@@ -16,6 +16,7 @@ export class Versions {
     this.all.set(version, { machine });
     for (let one = previous; one !== undefined; one = one.previous)
       this.all.set(version - this.all.size, one);
+    this.current = version + 1 - this.all.size;
     for (const one of this.all.values()) checkSynchronous(one.machine);
   }
 
