@@ -96,7 +96,7 @@ export {
   type VoteRequest,
   type VoteResponse,
 } from './messages.ts';
-export { TextSum } from './mix.ts';
+export { mix, TextSum } from './mix.ts';
 export {
   type Candidate,
   type CatchUp,

@@ -101,8 +101,10 @@ function recordOf<Fields>(shape: Shape<Fields>): Reader<Fields> {
 
 /** Whether an optional field is missing. Snapshots of releases before 1.1 have no `headerChecksum`. */
 function isLeftOut(given: Readonly<Record<string, unknown>>, field: string): boolean {
-  return given[field] === undefined && ['headerChecksum', 'cluster', 'answers'].includes(field);
+  return given[field] === undefined && OPTIONAL.has(field);
 }
+
+const OPTIONAL = new Set(['headerChecksum', 'cluster', 'answers', 'state', 'statePiece']);
 
 const whole = between(0);
 const integer = between(Number.MIN_SAFE_INTEGER);
@@ -141,6 +143,8 @@ const ENVELOPE = {
   id: whole,
   cluster: text,
   answers: listOf(integer, ({ length }) => length === 6),
+  state: listOf(integer, ({ length }) => length === 13),
+  statePiece: text,
 } as const;
 const ASKS = { term: whole, lastLogIndex: whole, lastLogTerm: whole } as const;
 const VOTES = { term: whole, granted: flag } as const;

@@ -19,6 +19,9 @@ interface Envelope {
   readonly cluster?: string;
   /** What `Host` reports of its state machine's answers and version. The core ignores it. */
   readonly answers?: readonly number[];
+  /** Likewise of its state, with a part of its snapshot if the receiver has asked for that. */
+  readonly state?: readonly number[];
+  readonly statePiece?: string;
 }
 
 /**

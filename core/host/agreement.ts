@@ -15,8 +15,25 @@ import type { Contacts } from './contacts.ts';
 
 type Report = readonly [...own: AnswerSum, agreed: LogIndex, agreedSum: number, version: number];
 
-/** For so many of the longest election timeouts, a node whose answers are in dispute takes no snapshot. */
-const DISPUTE_MAX = 10;
+/** For so many of the longest election timeouts, a node whose answers or state are in dispute takes no snapshot. */
+export const DISPUTE_MAX = 10;
+
+type Subject = 'answers' | 'state';
+
+/** The warning of a node that differs from one peer. */
+export function disputeText(peer: NodeId, subject: Subject, index: LogIndex): string {
+  const what =
+    subject === 'answers' ? 'given different answers to' : 'reached different states from';
+  return `and n${peer} have ${what} the same log, up to entry ${index}. A node that contradicts a majority stops. If both go on, no majority agrees: give all nodes the same state machine, and restart them`;
+}
+
+/** The error with which a node stops. */
+export function contradiction(id: NodeId, subject: Subject, index: LogIndex): Error {
+  const what = subject === 'answers' ? 'given other answers' : 'reached another state';
+  return new Error(
+    `n${id} has ${what} than a majority, up to entry ${index}, so its state machine differs from theirs or is not deterministic. Start it with the code of the other nodes. If it stops again, remove it, and add a node with a new id. To change the ${subject} on purpose, give the machine a new \`version\``,
+  );
+}
 
 export class Agreement {
   /** Up to this index, a quorum is known to have given this node's answers. */
@@ -120,7 +137,8 @@ export class Agreement {
       else if (agreed <= since) this.adopt(since, sum - own);
       return;
     }
-    if (ownAgreed !== undefined && ownAgreed !== agreedSum) throw this.contradiction(agreed);
+    if (ownAgreed !== undefined && ownAgreed !== agreedSum)
+      throw contradiction(this.node.id, 'answers', agreed);
     if (ownAgreed !== undefined) this.agreed = Math.max(this.agreed, agreed);
     if (own !== sum) return this.dispute(peer, index);
     this.matched[peer] = Math.max(this.matched[peer] ?? 0, index);
@@ -130,15 +148,7 @@ export class Agreement {
   private dispute(peer: NodeId, index: LogIndex): void {
     if (this.disputes.has(peer)) return;
     this.disputes.set(peer, this.ticks);
-    this.warn(
-      `and n${peer} have given different answers to the same log, up to entry ${index}. A node that contradicts a majority stops. If both go on, no majority agrees: give all nodes the same state machine, and restart them`,
-    );
-  }
-
-  private contradiction(index: LogIndex): Error {
-    return new Error(
-      `n${this.node.id} has given other answers than a majority, up to entry ${index}, so its state machine differs from theirs or is not deterministic. Start it with the code of the other nodes. To change the answers on purpose, give the machine a new \`version\``,
-    );
+    this.warn(disputeText(peer, 'answers', index));
   }
 
   private adopt(since: LogIndex, difference: number): void {

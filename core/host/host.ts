@@ -35,9 +35,10 @@ import { Contacts } from './contacts.ts';
 import { Gate } from './gate.ts';
 import { Identity } from './identity.ts';
 import { Jobs } from './jobs.ts';
-import { Messenger, type Respond } from './messenger.ts';
+import { Messenger, type Respond, type Stamp } from './messenger.ts';
 import { type Note, proposeNote } from './notes.ts';
 import { OwnRecord } from './own-record.ts';
+import { isProbe } from './probes.ts';
 import { factsIn, ownerOf, stateIn } from './records.ts';
 import { Requests } from './requests.ts';
 import {
@@ -47,6 +48,7 @@ import {
   type HostSettings,
 } from './settings.ts';
 import { SnapshotPolicy } from './snapshot-policy.ts';
+import { StateAgreement } from './state-agreement.ts';
 import type { Reply } from './waiting.ts';
 import { type Batch, Writer } from './writer.ts';
 
@@ -69,8 +71,10 @@ export interface HostStatus {
   readonly cluster: string | null;
   /** On a leader: the members that have lost entries which they had acknowledged. Replace them. */
   readonly lost: readonly NodeId[];
-  /** The members whose state machines have answered the same log differently than this node's. */
+  /** The members whose state machines have other answers or another state than this node's, from the same log. */
   readonly differing: readonly NodeId[];
+  /** The members whose states this node has found that it cannot compare with its own. */
+  readonly incomparable: readonly NodeId[];
   /** The version of the state machine that is in use. */
   readonly version: number;
   /** Whether this node's log still has entries of an earlier version. */
@@ -96,6 +100,7 @@ export class Host {
   private readonly identity: Identity;
   private readonly gate: Gate;
   private readonly agreement: Agreement;
+  private readonly states: StateAgreement;
   private readonly ownRecord: OwnRecord;
   private readonly jobs: Jobs;
   private hasReplayed = false;
@@ -128,7 +133,11 @@ export class Host {
     this.agreement = new Agreement(this.node, this.applier, this.contacts, warn);
     this.ownRecord = new OwnRecord(id, this.applier, facts);
     const parts = [this.node, this.applier, this.contacts, this.settings] as const;
-    this.snapshots = new SnapshotPolicy(...parts, this.agreement);
+    this.states = new StateAgreement(...parts, warn);
+    this.snapshots = new SnapshotPolicy(
+      ...parts,
+      (index) => this.states.allowsSnapshotAt(index) && this.agreement.allowsSnapshotAt(index),
+    );
     this.requests = new Requests(...parts, (error) =>
       this.jobs.add(() => this.settings.onError(error)),
     );
@@ -154,7 +163,8 @@ export class Host {
       configurationIndex: node.configurationIndex,
       cluster: this.identity.cluster,
       lost: this.gate.lost,
-      differing: this.agreement.differing,
+      differing: [...new Set([...this.agreement.differing, ...this.states.differing])],
+      incomparable: this.states.incomparable,
       version: this.applier.versions.current,
       needsPrevious: node.log.baseIndex < this.applier.switchedAt,
     };
@@ -173,6 +183,7 @@ export class Host {
       const isStalled = Math.min(applier.lagTicks, writer.ticksSinceCheckpoint) > 2 * max;
       if (isStalled && node.role.kind === 'leader') stopLeading(node, 'stalled-disk', out);
       this.agreement.tick(out);
+      this.states.tick(out);
       this.proposeSwitch(out);
       this.noteFacts(writer.idleTicks >= min);
       // The last answers before a pause would otherwise stay unrecorded.
@@ -196,6 +207,7 @@ export class Host {
       const way = this.gate.pass(admitted, out);
       if (way !== 'refused' && message.answers !== undefined)
         this.agreement.take(message.from, message.answers);
+      if (way !== 'refused') this.states.take(message, out);
       if (way === 'core') step(node, admitted, out);
       else if (way === 'probe') this.requests.reconsider(out);
     });
@@ -264,8 +276,9 @@ export class Host {
   }
 
   private noteFacts(isQuiet: boolean): void {
-    const { writer } = this;
-    writer.facts = this.ownRecord.update(writer.facts, this.agreement.agreed, isQuiet);
+    const { writer, agreement, states } = this;
+    const sample = isQuiet ? states.cleared : undefined;
+    writer.facts = this.ownRecord.update(writer.facts, agreement.agreed, sample);
   }
 
   /** No client can cause the switch. The leader makes it once every member has the new version. */
@@ -287,10 +300,11 @@ export class Host {
     if (index > this.node.commitIndex) this.call((node, out) => commitTo(node, index, out));
   }
 
-  private stampFor({ to }: Message): Pick<Message, 'cluster' | 'answers'> {
-    const answers = this.agreement.reportFor(to);
+  private stampFor(message: Message): Stamp {
+    const answers = this.agreement.reportFor(message.to);
     const { stamp: cluster } = this.identity;
-    return answers === undefined ? { cluster } : { cluster, answers };
+    if (answers === undefined && !isProbe(message)) return { cluster };
+    return { cluster, ...(answers && { answers }), ...this.states.stampFor(message) };
   }
 
   private learnIdentity(): void {
@@ -317,6 +331,7 @@ export class Host {
       this.takeOutput();
       this.applyDue();
       this.agreement.compare();
+      this.states.compare();
       this.noteFacts(false);
       this.snapshots.check(this.out);
       this.takeOutput();
@@ -356,6 +371,7 @@ export class Host {
         requests.applied(item, applier.apply(item));
         acknowledgeApply(node, item.index);
         this.ownRecord.check();
+        this.states.samples.check();
         this.snapshots.applied(item);
       }
     }

@@ -5,7 +5,8 @@
 // messenger.ts sends, applier.ts applies, and requests.ts answers clients, with reads.ts and
 // changes.ts. gate.ts keeps out other clusters, and snapshot-policy.ts keeps the log short.
 // settings.ts and records.ts check what a node starts with, and backup.ts lets a cluster begin again.
-// agreement.ts holds a node's answers against its peers', and own-record.ts against its own earlier ones.
+// agreement.ts holds a node's answers against its peers', state-agreement.ts its state, and
+// own-record.ts both against its own earlier ones.
 
 export { checkedAsk } from './asks.ts';
 export { backupOfRecords, firstRecordFrom } from './backup.ts';

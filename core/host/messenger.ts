@@ -7,6 +7,9 @@ export type Respond = (response: Message) => void;
 /** Sends one message. */
 export type Outgoing = () => void;
 
+/** What a host adds to a message of the core. */
+export type Stamp = Pick<Message, 'cluster' | 'answers' | 'state' | 'statePiece'>;
+
 type OnOutcome = (peer: NodeId, error: SendError | null, response: Message | null) => void;
 
 export class Messenger {
@@ -37,7 +40,7 @@ export class Messenger {
   }
 
   /** Finds the way for a message of the core, which stays open however long a write takes. */
-  route(message: Message, stamp: Pick<Message, 'cluster' | 'answers'>): Outgoing {
+  route(message: Message, stamp: Stamp): Outgoing {
     if (!isResponse(message)) return () => this.request({ ...message, ...stamp });
     const request = this.received.get(message.id);
     this.received.delete(message.id);

@@ -27,8 +27,12 @@ export class Probes {
 
   /** Sends at most one probe in each heartbeat's time. */
   ask(peer: NodeId, out: Output, acknowledged: LogIndex = 0): void {
-    const { id, options } = this.node;
-    if (this.ticks - (this.sentAt.get(peer) ?? -Infinity) < options.heartbeatTicks) return;
+    const pause = this.ticks - (this.sentAt.get(peer) ?? -Infinity);
+    if (pause >= this.node.options.heartbeatTicks) this.askNow(peer, out, acknowledged);
+  }
+
+  askNow(peer: NodeId, out: Output, acknowledged: LogIndex = 0): void {
+    const { id } = this.node;
     this.sentAt.set(peer, this.ticks);
     const request = { client: PROBER, sequence: acknowledged };
     out.messages.push({ kind: 'read-request', from: id, to: peer, id: 0, request });
@@ -62,13 +66,18 @@ export class Probes {
 
   /** Handles a probe or its answer, and returns the loss that an answer shows. False for any other message. */
   take(message: Message, out: Output): Loss | boolean {
-    if (!('request' in message) || message.request.client !== PROBER) return false;
+    if (!('request' in message) || !isProbe(message)) return false;
     const { from: peer, request } = message;
     if (message.kind === 'read-request') this.answer(message, out, request);
     else if (message.readIndex < request.sequence)
       return { peer, acknowledged: request.sequence, lastIndex: message.readIndex };
     return true;
   }
+}
+
+/** Whether a message is a probe, or its answer. */
+export function isProbe(message: Message): boolean {
+  return 'request' in message && message.request.client === PROBER;
 }
 
 const NO_CLAIM: RequestId = { client: PROBER, sequence: 0 };

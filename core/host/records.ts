@@ -13,6 +13,7 @@ import {
   type Term,
 } from '../index.ts';
 import type { AnswerSum } from './answer-sums.ts';
+import type { State } from './states.ts';
 
 /** What a node must remember beside its log. */
 export interface Facts {
@@ -25,7 +26,7 @@ export interface Facts {
   /** The last sum of this node's answers that a quorum has shared. */
   readonly answers?: AnswerSum;
   /** A small state, after the entry at `index`. */
-  readonly state?: { readonly index: LogIndex; readonly text: string };
+  readonly state?: State & { readonly index: LogIndex };
 }
 
 /** A `checkpoint` is the whole state of a node, and an `append` is a change of it. */

@@ -12,7 +12,6 @@ import {
   takeSnapshotAt,
   TextSum,
 } from '../index.ts';
-import type { Agreement } from './agreement.ts';
 import type { Applier } from './applier.ts';
 import type { Contacts } from './contacts.ts';
 import { type CompleteSettings, drawBelow } from './settings.ts';
@@ -28,12 +27,12 @@ export class SnapshotPolicy {
   private readonly applier: Applier;
   private readonly contacts: Contacts;
   private readonly settings: CompleteSettings;
-  private readonly agreement: Agreement;
+  private readonly isAgreed: (index: LogIndex) => boolean;
   /** The size of the entries that were applied since the last snapshot. */
   private logSize = 0;
   /** By how many percent this node lets the log exceed its size. Drawn for each snapshot. */
   private excess: number | undefined;
-  /** A copy of the state that waits for its checksum, and for a quorum to agree with its answers. */
+  /** A copy of the state that waits for its checksum, and for a quorum to agree with it. */
   private begun: { index: LogIndex; data: string; sum: TextSum; needed: LogIndex } | undefined;
 
   constructor(
@@ -41,9 +40,9 @@ export class SnapshotPolicy {
     applier: Applier,
     contacts: Contacts,
     settings: CompleteSettings,
-    agreement: Agreement,
+    isAgreed: (index: LogIndex) => boolean,
   ) {
-    this.agreement = agreement;
+    this.isAgreed = isAgreed;
     this.node = node;
     this.applier = applier;
     this.contacts = contacts;
@@ -87,7 +86,7 @@ export class SnapshotPolicy {
     const { begun, node } = this;
     const dataChecksum = begun?.sum.advance(count);
     if (begun === undefined || dataChecksum === undefined) return;
-    if (!this.agreement.allowsSnapshotAt(begun.index)) return;
+    if (!this.isAgreed(begun.index)) return;
     this.begun = undefined;
     const { switchedAt } = this.applier;
     const usual = Math.min(

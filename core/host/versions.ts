@@ -1,14 +1,18 @@
 // The versions of the user's state machine. One of them has the state, and gets every call. The log says which.
 
 import type { CompleteSettings, Position, PreviousVersion, StateMachine } from './settings.ts';
+import { stateDigestOf } from './state-digest.ts';
 import { checkSynchronous, settled } from './synchronous.ts';
 
 export class Versions {
   /** The version that has the state. Until the log names one, that is the oldest. */
   current: number;
   readonly newest: number;
+  readonly isDurable: boolean;
   /** By version. `convert` leads to the next one. */
   private readonly all = new Map<number, Pick<PreviousVersion, 'machine' | 'convert'>>();
+  /** By version: the digest of the machine's snapshot, as the host got that machine. */
+  private readonly origins = new Map<number, number>();
 
   /** Errors: throws if a machine is asynchronous. */
   constructor({ machine, version, previous }: CompleteSettings) {
@@ -18,6 +22,15 @@ export class Versions {
       this.all.set(version - this.all.size, one);
     this.current = version + 1 - this.all.size;
     for (const one of this.all.values()) checkSynchronous(one.machine);
+    this.isDurable = this.applied !== undefined;
+    if (this.isDurable) return;
+    for (const [number, one] of this.all)
+      this.origins.set(number, stateDigestOf(snapshotOf(one.machine)));
+  }
+
+  /** Tells most formats apart, and the data of one node. Undefined for a durable machine, which is never new. */
+  get origin(): number | undefined {
+    return this.origins.get(this.current);
   }
 
   /** Errors: throws if this node lacks the current version. */
@@ -30,10 +43,6 @@ export class Versions {
         ? `the cluster has switched to version ${current} of the state machine, and this node has only ${newest}. Start it with the new code`
         : `the log or the snapshot is of version ${current} of the state machine, which this node no longer has. Give it that machine in \`previous\` again`,
     );
-  }
-
-  get isDurable(): boolean {
-    return this.applied !== undefined;
   }
 
   /** The last entry that a durable machine has stored. */

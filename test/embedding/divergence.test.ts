@@ -3,7 +3,8 @@
 import { describe, expect, it } from 'vitest';
 import type { HostSettings, StateMachine } from '../../core/host/index.ts';
 import type { Entry } from '../../core/index.ts';
-import { command, copyOf, Hosts, READ } from './hosts.ts';
+import { clusterOf, Deploys } from './deploys.ts';
+import { copyOf, type Hosts, READ } from './hosts.ts';
 
 const ALL = [0, 1, 2];
 
@@ -19,43 +20,6 @@ function shop(prices: Record<string, number>, isQuiet = false): StateMachine {
     snapshot: () => `${total}`,
     restore: (text: string) => void (total = Number(text)),
   };
-}
-
-class Deploys extends Hosts {
-  readonly errors: string[] = [];
-  readonly warnings: string[] = [];
-
-  deploy(id: number, more: Partial<HostSettings>): this {
-    this.start(id, { onWarning: (text) => this.warnings.push(`n${id} ${text}`), ...more });
-    return this;
-  }
-
-  /** Lets time pass, and collects the errors with which nodes stop. */
-  pass(ticks = 60): this {
-    for (let count = 0; count < ticks; count++) {
-      try {
-        this.tick();
-      } catch (error) {
-        this.errors.push((error as Error).message);
-      }
-    }
-    return this;
-  }
-
-  sell(item: string): this {
-    this.send(command(item));
-    return this.pass(30);
-  }
-
-  get stopped(): number[] {
-    return ALL.filter((id) => this.hosts.at(id)?.status.role === 'stopped');
-  }
-}
-
-function clusterOf(machine: () => StateMachine, settings: Partial<HostSettings> = {}): Deploys {
-  const cluster = new Deploys(settings);
-  for (const id of settings.founders ?? ALL) cluster.deploy(id, { machine: machine() });
-  return cluster.pass();
 }
 
 it.each([
@@ -112,16 +76,20 @@ describe.each([{}, { snapshotEvery: 1, snapshotKeep: 0 }])('with %o', (settings)
   });
 });
 
-it('where no majority agrees, each node says so and goes on', () => {
-  const cluster = clusterOf(() => shop({}));
-  for (const id of ALL) cluster.deploy(id, { machine: shop({ b: id }) }).pass();
-  cluster.sell('b');
+it.each([
+  ['given different answers', false],
+  ['reached different states', true],
+])('nodes that have %s without a majority each say so, and go on', (what, isQuiet) => {
+  const cluster = clusterOf(() => shop({}, isQuiet));
+  for (const id of ALL) cluster.deploy(id, { machine: shop({ b: id }, isQuiet) }).pass();
+  cluster.sell('b').pass().sell('b').pass();
   expect(cluster.hosts.map(({ status }) => status.differing)).toEqual([
     [1, 2],
     [0, 2],
     [0, 1],
   ]);
-  expect([cluster.errors, cluster.warnings.length]).toEqual([[], 6]);
+  const warnings = cluster.warnings.filter((text) => text.includes(what));
+  expect([cluster.errors, warnings.length]).toEqual([[], 6]);
 });
 
 it('durable machines are compared again after all have restarted', () => {
