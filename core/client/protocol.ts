@@ -51,6 +51,8 @@ export type Ask =
 export interface SessionAsk {
   readonly kind: 'session';
   readonly previous?: number;
+  /** A random number that only this client has. With it, a leader gives all copies of the request one session. */
+  readonly nonce?: number;
 }
 
 /**

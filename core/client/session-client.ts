@@ -43,6 +43,15 @@ export class SessionClient {
   private session = NO_SESSION;
   /** When the cluster last showed that it has the session. Null if there is none. */
   private confirmedAt: number | null = null;
+  private readonly nonce: number | undefined;
+
+  /**
+   * `random` is like `Math.random`, and must give no two clients the same number. Without it, each repeated
+   * request for a session opens another one.
+   */
+  constructor(random?: () => number) {
+    this.nonce = random && Math.floor(random() * Number.MAX_SAFE_INTEGER);
+  }
 
   /** Queues an operation. Returns its sequence number. */
   submit(operation: Operation, now: number): number {
@@ -138,7 +147,12 @@ export class SessionClient {
   }
 
   private sessionAsk(): SessionAsk {
-    return { kind: 'session', ...(this.session !== NO_SESSION && { previous: this.session }) };
+    const { session: previous, nonce } = this;
+    return {
+      kind: 'session',
+      ...(previous !== NO_SESSION && { previous }),
+      ...(nonce !== undefined && { nonce }),
+    };
   }
 }
 

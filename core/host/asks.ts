@@ -25,7 +25,9 @@ function problemOf(ask: Ask | SessionAsk): string | undefined {
     case 'change':
       return problemOfChange(ask.change);
     case 'session':
-      return Number.isSafeInteger(ask.previous ?? 0) ? undefined : 'a session is a whole number';
+      return [ask.previous ?? 0, ask.nonce ?? 0].every(Number.isSafeInteger)
+        ? undefined
+        : 'a session and a nonce are whole numbers';
     default:
       return 'the kind of a request must be command, read, change, transfer or session';
   }

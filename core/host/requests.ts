@@ -39,6 +39,7 @@ type Refusal = Exclude<Result, 'unknown'>;
 type Wait =
   | Exclude<ChangeWait, Undecided>
   | ({ readonly kind: 'command'; readonly command: string } & Position);
+type Logged = Wait & { readonly request: RequestId };
 type Undecided = typeof UNDECIDED;
 
 const SUPERSEDED: Answer = { ok: false, reason: 'superseded' };
@@ -52,11 +53,13 @@ export class Requests {
   private readonly changes: Changes;
   private endedRulesIn = 0;
   /** Those that wait for an entry. */
-  private readonly logged = new Waiting<Wait & { readonly request: RequestId }>();
+  private readonly logged = new Waiting<Logged>();
   private readonly undecided = new Waiting<{
     readonly request: RequestId;
     readonly ask: Written;
   }>();
+  /** By the nonce of its client, oldest first: the session that this node has opened, or the wait for it. */
+  private readonly openings = new Map<number, number | Logged>();
 
   constructor(
     node: Node,
@@ -80,8 +83,8 @@ export class Requests {
       reply(outcome.ok ? { ok: true, kind: 'transferring' } : outcome);
     } else if (count >= this.settings.requestsMax) reply(refused('too many requests'));
     else if (ask.kind === 'read') this.reads.serve(ask, reply, out);
-    // Many clients ask for a session under the same id.
-    else this.take(ask.kind === 'session' ? NO_REQUEST : request, ask, reply, out);
+    else if (ask.kind === 'session') this.open(ask, reply, out);
+    else this.take(request, ask, reply, out);
   }
 
   /** Looks again at the requests that the leader could not decide. */
@@ -152,12 +155,42 @@ export class Requests {
     return changed(wait.change, entry.configuration, entry.index);
   }
 
-  private take(request: RequestId, ask: Written, reply: Reply, out: Output): void {
-    if (ask.kind === 'command' && this.joins(request, ask.command, reply)) return;
+  /** Returns the wait, if the request has got an entry. */
+  private take(request: RequestId, ask: Written, reply: Reply, out: Output): Logged | undefined {
+    if (ask.kind === 'command' && this.joins(request, ask.command, reply)) return undefined;
     const begun = this.begin(request, ask, 0, out);
     if ('ok' in begun) reply(begun);
     else if (begun.kind === 'undecided') this.undecided.add({ request, ask }, reply);
-    else this.logged.add({ ...begun, request }, reply);
+    else {
+      const wait = { ...begun, request };
+      this.logged.add(wait, reply);
+      return wait;
+    }
+    return undefined;
+  }
+
+  /**
+   * All clients ask for a session under the same id, so only the nonce shows a retry. A session for each would
+   * slow a busy cluster down, and push out those of other clients.
+   */
+  private open(ask: SessionAsk, reply: Reply, out: Output): void {
+    const { openings, logged, node } = this;
+    const { nonce } = ask;
+    if (nonce === undefined) return void this.take(NO_REQUEST, ask, reply, out);
+    const earlier = openings.get(nonce);
+    if (typeof earlier === 'object' && earlier.term === node.currentTerm && logged.has(earlier))
+      return logged.join(earlier, reply);
+    const isOpen = typeof earlier === 'number' && this.applier.sessions.isGood(earlier);
+    const remember: Reply = (answer) => {
+      if (answer?.ok === true && answer.kind === 'applied' && openings.has(nonce))
+        openings.set(nonce, Number(answer.result.value));
+      reply(answer);
+    };
+    const wait = this.take(NO_REQUEST, isOpen ? { ...ask, previous: earlier } : ask, remember, out);
+    if (wait === undefined) return;
+    openings.set(nonce, wait);
+    if (openings.size > this.settings.sessionsMax)
+      openings.delete(openings.keys().next().value ?? 0);
   }
 
   /**

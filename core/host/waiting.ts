@@ -29,6 +29,10 @@ export class Waiting<Wait> {
     return this.waiters.values();
   }
 
+  has(wait: Wait): boolean {
+    return this.waiters.has(wait);
+  }
+
   /** For how many ticks a request has waited. */
   ageOf({ since }: Waiter<Wait>): number {
     return this.ticks - since;

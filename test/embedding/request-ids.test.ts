@@ -1,7 +1,7 @@
 // An `ok` of `Host` always belongs to the command that was sent, and a final refusal stays true.
 
 import { describe, expect, it } from 'vitest';
-import type { Ask } from '../../core/client/index.ts';
+import { type Ask, SessionClient } from '../../core/client/index.ts';
 import { command, copyOf, Hosts, List } from './hosts.ts';
 
 const ID = { client: 1, sequence: 1 };
@@ -14,6 +14,34 @@ it('clients that never retry still get sessions of their own', () => {
   const patience = { timeout: 300, retry: Infinity, pause: 2 };
   for (const value of '12')
     expect(cluster.client(patience).run(command('a'))).toMatchObject({ status: 'ok', value });
+});
+
+it('repeated requests for a session open one for each client, also after the answer', () => {
+  const cluster = new Hosts().tick(50);
+  const entries = (): number => cluster.hosts[cluster.leader].status.lastIndex;
+  const before = entries();
+  const impatient = { timeout: 300, retry: 1, pause: 1 };
+  const clients = [0, 1, 2].map(() => cluster.client(impatient, new SessionClient(cluster.random)));
+  for (const client of clients) client.submit(command('a'));
+  // Each client repeats its request before the answer exists, and while that is lost.
+  for (let ticks = 0; ticks < 20; ticks++, cluster.tick())
+    for (const client of clients) {
+      client.hears = false;
+      client.step();
+    }
+  expect(entries() - before).toBe(3);
+  for (const client of clients) client.hears = true;
+  expect(clients.map((client) => client.finish().value)).toEqual(['1', '2', '3']);
+});
+
+it('a nonce gets a new session once its own has expired', () => {
+  const cluster = new Hosts({ founders: [0], sessionsMax: 2 }).tick(30);
+  const open = (nonce?: number): unknown => {
+    const answer = cluster.ask({ kind: 'session', ...(nonce !== undefined && { nonce }) });
+    return answer?.ok === true && answer.kind === 'applied' && answer.result.value;
+  };
+  const sessions = [7, 7, undefined, undefined, 7, 7].map(open);
+  expect(sessions.map((one) => sessions.indexOf(one))).toEqual([0, 0, 2, 3, 4, 4]);
 });
 
 describe('an id that is used for another request', () => {

@@ -1,6 +1,7 @@
 // A client with promises. `SessionClient` decides which node to ask, and when to repeat a request.
 // This file gives it sockets and the time.
 
+import { randomBytes } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import {
   type Answer,
@@ -41,7 +42,7 @@ export class ClusterClient {
   private readonly directory: Directory;
   private readonly connections: Connections;
   private readonly patience: Patience;
-  private client = new SessionClient();
+  private client = new SessionClient(random);
   private nodes: readonly NodeId[] = [];
   /** By sequence number. */
   private readonly waiting = new Map<number, (outcome: Outcome | RequestError) => void>();
@@ -234,7 +235,7 @@ export class ClusterClient {
     // The next session repeats the numbers of this one's requests, so no late answer may reach it.
     this.connections.close();
     this.lastSent = new WeakMap();
-    this.client = new SessionClient();
+    this.client = new SessionClient(random);
     for (const done of this.waiting.values()) done(failure);
     this.waiting.clear();
   }
@@ -273,6 +274,11 @@ export class ClusterClient {
       connection.send(line);
     });
   }
+}
+
+/** A program may have seeded `Math.random`, and two clients with one nonce would share a session. */
+function random(): number {
+  return Number(randomBytes(8).readBigUInt64BE() >> 11n) / 2 ** 53;
 }
 
 function sizeProblemOf(ask: Ask): string | undefined {
