@@ -30,7 +30,7 @@ export function readMessage(text: string): ReadMessage {
   if (typeof kind !== 'string') return refused(`its kind is ${described(kind)}`);
   if (!isKind(kind)) return refused(`there is no kind of message ${described(kind)}`);
   const fields: Record<string, unknown> = { kind };
-  for (const [field, read] of Object.entries<Reader>({ ...ENVELOPE, ...SHAPES[kind] })) {
+  for (const [field, read] of READERS.get(kind) ?? []) {
     if (isLeftOut(given, field)) continue;
     fields[field] = read(given[field]);
     if (fields[field] === undefined)
@@ -210,6 +210,10 @@ const SHAPES: { readonly [Kind in MessageKind]: Shape<Body<Kind>> } = {
 
 /** All kinds of messages, each request before its response. */
 export const MESSAGE_KINDS = Object.keys(SHAPES) as readonly MessageKind[];
+
+const READERS = new Map(
+  MESSAGE_KINDS.map((kind) => [kind, Object.entries<Reader>({ ...ENVELOPE, ...SHAPES[kind] })]),
+);
 
 /** Whether entries fit their kinds, and have contiguous indexes and terms that never decrease. */
 function isRun(all: readonly Entry[]): boolean {

@@ -7,7 +7,6 @@
 import { mix } from '../index.ts';
 
 const [DIGIT, A_TO_F, LOWER, UPPER, JOINER] = [1, 2, 4, 8, 16];
-const IN_WORD = DIGIT | A_TO_F | LOWER | UPPER;
 const KINDS = Uint8Array.from({ length: 128 }, (_, code) => {
   const kinds = [/\d/, /[a-f]/, /[g-z]/, /[A-Z]/, /[-+/=_]/];
   const at = kinds.findIndex((kind) => kind.test(String.fromCharCode(code)));
@@ -67,12 +66,12 @@ export class StateDigest {
     let word = 0;
     let kinds = 0;
     let at = start;
-    for (; at < text.length; at++) {
+    for (const { length } = text; at < length; at++) {
       const code = text.charCodeAt(at);
       const kind = kindOf(code);
       if (kind === 0) break;
       kinds |= kind;
-      if ((kind & IN_WORD) !== 0) word = Math.imul(word ^ (word >>> 15) ^ code, 0x01000193);
+      if (kind !== JOINER) word = Math.imul(word ^ (word >>> 15) ^ code, 0x01000193);
       else {
         sum = (sum + mix(0, word) + mix(1, code)) | 0;
         word = 0;
@@ -80,7 +79,7 @@ export class StateDigest {
     }
     const isBase64 = (kinds & UPPER) !== 0 && (kinds & (A_TO_F | LOWER)) !== 0;
     const isEncoded = at - start >= ENCODED_MIN && (isBase64 || kinds === (DIGIT | A_TO_F));
-    if (!isEncoded) this.add(sum + mix(0, word));
+    if (!isEncoded) this.add((sum + mix(0, word)) | 0);
     return at;
   }
 
@@ -129,5 +128,5 @@ function isStructure(code: number): boolean {
 }
 
 function kindOf(code: number): number {
-  return code < KINDS.length ? KINDS[code] : 0;
+  return code < 128 ? KINDS[code] : 0;
 }

@@ -140,6 +140,7 @@ export class Writer {
   }
 
   private changedFacts(): Facts {
+    if (this.facts === this.writtenFacts) return {};
     const written = new Map(Object.entries(this.writtenFacts));
     return Object.fromEntries(
       Object.entries(this.facts).filter(([name, value]) => written.get(name) !== value),

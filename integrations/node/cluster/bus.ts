@@ -61,10 +61,14 @@ export class TcpBus implements MessageBus {
   async listen(host: Served): Promise<string> {
     const { id, listen } = this.settings;
     const address = this.directory.prepare(id, listen);
+    // The whole status would be too much work for each request, and an id never changes.
+    let cluster: string | null = null;
+    const clusterOf = (): string | null => (cluster ??= host.status.cluster);
     this.listener = new Listener({
       key: this.directory.key(),
       greeting: greetingOf(id),
-      take: (line, respond) => take(host, line, respond),
+      take: (line, respond) =>
+        line.startsWith('[') ? serve(host, clusterOf, line, respond) : take(host, line, respond),
       warn: (topic, problem) => this.warn(topic, problem),
     });
     const bound = await this.listener.listen(address);
@@ -112,7 +116,6 @@ export class TcpBus implements MessageBus {
 
 /** Returns what is wrong with the line, if anything. */
 function take(host: Served, line: string, respond: (line: string) => void): string | undefined {
-  if (line.startsWith('[')) return serve(host, line, respond);
   if (line === 'status' || line === 'step-down') {
     if (line === 'step-down') host.stepDown();
     respond(JSON.stringify(host.status));
@@ -124,7 +127,12 @@ function take(host: Served, line: string, respond: (line: string) => void): stri
   return undefined;
 }
 
-function serve(host: Served, line: string, respond: (line: string) => void): string | undefined {
+function serve(
+  host: Served,
+  clusterOf: () => string | null,
+  line: string,
+  respond: (line: string) => void,
+): string | undefined {
   let parts: unknown[];
   try {
     parts = JSON.parse(line) as unknown[];
@@ -134,10 +142,10 @@ function serve(host: Served, line: string, respond: (line: string) => void): str
   const request = readRequestId(parts[0]);
   if (request === undefined) return 'it has no valid request id';
   const reply = (answer: Answer | null): void => {
-    if (answer !== null) respond(JSON.stringify([request, answer, host.status.cluster]));
+    if (answer !== null) respond(JSON.stringify([request, answer, clusterOf()]));
   };
   // A node that does not know its cluster yet may be the first of another one.
-  if (typeof parts[2] === 'string' && parts[2] !== host.status.cluster) {
+  if (typeof parts[2] === 'string' && parts[2] !== clusterOf()) {
     reply({ ok: false, reason: 'not-leader', leader: NOBODY });
     return undefined;
   }
