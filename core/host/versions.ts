@@ -4,6 +4,9 @@ import type { CompleteSettings, Position, PreviousVersion, StateMachine } from '
 import { stateDigestOf } from './state-digest.ts';
 import { checkSynchronous, settled } from './synchronous.ts';
 
+/** The digest of each machine's snapshot before any host has used it. A later host may get the same object. */
+const origins = new WeakMap<StateMachine, number>();
+
 export class Versions {
   /** The version that has the state. Until the log names one, that is the oldest. */
   current: number;
@@ -11,8 +14,6 @@ export class Versions {
   readonly isDurable: boolean;
   /** By version. `convert` leads to the next one. */
   private readonly all = new Map<number, Pick<PreviousVersion, 'machine' | 'convert'>>();
-  /** By version: the digest of the machine's snapshot, as the host got that machine. */
-  private readonly origins = new Map<number, number>();
 
   /** Errors: throws if a machine is asynchronous. */
   constructor({ machine, version, previous }: CompleteSettings) {
@@ -24,13 +25,14 @@ export class Versions {
     for (const one of this.all.values()) checkSynchronous(one.machine);
     this.isDurable = this.applied !== undefined;
     if (this.isDurable) return;
-    for (const [number, one] of this.all)
-      this.origins.set(number, stateDigestOf(snapshotOf(one.machine)));
+    for (const one of this.all.values())
+      if (!origins.has(one.machine))
+        origins.set(one.machine, stateDigestOf(snapshotOf(one.machine)));
   }
 
   /** Tells most formats apart, and the data of one node. Undefined for a durable machine, which is never new. */
   get origin(): number | undefined {
-    return this.origins.get(this.current);
+    return origins.get(this.machine);
   }
 
   /** Errors: throws if this node lacks the current version. */

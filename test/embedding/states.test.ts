@@ -216,6 +216,14 @@ it('only the node with another format restores a sample, once for each peer, and
   expect(cluster.sell('a').hosts.flatMap(({ status }) => status.incomparable)).toEqual([]);
 });
 
+it('a machine that an earlier host has used stays comparable', () => {
+  const machines = [tally(), tally(), tally()];
+  const cluster = clusterOf((id) => machines[id]).sell('a');
+  cluster.deploy(1, { machine: machines[1] }).pass();
+  machines[1].rows.push(['stray', 1]);
+  expect(cluster.sell('a').pass().stopped).toEqual([1]);
+});
+
 it('a large state is sampled seldom', () => {
   let samples = 0;
   const counting = { ...PLAIN, write: (rows: Row[]) => ((samples += 1), PLAIN.write(rows)) };
