@@ -92,11 +92,14 @@ export function firstRecordFrom(
 
 function contentOf(backup: string): { content: Content; checksum: string } {
   const [line, format, checksum] = FIRST_LINE.exec(backup.slice(0, 100)) ?? [];
-  if (line === undefined) throw new Error('it is not a backup of Whitewater');
+  if (line === undefined)
+    throw new Error('it is not a backup of Whitewater. Name a file that a backup has written');
   if (Number(format) > FORMAT) throw new Error('a later release has made it. Upgrade Whitewater');
   const text = backup.slice(line.length);
   if (checksumOf(text) !== checksum)
-    throw new Error('it is damaged or cut, because it does not match its checksum');
+    throw new Error(
+      'it is damaged or cut, because it does not match its checksum. Copy it again, or take another backup',
+    );
   return { content: JSON.parse(text) as Content, checksum };
 }
 

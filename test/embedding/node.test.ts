@@ -220,7 +220,9 @@ it('a backup of a running node, or of its folder, founds a new cluster that old 
   await expect(old.start({ backup: hot })).rejects.toThrow('a backup founds only a new cluster');
   const fresh = new Cluster();
   const machine = Object.assign(new List(), { restore: () => void JSON.parse('') });
-  await expect(fresh.start({ backup: hot, machine })).rejects.toThrow(`cannot begin with ${hot}`);
+  await expect(fresh.start({ backup: hot, machine })).rejects.toThrow(
+    /cannot begin with .*hot.*: .*machine.restore reads its format/,
+  );
   expect(readdirSync(fresh.folder)).toEqual([]);
   await fresh.start({ backup: cold });
   expect(await fresh.client().read()).toBe('a b');

@@ -82,8 +82,13 @@ export function firstRecordIn(
       `n${id} has data in ${log}, and a backup founds only a new cluster. If n${id} has begun with the backup already, start it without \`backup\`. Otherwise, give it an empty folder`,
     );
   }
+  if (!existsSync(file))
+    throw new Error(`n${id} cannot begin with ${file}: there is no such file. Check its path`);
+  let advice = '';
   try {
     const record = firstRecordFrom(readFileSync(file, 'utf8'), settings);
+    advice =
+      '. Check that the backup is of this service, and that machine.restore reads its format';
     // A host that is never called shows whether the state machine can read the backup.
     const store = { read: () => [record], write: () => undefined };
     new Host({
@@ -94,6 +99,11 @@ export function firstRecordIn(
     });
     return record;
   } catch (cause) {
-    throw new Error(`n${id} cannot begin with ${file}: ${(cause as Error).message}`, { cause });
+    const problem = (cause as Error).message + (isOfSettings(cause) ? '' : advice);
+    throw new Error(`n${id} cannot begin with ${file}: ${problem}`, { cause });
   }
+}
+
+function isOfSettings(error: unknown): boolean {
+  return error instanceof RangeError && error.message.startsWith('correct the settings');
 }
