@@ -56,6 +56,12 @@ function missingFsyncHints(
 ): string[] {
   if (about.server === undefined || about.unseenSyncs !== undefined) return [];
   if (property !== 'durable-promises' && property !== 'commit-durability') return [];
+  const unnamed = nodes.find(({ diagnostics }) => diagnostics.unnamedFile !== '');
+  if (unnamed !== undefined) {
+    return [
+      `${unnamed.name} has synced ${sanitizedLine(unnamed.diagnostics.unnamedFile, 100)}, but not its folder, so by POSIX a power cut may lose the file, which ext4 and XFS would keep: sync the folder too; if the test passes with \`SyncKeepsName: true\` in the adapter, that rule is the only cause`,
+    ];
+  }
   if (nodes.some(({ disk }) => disk.term > 0 || disk.pending.length > 0)) return [];
   return [
     'no node would recover a term after a power cut: a file needs `fsync`, and a new or renamed file also needs a sync of its folder',

@@ -89,6 +89,8 @@ export type Notice =
    * durable at once.
    */
   | { readonly kind: 'files'; readonly files: string }
+  /** A server has synced this file, but not its folder. The path is empty once there is no such file. */
+  | { readonly kind: 'unnamed'; readonly path: string }
   | { readonly kind: 'view-fault'; readonly fault: ViewFault }
   | { readonly kind: 'change-confirmed'; readonly change: ConfirmedChange }
   /** A server's view does not show its key-value store. */

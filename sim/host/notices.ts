@@ -116,6 +116,9 @@ export function handleLibraryNotices(
       case 'files':
         host.disk.storeState(notice.files);
         break;
+      case 'unnamed':
+        host.diagnostics.noteUnnamedFile(notice.path);
+        break;
       case 'view-fault':
         world.checks.rules.viewFaulted(host, notice.fault);
         break;

@@ -96,6 +96,8 @@ class WritableDiagnostics {
   revival: RemovedLeaderRestart | null = null;
   /** The first hint that the adapter reports wrong data. The report of any later failure quotes it. */
   adapterSign: string | undefined = undefined;
+  /** @internal A file that the server has synced, while its name is not durable. Empty if there is none. */
+  unnamedFile = '';
   lastRefusal: ServerError | undefined = undefined;
   /** By client: the last rejection that was no redirect. Replaced, never changed. */
   rejections: ReadonlyMap<number, Readonly<{ sequence: number; answer: Refusal }>> = NO_REJECTIONS;
@@ -139,6 +141,11 @@ class WritableDiagnostics {
 
   noteAdapterSign(sign: string): void {
     this.adapterSign ??= sign;
+  }
+
+  /** @internal */
+  noteUnnamedFile(path: string): void {
+    this.unnamedFile = path;
   }
 
   noteRejection({ client, sequence }: RequestId, answer: Refusal): void {

@@ -228,7 +228,12 @@ export function connectionTo(create: () => (call: Call) => unknown): Connection 
   return {
     call: (made) => checkAnswer(made, call(made)),
     callAll: (calls) => calls.map((made) => checkAnswer(made, call(made))),
-    repeat: (calls) => calls.forEach(call),
+    repeat(calls, take) {
+      calls.forEach((made, at) => {
+        const given = call(made);
+        take?.(checkAnswer(made, given), at);
+      });
+    },
     end: () => '',
   };
 }

@@ -93,6 +93,7 @@ export function implementationOf(hello: Hello): Implementation {
     ...(hello.unseenSyncs !== undefined && { unseenSyncs: sanitizedLine(hello.unseenSyncs) }),
     ...(server && { server: wholeServerOf(server, hello) }),
     ...((hello as KitHello).cannotCutPower === true && { cannotCutPower: true }),
+    ...((hello as KitHello).syncKeepsName === true && { syncKeepsName: true }),
     ...((hello as KitHello).threads === true && { hasThreads: true }),
     ...(hello.places && { places: hello.places }),
     ...(operations.length > 0 && { operations }),

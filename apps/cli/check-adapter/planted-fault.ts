@@ -135,7 +135,7 @@ function withLogLoss(
       return answer;
     },
     callAll,
-    repeat: (calls) => connection.repeat(calls.map(changed)),
+    repeat: (calls, take) => connection.repeat(calls.map(changed), take),
     end: () => connection.end(),
   };
 }

@@ -109,8 +109,8 @@ export class AdapterProcess implements Connection {
   private unsent = '';
   /** How many calls have no answer yet, including the unsent calls. */
   private unanswered = 0;
-  /** How many of the next answers to discard, because they belong to replayed calls. */
-  private ignored = 0;
+  /** For each replayed call whose answer is not handled yet: what takes that answer, if anything. */
+  private replayed: (((line: string) => void) | undefined)[] = [];
   /** Answers that were read and not returned yet. */
   private lines: string[] = [];
   /** When the pending calls were sent, by `performance.now()`. */
@@ -176,11 +176,13 @@ export class AdapterProcess implements Connection {
     return answers;
   }
 
-  repeat(calls: readonly Call[]): void {
+  repeat(calls: readonly Call[], take?: Parameters<Connection['repeat']>[1]): void {
     const notes = this.processOptions.isDebugged === true ? debuggerReplayNotes(calls) : undefined;
     if (notes !== undefined) process.stderr.write(notes[0]);
-    this.ignored += calls.length;
-    for (const call of calls) this.queue(call);
+    calls.forEach((call, at) => {
+      this.queue(call);
+      this.replayed.push(take && ((line) => take(parseAnswerWithCache(line, call), at)));
+    });
     if (notes === undefined) return;
     this.exchange();
     process.stderr.write(notes[1]);
@@ -229,6 +231,10 @@ export class AdapterProcess implements Connection {
       this.filled = 0;
       throw oversizedAnswerFailure(start);
     }
+    const { replayed } = this;
+    if (replayed.length === 0) return;
+    this.replayed = [];
+    this.lines.splice(0, replayed.length).forEach((line, at) => replayed[at]?.(line));
   }
 
   private send(text: string): void {
@@ -275,11 +281,10 @@ export class AdapterProcess implements Connection {
       if (line.trimStart() === '') continue;
       this.hasAnswered = true;
       // A large answer gets a warning that suggests a lower log level. Skip the warning if the
-      // answer has `killStates`, which are copies of a server's files and would not shrink.
-      if (line.length > ANSWER_WARNING_BYTES && !line.includes('"killStates":'))
+      // answer has a server's files, which would not shrink.
+      if (line.length > ANSWER_WARNING_BYTES && !/"(?:killStates|digest)":/.test(line))
         this.processOptions.onWarning?.(LARGE_ANSWER_WARNING);
-      if (this.ignored > 0) this.ignored -= 1;
-      else if (this.unanswered > 0) this.lines.push(line);
+      if (this.unanswered > 0) this.lines.push(line);
       this.unanswered -= 1;
     }
   }

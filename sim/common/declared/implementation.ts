@@ -113,6 +113,8 @@ export interface Implementation {
   readonly hasChoices?: boolean;
   /** @internal Whether this is a server whose kit sees no syncs on this operating system. */
   readonly cannotCutPower?: boolean;
+  /** @internal Whether this is a server that needs a file system on which a file's sync also keeps its name. */
+  readonly syncKeepsName?: boolean;
   /** @internal Whether this is a server whose kit runs its threads one at a time. */
   readonly hasThreads?: boolean;
   /** @internal How many adapter ticks, and how many message hops, fit into one simulator tick. Default 1. */

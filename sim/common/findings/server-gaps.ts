@@ -16,6 +16,8 @@ const NOT_CHECKED_TEXTS = {
     'power cuts (waived): once the server calls fsync, stop turning them off; a kit of 1.2 or older has them off by default',
   'cannot-cut-power':
     'power cuts, which the kit cannot simulate on this system: run the tests on Linux too',
+  'sync-keeps-name':
+    'missing syncs of folders (waived): the adapter declares `SyncKeepsName`, so the sync of a file also keeps its name, as on ext4 and XFS, which POSIX does not promise',
   'tidy-values':
     'odd values (waived): once `put` passes on any text, stop turning `anyValues` off; a kit of 1.2 or older has it off by default',
   'in-memory':
@@ -55,6 +57,7 @@ export function serverGaps(about: Implementation, hasSnapshot: boolean) {
     'no-rpcs': server !== undefined && !isReported(about, 'messages'),
     'no-power-cuts': keepsPower && !cannotCutPower,
     'cannot-cut-power': keepsPower && cannotCutPower,
+    'sync-keeps-name': hasRestarts && about.syncKeepsName === true,
     'tidy-values': hasClients && server.anyValues !== true,
     'in-memory': hasRestarts && !hasFiles,
     'local-reads': hasClients && server.reads === 'local',

@@ -7,6 +7,7 @@ import { greet } from '../greet.ts';
 import { implementationOf } from '../hello.ts';
 import type { AnswerTo, Call, Hello } from '../messages.ts';
 import { withServerTranslation } from '../server/connection.ts';
+import { withWholeImages } from '../server/patches.ts';
 import type { ConformanceCheck } from './check.ts';
 import { DECLARED_LOG } from './declared/log.ts';
 import { DECLARED_ELECTIONS } from './declared/elections.ts';
@@ -97,7 +98,8 @@ export function* checkConformance(
   open?: () => Connection,
   stage?: RaftStage,
 ): Generator<ConformanceResult> {
-  const connection = withServerTranslation(adapter);
+  const kit = withWholeImages(adapter);
+  const connection = withServerTranslation(kit);
   const hello = greet(connection);
   // A node's handle ends in its id, which makes transcripts easier to read.
   let starts = 0;
@@ -139,7 +141,7 @@ export function* checkConformance(
     const newCluster = (): ConformanceHost => {
       const voters = votersFor(check, hello);
       if (check.isOfView)
-        return clusterFor(voters, recording(adapter, exchanges), { ...hello, reports: [] });
+        return clusterFor(voters, recording(kit, exchanges), { ...hello, reports: [] });
       const host = clusterFor(voters, recorded);
       host.followersPull = () =>
         (pulls ??= followersPull(clusterFor(votersFor({ voters: 'any' }, hello), connection)));

@@ -52,6 +52,7 @@ function processAnswer(node: MirroredNode, answer: DerivedOutput, out: Output): 
   const status = statusAfterWrite ?? output.status;
   if (panic !== undefined) throw failureOfPanic(node, panic, output);
   processDiagnostics(node, output);
+  if (answer.unnamed !== undefined) mirror.notify({ kind: 'unnamed', path: answer.unnamed });
   if (answer.notices !== undefined) for (const notice of answer.notices) mirror.notify(notice);
   if (answer.served !== undefined) mirror.served = [...mirror.served, ...answer.served];
   if (output.violations !== undefined) takeViolations(node, output.violations);
@@ -149,6 +150,7 @@ function send(
 ): void {
   if (messages === undefined) return;
   for (const each of messages) {
+    if (!node.mirror.extent.hasNode(each.to)) continue;
     // The cast is safe: `Message` lacks the kind `other`, but the world sends the output as packets, which
     // have it.
     const message = messageFrom(node, each) as Message;

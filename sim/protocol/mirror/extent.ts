@@ -25,6 +25,11 @@ export class ClusterExtent {
     return this.lastIndex > 0;
   }
 
+  /** A server may dial the address of a node that no test has added yet. Nothing answers there. */
+  hasNode(id: NodeId): boolean {
+    return id <= this.lastId;
+  }
+
   /** Raises the highest node id to cover a configuration that comes from the host. */
   addNodes({ voters, learners = [], outgoing = [] }: Nodes): void {
     this.lastId = Math.max(this.lastId, ...voters, ...learners, ...outgoing);
@@ -48,8 +53,11 @@ export class ClusterExtent {
     // A library may apply new entries before it writes them. The rules judge that.
     this.addIndex(Math.min(committed.at(-1)?.index ?? 0, this.lastIndex + committed.length));
     for (const { members } of committed) this.checkMembers(id, 'committed', members);
-    for (const { to } of messages ?? []) this.checkNode(id, 'messages.to', to);
-    for (const { to } of messagesAfterWrite ?? []) this.checkNode(id, 'messagesAfterWrite.to', to);
+    if (!this.isOfServer) {
+      for (const { to } of messages ?? []) this.checkNode(id, 'messages.to', to);
+      for (const { to } of messagesAfterWrite ?? [])
+        this.checkNode(id, 'messagesAfterWrite.to', to);
+    }
     for (const peer of progress ?? []) this.checkNode(id, 'progress.id', peer.id);
     if (status !== undefined) this.checkStatus(id, 'status', status);
     if (statusAfterWrite !== undefined) this.checkStatus(id, 'statusAfterWrite', statusAfterWrite);

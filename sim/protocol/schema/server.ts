@@ -126,6 +126,9 @@ export const ViewSchema = object(
         description: 'All keys and values, if they have changed.',
       }),
     ),
+    isStoreUnknown: flag(
+      'The store cannot be read now. The next view without this flag has `store`.',
+    ),
   },
   'The node at the end of the answer, with the server’s own indexes. Omit it if nothing has changed.',
 );
@@ -156,6 +159,9 @@ const KillStateSchema = object({
   state: text('The files, as in `write`.'),
   digest,
   after: text('The last change, such as `removing raft.json`.'),
+  isWhole: flag(
+    'Its twin gets `isWhole`, and starts the server even if it could only read the files.',
+  ),
 });
 
 const output = {
@@ -166,6 +172,7 @@ const output = {
     object({
       ...OutputSchema.properties.write.properties,
       digest,
+      partialDigest: digest,
     }),
   ),
   killStates: Type.Optional(
@@ -174,6 +181,11 @@ const output = {
     }),
   ),
   raft: Type.Optional(ViewSchema),
+  unnamed: Type.Optional(
+    text(
+      'A file that is synced, while its name is not; empty once there is none. Omit it if nothing has changed.',
+    ),
+  ),
   inKit: flag('The `adapterError` began in the kit’s own code.'),
   slow: Type.Optional(text('Why the server costs much time, and what helps. It changes no run.')),
   answers: Type.Optional(
@@ -192,6 +204,10 @@ export const KIT_ANSWERS = {
     ...HelloAnswerSchema.properties,
     server: Type.Optional(ServerSchema),
     cannotCutPower: flag('The kit sees no syncs on this operating system.'),
+    patchesFiles: flag(
+      'A state that begins with a line end continues the node’s last `write.state`, or else that of its `start`. A twin’s `start` has `digest` instead of `state`, unless the kit refuses that.',
+    ),
+    syncKeepsName: flag('The sync of a file also makes its name durable.'),
     threads: flag('The server may have threads, which the kit runs one at a time.'),
   }),
   other: object(output),

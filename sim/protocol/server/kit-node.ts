@@ -2,7 +2,7 @@
 
 import type { Connection } from '../connection.ts';
 import { GuessBudget } from '../guess-budget.ts';
-import type { Call } from '../messages.ts';
+import type { Call, TickAnswer } from '../messages.ts';
 import type { KitOutput } from '../schema/server.ts';
 import {
   type Exchange,
@@ -55,7 +55,7 @@ export class KitNode {
     if (early !== undefined) return early.output ?? {};
     const known = this.transcript.recall(call);
     if (known !== undefined) {
-      this.kit.repeat([this.addressed(call)]);
+      this.repeat(this.addressed(call), this.transcript.inputs.length - 1);
       return known.output ?? {};
     }
     const output = this.kit.call(this.addressed(call));
@@ -68,7 +68,11 @@ export class KitNode {
     const early = this.takeAhead('tick');
     if (early !== undefined) return early;
     const known = this.transcript.recallTicks(count);
-    if (known !== undefined) this.kit.repeat([{ call: 'tick', nodes: [this.handle], count }]);
+    if (known !== undefined)
+      this.repeat(
+        { call: 'tick', nodes: [this.handle], count },
+        this.transcript.inputs.length - count,
+      );
     return known;
   }
 
@@ -107,10 +111,19 @@ export class KitNode {
     const { inputs } = this.transcript;
     this.ahead = [];
     this.rebuilds.budget.pay(inputs.length);
-    const stop: Call = { call: 'stop', node: this.handle };
+    this.kit.repeat([{ call: 'stop', node: this.handle }]);
     this.handle = this.rebuilds.newHandle();
     const tick: Call = { call: 'tick', nodes: [this.handle], count: 1 };
-    this.kit.repeat([stop, ...inputs.map((one) => (one === 'tick' ? tick : this.addressed(one)))]);
+    inputs.forEach((one, at) => this.repeat(one === 'tick' ? tick : this.addressed(one), at));
+  }
+
+  /** Repeats the input at an index of the transcript, or the ticks from there on, and compares the answers. */
+  private repeat(call: Call, at: number): void {
+    this.kit.repeat([call], (answer) => {
+      if (call.call !== 'tick') return this.transcript.ensureAnswer(at, answer as KitOutput);
+      const { ticks, outputs } = answer as TickAnswer;
+      this.transcript.ensureAnswer(at + ticks - 1, outputs?.at(0));
+    });
   }
 }
 

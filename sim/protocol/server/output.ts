@@ -5,6 +5,7 @@ import type { AdapterOutput } from '../messages.ts';
 
 export interface DerivedOutput extends AdapterOutput {
   notices?: Notice[];
+  unnamed?: string;
   served?: ServerAnswer[];
 }
 

@@ -2,6 +2,7 @@
 
 import type { Call } from '../messages.ts';
 import type { KitOutput } from '../schema/server.ts';
+import { ensureSameAnswer } from './replays.ts';
 
 export type KitCall = Exclude<Call, Call<'hello' | 'tick'>>;
 /** A call for one node, or one tick of its clock. */
@@ -13,17 +14,19 @@ export interface Exchange {
   readonly output: KitOutput | undefined;
 }
 
-/** A transcript keeps answers only until their files have this many characters in total. */
+/** A transcript keeps the files in its answers only until their files have this many characters in total. */
 const FILE_CHARS_MAX = 2_000_000;
 
 /**
  * A server's translator has state, so a replay must give it each answer again. Nodes are deterministic, so
- * those answers can come from the transcript of the node that is replayed. Nobody then waits for the kit.
+ * those answers can come from the transcript of the node that is replayed. Nobody then waits for the kit, whose
+ * answers are compared later.
  */
 export class Transcript {
   readonly inputs: KitInput[] = [];
-  /** The answers to the first inputs. */
   private readonly outputs: (KitOutput | undefined)[] = [];
+  /** How many of the first `outputs` still have their files, and so can be recalled. */
+  private wholeCount = 0;
   private fileChars = 0;
   /** The transcript of the node that this one repeats, as long as their inputs are the same. */
   private original: Transcript | undefined;
@@ -32,17 +35,34 @@ export class Transcript {
     this.original = original;
   }
 
-  /** Records an exchange that the original has not supplied. The two nodes have then diverged for good. */
+  /**
+   * Records an exchange that the original has not supplied. After another input than the original's, the two
+   * nodes have diverged for good.
+   * Errors: throws an `AdapterFailure` if the original has answered the same input differently.
+   */
   add({ input, output }: Exchange): void {
-    this.original = undefined;
+    const at = this.inputs.length;
+    const asked = this.original?.inputs.at(at);
+    if (asked === undefined || !isSameInput(asked, input)) this.original = undefined;
+    this.original?.ensureAnswer(at, output);
     this.push(input, output);
+  }
+
+  /** Errors: throws an `AdapterFailure` unless the input at an index has got this answer. */
+  ensureAnswer(at: number, output: KitOutput | undefined): void {
+    if (output === this.outputs[at]) return;
+    const [start] = this.inputs;
+    const input = this.inputs[at];
+    const id = start !== 'tick' && start.call === 'start' ? start.id : undefined;
+    const name = input === 'tick' ? input : input.call;
+    ensureSameAnswer({ id, number: at + 1, name }, this.outputs[at], output);
   }
 
   /** Copies the original's next exchange, if it has this input. */
   recall(input: KitInput): Exchange | undefined {
     const { original } = this;
     const at = this.inputs.length;
-    if (original === undefined || at >= original.outputs.length) return undefined;
+    if (original === undefined || at >= original.wholeCount) return undefined;
     if (!isSameInput(original.inputs[at], input)) return undefined;
     const output = original.outputs[at];
     this.push(input, output);
@@ -53,7 +73,7 @@ export class Transcript {
   recallTicks(count: number): Exchange | undefined {
     const { original } = this;
     const last = this.inputs.length + count - 1;
-    if (original === undefined || last >= original.outputs.length) return undefined;
+    if (original === undefined || last >= original.wholeCount) return undefined;
     for (let at = this.inputs.length; at <= last; at++) {
       if (original.inputs[at] !== 'tick' || (at < last && original.outputs[at] !== undefined))
         return undefined;
@@ -64,8 +84,11 @@ export class Transcript {
 
   private push(input: KitInput, output: KitOutput | undefined): void {
     this.inputs.push(input);
-    if (this.fileChars > FILE_CHARS_MAX) return;
-    this.outputs.push(output);
+    if (this.fileChars > FILE_CHARS_MAX) {
+      this.outputs.push(output && withoutFiles(output));
+      return;
+    }
+    this.wholeCount = this.outputs.push(output);
     if (output !== undefined) this.fileChars += fileCharsOf(output);
   }
 }
@@ -83,4 +106,8 @@ function fileCharsOf({ write, killStates }: KitOutput): number {
   let chars = (write?.state?.length ?? 0) + (write?.partialState?.length ?? 0);
   if (killStates !== undefined) for (const { state } of killStates) chars += state.length;
   return chars;
+}
+
+function withoutFiles({ write, killStates: _, ...rest }: KitOutput): KitOutput {
+  return write === undefined ? rest : { ...rest, write: {} };
 }

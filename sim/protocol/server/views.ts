@@ -23,6 +23,8 @@ export interface ServerView {
   /** The log entries. An unchanged log keeps the array of the previous view, so `===` detects that. */
   readonly items: readonly ViewedEntry[];
   readonly store: Readonly<Record<string, string>> | undefined;
+  /** Whether `store` is out of date, because the adapter waits for a lock. */
+  readonly isStoreUnknown?: boolean;
   /** The configuration that the node uses, if the adapter reports that. */
   readonly members: Members | undefined;
 }
@@ -68,6 +70,7 @@ export function readView(
         ? earlier
         : [...earlier.slice(0, kept), ...added],
     store: given.store ?? previous?.store,
+    isStoreUnknown: given.isStoreUnknown === true,
     members: given.members && parseMembers(given, server),
   };
 }

@@ -26,7 +26,12 @@ export const NOT_CHECKED_LABELS = {
 
 /** The most items that the brief "not checked" line names. */
 const NOT_CHECKED_NAMED_MAX = 2;
-const TURNED_OFF_CODES = ['server/no-power-cuts', 'server/cannot-cut-power', 'server/tidy-values'];
+const TURNED_OFF_CODES = [
+  'server/no-power-cuts',
+  'server/cannot-cut-power',
+  'server/sync-keeps-name',
+  'server/tidy-values',
+];
 
 /**
  * A gap, which is something that was skipped or not checked, and the number of runs that had it.

@@ -81,7 +81,10 @@ export const INDEXES_CHECK = viewCheck(
   'indexes',
   '`firstIndex` and the view’s `logStart`, `commit` and `applied` count entries as the server does',
   (cluster) => {
-    const sentinels = cluster.view(0).log.filter(({ members }) => !members?.length).length;
+    // A server may begin its log with the changes that add the first members.
+    const sentinels = cluster
+      .view(0)
+      .log.filter(({ members, adds }) => !members?.length && !adds).length;
     cluster.put();
     const before = cluster.atRest();
     cluster.put();

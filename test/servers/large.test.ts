@@ -1,0 +1,155 @@
+// What Whitewater adds for large servers: patches of files, checked replays, and declarations about files and stores.
+
+import { expect, test } from 'vitest';
+import { parseFile, runTest } from '../../dsl/index.ts';
+import { Adapter, type Call, connectionTo } from '../../sim/protocol/index.ts';
+import type { KitOutput } from '../../sim/protocol/schema/server.ts';
+import { KitNode, Rebuilds } from '../../sim/protocol/server/kit-node.ts';
+import { withWholeImages } from '../../sim/protocol/server/patches.ts';
+import { Transcript } from '../../sim/protocol/server/transcript.ts';
+import { RecoveryTwins } from '../../sim/protocol/server/twins.ts';
+import { outcomeOf } from '../checks/case.ts';
+import { type Shape, viewedServer } from './kit.ts';
+
+const step = (body: string, node = 1) => ({ call: 'step', node, body }) as const;
+const START = { call: 'start', node: 1, id: 0, members: { voters: [0] } } as Call<'start'>;
+const HELLO = { call: 'hello' } as Call<'hello'>;
+const WRITE = 'client 1 writes x = 1; tick until client 1 is answered';
+
+/** Runs lines on the small server, whose kit's answers `change` may edit. */
+function run(lines: string, change: (answer: KitOutput, call: Call) => object, shape: Shape = {}) {
+  const { tests } = parseFile(
+    'large.raft',
+    `cluster of 3; elect 0; ${lines}\n`.replaceAll('; ', '\n'),
+  );
+  const create = () => {
+    const answer = viewedServer(shape)() as (call: Call) => KitOutput & { outputs?: KitOutput[] };
+    return (call: Call) => {
+      const given = answer(call);
+      if (given.outputs === undefined) return change(given, call);
+      return { ...given, outputs: given.outputs.map((one) => change(one, call)) };
+    };
+  };
+  return runTest(tests[0], { raft: new Adapter(() => connectionTo(create)) });
+}
+
+test.each([
+  { patchesFiles: true, last: 'start\na\nb' },
+  { patchesFiles: false, last: '\nb' },
+])('with patchesFiles $patchesFiles, the last image is $last', ({ patchesFiles, last }) => {
+  const answer = (call: Call) => {
+    if (call.call === 'hello') return { ...viewedServer()()(call), patchesFiles };
+    if (call.call !== 'step') return {};
+    const state = `\n${String(call.body)}`;
+    return { write: { state, partialState: state }, killStates: [{ state, after: 'a write' }] };
+  };
+  const kit = withWholeImages(connectionTo(() => answer));
+  kit.call(HELLO);
+  kit.repeat([{ ...START, state: 'start' }, step('a'), { ...START, node: 2 }, step('other', 2)]);
+  expect(kit.call(step('b'))).toEqual({
+    write: { state: last, partialState: last },
+    killStates: [{ state: last, after: 'a write' }],
+  });
+});
+
+test('a twin gets the files only if its kit has forgotten their digest', () => {
+  const starts: unknown[] = [];
+  const raft = { role: 'follower', term: 7, vote: '', commit: 0, kept: 0, log: [] };
+  const answer = (call: Call & { digest?: string }) => {
+    if (call.call !== 'start') return {};
+    starts.push(call.digest ?? call.state);
+    return call.digest === 'old' ? { refused: 'forgotten' } : { raft };
+  };
+  const server = { reads: 'log' as const, functions: [], ids: [] };
+  const twins = new RecoveryTwins(
+    connectionTo(() => answer),
+    server,
+    true,
+    true,
+  );
+  for (const digest of ['new', 'old', 'old'])
+    expect(twins.recover({ start: START, files: 'files', digest })).toMatchObject({ term: 7 });
+  expect(starts).toEqual(['new', 'old', 'files']);
+});
+
+/** Each message has a number from a counter that all nodes share. */
+function nodesWithSharedCounter(files = '') {
+  let count = 0;
+  const output = () => ({
+    messages: [{ kind: 'other', to: 1, term: 0, body: `number ${(count += 1)}` }],
+  });
+  const kit = connectionTo(() => (call) => {
+    if (call.call === 'tick') return { ticks: 1, outputs: [{ node: call.nodes[0], ...output() }] };
+    return call.call === 'step'
+      ? output()
+      : call.call === 'start'
+        ? { write: { state: files } }
+        : {};
+  });
+  const original = new KitNode(kit, 1, new Rebuilds(), new Transcript());
+  original.call(START);
+  const replay = new KitNode(kit, 2, new Rebuilds(), new Transcript(original.transcript));
+  replay.call(START);
+  return { original, replay };
+}
+
+const OUTLIVES =
+  /^state outlives a node.* of n0 .*call 2 .*\["number 2"\] instead of \["number 1"\]/;
+
+test.each(['', 'x'.repeat(3_000_000)])('a replay with another answer is refused (%#)', (files) => {
+  const { original, replay } = nodesWithSharedCounter(files);
+  original.call(step('a'));
+  expect(() => replay.call(step('a'))).toThrow(OUTLIVES);
+});
+
+test('so is a replay that answers earlier in a row of ticks', () => {
+  const { original, replay } = nodesWithSharedCounter();
+  original.addTicks(3, undefined);
+  expect(() => replay.knownTicks(3)).toThrow(/call 2 \(`tick`\) differed in its messages/);
+});
+
+test('so is a node that is rebuilt after a wrong guess', () => {
+  const { original } = nodesWithSharedCounter();
+  original.call(step('a'));
+  original.addAhead({ input: step('too early'), output: {} });
+  expect(() => original.endBatch()).toThrow(OUTLIVES);
+});
+
+test('a message to a node that does not exist yet is lost', () => {
+  const stray = { kind: 'other', to: 9, term: 0, body: {} };
+  const result = run(WRITE, (answer) =>
+    answer.messages ? { ...answer, messages: [...answer.messages, stray] } : answer,
+  );
+  expect(result.failure).toBeUndefined();
+});
+
+test('a store is not compared while it is unknown, and is compared afterwards', () => {
+  const outcome = (isUnknown: (commit: number) => boolean) => {
+    const change = ({ raft, ...rest }: KitOutput) =>
+      raft
+        ? { ...rest, raft: { ...raft, store: {}, isStoreUnknown: isUnknown(raft.commit) } }
+        : rest;
+    return outcomeOf(run(`${WRITE}; tick 20; ${WRITE}; tick 20`, change));
+  };
+  expect(outcome(() => true)).toBe('passed');
+  expect(outcome((commit) => commit < 3)).toBe('store-differs');
+});
+
+test('the summary names a file system on which a sync keeps the name', () => {
+  const { gaps } = run(WRITE, (answer, { call }) =>
+    call === 'hello' ? { ...answer, syncKeepsName: true } : answer,
+  );
+  expect(gaps?.map(({ code }) => code)).toContain('server/sync-keeps-name');
+});
+
+test.each([
+  { unnamed: 'wal/0', count: 1 },
+  { unnamed: '', count: 0 },
+])('a lost vote names a synced file whose folder is not: $unnamed', ({ unnamed, count }) => {
+  const change = (answer: KitOutput, { call }: Call) =>
+    call === 'start' ? { ...answer, unnamed } : answer;
+  const { failure } = run('tick', change, { bug: 'vote not saved' });
+  expect(failure?.why.filter((line) => line.includes('wal/0, but not its folder'))).toHaveLength(
+    count,
+  );
+});
